@@ -1225,7 +1225,7 @@ action-crash-after-note = 让 { $node } 处理“{ $step }”，在“{ $note }�
 
 # The space-time diagram.
 view-space-time = 时空图
-view-space-time-about = 时间从左向右推进，每个箭头是一条消息。把鼠标移到某个事件上，可以看到它可能受哪些事件影响，又可能影响哪些事件。点击事件即可跳转。
+view-space-time-about = 时间从左向右推进，每条斜线是一条消息。把鼠标移到某个事件上，可以看到它可能受哪些事件影响，又可能影响哪些事件。点击事件即可跳转。
 diagram-scheduled = 预定事件：“{ $label }”。
 
 # Views beside the cluster, and whether the clients' history is linearizable.
@@ -2515,6 +2515,8 @@ gossip-view-load-by-size = 各规模的负载
 gossip-view-load-by-size-about = 图中显示一台服务器每 10 个周期发送的消息数，数据来自另外几次没有故障的运行。所有服务器互发心跳的数据是计算值。
 gossip-view-detection-by-size = 各规模的检测时间
 gossip-view-detection-by-size-about = 图中显示从崩溃到首次有服务器察觉的平均时间，每种规模都在理想网络上另外运行 100 次测得。无论集群多大，这个时间都接近两个周期（参考线）。
+gossip-view-alarms-by-size = 各规模的误报
+gossip-view-alarms-by-size-about = 图中显示 1,000 次探测里，运行中的服务器被错误怀疑的次数。数据来自另外的运行，其中每十条消息丢失一条。只有三台服务器时，能帮忙做间接探测的只有一台。
 gossip-chart-no-periods = 还没有服务器开始第一个周期。请点击“播放”。
 gossip-chart-no-crashes = 还没有检测到崩溃。请让一台服务器崩溃，再点击“播放”。
 gossip-unit-load = 每 10 个周期的消息数
@@ -2522,6 +2524,7 @@ gossip-unit-ms = 毫秒
 gossip-unit-times = 次数
 gossip-bar-node = { $node }
 gossip-bar-size = SWIM，{ $servers } 台服务器
+gossip-bar-direct = 只直接探测，{ $servers } 台服务器
 gossip-bar-heartbeats = 心跳，{ $servers } 台服务器
 gossip-bar-first = { $node } 崩溃：首次被察觉
 gossip-bar-all = { $node } 崩溃：所有列表都标为死亡

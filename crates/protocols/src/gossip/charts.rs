@@ -14,6 +14,7 @@ pub const CHARTS: &[ChartInfo] = &[
     ChartInfo { id: "alarms", nothing: "gossip-chart-no-periods" },
     ChartInfo { id: "load-by-size", nothing: "gossip-chart-no-periods" },
     ChartInfo { id: "detection-by-size", nothing: "gossip-chart-no-crashes" },
+    ChartInfo { id: "alarms-by-size", nothing: "gossip-chart-no-periods" },
 ];
 
 /// In ten periods without faults, a member sends ten pings, and ten acks on average.
@@ -28,6 +29,7 @@ pub fn chart(config: &Config, measured: &Measurements, id: &str) -> Chart {
         "detection" => detection(config, measured),
         "alarms" => alarms(measured),
         "load-by-size" => load_by_size(),
+        "alarms-by-size" => alarms_by_size(),
         _ => detection_by_size(config),
     }
 }
@@ -92,4 +94,17 @@ fn alarms(measured: &Measurements) -> Chart {
         bar(text!("gossip-bar-wrongly-dead"), measured.false_alarms(Health::Dead), Tone::Refuse),
     ];
     Chart { unit: text!("gossip-unit-times"), bars }
+}
+
+fn alarms_by_size() -> Chart {
+    let bar = |label, value, tone| ChartBar { label, value, tone, expected: None };
+    let bars = scaling::outcomes().iter().flat_map(
+        |&scaling::Outcome { servers, wrong_suspicions: [direct, swim], .. }| {
+            [
+                bar(text!("gossip-bar-size", servers), swim, Tone::Ask),
+                bar(text!("gossip-bar-direct", servers), direct, Tone::Calm),
+            ]
+        },
+    );
+    Chart { unit: text!("gossip-unit-times"), bars: bars.collect() }
 }

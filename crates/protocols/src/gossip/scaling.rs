@@ -1,17 +1,21 @@
 //! An experiment that runs the protocol in clusters of several sizes, for the charts that compare them.
 //!
 //! It uses the default settings and a perfect network: messages arrive at once, and the members' periods are evenly
-//! staggered. The tests repeat it on the lab's network, with a real clock.
+//! staggered. Only the runs that count false alarms lose messages. The tests repeat it on the lab's network, with a real clock.
 
 use std::sync::OnceLock;
 
-use quorum_kernel::{Action, Choice, LabProtocol, NodeId, Step, Timing, Trace, World, digest};
+use quorum_kernel::{Action, Choice, LabProtocol, NodeId, Options, Step, Timing, Trace, World, digest};
 
-use super::{Gossip, Measurements, Timer, measure::Load};
+use super::{Gossip, Health, Measurements, Timer, measure::Load};
 
 const SIZES: [u8; 4] = [3, 5, 7, 9];
 /// How many crashes are measured for each size.
 const CRASHES: u64 = 100;
+/// How many probes are made to count false alarms.
+const PROBES: u64 = 1_000;
+/// During those probes, one message in this many is lost.
+const LOSS_ONE_IN: u64 = 10;
 
 /// The results for one cluster size.
 #[derive(Clone, Copy, Debug)]
@@ -21,6 +25,8 @@ pub struct Outcome {
     pub load: Load,
     /// The average time to first detection, in units of [`Measurements::PERIOD`].
     pub first_detection: u64,
+    /// How often a member was wrongly suspected in [`PROBES`] probes, without and with indirect probes.
+    pub wrong_suspicions: [u64; 2],
 }
 
 /// The results for all sizes. They never change, so the experiment only runs once.
@@ -31,10 +37,7 @@ pub fn outcomes() -> &'static [Outcome] {
 
 /// Runs a healthy cluster. About once per period, it makes a copy and crashes a member in that copy.
 fn experiment(servers: u8) -> Outcome {
-    let config = Gossip::configure(&Choice { servers, clients: 0, ..Gossip::default_choice() }).expect("a valid size");
-    let mut world = World::new(config, Timing::Asynchronous);
-    world.start(&mut Trace::default());
-    let mut healthy = Cluster { world, measurements: Measurements::default(), trace: Trace::default(), turn: 0 };
+    let mut healthy = Cluster::new(servers, Options::new());
     let mut total = 0;
     for crash in 0..CRASHES {
         (0..=servers).for_each(|_| healthy.take_turn());
@@ -48,7 +51,16 @@ fn experiment(servers: u8) -> Outcome {
     }
     let sum = |field: fn(&Load) -> u64| healthy.measurements.load.values().map(field).sum();
     let load = Load { messages: sum(|load| load.messages), periods: sum(|load| load.periods) };
-    Outcome { servers, load, first_detection: total / CRASHES }
+    let direct_only = Options::from([("indirect".to_owned(), 0)]);
+    let wrong_suspicions = [direct_only, Options::new()].map(|options| wrong_suspicions(servers, options));
+    Outcome { servers, load, first_detection: total / CRASHES, wrong_suspicions }
+}
+
+/// Runs a healthy cluster on a network that loses messages.
+fn wrong_suspicions(servers: u8, options: Options) -> u64 {
+    let mut cluster = Cluster { arrivals: Some(0), ..Cluster::new(servers, options) };
+    (0..PROBES).for_each(|_| cluster.take_turn());
+    cluster.measurements.false_alarms(Health::Suspected)
 }
 
 #[derive(Clone)]
@@ -58,9 +70,19 @@ struct Cluster {
     trace: Trace<Gossip>,
     /// The number of the member whose period started last.
     turn: u8,
+    /// Counts messages, to decide which ones are lost. `None` on a perfect network.
+    arrivals: Option<u64>,
 }
 
 impl Cluster {
+    fn new(servers: u8, options: Options) -> Self {
+        let config =
+            Gossip::configure(&Choice { servers, clients: 0, mutant: None, options }).expect("a valid cluster");
+        let mut world = World::new(config, Timing::Asynchronous);
+        world.start(&mut Trace::default());
+        Self { world, measurements: Measurements::default(), trace: Trace::default(), turn: 0, arrivals: None }
+    }
+
     /// Starts the next member's period, and plays its probe to the end.
     fn take_turn(&mut self) {
         self.turn = self.turn % self.world.members().servers + 1;
@@ -72,11 +94,13 @@ impl Cluster {
         }
     }
 
-    fn next_arrival(&self) -> Option<Action<Gossip>> {
+    fn next_arrival(&mut self) -> Option<Action<Gossip>> {
         let flight = self.world.in_flight().next()?;
         let (from, to, message) = (flight.from, flight.to, flight.message.clone());
         let is_down = self.world.node(to).state.is_none();
-        Some(if is_down {
+        self.arrivals = self.arrivals.map(|count| count + 1);
+        let is_lost = self.arrivals.is_some_and(|count| digest(&count).is_multiple_of(LOSS_ONE_IN));
+        Some(if is_down || is_lost {
             Action::Drop { from, to, message }
         } else {
             Action::Step(Step::Deliver { from, to, message })

@@ -72,6 +72,10 @@ fn the_charts_by_size_show_the_same_results() {
     let lab = after("3", "");
     let values = |id| Gossip::chart(&lab.world, &lab.monitor, id).bars.into_iter().map(|bar| bar.value);
     assert_eq!(values("load-by-size").collect::<Vec<_>>(), [20, 20, 20, 40, 20, 60, 20, 80]);
+    let alarms: Vec<u64> = values("alarms-by-size").collect();
+    println!("wrong suspicions with and without indirect probes: {alarms:?}");
+    assert!(alarms.chunks(2).all(|pair| 2 * pair[0] < pair[1] && (80..220).contains(&pair[1])), "{alarms:?}");
+    assert!(alarms.len() == 2 * SIZES.len() && alarms[2] < alarms[0], "more helpers help more: {alarms:?}");
     let times: Vec<u64> = values("detection-by-size").collect();
     println!("first detection in the chart: {times:?} ms");
     assert!(times.len() == SIZES.len() && times.iter().all(|ms| (600..880).contains(ms)));
