@@ -165,3 +165,17 @@ fn a_lesson_more_is_a_line_more() {
         assert_eq!(page.value(right, Value::Null), true, "it stands to the right of what it builds on");
     });
 }
+
+#[test]
+fn a_double_click_on_a_card_selects_nothing_in_the_lesson() {
+    visit("map-double-click", LAPTOP.still(), |page| {
+        page.click(&format!("{FIRST} a"));
+        page.see(".lesson");
+        let second_half =
+            "one('.lesson').dispatchEvent(new MouseEvent('mousedown', { detail: 2, bubbles: true, cancelable: true }))";
+        assert_eq!(page.value(second_half, Value::Null), json!(false));
+        // A double click within the lesson still selects a word.
+        page.click(".lesson h1");
+        assert_eq!(page.value(second_half, Value::Null), json!(true));
+    });
+}
