@@ -283,3 +283,18 @@ fn weaker_models_judge_replies_that_are_not_linearizable() {
     assert_eq!(allows, [false, false, false, true, true, true].map(Some));
     assert_eq!(say(&view(&scene).models[2].reason), "No, because of “c1: get x → nothing”");
 }
+
+#[test]
+fn a_queued_read_comes_after_the_write_before_it() {
+    use quorum_protocols::quorum_store::QuorumStore;
+    let options = [("r", 1), ("w", 1), ("anti-entropy", 0)].map(|(id, value)| (id.to_owned(), value)).into();
+    let mut lab = quorum_tests::lab();
+    lab.ask(Command::Open(Box::new(Scenario { options, ..Scenario::of::<QuorumStore>(1) }))).expect("a good setup");
+    lab.ask(Command::View { id: Some("operations".to_owned()) }).expect("the view exists");
+    // The read starts in the same microsecond in which the write returns.
+    for label in ["cut n1|n3", "invoke c1 put x 1", "invoke c1 get x via n3"] {
+        act(&mut lab, label);
+    }
+    let scene = advance(&mut lab, 200);
+    assert!(findings(&scene)[0].starts_with("Not linearizable"), "{:?}", findings(&scene));
+}

@@ -11,11 +11,13 @@ use std::{
 };
 
 use quorum_kernel::{
-    Arg, LabProtocol, NodeId, Text, TraceEvent,
+    Arg, LabProtocol, NodeId, Shared, Text, TraceEvent,
     operation::{KeyValueAnswer, KeyValueCall, KeyValueVerb, Meaning},
     text,
 };
 use serde::Serialize;
+
+use crate::property::Ghost;
 
 /// The most states to consider for one answer. Concurrent appends can have exponentially many results.
 const STATES_MAX: usize = 500;
@@ -54,12 +56,22 @@ impl<R> Serialize for SingleCopy<R> {
     }
 }
 
-/// Whether [`SingleCopy::observe`] needs this event. Skip other events, because a search copies a ghost that changes.
-pub fn concerns_clients<P: LabProtocol>(event: &TraceEvent<P>) -> bool {
-    match event {
-        TraceEvent::Invoked { .. } | TraceEvent::Replied { .. } => true,
-        TraceEvent::Crashed { node, .. } => node.is_client(),
-        _ => false,
+/// Updates a linearizability property with the events of one action. `copy` picks its part of the ghost state.
+pub(crate) fn fold<P: LabProtocol, F: Clone>(
+    ghost: &mut Shared<Ghost<F>>,
+    happened: &[TraceEvent<P>],
+    copy: fn(&mut F) -> &mut SingleCopy<P::Request>,
+) {
+    for event in happened {
+        // Other events must not touch the ghost state, because a search would then copy it.
+        let concerns_client = match event {
+            TraceEvent::Invoked { .. } | TraceEvent::Replied { .. } => true,
+            TraceEvent::Crashed { node, .. } => node.is_client(),
+            _ => false,
+        };
+        if concerns_client && let Some(why) = copy(ghost).observe(event) {
+            ghost.break_with(why);
+        }
     }
 }
 
@@ -98,7 +110,7 @@ impl<R: Clone> SingleCopy<R> {
         unchecked.map_or(all_fit, |(key, _)| text!("linearizable-unchecked", key = key.to_string()))
     }
 
-    /// Whether a client's last read returned this value. `None` stands for a key without a value.
+    /// Whether a client's last read returned this value. `None` means that the key had no value.
     pub fn has_read(&self, client: NodeId, value: Option<&str>) -> bool {
         self.last_reads.get(&client).is_some_and(|read| read.as_deref() == value)
     }

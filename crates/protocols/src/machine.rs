@@ -69,6 +69,23 @@ pub enum Command {
     },
 }
 
+impl Command {
+    /// The key that it uses.
+    pub fn key(&self) -> &str {
+        let (Self::Get { key }
+        | Self::Put { key, .. }
+        | Self::Append { key, .. }
+        | Self::Cas { key, .. }
+        | Self::Delete { key }) = self;
+        key
+    }
+
+    /// Whether it only reads.
+    pub fn is_read(&self) -> bool {
+        matches!(self, Self::Get { .. })
+    }
+}
+
 /// Commands that the page offers as buttons.
 pub const SAMPLE_REQUESTS: &[&str] = &["put x 1", "put x 2", "append x 3", "get x", "cas x 1 4", "delete x"];
 

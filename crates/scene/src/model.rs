@@ -168,6 +168,11 @@ pub enum NodeStatus {
     Down,
 }
 
+/// The node that a timer waits for, if it's named after one: n2 for `silence n2`.
+pub fn awaited_node(timer: &str) -> Option<NodeId> {
+    timer.split_once(' ')?.1.parse().ok()
+}
+
 /// A running timer. The stage draws the remaining time as an arc: `(due_us - now) / (due_us - set_us)`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TimerView {

@@ -308,7 +308,7 @@ impl<P: LabProtocol> OpenRun<P> {
             }
             self.perform_due(due, action)?;
         } else if self.player.is_some() {
-            // An earlier step or attempt can have begun with the same action.
+            // An earlier step or attempt may have begun with the same action.
             self.history.act_without_replay(action).map_err(refused)?;
         } else {
             self.history.act(action).map_err(refused)?;

@@ -291,7 +291,7 @@ action-crash-after-note = crash { $node } during “{ $step }”, right after �
 
 # The space-time diagram.
 view-space-time = Space-time
-view-space-time-about = Time runs from left to right, and each arrow is a message. Point at an event to see which other events could have affected it, and which it could affect. Click an event to go to it.
+view-space-time-about = Time runs from left to right, and each slanted line is a message. Point at an event to see which other events could have affected it, and which it could affect. Click an event to go to it.
 diagram-scheduled = Scheduled: “{ $label }”.
 
 # Views beside the cluster, and whether the clients' history is linearizable.

@@ -5,7 +5,7 @@ use std::{collections::VecDeque, sync::Arc};
 use quorum_kernel::{Input, NodeId, text};
 use serde::Serialize;
 
-use super::{Answered, Config, Entry, Message, Node, PrimaryBackup, Timer, View, config::RETRY, view::is_read};
+use super::{Answered, Config, Entry, Message, Node, PrimaryBackup, Timer, View, config::RETRY};
 use crate::{
     machine::Command,
     session::{Call, Serial},
@@ -83,7 +83,7 @@ impl Node<'_, '_, Client> {
     }
 
     fn finish(&mut self, answered: Answered) {
-        let id = if is_read(&answered.call.command) { "primary-backup-got-value" } else { "primary-backup-got-ack" };
+        let id = if answered.call.command.is_read() { "primary-backup-got-value" } else { "primary-backup-got-ack" };
         self.fx.note(text!(id, request = answered.call.command.to_string(), answer = answered.answer.to_string()));
         self.fx.reply(answered.clone());
         (self.state.waits_for, self.state.last) = (None, Some(answered));

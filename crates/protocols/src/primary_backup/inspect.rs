@@ -154,15 +154,6 @@ fn cut(text: &str, characters: usize) -> String {
     text.chars().take(characters).collect()
 }
 
-fn key_of(command: &Command) -> &str {
-    let (Command::Get { key }
-    | Command::Put { key, .. }
-    | Command::Append { key, .. }
-    | Command::Cas { key, .. }
-    | Command::Delete { key }) = command;
-    key
-}
-
 /// “x = 1”, short enough for a caption.
 fn assignment(key: &str, value: Option<&str>) -> Text {
     let short = |text: &str| if text.chars().count() > 6 { cut(text, 5) + "…" } else { text.to_owned() };
@@ -174,7 +165,7 @@ fn assignment(key: &str, value: Option<&str>) -> Text {
 
 /// The value of the key that was used last.
 fn last_value(disk: &Disk) -> Option<Text> {
-    let key = key_of(&disk.log.last()?.command);
+    let key = disk.log.last()?.command.key();
     Some(assignment(key, disk.store.machine().get(key).map(|value| &**value)))
 }
 
@@ -202,7 +193,7 @@ fn client_face(client: &Client) -> Face {
     };
     let caption = match answer {
         Answer::Value(value) => {
-            text!("primary-backup-face-read", data = assignment(key_of(&call.command), value.as_deref()))
+            text!("primary-backup-face-read", data = assignment(call.command.key(), value.as_deref()))
         }
         _ => text!("primary-backup-face-wrote", request = call.command.to_string(), answer = answer.to_string()),
     };

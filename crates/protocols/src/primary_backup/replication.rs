@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use quorum_kernel::{NodeId, text};
 
-use super::{Entry, Message, Node, Replication, Timer, View, Write, config::RESEND, server::Server, view::is_read};
+use super::{Entry, Message, Node, Replication, Timer, View, Write, config::RESEND, server::Server};
 use crate::{
     log::Index,
     machine::{Answer, Command},
@@ -42,7 +42,7 @@ impl Node<'_, '_, Server> {
         self.fx.force(Write::Log { keep, entries: call.clone().into() });
         let id = match self.config.replication {
             _ if self.disk().view.servers.len() == 1 => "primary-backup-stores-alone",
-            Replication::Synchronous if is_read(&call.command) => "primary-backup-checks-read",
+            Replication::Synchronous if call.command.is_read() => "primary-backup-checks-read",
             Replication::Synchronous => "primary-backup-stores-and-waits",
             Replication::Asynchronous => "primary-backup-stores-and-answers",
             Replication::Chain => "primary-backup-passes-on",
@@ -126,7 +126,7 @@ impl Node<'_, '_, Server> {
         } else if let Some(call) = entries.last().filter(|_| grew) {
             let id = match own.receivers(self.config, self.id) {
                 _ if own.is_tail(self.config, self.id) => "primary-backup-reaches-tail",
-                [] if is_read(&call.command) => "primary-backup-confirms-read",
+                [] if call.command.is_read() => "primary-backup-confirms-read",
                 [] => "primary-backup-copies",
                 _ => "primary-backup-passes-on",
             };
@@ -150,7 +150,7 @@ impl Node<'_, '_, Server> {
         let known = log.after(after).zip(entries).take_while(|(own, other)| synced || own == other).count();
         let (keep, new) = (after + known as Index, &entries[known..]);
         if !synced || !new.is_empty() {
-            let lost = log.after(keep).find(|call| !is_read(&call.command) && !new.contains(call));
+            let lost = log.after(keep).find(|call| !call.command.is_read() && !new.contains(call));
             let note = lost.map(|call| text!("primary-backup-discards", request = call.command.to_string()));
             self.fx.force(Write::Log { keep, entries: new.iter().cloned().collect() });
             note.into_iter().for_each(|note| self.fx.note(note));

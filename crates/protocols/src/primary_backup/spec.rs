@@ -8,10 +8,9 @@ use serde::Serialize;
 use super::{
     Config, Disk, Entry, PrimaryBackup, Replication, Write,
     state::{newest_view, replicas},
-    view::is_read,
 };
 use crate::{
-    linearizable::{SingleCopy, concerns_clients},
+    linearizable::{self, SingleCopy},
     machine::Command,
     property::{self, always, of_state},
 };
@@ -81,7 +80,7 @@ fn no_lost_writes(ghost: &mut Shared<Ghost>, world: &World<PrimaryBackup>, happe
     for event in happened {
         let lost = match event {
             _ if ghost.broken.is_some() => return,
-            TraceEvent::Replied { reply, .. } if !is_read(&reply.call.command) => {
+            TraceEvent::Replied { reply, .. } if !reply.call.command.is_read() => {
                 ghost.acknowledged.insert(reply.call.clone());
                 let lacking = newest_primary(world).filter(|(_, disk)| disk.position_of(&reply.call).is_none());
                 lacking.map(|(primary, _)| (primary, reply.call.clone()))
@@ -102,13 +101,7 @@ fn no_lost_writes(ghost: &mut Shared<Ghost>, world: &World<PrimaryBackup>, happe
 
 /// The paper calls this strong consistency.
 fn linearizable(ghost: &mut Shared<Ghost>, _: &World<PrimaryBackup>, happened: &[Event]) {
-    for event in happened.iter().filter(|event| concerns_clients(event)) {
-        if ghost.broken.is_none()
-            && let Some(why) = ghost.single_copy.observe(event)
-        {
-            ghost.break_with(why);
-        }
-    }
+    linearizable::fold(ghost, happened, |facts| &mut facts.single_copy);
 }
 
 /// The Update Propagation Invariant (§3.2): within a view, a server's log is a prefix of its sender's. In a chain, this

@@ -47,11 +47,7 @@ impl View {
     /// The server that takes this command from clients. In a chain, "clients send requests to either the head (update)
     /// or the tail (query)" (§3.1).
     pub fn server_for(&self, config: &Config, command: &Command) -> NodeId {
-        let at_tail = config.is_chain() && is_read(command);
+        let at_tail = config.is_chain() && command.is_read();
         self.servers[if at_tail { self.servers.len() - 1 } else { 0 }]
     }
-}
-
-pub fn is_read(command: &Command) -> bool {
-    matches!(command, Command::Get { .. })
 }

@@ -13,7 +13,7 @@ use super::{
     version::{Data, Key, Version, Versions},
 };
 use crate::{
-    linearizable::{SingleCopy, concerns_clients},
+    linearizable::{self, SingleCopy},
     property::{self, always, of_state},
 };
 
@@ -124,13 +124,7 @@ fn no_lost_writes(ghost: &mut Shared<Ghost>, world: &World<QuorumStore>, happene
 }
 
 fn linearizable(ghost: &mut Shared<Ghost>, _: &World<QuorumStore>, happened: &[Event]) {
-    for event in happened.iter().filter(|event| concerns_clients(event)) {
-        if ghost.broken.is_none()
-            && let Some(why) = ghost.single_copy.observe(event)
-        {
-            ghost.break_with(why);
-        }
-    }
+    linearizable::fold(ghost, happened, |facts| &mut facts.single_copy);
 }
 
 /// Whether all replicas have the same data, and all hinted writes have been handed over.

@@ -3,7 +3,7 @@
 
 use quorum_kernel::{Input, NodeId};
 
-use super::{Follower, Message, Note, Raft, Reads, Role, Server, Term, Timer, disk::Write, reads::is_read};
+use super::{Follower, Message, Note, Raft, Reads, Role, Server, Term, Timer, disk::Write};
 use crate::node;
 
 /// A server while it handles one input.
@@ -44,7 +44,7 @@ impl Node<'_, '_> {
                     self.round_acknowledged(from, response);
                 }
             }
-            Message::Request(call) if self.config.reads != Reads::Log && is_read(&call.command) => self.read(call),
+            Message::Request(call) if self.config.reads != Reads::Log && call.command.is_read() => self.read(call),
             Message::Request(call) => self.request(call),
             Message::Reply(_) => unreachable!("replies go to clients"),
         }

@@ -12,10 +12,6 @@ use crate::{
     session::Call,
 };
 
-pub fn is_read(command: &Command) -> bool {
-    matches!(command, Command::Get { .. })
-}
-
 impl Node<'_, '_> {
     /// Handles a client's read. It needs no session, because reading twice does no harm.
     pub fn read(&mut self, call: Arc<Call<Command>>) {

@@ -9,7 +9,7 @@ use serde::Serialize;
 use super::{Config, Index, Log, Note, Raft, Reads, Term, Write, explain, symmetry::SYMMETRY};
 use crate::{
     client::running,
-    linearizable::{SingleCopy, concerns_clients},
+    linearizable::{self, SingleCopy},
     log,
     machine::Command,
     property::{self, always, notes, property},
@@ -107,11 +107,7 @@ const BOUNDED_DRIFT: FaultModel = FaultModel { timing: false, ..FaultModel::ALL_
 
 /// "Each read must at least return the results of the latest committed write" (dissertation §6.4).
 fn fold_linearizable(ghost: &mut Shared<Ghost>, _: &World<Raft>, happened: &[TraceEvent<Raft>]) {
-    for event in happened.iter().filter(|event| concerns_clients(event)) {
-        if let Some(why) = ghost.copy.observe(event) {
-            ghost.break_with(why);
-        }
-    }
+    linearizable::fold(ghost, happened, |facts| &mut facts.copy);
 }
 
 /// A leader with a lease assumes "that no other server will become leader" (dissertation §6.4.1). If that's wrong, it

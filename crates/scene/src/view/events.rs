@@ -251,8 +251,7 @@ fn describe<P: LabProtocol>(event: &Event<P>, message_name: fn(&FlightName) -> S
         }
         LabeledAction::Fire { node: id, timer } => {
             let timer = timer.to_string();
-            // A timer that's named after another node, such as `silence n2`, waits for that node.
-            match timer.split_once(' ').and_then(|(_, other)| other.parse::<NodeId>().ok()) {
+            match crate::awaited_node(&timer) {
                 Some(other) => node("happened-fired-for", *id).with("other", other),
                 None => node("happened-fired", *id).with("timer", timer),
             }

@@ -290,9 +290,9 @@ fn timer_words(timer: &TimerView, x: String, y: String, painters: &mut Painters)
     html! { <text class="small ticking" ref={words} {x} {y}>{ first }</text> }
 }
 
-/// Says when a timer expires. A timer that's named after another node, such as `silence n2`, waits for that node.
+/// Says when a timer expires.
 fn timer_text(name: &str, us: u64) -> String {
-    match name.split_once(' ').and_then(|(_, node)| node.parse::<NodeId>().ok()) {
+    match quorum_scene::awaited_node(name) {
         Some(node) => t!("stage-timer-for", node = node, us = us),
         None => t!("stage-timer", timer = name, us = us),
     }
