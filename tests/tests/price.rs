@@ -20,7 +20,7 @@ fn price(history: &History<Raft>) -> Price<Raft> {
 }
 
 fn sent(price: &Price<Raft>, kind: &str) -> u32 {
-    let place = Raft::KINDS.iter().position(|other| *other == kind).expect("a kind");
+    let place = Raft::kind_named(kind).expect("a kind");
     price.messages.get(&place).copied().unwrap_or(0)
 }
 

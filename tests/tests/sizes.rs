@@ -28,10 +28,6 @@ impl Protocol for Peers {
 
     const KINDS: &'static [&'static str] = &["Number"];
 
-    fn kind(_: &u8) -> usize {
-        0
-    }
-
     fn members(members: &Members) -> Members {
         *members
     }

@@ -71,6 +71,10 @@ fn every_lessons_scenes_arrive_as_they_were_said() {
         let command = Command::OpenLesson(LessonSource::new(id, json));
         let protocol = command.protocol().expect("a lesson names its protocol");
         assert!(family_of(&protocol).is_some(), "{protocol}: of no family");
+        // The labs have an engine of their own, which the browser tests use.
+        if protocol == quorum_kernel::Program::PROTOCOL {
+            continue;
+        }
         let mut lab = Behind::default();
         let steps = lab.scene(command).lesson.expect("a lesson").steps.len();
         for index in 0..u32::try_from(steps).expect("few") {
@@ -98,7 +102,7 @@ fn a_lab_of_one_family_opens_its_own_protocols_and_names_all_when_it_refuses() {
 
 #[test]
 fn what_is_of_another_version_is_no_answer() {
-    let bytes = WorkerMessage::Ready.to_bytes();
+    let bytes = WorkerMessage::Ready(String::new()).to_bytes();
     assert_eq!(WorkerMessage::from_bytes(&[&bytes[..], &[0]].concat()), None, "something follows");
     assert_eq!(WorkerMessage::from_bytes(&[9]), None);
     assert_eq!(WorkerMessage::from_bytes(&[]), None);

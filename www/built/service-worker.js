@@ -24,12 +24,12 @@ async function store(isWanted) {
   await Promise.all(missing.map(path => cache.add(new Request(root + path, { cache: PROGRAMS.test(path) ? "default" : "no-cache" }))));
 }
 
-// Stores everything but translations and the programs of workers. Those are only stored if an older version had them.
+// Stores everything but translations, the workshop and the programs of workers. Those are only stored if an older version had them.
 self.addEventListener("install", event => event.waitUntil((async () => {
   const before = (await Promise.all((await olderCaches()).map(storedIn))).flat().map(path => path.replace(PROGRAMS, programs));
   const isNew = !await caches.has(cacheName);
   try {
-    const isOptional = path => PROGRAMS.test(path) ? /engine-|hunter/.test(path) : languageOf(path);
+    const isOptional = path => PROGRAMS.test(path) ? /engine-|hunter|workshop/.test(path) : languageOf(path);
     await store(path => !isOptional(path) || before.includes(path));
     if (!(await (await copyOf("")).text()).includes(programs)) throw new Error("The start page is from another version.");
   } catch (why) {
@@ -90,7 +90,7 @@ async function networkFirst(event, path, copy) {
 async function download(event, path) {
   const response = await fetch(event.request);
   // A newer start page would need programs that aren't stored yet.
-  if (response.status === 200 && (path.startsWith(programs) || /^(lessons|words)\/.*\.(json|md|ftl)$/.test(path))) {
+  if (response.status === 200 && (path.startsWith(programs) || /^(lessons|words)\/.*\.(json|md|ftl|js)$/.test(path))) {
     const copy = response.clone();
     event.waitUntil(caches.open(cacheName).then(cache => cache.put(root + path, copy)).catch(() => {}));
   }

@@ -878,6 +878,14 @@ boot-no-wasm = Quorum Lab 需要 WebAssembly，但这个浏览器不支持或已
 boot-loading = 正在加载 Quorum Lab……
 boot-reload = 刷新
 
+# Code that learners write. The rest is at the end of this file.
+code = 代码
+task-restart-run = 重新运行
+lesson-no-workshop = 无法加载编辑器。请检查网络连接，然后刷新页面。
+review-title = 这次运行包含代码
+review-about = 下面的代码是别人写的。它只会在隔离环境中运行，无法访问网络，也无法访问你的数据。
+review-run = 运行这段代码
+
 # The units of the curriculum in lessons/index.json: the name of each, and what its lessons explain.
 
 unit-remote-calls = 远程调用：一个客户端，一台服务器
@@ -902,6 +910,8 @@ unit-placing-data = 一致性哈希：数据放在哪里
 unit-placing-data-about = 如何把键分散到各服务器，并在服务器加入或离开时只迁移少量的键。
 unit-compared = Raft、Paxos 与 Zab 对比
 unit-compared-about = 各协议的开销有多大，服务器崩溃时又会怎样。
+unit-labs = 实验：自己动手写服务器
+unit-labs-about = 如何用 JavaScript 实现协议，并经受住实验平台的种种破坏。
 
 # The engine's Chinese text: what happened, what is guaranteed, what went wrong. Each protocol brings its own text.
 
@@ -1002,6 +1012,7 @@ hunt-broken = “{ $property }”在搜索的起点就已不成立。请选择�
 hunt-other-version = 你打开本页面后网站已更新，因此搜索无法启动。请刷新页面。
 hunt-shown = 搜索找到了违例，但无法显示。这是 Quorum Lab 自身的缺陷。
 choice-setting = 这个协议没有名为“{ $id }”的设置。可用的设置：{ $known }
+choice-program = 只有“node”协议才能运行程序
 choice-range = “{ $id }”必须是 { $min } 到 { $max } 之间的整数
 choice-mutant = 这个协议没有名为“{ $id }”的变体。可用的变体：{ $known }
 scenario-name = “{ $name }”不是这个集群中的节点或链路。示例：“n1”、“n1>n2”
@@ -1057,6 +1068,9 @@ json-many-lessons = 共有 { $n } 课，上限是 { $max }。请删掉一些
 json-id-taken = 前面的步骤已经用了 ID“{ $id }”，请换一个
 json-cluster-start = 这个步骤需要“start”，因为改变集群的步骤不能延续上一步的运行。写上 "start": [] 即可从头开始
 json-no-act = “{ $act }”不是有效的操作。有效的操作：{ $acts }
+json-write-protocol = “write”步骤需要 "protocol": "node"，而使用这个协议的课程只能包含“write”和“quiz”步骤
+json-write-start = “write”步骤需要“start”，比如第一个请求。如果不需要初始操作，写上 "start": [] 即可
+json-file-name = “{ $name }”不是有效的文件名。请使用小写字母、数字和连字符，并以“.js”结尾
 json-break-start = 有预算的步骤需要“start”，因为只有起点之后的操作才计入预算。写上 "start": [] 即可从头开始
 json-beside-acts = 这一课对比多个协议，所以步骤中不能包含操作，不能要求学生破坏性质，也不能发起搜索。请把操作写进场景的“script”，让它们作用于每个协议
 json-no-answer = “{ $answer }”不在答案之列。可用的答案：{ $answers }
@@ -1126,6 +1140,7 @@ refusal-down = { $node } 已宕机
 refusal-not-down = { $node } 没有宕机
 refusal-paused = { $node } 已暂停
 refusal-not-paused = { $node } 没有暂停
+refusal-reliable-client = { $node } 是实验平台提供的客户端，不会崩溃
 refusal-not-a-client = { $node } 不是客户端，只有客户端才能发送请求
 refusal-not-in-flight = 从 { $from } 到 { $to } 的链路上没有这条消息
 refusal-not-at-head = 从 { $from } 到 { $to } 的链路按顺序送达消息，这条消息前面还有别的消息
@@ -2745,3 +2760,206 @@ quorum-store-catches-up = { $node } 从 { $from } 补上了缺少的写入，现
 quorum-store-offers-hint = { $node } 尝试把 { $data } 移交给 { $replica }
 quorum-store-deletes-hint = { $replica } 已确认移交，于是 { $node } 删除替 { $replica } 代存的 { $key }
 quorum-store-syncs = { $node } 把自己的数据发给 { $replica }，以防 { $replica } 漏掉了写入
+
+# Servers that learners write, and the workshop in which they write them.
+
+# The stage
+node = 你的服务器
+node-server = 服务器
+node-data = { $data }
+node-handles = { $node } 处理 { $client } 的请求 { $id }：“{ $request }”
+node-ignores = { $node } 没有在等这条回复，于是忽略了它
+node-refused = { $node } 被拒绝了，它会继续重试
+node-term = 任期 { $term }
+node-has-stopped = 因出错而停止
+node-holds = 持有锁
+node-seeks = 正在寻找领导者
+node-look-request = Request
+node-look-reply = Reply
+node-look-message = 消息
+node-look-response = 响应
+node-log = { $node }：{ $line }
+node-retries = { $node } 还没等到结果，于是重发请求 { $id }
+node-done = { $node } 得知“{ $request }”已完成
+node-got = { $node } 的请求“{ $request }”得到了“{ $value }”
+node-got-nothing = { $node } 的请求“{ $request }”没有得到值
+node-acquired = { $node } 拿到了锁
+node-releases = { $node } 用完了锁，发出释放请求
+node-released = { $node } 得知释放请求已送达
+node-found = { $node } 得知 { $leader } 是任期 { $term } 的领导者
+node-other-contract = { $node } 跳过“{ $request }”，因为这些服务器不支持这种请求
+node-rerun-same = 换成新代码后，舞台上的运行没有变化。
+node-rerun-differs = { $event ->
+    [0] 换成新代码后，舞台上的运行从一开始就不同了。点“播放”查看。
+   *[other] 换成新代码后，舞台上的运行从第 { $event } 个事件起有所不同。点“播放”，从那里继续。
+}
+
+# Properties
+node-no-errors = 代码运行不出错
+node-no-errors-so-far = 到目前为止，每个处理函数都正常执行完毕
+node-contract = 客户端得到正确的回复
+node-linearizable-so-far = 即使数据只有一份，也能给出目前为止的所有回复
+node-exclusive-so-far = 到目前为止，同一时刻只有一个客户端持有锁
+node-agreed-so-far = 还没有两个客户端得到过不同的值
+node-one-leader-so-far = 还没有两台服务器以同一任期领导者的身份回复过
+node-two-holders = { $one } 和 { $other } 同时持有锁
+node-no-value = { $client } 收到的回复中没有值
+node-not-proposed = { $client } 得到的是“{ $value }”，但没有客户端提议过这个值
+node-disagreement = { $client } 得到的是“{ $value }”，而此前 { $other } 得到的是“{ $earlier }”
+node-no-term = { $server } 回复的任期不是整数
+node-two-leaders = { $other } 和 { $server } 都以任期 { $term } 领导者的身份回复过
+node-flood = 等待中的消息或计时器超过了 { $max } 个。请检查处理函数是否在不停地互相触发
+node-too-busy = 这次运行需要的事件超过了 { $max } 个。请检查计时器是否太短，以及处理函数是否在不停地互相触发
+node-unanswered = { $client } 反复尝试了 { $seconds } 秒，但请求“{ $request }”始终没有成功
+node-silent = 没有收到回复
+node-unsteady = 没有出任何故障，领导者或其任期却变了
+node-answered-alone = { $server } 连不上其他任何服务器，却仍然回复了
+
+# Mistakes in the code
+node-stopped = { $server } 停止了：{ $problem }
+node-stopped-at = { $server } 在第 { $line } 行停止了：{ $problem }
+node-mistake-exception = { $error }
+node-mistake-constant = 只有 this.memory 和 this.disk 可以修改，请把状态存在其中（{ $error }）
+node-mistake-variable = 顶层变量的值不会保留。请改用 const，或把值存在 this.memory 中
+node-mistake-constructor = 不能在构造函数或类字段中设置内存或磁盘，也不能在其中发送消息。请把这些操作放到 start() 中
+node-mistake-no-class = 文件必须导出一个类。请以“export default class Node”开头
+node-mistake-no-handler = 这个类没有 { $what }() 方法，请添加
+node-mistake-receiver = { $what } 不是服务器。接收方必须是 this.servers 中的一台；回复客户端请用 this.reply()
+node-mistake-client = { $what } 不是客户端。this.reply() 的第一个参数是客户端的名字，比如 "c1"
+node-mistake-kind = 消息必须是对象，其 kind 必须是不含空格的简短名称，比如 "Ping"。这条消息的 kind 是 { $what }
+node-mistake-reply = 回复必须是对象，但这条回复是 { $what }
+node-mistake-reply-id = 这条回复需要带上请求的 id，但它的 id 是 { $what }。只有在 request() 中回复发来该请求的客户端时，才可以省略 id
+node-mistake-timer-name = 计时器需要一个不含空格的简短名称，比如 "election"。这个计时器的名称是 { $what }
+node-mistake-timer-time = 计时器的时长必须在 1 到 60,000 ms 之间。请传入一个数，或 [150, 300] 这样的范围，而不是 { $what }
+node-mistake-private = 私有字段保不住它的值。请把这个值存在 this.memory 中
+node-mistake-too-much = 一个处理函数总共最多只能发送和写入 512 KB
+node-mistake-not-data = 有个值不是普通数据（{ $what }）。只能保存和发送对象、数组、字符串、布尔值、null 和有限的数值
+node-mistake-not-object = { $what } 必须是对象
+node-mistake-too-large = { $what } 太大了。每条消息、内存和磁盘的每个字段，转成 JSON 后各自不能超过 64 KB；磁盘最多有 100 个字段
+node-mistake-too-many = 处理函数每次执行时，发送消息、写盘、输出文字和设置计时器合计不能超过 { $what } 次。请检查循环
+node-mistake-own-messages = 服务器连续给自己发了超过 { $max } 条消息。请检查处理函数是否在不停地互相触发
+node-mistake-clock = 不能使用 { $what }，因为每次运行都必须可以重现。请改用 this.setTimer()
+node-mistake-random = 不能使用 Math.random，因为每次运行都必须可以重现。如果需要随机的超时时长，请给 this.setTimer() 传入一个范围，比如 [150, 300]
+node-mistake-unavailable = 这里不能使用 { $what }
+node-mistake-async = 处理函数不能是 async 函数，也不能使用 Promise。请把正在等待的事记在 this.memory 中，等消息到达后再继续
+node-mistake-time = 处理函数运行得太久了。请检查是否有死循环
+node-mistake-memory = 处理函数需要的内存超过了 16 MB。请检查是否有过大的数组或字符串
+node-mistake-recursion = 调用嵌套得太深了。请检查是否有无限递归
+node-mistake-code-size = 文件超过了 { $max } 字节，请精简
+node-mistake-output = 无法读取处理函数的结果。请确认它只保存和发送普通数据
+
+# Tests and attacks
+node-test-one-client = 一个客户端
+node-test-one-client-about = 一个客户端逐个发送请求，不出任何故障。
+node-test-steady-leader = 领导者保持不变
+node-test-steady-leader-about = 几秒内不出任何故障，所以领导者及其任期都不能变。
+node-test-same-timeout = 两个候选人
+node-test-same-timeout-about = n1 和 n2 的计时器同时到期。
+node-test-several-clients = 多个客户端
+node-test-several-clients-about = 三个客户端几乎同时发送请求。
+node-test-lost-request = 请求丢失
+node-test-lost-request-about = 网络丢弃了一个请求，于是客户端重发。
+node-test-lost-reply = 回复丢失
+node-test-lost-reply-about = 网络丢弃了一条回复，于是客户端重发了已经送达的请求。
+node-test-late-copies = 旧请求再次到达
+node-test-late-copies-about = 网络留下了 c1 最初几个请求的副本，很久以后才送达其中一个。
+node-test-no-majority = 没有多数派
+node-test-no-majority-about = 服务器之间互相连不上。网络恢复之前，它们不能回复。
+node-test-server-fails = 一台服务器出故障
+node-test-server-fails-about = 最近一次回复的服务器崩溃，其他服务器必须继续工作。
+node-test-restart = 崩溃后重启
+node-test-restart-about = 第一条回复刚发出，所有服务器就都崩溃，重启后只剩磁盘上的数据。
+node-test-partition = 网络分区
+node-test-partition-about = 最近一次回复的服务器与其他服务器失联，但客户端仍能连上它。
+node-test-stale-server = 一台服务器落后
+node-test-stale-server-about = 一台服务器错过了一些请求，它刚回来，另一台就崩溃了。
+node-test-crash-midway = 处理到一半时崩溃
+node-test-crash-midway-about = 服务器在处理函数执行到一半时崩溃，只完成了部分写盘和消息发送。
+node-test-competition = 提案相互竞争
+node-test-competition-about = 三个客户端同时提议，其间有服务器重启，还有大量消息丢失、迟到或重复。
+node-test-diverging = 一台服务器独自领先
+node-test-diverging-about = 一台被隔开的服务器收到许多请求。它回来的时候，恰好另一台崩溃。
+node-too-slow = 代码运行两分钟后仍未结束，因此没有评分。请单独测试它。
+node-test-random-network = 随机网络故障
+node-test-random-network-about = 消息会丢失、延迟和重复。故障停止后，每个请求都必须得到回复。
+node-test-random-crashes = 随机崩溃
+node-test-random-crashes-about = 服务器随机崩溃和重启。故障停止后，每个请求都必须得到回复。
+node-test-random-faults = 各种故障一起来
+node-test-random-faults-about = 网络故障、崩溃、暂停和时钟跳变出现在同一次运行中。
+node-test-search = 所有事件顺序
+node-test-search-about = 从最短的运行开始，搜索只含少量请求和故障的所有运行。
+node-test-sweep = 大量随机运行
+node-test-sweep-about = 运行更长，包含各种故障。如果某次运行失败，就去掉其中无关的故障。
+node-seeds-left = 剩余运行次数：{ $seeds }
+node-searching = 已搜索的状态数：{ $states }
+node-searched-all = 已搜索全部 { $states } 个状态
+node-searched-part = 已搜索不超过 { $depth } 个事件的所有运行，在 { $states } 个状态后停止
+node-searched-shortest = 最短的失败运行有 { $events } 个事件
+node-no-such-test = 对于这种约定和服务器数量，没有名为“{ $id }”的测试。可用的测试：{ $known }
+node-fails = 测试“{ $test }”未通过：{ $why }。
+
+# The lesson check
+node-check-required = 这个步骤需要一个“{ $field }”文件
+node-check-no-file = 缺少 { $name }。请把它放在 lesson.json 所在的文件夹中
+node-check-hint = “{ $id }”不是这个步骤的测试
+node-check-starter = 初始代码已经能通过全部测试，学生无事可做
+node-check-not-found = 参考答案中没有要替换的文本
+node-check-survives = 这份错误答案通过了全部测试
+node-check-other-test = 这份错误答案先在另一项测试中失败了。{ $instead }
+
+# The workshop
+workshop-title = 你的代码
+workshop-run = 运行测试
+workshop-run-keys = 也可以按 Ctrl+S 或 ⌘S 运行测试
+workshop-attack = 攻击
+workshop-attack-about = 搜索能让你的代码出错的运行
+workshop-stop = 停止
+workshop-more = 更多
+workshop-save = 保存为文件
+workshop-open = 打开文件…
+workshop-reset = 重置为初始代码
+workshop-solution = 查看参考答案
+workshop-replaced = 你的代码已被替换。撤销（Ctrl+Z 或 ⌘Z）即可恢复。
+workshop-not-saved = 这个浏览器无法保存你的代码。离开之前，请把代码保存为文件。
+workshop-file-too-large = 这个文件太大了。代码不能超过 64 KB。
+workshop-no-file = 无法加载文件，请重试。
+workshop-viewing-solution = 这是一种可行的写法。你自己的代码不受影响。
+workshop-viewing-shared = 这是链接附带的代码。你自己的代码不受影响。
+workshop-back = 回到我的代码
+workshop-escape = 先按 Esc 再按 Tab，即可离开编辑器。
+workshop-results = 结果
+workshop-untested = 点“运行测试”，看看目前能通过哪些测试。
+workshop-testing = 正在测试……
+workshop-attacking = 正在攻击……
+workshop-passed-some = { $all } 项测试中通过了 { $passed } 项
+workshop-passed-all = { $all } 项测试全部通过
+workshop-survived = 你的代码扛住了攻击
+workshop-broken = 你的代码被攻破了
+workshop-stopped = 已中途停止
+workshop-outdated = 此后你又修改过代码。
+workshop-stuck = 你的代码失去响应，测试已取消。请检查有没有过大或嵌套过深的数据。
+workshop-no-worker = 无法运行测试。请检查网络连接后重试。
+workshop-waiting = 未运行
+workshop-running = 运行中
+workshop-passed = 已通过
+workshop-failed = 未通过
+workshop-watch = 观看这次运行
+workshop-go-to-line = 跳到第 { $line } 行
+workshop-handler = 处理函数
+workshop-memory = 内存
+workshop-disk = 磁盘
+workshop-api-id = 这台服务器的名字，比如 "n1"。
+workshop-api-servers = 所有服务器的名字，包括这一台。
+workshop-api-peers = 其他服务器的名字。
+workshop-try-attack = “攻击”也许能找到更短的运行。
+workshop-api-memory = 存放普通数据的对象，崩溃后会被清空。
+workshop-api-disk = 存放普通数据的对象，崩溃后数据仍在。各个字段分别保存，所以崩溃可能发生在修改两个字段之间。
+workshop-api-send = 向一台服务器发送消息。消息是带有 kind（比如 "Ping"）的对象，可能丢失、迟到或到达两次。
+workshop-api-reply = 回复客户端。在 request() 之外调用时，回复必须带上请求的 id。如果回复中有“ok: false”，客户端会继续重试。
+workshop-api-set-timer = 经过指定的毫秒数后，调用一次 timer(name)。如果传入范围，时长由实验平台选取。再次设置同一个计时器，它就会重新计时。
+workshop-api-cancel-timer = 如果计时器正在计时，就让它停止。
+workshop-api-start = 服务器启动时调用，每次崩溃后重启时也会调用。
+workshop-api-request = 客户端的请求到达时调用。每个客户端都用 op.id 给自己的请求依次编号为 1、2、3 等，并不断重发请求，直到成功。
+workshop-api-message = 服务器的消息到达时调用。
+workshop-api-timer = 计时器到期时调用。
+workshop-api-log = 在舞台下方的说明和事件列表中显示一行文字。

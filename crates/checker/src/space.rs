@@ -279,7 +279,8 @@ impl<P: Spec> Space<P> {
 /// The crashes within a step: after 0, 1, … of its effects, but not after all of them, because that's a crash after the
 /// step. `keep` is the number of unforced writes that survive.
 fn crashes_during<P: Spec>(state: &State<P>, step: &Step<P>) -> impl Iterator<Item = Action<P>> {
-    let points = state.world.crash_points(step, None).unwrap_or_default();
+    let can_crash = P::CLIENTS_CRASH || !step.node().is_client();
+    let points = can_crash.then(|| state.world.crash_points(step, None)).flatten().unwrap_or_default();
     let within = points.len().saturating_sub(1);
     points.into_iter().take(within).enumerate().flat_map(move |(after, unforced)| {
         (0..=unforced).map(move |keep| Action::CrashDuring { step: step.clone(), after, keep })

@@ -38,7 +38,7 @@ pub fn grade(Grade { folder, lesson, out, gradescope }: Grade) -> Result<Outcome
     let json = sources::bundle(&lesson.map_or_else(|| find_lesson(&hand_ins), Ok)?)?.json;
     let grade = |(file, hand_in): (String, Result<String, Text>)| GradedFile {
         file,
-        grade: hand_in.and_then(|hand_in| quorum_dispatch::grade(&json, &hand_in)),
+        grade: hand_in.and_then(|hand_in| crate::any_protocol::grade(&json, &hand_in)),
     };
     let lesson = &Lesson::parse(&json)?;
     let files: &[GradedFile] = &hand_ins.into_iter().map(grade).collect::<Vec<_>>();

@@ -161,7 +161,7 @@ fn problems(path: &Path, lesson_index: Option<&LessonIndex>) -> Result<Vec<Strin
         let misplaced = lesson_index.into_iter().flat_map(|index| index.curriculum.misplaced(&id, &index.requires));
         problems.extend(misplaced.map(|fault| say(&fault.in_text(&bundle.json).text())));
     }
-    problems.extend(quorum_dispatch::check_json(&bundle.json).iter().map(say));
+    problems.extend(crate::any_protocol::check_json(&bundle.json).iter().map(say));
     let in_texts = quorum_scene::check_texts(&bundle, &Glossary::parse(GLOSSARY)?);
     Ok(problems.iter().map(|problem| format!("lesson.json: {problem}")).chain(in_texts).collect())
 }

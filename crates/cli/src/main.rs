@@ -3,6 +3,7 @@
 //! Exit codes: 0 success; 1 a problem was found (a property is violated, a replay differs from its recording, a lesson's
 //! claim is false, a history isn't linearizable); 2 wrong usage or an unreadable file; 3 a search hit a limit.
 
+mod any_protocol;
 mod consistency;
 mod contents;
 mod explore;
@@ -10,6 +11,7 @@ mod grade;
 mod history_file;
 mod lesson;
 mod linearizable;
+mod node;
 mod predicates;
 mod protocols;
 mod record;
@@ -159,6 +161,9 @@ enum Command {
         #[arg(long)]
         json: bool,
     },
+    /// Test or attack a server that you wrote in JavaScript.
+    #[command(subcommand)]
+    Node(node::NodeCommand),
     /// Create, check, pack and grade lessons.
     Lesson {
         #[command(subcommand)]
@@ -230,6 +235,7 @@ fn main() -> ExitCode {
         Command::Words { file: None } => Ok(words::print()),
         Command::Words { file: Some(file) } => words::check(&file),
         Command::Predicates { protocol, json } => predicates::list(&protocol, json),
+        Command::Node(command) => node::run(&command),
         Command::Lesson { command: LessonCommand::Check { path } } => lesson::check(&path),
         Command::Lesson { command: LessonCommand::New { folder } } => lesson::new(&folder),
         Command::Lesson { command: LessonCommand::Pack { path, for_students } } => lesson::pack(&path, for_students),

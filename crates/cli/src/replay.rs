@@ -4,14 +4,14 @@ use std::path::Path;
 
 use anyhow::{Result, anyhow};
 use quorum_kernel::LabProtocol;
-use quorum_protocols::{IDS, Visitor, visit};
+use quorum_protocols::{IDS, Visitor};
 use quorum_scene::words::say;
 use quorum_sim::{
     Recording,
     link::{ADDRESS_SAFE, linked, pack, route, unpack},
 };
 
-use crate::{Outcome, report::Report, sources};
+use crate::{Outcome, any_protocol::visit, report::Report, sources};
 
 struct Replay(Recording);
 

@@ -61,6 +61,7 @@ pub fn bundle(path: &Path) -> Result<Bundle> {
         return Ok(Bundle::new(text(path)?));
     }
     let mut bundle = Bundle::new(text(&path.join("lesson.json"))?);
+    bundle.attach(|name| text(&path.join(name)).ok());
     for entry in std::fs::read_dir(path)? {
         let entry = entry?;
         if entry.path().extension().is_some_and(|extension| extension == "md") {

@@ -415,3 +415,20 @@ fn a_new_lesson_can_be_checked_packed_and_graded() {
         assert_eq!(results.parse::<Value>().expect("JSON")["score"], score);
     }
 }
+
+#[test]
+fn node_test_names_the_line_and_saves_a_run_that_replays() {
+    let folder = tempfile::tempdir().expect("a temporary folder");
+    let [file, out] = ["node.js", "run.json"].map(|name| folder.path().join(name).display().to_string());
+    std::fs::write(&file, "export default class {\n  request(client, op) { op.a.b; }\n}").expect("written");
+    let printed = output_of(&["node", "test", &file, "--contract", "register", "--out", &out], 1);
+    assert!(
+        printed.contains("FAILED   one-client") && printed.contains("node.js:2: n1 stopped at line 2"),
+        "{printed}"
+    );
+    assert!(output_of(&["why", &out], 0).contains("invoke c1 read"));
+    assert!(output_of(&["node", "test", &file, "--contract", "queue"], 2).contains("choose register, kv"));
+    assert!(output_of(&["node", "test", &file, "--contract", "kv", "--servers", "0"], 2).contains("servers"));
+    let solved = output_of(&["node", "test", "lessons/lab-lock/solution.js", "--lesson", "lessons/lab-lock"], 0);
+    assert!(solved.contains("passed   random-faults"), "{solved}");
+}

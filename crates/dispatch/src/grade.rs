@@ -21,11 +21,7 @@ impl Visitor for Grading<'_> {
 /// # Errors
 /// If either can't be read, or if the file is for another lesson.
 pub fn grade(lesson: &str, hand_in: &str) -> Result<Grade, Text> {
-    let broken = |fault: LessonFault| Text::new("problem-lesson").with("why", fault.text());
-    let (lesson, hand_in) = (Lesson::parse(lesson).map_err(broken)?, HandIn::parse(hand_in)?);
-    if hand_in.lesson != lesson.id {
-        return Err(Text::new("hand-in-other-lesson").with("lesson", hand_in.lesson));
-    }
+    let (lesson, hand_in) = HandIn::parse_for(lesson, hand_in)?;
     let graded = visit(&lesson.scenario.protocol, Grading(&lesson, &hand_in));
-    graded.unwrap_or_else(|| Err(unknown_protocol(&lesson))).map_err(broken)
+    graded.unwrap_or_else(|| Err(unknown_protocol(&lesson))).map_err(LessonFault::into_problem)
 }

@@ -36,7 +36,13 @@ impl Visitor for Sweep {
         let default = P::default_choice();
         // With one client, requests would never be concurrent.
         let clients = default.clients.max(2);
-        let sized = |servers| Choice { servers, clients, mutant: self.mutant.clone(), options: self.options.clone() };
+        let sized = |servers| Choice {
+            servers,
+            clients,
+            mutant: self.mutant.clone(),
+            options: self.options.clone(),
+            program: None,
+        };
         let choice = sized(self.servers.unwrap_or(default.servers));
         P::configure(&choice)?;
         // Unless a size is given, every other group of 16 seeds runs a cluster with three servers, the fewest that

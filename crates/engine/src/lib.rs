@@ -3,28 +3,37 @@
 //! It receives [`Command`]s and answers each with a [`WorkerMessage`]. `bin/` has one program per family, which the
 //! page loads when it's needed.
 
-use std::cell::RefCell;
-
 use js_sys::Uint8Array;
-use quorum_scene::{Answer, Command, Family, Lab, Problem, Text, WorkerMessage};
+use quorum_scene::{Command, Family, Lab, Problem, Text, WorkerMessage};
 use wasm_bindgen::{JsCast, closure::Closure};
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
 /// Handles commands for as long as the worker lives.
 pub fn serve<F: Family>() {
-    let lab = RefCell::new(Lab::of::<F>());
-    let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
-        send(&WorkerMessage::Answer(answer(&mut lab.borrow_mut(), &event)));
-    });
-    scope().set_onmessage(Some(on_message.into_js_value().unchecked_ref()));
-    send(&WorkerMessage::Ready);
+    serve_with::<F>("", |_| false);
 }
 
-fn answer(lab: &mut Lab, event: &MessageEvent) -> Answer {
-    let command: Option<Command> = event.data().as_string().and_then(|json| Command::from_json(&json));
-    // The page is another version, so it's told to reload.
-    let command = command.ok_or_else(|| Problem { text: Text::new("problem-engine") })?;
-    lab.handle(command)
+/// Like [`serve`], for an engine that brings its own English text and can do other jobs. `other_job` gets every message
+/// that isn't a command, and returns whether it has handled it.
+pub fn serve_with<F: Family>(words: &str, other_job: fn(&str) -> bool) {
+    let mut lab = Lab::of::<F>();
+    let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
+        let json = event.data().as_string().unwrap_or_default();
+        let answer = match Command::from_json(&json) {
+            Some(command) => lab.handle(command),
+            None if other_job(&json) => return,
+            // The page is another version, so it's told to reload.
+            None => Err(Problem { text: Text::new("problem-engine") }),
+        };
+        send(&WorkerMessage::Answer(answer));
+    });
+    scope().set_onmessage(Some(on_message.into_js_value().unchecked_ref()));
+    send(&WorkerMessage::Ready(words.to_owned()));
+}
+
+/// Sends the result of another job to the page.
+pub fn send_json(json: &str) {
+    let _ignored = scope().post_message(&json.into());
 }
 
 fn scope() -> DedicatedWorkerGlobalScope {

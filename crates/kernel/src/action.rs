@@ -322,6 +322,8 @@ pub enum Refusal {
     NotPaused(NodeId),
     /// Only clients receive requests.
     NotAClient(NodeId),
+    /// This protocol's clients can't crash.
+    ReliableClient(NodeId),
     /// No such message is in flight on this link.
     NotInFlight {
         /// The sender.
@@ -386,6 +388,7 @@ impl Refusal {
             Refusal::Paused(id) => node("refusal-paused", id),
             Refusal::NotPaused(id) => node("refusal-not-paused", id),
             Refusal::NotAClient(id) => node("refusal-not-a-client", id),
+            Refusal::ReliableClient(id) => node("refusal-reliable-client", id),
             Refusal::NotInFlight { from, to } => link("refusal-not-in-flight", from, to),
             Refusal::NotAtHead { from, to } => link("refusal-not-at-head", from, to),
             Refusal::Fifo { from, to } => link("refusal-fifo", from, to),

@@ -86,10 +86,10 @@ impl<P: Protocol> World<P> {
                 let ready = node.timers.iter().filter(|(_, left)| left.as_ref().is_none_or(Countdown::may_fire));
                 actions.extend(ready.map(|(timer, _)| Action::Step(Step::Fire { node: id, timer: timer.clone() })));
             }
-            if crash && !down {
+            if crash && !down && Self::check_can_crash(id).is_ok() {
                 actions.extend((0..=node.unforced_writes()).map(|keep| Action::Crash { node: id, keep }));
             }
-            if wipe {
+            if wipe && Self::check_can_crash(id).is_ok() {
                 actions.push(Action::Wipe(id));
             }
             if restart && down {
@@ -119,7 +119,8 @@ impl<P: Protocol> World<P> {
     /// Checks an action without running a handler. Only a crash within a step can still be refused later.
     pub(crate) fn check(&self, action: &Action<P>) -> Result<(), Refusal> {
         match action {
-            Action::Step(step) | Action::CrashDuring { step, .. } => self.check_step(step),
+            Action::Step(step) => self.check_step(step),
+            Action::CrashDuring { step, .. } => self.check_step(step).and(Self::check_can_crash(step.node())),
             Action::Drop { from, to, message } => {
                 let link = self.check_link(*from, *to)?;
                 link.find(message).map(|_| ()).ok_or(Refusal::NotInFlight { from: *from, to: *to })
@@ -135,9 +136,10 @@ impl<P: Protocol> World<P> {
             Action::Slip(node, slip) => self.check_slip(*node, *slip),
             Action::Crash { node, keep } => {
                 self.check_not_down(*node)?;
+                Self::check_can_crash(*node)?;
                 if *keep > self.node(*node).unforced_writes { Err(Refusal::BeyondEnd(*node)) } else { Ok(()) }
             }
-            Action::Wipe(node) => self.check_member(*node),
+            Action::Wipe(node) => self.check_member(*node).and(Self::check_can_crash(*node)),
             Action::Pause(node) => {
                 self.check_up(*node)?;
                 // Two pauses in the same tick would be one long pause, which could exceed the bound.
@@ -205,6 +207,10 @@ impl<P: Protocol> World<P> {
 
     fn check_member(&self, id: NodeId) -> Result<(), Refusal> {
         self.members().index(id).map(|_| ()).ok_or(Refusal::NoSuchNode(id))
+    }
+
+    fn check_can_crash(id: NodeId) -> Result<(), Refusal> {
+        if P::CLIENTS_CRASH || !id.is_client() { Ok(()) } else { Err(Refusal::ReliableClient(id)) }
     }
 
     fn check_up(&self, id: NodeId) -> Result<(), Refusal> {

@@ -1,6 +1,22 @@
 //! The kinds of a protocol's messages, and what they look like.
 
+use core::hash::{Hash, Hasher};
+
 use crate::inspect::Look;
+
+/// The number of a kind of message, see [`Protocol::kind`](crate::Protocol::kind).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Kind(pub u32);
+
+/// Small numbers are hashed as one byte, because the checksums in recordings depend on it.
+impl Hash for Kind {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        match u8::try_from(self.0) {
+            Ok(byte) => byte.hash(state),
+            Err(_) => self.0.hash(state),
+        }
+    }
+}
 
 /// The kinds of message that a message type has. Derive this: each variant is a kind.
 pub trait Kinds {

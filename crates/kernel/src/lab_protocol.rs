@@ -3,8 +3,8 @@
 use core::{fmt, ops::RangeInclusive};
 
 use crate::{
-    Arg, Kinds, Members, Monitor, NodeId, Options, Protocol, ProtocolCondition, SearchPlan, Setting, Spec, Text,
-    TraceEvent, World,
+    Arg, Kinds, Members, Monitor, NodeId, Options, Program, Protocol, ProtocolCondition, SearchPlan, Setting, Spec,
+    Text, TraceEvent, World,
     inspect::{
         self, Arrangement, Board, Chart, ChartInfo, Face, Field, LanesInfo, Look, Ring, Slot, Stroke, StrokeKind, Tally,
     },
@@ -22,6 +22,8 @@ pub struct Choice {
     pub mutant: Option<String>,
     /// The settings that differ from the protocol's defaults.
     pub options: Options,
+    /// What the servers run, if a learner wrote them.
+    pub program: Option<Program>,
 }
 
 /// Why a [`Choice`] isn't a valid cluster.
@@ -55,6 +57,8 @@ pub enum BadChoice {
         /// The IDs that exist.
         known: Vec<&'static str>,
     },
+    /// The protocol doesn't run programs.
+    Program,
     /// A setting is too low or too high.
     Range {
         /// The setting's ID.
@@ -74,6 +78,7 @@ impl BadChoice {
             BadChoice::Clients { min, max } => Text::new("choice-clients").with("min", *min).with("max", *max),
             BadChoice::Mutant { id, known } => unknown("choice-mutant", id, known),
             BadChoice::Setting { id, known } => unknown("choice-setting", id, known),
+            BadChoice::Program => Text::new("choice-program"),
             BadChoice::Range { id, min, max } => {
                 Text::new("choice-range").with("id", *id).with("min", *min).with("max", *max)
             }
@@ -132,6 +137,8 @@ pub trait LabProtocol: Spec + Inspect {
     /// The protocol's version. It has to change whenever the same seed and actions give a different run. Recordings
     /// store it.
     const VERSION: u32 = 1;
+    /// Whether its servers run a learner's [`Program`].
+    const RUNS_PROGRAMS: bool = false;
     /// Its buggy variants.
     const MUTANTS: &'static [Mutant<Self::Config>] = &[];
     /// How many servers people can choose.
@@ -162,7 +169,7 @@ pub trait LabProtocol: Spec + Inspect {
     fn default_choice() -> Choice {
         let Members { servers, clients } = Self::DEFAULT_SIZE;
         let servers = servers.clamp(*Self::SERVERS.start(), *Self::SERVERS.end());
-        Choice { servers, clients, mutant: None, options: Options::new() }
+        Choice { servers, clients, mutant: None, options: Options::new(), program: None }
     }
 
     /// The configuration of a correct cluster. The choice has already been checked, except for settings that don't fit
@@ -177,6 +184,9 @@ pub trait LabProtocol: Spec + Inspect {
         }
         if !clients.contains(&choice.clients) {
             return Err(BadChoice::Clients { min: *clients.start(), max: *clients.end() });
+        }
+        if choice.program.is_some() && !Self::RUNS_PROGRAMS {
+            return Err(BadChoice::Program);
         }
         Setting::check(Self::SETTINGS, &choice.options)?;
         let mut config = Self::correct(choice)?;
@@ -193,6 +203,11 @@ pub trait LabProtocol: Spec + Inspect {
     /// then let the servers' clocks drift that much, even within a fault model without `timing`.
     fn max_drift_ppm(_config: &Self::Config) -> u32 {
         0
+    }
+
+    /// For how long a sweep injects faults, in percent of the usual time. Shorter runs suit slow handlers.
+    fn sweep_percent(_config: &Self::Config) -> u64 {
+        100
     }
 
     /// Whether this configuration has reads that bypass replication. Sweeps then let clients reach a server that's cut
@@ -352,4 +367,9 @@ pub trait Inspect: Protocol {
 
     /// Sample requests that the page offers as buttons, written as people type them: `put x 1`.
     fn sample_requests() -> &'static [&'static str];
+
+    /// The sample requests for a cluster with this configuration.
+    fn sample_requests_in(_config: &Self::Config) -> &'static [&'static str] {
+        Self::sample_requests()
+    }
 }

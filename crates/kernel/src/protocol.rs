@@ -4,7 +4,7 @@ use core::{fmt::Debug, hash::Hash, ops::RangeInclusive};
 
 use serde::Serialize;
 
-use crate::{Effects, Kinds, LabelText, NodeId};
+use crate::{Effects, Kind, Kinds, LabelText, NodeId};
 
 /// The traits that states, messages and similar types need. Worlds are compared, sorted and hashed by searches, which
 /// also share them between threads. The page shows values as they're serialized.
@@ -36,12 +36,25 @@ pub trait Protocol: Copy + Eq + Ord + Hash + Debug + Send + Sync + 'static {
     /// What a node reports to observers, such as properties and transcripts. Nodes never see notes.
     type Note: Value;
 
-    /// The names of the message kinds, as in the paper. [`Protocol::kind`] is an index into this list.
+    /// The names of the message kinds, as in the paper.
     const KINDS: &'static [&'static str] = <Self::Message as Kinds>::KINDS;
 
-    /// The kind of a message, as an index into [`Protocol::KINDS`].
-    fn kind(message: &Self::Message) -> usize {
-        message.kind()
+    /// Whether clients can crash. Those that the lab provides for a learner's servers can't.
+    const CLIENTS_CRASH: bool = true;
+
+    /// The kind of a message: its index in [`Protocol::KINDS`], unless the kinds are only known at run time.
+    fn kind(message: &Self::Message) -> Kind {
+        Kind(message.kind() as u32)
+    }
+
+    /// The name of a kind.
+    fn kind_name(kind: Kind) -> String {
+        Self::KINDS[kind.0 as usize].to_owned()
+    }
+
+    /// The kind with this name, if there is one.
+    fn kind_named(name: &str) -> Option<Kind> {
+        (0..).zip(Self::KINDS).find(|(_, other)| **other == name).map(|(index, _)| Kind(index))
     }
 
     /// The cluster's servers and clients.

@@ -29,6 +29,18 @@ impl<T> CompactSort<T> for [T] {
     }
 }
 
+/// Collects into a `BTreeMap` or a `BTreeSet`. `collect` would sort the items first, with the standard library's sort.
+pub trait CompactCollect: Iterator + Sized {
+    /// Inserts the items one by one.
+    fn compact_collect<C: Default + Extend<Self::Item>>(self) -> C {
+        let mut collection = C::default();
+        collection.extend(self);
+        collection
+    }
+}
+
+impl<I: Iterator> CompactCollect for I {}
+
 /// Returns the swaps that sort a slice. `compare` takes positions in the unsorted slice.
 fn swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<(usize, usize)> {
     let mut sources: Vec<usize> = (0..length).collect();

@@ -114,6 +114,11 @@ pub enum Task<P: LabProtocol> {
         /// The search that the step runs.
         search: StepSearch,
     },
+    /// See [`StepTask::Write`]. `quorum-node` runs its tests.
+    Write {
+        /// The IDs of the tests that have a hint.
+        test_hints: Vec<String>,
+    },
     /// See [`StepTask::Quiz`].
     Quiz {
         /// The IDs of the answers, in the order shown.
@@ -145,7 +150,7 @@ impl<P: LabProtocol> Task<P> {
             Task::Predict { moves, .. } | Task::Reach { solution: moves, .. } | Task::Break { solution: moves, .. } => {
                 moves.clone()
             }
-            Task::Quiz { .. } | Task::Hunt { .. } => Vec::new(),
+            Task::Quiz { .. } | Task::Hunt { .. } | Task::Write { .. } => Vec::new(),
         }
     }
 }
@@ -292,6 +297,7 @@ fn bind_task<P: LabProtocol>(place: &str, ask: &StepTask) -> Result<Task<P>, Les
             par: *par,
             search: search.clone(),
         },
+        StepTask::Write { test_hints, .. } => Task::Write { test_hints: test_hints.clone().unwrap_or_default() },
         StepTask::Quiz { answers, right } => Task::Quiz { answers: answers.clone(), right: right.clone() },
     })
 }

@@ -40,6 +40,19 @@ impl Bundle {
         }
     }
 
+    /// Puts the JavaScript files that the lesson uses into its JSON, unless it already has some. They go at its end, so
+    /// that errors still name the right lines. The lesson check reports those that `read` doesn't find.
+    pub fn attach(&mut self, read: impl Fn(&str) -> Option<String>) {
+        let Some(lesson) = Lesson::parse(&self.json).ok().filter(|lesson| lesson.files.is_empty()) else { return };
+        let mut files = serde_json::Map::new();
+        for (name, code) in lesson.file_names().filter_map(|name| Some((name, read(name)?))) {
+            files.insert(name.to_owned(), code.lines().collect());
+        }
+        if let Some(start) = self.json.trim_end().strip_suffix('}').filter(|_| !files.is_empty()) {
+            self.json = format!("{start},\"files\":{}}}", Value::Object(files));
+        }
+    }
+
     /// The whole lesson as one JSON file.
     pub fn single_file(&self) -> String {
         edit(&self.json, |lesson| {
@@ -54,13 +67,22 @@ impl Bundle {
 pub fn student_copy(json: &str) -> String {
     edit(json, |lesson| {
         lesson["student-copy"] = true.into();
+        let mut starters = Vec::new();
         for step in lesson["steps"].as_array_mut().into_iter().flatten() {
+            if let Some(Value::Object(task)) = step.get_mut("write") {
+                task.remove("solution");
+                task.remove("wrong");
+                starters.extend(task.get("starter").cloned());
+            }
             for kind in ["reach", "break"] {
                 if let Some(Value::Object(task)) = step.get_mut(kind) {
                     task.insert("solution".to_owned(), json!([]));
                     task.remove("search");
                 }
             }
+        }
+        if let Some(Value::Object(files)) = lesson.get_mut("files") {
+            files.retain(|name, _| starters.iter().any(|starter| starter == name));
         }
     })
 }

@@ -188,7 +188,7 @@ impl<P: LabProtocol> StepCheck<'_, P> {
                 self.check_break(trail, history)
             }
             Task::Hunt { property, search } => self.check_search(*property, search, history),
-            Task::Quiz { .. } => Ok(()),
+            Task::Quiz { .. } | Task::Write { .. } => Ok(()),
         }
     }
 

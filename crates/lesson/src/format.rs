@@ -2,12 +2,13 @@
 
 mod comparison;
 mod locate;
+mod object;
 mod shape;
 mod step;
 
 use std::{collections::BTreeMap, fmt};
 
-use quorum_kernel::{Members, Text};
+use quorum_kernel::{Members, Program, Text};
 use quorum_sim::{Scenario, json_words};
 use serde::Deserialize;
 use serde_json::Value;
@@ -17,7 +18,9 @@ use crate::prose::ExpectedSection;
 pub use comparison::Comparison;
 pub use shape::is_id;
 pub(crate) use shape::{MOVES_MAX, STEPS_MAX, check_id, quoted};
-pub use step::{Cluster, Frame, Hint, Mode, Move, Note, Outcome, Spend, Statement, Step, StepSearch, StepTask};
+pub use step::{
+    Cluster, Frame, Hint, Mode, Move, Note, Outcome, Spend, Statement, Step, StepSearch, StepTask, WrongSolution,
+};
 
 /// The version of the format that this code reads.
 pub const FORMAT: u32 = 1;
@@ -55,6 +58,9 @@ pub struct Lesson {
     /// For a lesson in a single file: the lines of its Markdown text, by language. `{"en": ["# Title", "…"]}`.
     #[serde(default)]
     pub text: BTreeMap<String, Vec<String>>,
+    /// For a lesson in a single file: the lines of its JavaScript files, by name. `{"starter.js": ["…"]}`.
+    #[serde(default)]
+    pub files: BTreeMap<String, Vec<String>>,
     /// Whether this is a copy for students, from which the solutions were removed.
     #[serde(default)]
     pub student_copy: bool,
@@ -71,13 +77,19 @@ pub struct LessonFault {
 }
 
 impl LessonFault {
-    pub(crate) fn new(place: impl Into<String>, problem: Text) -> Self {
+    /// Creates a fault, and shortens long data in its text.
+    pub fn new(place: impl Into<String>, problem: Text) -> Self {
         Self { place: place.into(), problem: problem.shortened() }
     }
 
     /// The place and the problem in one sentence.
     pub fn text(&self) -> Text {
         Text::new("lesson-fault").with("place", self.place.as_str()).with("problem", self.problem.clone())
+    }
+
+    /// Says that the lesson can't be used, and why.
+    pub fn into_problem(self) -> Text {
+        Text::new("problem-lesson").with("why", self.text())
     }
 
     /// Adds the line number to the place: `line 12, steps[2].predict.until`. `json` is the text of the lesson.
@@ -127,7 +139,7 @@ impl Lesson {
     }
 
     /// A step's place in the file: `steps[2].predict`.
-    pub(crate) fn place_of(&self, index: usize) -> String {
+    pub fn place_of(&self, index: usize) -> String {
         format!("steps[{index}].{}", self.steps[index].kind())
     }
 
@@ -137,9 +149,27 @@ impl Lesson {
     }
 
     /// The scenario of the run that a step uses.
-    pub(crate) fn scenario_of(&self, index: usize) -> Scenario {
+    pub fn scenario_of(&self, index: usize) -> Scenario {
         let cluster = self.start_of(index).and_then(|frame| frame.cluster.as_ref());
-        cluster.map_or_else(|| self.scenario.clone(), |cluster| cluster.of(&self.scenario))
+        let mut scenario = cluster.map_or_else(|| self.scenario.clone(), |cluster| cluster.of(&self.scenario));
+        if let StepTask::Write { contract, .. } = self.steps[index].ask {
+            scenario.program = Some(Program { contract, code: "".into() });
+        }
+        scenario
+    }
+
+    /// Whether its servers run the learner's code.
+    pub fn runs_programs(&self) -> bool {
+        self.scenario.protocol == Program::PROTOCOL
+    }
+
+    /// The names of the JavaScript files that the steps use.
+    pub fn file_names(&self) -> impl Iterator<Item = &str> {
+        let names = self.steps.iter().flat_map(|step| match &step.ask {
+            StepTask::Write { starter, solution, .. } => [starter.as_deref(), solution.as_deref()],
+            _ => [None; 2],
+        });
+        names.flatten()
     }
 
     /// Whether students get their own seeds for some steps.

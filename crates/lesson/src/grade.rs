@@ -11,6 +11,9 @@ use crate::{
     hand_in::{HandIn, StepWork},
 };
 
+/// How long the grader waits for one student's code, in milliseconds.
+pub const GRADING_MS_MAX: u32 = 120_000;
+
 /// One student's results.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Grade {

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::{
     attempt::Attempt,
-    format::{is_id, unreadable},
+    format::{Lesson, LessonFault, is_id, unreadable},
 };
 
 const FORMAT: u32 = 1;
@@ -51,6 +51,9 @@ pub struct StepWork {
     /// affects its own step.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub run: Option<Value>,
+    /// The latest code that passed the step's tests, or else the latest that was tested.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub code: Option<String>,
     /// The [`task_digest`] when the run was made. It tells the student's page that the task has changed since.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub task: Option<u32>,
@@ -88,6 +91,18 @@ impl HandIn {
         Ok(Self { name: clean_name(&hand_in.name), ..hand_in })
     }
 
+    /// Reads a `lesson.json`, and a hand-in for that lesson.
+    ///
+    /// # Errors
+    /// If either can't be read, or if the hand-in is for another lesson.
+    pub fn parse_for(lesson: &str, json: &str) -> Result<(Lesson, Self), Text> {
+        let (lesson, hand_in) = (Lesson::parse(lesson).map_err(LessonFault::into_problem)?, Self::parse(json)?);
+        if hand_in.lesson != lesson.id {
+            return Err(Text::new("hand-in-other-lesson").with("lesson", hand_in.lesson));
+        }
+        Ok((lesson, hand_in))
+    }
+
     /// Whether a file is meant as a hand-in, even if it's damaged.
     pub fn is_in(text: &str) -> bool {
         text.contains("\"hand-in\":") || Self::link_in(text).is_some()
@@ -116,6 +131,7 @@ impl HandIn {
         if new.done || !work.done {
             work.hint |= new.hint;
             work.run = new.run.or(work.run.take());
+            work.code = new.code.or(work.code.take());
             work.done = new.done;
         }
     }

@@ -30,10 +30,10 @@ pub use check::check;
 pub use curriculum::{Curriculum, INDEX_BYTES_MAX, Requires, Unit};
 pub use format::{
     BYTES_MAX, Cluster, Comparison, FORMAT, Frame, Hint, Lesson, LessonFault, Mode, Move, Note, Outcome, Spend,
-    Statement, Step, StepSearch, StepTask, is_id,
+    Statement, Step, StepSearch, StepTask, WrongSolution, is_id,
 };
 pub use glossary::{GLOSSARY_BYTES_MAX, Glossary, Source, Term};
-pub use grade::{Grade, StepGrade, grade};
+pub use grade::{GRADING_MS_MAX, Grade, StepGrade, grade};
 pub use hand_in::{HAND_IN_BYTES_MAX, HandIn, NAME_MAX, StepWork, clean_name, task_digest};
 pub use pattern::{Anchor, Pattern};
 pub use play::{BreakProgress, Player, ShownNote, StepProgress, StepSearchResult};

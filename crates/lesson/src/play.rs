@@ -74,6 +74,8 @@ pub struct StepProgress {
     pub best: Option<u32>,
     /// The result of the step's search.
     pub search_result: Option<StepSearchResult>,
+    /// The ID of the first test that the learner's code fails.
+    pub failed_test: Option<String>,
 }
 
 /// A note that's visible on the stage.
@@ -221,6 +223,16 @@ impl<P: LabProtocol> Player<P> {
         mark.search_result = Some(search_result);
     }
 
+    /// Stores the result of a `write` step's tests: the ID of the first one that failed, or `None` if all passed.
+    pub fn tests_ended(&mut self, step: &str, failed: Option<String>) {
+        let is_tested = |other: &BoundStep<P>| other.id == step && matches!(other.task, Task::Write { .. });
+        let Some(place) = self.lesson.steps.iter().position(is_tested) else { return };
+        let mark = &mut self.marks[place];
+        mark.settled = failed.is_none();
+        mark.done |= mark.settled;
+        mark.failed_test = failed;
+    }
+
     fn task(&self) -> &Task<P> {
         &self.lesson.steps[self.step].task
     }
@@ -263,9 +275,9 @@ impl<P: LabProtocol> Player<P> {
         Ok(())
     }
 
-    /// Resets the progress of a task that depends on the run. Answers to a quiz and the results of a search stay.
+    /// Resets the progress of a task that depends on the run. Answers to a quiz and the results of searches and tests stay.
     fn forget_run(&mut self) {
-        let depends_on_run = !matches!(self.task(), Task::Quiz { .. } | Task::Hunt { .. });
+        let depends_on_run = !matches!(self.task(), Task::Quiz { .. } | Task::Hunt { .. } | Task::Write { .. });
         let mark = &mut self.marks[self.step];
         if depends_on_run {
             let StepProgress { done, right, best, search_result, .. } = *mark;
@@ -424,7 +436,7 @@ impl<P: LabProtocol> Player<P> {
                     mark.best = Some(mark.best.map_or(actions, |best| best.min(actions)));
                 }
             }
-            Task::Predict { .. } | Task::Quiz { .. } | Task::Break { .. } | Task::Hunt { .. } => {}
+            Task::Predict { .. } | Task::Quiz { .. } | Task::Break { .. } | Task::Hunt { .. } | Task::Write { .. } => {}
         }
         mark.done |= mark.settled;
         self.marks[self.step] = mark;
@@ -439,10 +451,12 @@ impl<P: LabProtocol> Player<P> {
         if step.allows(action) { Ok(()) } else { Err(step.controls.as_deref().unwrap_or_default()) }
     }
 
-    /// The IDs of the hints whose condition has been true since the step was opened.
+    /// The IDs of the hints whose condition has been true since the step was opened, or whose test has just failed.
     pub fn hints(&self) -> impl Iterator<Item = &str> {
         let hints = self.lesson.steps[self.step].hints.iter().enumerate();
-        hints.filter(|(place, _)| self.trail.has_met(*place)).map(|(_, (id, _))| id.as_str())
+        let has_hint = |id: &&String| matches!(self.task(), Task::Write { test_hints } if test_hints.contains(id));
+        let failed = self.marks[self.step].failed_test.iter().filter(has_hint);
+        hints.filter(|(place, _)| self.trail.has_met(*place)).map(|(_, (id, _))| id).chain(failed).map(String::as_str)
     }
 
     /// The notes to show at the cursor: those of the latest event, up to the cursor, that triggered any.
@@ -490,7 +504,7 @@ impl<P: LabProtocol> Player<P> {
             Task::Watch { until } | Task::Reach { until, .. } | Task::Do { until: Some(until), .. } => {
                 until.progress(history.run().world(), history.run().monitor())
             }
-            Task::Predict { .. } | Task::Quiz { .. } | Task::Break { .. } | Task::Hunt { .. } | Task::Do { .. } => None,
+            _ => None,
         }
     }
 
@@ -500,9 +514,7 @@ impl<P: LabProtocol> Player<P> {
             Task::Watch { until } | Task::Reach { until, .. } | Task::Do { until: Some(until), .. } => {
                 so(until, history)
             }
-            Task::Predict { .. } | Task::Quiz { .. } | Task::Break { .. } | Task::Hunt { .. } | Task::Do { .. } => {
-                false
-            }
+            _ => false,
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use std::borrow::Cow;
 
-use quorum_kernel::{Condition, Fault, LabProtocol, Mode};
+use quorum_kernel::{Condition, Fault, LabProtocol, Mode, Program};
 use quorum_protocols::{IDS, Visitor, visit};
 use quorum_sim::VERBS;
 use schemars::{JsonSchema, Schema, SchemaGenerator, generate::SchemaSettings, json_schema};
@@ -55,18 +55,20 @@ pub fn schema() -> Value {
         schema.pointer_mut(&place).unwrap_or_else(|| panic!("the schema has no {place}"))[key] = value;
     };
     // Allowed values and examples for fields whose type is only a string or a map.
-    set("Scenario/properties/protocol", "enum", json!(IDS));
+    set("Scenario/properties/protocol", "enum", json!([IDS, &[Program::PROTOCOL]].concat()));
     for place in ["Scenario/properties/mutant", "Cluster/properties/mutant"] {
         set(place, "examples", json!(ids(|known| known.mutants)));
     }
     for kind in ["Break", "Hunt"] {
         set(&format!("{kind}/properties/property"), "examples", json!(ids(|known| known.properties)));
     }
-    set("Searched/properties/budget", "properties", faults());
-    set("Searched/properties/budget", "additionalProperties", json!(false));
+    for place in ["Searched/properties/budget", "Write/properties/budget"] {
+        set(place, "properties", faults());
+        set(place, "additionalProperties", json!(false));
+    }
     set("Break/properties/budget", "properties", budget(Definitions(definitions).follow(&spends)));
     set("Break/properties/budget", "additionalProperties", json!(false));
-    for kind in ["Watch", "Do", "Predict", "Reach", "Break", "Hunt", "Quiz"] {
+    for kind in ["Watch", "Do", "Predict", "Reach", "Break", "Hunt", "Write", "Quiz"] {
         set(&format!("{kind}/properties/controls/items"), "enum", json!(VERBS));
     }
     schema

@@ -15,7 +15,7 @@ pub const RING: &str = "ring";
 pub fn has_operations<P: LabProtocol>(world: &World<P>) -> bool {
     let client = NodeId::client(1);
     let means = |request: &&str| request.parse().is_ok_and(|request| P::meaning(client, &request, None).is_some());
-    world.members().clients > 0 && P::sample_requests().iter().any(means)
+    world.members().clients > 0 && P::sample_requests_in(world.config()).iter().any(means)
 }
 
 /// The general views, and those that the protocol declares.

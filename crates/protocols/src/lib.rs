@@ -14,7 +14,7 @@ pub mod machine;
 mod node;
 pub mod paxos;
 pub mod primary_backup;
-mod property;
+pub mod property;
 pub mod quorum_store;
 pub mod raft;
 pub mod redis;

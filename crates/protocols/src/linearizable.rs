@@ -7,11 +7,12 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
+    iter,
     sync::Arc,
 };
 
 use quorum_kernel::{
-    Arg, LabProtocol, NodeId, Shared, Text, TraceEvent,
+    Arg, CompactCollect, LabProtocol, NodeId, Shared, Text, TraceEvent,
     operation::{KeyValueAnswer, KeyValueCall, KeyValueVerb, Meaning},
     text,
 };
@@ -57,7 +58,7 @@ impl<R> Serialize for SingleCopy<R> {
 }
 
 /// Updates a linearizability property with the events of one action. `copy` picks its part of the ghost state.
-pub(crate) fn fold<P: LabProtocol, F: Clone>(
+pub fn fold<P: LabProtocol, F: Clone>(
     ghost: &mut Shared<Ghost<F>>,
     happened: &[TraceEvent<P>],
     copy: fn(&mut F) -> &mut SingleCopy<P::Request>,
@@ -92,7 +93,7 @@ impl<R: Clone> SingleCopy<R> {
                 let started = self.requests.iter().filter_map(|(other, requests)| {
                     Some((*other, key_value(P::meaning(*other, requests.front()?, None))?.0))
                 });
-                let started = started.collect();
+                let started = started.compact_collect();
                 self.requests.extend((!requests.is_empty()).then_some((*client, requests)));
                 match meaning? {
                     (call, Some(answer)) => return self.answer(*client, call, &answer, started),
@@ -116,7 +117,7 @@ impl<R: Clone> SingleCopy<R> {
     }
 
     fn states(&mut self, key: &Arc<str>) -> &mut BTreeSet<KeyState> {
-        self.keys.entry(key.clone()).or_insert_with(|| BTreeSet::from([KeyState::default()]))
+        self.keys.entry(key.clone()).or_insert_with(|| iter::once(KeyState::default()).compact_collect())
     }
 
     /// A client will never learn the result of its call. So a write can take effect at any later time, or never.

@@ -1,6 +1,6 @@
 //! The registry of protocols. To add a protocol, add it to the list at the end of this file.
 
-use quorum_kernel::LabProtocol;
+use quorum_kernel::{LabProtocol, Program};
 
 /// Code that is generic over the protocol, and runs with one that's only known by its ID at run time.
 pub trait Visitor {
@@ -63,10 +63,11 @@ macro_rules! register {
         /// The IDs of all families.
         pub const FAMILIES: &[&str] = &[$($name),*];
 
-        /// Returns the ID of the family that contains this protocol, or `None` if there's no such protocol.
+        /// Returns the ID of the family that contains this protocol, or `None` if there's no such protocol. The
+        /// protocol that runs learners' programs is in `quorum-node`, so it's in none of the lists above.
         pub fn family_of(id: &str) -> Option<&'static str> {
             $($(if id == <$protocol>::ID { return Some($name); })+)*
-            None
+            (id == Program::PROTOCOL).then_some(Program::PROTOCOL)
         }
 
         /// Runs the visitor with the protocol that has this ID. Returns `None` if there's no such protocol.

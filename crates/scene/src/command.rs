@@ -60,6 +60,15 @@ pub enum Command {
         #[serde(rename = "hunted")]
         search_result: StepSearchResult,
     },
+    /// Repeats the run with a learner's new code, and goes to the first difference.
+    SetCode(String),
+    /// Stores the result of a `write` step's tests.
+    TestsEnded {
+        /// The step's ID.
+        step: String,
+        /// The ID of the first test that failed, or `None` if all passed.
+        failed: Option<String>,
+    },
     /// Asks for a recording of the current branch. The answer is [`Reply::Recording`].
     Save,
     /// Turns manual mode on or off. In manual mode, a scene lists all possible actions ([`Scene::actions`]), and

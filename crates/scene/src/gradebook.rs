@@ -39,7 +39,7 @@ pub fn most_common_lesson<'a>(hand_ins: impl Iterator<Item = &'a String>) -> Opt
 impl Gradebook<'_> {
     /// The highest possible number of points.
     pub fn points(&self) -> usize {
-        self.lesson.steps.iter().filter(|step| step.is_replayed()).count()
+        self.lesson.steps.iter().filter(|step| step.is_graded()).count()
     }
 
     /// The title of each column.
@@ -93,7 +93,7 @@ impl Gradebook<'_> {
             json!({
                 "name": title(step),
                 "score": u8::from(*grade == StepGrade::Solved),
-                "max_score": u8::from(step.is_replayed()),
+                "max_score": u8::from(step.is_graded()),
                 "status": if grade.is_passed() { "passed" } else { "failed" },
                 "output": reason(grade).unwrap_or_else(|| result(grade)),
             })
@@ -111,7 +111,7 @@ impl Gradebook<'_> {
 }
 
 fn title(step: &Step) -> String {
-    let text = if step.is_replayed() { Text::new("grades-replayed") } else { Text::new("grades-self-reported") };
+    let text = if step.is_graded() { Text::new("grades-replayed") } else { Text::new("grades-self-reported") };
     say(&text.with("step", step.id()))
 }
 

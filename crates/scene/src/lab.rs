@@ -2,7 +2,7 @@
 
 use quorum_kernel::{Arg, LabProtocol, Text};
 use quorum_lesson::{BoundLesson, Lesson, LessonFault, SavedProgress};
-use quorum_protocols::{Family, IDS, Visitor};
+use quorum_protocols::{Family, IDS, Visitor, family_of};
 use quorum_sim::{BadRecording, Recording, Scenario};
 
 use crate::{
@@ -47,7 +47,7 @@ impl Lab {
             Command::OpenLesson(source) => {
                 let parsed = ParsedLesson::of(source)?;
                 let id = parsed.lesson.scenario.protocol.clone();
-                if !IDS.contains(&id.as_str()) {
+                if family_of(&id).is_none() {
                     return Err(unknown_protocol(&parsed));
                 }
                 self.open_run = Some(self.open_source(&id, RunSource::Lesson(parsed))?);
@@ -115,6 +115,11 @@ impl Problem {
 /// recording.
 pub fn recorded_lesson(json: &str) -> Option<String> {
     Recording::parse(json).ok()?.lesson
+}
+
+/// The learner's code in a recording, if it has any.
+pub fn recorded_code(json: &str) -> Option<String> {
+    Some(Recording::parse(json).ok()?.scenario.program?.code.to_string()).filter(|code| !code.is_empty())
 }
 
 /// What to open a run from.

@@ -141,15 +141,18 @@ impl<P: LabProtocol> OpenRun<P> {
 
     /// Opens a new run if the step needs one. A step with a `start` always uses its own scenario, even if the learner
     /// has changed the seed. Any other step keeps the learner's run unless the cluster differs, and a quiz keeps it
-    /// even then.
+    /// even then. Restarting a step keeps the learner's code.
     fn prepare_run(&mut self, step: usize) -> Result<(), Problem> {
         let Some(player) = &self.player else { return Ok(()) };
-        let steps = &player.lesson().steps;
+        let (steps, is_open) = (&player.lesson().steps, step == player.step());
         let step = &steps[step.min(steps.len() - 1)];
         let mut own = step.scenario.clone();
         let run = &**self.history.run().scenario();
         if step.start.is_none() {
             own.seed = run.seed;
+        }
+        if let (Some(own), Some(open), true) = (&mut own.program, &run.program, is_open) {
+            own.code = open.code.clone();
         }
         let keeps = step.start.is_none() && matches!(step.task, Task::Quiz { .. });
         if keeps || own == *run { Ok(()) } else { self.replace(own) }
@@ -432,6 +435,20 @@ impl<P: LabProtocol> AnyOpenRun for OpenRun<P> {
             Command::SearchEnded { step, search_result } => {
                 if let Some(player) = &mut self.player {
                     player.search_ended(&step, search_result);
+                }
+                Ok(())
+            }
+            // The condition is a constant, so other engines don't contain this code.
+            Command::SetCode(code) => {
+                if P::RUNS_PROGRAMS {
+                    self.set_code(&code)
+                } else {
+                    Ok(())
+                }
+            }
+            Command::TestsEnded { step, failed } => {
+                if let Some(player) = &mut self.player {
+                    player.tests_ended(&step, failed);
                 }
                 Ok(())
             }

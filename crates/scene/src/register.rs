@@ -46,6 +46,7 @@ impl ProtocolView {
             clients: self.choice.clients,
             mutant: self.choice.mutant.clone(),
             options: self.choice.options.clone(),
+            program: None,
             seed,
             network: quorum_sim::Network::default(),
             clocks: BTreeMap::new(),

@@ -68,7 +68,10 @@ pub(crate) fn scene<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Scene {
         actions,
         actions_hidden,
         meters: meters(history, call),
-        sample_requests: P::sample_requests().iter().map(|request| (*request).to_owned()).collect(),
+        sample_requests: P::sample_requests_in(run.world().config())
+            .iter()
+            .map(|request| (*request).to_owned())
+            .collect(),
         views,
         view,
         lesson: open_run.player.as_ref().map(|player| lesson::lesson(player, history)),
@@ -160,7 +163,7 @@ fn call_cost<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Option<CallCost> {
 
 fn cost<P: LabProtocol>(price: Price<P>) -> CallCost {
     let Price { call, messages, bytes, hops, forced_writes } = price;
-    let kind = |(kind, count): (usize, u32)| (P::KINDS[kind].to_owned(), count);
+    let kind = |(kind, count)| (P::kind_name(kind), count);
     CallCost {
         client: call.client,
         request: call.request.to_string(),

@@ -11,8 +11,8 @@ use crate::{Answer, Command};
 /// What an engine in a worker sends: first that it's ready, then one answer per command.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum WorkerMessage {
-    /// The engine is ready for commands.
-    Ready,
+    /// The engine is ready for commands. Contains its English text in Fluent syntax, if the page doesn't have it.
+    Ready(String),
     /// The answer to a command.
     Answer(Answer),
 }

@@ -45,7 +45,16 @@ impl Default for Translator {
 pub fn english() -> Vec<&'static str> {
     let page = include_str!("../words/en.ftl");
     let own = [page, include_str!("../words/units.en.ftl"), include_str!("../words/engine.en.ftl")];
-    own.into_iter().chain(quorum_protocols::words("en")).collect()
+    let for_programs = cfg!(not(target_arch = "wasm32")).then_some(FOR_PROGRAMS);
+    own.into_iter().chain(quorum_protocols::words("en")).chain(for_programs).collect()
+}
+
+/// The English text about nodes that learners write. The page gets it from their engine, see [`extend`].
+pub const FOR_PROGRAMS: &str = include_str!("../words/node.en.ftl");
+
+/// Adds English text that came with an engine.
+pub fn extend(source: &str) {
+    TRANSLATOR.with_borrow_mut(|translator| translator.english.add_unchecked(source));
 }
 
 /// Sets the language for this thread. `None` is English.

@@ -52,6 +52,7 @@ fn every_sentence_that_code_names_is_in_the_catalogue() {
         ("lesson", &["Text::new("]),
         ("checker", &["Text::new("]),
         ("pages", &["t!("]),
+        ("node", &["Text::new(", "text!("]),
         ("hunter", &["Text::new("]),
         ("sim", &["Text::new(", "at("]),
         ("kernel", &["Text::new(", "node(", "link("]),
@@ -153,4 +154,14 @@ fn no_message_gets_an_argument_that_it_does_not_use() {
     }
     assert!(checked > 200, "the sources are read: {checked} arguments");
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn the_workshop_and_its_texts_match() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../www/workshop");
+    let read = |name: &str| fs::read_to_string(folder.join(format!("workshop{name}.js"))).expect("it can be read");
+    let used =
+        named(&["", "-editor", "-judge", "-results"].map(read).concat().replace("\"workshop-", " @\"workshop-"), "@");
+    let ids = entries(quorum_scene::words::FOR_PROGRAMS).0.into_iter().map(|entry| entry.id);
+    assert_eq!(used, ids.filter(|id| id.starts_with("workshop-")).collect());
 }

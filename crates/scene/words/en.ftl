@@ -905,3 +905,11 @@ boot-failed = Quorum Lab couldn’t be loaded. Check your connection and reload 
 boot-no-wasm = Quorum Lab needs WebAssembly, which this browser doesn’t support or has turned off. Use a current version of Firefox, Chrome, Edge or Safari.
 boot-loading = Loading Quorum Lab…
 boot-reload = Reload
+
+## Code that learners write. The rest is in node.en.ftl.
+code = Code
+task-restart-run = Restart the run
+lesson-no-workshop = The editor couldn’t be loaded. Check your connection and reload the page.
+review-title = This run contains code
+review-about = Someone wrote the code below. If you run it, it can’t reach the network or your data.
+review-run = Run this code

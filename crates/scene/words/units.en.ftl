@@ -22,3 +22,5 @@ unit-placing-data = Consistent hashing: placing data
 unit-placing-data-about = How to spread keys over servers, and move only a few when a server joins or leaves.
 unit-compared = Raft, Paxos and Zab compared
 unit-compared-about = What each protocol costs, and what happens when a server crashes.
+unit-labs = Labs: write your own servers
+unit-labs-about = How to write a protocol in JavaScript, while the lab tries to break it.

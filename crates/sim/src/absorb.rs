@@ -79,7 +79,6 @@ impl<P: LabProtocol> Run<P> {
         let link_index = self.link_index(from, to);
         let kind = P::kind(message);
         let ordinal = self.in_transit.next_ordinal(link_index, kind);
-        let kind = u8::try_from(kind).expect("a protocol has few kinds of message");
         self.launch(link_index, FlightName { from, to, kind, ordinal, copy: 0 }, message.clone());
     }
 
@@ -89,7 +88,8 @@ impl<P: LabProtocol> Run<P> {
         let link = self.prepared.links[link_index];
         let (seed, now) = (self.prepared.scenario.seed, self.now);
         let settled = self.prepared.scenario.network.settles_at_us.is_some_and(|at| now >= at);
-        let owner = (link_index as u64) << 16 | u64::from(name.kind) << 8 | u64::from(name.copy);
+        let kind = u64::from(name.kind.0);
+        let owner = (kind >> 8) << 40 | (link_index as u64) << 16 | (kind & 0xff) << 8 | u64::from(name.copy);
         let ordinal = u64::from(name.ordinal);
         let jitter = if settled { 0 } else { link.jitter_us };
         let latency = link.latency_us + below(draw(seed, Purpose::Latency, owner, ordinal), jitter + 1);

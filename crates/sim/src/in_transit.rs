@@ -1,6 +1,6 @@
 //! The messages in flight, each with a name, the time it was sent and the time it's due.
 
-use quorum_kernel::{LossReason, Members, NodeId};
+use quorum_kernel::{Kind, LossReason, Members, NodeId};
 
 use crate::{FlightName, Micros};
 
@@ -44,11 +44,11 @@ pub struct FinishedFlight<M> {
 #[derive(Clone, Debug)]
 pub(crate) struct MessagesInTransit<M> {
     members: Members,
-    kinds: usize,
     flights: Vec<Vec<Flight<M>>>,
     /// The number of messages in flight on all links.
     count: usize,
-    sent: Vec<u32>,
+    /// How many messages of each kind have been sent on each link.
+    sent: Vec<Vec<(Kind, u32)>>,
     /// The latest due time on each FIFO link. Later messages can't be due earlier.
     pub last_due: Vec<Micros>,
     /// How often the connection on each link has closed.
@@ -56,14 +56,13 @@ pub(crate) struct MessagesInTransit<M> {
 }
 
 impl<M: Clone + PartialEq> MessagesInTransit<M> {
-    pub fn new(members: Members, kinds: usize) -> Self {
+    pub fn new(members: Members) -> Self {
         let links = members.count() * members.count();
         Self {
             members,
-            kinds,
             flights: vec![Vec::new(); links],
             count: 0,
-            sent: vec![0; links * kinds],
+            sent: vec![Vec::new(); links],
             last_due: vec![0; links],
             closes: vec![0; links],
         }
@@ -75,8 +74,12 @@ impl<M: Clone + PartialEq> MessagesInTransit<M> {
     }
 
     /// Counts another message of a kind on a link. Returns its number, from 1.
-    pub fn next_ordinal(&mut self, link_index: usize, kind: usize) -> u32 {
-        let count = &mut self.sent[link_index * self.kinds + kind];
+    pub fn next_ordinal(&mut self, link_index: usize, kind: Kind) -> u32 {
+        let sent = &mut self.sent[link_index];
+        let Some((_, count)) = sent.iter_mut().find(|(other, _)| *other == kind) else {
+            sent.push((kind, 1));
+            return 1;
+        };
         *count += 1;
         *count
     }

@@ -5,7 +5,7 @@
 
 use core::fmt;
 
-use quorum_kernel::{NodeId, Protocol, Text};
+use quorum_kernel::{Kind, NodeId, Protocol, Text};
 
 use crate::Micros;
 
@@ -16,8 +16,8 @@ pub struct FlightName {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// The message's kind, as an index into [`Protocol::KINDS`].
-    pub kind: u8,
+    /// The message's kind.
+    pub kind: Kind,
     /// 0 for the original message, 1 for its first copy, and so on.
     pub copy: u8,
     /// The message's number among those of this kind from `from` to `to`, starting at 1.
@@ -118,7 +118,7 @@ impl FlightName {
 
     /// Returns the part of the label after the nodes: `Vote#18`, or `Vote#18.1` for a copy.
     pub fn short<P: Protocol>(self) -> String {
-        let kind = P::KINDS[usize::from(self.kind)];
+        let kind = P::kind_name(self.kind);
         if self.copy == 0 {
             format!("{kind}#{}", self.ordinal)
         } else {
@@ -131,11 +131,10 @@ impl FlightName {
         let (from, to) = ends.split_once('>')?;
         let (kind, number) = short.split_once('#')?;
         let (ordinal, copy) = number.split_once('.').unwrap_or((number, "0"));
-        let kind = P::KINDS.iter().position(|other| *other == kind)?;
         let name = Self {
             from: from.parse().ok()?,
             to: to.parse().ok()?,
-            kind: u8::try_from(kind).ok()?,
+            kind: P::kind_named(kind)?,
             ordinal: ordinal.parse().ok()?,
             copy: copy.parse().ok()?,
         };

@@ -19,6 +19,7 @@ mod offers;
 mod price;
 mod recording;
 mod replay;
+mod rerun;
 mod run;
 mod scenario;
 mod schedule;
@@ -40,5 +41,5 @@ pub use recording::{ACTIONS_MAX, BadRecording, FORMAT, FORMATS, RECORDING_BYTES_
 pub use replay::{Departure, DepartureReason, Replay};
 pub use run::{ActionError, BadScenario, Costs, Mark, Origin, Run};
 pub use scenario::{ClockRate, Link, Micros, Network, Scenario, ScriptedAction};
-pub use sweep::{Finding, sweep_seed, swept_run};
+pub use sweep::{Finding, sweep_seed, sweep_seed_within, swept_run};
 pub use timers::TICK_US;

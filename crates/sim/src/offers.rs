@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_kernel::{CompactSort, LabProtocol, NodeId, Status};
+use quorum_kernel::{CompactCollect, CompactSort, LabProtocol, NodeId, Status};
 
 use crate::{ActionError, LabeledAction, LinkEnds, Micros, Origin, Run};
 
@@ -100,7 +100,7 @@ impl<P: LabProtocol> Run<P> {
             ]);
         }
         // A connection can close more than once, but the node learns about one close at a time.
-        let closing: BTreeSet<_> = self.closing().collect();
+        let closing: BTreeSet<_> = self.closing().compact_collect();
         actions.extend(closing.into_iter().map(|(from, to)| (Listed::Always, LabeledAction::Disconnect { from, to })));
     }
 
@@ -114,7 +114,8 @@ impl<P: LabProtocol> Run<P> {
                 actions.push((Listed::Always, LabeledAction::Fire { node: id, timer }));
             }
             if id.is_client() {
-                let requests = P::sample_requests().iter().filter_map(|request| request.parse().ok());
+                let requests =
+                    P::sample_requests_in(self.world().config()).iter().filter_map(|request| request.parse().ok());
                 actions.extend(requests.map(|request| (Listed::Always, LabeledAction::Invoke { client: id, request })));
             }
             let unforced = u32::try_from(node.unforced_writes).unwrap_or(u32::MAX).min(CRASH_VARIANTS_MAX);

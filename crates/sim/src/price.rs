@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::{LabProtocol, NodeId, Trace, TraceEvent};
+use quorum_kernel::{Kind, LabProtocol, NodeId, Trace, TraceEvent};
 
 use crate::{ClientCall, History, Micros};
 
@@ -16,9 +16,8 @@ const EVENTS_MAX: u32 = 5_000;
 pub struct Price<P: LabProtocol> {
     /// The call, with its reply.
     pub call: ClientCall<P>,
-    /// How many messages of each kind were sent, by index into [`quorum_kernel::Protocol::KINDS`]. Only counts messages
-    /// from nodes that the call had already reached.
-    pub messages: BTreeMap<usize, u32>,
+    /// How many messages of each kind were sent. Only counts messages from nodes that the call had already reached.
+    pub messages: BTreeMap<Kind, u32>,
     /// The total size of these messages as JSON, in bytes.
     pub bytes: u64,
     /// How many messages had to follow one another, each sent by the receiver of the one before. A round trip is 2.
@@ -70,7 +69,7 @@ struct CostCounter<P: LabProtocol> {
     /// Messages in flight from these nodes, each with its sender, its receiver, and the length of the chain of messages
     /// up to it.
     in_flight: Vec<(NodeId, NodeId, P::Message, u32)>,
-    messages: BTreeMap<usize, u32>,
+    messages: BTreeMap<Kind, u32>,
     bytes: u64,
     forced_writes: u32,
 }

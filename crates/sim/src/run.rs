@@ -195,7 +195,7 @@ impl<P: LabProtocol> Run<P> {
         let rate = |id| prepared.scenario.clocks.get(&id).map_or(0, |clock| clock.fast_ppm);
         let mut run = Self {
             timers: members.iter().map(|id| Timers::new(rate(id))).collect(),
-            in_transit: MessagesInTransit::new(members, P::KINDS.len()),
+            in_transit: MessagesInTransit::new(members),
             monitor: Monitor::default(),
             now: 0,
             schedule: Schedule::new(),

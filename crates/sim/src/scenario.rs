@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::{Choice, LabProtocol, NodeId, Options};
+use quorum_kernel::{Choice, LabProtocol, NodeId, Options, Program};
 use serde::{Deserialize, Serialize};
 
 /// Virtual time in microseconds. Points in time count from the start of the run.
@@ -26,6 +26,10 @@ pub struct Scenario {
     /// Protocol settings that differ from their defaults, by ID. Switches are 0 or 1.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub options: Options,
+    /// What the servers run, if a learner wrote them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(skip))]
+    pub program: Option<Program>,
     /// The random seed: a whole number in quotes.
     #[serde(with = "decimal")]
     #[cfg_attr(feature = "schema", schemars(with = "String", regex(pattern = "^[0-9]{1,20}$")))]
@@ -55,6 +59,7 @@ impl Scenario {
             clients: choice.clients,
             mutant: choice.mutant.clone(),
             options: choice.options.clone(),
+            program: choice.program.clone(),
             seed,
             network: Network::default(),
             clocks: BTreeMap::new(),
@@ -69,6 +74,7 @@ impl Scenario {
             clients: self.clients,
             mutant: self.mutant.clone(),
             options: self.options.clone(),
+            program: self.program.clone(),
         }
     }
 }

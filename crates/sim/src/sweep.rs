@@ -33,7 +33,11 @@ pub struct Finding {
 
 /// Runs one seed. Returns the violation if there is one.
 pub fn sweep_seed<P: LabProtocol>(choice: &Choice, seed: u64) -> Option<Finding> {
-    let fault_model = fault_model::<P>(choice, seed);
+    sweep_seed_within::<P>(choice, seed, fault_model::<P>(choice, seed))
+}
+
+/// Runs one seed with only these faults.
+pub fn sweep_seed_within<P: LabProtocol>(choice: &Choice, seed: u64, fault_model: FaultModel) -> Option<Finding> {
     let scenario = faulty_scenario::<P>(choice, seed, fault_model);
     let mut injector = FaultInjector::<P>::new(scenario.clone(), fault_model, ActionSource::Drawn { seed });
     let violation = injector.run()?;
@@ -81,19 +85,20 @@ fn faulty_scenario<P: LabProtocol>(choice: &Choice, seed: u64, fault_model: Faul
         loss_ppm: ppm(fault_model.loss, 3, 200_000),
         duplication_ppm: ppm(fault_model.duplication, 4, 100_000),
     };
-    let network = Network { default: link, settles_at_us: Some(FaultMix::of(seed).lasts_us), ..Network::default() };
+    let config = P::configure(choice).expect("a valid choice");
+    let lasts_us = FaultMix::of(seed).lasts_us * P::sweep_percent(&config) / 100;
+    let network = Network { default: link, settles_at_us: Some(lasts_us), ..Network::default() };
     let mut scenario = Scenario { network, ..Scenario::with::<P>(choice, seed) };
-    add_drift::<P>(&mut scenario, fault_model);
+    add_drift::<P>(&mut scenario, &config, fault_model);
     scenario
 }
 
 /// If the protocol declares a bound on drift, makes one server's clock as slow as it allows, and all others as fast.
 /// That's the worst case for a lease on the slow server.
-fn add_drift<P: LabProtocol>(scenario: &mut Scenario, fault_model: FaultModel) {
-    let config = P::configure(&scenario.choice()).expect("a valid choice");
-    let bound = i32::try_from(P::max_drift_ppm(&config)).expect("below a million");
+fn add_drift<P: LabProtocol>(scenario: &mut Scenario, config: &P::Config, fault_model: FaultModel) {
+    let bound = i32::try_from(P::max_drift_ppm(config)).expect("below a million");
     let slow = 1 + below(draw(scenario.seed, Purpose::Fault, u64::MAX, 51), scenario.servers.max(1).into());
-    for server in P::members(&config).server_ids().filter(|_| bound > 0) {
+    for server in P::members(config).server_ids().filter(|_| bound > 0) {
         let is_slow = u64::from(server.number()) == slow;
         scenario.clocks.insert(server, ClockRate { fast_ppm: if is_slow { -bound } else { bound } });
         if !is_slow && fault_model.crash {

@@ -11,7 +11,7 @@ use std::{
 use futures_channel::oneshot;
 use js_sys::Uint8Array;
 use quorum_kernel::Text;
-use quorum_scene::{Answer, Command, FAMILIES, Problem, WorkerMessage, family_of};
+use quorum_scene::{Answer, Command, FAMILIES, Problem, WorkerMessage, family_of, words};
 use wasm_bindgen::{JsCast, JsValue};
 
 use crate::{browser, worker::Worker};
@@ -129,7 +129,7 @@ impl Program {
         }
         match answer.await {
             Ok(WorkerMessage::Answer(answer)) => answer,
-            Ok(WorkerMessage::Ready) | Err(_) => Err(unavailable()),
+            Ok(WorkerMessage::Ready(_)) | Err(_) => Err(unavailable()),
         }
     }
 
@@ -140,12 +140,14 @@ impl Program {
         let loader = format!("engine.js?{}", self.family);
         let worker = Worker::load(&loader, read, move |message| replies.deliver(message), move || failing.fail())?;
         self.worker.replace(Some(worker));
-        let message = ready.await.ok()?;
-        self.replies.ready.set(message == WorkerMessage::Ready);
-        self.replies.ready.get().then_some(())
+        let WorkerMessage::Ready(text) = ready.await.ok()? else { return None };
+        words::extend(&text);
+        self.replies.ready.set(true);
+        Some(())
     }
 }
 
-fn read(data: JsValue) -> Option<WorkerMessage> {
+/// Decodes an engine's message.
+pub fn read(data: JsValue) -> Option<WorkerMessage> {
     WorkerMessage::from_bytes(&data.dyn_into::<Uint8Array>().ok()?.to_vec())
 }

@@ -38,3 +38,19 @@ export const offline_state = () => site.offline?.state;
 export const has_update = () => Boolean(site.offline?.outdated);
 export const download_all = () => { site.offline.downloadAll(); };
 export const share_translation = text => window.quorumTranslate(text);
+
+// Loads `www/workshop` and draws it into `root`. Returns a function that removes it. `handle` is in `lesson/workshop.rs`.
+export function open_workshop(root, lesson, step, shared, isHosted, failed, handle) {
+  let isOpen = true;
+  const call = what => (text, id) => isOpen ? handle(what, text, id) : "";
+  const page = {
+    lesson, step, shared, isHosted, fetchFile: fetch_file, startWorker: start_worker,
+    say: call("say"), setCode: call("set-code"), watch: call("watch"), tested: call("tested"), retested: call("retested"),
+    saveText: (name, text) => call("save-text")(text, name),
+  };
+  const opened = import(`${site.programs}workshop.js`).then(module => module.open(root, page)).catch(() => { root.textContent = failed; });
+  return () => {
+    isOpen = false;
+    opened.then(close => close?.());
+  };
+}

@@ -1,8 +1,8 @@
 //! The site that the page belongs to: its address, its files, and its copy for offline use. See `site.js`.
 
-use js_sys::Promise;
+use js_sys::{Function, Promise};
 use wasm_bindgen::{JsValue, prelude::wasm_bindgen};
-use web_sys::{Event, Worker};
+use web_sys::{Event, Node, Worker};
 
 #[wasm_bindgen(module = "/src/site.js")]
 extern "C" {
@@ -21,6 +21,16 @@ extern "C" {
     pub fn offline_state() -> Option<String>;
     pub fn has_update() -> bool;
     pub fn download_all();
+    /// Draws the workshop of a `write` step into `root`, or the text `failed`. Returns a function that removes it.
+    pub fn open_workshop(
+        root: Option<Node>,
+        lesson: &str,
+        step: u32,
+        shared: Option<&str>,
+        is_hosted: bool,
+        failed: &str,
+        handle: &JsValue,
+    ) -> Function;
     /// Passes a Fluent file to `www/index.html`, which has to show its messages even if this program breaks.
     pub fn share_translation(text: &str);
 }

@@ -32,6 +32,8 @@ const UNDO_EVENTS: u32 = 100;
 pub enum Pane {
     /// The lesson.
     Lesson,
+    /// The learner's code.
+    Code,
     /// The stage.
     Stage,
     /// The inspector.

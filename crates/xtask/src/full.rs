@@ -8,6 +8,16 @@ use serde_json::Value;
 
 /// How many seeds of each correct protocol have to be free of violations.
 const SEEDS: &str = "300000";
+/// How many seeds each lab's solution has to survive.
+const LAB_SEEDS: &str = "100000";
+/// The labs' solutions: the lesson, the step and the file. The slowest come first.
+const LAB_SOLUTIONS: [[&str; 3]; 5] = [
+    ["lab-raft", "log", "solution.js"],
+    ["lab-paxos", "paxos", "solution.js"],
+    ["lab-raft", "election", "election.js"],
+    ["lab-lock", "lock", "solution.js"],
+    ["lab-at-most-once", "store", "solution.js"],
+];
 /// Within how many seeds a buggy variant has to be caught.
 const VARIANT_SEEDS: &str = "2000";
 /// The exit code of `quorum sweep` if it found a violation. 2 would mean wrong usage.
@@ -31,7 +41,7 @@ pub fn trunk(project: &Project) -> Result<()> {
 }
 
 /// Sweeps each correct protocol and each buggy variant. Fails if a protocol has a violation, or if a variant isn't
-/// caught.
+/// caught. Then attacks the labs' solutions.
 pub fn sweeps(project: &Project) -> Result<()> {
     shell::run(&mut project.cargo(&["build", "--profile", "fast", "--package", "quorum-cli"]))?;
     let quorum = project.target.join("fast").join("quorum").with_extension(std::env::consts::EXE_EXTENSION);
@@ -56,7 +66,12 @@ pub fn sweeps(project: &Project) -> Result<()> {
     }
     let mutants: usize = protocols.iter().map(|protocol| protocol.mutants.len()).sum();
     println!("no violation in {} protocols ({SEEDS} seeds each), and all {mutants} variants caught", protocols.len());
-    Ok(())
+    shell::side_by_side(&LAB_SOLUTIONS, |[lab, step, file]| {
+        let folder = project.root.join("lessons").join(lab);
+        let mut attack = project.command(&quorum);
+        attack.args(["node", "attack", "--seeds", LAB_SEEDS, "--step", step, "--lesson"]);
+        shell::run(attack.arg(&folder).arg(folder.join(file)))
+    })
 }
 
 fn parse_protocols(json: &str) -> Result<Vec<ProtocolInfo>> {

@@ -5,6 +5,7 @@
 
 mod bench;
 mod browser;
+mod clang;
 mod csp;
 mod full;
 mod fuzz;
@@ -92,6 +93,8 @@ fn run() -> Result<()> {
             nothing_left(args)?;
             fuzz::fuzz(&project, target.as_deref(), minutes)?;
         }
+        // Only `Trunk.toml` uses this.
+        "trunk-hook" => clang::build_for_trunk(&project)?,
         "screenshots" => {
             nothing_left(args)?;
             screenshots::screenshots(&project)?;

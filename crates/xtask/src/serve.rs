@@ -7,8 +7,8 @@ mod progress;
 mod watch;
 
 use crate::project::Project;
-use crate::site::{self, Page, Part};
-use crate::{shell, tools};
+use crate::site::{self, Page, Part, Program};
+use crate::{clang, shell, tools};
 use anyhow::{Context, Result, bail};
 use pico_args::Arguments;
 use progress::{Progress, State};
@@ -44,7 +44,11 @@ pub fn serve(project: &Project, mut options: Arguments) -> Result<()> {
     let start = Instant::now();
     let site = Site { root: project.root.clone(), out: project.target.join("serve"), progress: Progress::default() };
     let site = Arc::new(site);
-    let page = Page::read(&project.root)?;
+    let mut page = Page::read(&project.root)?;
+    if !clang::is_installed_or_warn(project) {
+        page.remove_node_engine();
+        site.progress.set(&[&Program::node_engine()], State::Failed);
+    }
     let mut first = page.programs();
     // The page, and the engine that `www/index.html` lists first.
     let others = first.split_off(first.len().min(2));

@@ -7,7 +7,7 @@ mod html;
 mod page;
 mod programs;
 
-use crate::project::Project;
+use crate::{clang, project::Project};
 use anyhow::{Context, Result, bail};
 use files::{Files, read_text};
 use serde_json::json;
@@ -16,7 +16,7 @@ use std::path::Path;
 
 pub use files::name;
 pub use page::{Page, Part, Program};
-pub use programs::{compile, develop, loader};
+pub use programs::{compile, develop, loader, release};
 
 /// Whether the site has the solutions to its lessons.
 #[derive(PartialEq)]
@@ -28,9 +28,13 @@ pub enum Solutions {
 /// Builds the site into `dist`, and checks how much a visitor downloads. Only link previews depend on `public_url`.
 pub fn build(project: &Project, public_url: &str, dist: &Path, solutions: Solutions) -> Result<()> {
     let public_url = &with_slash(public_url)?;
-    let page = &Page::read(&project.root)?;
+    let mut page = Page::read(&project.root)?;
+    if !clang::is_installed_or_warn(project) {
+        page.remove_node_engine();
+    }
+    let page = &page;
     let (compiled, sources) = (&project.target.join("programs"), &project.root.join("www/built"));
-    programs::release(project, &page.programs(), compiled)?;
+    release(project, &page.programs(), compiled)?;
     let contents = html::contents(project)?;
 
     let (mut site, code) = collect(page, compiled, sources)?;
@@ -58,6 +62,7 @@ pub fn build(project: &Project, public_url: &str, dist: &Path, solutions: Soluti
     let scripts = ["snippets/", "boot.js", "engine.js", "offline.js"].map(|path| format!("{programs}{path}"));
     let first_lesson: Vec<String> = contents.get(1).map(html::file).into_iter().chain(scripts).collect();
     let mut sizes = vec![("html-css-js", budget::kilobytes(&site, &first_lesson))];
+    sizes.push(("workshop", budget::kilobytes(&site, &[format!("{programs}workshop")])));
     for program in page.programs() {
         sizes.push((&program.name, budget::kilobytes(&site, &program.files().map(|file| format!("{programs}{file}")))));
     }
@@ -89,7 +94,7 @@ fn collect(page: &Page, compiled: &Path, sources: &Path) -> Result<(Files, Files
 }
 
 fn is_needed_offline(path: &str) -> bool {
-    let is_loaded = [".js", ".wasm", ".json", ".md", ".ftl", ".svg"].iter().any(|end| path.ends_with(end));
+    let is_loaded = [".js", ".wasm", ".json", ".md", ".ftl", ".svg", ".css"].iter().any(|end| path.ends_with(end));
     is_loaded && !path.ends_with(".schema.json")
 }
 

@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 /// The site's path in the tests. It isn't the root, so that links that wrongly start at the root break.
 const PUBLIC_URL: &str = "/lab/";
 /// The packages that run in the browser. Clippy also checks them for wasm.
-const WASM_PACKAGES: [&str; 10] = [
+const WASM_PACKAGES: [&str; 13] = [
     "quorum-kernel",
     "quorum-hashing",
     "quorum-protocols",
@@ -20,6 +20,9 @@ const WASM_PACKAGES: [&str; 10] = [
     "quorum-scene",
     "quorum-engine",
     "quorum-hunter",
+    "quorum-sandbox",
+    "quorum-node",
+    "quorum-node-engine",
     "quorum-web",
 ];
 
@@ -29,7 +32,7 @@ type Stage = (&'static str, fn(&Project) -> Result<()>);
 type Phase = &'static [&'static [Stage]];
 
 const PHASES: [Phase; 3] = [
-    &[&[("format", format), ("clippy", clippy), ("clippy for wasm", clippy_wasm)], &[("tools", tools::for_site_tests)]],
+    &[&[("format", format), ("clippy", clippy)], &[("tools", tools::for_site_tests), ("clippy for wasm", clippy_wasm)]],
     &[
         &[("unit tests, golden scripts, sweeps, replays, lessons", |project| native_tests(project, &[]))],
         &[("release build", build_site), ("documentation", documentation), ("wasm tests in a browser", wasm_tests)],

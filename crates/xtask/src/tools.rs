@@ -2,7 +2,7 @@
 
 use crate::pins::{self, Pin};
 use crate::project::{Project, installed_version};
-use crate::{browser, shell};
+use crate::{browser, clang, shell};
 use anyhow::{Context, Result, bail};
 use std::path::{Path, PathBuf};
 use std::time::Instant;
@@ -41,11 +41,12 @@ pub fn for_lints(project: &Project) -> Result<()> {
     components(project)
 }
 
-/// Installs what else it takes to build and test the site: wasm-bindgen, wasm-opt, axe-core, and Chromium with its driver.
+/// Installs what else it takes to build and test the site: wasm-bindgen, wasm-opt, axe-core, clang, and Chromium with its driver.
 pub fn for_site_tests(project: &Project) -> Result<()> {
     wasm_bindgen(project)?;
     wasm_opt(project)?;
     axe(project)?;
+    clang::install(project)?;
     browser::find_or_install(project)?.print_versions();
     Ok(())
 }

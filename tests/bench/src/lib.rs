@@ -8,6 +8,7 @@ pub mod clock;
 pub mod cluster;
 #[cfg(feature = "raft-rs")]
 pub mod peer;
+pub mod programmed;
 pub mod rates;
 pub mod recorded;
 

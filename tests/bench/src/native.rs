@@ -75,7 +75,7 @@ fn rates_section(machine: &str, rates: &Rates) -> Section {
         }
     };
     let row = |what: &str, unit, aim, wish, measured| Row { what: what.to_owned(), aim, wish, measured, unit };
-    let Rates { kernel, recorded, .. } = rates;
+    let Rates { kernel, recorded, programmed, .. } = rates;
     let aims = JAVASCRIPT_FACTOR * JAVASCRIPT_MESSAGES_PER_SECOND;
     let rows = vec![
         row("committed entries", "entries/s", peer.entries_per_second(), Wish::AtLeast, kernel.entries_per_second()),
@@ -93,6 +93,13 @@ fn rates_section(machine: &str, rates: &Rates) -> Section {
             aims,
             Wish::AtLeast,
             recorded.messages_per_second(),
+        ),
+        row(
+            "a learner's Raft in QuickJS (aim: a 30th of ours)",
+            "steps/s",
+            programmed.rust / 30.0,
+            Wish::AtLeast,
+            programmed.javascript,
         ),
     ];
     Section { title, rows }

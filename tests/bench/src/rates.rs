@@ -4,7 +4,7 @@ use core::ops::Sub;
 
 use serde::{Deserialize, Serialize};
 
-use crate::{clock, cluster::Cluster, recorded};
+use crate::{clock, cluster::Cluster, programmed, recorded};
 
 /// How many servers take part.
 pub const SERVERS: u8 = 5;
@@ -64,6 +64,8 @@ pub struct Rates {
     pub peer: Option<Counts>,
     /// With recording.
     pub recorded: Counts,
+    /// A learner's servers.
+    pub programmed: programmed::Steps,
 }
 
 /// Measures all rates.
@@ -75,7 +77,7 @@ pub fn measure() -> Rates {
         recorded.push(recorded::record(recorded::EVENTS).1);
     }
     let peer = (!peer.is_empty()).then(|| quickest(peer));
-    Rates { kernel: quickest(kernel), peer, recorded: quickest(recorded) }
+    Rates { kernel: quickest(kernel), peer, recorded: quickest(recorded), programmed: programmed::measure() }
 }
 
 fn kernel_round() -> Counts {

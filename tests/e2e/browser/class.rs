@@ -12,7 +12,7 @@ use serde_json::Value;
 const LESSON: &str = include_str!("../../../lessons/starter/my-lesson/lesson.json");
 const TEXT: &str = include_str!("../../../lessons/starter/my-lesson/en.md");
 
-fn empty_folder(name: &str) -> PathBuf {
+pub fn empty_folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _missing = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).expect("a folder can be created");
@@ -24,7 +24,7 @@ fn field(page: &Page, name: &str) -> String {
 }
 
 /// Runs the command line, and returns what it prints.
-fn quorum(folder: &Path, args: &[&str]) -> String {
+pub fn quorum(folder: &Path, args: &[&str]) -> String {
     let program = Path::new(env!("CARGO_TARGET_TMPDIR")).join("../debug/quorum");
     let output = Command::new(program).current_dir(folder).args(args).output();
     String::from_utf8_lossy(&output.expect("build it first: cargo test --workspace --test cli --no-run").stdout)
@@ -32,7 +32,7 @@ fn quorum(folder: &Path, args: &[&str]) -> String {
 }
 
 /// Opens an address as somebody who has never been on the site.
-fn as_stranger(page: &Page, link: &str) {
+pub fn as_stranger(page: &Page, link: &str) {
     page.value("localStorage.clear()", Value::Null);
     page.in_new_tab(&link[link.find('#').expect("a route")..]);
 }

@@ -12,6 +12,7 @@ mod focus;
 mod glossary;
 mod hostile;
 mod keyboard;
+mod labs;
 mod layouts;
 mod learner;
 mod lessons;

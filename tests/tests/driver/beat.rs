@@ -32,10 +32,6 @@ impl Protocol for Beat {
 
     const KINDS: &'static [&'static str] = &["Beat"];
 
-    fn kind(_: &u32) -> usize {
-        0
-    }
-
     fn members(members: &Members) -> Members {
         *members
     }

@@ -122,7 +122,7 @@ fn the_check_reports_every_kind_of_problem_at_once() {
 /// The steps are played in order, so each one starts among the branches of those before it.
 #[test]
 fn every_solution_on_the_site_earns_its_point() {
-    for id in curriculum().lessons() {
+    for id in curriculum().lessons().filter(|id| !lesson(id).runs_programs()) {
         let (json, mut lab, mut hand_in) = (file(&format!("{id}/lesson.json")), quorum_tests::lab(), HandIn::new(id));
         lab.ask(Command::OpenLesson(LessonSource::new(id, &json))).expect("it opens");
         for (index, step) in (0..).zip(&lesson(id).steps) {

@@ -2,6 +2,8 @@
 
 use core::fmt;
 
+use quorum_kernel::CompactSort;
+
 /// One operation: a client's call, and the return if there was one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation<C, R> {
@@ -55,8 +57,9 @@ impl<C, R> History<C, R> {
     pub fn new(operations: Vec<Operation<C, R>>) -> Result<Self, BadHistory> {
         let returns = |operation: &Operation<C, R>| operation.reply.as_ref().map(|(at, _)| *at);
         let mut by_client: Vec<usize> = (0..operations.len()).collect();
-        by_client
-            .sort_by_key(|at| (&operations[*at].client, operations[*at].call, returns(&operations[*at]).is_none()));
+        by_client.compact_sort_by_key(|at| {
+            (&operations[*at].client, operations[*at].call, returns(&operations[*at]).is_none())
+        });
         let backwards = |operation| returns(operation).is_some_and(|returned| returned < operation.call);
         if let Some(at) = operations.iter().position(backwards) {
             return Err(BadHistory::ReturnsBeforeCall(at));

@@ -6,6 +6,7 @@ use super::{
     History, Model, Operation,
     memory::{Memory, Set},
 };
+use quorum_kernel::CompactSort;
 
 /// The maximum memory for all searches together, in bytes.
 const BYTES_MAX: usize = 1 << 30;
@@ -141,7 +142,7 @@ fn first_break<M: Model>(
 ) -> usize {
     let returned = |member: &usize| Some((operations[*member].reply.as_ref()?.0, *member));
     let mut returns: Vec<(u64, usize)> = members.iter().filter_map(returned).collect();
-    returns.sort_unstable();
+    returns.compact_sort();
     let given = returns.partition_point(|other| Some(*other) < returned(&breaks));
     let has_order =
         |moment| !matches!(Search::<M>::new(operations, members, moment).run(steps, BYTES_MAX), PartVerdict::Misfit(_));

@@ -1,6 +1,6 @@
 //! Searches described as plain data. The page, lessons and the command line all use them.
 
-use quorum_kernel::{Budget, Fault, LabProtocol, Method, SearchPlan, Text, Timing};
+use quorum_kernel::{Budget, CompactCollect, Fault, LabProtocol, Method, SearchPlan, Text, Timing};
 use quorum_sim::{
     ActionError, BadRecording, BadScenario, History, LabeledAction, NotALabel, NotARun, Recording, Scenario,
 };
@@ -137,7 +137,8 @@ impl SearchJob {
             servers: plan.servers,
             clients: client_numbers.max().unwrap_or(0).max(plan.clients),
             mutant: mutant.map(str::to_owned),
-            options: plan.options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect(),
+            options: plan.options.iter().map(|(id, value)| ((*id).to_owned(), *value)).compact_collect(),
+            program: None,
         };
         let start = start::<P>(Scenario::with::<P>(&choice, seed), plan.start)?;
         Ok(Self {

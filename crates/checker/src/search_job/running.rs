@@ -130,7 +130,7 @@ fn request<P: LabProtocol>(world: &World<P>, text: &str) -> Result<(NodeId, P::R
         world.members().index(client)?;
         Some((client, request.parse().ok()?))
     };
-    let sample = P::sample_requests().first().copied().unwrap_or_default();
+    let sample = P::sample_requests_in(world.config()).first().copied().unwrap_or_default();
     read().ok_or_else(|| BadSearchJob::Request { request: text.to_owned(), sample })
 }
 

@@ -32,10 +32,6 @@ impl Protocol for Telling {
 
     const KINDS: &'static [&'static str] = &["Word"];
 
-    fn kind((): &()) -> usize {
-        0
-    }
-
     fn members(_: &ResendAfter) -> Members {
         Members { servers: 2, clients: 0 }
     }

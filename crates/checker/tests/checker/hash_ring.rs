@@ -13,7 +13,7 @@ const CRASH: Budget = Budget::NONE.with(Fault::Crash, 1);
 fn space(budget: Budget, spare: u32, requests: &[&str]) -> Space<HashRing> {
     let options = [("replicas", 1), ("virtual-nodes", 1), ("spare", spare)];
     let options: Options = options.map(|(id, value)| (id.to_owned(), value)).into();
-    let choice = Choice { servers: 3, clients: 2, mutant: None, options };
+    let choice = Choice { servers: 3, clients: 2, mutant: None, options, program: None };
     let mut world = World::new(HashRing::configure(&choice).expect("a cluster"), Timing::Asynchronous);
     world.start(&mut Trace::default());
     let parse = |text: &&str| {

@@ -18,7 +18,7 @@ fn space<K: Deployment>(
     budget: Budget,
 ) -> Space<Lock<K>> {
     let options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    let choice = Choice { servers, clients: 2, mutant: mutant.map(str::to_owned), options };
+    let choice = Choice { servers, clients: 2, mutant: mutant.map(str::to_owned), options, program: None };
     let config = <Lock<K> as LabProtocol>::configure(&choice).expect("a cluster");
     let mut world = World::new(config, Timing::Bounded(bounds));
     world.start(&mut Trace::default());

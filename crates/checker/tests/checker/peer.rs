@@ -56,7 +56,13 @@ impl<P: Spec> Model for Peer<P> {
 /// The space of a search that a protocol declares, from the start of the cluster.
 pub fn space<P: LabProtocol>(plan: &SearchPlan, mutant: Option<&str>) -> Space<P> {
     let options = plan.options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    let choice = Choice { servers: plan.servers, clients: plan.clients, mutant: mutant.map(str::to_owned), options };
+    let choice = Choice {
+        servers: plan.servers,
+        clients: plan.clients,
+        mutant: mutant.map(str::to_owned),
+        options,
+        program: None,
+    };
     let mut world = World::new(P::configure(&choice).expect("a cluster"), plan.timing);
     world.start(&mut Trace::default());
     let request = |text: &&str| {

@@ -145,10 +145,6 @@ impl Protocol for Pecking {
 
     const KINDS: &'static [&'static str] = &["Peck"];
 
-    fn kind((): &()) -> usize {
-        0
-    }
-
     fn members(_: &Lies) -> Members {
         Members { servers: 2, clients: 0 }
     }

@@ -76,10 +76,6 @@ impl Protocol for Count {
 
     const KINDS: &'static [&'static str] = &["Number"];
 
-    fn kind(_: &u8) -> usize {
-        0
-    }
-
     fn members(_: &()) -> Members {
         Members { servers: 1, clients: 2 }
     }

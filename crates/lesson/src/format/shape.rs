@@ -66,7 +66,25 @@ impl Lesson {
                 return Err(fault(&format!("{place}.id"), Text::new("json-id-taken").with("id", step.id())));
             }
         }
+        self.check_programs()?;
         self.check_comparisons()
+    }
+
+    /// Checks that code only comes from `write` steps, and that no other step needs a run of it.
+    fn check_programs(&self) -> CheckResult {
+        if self.scenario.program.is_some() {
+            return Err(fault("scenario.program", Text::new("json-write-protocol")));
+        }
+        let runs_programs = self.runs_programs();
+        let fits = |step: &Step| match step.ask {
+            StepTask::Quiz { .. } => true,
+            StepTask::Write { .. } => runs_programs,
+            _ => !runs_programs,
+        };
+        match self.steps.iter().position(|step| !fits(step)) {
+            Some(index) => Err(fault(&self.place_of(index), Text::new("json-write-protocol"))),
+            None => Ok(()),
+        }
     }
 }
 
@@ -93,6 +111,9 @@ impl Step {
         }
         if matches!(self.ask, StepTask::Break { .. } | StepTask::Hunt { .. }) && frame.start.is_none() {
             return Err(fault(&at("start"), Text::new("json-break-start")));
+        }
+        if matches!(self.ask, StepTask::Write { .. }) && frame.start.is_none() {
+            return Err(fault(&at("start"), Text::new("json-write-start")));
         }
         check_ids(&at("hints"), ".id", 0..=ASIDES_MAX, frame.hints.iter().map(|hint| hint.id.as_str()))?;
         check_ids(&at("notes"), ".id", 0..=ASIDES_MAX, frame.notes.iter().map(|note| note.id.as_str()))?;
@@ -130,6 +151,14 @@ impl StepTask {
                 }
                 let problem = Text::new("json-no-answer").with("answer", quoted(right));
                 Err(fault(&at("right"), problem.with("answers", answers.iter().map(String::as_str).collect::<Arg>())))
+            }
+            StepTask::Write { starter, solution, .. } => {
+                // The names become paths and addresses.
+                let is_valid = |name: &&String| name.strip_suffix(".js").is_some_and(is_id);
+                match starter.iter().chain(solution).find(|name| !is_valid(name)) {
+                    Some(name) => Err(fault(place, Text::new("json-file-name").with("name", quoted(name)))),
+                    None => Ok(()),
+                }
             }
             StepTask::Do { .. } | StepTask::Break { .. } | StepTask::Hunt { .. } => Ok(()),
         }

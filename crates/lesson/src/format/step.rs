@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::Fault;
+use quorum_kernel::{Contract, Fault};
 use quorum_sim::{Network, Scenario};
 use serde::{Deserialize, Deserializer, de};
 use serde_json::Value;
 
+use super::object::Object;
 use crate::prose::ExpectedSection;
 
 /// One step of a lesson.
@@ -40,13 +41,13 @@ macro_rules! steps {
             #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
             #[serde(rename_all = "kebab-case")]
             pub enum Step {
-                $($(#[doc = $kind_doc])* $kind($kind),)*
+                $($(#[doc = $kind_doc])* $kind(Object<$kind>),)*
             }
 
             impl From<Step> for super::Step {
                 fn from(step: Step) -> Self {
                     match step {
-                        $(Step::$kind(step) => step.into(),)*
+                        $(Step::$kind(Object(step)) => step.into(),)*
                     }
                 }
             }
@@ -190,6 +191,25 @@ steps! {
         search: StepSearch,
     }
 
+    /// Write the servers' code, until it passes the tests. The lesson's protocol has to be `node`.
+    Write "write" {
+        /// The service that the servers have to offer.
+        contract: Contract,
+        /// The file with the code to start from: `starter.js`. If left out, the learner continues with the code from the
+        /// `write` step before.
+        starter: Option<String>,
+        /// The IDs of the tests to pass. If left out, all tests for this contract and cluster.
+        tests: Option<Vec<String>>,
+        /// The IDs of the tests that have a hint below `#### Hint (id)`. It appears if that test is the first to fail.
+        test_hints: Option<Vec<String>>,
+        /// The faults that Attack's search can use: `{"crashes": 1, "fires": 2}`. If left out, the contract decides.
+        budget: Option<BTreeMap<Fault, u8>>,
+        /// The file with code that passes the tests. Only a copy for students can leave it out.
+        solution: Option<String>,
+        /// Typical mistakes. The lesson check confirms that the tests catch them.
+        wrong: Option<Vec<WrongSolution>>,
+    }
+
     /// Answer a question that doesn't depend on the run.
     Quiz "quiz" {
         /// The IDs of the answers, in the order shown.
@@ -197,6 +217,19 @@ steps! {
         /// The ID of the correct answer.
         right: String,
     }
+}
+
+/// A change that adds one bug to the solution of a `write` step.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+pub struct WrongSolution {
+    /// A piece of the solution. It's replaced wherever it appears.
+    pub replace: String,
+    /// What takes its place.
+    pub with: String,
+    /// The ID of the first test that fails.
+    pub fails: String,
 }
 
 /// A search through every order of events, from the start of the step.
@@ -388,12 +421,17 @@ impl Step {
         self.frame.start.is_some() && matches!(self.ask, StepTask::Reach { .. } | StepTask::Break { .. })
     }
 
+    /// Whether the step earns a point, because the grader can verify the learner's run or code.
+    pub fn is_graded(&self) -> bool {
+        self.is_replayed() || matches!(self.ask, StepTask::Write { .. })
+    }
+
     /// The step's moves or its solution, with the name of the field.
     pub fn script(&self) -> Option<(&'static str, &[Move])> {
         match &self.ask {
             StepTask::Do { moves, .. } | StepTask::Predict { moves, .. } => Some(("moves", moves)),
             StepTask::Reach { solution, .. } | StepTask::Break { solution, .. } => Some(("solution", solution)),
-            StepTask::Watch { .. } | StepTask::Quiz { .. } | StepTask::Hunt { .. } => None,
+            StepTask::Watch { .. } | StepTask::Quiz { .. } | StepTask::Hunt { .. } | StepTask::Write { .. } => None,
         }
     }
 
@@ -404,10 +442,11 @@ impl Step {
             StepTask::Quiz { answers, .. } => answers.clone(),
             _ => Vec::new(),
         };
+        let test_hints = if let StepTask::Write { test_hints: Some(ids), .. } = &self.ask { &ids[..] } else { &[] };
         ExpectedSection {
             step: self.frame.id.clone(),
             answers,
-            hints: self.frame.hints.iter().map(|hint| hint.id.clone()).collect(),
+            hints: self.frame.hints.iter().map(|hint| &hint.id).chain(test_hints).cloned().collect(),
             notes: self.frame.notes.iter().map(|note| note.id.clone()).collect(),
             members: None,
         }

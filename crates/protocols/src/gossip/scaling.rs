@@ -76,8 +76,8 @@ struct Cluster {
 
 impl Cluster {
     fn new(servers: u8, options: Options) -> Self {
-        let config =
-            Gossip::configure(&Choice { servers, clients: 0, mutant: None, options }).expect("a valid cluster");
+        let config = Gossip::configure(&Choice { servers, clients: 0, mutant: None, options, program: None })
+            .expect("a valid cluster");
         let mut world = World::new(config, Timing::Asynchronous);
         world.start(&mut Trace::default());
         Self { world, measurements: Measurements::default(), trace: Trace::default(), turn: 0, arrivals: None }

@@ -113,7 +113,7 @@ mod tests {
 
     fn choose(servers: u8, options: &[(&str, u32)]) -> Result<Config, BadChoice> {
         let options: Options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
-        Config::correct(&Choice { servers, clients: 1, mutant: None, options })
+        Config::correct(&Choice { servers, clients: 1, mutant: None, options, program: None })
     }
 
     #[test]

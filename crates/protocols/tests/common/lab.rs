@@ -47,7 +47,7 @@ pub struct Lab<P: Tested> {
     pub monitor: Monitor<P>,
     trace: Trace<P>,
     flights: Vec<Flight<P::Message>>,
-    sent: BTreeMap<(NodeId, NodeId, usize), u32>,
+    sent: BTreeMap<(NodeId, NodeId, quorum_kernel::Kind), u32>,
     /// What clients were answered, in order.
     pub replies: Vec<String>,
     /// The first violation of a property that must always hold.
@@ -184,7 +184,7 @@ impl<P: Tested> Lab<P> {
         };
         let named = |flight: &&Flight<P::Message>| {
             (flight.from, flight.to) == (from, to)
-                && P::KINDS[P::kind(&flight.message)] == kind
+                && P::kind_name(P::kind(&flight.message)) == kind
                 && number.is_none_or(|number| number == flight.number)
         };
         Ok(self.flights.iter().find(named).ok_or_else(|| format!("{label} is not in flight"))?.clone())
@@ -267,7 +267,7 @@ impl<P: Tested> Lab<P> {
     pub fn in_flight(&self, link: &str, kind: &str) -> Vec<P::Message> {
         let (from, to) = ends(link).expect("a link of this test");
         let flights = self.flights.iter().filter(|flight| (flight.from, flight.to) == (from, to));
-        let of_kind = flights.filter(|flight| P::KINDS[P::kind(&flight.message)] == kind);
+        let of_kind = flights.filter(|flight| P::kind_name(P::kind(&flight.message)) == kind);
         of_kind.map(|flight| flight.message.clone()).collect()
     }
 

@@ -8,7 +8,7 @@ use quorum_kernel::{
 use super::lab::Flight;
 
 pub fn name_of<P: Protocol>(flight: &Flight<P::Message>) -> String {
-    format!("{}>{} {}#{}", flight.from, flight.to, P::KINDS[P::kind(&flight.message)], flight.number)
+    format!("{}>{} {}#{}", flight.from, flight.to, P::kind_name(P::kind(&flight.message)), flight.number)
 }
 
 pub fn fields(fields: &[Field]) -> String {

@@ -64,7 +64,7 @@ impl Tested for HashRing {
 /// A cluster of the correct protocol, or of a mutant, with settings.
 pub fn cluster(servers: u8, mutant: Option<&str>, options: &[(&str, u32)]) -> Lab {
     let options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    Lab::chosen(&Choice { servers, clients: 2, mutant: mutant.map(str::to_owned), options })
+    Lab::chosen(&Choice { servers, clients: 2, mutant: mutant.map(str::to_owned), options, program: None })
 }
 
 /// n2 alone owns all keys, and n3 can come: it is to own `a`, and not `d`. One replica.

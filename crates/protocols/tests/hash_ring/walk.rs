@@ -85,7 +85,7 @@ fn kind(seed: u64) -> (u8, &'static [(&'static str, u32)]) {
 fn lab_of(seed: u64, mutant: Option<&str>) -> Lab {
     let (servers, options) = kind(seed);
     let options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    Lab::chosen(&Choice { servers, clients: 2, mutant: mutant.map(str::to_owned), options })
+    Lab::chosen(&Choice { servers, clients: 2, mutant: mutant.map(str::to_owned), options, program: None })
 }
 
 /// Walks with many seeds; gives how many changes were made in all, and how many requests were answered.

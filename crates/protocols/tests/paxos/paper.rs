@@ -15,7 +15,7 @@ use crate::{
 fn roles_apart(options: &[(&str, u32)]) -> Lab {
     let roles = [("proposers", 2), ("acceptors", 3)];
     let options: Options = roles.iter().chain(options).map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    Lab::chosen(&Choice { servers: 5, clients: 2, mutant: None, options })
+    Lab::chosen(&Choice { servers: 5, clients: 2, mutant: None, options, program: None })
 }
 
 /// n1 has promises for 1.n1 from n3 and n4.

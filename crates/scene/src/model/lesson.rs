@@ -151,6 +151,8 @@ pub enum TaskView {
         /// The result of the search.
         search_result: Option<StepSearchResult>,
     },
+    /// Write the servers' code, until it passes the tests.
+    Write,
     /// Answer a question that doesn't depend on the run.
     Quiz {
         /// The IDs of the answers, in order.

@@ -72,7 +72,7 @@ impl<P: LabProtocol> Crashes<'_, P> {
                 Text::new("action-crash-after-write").with("n", writes)
             }
             Some(Effect::Send { to, message }) => {
-                Text::new("action-crash-after-send").with("message", P::KINDS[P::kind(message)]).with("to", *to)
+                Text::new("action-crash-after-send").with("message", P::kind_name(P::kind(message))).with("to", *to)
             }
             Some(Effect::Reply(_)) => Text::new("action-crash-after-reply"),
             Some(Effect::Close(peer)) => Text::new("action-crash-after-close").with("to", *peer),

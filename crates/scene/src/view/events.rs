@@ -225,7 +225,7 @@ pub fn sentence<P: LabProtocol>(event: &Event<P>) -> Text {
 
 /// The same without the message's number.
 fn short_sentence<P: LabProtocol>(event: &Event<P>) -> Text {
-    describe(event, |name| P::KINDS[usize::from(name.kind)].to_owned())
+    describe(event, |name| P::kind_name(name.kind))
 }
 
 fn describe<P: LabProtocol>(event: &Event<P>, message_name: fn(&FlightName) -> String) -> Text {

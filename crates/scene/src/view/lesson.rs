@@ -66,6 +66,7 @@ fn task<P: LabProtocol>(player: &Player<P>, history: &History<P>) -> TaskView {
             requests: search.requests.clone(),
             search_result: mark.search_result,
         },
+        Task::Write { .. } => TaskView::Write,
         Task::Quiz { answers, right } => TaskView::Quiz {
             answers: answers.clone(),
             chosen: mark.chosen.clone(),

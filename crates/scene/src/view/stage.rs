@@ -79,7 +79,8 @@ pub fn links<P: LabProtocol>(world: &World<P>) -> Vec<LinkView> {
 
 pub fn flights<P: LabProtocol>(run: &Run<P>) -> Vec<FlightView> {
     let now = run.now();
-    let legend = P::legend();
+    // A learner's kinds share a few looks, so the legend's names would hide them.
+    let legend = if P::RUNS_PROGRAMS { Vec::new() } else { P::legend() };
     let message = |flight: &Flight<P::Message>, fate: Fate| message::<P>(run.world().config(), flight, fate, &legend);
     let held = |flight: &Flight<P::Message>| {
         flight.due <= now && matches!(run.world().node(flight.name.to).status, Status::Paused { .. })
@@ -148,7 +149,7 @@ fn message<P: LabProtocol>(
         from: name.from,
         to: name.to,
         name: name.short::<P>(),
-        kind: P::KINDS[usize::from(name.kind)].to_owned(),
+        kind: P::kind_name(name.kind),
         title: legend.iter().find(|(listed, _)| *listed == look).map(|(_, title)| title.clone()),
         look,
         timestamp: P::timestamp(config, &flight.message),

@@ -50,11 +50,13 @@ impl Catalogue {
     /// Reads the built-in text. It skips the checks, which are slow, because the tests run them.
     pub(super) fn english() -> Self {
         let (mut catalogue, _) = Self::read(super::ENGLISH, Direction::Ltr, &[]);
-        for source in super::english() {
-            let resource = FluentResource::try_new(source.to_owned()).unwrap_or_else(|(valid_part, _)| valid_part);
-            catalogue.bundle.add_resource_overriding(resource);
-        }
+        super::english().into_iter().for_each(|source| catalogue.add_unchecked(source));
         catalogue
+    }
+
+    pub(super) fn add_unchecked(&mut self, source: &str) {
+        let resource = FluentResource::try_new(source.to_owned()).unwrap_or_else(|(valid_part, _)| valid_part);
+        self.bundle.add_resource_overriding(resource);
     }
 
     fn add(&mut self, source: &str) -> Vec<Broken> {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use quorum_kernel::{Action, Channel, CompactSort, LabProtocol, NodeId, Status, Trace, TraceEvent};
+use quorum_kernel::{Action, Channel, CompactCollect, CompactSort, LabProtocol, NodeId, Status, Trace, TraceEvent};
 
 use crate::{Event, FlightName, LabeledAction, Run, in_transit::Fate};
 
@@ -63,7 +63,7 @@ impl<P: LabProtocol> Ledger<P> {
             crashed: before,
             ..NodeEvents::default()
         };
-        let nodes = run.world().members().iter().map(|id| (id, node())).collect();
+        let nodes = run.world().members().iter().map(|id| (id, node())).compact_collect();
         let mut ledger = Self {
             before,
             nodes,
@@ -75,7 +75,7 @@ impl<P: LabProtocol> Ledger<P> {
         ledger.update_messages(run, before.unwrap_or(0));
         if let Some(before) = before {
             let armed = |id| run.timers(id).into_iter().map(move |(timer, ..)| ((id, timer), before));
-            ledger.timers = run.world().members().iter().flat_map(armed).collect();
+            ledger.timers = run.world().members().iter().flat_map(armed).compact_collect();
         }
         ledger
     }
@@ -318,7 +318,7 @@ impl<P: LabProtocol> Ledger<P> {
     fn update_messages(&mut self, run: &Run<P>, index: u32) {
         let before = core::mem::take(&mut self.messages);
         let known = |name| before.get(name).copied().unwrap_or(MessageEvents { launched: index, delayed: None });
-        self.messages = run.flights().map(|flight| (flight.name, known(&flight.name))).collect();
+        self.messages = run.flights().map(|flight| (flight.name, known(&flight.name))).compact_collect();
     }
 }
 

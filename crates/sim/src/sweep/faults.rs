@@ -167,7 +167,7 @@ impl<P: LabProtocol> FaultInjector<P> {
     /// Picks a request. If the protocol has local reads, c1 prefers reads in some runs, because a client that writes
     /// soon leaves a server whose data is stale.
     fn request(&self, client: NodeId, dice: Dice) -> Option<LabeledAction<P>> {
-        let samples = <P as Inspect>::sample_requests();
+        let samples = <P as Inspect>::sample_requests_in(self.run.world().config());
         if P::has_local_reads(self.run.world().config()) && client.number() == 1 && dice.biased_coin(32) {
             let is_read = |request: &P::Request| match P::meaning(client, request, None) {
                 Some(Meaning::KeyValue(call, _)) => call.verb == KeyValueVerb::Get,

@@ -28,7 +28,7 @@ pub fn FilePicker(props: &FilePickerProps) -> Html {
     };
     html! {
         <label class="btn">{ draw_icon("open") }{ t!("open-file") }
-            <input class="sr" type="file" name="recording" multiple=true accept=".json,.md,.txt,.html" {onchange} />
+            <input class="sr" type="file" name="recording" multiple=true accept=".json,.md,.js,.txt,.html" {onchange} />
         </label>
     }
 }

@@ -57,7 +57,10 @@ pub async fn read_content(files: &[GivenFile], is_grading: bool) -> Result<(Stri
         let lesson = recorded_lesson(&json);
         (Command::OpenRecording { json: json.clone(), lesson: None }, FileContent::Run { lesson, json })
     };
-    Engine::default().ask(command).await.map_err(|problem| refused(problem.text))?;
+    // Code only runs after the reader has seen it.
+    if quorum_scene::recorded_code(text_of(main)?).is_none() {
+        Engine::default().ask(command).await.map_err(|problem| refused(problem.text))?;
+    }
     Ok((main.path.clone(), content))
 }
 
@@ -70,15 +73,15 @@ fn is_lesson(file: &GivenFile) -> bool {
     file.path.ends_with(".json") && file.text.as_ref().is_some_and(|text| text.contains("\"steps\":"))
 }
 
-/// A lesson with the texts next to it.
+/// A lesson with the texts and the code next to it.
 fn bundle(main: &GivenFile, files: &[GivenFile]) -> Result<Rc<Bundle>, Text> {
     let mut bundle = Bundle::new(text_of(main)?.to_owned());
     let folder = main.path.strip_suffix(name_of(main));
-    for file in
-        files.iter().filter(|file| file.path.ends_with(".md") && file.path.strip_suffix(name_of(file)) == folder)
-    {
+    let beside = || files.iter().filter(|file| file.path.strip_suffix(name_of(file)) == folder);
+    for file in beside().filter(|file| file.path.ends_with(".md")) {
         bundle.add_text(name_of(file), text_of(file)?);
     }
+    bundle.attach(|name| beside().find(|file| name_of(file) == name)?.text.clone());
     Ok(Rc::new(bundle))
 }
 

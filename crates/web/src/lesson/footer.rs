@@ -134,5 +134,7 @@ fn retry(footer: &Footer) -> Html {
         return Html::default();
     }
     let onclick = on_single_click(&footer.on_command, Command::Retry);
-    html! { <button class="btn quiet" {onclick} data-retry="">{ t!("task-restart") }</button> }
+    // The code stays.
+    let words = if footer.lesson.task == TaskView::Write { t!("task-restart-run") } else { t!("task-restart") };
+    html! { <button class="btn quiet" {onclick} data-retry="">{ words }</button> }
 }

@@ -34,6 +34,8 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
     for (index, (step, mark)) in steps().enumerate() {
         let current = if step.is_replayed() {
             StepWork { task: task_digest(&files.bundle.json, index, seed), ..StepWork::default() }
+        } else if step.is_graded() {
+            StepWork::default()
         } else {
             StepWork { done: mark.done, right: mark.right, ..StepWork::default() }
         };
@@ -81,7 +83,7 @@ fn row(files: &LessonFiles, step: &Step, mark: &StepMark, work: Option<&StepWork
     let status = match (done, mark.right) {
         (_, Some(true)) => t!("hand-in-right"),
         (_, Some(false)) => t!("hand-in-wrong"),
-        (true, _) if step.is_replayed() => t!("hand-in-solved"),
+        (true, _) if step.is_graded() => t!("hand-in-solved"),
         (true, _) => t!("hand-in-done"),
         (false, _) if mark.done => t!("hand-in-solve-again"),
         (false, _) => t!("hand-in-open"),

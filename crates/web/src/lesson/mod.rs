@@ -9,6 +9,7 @@ mod prose;
 mod question;
 mod task;
 mod terms;
+mod workshop;
 
 use quorum_lesson::prose::Block;
 use yew::Html;
@@ -19,6 +20,7 @@ pub use pane::LessonPane;
 pub use prose::ProseRenderer;
 pub use task::{breaking, controls};
 pub use terms::english_name;
+pub use workshop::Workshop;
 
 /// Draws text of a lesson on a page without a run, such as the list of lessons.
 pub fn prose_blocks(blocks: &[Block]) -> Html {

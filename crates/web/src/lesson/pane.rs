@@ -181,7 +181,7 @@ fn news(lesson: &LessonView) -> (u32, bool, Option<bool>, usize) {
         TaskView::Quiz { right, .. } => *right,
         _ => None,
     };
-    (lesson.step, lesson.settled, right, lesson.notes.len())
+    (lesson.step, lesson.settled, right, lesson.notes.len() + lesson.hints.concat().len())
 }
 
 /// Scrolls to a new verdict, hint or closing text if it's out of view.
@@ -238,7 +238,8 @@ fn progress(
     go_to: &Callback<u32>,
     props: &LessonPaneProps,
 ) -> Html {
-    let has_attempt = lesson.tried && matches!(lesson.task, TaskView::Reach { .. } | TaskView::Break { .. });
+    let has_attempt =
+        lesson.tried && matches!(lesson.task, TaskView::Reach { .. } | TaskView::Break { .. } | TaskView::Write);
     let begun = has_attempt || lesson.steps.iter().any(|step| step.done || step.right.is_some());
     let now = lesson.step as usize;
     let steps = (0u32..).zip(&lesson.steps).map(|(index, step)| {
@@ -333,7 +334,9 @@ fn ending(
             if let Some(end) = words { <div class="prose">{ renderer.blocks(&end.body) }</div> }
             <nav class="next" aria-label={t!("task-what-next")}>
                 <LessonAfter id={lesson.id.clone()} />
-                <a href={Route::Sandbox(Some(props.scene.protocol.clone())).href()} data-sandbox="">{ t!("task-sandbox") }{ draw_icon("chevron-right") }</a>
+                if props.scene.scenario.program.is_none() {
+                    <a href={Route::Sandbox(Some(props.scene.protocol.clone())).href()} data-sandbox="">{ t!("task-sandbox") }{ draw_icon("chevron-right") }</a>
+                }
                 <a href="#/">{ t!("task-lessons") }{ draw_icon("chevron-right") }</a>
                 <button onclick={props.on_hand_in.reform(|_| ())}>{ t!("hand-in-ending") }{ draw_icon("download") }</button>
             </nav>

@@ -14,9 +14,11 @@ pub fn goal(lesson: &LessonView, section: &Section, renderer: &ProseRenderer) ->
     let (reached, detail) = match &lesson.task {
         TaskView::Watch { reached } | TaskView::Do { reached, .. } => (*reached, None),
         TaskView::Reach { reached, detail } => (*reached, detail.as_ref()),
-        TaskView::Predict { .. } | TaskView::Quiz { .. } | TaskView::Break { .. } | TaskView::Hunt { .. } => {
-            (lesson.settled, None)
-        }
+        TaskView::Predict { .. }
+        | TaskView::Quiz { .. }
+        | TaskView::Break { .. }
+        | TaskView::Hunt { .. }
+        | TaskView::Write => (lesson.settled, None),
     };
     if section.goal.is_empty() {
         return Html::default();

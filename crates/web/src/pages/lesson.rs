@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorum_lesson::{SavedProgress, StepWork, Term, prose::Prose};
 use quorum_scene::{
-    Command, LessonSource, Scene, Text,
+    Command, LessonSource, Scene, TaskView, Text,
     words::{ENGLISH, say},
 };
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
@@ -13,6 +13,7 @@ use super::{
     Workbench,
     print::PrintPage,
     progress::{use_resumed, use_saved_progress, use_saving},
+    review::use_review,
     shared::fallback_link,
 };
 use crate::{
@@ -21,7 +22,7 @@ use crate::{
         LessonFiles, Loaded, Session, Work, forget_progress, use_glossary, use_lesson_files, use_session, use_words,
         use_work, use_work_tracking,
     },
-    lesson::{HandInDialog, LessonPane, NameForm, ProseRenderer, bubbles, spoken},
+    lesson::{HandInDialog, LessonPane, NameForm, ProseRenderer, Workshop, bubbles, spoken},
     query::{Layout, use_query},
     search::search_status,
     state::{AppAction, Dialog},
@@ -116,7 +117,7 @@ struct OpenLessonProps {
 
 #[component]
 fn OpenLesson(props: &OpenLessonProps) -> Html {
-    use_words();
+    let language = use_words().languages.spoken;
     let OpenLessonProps { files, work, seed, .. } = props;
     let query = use_query();
     let text = use_terms(files);
@@ -130,7 +131,8 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
             None => Command::OpenLesson(lesson),
         }
     });
-    let session = use_session(Some(opening));
+    let (shared, review) = use_review(props.run.clone());
+    let session = use_session(review.is_none().then_some(opening));
     let scene = session.scene();
     let lesson = scene.as_ref().and_then(|scene| scene.lesson.clone());
     use_resumed(files, &saved.0, &session, lesson.is_some() && props.run.is_none());
@@ -207,9 +209,18 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
     let lang = files.in_english.as_ref().map(|_| ENGLISH);
     let playing = session.state.playing;
     let search = scene.as_ref().map(|scene| search_of_step(&session, scene)).unwrap_or_default();
+    if let Some(review) = review {
+        return review;
+    }
+    let workshop = lesson.as_ref().filter(|lesson| lesson.task == TaskView::Write).map(|lesson| {
+        let running = scene.as_ref().and_then(|scene| scene.scenario.program.as_ref());
+        let shared = shared.filter(|shared| running.is_some_and(|program| *program.code == **shared));
+        let key = format!("{} {} {}", lesson.step, *turn, language.code);
+        html! { <Workshop {key} files={files.clone()} step={lesson.step} session={session.clone()} work={work.clone()} {shared} /> }
+    });
     html! {
         <>
-            <Workbench session={session.clone()} lesson={files.clone()} crumb={Crumb { words: files.prose.title.clone(), detail }} left_words={(t!("lesson"), "book")} split=true {notes}
+            <Workbench session={session.clone()} lesson={files.clone()} crumb={Crumb { words: files.prose.title.clone(), detail }} left_words={(t!("lesson"), "book")} split={workshop.is_none()} {workshop} {notes}
                 fallback={fallback_link(Some(files.route()))}>
                 if let Some(scene) = scene {
                     <LessonPane {scene} prose={text.0.clone()} terms={text.1.clone()} {lang} {playing} {on_command} {on_play} {notices} on_forget={set_confirming(true)} turn={*turn} {search}

@@ -10,6 +10,7 @@ mod map;
 mod missing;
 mod print;
 mod progress;
+mod review;
 mod sandbox;
 mod shared;
 mod workbench;

@@ -90,7 +90,7 @@ async fn play_all(files: LessonFiles) -> Result<Vec<PlayedStep>, Text> {
 fn draw_step(number: u32, step: &Step, section: &Section, played: &PlayedStep, with_answers: bool) -> Html {
     let renderer = ProseRenderer { legend: played.before.legend.clone(), on_node: None };
     let shows_result = with_answers || matches!(step.ask, StepTask::Watch { .. } | StepTask::Do { .. });
-    let has_run = !matches!(step.ask, StepTask::Quiz { .. } | StepTask::Hunt { .. });
+    let has_run = !matches!(step.ask, StepTask::Quiz { .. } | StepTask::Hunt { .. } | StepTask::Write { .. });
     html! {
         <section data-printed={section.id.clone()}>
             <h2>{ format!("{number}. {}", section.title) }</h2>

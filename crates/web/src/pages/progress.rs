@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_kernel::Text;
+use quorum_kernel::{CompactCollect, Text};
 use quorum_lesson::SavedProgress;
 use quorum_scene::{Command, LessonView};
 use yew::{hook, use_effect_with, use_memo, use_mut_ref, use_state_eq};
@@ -48,7 +48,7 @@ pub fn use_resumed(files: &LessonFiles, saved: &SavedProgress, session: &Session
 fn progress_in(lesson: &LessonView) -> SavedProgress {
     SavedProgress {
         done: lesson.steps.iter().filter(|step| step.done).map(|step| step.id.clone()).collect(),
-        first_answers: lesson.steps.iter().filter_map(|step| Some((step.id.clone(), step.right?))).collect(),
+        first_answers: lesson.steps.iter().filter_map(|step| Some((step.id.clone(), step.right?))).compact_collect(),
         open: lesson.steps.get(lesson.step as usize).map(|step| step.id.clone()),
     }
 }

@@ -5,7 +5,12 @@ use std::rc::Rc;
 use quorum_scene::{Command, Scenario, words::say};
 use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
 
-use super::{Workbench, lesson::use_title, shared::fallback_link};
+use super::{
+    Workbench,
+    lesson::use_title,
+    review::{draw_code, use_review},
+    shared::fallback_link,
+};
 use crate::{
     components::Crumb,
     hooks::use_session,
@@ -32,9 +37,13 @@ pub fn SandboxPage(props: &SandboxPageProps) -> Html {
         Some(run) => Command::OpenRecording { json: run.to_string(), lesson: None },
         None => Command::Open(Box::new(first())),
     });
-    let session = use_session(Some(opening));
+    let (code, review) = use_review(props.run.clone());
+    let session = use_session(review.is_none().then_some(opening));
     let title = t!("sandbox");
     use_title(&title);
+    if let Some(review) = review {
+        return review;
+    }
     let scene = session.scene();
     let detail = scene.as_ref().map_or_else(String::new, |scene| say(&scene.title));
     let on_open = {
@@ -54,7 +63,7 @@ pub fn SandboxPage(props: &SandboxPageProps) -> Html {
     };
     html! {
         <Workbench {session} crumb={Crumb { words: title, detail }} left_words={(t!("setup"), "bench")} variant={(*variant).clone()} fallback={fallback_link(None)}>
-            if let Some(scenario) = shown { <SetupPanel {scenario} {on_open} {on_variant} /> }
+            if let Some(code) = code { { draw_code(&code) } } else if let Some(scenario) = shown { <SetupPanel {scenario} {on_open} {on_variant} /> }
         </Workbench>
     }
 }

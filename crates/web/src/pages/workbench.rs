@@ -42,6 +42,9 @@ pub struct WorkbenchProps {
     /// Whether a narrow screen shows the stage and the left pane together, instead of one at a time.
     #[prop_or_default]
     pub split: bool,
+    /// A fourth pane, for code.
+    #[prop_or_default]
+    pub workshop: Option<Html>,
     /// Notes for the stage.
     #[prop_or_default]
     pub notes: Vec<Bubble>,
@@ -77,6 +80,7 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
     };
     let pane = match state.pane {
         Pane::Lesson => "lesson",
+        Pane::Code => "code",
         Pane::Stage => "stage",
         Pane::Inspector => "inspector",
     };
@@ -87,6 +91,7 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                 <Header crumb={Some(props.crumb.clone())} on_dialog={on_dialog.clone()} {exit} />
                 <main class="panes">
                 <aside class="left" aria-label={props.left_words.0.clone()}>{ props.children.clone() }</aside>
+                { for props.workshop.clone() }
                 <section class="middle" aria-label={t!("stage")}>
                     if let Some(scene) = session.scene() {
                         if let Some(departure) = scene.departure.as_ref().filter(|departure| dismissed.as_ref() != Some(departure)) {
@@ -104,7 +109,7 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                     if let Some(scene) = session.scene() { { inspector_pane(session, &scene) } }
                 </aside>
                 </main>
-                if !props.split { { tab_bar(session, &props.left_words) } }
+                if !props.split { { tab_bar(session, &props.left_words, props.workshop.is_some()) } }
                 if let Some(scene) = session.scene() { { live_region(&scene, state.playing) } }
                 { dialog(props, layout == Layout::Lecture.name(), on_dialog).unwrap_or_default() }
             </div>
@@ -314,7 +319,7 @@ fn inspector_pane(session: &Session, scene: &Rc<Scene>) -> Html {
                 { inspector(scene, &on_inspect, &on_action(session)) }
                 { fault_list(scene, &on_action(session)) }
                 { property_list(&scene.properties, &on_why_false) }
-                { search_button(session) }
+                if scene.scenario.program.is_none() { { search_button(session) } }
             </div>
             <Explanations scene={scene.clone()} {on_jump} {on_close} />
             <Events events={scene.events.clone()} {next} next_hidden={scene.next_hidden}
@@ -336,7 +341,7 @@ fn search_button(session: &Session) -> Html {
 }
 
 /// The bar at the bottom of a narrow screen, which switches between the panes.
-fn tab_bar(session: &Session, left: &(String, &'static str)) -> Html {
+fn tab_bar(session: &Session, left: &(String, &'static str), has_code: bool) -> Html {
     let tab = |pane: Pane, icon: &'static str, words: String| {
         let state = session.state.clone();
         let current = (state.pane == pane).then_some("page");
@@ -347,6 +352,7 @@ fn tab_bar(session: &Session, left: &(String, &'static str)) -> Html {
     html! {
         <nav class="tab-bar narrow-only" aria-label={t!("panes")}>
             { tab(Pane::Lesson, left.1, left.0.clone()) }
+            if has_code { { tab(Pane::Code, "client", t!("code")) } }
             { tab(Pane::Stage, "cluster", t!("stage")) }
             { tab(Pane::Inspector, "inspect", t!("inspector")) }
         </nav>

@@ -105,7 +105,7 @@ fn is_complete(task: &TaskView) -> bool {
         TaskView::Watch { reached } | TaskView::Do { reached, .. } | TaskView::Reach { reached, .. } => *reached,
         TaskView::Predict { verdict, .. } => verdict.is_some(),
         TaskView::Break { violated, .. } => violated.is_some(),
-        TaskView::Quiz { .. } | TaskView::Hunt { .. } => false,
+        TaskView::Quiz { .. } | TaskView::Hunt { .. } | TaskView::Write => false,
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::{BadChoice, Choice, Options, Setting, Text};
+use quorum_kernel::{BadChoice, Choice, CompactCollect, Options, Setting, Text};
 use quorum_scene::{Link, Network, Scenario, check_choice};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,7 +53,7 @@ impl Form {
             protocol: scenario.protocol.clone(),
             mutant: scenario.mutant.clone(),
             typed: <[String; Field::ALL.len()]>::default(),
-            settings: scenario.options.iter().map(|(id, value)| (id.clone(), value.to_string())).collect(),
+            settings: scenario.options.iter().map(|(id, value)| (id.clone(), value.to_string())).compact_collect(),
         };
         form.set(Field::Servers, scenario.servers.to_string());
         form.set(Field::Clients, scenario.clients.to_string());
@@ -136,8 +136,9 @@ impl Form {
         if let Some(field) = Field::ALL.into_iter().find(|field| self.error(*field).is_some()) {
             return Err(field);
         }
-        let Choice { servers, clients, mutant, options } = self.choice().ok_or(Field::Servers)?;
+        let Choice { servers, clients, mutant, options, program } = self.choice().ok_or(Field::Servers)?;
         Ok(Scenario {
+            program,
             protocol: self.protocol.clone(),
             servers,
             clients,
@@ -152,13 +153,13 @@ impl Form {
 
     fn choice(&self) -> Option<Choice> {
         let (servers, clients) = (self.count(Field::Servers)?, self.count(Field::Clients)?);
-        Some(Choice { servers, clients, mutant: self.mutant.clone(), options: self.options() })
+        Some(Choice { servers, clients, mutant: self.mutant.clone(), options: self.options(), program: None })
     }
 
     /// The protocol's settings, without those that aren't numbers.
     fn options(&self) -> Options {
         let read = |(id, typed): (&String, &String)| Some((id.clone(), typed.trim().parse().ok()?));
-        self.settings.iter().filter_map(read).collect()
+        self.settings.iter().filter_map(read).compact_collect()
     }
 
     fn count(&self, field: Field) -> Option<u8> {

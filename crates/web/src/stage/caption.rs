@@ -5,7 +5,7 @@
 
 use std::{cell::Cell, collections::BTreeMap};
 
-use quorum_kernel::{NodeId, inspect::Slot};
+use quorum_kernel::{CompactCollect, NodeId, inspect::Slot};
 use quorum_scene::{NodeStatus, NodeView, TimerView, words::say};
 use yew::{Html, NodeRef, classes, html};
 
@@ -75,7 +75,7 @@ pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect]) -
         let rect = rect_beside(node, place, text.size, place.side, 0.0).pushed_into(&stage);
         (node.id, Caption::new(text, place, place.side, rect))
     };
-    let mut captions: BTreeMap<_, _> = nodes.iter().map(suggested).collect();
+    let mut captions: BTreeMap<_, _> = nodes.iter().map(suggested).compact_collect();
     let mut unchanged = 0;
     for (node, place) in nodes.iter().cycle().take(ROUNDS * nodes.len()) {
         if unchanged == nodes.len() {

@@ -10,6 +10,7 @@ use super::{
     geometry::{Point, Rect, Segment, point},
     layout::ROOMY_WIDTH,
 };
+use quorum_kernel::CompactCollect;
 
 /// The distance of a label from the center of its glyph.
 const GAP: f64 = 17.0;
@@ -73,8 +74,10 @@ const SIDES: [(i8, i8); 8] = [(1, 0), (-1, 0), (0, -1), (0, 1), (1, -1), (1, 1),
 
 /// Places the labels one after another, each where it doesn't cover anything.
 pub fn place(requests: &[LabelRequest<'_>], obstacles: &[Rect], bounds: &Rect, before: &Spots) -> Spots {
-    let glyphs: Vec<(&str, [Rect; 2])> =
-        requests.iter().map(|request| (request.id, request.at.map(|at| Rect::around(at, 24.0, 24.0)))).collect();
+    let glyphs: Vec<(&str, [Rect; 2])> = requests
+        .iter()
+        .map(|request| (request.id, request.at.map(|at| Rect::around(at, 24.0, 24.0))))
+        .compact_collect();
     let has_room = bounds.width >= ROOMY_WIDTH;
     let mut taken: Vec<[Rect; 2]> = Vec::new();
     let mut spots = Spots::new();

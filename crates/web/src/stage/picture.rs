@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::{CompactSort, NodeId, Text};
+use quorum_kernel::{CompactCollect, CompactSort, NodeId, Text};
 use quorum_scene::{Fate, FlightView, LinkView, Scene, words::say};
 
 use crate::stage_props::Selection;
@@ -92,7 +92,7 @@ impl Picture {
                 let path = layout.path(flight.from, flight.to, tracks.of(&flight.id))?;
                 Some((flight.id.clone(), Route::new(path, stops(scene, flight), &texts, &bounds)))
             })
-            .collect();
+            .compact_collect();
         let mut picture = Self {
             layout,
             captions,

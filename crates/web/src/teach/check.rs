@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorum_kernel::Text;
-use quorum_lesson::{Bundle, ToolRequest};
+use quorum_lesson::{Bundle, Lesson, ToolRequest};
 use quorum_scene::{
     check_texts,
     words::{ENGLISH, say},
@@ -13,7 +13,7 @@ use yew::{Callback, Html, Properties, component, html};
 use super::Tools;
 use crate::{
     components::{Modal, when_loaded},
-    hooks::{fetch_glossary, use_task},
+    hooks::{fetch_glossary, fetch_text, use_task},
     t,
 };
 
@@ -41,7 +41,19 @@ pub fn CheckDialog(props: &CheckDialogProps) -> Html {
 }
 
 async fn check(bundle: Rc<Bundle>) -> Result<Vec<String>, Text> {
-    let in_steps: Vec<Text> = Tools::default().ask(&ToolRequest::Check(bundle.json.clone())).await?;
+    let in_steps: Vec<Text> = Tools::default().ask(&ToolRequest::Check(with_code(&bundle).await)).await?;
     let in_texts = check_texts(&bundle, &fetch_glossary(ENGLISH).await?.glossary);
     Ok(in_steps.iter().map(|problem| format!("lesson.json: {}", say(problem))).chain(in_texts).collect())
+}
+
+/// The lesson's JSON with its JavaScript files. A lesson on this site doesn't load them until they're needed.
+async fn with_code(bundle: &Bundle) -> String {
+    let (mut bundle, mut files) = (bundle.clone(), Vec::new());
+    if let Some(lesson) = Lesson::parse(&bundle.json).ok().filter(|lesson| lesson.files.is_empty()) {
+        for name in lesson.file_names() {
+            files.push((name.to_owned(), fetch_text(&format!("lessons/{}/{name}", lesson.id)).await));
+        }
+    }
+    bundle.attach(|name| files.iter().find(|(other, _)| other == name)?.1.clone().ok());
+    bundle.json
 }

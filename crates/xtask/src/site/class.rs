@@ -22,7 +22,10 @@ pub fn remove_solutions(site: &mut Files, contents: &[Value]) {
                 *content = copy.into();
                 true
             }
-            Some(_) => texts.iter().any(|text| text == file),
+            // The copy only names the starter files.
+            Some(copy) => {
+                texts.iter().any(|text| text == file) || file.ends_with(".js") && copy.contains(&format!("\"{file}\""))
+            }
             None => SHARED.contains(&folder),
         }
     });
@@ -34,19 +37,26 @@ mod tests {
 
     #[test]
     fn only_the_copies_for_students_are_published() {
-        let public =
-            ["icon.svg", "lessons/a/en.md", "lessons/a/lesson.json", "lessons/glossary/en.json", "lessons/index.json"];
+        let public = [
+            "icon.svg",
+            "lessons/a/en.md",
+            "lessons/a/lesson.json",
+            "lessons/a/starter.js",
+            "lessons/glossary/en.json",
+            "lessons/index.json",
+        ];
         let mut site = Files::default();
         for path in public.into_iter().chain([
             "lessons/a/lesson.json~",
             "lessons/a/key.md",
+            "lessons/a/solution.js",
             "lessons/packed.json",
             "lessons/draft/lesson.json",
         ]) {
             site.add(path, "original");
         }
-        remove_solutions(&mut site, &[serde_json::json!({ "lesson": "a", "student_copy": "copy" })]);
+        remove_solutions(&mut site, &[serde_json::json!({ "lesson": "a", "student_copy": "\"starter.js\"" })]);
         assert_eq!(site.0.keys().collect::<Vec<_>>(), public);
-        assert_eq!(site.0["lessons/a/lesson.json"], b"copy");
+        assert_eq!(site.0["lessons/a/lesson.json"], b"\"starter.js\"");
     }
 }

@@ -42,6 +42,11 @@ pub struct Program {
 }
 
 impl Program {
+    /// The engine for learners' code. `www/index.html` doesn't list it, because trunk would then fail without clang.
+    pub fn node_engine() -> Self {
+        Program { name: "engine-node".to_owned(), is_page: false, initializer: None }
+    }
+
     /// The names of its script and of its WebAssembly.
     pub fn files(&self) -> [String; 2] {
         [format!("{}.js", self.name), format!("{}_bg.wasm", self.name)]
@@ -53,7 +58,15 @@ impl Page {
     pub fn read(root: &Path) -> Result<Page> {
         let file = root.join("www/index.html");
         let html = std::fs::read_to_string(&file).with_context(|| format!("cannot read {}", file.display()))?;
-        Self::parse(&html, &root.join("www")).with_context(|| format!("{}", file.display()))
+        let mut page = Self::parse(&html, &root.join("www")).with_context(|| format!("{}", file.display()))?;
+        page.parts.push(Part::Program(Program::node_engine()));
+        page.text.push(String::new());
+        Ok(page)
+    }
+
+    /// Leaves out the only program that needs clang.
+    pub fn remove_node_engine(&mut self) {
+        self.parts.retain(|part| *part != Part::Program(Program::node_engine()));
     }
 
     fn parse(html: &str, folder: &Path) -> Result<Page> {

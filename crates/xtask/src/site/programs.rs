@@ -12,7 +12,18 @@ const TARGET: &str = "wasm32-unknown-unknown";
 const RELEASE: &str = "wasm-release";
 /// The profile of `cargo xtask serve`.
 const DEVELOP: &str = "wasm-dev";
-/// Every package that has programs. Cargo chooses features for all of them together, so shared crates are only compiled
+/// The engine that every visitor downloads, together with the page.
+const FIRST_ENGINE: &str = "engine-raft";
+/// These passes of wasm-opt make a program 1% smaller after gzip, and take ten seconds.
+const SLOW_PASSES: [&str; 6] = [
+    "--dae",
+    "--rse",
+    "--simplify-locals-nostructure",
+    "--vacuum",
+    "--reorder-locals",
+    "--duplicate-function-elimination",
+];
+/// Every package that has programs and doesn't need clang. Cargo chooses features for all of them together, so shared crates are only compiled
 /// once, whichever program is built.
 const PACKAGES: [&str; 3] = ["quorum-web", "quorum-engine", "quorum-hunter"];
 
@@ -37,6 +48,9 @@ pub fn release(project: &Project, programs: &[&Program], out: &Path) -> Result<(
         let mut shrink = project.command("wasm-opt");
         // This removes the names, and puts similar functions next to each other for gzip. `-Oz` takes eight times as
         // long, and its result is 3% larger after gzip.
+        if program.is_page || program.name == FIRST_ENGINE {
+            shrink.args(SLOW_PASSES);
+        }
         shell::run(shrink.arg("--reorder-functions-by-name").arg(&wasm).arg("--output").arg(&wasm))
     })
 }
@@ -44,6 +58,9 @@ pub fn release(project: &Project, programs: &[&Program], out: &Path) -> Result<(
 fn cargo_build(project: &Project, programs: &[&Program], profile: &str) -> Command {
     let mut command = project.cargo(&["build", "--target", TARGET, "--profile", profile]);
     command.args(PACKAGES.iter().flat_map(|package| ["--package", package]));
+    if programs.contains(&&Program::node_engine()) {
+        command.args(["--package", "quorum-node-engine"]);
+    }
     for program in programs {
         command.args(["--bin", &program.name]);
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::NodeId;
+use quorum_kernel::{CompactCollect, NodeId};
 use quorum_scene::{CausalPastView, DiagramBranch, DiagramMessage, DiagramPlace};
 
 /// How an event is related to the one that the reader points at.
@@ -97,7 +97,7 @@ impl Relations {
 }
 
 fn places(branch: &DiagramBranch) -> BTreeMap<u32, usize> {
-    branch.events.iter().enumerate().filter_map(|(index, event)| Some((event.event?, index))).collect()
+    branch.events.iter().enumerate().filter_map(|(index, event)| Some((event.event?, index))).compact_collect()
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_kernel::{NodeId, inspect::Look};
+use quorum_kernel::{CompactCollect, NodeId, inspect::Look};
 use quorum_scene::{
     DiagramBar, DiagramBranch, DiagramEvent, DiagramFate, DiagramMessage, DiagramPlace, EventIcon, Scene, words::say,
 };
@@ -384,7 +384,7 @@ fn sides(links: &[(NodeId, NodeId)]) -> Option<String> {
             node if node == other => Some(*one),
             _ => None,
         };
-        links.iter().filter_map(other).collect()
+        links.iter().filter_map(other).compact_collect()
     };
     let (left, right) = (across(b), across(a));
     let separates = left.iter().all(|node| across(node) == right) && left.len() * right.len() == links.len();

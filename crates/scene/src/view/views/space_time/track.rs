@@ -269,7 +269,12 @@ mod tests {
 
     fn message(ordinal: u32, look: Look, status: MessageStatus) -> MessageChange {
         let [from, to] = [1, 2].map(NodeId::server);
-        MessageChange { name: FlightName { from, to, kind: 0, copy: 0, ordinal }, look, timestamp: None, status }
+        MessageChange {
+            name: FlightName { from, to, kind: quorum_kernel::Kind(0), copy: 0, ordinal },
+            look,
+            timestamp: None,
+            status,
+        }
     }
 
     fn add(track: &mut Track, at: Micros, kind: EventKind, messages: &[MessageChange]) {

@@ -1,0 +1,257 @@
+//! The named tests, from easy to hard. Each has two texts: `node-test-ID` and `node-test-ID-about`.
+
+use quorum_kernel::{Contract, FaultModel, NodeId, digest, text};
+use quorum_sim::LabeledAction;
+
+use super::trial::{CLIENTS, Outcome, Trial};
+
+pub struct Test {
+    pub id: &'static str,
+    /// Whether the test makes sense for this contract and number of servers.
+    pub fits: fn(Contract, u8) -> bool,
+    /// How often it runs, with other delays each time.
+    pub seeds: u64,
+    pub method: Method,
+}
+
+#[derive(Clone, Copy)]
+pub enum Method {
+    Script(fn(&mut Trial) -> Outcome),
+    /// Random faults of these kinds.
+    Sweep(FaultModel),
+    Search,
+}
+
+const ALWAYS: fn(Contract, u8) -> bool = |_, _| true;
+/// Three servers are the fewest that can survive the loss of one.
+const REPLICATED: fn(Contract, u8) -> bool = |_, servers| servers >= 3;
+const NETWORK: FaultModel = FaultModel { loss: true, duplication: true, crash: false, wipe: false, timing: false };
+
+const fn script(id: &'static str, fits: fn(Contract, u8) -> bool, seeds: u64, run: fn(&mut Trial) -> Outcome) -> Test {
+    Test { id, fits, seeds, method: Method::Script(run) }
+}
+
+pub static TESTS: [Test; 18] = [
+    script("one-client", ALWAYS, 3, one_client),
+    script("steady-leader", |contract, _| contract == Contract::Election, 5, steady_leader),
+    script("same-timeout", |contract, _| contract == Contract::Election, 10, same_timeout),
+    script("several-clients", ALWAYS, 20, several_clients),
+    script("lost-request", ALWAYS, 3, |trial| lost_message(trial, true)),
+    script("lost-reply", ALWAYS, 3, |trial| lost_message(trial, false)),
+    script("late-copies", ALWAYS, 24, late_copies),
+    script("no-majority", REPLICATED, 3, no_majority),
+    script("server-fails", REPLICATED, 5, server_fails),
+    script("restart", ALWAYS, 10, restart),
+    script("partition", REPLICATED, 5, partition),
+    script("stale-server", REPLICATED, 8, stale_server),
+    script("diverging", |contract, servers| servers >= 3 && contract != Contract::Election, 5, diverging),
+    script("crash-midway", ALWAYS, 24, crash_midway),
+    script("competition", |contract, _| contract == Contract::Consensus, 600, competition),
+    // A sweep changes its mix of faults every four seeds, and has six mixes.
+    Test { id: "random-network", fits: ALWAYS, seeds: 48, method: Method::Sweep(NETWORK) },
+    Test {
+        id: "random-crashes",
+        fits: ALWAYS,
+        seeds: 48,
+        method: Method::Sweep(FaultModel { crash: true, loss: false, duplication: false, ..NETWORK }),
+    },
+    Test { id: "random-faults", fits: ALWAYS, seeds: 144, method: Method::Sweep(FaultModel::ALL_BUT_WIPE) },
+];
+
+fn one_client(trial: &mut Trial) -> Outcome {
+    if trial.contract == Contract::Kv {
+        for request in ["put x 1", "get x", "append x 2", "get x", "get y", "append y 3", "get y", "put x 4", "get x"] {
+            trial.ask(1, request)?;
+            trial.settle()?;
+        }
+        return Ok(());
+    }
+    trial.read(1)?;
+    trial.write(1)?;
+    trial.read(1)
+}
+
+fn steady_leader(trial: &mut Trial) -> Outcome {
+    trial.read(1)?;
+    trial.sleep(500)?;
+    trial.read(1)?;
+    let first = trial.answer.clone();
+    for client in [2, 3, 1, 2] {
+        trial.sleep(500)?;
+        trial.read(client)?;
+        if trial.answer != first {
+            return Err(text!("node-unsteady"));
+        }
+    }
+    Ok(())
+}
+
+fn same_timeout(trial: &mut Trial) -> Outcome {
+    trial.servers().take(2).try_for_each(|server| trial.fire_timer(server))?;
+    // The requests arrive at about the same time as the votes.
+    for client in 1..=CLIENTS {
+        trial.sleep(8)?;
+        trial.write(client)?;
+    }
+    trial.settle()
+}
+
+fn several_clients(trial: &mut Trial) -> Outcome {
+    for reader in 1..=CLIENTS {
+        for client in 1..=CLIENTS {
+            trial.write(client)?;
+            trial.sleep(trial.seed % 5 * 15)?;
+        }
+        trial.settle()?;
+        trial.read(reader)?;
+    }
+    Ok(())
+}
+
+fn lost_message(trial: &mut Trial, is_request: bool) -> Outcome {
+    for client in 1..=2 {
+        trial.write(client)?;
+        let name =
+            trial.before_delivery(|name| if is_request { name.from } else { name.to } == NodeId::client(client))?;
+        trial.act(LabeledAction::Drop(name))?;
+        trial.settle()?;
+        trial.read(client)?;
+    }
+    Ok(())
+}
+
+/// The seed decides how old the copy is, which request it is, and whether it arrives while a client holds the lock.
+fn late_copies(trial: &mut Trial) -> Outcome {
+    let seed = trial.seed;
+    trial.keeps_copies = true;
+    for _ in 0..=seed / 8 * 3 {
+        trial.write(1)?;
+        trial.settle()?;
+        trial.keeps_copies = false;
+    }
+    let next_client = 1 + (seed / 4 % 2) as u8;
+    trial.write(next_client)?;
+    if seed % 4 < 2 {
+        trial.before_delivery(|name| name.to == NodeId::client(next_client))?;
+        trial.forward()?;
+    } else {
+        trial.settle()?;
+    }
+    trial.deliver_copies(1 + seed % 2)?;
+    trial.read(3)
+}
+
+fn no_majority(trial: &mut Trial) -> Outcome {
+    trial.servers().try_for_each(|server| trial.cut_off(server))?;
+    trial.write(1)?;
+    for _ in 0..40 {
+        trial.sleep(50)?;
+        if trial.answer.is_some() {
+            return Err(text!("node-answered-alone", server = trial.responder));
+        }
+    }
+    trial.heal_all()?;
+    trial.read(2)
+}
+
+fn server_fails(trial: &mut Trial) -> Outcome {
+    for client in 1..=2 {
+        trial.write(client)?;
+        trial.settle()?;
+        trial.restart_all()?;
+        trial.crash(trial.responder)?;
+        trial.read(client + 1)?;
+    }
+    Ok(())
+}
+
+/// The crash comes right after a reply. With a lock, that's while a client holds it.
+fn restart(trial: &mut Trial) -> Outcome {
+    trial.write(1)?;
+    trial.before_delivery(|name| name.to.is_client())?;
+    // In every other run, the reply is lost, so the request comes again after the restart.
+    if trial.seed % 2 == 1 {
+        let reply = trial.before_delivery(|name| name.to.is_client())?;
+        trial.act(LabeledAction::Drop(reply))?;
+    } else {
+        trial.forward()?;
+    }
+    trial.servers().try_for_each(|server| trial.crash(server))?;
+    trial.restart_all()?;
+    trial.read(2)?;
+    trial.read(3)
+}
+
+fn partition(trial: &mut Trial) -> Outcome {
+    trial.write(1)?;
+    trial.settle()?;
+    // c1 will ask this server first.
+    trial.cut_off(trial.responder)?;
+    trial.sleep(500)?;
+    trial.write(2)?;
+    trial.settle()?;
+    trial.read(1)?;
+    trial.heal_all()?;
+    trial.sleep(300)?;
+    trial.read(3)
+}
+
+fn stale_server(trial: &mut Trial) -> Outcome {
+    trial.read(1)?;
+    let stale = trial.servers().find(|server| *server != trial.responder).expect("there are several servers");
+    trial.cut_off(stale)?;
+    trial.write(1)?;
+    trial.read(1)?;
+    trial.crash(trial.responder)?;
+    trial.heal_all()?;
+    trial.read(2)?;
+    trial.read(3)
+}
+
+/// The server that's cut off ends up with more requests than the others, but not with the ones that count.
+fn diverging(trial: &mut Trial) -> Outcome {
+    trial.read(1)?;
+    trial.cut_off(trial.responder)?;
+    trial.write(1)?;
+    let request = trial.before_delivery(|name| name.from.is_client())?;
+    (0..6).try_for_each(|_| trial.act(LabeledAction::Duplicate(request)))?;
+    trial.settle()?;
+    trial.write(1)?;
+    trial.settle()?;
+    trial.crash(trial.responder)?;
+    trial.heal_all()?;
+    trial.read(2)
+}
+
+fn crash_midway(trial: &mut Trial) -> Outcome {
+    trial.write(1)?;
+    trial.write(2)?;
+    trial.crash_midway(trial.seed / 4, (trial.seed % 4) as u32 + 1)?;
+    trial.settle()?;
+    trial.read(3)
+}
+
+/// Only the time before a value is chosen can show a bug, and a sweep has few requests in that time.
+fn competition(trial: &mut Trial) -> Outcome {
+    // Some bugs need heavy loss. Others need a server that only listens, and that forgets everything in between.
+    let (drops, forgetful) = [(5, None), (3, None), (3, Some(NodeId::server(3)))][(trial.seed % 3) as usize];
+    let proposers = if forgetful.is_some() { 2 } else { CLIENTS };
+    for nth in 0..60_u64 {
+        if trial.unanswered().is_none() {
+            (1..=proposers).try_for_each(|client| trial.write(client))?;
+        }
+        let name = trial.before_delivery(|_| true)?;
+        if Some(name.to) == forgetful {
+            trial.crash(name.to)?;
+            trial.restart_all()?;
+        }
+        match digest(&(trial.seed, nth)) % 10 {
+            _ if name.from.is_client() || name.to.is_client() => trial.forward()?,
+            roll if roll < drops => trial.act(LabeledAction::Drop(name))?,
+            8 => trial.act(LabeledAction::Delay(name, 40_000))?,
+            9 => trial.act(LabeledAction::Duplicate(name))?,
+            _ => trial.forward()?,
+        }
+    }
+    trial.settle()
+}

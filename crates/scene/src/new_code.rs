@@ -1,0 +1,33 @@
+//! Gives the open run a learner's new code.
+
+use quorum_kernel::{LabProtocol, Program, Text};
+use quorum_sim::{LabeledAction, Scenario};
+
+use crate::{Problem, open_run::OpenRun};
+
+impl<P: LabProtocol> OpenRun<P> {
+    /// Repeats the run with this code, and puts the cursor at the first difference.
+    pub(crate) fn set_code(&mut self, code: &str) -> Result<(), Problem> {
+        let old = &self.history;
+        let Some(program) = old.run().scenario().program.as_ref().filter(|program| *program.code != *code) else {
+            return Ok(());
+        };
+        let program = Some(Program { contract: program.contract, code: code.into() });
+        let new = old.rerun(Scenario { program, ..Scenario::clone(old.run().scenario()) });
+        let new = new.map_err(|error| Problem::because("problem-scenario", error.text()))?;
+        // Until a message is delivered, there's nothing that the learner could compare.
+        let has_begun = old.way(old.branch()).any(|event| matches!(event.action, LabeledAction::Deliver(_)));
+        let (cursor, message) = match new.first_difference_to(old) {
+            _ if !has_begun => (old.index(), None),
+            None => (old.index(), Some(Text::new("node-rerun-same"))),
+            Some(event) => (event, Some(Text::new("node-rerun-differs").with("event", event))),
+        };
+        self.replace_history(new);
+        self.departure = message;
+        self.seek(cursor);
+        if let Some(player) = &mut self.player {
+            player.interrupt(&self.history);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,206 @@
+//! A learner writes a server in the page, tests it, watches it fail, shares it and hands it in.
+
+use std::fs;
+
+use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use serde_json::{Value, json};
+
+use crate::class::{as_stranger, empty_folder, quorum};
+
+const SOLUTION: &str = include_str!("../../../lessons/lab-lock/solution.js");
+const STORED: &str = "quorum.code.lab-lock.lock";
+
+fn open_lab(page: &Page) {
+    page.go("#/lesson/lab-lock");
+    page.show("Code");
+    shows(page, "TODO");
+}
+
+fn shows(page: &Page, code: &str) {
+    page.until(code, "one('.workshop .editor')?.shadowRoot.textContent.includes(arg)", code);
+}
+
+/// Replaces the code, like pasting does.
+fn write(page: &Page, code: &str) {
+    page.click(".workshop .editor");
+    let paste = "(() => {
+        const content = one('.workshop .editor').shadowRoot.querySelector('.cm-content'), clipboardData = new DataTransfer();
+        clipboardData.setData('text/plain', arg);
+        content.dispatchEvent(new KeyboardEvent('keydown', { key: 'a', ctrlKey: true }));
+        content.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+    })()";
+    page.value(paste, code);
+    page.until("the code to be stored", "localStorage[arg[0]] === arg[1]", json!([STORED, code]));
+}
+
+fn test(page: &Page, code: &str, result: &str) {
+    write(page, code);
+    page.click("[data-action=run-tests]");
+    page.see_no(".workshop h2[data-status=running]");
+    page.read(".workshop .results", result);
+}
+
+fn choose(page: &Page, action: &str) {
+    page.click("[data-action=more]");
+    page.click(&format!("[data-action={action}]"));
+}
+
+#[test]
+fn a_lab_goes_from_the_starter_to_the_grade() {
+    let (root, hand_ins) = (empty_folder("lab"), empty_folder("lab/hand-ins"));
+    visit("lab", LAPTOP.still(), |page| {
+        open_lab(page);
+        page.click("[data-action=run-tests]");
+        page.read("[data-test=several-clients][data-status=failed]", "both hold the lock");
+        page.read(".lesson .hint", "you don’t need a queue");
+        page.must_be_accessible("a failed test");
+        page.hurry();
+        page.click("[data-action=watch]");
+        page.read(".broke-line", "both hold the lock");
+
+        test(page, SOLUTION, "All 10 tests passed");
+        page.read(".middle", "With your new code, the run on the stage differs");
+        page.see("[data-goal=reached]");
+        page.click("[data-action=attack]");
+        page.read(".workshop h2", "survived the attack");
+
+        page.reload();
+        page.read(".workshop h2", "All 10 tests passed");
+        choose(page, "reset-code");
+        shows(page, "TODO");
+        page.click("[data-action=run-tests]");
+        page.see("[data-status=failed] .why");
+        page.click("[data-action=hand-in]");
+        page.click("[name=student]");
+        page.type_in("Ada");
+        page.download_into(&hand_ins);
+        page.click("[data-action=download-hand-in]");
+        let ada = page.downloaded(&hand_ins.join("lab-lock-Ada.json"));
+        fs::write(hand_ins.join("bob.json"), ada.replace("this.disk", "this.memory")).expect("written");
+
+        as_stranger(page, "#/grade");
+        page.drop_paths(&[&hand_ins]);
+        page.see("[data-file='lab-lock-Ada.json'] .solved");
+        page.see("[data-file='bob.json'] .not-solved");
+        page.read(".grades", "The test “restart” fails");
+    });
+    let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons/lab-lock");
+    let printed = quorum(&root, &["lesson", "grade", "hand-ins", "--lesson", lesson]);
+    assert!(printed.contains("Ada.json: Ada, 1 of 1") && printed.contains("bob.json: Ada, 0 of 1"), "{printed}");
+}
+
+#[test]
+fn the_page_and_the_command_line_find_the_same_run() {
+    let (root, code) =
+        (empty_folder("lab-digest"), SOLUTION.replace("op.id > (lastId[client] ?? 0)", "op.id !== lastId[client]"));
+    fs::write(root.join("lock.js"), &code).expect("written");
+    visit("lab-digest", LAPTOP.still(), |page| {
+        open_lab(page);
+        write(page, &code);
+        for (button, command) in [("run-tests", "test"), ("attack", "attack")] {
+            page.click(&format!("[data-action={button}]"));
+            page.see(".workshop h2[data-status=failed]");
+            let why = page.text(".workshop .why");
+            page.click("[data-action=watch]");
+            page.see("[data-playing=true]");
+            page.press("End");
+            page.read(".broke-line", "both hold the lock");
+            let printed = quorum(&root, &["node", command, "lock.js", "--contract", "lock"]);
+            assert!(printed.contains(why.trim_end_matches('.')) && printed.contains(&page.digest()), "{printed}");
+        }
+    });
+}
+
+#[test]
+fn bad_code_gets_a_message_and_the_page_goes_on() {
+    visit("lab-bad-code", LAPTOP.still(), |page| {
+        open_lab(page);
+        for (statement, message) in [
+            ("for (;;) op.id++;", "endless loop"),
+            ("const again = () => again() + 1; again();", "endless recursion"),
+            ("const all = []; for (;;) all.push('x'.repeat(1e6) + all.length, new Array(1e5).fill(0));", "16 MB"),
+            ("throw new Error('<img src=x onerror=alert(1)>');", "<img src=x"),
+        ] {
+            test(page, &SOLUTION.replace("const isNew", &format!("{statement} const isNew")), message);
+            page.forward();
+            page.read(".middle", "stopped by an error");
+            page.click("[data-retry]");
+        }
+        page.read(".workshop dl", "request(\"c1\", {\"id\":1,\"kind\":\"acquire\"})");
+        page.click("[data-action=go-to-line]");
+        let marked =
+            "one('.workshop .editor').shadowRoot.querySelector('.cm-activeLine:has(.cm-lintRange-error)')?.textContent";
+        assert!(page.until("the marked line", marked, Value::Null).to_string().contains("throw new Error"));
+        // This overflows the browser's own stack, which ends the worker.
+        test(page, &format!("JSON.parse('['.repeat(1e6));\n{SOLUTION}"), "stopped responding");
+        let recursive = format!("const down = n => n && 1 + down(n - 1); down(100);\n{SOLUTION}");
+        test(page, &recursive, "All 10 tests passed");
+    });
+}
+
+#[test]
+fn the_editor_completes_the_api_and_keeps_the_pages_keys_out() {
+    visit("lab-editor", LAPTOP.still(), |page| {
+        open_lab(page);
+        write(page, "// Mine\n");
+        page.type_in("m; this.setT");
+        shows(page, "Calls timer(name) once");
+        page.see_no(".middle .actions, [data-playing=true]");
+        page.press("Enter");
+        shows(page, "this.setTimer(name, ms)");
+        choose(page, "show-solution");
+        shows(page, "queue[0] holds the lock");
+        page.click("[data-action=run-tests]");
+        page.read(".workshop h2", "All 10 tests passed");
+        page.see("[data-goal=open]");
+        page.click("[data-action=own-code]");
+        shows(page, "this.setTimer(name, ms)");
+    });
+}
+
+#[test]
+fn shared_code_is_shown_before_it_runs_and_does_not_replace_your_own() {
+    visit("lab-link", PHONE.still(), |page| {
+        open_lab(page);
+        test(page, &format!("// From Ada\n{SOLUTION}"), "All 10 tests passed");
+        page.must_fit("the workshop");
+        page.must_be_accessible("the workshop");
+        let link = page.link();
+        page.value("localStorage.setItem(arg, '// My own')", STORED);
+        page.in_new_tab(&link[link.find('#').expect("a route")..]);
+        page.read(".listing", "// From Ada");
+        page.must_be_accessible("the code from a link");
+        assert_eq!(page.value("workers.length", Value::Null), 0, "nothing runs yet");
+        page.click("[data-action=run-code]");
+        page.show("Code");
+        shows(page, "// From Ada");
+        page.click("[data-action=own-code]");
+        shows(page, "// My own");
+    });
+}
+
+#[test]
+fn other_lessons_load_nothing_of_the_workshop() {
+    visit("lab-weight", LAPTOP.still(), |page| {
+        page.go("#/lesson/what-can-go-wrong");
+        page.see("[data-node=n1]");
+        let loaded =
+            page.value("performance.getEntriesByType('resource').map(entry => entry.name).join()", Value::Null);
+        assert!(!loaded.to_string().contains("workshop") && !loaded.to_string().contains("?node"), "{loaded}");
+    });
+}
+
+#[test]
+fn a_change_from_another_tab_is_shown_but_not_stored_again() {
+    visit("lab-tabs", LAPTOP.still(), |page| {
+        open_lab(page);
+        let other_tab = "(() => {
+            localStorage.setItem(arg, '// From another tab');
+            Storage.prototype.setItem = () => { window.hasStored = true; };
+            dispatchEvent(new StorageEvent('storage', { key: arg }));
+        })()";
+        page.value(other_tab, STORED);
+        shows(page, "// From another tab");
+        assert_eq!(page.value("window.hasStored ?? false", Value::Null), false);
+    });
+}

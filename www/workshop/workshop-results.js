@@ -1,0 +1,51 @@
+// Draws the results of tests and attacks. All text goes into text nodes, because some of it comes from the code.
+
+export function element(tag, attributes = {}, ...children) {
+  const created = document.createElement(tag);
+  for (const [name, value] of Object.entries(attributes)) {
+    if (typeof value === "function") created[name] = value;
+    else created.setAttribute(name, value);
+  }
+  created.append(...children.flat().filter(child => child));
+  return created;
+}
+
+const MARKS = { waiting: "○", running: "◌", passed: "✓", failed: "✕" };
+const STATUSES = { waiting: "workshop-waiting", running: "workshop-running", passed: "workshop-passed", failed: "workshop-failed" };
+const CONTEXT = ["workshop-handler", "workshop-memory", "workshop-disk"];
+
+// One sentence about the whole report, and how to show it.
+export function summary({ report, isAttack, isRunning }, say) {
+  if (isRunning) return [say(isAttack ? "workshop-attacking" : "workshop-testing"), "running"];
+  if (!report) return [say("workshop-untested"), "waiting"];
+  if (!report.is_finished) return [say("workshop-stopped"), "waiting"];
+  const status = report.failure ? "failed" : "passed";
+  if (isAttack) return [say(report.failure ? "workshop-broken" : "workshop-survived"), status];
+  const all = report.tests.length, passed = report.tests.filter(test => test.status === "passed").length;
+  return [report.failure ? say("workshop-passed-some", { passed, all }) : say("workshop-passed-all", { all }), status];
+}
+
+export function testList({ tests, failure }, say, actions) {
+  return element("ol", {}, tests.map(({ id, title, about, status, progress }) =>
+    element("li", { "data-test": id, "data-status": status, title: say(about) },
+      element("span", { class: "sign", role: "img", "aria-label": say(STATUSES[status]) }, MARKS[status]),
+      element("div", {},
+        element("b", {}, say(title)), progress && element("small", {}, say(progress)),
+        status === "failed" && [element("p", { class: "about" }, say(about)), ...failureDetails(failure, say, actions)]))));
+}
+
+// Texts about properties are written as the end of a sentence. Node names keep their case.
+export const sentence = text => (/^[nc]\d/.test(text) ? text : text[0].toUpperCase() + text.slice(1)) + (/[\p{L}\d”)]$/u.test(text) && !/\p{Script=Han}/u.test(text) ? "." : "");
+
+function failureDetails(failure, say, { watch, goTo }) {
+  const { why, line, context } = failure;
+  const button = (action, words, onclick) => element("button", { class: "btn small", "data-action": action, onclick }, words);
+  return [
+    element("p", { class: "why" }, sentence(say(why))),
+    context && element("dl", {}, context.flatMap((data, index) => [element("dt", {}, say(CONTEXT[index])), element("dd", {}, data)])),
+    element("p", { class: "buttons" },
+      line && button("go-to-line", say("workshop-go-to-line", { line: String(line) }), () => goTo(line)),
+      failure.recording.events > 0 && button("watch", say("workshop-watch"), () => watch(failure)),
+      failure.test.startsWith("random") && element("small", {}, say("workshop-try-attack"))),
+  ];
+}

@@ -1,0 +1,230 @@
+// The workshop of a `write` step: an editor, its buttons, and the results of tests. `crates/web/src/lesson/workshop.rs` loads
+// it when it's needed. It's JavaScript like the editor itself, so that other lessons don't have to download any of it.
+import { Editor } from "./workshop-editor.js";
+import { Judge } from "./workshop-judge.js";
+import { element, sentence, summary, testList } from "./workshop-results.js";
+
+const FILE_BYTES_MAX = 64 * 1024;
+
+await new Promise((onload, onerror) => {
+  document.head.append(element("link", { rel: "stylesheet", href: new URL("workshop.css", import.meta.url), onload, onerror }));
+});
+
+// A lesson's step, its files, and the learner's code in the browser's storage.
+class Step {
+  constructor(page, index) {
+    Object.assign(this, { page, index, json: page.lesson, lesson: JSON.parse(page.lesson) });
+    this.task = this.lesson.steps[index].write;
+    // A lesson from a link can have the ID of one on this site.
+    this.key = `quorum.${page.isHosted ? "code" : "other-code"}.${this.lesson.id}.${this.task.id}`;
+  }
+
+  async file(name) {
+    const lines = this.lesson.files?.[name];
+    if (lines) return lines.join("\n") + "\n";
+    const response = await this.page.fetchFile(`lessons/${this.lesson.id}/${name}`);
+    if (!response.ok) throw new Error(name);
+    return response.text();
+  }
+
+  // Without a starter, a step continues with the code of the step before.
+  async startingCode() {
+    if (this.task.starter) return this.file(this.task.starter);
+    const index = this.lesson.steps.findLastIndex((step, other) => step.write && other < this.index);
+    const before = index < 0 ? undefined : new Step(this.page, index);
+    return before?.stored() ?? before?.startingCode() ?? "";
+  }
+
+  stored() {
+    try { return localStorage.getItem(this.key) ?? undefined; } catch { return undefined; }
+  }
+
+  // Returns whether the code could be stored.
+  store(code) {
+    try { return localStorage.setItem(this.key, code), true; } catch { return false; }
+  }
+}
+
+class Workshop {
+  #page; #step; #editor; #judge; #parts;
+  #closed = new AbortController();
+  // The last test or attack: its code, its latest report, and whether it's still running.
+  #job = {};
+  // Whether the current change comes from another tab. Storing it again would undo what was typed there since.
+  #isFollowing = false;
+
+  constructor(root, page, step, code) {
+    [this.#page, this.#step, this.#judge] = [page, step, new Judge(page.startWorker)];
+    const say = this.#say;
+    const button = (style, action, id, onclick) => element("button", { class: `btn ${style}`, "data-action": action, onclick }, say(id));
+    const item = (action, id, onclick) => button("quiet", action, id, () => { parts.menu.hidePopover(); onclick(); });
+    const picker = element("input", { type: "file", accept: ".js,.mjs,.txt", hidden: "", onchange: () => this.#openFile(picker) });
+    const parts = this.#parts = {
+      run: button("primary", "run-tests", "workshop-run", () => this.#run()),
+      attack: button("", "attack", "workshop-attack", () => this.#job.isRunning ? this.#stop() : this.#run({ isAttack: true })),
+      more: button("quiet", "more", "workshop-more", () => this.#placeMenu()),
+      menu: element("div", { class: "menu", popover: "" },
+        item("save-code", "workshop-save", () => page.saveText(`${step.lesson.id}.js`, this.#editor.code)),
+        item("open-code", "workshop-open", () => picker.click()),
+        item("reset-code", "workshop-reset", () => this.#load(step.startingCode(), code => this.#replace(code))),
+        step.task.solution && item("show-solution", "workshop-solution", () =>
+          this.#load(step.file(step.task.solution), code => this.#showOther(code, "workshop-viewing-solution")))),
+      back: button("small", "own-code", "workshop-back", () => this.#showOwn()),
+      notice: element("div", { class: "banner", role: "status" }),
+      editor: element("div", { class: "editor" }),
+      summary: element("h2", { role: "status" }),
+      tests: element("div", { class: "tests", tabindex: "0", role: "group", "aria-label": say("workshop-results") }),
+    };
+    parts.run.title = say("workshop-run-keys");
+    parts.attack.title = say("workshop-attack-about");
+    parts.more.popoverTargetElement = parts.menu;
+    root.replaceChildren(element("div", { class: "toolbar" }, parts.run, parts.attack, parts.more, parts.menu, picker),
+      parts.notice, parts.editor, element("div", { class: "results" }, parts.summary, parts.tests));
+    this.#editor = new Editor(parts.editor, code, { say, onChange: () => this.#changed(), onSave: () => this.#run() });
+    // Otherwise, typing here would overwrite what the learner wrote in another tab.
+    addEventListener("storage", ({ key }) => {
+      const code = key === step.key ? step.stored() : undefined;
+      if (code === undefined || code === this.#editor.code) return;
+      this.#isFollowing = true;
+      this.#editor.replace(code);
+      this.#isFollowing = false;
+    }, { signal: this.#closed.signal });
+    this.#draw();
+  }
+
+  // The learner's own code is tested at once. A stranger's starter only runs when the learner asks for it.
+  begin({ shared, isHosted }) {
+    if (shared && shared !== this.#editor.code) this.#showOther(shared, "workshop-viewing-shared");
+    else if (!shared && this.#step.stored()) this.#run({ isAutomatic: true });
+    else if (!shared && isHosted) this.#page.setCode(this.#editor.code);
+  }
+
+  close() {
+    this.#closed.abort();
+    this.#judge.stop();
+    this.#editor.destroy();
+  }
+
+  // Takes a text from the engine, or an ID with arguments.
+  #say = (text, args = {}) => {
+    const typed = Object.entries(args).map(([name, value]) => [name, typeof value === "number" ? { number: value } : { data: value }]);
+    return this.#page.say(JSON.stringify(typeof text === "string" ? { id: text, args: typed } : text));
+  };
+
+  #run({ isAttack = false, isAutomatic = false } = {}) {
+    const { code, isOwn } = this.#editor;
+    const job = this.#job = { code, isOwn, isAttack, isAutomatic, isRunning: true };
+    this.#editor.mark();
+    this.#draw();
+    const onError = why => {
+      Object.assign(job, { isRunning: false, error: why });
+      this.#draw();
+    };
+    this.#judge.run({ lesson: this.#step.json, step: this.#step.index, code, attack: isAttack }, report => this.#reported(job, report), onError);
+  }
+
+  #reported(job, report) {
+    Object.assign(job, { report, isRunning: !report.is_finished });
+    // Code that's too large would also make the run and the hand-in too large.
+    const isKept = report.is_finished && job.code.length <= FILE_BYTES_MAX;
+    // Nothing could stop the stage's engine, so it only gets code that didn't get stuck here.
+    if (isKept) this.#page.setCode(job.code);
+    const { failure } = report;
+    if (failure?.line && job.code === this.#editor.code) this.#editor.mark(failure.line, sentence(this.#say(failure.why)));
+    if (isKept && job.isOwn && !job.isAttack) {
+      // A test's hint wouldn't help with an exception.
+      this.#page[job.isAutomatic ? "retested" : "tested"](job.code, failure?.context ? "exception" : failure?.test);
+    }
+    this.#draw();
+    this.#parts.tests.querySelector("[data-status=failed], [data-status=running]")?.scrollIntoView({ block: "nearest" });
+  }
+
+  #stop() {
+    this.#judge.stop();
+    this.#job.isRunning = false;
+    for (const test of this.#job.report?.tests ?? []) if (test.status === "running") test.status = "waiting";
+    this.#draw();
+  }
+
+  #changed() {
+    if (this.#isFollowing || this.#step.store(this.#editor.code)) this.#notify();
+    else this.#notify("workshop-not-saved");
+    this.#drawSummary();
+  }
+
+  #load(code, then) {
+    code.then(then, () => this.#notify("workshop-no-file"));
+  }
+
+  #openFile(picker) {
+    const [file] = picker.files;
+    if (file?.size > FILE_BYTES_MAX) this.#notify("workshop-file-too-large");
+    else if (file) this.#load(file.text(), code => this.#replace(code));
+    picker.value = "";
+  }
+
+  #replace(code) {
+    this.#editor.replace(code);
+    if (this.#step.stored() === this.#editor.code) this.#notify("workshop-replaced");
+  }
+
+  #showOther(code, notice) {
+    this.#editor.showOther(code);
+    this.#notify(notice);
+    this.#forgetResults();
+  }
+
+  #showOwn() {
+    this.#editor.showOwn();
+    this.#notify();
+    this.#forgetResults();
+    this.#parts.run.focus();
+    if (this.#step.stored()) this.#run({ isAutomatic: true });
+  }
+
+  #forgetResults() {
+    if (this.#job.isRunning) this.#judge.stop();
+    this.#job = {};
+    this.#draw();
+  }
+
+  #notify(id) {
+    const { notice, back } = this.#parts;
+    notice.replaceChildren(...[id && element("p", {}, this.#say(id)), !this.#editor.isOwn && back].filter(part => part));
+  }
+
+  #placeMenu() {
+    const { bottom, right } = this.#parts.more.getBoundingClientRect();
+    this.#parts.menu.style.inset = `${bottom + 4}px ${innerWidth - right}px auto auto`;
+  }
+
+  #draw() {
+    const { report, isRunning } = this.#job;
+    const watch = ({ recording, property }) => this.#page.watch(JSON.stringify(recording), property);
+    this.#parts.attack.textContent = this.#say(isRunning ? "workshop-stop" : "workshop-attack");
+    // While the same tests start again, the old list keeps the editor from jumping.
+    if (report) this.#parts.tests.replaceChildren(testList(report, this.#say, { watch, goTo: line => this.#editor.goTo(line) }));
+    else if (!isRunning) this.#parts.tests.replaceChildren();
+    this.#drawSummary();
+  }
+
+  #drawSummary() {
+    const { error, code } = this.#job;
+    const [words, status] = error ? [sentence(this.#say(error)), "failed"] : summary(this.#job, this.#say);
+    const note = code !== undefined && code !== this.#editor.code ? this.#say("workshop-outdated") : "";
+    const heading = this.#parts.summary;
+    heading.dataset.status = status;
+    // Screen readers would repeat it after every key.
+    if (heading.textContent !== words + note) heading.replaceChildren(words, element("small", {}, note));
+  }
+}
+
+// Draws the workshop into `root`, and returns a function that removes it. `page` is described in `crates/web/src/site.js`.
+export async function open(root, page) {
+  const step = new Step(page, page.step);
+  const code = step.stored() ?? await step.startingCode();
+  if (!root.isConnected) return () => {};
+  const workshop = new Workshop(root, page, step, code);
+  workshop.begin(page);
+  return () => workshop.close();
+}
