@@ -18,7 +18,7 @@ export default class Node {
     if (m.kind === "Prepare") {
       // TODO: Answer with a "Promise" message.
     } else if (m.kind === "Promise") {
-      // TODO: With a majority, broadcast an "Accept".
+      // TODO: If this.isMajority(…), broadcast an "Accept".
     } else if (m.kind === "Accept") {
       // TODO: Answer with an "Accepted" message.
     } else if (m.kind === "Accepted") {
@@ -36,8 +36,9 @@ export default class Node {
 
   // Tells all waiting clients which value was chosen.
   learn(value) {
-    for (const [client, id] of Object.entries(this.memory.waiting)) {
-      this.reply(client, { id, value });
+    const { waiting } = this.memory;
+    for (const client in waiting) {
+      this.reply(client, { id: waiting[client], value });
     }
     this.memory.waiting = {};
   }

@@ -1,6 +1,6 @@
 //! How the lab shows a learner's servers. A few common names of fields have a meaning: `role`, `term` and `log`.
 
-use std::{collections::VecDeque, ops::RangeInclusive};
+use std::ops::RangeInclusive;
 
 use quorum_kernel::{
     BadChoice, Choice, Contract, Inspect, LabProtocol, Members, NodeId, Program, SearchPlan, Text,
@@ -9,7 +9,7 @@ use quorum_kernel::{
     text,
 };
 use quorum_protocols::client::face as client_face;
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use crate::{
     Answer, Client, Config, Disk, Json, Message, Node, Request, Server, State,
@@ -20,8 +20,8 @@ use crate::{
 /// The most fields or items of one value that the inspector shows.
 const ITEMS_MAX: usize = 40;
 /// The most characters in a message's label, a caption and a value.
-const LABEL_MAX: usize = 8;
-const CAPTION_MAX: usize = 32;
+const LABEL_MAX: usize = 11;
+const CAPTION_MAX: usize = 40;
 const VALUE_MAX: usize = 160;
 
 impl LabProtocol for Node {
@@ -106,17 +106,17 @@ impl Inspect for Node {
         fields(&message.body.parse())
     }
 
-    /// What tells a message from others of its kind: a request's ID, or a ballot or term.
+    /// What tells a message from others of its kind: a request's ID, or a ballot or term, and the value if there is one.
     fn timestamp(_: &Config, message: &Message) -> Option<String> {
         let body = message.body.parse();
-        match message.purpose {
-            Purpose::Request => Some(format!("{}: {}", body["id"], brief(&body["kind"]))),
-            Purpose::Reply(id) if is_refusal(&body) => Some(format!("{id} ✕")),
-            Purpose::Reply(id) => Some(id.to_string()),
-            Purpose::Message(_) | Purpose::Response(_) => {
-                body.get("ballot").or(body.get("term")).map(|value| cut(&brief(value), LABEL_MAX))
-            }
-        }
+        let [number, content] = match message.purpose {
+            Purpose::Reply(id) if is_refusal(&body) => return Some(format!("{id} ✕")),
+            Purpose::Request => [body.get("id"), body.get("kind")],
+            Purpose::Reply(_) => [body.get("id"), body.get("value")],
+            Purpose::Message(_) | Purpose::Response(_) => [body.get("ballot").or(body.get("term")), body.get("value")],
+        };
+        let parts: Vec<_> = number.into_iter().chain(content).map(|part| cut(&brief(part), LABEL_MAX)).collect();
+        (!parts.is_empty()).then(|| parts.join(": "))
     }
 
     fn slots(state: Option<&State>, disk: &Disk) -> Vec<Slot> {
@@ -182,18 +182,12 @@ impl Server {
     }
 }
 
-/// The two values that are nested least deeply. Those on the disk come first.
+/// The start of what's on the disk, or else in memory. If one field holds everything, its name is left out.
 fn summary(disk: &Disk, memory: &Value) -> Option<String> {
-    let on_disk = disk.iter().map(|(name, value)| (name.to_string(), value.parse()));
-    let mut queue: VecDeque<_> = on_disk.chain([(String::new(), memory.clone())]).collect();
-    let mut shown = Vec::new();
-    while let Some((name, value)) = queue.pop_front().filter(|_| shown.len() < 2) {
-        match value {
-            Value::Object(object) => queue.extend(object),
-            value => shown.push(format!("{name}: {}", brief(&value).replace('"', ""))),
-        }
-    }
-    (!shown.is_empty()).then(|| cut(&shown.join(", "), CAPTION_MAX))
+    let stored: Value = disk.iter().map(|(name, value)| (name.to_string(), value.parse())).collect();
+    let all = [&stored, memory].into_iter().filter_map(Value::as_object).find(|fields| !fields.is_empty())?;
+    let only = all.values().next().filter(|_| all.len() == 1 && !disk.is_empty()).and_then(Value::as_object);
+    Some(cut(&brief_fields(only.unwrap_or(all)), CAPTION_MAX)).filter(|text| !text.is_empty())
 }
 
 fn fields(value: &Value) -> Vec<Field> {
@@ -215,13 +209,15 @@ fn field(name: &str, value: &Value) -> Field {
 fn brief(value: &Value) -> String {
     let text = match value {
         Value::String(text) if !text.is_empty() => text.clone(),
-        Value::Object(object) => {
-            let fields: Vec<_> = object.iter().map(|(name, value)| format!("{name}: {}", brief(value))).collect();
-            format!("{{{}}}", fields.join(", "))
-        }
+        Value::Object(object) => format!("{{{}}}", brief_fields(object)),
+        Value::Array(items) => format!("[{}]", items.iter().map(brief).collect::<Vec<_>>().join(", ")),
         _ => value.to_string(),
     };
     cut(&text, VALUE_MAX)
+}
+
+fn brief_fields(object: &Map<String, Value>) -> String {
+    object.iter().map(|(name, value)| format!("{name}: {}", brief(value))).collect::<Vec<_>>().join(", ")
 }
 
 pub fn cut(text: &str, max: usize) -> String {

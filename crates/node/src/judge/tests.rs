@@ -1,5 +1,7 @@
 //! The named tests, from easy to hard. Each has two texts: `node-test-ID` and `node-test-ID-about`.
 
+use std::collections::BTreeSet;
+
 use quorum_kernel::{Contract, FaultModel, NodeId, digest, text};
 use quorum_sim::LabeledAction;
 
@@ -31,7 +33,7 @@ const fn script(id: &'static str, fits: fn(Contract, u8) -> bool, seeds: u64, ru
     Test { id, fits, seeds, method: Method::Script(run) }
 }
 
-pub static TESTS: [Test; 18] = [
+pub static TESTS: [Test; 19] = [
     script("one-client", ALWAYS, 3, one_client),
     script("steady-leader", |contract, _| contract == Contract::Election, 5, steady_leader),
     script("same-timeout", |contract, _| contract == Contract::Election, 10, same_timeout),
@@ -46,6 +48,7 @@ pub static TESTS: [Test; 18] = [
     script("stale-server", REPLICATED, 8, stale_server),
     script("diverging", |contract, servers| servers >= 3 && contract != Contract::Election, 5, diverging),
     script("crash-midway", ALWAYS, 24, crash_midway),
+    script("slow-messages", |contract, _| contract == Contract::Consensus, 400, slow_messages),
     script("competition", |contract, _| contract == Contract::Consensus, 600, competition),
     // A sweep changes its mix of faults every four seeds, and has six mixes.
     Test { id: "random-network", fits: ALWAYS, seeds: 48, method: Method::Sweep(NETWORK) },
@@ -228,6 +231,24 @@ fn crash_midway(trial: &mut Trial) -> Outcome {
     trial.write(2)?;
     trial.crash_midway(trial.seed / 4, (trial.seed % 4) as u32 + 1)?;
     trial.settle()?;
+    trial.read(3)
+}
+
+/// Two proposals meet, and some of their messages only arrive after both are done. A third one shows what they've left behind.
+fn slow_messages(trial: &mut Trial) -> Outcome {
+    trial.write(1)?;
+    trial.write(2)?;
+    let mut seen = BTreeSet::new();
+    while trial.answer.is_none() && seen.len() < 40 {
+        let name = trial.before_delivery(|_| true)?;
+        let roll = digest(&(trial.seed, seen.len())) % 10;
+        if seen.insert(name) && roll < 5 && !name.from.is_client() && !name.to.is_client() {
+            trial.act(if roll < 2 { LabeledAction::Drop(name) } else { LabeledAction::Delay(name, roll * 15_000) })?;
+        } else {
+            trial.forward()?;
+        }
+    }
+    trial.sleep(trial.seed % 4 * 15)?;
     trial.read(3)
 }
 
