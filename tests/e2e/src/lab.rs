@@ -59,7 +59,9 @@ impl Page {
         if pane == "Inspector" {
             toggle("details", true);
         }
-        let seen = "all('.tab-bar button').findIndex(tab => tab.checkVisibility() && tab.textContent.trim() === arg)";
+        // The stage's tab is also found by its icon, because tests in other languages need it.
+        let seen = "all('.tab-bar button').findIndex(tab => tab.checkVisibility()
+            && (tab.textContent.trim() === arg || arg === 'Stage' && tab.innerHTML.includes('#i-cluster')))";
         let Ok(place) = usize::try_from(self.value(seen, pane).as_i64().unwrap_or(-1)) else { return };
         let tab = format!(".tab-bar button:nth-child({})", place + 1);
         self.click(&tab);
