@@ -61,7 +61,12 @@ class Workshop {
     const picker = element("input", { type: "file", accept: ".js,.mjs,.txt", hidden: "", onchange: () => this.#openFile(picker) });
     const parts = this.#parts = {
       run: button("primary", "run-tests", "workshop-run", () => this.#run()),
-      attack: button("", "attack", "workshop-attack", () => this.#job.isRunning ? this.#stop() : this.#run({ isAttack: true })),
+      attack: button("", "attack", "workshop-attack", ({ detail }) => {
+        // The second half of a double click would stop the attack that the first half started.
+        if (detail > 1) return;
+        if (this.#job.isRunning) this.#stop();
+        else this.#run({ isAttack: true });
+      }),
       more: button("quiet", "more", "workshop-more", () => this.#placeMenu()),
       menu: element("div", { class: "menu", popover: "" },
         item("save-code", "workshop-save", () => page.saveText(`${step.lesson.id}.js`, this.#editor.code)),
@@ -95,7 +100,7 @@ class Workshop {
   // The learner's own code is tested at once. A stranger's starter only runs when the learner asks for it.
   begin({ shared, isHosted }) {
     if (shared && shared !== this.#editor.code) this.#showOther(shared, "workshop-viewing-shared");
-    else if (!shared && this.#step.stored()) this.#run({ isAutomatic: true });
+    else if (!shared && this.#step.stored()) this.#run();
     else if (!shared && isHosted) this.#page.setCode(this.#editor.code);
   }
 
@@ -111,9 +116,9 @@ class Workshop {
     return this.#page.say(JSON.stringify(typeof text === "string" ? { id: text, args: typed } : text));
   };
 
-  #run({ isAttack = false, isAutomatic = false } = {}) {
+  #run({ isAttack = false } = {}) {
     const { code, isOwn } = this.#editor;
-    const job = this.#job = { code, isOwn, isAttack, isAutomatic, isRunning: true };
+    const job = this.#job = { code, isOwn, isAttack, isRunning: true };
     this.#editor.mark();
     this.#draw();
     const onError = why => {
@@ -133,7 +138,7 @@ class Workshop {
     if (failure?.line && job.code === this.#editor.code) this.#editor.mark(failure.line, sentence(this.#say(failure.why)));
     if (isKept && job.isOwn && !job.isAttack) {
       // A test's hint wouldn't help with an exception.
-      this.#page[job.isAutomatic ? "retested" : "tested"](job.code, failure?.context ? "exception" : failure?.test);
+      this.#page.tested(job.code, failure?.context ? "exception" : failure?.test);
     }
     this.#draw();
     this.#parts.tests.querySelector("[data-status=failed], [data-status=running]")?.scrollIntoView({ block: "nearest" });
@@ -179,7 +184,7 @@ class Workshop {
     this.#notify();
     this.#forgetResults();
     this.#parts.run.focus();
-    if (this.#step.stored()) this.#run({ isAutomatic: true });
+    if (this.#step.stored()) this.#run();
   }
 
   #forgetResults() {

@@ -45,7 +45,7 @@ export function open_workshop(root, lesson, step, shared, isHosted, failed, hand
   const call = what => (text, id) => isOpen ? handle(what, text, id) : "";
   const page = {
     lesson, step, shared, isHosted, fetchFile: fetch_file, startWorker: start_worker,
-    say: call("say"), setCode: call("set-code"), watch: call("watch"), tested: call("tested"), retested: call("retested"),
+    say: call("say"), setCode: call("set-code"), watch: call("watch"), tested: call("tested"),
     saveText: (name, text) => call("save-text")(text, name),
   };
   const opened = import(`${site.programs}workshop.js`).then(module => module.open(root, page)).catch(() => { root.textContent = failed; });

@@ -58,9 +58,7 @@ fn handle(props: &WorkshopProps, what: &str, text: String, id: Option<String>) -
         "save-text" => crate::browser::save_text(&id?, &text),
         "set-code" => session.jump(Command::SetCode(text)),
         "watch" => session.play_found(text, id.unwrap_or_default()),
-        // After starting over, the stored code must not finish the step by itself.
-        "retested" if id.is_none() && !session.scene()?.lesson.as_ref()?.done => {}
-        "tested" | "retested" => {
+        "tested" => {
             let step = files.lesson.steps[*step as usize].id().to_owned();
             work.add(&step, StepWork { done: id.is_none(), code: Some(text), ..StepWork::default() });
             session.ask(Command::TestsEnded { step, failed: id });
