@@ -1,4 +1,4 @@
-// Shows how far the download has come. Trunk calls these while it fetches the WebAssembly module.
+// Shows the download progress. Trunk calls these functions while it fetches the WebAssembly module.
 export default function boot() {
   const bar = document.getElementById("boot-bar");
   return {

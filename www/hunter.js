@@ -1,4 +1,4 @@
-// Where the worker begins that hunts (crates/hunter): its program lies beside it.
+// Starts the search worker (crates/hunter). Its program is in the same folder.
 importScripts("quorum-hunter.js");
-// What fails in a promise would not reach the page: it is thrown once more where it does.
+// An error in a promise wouldn't reach the page, so it's thrown again outside of it.
 wasm_bindgen({ module_or_path: "quorum-hunter_bg.wasm" }).catch(why => setTimeout(() => { throw why; }));

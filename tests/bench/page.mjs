@@ -26,7 +26,8 @@ const firstLesson = `lessons/${JSON.parse(readFileSync(join(dist, "lessons/index
 const sleep = ms => new Promise(done => setTimeout(done, ms));
 let isSlow = false, freeAt = 0;
 
-// The network of Lighthouse's mobile preset: 150 ms and 1.6 Mbit/s. The server does this, so that it applies to workers too.
+// Lighthouse's mobile network preset: 150 ms and 1.6 Mbit/s. The server does the throttling, so that it also applies to
+// workers.
 async function send(response, content) {
   if (!isSlow) return response.end(content);
   await sleep(150);
@@ -46,7 +47,7 @@ async function inBrowser(measure) {
   try { return await measure(await browser.newPage()); } finally { await browser.close(); }
 }
 
-const row = (what, value, aim = "") => console.log(`  ${what.padEnd(36)}${value.toFixed(1).padStart(8)}  ${aim && `aim: ${aim}`}`);
+const row = (label, value, target = "") => console.log(`  ${label.padEnd(36)}${value.toFixed(1).padStart(8)}  ${target && `target: ${target}`}`);
 const quantile = (values, share) => values.toSorted((a, b) => a - b)[Math.round(share * (values.length - 1))];
 
 async function load(path) {
@@ -56,8 +57,8 @@ async function load(path) {
   console.log(`\nLighthouse, mobile preset, /${path}, median of ${runs.length}`);
   row("performance", median(run => 100 * run.categories.performance.score), 95);
   row("accessibility", median(run => 100 * run.categories.accessibility.score), 100);
-  row("first text, ms", audit("first-contentful-paint"), 1200);
-  row("largest paint, ms", audit("largest-contentful-paint"));
+  row("first contentful paint, ms", audit("first-contentful-paint"), 1200);
+  row("largest contentful paint, ms", audit("largest-contentful-paint"));
   row("blocking time, ms", audit("total-blocking-time"));
   row("layout shift × 100", 100 * audit("cumulative-layout-shift"));
 }
@@ -71,13 +72,13 @@ async function play(page) {
   const bytes = sentBytes;
   await page.$eval("[data-go], [data-play]", button => button.click());
   await page.waitForSelector("[data-message][data-status=flying]");
-  console.log("\nThe first lesson, on the same network and CPU");
-  row("until a message moves, ms", await page.evaluate(() => performance.now()), 4000);
-  row("downloaded until then, KB", bytes / 1000, 600);
+  console.log("\nThe first lesson, with the same network and CPU");
+  row("time until a message moves, ms", await page.evaluate(() => performance.now()), 4000);
+  row("downloaded by then, KB", bytes / 1000, 600);
   isSlow = false;
 }
 
-// Plays Raft in the sandbox, until enough messages are in flight. Then traces eight seconds at the default speed.
+// Plays Raft in the sandbox until enough messages are in flight. Then records an 8-second trace at the default speed.
 async function frames(page, fields, messages) {
   await page.setViewport({ width: 1440, height: 900 });
   await page.goto(`${site}#/sandbox`);
@@ -102,7 +103,7 @@ async function frames(page, fields, messages) {
     times[times.length - 1] += dur / 1000;
     end = ts + dur;
   }
-  console.log(`\nScript per frame: ${fields.servers} servers, ${messages} or more messages, ${times.length} frames`);
+  console.log(`\nScript time per frame: ${fields.servers} servers, ${messages} or more messages, ${times.length} frames`);
   row("95th percentile, ms", quantile(times, 0.95), 4);
   row("longest, ms", quantile(times, 1), 16);
 }

@@ -1,13 +1,13 @@
-//! An engine for tests, and a short way to ask it for scenes.
+//! An engine for tests, and a shortcut for commands that return a scene.
 
 use quorum_scene::{Command, Lab, Problem, Scene};
 
-/// An engine for every protocol. The page has none: it loads one for each family.
+/// An engine with all protocols. The page loads a separate engine for each family instead.
 pub fn lab() -> Lab {
     Lab::of::<quorum_protocols::families::All>()
 }
 
-/// Asks the engine for something that is answered with a scene.
+/// Runs commands that return a scene.
 pub trait Ask {
     /// Runs the command, and returns the new scene.
     ///
@@ -18,6 +18,6 @@ pub trait Ask {
 
 impl Ask for Lab {
     fn ask(&mut self, command: Command) -> Result<Scene, Problem> {
-        Ok(self.handle(command)?.into_scene().expect("only saving is answered with something else"))
+        Ok(self.handle(command)?.into_scene().expect("the command returns a scene"))
     }
 }

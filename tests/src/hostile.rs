@@ -1,6 +1,6 @@
-//! Files from strangers, given to the engine as the page gives them. The fuzz targets (`tests/fuzz`) and the smoke test
-//! that keeps them alive (`tests/hostile.rs`) call the same functions: whatever comes in, they must return, soon, and what
-//! they say must be words of the catalogue.
+//! Passes untrusted files to the engine the same way that the page does. The fuzz targets (`tests/fuzz`) and their
+//! smoke test (`tests/hostile.rs`) call these functions. For any input, they have to return quickly, and every message
+//! has to come from the catalog.
 
 use quorum_kernel::Text;
 use quorum_lesson::{Bundle, Lesson, SavedProgress, prose::Prose, student_copy};
@@ -9,30 +9,30 @@ use quorum_scene::{
     recorded_lesson, words::say,
 };
 
-/// The lesson in which recordings are opened that were made in it.
+/// The lesson that's loaded for recordings that were made in it.
 const ELECTION: &str = include_str!("../../lessons/raft-election/lesson.json");
-/// The longest message that a bad file may cause, in characters: it names a place, it does not repeat the file.
+/// The maximum length of an error message, in characters. A message should point to the error, not repeat the file.
 const MESSAGE_MAX: usize = 1_200;
 
-/// A lesson's structure, or its words: what begins like a Markdown title is read as the latter.
+/// Tests a lesson file. Input that starts with `{` is read as JSON, and anything else as Markdown.
 pub fn lesson(data: &[u8]) {
     let Ok(text) = core::str::from_utf8(data) else { return };
     if !text.trim_start().starts_with('{') {
         return prose(text);
     }
     student_copy(&Bundle::new(text.to_owned()).single_file());
-    // The page knows the lesson by its folder; here its own word for it will do.
+    // The page gets a lesson's ID from its folder. Here, the ID in the file is good enough.
     let id = Lesson::parse(text).map_or_else(|_| "unread".to_owned(), |lesson| lesson.id);
     let mut lab = crate::lab();
     let saved = SavedProgress { done: vec!["elect".to_owned()], ..SavedProgress::default() };
     let open = Command::OpenLesson(LessonSource { saved, ..LessonSource::new(id, text) });
     if let Some(scene) = ask(&mut lab, open) {
-        through_the_steps(&mut lab, &scene);
+        visit_all_steps(&mut lab, &scene);
         play(&mut lab);
     }
 }
 
-/// A recording; one that was made in the first lesson is opened in it.
+/// Tests a recording. If it was made in the first lesson, it's opened in that lesson.
 pub fn recording(data: &[u8]) {
     let Ok(text) = core::str::from_utf8(data) else { return };
     let made_in = recorded_lesson(text).filter(|id| id == "raft-election");
@@ -41,40 +41,44 @@ pub fn recording(data: &[u8]) {
     let Some(scene) = ask(&mut lab, Command::OpenRecording { json: text.to_owned(), lesson }) else { return };
     let saved = save(&mut lab);
     let again = ask(&mut crate::lab(), Command::OpenRecording { json: saved, lesson: None });
-    let again = again.expect("what the engine saved, it opens");
-    assert_eq!((again.departure, again.digest), (None, scene.digest.clone()), "what was saved replays to the same");
-    through_the_steps(&mut lab, &scene);
+    let again = again.expect("the engine can open its own recording");
+    assert_eq!(
+        (again.departure, again.digest),
+        (None, scene.digest.clone()),
+        "the saved recording replays to the same state"
+    );
+    visit_all_steps(&mut lab, &scene);
     play(&mut lab);
 }
 
-/// A link's payload, or an address with one.
+/// Tests a link's payload, or a URL that contains one.
 pub fn link(data: &[u8]) {
     let Ok(text) = core::str::from_utf8(data) else { return };
     let payload = link::linked(text.trim()).map_or(text.trim(), |linked| linked.payload);
     match link::unpack(payload) {
         Ok(json) => {
             let again = link::unpack(&link::pack(&json));
-            assert_eq!(again.as_ref(), Ok(&json), "what is packed is unpacked");
+            assert_eq!(again.as_ref(), Ok(&json), "the payload survives a round trip");
             recording(json.as_bytes());
         }
-        Err(why) => sayable(&say(&Text::new("problem-link").with("why", why.text()))),
+        Err(why) => assert_displayable(&say(&Text::new("problem-link").with("why", why.text()))),
     }
 }
 
-/// A hand-in for the guide's lesson.
+/// Tests a student's submission for the guide's example lesson.
 pub fn hand_in(data: &[u8]) {
     const LESSON: &str = include_str!("../../lessons/starter/my-lesson/lesson.json");
     let files =
         [GradedFile { file: String::new(), grade: quorum_dispatch::grade(LESSON, &String::from_utf8_lossy(data)) }];
     let book = Gradebook { lesson: &Lesson::parse(LESSON).expect("it's valid"), files: &files };
-    book.notes(&files[0]).iter().for_each(|note| sayable(note));
+    book.notes(&files[0]).iter().for_each(|note| assert_displayable(note));
     assert_eq!(book.row(&files[0]).len(), book.header().len());
 }
 
 fn save(lab: &mut Lab) -> String {
     match lab.handle(Command::Save) {
         Ok(Reply::Recording(json)) => json,
-        other => panic!("a run that is open can be saved: {other:?}"),
+        other => panic!("can't save the open run: {other:?}"),
     }
 }
 
@@ -82,39 +86,39 @@ fn prose(text: &str) {
     match Prose::parse(text) {
         Ok(prose) => {
             for problem in prose.check(&[]) {
-                sayable(&say(&problem.text()));
+                assert_displayable(&say(&problem.text()));
             }
         }
         Err(problems) => {
-            assert!(!problems.is_empty(), "prose that is refused says why");
+            assert!(!problems.is_empty(), "the text was rejected without an error message");
             for problem in problems {
-                sayable(&say(&problem.text()));
+                assert_displayable(&say(&problem.text()));
             }
         }
     }
 }
 
-/// Asks the engine as the page does. A refusal must be sayable; so must what a scene has to say.
+/// Runs a command like the page does, and checks that the error or the scene's texts can be displayed.
 fn ask(lab: &mut Lab, command: Command) -> Option<Scene> {
     match lab.handle(command) {
         Ok(Reply::Scene(scene)) => {
-            say_all(&scene);
+            assert_scene_displayable(&scene);
             Some(*scene)
         }
         Ok(Reply::Recording(_) | Reply::Log(_) | Reply::Attempt(_) | Reply::SearchJob(_)) => None,
         Err(Problem { text }) => {
-            sayable(&say(&text));
+            assert_displayable(&say(&text));
             None
         }
     }
 }
 
-fn sayable(words: &str) {
-    assert!(!words.contains('⟦'), "not in the catalogue: {words}");
-    assert!(words.chars().count() <= MESSAGE_MAX, "a message of {} characters: {words}", words.len());
+fn assert_displayable(words: &str) {
+    assert!(!words.contains('⟦'), "not in the catalog: {words}");
+    assert!(words.chars().count() <= MESSAGE_MAX, "the message is too long ({} bytes): {words}", words.len());
 }
 
-fn say_all(scene: &Scene) {
+fn assert_scene_displayable(scene: &Scene) {
     let properties = scene.properties.iter().flat_map(|property| [&property.title, &property.detail]);
     let found =
         scene.view.iter().flat_map(|view| view.findings.iter().map(|finding| &finding.words).chain([&view.about]));
@@ -132,18 +136,19 @@ fn say_all(scene: &Scene) {
         .chain(tabs)
         .chain(diagram.flatten())
     {
-        assert!(!say(text).contains('⟦'), "not in the catalogue: {text:?}");
+        assert!(!say(text).contains('⟦'), "not in the catalog: {text:?}");
     }
 }
 
-/// What a learner may do on any run.
+/// Runs commands that a learner can use in any run.
 fn play(lab: &mut Lab) {
     for _ in 0..40 {
         ask(lab, Command::Forward);
     }
-    let acts = ["crash n1", "isolate n2", "invoke c1 put x 1", "restart n1", "rejoin n2", "clock n2 +90ms", "wipe n3"];
+    let actions =
+        ["crash n1", "isolate n2", "invoke c1 put x 1", "restart n1", "rejoin n2", "clock n2 +90ms", "wipe n3"];
     ask(lab, Command::View { id: Some("operations".to_owned()) });
-    for label in acts {
+    for label in actions {
         ask(lab, Command::Act { label: label.to_owned() });
         let now = ask(lab, Command::Forward).map_or(0, |scene| scene.clock.now_us);
         ask(lab, Command::Advance { to_us: now.saturating_add(50_000) });
@@ -168,7 +173,7 @@ fn play(lab: &mut Lab) {
 }
 
 /// Opens every step, answers every question and presses every button.
-fn through_the_steps(lab: &mut Lab, scene: &Scene) {
+fn visit_all_steps(lab: &mut Lab, scene: &Scene) {
     let Some(lesson) = &scene.lesson else { return };
     for index in (0..).take(lesson.steps.len() + 1) {
         ask(lab, Command::Step { index });

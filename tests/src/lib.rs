@@ -1,6 +1,6 @@
-//! Checks that cross crates, and what they share.
+//! Shared helpers for tests that span several crates.
 
-// They ask an engine of all protocols, which no browser holds.
+// These modules need an engine with all protocols, which isn't built for the browser.
 #[cfg(not(target_arch = "wasm32"))]
 mod ask;
 #[cfg(not(target_arch = "wasm32"))]
@@ -9,18 +9,18 @@ pub mod mutate;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use ask::{Ask, lab};
-// It has compiled runs and histories for every protocol. Code that it has isn't compiled again here.
+// This crate has already compiled runs and histories for every protocol. Linking it avoids compiling them again.
 #[cfg(not(target_arch = "wasm32"))]
 use quorum_dispatch as _;
 use quorum_kernel::{LabProtocol, NodeId, hex};
 use quorum_protocols::{Visitor, visit};
 use quorum_sim::{History, LabeledAction, Link, Network, Scenario, ScriptedAction};
 
-/// The table of (scenario, seed, digest) that must come out the same on every machine.
+/// The expected digests for each scenario and seed. They have to be the same on every machine.
 pub const TABLE: &str = include_str!("../determinism.txt");
 
-/// The scenarios of the table: `PROTOCOL-calm`, a default cluster left alone, and `PROTOCOL-stormy`, one with faults,
-/// requests, a lossy network and clocks that run wrong.
+/// Builds one of the table's scenarios. `PROTOCOL-calm` is a default cluster without faults. `PROTOCOL-stormy` has
+/// faults, requests, a lossy network and drifting clocks.
 pub fn scenario<P: LabProtocol>(name: &str, seed: u64) -> Scenario {
     let mut choice = P::default_choice();
     if name.ends_with("-calm") {
@@ -49,31 +49,31 @@ pub fn scenario<P: LabProtocol>(name: &str, seed: u64) -> Scenario {
     scenario
 }
 
-/// Runs one line of the table: `SCENARIO SEED`; returns how many events there were and both digests.
+/// Runs a scenario and returns its line of the table: name, seed, number of events and both digests.
 pub fn line(name: &str, seed: u64) -> String {
     struct Line<'a>(&'a str, u64);
     impl Visitor for Line<'_> {
         type Output = String;
         fn visit<P: LabProtocol>(self) -> String {
-            let mut history = History::<P>::new(scenario::<P>(self.0, self.1)).expect("the table's scenarios are good");
-            history.advance(4_000_000, quorum_sim::EVENTS_MAX).expect("short enough");
+            let mut history = History::<P>::new(scenario::<P>(self.0, self.1)).expect("the scenario is valid");
+            history.advance(4_000_000, quorum_sim::EVENTS_MAX).expect("the run is within the event limit");
             let run = history.run();
             format!("{} {} {} {} {}", self.0, self.1, history.index(), hex(run.world_digest()), hex(run.chain()))
         }
     }
-    let (id, _) = name.rsplit_once('-').expect("PROTOCOL-WEATHER");
+    let (id, _) = name.rsplit_once('-').expect("the name is PROTOCOL-calm or PROTOCOL-stormy");
     visit(id, Line(name, seed)).expect("a registered protocol")
 }
 
-/// The whole table, computed.
+/// Computes the whole table.
 pub fn table() -> String {
     let mut lines = String::from(
         "# scenario seed events world trail; regenerate with UPDATE_TABLE=1 only if the change is understood\n",
     );
     for id in quorum_protocols::IDS {
-        for weather in ["calm", "stormy"] {
+        for kind in ["calm", "stormy"] {
             for seed in [1, 42, u64::MAX] {
-                lines += &line(&format!("{id}-{weather}"), seed);
+                lines += &line(&format!("{id}-{kind}"), seed);
                 lines += "\n";
             }
         }
@@ -81,12 +81,12 @@ pub fn table() -> String {
     lines
 }
 
-/// An action from its label.
+/// Parses an action's label.
 pub fn act<P: LabProtocol>(label: &str) -> LabeledAction<P> {
-    label.parse().unwrap_or_else(|wrong| panic!("{wrong}"))
+    label.parse().unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// Demands that the table comes out as it was committed.
+/// Asserts that the computed table matches the committed one.
 ///
 /// # Panics
 /// At the first line that differs.
@@ -95,5 +95,5 @@ pub fn assert_table() {
     for (line, committed) in now.lines().zip(TABLE.lines()) {
         assert_eq!(line, committed, "a run differs from the committed table");
     }
-    assert_eq!(now.lines().count(), TABLE.lines().count(), "the table has lost or gained a line");
+    assert_eq!(now.lines().count(), TABLE.lines().count(), "the table has a different number of lines");
 }

@@ -1,18 +1,18 @@
-//! Random changes to a text, each decided by a seed: to JSON by its structure, so that most of what comes out still
-//! parses, and to any text by its lines and words. The fuzz targets and the smoke test change files by these.
+//! Makes random changes to a text, based on a seed. JSON is changed structurally, so that most results still parse. Any
+//! text can be changed by lines and words. The fuzz targets and the smoke test use this to mutate files.
 
 use quorum_sim::link;
 use serde_json::{Map, Value, json};
 
-/// What lessons, recordings and links are made of; the fuzzer reads the same list.
+/// Tokens that occur in lessons, recordings and links. The fuzzer uses the same dictionary.
 const WORDS: &str = include_str!("../fuzz/words.dict");
-/// The longest text that comes out, in bytes.
+/// The maximum length of a mutated text, in bytes.
 const LENGTH_MAX: usize = 64 * 1024;
 
-/// SplitMix64: chance that is the same everywhere.
-struct Chance(u64);
+/// A SplitMix64 generator, which gives the same random numbers on every platform.
+struct Rng(u64);
 
-impl Chance {
+impl Rng {
     fn below(&mut self, bound: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
         let mut mixed = self.0;
@@ -21,35 +21,35 @@ impl Chance {
         ((mixed ^ (mixed >> 31)) % bound.max(1) as u64) as usize
     }
 
-    fn of<'a, T>(&mut self, choices: &'a [T]) -> &'a T {
+    fn pick<'a, T>(&mut self, choices: &'a [T]) -> &'a T {
         &choices[self.below(choices.len())]
     }
 }
 
-/// A text with one to four changes; the same seed makes the same changes.
+/// Makes one to four changes to a text. The same seed gives the same changes.
 pub fn mutate(text: &str, seed: u64) -> String {
-    let mut chance = Chance(seed);
-    let mut changed = cut(text.to_owned());
-    for _ in 0..=chance.below(4) {
+    let mut rng = Rng(seed);
+    let mut changed = truncate(text.to_owned());
+    for _ in 0..=rng.below(4) {
         let value = serde_json::from_str::<Value>(&changed);
         changed = match value {
-            Ok(mut value) if chance.below(8) > 0 => {
-                change_value(&mut value, &mut chance);
-                cut(value.to_string())
+            Ok(mut value) if rng.below(8) > 0 => {
+                change_value(&mut value, &mut rng);
+                truncate(value.to_string())
             }
-            _ => cut(change_text(&changed, &mut chance)),
+            _ => truncate(change_text(&changed, &mut rng)),
         };
     }
     changed
 }
 
-fn cut(mut text: String) -> String {
+fn truncate(mut text: String) -> String {
     let end = (0..=text.len().min(LENGTH_MAX)).rev().find(|end| text.is_char_boundary(*end)).unwrap_or(0);
     text.truncate(end);
     text
 }
 
-/// A link's payload with some changes: to the recording in it, or to the payload itself.
+/// Changes the recording inside a link's payload, or the payload itself.
 pub fn mutate_link(payload: &str, seed: u64) -> String {
     match link::unpack(payload.trim()) {
         Ok(json) if !seed.is_multiple_of(4) => link::pack(&mutate(&json, seed)),
@@ -57,89 +57,87 @@ pub fn mutate_link(payload: &str, seed: u64) -> String {
     }
 }
 
-/// A word of the list, without its quotes and escapes.
-fn word(chance: &mut Chance) -> String {
+/// A random word from the dictionary, without its quotes and escapes.
+fn word(rng: &mut Rng) -> String {
     let words: Vec<&str> = WORDS.lines().filter_map(|line| line.strip_prefix('"')?.strip_suffix('"')).collect();
-    chance.of(&words).replace("\\\"", "\"")
+    rng.pick(&words).replace("\\\"", "\"")
 }
 
-fn change_text(text: &str, chance: &mut Chance) -> String {
+fn change_text(text: &str, rng: &mut Rng) -> String {
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
-    let at = chance.below(lines.len());
-    let Some(line) = lines.get(at).cloned() else { return word(chance) };
+    let at = rng.below(lines.len());
+    let Some(line) = lines.get(at).cloned() else { return word(rng) };
     let places: Vec<usize> = line.char_indices().map(|(place, _)| place).chain([line.len()]).collect();
-    let place = *chance.of(&places);
-    match chance.below(6) {
+    let place = *rng.pick(&places);
+    match rng.below(6) {
         0 => drop(lines.remove(at)),
-        1 => lines.insert(chance.below(lines.len()), line),
+        1 => lines.insert(rng.below(lines.len()), line),
         2 => lines.truncate(at),
-        3 => lines[at] = vec![line; 2 + chance.below(40)].concat(),
+        3 => lines[at] = vec![line; 2 + rng.below(40)].concat(),
         4 => lines[at] = line[..place].to_owned(),
-        _ => lines[at] = format!("{}{}{}", &line[..place], word(chance), &line[place..]),
+        _ => lines[at] = format!("{}{}{}", &line[..place], word(rng), &line[place..]),
     }
     lines.join("\n")
 }
 
 /// Changes one value somewhere in a tree.
-fn change_value(root: &mut Value, chance: &mut Chance) {
+fn change_value(root: &mut Value, rng: &mut Rng) {
     let places = count(root);
-    let borrowed = nth(root, &mut chance.below(places)).cloned().unwrap_or_default();
-    let Some(place) = nth(root, &mut chance.below(places)) else { return };
-    match (chance.below(6), place) {
-        (0, place) => *place = borrowed,
-        (1, place) => *place = odd(chance),
-        (_, Value::Array(items)) => change_array(items, borrowed, chance),
-        (_, Value::Object(fields)) => change_object(fields, borrowed, chance),
+    let copied = nth(root, &mut rng.below(places)).cloned().unwrap_or_default();
+    let Some(place) = nth(root, &mut rng.below(places)) else { return };
+    match (rng.below(6), place) {
+        (0, place) => *place = copied,
+        (1, place) => *place = edge_case(rng),
+        (_, Value::Array(items)) => change_array(items, copied, rng),
+        (_, Value::Object(fields)) => change_object(fields, copied, rng),
         (2.., place @ Value::Number(_)) => {
             let number = place.as_i64().unwrap_or_default();
-            *place = json!(number.saturating_add(*chance.of(&[-1, 1, 2, 1_000, -1_000_000_000, i64::MAX])));
+            *place = json!(number.saturating_add(*rng.pick(&[-1, 1, 2, 1_000, -1_000_000_000, i64::MAX])));
         }
-        (2.., Value::String(text)) => {
-            *text = if chance.below(2) == 0 { word(chance) } else { change_text(text, chance) }
-        }
-        (_, place) => *place = odd(chance),
+        (2.., Value::String(text)) => *text = if rng.below(2) == 0 { word(rng) } else { change_text(text, rng) },
+        (_, place) => *place = edge_case(rng),
     }
 }
 
-fn change_array(items: &mut Vec<Value>, borrowed: Value, chance: &mut Chance) {
-    let at = chance.below(items.len());
-    match chance.below(4) {
+fn change_array(items: &mut Vec<Value>, copied: Value, rng: &mut Rng) {
+    let at = rng.below(items.len());
+    match rng.below(4) {
         0 if !items.is_empty() => drop(items.remove(at)),
         1 if !items.is_empty() => {
             let item = items[at].clone();
-            let times = if count(&item) < 20 { 1 + chance.below(60) } else { 1 };
+            let times = if count(&item) < 20 { 1 + rng.below(60) } else { 1 };
             items.extend(vec![item; times]);
         }
         2 if items.len() > 1 => items.swap(at, 0),
-        _ => items.insert(at, borrowed),
+        _ => items.insert(at, copied),
     }
 }
 
-fn change_object(fields: &mut Map<String, Value>, borrowed: Value, chance: &mut Chance) {
+fn change_object(fields: &mut Map<String, Value>, copied: Value, rng: &mut Rng) {
     let names: Vec<String> = fields.keys().cloned().collect();
-    let name = if names.is_empty() { String::new() } else { chance.of(&names).clone() };
-    match chance.below(3) {
+    let name = if names.is_empty() { String::new() } else { rng.pick(&names).clone() };
+    match rng.below(3) {
         0 => drop(fields.remove(&name)),
         1 => {
             let value = fields.remove(&name).unwrap_or_default();
-            fields.insert(word(chance).trim_matches(['"', ':']).to_owned(), value);
+            fields.insert(word(rng).trim_matches(['"', ':']).to_owned(), value);
         }
-        _ => drop(fields.insert(word(chance).trim_matches(['"', ':']).to_owned(), borrowed)),
+        _ => drop(fields.insert(word(rng).trim_matches(['"', ':']).to_owned(), copied)),
     }
 }
 
-/// Values that nobody expects.
-fn odd(chance: &mut Chance) -> Value {
-    match chance.below(9) {
+/// A random edge-case value.
+fn edge_case(rng: &mut Rng) -> Value {
+    match rng.below(9) {
         0 => Value::Null,
         1 => json!(true),
-        2 => json!(*chance.of(&[0, 1, -1, 255, 256, i64::from(u32::MAX), i64::MAX, i64::MIN])),
+        2 => json!(*rng.pick(&[0, 1, -1, 255, 256, i64::from(u32::MAX), i64::MAX, i64::MIN])),
         3 => json!(u64::MAX),
         4 => json!(1e300),
-        5 => json!("x".repeat(*chance.of(&[0, 1, 50, 500, 5_000]))),
+        5 => json!("x".repeat(*rng.pick(&[0, 1, 50, 500, 5_000]))),
         6 => json!({ "not": { "all": [{ "leader": {} }, { "term-at-least": 2 }] } }),
-        7 => (0..*chance.of(&[3, 30, 126])).fold(json!({ "leader": {} }), |inner, _| json!({ "not": inner })),
-        _ => json!(word(chance)),
+        7 => (0..*rng.pick(&[3, 30, 126])).fold(json!({ "leader": {} }), |inner, _| json!({ "not": inner })),
+        _ => json!(word(rng)),
     }
 }
 
@@ -151,7 +149,7 @@ fn count(value: &Value) -> usize {
     }
 }
 
-/// The value of this number, counted from the root.
+/// The value with index `left` in a preorder traversal.
 fn nth<'a>(value: &'a mut Value, left: &mut usize) -> Option<&'a mut Value> {
     if *left == 0 {
         return Some(value);

@@ -1,12 +1,12 @@
-//! Under faults, too, clients get answers that one machine could have given that does one thing at a time: each request takes
-//! effect once, whether its client asked again, crashed and restarted, or found a new leader.
+//! Replies are linearizable even under faults: each request takes effect once, even if its client retried, crashed and
+//! restarted, or switched to a new leader.
 
 use quorum_checker::linear::{MachineCall, PartVerdict, check_calls};
 use quorum_kernel::{Choice, LabProtocol};
 use quorum_protocols::{hash_ring::HashRing, raft::Raft, zab::Zab};
 use quorum_sim::swept_run;
 
-/// The requests of a sweep's run, and their answers.
+/// The requests in one run of a sweep, with their replies.
 fn calls<P: LabProtocol>(choice: &Choice, seed: u64) -> Vec<MachineCall> {
     swept_run::<P>(choice, seed)
         .activity_log()
@@ -20,33 +20,33 @@ fn calls<P: LabProtocol>(choice: &Choice, seed: u64) -> Vec<MachineCall> {
         .collect()
 }
 
-/// Whether answers fit into one order. Gives how many there were.
-fn answers_in_order<P: LabProtocol>(calls: &[MachineCall], seed: u64) -> Result<usize, String> {
-    let parts = check_calls(calls, 1_000_000).expect("a client asks one thing at a time");
+/// Checks that the replies are linearizable. Returns how many there were.
+fn check_linearizable<P: LabProtocol>(calls: &[MachineCall], seed: u64) -> Result<usize, String> {
+    let parts = check_calls(calls, 1_000_000).expect("a client has one open request at a time");
     match parts.into_iter().find(|part| !matches!(part.found, PartVerdict::Order(_))) {
         None => Ok(calls.iter().filter(|call| call.returned.is_some()).count()),
         Some(part) => Err(format!("{} seed {seed}: {part:?}", P::ID)),
     }
 }
 
-fn always_in_order<P: LabProtocol>() {
+fn assert_always_linearizable<P: LabProtocol>() {
     let choice = Choice { clients: 2, ..P::default_choice() };
     let answers: usize = (0..240)
-        .map(|seed| answers_in_order::<P>(&calls::<P>(&choice, seed), seed).unwrap_or_else(|bad| panic!("{bad}")))
+        .map(|seed| check_linearizable::<P>(&calls::<P>(&choice, seed), seed).unwrap_or_else(|bad| panic!("{bad}")))
         .sum();
     assert!(answers > 2_000, "{}: only {answers} answers were checked", P::ID);
 }
 
 #[test]
-fn clients_get_answers_that_one_machine_could_have_given() {
-    always_in_order::<Raft>();
-    always_in_order::<Zab>();
-    always_in_order::<HashRing>();
+fn replies_are_linearizable() {
+    assert_always_linearizable::<Raft>();
+    assert_always_linearizable::<Zab>();
+    assert_always_linearizable::<HashRing>();
 }
 
-/// The check can fail: it notices when the first and the last request trade places.
+/// Shows that the check can fail: it swaps the first and the last answered request.
 #[test]
-fn answers_in_another_order_are_noticed() {
+fn swapped_replies_are_detected() {
     let choice = Choice { clients: 2, ..Raft::default_choice() };
     let is_noticed = |seed: &u64| {
         let mut calls = calls::<Raft>(&choice, *seed);
@@ -55,7 +55,7 @@ fn answers_in_another_order_are_noticed() {
         let (first, last) = ends.expect("a sweep's requests are answered");
         let meaning = calls[first].meaning.clone();
         calls[first].meaning = std::mem::replace(&mut calls[last].meaning, meaning);
-        answers_in_order::<Raft>(&calls, *seed).is_err()
+        check_linearizable::<Raft>(&calls, *seed).is_err()
     };
     assert!((0..240).filter(is_noticed).count() > 50);
 }

@@ -1,20 +1,20 @@
-//! Small files that ask for much: none of them may take long, fill memory or end the program.
+//! Small files that demand a lot of work. None of them should take long, exhaust memory or crash the program.
 
 use std::time::{Duration, Instant};
 
 use quorum_lesson::prose::Prose;
 use quorum_scene::{Command, Lab, LessonSource, Problem, Reply, Scene, words::say};
 
-/// What takes longer than this never ends, even in a debug build on a busy machine.
-const PATIENCE: Duration = Duration::from_secs(120);
+/// Anything slower than this counts as a hang, even in a debug build on a busy machine.
+const TIME_LIMIT: Duration = Duration::from_secs(120);
 
 #[track_caller]
-fn quick<T>(what: &str, work: impl FnOnce() -> T) -> T {
+fn within_time_limit<T>(what: &str, work: impl FnOnce() -> T) -> T {
     let start = Instant::now();
     let result = work();
     let took = start.elapsed();
     eprintln!("{what}: {took:?}");
-    assert!(took < PATIENCE, "{what} took {took:?}");
+    assert!(took < TIME_LIMIT, "{what} took {took:?}");
     result
 }
 
@@ -25,7 +25,7 @@ fn prose(body: &str) -> String {
 }
 
 #[test]
-fn prose_that_nests_or_repeats_without_end() {
+fn deeply_nested_or_repetitive_markdown_parses_quickly() {
     let long = 256 * 1024;
     for (what, body) in [
         ("quotes", ">".repeat(long)),
@@ -59,7 +59,7 @@ fn prose_that_nests_or_repeats_without_end() {
         ("definitions", (0..long / 12).map(|n| format!("[a{n}]: b\n")).collect()),
     ] {
         let text = prose(&body);
-        let _read = quick(what, || format!("{:?}", Prose::parse(&text)).len());
+        let _read = within_time_limit(what, || format!("{:?}", Prose::parse(&text)).len());
     }
 }
 
@@ -70,7 +70,7 @@ fn ask(lab: &mut Lab, command: Command) -> Result<Scene, Problem> {
     }
 }
 
-/// A lesson of one step on a cluster of the greatest size.
+/// A one-step lesson on the largest possible cluster.
 fn lesson(scenario: &str, step: &str) -> Command {
     let json = format!(
         r#"{{"format":1,"id":"bomb","minutes":1,"scenario":{{"protocol":"raft","servers":9,"clients":9,"seed":"1"{scenario}}},
@@ -88,7 +88,7 @@ fn repeat(one: &str, times: usize) -> String {
 }
 
 #[test]
-fn lessons_that_ask_for_much() {
+fn expensive_lessons_finish_quickly_or_are_rejected() {
     let never = r#"{"term-at-least":4000000000}"#;
     let span = r#"{"run-for-ms":60000}"#;
     let many =
@@ -103,11 +103,11 @@ fn lessons_that_ask_for_much() {
             watch(&repeat(span, 200), never),
         ),
         (
-            "storm",
+            "message flood",
             r#","network":{"default":{"duplication-ppm":1000000,"jitter-us":3600000000}}"#.into(),
             watch(&repeat(span, 200), never),
         ),
-        ("in vain", String::new(), watch(&repeat(&format!(r#"{{"run-until":{never}}}"#), 200), never)),
+        ("endless wait", String::new(), watch(&repeat(&format!(r#"{{"run-until":{never}}}"#), 200), never)),
         ("wide predicate", String::new(), watch(span, &many(4_000))),
         ("wide wait", String::new(), watch(&format!(r#"{{"run-until":{{"all":[{},{never}]}}}}"#, many(4_000)), never)),
         ("widest wait", String::new(), watch(&format!(r#"{{"run-until":{{"all":[{},{never}]}}}}"#, many(30)), never)),
@@ -121,21 +121,22 @@ fn lessons_that_ask_for_much() {
         ),
     ] {
         let mut lab = quorum_tests::lab();
-        let answer = quick(what, || ask(&mut lab, lesson(&scenario, &step)));
-        let said = answer.map_or_else(|problem| say(&problem.text), |scene| format!("{} events", scene.clock.events));
+        let answer = within_time_limit(what, || ask(&mut lab, lesson(&scenario, &step)));
+        let message =
+            answer.map_or_else(|problem| say(&problem.text), |scene| format!("{} events", scene.clock.events));
         let expected = match what {
-            "storm" => "too many messages",
-            "in vain" | "widest wait" => "doesn’t become true within a minute",
+            "message flood" => "too many messages",
+            "endless wait" | "widest wait" => "doesn’t become true within a minute",
             "wide predicate" | "wide wait" => "Simplify it",
             "script" | "delays" => " events",
             _ => "Make the moves shorter",
         };
-        assert!(said.contains(expected), "{what}: {said}");
+        assert!(message.contains(expected), "{what}: {message}");
     }
 }
 
 #[test]
-fn acts_at_the_end_of_time_and_by_the_hundred() {
+fn actions_at_the_maximum_time_and_hundreds_of_duplicates_are_handled() {
     let mut lab = quorum_tests::lab();
     let open = || lesson("", &watch("", r#"{"leader":{}}"#));
     let act = |label: &str| Command::Act { label: label.to_owned() };
@@ -147,7 +148,7 @@ fn acts_at_the_end_of_time_and_by_the_hundred() {
         ask(&mut lab, act(&format!("crash c{client}"))).expect("it is up");
     }
     let end = ask(&mut lab, Command::Advance { to_us: u64::MAX }).expect("nothing is due");
-    assert_eq!(end.clock.now_us, quorum_sim::TIME_MAX, "far from where adding to a time overflows");
+    assert_eq!(end.clock.now_us, quorum_sim::TIME_MAX, "time stops long before it could overflow");
     for command in [
         act("restart n1"),
         act("restart n2"),
@@ -164,10 +165,10 @@ fn acts_at_the_end_of_time_and_by_the_hundred() {
         scene = ask(&mut lab, Command::Forward).expect("due");
     }
     let id = scene.flights[0].id.clone();
-    let refused = quick("600 duplicates", || {
+    let refused = within_time_limit("600 duplicates", || {
         (0..600).map(|_| ask(&mut lab, act(&format!("duplicate {id}")))).filter(Result::is_err).count()
     });
-    assert_eq!(refused, 500, "a message has 100 copies at most");
+    assert_eq!(refused, 500, "a message has at most 100 copies");
     for _ in 0..1_000 {
         ask(&mut lab, Command::Forward).expect("due");
     }

@@ -1,17 +1,17 @@
-//! What Play tells: a caption for each event, and a rest wherever there's something new to read.
+//! Captions during playback: each event has one, and playback pauses whenever there's something new to read.
 
 use quorum_kernel::LabProtocol;
 use quorum_protocols::{IDS, Visitor, raft::Raft, visit};
 use quorum_scene::{Caption, Command, Lab, Scenario, words::say};
 use quorum_tests::Ask;
 
-/// Runs a cluster for so many events, with one request of each kind for its first client, and gives the captions.
+/// Sends `requests` from the first client, runs up to `events` events, and returns the captions.
 fn captions(scenario: Scenario, requests: &[&str], events: usize) -> Vec<Caption> {
     let mut lab: Lab = quorum_tests::lab();
     lab.ask(Command::Open(Box::new(scenario))).expect("a good setup");
     let act = |request: &&str| Command::Act { label: format!("invoke c1 {request}") };
     let mut captions: Vec<_> =
-        requests.iter().map(act).map(|act| lab.ask(act).expect("a sample can be asked").caption).collect();
+        requests.iter().map(act).map(|act| lab.ask(act).expect("a sample request is valid").caption).collect();
     for _ in 0..events {
         let scene = lab.ask(Command::Forward).expect("an event");
         captions.push(scene.caption);
@@ -22,29 +22,29 @@ fn captions(scenario: Scenario, requests: &[&str], events: usize) -> Vec<Caption
     captions
 }
 
-fn told(caption: &Caption) -> String {
+fn caption_text(caption: &Caption) -> String {
     let lead: Vec<String> = caption.lead.iter().map(say).collect();
     format!("{} / {}", lead.join(", "), caption.detail.as_ref().map(say).unwrap_or_default())
 }
 
 #[test]
-fn an_election_is_told_vote_by_vote() {
+fn captions_describe_an_election_vote_by_vote() {
     let captions = captions(Scenario { clients: 0, ..Scenario::of::<Raft>(42) }, &[], 40);
-    let told: Vec<String> = captions.iter().filter(|caption| caption.rests).map(told).collect();
-    let leader = told.iter().position(|told| told.contains("becomes leader")).expect("somebody wins");
-    assert!(told[0].contains("starts an election in term 1 / "), "{told:#?}");
-    assert_eq!(told[..leader].iter().filter(|told| told.contains(" votes for ")).count(), 4, "{told:#?}");
-    assert!(told[leader - 1].ends_with("in term 1: 2 (needed: 3)"), "the third vote decides: {told:#?}");
+    let texts: Vec<String> = captions.iter().filter(|caption| caption.rests).map(caption_text).collect();
+    let leader = texts.iter().position(|text| text.contains("becomes leader")).expect("a server wins");
+    assert!(texts[0].contains("starts an election in term 1 / "), "{texts:#?}");
+    assert_eq!(texts[..leader].iter().filter(|text| text.contains(" votes for ")).count(), 4, "{texts:#?}");
+    assert!(texts[leader - 1].ends_with("in term 1: 2 (needed: 3)"), "the third vote decides: {texts:#?}");
     assert!(captions[leader..].iter().any(|caption| !caption.rests), "heartbeats don't interrupt");
 }
 
 #[test]
 fn a_round_of_votes_is_one_beat() {
     let captions = captions(Scenario { clients: 0, ..Scenario::of::<Raft>(42) }, &[], 40);
-    let votes: Vec<_> = captions.iter().filter(|caption| told(caption).contains(" votes for ")).collect();
+    let votes: Vec<_> = captions.iter().filter(|caption| caption_text(caption).contains(" votes for ")).collect();
     assert_eq!(votes.iter().map(|vote| vote.continues_beat).collect::<Vec<_>>(), [false, true, true, true]);
     let first = votes[0].node.expect("a voter");
-    assert!(told(votes[1]).ends_with(&format!("/ {first} did the same.")), "{}", told(votes[1]));
+    assert!(caption_text(votes[1]).ends_with(&format!("/ {first} did the same.")), "{}", caption_text(votes[1]));
 }
 
 #[test]
@@ -56,10 +56,10 @@ fn the_event_list_repeats_the_captions() {
     assert_eq!(listed.into_iter().map(|event| event.headline).collect::<Vec<_>>(), leads);
 }
 
-/// Every protocol has something to say, in whole sentences, and not about every message.
-struct Tells;
+/// Checks that a protocol's captions are complete, and that playback pauses for some events but not all.
+struct CheckCaptions;
 
-impl Visitor for Tells {
+impl Visitor for CheckCaptions {
     type Output = ();
 
     fn visit<P: LabProtocol>(self) {
@@ -68,27 +68,27 @@ impl Visitor for Tells {
         let scenario = Scenario::with::<P>(&quorum_kernel::Choice { clients, ..choice }, 1);
         let captions = captions(scenario, &P::sample_requests()[..1], 300);
         let rests = captions.iter().filter(|caption| caption.rests).count();
-        // With a few messages, each of them can matter.
+        // In a short run, every message can matter.
         let is_short = captions.len() < 10;
         assert!(rests >= 3 && (is_short || rests < captions.len()), "{}: {rests} of {}", P::ID, captions.len());
         for caption in &captions {
-            let told = told(caption);
-            assert!(!told.contains(['⟦', '{']) && told.len() > 8, "{}: {told}", P::ID);
+            let text = caption_text(caption);
+            assert!(!text.contains(['⟦', '{']) && text.len() > 8, "{}: {text}", P::ID);
         }
     }
 }
 
 #[test]
-fn every_protocol_tells_what_matters() {
+fn every_protocol_has_captions_for_its_important_events() {
     for id in IDS {
-        visit(id, Tells).expect("it's registered");
+        visit(id, CheckCaptions).expect("it's registered");
     }
 }
 
 #[test]
-fn play_does_not_rest_for_routine_notes() {
+fn playback_does_not_pause_for_routine_notes() {
     let captions = captions(Scenario { clients: 0, ..Scenario::of::<Raft>(42) }, &[], 60);
-    let commits: Vec<_> = captions.iter().filter(|caption| told(caption).contains("commit")).collect();
+    let commits: Vec<_> = captions.iter().filter(|caption| caption_text(caption).contains("commit")).collect();
     assert!(!commits.is_empty() && commits.iter().all(|caption| !caption.rests), "{commits:#?}");
 }
 

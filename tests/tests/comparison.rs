@@ -1,20 +1,20 @@
-//! Runs that stand beside another follow it through whatever is done there, and undone.
+//! Comparison runs follow the lesson's run through every action and every undo.
 
 use std::{fs, path::Path};
 
 use quorum_scene::{Command, Lab, LessonSource, ManualAction, NodeStatus, Scenario, Scene};
 
 fn ask(lab: &mut Lab, command: Command) -> Scene {
-    lab.handle(command).expect("it can be done").into_scene().expect("a scene")
+    lab.handle(command).expect("it is possible").into_scene().expect("a scene")
 }
 
-/// The run of a lesson and those beside it.
-struct Together {
+/// A lesson's run and its comparison runs.
+struct ComparedRuns {
     lead: Lab,
     others: Vec<(Scenario, Lab)>,
 }
 
-impl Together {
+impl ComparedRuns {
     fn open() -> Self {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons/consensus-compared/lesson.json");
         let json = fs::read_to_string(path).expect("the lesson");
@@ -24,8 +24,8 @@ impl Together {
         let open = |scenario: Scenario| {
             let mut lab = quorum_tests::lab();
             let scene = ask(&mut lab, Command::OpenComparison(Box::new(scenario.clone())));
-            assert_eq!(*scene.scenario, scenario, "the page knows by this that the run is open");
-            assert_eq!(scene.black_box, None, "if the page breaks, the lesson's run is saved");
+            assert_eq!(*scene.scenario, scenario, "this is how the page knows that the run is open");
+            assert_eq!(scene.black_box, None, "only the lesson's run is saved if the page crashes");
             (scenario, lab)
         };
         let others: Vec<_> = scene.lesson.expect("a lesson").comparisons.into_iter().map(open).collect();
@@ -33,11 +33,11 @@ impl Together {
         Self { lead, others }
     }
 
-    /// Does something in the lead, and has the others follow. They are at its moment then, with the same servers down,
-    /// as they would be if they had been told at once what was done there in the end.
+    /// Runs a command in the lead run and makes the others follow. Checks that they have the same time and the same
+    /// servers down, and that each matches a fresh run that gets all the manual actions at once.
     fn lead(&mut self, command: Command, down: &[&str]) -> Scene {
         let lead = ask(&mut self.lead, command);
-        assert_eq!(servers_down(&lead), down, "in the lead");
+        assert_eq!(servers_down(&lead), down, "in the lead run");
         let manual_actions = lead.lesson.as_ref().expect("a lesson").manual_actions.clone();
         let follow = |manual_actions: &[ManualAction]| Command::Follow {
             manual_actions: manual_actions.to_vec(),
@@ -60,7 +60,7 @@ impl Together {
         self.lead(Command::Act { label: label.to_owned() }, down)
     }
 
-    /// Lets time pass in each by itself, as while a run plays.
+    /// Advances each run independently, like playback does.
     fn advance(&mut self, to_us: u64) {
         ask(&mut self.lead, Command::Advance { to_us });
         for (_, lab) in &mut self.others {
@@ -75,33 +75,33 @@ fn servers_down(scene: &Scene) -> Vec<String> {
 }
 
 #[test]
-fn what_is_done_by_hand_is_done_in_each_and_undone_in_each() {
-    let mut runs = Together::open();
+fn manual_actions_are_applied_and_undone_in_every_run() {
+    let mut runs = ComparedRuns::open();
     runs.advance(700_000);
     runs.act("crash n1", &["n1"]);
-    // The moment is the same, and nobody has crashed.
+    // The time is the same, but no server has crashed.
     let before = runs.lead(Command::Back, &[]);
     assert_eq!(before.lesson.expect("a lesson").manual_actions, []);
     runs.lead(Command::Forward, &["n1"]);
     runs.lead(Command::SeekTime { to_us: 300_000 }, &[]);
     runs.act("crash n2", &["n2"]);
-    // On its own, none does again what was done on a branch that was left.
+    // No run repeats an action from an abandoned branch.
     runs.advance(900_000);
     runs.lead(Command::Forward, &["n2"]);
     runs.lead(Command::Branch { id: 0 }, &["n1"]);
     runs.lead(Command::Seek { event: 0 }, &[]);
-    // Played again, the lead does what was done there before; the others are told.
+    // On replay, the lead run repeats its earlier action, and the others follow.
     runs.advance(900_000);
     runs.lead(Command::Forward, &["n1"]);
     runs.act("restart n1", &[]);
 }
 
 #[test]
-fn what_cannot_be_done_elsewhere_is_not() {
-    let mut runs = Together::open();
+fn other_runs_skip_actions_that_do_not_apply_to_them() {
+    let mut runs = ComparedRuns::open();
     runs.advance(400_000);
     let scene = ask(&mut runs.lead, Command::Forward);
-    let flight = scene.flights.first().expect("Raft's leader is heard every 50 ms").id.clone();
+    let flight = scene.flights.first().expect("Raft's leader sends a heartbeat every 50 ms").id.clone();
     let scene = runs.act(&format!("drop {flight}"), &[]);
     assert_eq!(scene.lesson.expect("a lesson").manual_actions.len(), 1);
     runs.act("crash n2", &["n2"]);

@@ -1,4 +1,4 @@
-//! Why, and did it matter: asked as the page asks.
+//! Tests “Why?” and “Did it matter?” with the commands that the page sends.
 
 use quorum_kernel::Text;
 use quorum_protocols::raft::Raft;
@@ -9,7 +9,7 @@ fn act(label: &str) -> Command {
     Command::Act { label: label.to_owned() }
 }
 
-/// Two leaders in one term, on the mutant that forgets its vote: event 8 breaks election safety.
+/// Two leaders in one term, with the variant that forgets its vote. Event 8 violates election safety.
 fn two_leaders() -> (Lab, Scene) {
     let mut lab = quorum_tests::lab();
     let scenario =
@@ -31,40 +31,40 @@ fn two_leaders() -> (Lab, Scene) {
     (lab, scene)
 }
 
-fn kin(scene: &Scene) -> Vec<Option<CausalRole>> {
+fn causal_roles(scene: &Scene) -> Vec<Option<CausalRole>> {
     scene.events.iter().map(|event| event.kin).collect()
 }
 
 #[test]
-fn a_false_property_leads_to_where_it_broke_and_lists_what_led_there() {
+fn why_false_jumps_to_the_violation_and_lists_its_causes() {
     let (mut lab, scene) = two_leaders();
     assert!(scene.properties.iter().any(|property| property.id == "election-safety" && !property.holds));
     assert_eq!((scene.clock.event, &scene.why), (9, &None));
-    let asked = lab.ask(Command::WhyFalse { property: "election-safety".to_owned() }).expect("it is false");
-    assert_eq!(asked.clock.event, 8, "the vote that elects the second leader");
-    let why = asked.why.as_ref().expect("an answer");
+    let explained = lab.ask(Command::WhyFalse { property: "election-safety".to_owned() }).expect("it is false");
+    assert_eq!(explained.clock.event, 8, "the vote that elects the second leader");
+    let why = explained.why.as_ref().expect("an answer");
     assert_eq!(why.rows.iter().map(|row| row.event).collect::<Vec<_>>(), [1, 2, 3, 5, 6, 7]);
     assert_eq!((why.event, why.hidden, why.older), (8, 0, false));
     assert_eq!(why.marks.iter().map(|mark| mark.event).collect::<Vec<_>>(), [1, 2, 3, 5, 6, 7, 8]);
     assert_eq!(why.nodes.iter().map(ToString::to_string).collect::<Vec<_>>(), ["n1", "n2", "n3"]);
-    let said = say(&why.words);
-    assert!(said.contains("“Election safety” became false at event 8") && said.contains("6 events"), "{said}");
+    let summary = say(&why.words);
+    assert!(summary.contains("“Election safety” became false at event 8") && summary.contains("6 events"), "{summary}");
     let (effect, direct, past) = (Some(CausalRole::Effect), Some(CausalRole::Direct), Some(CausalRole::Past));
-    assert_eq!(kin(&asked), [past, direct, past, None, past, past, direct, effect, None]);
-    // It stays while one looks around, and goes when it is put away.
-    let looked = lab.ask(Command::Seek { event: 5 }).expect("it is there");
-    assert_eq!(looked.why, asked.why);
-    let away = lab.ask(Command::PutAway).expect("it can be put away");
-    assert!(away.why.is_none() && kin(&away).iter().all(Option::is_none));
-    assert_eq!(away.clock, looked.clock);
+    assert_eq!(causal_roles(&explained), [past, direct, past, None, past, past, direct, effect, None]);
+    // The explanation stays while the cursor moves, until it's dismissed.
+    let moved = lab.ask(Command::Seek { event: 5 }).expect("it is there");
+    assert_eq!(moved.why, explained.why);
+    let dismissed = lab.ask(Command::PutAway).expect("it can be dismissed");
+    assert!(dismissed.why.is_none() && causal_roles(&dismissed).iter().all(Option::is_none));
+    assert_eq!(dismissed.clock, moved.clock);
 }
 
 #[test]
-fn any_event_can_be_asked_why_and_the_cursor_stays() {
+fn explaining_an_event_does_not_move_the_cursor() {
     let (mut lab, scene) = two_leaders();
-    let asked = lab.ask(Command::Why { event: 3 }).expect("it is there");
-    assert_eq!(asked.clock, scene.clock);
-    let why = asked.why.expect("an answer");
+    let explained = lab.ask(Command::Why { event: 3 }).expect("it is there");
+    assert_eq!(explained.clock, scene.clock);
+    let why = explained.why.expect("an answer");
     assert_eq!((why.event, &why.headline), (3, &scene.events[2].headline));
     assert_eq!(why.rows.iter().map(|row| (row.event, row.direct)).collect::<Vec<_>>(), [(1, true)]);
     let first = lab.ask(Command::Why { event: 1 }).expect("it is there").why.expect("an answer");
@@ -73,60 +73,63 @@ fn any_event_can_be_asked_why_and_the_cursor_stays() {
 }
 
 #[test]
-fn a_past_is_shown_on_its_own_way_only() {
+fn causes_are_only_shown_on_branches_that_contain_the_event() {
     let (mut lab, _) = two_leaders();
     lab.ask(Command::Why { event: 7 }).expect("it is there");
     lab.ask(Command::Seek { event: 4 }).expect("it is there");
     let forked = lab.ask(act("crash n2")).expect("n2 is up");
-    assert_eq!((forked.clock.branch, forked.why), (1, None), "event 7 of this branch would be another");
+    assert_eq!((forked.clock.branch, forked.why), (1, None), "event 7 on this branch is a different event");
     let back = lab.ask(Command::Branch { id: 0 }).expect("the trunk");
     assert_eq!(back.why.map(|why| why.event), Some(7));
 }
 
 #[test]
-fn a_fault_is_left_out_and_the_run_without_it_can_be_visited() {
+fn leaving_out_a_fault_creates_a_branch_that_can_be_opened() {
     let (mut lab, scene) = two_leaders();
     let faults: Vec<&str> = scene.events.iter().filter(|event| event.fault).map(|event| event.label.as_str()).collect();
-    assert_eq!(faults, ["crash n3", "pause n1"], "what mends, and what a cluster does, is no fault");
-    let asked = lab.ask(Command::Without { event: 5 }).expect("a fault by hand");
-    assert_eq!((&asked.clock, &asked.digest, &asked.happened), (&scene.clock, &scene.digest, &scene.happened));
-    let without = asked.without.clone().expect("an answer");
+    assert_eq!(faults, ["crash n3", "pause n1"], "recoveries and protocol events aren't faults");
+    let explained = lab.ask(Command::Without { event: 5 }).expect("a manual fault");
+    assert_eq!(
+        (&explained.clock, &explained.digest, &explained.happened),
+        (&scene.clock, &scene.digest, &scene.happened)
+    );
+    let without = explained.without.clone().expect("an answer");
     assert!(!without.same);
     assert_eq!((without.label.as_str(), without.passed_over.as_slice()), ("crash n3", &["restart n3".to_owned()][..]));
     let property = &without.properties[0];
     assert_eq!((say(&property.title).as_str(), property.with, property.without), ("Election safety", false, true));
     assert_eq!(say(&without.words), "“crash n3” mattered: without it, the run ends differently.");
-    let branch = &asked.timeline.branches[without.branch as usize];
+    let branch = &explained.timeline.branches[without.branch as usize];
     assert_eq!((branch.without.as_deref(), branch.letter.as_str()), (Some("crash n3"), without.letter.as_str()));
     let there = lab.ask(Command::Branch { id: without.branch }).expect("it can be visited");
     assert!(there.properties.iter().all(|property| property.id != "election-safety" || property.holds));
-    assert_eq!(there.without, Some(without), "the answer stays in sight");
-    assert_eq!(lab.ask(Command::PutAway).expect("it can be put away").without, None);
+    assert_eq!(there.without, Some(without), "the answer stays visible");
+    assert_eq!(lab.ask(Command::PutAway).expect("it can be dismissed").without, None);
 }
 
 #[test]
 fn there_is_one_answer_at_a_time() {
     let (mut lab, _) = two_leaders();
     lab.ask(Command::Why { event: 7 }).expect("it is there");
-    let scene = lab.ask(Command::Without { event: 5 }).expect("by hand");
-    assert!(scene.why.is_none() && scene.without.is_some() && kin(&scene).iter().all(Option::is_none));
+    let scene = lab.ask(Command::Without { event: 5 }).expect("a manual action");
+    assert!(scene.why.is_none() && scene.without.is_some() && causal_roles(&scene).iter().all(Option::is_none));
     let scene = lab.ask(Command::Why { event: 7 }).expect("it is there");
     assert!(scene.why.is_some() && scene.without.is_none());
 }
 
 #[test]
-fn a_fault_without_effect_is_said_not_to_have_mattered() {
+fn a_fault_with_no_effect_is_reported_as_not_mattering() {
     let (mut lab, _) = two_leaders();
     lab.ask(act("cut n1>n2")).expect("not cut yet");
     lab.ask(act("heal n1>n2")).expect("cut");
-    let without = lab.ask(Command::Without { event: 10 }).expect("by hand").without.expect("an answer");
+    let without = lab.ask(Command::Without { event: 10 }).expect("a manual action").without.expect("an answer");
     assert!(without.same && without.first.is_none());
     assert_eq!(without.passed_over, ["heal n1>n2"]);
     assert_eq!(say(&without.words), "“cut n1>n2” didn’t matter: without it, everything happens exactly the same way.");
 }
 
 #[test]
-fn what_cannot_be_asked_is_said_in_words_and_changes_nothing() {
+fn an_invalid_question_gets_an_error_and_changes_nothing() {
     let (mut lab, scene) = two_leaders();
     for (question, why) in [
         (Command::Why { event: 0 }, "no event 0"),
@@ -140,23 +143,23 @@ fn what_cannot_be_asked_is_said_in_words_and_changes_nothing() {
         assert!(words.contains(why) && !words.contains('⟦'), "{words}");
     }
     lab.ask(Command::Advance { to_us: 400_000 }).expect("time passes");
-    let asked = lab.ask(Command::Without { event: 10 }).expect_err("it happened by itself");
-    assert!(say(&asked.text).contains("isn’t a manual action"), "{}", say(&asked.text));
+    let problem = lab.ask(Command::Without { event: 10 }).expect_err("it isn't a manual action");
+    assert!(say(&problem.text).contains("isn’t a manual action"), "{}", say(&problem.text));
     let same = lab.ask(Command::Seek { event: 9 }).expect("it is there");
     assert_eq!((same.digest, same.why, same.without), (scene.digest, None, None));
 }
 
 #[test]
-fn another_run_has_been_asked_nothing() {
+fn a_reset_clears_the_explanations() {
     let (mut lab, _) = two_leaders();
     lab.ask(Command::Why { event: 3 }).expect("it is there");
     let fresh = lab.ask(Command::Reset { seed: "1".to_owned() }).expect("a seed");
     assert_eq!((fresh.why, fresh.without), (None, None));
 }
 
-/// A long and run with many faults: every reason that comes up has its words, and a scene stays small.
+/// In a long run with many faults, every reason has a text, and the scene stays small.
 #[test]
-fn every_reason_has_its_words_and_the_list_its_bound() {
+fn every_reason_has_a_text_and_the_list_is_bounded() {
     let mut lab = quorum_tests::lab();
     lab.ask(Command::Open(Box::new(Scenario { clients: 1, ..Scenario::of::<Raft>(5) }))).expect("a good setup");
     let labels = [
@@ -194,16 +197,16 @@ fn every_reason_has_its_words_and_the_list_its_bound() {
             assert!(why.rows.iter().all(|row| !row.because.is_empty()), "{:?}", why.rows);
         }
     }
-    let missing = texts.iter().map(say).find(|said| said.contains('⟦'));
+    let missing = texts.iter().map(say).find(|text| text.contains('⟦'));
     assert_eq!(missing, None);
     assert!(reasons.len() >= 12, "{reasons:?}");
 }
 
 #[test]
-fn a_run_that_is_shown_stops_where_its_property_breaks_and_has_been_asked_nothing() {
+fn showing_a_recording_stops_at_the_violation_and_clears_the_explanations() {
     let (mut lab, scene) = two_leaders();
     let Ok(Reply::Recording(json)) = lab.handle(Command::Save) else { panic!("a recording") };
-    lab.ask(Command::Without { event: 5 }).expect("a fault by hand");
+    lab.ask(Command::Without { event: 5 }).expect("a manual fault");
     let property = Some("election-safety".to_owned());
     let shown = lab.ask(Command::Show { json: json.clone(), property }).expect("a good recording");
     assert_eq!((&shown.why, &shown.without, shown.timeline.branches.len()), (&None, &None, 1));
@@ -211,7 +214,7 @@ fn a_run_that_is_shown_stops_where_its_property_breaks_and_has_been_asked_nothin
     let broke = shown.broke.expect("the cursor is where it breaks");
     assert_eq!(say(&broke.detail), "n1 and n2 both won the election in term 1");
     assert_eq!(lab.ask(Command::Forward).expect("one more event").broke, None);
-    // A question about the new run isn't taken for the old one.
+    // A question about the new run gets a new number, so it isn't confused with the old one.
     let why = lab.ask(Command::Why { event: 3 }).expect("it is there").why.expect("an answer");
     assert_eq!((why.event, why.question), (3, 2));
     let whole = lab.ask(Command::Show { json, property: None }).expect("a good recording");

@@ -1,4 +1,4 @@
-//! The branching history: every past event reachable, acting there forks, the same action re-enters.
+//! The branching history: you can go to any past event, acting there forks, and repeating an action reuses its branch.
 
 use proptest::prelude::*;
 use quorum_kernel::Refusal;
@@ -14,28 +14,28 @@ fn run(history: &mut History<Raft>, to: u64) {
     history.advance(to, u32::MAX).expect("room for more");
 }
 
-/// What identifies a place: the branch's way there, and the world.
-fn place(history: &History<Raft>) -> (u32, u64, u64) {
+/// Identifies a position in a history: the event index, the digest of the events so far, and the world's digest.
+fn position(history: &History<Raft>) -> (u32, u64, u64) {
     (history.index(), history.run().chain(), history.run().world_digest())
 }
 
 #[test]
 fn going_back_and_forth_ends_in_the_same_worlds() {
     let mut history = fresh(7);
-    let mut places = vec![place(&history)];
+    let mut positions = vec![position(&history)];
     for _ in 0..3_000 {
         assert!(history.forward().expect("room for more"));
-        places.push(place(&history));
+        positions.push(position(&history));
     }
     for index in [2_999, 3_000, 0, 1, 1_023, 1_024, 1_025, 2_047, 2_048, 2_049, 17] {
         history.seek(index);
-        assert_eq!(place(&history), places[index as usize], "event {index}");
-        assert_eq!(quorum_kernel::digest(&history.world_at(index)), places[index as usize].2);
+        assert_eq!(position(&history), positions[index as usize], "event {index}");
+        assert_eq!(quorum_kernel::digest(&history.world_at(index)), positions[index as usize].2);
     }
 }
 
 #[test]
-fn acting_in_the_past_forks_and_the_same_act_re_enters() {
+fn acting_in_the_past_forks_and_repeating_the_action_reuses_the_branch() {
     let mut history = fresh(42);
     run(&mut history, 1_000_000);
     let (end, half) = (history.index(), history.index() / 2);
@@ -43,41 +43,41 @@ fn acting_in_the_past_forks_and_the_same_act_re_enters() {
     history.act(act("crash n1")).expect("n1 is up");
     assert_eq!((history.branch(), history.branches().len()), (1, 2));
     run(&mut history, 1_500_000);
-    let crashed = place(&history);
+    let crashed = position(&history);
     history.go(0);
-    assert_eq!(history.index(), end, "the trunk is as it was");
+    assert_eq!(history.index(), end, "the trunk is unchanged");
     history.seek(half);
     history.act(act("crash n1")).expect("n1 is up there");
-    assert_eq!((history.branch(), history.branches().len()), (1, 2), "the same act re-enters");
+    assert_eq!((history.branch(), history.branches().len()), (1, 2), "the same action reuses its branch");
     run(&mut history, 1_500_000);
-    assert_eq!(place(&history), crashed);
+    assert_eq!(position(&history), crashed);
     history.seek(half);
     history.act(act("crash n2")).expect("n2 is up");
-    assert_eq!((history.branch(), history.branches().len()), (2, 3), "another act forks again");
-    assert_eq!(history.branches()[2].parent, Some((0, half)), "from the trunk, not from the branch beside it");
+    assert_eq!((history.branch(), history.branches().len()), (2, 3), "a different action forks again");
+    assert_eq!(history.branches()[2].parent, Some((0, half)), "it forks from the trunk, not from the sibling branch");
 }
 
 #[test]
-fn the_same_act_at_another_moment_forks() {
+fn the_same_action_at_another_time_forks() {
     let mut history = fresh(42);
     run(&mut history, 1_000_000);
     history.seek(0);
     history.look_at(50_000);
     history.act(act("crash n1")).expect("n1 is up");
-    let early = place(&history);
+    let early = position(&history);
     for (at, branch, branches) in [(60_000, 2, 3), (50_000, 1, 3), (60_000, 2, 3)] {
         history.go(0);
         history.seek(0);
         history.look_at(at);
         history.act(act("crash n1")).expect("n1 is up");
         assert_eq!((history.branch(), history.branches().len()), (branch, branches));
-        assert_eq!(history.run().now(), at, "it happens when it is done");
-        assert_eq!(place(&history) == early, at == 50_000);
+        assert_eq!(history.run().now(), at, "the action happens at the cursor's time");
+        assert_eq!(position(&history) == early, at == 50_000);
     }
 }
 
 #[test]
-fn a_line_of_the_script_that_cannot_be_done_is_passed_over_and_leaves_no_trace() {
+fn an_impossible_scripted_action_is_skipped() {
     let line = |at_us, act: &str| quorum_sim::ScriptedAction { at_us, action: act.to_owned() };
     let mut scenario = Scenario::of::<Raft>(5);
     scenario.script = vec![
@@ -90,17 +90,21 @@ fn a_line_of_the_script_that_cannot_be_done_is_passed_over_and_leaves_no_trace()
     run(&mut history, 120_000);
     let label =
         |history: &History<Raft>, index| history.event(history.branch(), index).map(|event| event.action.to_string());
-    assert_eq!((history.index(), label(&history, 1)), (1, Some("crash n2".to_owned())), "a line that cannot be done");
-    assert_eq!(history.at(), 120_000, "and it holds nothing up");
+    assert_eq!(
+        (history.index(), label(&history, 1)),
+        (1, Some("crash n2".to_owned())),
+        "the impossible actions are skipped"
+    );
+    assert_eq!(history.at(), 120_000, "skipping them doesn't stop time");
 
-    // Hands make it possible: then it is done.
+    // If a manual action makes the scripted one possible, it runs.
     history.seek(1);
     history.look_at(105_000);
     history.act(act("crash n1")).expect("n1 is up");
     run(&mut history, 110_000);
     assert_eq!(label(&history, 3), Some("restart n1".to_owned()));
 
-    // With all down, nothing but the last line will ever be due; what hands do meanwhile replays.
+    // With all servers down, only the last scripted action is still due. Manual actions before it must replay.
     for node in ["n1", "n3", "n4", "n5"] {
         history.act(act(&format!("crash {node}"))).expect(node);
     }
@@ -111,11 +115,11 @@ fn a_line_of_the_script_that_cannot_be_done_is_passed_over_and_leaves_no_trace()
     let index = history.index();
     assert!((1..=index).any(|index| label(&history, index) == Some("crash n3".to_owned())));
     let replay = Recording::of(&history).replay::<Raft>().expect("a good recording");
-    assert_eq!((replay.departure, place(&replay.history)), (None, place(&history)));
+    assert_eq!((replay.departure, position(&replay.history)), (None, position(&history)));
 }
 
 #[test]
-fn a_line_of_the_script_comes_before_what_is_due_at_the_same_instant() {
+fn a_scripted_action_comes_before_other_events_at_the_same_time() {
     let mut scenario = Scenario::of::<Raft>(5);
     let (at_us, due, _) = fresh(5).run().next_due().expect("timers are armed");
     scenario.script = vec![quorum_sim::ScriptedAction { at_us, action: "cut n1|n2".to_owned() }];
@@ -125,7 +129,7 @@ fn a_line_of_the_script_comes_before_what_is_due_at_the_same_instant() {
 }
 
 #[test]
-fn time_has_an_end_far_from_where_it_would_overflow() {
+fn time_is_capped_long_before_it_overflows() {
     let mut history = fresh(1);
     for node in 1..=5 {
         history.act(act(&format!("crash n{node}"))).expect("it is up");
@@ -140,18 +144,18 @@ fn time_has_an_end_far_from_where_it_would_overflow() {
 }
 
 #[test]
-fn an_act_that_would_have_come_by_itself_is_one_of_its_own() {
+fn performing_a_scheduled_event_manually_forks() {
     let mut history = fresh(42);
     run(&mut history, 1_000_000);
     history.seek(0);
     let event = history.event(0, 1).expect("something happened").clone();
     assert!(event.at > 0);
     history.act(event.action).expect("it can be done now too");
-    assert_eq!((history.branch(), history.run().now()), (1, 0), "done by hand, it happens now and not when it is due");
+    assert_eq!((history.branch(), history.run().now()), (1, 0), "a manual action happens now, not when it is due");
 }
 
 #[test]
-fn costs_count_from_the_same_act_however_one_comes_there() {
+fn costs_count_from_the_same_action_after_seeking() {
     let mut history = fresh(42);
     run(&mut history, 700_000);
     history.act(act("crash n1")).expect("n1 is up");
@@ -165,7 +169,7 @@ fn costs_count_from_the_same_act_however_one_comes_there() {
 }
 
 #[test]
-fn what_comes_by_itself_leaves_hands_aside() {
+fn forward_due_ignores_recorded_manual_actions() {
     let mut untouched = fresh(3);
     run(&mut untouched, 2_000_000);
     let mut history = fresh(3);
@@ -177,11 +181,11 @@ fn what_comes_by_itself_leaves_hands_aside() {
     while history.due_at().is_some_and(|at| at <= 2_000_000) {
         assert!(history.forward_due().expect("room for more"));
     }
-    assert_eq!(place(&history), place(&untouched));
+    assert_eq!(position(&history), position(&untouched));
 }
 
 #[test]
-fn leaving_hands_aside_twice_ends_on_the_same_branch() {
+fn skipping_manual_actions_twice_reuses_the_branch() {
     let mut history = fresh(3);
     run(&mut history, 200_000);
     let here = history.index();
@@ -199,43 +203,43 @@ fn leaving_hands_aside_twice_ends_on_the_same_branch() {
     history.seek(here);
     history.leave_hands().expect("room for a branch");
     assert_eq!((history.branch(), history.branches().len()), (1, 2));
-    assert!(history.len() > here, "the branch is where it was left");
+    assert!(history.len() > here, "the branch keeps its events");
 }
 
 #[test]
-fn a_refused_act_changes_nothing() {
+fn a_rejected_action_changes_nothing() {
     let mut history = fresh(5);
     run(&mut history, 300_000);
     history.seek(history.index() / 2);
-    let before = (place(&history), history.branches().len(), history.at());
+    let before = (position(&history), history.branches().len(), history.at());
     for label in ["restart n1", "crash n9", "deliver n1>n2 Vote#9999", "heal n1|n2", "resume n2", "cut n1|n1"] {
         history.act(act(label)).expect_err(label);
-        assert_eq!((place(&history), history.branches().len(), history.at()), before, "{label}");
+        assert_eq!((position(&history), history.branches().len(), history.at()), before, "{label}");
     }
 }
 
 #[test]
-fn a_recording_that_departs_says_where_and_keeps_what_replays() {
+fn a_diverging_replay_reports_where_and_keeps_the_matching_part() {
     let mut history = fresh(11);
     run(&mut history, 900_000);
     history.act(act("crash n2")).expect("n2 is up");
     run(&mut history, 1_800_000);
     let recording = Recording::of(&history);
     let replay = recording.replay::<Raft>().expect("a good recording");
-    assert_eq!((replay.departure, place(&replay.history)), (None, place(&history)));
+    assert_eq!((replay.departure, position(&replay.history)), (None, position(&history)));
 
     let mut other = recording.clone();
     other.actions[0].action = "crash n3".to_owned();
     let replay = other.replay::<Raft>().expect("some of it replays");
-    let (at, crash) = (replay.departure.expect("it must depart"), recording.actions[0].event);
+    let (at, crash) = (replay.departure.expect("the replay must diverge"), recording.actions[0].event);
     assert_eq!(at.why, DepartureReason::OtherWay);
     assert!(at.agreed < crash && crash <= at.departed, "{} {} {crash}", at.agreed, at.departed);
-    assert_eq!(replay.history.index(), at.agreed, "the cursor stands where both are known to agree");
+    assert_eq!(replay.history.index(), at.agreed, "the cursor is at the last event known to match");
 
     let mut impossible = recording;
     impossible.actions[0].action = "restart n2".to_owned();
     let replay = impossible.replay::<Raft>().expect("some of it replays");
-    let at = replay.departure.expect("it must depart");
+    let at = replay.departure.expect("the replay must diverge");
     assert_eq!((at.agreed, at.departed), (crash - 1, crash));
     let why = ActionError::Kernel(Refusal::NotDown("n2".parse().expect("a name")));
     assert_eq!(at.why, DepartureReason::Refused { action: "restart n2".to_owned(), why });
@@ -245,7 +249,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(40))]
 
     #[test]
-    fn whatever_was_done_a_recording_of_it_replays_to_the_same_place(
+    fn any_recorded_run_replays_to_the_same_position(
         seed in any::<u64>(),
         steps in prop::collection::vec((0_u8..8, 1_u8..=5, 1_u8..=5, 0_u64..300_000), 1..25),
     ) {
@@ -266,10 +270,10 @@ proptest! {
             let _refused = history.act(act(&label));
         }
         let json = serde_json::to_string(&Recording::of(&history)).expect("plain data");
-        let recording = Recording::parse(&json).expect("what was written");
+        let recording = Recording::parse(&json).expect("a valid recording");
         let replay = recording.replay::<Raft>().expect("a good recording");
         prop_assert_eq!(replay.departure, None);
-        prop_assert_eq!(place(&replay.history), place(&history));
+        prop_assert_eq!(position(&replay.history), position(&history));
         prop_assert_eq!(replay.history.at(), history.at());
         prop_assert_eq!(replay.history.len(), history.len());
     }
@@ -299,7 +303,7 @@ proptest! {
 }
 
 #[test]
-fn two_branches_share_what_lies_before_they_parted() {
+fn two_branches_share_the_events_before_their_fork() {
     let mut history = fresh(42);
     run(&mut history, 1_000_000);
     let end = history.index();

@@ -19,15 +19,15 @@ fn act(label: &str) -> Command {
     Command::Act { label: label.to_owned() }
 }
 
-/// Goes on until something is so.
-fn until(lab: &mut Lab, so: impl Fn(&Scene) -> bool) -> Scene {
+/// Steps forward until the condition is true.
+fn until(lab: &mut Lab, condition: impl Fn(&Scene) -> bool) -> Scene {
     for _ in 0..20_000 {
         let scene = lab.ask(Command::Forward).expect("something is due");
-        if so(&scene) {
+        if condition(&scene) {
             return scene;
         }
     }
-    panic!("it never became so")
+    panic!("the condition never became true")
 }
 
 fn leader(scene: &Scene) -> Option<&quorum_scene::NodeView> {
@@ -36,7 +36,7 @@ fn leader(scene: &Scene) -> Option<&quorum_scene::NodeView> {
 }
 
 #[test]
-fn a_leader_is_elected_crashed_and_followed_by_another() {
+fn a_new_leader_is_elected_after_the_leader_crashes() {
     let (mut lab, first) = open(42);
     assert_eq!((first.clock.event, first.nodes.len(), first.flights.len()), (0, 6, 0));
     let elected = until(&mut lab, |scene| leader(scene).is_some());
@@ -44,7 +44,7 @@ fn a_leader_is_elected_crashed_and_followed_by_another() {
     let crashed = lab.ask(act(&format!("crash {old}"))).expect("it is up");
     let node = crashed.nodes.iter().find(|node| node.id == old).expect("still a member");
     assert_eq!((node.status, node.icon, node.timers.len()), (NodeStatus::Down, None, 0));
-    assert_eq!(crashed.meters.messages, 0, "costs count from the act on");
+    assert_eq!(crashed.meters.messages, 0, "costs count from the last action");
     let live = |scene: &Scene| scene.properties.iter().any(|property| property.id == "live-leader" && property.holds);
     assert!(!live(&crashed), "{:?}", crashed.properties);
     let again = until(&mut lab, live);
@@ -53,21 +53,21 @@ fn a_leader_is_elected_crashed_and_followed_by_another() {
 }
 
 #[test]
-fn what_an_act_sets_going_counts_as_its_cost() {
+fn the_effects_of_an_action_count_toward_its_cost() {
     let (mut lab, _) = open(42);
-    let stands = lab.ask(act("fire n1 election")).expect("its timer is armed");
-    assert_eq!((stands.meters.messages, stands.meters.forced_writes), (4, 1), "a vote on disk, and four requests");
+    let election = lab.ask(act("fire n1 election")).expect("its timer is armed");
+    assert_eq!((election.meters.messages, election.meters.forced_writes), (4, 1), "a vote on disk, and four requests");
 }
 
 #[test]
 fn acting_in_the_past_draws_a_branch_and_both_can_be_revisited() {
     let (mut lab, _) = open(7);
     let elected = until(&mut lab, |scene| leader(scene).is_some());
-    let vote = elected.events.iter().rev().find(|event| event.label.contains("Vote#")).expect("somebody voted");
+    let vote = elected.events.iter().rev().find(|event| event.label.contains("Vote#")).expect("a server voted");
     let (index, flight) = (vote.index, vote.label.strip_prefix("deliver ").expect("a delivery").to_owned());
     let before = lab.ask(Command::Seek { event: index - 1 }).expect("it is there");
-    assert!(before.flights.iter().any(|on_its_way| on_its_way.id == flight && on_its_way.fate == Fate::Flying));
-    let dropped = lab.ask(act(&format!("drop {flight}"))).expect("it is on its way");
+    assert!(before.flights.iter().any(|other| other.id == flight && other.fate == Fate::Flying));
+    let dropped = lab.ask(act(&format!("drop {flight}"))).expect("it is in transit");
     assert_eq!(dropped.timeline.branches.len(), 2);
     assert_eq!(dropped.timeline.branches[1].parent, Some((0, index - 1)));
     assert_eq!(dropped.timeline.branches[1].made_by, Some(format!("drop {flight}")));
@@ -79,13 +79,13 @@ fn acting_in_the_past_draws_a_branch_and_both_can_be_revisited() {
 }
 
 #[test]
-fn a_message_that_cannot_arrive_says_so_before_it_is_lost() {
+fn a_message_that_cannot_arrive_shows_why_before_it_is_lost() {
     let (mut lab, _) = open(7);
-    let asked = until(&mut lab, |scene| scene.flights.iter().any(|flight| flight.fate == Fate::Flying));
-    let flight = asked.flights.iter().find(|flight| flight.fate == Fate::Flying).expect("one is on its way");
+    let sent = until(&mut lab, |scene| scene.flights.iter().any(|flight| flight.fate == Fate::Flying));
+    let flight = sent.flights.iter().find(|flight| flight.fate == Fate::Flying).expect("a message is in transit");
     assert_eq!(flight.doom, None);
     let doom = |scene: &Scene| {
-        let same = scene.flights.iter().find(|other| other.id == flight.id).expect("still on its way");
+        let same = scene.flights.iter().find(|other| other.id == flight.id).expect("it is still in transit");
         same.doom.as_ref().map(say)
     };
     let cut = lab.ask(act(&format!("cut {}>{}", flight.from, flight.to))).expect("not cut yet");
@@ -95,7 +95,7 @@ fn a_message_that_cannot_arrive_says_so_before_it_is_lost() {
 }
 
 #[test]
-fn stepping_back_and_on_shows_the_same_scene() {
+fn stepping_back_shows_the_same_scenes_again() {
     let (mut lab, _) = open(3);
     let mut scenes = Vec::new();
     for _ in 0..60 {
@@ -108,7 +108,7 @@ fn stepping_back_and_on_shows_the_same_scene() {
 }
 
 #[test]
-fn what_is_recorded_ahead_is_not_listed_as_due_as_well() {
+fn recorded_future_events_are_not_also_listed_as_due() {
     let (mut lab, _) = open(3);
     for _ in 0..40 {
         lab.ask(Command::Forward).expect("something is due");
@@ -134,7 +134,7 @@ fn the_inspector_marks_what_the_step_changed() {
 }
 
 #[test]
-fn time_may_pass_without_an_event_and_an_act_then_happens_then() {
+fn time_can_pass_without_an_event_and_an_action_happens_at_the_new_time() {
     let (mut lab, first) = open(42);
     let due = first.clock.next_us.expect("timers are armed");
     let waited = lab.ask(Command::Advance { to_us: due - 10 }).expect("nothing is due");
@@ -144,7 +144,7 @@ fn time_may_pass_without_an_event_and_an_act_then_happens_then() {
 }
 
 #[test]
-fn a_refused_act_says_why_in_words_and_changes_nothing() {
+fn a_rejected_action_gets_an_error_and_changes_nothing() {
     let (mut lab, first) = open(1);
     for (label, why) in [
         ("restart n1", "n1 isn’t down"),
@@ -175,7 +175,7 @@ fn a_refused_act_says_why_in_words_and_changes_nothing() {
 }
 
 #[test]
-fn every_word_of_a_long_and_stormy_run_is_in_the_catalogue() {
+fn every_text_in_a_long_faulty_run_is_in_the_catalog() {
     let (mut lab, _) = open(5);
     let labels = [
         "invoke c1 put x 1",
@@ -195,7 +195,7 @@ fn every_word_of_a_long_and_stormy_run_is_in_the_catalogue() {
         "crash n4",
         "crash n3",
     ];
-    let mut said = String::new();
+    let mut output = String::new();
     for (label, wait) in labels.iter().zip((1..).map(|i| i * 190_000)) {
         lab.ask(Command::Inspect { node: "n1".parse().ok() }).expect("a member");
         for _ in 0..80 {
@@ -213,13 +213,13 @@ fn every_word_of_a_long_and_stormy_run_is_in_the_catalogue() {
                 .iter()
                 .filter_map(|f| if let Fate::Lost { why, .. } = &f.fate { Some(why) } else { None });
             for text in texts.chain(nodes).chain(rest).chain(more).chain(lost) {
-                said += &say(text);
-                said.push('\n');
+                output += &say(text);
+                output.push('\n');
             }
         }
         let _may_be_refused = (lab.ask(act(label)), wait);
     }
-    let missing = said.lines().find(|line| line.contains('⟦'));
+    let missing = output.lines().find(|line| line.contains('⟦'));
     assert_eq!(missing, None);
 }
 
@@ -262,7 +262,7 @@ fn a_lesson_is_watched_predicted_wrong_then_right_and_finished() {
                 panic!("a prediction")
             };
             if !running {
-                return verdict.clone().expect("the run has decided");
+                return verdict.clone().expect("the prediction has a result");
             }
             let to_us = scene.clock.now_us + 7_000;
             scene = lab.ask(Command::Advance { to_us }).expect("time passes");
@@ -270,20 +270,20 @@ fn a_lesson_is_watched_predicted_wrong_then_right_and_finished() {
         panic!("the run does not end")
     };
     let wrong = go(&mut lab, "one");
-    assert_eq!((wrong.truth.as_str(), wrong.right), ("none", false), "one of three cannot elect");
+    assert_eq!((wrong.truth.as_str(), wrong.right), ("none", false), "one of three servers can't elect a leader");
     let again = lab.ask(Command::Retry).expect("it starts again");
     assert!(matches!(again.lesson.expect("open").task, TaskView::Predict { chosen: None, verdict: None, .. }));
     assert!(go(&mut lab, "none").right);
 
     lab.ask(Command::Step { index: 2 }).expect("a step");
-    let asked = lab.ask(choose("a")).expect("an answer").lesson.expect("open");
-    assert!(!asked.done);
-    let asked = lab.ask(choose("b")).expect("an answer").lesson.expect("open");
-    assert!(asked.done && asked.steps.iter().all(|step| step.done));
+    let quiz = lab.ask(choose("a")).expect("an answer").lesson.expect("open");
+    assert!(!quiz.done);
+    let quiz = lab.ask(choose("b")).expect("an answer").lesson.expect("open");
+    assert!(quiz.done && quiz.steps.iter().all(|step| step.done));
 }
 
 #[test]
-fn another_seed_does_not_spoil_a_lesson() {
+fn changing_the_seed_does_not_affect_the_next_step() {
     let mut lab = quorum_tests::lab();
     lab.ask(lesson(&[])).expect("a good lesson");
     lab.ask(Command::Reset { seed: "999".into() }).expect("a seed");
@@ -293,11 +293,11 @@ fn another_seed_does_not_spoil_a_lesson() {
 }
 
 #[test]
-fn steps_done_before_stay_done_whatever_was_stored() {
+fn completed_steps_are_restored_from_saved_progress() {
     let cases: [(&[&str], _); 4] = [
         (&[], [false, false, false]),
         (&["elect", "guess"], [true, true, false]),
-        // A step that the lesson has gained since, between two that were done.
+        // A step was added to the lesson between two completed ones.
         (&["elect", "ask"], [true, false, true]),
         (&["no such step", "ask", "guess", "elect", "elect"], [true, true, true]),
     ];
@@ -308,7 +308,7 @@ fn steps_done_before_stay_done_whatever_was_stored() {
 }
 
 #[test]
-fn the_first_answer_of_an_earlier_visit_stays_the_first() {
+fn a_saved_first_answer_is_not_overwritten() {
     let saved = SavedProgress { first_answers: [("ask".to_owned(), false)].into(), ..SavedProgress::default() };
     let mut lab = quorum_tests::lab();
     let open = Command::OpenLesson(LessonSource { saved, ..LessonSource::new("tiny", LESSON) });
@@ -323,14 +323,14 @@ fn the_first_answer_of_an_earlier_visit_stays_the_first() {
 #[test]
 fn a_run_that_a_new_cluster_replaced_can_be_opened_again() {
     let (mut lab, _) = open(7);
-    let asked = until(&mut lab, |scene| scene.flights.iter().any(|flight| flight.fate == Fate::Flying));
-    lab.ask(act(&format!("drop {}", asked.flights[0].id))).expect("it is on its way");
+    let sent = until(&mut lab, |scene| scene.flights.iter().any(|flight| flight.fate == Fate::Flying));
+    lab.ask(act(&format!("drop {}", sent.flights[0].id))).expect("it is in transit");
     lab.ask(Command::Seek { event: 3 }).expect("it is there");
     let left = lab.ask(act("crash n1")).expect("it is up");
     let fresh = lab.ask(Command::Open(Box::new(setup(8)))).expect("a good setup");
     assert_eq!((fresh.clock.event, fresh.timeline.branches.len()), (0, 1));
     let back = lab.ask(Command::Reopen).expect("it was replaced");
-    assert!(back.black_box.is_some(), "it is what the page saves if it breaks");
+    assert!(back.black_box.is_some(), "the page saves this run if it crashes");
     assert_eq!(Scene { black_box: None, ..back }, Scene { black_box: None, ..left });
     lab.ask(Command::Reopen).expect_err("there is no other");
     lab.ask(Command::Look).expect("the run is still open");
@@ -338,7 +338,7 @@ fn a_run_that_a_new_cluster_replaced_can_be_opened_again() {
 
 /// Both steps begin after one request, in clusters of three and of five servers.
 #[test]
-fn what_a_call_costs_is_told_of_the_run_that_is_open() {
+fn the_cost_of_a_call_comes_from_the_open_run() {
     let start = r#"[{ "run-until": { "leader": {} } }, { "act": "invoke c1 put x 1" }, { "run-until": { "answered": { "client": "c1" } } }]"#;
     let json = format!(
         r#"{{ "format": 1, "id": "tiny", "minutes": 1,

@@ -1,5 +1,5 @@
-//! The engine, the lessons and the files beside them, tested together. They're one program, because each program would
-//! compile the engine of every protocol again.
+//! Tests for the engine, the lessons and related files. They're all in one binary, because each separate binary would
+//! compile the engine for every protocol again.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod answers;

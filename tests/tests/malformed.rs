@@ -1,6 +1,6 @@
-//! Malformed lessons, words, recordings, links and progress, each with the message that a person gets, through the same
-//! code that the page calls. The message stands beside the file, `NAME.says`; `UPDATE_GOLDENFILES=1` writes them anew,
-//! to be read as the one who gets them before they are committed.
+//! Checks the error messages for malformed lessons, texts, recordings, links and progress, using the same code as the
+//! page. Each expected message is in `NAME.says`, next to its input. `UPDATE_GOLDENFILES=1` regenerates those files.
+//! Read them from a user's point of view before you commit them.
 
 use std::{
     fs,
@@ -15,14 +15,14 @@ use quorum_scene::{
     Command, LessonSource, RECORDING_BYTES_MAX, Reply, link, link::PAYLOAD_MAX, read_lesson, words::say,
 };
 
-/// A lesson and its words to which nothing is wrong.
+/// A valid lesson and its text.
 const LESSON: &str = r#"{ "format": 1, "id": "broken", "minutes": 5, "scenario": { "protocol": "raft", "servers": 3, "seed": "1" },
   "steps": [{ "watch": { "id": "elect", "start": [], "until": { "leader": {} } } }] }"#;
 const WORDS: &str = "# A lesson\n\nAbout.\n\n## elect\n### Electing\nWords.\n";
 
-/// What somebody reads who opens a lesson of this structure; `None` if nothing is wrong.
+/// The error that a user sees when opening this `lesson.json`, or `None` if it's valid.
 fn lesson(json: &str) -> Option<String> {
-    // Which words a structure asks for is another matter: the page opens it with those that it has.
+    // Ignore problems with the text here: the page opens the lesson with whatever text it has.
     match read_lesson("broken", json, "en", WORDS) {
         Err(why) if why.id == "lesson-broken-json" => return Some(say(&why)),
         _ => {}
@@ -64,9 +64,10 @@ fn folder(kind: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("malformed").join(kind)
 }
 
-/// Holds the message of every file in a folder, and of these texts that are too long for one, to its golden file.
-fn golden(kind: &str, says: fn(&str) -> Option<String>, made: &[(&str, String)], harmless: &[&str]) {
-    let mut cases: Vec<(String, String)> = made.iter().map(|(name, text)| ((*name).to_owned(), text.clone())).collect();
+/// Compares each input's message with its golden file. The inputs are a folder's files and the `generated` texts.
+fn golden(kind: &str, error_for: fn(&str) -> Option<String>, generated: &[(&str, String)], harmless: &[&str]) {
+    let mut cases: Vec<(String, String)> =
+        generated.iter().map(|(name, text)| ((*name).to_owned(), text.clone())).collect();
     for entry in fs::read_dir(folder(kind)).expect("it is there") {
         let path = entry.expect("a folder can be listed").path();
         if path.extension().is_some_and(|end| end != "says") {
@@ -77,16 +78,16 @@ fn golden(kind: &str, says: fn(&str) -> Option<String>, made: &[(&str, String)],
     cases.sort();
     let update = std::env::var_os("UPDATE_GOLDENFILES").is_some();
     for (name, text) in &cases {
-        let said = says(text);
-        assert_eq!(said.is_none(), harmless.contains(&name.as_str()), "{kind}/{name}: {said:?}");
-        let said = said.map_or_else(|| "(nothing is wrong with it)\n".to_owned(), |said| said + "\n");
-        assert!(!said.contains('⟦'), "{kind}/{name} is not in the catalogue: {said}");
+        let message = error_for(text);
+        assert_eq!(message.is_none(), harmless.contains(&name.as_str()), "{kind}/{name}: {message:?}");
+        let message = message.map_or_else(|| "(nothing is wrong with it)\n".to_owned(), |message| message + "\n");
+        assert!(!message.contains('⟦'), "{kind}/{name} is not in the catalogue: {message}");
         let file = folder(kind).join(format!("{name}.says"));
         if update {
-            fs::write(&file, &said).expect("the golden file can be written");
+            fs::write(&file, &message).expect("the golden file can be written");
         }
         let golden = fs::read_to_string(&file).unwrap_or_default();
-        assert_eq!(said, golden, "{kind}/{name}: run with UPDATE_GOLDENFILES=1 if the change is understood");
+        assert_eq!(message, golden, "{kind}/{name}: run with UPDATE_GOLDENFILES=1 if the change is intended");
     }
     let goldens = fs::read_dir(folder(kind)).expect("it is there").flatten();
     let goldens = goldens.filter(|entry| entry.path().extension().is_some_and(|end| end == "says")).count();
@@ -99,9 +100,9 @@ fn until(predicate: &str) -> String {
 }
 
 #[test]
-fn lessons_say_what_is_wrong_with_them() {
+fn malformed_lessons_get_the_expected_errors() {
     let deep = |depth: usize| format!("{}{{\"leader\":{{}}}}{}", "{\"not\":".repeat(depth), "}".repeat(depth));
-    let made = [
+    let generated = [
         ("made-oversized", format!("{}{LESSON}", " ".repeat(BYTES_MAX))),
         ("made-nested-a-little", until(&deep(40))),
         ("made-nested-deep", until(&deep(4_000))),
@@ -114,43 +115,44 @@ fn lessons_say_what_is_wrong_with_them() {
         ),
         ("made-many-predicates", until(&format!("{{\"all\":[{}]}}", vec!["{\"leader\":{}}"; 3_000].join(",")))),
     ];
-    golden("lessons", lesson, &made, &[]);
-    assert_eq!(lesson(LESSON), None, "the lesson that the others are made from is right");
+    golden("lessons", lesson, &generated, &[]);
+    assert_eq!(lesson(LESSON), None, "the base lesson is valid");
 }
 
 #[test]
-fn words_say_what_is_wrong_with_them() {
+fn malformed_texts_get_the_expected_errors() {
     golden("prose", words, &[("made-oversized", format!("{WORDS}{}", "x".repeat(PROSE_BYTES_MAX)))], &[]);
-    assert_eq!(words(WORDS), None, "the words that the others are made from are right");
+    assert_eq!(words(WORDS), None, "the base text is valid");
 }
 
 #[test]
-fn recordings_say_what_is_wrong_with_them() {
-    let made = [("made-oversized", " ".repeat(RECORDING_BYTES_MAX + 1)), ("made-nested-deep", "[".repeat(100_000))];
-    golden("recordings", recording, &made, &[]);
+fn malformed_recordings_get_the_expected_errors() {
+    let generated =
+        [("made-oversized", " ".repeat(RECORDING_BYTES_MAX + 1)), ("made-nested-deep", "[".repeat(100_000))];
+    golden("recordings", recording, &generated, &[]);
 }
 
 #[test]
-fn links_say_what_is_wrong_with_them() {
+fn malformed_links_get_the_expected_errors() {
     golden("links", payload, &[("made-oversized", "1".repeat(PAYLOAD_MAX + 1))], &[]);
 }
 
 #[test]
-fn progress_says_what_is_wrong_with_it() {
-    // Steps that the lesson does not have are kept for the day when it has them again.
-    let made = [("made-oversized", " ".repeat(PROGRESS_BYTES_MAX + 1))];
-    golden("progress", progress, &made, &["other-steps"]);
+fn malformed_progress_gets_the_expected_errors() {
+    // Progress for unknown steps is kept, in case the lesson gets those steps back.
+    let generated = [("made-oversized", " ".repeat(PROGRESS_BYTES_MAX + 1))];
+    golden("progress", progress, &generated, &["other-steps"]);
 }
 
 #[test]
-fn a_glossary_says_what_is_wrong_with_it() {
+fn malformed_glossaries_get_the_expected_errors() {
     let term = r#"{"id":"a","term":"a","definition":"A.","source":"s"}"#;
     let many = format!(r#"{{"format":1,"terms":[{}]}}"#, vec![term; 501].join(","));
     let long = format!(r#"{{"format":1,"terms":[{}]}}"#, term.replace("A.", &"A".repeat(301)));
-    let made = [
+    let generated = [
         ("made-oversized", " ".repeat(GLOSSARY_BYTES_MAX + 1)),
         ("made-many-terms", many),
         ("made-long-definition", long),
     ];
-    golden("glossary", glossary, &made, &[]);
+    golden("glossary", glossary, &generated, &[]);
 }

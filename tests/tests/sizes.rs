@@ -1,5 +1,4 @@
-//! Clusters of unusual sizes: without servers, and with a single one. Sweeps and the determinism table run them like any
-//! other.
+//! Sweeps and the determinism table also work for unusual clusters, with no servers or just one.
 
 use core::ops::RangeInclusive;
 
@@ -16,7 +15,7 @@ enum Peers {}
 
 impl Protocol for Peers {
     type Config = Members;
-    /// The last number that a node has heard.
+    /// The last number that a node received.
     type State = u8;
     type Disk = ();
     type Write = ();
@@ -38,13 +37,13 @@ impl Protocol for Peers {
         0
     }
 
-    fn step(members: &Members, id: NodeId, heard: &mut u8, input: Input<Self>, fx: &mut Effects<'_, Self>) {
+    fn step(members: &Members, id: NodeId, received: &mut u8, input: Input<Self>, fx: &mut Effects<'_, Self>) {
         match input {
             Input::Request(number) => {
                 fx.reply(number);
                 fx.send(NodeId::client(id.number() % members.clients + 1), number);
             }
-            Input::Message { message, .. } => *heard = message,
+            Input::Message { message, .. } => *received = message,
             Input::Timer(_) | Input::Disconnected(_) => {}
         }
     }
@@ -55,7 +54,7 @@ static PROPERTIES: &[Property<Peers>] = &[Property {
     mode: Mode::Always,
     fault_model: |_| Some(FaultModel::ALL_BUT_WIPE),
     fold: |_: &mut Shared<()>, _, _: &[TraceEvent<Peers>]| {},
-    holds: |(), world| world.nodes().all(|node| node.state.is_none_or(|heard| *heard < 3)),
+    holds: |(), world| world.nodes().all(|node| node.state.is_none_or(|received| *received < 3)),
     broken: |()| None,
     detail: |(), _| Text::new("peers"),
 }];

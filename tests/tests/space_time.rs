@@ -1,4 +1,4 @@
-//! The space-time diagram: what it shows of a run, and the log that other tools can draw.
+//! The space-time diagram, and the log that it exports for other tools to draw.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ use quorum_scene::{
 use quorum_sim::{FlightName, History, MessageStatus};
 use quorum_tests::Ask;
 
-/// Five servers, and the diagram is open.
+/// Opens a five-server cluster with the diagram showing.
 fn open() -> Lab {
     let mut lab = quorum_tests::lab();
     lab.ask(Command::Open(Box::new(Scenario { servers: 5, ..Scenario::of::<Raft>(42) }))).expect("a good setup");
@@ -20,7 +20,7 @@ fn open() -> Lab {
 }
 
 fn act(lab: &mut Lab, label: &str) -> Scene {
-    lab.ask(Command::Act { label: label.to_owned() }).expect("it can be done")
+    lab.ask(Command::Act { label: label.to_owned() }).expect("it is possible")
 }
 
 fn advance(lab: &mut Lab, to_us: u64) -> Scene {
@@ -28,7 +28,7 @@ fn advance(lab: &mut Lab, to_us: u64) -> Scene {
 }
 
 fn show(lab: &mut Lab, options: DiagramOptions) -> Scene {
-    lab.ask(Command::Diagram(options)).expect("any options will do")
+    lab.ask(Command::Diagram(options)).expect("any options are valid")
 }
 
 fn diagram(scene: &Scene) -> &SpaceTime {
@@ -44,7 +44,7 @@ fn events(scene: &Scene) -> Vec<&DiagramEvent> {
 }
 
 #[test]
-fn every_event_knows_which_messages_it_moved() {
+fn every_event_records_the_messages_it_sent_delivered_or_lost() {
     struct Check;
     impl Visitor for Check {
         type Output = usize;
@@ -101,7 +101,7 @@ fn an_election_has_its_events_in_lanes_and_its_messages_between_them() {
             other => panic!("{}: {other:?}", message.id),
         }
     }
-    // What's due next stands after everything else.
+    // Scheduled events are drawn after all the others.
     let due = shown.branch.events.iter().filter(|event| event.event.is_none());
     assert!(
         due.clone().count() >= 4 && due.clone().all(|event| event.x > all[all.len() - 1].x && event.x < shown.width)
@@ -138,7 +138,7 @@ fn faults_have_a_place_and_lost_messages_a_reason() {
 }
 
 #[test]
-fn a_scene_has_a_part_of_a_long_run_and_the_reader_chooses_which() {
+fn a_scene_contains_only_the_chosen_part_of_a_long_run() {
     let mut lab = open();
     let mut scene = advance(&mut lab, 20_000_000);
     while scene.clock.now_us < 20_000_000 {
@@ -159,14 +159,14 @@ fn a_scene_has_a_part_of_a_long_run_and_the_reader_chooses_which() {
     assert_eq!((back.clock.event, spans(&back)), (scene.clock.event, true));
     assert_eq!(diagram(&lab.ask(Command::Look).expect("a run is open")).part, (from, to), "it stays");
     // Once the cursor moves, the diagram follows it again.
-    let moved = lab.ask(Command::Back).expect("there is something before it");
+    let moved = lab.ask(Command::Back).expect("there is an earlier event");
     assert_eq!(diagram(&moved).part.1, diagram(&moved).width);
     let far = show(&mut lab, DiagramOptions { around: Some(u32::MAX), ..DiagramOptions::default() });
     assert_eq!(diagram(&far).part.1, diagram(&far).width);
 }
 
 #[test]
-fn hidden_messages_take_their_events_with_them() {
+fn hiding_messages_also_hides_their_events() {
     let mut lab = open();
     let scene = advance(&mut lab, 1_500_000);
     let is_vote = |message: &&DiagramMessage| message.id.contains("Vote#");
@@ -177,14 +177,14 @@ fn hidden_messages_take_their_events_with_them() {
     assert!(diagram(&fewer).branch.messages.iter().all(|message| is_vote(&message)));
     assert!(events(&fewer).len() < events(&scene).len() / 2 && diagram(&fewer).width < diagram(&scene).width);
     assert!(diagram(&fewer).options.hidden.len() <= scene.legend.len(), "each look once");
-    assert_eq!(show(&mut lab, DiagramOptions::default()).view, scene.view, "nothing is forgotten");
+    assert_eq!(show(&mut lab, DiagramOptions::default()).view, scene.view, "the full diagram comes back");
 }
 
 #[test]
 fn two_branches_are_the_same_up_to_the_first_difference() {
     let mut lab = open();
     let whole = advance(&mut lab, 900_000);
-    lab.ask(Command::SeekTime { to_us: 300_000 }).expect("a moment of the run");
+    lab.ask(Command::SeekTime { to_us: 300_000 }).expect("a time within the run");
     let fork = act(&mut lab, "crash n2").clock.event;
     advance(&mut lab, 900_000);
     let options = DiagramOptions { compared: Some(0), ..DiagramOptions::default() };
@@ -195,7 +195,7 @@ fn two_branches_are_the_same_up_to_the_first_difference() {
     assert_eq!(numbers, (fork..=whole.clock.events).collect::<Vec<_>>(), "only what differs");
     let mine = events(&both).into_iter().find(|event| event.event == Some(fork)).expect("the crash");
     assert_eq!(other.from, mine.x.min(other.branch.events[0].x));
-    // What happened at the same time stands in the same place.
+    // Events with the same time have the same x coordinate.
     let places: BTreeMap<u64, u32> = events(&both).iter().map(|event| (event.time_us, event.x)).collect();
     let there = |event: &DiagramEvent| Some((event.x, *places.get(&event.time_us)?));
     let common: Vec<(u32, u32)> = other.branch.events.iter().filter_map(there).collect();
@@ -207,21 +207,21 @@ fn two_branches_are_the_same_up_to_the_first_difference() {
     assert_eq!(diagram(&none).options.compared, None);
 }
 
-/// An event of a log: its node, that node's clock, and its label.
-type Logged = (String, BTreeMap<String, u32>, String);
+/// An event in a log: its node, that node's vector clock, and its label.
+type LogEntry = (String, BTreeMap<String, u32>, String);
 
-fn log(lab: &mut Lab) -> Vec<Logged> {
-    let Ok(Reply::Log(text)) = lab.handle(Command::Log) else { panic!("a log was asked for") };
+fn log(lab: &mut Lab) -> Vec<LogEntry> {
+    let Ok(Reply::Log(text)) = lab.handle(Command::Log) else { panic!("expected a log") };
     let lines: Vec<&str> = text.lines().collect();
-    let logged = |pair: &[&str]| {
+    let parse_entry = |pair: &[&str]| {
         let (node, clock) = pair[0].split_once(' ').expect("a node and its clock");
         (node.to_owned(), serde_json::from_str(clock).expect("JSON"), pair[1].to_owned())
     };
-    lines.chunks(2).map(logged).collect()
+    lines.chunks(2).map(parse_entry).collect()
 }
 
 #[test]
-fn the_clocks_in_a_log_say_what_happened_before_what() {
+fn the_vector_clocks_in_a_log_match_happened_before() {
     let mut lab = open();
     for (at, label) in
         [(400_000, "invoke c1 put x 1"), (420_000, "crash n1"), (600_000, "restart n1"), (610_000, "cut n2|n3")]

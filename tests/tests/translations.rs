@@ -10,7 +10,7 @@ fn read(file: &str) -> Option<String> {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons").join(file)).ok()
 }
 
-/// Fails if `problems` finds any in a lesson. It gets the lesson's ID, its English text and its Chinese text.
+/// Fails if `problems` reports anything for a lesson. It gets the lesson's ID, its English text and its Chinese text.
 #[track_caller]
 fn check_lessons(problems: impl Fn(&str, &str, &str) -> Vec<String>) {
     let curriculum = Curriculum::parse(&read("index.json").expect("it exists")).expect("it's valid");
@@ -25,7 +25,7 @@ fn check_lessons(problems: impl Fn(&str, &str, &str) -> Vec<String>) {
 }
 
 #[test]
-fn terms_are_translated_like_in_the_glossary_and_introduced_with_their_english_name() {
+fn terms_follow_the_glossary_and_are_introduced_with_their_english_name() {
     let english_terms = Glossary::parse(&read("glossary/en.json").expect("it exists")).expect("it's valid");
     let mut chinese_terms = english_terms.clone();
     chinese_terms.translate(&read("glossary/zh.json").expect("it exists")).expect("it's valid");

@@ -1,4 +1,4 @@
-//! The views beside the cluster, as the page sees them.
+//! The views next to the cluster, as the page receives them.
 
 use quorum_kernel::{NodeId, inspect::Tone};
 use quorum_protocols::{hash_ring::HashRing, raft::Raft};
@@ -7,16 +7,16 @@ use quorum_scene::{
 };
 use quorum_tests::Ask;
 
-/// Five servers and some clients; the operations are open.
+/// Opens a cluster with five servers and `clients` clients, and selects a view.
 fn open(clients: u8, view: &str) -> Lab {
     let mut lab = quorum_tests::lab();
     lab.ask(Command::Open(Box::new(Scenario { clients, ..Scenario::of::<Raft>(42) }))).expect("a good setup");
-    lab.ask(Command::View { id: Some(view.to_owned()) }).expect("any view may be asked for");
+    lab.ask(Command::View { id: Some(view.to_owned()) }).expect("any view ID is accepted");
     lab
 }
 
 fn act(lab: &mut Lab, label: &str) -> Scene {
-    lab.ask(Command::Act { label: label.to_owned() }).expect("it can be done")
+    lab.ask(Command::Act { label: label.to_owned() }).expect("it is possible")
 }
 
 fn advance(lab: &mut Lab, ms: u64) -> Scene {
@@ -49,36 +49,36 @@ fn findings(scene: &Scene) -> Vec<String> {
 }
 
 #[test]
-fn a_run_has_the_views_that_its_protocol_and_its_clients_give_it() {
+fn the_available_views_depend_on_the_protocol_and_the_clients() {
     let tabs = |scene: &Scene| scene.views.iter().map(|tab| say(&tab.title)).collect::<Vec<_>>();
     let mut lab = open(1, "no such view");
     let scene = advance(&mut lab, 1);
     assert_eq!(tabs(&scene), ["Space-time", "Operations", "Terms", "Logs"]);
-    assert_eq!(scene.view, None, "what is not there is not open");
+    assert_eq!(scene.view, None, "an unknown view doesn't open");
     let scene = advance(&mut open(0, "operations"), 1);
     assert_eq!((tabs(&scene), scene.view), (["Space-time", "Terms", "Logs"].map(str::to_owned).into(), None));
 }
 
 #[test]
-fn calls_are_bars_with_a_tick_where_one_machine_could_have_done_them() {
+fn calls_are_bars_with_a_tick_at_their_linearization_point() {
     let mut lab = open(2, "operations");
     advance(&mut lab, 700);
     assert_eq!(findings(&advance(&mut lab, 1)), ["No client has sent a request yet."]);
     act(&mut lab, "invoke c1 put x 1");
-    let asked = act(&mut lab, "invoke c1 get x");
-    // The client does one thing at a time: its second call has not begun.
-    assert_eq!(labels(&lane(&asked, "c1").bars), ["put x 1"]);
-    assert_eq!((lane(&asked, "c1").bars[0].to_us, lane(&asked, "c1").bars[0].tick), (None, None));
+    let pending = act(&mut lab, "invoke c1 get x");
+    // The client sends one request at a time, so its second call hasn't started.
+    assert_eq!(labels(&lane(&pending, "c1").bars), ["put x 1"]);
+    assert_eq!((lane(&pending, "c1").bars[0].to_us, lane(&pending, "c1").bars[0].tick), (None, None));
     act(&mut lab, "invoke c2 append x 2");
     let done = advance(&mut lab, 400);
     let (one, two) = (&lane(&done, "c1").bars, &lane(&done, "c2").bars);
     assert_eq!(labels(two), ["append x 2"]);
     assert_eq!(labels(one)[0], "put x 1");
     assert!(["get x → 1", "get x → 12"].contains(&labels(one)[1].as_str()), "{:?}", labels(one));
-    assert_eq!(one[0].to_us, Some(one[1].from_us), "the next call begins as the one before is answered");
+    assert_eq!(one[0].to_us, Some(one[1].from_us), "the next call starts when the previous one returns");
     let all: Vec<&BarView> = one.iter().chain(two).collect();
     for bar in &all {
-        let (tick, end) = (bar.tick.expect("it has a place").0, bar.to_us.expect("it was answered"));
+        let (tick, end) = (bar.tick.expect("it has a linearization point").0, bar.to_us.expect("it was answered"));
         assert!(!bar.faulty && bar.from_us <= tick && tick <= end, "{bar:?}");
     }
     let mut places: Vec<(u64, u32)> = all.iter().filter_map(|bar| bar.tick).collect();
@@ -87,13 +87,13 @@ fn calls_are_bars_with_a_tick_where_one_machine_could_have_done_them() {
     let words =
         "These 3 requests are linearizable: one machine could have handled them one at a time, with the same replies.";
     assert_eq!(findings(&done), [words]);
-    // What lies ahead of the cursor has not been asked yet.
-    let back = lab.ask(Command::SeekTime { to_us: one[0].from_us - 1 }).expect("a moment of the run");
+    // Requests after the cursor aren't shown.
+    let back = lab.ask(Command::SeekTime { to_us: one[0].from_us - 1 }).expect("a time within the run");
     assert_eq!((labels(&lane(&back, "c1").bars).len(), findings(&back).len()), (0, 1));
 }
 
-/// All servers lose their disks: what c1 was told to be written is gone.
-fn forgotten(lab: &mut Lab) -> Scene {
+/// Wipes every server's disk, so c1's acknowledged write is lost. Then c2 reads.
+fn lose_write(lab: &mut Lab) -> Scene {
     advance(lab, 700);
     act(lab, "invoke c1 put x 1");
     advance(lab, 300);
@@ -106,34 +106,34 @@ fn forgotten(lab: &mut Lab) -> Scene {
 }
 
 #[test]
-fn what_no_machine_would_answer_is_named_and_red() {
+fn a_non_linearizable_reply_is_named_and_highlighted() {
     let mut lab = open(2, "operations");
-    let scene = forgotten(&mut lab);
+    let scene = lose_write(&mut lab);
     assert_eq!(labels(&lane(&scene, "c2").bars), ["get x → nothing"]);
     assert!(lane(&scene, "c2").bars[0].faulty && !lane(&scene, "c1").bars[0].faulty);
     let ticks = ["c1", "c2"].map(|client| lane(&scene, client).bars[0].tick.map(|(_, number)| number));
-    assert_eq!(ticks, [Some(1), None], "the longest order has the put alone");
-    let said = "Not linearizable: no order of the requests on “x” could produce the result “c2: get x → nothing”.";
-    assert_eq!(findings(&scene), [said]);
+    assert_eq!(ticks, [Some(1), None], "the longest valid order contains only the put");
+    let expected = "Not linearizable: no order of the requests on “x” could produce the result “c2: get x → nothing”.";
+    assert_eq!(findings(&scene), [expected]);
     assert!(view(&scene).findings[0].faulty);
     let alarm = |scene: &Scene| scene.views[1].alarm.as_ref().map(say);
     assert_eq!(alarm(&scene).as_deref(), Some("not linearizable"));
-    // The tab warns whatever is open.
+    // The tab shows a warning no matter which view is open.
     let elsewhere = lab.ask(Command::View { id: None }).expect("the cluster");
     assert!(elsewhere.view.is_none() && alarm(&elsewhere).is_some());
-    // It is so from the answer on, not before.
+    // The warning doesn't appear until the reply arrives.
     let answered = lane(&scene, "c2").bars[0].to_us.expect("answered");
-    let before = lab.ask(Command::SeekTime { to_us: answered - 1 }).expect("a moment of the run");
+    let before = lab.ask(Command::SeekTime { to_us: answered - 1 }).expect("a time within the run");
     assert_eq!(alarm(&before), None);
 }
 
 #[test]
-fn a_client_that_crashes_leaves_its_call_open_and_forgets_what_waited() {
+fn a_crashed_client_leaves_its_call_open_and_drops_queued_requests() {
     let mut lab = open(1, "operations");
     advance(&mut lab, 700);
     act(&mut lab, "invoke c1 put x 1");
     act(&mut lab, "invoke c1 put x 2");
-    // It was done, and the answer is on its way.
+    // Run until the write is applied and the reply is in transit.
     let answered = |scene: &Scene| {
         let answer = |flight: &quorum_scene::FlightView| flight.fields.iter().any(|field| field.name == "answer");
         scene.flights.iter().any(answer)
@@ -147,15 +147,15 @@ fn a_client_that_crashes_leaves_its_call_open_and_forgets_what_waited() {
     act(&mut lab, "invoke c1 get x");
     let scene = advance(&mut lab, 500);
     let bars = &lane(&scene, "c1").bars;
-    assert_eq!(labels(bars), ["put x 1", "get x → 1"], "what waited never began");
+    assert_eq!(labels(bars), ["put x 1", "get x → 1"], "the queued request never started");
     assert_eq!(bars[0].to_us, None);
-    assert!(bars[0].tick.is_some(), "the get needs the put, although nobody was told of it");
+    assert!(bars[0].tick.is_some(), "the get saw the put, although the put was never acknowledged");
     let down = &lane(&scene, "c1").down;
     assert_eq!((down.len(), down[0].0, down[0].1), (1, at, Some(at + 500_000)));
 }
 
 #[test]
-fn what_a_scene_holds_of_a_long_run_is_bounded() {
+fn a_scene_shows_a_bounded_part_of_a_long_run() {
     let mut lab = open(3, "operations");
     advance(&mut lab, 700);
     for n in 0..100 {
@@ -180,16 +180,16 @@ fn a_protocol_draws_its_own_lanes() {
     let servers: Vec<NodeId> = lanes(&elected).lanes.iter().map(|lane| lane.node).collect();
     assert_eq!(servers, (1..=5).map(NodeId::server).collect::<Vec<_>>());
     let leads = |lane: &&LaneView| lane.bars.iter().any(|bar| bar.tone == Tone::Lead && bar.to_us.is_none());
-    let leader = lanes(&elected).lanes.iter().find(leads).expect("somebody leads").node;
+    let leader = lanes(&elected).lanes.iter().find(leads).expect("there is a leader").node;
     let before = &lane(&elected, &leader.to_string()).bars;
-    let stood = &before[before.len() - 2];
-    assert_eq!((stood.tone, stood.to_us), (Tone::Ask, Some(before[before.len() - 1].from_us)));
+    let candidate = &before[before.len() - 2];
+    assert_eq!((candidate.tone, candidate.to_us), (Tone::Ask, Some(before[before.len() - 1].from_us)));
     let votes: usize = lanes(&elected).lanes.iter().map(|lane| lane.points.len()).sum();
-    assert!(votes >= 2, "a majority of five besides the candidate: {votes}");
+    assert!(votes >= 2, "the candidate needs two more votes for a majority of five: {votes}");
     let crashed = act(&mut lab, &format!("crash {leader}"));
     let now = crashed.clock.now_us;
     let lane = lane(&crashed, &leader.to_string());
-    assert_eq!(lane.bars.last().and_then(|bar| bar.to_us), Some(now), "who is down leads no more");
+    assert_eq!(lane.bars.last().and_then(|bar| bar.to_us), Some(now), "a crashed server is no longer the leader");
     assert_eq!(lane.down, [(now, None)]);
 }
 
@@ -209,11 +209,11 @@ fn a_board_shows_what_each_node_knows() {
     assert!(say(&view(&scene).about).starts_with("Each server’s log on disk"));
 }
 
-/// A ring of its default size, with some keys; this view is open.
+/// Opens a default-size hash ring with a few keys, and selects a view.
 fn ring(view: &str) -> Lab {
     let mut lab = quorum_tests::lab();
     lab.ask(Command::Open(Box::new(Scenario::of::<HashRing>(42)))).expect("a good setup");
-    lab.ask(Command::View { id: Some(view.to_owned()) }).expect("any view may be asked for");
+    lab.ask(Command::View { id: Some(view.to_owned()) }).expect("any view ID is accepted");
     for key in ["q", "x", "y"] {
         act(&mut lab, &format!("invoke c1 put {key} 1"));
     }
@@ -222,7 +222,7 @@ fn ring(view: &str) -> Lab {
 }
 
 #[test]
-fn a_protocol_whose_keys_have_places_has_a_circle_of_them() {
+fn the_hash_ring_has_a_ring_view_with_its_keys() {
     let mut lab = ring("ring");
     let scene = advance(&mut lab, 1);
     let tabs: Vec<String> = scene.views.iter().map(|tab| say(&tab.title)).collect();
@@ -233,7 +233,7 @@ fn a_protocol_whose_keys_have_places_has_a_circle_of_them() {
     assert!(say(&view(&scene).about).starts_with("Start at a key and go clockwise"));
     let places: Vec<u32> = circle.keys.iter().map(|key| key.at).collect();
     assert!(places.is_sorted() && circle.keys.iter().all(|key| key.holders.len() == 3), "{:?}", circle.keys);
-    // While n6 comes, what is on the move is marked; it is part of what the page gets as JSON.
+    // While n6 joins, the moving ranges are marked, including in the JSON that the page gets.
     act(&mut lab, "invoke c2 join n6");
     let moving = (0..200).map(|_| lab.ask(Command::Forward).expect("something is due")).find_map(|scene| {
         let ViewBody::Ring(circle) = &view(&scene).body else { panic!("a circle") };
@@ -245,21 +245,21 @@ fn a_protocol_whose_keys_have_places_has_a_circle_of_them() {
 }
 
 #[test]
-fn a_chart_has_bars_beside_what_theory_expects() {
+fn a_chart_shows_measured_and_expected_values() {
     let mut lab = ring("load");
     let scene = advance(&mut lab, 1);
     let ViewBody::Chart(chart) = &view(&scene).body else { panic!("bars") };
     let bars: Vec<(String, u64)> = chart.table.iter().map(|bar| (say(&bar.label), bar.value)).collect();
     assert_eq!(bars.iter().map(|(label, _)| label.as_str()).collect::<Vec<_>>(), ["n2", "n3", "n4", "n5", "n6"]);
     assert_eq!((bars.iter().map(|(_, keys)| keys).sum::<u64>(), say(&chart.unit)), (9, "keys".to_owned()));
-    // What is drawn is the same: a bar for each, with its name and its number.
+    // The drawing matches the table: one bar per row, with its label and value.
     let rectangles = chart.shapes.iter().filter(|shape| matches!(shape, Shape::Rect { ink: Ink::Bar(_), .. })).count();
     let words = chart.shapes.iter().filter_map(|shape| match shape {
         Shape::Words { words, ink: Ink::Label, .. } => Some(say(words)),
         _ => None,
     });
-    let said = bars.iter().flat_map(|(label, keys)| [label.clone(), keys.to_string()]);
-    assert_eq!((rectangles, words.collect::<Vec<_>>()), (5, said.collect()));
+    let expected = bars.iter().flat_map(|(label, keys)| [label.clone(), keys.to_string()]);
+    assert_eq!((rectangles, words.collect::<Vec<_>>()), (5, expected.collect()));
     act(&mut lab, "invoke c2 join n6");
     advance(&mut lab, 600);
     let scene = lab.ask(Command::View { id: Some("moved".to_owned()) }).expect("it has this view");
@@ -272,7 +272,7 @@ fn a_chart_has_bars_beside_what_theory_expects() {
 fn weaker_models_judge_replies_that_are_not_linearizable() {
     let mut lab = open(2, "operations");
     assert!(view(&advance(&mut lab, 1)).models.is_empty());
-    let scene = forgotten(&mut lab);
+    let scene = lose_write(&mut lab);
     let rows: Vec<String> =
         view(&scene).models.iter().map(|row| format!("{}: {}", say(&row.model), say(&row.reason))).collect();
     assert_eq!(rows[0], "Sequential consistency: Yes, in this order: “c2: get x → nothing”, “c1: put x 1”");

@@ -1,4 +1,5 @@
-//! Every recording in `tests/violations` breaks something still, and only a mutant, or what lies beyond the promise, does.
+//! Every recording in `tests/violations` still violates a property. If it uses a buggy variant, the correct protocol
+//! survives the same actions.
 
 use std::{fs, path::PathBuf};
 
@@ -6,48 +7,48 @@ use quorum_kernel::{LabProtocol, Mode};
 use quorum_protocols::{Visitor, visit};
 use quorum_sim::{History, LabeledAction, Recording, Replay, Run};
 
-struct Breaks<'a> {
+struct CheckViolation<'a> {
     file: &'a str,
     recording: Recording,
 }
 
-/// The properties that must always hold and do not.
+/// The safety properties that are false.
 fn broken<P: LabProtocol>(run: &Run<P>) -> Vec<&'static str> {
     let verdicts = run.monitor().verdicts(run.world()).into_iter();
     let broken = verdicts.filter(|(property, verdict)| property.mode == Mode::Always && !verdict.holds);
     broken.map(|(property, _)| property.id).collect()
 }
 
-impl Visitor for Breaks<'_> {
+impl Visitor for CheckViolation<'_> {
     type Output = ();
 
     fn visit<P: LabProtocol>(self) {
         let Self { file, recording } = self;
         let Replay { history, departure } = recording.replay::<P>().unwrap_or_else(|bad| panic!("{file}: {bad:?}"));
-        assert_eq!(departure, None, "{file} goes another way than it was recorded");
+        assert_eq!(departure, None, "{file}: the replay diverges from the recording");
         let (before, after) = (history.run_at(history.len() - 1), history.run_at(history.len()));
-        assert_ne!(broken(&after), broken(&before), "{file}: its last event breaks nothing any more");
+        assert_ne!(broken(&after), broken(&before), "{file}: its last event no longer violates a property");
         if recording.scenario.mutant.is_some() {
             survives::<P>(file, &recording);
         }
     }
 }
 
-/// The correct protocol does the same actions, as far as they can be done where it goes another way.
+/// Checks that the correct protocol stays safe under the same actions, skipping those that aren't possible.
 fn survives<P: LabProtocol>(file: &str, recording: &Recording) {
     let mut scenario = recording.scenario.clone();
     scenario.mutant = None;
     let mut history = History::<P>::new(scenario).expect("the correct cluster");
     for act in &recording.actions {
         let act: LabeledAction<P> = act.action.parse().expect("it was replayed");
-        // What is not there cannot be done: the correct protocol did something else before.
-        let _done = history.act_in_turn(act);
+        // An action can be impossible here, because the correct protocol behaved differently earlier.
+        let _may_fail = history.act_in_turn(act);
     }
     assert_eq!(broken(history.run()), Vec::<&str>::new(), "{file}: the correct protocol breaks in the same run");
 }
 
 #[test]
-fn every_recorded_violation_is_one_still() {
+fn every_recorded_violation_still_reproduces() {
     let folder = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/violations"));
     let mut count = 0;
     for entry in fs::read_dir(&folder).expect("a folder") {
@@ -59,8 +60,8 @@ fn every_recorded_violation_is_one_still() {
         let json = fs::read_to_string(&path).unwrap_or_else(|why| panic!("{file}: {why}"));
         let recording = Recording::parse(&json).unwrap_or_else(|bad| panic!("{file}: {bad:?}"));
         let id = recording.scenario.protocol.clone();
-        visit(&id, Breaks { file: &file, recording }).unwrap_or_else(|| panic!("{file}: no protocol {id}"));
+        visit(&id, CheckViolation { file: &file, recording }).unwrap_or_else(|| panic!("{file}: no protocol {id}"));
         count += 1;
     }
-    assert!(count >= 42, "{count} recordings: the folder has more");
+    assert!(count >= 42, "found only {count} recordings");
 }

@@ -1,4 +1,4 @@
-//! What an engine in a worker says arrives as it was said, whatever it is of.
+//! Commands and replies survive serialization between the page and a worker.
 
 use std::{fs, path::Path};
 
@@ -6,37 +6,37 @@ use quorum_scene::{
     Answer, Command, FAMILIES, Family, Lab, LessonSource, Reply, WorkerMessage, families, family_of, protocols,
 };
 
-/// A lab behind the wire: commands and answers go through the forms in which they cross.
-struct Behind(Lab);
+/// A lab whose commands and replies are serialized and parsed again, as they are for a worker.
+struct SerializedLab(Lab);
 
-impl Default for Behind {
+impl Default for SerializedLab {
     fn default() -> Self {
         Self(quorum_tests::lab())
     }
 }
 
-impl Behind {
+impl SerializedLab {
     fn ask(&mut self, command: Command) -> Answer {
-        let arrived = Command::from_json(&command.to_json()).expect("the text of a command is one");
+        let arrived = Command::from_json(&command.to_json()).expect("a serialized command parses");
         assert_eq!(arrived, command);
-        let said = WorkerMessage::Answer(self.0.handle(arrived));
-        let heard = WorkerMessage::from_bytes(&said.to_bytes());
-        assert_eq!(heard.as_ref(), Some(&said), "after {command:?}");
-        let Some(WorkerMessage::Answer(answer)) = heard else { unreachable!("it is equal") };
+        let sent = WorkerMessage::Answer(self.0.handle(arrived));
+        let received = WorkerMessage::from_bytes(&sent.to_bytes());
+        assert_eq!(received.as_ref(), Some(&sent), "after {command:?}");
+        let Some(WorkerMessage::Answer(answer)) = received else { unreachable!("it is equal") };
         answer
     }
 
     fn scene(&mut self, command: Command) -> quorum_scene::Scene {
-        let named = format!("{command:?}");
-        let reply = self.ask(command).unwrap_or_else(|problem| panic!("{named}: {problem:?}"));
+        let description = format!("{command:?}");
+        let reply = self.ask(command).unwrap_or_else(|problem| panic!("{description}: {problem:?}"));
         reply.into_scene().expect("a scene")
     }
 }
 
 #[test]
-fn every_protocols_scenes_arrive_as_they_were_said() {
+fn every_protocols_scenes_survive_serialization() {
     for protocol in protocols() {
-        let mut lab = Behind::default();
+        let mut lab = SerializedLab::default();
         let opened = lab.scene(Command::Open(Box::new(protocol.scenario(7))));
         let clients = opened.nodes.iter().filter(|node| node.id.is_client()).map(|node| node.id);
         for (client, request) in clients.zip(&opened.sample_requests) {
@@ -60,7 +60,7 @@ fn every_protocols_scenes_arrive_as_they_were_said() {
 }
 
 #[test]
-fn every_lessons_scenes_arrive_as_they_were_said() {
+fn every_lessons_scenes_survive_serialization() {
     let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons");
     let mut opened = 0;
     for folder in
@@ -70,16 +70,16 @@ fn every_lessons_scenes_arrive_as_they_were_said() {
         let json = fs::read_to_string(folder.path().join("lesson.json")).expect("a lesson");
         let command = Command::OpenLesson(LessonSource::new(id, json));
         let protocol = command.protocol().expect("a lesson names its protocol");
-        assert!(family_of(&protocol).is_some(), "{protocol}: of no family");
+        assert!(family_of(&protocol).is_some(), "{protocol} has no family");
         // The labs have an engine of their own, which the browser tests use.
         if protocol == quorum_kernel::Program::PROTOCOL {
             continue;
         }
-        let mut lab = Behind::default();
+        let mut lab = SerializedLab::default();
         let steps = lab.scene(command).lesson.expect("a lesson").steps.len();
         for index in 0..u32::try_from(steps).expect("few") {
             lab.scene(Command::Step { index });
-            // What a step does not take is refused, in words that arrive too.
+            // A step can reject these commands. The errors have to survive serialization too.
             let _refused = lab.ask(Command::Go);
             let _none = lab.ask(Command::StepSearch);
             lab.scene(Command::Advance { to_us: 300_000 });
@@ -90,7 +90,7 @@ fn every_lessons_scenes_arrive_as_they_were_said() {
 }
 
 #[test]
-fn a_lab_of_one_family_opens_its_own_protocols_and_names_all_when_it_refuses() {
+fn a_lab_for_one_family_only_opens_that_familys_protocols() {
     let mut lab = Lab::of::<families::Raft>();
     for protocol in protocols() {
         let own = family_of(&protocol.id) == Some(families::Raft::ID);
@@ -101,9 +101,9 @@ fn a_lab_of_one_family_opens_its_own_protocols_and_names_all_when_it_refuses() {
 }
 
 #[test]
-fn what_is_of_another_version_is_no_answer() {
+fn malformed_messages_are_rejected() {
     let bytes = WorkerMessage::Ready(String::new()).to_bytes();
-    assert_eq!(WorkerMessage::from_bytes(&[&bytes[..], &[0]].concat()), None, "something follows");
+    assert_eq!(WorkerMessage::from_bytes(&[&bytes[..], &[0]].concat()), None, "there is a trailing byte");
     assert_eq!(WorkerMessage::from_bytes(&[9]), None);
     assert_eq!(WorkerMessage::from_bytes(&[]), None);
     assert_eq!(Command::from_json(r#"{"fly":{}}"#), None);

@@ -8,7 +8,7 @@ function report(news) {
   dispatchEvent(new Event("quorum-offline"));
 }
 
-// Has the service worker store these URLs, or "all" files.
+// Asks the service worker to store these URLs, or "all" files.
 const store = urls => new Promise(done => {
   const { port1, port2 } = new MessageChannel();
   port1.onmessage = ({ data }) => done(data);

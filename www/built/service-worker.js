@@ -6,7 +6,7 @@ const { programs, files, languages } = SITE;
 const root = self.registration.scope;
 const cacheName = root + programs;
 const PROGRAMS = /^app-[0-9a-f]+\//;
-// How long to wait for a bad network before the copy is used, in milliseconds.
+// How long to wait for a slow network before using the cached copy, in milliseconds.
 const TIMEOUT = 3000;
 // After a timeout, copies are used right away until this time.
 let slowUntil = 0;
@@ -24,7 +24,8 @@ async function store(isWanted) {
   await Promise.all(missing.map(path => cache.add(new Request(root + path, { cache: PROGRAMS.test(path) ? "default" : "no-cache" }))));
 }
 
-// Stores everything but translations, the workshop and the programs of workers. Those are only stored if an older version had them.
+// Stores everything except translations, the workshop and the workers' programs. Those are only stored if an older
+// version had them.
 self.addEventListener("install", event => event.waitUntil((async () => {
   const before = (await Promise.all((await olderCaches()).map(storedIn))).flat().map(path => path.replace(PROGRAMS, programs));
   const isNew = !await caches.has(cacheName);

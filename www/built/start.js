@@ -47,7 +47,7 @@
     }
   };
 
-  // Reading the position at the takeover would force a layout of both pages.
+  // Reading the position when the live page takes over would force a layout of both pages.
   let scrolled = 0;
   text.addEventListener("scroll", event => { scrolled = event.target.scrollTop; }, true);
 

@@ -40,7 +40,7 @@ fn the_same_seed_gives_the_same_run_and_another_seed_does_not() {
     assert_eq!(once["seed"], "7");
     let events = once["events"].as_array().expect("events");
     assert!(events.iter().any(|event| event["label"].as_str().is_some_and(|label| label.contains("Vote#"))));
-    let last = events.last().expect("something happens")["time_us"].as_u64().expect("a number");
+    let last = events.last().expect("at least one event")["time_us"].as_u64().expect("a number");
     assert!(last <= 900_000);
     assert!(
         once["properties"]
@@ -52,7 +52,7 @@ fn the_same_seed_gives_the_same_run_and_another_seed_does_not() {
 }
 
 #[test]
-fn the_json_of_a_run_has_what_was_sent_and_written() {
+fn a_runs_json_includes_messages_and_writes() {
     for protocol in json(&["protocols", "--json"]).as_array().expect("an array") {
         let id = protocol["id"].as_str().expect("an id");
         let run = json(&["run", id, "--until", "700ms", "--json"]);
@@ -174,8 +174,8 @@ fn a_recorded_run_replays_from_its_file_and_from_its_link() {
     assert!(output_of(&["link", path, "--alone"], 0).starts_with("#/run/1"));
     let late = output_of(&["record", "raft", "--act", "soon crash n1", "--out", path], 2);
     assert!(late.contains("`700ms crash n1`"), "{late}");
-    let refused = output_of(&["record", "raft", "--act", "1s restart n1", "--out", path], 2);
-    assert!(refused.contains("n1 isn’t down"), "{refused}");
+    let rejected = output_of(&["record", "raft", "--act", "1s restart n1", "--out", path], 2);
+    assert!(rejected.contains("n1 isn’t down"), "{rejected}");
 }
 
 #[test]
@@ -183,7 +183,7 @@ fn the_claims_in_the_lessons_are_true_and_a_false_claim_is_found() {
     assert!(output_of(&["lesson", "check"], 0).contains("0 problems"));
     let folder = tempfile::tempdir().expect("a folder");
     let lesson = folder.path().join("raft-election");
-    std::fs::create_dir(&lesson).expect("made");
+    std::fs::create_dir(&lesson).expect("created");
     let source = concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons/raft-election");
     for name in ["lesson.json", "en.md"] {
         std::fs::copy(format!("{source}/{name}"), lesson.join(name)).expect("copied");
@@ -245,7 +245,7 @@ fn curriculum(index: &str, lessons: &[(&str, &[&str])]) -> tempfile::TempDir {
             "steps": [{ "watch": { "id": "w", "until": { "leader": {} } } }],
         });
         let lesson_folder = folder.path().join(id);
-        std::fs::create_dir(&lesson_folder).expect("made");
+        std::fs::create_dir(&lesson_folder).expect("created");
         std::fs::write(lesson_folder.join("lesson.json"), lesson.to_string()).expect("written");
         std::fs::write(lesson_folder.join("en.md"), "# T\n\n## w\n### W\nWords.\n").expect("written");
     }
@@ -262,9 +262,9 @@ fn check_curriculum(index: &str, lessons: &[(&str, &[&str])], exit: i32) -> Stri
 fn a_lesson_has_to_come_after_those_it_requires() {
     let index = r#"{"units": [{"id": "locks", "lessons": ["first", "second", "third"]}]}"#;
     let found = check_curriculum(index, &[("first", &["second"]), ("second", &["first"]), ("third", &["nowhere"])], 1);
-    let circle =
+    let cycle =
         "first/lesson.json: line 1, requires[0]: these lessons have a circular dependency (first → second → first)";
-    assert!(found.contains(circle), "{found}");
+    assert!(found.contains(cycle), "{found}");
     assert!(
         found.contains("second/lesson.json: line 1, requires[0]: these lessons have a circular dependency"),
         "{found}"
@@ -277,9 +277,9 @@ fn a_lesson_has_to_come_after_those_it_requires() {
         &[("first", &["third"]), ("second", &[]), ("third", &[])],
         1,
     );
-    let behind =
+    let out_of_order =
         "first/lesson.json: line 1, requires[0]: this lesson requires “third”, which comes later in index.json";
-    assert!(found.contains(behind), "{found}");
+    assert!(found.contains(out_of_order), "{found}");
     let nameless = "index.json: line 1, units[0].id: the unit needs a name and a description. Add “unit-of-mine” and";
     assert!(found.contains(nameless), "{found}");
     assert!(found.contains("second: every claim is true"), "{found}");
@@ -349,7 +349,7 @@ fn a_violation_is_explained_and_replayed_without_its_crash() {
     assert!(why.contains("Election safety became false here") && why.contains("newest first"), "{why}");
     assert!(why.contains(" crashed.") && why.contains("sent RequestVote#1"), "{why}");
     assert_eq!(output_of(&["why", out, "--property", "election-safety"], 0), why);
-    let crash = why.lines().find(|line| line.contains(" crash ")).expect("it needs one");
+    let crash = why.lines().find(|line| line.contains(" crash ")).expect("the violation needs a crash");
     let event = crash.trim_start_matches(['*', ' ']).split(' ').next().expect("a number");
     assert!(output_of(&["why", out, "--event", event], 0).starts_with(&format!("{event:>7}")), "{crash}");
     let without = output_of(&["without", out, "--event", event], 0);
@@ -369,10 +369,10 @@ fn a_violation_is_explained_and_replayed_without_its_crash() {
     assert!(output_of(&["without", out, "--event", "1"], 2).contains("isn’t a manual action"));
 }
 
-/// An example is `quorum run raft | head`.
+/// For example, `quorum run raft | head`.
 #[cfg(unix)]
 #[test]
-fn a_reader_that_stops_ends_the_output_quietly() {
+fn a_closed_pipe_ends_the_output_quietly() {
     use std::{
         io::{BufRead, BufReader},
         process::Stdio,
@@ -383,11 +383,11 @@ fn a_reader_that_stops_ends_the_output_quietly() {
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
         .spawn()
-        .expect("it runs");
+        .expect("the program starts");
     let mut first = String::new();
     BufReader::new(child.stdout.take().expect("a pipe")).read_line(&mut first).expect("a line");
-    let ended = child.wait_with_output().expect("it ends");
-    assert_eq!(String::from_utf8_lossy(&ended.stderr), "", "nothing to complain of");
+    let ended = child.wait_with_output().expect("the program exits");
+    assert_eq!(String::from_utf8_lossy(&ended.stderr), "", "a closed pipe isn't an error");
 }
 
 #[test]

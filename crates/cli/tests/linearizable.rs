@@ -25,7 +25,8 @@ fn result_of(name: &str, code: i32) -> Value {
 fn a_stale_read_is_reported_with_the_longest_valid_order() {
     let output = output_of(&[&example("stale-read")], 1);
     assert!(output.starts_with("not linearizable"), "{output}");
-    let [_, breaks] = output.split_once("a valid order:\n").map(|(a, b)| [a, b]).expect("what breaks it is named");
+    let [_, breaks] =
+        output.split_once("a valid order:\n").map(|(a, b)| [a, b]).expect("the output names the offending operation");
     assert!(breaks.starts_with("  operations[2]  b  read → \"1\"  (4 to 5)\n"), "{output}");
     assert!(
         output.contains("the longest valid order, 2 operations:\n  operations[0]  a  write \"1\"  (0 to 1)\n"),
@@ -40,7 +41,7 @@ fn a_stale_read_is_reported_with_the_longest_valid_order() {
 }
 
 #[test]
-fn a_lost_update_is_found_on_its_key_and_the_other_key_is_in_order() {
+fn a_lost_update_is_found_on_its_key_and_the_other_key_is_linearizable() {
     let parts = &result_of("lost-update", 1)["parts"];
     assert_eq!(parts[0]["part"], "x");
     assert_eq!((&parts[0]["found"], &parts[0]["breaks"]), (&json!("misfit"), &json!(3)));

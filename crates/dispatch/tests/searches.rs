@@ -9,9 +9,9 @@ use quorum_sim::Replay;
 
 /// Runs a search to its end.
 fn search(job: &SearchJob) -> (SearchProgress, SearchResult) {
-    let mut search = begin(job).unwrap_or_else(|bad| panic!("{bad}"));
+    let mut search = begin(job).unwrap_or_else(|error| panic!("{error}"));
     loop {
-        if let Some(end) = search.advance(4_096, 2).unwrap_or_else(|bad| panic!("{bad}")) {
+        if let Some(end) = search.advance(4_096, 2).unwrap_or_else(|error| panic!("{error}")) {
             return (search.progress(), end);
         }
     }
@@ -34,13 +34,13 @@ impl Visitor for CheckViolation<'_> {
         };
         assert!(broken(recording.events), "{property} holds at the end of its recording");
         // An `Eventually` property can be false earlier. The violation is that it stays false.
-        let at_last = P::properties().iter().any(|other| other.id == property && other.mode == Mode::Eventually);
-        assert!(at_last || !broken(recording.events - 1), "{property} was broken before");
+        let is_eventual = P::properties().iter().any(|other| other.id == property && other.mode == Mode::Eventually);
+        assert!(is_eventual || !broken(recording.events - 1), "{property} was already violated before the last event");
     }
 }
 
 fn find(job: &SearchJob, breaks: &str) -> FoundViolation {
-    let SearchResult::Found(found) = search(job).1 else { panic!("nothing found, which should break {breaks}") };
+    let SearchResult::Found(found) = search(job).1 else { panic!("the search found no violation of {breaks}") };
     visit(&job.start.scenario.protocol, CheckViolation(&found));
     assert_eq!(found.property, breaks);
     *found
@@ -53,13 +53,17 @@ impl Visitor for RunDeclared {
 
     fn visit<P: LabProtocol>(self) {
         for mutant in P::MUTANTS {
-            let job = declared(P::ID, Some(mutant.id), 1).unwrap_or_else(|bad| panic!("{}: {bad}", mutant.id));
+            let job = declared(P::ID, Some(mutant.id), 1).unwrap_or_else(|error| panic!("{}: {error}", mutant.id));
             let found = find(&job, mutant.breaks);
             println!("{} {}: {} in {}", P::ID, mutant.id, found.property, found.actions);
         }
-        let outside = P::OUTSIDE_FAULT_MODEL.expect("every protocol here has limits");
-        let outside = SearchJob::declared::<P>(&outside, None, 1).unwrap_or_else(|bad| panic!("{bad}"));
-        assert!(matches!(search(&outside).1, SearchResult::Found(_)), "{} holds beyond its promise", P::ID);
+        let outside = P::OUTSIDE_FAULT_MODEL.expect("every protocol declares a search outside its fault model");
+        let outside = SearchJob::declared::<P>(&outside, None, 1).unwrap_or_else(|error| panic!("{error}"));
+        assert!(
+            matches!(search(&outside).1, SearchResult::Found(_)),
+            "{} has no violation outside its fault model",
+            P::ID
+        );
     }
 }
 
@@ -70,11 +74,11 @@ fn declared_searches_find_every_buggy_variant_and_a_violation_outside_the_fault_
     }
 }
 
-/// These searches could also find a violation because they leave the fault model. They don't.
+/// These searches might find a violation only because they leave the fault model. This test rules that out.
 #[test]
 fn the_searches_for_bugs_in_raft_reads_find_nothing_without_the_bug() {
     for mutant in ["skips-confirmation", "reads-before-commit", "lease-ignores-drift"] {
-        let mut job = declared("raft", Some(mutant), 1).unwrap_or_else(|bad| panic!("{mutant}: {bad}"));
+        let mut job = declared("raft", Some(mutant), 1).unwrap_or_else(|error| panic!("{mutant}: {error}"));
         job.start.scenario.mutant = None;
         job.limits.states = if job.timing == Timing::Asynchronous { 30_000 } else { 300_000 };
         assert!(!matches!(search(&job).1, SearchResult::Found(_)), "{mutant}");

@@ -11,7 +11,7 @@ use quorum_scene::words::{english, entries};
 const INDEX_HTML: &str = include_str!("../../../www/index.html");
 
 fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
-    for entry in fs::read_dir(folder).expect("a folder of sources can be read").flatten() {
+    for entry in fs::read_dir(folder).expect("the source folder is readable").flatten() {
         let path = entry.path();
         if path.is_dir() {
             sources(&path, found);
@@ -23,11 +23,11 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
 
 /// The code of a crate without its unit tests, which can use messages that don't exist.
 fn code(name: &str) -> String {
-    let crates = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the crate lies in crates/");
+    let crates = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the crate is in crates/");
     let mut found = Vec::new();
     sources(&crates.join(name).join("src"), &mut found);
     let read = |path: &PathBuf| {
-        let text = fs::read_to_string(path).expect("a source can be read");
+        let text = fs::read_to_string(path).expect("the source file is readable");
         text.split("#[cfg(test)]").next().unwrap_or_default().to_owned()
     };
     found.iter().map(read).collect()
@@ -37,12 +37,12 @@ fn code(name: &str) -> String {
 /// `format!(`.
 fn named(code: &str, marker: &str) -> BTreeSet<String> {
     let begins = |(at, _): &(usize, &str)| !code[..*at].ends_with(|c: char| c.is_alphanumeric() || c == '_');
-    let behind = code.match_indices(marker).filter(begins).map(|(at, _)| code[at + marker.len()..].trim_start());
-    behind.filter_map(|rest| Some(rest.strip_prefix('"')?.split_once('"')?.0.to_owned())).collect()
+    let after = code.match_indices(marker).filter(begins).map(|(at, _)| code[at + marker.len()..].trim_start());
+    after.filter_map(|rest| Some(rest.strip_prefix('"')?.split_once('"')?.0.to_owned())).collect()
 }
 
 #[test]
-fn every_sentence_that_code_names_is_in_the_catalogue() {
+fn every_message_used_in_code_is_in_the_catalog() {
     let all: BTreeSet<String> = english().iter().flat_map(|words| entries(words).0).map(|entry| entry.id).collect();
     let mut missing = Vec::new();
     for (name, markers) in [
@@ -60,21 +60,21 @@ fn every_sentence_that_code_names_is_in_the_catalogue() {
         let code = code(name);
         for id in markers.iter().flat_map(|marker| named(&code, marker)) {
             if !all.contains(&id) {
-                missing.push(format!("{name} says {id}"));
+                missing.push(format!("{name} uses {id}"));
             }
         }
     }
-    assert!(missing.is_empty(), "not in the catalogue: {missing:#?}");
+    assert!(missing.is_empty(), "not in the catalog: {missing:#?}");
 }
 
 #[test]
-fn no_sentence_of_the_page_is_left_over() {
+fn the_page_has_no_unused_messages() {
     let (sentences, broken) = entries(include_str!("../words/en.ftl"));
     assert_eq!(broken, []);
     let code: String = ["web", "scene", "pages"].map(code).concat() + INDEX_HTML;
     let ids = sentences.iter().map(|sentence| sentence.id.as_str());
     let unused: Vec<&str> = ids.filter(|id| !code.contains(&format!("\"{id}\""))).collect();
-    assert!(unused.is_empty(), "no code says these: {unused:?}");
+    assert!(unused.is_empty(), "unused messages: {unused:?}");
 }
 
 #[test]
@@ -82,32 +82,32 @@ fn the_catalog_has_the_same_text_as_the_html() {
     for element in INDEX_HTML.split(" data-words=\"").skip(1) {
         let (id, rest) = element.split_once('"').expect("the attribute ends");
         let text = rest.split(['>', '<']).nth(1).expect("the element has text");
-        assert!(english()[0].contains(&format!("\n{id} = {text}\n")), "en.ftl lacks {id} = {text}");
+        assert!(english()[0].contains(&format!("\n{id} = {text}\n")), "en.ftl is missing {id} = {text}");
     }
 }
 
 #[test]
-fn every_component_is_drawn_again_in_another_language() {
+fn every_component_is_rendered_again_when_the_language_changes() {
     // A component whose properties don't change is only rendered again if it calls `use_words`.
     let code = code("web");
-    let unaware: Vec<&str> = code
+    let without_hook: Vec<&str> = code
         .split("#[component]")
         .skip(1)
         .filter(|component| !component.split("\n}").next().unwrap_or_default().contains("use_words()"))
         .map(|component| component.trim().lines().next().unwrap_or_default())
         .filter(|name| !name.contains("fn App("))
         .collect();
-    assert!(unaware.is_empty(), "these do not call use_words: {unaware:#?}");
+    assert!(without_hook.is_empty(), "these do not call use_words: {without_hook:#?}");
 }
 
 /// The arguments of every `Text::new("id")` and every `t!("id", name = …)`, with the message's ID.
-fn given(code: &str) -> Vec<(String, Vec<String>)> {
+fn message_arguments(code: &str) -> Vec<(String, Vec<String>)> {
     let mut all = Vec::new();
     for (at, marker) in code.match_indices("Text::new(\"") {
         let Some((id, mut rest)) = code[at + marker.len()..].split_once("\")") else { continue };
         let mut names = Vec::new();
-        while let Some(behind) = rest.trim_start().strip_prefix(".with(\"") {
-            let Some((name, value)) = behind.split_once('"') else { break };
+        while let Some(after) = rest.trim_start().strip_prefix(".with(\"") {
+            let Some((name, value)) = after.split_once('"') else { break };
             names.push(name.to_owned());
             rest = &value[closing(value)..];
         }
@@ -145,21 +145,22 @@ fn no_message_gets_an_argument_that_it_does_not_use() {
         english().iter().flat_map(|words| entries(words).0).map(|entry| (entry.id, entry.args)).collect();
     let (mut checked, mut wrong) = (0, Vec::new());
     for name in ["web", "scene", "protocols", "lesson", "sim", "kernel"] {
-        for (id, names) in given(&code(name)) {
+        for (id, names) in message_arguments(&code(name)) {
             let Some(args) = places.get(&id) else { continue };
             checked += names.len();
-            let lost = names.iter().filter(|name| !args.contains(*name));
-            wrong.extend(lost.map(|lost| format!("{name} gives {id} a “{lost}”; it has places for {args:?}")));
+            let unused = names.iter().filter(|name| !args.contains(*name));
+            wrong.extend(unused.map(|unused| format!("{name} passes “{unused}” to {id}, which only uses {args:?}")));
         }
     }
-    assert!(checked > 200, "the sources are read: {checked} arguments");
+    assert!(checked > 200, "only {checked} arguments were found in the sources");
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
 #[test]
 fn the_workshop_and_its_texts_match() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../www/workshop");
-    let read = |name: &str| fs::read_to_string(folder.join(format!("workshop{name}.js"))).expect("it can be read");
+    let read =
+        |name: &str| fs::read_to_string(folder.join(format!("workshop{name}.js"))).expect("the file is readable");
     let used =
         named(&["", "-editor", "-judge", "-results"].map(read).concat().replace("\"workshop-", " @\"workshop-"), "@");
     let ids = entries(quorum_scene::words::FOR_PROGRAMS).0.into_iter().map(|entry| entry.id);

@@ -1,13 +1,13 @@
-//! What a piece of work takes. Natively that is processor time, so that what else the machine does is not counted; a
-//! browser tells only the time that passes.
+//! The clock for benchmarks. Native builds use CPU time, so that other load on the machine isn't counted. Browsers only
+//! provide wall-clock time.
 
-/// Seconds of work since some moment in the past.
+/// This thread's CPU time, in seconds.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn now() -> f64 {
     cpu_time::ThreadTime::now().as_duration().as_secs_f64()
 }
 
-/// Seconds since some moment in the past.
+/// Wall-clock time since the page started loading, in seconds.
 #[cfg(target_arch = "wasm32")]
 pub fn now() -> f64 {
     let performance = web_sys::window().and_then(|window| window.performance());

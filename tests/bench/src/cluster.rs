@@ -1,9 +1,9 @@
-//! Our side of the comparison: the kernel applies Raft's actions, and nothing is recorded.
+//! Our side of the comparison with raft-rs: the kernel applies Raft's actions without recording them.
 //!
-//! Five servers, and sixteen clients that each have one request under way: the leader gets sixteen proposals before the
-//! first of them is committed, as the peer does. Messages arrive in the order in which they were sent; no timer is
-//! needed once there is a leader. More is done than in the peer: requests and replies travel as messages too, and a
-//! key-value store with client sessions executes every entry on every server.
+//! There are five servers, and sixteen clients with one pending request each. So, as in the raft-rs benchmark, the
+//! leader gets sixteen proposals before the first one is committed. Messages arrive in order, and no timers are needed
+//! once there's a leader. This side does more work than raft-rs: requests and replies are messages too, and a key-value
+//! store with client sessions executes every entry on every server.
 
 use std::collections::VecDeque;
 
@@ -19,63 +19,63 @@ use crate::rates::{Counts, SERVERS, WINDOW};
 pub struct Cluster {
     world: World<Raft>,
     trace: Trace<Raft>,
-    /// What is in flight, in the order in which it was sent.
-    mail: VecDeque<(NodeId, NodeId, Message)>,
+    /// The messages in flight, oldest first.
+    in_flight: VecDeque<(NodeId, NodeId, Message)>,
     counts: Counts,
     request: Command,
 }
 
 impl Cluster {
-    /// A cluster whose first server has been elected, with the first requests sent.
+    /// Creates a cluster, elects its first server, and sends the first requests.
     pub fn new() -> Self {
         let mut cluster = Self {
             world: World::new(Config::new(SERVERS, WINDOW), Timing::Asynchronous),
             trace: Trace::default(),
-            mail: VecDeque::new(),
+            in_flight: VecDeque::new(),
             counts: Counts::default(),
-            // Eight bytes, as in the peer.
+            // Eight bytes, as in the raft-rs benchmark.
             request: Command::Put { key: "k".into(), value: "12345678".into() },
         };
         cluster.world.start(&mut cluster.trace);
-        cluster.take_mail();
+        cluster.collect_events();
         cluster.apply(Action::Step(Step::Fire { node: NodeId::server(1), timer: Timer::Election }));
-        while let Some((from, to, message)) = cluster.mail.pop_front() {
+        while let Some((from, to, message)) = cluster.in_flight.pop_front() {
             cluster.apply(Action::Step(Step::Deliver { from, to, message }));
         }
         let Members { clients, .. } = cluster.world.members();
-        (1..=clients).for_each(|client| cluster.ask(NodeId::client(client)));
+        (1..=clients).for_each(|client| cluster.send_request(NodeId::client(client)));
         cluster
     }
 
-    /// Goes on until so many more entries have been committed and answered; says what that took.
+    /// Runs until `entries` more entries have been committed and answered. Returns the counts for this call.
     pub fn run(&mut self, entries: u64) -> Counts {
         let before = self.counts;
         while self.counts.entries < before.entries + entries {
-            let (from, to, message) = self.mail.pop_front().expect("sixteen requests are under way");
+            let (from, to, message) = self.in_flight.pop_front().expect("sixteen requests are pending");
             self.counts.messages += 1;
             self.apply(Action::Step(Step::Deliver { from, to, message }));
         }
         self.counts - before
     }
 
-    fn ask(&mut self, client: NodeId) {
+    fn send_request(&mut self, client: NodeId) {
         self.apply(Action::Step(Step::Invoke { client, request: self.request.clone() }));
     }
 
     fn apply(&mut self, action: Action<Raft>) {
-        self.world.apply(&action, &mut self.trace).expect("what was sent can be delivered");
-        if let Some(client) = self.take_mail() {
+        self.world.apply(&action, &mut self.trace).expect("a sent message can be delivered");
+        if let Some(client) = self.collect_events() {
             self.counts.entries += 1;
-            self.ask(client);
+            self.send_request(client);
         }
     }
 
-    /// Collects what was sent; names the client that was answered, if one was.
-    fn take_mail(&mut self) -> Option<NodeId> {
+    /// Queues the messages that the last action sent. Returns the client that got a reply, if any.
+    fn collect_events(&mut self) -> Option<NodeId> {
         let mut answered = None;
         for event in self.trace.happened.drain(..) {
             match event {
-                TraceEvent::Sent { from, to, message } => self.mail.push_back((from, to, message)),
+                TraceEvent::Sent { from, to, message } => self.in_flight.push_back((from, to, message)),
                 TraceEvent::Replied { client, .. } => answered = Some(client),
                 _ => {}
             }

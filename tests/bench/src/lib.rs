@@ -1,8 +1,8 @@
-//! Speed and size, measured beside their aims. `cargo xtask bench` builds all that is measured and prints the table.
+//! Benchmarks for speed and size. `cargo xtask bench` builds and runs them, and prints the results.
 //!
-//! Times of a machine that does other things as well say little, so nothing here passes or fails: every figure stands
-//! beside its aim, and the rate of the kernel beside that of a known library which does the same work in the same run.
-//! What is deliberately absent: a claim about what a figure would be elsewhere.
+//! Timings on a shared machine are noisy, so nothing here passes or fails. Each result is shown next to its target, and
+//! the kernel's throughput is compared with a well-known library that does the same work in the same run. The results
+//! don't predict performance on other machines.
 
 pub mod clock;
 pub mod cluster;

@@ -1,8 +1,8 @@
-//! Linearizability of histories of a store, beside the figures of the best-known checker.
+//! Measures the linearizability check on key-value histories, for comparison with porcupine.
 //!
-//! Its own files of histories are not brought along; these are generated in their shape: so many clients, ten keys, half
-//! of the calls reads, the others appends of short pieces and now and then a put. Few clients at a time are quick; the
-//! others' calls stay under way for long.
+//! Porcupine's test histories aren't included, so we generate similar ones. They have ten keys. Half of the calls are
+//! reads, and the rest are short appends and occasional puts. Only a few clients are fast at any time, so the other
+//! clients' calls stay pending for a long time.
 
 use quorum_checker::linear::{History, KeyValue, Operation, Verdict, check, verdict};
 use quorum_kernel::operation::{KeyValueAnswer, KeyValueCall, KeyValueVerb};
@@ -11,21 +11,21 @@ use crate::clock;
 
 type Op = Operation<KeyValueCall, KeyValueAnswer>;
 
-/// How many keys there are.
+/// The number of keys.
 const KEYS: usize = 10;
-/// How often each history is checked. The quickest round counts.
+/// How many times each history is checked. The fastest round counts.
 const ROUNDS: usize = 15;
-/// More than any of them takes.
+/// A step limit that no check reaches.
 const STEPS_MAX: u64 = 1_000_000_000;
 
-/// A kind of history.
+/// The parameters of a generated history.
 #[derive(Clone, Copy, Debug)]
 pub struct Shape {
-    /// How many clients.
+    /// The number of clients.
     pub clients: usize,
-    /// How many calls they make.
+    /// The total number of calls.
     pub operations: usize,
-    /// What is wrong with the answers.
+    /// The error to put into the answers.
     pub flaw: Flaw,
 }
 
@@ -36,12 +36,13 @@ pub enum Flaw {
     None,
     /// One read misses an update.
     LostUpdate,
-    /// In the second half, a tenth of the reads come from a replica that lags behind. Many keys then have no order, and for
-    /// some of them, proving that takes very long.
+    /// In the second half, a tenth of the reads come from a replica that lags behind. Many keys then have no order, and
+    /// for some of them, proving that takes very long.
     StaleReads,
 }
 
-/// The shortest time, in milliseconds, that a history of this shape takes to be checked, and the longest over a few seeds.
+/// Measures how long it takes to check a history of this shape. Returns the median and the maximum over seven seeds, in
+/// milliseconds.
 pub fn milliseconds(shape: Shape) -> (f64, f64) {
     let seeds = (1..8).map(|seed| {
         let history = generate(shape, seed);
@@ -60,18 +61,18 @@ pub fn milliseconds(shape: Shape) -> (f64, f64) {
     (seeds[seeds.len() / 2], seeds[seeds.len() - 1])
 }
 
-/// A client's call under way.
-struct Open {
+/// A client's pending call.
+struct PendingCall {
     operation: usize,
-    /// What the store answered, once it was executed.
+    /// The store's answer, once the call has been executed.
     answer: Option<KeyValueAnswer>,
 }
 
-/// A history of this shape.
+/// Generates a history of this shape.
 fn generate(shape: Shape, seed: u64) -> History<KeyValueCall, KeyValueAnswer> {
-    let mut draws = Draws(seed);
+    let mut rng = Rng(seed);
     let mut store = vec![String::new(); KEYS];
-    let mut open: Vec<Option<Open>> = (0..shape.clients).map(|_| None).collect();
+    let mut open: Vec<Option<PendingCall>> = (0..shape.clients).map(|_| None).collect();
     let mut counts = vec![0_usize; shape.clients];
     let mut operations: Vec<Op> = Vec::new();
     let mut hot = 0;
@@ -81,58 +82,58 @@ fn generate(shape: Shape, seed: u64) -> History<KeyValueCall, KeyValueAnswer> {
         if all_called && open.iter().all(Option::is_none) {
             break;
         }
-        if draws.below(20) == 0 {
-            hot = draws.below(shape.clients);
+        if rng.below(20) == 0 {
+            hot = rng.below(shape.clients);
         }
-        if shape.flaw == Flaw::StaleReads && draws.below(100) == 0 {
+        if shape.flaw == Flaw::StaleReads && rng.below(100) == 0 {
             replica.clone_from(&store);
         }
-        let client = if draws.below(2) == 0 { hot } else { draws.below(shape.clients) };
+        let client = if rng.below(2) == 0 { hot } else { rng.below(shape.clients) };
         match &mut open[client] {
             None if all_called => {}
             None => {
                 let piece = format!("x {client} {} y", counts[client]);
                 counts[client] += 1;
-                open[client] = Some(Open { operation: operations.len(), answer: None });
-                let request = draws.request(piece);
+                open[client] = Some(PendingCall { operation: operations.len(), answer: None });
+                let request = rng.request(piece);
                 operations.push(Op { client: client.to_string(), call: now, request, reply: None });
             }
-            Some(Open { operation, answer: answer @ None }) => {
+            Some(PendingCall { operation, answer: answer @ None }) => {
                 let request = &operations[*operation].request;
                 let may_be_stale = shape.flaw == Flaw::StaleReads && *operation > shape.operations / 2;
-                let is_stale = may_be_stale && request.verb == KeyValueVerb::Get && draws.below(10) == 0;
+                let is_stale = may_be_stale && request.verb == KeyValueVerb::Get && rng.below(10) == 0;
                 *answer = Some(execute(if is_stale { &mut replica } else { &mut store }, request));
             }
-            Some(Open { operation, answer: Some(answer) }) => {
+            Some(PendingCall { operation, answer: Some(answer) }) => {
                 operations[*operation].reply = Some((now, answer.clone()));
                 open[client] = None;
             }
         }
     }
     if shape.flaw == Flaw::LostUpdate {
-        lose_update(&mut operations, &mut draws);
+        lose_update(&mut operations, &mut rng);
     }
-    History::new(operations).expect("a client does one thing at a time")
+    History::new(operations).expect("each client makes one call at a time")
 }
 
 fn execute(store: &mut [String], KeyValueCall { key, verb }: &KeyValueCall) -> KeyValueAnswer {
     let value = &mut store[key.parse::<usize>().expect("keys are numbers")];
     match verb {
-        // A key that nobody has set reads as nothing.
+        // A key that was never set has no value.
         KeyValueVerb::Get => {
             return KeyValueAnswer::Value((!value.is_empty()).then(|| value.as_str().into()));
         }
         KeyValueVerb::Put(new) => *value = new.to_string(),
         KeyValueVerb::Append(end) => value.push_str(end),
-        other => unreachable!("{other:?} is not drawn"),
+        other => unreachable!("{other:?} is never generated"),
     }
     KeyValueAnswer::Done
 }
 
 /// Removes a piece from the middle of one read's answer, as if an update were lost.
-fn lose_update(operations: &mut [Op], draws: &mut Draws) {
+fn lose_update(operations: &mut [Op], rng: &mut Rng) {
     loop {
-        let at = operations.len() / 2 + draws.below(operations.len() / 2);
+        let at = operations.len() / 2 + rng.below(operations.len() / 2);
         let Some((_, KeyValueAnswer::Value(Some(value)))) = &mut operations[at].reply else { continue };
         let pieces: Vec<&str> = value.split_inclusive('y').collect();
         if pieces.len() > 3 {
@@ -143,10 +144,10 @@ fn lose_update(operations: &mut [Op], draws: &mut Draws) {
     }
 }
 
-/// SplitMix64.
-struct Draws(u64);
+/// A SplitMix64 random number generator.
+struct Rng(u64);
 
-impl Draws {
+impl Rng {
     fn below(&mut self, bound: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = self.0;

@@ -1,4 +1,4 @@
-//! Measures, natively; or, compiled to wasm, measures in a page and leaves the figures there.
+//! Runs the benchmarks. The wasm build runs in a web page and writes its results into that page.
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> anyhow::Result<()> {

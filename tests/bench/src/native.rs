@@ -1,4 +1,4 @@
-//! The native run: measures natively, lets the browser measure, and prints the table.
+//! Runs the native benchmarks and the browser benchmarks, and prints the results.
 
 use std::{env, process::Command};
 
@@ -8,43 +8,43 @@ use crate::{
     linear::{self, Flaw, Shape},
     placed,
     rates::{self, Counts, Rates},
-    recorded::Held,
-    searched::{self, Searched, Who},
-    table::{self, Row, Section, Wish},
+    recorded::HistoryStats,
+    searched::{self, SearchStats, Searcher},
+    table::{self, Relation, Row, Section},
     web,
 };
 
-/// What a JavaScript model of Raft makes of the same: the rate of the best-known one, as the project's first issue
-/// gives it. It is not measured here.
+/// The throughput of the best-known JavaScript model of Raft. The number comes from the project's first issue and isn't
+/// measured here.
 const JAVASCRIPT_MESSAGES_PER_SECOND: f64 = 190_000.0;
-/// How much faster than that recording is to be.
+/// The target for recorded runs, as a multiple of the JavaScript model's throughput.
 const JAVASCRIPT_FACTOR: f64 = 10.0;
-/// raft-rs's rate where the aim was set (two such cores, with link-time optimisation): stands in where this run has no
-/// rate of its own for it.
+/// The throughput of raft-rs on the machine where the target was set (two cores, link-time optimization). It's used if
+/// raft-rs isn't built in.
 const PEER_ENTRIES_PER_SECOND: f64 = 231_000.0;
-/// What the best-known checker, porcupine, takes for its own histories of 10 clients and of 50, as the issue that asked for
-/// this gives it. It is not measured here.
+/// How long porcupine, the best-known checker, takes on its own histories with 10 and 50 clients. The numbers come from
+/// the issue that asked for this benchmark and aren't measured here.
 const PORCUPINE_10_MS: f64 = 0.5;
 const PORCUPINE_50_MS: f64 = 145.0;
-/// The longest that going to any event of a long history may take.
+/// The target for the time to seek to any event of a long history.
 const SEEK_MS: f64 = 16.0;
-/// The most memory that a long history may hold.
+/// The target for a long history's memory use.
 const HISTORY_MB: f64 = 64.0;
-/// How many times stateright's rate a search is to have, on one thread.
+/// The target for a single-threaded search, as a multiple of stateright's speed.
 const SEARCH_FACTOR: f64 = 2.0;
-/// The most bytes that a searched state may take.
+/// The target for a search's memory use per state.
 const STATE_BYTES: f64 = 100.0;
-/// How much of native speed the page's worker is to have.
+/// The target for a search in the page's worker, as a fraction of native speed.
 const WORKER_SHARE: f64 = 0.6;
 
-/// Measures and prints. What lies in the browser needs the site that `cargo xtask bench` builds. With the argument
-/// `placements`, that part only.
+/// Runs the benchmarks and prints the results. The browser benchmarks need the site that `cargo xtask bench` builds.
+/// With the argument `placements`, only the key placement benchmarks run.
 pub fn main() -> Result<()> {
     if env::args().nth(1).is_some_and(|part| part == "placements") {
         placed::print();
         return Ok(());
     }
-    println!("5 servers in memory, one thread, 8-byte entries, 16 under way. A ratio of 1 and more meets the aim.");
+    println!("5 servers in memory, one thread, 8-byte entries, 16 pending. A ratio of 1 or more meets the target.");
     let mut sections = vec![rates_section("native", &rates::measure())];
     sections.push(history_section(&history()?));
     let searches = searched::measure()?;
@@ -53,11 +53,13 @@ pub fn main() -> Result<()> {
     show(&sections);
     placed::print();
     if env::var_os("QUORUM_SITE").is_none() {
-        println!("\nNo site was named: `cargo xtask bench` builds one and measures in the browser as well.");
+        println!(
+            "\nQUORUM_SITE isn't set. Run `cargo xtask bench` to build the site and include the browser benchmarks."
+        );
         return Ok(());
     }
     let wasm = web::rates();
-    show(&[rates_section("wasm in Chromium", &wasm), hunt_section(&searches, web::search())]);
+    show(&[rates_section("wasm in Chromium", &wasm), worker_section(&searches, web::search())]);
     Ok(())
 }
 
@@ -67,58 +69,77 @@ fn show(sections: &[Section]) {
 
 fn rates_section(machine: &str, rates: &Rates) -> Section {
     let (title, peer) = match rates.peer {
-        Some(peer) => (format!("Raft, {machine}; aims: raft-rs 0.7 in the same run"), peer),
+        Some(peer) => (format!("Raft, {machine}; targets: raft-rs 0.7 in the same run"), peer),
         None => {
             let entries = PEER_ENTRIES_PER_SECOND as u64;
-            let title = format!("Raft, {machine}; aims: raft-rs 0.7 elsewhere (build with --features raft-rs)");
+            let title =
+                format!("Raft, {machine}; targets: raft-rs 0.7 on another machine (build with --features raft-rs)");
             (title, Counts { entries, messages: 16 * entries, seconds: 1.0 })
         }
     };
-    let row = |what: &str, unit, aim, wish, measured| Row { what: what.to_owned(), aim, wish, measured, unit };
+    let row = |label: &str, unit, target, relation, measured| Row {
+        label: label.to_owned(),
+        target,
+        relation,
+        measured,
+        unit,
+    };
     let Rates { kernel, recorded, programmed, .. } = rates;
-    let aims = JAVASCRIPT_FACTOR * JAVASCRIPT_MESSAGES_PER_SECOND;
+    let targets = JAVASCRIPT_FACTOR * JAVASCRIPT_MESSAGES_PER_SECOND;
     let rows = vec![
-        row("committed entries", "entries/s", peer.entries_per_second(), Wish::AtLeast, kernel.entries_per_second()),
+        row(
+            "committed entries",
+            "entries/s",
+            peer.entries_per_second(),
+            Relation::AtLeast,
+            kernel.entries_per_second(),
+        ),
         row(
             "messages delivered",
             "messages/s",
             peer.messages_per_second(),
-            Wish::AtLeast,
+            Relation::AtLeast,
             kernel.messages_per_second(),
         ),
-        row("messages an entry", "messages", peer.messages_per_entry(), Wish::AtMost, kernel.messages_per_entry()),
+        row("messages per entry", "messages", peer.messages_per_entry(), Relation::AtMost, kernel.messages_per_entry()),
         row(
-            "recording on: messages (10 × a JavaScript model's 190,000)",
+            "messages with recording (target: 10 × a JavaScript model)",
             "messages/s",
-            aims,
-            Wish::AtLeast,
+            targets,
+            Relation::AtLeast,
             recorded.messages_per_second(),
         ),
         row(
-            "a learner's Raft in QuickJS (aim: a 30th of ours)",
+            "a learner's Raft in QuickJS (target: 1/30 of ours)",
             "steps/s",
             programmed.rust / 30.0,
-            Wish::AtLeast,
+            Relation::AtLeast,
             programmed.javascript,
         ),
     ];
     Section { title, rows }
 }
 
-/// Asks the program that counts memory; it is built beside this one.
-fn history() -> Result<Held> {
+/// Runs `quorum-bench-history`, which is in the same folder as this program.
+fn history() -> Result<HistoryStats> {
     let program = env::current_exe()?.with_file_name(format!("quorum-bench-history{}", env::consts::EXE_SUFFIX));
     let output = Command::new(&program).output();
-    let output = output.with_context(|| format!("cannot start {}: `cargo build` makes it", program.display()))?;
-    serde_json::from_slice(&output.stdout).context("what the history program printed")
+    let output = output.with_context(|| format!("can't start {}. Run `cargo build` first", program.display()))?;
+    serde_json::from_slice(&output.stdout).context("can't parse the output of quorum-bench-history")
 }
 
-fn history_section(held: &Held) -> Section {
-    let row = |what: &str, unit, aim, measured| Row { what: what.to_owned(), aim, wish: Wish::AtMost, measured, unit };
+fn history_section(stats: &HistoryStats) -> Section {
+    let row = |label: &str, unit, target, measured| Row {
+        label: label.to_owned(),
+        target,
+        relation: Relation::AtMost,
+        measured,
+        unit,
+    };
     let rows = vec![
-        row("seek, median of 200", "ms", SEEK_MS, held.seek_median_ms),
-        row("seek, worst", "ms", SEEK_MS, held.seek_worst_ms),
-        row("memory", "MB", HISTORY_MB, held.bytes as f64 / 1e6),
+        row("seek, median of 200", "ms", SEEK_MS, stats.seek_median_ms),
+        row("seek, worst", "ms", SEEK_MS, stats.seek_worst_ms),
+        row("memory", "MB", HISTORY_MB, stats.bytes as f64 / 1e6),
     ];
     Section { title: "A history of 100,000 events under client load, native".to_owned(), rows }
 }
@@ -127,46 +148,71 @@ fn linear_section() -> Section {
     let kinds = [(10, 337, PORCUPINE_10_MS), (50, 1_712, PORCUPINE_50_MS)];
     let flaws = [(Flaw::None, "linearizable"), (Flaw::LostUpdate, "a lost update"), (Flaw::StaleReads, "stale reads")];
     let shapes = kinds.into_iter().flat_map(|kind| flaws.map(|flaw| (kind, flaw)));
-    let rows = shapes.map(|((clients, operations, aim), (flaw, kind))| {
+    let rows = shapes.map(|((clients, operations, target), (flaw, kind))| {
         let (median, worst) = linear::milliseconds(Shape { clients, operations, flaw });
-        let what = format!("{clients} clients, {operations} operations, {kind} (worst seed {worst:.2})");
-        Row { what, aim, wish: Wish::AtMost, measured: median, unit: "ms" }
+        let label = format!("{clients} clients, {operations} operations, {kind} (worst seed {worst:.2})");
+        Row { label, target, relation: Relation::AtMost, measured: median, unit: "ms" }
     });
-    let title = "Linearizability of key-value histories, native, median of 7 seeds; aims: porcupine on its own files";
+    let title =
+        "Linearizability of key-value histories, native, median of 7 seeds; targets: porcupine on its own files";
     Section { title: title.to_owned(), rows: rows.collect() }
 }
 
-fn search_section(all: &[(Who, usize, Searched); 4]) -> Section {
-    let of = |who: Who, threads: usize| {
-        let found = all.iter().find(|(other, count, _)| (*other, *count) == (who, threads));
-        found.map(|(.., searched)| *searched).expect("every search was measured")
+fn search_section(all: &[(Searcher, usize, SearchStats); 4]) -> Section {
+    let of = |searcher: Searcher, threads: usize| {
+        let found = all.iter().find(|(other, count, _)| (*other, *count) == (searcher, threads));
+        found.map(|(.., stats)| *stats).expect("every search was measured")
     };
-    let row = |what: &str, unit, aim, wish, measured| Row { what: what.to_owned(), aim, wish, measured, unit };
-    let (one, two) = (of(Who::Ours, 1), of(Who::Ours, 2));
-    let (theirs, theirs_two) = (of(Who::Theirs, 1), of(Who::Theirs, 2));
-    let rate = Searched::states_per_second;
+    let row = |label: &str, unit, target, relation, measured| Row {
+        label: label.to_owned(),
+        target,
+        relation,
+        measured,
+        unit,
+    };
+    let (one, two) = (of(Searcher::Ours, 1), of(Searcher::Ours, 2));
+    let (theirs, theirs_two) = (of(Searcher::Theirs, 1), of(Searcher::Theirs, 2));
+    let rate = SearchStats::states_per_second;
     let mut rows = vec![
-        row("one thread (twice stateright's)", "states/s", SEARCH_FACTOR * rate(&theirs), Wish::AtLeast, rate(&one)),
-        row("two threads (more than one)", "states/s", rate(&one), Wish::AtLeast, rate(&two)),
-        row("two threads (stateright's two)", "states/s", rate(&theirs_two), Wish::AtLeast, rate(&two)),
-        row("bytes for states, own count", "bytes/state", STATE_BYTES, Wish::AtMost, one.per_state(one.counted)),
+        row(
+            "one thread (target: 2 × stateright)",
+            "states/s",
+            SEARCH_FACTOR * rate(&theirs),
+            Relation::AtLeast,
+            rate(&one),
+        ),
+        row("two threads (target: one thread)", "states/s", rate(&one), Relation::AtLeast, rate(&two)),
+        row(
+            "two threads (target: stateright with two threads)",
+            "states/s",
+            rate(&theirs_two),
+            Relation::AtLeast,
+            rate(&two),
+        ),
+        row(
+            "memory for states, as counted by the checker",
+            "bytes/state",
+            STATE_BYTES,
+            Relation::AtMost,
+            one.per_state(one.counted),
+        ),
     ];
-    for (what, searched) in [("peak resident bytes", one), ("peak resident bytes, stateright", theirs)] {
-        // Nothing where the system does not say.
-        if searched.resident > 0 {
-            let bytes = searched.per_state(searched.resident);
-            rows.push(row(what, "bytes/state", STATE_BYTES, Wish::AtMost, bytes));
+    for (label, stats) in [("peak resident bytes", one), ("peak resident bytes, stateright", theirs)] {
+        // Skip the row if the operating system doesn't report resident memory.
+        if stats.resident > 0 {
+            let bytes = stats.per_state(stats.resident);
+            rows.push(row(label, "bytes/state", STATE_BYTES, Relation::AtMost, bytes));
         }
     }
-    let title = format!("A search of Raft, 3 servers, {} states; aims: stateright 0.31 in the same run", one.states);
+    let title = format!("A search of Raft, 3 servers, {} states; targets: stateright 0.31 in the same run", one.states);
     Section { title, rows }
 }
 
-/// The same search in the page's worker: how much of native speed is left of it.
-fn hunt_section(searches: &[(Who, usize, Searched); 4], measured: f64) -> Section {
-    let native = searches.iter().find(|(who, threads, _)| (*who, *threads) == (Who::Ours, 1));
-    let native = native.map_or(0.0, |(.., searched)| searched.states_per_second());
-    let what = format!("states a second ({:.0} % of native; aim 60 %)", 100.0 * measured / native);
-    let row = Row { what, aim: WORKER_SHARE * native, wish: Wish::AtLeast, measured, unit: "states/s" };
-    Section { title: "That search in the page's worker, wasm in Chromium, one thread".to_owned(), rows: vec![row] }
+/// Compares the search in the page's worker with the same search in native code.
+fn worker_section(searches: &[(Searcher, usize, SearchStats); 4], measured: f64) -> Section {
+    let native = searches.iter().find(|(searcher, threads, _)| (*searcher, *threads) == (Searcher::Ours, 1));
+    let native = native.map_or(0.0, |(.., stats)| stats.states_per_second());
+    let label = format!("states per second ({:.0}% of native, target: 60%)", 100.0 * measured / native);
+    let row = Row { label, target: WORKER_SHARE * native, relation: Relation::AtLeast, measured, unit: "states/s" };
+    Section { title: "The same search in the page's worker, wasm in Chromium, one thread".to_owned(), rows: vec![row] }
 }

@@ -1,8 +1,8 @@
-//! The other side of the comparison: the crate `raft` (raft-rs), driven as its example `five_mem_node` does.
+//! The other side of the comparison: the `raft` crate (raft-rs), used as in its `five_mem_node` example.
 //!
-//! Five nodes with storage in memory on one thread. Entries of eight bytes are proposed in batches of sixteen; the next
-//! batch follows when the last is committed. A node that has mail takes in all of it, then handles what is ready. No
-//! ticks are needed once there is a leader. What is left out to its advantage: entries are counted, not executed.
+//! Five nodes with in-memory storage run on one thread. Eight-byte entries are proposed in batches of sixteen, and each
+//! batch starts when the previous one is committed. A node processes all of its incoming messages, and then handles its
+//! `Ready`. No ticks are needed once there's a leader. Entries are counted but not executed, which favors raft-rs.
 
 use std::collections::VecDeque;
 
@@ -11,15 +11,15 @@ use slog::{Discard, Logger, o};
 
 use crate::rates::{Counts, SERVERS, WINDOW};
 
-/// Five nodes with a leader, and what is in flight between them.
+/// Five nodes with a leader, and the messages in flight between them.
 pub struct Peer {
     nodes: Vec<RawNode<MemStorage>>,
-    mail: Vec<VecDeque<Message>>,
+    inboxes: Vec<VecDeque<Message>>,
     counts: Counts,
 }
 
 impl Peer {
-    /// A cluster whose first node has been elected.
+    /// Creates a cluster and elects its first node.
     pub fn new() -> Self {
         let ids: Vec<u64> = (1..=u64::from(SERVERS)).collect();
         let node = |id: &u64| {
@@ -30,72 +30,72 @@ impl Peer {
         };
         let mut peer = Self {
             nodes: ids.iter().map(node).collect(),
-            mail: vec![VecDeque::new(); ids.len()],
+            inboxes: vec![VecDeque::new(); ids.len()],
             counts: Counts::default(),
         };
-        peer.nodes[0].campaign().expect("a follower may campaign");
+        peer.nodes[0].campaign().expect("a follower can campaign");
         peer.handle_ready(0);
-        peer.settle();
+        peer.deliver_all();
         peer
     }
 
-    /// Goes on until so many more entries have been committed; says what that took.
+    /// Runs until `entries` more entries have been committed. Returns the counts for this call.
     pub fn run(&mut self, entries: u64) -> Counts {
         let before = self.counts;
         while self.counts.entries < before.entries + entries {
             for _ in 0..WINDOW {
-                self.nodes[0].propose(Vec::new(), b"12345678".to_vec()).expect("the first node leads");
+                self.nodes[0].propose(Vec::new(), b"12345678".to_vec()).expect("the first node is the leader");
             }
             self.handle_ready(0);
-            self.settle();
+            self.deliver_all();
         }
         self.counts - before
     }
 
-    /// Delivers until nothing is in flight.
-    fn settle(&mut self) {
-        while self.mail.iter().any(|mail| !mail.is_empty()) {
+    /// Delivers messages until none are in flight.
+    fn deliver_all(&mut self) {
+        while self.inboxes.iter().any(|inbox| !inbox.is_empty()) {
             for at in 0..self.nodes.len() {
-                while let Some(message) = self.mail[at].pop_front() {
+                while let Some(message) = self.inboxes[at].pop_front() {
                     self.counts.messages += 1;
-                    self.nodes[at].step(message).expect("it is between members");
+                    self.nodes[at].step(message).expect("the sender is a member");
                 }
                 self.handle_ready(at);
             }
         }
     }
 
-    /// The steps that the documentation of `RawNode` asks for, in its order.
+    /// Processes a node's `Ready`, in the order that the documentation of `RawNode` requires.
     fn handle_ready(&mut self, at: usize) {
         if !self.nodes[at].has_ready() {
             return;
         }
         let store = self.nodes[at].raft.raft_log.store.clone();
         let mut ready = self.nodes[at].ready();
-        self.post(ready.take_messages());
+        self.send(ready.take_messages());
         self.count(at, ready.take_committed_entries().len());
-        store.wl().append(ready.entries()).expect("entries follow one another");
+        store.wl().append(ready.entries()).expect("entries are consecutive");
         if let Some(hard_state) = ready.hs() {
             store.wl().set_hardstate(hard_state.clone());
         }
-        self.post(ready.take_persisted_messages());
+        self.send(ready.take_persisted_messages());
         let mut light = self.nodes[at].advance(ready);
         if let Some(commit) = light.commit_index() {
             store.wl().mut_hard_state().set_commit(commit);
         }
-        self.post(light.take_messages());
+        self.send(light.take_messages());
         self.count(at, light.take_committed_entries().len());
         self.nodes[at].advance_apply();
     }
 
-    fn post(&mut self, messages: Vec<Message>) {
+    fn send(&mut self, messages: Vec<Message>) {
         for message in messages {
             let to = usize::try_from(message.to - 1).expect("five members");
-            self.mail[to].push_back(message);
+            self.inboxes[to].push_back(message);
         }
     }
 
-    /// The leader knows first that an entry is committed; its clients would be answered then.
+    /// Only counts entries at the leader, which learns of a commit first and would answer the clients.
     fn count(&mut self, at: usize, committed: usize) {
         if at == 0 {
             self.counts.entries += committed as u64;
@@ -114,7 +114,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_peer_commits_what_is_proposed() {
+    fn raft_rs_commits_all_proposed_entries() {
         let counts = Peer::new().run(1_600);
         assert_eq!(counts.entries, 1_600);
         assert!(counts.messages >= 8 * counts.entries, "a round trip to each of four followers: {counts:?}");

@@ -1,4 +1,5 @@
-//! How fast a learner's servers run: the Raft lab's solution in QuickJS, beside our own Raft with the same requests.
+//! Measures how fast a learner's servers run: the Raft lab's solution in QuickJS, compared with our own Raft on the
+//! same requests.
 
 use quorum_kernel::{Choice, Contract, LabProtocol, Program};
 use quorum_node::Node;
@@ -22,7 +23,7 @@ pub struct Steps {
     pub rust: f64,
 }
 
-/// Measures both.
+/// Measures both implementations.
 pub fn measure() -> Steps {
     let program = Program { contract: Contract::Kv, code: SOLUTION.into() };
     Steps { javascript: steps_per_second::<Node>(Some(program)), rust: steps_per_second::<Raft>(None) }
@@ -35,7 +36,7 @@ fn steps_per_second<P: LabProtocol>(program: Option<Program>) -> f64 {
         let mut history = History::<P>::new(Scenario::with::<P>(&choice, seed.into())).expect("a valid cluster");
         while history.len() < EVENTS_PER_RUN {
             if history.len().is_multiple_of(20) {
-                // Other values in each run, so that few results of earlier runs can be reused.
+                // Each run uses a different value, so that few results from earlier runs can be reused.
                 let request = format!("invoke c1 put x {seed}").parse().expect("a request");
                 history.act(request).expect("c1 is up");
             }

@@ -1,4 +1,4 @@
-//! Rates of the clusters, ours and the peer's, in turns so that both meet the same disturbances.
+//! Measures the throughput of our Raft and of raft-rs. They take turns, so that noise affects both equally.
 
 use core::ops::Sub;
 
@@ -6,39 +6,38 @@ use serde::{Deserialize, Serialize};
 
 use crate::{clock, cluster::Cluster, programmed, recorded};
 
-/// How many servers take part.
+/// The number of servers.
 pub const SERVERS: u8 = 5;
-/// How many entries are under way at a time.
+/// How many entries are pending at a time.
 pub const WINDOW: u8 = 16;
 /// How many entries a round commits.
 const ROUND: u64 = 40_000;
-/// How many rounds are run. The quickest of them counts, ours and the peer's: whatever else the machine did, it did least
-/// of it then.
+/// The number of rounds. The fastest round counts, because it had the least interference.
 const ROUNDS: usize = 9;
 
-/// What was done, and in what time.
+/// The work that a benchmark did, and how long it took.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub struct Counts {
     /// Entries committed.
     pub entries: u64,
     /// Messages delivered.
     pub messages: u64,
-    /// Seconds.
+    /// The elapsed time.
     pub seconds: f64,
 }
 
 impl Counts {
-    /// Entries committed in a second.
+    /// Committed entries per second.
     pub fn entries_per_second(&self) -> f64 {
         self.entries as f64 / self.seconds
     }
 
-    /// Messages delivered in a second.
+    /// Delivered messages per second.
     pub fn messages_per_second(&self) -> f64 {
         self.messages as f64 / self.seconds
     }
 
-    /// Messages delivered for an entry.
+    /// Delivered messages per committed entry.
     pub fn messages_per_entry(&self) -> f64 {
         self.messages as f64 / self.entries as f64
     }
@@ -55,14 +54,14 @@ impl Sub for Counts {
     }
 }
 
-/// The rates of one machine: native, or wasm in a browser.
+/// The results for one platform: native, or wasm in a browser.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Rates {
-    /// The kernel, nothing recorded.
+    /// The kernel without recording.
     pub kernel: Counts,
     /// raft-rs, if it was built in.
     pub peer: Option<Counts>,
-    /// With recording.
+    /// The simulator with recording.
     pub recorded: Counts,
     /// A learner's servers.
     pub programmed: programmed::Steps,
@@ -76,8 +75,8 @@ pub fn measure() -> Rates {
         peer.extend(peer_round());
         recorded.push(recorded::record(recorded::EVENTS).1);
     }
-    let peer = (!peer.is_empty()).then(|| quickest(peer));
-    Rates { kernel: quickest(kernel), peer, recorded: quickest(recorded), programmed: programmed::measure() }
+    let peer = (!peer.is_empty()).then(|| fastest(peer));
+    Rates { kernel: fastest(kernel), peer, recorded: fastest(recorded), programmed: programmed::measure() }
 }
 
 fn kernel_round() -> Counts {
@@ -102,6 +101,6 @@ fn timed(run: impl FnOnce() -> Counts) -> Counts {
     Counts { seconds: clock::now() - start, ..counts }
 }
 
-fn quickest(rounds: Vec<Counts>) -> Counts {
+fn fastest(rounds: Vec<Counts>) -> Counts {
     rounds.into_iter().min_by(|a, b| a.seconds.total_cmp(&b.seconds)).expect("there is at least one round")
 }

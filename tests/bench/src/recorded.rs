@@ -1,5 +1,5 @@
-//! The same cluster with recording on: virtual time, keyed draws, properties, history: all that the page does for an
-//! event but draw it.
+//! Measures the same cluster with recording on. That includes everything that the page does for an event except
+//! drawing: virtual time, keyed random numbers, properties and the history.
 
 use quorum_kernel::{Choice, LabProtocol};
 use quorum_protocols::raft::Raft;
@@ -11,23 +11,23 @@ use crate::{
     rates::{Counts, SERVERS},
 };
 
-/// How many events the histories have that are measured.
+/// The number of events in a measured history.
 pub const EVENTS: u32 = 100_000;
-/// How many clients a recorded cluster has at most.
+/// The number of clients.
 const CLIENTS: u8 = 9;
-/// How often each client asks for something.
-const ASK_EVERY_US: Micros = 25_000;
-/// A script is bounded, so load goes on for this long.
+/// The time between two requests from the same client.
+const REQUEST_INTERVAL_US: Micros = 25_000;
+/// How long the clients keep sending requests. A script's length is limited.
 const LOAD_US: Micros = 27_000_000;
 
-/// What a history of [`EVENTS`] takes.
+/// The memory use and seek times of a history with [`EVENTS`] events.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub struct Held {
-    /// The memory that it holds.
+pub struct HistoryStats {
+    /// The memory that the history uses.
     pub bytes: u64,
-    /// How long a seek takes, in milliseconds: the median of many.
+    /// The median seek time, in milliseconds.
     pub seek_median_ms: f64,
-    /// The longest of them.
+    /// The longest seek time, in milliseconds.
     pub seek_worst_ms: f64,
 }
 
@@ -37,17 +37,20 @@ pub fn scenario() -> Scenario {
     let mut scenario = Scenario::with::<Raft>(&choice, 42);
     scenario.network =
         Network { default: Link { latency_us: 1_000, jitter_us: 1_000, ..Link::default() }, ..Network::default() };
-    let asks = (0..LOAD_US / ASK_EVERY_US).flat_map(|turn| {
+    let requests = (0..LOAD_US / REQUEST_INTERVAL_US).flat_map(|turn| {
         (1..=CLIENTS).map(move |client| {
             let action = format!("invoke c{client} put k{client} 12345678");
-            ScriptedAction { at_us: 500_000 + turn * ASK_EVERY_US + u64::from(client) * ASK_EVERY_US / 9, action }
+            ScriptedAction {
+                at_us: 500_000 + turn * REQUEST_INTERVAL_US + u64::from(client) * REQUEST_INTERVAL_US / 9,
+                action,
+            }
         })
     });
-    scenario.script = asks.collect();
+    scenario.script = requests.collect();
     scenario
 }
 
-/// A history of so many events, and the counts of its recording.
+/// Records a history with this many events, and counts the work that it took.
 pub fn record(events: u32) -> (History<Raft>, Counts) {
     let mut history = History::<Raft>::new(scenario()).expect("the scenario is valid");
     let mut counts = Counts::default();
@@ -62,10 +65,10 @@ pub fn record(events: u32) -> (History<Raft>, Counts) {
     (history, counts)
 }
 
-/// How long seeks take, in milliseconds: the median and the worst of many places, near and far.
+/// Seeks to 200 positions, near and far. Returns the median and the longest time, in milliseconds.
 pub fn seeks(history: &mut History<Raft>) -> (f64, f64) {
     let len = u64::from(history.len());
-    // Strides that visit all parts of the history, in no order that helps.
+    // A large stride visits all parts of the history out of order.
     let places = (1..=200_u64).map(|i| u32::try_from(i * 7_919 * 31 % len).expect("a history is bounded"));
     let mut times: Vec<f64> = places
         .map(|place| {
@@ -83,9 +86,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_recorded_is_a_healthy_cluster_at_work() {
+    fn the_recorded_cluster_commits_entries_without_violations() {
         let (mut history, counts) = record(20_000);
-        assert!(counts.entries > 1_000, "clients are answered: {counts:?}");
+        assert!(counts.entries > 1_000, "too few entries were committed: {counts:?}");
         let run = history.run();
         assert_eq!(run.monitor().violation(run.world()).map(|(property, _)| property.id), None);
         let (median, worst) = seeks(&mut history);

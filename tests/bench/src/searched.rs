@@ -1,4 +1,4 @@
-//! Searches: this checker's and stateright's, breadth first through the same worlds.
+//! Compares our checker with stateright, on a breadth-first search of the same state space.
 
 use std::{env, process::Command, time::Instant};
 
@@ -9,53 +9,53 @@ use quorum_protocols::raft::Raft;
 use serde::{Deserialize, Serialize};
 use stateright::{Checker, Model, Property};
 
-/// How often each is run, in turns. The quickest counts: whatever else the machine did, it did least of it then.
+/// How many times each search runs. They take turns, and the fastest round counts.
 const ROUNDS: usize = 3;
 
-/// Who searches.
+/// The model checker that runs a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Who {
-    /// This checker.
+pub enum Searcher {
+    /// Our checker.
     Ours,
-    /// Stateright's.
+    /// The `stateright` crate.
     Theirs,
 }
 
-impl Who {
-    fn word(self) -> &'static str {
+impl Searcher {
+    fn name(self) -> &'static str {
         match self {
-            Who::Ours => "ours",
-            Who::Theirs => "stateright",
+            Searcher::Ours => "ours",
+            Searcher::Theirs => "stateright",
         }
     }
 }
 
-/// What a search took.
+/// The size of a search, and the time and memory that it used.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub struct Searched {
+pub struct SearchStats {
     /// How many states it found.
     pub states: u64,
     /// How long it took, in seconds.
     pub seconds: f64,
-    /// How many bytes it counts for its states, if it does.
+    /// The bytes used for states, as counted by the checker. Zero for stateright, which doesn't count them.
     pub counted: u64,
-    /// How many bytes were resident at the most, less those that were before it began.
+    /// How much the peak resident memory grew during the search, in bytes.
     pub resident: u64,
 }
 
-impl Searched {
-    /// States found in a second.
+impl SearchStats {
+    /// States found per second.
     pub fn states_per_second(&self) -> f64 {
         self.states as f64 / self.seconds
     }
 
-    /// Of some bytes, how many for each state.
+    /// Divides `bytes` by the number of states.
     pub fn per_state(&self, bytes: u64) -> f64 {
         bytes as f64 / self.states as f64
     }
 }
 
-/// Three servers, two time-outs at any moments, every property that must always hold: a hundred thousand states.
+/// Three servers, two timeouts at any time, and all safety properties. This space has about 100,000 states.
 fn space() -> Space<Raft> {
     let choice = Choice { servers: 3, clients: 0, ..Raft::default_choice() };
     let mut world = World::new(Raft::configure(&choice).expect("a cluster"), Timing::Asynchronous);
@@ -84,34 +84,34 @@ impl Model for Peer {
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
-        vec![Property::always("all that must hold", |model: &Self, state: &Self::State| {
+        vec![Property::always("all safety properties", |model: &Self, state: &Self::State| {
             model.0.checked().zip(&state.ghosts).all(|(property, ghost)| (property.holds)(ghost, &state.world))
         })]
     }
 }
 
 /// Searches once, in this process.
-pub fn search(who: Who, threads: usize) -> Searched {
+pub fn search(searcher: Searcher, threads: usize) -> SearchStats {
     let before = resident_peak();
-    let begun = Instant::now();
-    let (states, counted) = match who {
-        Who::Ours => {
+    let start = Instant::now();
+    let (states, counted) = match searcher {
+        Searcher::Ours => {
             let mut search = BreadthFirst::new(space(), Limits::default());
             let outcome = search.advance(usize::MAX, threads);
             assert!(matches!(outcome, Some(Outcome::Complete)), "{outcome:?}");
             (search.states().into(), search.bytes() as u64)
         }
-        Who::Theirs => {
+        Searcher::Theirs => {
             let checker = Peer(space()).checker().threads(threads).spawn_bfs().join();
             checker.assert_properties();
             (checker.unique_state_count() as u64, 0)
         }
     };
-    let seconds = begun.elapsed().as_secs_f64();
-    Searched { states, seconds, counted, resident: resident_peak().saturating_sub(before) }
+    let seconds = start.elapsed().as_secs_f64();
+    SearchStats { states, seconds, counted, resident: resident_peak().saturating_sub(before) }
 }
 
-/// The most bytes that this process had resident so far; 0 where the system does not say.
+/// This process's peak resident memory so far, in bytes. Returns 0 if the operating system doesn't report it.
 fn resident_peak() -> u64 {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
@@ -119,42 +119,47 @@ fn resident_peak() -> u64 {
     kilobytes.unwrap_or(0) * 1_024
 }
 
-/// What `quorum-bench-search WHO THREADS` does, as [`measure`] asks it to: one search, told as JSON.
+/// The main function of `quorum-bench-search`, which [`measure`] starts. Runs one search and prints the result as JSON.
 pub fn main() -> Result<()> {
     let arguments: Vec<String> = env::args().skip(1).collect();
-    let [who, threads] = &arguments[..] else { anyhow::bail!("quorum-bench-search ours|stateright THREADS") };
-    let who = [Who::Ours, Who::Theirs].into_iter().find(|other| other.word() == who.as_str());
-    let searched = search(who.context("ours or stateright")?, threads.parse().context("how many threads")?);
-    println!("{}", serde_json::to_string(&searched)?);
+    let [searcher, threads] = &arguments[..] else {
+        anyhow::bail!("usage: quorum-bench-search ours|stateright THREADS")
+    };
+    let searcher = [Searcher::Ours, Searcher::Theirs].into_iter().find(|other| other.name() == searcher.as_str());
+    let stats = search(
+        searcher.context("the first argument must be ours or stateright")?,
+        threads.parse().context("THREADS must be a number")?,
+    );
+    println!("{}", serde_json::to_string(&stats)?);
     Ok(())
 }
 
-/// Every search of interest, the quickest of a few rounds: with one thread and with two, ours and then theirs. Each has a
-/// process of its own, so that what it keeps resident is its own.
-pub fn measure() -> Result<[(Who, usize, Searched); 4]> {
-    let all = [(Who::Ours, 1), (Who::Theirs, 1), (Who::Ours, 2), (Who::Theirs, 2)];
-    let mut quickest: [Option<Searched>; 4] = [None; 4];
+/// Runs both checkers with one and with two threads, and returns the fastest round of each. Each search runs in its own
+/// process, so that its resident memory can be measured.
+pub fn measure() -> Result<[(Searcher, usize, SearchStats); 4]> {
+    let all = [(Searcher::Ours, 1), (Searcher::Theirs, 1), (Searcher::Ours, 2), (Searcher::Theirs, 2)];
+    let mut fastest: [Option<SearchStats>; 4] = [None; 4];
     for _ in 0..ROUNDS {
-        for ((who, threads), best) in all.into_iter().zip(&mut quickest) {
-            let searched = ask(who, threads)?;
-            if best.is_none_or(|best| searched.seconds < best.seconds) {
-                *best = Some(searched);
+        for ((searcher, threads), best) in all.into_iter().zip(&mut fastest) {
+            let stats = search_in_subprocess(searcher, threads)?;
+            if best.is_none_or(|best| stats.seconds < best.seconds) {
+                *best = Some(stats);
             }
         }
     }
     let mut at = 0;
-    Ok(all.map(|(who, threads)| {
+    Ok(all.map(|(searcher, threads)| {
         at += 1;
-        (who, threads, quickest[at - 1].expect("there is at least one round"))
+        (searcher, threads, fastest[at - 1].expect("there is at least one round"))
     }))
 }
 
-/// Asks the program that searches; it is built beside this one.
-fn ask(who: Who, threads: usize) -> Result<Searched> {
+/// Runs `quorum-bench-search`, which is in the same folder as this program.
+fn search_in_subprocess(searcher: Searcher, threads: usize) -> Result<SearchStats> {
     let program = env::current_exe()?.with_file_name(format!("quorum-bench-search{}", env::consts::EXE_SUFFIX));
-    let output = Command::new(&program).args([who.word(), &threads.to_string()]).output();
-    let output = output.with_context(|| format!("cannot start {}: `cargo build` makes it", program.display()))?;
-    serde_json::from_slice(&output.stdout).context("what the search program printed")
+    let output = Command::new(&program).args([searcher.name(), &threads.to_string()]).output();
+    let output = output.with_context(|| format!("can't start {}. Run `cargo build` first", program.display()))?;
+    serde_json::from_slice(&output.stdout).context("can't parse the output of quorum-bench-search")
 }
 
 #[cfg(test)]
@@ -162,8 +167,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn both_search_the_same() {
-        let [ours, theirs] = [Who::Ours, Who::Theirs].map(|who| search(who, 2));
+    fn both_checkers_find_the_same_number_of_states() {
+        let [ours, theirs] = [Searcher::Ours, Searcher::Theirs].map(|searcher| search(searcher, 2));
         assert_eq!((ours.states, theirs.states), (108_097, 108_097));
         assert!(ours.counted > 0 && ours.seconds > 0.0);
     }

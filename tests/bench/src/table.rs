@@ -1,85 +1,85 @@
-//! The table: aim, measured, ratio.
+//! Formats the results as a table of targets, measurements and ratios.
 
 use core::fmt::Write as _;
 
-/// What a row wants.
+/// How a measurement should relate to its target.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Wish {
-    /// At least the aim.
+pub enum Relation {
+    /// At least the target.
     AtLeast,
-    /// At most the aim.
+    /// At most the target.
     AtMost,
-    /// The aim, give or take this share of it: what theory expects of chance.
+    /// Close to the target, within this relative tolerance. This is for values that are subject to chance.
     About(f64),
 }
 
-/// One figure beside its aim.
+/// One measurement and its target.
 #[derive(Clone, Debug)]
 pub struct Row {
     /// What was measured.
-    pub what: String,
-    /// What was hoped for, and where that comes from.
-    pub aim: f64,
-    /// Which way.
-    pub wish: Wish,
-    /// What came out.
+    pub label: String,
+    /// The target value.
+    pub target: f64,
+    /// How the measurement should relate to the target.
+    pub relation: Relation,
+    /// The measured value.
     pub measured: f64,
-    /// In what.
+    /// The unit of both values.
     pub unit: &'static str,
 }
 
 impl Row {
-    /// How many times better than the aim: 1 and more is good, whichever way the wish goes. Of what is to be about the aim, how
-    /// many times the aim.
+    /// How many times better the measurement is than the target, so 1 or more is good. For `About`, it's the
+    /// measurement divided by the target.
     pub fn ratio(&self) -> f64 {
-        match self.wish {
-            Wish::AtLeast | Wish::About(_) => self.measured / self.aim,
-            Wish::AtMost => self.aim / self.measured,
+        match self.relation {
+            Relation::AtLeast | Relation::About(_) => self.measured / self.target,
+            Relation::AtMost => self.target / self.measured,
         }
     }
 
-    /// Whether it is as wished.
+    /// Whether the measurement meets the target.
     pub fn met(&self) -> bool {
-        match self.wish {
-            Wish::AtLeast | Wish::AtMost => self.ratio() >= 1.0,
-            Wish::About(share) => (self.ratio() - 1.0).abs() <= share,
+        match self.relation {
+            Relation::AtLeast | Relation::AtMost => self.ratio() >= 1.0,
+            Relation::About(share) => (self.ratio() - 1.0).abs() <= share,
         }
     }
 }
 
-/// A heading with rows, and why a part is missing, if one is.
+/// A group of rows with a heading.
 #[derive(Clone, Debug)]
 pub struct Section {
-    /// What the rows are about.
+    /// The heading.
     pub title: String,
-    /// The rows.
+    /// The measurements in this section.
     pub rows: Vec<Row>,
 }
 
-/// The sections as text.
+/// Formats the sections as text.
 pub fn print(sections: &[Section]) -> String {
     let mut text = String::new();
     for Section { title, rows } in sections {
-        let head = ["aim", "measured", "unit", "ratio"];
+        let head = ["target", "measured", "unit", "ratio"];
         let _infallible =
             writeln!(text, "\n{title}\n{:62}{:>11} {:>11}  {:12} {:>6}", "", head[0], head[1], head[2], head[3]);
         for row in rows {
-            let sign = match row.wish {
-                Wish::AtLeast => "≥",
-                Wish::AtMost => "≤",
-                Wish::About(_) => "≈",
+            let sign = match row.relation {
+                Relation::AtLeast => "≥",
+                Relation::AtMost => "≤",
+                Relation::About(_) => "≈",
             };
-            let aim = format!("{sign} {}", number(row.aim));
+            let target = format!("{sign} {}", number(row.target));
             let verdict = if row.met() { "" } else { "  missed" };
             let (measured, ratio) = (number(row.measured), row.ratio());
             let _infallible =
-                writeln!(text, "  {:60}{aim:>11} {measured:>11}  {:12} {ratio:>6.2}{verdict}", row.what, row.unit);
+                writeln!(text, "  {:60}{target:>11} {measured:>11}  {:12} {ratio:>6.2}{verdict}", row.label, row.unit);
         }
     }
     text
 }
 
-/// A number for people: thousands set apart, and as many decimals as tell something.
+/// Formats a number with thousands separators, or with a few decimals if it's small.
 pub(crate) fn number(value: f64) -> String {
     if value != 0.0 && value < 0.1 {
         return format!("{value:.5}");
@@ -103,7 +103,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_set_for_people() {
+    fn numbers_get_separators_and_rounded_decimals() {
         assert_eq!(
             [1_234_567.4, 999.0, 0.2345, 16.0, 0.00123].map(number),
             ["1,234,567", "999", "0.23", "16", "0.00123"]
@@ -111,16 +111,16 @@ mod tests {
     }
 
     #[test]
-    fn a_ratio_of_one_and_more_is_good_either_way() {
-        let row = |wish, measured| Row { what: String::new(), aim: 10.0, wish, measured, unit: "" };
-        assert_eq!(row(Wish::AtLeast, 20.0).ratio(), 2.0);
-        assert_eq!(row(Wish::AtMost, 20.0).ratio(), 0.5);
+    fn a_ratio_above_one_is_better_than_the_target_in_both_directions() {
+        let row = |relation, measured| Row { label: String::new(), target: 10.0, relation, measured, unit: "" };
+        assert_eq!(row(Relation::AtLeast, 20.0).ratio(), 2.0);
+        assert_eq!(row(Relation::AtMost, 20.0).ratio(), 0.5);
         assert!(
-            row(Wish::About(0.2), 11.9).met()
-                && !row(Wish::About(0.2), 12.1).met()
-                && !row(Wish::About(0.2), 7.9).met()
+            row(Relation::About(0.2), 11.9).met()
+                && !row(Relation::About(0.2), 12.1).met()
+                && !row(Relation::About(0.2), 7.9).met()
         );
-        let missed = print(&[Section { title: String::new(), rows: vec![row(Wish::AtMost, 20.0)] }]);
+        let missed = print(&[Section { title: String::new(), rows: vec![row(Relation::AtMost, 20.0)] }]);
         assert!(missed.contains("missed"), "{missed}");
     }
 }

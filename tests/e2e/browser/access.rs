@@ -1,28 +1,28 @@
-//! Every screen by the rules of axe, on both sizes and in both themes.
+//! Checks every screen with axe, at both sizes and in both themes.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 
 #[test]
-fn a_laptop_in_the_light() {
-    all_screens("axe-laptop-light", LAPTOP);
+fn the_light_theme_is_accessible_on_a_laptop() {
+    check_all_screens("axe-laptop-light", LAPTOP);
 }
 
 #[test]
-fn a_laptop_in_the_dark() {
-    all_screens("axe-laptop-dark", LAPTOP.dark());
+fn the_dark_theme_is_accessible_on_a_laptop() {
+    check_all_screens("axe-laptop-dark", LAPTOP.dark());
 }
 
 #[test]
-fn a_phone_in_the_light() {
-    all_screens("axe-phone-light", PHONE);
+fn the_light_theme_is_accessible_on_a_phone() {
+    check_all_screens("axe-phone-light", PHONE);
 }
 
 #[test]
-fn a_phone_in_the_dark() {
-    all_screens("axe-phone-dark", PHONE.dark());
+fn the_dark_theme_is_accessible_on_a_phone() {
+    check_all_screens("axe-phone-dark", PHONE.dark());
 }
 
-fn all_screens(name: &str, screen: Screen) {
+fn check_all_screens(name: &str, screen: Screen) {
     visit(name, screen.still(), |page| {
         page.see(".tracks");
         page.see(".live [data-node=n1]");
@@ -30,13 +30,13 @@ fn all_screens(name: &str, screen: Screen) {
 
         page.click(super::learner::LESSON);
         page.see(".lesson");
-        page.must_be_accessible("a lesson's words");
+        page.must_be_accessible("a lesson's text");
         page.show("Stage");
         while page.count("[data-message][data-status=flying]") == 0 {
             page.forward();
         }
         page.must_be_accessible("a lesson's stage");
-        question(page);
+        check_question(page);
 
         page.open_sandbox();
         page.must_be_accessible("the sandbox");
@@ -58,8 +58,8 @@ fn all_screens(name: &str, screen: Screen) {
     });
 }
 
-/// A question of the lesson, answered wrong: verdict and explanation.
-fn question(page: &Page) {
+/// Answers a question incorrectly, and checks the verdict and explanation.
+fn check_question(page: &Page) {
     while page.count("[data-goal=reached]") == 0 {
         page.forward();
     }
@@ -70,7 +70,7 @@ fn question(page: &Page) {
     page.must_be_accessible("a question with its verdict");
 }
 
-/// Widths between and beyond the two above: a narrow phone, a tablet both ways, a small laptop, a wide screen.
+/// More widths: a narrow phone, a tablet in both orientations, small laptops and a wide screen.
 #[test]
 fn every_page_fits_every_width() {
     visit("widths", LAPTOP.still(), |page| {

@@ -1,4 +1,4 @@
-//! The engine breaks: an apology, the run to save, and a restart that keeps progress.
+//! When the engine crashes, the page apologizes, offers to save the run, and restarts without losing progress.
 
 use std::fs;
 
@@ -6,9 +6,9 @@ use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use quorum_scene::Command;
 use serde_json::Value;
 
-/// Writes over the engine's memory, so that the next thing it does is a real trap inside of it.
-fn ruin(page: &Page) {
-    // As a rule a RuntimeError; of what is thrown out of ruined memory the browser may not know even that.
+/// Overwrites the engine's memory, so that its next call causes a real trap.
+fn corrupt_memory(page: &Page) {
+    // This is usually a RuntimeError, but with corrupt memory the browser may not recognize the exception.
     page.expect_in_console("Uncaught");
     page.expect_in_console("panicked");
     page.until(
@@ -19,13 +19,14 @@ fn ruin(page: &Page) {
     );
 }
 
-/// Presses a button by script: something else may have woken the engine before, and the apology then lies over it.
+/// Clicks a button from a script, because something else may have called the engine first, and then the error dialog
+/// covers the button.
 fn press(page: &Page, css: &str) {
     page.value("one(arg).click()", css);
 }
 
 #[test]
-fn a_trap_in_the_engine_leaves_the_run_to_be_saved_and_progress_kept() {
+fn after_an_engine_trap_the_run_can_be_saved_and_progress_is_kept() {
     let folder = std::env::temp_dir().join(format!("quorum-e2e-{}-broken", std::process::id()));
     fs::create_dir_all(&folder).unwrap_or_else(|why| panic!("{why}"));
     visit("broken", LAPTOP.still(), |page| {
@@ -38,12 +39,12 @@ fn a_trap_in_the_engine_leaves_the_run_to_be_saved_and_progress_kept() {
         page.click(".acts [data-act='crash n1']");
         page.just_did("crash n1");
         let digest = page.digest();
-        ruin(page);
+        corrupt_memory(page);
         press(page, "[data-action=forward]");
         page.read("dialog#broken[open]", "Something in this page broke");
         page.see("#broken-save");
-        page.must_be_accessible("the apology");
-        // Nothing behind it can be reached.
+        page.must_be_accessible("the error dialog");
+        // Nothing behind the dialog can be reached.
         let reached = "document.elementFromPoint(innerWidth / 2, innerHeight - 20)?.closest('#app') ?? null";
         assert_eq!(page.value(reached, Value::Null), Value::Null);
         assert_eq!(page.value("one('#app').inert", Value::Null), true);
@@ -57,7 +58,7 @@ fn a_trap_in_the_engine_leaves_the_run_to_be_saved_and_progress_kept() {
             .unwrap_or_else(|problem| panic!("{problem:?}"))
             .into_scene()
             .expect("a scene");
-        assert_eq!(scene.digest, digest, "what is saved is the run that broke");
+        assert_eq!(scene.digest, digest, "the saved run is the one that crashed");
         assert_eq!(scene.departure, None);
 
         page.click("#broken-again");
@@ -65,21 +66,21 @@ fn a_trap_in_the_engine_leaves_the_run_to_be_saved_and_progress_kept() {
         page.see_no("#broken");
         assert_eq!(page.value("localStorage.getItem('quorum.test')", Value::Null), "kept");
     });
-    let _left_behind = fs::remove_dir_all(&folder);
+    let _ignored = fs::remove_dir_all(&folder);
 }
 
-/// Nothing runs yet on the page that breaks: there is nothing to save, and the way out is the start page.
+/// The page that crashes has no run, so there is nothing to save. The dialog leads to the start page.
 #[test]
-fn where_nothing_ran_the_apology_offers_no_run() {
+fn the_error_dialog_has_no_save_button_without_a_run() {
     visit("broken-start", PHONE.still(), |page| {
         page.go("#/nowhere");
         page.see(".notice");
         page.value("delete window.quorumBlackBox", Value::Null);
-        ruin(page);
+        corrupt_memory(page);
         press(page, "[data-action=theme]");
         page.see("#broken-again");
         page.see_no("#broken-save");
-        page.must_fit("the apology on a phone");
+        page.must_fit("the error dialog on a phone");
         page.click("#broken-home");
         page.see(".hero");
     });

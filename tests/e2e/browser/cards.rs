@@ -1,9 +1,9 @@
-//! What can be done to messages, nodes and links, from their cards and from the inspector.
+//! Actions on messages, nodes and links, from their cards and from the inspector.
 
 use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::{Value, json};
 
-/// Goes on until messages of this kind are on their way, and names one of them.
+/// Steps forward until a message of this kind is in flight, and returns its name.
 fn next_message(page: &Page, kind: &str) -> String {
     loop {
         if let Some(message) = page.reachable_message(kind) {
@@ -37,12 +37,12 @@ fn a_message_is_delivered_dropped_duplicated_and_delayed() {
         page.just_did(&format!("drop {dropped}"));
         page.see(&format!("{}[data-status=lost][aria-label*=dropped]", message(&dropped)));
 
-        let doubled = next_message(page, "RequestVote");
-        page.open_card(&message(&doubled));
+        let duplicated = next_message(page, "RequestVote");
+        page.open_card(&message(&duplicated));
         page.press_action('c');
-        page.just_did(&format!("duplicate {doubled}"));
-        page.see(&format!("{}[data-status=flying]", message(&doubled)));
-        page.see(&format!("{}[data-status=flying]", message(&format!("{doubled}.1"))));
+        page.just_did(&format!("duplicate {duplicated}"));
+        page.see(&format!("{}[data-status=flying]", message(&duplicated)));
+        page.see(&format!("{}[data-status=flying]", message(&format!("{duplicated}.1"))));
 
         let delayed = next_message(page, "Vote");
         let arrives = format!("deliver {delayed}");
@@ -56,14 +56,14 @@ fn a_message_is_delivered_dropped_duplicated_and_delayed() {
     });
 }
 
-/// When something is due, in seconds, as the list of events has it.
+/// The time when an event is due, in seconds, according to the event list.
 fn due(page: &Page, label: &str) -> f64 {
     let css = format!("[data-next='{label}'] time");
-    page.text(&css).parse().unwrap_or_else(|_| page.fail(&css, "it is no number"))
+    page.text(&css).parse().unwrap_or_else(|_| page.fail(&css, "it isn't a number"))
 }
 
 #[test]
-fn a_node_is_broken_and_mended_from_its_card() {
+fn a_nodes_card_injects_and_repairs_faults() {
     visit("node-cards", LAPTOP.still(), |page| {
         page.open_sandbox();
         let node = "[data-node=n2]";
@@ -99,7 +99,7 @@ fn a_node_is_broken_and_mended_from_its_card() {
 }
 
 #[test]
-fn a_node_is_broken_and_mended_from_the_inspector() {
+fn the_inspector_injects_and_repairs_faults() {
     visit("inspector-acts", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.click("[data-inspect=n4]");
@@ -123,7 +123,7 @@ fn a_node_is_broken_and_mended_from_the_inspector() {
 }
 
 #[test]
-fn a_link_is_cut_and_healed_one_way_and_both() {
+fn a_link_is_cut_and_healed_in_one_or_both_directions() {
     visit("link-cards", LAPTOP.still(), |page| {
         page.open_sandbox();
         let link = "[data-link='n1|n2']";
@@ -148,7 +148,7 @@ fn a_link_is_cut_and_healed_one_way_and_both() {
         page.see(&format!("{link}[data-cut=false]"));
         page.see_no(".faults");
 
-        // What is sent over a cut link is lost on its way, and says why.
+        // A message sent over a cut link is lost, and its label says why.
         press_action(line, '1', "cut n1>n2");
         page.click("[data-inspect=n1]");
         page.click(".acts [data-act='fire n1 election']");
@@ -161,7 +161,7 @@ fn a_link_is_cut_and_healed_one_way_and_both() {
 }
 
 #[test]
-fn a_client_is_asked_for_something_and_gets_an_answer() {
+fn a_client_sends_a_request_and_gets_a_reply() {
     visit("client-requests", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.press("]");
@@ -179,7 +179,7 @@ fn a_client_is_asked_for_something_and_gets_an_answer() {
         page.see(&format!("[data-node=c1][aria-label*='{request}']"));
         page.play();
         page.see("[data-property=entry-committed][data-status=yes]");
-        page.until("the client to have its answer", WAITS_FOR_NOTHING, Value::Null);
+        page.until("the client to have its answer", CLIENT_IS_IDLE, Value::Null);
         page.pause();
 
         page.click("[data-inspect=c1]");
@@ -190,11 +190,11 @@ fn a_client_is_asked_for_something_and_gets_an_answer() {
     });
 }
 
-const WAITS_FOR_NOTHING: &str = "one('[data-node=c1]').getAttribute('aria-label').includes('idle client')";
+const CLIENT_IS_IDLE: &str = "one('[data-node=c1]').getAttribute('aria-label').includes('idle client')";
 
-/// What cannot be done is said in words, and taken back by the reader.
+/// An invalid request shows an error message that the user can dismiss.
 #[test]
-fn a_refusal_is_said_in_words() {
+fn an_invalid_request_shows_an_error() {
     visit("refusals", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.click("[data-inspect=c1]");
@@ -206,15 +206,15 @@ fn a_refusal_is_said_in_words() {
         page.click(".toast button");
         page.see_no(".toast");
 
-        // The run goes on as if nothing had been asked.
+        // The run continues as if there had been no request.
         page.forward();
         page.see_no(".toast");
     });
 }
 
-/// A card opens beside its thing, takes the focus, and gives it back.
+/// A card takes the focus when it opens, and returns it when it closes.
 #[test]
-fn a_card_closes_by_escape_by_its_button_and_by_a_click_elsewhere() {
+fn escape_the_close_button_and_an_outside_click_close_a_card() {
     visit("card-closing", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.open_card("[data-node=n3]");
@@ -234,9 +234,9 @@ fn a_card_closes_by_escape_by_its_button_and_by_a_click_elsewhere() {
     });
 }
 
-/// The longest name of a kind leaves no room for the way of the message beside it.
+/// The longest message kind leaves no room for the sender and receiver on the same line.
 #[test]
-fn the_title_of_a_card_breaks_between_its_parts_and_not_within_them() {
+fn a_cards_title_only_wraps_between_its_parts() {
     visit("card-title", LAPTOP.still(), |page| {
         page.open_sandbox();
         let id = next_message(page, "AppendResponse");

@@ -18,7 +18,7 @@ fn must_be_chinese(page: &Page, what: &str) {
 }
 
 #[test]
-fn the_first_lesson_by_mouse() {
+fn the_first_lesson_works_with_a_mouse() {
     for screen in [LAPTOP, PHONE.dark()] {
         let screen = screen.chinese().still();
         visit("chinese-mouse", screen, |page| {
@@ -30,7 +30,7 @@ fn the_first_lesson_by_mouse() {
 }
 
 #[test]
-fn the_first_lesson_by_keyboard() {
+fn the_first_lesson_works_with_a_keyboard() {
     visit("chinese-keyboard", LAPTOP.chinese().still(), |page| {
         page.go("lessons/what-can-go-wrong/");
         page.full_speed();
@@ -59,7 +59,7 @@ fn the_first_lesson_by_keyboard() {
 }
 
 #[test]
-fn the_sandbox_the_diagram_and_a_search() {
+fn the_sandbox_the_diagram_and_the_search_are_translated() {
     visit("chinese-sandbox", LAPTOP.chinese().still(), |page| {
         page.open_sandbox();
         page.forward();
@@ -69,7 +69,7 @@ fn the_sandbox_the_diagram_and_a_search() {
         page.click("[data-view=space-time]");
         page.see(".mark.here");
         must_be_chinese(page, "the diagram");
-        crate::search::ask(page, "forgets-vote");
+        crate::search::open_dialog(page, "forgets-vote");
         must_be_chinese(page, "the search dialog");
         crate::search::begin(page);
         page.see("[data-hunt=found]");
@@ -97,7 +97,7 @@ fn terms_have_their_english_names() {
 }
 
 #[test]
-fn the_language_changes_without_a_reload_and_the_choice_beats_the_browser() {
+fn the_chosen_language_applies_without_a_reload_and_overrides_the_browser() {
     visit("chinese-switch", LAPTOP.chinese().still(), |page| {
         page.go("lessons/raft-election/?step=crash-the-leader");
         page.see(".lesson .kind svg");

@@ -23,7 +23,7 @@ fn field(page: &Page, name: &str) -> String {
     page.until(name, "one(`dialog [name=${arg}]`)?.value", name).as_str().expect("a text").to_owned()
 }
 
-/// Runs the command line, and returns what it prints.
+/// Runs the command-line tool, and returns its output.
 pub fn quorum(folder: &Path, args: &[&str]) -> String {
     let program = Path::new(env!("CARGO_TARGET_TMPDIR")).join("../debug/quorum");
     let output = Command::new(program).current_dir(folder).args(args).output();
@@ -31,8 +31,8 @@ pub fn quorum(folder: &Path, args: &[&str]) -> String {
         .into_owned()
 }
 
-/// Opens an address as somebody who has never been on the site.
-pub fn as_stranger(page: &Page, link: &str) {
+/// Opens a link as a first-time visitor.
+pub fn open_as_new_visitor(page: &Page, link: &str) {
     page.value("localStorage.clear()", Value::Null);
     page.in_new_tab(&link[link.find('#').expect("a route")..]);
 }
@@ -79,7 +79,7 @@ fn write_lesson(page: &Page, root: &Path) -> String {
 
 /// Answers the question, presses a key on a node's card in the second step, and plays.
 fn solve(page: &Page, link: &str, name: &str, answer: &str, (node, key): (&str, char)) {
-    as_stranger(page, link);
+    open_as_new_visitor(page, link);
     enter_name(page, name);
     page.click(&format!("[data-answer={answer}] input"));
     page.full_speed();
@@ -128,7 +128,7 @@ fn a_lesson_goes_from_the_instructor_to_the_students_and_back() {
 
         page.look_on(LAPTOP.still());
         page.host_loses(Some("my-lesson/lesson.json"));
-        as_stranger(page, &bob);
+        open_as_new_visitor(page, &bob);
         page.read(".grades [role=alert]", "drop that lesson’s folder");
         page.drop_paths(&[&root.join("my-lesson")]);
         page.click("[data-action=use-lesson]");
@@ -157,7 +157,7 @@ fn compare_grades(page: &Page, root: &Path) {
 }
 
 #[test]
-fn a_run_becomes_a_lesson_in_one_file_that_travels_in_a_link() {
+fn a_run_becomes_a_single_file_lesson_that_can_be_shared_as_a_link() {
     let folder = empty_folder("capture");
     visit("capture", LAPTOP.still(), |page| {
         page.open_sandbox();
@@ -176,7 +176,7 @@ fn a_run_becomes_a_lesson_in_one_file_that_travels_in_a_link() {
         page.reload();
         page.click("[data-go]");
         page.see("[data-goal=reached]");
-        as_stranger(page, &page.link());
+        open_as_new_visitor(page, &page.link());
         page.see("[data-step=my-step]");
         assert_eq!(page.digest(), digest);
         page.click("[data-retry]");

@@ -1,14 +1,14 @@
-//! Protocols beside each other: one clock, the same faults, and what each costs.
+//! Protocols side by side, with one clock and the same faults, and what each one costs.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use quorum_scene::{Command, Lab, LessonSource};
 use serde_json::{Value, json};
 
-use crate::walk::{Doing::*, walk};
+use crate::walk::{LearnerAction::*, walk};
 
 const PROTOCOLS: [&str; 3] = ["raft", "paxos", "zab"];
 
-/// A figure under a cluster.
+/// Reads a statistic below a protocol's cluster.
 fn figure(page: &Page, protocol: &str, id: &str) -> u64 {
     page.text(&format!("[data-column={protocol}] [data-figure={id}] dd")).replace(',', "").parse().expect("a number")
 }
@@ -29,21 +29,22 @@ fn consensus_compared() {
     );
 }
 
-/// What each has sent and forced to disk by this moment: computed here, apart from the page.
-fn spent(page: &Page, at_us: u64) -> Vec<(u32, u32)> {
-    let ask = |lab: &mut Lab, command| lab.handle(command).expect("it can be done").into_scene().expect("a scene");
+/// Each protocol's messages and forced writes up to this time, computed independently of the page.
+fn costs(page: &Page, at_us: u64) -> Vec<(u32, u32)> {
+    let ask =
+        |lab: &mut Lab, command| lab.handle(command).expect("the command succeeds").into_scene().expect("a scene");
     let (id, json) = ("consensus-compared", page.site_file("lessons/consensus-compared/lesson.json"));
     let lesson = LessonSource::new(id, json);
     let opened = ask(&mut quorum_tests::lab(), Command::OpenLesson(lesson));
     let comparisons = opened.lesson.expect("a lesson").comparisons;
     let scenarios = [(*opened.scenario).clone()].into_iter().chain(comparisons);
-    let spent = scenarios.map(|scenario| {
+    let costs = scenarios.map(|scenario| {
         let mut lab = quorum_tests::lab();
         ask(&mut lab, Command::Open(Box::new(scenario)));
         let meters = ask(&mut lab, Command::Advance { to_us: at_us }).meters;
         (meters.messages, meters.forced_writes)
     });
-    spent.collect()
+    costs.collect()
 }
 
 fn open(page: &Page) {
@@ -54,38 +55,38 @@ fn open(page: &Page) {
     }
 }
 
-fn looked_at(screen: Screen) {
+fn check_layout(screen: Screen) {
     visit(&format!("beside-{}", screen.width), screen, |page| {
         open(page);
-        page.must_fit("protocols beside each other");
-        page.must_be_accessible("protocols beside each other");
+        page.must_fit("protocols side by side");
+        page.must_be_accessible("protocols side by side");
     });
 }
 
 #[test]
 fn three_clusters_fit_a_laptop() {
-    looked_at(LAPTOP.still());
+    check_layout(LAPTOP.still());
 }
 
 #[test]
 fn three_clusters_fit_a_phone() {
-    looked_at(PHONE.still());
+    check_layout(PHONE.still());
 }
 
-/// Done when Raft is; the others have come to the same moment by then, and gone their own ways.
+/// The step is done when Raft reaches its goal. By then, the other protocols have run independently to the same time.
 #[test]
-fn they_come_to_the_same_moment_and_have_done_to_them_what_is_done_by_hand() {
+fn all_runs_share_the_clock_and_the_manual_actions() {
     visit("beside-moment", LAPTOP.still(), |page| {
         open(page);
         page.full_speed();
         page.play();
         page.until("the step to be done", "one('.lesson').dataset.done === 'true'", Value::Null);
         page.see(".app[data-playing=false]");
-        // Where the picture stood when it stopped is told to the engine; after one event more nothing is on its way.
+        // Stepping forward one event syncs the engines with the time at which playback stopped.
         page.forward();
-        for (protocol, (messages, writes)) in PROTOCOLS.into_iter().zip(spent(page, page.clock().us)) {
+        for (protocol, (messages, writes)) in PROTOCOLS.into_iter().zip(costs(page, page.clock().us)) {
             page.until(
-                &format!("{protocol} to have sent what it has by then"),
+                &format!("{protocol} to show the expected message count"),
                 "one(`[data-column=${arg[0]}] [data-figure=messages] dd`).textContent === arg[1]",
                 json!([protocol, messages.to_string()]),
             );
@@ -97,7 +98,7 @@ fn they_come_to_the_same_moment_and_have_done_to_them_what_is_done_by_hand() {
         for protocol in PROTOCOLS {
             page.see(&format!("[data-column={protocol}] [data-node=n1][data-status=down]"));
         }
-        // Back to that moment, before it was done: nobody has crashed.
+        // Step back to before the crash: n1 is up in every run.
         page.back();
         for protocol in PROTOCOLS {
             page.see(&format!("[data-column={protocol}] [data-node=n1][data-status=up]"));
@@ -106,7 +107,7 @@ fn they_come_to_the_same_moment_and_have_done_to_them_what_is_done_by_hand() {
 }
 
 #[test]
-fn play_tells_what_happens_in_each_run() {
+fn playback_shows_captions_for_each_run() {
     visit("compared-story", LAPTOP.still(), |page| {
         open(page);
         page.press("]");

@@ -1,4 +1,4 @@
-//! The engine of a family of protocols loads when a run of them is opened, and the page stays whole if it cannot.
+//! A protocol family's engine loads on demand, and the page keeps working if the load fails.
 
 use std::fs;
 
@@ -6,35 +6,35 @@ use quorum_e2e::{LAPTOP, Page, visit};
 use quorum_scene::Command;
 use serde_json::Value;
 
-/// Whether an engine of this family was asked for.
-fn loaded(page: &Page, family: &str) -> bool {
-    let asked = "performance.getEntriesByType('resource').some(entry => entry.name.endsWith(arg))";
-    page.value(asked, format!("engine.js?{family}")) == true
+/// Whether the page has requested this family's engine.
+fn is_loaded(page: &Page, family: &str) -> bool {
+    let script = "performance.getEntriesByType('resource').some(entry => entry.name.endsWith(arg))";
+    page.value(script, format!("engine.js?{family}")) == true
 }
 
-/// Opens another protocol's cluster by the form of the sandbox.
+/// Starts a cluster with another protocol from the sandbox's form.
 fn choose(page: &Page, protocol: &str) {
     page.fill("protocol", protocol);
     page.click("[data-action=run-cluster]");
 }
 
 #[test]
-fn an_engine_loads_when_a_run_of_its_protocols_is_opened_and_not_before() {
+fn an_engine_only_loads_when_a_run_needs_it() {
     visit("engine-loads", LAPTOP.still(), |page| {
         page.go("#/lesson/what-can-go-wrong");
         page.see("[data-node=n1]");
         for family in ["paxos", "commitment", "locks"] {
-            assert!(!loaded(page, family), "{family}: the first lesson does not need it");
+            assert!(!is_loaded(page, family), "{family}: the first lesson does not need it");
         }
         page.go("#/lesson/paxos-one-value");
         page.see("[data-node=n1]");
-        assert!(loaded(page, "paxos"));
-        assert!(!loaded(page, "locks"), "another family");
+        assert!(is_loaded(page, "paxos"));
+        assert!(!is_loaded(page, "locks"), "other families aren't loaded");
     });
 }
 
 #[test]
-fn an_engine_that_cannot_be_loaded_says_so_and_leaves_the_run_that_is_open() {
+fn an_engine_that_fails_to_load_shows_an_error_and_keeps_the_open_run() {
     visit("engine-lost", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.forward();
@@ -44,7 +44,7 @@ fn an_engine_that_cannot_be_loaded_says_so_and_leaves_the_run_that_is_open() {
         page.expect_in_console("engine-paxos");
         choose(page, "paxos");
         page.read(".toast", "The engine for this protocol couldn’t be loaded.");
-        assert_eq!(page.digest(), digest, "the run is as it was");
+        assert_eq!(page.digest(), digest, "the run is unchanged");
         page.host_loses(None);
         page.forward();
         choose(page, "two-phase-commit");
@@ -52,9 +52,9 @@ fn an_engine_that_cannot_be_loaded_says_so_and_leaves_the_run_that_is_open() {
     });
 }
 
-/// A trap in a worker reaches the page as an error of that worker.
+/// A trap in a worker reaches the page as the worker's error event.
 #[test]
-fn an_engine_that_breaks_in_its_worker_leaves_the_run_to_be_saved() {
+fn the_run_can_be_saved_after_an_engine_crashes_in_its_worker() {
     let folder = std::env::temp_dir().join(format!("quorum-e2e-{}-engine-broken", std::process::id()));
     fs::create_dir_all(&folder).unwrap_or_else(|why| panic!("{why}"));
     visit("engine-broken", LAPTOP.still(), |page| {
@@ -73,13 +73,13 @@ fn an_engine_that_breaks_in_its_worker_leaves_the_run_to_be_saved() {
         let json = page.downloaded(&folder.join("quorum-zab-42.json"));
         let answer = quorum_tests::lab().handle(Command::OpenRecording { json, lesson: None });
         let scene = answer.unwrap_or_else(|problem| panic!("{problem:?}")).into_scene().expect("a scene");
-        assert_eq!(scene.digest, digest, "what is saved is the run that broke");
+        assert_eq!(scene.digest, digest, "the saved run is the one that crashed");
     });
-    let _left_behind = fs::remove_dir_all(&folder);
+    let _ignored = fs::remove_dir_all(&folder);
 }
 
 #[test]
-fn the_worker_of_the_demo_goes_on_into_a_raft_lesson() {
+fn a_raft_lesson_reuses_the_demos_worker() {
     visit("engine-reused", LAPTOP, |page| {
         page.see(".live [data-node]");
         page.click(crate::learner::LESSON);
@@ -90,7 +90,7 @@ fn the_worker_of_the_demo_goes_on_into_a_raft_lesson() {
 }
 
 #[test]
-fn the_demo_and_a_lesson_say_if_their_engine_is_missing() {
+fn the_demo_and_a_lesson_report_a_missing_engine() {
     visit("engine-missing", LAPTOP.still(), |page| {
         page.host_loses(Some("engine-raft_bg.wasm"));
         page.expect_in_console("engine");

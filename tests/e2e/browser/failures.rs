@@ -1,10 +1,10 @@
-//! What a learner reads when something does not arrive.
+//! The error messages that a learner sees when something fails to load.
 
 use quorum_e2e::{LAPTOP, visit};
 use serde_json::Value;
 
 #[test]
-fn without_its_program_the_page_says_so_and_can_be_loaded_again() {
+fn missing_webassembly_shows_an_error_and_a_retry_button() {
     visit("no-wasm", LAPTOP, |page| {
         page.see("[data-action=theme]");
         page.host_loses(Some(".wasm"));
@@ -19,7 +19,7 @@ fn without_its_program_the_page_says_so_and_can_be_loaded_again() {
 }
 
 #[test]
-fn a_lesson_that_is_not_there_says_so() {
+fn a_missing_lesson_shows_an_error() {
     visit("no-lesson", LAPTOP, |page| {
         page.see(".hero");
         page.host_loses(Some("/lesson.json"));
@@ -33,7 +33,7 @@ fn a_lesson_that_is_not_there_says_so() {
 }
 
 #[test]
-fn without_its_list_of_lessons_the_start_page_still_runs() {
+fn the_start_page_runs_without_the_lesson_index() {
     visit("no-index", LAPTOP, |page| {
         page.see(".hero");
         page.host_loses(Some("/index.json"));
@@ -45,7 +45,7 @@ fn without_its_list_of_lessons_the_start_page_still_runs() {
 }
 
 #[test]
-fn an_address_that_names_nothing_says_so() {
+fn an_unknown_address_shows_page_not_found() {
     visit("no-page", LAPTOP, |page| {
         page.see(".hero");
         page.go("#/nowhere/at/all");
@@ -55,20 +55,19 @@ fn an_address_that_names_nothing_says_so() {
     });
 }
 
-/// The watch that every test keeps is itself watched: noise in the console is noticed,
+/// This test and the next two check the test harness itself.
 #[test]
 #[should_panic(expected = "the console is not empty")]
-fn a_warning_in_the_console_is_noticed() {
+fn a_console_warning_fails_the_test() {
     visit("noticed-warning", LAPTOP, |page| {
         page.see(".hero");
         page.value("console.warn('a warning')", Value::Null);
     });
 }
 
-/// and so is a file that is asked for in vain,
 #[test]
 #[should_panic(expected = "these files are not there: /lab/no-such-file")]
-fn a_missing_file_is_noticed() {
+fn a_missing_file_fails_the_test() {
     visit("noticed-file", LAPTOP, |page| {
         page.see(".hero");
         page.until(
@@ -79,10 +78,9 @@ fn a_missing_file_is_noticed() {
     });
 }
 
-/// and so is a picture that says nothing to the blind.
 #[test]
 #[should_panic(expected = "critical image-alt")]
-fn a_picture_without_words_is_noticed() {
+fn an_image_without_alt_text_fails_the_test() {
     visit("noticed-picture", LAPTOP, |page| {
         page.see(".hero");
         page.value("one('.hero').append(document.createElement('img'))", Value::Null);

@@ -1,22 +1,22 @@
-//! The focus, and what is told to those who do not see: both stay with what happens on the stage.
+//! Keyboard focus, screen reader announcements, and the size of click targets.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
-/// Gives the focus to something, and lets one event happen without touching the focus.
-fn survives_an_event(page: &Page, css: &str) {
+/// Focuses an element, steps forward one event, and checks that the element still has the focus.
+fn check_focus_survives_an_event(page: &Page, css: &str) {
     page.see(css);
     page.value("one(arg).focus()", css);
     page.focus_on(css);
     let before = page.clock().event;
     page.value("one('[data-action=forward]').click()", Value::Null);
     page.at_event(before + 1);
-    let kept = page.value("document.activeElement.matches(arg)", css);
-    assert_eq!(kept, true, "the focus left {css} for {}", page.focus());
+    let has_focus = page.value("document.activeElement.matches(arg)", css);
+    assert_eq!(has_focus, true, "the focus moved from {css} to {}", page.focus());
 }
 
 #[test]
-fn the_focus_stays_when_the_scene_changes_under_it() {
+fn the_focus_stays_when_the_scene_changes() {
     visit("focus-kept", LAPTOP.still(), |page| {
         page.go("#/lesson/raft-election");
         page.see("[data-step=first-leader]");
@@ -40,9 +40,9 @@ fn the_focus_stays_when_the_scene_changes_under_it() {
             "[data-go-step=first-leader]",
             ".brand",
         ] {
-            survives_an_event(page, css);
+            check_focus_survives_an_event(page, css);
         }
-        // And while time runs.
+        // The focus also stays during playback.
         page.value("one('[data-inspect=n4]').focus()", Value::Null);
         page.value("one('[data-action=play]').click()", Value::Null);
         page.see("[data-goal=reached]");
@@ -50,9 +50,9 @@ fn the_focus_stays_when_the_scene_changes_under_it() {
     });
 }
 
-/// What has the focus may go away by being used: then something near it takes the focus, never the page's very start.
+/// If using a control removes it, the focus moves to something nearby, not to the top of the page.
 #[test]
-fn what_goes_away_leaves_the_focus_nearby() {
+fn the_focus_moves_nearby_when_its_element_disappears() {
     visit("focus-nearby", LAPTOP.still(), |page| {
         page.go("#/lesson/raft-election");
         page.see("[data-step=first-leader]");
@@ -70,28 +70,27 @@ fn what_goes_away_leaves_the_focus_nearby() {
     });
 }
 
-/// Each step is told in words while one goes event by event.
 #[test]
-fn the_live_region_tells_each_event() {
+fn the_live_region_announces_each_event() {
     visit("live-region", LAPTOP.still(), |page| {
         page.open_sandbox();
-        let mut told = String::new();
+        let mut announcement = String::new();
         for _ in 0..6 {
             page.forward();
             page.until(
-                "something new to be told",
+                "a new announcement",
                 "one('[data-live]').textContent !== arg && one('[data-live]').textContent",
-                told.as_str(),
+                announcement.as_str(),
             );
-            told = page.text("[data-live]");
+            announcement = page.text("[data-live]");
         }
     });
 }
 
-/// Whatever is to be pressed can be hit: 24 pixels each way, and on a phone 44 where it is pressed most. Links within text
-/// are as high as their line.
+/// Click targets are at least 24 by 24 pixels, and the most used ones on a phone are 44 by 44. Links inside text are
+/// exempt.
 #[test]
-fn what_is_to_be_pressed_is_large_enough() {
+fn click_targets_are_large_enough() {
     const SMALL: &str = "(() => {
         const [within, least] = arg;
         return all(`${within} :is(button, a, input, select, summary)`)
@@ -103,23 +102,23 @@ fn what_is_to_be_pressed_is_large_enough() {
     })()";
     for (name, screen) in [("targets-laptop", LAPTOP), ("targets-phone", PHONE)] {
         visit(name, screen.still(), |page| {
-            let held = |what: &str, within: &str, least: u32| {
-                let found = page.value(SMALL, serde_json::json!([within, least]));
+            let check_sizes = |what: &str, within: &str, min_size: u32| {
+                let found = page.value(SMALL, serde_json::json!([within, min_size]));
                 assert_eq!(found, serde_json::json!([]), "{what}: too small");
             };
             page.see(".tracks a");
-            held("the start page", "main", 24);
+            check_sizes("the start page", "main", 24);
             page.go("#/lesson/raft-election");
             page.see("[data-step=first-leader]");
-            held("a lesson", ".app", 24);
+            check_sizes("a lesson", ".app", 24);
             if screen.width < 600 {
-                held("a lesson's buttons", ".foot", 44);
-                held("a lesson's steps", ".kicker", 44);
+                check_sizes("a lesson's buttons", ".foot", 44);
+                check_sizes("a lesson's steps", ".kicker", 44);
             }
             page.show("Stage");
-            held("its stage", ".app", 24);
+            check_sizes("its stage", ".app", 24);
             page.show("Inspector");
-            held("its inspector", ".app", 24);
+            check_sizes("its inspector", ".app", 24);
         });
     }
 }

@@ -7,7 +7,7 @@ const TERM: &str = "a.term[data-term=leader]";
 const DEFINITION: &str = "[data-definition=leader]";
 
 #[test]
-fn a_term_shows_its_definition_to_mouse_and_keyboard() {
+fn hovering_or_focusing_a_term_shows_its_definition() {
     visit("glossary-term", LAPTOP.still(), |page| {
         page.go("#/lesson/raft-election");
         page.point_at(TERM);
@@ -52,7 +52,7 @@ fn a_tap_shows_the_whole_definition_on_a_phone() {
 }
 
 #[test]
-fn the_glossary_finds_terms_and_leads_to_lessons() {
+fn the_glossary_finds_terms_and_links_to_lessons() {
     for screen in [LAPTOP, PHONE.dark()] {
         visit("glossary-page", screen.still(), |page| {
             page.click(".sec .head a[href$='/glossary/']");

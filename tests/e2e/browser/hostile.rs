@@ -1,13 +1,13 @@
-//! Files that mean harm or are damaged, in the browser: they say what is wrong, no script of theirs runs, and the rest of
-//! the page works on. What each says word by word is held in `tests/malformed`.
+//! Malicious and corrupt files: the page reports the problem, doesn't run their scripts, and keeps working. The exact
+//! error messages are in `tests/malformed`.
 
 use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::{Value, json};
 
 const LESSON: &str = r#"{ "format": 1, "id": "hostile", "minutes": 5, "scenario": { "protocol": "raft", "servers": 3, "seed": "1" },
   "steps": [{ "watch": { "id": "elect", "start": [], "until": { "leader": {} } } }] }"#;
-/// Every way to put a script into Markdown that does not already make the file unreadable.
-const WORDS: &str = "# <img src=x onerror=window.harmed=1> title
+/// Ways to put a script into Markdown that still parses.
+const TEXT: &str = "# <img src=x onerror=window.harmed=1> title
 
 About <script>window.harmed=2</script> it. <svg onload=window.harmed=3></svg>
 
@@ -29,36 +29,36 @@ Inline <img src=x onerror=window.harmed=5> and <a href=\"javascript:window.harme
 A <style>body{display:none}</style> leader.
 ";
 
-/// No script of a stranger's has run, and the page is still a page.
+/// Checks that no injected script has run and that the page is still visible.
 #[track_caller]
-fn unharmed(page: &Page) {
-    assert_eq!(page.value("window.harmed ?? null", Value::Null), Value::Null, "a stranger's script has run");
+fn assert_no_script_ran(page: &Page) {
+    assert_eq!(page.value("window.harmed ?? null", Value::Null), Value::Null, "an injected script has run");
     page.see("[data-action=theme]");
 }
 
 #[test]
-fn scripts_in_the_words_of_a_lesson_are_words() {
+fn scripts_in_a_lessons_text_are_not_run() {
     visit("hostile-words", LAPTOP.still(), |page| {
         page.see(".hero");
         page.host_gives("/index.json", r#"{"units":[{"id":"locks","lessons":["raft-election","hostile"]}]}"#);
         page.host_gives("/hostile/lesson.json", LESSON);
-        page.host_gives("/hostile/en.md", WORDS);
+        page.host_gives("/hostile/en.md", TEXT);
         page.reload();
         page.see("[data-card=hostile]");
         page.read("[data-card=hostile]", "<img src=x onerror=window.harmed=1> title");
-        unharmed(page);
+        assert_no_script_ran(page);
         page.go("#/lesson/hostile");
         page.see("[data-step=elect]");
         page.read(".lesson", "<script>window.harmed=11</script>");
-        let made = "one('.lesson').querySelectorAll('script, img, iframe, details, style, svg[onload], #trap, [onclick]').length";
-        assert_eq!(page.value(made, Value::Null), 0, "raw HTML has become elements");
+        let count_injected = "one('.lesson').querySelectorAll('script, img, iframe, details, style, svg[onload], #trap, [onclick]').length";
+        assert_eq!(page.value(count_injected, Value::Null), 0, "raw HTML has become elements");
         page.forward();
-        unharmed(page);
+        assert_no_script_ran(page);
     });
 }
 
 #[test]
-fn a_malformed_lesson_says_so_and_the_rest_works_on() {
+fn a_malformed_lesson_shows_an_error_and_the_site_keeps_working() {
     let cases = [
         (
             "not JSON",
@@ -84,11 +84,11 @@ fn a_malformed_lesson_says_so_and_the_rest_works_on() {
     visit("hostile-lessons", LAPTOP.still(), |page| {
         page.see(".hero");
         page.host_gives("/broken/en.md", "# A lesson\n\nAbout.\n\n## elect\n### Electing\nWords.\n");
-        for (what, json, says) in cases {
+        for (what, json, message) in cases {
             page.host_gives("/broken/lesson.json", json);
             page.go("#/lesson/broken");
-            page.read("body", says.trim());
-            unharmed(page);
+            page.read("body", message.trim());
+            assert_no_script_ran(page);
             page.go("#/sandbox");
             page.see(".transport");
             page.forward();
@@ -103,13 +103,13 @@ fn a_malformed_lesson_says_so_and_the_rest_works_on() {
     });
 }
 
-/// Whatever gets an element into the page gets no script to run: the policy of the built page has the last word.
+/// Even if an attacker injects an element, the Content Security Policy blocks its scripts.
 #[test]
-fn the_policy_of_the_page_blocks_scripts_that_are_not_its_own() {
+fn the_content_security_policy_blocks_injected_scripts() {
     visit("policy", LAPTOP.still(), |page| {
         page.see("[data-action=theme]");
         page.expect_in_console("Content Security Policy");
-        // The picture that is none, so that its `onerror` would run.
+        // The image is invalid on purpose, to trigger its `onerror`.
         page.expect_in_console("ERR_INVALID_URL");
         let policy = page.value("one('meta[http-equiv=Content-Security-Policy]').content", Value::Null);
         let policy = policy.as_str().unwrap_or_default();
@@ -142,6 +142,6 @@ fn the_policy_of_the_page_blocks_scripts_that_are_not_its_own() {
             "base-uri https://example.com"
         ]);
         page.until("every attempt blocked", "arg.every(one => window.blocked.some(other => other.startsWith(one))) || (() => { throw JSON.stringify(window.blocked) })()", all);
-        unharmed(page);
+        assert_no_script_ran(page);
     });
 }

@@ -1,9 +1,9 @@
-//! The way of a learner without a mouse. Nothing is clicked here; where the focus is, is asked on the way.
+//! Using the site with a keyboard. The tests also check where the focus is along the way.
 
 use quorum_e2e::{LAPTOP, Page, visit};
 
 #[test]
-fn a_learner_does_it_all_by_keyboard() {
+fn a_learner_crashes_the_leader_forks_and_predicts_by_keyboard() {
     visit("learner-with-a-keyboard", LAPTOP, |page| {
         page.see(super::learner::LESSON);
         page.tab_to(super::learner::LESSON);
@@ -17,14 +17,14 @@ fn a_learner_does_it_all_by_keyboard() {
         page.press("Space");
         page.see("[data-goal=reached]");
         page.see(".app[data-playing=false]");
-        let Some(first) = page.leader() else { page.fail("a leader", "the goal is reached without") };
+        let Some(first) = page.leader() else { page.fail("a leader", "the goal was reached without one") };
         let crash = crash(page, &first.node);
 
         page.press("k");
         let second = page.leader_after(first.term);
         page.press("k");
         page.see(".app[data-playing=false]");
-        assert_ne!(second.node, first.node, "a server that is down leads");
+        assert_ne!(second.node, first.node, "the crashed server is still the leader");
         let end = page.clock().events;
 
         page.tab_to("[data-timeline]");
@@ -32,7 +32,7 @@ fn a_learner_does_it_all_by_keyboard() {
             step_back(page);
         }
         page.node_is(&first.node, "up");
-        assert_eq!(page.leader(), Some(first.clone()), "before its crash it led");
+        assert_eq!(page.leader(), Some(first.clone()), "it was the leader before it crashed");
         while page.reachable_message("Vote").is_none() {
             step_back(page);
         }
@@ -58,19 +58,19 @@ fn a_learner_does_it_all_by_keyboard() {
         page.press("Enter");
         page.see("[data-branch='0'][aria-pressed=true]");
         page.at_event(end);
-        assert_eq!(page.leader(), Some(second), "the first run is as it was left");
+        assert_eq!(page.leader(), Some(second), "the first run is unchanged");
         page.focus_on("[data-branch='0']");
         page.tab_to(&format!("[data-branch='{}']", fork.id));
         page.press("Enter");
         page.see(&format!("[data-branch='{}'][aria-pressed=true]", fork.id));
         page.node_is(&first.node, "up");
-        assert_eq!(page.leader(), Some(third), "the fork is as it was left");
+        assert_eq!(page.leader(), Some(third), "the fork is unchanged");
 
         predict(page);
     });
 }
 
-/// Walks among the nodes to one of them, crashes it from its card, and returns the number of that event.
+/// Moves the focus to a node, crashes it from its card, and returns the crash's event number.
 fn crash(page: &Page, node: &str) -> u64 {
     let at = format!("[data-node={node}]");
     page.tab_to("[data-node=n1]");
@@ -99,7 +99,7 @@ fn step_back(page: &Page) {
 }
 
 fn predict(page: &Page) {
-    // Past the end of the page the focus begins again at its top.
+    // At the end of the page, the focus wraps around to the top.
     page.tab_to(".foot [data-next]");
     page.press("Enter");
     page.see("[data-step=one-leader-a-term]");
@@ -133,13 +133,13 @@ fn predict(page: &Page) {
     page.see("[data-verdict=right]");
 }
 
-/// Goes to the answers and on to one of them.
+/// Tabs to the answers and selects one.
 pub fn choose(page: &Page, answer: &str) {
     page.tab_to("[data-answer] input");
     choose_here(page, answer);
 }
 
-/// Takes the answer that has the focus, and goes on until it is the right one.
+/// Selects the focused answer, then presses the down arrow until `answer` is selected.
 fn choose_here(page: &Page, answer: &str) {
     let wanted = format!("[data-answer={answer}] input:checked");
     page.press("Space");
@@ -149,19 +149,19 @@ fn choose_here(page: &Page, answer: &str) {
         }
         page.press("ArrowDown");
     }
-    page.fail(&wanted, "arrows do not reach it");
+    page.fail(&wanted, "the arrow keys don't reach it");
 }
 
-/// The whole lesson, without a mouse. After every press it is known where the focus is.
+/// Also checks where the focus is after each key press.
 #[test]
-fn the_whole_lesson_by_keyboard_alone() {
+fn the_whole_lesson_works_with_a_keyboard() {
     visit("whole-lesson-by-keyboard", LAPTOP.still(), |page| {
         const H1: &str = ".lesson h1";
         let press = |key: &str, then: &str| {
             page.press(key);
             page.focus_on(then);
         };
-        let onward = |step: &str| {
+        let next_step = |step: &str| {
             page.see(".lesson[data-done=true]");
             page.tab_to(".foot [data-next]");
             page.press("Enter");
@@ -178,12 +178,12 @@ fn the_whole_lesson_by_keyboard_alone() {
         page.see("[data-goal=reached]");
         page.focus_on(H1);
 
-        onward("one-leader-a-term");
+        next_step("one-leader-a-term");
         choose(page, "never");
-        // The answers are closed now: what was said of them has the focus.
+        // The answers are now disabled, so the focus moves to the form with the verdict.
         page.focus_on("form.question");
 
-        onward("crash-the-leader");
+        next_step("crash-the-leader");
         page.tab_to("[data-go]");
         press("Space", H1);
         page.node_is("n3", "down");
@@ -195,7 +195,7 @@ fn the_whole_lesson_by_keyboard_alone() {
             ("minority-returns", "stays"),
             ("cut-off-the-leader", "two-leaders"),
         ] {
-            onward(step);
+            next_step(step);
             choose(page, answer);
             page.focus_on(&format!("[data-answer={answer}] input"));
             page.tab_to("[data-go]");
@@ -209,7 +209,7 @@ fn the_whole_lesson_by_keyboard_alone() {
             page.focus_on(H1);
         }
 
-        onward("heal");
+        next_step("heal");
         page.tab_to("[data-hint]");
         press("Enter", "[data-hint]");
         page.see(".hint");
@@ -221,7 +221,7 @@ fn the_whole_lesson_by_keyboard_alone() {
         press("k", ".inspector");
         page.see(".lesson[data-done=true]");
 
-        onward("how-many-may-crash");
+        next_step("how-many-may-crash");
         choose(page, "one");
         page.focus_on("form.question");
         page.tab_to(".foot [data-next]");
@@ -232,9 +232,9 @@ fn the_whole_lesson_by_keyboard_alone() {
     });
 }
 
-/// What a card lists is done by the same letters while its thing has the focus, also without the card.
+/// A card's letter shortcuts also work without the card, while the node, message or link has the focus.
 #[test]
-fn letters_act_on_what_has_the_focus() {
+fn letter_shortcuts_act_on_the_focused_element() {
     visit("letters", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.tab_to("[data-node=n1]");
@@ -250,15 +250,15 @@ fn letters_act_on_what_has_the_focus() {
         page.just_did("fire n1 election");
         page.focus_on("[data-node=n1]");
 
-        let flies = |to: &str| format!("[data-message='n1>{to} RequestVote#1'][data-status=flying]");
-        page.tab_to(&flies("n2"));
+        let in_flight = |to: &str| format!("[data-message='n1>{to} RequestVote#1'][data-status=flying]");
+        page.tab_to(&in_flight("n2"));
         page.press("c");
         page.just_did("duplicate n1>n2 RequestVote#1");
         page.press("l");
         page.just_did("delay n1>n2 RequestVote#1 50000us");
         page.press("d");
         page.just_did("deliver n1>n2 RequestVote#1");
-        page.tab_to(&flies("n3"));
+        page.tab_to(&in_flight("n3"));
         page.press("x");
         page.just_did("drop n1>n3 RequestVote#1");
 
@@ -271,9 +271,9 @@ fn letters_act_on_what_has_the_focus() {
     });
 }
 
-/// The event list is one stop of Tab. Arrows go among its rows, Enter goes there in time or makes it happen now.
+/// The event list is one tab stop. Arrow keys move between rows. Enter goes to a past event or runs a pending one.
 #[test]
-fn the_event_list_is_walked_by_keys() {
+fn the_event_list_works_with_a_keyboard() {
     visit("event-list-keys", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.tab_to(".event.next");
@@ -297,9 +297,8 @@ fn the_event_list_is_walked_by_keys() {
     });
 }
 
-/// Shortcuts go on working wherever a click has left the focus, and keep silent while one types.
 #[test]
-fn shortcuts_survive_clicks_and_spare_fields() {
+fn shortcuts_work_after_clicks_but_not_in_text_fields() {
     visit("shortcuts", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.click("[data-action=forward]");
@@ -333,7 +332,7 @@ fn shortcuts_survive_clicks_and_spare_fields() {
     });
 }
 
-/// The list of shortcuts opens by key, holds the focus, and gives it back.
+/// The dialog opens with a key, takes the focus, and returns it.
 #[test]
 fn the_list_of_shortcuts_opens_and_closes() {
     visit("shortcuts-dialog", LAPTOP.still(), |page| {
@@ -343,7 +342,7 @@ fn the_list_of_shortcuts_opens_and_closes() {
         page.see("dialog[open]");
         page.read("dialog[open]", "Keyboard shortcuts");
         page.focus_on("dialog *");
-        // Past its one button the focus leaves the page, and keys do nothing behind the dialog.
+        // After the dialog's only button, the focus leaves the page. Keys have no effect behind the dialog.
         page.press("Tab");
         page.press("Space");
         page.press("ArrowRight");

@@ -5,7 +5,7 @@ use std::fs;
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
 
-use crate::class::{as_stranger, empty_folder, quorum};
+use crate::class::{empty_folder, open_as_new_visitor, quorum};
 
 const SOLUTION: &str = include_str!("../../../lessons/lab-lock/solution.js");
 const STORED: &str = "quorum.code.lab-lock.lock";
@@ -13,10 +13,10 @@ const STORED: &str = "quorum.code.lab-lock.lock";
 fn open_lab(page: &Page) {
     page.go("#/lesson/lab-lock");
     page.show("Code");
-    shows(page, "TODO");
+    wait_for_code(page, "TODO");
 }
 
-fn shows(page: &Page, code: &str) {
+fn wait_for_code(page: &Page, code: &str) {
     page.until(code, "one('.workshop .editor')?.shadowRoot.textContent.includes(arg)", code);
 }
 
@@ -67,7 +67,7 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
         page.reload();
         page.read(".workshop h2", "All 10 tests passed");
         choose(page, "reset-code");
-        shows(page, "TODO");
+        wait_for_code(page, "TODO");
         page.click("[data-action=run-tests]");
         page.see("[data-status=failed] .why");
         page.click("[data-action=hand-in]");
@@ -78,7 +78,7 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
         let ada = page.downloaded(&hand_ins.join("lab-lock-Ada.json"));
         fs::write(hand_ins.join("bob.json"), ada.replace("this.disk", "this.memory")).expect("written");
 
-        as_stranger(page, "#/grade");
+        open_as_new_visitor(page, "#/grade");
         page.drop_paths(&[&hand_ins]);
         page.see("[data-file='lab-lock-Ada.json'] .solved");
         page.see("[data-file='bob.json'] .not-solved");
@@ -112,7 +112,7 @@ fn the_page_and_the_command_line_find_the_same_run() {
 }
 
 #[test]
-fn bad_code_gets_a_message_and_the_page_goes_on() {
+fn bad_code_shows_an_error_and_the_page_keeps_working() {
     visit("lab-bad-code", LAPTOP.still(), |page| {
         open_lab(page);
         for (statement, message) in [
@@ -139,22 +139,22 @@ fn bad_code_gets_a_message_and_the_page_goes_on() {
 }
 
 #[test]
-fn the_editor_completes_the_api_and_keeps_the_pages_keys_out() {
+fn the_editor_autocompletes_the_api_and_ignores_page_shortcuts() {
     visit("lab-editor", LAPTOP.still(), |page| {
         open_lab(page);
         write(page, "// Mine\n");
         page.type_in("m; this.setT");
-        shows(page, "Calls timer(name) once");
+        wait_for_code(page, "Calls timer(name) once");
         page.see_no(".middle .actions, [data-playing=true]");
         page.press("Enter");
-        shows(page, "this.setTimer(name, ms)");
+        wait_for_code(page, "this.setTimer(name, ms)");
         choose(page, "show-solution");
-        shows(page, "queue[0] holds the lock");
+        wait_for_code(page, "queue[0] holds the lock");
         page.click("[data-action=run-tests]");
         page.read(".workshop h2", "All 10 tests passed");
         page.see("[data-goal=open]");
         page.click("[data-action=own-code]");
-        shows(page, "this.setTimer(name, ms)");
+        wait_for_code(page, "this.setTimer(name, ms)");
     });
 }
 
@@ -173,14 +173,14 @@ fn shared_code_is_shown_before_it_runs_and_does_not_replace_your_own() {
         assert_eq!(page.value("workers.length", Value::Null), 0, "nothing runs yet");
         page.click("[data-action=run-code]");
         page.show("Code");
-        shows(page, "// From Ada");
+        wait_for_code(page, "// From Ada");
         page.click("[data-action=own-code]");
-        shows(page, "// My own");
+        wait_for_code(page, "// My own");
     });
 }
 
 #[test]
-fn other_lessons_load_nothing_of_the_workshop() {
+fn other_lessons_do_not_load_the_workshop() {
     visit("lab-weight", LAPTOP.still(), |page| {
         page.go("#/lesson/what-can-go-wrong");
         page.see("[data-node=n1]");
@@ -200,7 +200,7 @@ fn a_change_from_another_tab_is_shown_but_not_stored_again() {
             dispatchEvent(new StorageEvent('storage', { key: arg }));
         })()";
         page.value(other_tab, STORED);
-        shows(page, "// From another tab");
+        wait_for_code(page, "// From another tab");
         assert_eq!(page.value("window.hasStored ?? false", Value::Null), false);
     });
 }

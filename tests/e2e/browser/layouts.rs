@@ -10,7 +10,7 @@ fn a_link_opens_any_step() {
         page.see("[data-step=crash-the-leader]");
         page.click("[data-action=share]");
         page.until("the same link", "one('[name=step-link]').value === location.href", Value::Null);
-        // This quiz is about the run of the step before it.
+        // This quiz is about the previous step's run.
         page.go("#/lesson/raft-election?step=one-leader-a-term");
         page.see("[data-node=n3][data-role=leader]");
         page.see("[data-step=one-leader-a-term]");
@@ -21,7 +21,7 @@ fn a_link_opens_any_step() {
 }
 
 #[test]
-fn a_lecture_goes_on_one_caption_at_a_time_and_saves_nothing() {
+fn a_lecture_advances_one_caption_at_a_time_and_saves_nothing() {
     visit("lecture", LAPTOP.still(), |page| {
         page.go("lessons/raft-election/");
         page.click("[data-action=teach]");
@@ -94,7 +94,7 @@ fn only_the_answer_key_has_answers() {
 }
 
 #[test]
-fn the_guide_is_a_page_whose_links_work() {
+fn the_guides_links_work() {
     const BROKEN: &str = "Promise.all(all('main a').map(async link =>
         (link.hash ? one(link.hash) : (await fetch(link.href)).ok) ? '' : link.href)).then(links => links.join(''))";
     visit("guide", LAPTOP.still(), |page| {

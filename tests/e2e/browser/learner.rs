@@ -1,4 +1,4 @@
-//! The way of a learner with a mouse: a leader, a crash, a fork, a prediction.
+//! Using the site with a mouse: electing a leader, crashing it, forking the run, and making a prediction.
 
 use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::Value;
@@ -19,7 +19,7 @@ fn a_learner_crashes_the_leader_forks_the_past_and_predicts() {
         page.hurry();
         page.play();
         page.see("[data-goal=reached]");
-        let Some(first) = page.leader() else { page.fail("a leader", "the goal is reached without") };
+        let Some(first) = page.leader() else { page.fail("a leader", "the goal was reached without one") };
 
         page.open_card(&format!("[data-node={}]", first.node));
         page.press_action('x');
@@ -30,10 +30,10 @@ fn a_learner_crashes_the_leader_forks_the_past_and_predicts() {
         page.play();
         let second = page.leader_after(first.term);
         page.pause();
-        assert_ne!(second.node, first.node, "a server that is down leads");
+        assert_ne!(second.node, first.node, "the crashed server is still the leader");
         let (trunk, end) = (page.branches()[0].id, page.clock().events);
 
-        // The list shows the latest events only, and by now there may be many.
+        // The list only shows the latest events, so filter it to find the crash.
         page.click("[data-filter]");
         page.type_in("crash");
         page.click(&format!("[data-event='{crash}']"));
@@ -42,7 +42,7 @@ fn a_learner_crashes_the_leader_forks_the_past_and_predicts() {
         (0.."crash".len()).for_each(|_| page.press("Backspace"));
         page.back();
         page.node_is(&first.node, "up");
-        assert_eq!(page.leader(), Some(first.clone()), "before its crash it led");
+        assert_eq!(page.leader(), Some(first.clone()), "it was the leader before it crashed");
         while page.reachable_message("Vote").is_none() {
             page.back();
         }
@@ -53,7 +53,7 @@ fn a_learner_crashes_the_leader_forks_the_past_and_predicts() {
         page.press_action('x');
         page.just_did(&format!("drop {vote}"));
         let fork = page.new_branch(branches + 1);
-        assert!(fork.words.contains(&format!("drop {vote}")), "a branch says what made it: {}", fork.words);
+        assert!(fork.tooltip.contains(&format!("drop {vote}")), "the tooltip names the action: {}", fork.tooltip);
         page.see(&format!("[data-message='{vote}'][data-status=lost]"));
         page.play();
         let third = page.leader_after(0);
@@ -62,17 +62,17 @@ fn a_learner_crashes_the_leader_forks_the_past_and_predicts() {
         page.go_to_branch(trunk);
         page.at_event(end);
         page.node_is(&first.node, "down");
-        assert_eq!(page.leader(), Some(second), "the first run is as it was left");
+        assert_eq!(page.leader(), Some(second), "the first run is unchanged");
         page.go_to_branch(fork.id);
         page.node_is(&first.node, "up");
-        assert_eq!(page.leader(), Some(third), "the fork is as it was left");
+        assert_eq!(page.leader(), Some(third), "the fork is unchanged");
         assert!(!page.events().iter().any(|label| label.starts_with("crash")), "the crash is in the other branch");
 
         predict(page);
     });
 }
 
-/// Goes on with the lesson up to its first prediction, which goes wrong before it goes right.
+/// Continues to the lesson's first prediction, and answers it incorrectly, then correctly.
 fn predict(page: &Page) {
     page.click(".foot [data-next]");
     page.see("[data-step=one-leader-a-term]");
@@ -96,7 +96,7 @@ fn predict(page: &Page) {
     page.see("[data-verdict=wrong]");
     page.see("[data-answer=n2].wrong");
     page.see("[data-answer=nobody].truth");
-    // The run has shown the truth, and there is nothing left to predict; but it is not forgotten.
+    // The run has revealed the answer, so the step is done. The wrong prediction is still recorded.
     page.see("[data-step=split-vote][data-done=true]");
     page.see(".foot [data-next]");
     page.see("[data-go-step=split-vote][aria-label*='your first answer was wrong']");
@@ -110,9 +110,9 @@ fn predict(page: &Page) {
     page.see(".foot [data-next]");
 }
 
-/// Every step of the lesson, each done as its words ask, up to its last page.
+/// Follows the instructions in every step, up to the last page.
 #[test]
-fn the_whole_lesson_can_be_walked() {
+fn the_whole_lesson_works_with_a_mouse() {
     visit("whole-lesson", LAPTOP, |page| {
         page.click(LESSON);
         page.see("[data-step=first-leader]");
@@ -155,7 +155,7 @@ fn the_whole_lesson_can_be_walked() {
     });
 }
 
-/// Waits until the open step is done, and goes on to the next.
+/// Waits until the current step is done, and moves to the next one.
 fn next(page: &Page, step: &str) {
     page.see(".lesson[data-done=true]");
     page.click(".foot [data-next]");
@@ -164,7 +164,7 @@ fn next(page: &Page, step: &str) {
 
 /// If the learner has already done what the step's button does, the page says how to restart the step.
 #[test]
-fn a_step_that_cannot_go_on_begins_again() {
+fn a_stuck_step_can_be_restarted() {
     visit("step-again", LAPTOP.still(), |page| {
         page.click(LESSON);
         page.see("[data-step=first-leader]");
@@ -191,9 +191,8 @@ fn a_step_that_cannot_go_on_begins_again() {
     });
 }
 
-/// A lesson that was left goes on where it was.
 #[test]
-fn a_lesson_goes_on_where_it_was_left() {
+fn a_lesson_resumes_where_the_learner_left_off() {
     visit("lesson-resumed", LAPTOP.still(), |page| {
         page.click(LESSON);
         page.see("[data-step=first-leader]");
@@ -209,7 +208,7 @@ fn a_lesson_goes_on_where_it_was_left() {
     });
 }
 
-/// The start page runs a cluster of its own, which can be broken at once.
+/// The start page runs its own cluster, which a visitor can break right away.
 #[test]
 fn a_visitor_crashes_the_leader_on_the_start_page() {
     visit("start-page", LAPTOP, |page| {
@@ -219,15 +218,14 @@ fn a_visitor_crashes_the_leader_on_the_start_page() {
         page.click("[data-action=demo-crash]");
         page.node_is(&first.node, "down");
         let second = page.leader_after(first.term);
-        assert_ne!(second.node, first.node, "a server that is down leads");
+        assert_ne!(second.node, first.node, "the crashed server is still the leader");
         page.click("[data-action=demo-play]");
         page.read("[data-action=demo-play]", "Play");
     });
 }
 
-/// Whoever asked for no motion starts the cluster of the start page by hand.
 #[test]
-fn the_start_page_stands_still_for_those_who_asked() {
+fn the_demo_does_not_autoplay_with_reduced_motion() {
     visit("start-page-still", LAPTOP.still(), |page| {
         page.hurry();
         page.see(".live [data-node=n1]");
@@ -238,9 +236,9 @@ fn the_start_page_stands_still_for_those_who_asked() {
     });
 }
 
-/// A run that plays ends with its page: the browser's own way back and forth leaves nothing behind.
+/// Leaving the page ends the run. The browser's Back and Forward buttons leave no state behind.
 #[test]
-fn the_way_back_leaves_a_running_lesson() {
+fn the_back_button_stops_a_running_lesson() {
     visit("way-back", LAPTOP, |page| {
         page.click(LESSON);
         page.see("[data-step=first-leader]");

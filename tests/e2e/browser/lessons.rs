@@ -1,11 +1,11 @@
-//! Each lesson, from its first step to finished, at both widths.
+//! Completes each lesson on a laptop and on a phone.
 
 use crate::walk::{
-    Doing::{self, *},
+    LearnerAction::{self, *},
     walk,
 };
 
-pub const FIRST_LESSON: &[(&str, &[Doing])] = &[
+pub const FIRST_LESSON: &[(&str, &[LearnerAction])] = &[
     ("a-call", &[Go]),
     ("lost-call", &[Go]),
     ("lost-reply", &[Answer("two"), Go]),
@@ -84,12 +84,12 @@ fn raft_figure_8() {
 }
 
 #[test]
-fn bugs_are_hunted_from_the_first_to_the_one_that_is_not_there() {
+fn raft_bug_hunt() {
     walk(
         "raft-bug-hunt",
         &[
-            ("two-are-enough", &[Hunt("found")]),
-            ("seven-actions", &[Hunt("found")]),
+            ("two-are-enough", &[Search("found")]),
+            ("seven-actions", &[Search("found")]),
             (
                 "by-hand",
                 &[
@@ -103,10 +103,10 @@ fn bugs_are_hunted_from_the_first_to_the_one_that_is_not_there() {
                     Choose("deliver n3>n2 Vote#1"),
                 ],
             ),
-            ("which-rule", &[Hunt("found")]),
+            ("which-rule", &[Search("found")]),
             ("name-the-rule", &[Answer("log")]),
-            ("correct-raft", &[Hunt("complete")]),
-            ("one-more-variant", &[Hunt("complete")]),
+            ("correct-raft", &[Search("complete")]),
+            ("one-more-variant", &[Search("complete")]),
             ("what-it-proves", &[Answer("within")]),
         ],
     );
@@ -157,7 +157,7 @@ fn bank_transfer() {
             ("asked-twice", &[Answer("once"), Go]),
             ("forgotten-yes", &[Play, StopAt("votes"), Crash("n3"), Play]),
             ("what-it-leaves-open", &[Answer("isolation")]),
-            ("the-auditor", &[RequestOf("c2", 2), Play]),
+            ("the-auditor", &[NthRequest("c2", 2), Play]),
         ],
     );
 }
@@ -200,7 +200,7 @@ fn paxos_why_adopt() {
         &[
             (
                 "without-the-rule",
-                &[Request("c1"), PlayUntil("[data-node=n1][data-role=settled]"), RequestOf("c2", 2), Play],
+                &[Request("c1"), PlayUntil("[data-node=n1][data-role=settled]"), NthRequest("c2", 2), Play],
             ),
             ("only-one-has-it", &[Answer("adopted"), Go]),
             ("not-asked", &[Answer("own"), Go]),
@@ -322,7 +322,7 @@ fn ring_membership() {
             ("one-more", &[Go]),
             ("old-view", &[Answer("at-n6"), Go]),
             ("in-the-middle", &[Answer("both"), Go]),
-            ("too-soon", &[RequestOf("c2", 3), Play, StopAt("gone"), RequestOf("c1", 2), Play]),
+            ("too-soon", &[NthRequest("c2", 3), Play, StopAt("gone"), NthRequest("c1", 2), Play]),
             ("one-is-down", &[Answer("with-q"), Go]),
             ("which-and-how", &[Answer("which")]),
         ],
@@ -339,7 +339,7 @@ fn modulo_vs_ring() {
             ("monotone", &[Answer("double")]),
             ("the-circle", &[Go]),
             ("one-more-again", &[Answer("few"), Go]),
-            ("swap", &[RequestOf("c2", JOIN_N6), RequestOf("c2", LEAVE_N2), Play]),
+            ("swap", &[NthRequest("c2", JOIN_N6), NthRequest("c2", LEAVE_N2), Play]),
             ("when-it-is-fine", &[Answer("parts")]),
         ],
     );
@@ -377,7 +377,7 @@ fn hashing_compared() {
     );
 }
 
-// Places among the requests that a client's card offers on the ring.
+// Positions of sample requests on a hash ring client's card.
 const JOIN_N6: u8 = 3;
 const LEAVE_N2: u8 = 4;
 
@@ -387,7 +387,7 @@ fn happened_before() {
         "happened-before",
         &[
             ("a-chat", &[Go]),
-            ("answer-first", &[DropMessage("c1>c3 Post#1"), RequestOf("c2", 2), Play]),
+            ("answer-first", &[DropMessage("c1>c3 Post#1"), NthRequest("c2", 2), Play]),
             ("concurrent", &[Answer("concurrent"), Go]),
             ("lamport-clocks", &[Go]),
             ("late-post", &[Answer("one"), Go]),
@@ -405,8 +405,8 @@ fn vector_clocks() {
             ("compare", &[Answer("concurrent"), Go]),
             ("answer-arrives", &[Answer("waits"), Go]),
             ("question-arrives", &[Play]),
-            ("sums", &[RequestOf("c3", 3)]),
-            ("different-orders", &[Request("c1"), RequestOf("c2", 3), Play]),
+            ("sums", &[NthRequest("c3", 3)]),
+            ("different-orders", &[Request("c1"), NthRequest("c2", 3), Play]),
         ],
     );
 }
@@ -448,10 +448,10 @@ fn split_brain() {
         &[
             ("takes-over", &[Go]),
             ("cut-link", &[Answer("both"), Go]),
-            ("two-answers", &[RequestOf("c1", 2), PlayUntilHint("now-read"), RequestOf("c2", 4), Play]),
+            ("two-answers", &[NthRequest("c1", 2), PlayUntilHint("now-read"), NthRequest("c2", 4), Play]),
             ("heal", &[Go]),
             ("view-service", &[Answer("new"), Go]),
-            ("old-primary", &[RequestOf("c2", 2), PlayUntilHint("now-ask-n1"), RequestOf("c1", 4), Play]),
+            ("old-primary", &[NthRequest("c2", 2), PlayUntilHint("now-ask-n1"), NthRequest("c1", 4), Play]),
         ],
     );
 }
@@ -467,10 +467,10 @@ fn quorums() {
                 "stale-read",
                 &[
                     Crash("n3"),
-                    RequestOf("c1", 2),
+                    NthRequest("c1", 2),
                     PlayUntilHint("n3-is-behind"),
                     Restart("n3"),
-                    RequestOf("c2", 4),
+                    NthRequest("c2", 4),
                     Play,
                 ],
             ),
@@ -493,9 +493,9 @@ fn cap_in_a_partition() {
                 &[
                     Cut("n1|n2"),
                     Cut("n2|n3"),
-                    RequestOf("c1", 2),
+                    NthRequest("c1", 2),
                     PlayUntilHint("n2-is-behind"),
-                    RequestOf("c2", 3),
+                    NthRequest("c2", 3),
                     Play,
                 ],
             ),
@@ -515,7 +515,7 @@ fn consistency_compared() {
             ("one-order", &[Go]),
             ("second-key", &[Answer("no")]),
             ("two-orders", &[Go]),
-            ("own-write", &[RequestOf("c1", 4), Play]),
+            ("own-write", &[NthRequest("c1", 4), Play]),
             ("going-backward", &[Go]),
         ],
     );
@@ -533,10 +533,10 @@ fn stale_reads() {
                     Cut("n1|n2"),
                     Cut("n1|n3"),
                     PlayUntilHint("two-leaders"),
-                    RequestOf("c1", 2),
+                    NthRequest("c1", 2),
                     Play,
                     StopAt("written"),
-                    RequestOf("c2", 4),
+                    NthRequest("c2", 4),
                     Play,
                 ],
             ),

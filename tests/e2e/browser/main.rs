@@ -1,4 +1,4 @@
-//! The lab in a real browser: the way of a learner, then the controls one by one.
+//! End-to-end tests that run the built site in a real browser.
 
 mod access;
 mod broken;

@@ -1,10 +1,10 @@
-//! Manual mode: everything that can happen, to be chosen from by mouse, by keyboard, by thumb.
+//! Manual mode: choosing the next action with a mouse, with a keyboard, and on a phone.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
-/// Some events into an election, with messages on their way.
-fn under_way(page: &Page) {
+/// Steps a few events into an election, so that messages are in flight.
+fn start_election(page: &Page) {
     page.open_sandbox();
     for _ in 0..4 {
         page.forward();
@@ -16,9 +16,9 @@ fn rows(page: &Page, css: &str) -> u64 {
 }
 
 #[test]
-fn what_happens_is_chosen_by_mouse() {
+fn actions_can_be_chosen_with_a_mouse() {
     visit("manual", LAPTOP.still(), |page| {
-        under_way(page);
+        start_election(page);
         let before = page.digest();
         page.click("[data-action=manual]");
         page.see(".actions");
@@ -30,7 +30,7 @@ fn what_happens_is_chosen_by_mouse() {
         page.must_fit("manual mode");
         page.must_be_accessible("manual mode");
 
-        // What is due next takes time to it; anything else happens here and now, and is somebody's doing.
+        // Choosing the next scheduled event advances the clock. Anything else happens immediately, as a manual action.
         let clock = page.clock();
         let soonest = "all('.action time').sort((a, b) => parseFloat(a.textContent) - parseFloat(b.textContent))[0]
             .closest('[data-choice]').dataset.choice";
@@ -43,14 +43,14 @@ fn what_happens_is_chosen_by_mouse() {
         page.just_did("crash n5");
         page.node_is("n5", "down");
 
-        // Rare actions are folded away.
+        // Rare actions are collapsed.
         page.see_no("[data-choice='wipe n1']");
-        let likely = rows(page, ".action");
+        let common = rows(page, ".action");
         page.click("[data-action=rare]");
         page.see("[data-choice='wipe n1']");
-        assert!(rows(page, ".action") > 2 * likely);
+        assert!(rows(page, ".action") > 2 * common);
 
-        // What a clock forbids is possible, and counted.
+        // You can fire a timer too early, and it counts as a clock fault.
         page.read(".action.early", "earlier than any correct clock allows");
         page.click(".action.early[data-choice^=fire]");
         page.see("[data-clock-faults='1']");
@@ -65,16 +65,16 @@ fn what_happens_is_chosen_by_mouse() {
     });
 }
 
-/// What is forbidden stands in the list with the reason, can be reached, and does nothing.
+/// A disabled action is listed with a reason. It can be focused, but does nothing.
 #[test]
-fn what_cannot_be_done_says_why() {
+fn a_disabled_action_says_why() {
     visit("manual-no", LAPTOP.still(), |page| {
-        under_way(page);
+        start_election(page);
         page.press("m");
         page.click(".actions [data-choice^=pause]");
         page.see(".action.no");
         let row = ".action.no";
-        assert!(page.text(&format!("{row} small")).len() > 8, "a reason in words");
+        assert!(page.text(&format!("{row} small")).len() > 8, "the row gives a reason");
         let before = page.clock();
         page.click(row);
         page.focus_on(row);
@@ -83,30 +83,26 @@ fn what_cannot_be_done_says_why() {
 }
 
 #[test]
-fn what_happens_is_chosen_by_keyboard() {
+fn actions_can_be_chosen_with_a_keyboard() {
     visit("manual-keys", LAPTOP.still(), |page| {
-        under_way(page);
+        start_election(page);
         page.press("m");
         page.tab_to(".action");
-        page.until(
-            "what is pointed at to be shown on the stage",
-            "one('.flight.selected, .node.selected')",
-            Value::Null,
-        );
+        page.until("the stage to highlight the focused action", "one('.flight.selected, .node.selected')", Value::Null);
         page.press("ArrowDown");
         page.focus_on(".action:nth-of-type(2)");
         page.press("ArrowUp");
         page.focus_on(".action:nth-of-type(1)");
         let before = page.clock();
         page.press("Enter");
-        page.until("an event more", "Number(one('.clock').dataset.event) > arg", before.event);
+        page.until("one more event", "Number(one('.clock').dataset.event) > arg", before.event);
         page.focus_on(".actions .action[tabindex='0']");
-        // The filter is a slash away, and Escape leaves the list as it is.
+        // The slash key focuses the filter.
         page.press("/");
         page.focus_on(".actions [data-filter]");
         page.type_in("crash n2");
         page.until(
-            "two rows or one",
+            "only matching rows",
             "all('.action').length > 0 && all('.action .label').every(l => l.textContent.includes('crash n2'))",
             Value::Null,
         );
@@ -119,7 +115,7 @@ fn what_happens_is_chosen_by_keyboard() {
 }
 
 #[test]
-fn on_a_phone_the_list_lies_under_the_thumb() {
+fn the_stage_and_the_action_list_both_fit_on_a_phone() {
     visit("manual-phone", PHONE.still(), |page| {
         page.open_sandbox();
         page.show("Stage");
@@ -132,7 +128,7 @@ fn on_a_phone_the_list_lies_under_the_thumb() {
         page.must_be_accessible("manual mode on a phone");
         let heights = page.value("[one('.canvas').clientHeight, one('.actions').clientHeight]", Value::Null);
         let height = |at: usize| heights[at].as_f64().unwrap_or_default();
-        assert!(height(0) > 200.0 && height(1) > 160.0, "stage and list have {heights}");
+        assert!(height(0) > 200.0 && height(1) > 160.0, "the heights of the stage and the list are {heights}");
         assert!(rows(page, "button") > 10);
         page.click(".action:not(.no)");
         page.at_event(5);

@@ -1,5 +1,5 @@
-//! The map of the lessons on the start page: what is next, how far each has come, lines that cross no card; by keyboard, and
-//! on a phone.
+//! The lesson map on the start page: the next lesson, progress, the lines between cards, keyboard use, and the phone
+//! layout.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::{Value, json};
@@ -7,17 +7,17 @@ use serde_json::{Value, json};
 const FIRST: &str = "[data-card=what-can-go-wrong]";
 const ELECTION: &str = "[data-card=raft-election]";
 
-/// Stores that so many steps of a lesson are done; all of them with `None`.
-fn done(page: &Page, lesson: &str, steps: Option<usize>) {
+/// Marks a lesson's first `steps` steps as done, or all of them if `steps` is `None`.
+fn mark_done(page: &Page, lesson: &str, steps: Option<usize>) {
     let json: Value = serde_json::from_str(&page.site_file(&format!("lessons/{lesson}/lesson.json"))).expect("JSON");
     let all = json["steps"].as_array().expect("a lesson has steps").iter();
     let ids: Vec<&Value> =
         all.flat_map(|step| step.as_object().expect("a step").values()).map(|step| &step["id"]).collect();
-    let kept = json!({ "format": 2, "done": ids[..steps.unwrap_or(ids.len())] });
-    page.value("localStorage.setItem(`quorum.progress.${arg[0]}`, arg[1])", json!([lesson, kept.to_string()]));
+    let progress = json!({ "format": 2, "done": ids[..steps.unwrap_or(ids.len())] });
+    page.value("localStorage.setItem(`quorum.progress.${arg[0]}`, arg[1])", json!([lesson, progress.to_string()]));
 }
 
-/// The ids of the lessons, in the order of the curriculum.
+/// The lesson IDs, in curriculum order.
 fn curriculum(page: &Page) -> Value {
     let index: Value = serde_json::from_str(&page.site_file("lessons/index.json")).expect("JSON");
     let units = index["units"].as_array().expect("units").iter();
@@ -25,15 +25,15 @@ fn curriculum(page: &Page) -> Value {
 }
 
 #[test]
-fn the_map_says_what_is_next_and_how_far_one_has_come() {
+fn the_map_shows_progress_and_the_next_lesson() {
     visit("map-progress", LAPTOP.still(), |page| {
         page.read(&format!("{FIRST}.next .tag"), "Start here");
         page.read(".hero .btn.primary", "Start “What can go wrong?”");
         page.read("[data-unit=replicated-log] .sum", "0 of ");
         assert_eq!(page.count(".track.next"), 1);
 
-        done(page, "what-can-go-wrong", None);
-        done(page, "raft-election", None);
+        mark_done(page, "what-can-go-wrong", None);
+        mark_done(page, "raft-election", None);
         page.reload();
         page.read(ELECTION, "finished");
         page.read("[data-unit=replicated-log] .sum", "1 of ");
@@ -41,14 +41,14 @@ fn the_map_says_what_is_next_and_how_far_one_has_come() {
         page.see(".ways .laid[data-way='raft-election raft-replication']");
         page.see(".ways path:not(.laid)[data-way='paxos-one-value paxos-why-adopt']");
 
-        // What was begun comes before what could be begun.
-        done(page, "redis-lock", Some(2));
+        // A lesson in progress takes priority over one that isn't started.
+        mark_done(page, "redis-lock", Some(2));
         page.reload();
         page.read("[data-card=redis-lock].next .tag", "Continue");
         page.read("[data-card=redis-lock]", "continue at step 3 of");
         page.read(".hero .btn.primary", "Continue “Redis lock: SET NX with an expiry”");
 
-        // Forgotten on its card, it counts no more, and another one is next.
+        // After a reset on its card, a different lesson is next.
         page.tab_to("[data-card=redis-lock] [data-action=forget]");
         page.press("Enter");
         page.read("[data-card=raft-replication].next .tag", "Next");
@@ -58,10 +58,10 @@ fn the_map_says_what_is_next_and_how_far_one_has_come() {
     });
 }
 
-/// Lines begin and end at cards, on the sides where they should, and cross none.
+/// Each line runs from one card's right edge to another's left edge.
 #[test]
-fn lines_lead_from_card_to_card_and_cross_none() {
-    const WRONG: &str = "(() => {
+fn lines_connect_cards_without_crossing_any() {
+    const PROBLEMS: &str = "(() => {
         const origin = one('.tracks').getBoundingClientRect();
         const card = id => one(`[data-card='${id}']`).getBoundingClientRect();
         const boxes = all('[data-card]').map(card => [card.dataset.card, card.getBoundingClientRect()]);
@@ -86,19 +86,19 @@ fn lines_lead_from_card_to_card_and_cross_none() {
     visit("map-lines", LAPTOP.still(), |page| {
         for (width, height) in [(1440, 900), (1024, 768), (1920, 1080)] {
             page.look_on(Screen { width, height, ..LAPTOP.still() });
-            page.until("a line for all that is required", "all('.ways path').length >= 9", Value::Null);
+            page.until("a line for each prerequisite", "all('.ways path').length >= 9", Value::Null);
             page.until(
-                &format!("sound lines at {width}"),
-                &format!("{WRONG}.length === 0 || (() => {{ throw {WRONG} }})()"),
+                &format!("correct lines at {width}"),
+                &format!("{PROBLEMS}.length === 0 || (() => {{ throw {PROBLEMS} }})()"),
                 "",
             );
         }
     });
 }
 
-/// It is a list of links in the order of the curriculum; each says what it is about and what it builds on.
+/// The map is a list of links in curriculum order. Each one describes its lesson and the prerequisites.
 #[test]
-fn the_map_is_walked_by_keyboard() {
+fn the_map_works_with_a_keyboard() {
     visit("map-keys", LAPTOP.still(), |page| {
         page.see(&format!("{FIRST}.next"));
         let ids = curriculum(page);
@@ -110,16 +110,16 @@ fn the_map_is_walked_by_keyboard() {
             page.press("Tab");
             page.focus_on(&format!("[data-card={}] a", id.as_str().expect("an id")));
         }
-        const HEARD: &str = "one(arg).getAttribute('aria-describedby').split(' ').map(id => document.getElementById(id).textContent).join(' ')";
-        let heard = page.value(HEARD, "[data-card=fencing-tokens] a");
-        let heard = heard.as_str().expect("a description");
+        const DESCRIPTION: &str = "one(arg).getAttribute('aria-describedby').split(' ').map(id => document.getElementById(id).textContent).join(' ')";
+        let description = page.value(DESCRIPTION, "[data-card=fencing-tokens] a");
+        let description = description.as_str().expect("a description");
         for words in [
             "How can you stop a client that doesn’t know that its lock has expired?",
             "Builds on “Redis lock: SET NX with an expiry” and “Redlock: what a pause can break”.",
             "about 12 min",
             "not started",
         ] {
-            assert!(heard.contains(words), "{words}: {heard}");
+            assert!(description.contains(words), "{words}: {description}");
         }
         page.press("Enter");
         page.see(".lesson");
@@ -127,7 +127,7 @@ fn the_map_is_walked_by_keyboard() {
 }
 
 #[test]
-fn on_a_phone_the_map_is_one_column_and_says_what_builds_on_what() {
+fn on_a_phone_the_map_is_one_column_and_lists_prerequisites() {
     for screen in [PHONE, PHONE.dark()] {
         visit("map-phone", screen.still(), |page| {
             page.see(&format!("{FIRST}.next"));
@@ -138,7 +138,7 @@ fn on_a_phone_the_map_is_one_column_and_says_what_builds_on_what() {
             page.read("[data-card=majorities] .after", "Builds on “Raft: electing a leader”.");
             page.see("[data-card=majorities] .after");
             page.see("[data-card=majorities] .q");
-            done(page, "raft-election", Some(3));
+            mark_done(page, "raft-election", Some(3));
             page.reload();
             page.see(&format!("{ELECTION} [data-action=forget]"));
             page.must_fit("the map on a phone");
@@ -147,9 +147,9 @@ fn on_a_phone_the_map_is_one_column_and_says_what_builds_on_what() {
     }
 }
 
-/// A lesson more is a line in `index.json` and its folder.
+/// Adding a lesson only takes a folder and an entry in `index.json`.
 #[test]
-fn a_lesson_more_is_a_line_more() {
+fn a_new_lesson_appears_on_the_map() {
     visit("map-grows", LAPTOP.still(), |page| {
         page.see(ELECTION);
         let index =
@@ -162,7 +162,7 @@ fn a_lesson_more_is_a_line_more() {
         page.see("[data-card=one-more]");
         page.see(".ways [data-way='raft-figure-8 one-more']");
         let right = "one('[data-card=one-more]').getBoundingClientRect().left > one('[data-card=raft-figure-8]').getBoundingClientRect().right";
-        assert_eq!(page.value(right, Value::Null), true, "it stands to the right of what it builds on");
+        assert_eq!(page.value(right, Value::Null), true, "the card is to the right of its prerequisite");
     });
 }
 
@@ -171,11 +171,11 @@ fn a_double_click_on_a_card_selects_nothing_in_the_lesson() {
     visit("map-double-click", LAPTOP.still(), |page| {
         page.click(&format!("{FIRST} a"));
         page.see(".lesson");
-        let second_half =
+        let second_click =
             "one('.lesson').dispatchEvent(new MouseEvent('mousedown', { detail: 2, bubbles: true, cancelable: true }))";
-        assert_eq!(page.value(second_half, Value::Null), json!(false));
+        assert_eq!(page.value(second_click, Value::Null), json!(false));
         // A double click within the lesson still selects a word.
         page.click(".lesson h1");
-        assert_eq!(page.value(second_half, Value::Null), json!(true));
+        assert_eq!(page.value(second_click, Value::Null), json!(true));
     });
 }

@@ -1,4 +1,4 @@
-// Goes through the run of the open lesson step, event by event, and lists the texts on the stage that can't be read.
+// Steps through the current lesson step's run, and lists the labels on the stage that can't be read.
 const EVENTS_MAX = 60;
 const [done] = arguments;
 const one = css => document.querySelector(css), all = css => [...document.querySelectorAll(css)];
@@ -6,7 +6,7 @@ const seen = element => element.checkVisibility({ visibilityProperty: true, opac
 const problems = new Map();
 let looks = 0;
 
-// The ink of a line of text is lower than its box, and nothing is wrong with two boxes that touch.
+// The glyphs in a line of text are shorter than its box, and it's fine if two boxes touch.
 const ink = element => {
   const { left, right, top, bottom } = element.getBoundingClientRect();
   const spare = (bottom - top) * 0.16;
@@ -50,7 +50,7 @@ const look = async () => {
   looks += 1;
   let found = unreadable();
   if (found.some(problem => !problems.has(problem))) {
-    // Messages can be a frame ahead of the rest of the picture. Only what stays covered counts.
+    // Messages can be a frame ahead of the rest of the picture, so only count overlaps that last.
     for (let frame = 0; frame < 12; frame += 1) await new Promise(requestAnimationFrame);
     found = unreadable();
   }
@@ -62,7 +62,7 @@ const until = async test => {
   const end = performance.now() + 5000;
   const together = () => all('.compared .column').every(column => column.dataset.us === one('.clock').dataset.us);
   do await new Promise(next => setTimeout(next)).then(settled); while (!(test() && together()) && performance.now() < end);
-  // After the stage has changed its size, it's drawn again.
+  // The stage is redrawn after it's resized.
   const fits = svg => Math.abs(svg.viewBox.baseVal.height - svg.clientHeight) + Math.abs(svg.viewBox.baseVal.width - svg.clientWidth) < 2;
   while (!all('.drawing').every(fits) && performance.now() < end) await new Promise(requestAnimationFrame);
 };

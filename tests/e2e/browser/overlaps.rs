@@ -1,47 +1,47 @@
-//! Nothing on the stage covers a text, in any step of any lesson.
+//! No text on the stage is covered, in any step of any lesson.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::{Value, json};
 
-/// Looks at the stage after each of the first events of a step, and lists what can't be read.
-const LOOK: &str = include_str!("overlaps.js");
+/// Checks the stage after each of a step's first events, and lists the text that can't be read.
+const FIND_OVERLAPS: &str = include_str!("overlaps.js");
 const ALL: usize = usize::MAX;
 
 #[test]
 fn every_text_can_be_read_on_a_laptop() {
-    look_at_lessons("overlaps-laptop", LAPTOP, ALL);
+    check_lessons("overlaps-laptop", LAPTOP, ALL);
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn every_text_can_be_read_on_a_small_laptop() {
-    look_at_lessons("overlaps-small-laptop", Screen { width: 1280, height: 720, ..LAPTOP }, ALL);
+    check_lessons("overlaps-small-laptop", Screen { width: 1280, height: 720, ..LAPTOP }, ALL);
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn every_text_can_be_read_on_a_phone() {
-    look_at_lessons("overlaps-phone", PHONE, ALL);
+    check_lessons("overlaps-phone", PHONE, ALL);
 }
 
 #[test]
 fn every_chinese_text_of_the_first_lessons_can_be_read() {
-    look_at_lessons("overlaps-chinese-start", LAPTOP.chinese(), 2);
+    check_lessons("overlaps-chinese-start", LAPTOP.chinese(), 2);
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn every_chinese_text_can_be_read_on_a_laptop() {
-    look_at_lessons("overlaps-chinese-laptop", LAPTOP.chinese(), ALL);
+    check_lessons("overlaps-chinese-laptop", LAPTOP.chinese(), ALL);
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn every_chinese_text_can_be_read_on_a_phone() {
-    look_at_lessons("overlaps-chinese-phone", PHONE.chinese(), ALL);
+    check_lessons("overlaps-chinese-phone", PHONE.chinese(), ALL);
 }
 
-fn look_at_lessons(name: &str, screen: Screen, count: usize) {
+fn check_lessons(name: &str, screen: Screen, count: usize) {
     visit(name, screen.still(), |page| {
         let read = |path: &str| -> Value { serde_json::from_str(&page.site_file(path)).expect("JSON") };
         let index = read("lessons/index.json");
@@ -53,14 +53,14 @@ fn look_at_lessons(name: &str, screen: Screen, count: usize) {
             let id = |step: &Value| step.as_object()?.values().next()?["id"].as_str().map(str::to_owned);
             let steps: Vec<String> = steps.iter().map(|step| id(step).expect("a step's id")).collect();
             for (index, step) in steps.iter().enumerate() {
-                problems.extend(look_at(page, lesson, &steps[..index], step));
+                problems.extend(check_step(page, lesson, &steps[..index], step));
             }
         }
         assert!(problems.is_empty(), "{} texts can't be read:\n{}", problems.len(), problems.join("\n"));
     });
 }
 
-fn look_at(page: &Page, lesson: &str, done: &[String], step: &str) -> Vec<String> {
+fn check_step(page: &Page, lesson: &str, done: &[String], step: &str) -> Vec<String> {
     let progress = json!({ "format": 2, "done": done, "open": step }).to_string();
     page.value("localStorage.setItem(`quorum.progress.${arg[0]}`, arg[1])", json!([lesson, progress]));
     page.go(&format!("#/lesson/{lesson}"));
@@ -68,9 +68,9 @@ fn look_at(page: &Page, lesson: &str, done: &[String], step: &str) -> Vec<String
     page.show("Stage");
     page.value("one('[data-view=cluster]')?.click()", Value::Null);
     page.see(".drawing [data-node]");
-    let found = page.run(LOOK);
-    assert!(found["looks"].as_u64() > Some(0), "{lesson}, {step}: nothing was looked at");
-    // Progress is only read when a lesson opens. This is the quickest page to leave it for.
+    let found = page.run(FIND_OVERLAPS);
+    assert!(found["looks"].as_u64() > Some(0), "{lesson}, {step}: nothing was checked");
+    // Progress is only read when a lesson opens, so leave the lesson. This page is the fastest to load.
     page.go("#/nowhere");
     page.see_no(".lesson");
     let problems = found["problems"].as_array().map_or(&[][..], Vec::as_slice);

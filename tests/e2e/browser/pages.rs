@@ -1,15 +1,15 @@
-//! The pages that the build writes: readable without WebAssembly, and replaced by the live page without a jump.
+//! The prerendered pages are readable without WebAssembly, and the live page replaces them without a layout shift.
 
 use quorum_e2e::{LAPTOP, PHONE, visit};
 use serde_json::Value;
 
-const PLACES: &str = "all(arg).map(element => {
+const POSITIONS: &str = "all(arg).map(element => {
     const { x, y, height } = element.getBoundingClientRect();
     return [element.textContent, ...[x, y, height].map(Math.round)];
 })";
 
 #[test]
-fn the_text_is_there_without_webassembly_and_stays_in_its_place() {
+fn the_text_shows_without_webassembly_and_does_not_shift() {
     let pages = [
         ("", "by breaking them", ".hero :is(h1, .lede, .go a), .sec .head h2, .unit:first-of-type h3"),
         ("lessons/raft-election/", "Raft", ".lesson h1, .lesson h1 + .prose > p"),
@@ -26,11 +26,11 @@ fn the_text_is_there_without_webassembly_and_stays_in_its_place() {
                 page.must_fit(path);
                 page.must_be_accessible(path);
                 assert_eq!(page.value("fetch(one(arg).content).then(got => got.ok)", "[property='og:image']"), true);
-                let before = page.value(PLACES, texts);
+                let before = page.value(POSITIONS, texts);
                 page.host_loses(None);
                 page.reload();
                 page.see_no("#static");
-                assert_eq!(page.value(PLACES, texts), before, "/{path}");
+                assert_eq!(page.value(POSITIONS, texts), before, "/{path}");
             }
         });
     }

@@ -1,9 +1,9 @@
-//! A partition is one wall between its sides, and a click on it connects them again.
+//! A partition is drawn as one wall between its sides. Clicking the wall heals it.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
 
-/// Cuts n1 and n5 off from the others, from the list of actions that every screen has.
+/// Cuts n1 and n5 off from the other servers, with the links' keyboard shortcut.
 fn split(page: &Page) {
     page.show("Stage");
     page.see("[data-node=n5]");
@@ -17,7 +17,7 @@ fn split(page: &Page) {
 }
 
 #[test]
-fn the_sides_of_a_partition_are_apart_until_the_wall_is_clicked() {
+fn a_wall_separates_a_partition_until_it_is_clicked() {
     for (screen, name, axis) in [(LAPTOP, "partition", "x"), (PHONE, "partition-phone", "y")] {
         visit(name, screen.still(), |page| {
             page.open_sandbox();
@@ -25,15 +25,15 @@ fn the_sides_of_a_partition_are_apart_until_the_wall_is_clicked() {
             page.fill("clients", "0");
             page.run_cluster();
             split(page);
-            assert_eq!(page.count("[data-wall]"), 1, "one wall, whatever was cut");
-            assert_eq!(page.count(".cut-mark"), 0, "and no marks of single links");
+            assert_eq!(page.count("[data-wall]"), 1, "one wall for all cut links");
+            assert_eq!(page.count(".cut-mark"), 0, "individual links aren't marked");
             const APART: &str = "(() => {
                 const middle = css => { const box = one(css).getBoundingClientRect(); return { x: box.x + box.width / 2, y: box.y + box.height / 2 }[arg]; };
                 const wall = middle('[data-wall]');
                 return ['n1', 'n5'].every(id => middle(`[data-node=${id}] .node-body`) < wall)
                     && ['n2', 'n3', 'n4'].every(id => middle(`[data-node=${id}] .node-body`) > wall);
             })()";
-            page.until("each side to be on its side of the wall", APART, axis);
+            page.until("each server to be on its side of the wall", APART, axis);
             page.must_be_accessible("a partition");
             page.click("[data-wall]");
             page.see_no("[data-wall]");
@@ -44,7 +44,7 @@ fn the_sides_of_a_partition_are_apart_until_the_wall_is_clicked() {
 }
 
 #[test]
-fn an_isolated_server_is_connected_again_by_keyboard() {
+fn an_isolated_server_can_be_reconnected_by_keyboard() {
     visit("partition-keys", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.open_card("[data-node=n2]");

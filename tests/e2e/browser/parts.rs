@@ -1,44 +1,44 @@
-//! The parts a lesson may have beyond prose and questions: notes, hints, what is left to the learner, a property to break.
-//! The lesson stands in `tests/fixtures/lessons/try-it`.
+//! A lesson's optional parts: notes, hints, restricted controls, and a property to break. The test lesson is in
+//! `tests/fixtures/lessons/try-it`.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::{Value, json};
 
 const JSON: &str = include_str!("../../fixtures/lessons/try-it/lesson.json");
-const WORDS: &str = include_str!("../../fixtures/lessons/try-it/en.md");
+const TEXT: &str = include_str!("../../fixtures/lessons/try-it/en.md");
 
 /// Opens the lesson at one of its steps.
 fn open_at(page: &Page, step: &str, done: &[&str]) {
     page.see(".hero");
     page.host_gives("/try-it/lesson.json", JSON);
-    page.host_gives("/try-it/en.md", WORDS);
-    let kept = json!({ "format": 2, "done": done, "open": step }).to_string();
-    page.value("localStorage.setItem('quorum.progress.try-it', arg)", kept);
+    page.host_gives("/try-it/en.md", TEXT);
+    let progress = json!({ "format": 2, "done": done, "open": step }).to_string();
+    page.value("localStorage.setItem('quorum.progress.try-it', arg)", progress);
     page.go("#/lesson/try-it");
     page.see(&format!("[data-step={step}]"));
 }
 
-/// A box that must not cover another.
-fn apart(page: &Page, one: &str, other: &str) {
+/// Checks that two elements don't overlap.
+fn assert_no_overlap(page: &Page, one: &str, other: &str) {
     let script = "(() => { const [a, b] = arg.map(css => one(css).getBoundingClientRect());
         return a.right <= b.left || b.right <= a.left || a.bottom <= b.top || b.bottom <= a.top; })()";
     assert_eq!(page.value(script, json!([one, other])), true, "{one} covers {other}");
 }
 
 #[test]
-fn notes_stand_beside_what_they_speak_of() {
+fn notes_appear_next_to_their_subject() {
     visit("notes", LAPTOP.still(), |page| {
         open_at(page, "notes", &[]);
         page.see_no("[data-note]");
         page.play();
-        // Play rests, so that the note can be read.
+        // Playback holds for a moment, so that the note can be read.
         page.see("[data-note=stands]");
         page.pause();
         page.at_cursor("fire n3 election");
         page.read("[data-note=stands]", "stands for election");
-        apart(page, "[data-note=stands]", "[data-node=n3] .node-body");
+        assert_no_overlap(page, "[data-note=stands]", "[data-node=n3] .node-body");
         page.see("line.tether[x1]");
-        // The same as text in the pane, and told to screen readers.
+        // The note also appears in the lesson pane, and is announced to screen readers.
         page.read("[data-note-words=stands]", "At n3");
         page.read("[data-said]", "At n3: The ring of n3 ran out, so it stands for election.");
 
@@ -46,19 +46,19 @@ fn notes_stand_beside_what_they_speak_of() {
         page.see("[data-note=asked]");
         page.see_no("[data-note=stands]");
         page.read("[data-note-words=asked]", "RequestVote#1 from n3 to n1");
-        // Back: the note of that moment.
+        // Stepping back shows the earlier note again.
         page.back();
         page.see("[data-note=stands]");
         page.see_no("[data-note=asked]");
         page.back();
         page.see_no("[data-note]");
         page.see_no("[data-note-words]");
-        page.until("silence", "one('[data-said]').textContent === ''", Value::Null);
+        page.until("the announcement to be cleared", "one('[data-said]').textContent === ''", Value::Null);
     });
 }
 
 #[test]
-fn a_note_is_closed_by_keyboard_and_its_words_stay() {
+fn closing_a_note_by_keyboard_keeps_its_text_in_the_lesson() {
     visit("notes-closed", LAPTOP.still(), |page| {
         open_at(page, "notes", &[]);
         page.forward();
@@ -68,13 +68,13 @@ fn a_note_is_closed_by_keyboard_and_its_words_stay() {
         page.see_no("[data-note=stands]");
         page.focus_on("[data-node=n3]");
         page.read("[data-note-words=stands]", "stands for election");
-        page.must_be_accessible("a note's words");
+        page.must_be_accessible("a note's text");
     });
 }
 
-/// A hint comes up once it is earned. It says so politely, and takes the focus from nobody.
+/// A hint is announced to screen readers, and doesn't take the focus.
 #[test]
-fn a_hint_comes_up_when_it_is_earned() {
+fn a_hint_appears_when_its_condition_is_true() {
     visit("hints", LAPTOP.still(), |page| {
         open_at(page, "notes", &[]);
         page.value("one('[data-action=forward]').focus()", Value::Null);
@@ -82,7 +82,7 @@ fn a_hint_comes_up_when_it_is_earned() {
         while page.leader().is_none() {
             page.press("Enter");
             let at = page.clock().event;
-            page.until("an event more", "Number(one('.clock').dataset.event) >= arg", at);
+            page.until("one more event", "Number(one('.clock').dataset.event) >= arg", at);
         }
         page.read("[data-hint-words=leader]", "There is a leader.");
         page.read("[data-said]", "There is a leader.");
@@ -118,7 +118,7 @@ fn deliver(page: &Page, message: &str) {
     page.press_action('d');
 }
 
-/// Two leaders in one term, within the budget; and what is said when it is overspent.
+/// Elects two leaders in one term. Also checks the message for going over budget.
 #[test]
 fn a_property_is_broken_within_its_budget() {
     visit("break", LAPTOP.still(), |page| {
@@ -135,7 +135,7 @@ fn a_property_is_broken_within_its_budget() {
         deliver(page, "n2>n1 Vote#1");
         page.read("[data-budget=deliveries]", "2 of 4");
         fire(page, "n3");
-        // One drop is in the budget, and one is too many.
+        // The budget allows one drop, so the second is too many.
         for message in ["n3>n1 RequestVote#1", "n3>n2 RequestVote#1"] {
             page.open_card(&format!("[data-message='{message}']"));
             page.press_action('x');
@@ -145,7 +145,7 @@ fn a_property_is_broken_within_its_budget() {
         page.read("[data-budget=drops]", "1 over budget");
         page.read("[data-task=break] [data-verdict=wrong]", "You went over budget.");
         page.must_be_accessible("an overspent budget");
-        // As it says: back a step, and the budget is kept again.
+        // Stepping back brings the run within budget again.
         page.back();
         page.see("[data-task=break][data-within=true]");
         page.back();
@@ -168,9 +168,9 @@ fn a_property_is_broken_within_its_budget() {
     });
 }
 
-/// What a step does not leave to the learner is not offered, with words why; a key that would do it says so too.
+/// Controls that a step doesn't allow are hidden, with an explanation. Their shortcuts show an error.
 #[test]
-fn only_what_a_step_leaves_is_offered() {
+fn a_step_only_offers_the_controls_it_allows() {
     visit("controls", LAPTOP.still(), |page| {
         open_at(page, "two-leaders", &["notes"]);
         page.read("[data-controls]", "Fire timer, Deliver now, Drop");
@@ -181,7 +181,7 @@ fn only_what_a_step_leaves_is_offered() {
         page.see(".card [data-deed=t]");
         page.see_no(".card [data-deed=x]");
         page.read(".card [data-barred]", "Fire timer, Deliver now, Drop");
-        page.must_be_accessible("a card of which not all is left");
+        page.must_be_accessible("a card with restricted controls");
         page.press("x");
         page.read(".toast", "You can only use fire, deliver and drop.");
         page.at_event(0);
@@ -189,7 +189,6 @@ fn only_what_a_step_leaves_is_offered() {
     });
 }
 
-/// A step that asks for manual mode gets it.
 #[test]
 fn a_step_switches_to_manual_mode() {
     visit("step-mode", LAPTOP.still(), |page| {
@@ -202,7 +201,7 @@ fn a_step_switches_to_manual_mode() {
     });
 }
 
-/// Every kind of step, by the rules of axe.
+/// Checks every step of the test lesson with axe.
 #[test]
 fn every_part_is_accessible() {
     let narrow = Screen { width: 320, height: 640, ..PHONE };
@@ -226,9 +225,9 @@ fn every_part_is_accessible() {
     }
 }
 
-/// A lesson from a stranger: what looks like HTML or script in its words stays words, and links lead nowhere else.
+/// In an untrusted lesson, HTML and scripts have no effect, and unsafe links become plain text.
 #[test]
-fn hostile_words_stay_words() {
+fn html_and_unsafe_links_in_a_lesson_have_no_effect() {
     const HOSTILE: &str = "# <img src=x onerror=\"window.owned=1\"> Title\n\
         <script>window.owned=2</script>\n\nSummary [out](javascript:window.owned=3) and [data](data:text/html,<script>parent.owned=4</script>).\n\n\
         ## notes\n### <svg onload=\"window.owned=5\"> Step\n\
@@ -247,7 +246,7 @@ fn hostile_words_stay_words() {
         page.see("[data-step=notes]");
         page.read(".lesson .prose", "a fine link");
         page.see(".lesson .prose a[href='https://example.org/']");
-        // Words they are, and no more: every link leads where links may lead.
+        // The unsafe links are plain text. Only the safe one is still a link.
         page.read(".lesson .prose", "out");
         let links =
             page.value("all('.lesson .prose a, .tracks .q a').map(one => one.getAttribute('href'))", Value::Null);
@@ -257,7 +256,7 @@ fn hostile_words_stay_words() {
             "all('.lesson .prose *').forEach(one => one.click && one.tagName !== 'A' && one.click())",
             Value::Null,
         );
-        assert_eq!(page.value("window.owned ?? null", Value::Null), Value::Null, "a script of the lesson ran");
+        assert_eq!(page.value("window.owned ?? null", Value::Null), Value::Null, "a script in the lesson ran");
         assert_eq!(page.count(".lesson :is(script, iframe, img, svg[onload])"), 0);
         page.go("#/");
         page.read("[data-card=raft-election]", "Raft: electing a leader");

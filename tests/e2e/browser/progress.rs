@@ -1,4 +1,4 @@
-//! What stays of a learner's progress: over a reload, a closed tab, two tabs, a reset, damage.
+//! A learner's saved progress: reloads, closed tabs, two tabs, resets and corrupt data.
 
 use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::Value;
@@ -6,7 +6,7 @@ use serde_json::Value;
 const KEY: &str = "quorum.progress.raft-election";
 const CARD: &str = "[data-card=raft-election]";
 
-/// What is stored under a key.
+/// Reads a key from local storage.
 fn stored(page: &Page, key: &str) -> Option<String> {
     page.value("localStorage.getItem(arg)", key).as_str().map(str::to_owned)
 }
@@ -15,8 +15,8 @@ fn store(page: &Page, text: &str) {
     page.value("localStorage.setItem(arg[0], arg[1])", serde_json::json!([KEY, text]));
 }
 
-/// Does the first two steps of the lesson, and opens the third.
-fn two_steps(page: &Page) {
+/// Completes the lesson's first two steps.
+fn complete_two_steps(page: &Page) {
     page.go("#/lesson/raft-election");
     page.see("[data-step=first-leader]");
     for _ in 0..5 {
@@ -34,9 +34,9 @@ fn progress_survives_a_reload_and_a_closed_tab() {
     visit("progress-kept", LAPTOP.still(), |page| {
         page.go("#/lesson/raft-election");
         page.see("[data-step=first-leader]");
-        assert_eq!(stored(page, KEY), None, "a lesson that was only opened is not begun");
-        two_steps(page);
-        // Written when the step was done, not when the page goes: a tab may be closed at any moment.
+        assert_eq!(stored(page, KEY), None, "opening a lesson doesn't save progress");
+        complete_two_steps(page);
+        // Progress is saved when a step is done, not on unload, because a tab can close at any time.
         let text = stored(page, KEY).unwrap_or_default();
         assert_eq!(
             text,
@@ -74,11 +74,11 @@ fn a_wrong_first_answer_survives_a_reload() {
     });
 }
 
-/// Each tab adds what it has seen done, and takes nothing away.
+/// Each tab adds the steps that it completed, and never removes any.
 #[test]
-fn two_tabs_lose_nothing_of_each_other() {
+fn two_tabs_do_not_overwrite_each_others_progress() {
     visit("progress-two-tabs", LAPTOP.still(), |page| {
-        two_steps(page);
+        complete_two_steps(page);
         // Meanwhile another tab went further.
         let further = r#"{"format":2,"done":["first-leader","one-leader-a-term","crash-the-leader","split-vote"],"open":"cut-off-a-minority"}"#;
         store(page, further);
@@ -87,23 +87,23 @@ fn two_tabs_lose_nothing_of_each_other() {
         page.click("[data-go]");
         page.see("[data-step=crash-the-leader][data-done=true]");
         let text = stored(page, KEY).unwrap_or_default();
-        assert!(text.contains("split-vote"), "what the other tab did is gone: {text}");
+        assert!(text.contains("split-vote"), "the other tab's progress was lost: {text}");
         assert_eq!(text.matches("crash-the-leader").count(), 2, "once done, once open: {text}");
     });
 }
 
 #[test]
-fn the_list_of_lessons_hears_of_another_tab() {
+fn the_lesson_list_shows_progress_from_another_tab() {
     visit("progress-heard", LAPTOP.still(), |page| {
         page.read(CARD, "not started");
         store(page, r#"{"format":2,"done":["first-leader"],"open":"one-leader-a-term"}"#);
-        // The browser tells every tab but the one that wrote.
+        // The browser sends this event to every tab except the one that wrote.
         page.value("dispatchEvent(new StorageEvent('storage'))", Value::Null);
         page.read(CARD, "continue at step 2 of 9");
     });
 }
 
-/// What the first version of the page kept is read; and a lesson that has other steps by now keeps what is done.
+/// The first storage format is still supported. Completed steps are kept even if the lesson's steps have changed.
 #[test]
 fn older_progress_is_read() {
     visit("progress-older", LAPTOP.still(), |page| {
@@ -122,13 +122,13 @@ fn older_progress_is_read() {
         page.click("[data-answer=never] input");
         page.see("[data-step=one-leader-a-term][data-done=true]");
         let text = stored(page, KEY).unwrap_or_default();
-        assert!(text.contains("gone-by-now") && text.contains("heal"), "something is lost: {text}");
+        assert!(text.contains("gone-by-now") && text.contains("heal"), "some progress was lost: {text}");
     });
 }
 
-/// From the card it can be undone; the keyboard's focus stays in its place.
+/// The focus stays in the same place on the card.
 #[test]
-fn progress_is_forgotten_from_the_card_and_brought_back() {
+fn a_reset_from_the_card_can_be_undone() {
     visit("progress-forgotten", LAPTOP.still(), |page| {
         page.see(CARD);
         page.see_no("[data-action=forget]");
@@ -153,14 +153,13 @@ fn progress_is_forgotten_from_the_card_and_brought_back() {
     });
 }
 
-/// From the lesson it is asked first, in words.
 #[test]
-fn a_lesson_is_started_over() {
+fn starting_a_lesson_over_asks_for_confirmation() {
     visit("progress-started-over", LAPTOP.still(), |page| {
         page.go("#/lesson/raft-election");
         page.see("[data-step=first-leader]");
         page.see_no("[data-action=forget]");
-        two_steps(page);
+        complete_two_steps(page);
         page.tab_back_to("[data-action=forget]");
         page.press("Enter");
         page.read("dialog[open]", "This deletes your progress");
@@ -180,16 +179,16 @@ fn a_lesson_is_started_over() {
         page.see_no(".steps .done");
         page.reload();
         page.see("[data-step=first-leader][data-done=false]");
-        // What is done again is kept again.
-        two_steps(page);
+        // New progress is saved again.
+        complete_two_steps(page);
         assert!(stored(page, KEY).is_some_and(|text| text.contains("one-leader-a-term")));
     });
 }
 
-/// Damage is told, the damaged text stays, and the rest works.
+/// The page reports the problem, keeps a copy of the corrupt data, and continues to work.
 #[test]
-fn damaged_progress_is_told_and_set_aside() {
-    const ASIDE: &str = "quorum.progress.raft-election.damaged";
+fn corrupt_progress_is_reported_and_backed_up() {
+    const BACKUP_KEY: &str = "quorum.progress.raft-election.damaged";
     visit("progress-damaged", LAPTOP.still(), |page| {
         page.see(CARD);
         let damaged = r#"{"format":2,"done":["first-leader""#;
@@ -200,33 +199,33 @@ fn damaged_progress_is_told_and_set_aside() {
         page.go("#/lesson/raft-election");
         page.read(".lesson [data-notice]", "can’t be read");
         page.see("[data-step=first-leader][data-done=false]");
-        assert_eq!(stored(page, KEY).as_deref(), Some(damaged), "nothing is written before there is something to keep");
+        assert_eq!(stored(page, KEY).as_deref(), Some(damaged), "nothing is written until there is new progress");
         page.click("[data-notice] button");
         page.see_no("[data-notice]");
-        two_steps(page);
-        assert_eq!(stored(page, ASIDE).as_deref(), Some(damaged));
+        complete_two_steps(page);
+        assert_eq!(stored(page, BACKUP_KEY).as_deref(), Some(damaged));
         assert!(stored(page, KEY).is_some_and(|text| text.contains("one-leader-a-term")));
 
-        // Damaged once more: the first one is not written over.
+        // A second corrupt value doesn't overwrite the first backup.
         store(page, "more damage");
         page.reload();
-        two_steps(page);
-        assert_eq!(stored(page, ASIDE).as_deref(), Some(damaged));
-        assert_eq!(stored(page, &format!("{ASIDE}-2")).as_deref(), Some("more damage"));
+        complete_two_steps(page);
+        assert_eq!(stored(page, BACKUP_KEY).as_deref(), Some(damaged));
+        assert_eq!(stored(page, &format!("{BACKUP_KEY}-2")).as_deref(), Some("more damage"));
     });
 }
 
-/// A browser whose storage is full, or that forbids it, runs the lesson all the same, and says once what that means.
+/// The lesson still works if storage is full or blocked. The page warns once that progress will be lost.
 #[test]
-fn storage_that_is_full_or_forbidden_is_told_once() {
+fn full_or_blocked_storage_is_reported_once() {
     const FULL: &str = "Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError') }";
     const FORBIDDEN: &str = "Object.defineProperty(window, 'localStorage',
         { get: () => { throw new DOMException('no', 'SecurityError') } })";
-    for (name, trouble) in [("full", FULL), ("forbidden", FORBIDDEN)] {
+    for (name, script) in [("full", FULL), ("forbidden", FORBIDDEN)] {
         visit(&format!("progress-{name}"), LAPTOP.still(), |page| {
             page.see(CARD);
-            page.value(&format!("(() => {{ {trouble} }})()"), Value::Null);
-            two_steps(page);
+            page.value(&format!("(() => {{ {script} }})()"), Value::Null);
+            complete_two_steps(page);
             page.read("[data-notice]", "your progress will be lost");
             page.click("[data-notice] button");
             page.see_no("[data-notice]");
@@ -238,9 +237,9 @@ fn storage_that_is_full_or_forbidden_is_told_once() {
     }
 }
 
-/// A lesson that is broken says so on its card: file, place, remedy. The others, and the page, work.
+/// A broken lesson's card shows the file, the position and how to fix it. The rest of the page works.
 #[test]
-fn a_broken_lesson_leaves_the_others_alone() {
+fn a_broken_lesson_does_not_affect_the_others() {
     visit("broken-lesson", LAPTOP.still(), |page| {
         page.see(CARD);
         page.host_gives(

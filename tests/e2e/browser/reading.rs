@@ -1,9 +1,9 @@
-//! What can be read beside the stage: state with its changes, properties, events; and the theme it is read in.
+//! The panes around the stage (state changes, properties and events), the theme, and the phone layout.
 
 use quorum_e2e::{LAPTOP, PHONE, visit};
 use serde_json::{Value, json};
 
-/// The inspector marks what the step at the cursor has changed, and what has changed since the last action.
+/// The inspector marks changes from the event at the cursor, and changes since the last action.
 #[test]
 fn the_inspector_shows_what_changed() {
     visit("inspector-changes", LAPTOP.still(), |page| {
@@ -23,7 +23,7 @@ fn the_inspector_shows_what_changed() {
     });
 }
 
-/// Four servers that take half for a majority elect two leaders in one term. The page says so, and why.
+/// Four servers that treat half as a majority elect two leaders in one term. The page explains the violation.
 #[test]
 fn a_false_property_says_why() {
     visit("false-property", LAPTOP.still(), |page| {
@@ -48,7 +48,7 @@ fn a_false_property_says_why() {
 }
 
 #[test]
-fn the_event_list_seeks_filters_and_makes_things_happen() {
+fn the_event_list_seeks_filters_and_runs_events() {
     visit("event-list", LAPTOP.still(), |page| {
         page.open_sandbox();
         for _ in 0..9 {
@@ -64,7 +64,7 @@ fn the_event_list_seeks_filters_and_makes_things_happen() {
         page.click("[data-filter]");
         page.type_in("fire");
         page.until(
-            "only what has the word",
+            "only matching events",
             "all('.event').length > 0 && all('.event .label').every(label => label.textContent.includes('fire'))",
             Value::Null,
         );
@@ -81,26 +81,25 @@ fn the_event_list_seeks_filters_and_makes_things_happen() {
 }
 
 #[test]
-fn the_theme_is_kept_over_a_reload() {
+fn the_theme_survives_a_reload() {
     visit("theme", LAPTOP, |page| {
-        let ground = "getComputedStyle(document.body).backgroundColor";
+        let background = "getComputedStyle(document.body).backgroundColor";
         page.see("[data-action=theme]");
-        let light = page.value(ground, Value::Null);
+        let light = page.value(background, Value::Null);
         page.click("[data-action=theme]");
         page.see("html[data-theme=dark]");
-        page.until("a dark ground", &format!("{ground} !== arg"), light.clone());
+        page.until("a dark background", &format!("{background} !== arg"), light.clone());
         page.reload();
         page.see("html[data-theme=dark]");
         page.see("[data-action=theme]");
-        assert_ne!(page.value(ground, Value::Null), light, "after the reload it is light again");
+        assert_ne!(page.value(background, Value::Null), light, "the theme went back to light after the reload");
         page.click("[data-action=theme]");
         page.see("html[data-theme=light]");
-        page.until("the light ground again", &format!("{ground} === arg"), light);
+        page.until("the light background again", &format!("{background} === arg"), light);
     });
 }
 
-/// On a phone, the stage is always in sight, with the text or the details below it. A card is a sheet at the bottom of the
-/// stage.
+/// On a phone, the stage is always visible, with the text or the details below it. Cards open as bottom sheets.
 #[test]
 fn a_phone_shows_the_stage_with_the_text_or_the_details() {
     visit("phone", PHONE.still(), |page| {

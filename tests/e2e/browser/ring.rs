@@ -1,11 +1,10 @@
-//! The circle of keys and the charts of consistent hashing: what they show, by mouse and by keyboard, on a laptop and on a
-//! phone; a hand-over is seen while it goes on.
+//! The hash ring view and the consistent hashing charts, including a handover in progress.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
-/// A sandbox of consistent hashing in which a client has put two keys.
-fn two_keys(page: &Page) {
+/// Opens a consistent hashing sandbox and stores two keys.
+fn store_two_keys(page: &Page) {
     page.open_sandbox();
     page.show("Setup");
     page.fill("protocol", "hash-ring");
@@ -13,7 +12,7 @@ fn two_keys(page: &Page) {
     page.set_up(5, 2, "");
     for (client, request) in [("c1", "put x 1"), ("c2", "put y 2")] {
         page.show("Inspector");
-        ask(page, client, request);
+        send_request(page, client, request);
     }
     page.show("Stage");
     page.hurry();
@@ -24,39 +23,39 @@ fn two_keys(page: &Page) {
     page.pause();
 }
 
-/// Asks a client for something, by its form.
-fn ask(page: &Page, client: &str, request: &str) {
+/// Sends a request from a client's form.
+fn send_request(page: &Page, client: &str, request: &str) {
     page.click(&format!("[data-inspect={client}]"));
     page.click("form.request input");
     page.type_in(request);
     page.press("Enter");
 }
 
-/// The table of nodes: what each owns, in tenths of a percent.
-fn owned(page: &Page) -> Vec<i64> {
+/// Each node's share of the ring, in tenths of a percent, from the table of nodes.
+fn shares(page: &Page) -> Vec<i64> {
     const OWNED: &str =
         "all('[data-ring=owners] tbody td:nth-child(2)').map(cell => Math.round(parseFloat(cell.textContent) * 10))";
-    let owned = page.value(OWNED, Value::Null);
-    owned.as_array().map(|all| all.iter().filter_map(Value::as_i64).collect()).unwrap_or_default()
+    let shares = page.value(OWNED, Value::Null);
+    shares.as_array().map(|all| all.iter().filter_map(Value::as_i64).collect()).unwrap_or_default()
 }
 
 #[test]
-fn the_circle_shows_who_owns_what_and_what_is_handed_over() {
+fn the_ring_shows_owners_and_handovers() {
     visit("ring", LAPTOP.still(), |page| {
-        two_keys(page);
-        let before = owned(page);
+        store_two_keys(page);
+        let before = shares(page);
         let all: i64 = before.iter().sum();
-        assert!((998..=1002).contains(&all), "all of the circle is owned by somebody: {before:?}");
-        // What the picture says of a key, its table says too.
+        assert!((998..=1002).contains(&all), "the shares add up to the whole ring: {before:?}");
+        // The picture and the table agree about a key.
         let dots = page.count(".ring [data-key=x] .ring-dot");
         let row = "one('[data-ring=keys] tbody tr').cells[2].textContent.split(' ').length";
-        assert_eq!(page.value(row, Value::Null).as_u64(), Some(dots), "as many dots as holders");
+        assert_eq!(page.value(row, Value::Null).as_u64(), Some(dots), "one dot per replica");
         page.see("[data-ring-node=n2] .ring-strip");
-        page.must_fit("the circle");
-        page.must_be_accessible("the circle");
+        page.must_fit("the ring");
+        page.must_be_accessible("the ring");
 
-        // A node joins: parts are on their way to it, hatched, with an arrow, until they are its own.
-        ask(page, "c1", "join n5");
+        // A node joins. Its ranges are hatched and have an arrow until the handover is complete.
+        send_request(page, "c1", "join n5");
         page.just_did("invoke c1 join n5");
         while page.count("[data-moving$=n5]") == 0 {
             page.forward();
@@ -64,34 +63,34 @@ fn the_circle_shows_who_owns_what_and_what_is_handed_over() {
         page.see(".ring [data-moving$=n5] .ring-arrow");
         page.click(".ring-words details:last-child summary");
         page.read("[data-ring=arcs]", "n5");
-        page.must_be_accessible("a hand-over");
+        page.must_be_accessible("a handover");
         page.play();
         page.until(
-            "the end of it",
+            "the handover to finish",
             "!one('[data-moving]') && one('[data-ring=owners]').textContent.includes('n5')",
             Value::Null,
         );
         page.pause();
-        let after = owned(page);
+        let after = shares(page);
         assert_ne!(before, after, "n5 owns something by now");
     });
 }
 
 #[test]
-fn one_goes_round_the_circle_by_keyboard_and_reads_of_each_thing() {
+fn arrow_keys_move_around_the_ring_and_describe_each_item() {
     visit("ring-keys", LAPTOP.still(), |page| {
-        two_keys(page);
+        store_two_keys(page);
         page.tab_to(".ring-picture");
         let event = page.clock().event;
         page.press("Home");
         let first = page.text(".ring-said");
         assert!(first.contains("owns the range after") || first.contains("is at position"), "{first}");
-        let heard = page.value("one('.ring-picture').getAttribute('aria-valuetext')", Value::Null);
-        assert_eq!(heard.as_str().map(str::trim), Some(first.as_str()), "readers of the page hear the same");
+        let value_text = page.value("one('.ring-picture').getAttribute('aria-valuetext')", Value::Null);
+        assert_eq!(value_text.as_str().map(str::trim), Some(first.as_str()), "screen readers get the same text");
         page.press("ArrowLeft");
         page.press("ArrowRight");
-        assert_eq!(page.text(".ring-said"), first, "it is a circle");
-        assert_eq!(page.clock().event, event, "the arrows went round, not through the run");
+        assert_eq!(page.text(".ring-said"), first, "the selection wraps around");
+        assert_eq!(page.clock().event, event, "the keys moved around the ring, not through the run");
         while page.count("[data-ring-at=x]") == 0 {
             page.press("ArrowRight");
         }
@@ -103,23 +102,23 @@ fn one_goes_round_the_circle_by_keyboard_and_reads_of_each_thing() {
 }
 
 #[test]
-fn a_phone_shows_the_circle_and_the_bars() {
+fn a_phone_shows_the_ring_and_the_bar_chart() {
     for screen in [PHONE, PHONE.dark()] {
         visit("ring-phone", screen.still(), |page| {
-            two_keys(page);
-            page.must_fit("the circle on a phone");
-            page.must_be_accessible("the circle on a phone");
-            bars(page);
+            store_two_keys(page);
+            page.must_fit("the ring on a phone");
+            page.must_be_accessible("the ring on a phone");
+            check_bar_chart(page);
         });
     }
 }
 
 #[test]
-fn bars_say_what_their_table_says() {
+fn the_bar_chart_matches_its_table() {
     for screen in [LAPTOP, LAPTOP.dark()] {
         visit("bars", screen.still(), |page| {
-            two_keys(page);
-            bars(page);
+            store_two_keys(page);
+            check_bar_chart(page);
             page.click("[data-view=moved]");
             page.see("[data-open-view=moved] [data-chart]");
             page.must_be_accessible("moved keys");
@@ -127,14 +126,14 @@ fn bars_say_what_their_table_says() {
     }
 }
 
-/// The chart of how many keys each node holds.
-fn bars(page: &Page) {
+/// Checks the chart of keys per node.
+fn check_bar_chart(page: &Page) {
     page.click("[data-view=load]");
     page.see("[data-open-view=load] .plot .plot-bar");
-    assert_eq!(page.count(".plot .plot-bar"), page.count("[data-chart] tbody tr"), "a bar a row");
-    const WORDS: &str =
+    assert_eq!(page.count(".plot .plot-bar"), page.count("[data-chart] tbody tr"), "one bar per row");
+    const HAS_LABELS: &str =
         "all('[data-chart] tbody th').every(name => one('.plot').textContent.includes(name.textContent))";
-    assert_eq!(page.value(WORDS, Value::Null), true, "every bar has its name");
+    assert_eq!(page.value(HAS_LABELS, Value::Null), true, "every bar has its name");
     page.must_fit("bars");
     page.must_be_accessible("bars");
 }

@@ -1,15 +1,15 @@
-//! The sandbox's form: any cluster that can be run, and words for what cannot.
+//! The sandbox's form: it runs any valid cluster, and explains invalid input.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
 
 #[test]
-fn what_is_wrong_in_the_form_is_said_at_its_field_and_the_run_goes_on() {
+fn an_invalid_field_shows_an_error_and_keeps_the_current_run() {
     visit("form", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.forward();
         let before = page.digest();
-        for (field, typed, words) in [
+        for (field, typed, message) in [
             ("servers", "12", "Choose 1 to 9 servers."),
             ("clients", "many", "whole number"),
             ("latency", "-5", "a time from 0 to 60,000 ms"),
@@ -18,19 +18,19 @@ fn what_is_wrong_in_the_form_is_said_at_its_field_and_the_run_goes_on() {
         ] {
             let good = page.value("one(`form.setup [name=${arg}]`).value", field);
             page.fill(field, typed);
-            page.read(&format!("#fault-{field}"), words);
+            page.read(&format!("#fault-{field}"), message);
             page.see(&format!("[name={field}][aria-invalid=true]"));
             page.click("[data-action=run-cluster]");
             page.focus_on(&format!("[name={field}]"));
             page.fill(field, good.as_str().unwrap_or_default());
             page.see(&format!("[name={field}][aria-invalid=false]"));
         }
-        assert_eq!((page.digest(), page.clock().event), (before, 1), "what runs stays");
+        assert_eq!((page.digest(), page.clock().event), (before, 1), "the current run is unchanged");
     });
 }
 
 #[test]
-fn a_cluster_of_ones_own_runs_as_it_was_asked_for() {
+fn a_custom_cluster_uses_the_forms_settings() {
     visit("form-run", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.click("[data-preset=network-lossy]");
@@ -53,13 +53,13 @@ fn a_cluster_of_ones_own_runs_as_it_was_asked_for() {
             "all('[data-event] .label').some(l => l.textContent.startsWith('lost'))",
             Value::Null,
         );
-        // What the form asks for is asked for again, and begins anew.
+        // Submitting the same settings again restarts the run.
         page.run_cluster();
     });
 }
 
 #[test]
-fn a_new_cluster_runs_at_once_and_the_run_before_it_is_not_lost() {
+fn a_new_cluster_starts_immediately_and_the_previous_run_can_be_restored() {
     for screen in [LAPTOP.still(), PHONE.still()] {
         visit("form-undo", screen, |page| {
             page.open_sandbox();
@@ -78,17 +78,17 @@ fn a_new_cluster_runs_at_once_and_the_run_before_it_is_not_lost() {
             page.node_is("n1", "up");
             page.pause();
             page.see("[data-replaced]");
-            page.must_fit("the way back to the run before");
-            page.must_be_accessible("the way back to the run before");
+            page.must_fit("the undo notice");
+            page.must_be_accessible("the undo notice");
             page.click("[data-replaced] [data-action=undo]");
             page.see(&format!(".clock[data-digest='{digest}']"));
             page.see_no("[data-replaced]");
             assert_eq!(page.branches(), branches);
-            // It also comes back from the engine of another family.
+            // Undo also works after switching to another family's engine.
             page.show("Setup");
             page.fill("protocol", "zab");
             page.click("[data-action=run-cluster]");
-            // A phone has it on another pane.
+            // On a phone, the property is in another pane.
             page.until("Zab to run", "one('[data-property=total-order]') != null", Value::Null);
             page.click("[data-replaced] [data-action=undo]");
             page.see(&format!(".clock[data-digest='{digest}']"));
@@ -97,14 +97,14 @@ fn a_new_cluster_runs_at_once_and_the_run_before_it_is_not_lost() {
     }
 }
 
-/// Waits until a field of the form says something.
-fn says(page: &Page, field: &str, value: &str) {
+/// Waits until a form field has this value.
+fn wait_for_field(page: &Page, field: &str, value: &str) {
     let what = format!("{field} to be {value}");
     page.until(&what, "one(`form.setup [name=${arg[0]}]`)?.value === arg[1]", json!([field, value]));
 }
 
-/// Runs the same cluster under another seed, beside the form.
-fn under_seed(page: &Page, seed: &str) {
+/// Reruns the cluster with a different seed, without using the form.
+fn rerun_with_seed(page: &Page, seed: &str) {
     page.click("[data-action=seed]");
     page.focus_on(".popover input");
     page.type_in(seed);
@@ -113,33 +113,33 @@ fn under_seed(page: &Page, seed: &str) {
 }
 
 #[test]
-fn the_form_tells_what_runs_until_something_is_asked_for_in_it() {
+fn the_form_follows_the_current_run_until_it_is_edited() {
     visit("form-told", LAPTOP.still(), |page| {
         page.open_sandbox();
-        under_seed(page, "9");
-        says(page, "seed", "9");
+        rerun_with_seed(page, "9");
+        wait_for_field(page, "seed", "9");
         page.fill("servers", "3");
-        under_seed(page, "11");
-        says(page, "servers", "3");
-        says(page, "seed", "9");
+        rerun_with_seed(page, "11");
+        wait_for_field(page, "servers", "3");
+        wait_for_field(page, "seed", "9");
         page.run_cluster();
         page.read("[data-action=seed] .mono", "9");
-        under_seed(page, "12");
-        says(page, "seed", "12");
+        rerun_with_seed(page, "12");
+        wait_for_field(page, "seed", "12");
     });
 }
 
 #[test]
-fn an_address_names_the_protocol_of_the_sandbox() {
+fn the_address_selects_the_sandboxs_protocol() {
     visit("form-address", LAPTOP.still(), |page| {
         page.go("#/sandbox/hash-ring");
         page.see(".transport");
         page.read(".crumbs", "Consistent hashing");
-        says(page, "protocol", "hash-ring");
+        wait_for_field(page, "protocol", "hash-ring");
         page.read(".tries", "join n6");
         page.go("#/sandbox/zab");
         page.read(".crumbs", "Zab");
-        says(page, "protocol", "zab");
+        wait_for_field(page, "protocol", "zab");
         assert!(!page.text(".tries").contains("n6"), "each protocol has its own things to try");
         page.go("#/sandbox/nonsense");
         page.see_no("form.setup");
@@ -147,9 +147,9 @@ fn an_address_names_the_protocol_of_the_sandbox() {
     });
 }
 
-/// A value that is no amount is chosen by its name.
+/// A setting that isn't a quantity is selected by name.
 #[test]
-fn a_placement_is_chosen_by_its_name() {
+fn a_hashing_scheme_is_selected_by_name() {
     visit("form-named", LAPTOP.still(), |page| {
         page.go("#/sandbox/hash-ring");
         page.see("select[name=placement]");
@@ -159,7 +159,7 @@ fn a_placement_is_chosen_by_its_name() {
         page.click("[data-view=moved]");
         page.read("[data-open-view=moved]", "Nothing has moved yet");
         page.click("[data-view=placements]");
-        // The placement of the cluster stands out in the chart.
+        // The chart highlights the cluster's hashing scheme.
         page.see(".plot-bar.tone-lead");
     });
 }

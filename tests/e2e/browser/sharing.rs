@@ -1,4 +1,4 @@
-//! Runs that leave the page and come back: as links, as files, into a fresh profile, into the command line's engine.
+//! Sharing runs as links and files, and opening them in a fresh profile and in the native engine.
 
 use std::{collections::BTreeSet, fs, path::PathBuf};
 
@@ -6,18 +6,18 @@ use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use quorum_scene::{Command, Scene, link, link::LinkTarget, recorded_lesson};
 use serde_json::{Value, json};
 
-/// What must be the same wherever a run is opened.
+/// The state that has to be the same wherever a run is opened.
 #[derive(Debug, PartialEq, Eq)]
-struct Place {
+struct RunState {
     digest: String,
     event: u64,
     events: u64,
     us: u64,
-    /// The window of the branch's events, and which of them somebody did.
+    /// The listed events, and whether each one is a manual action.
     listed: Value,
 }
 
-impl Place {
+impl RunState {
     #[track_caller]
     fn of(page: &Page) -> Self {
         let clock = page.clock();
@@ -32,8 +32,8 @@ impl Place {
     }
 }
 
-/// A run with a fork in it, the cursor somewhere within its second branch.
-fn forked(page: &Page) {
+/// Creates a run with a fork, and leaves the cursor inside the second branch.
+fn fork_a_run(page: &Page) {
     page.open_sandbox();
     for _ in 0..9 {
         page.forward();
@@ -48,18 +48,18 @@ fn forked(page: &Page) {
     page.back();
 }
 
-/// What a native engine shows of a recording.
-fn natively(json: &str) -> Scene {
+/// Opens a recording in the native engine.
+fn open_natively(json: &str) -> Scene {
     let reply = quorum_tests::lab().handle(Command::OpenRecording { json: json.to_owned(), lesson: None });
     reply.unwrap_or_else(|problem| panic!("{problem:?}")).into_scene().expect("an opened recording shows a scene")
 }
 
-fn unpacked(link: &str) -> String {
-    let LinkTarget { payload, .. } = link::linked(link).unwrap_or_else(|| panic!("{link} names no run"));
+fn unpack_link(link: &str) -> String {
+    let LinkTarget { payload, .. } = link::linked(link).unwrap_or_else(|| panic!("{link} doesn't contain a run"));
     link::unpack(payload).unwrap_or_else(|bad| panic!("{link}: {bad:?}"))
 }
 
-/// An empty folder of this test's own.
+/// Creates a temporary folder for one test.
 fn folder(name: &str) -> PathBuf {
     let folder = std::env::temp_dir().join(format!("quorum-e2e-{}-{name}", std::process::id()));
     fs::create_dir_all(&folder).unwrap_or_else(|why| panic!("{}: {why}", folder.display()));
@@ -67,11 +67,11 @@ fn folder(name: &str) -> PathBuf {
 }
 
 #[test]
-fn a_link_leads_a_fresh_profile_to_the_same_moment_of_the_same_branch() {
-    let (mut link, mut place) = (String::new(), None);
+fn a_link_opens_the_same_moment_and_branch_in_a_fresh_profile() {
+    let (mut link, mut state) = (String::new(), None);
     visit("share", LAPTOP.still(), |page| {
-        forked(page);
-        place = Some(Place::of(page));
+        fork_a_run(page);
+        state = Some(RunState::of(page));
         page.click("[data-action=share]");
         page.must_be_accessible("the share dialog");
         page.must_fit("the share dialog");
@@ -82,24 +82,24 @@ fn a_link_leads_a_fresh_profile_to_the_same_moment_of_the_same_branch() {
     visit("shared", LAPTOP.still(), |page| {
         page.go(&path);
         page.see(".clock");
-        assert_eq!(Some(Place::of(page)), place);
+        assert_eq!(Some(RunState::of(page)), state);
         assert_eq!(page.value("location.hash", Value::Null), json!(path), "the address stays the link");
-        // It can be gone on from, which leaves the address as it is, and begun again.
+        // Continuing the run doesn't change the address, so a reload returns to the shared moment.
         page.forward();
         page.click(".acts [data-act='crash n1'], .acts [data-act='restart n1']");
         page.reload();
         page.see(".clock");
-        assert_eq!(Some(Place::of(page)), place);
-        assert_eq!(unpacked(&page.link()), unpacked(&link), "shared again it is the same");
+        assert_eq!(Some(RunState::of(page)), state);
+        assert_eq!(unpack_link(&page.link()), unpack_link(&link), "sharing again gives the same recording");
     });
-    // Packed by the browser, unpacked and replayed without one.
-    let scene = natively(&unpacked(&link));
-    assert_eq!(Some(scene.digest), place.map(|place| place.digest));
+    // The browser packed the link. Unpack and replay it natively.
+    let scene = open_natively(&unpack_link(&link));
+    assert_eq!(Some(scene.digest), state.map(|state| state.digest));
 }
 
 #[test]
-fn a_link_is_copied_or_left_selected_where_the_browser_forbids_it() {
-    // The clipboard of a headless browser is nobody's: what is handed to it is looked at instead.
+fn a_link_is_copied_or_selected_if_the_clipboard_is_blocked() {
+    // A headless browser has no usable clipboard, so record what the page writes to it.
     const ALLOW: &str =
         "navigator.clipboard.writeText = text => { window.handed = text; return Promise.resolve(); }, true";
     const FORBID: &str = "navigator.clipboard.writeText = () => Promise.reject(new Error('not allowed')), true";
@@ -126,13 +126,13 @@ fn a_recording_is_saved_picked_and_dropped() {
     let folder = folder("recording");
     visit("recording", LAPTOP.still(), |page| {
         page.download_into(&folder);
-        forked(page);
-        let place = Place::of(page);
+        fork_a_run(page);
+        let state = RunState::of(page);
         page.click("[data-action=share]");
         page.click("[data-action=download]");
         let file = folder.join("quorum-raft-42.json");
         let json = page.downloaded(&file);
-        assert_eq!(natively(&json).digest, place.digest);
+        assert_eq!(open_natively(&json).digest, state.digest);
         page.press("Escape");
         page.see_no("dialog[open]");
 
@@ -141,21 +141,21 @@ fn a_recording_is_saved_picked_and_dropped() {
         page.see("dialog [data-action=copy-link]");
         page.pick("input[name=recording]", &[&file]);
         page.see_no("dialog[open]");
-        page.see(&format!(".clock[data-digest='{}']", place.digest));
-        assert_eq!(Place::of(page), place);
+        page.see(&format!(".clock[data-digest='{}']", state.digest));
+        assert_eq!(RunState::of(page), state);
 
-        // By drop, made up and real, wherever one is.
+        // Dropping works on any page, with an in-memory file or a real one.
         page.go("#/");
         page.see(".hero");
         page.drop_text("run.json", &json);
-        page.see(&format!(".transport .clock[data-digest='{}']", place.digest));
-        assert_eq!(Place::of(page), place);
+        page.see(&format!(".transport .clock[data-digest='{}']", state.digest));
+        assert_eq!(RunState::of(page), state);
         page.go("#/lesson/raft-election");
         page.see("[data-go], .lesson");
         page.drop_paths(&[&file]);
-        page.until("the recorded run", "one('.setup') && one('.clock')?.dataset.digest === arg", place.digest.as_str());
+        page.until("the recorded run", "one('.setup') && one('.clock')?.dataset.digest === arg", state.digest.as_str());
 
-        // What is no recording says so, and what runs stays.
+        // An invalid file shows an error, and the current run is unchanged.
         for (name, text, words) in [
             ("notes.txt", "buy milk", "notes.txt couldn’t be opened"),
             ("later.json", &json.replacen("\"format\":2", "\"format\":99", 1), "later.json couldn’t be opened"),
@@ -164,12 +164,12 @@ fn a_recording_is_saved_picked_and_dropped() {
             page.drop_text(name, text);
             page.read("[data-refused=true]", words);
             page.read("[data-refused=true]", "your current run hasn’t changed.");
-            assert_eq!(Place::of(page), place);
+            assert_eq!(RunState::of(page), state);
             page.click("[data-refused=true] button");
             page.see_no("[data-refused] .toast");
         }
     });
-    let _left_behind = fs::remove_dir_all(&folder);
+    let _ignored = fs::remove_dir_all(&folder);
 }
 
 #[test]
@@ -185,7 +185,7 @@ fn a_lesson_is_shared_at_its_step() {
         digest = page.digest();
         link = page.link();
     });
-    assert_eq!(recorded_lesson(&unpacked(&link)).as_deref(), Some("raft-election"));
+    assert_eq!(recorded_lesson(&unpack_link(&link)).as_deref(), Some("raft-election"));
     let path = link.split_once('#').map(|(_, path)| format!("#{path}")).unwrap_or_default();
     assert!(path.starts_with("#/lesson/raft-election/"), "{path}");
     visit("shared-lesson", LAPTOP.still(), |page| {
@@ -196,7 +196,7 @@ fn a_lesson_is_shared_at_its_step() {
 }
 
 #[test]
-fn a_lesson_folder_that_is_dropped_opens() {
+fn dropping_a_lesson_folder_opens_it() {
     let folder = folder("lesson").join("my-lesson");
     fs::create_dir_all(&folder).unwrap_or_else(|why| panic!("{why}"));
     let write = |name: &str, text: &str| fs::write(folder.join(name), text).unwrap_or_else(|why| panic!("{why}"));
@@ -208,7 +208,7 @@ fn a_lesson_folder_that_is_dropped_opens() {
     write("lesson.json", &lesson.to_string());
     visit("drop-lesson", LAPTOP.still(), |page| {
         page.see(".hero");
-        // Without its words it says what is missing.
+        // Without the lesson's text, the page says which file is missing.
         page.drop_text("lesson.json", &lesson.to_string());
         page.read("[data-refused=true]", "en.md is missing");
         write(
@@ -220,11 +220,11 @@ fn a_lesson_folder_that_is_dropped_opens() {
         page.see("[data-node=n3]");
         page.see_no("[data-refused] .toast");
     });
-    let _left_behind = fs::remove_dir_all(&folder);
+    let _ignored = fs::remove_dir_all(&folder);
 }
 
 #[test]
-fn a_malformed_lesson_that_is_dropped_says_what_is_wrong_and_the_run_stays() {
+fn dropping_a_malformed_lesson_shows_an_error_and_keeps_the_run() {
     let folder = folder("malformed").join("my-lesson");
     fs::create_dir_all(&folder).unwrap_or_else(|why| panic!("{why}"));
     let write = |name: &str, text: &str| fs::write(folder.join(name), text).unwrap_or_else(|why| panic!("{why}"));
@@ -232,59 +232,62 @@ fn a_malformed_lesson_that_is_dropped_says_what_is_wrong_and_the_run_stays() {
     visit("drop-malformed", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.forward();
-        let place = Place::of(page);
+        let state = RunState::of(page);
         for (lesson, words) in [(r#"{"format": 9}"#, "format"), ("{", "line 1")] {
             write("lesson.json", lesson);
             page.drop_paths(&[&folder]);
             page.read("[data-refused=true]", "lesson.json couldn’t be opened");
             page.read("[data-refused=true]", words);
-            let said = page.text("[data-refused=true]");
-            assert!(!said.contains('⟦') && !said.contains("fault-"), "in words: {said}");
-            assert_eq!(Place::of(page), place);
+            let message = page.text("[data-refused=true]");
+            assert!(
+                !message.contains('⟦') && !message.contains("fault-"),
+                "the message has an untranslated key: {message}"
+            );
+            assert_eq!(RunState::of(page), state);
             page.click("[data-refused=true] button");
             page.see_no("[data-refused] .toast");
         }
     });
-    let _left_behind = fs::remove_dir_all(&folder);
+    let _ignored = fs::remove_dir_all(&folder);
 }
 
 #[test]
-fn a_run_of_another_engine_says_so_and_shows_where_it_departs() {
+fn a_run_from_another_engine_version_shows_a_notice_and_where_it_diverges() {
     for viewport in [LAPTOP, PHONE] {
-        let (mut recording, mut place) = (Value::Null, None);
+        let (mut recording, mut state) = (Value::Null, None);
         visit("engine", viewport.still(), |page| {
             page.open_sandbox();
             for _ in 0..9 {
                 page.forward();
             }
-            recording = serde_json::from_str(&unpacked(&page.link())).expect("a recording is JSON");
-            place = Some(Place::of(page));
+            recording = serde_json::from_str(&unpack_link(&page.link())).expect("a recording is JSON");
+            state = Some(RunState::of(page));
         });
         recording["engine"] = json!(999);
         visit("other-engine", viewport.still(), |page| {
-            // It went the same way: that is a remark, and the run is whole.
+            // The replay matches, so there is only a notice, and the run is complete.
             page.go(&format!("#/run/{}", link::pack(&recording.to_string())));
             page.read("[data-departure]", "999");
-            assert_eq!(Some(Place::of(page)), place);
+            assert_eq!(Some(RunState::of(page)), state);
             page.click("[data-departure] button");
             page.see_no("[data-departure]");
-            // It goes another way: what replays is kept, and it says between which events.
+            // The replay diverges. The page keeps the part that matches, and says where the runs differ.
             let marks = recording["marks"].as_array_mut().expect("a recording has marks");
             let (last, digest) = (marks.len() - 1, json!("00000000"));
             marks[last][1] = digest;
             page.go(&format!("#/run/{}", link::pack(&recording.to_string())));
             page.read("[data-departure]", "999");
             page.read("[data-departure]", "event");
-            assert!(page.clock().event < 9, "the cursor stands where both agree");
-            page.must_be_accessible("a run that departs");
-            page.must_fit("a run that departs");
+            assert!(page.clock().event < 9, "the cursor is before the divergence");
+            page.must_be_accessible("a run that diverges");
+            page.must_fit("a run that diverges");
             page.forward();
         });
     }
 }
 
 #[test]
-fn a_damaged_link_says_what_is_wrong_and_leads_on() {
+fn a_damaged_link_shows_an_error_and_a_way_to_continue() {
     visit("damaged-link", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.forward();
@@ -319,8 +322,8 @@ fn a_damaged_link_says_what_is_wrong_and_leads_on() {
     });
 }
 
-/// Plays a run by the page's own controls: cluster, network and actions are drawn from a seed. In one script, since a
-/// hundred thousand keys through WebDriver would take minutes.
+/// Plays a run with the page's controls. A seed determines the cluster, the network and the actions. It's a single
+/// script, because sending every input through WebDriver would take minutes.
 const PLAY: &str = "
     const [seed, done] = [SEED, arguments[arguments.length - 1]];
     let state = seed * 2654435761 >>> 0;
@@ -336,7 +339,7 @@ const PLAY: &str = "
             if (found) return found;
             await new Promise(next => setTimeout(next, 5));
         }
-        throw new Error('waited in vain for ' + look);
+        throw new Error('timed out waiting for ' + look);
     };
     const fill = (name, value) => {
         const field = one(`form.setup [name=${name}]`);
@@ -383,17 +386,17 @@ const PLAY: &str = "
     })().catch(why => done({ why: String(why) }));";
 
 #[test]
-fn random_sessions_land_on_the_same_digest_by_their_links() {
-    sessions_land_by_their_links(10);
+fn links_to_random_sessions_reproduce_their_digests() {
+    check_session_links(10);
 }
 
 #[test]
 #[ignore = "takes a minute: `cargo xtask test --full` runs it"]
-fn fifty_random_sessions_land_on_the_same_digest_by_their_links() {
-    sessions_land_by_their_links(50);
+fn links_to_fifty_random_sessions_reproduce_their_digests() {
+    check_session_links(50);
 }
 
-fn sessions_land_by_their_links(sessions: u32) {
+fn check_session_links(sessions: u32) {
     let mut played = Vec::new();
     visit("sessions", LAPTOP.still(), |page| {
         for seed in 1..=sessions {
@@ -406,11 +409,11 @@ fn sessions_land_by_their_links(sessions: u32) {
     });
     let digests: BTreeSet<_> = played.iter().map(|session| session["digest"].to_string()).collect();
     let most = sessions as usize * 4 / 5;
-    assert!(digests.len() >= most, "these sessions differ: {} digests", digests.len());
+    assert!(digests.len() >= most, "the sessions are too similar: only {} digests", digests.len());
     let acts =
-        played.iter().filter(|session| unpacked(session["link"].as_str().unwrap_or_default()).contains("\"act\""));
-    assert!(acts.count() >= most, "somebody did something in most of them");
-    // A new browser, which forgets all between two links.
+        played.iter().filter(|session| unpack_link(session["link"].as_str().unwrap_or_default()).contains("\"act\""));
+    assert!(acts.count() >= most, "most sessions have a manual action");
+    // A fresh profile, with its storage cleared before each link.
     visit("sessions-shared", LAPTOP.still(), |page| {
         for (seed, session) in (1..).zip(&played) {
             let link = session["link"].as_str().unwrap_or_default();
@@ -423,7 +426,7 @@ fn sessions_land_by_their_links(sessions: u32) {
             for key in ["digest", "event", "events", "us"] {
                 assert_eq!(found[key], session[key], "session {seed}: {key} of {link}");
             }
-            assert_eq!(page.count("[data-departure]"), 0, "session {seed} departs");
+            assert_eq!(page.count("[data-departure]"), 0, "session {seed} diverges");
         }
     });
 }

@@ -5,8 +5,8 @@ use quorum_scene::{Command, Reply, protocols};
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
-/// A sandbox with a leader, and the diagram is open.
-fn elected(page: &Page) {
+/// Opens a sandbox, elects a leader, and shows the diagram.
+fn elect_leader(page: &Page) {
     page.open_sandbox();
     page.show("Setup");
     page.set_up(3, 1, "");
@@ -25,7 +25,7 @@ fn mark(event: u64) -> String {
 #[test]
 fn pointing_at_an_event_shows_its_causes_and_a_click_goes_there() {
     visit("space-time", LAPTOP.still(), |page| {
-        elected(page);
+        elect_leader(page);
         let end = page.clock().event;
         assert_eq!(page.count("[data-mark]"), end, "each event has its mark");
         assert!(page.count(".moving") > 0 && page.count(".way.open") > 0, "messages are in transit at the cursor");
@@ -35,20 +35,23 @@ fn pointing_at_an_event_shows_its_causes_and_a_click_goes_there() {
         page.see(".mark.pointed");
         page.read(".diagram-said", &format!("Event {end}, "));
         page.see(".way.kin");
-        let kin = page.count(".mark.kin");
-        assert!(kin > 1 && kin < page.count(".mark"), "{kin} events are related to the last one, and some aren't");
+        let related = page.count(".mark.kin");
+        assert!(
+            related > 1 && related < page.count(".mark"),
+            "{related} events are related to the last one, and some aren't"
+        );
         page.click(&mark(end - 3));
         page.at_event(end - 3);
         page.see(&format!("{}.here", mark(end - 3)));
-        assert_eq!(page.count(".mark.ahead"), 3, "what comes after the cursor is still there");
+        assert_eq!(page.count(".mark.ahead"), 3, "events after the cursor are still drawn");
     });
 }
 
 #[test]
 fn kinds_of_messages_can_be_hidden_and_branches_compared() {
     visit("space-time-tools", LAPTOP.still(), |page| {
-        elected(page);
-        let (end, ways) = (page.clock().event, page.count(".way"));
+        elect_leader(page);
+        let (end, arrows) = (page.clock().event, page.count(".way"));
         page.click("[data-action=diagram-kinds]");
         page.must_be_accessible("the list of messages");
         page.click("[data-kind=RequestVote]");
@@ -57,13 +60,13 @@ fn kinds_of_messages_can_be_hidden_and_branches_compared() {
         page.press("Escape");
         page.see_no(".popover");
         page.focus_on("[data-action=diagram-kinds]");
-        assert!(page.count(".way") < ways && page.count("[data-mark]") < end);
+        assert!(page.count(".way") < arrows && page.count("[data-mark]") < end);
         page.click("[data-action=diagram-kinds]");
         page.click("[data-kind=RequestVote]");
         page.see("[data-way*=RequestVote]");
         page.press("Escape");
 
-        // Another branch: the leader crashes.
+        // Create another branch, in which n1 crashes.
         page.click(&mark(end - 2));
         page.at_event(end - 2);
         page.click("[data-inspect=n1]");
@@ -80,7 +83,7 @@ fn kinds_of_messages_can_be_hidden_and_branches_compared() {
 #[test]
 fn arrow_keys_move_between_events() {
     visit("space-time-keys", LAPTOP.still(), |page| {
-        elected(page);
+        elect_leader(page);
         let end = page.clock().event;
         page.tab_to(".diagram-scroll");
         let at = |event: u64| page.see(&format!("{}.pointed", mark(event)));
@@ -93,9 +96,9 @@ fn arrow_keys_move_between_events() {
         page.press("ArrowRight");
         at(end - 1);
         assert_eq!(page.clock().event, end, "the keys moved in the diagram, not in the run");
-        let heard = page.value("one('.diagram-scroll').getAttribute('aria-valuetext')", Value::Null);
-        let said = page.text(".diagram-said");
-        assert_eq!(heard.as_str().map(str::trim), Some(said.as_str()), "screen readers hear the same");
+        let value_text = page.value("one('.diagram-scroll').getAttribute('aria-valuetext')", Value::Null);
+        let description = page.text(".diagram-said");
+        assert_eq!(value_text.as_str().map(str::trim), Some(description.as_str()), "screen readers hear the same");
         let lane = "one('.mark.pointed').getBoundingClientRect().top";
         let before = page.value(lane, Value::Null);
         page.press("ArrowDown");
@@ -115,10 +118,10 @@ fn arrow_keys_move_between_events() {
 }
 
 #[test]
-fn a_finger_scrolls_and_selects() {
+fn touch_scrolls_and_selects() {
     for screen in [PHONE, PHONE.dark()] {
         visit("space-time-phone", screen.still(), |page| {
-            elected(page);
+            elect_leader(page);
             page.must_fit("the diagram on a phone");
             page.must_be_accessible("the diagram on a phone");
             let end = page.clock().event;
@@ -160,7 +163,7 @@ fn a_long_run_is_loaded_in_parts_while_the_reader_scrolls() {
         page.see(&mark(10_000));
         let drawn = page.count("[data-mark]");
         assert!((200..=300).contains(&drawn), "{drawn} events are drawn");
-        // Somewhere in the middle, as a drag of the scroll bar does it.
+        // Scroll to the middle, as if by dragging the scroll bar.
         page.value("one('.diagram-scroll').scrollLeft = one('.diagram-scroll').scrollWidth / 2", Value::Null);
         const VISIBLE: &str = "(frame => all('[data-mark]').filter(mark => {
             const x = mark.getBoundingClientRect().x;
@@ -190,7 +193,7 @@ fn the_diagram_can_be_saved_as_a_picture_and_as_a_log() {
         let folder = std::env::temp_dir().join(format!("quorum-e2e-{}-diagram", std::process::id()));
         std::fs::create_dir_all(&folder).expect("a folder");
         page.download_into(&folder);
-        elected(page);
+        elect_leader(page);
         let name = page.value("`quorum-raft-${one('[data-action=seed] .mono').textContent}`", Value::Null);
         let file = |end: &str| folder.join(format!("{}.{end}", name.as_str().unwrap_or_default()));
         page.click("[data-action=diagram-export]");
@@ -208,12 +211,12 @@ fn the_diagram_can_be_saved_as_a_picture_and_as_a_log() {
         assert!(log.starts_with("n1 {\"n1\":1}\nstart n1\n"), "{log}");
         let events = page.clock().events as usize;
         assert_eq!(log.lines().count(), 2 * (events + 4), "three servers and a client start, then each event");
-        let _kept = std::fs::remove_dir_all(&folder);
+        let _ignored = std::fs::remove_dir_all(&folder);
     });
 }
 
 #[test]
-fn a_lesson_only_has_the_diagram_with_its_details() {
+fn a_lesson_only_offers_the_diagram_when_the_details_are_open() {
     visit("space-time-lesson", LAPTOP.still(), |page| {
         page.go("#/lesson/raft-election");
         page.see(".transport");
@@ -229,7 +232,7 @@ fn a_lesson_only_has_the_diagram_with_its_details() {
 }
 
 #[test]
-fn logical_clocks_are_on_events_and_messages() {
+fn events_and_messages_show_logical_clocks() {
     visit("space-time-clocks", LAPTOP.still(), |page| {
         page.go("#/lesson/vector-clocks");
         page.see(".lesson[data-step=one-counter-per-node]");

@@ -1,10 +1,10 @@
-//! Play tells a run event by event, with a caption that stays for as long as it takes to read.
+//! During playback, each event gets a caption that stays long enough to read.
 
 use quorum_e2e::{LAPTOP, PHONE, visit};
 use serde_json::Value;
 
 #[test]
-fn play_tells_an_election() {
+fn playback_narrates_an_election() {
     for (screen, name) in [(LAPTOP, "story"), (PHONE, "story-on-a-phone")] {
         visit(name, screen, |page| {
             page.go("#/lesson/raft-election");
@@ -29,7 +29,7 @@ fn play_tells_an_election() {
 }
 
 #[test]
-fn at_the_speed_of_life_nothing_rests() {
+fn real_time_playback_does_not_pause_for_captions() {
     visit("real-time", LAPTOP, |page| {
         page.open_sandbox();
         for _ in 0..7 {

@@ -3,7 +3,7 @@
 use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::Value;
 
-/// Goes so many events on.
+/// Steps forward this many events.
 fn forward(page: &Page, events: u64) {
     for _ in 0..events {
         page.forward();
@@ -11,7 +11,7 @@ fn forward(page: &Page, events: u64) {
 }
 
 #[test]
-fn time_goes_on_back_and_to_both_ends() {
+fn the_cursor_steps_forward_and_back_and_jumps_to_both_ends() {
     visit("transport", LAPTOP.still(), |page| {
         page.open_sandbox();
         forward(page, 8);
@@ -20,17 +20,17 @@ fn time_goes_on_back_and_to_both_ends() {
         page.at_event(0);
         page.click("[data-action=end]");
         page.at_event(8);
-        assert_eq!(page.clock(), there, "the end is where it was");
+        assert_eq!(page.clock(), there, "the end hasn't moved");
         page.back();
         page.back();
         page.forward();
         page.at_event(7);
-        assert_eq!(page.clock().events, 8, "going on within a branch makes nothing new");
-        assert_eq!(page.branches().len(), 1, "looking back forks nothing");
+        assert_eq!(page.clock().events, 8, "stepping within a branch adds no events");
+        assert_eq!(page.branches().len(), 1, "stepping back doesn't fork");
     });
 }
 
-/// With motion a step by hand lets the message travel, and a second press skips the rest of the way.
+/// With motion on, a manual step animates the message. A second click skips the rest of the animation.
 #[test]
 fn a_step_moves_the_message_to_its_receiver() {
     visit("step-with-motion", LAPTOP, |page| {
@@ -38,15 +38,15 @@ fn a_step_moves_the_message_to_its_receiver() {
         forward(page, 3);
         page.click("[data-action=forward]");
         page.click("[data-action=forward]");
-        page.until("two events more", "Number(one('.clock').dataset.event) >= 4", Value::Null);
+        page.until("two more events", "Number(one('.clock').dataset.event) >= 4", Value::Null);
         page.see("[data-message][data-status=delivered]");
     });
 }
 
-/// A render may be painted before what moves things has run: the framework takes a break after a long one. Here it takes
-/// one after each, as every look at the clock finds that much time has passed.
+/// The framework yields after a long render, so the browser can paint before the code that positions things has run.
+/// This test makes it yield after every render, by advancing the clock each time it's read.
 #[test]
-fn what_is_new_on_the_stage_is_drawn_where_it_is_from_the_first() {
+fn new_elements_on_the_stage_are_positioned_before_the_first_paint() {
     const WATCH: &str = "(() => {
         const real = Date.now;
         let late = 0;
@@ -70,12 +70,12 @@ fn what_is_new_on_the_stage_is_drawn_where_it_is_from_the_first() {
         forward(page, 12);
         assert_eq!(page.value("watched.astray", Value::Null), Value::Array(Vec::new()));
         let placed = page.value("watched.placed", Value::Null).as_u64().unwrap_or_default();
-        assert!(placed > 20, "{placed} things that move were new");
+        assert!(placed > 20, "only {placed} moving elements were added");
     });
 }
 
 #[test]
-fn the_time_line_is_scrubbed() {
+fn dragging_on_the_timeline_moves_the_cursor() {
     visit("scrubbing", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.press("]");
@@ -98,7 +98,7 @@ fn the_time_line_is_scrubbed() {
         assert!(early.event < end.event, "it is {early:?}, the end was {end:?}");
         page.drag(at(0.02), at(0.99));
         page.at_event(end.event);
-        assert_eq!(page.branches().len(), 1, "scrubbing forks nothing");
+        assert_eq!(page.branches().len(), 1, "scrubbing doesn't fork");
 
         page.click(".zoom button:nth-of-type(2)");
         page.click(".zoom button:nth-of-type(1)");
@@ -120,7 +120,7 @@ fn the_speed_is_chosen_from_a_menu_and_by_keys() {
         page.tab_to("[data-action=speed]");
         page.type_in("Real");
         page.speed_is("Real time");
-        // The keys go on where the menu was left. At four times the real speed, a second passes in a moment.
+        // The keys continue from the menu's selection. At four times real time, a second passes quickly.
         page.press("]");
         page.speed_is("4× real time");
         page.play();
@@ -130,7 +130,7 @@ fn the_speed_is_chosen_from_a_menu_and_by_keys() {
 }
 
 #[test]
-fn the_seed_decides_the_run() {
+fn the_seed_determines_the_run() {
     visit("seed", LAPTOP.still(), |page| {
         page.open_sandbox();
         forward(page, 12);
@@ -169,9 +169,9 @@ fn the_seed_decides_the_run() {
     });
 }
 
-/// Acting in the past forks; the same action there again re-enters the branch that it made.
+/// An action in the past forks the run. Repeating it at the same point returns to that branch.
 #[test]
-fn the_same_act_in_the_past_finds_its_branch_again() {
+fn repeating_an_action_in_the_past_reuses_its_branch() {
     visit("branches", LAPTOP.still(), |page| {
         page.open_sandbox();
         forward(page, 6);
@@ -179,7 +179,7 @@ fn the_same_act_in_the_past_finds_its_branch_again() {
         page.at_event(3);
         page.click(".acts [data-act='pause n1']");
         let fork = page.new_branch(2);
-        assert!(fork.words.contains("pause n1"), "a branch says what made it: {}", fork.words);
+        assert!(fork.tooltip.contains("pause n1"), "the tooltip names the action: {}", fork.tooltip);
         page.at_event(4);
 
         page.go_to_branch(0);
@@ -189,7 +189,7 @@ fn the_same_act_in_the_past_finds_its_branch_again() {
         page.click(".acts [data-act='pause n1']");
         page.at_event(4);
         let branches = page.branches();
-        assert_eq!(branches.len(), 2, "the same act makes no third branch");
-        assert!(branches[1].here, "it leads back to the branch that it made");
+        assert_eq!(branches.len(), 2, "the same action doesn't create a third branch");
+        assert!(branches[1].here, "the cursor is on the existing branch");
     });
 }

@@ -1,10 +1,10 @@
-//! The views beside the cluster: by mouse and by keyboard, on a laptop and on a phone.
+//! The views other than the cluster, with a mouse, with a keyboard, and on a phone.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
-/// Three servers forget what a client was told to be written, and it reads nothing.
-fn forgotten(page: &Page) {
+/// Wipes all three servers after an acknowledged write, so that the client reads nothing.
+fn lose_a_write(page: &Page) {
     page.open_sandbox();
     page.set_up(3, 1, "");
     (0..2).for_each(|_| page.press("]"));
@@ -12,7 +12,7 @@ fn forgotten(page: &Page) {
     page.play();
     page.leader_after(0);
     page.show("Inspector");
-    ask(page, "put x 1");
+    send_request(page, "put x 1");
     page.click("[data-view=operations]");
     page.until("an answer", "all('.bar:not(.open)').length === 1", Value::Null);
     page.pause();
@@ -21,14 +21,14 @@ fn forgotten(page: &Page) {
         page.click(&format!("[data-act='wipe {node}']"));
         page.click(&format!("[data-act='restart {node}']"));
     }
-    ask(page, "get x");
+    send_request(page, "get x");
     page.play();
     page.until("an answer", "all('.bar:not(.open)').length === 2", Value::Null);
     page.pause();
 }
 
-/// Asks the client for something, by its form.
-fn ask(page: &Page, request: &str) {
+/// Sends a request from the client's form, and starts playback.
+fn send_request(page: &Page, request: &str) {
     page.click("[data-inspect=c1]");
     page.click("form.request input");
     page.type_in(request);
@@ -37,9 +37,9 @@ fn ask(page: &Page, request: &str) {
 }
 
 #[test]
-fn what_no_machine_would_answer_is_red_and_named() {
+fn a_non_linearizable_result_is_highlighted_and_explained() {
     visit("views", LAPTOP.still(), |page| {
-        forgotten(page);
+        lose_a_write(page);
         page.read(
             ".finding.faulty",
             "Not linearizable: no order of the requests on “x” could produce the result “c1: get x → nothing”.",
@@ -58,7 +58,7 @@ fn what_no_machine_would_answer_is_red_and_named() {
 }
 
 #[test]
-fn views_are_reached_by_keyboard_and_time_goes_on() {
+fn views_can_be_selected_by_keyboard_and_stay_open_while_stepping() {
     visit("views-keys", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.see("[data-view=cluster][aria-selected=true]");
@@ -79,7 +79,7 @@ fn views_are_reached_by_keyboard_and_time_goes_on() {
 }
 
 #[test]
-fn a_phone_shows_them_too() {
+fn views_work_on_a_phone() {
     visit("views-phone", PHONE, |page| {
         page.open_sandbox();
         page.click("[data-view=roles]");

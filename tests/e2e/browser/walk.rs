@@ -1,69 +1,69 @@
-//! Walking a lesson from its first step to its last page, on a laptop and on a phone.
+//! Walks through a lesson from its first step to its last page, on a laptop and on a phone.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::Value;
 
-/// What a learner does in a step.
+/// Something that a learner does in a step.
 #[derive(Clone, Copy)]
-pub enum Doing {
+pub enum LearnerAction {
     /// Chooses this answer.
     Answer(&'static str),
     /// Presses the step's button.
     Go,
-    /// Lets the run go on.
+    /// Starts playback.
     Play,
-    /// Lets the run go on until the page shows this, and stops there.
+    /// Plays until this selector is visible, then pauses.
     PlayUntil(&'static str),
-    /// Lets the run go on until this hint is earned, and stops there.
+    /// Plays until this hint appears, then pauses.
     PlayUntilHint(&'static str),
-    /// Sets a server's clock back, by its card on the stage.
+    /// Sets a server's clock back, from its card.
     ClockBack(&'static str),
-    /// Drops a message, by its name.
+    /// Drops the message with this name.
     DropMessage(&'static str),
-    /// Waits until a note has stopped the run, by its id.
+    /// Waits until the note with this ID has stopped the run.
     StopAt(&'static str),
-    /// Crashes a server, by its card on the stage.
+    /// Crashes a server, from its card.
     Crash(&'static str),
-    /// Cuts a server off, from the inspector: on a small stage a message may lie over its links.
+    /// Isolates a server from the inspector, because a message can cover its links on a small stage.
     CutOff(&'static str),
-    /// Starts a server again, by its card on the stage.
+    /// Restarts a server, from its card.
     Restart(&'static str),
-    /// Pauses a node, by its card on the stage.
+    /// Pauses a node, from its card.
     Pause(&'static str),
-    /// Lets a paused node go on, by its card on the stage.
+    /// Resumes a paused node, from its card.
     Resume(&'static str),
-    /// Cuts a link both ways, by its card on the stage: `n1|n3`.
+    /// Cuts a link, such as `n1|n3`, in both directions.
     Cut(&'static str),
-    /// Heals all that is cut, from the list of faults.
+    /// Heals all cut links, from the list of faults.
     HealAll,
     /// Sends the first request that a client's card offers.
     Request(&'static str),
-    /// Sends another of the requests that a client's card offers, by its place in the row, from 1.
-    RequestOf(&'static str, u8),
+    /// Sends the nth request on a client's card, counting from 1.
+    NthRequest(&'static str, u8),
     /// Types a request into a client's card, and sends it.
     Type(&'static str, &'static str),
-    /// Has the checker search, as the step's button does, until it has ended so: `found`, `complete`.
-    Hunt(&'static str),
-    /// Chooses an action from the list of manual mode.
+    /// Starts the step's search, and waits for this result: `found` or `complete`.
+    Search(&'static str),
+    /// Chooses an action from the list in manual mode.
     Choose(&'static str),
 }
 
-/// Walks a lesson at both widths: of each step, what is done in it.
-pub fn walk(lesson: &str, way: &[(&str, &[Doing])]) {
+/// Walks through a lesson at both widths. `steps` has each step's ID and the actions to take in it.
+pub fn walk(lesson: &str, steps: &[(&str, &[LearnerAction])]) {
     for (screen, width) in [(LAPTOP, "wide"), (PHONE, "narrow")] {
-        visit(&format!("{lesson}-{width}"), screen.still(), |page| walk_on(page, screen, lesson, way));
+        visit(&format!("{lesson}-{width}"), screen.still(), |page| walk_on(page, screen, lesson, steps));
     }
 }
 
-/// Walks a lesson, from the start page on.
-pub fn walk_on(page: &Page, screen: Screen, lesson: &str, way: &[(&str, &[Doing])]) {
+/// Walks through a lesson, beginning at the start page.
+pub fn walk_on(page: &Page, screen: Screen, lesson: &str, steps: &[(&str, &[LearnerAction])]) {
     page.click(&format!(".tracks a[href$='/lessons/{lesson}/']"));
     page.see(".lesson");
     page.full_speed();
-    for (step, doings) in way {
+    for (step, actions) in steps {
         page.see(&format!(".lesson[data-step={step}]"));
-        for doing in *doings {
-            doing.be_done(page);
+        for action in *actions {
+            action.perform(page);
         }
         page.until(&format!("{step} to be done"), "one('.lesson').dataset.done === 'true'", "");
         page.show("Lesson");
@@ -71,7 +71,7 @@ pub fn walk_on(page: &Page, screen: Screen, lesson: &str, way: &[(&str, &[Doing]
         page.click(".foot [data-next]");
     }
     page.see("[data-ending]");
-    if let Some(next) = after(page, lesson) {
+    if let Some(next) = next_lesson(page, lesson) {
         page.see(&format!("[data-next-lesson='{next}'][href$='/lessons/{next}/']"));
         page.must_fit("the end of a lesson");
     }
@@ -79,120 +79,120 @@ pub fn walk_on(page: &Page, screen: Screen, lesson: &str, way: &[(&str, &[Doing]
     page.until(
         "all steps to be stored",
         "JSON.parse(localStorage[`quorum.progress.${arg[0]}`] ?? '{}').done?.length === arg[1]",
-        serde_json::json!([lesson, way.len()]),
+        serde_json::json!([lesson, steps.len()]),
     );
-    // A cluster of one's own is one of the same protocol.
+    // The ending links to a sandbox for a specific protocol.
     assert!(
         page.count(".ending a[data-sandbox][href*='#/sandbox/']") > 0,
-        "{lesson} leads to a cluster of its protocol"
+        "{lesson} should link to a protocol's sandbox"
     );
     page.go("#/");
     page.read(&format!("[data-card='{lesson}']"), if screen.language == "en-US" { "finished" } else { "已完成" });
 }
 
 /// The lesson that comes after this one.
-fn after(page: &Page, lesson: &str) -> Option<String> {
+fn next_lesson(page: &Page, lesson: &str) -> Option<String> {
     let index: Value = serde_json::from_str(&page.site_file("lessons/index.json")).expect("JSON");
     let units = index["units"].as_array().expect("units").iter();
     let lessons = units.flat_map(|unit| unit["lessons"].as_array().expect("lessons")).filter_map(Value::as_str);
     lessons.skip_while(|id| *id != lesson).nth(1).map(str::to_owned)
 }
 
-impl Doing {
-    fn be_done(self, page: &Page) {
+impl LearnerAction {
+    fn perform(self, page: &Page) {
         match self {
-            Doing::Answer(answer) => {
+            LearnerAction::Answer(answer) => {
                 page.show("Lesson");
                 page.click(&format!("[data-answer='{answer}'] input"));
             }
-            Doing::Go => {
+            LearnerAction::Go => {
                 page.show("Lesson");
                 page.click("[data-go]");
             }
-            Doing::Play => {
+            LearnerAction::Play => {
                 page.show("Stage");
                 page.play();
             }
-            Doing::PlayUntil(css) => {
+            LearnerAction::PlayUntil(css) => {
                 page.show("Stage");
                 page.play();
                 page.see(css);
                 page.pause();
             }
-            Doing::PlayUntilHint(hint) => {
+            LearnerAction::PlayUntilHint(hint) => {
                 page.show("Stage");
                 page.play();
                 page.until(&format!("the hint {hint}"), "one(`[data-hint-words='${arg}']`)", hint);
                 page.pause();
             }
-            Doing::ClockBack(server) => {
+            LearnerAction::ClockBack(server) => {
                 page.show("Stage");
                 page.open_card(&format!("[data-node='{server}']"));
                 page.press_action('b');
             }
-            Doing::DropMessage(name) => {
+            LearnerAction::DropMessage(name) => {
                 page.show("Stage");
                 page.open_card(&format!("[data-message='{name}']"));
                 page.press_action('x');
             }
-            Doing::StopAt(note) => {
+            LearnerAction::StopAt(note) => {
                 page.until(&format!("the note {note}"), "one(`[data-note-words='${arg}']`)", note);
                 page.see(".app[data-playing=false]");
             }
-            Doing::CutOff(server) => {
+            LearnerAction::CutOff(server) => {
                 page.show("Inspector");
                 page.click(&format!("[data-inspect={server}]"));
                 page.click(&format!(".acts [data-act='isolate {server}']"));
                 page.see(&format!(".acts [data-act='rejoin {server}']"));
             }
-            Doing::Crash(server) => {
+            LearnerAction::Crash(server) => {
                 page.show("Stage");
                 page.open_card(&format!("[data-node='{server}']"));
                 page.press_action('x');
             }
-            Doing::Restart(server) => {
+            LearnerAction::Restart(server) => {
                 page.show("Stage");
                 page.open_card(&format!("[data-node='{server}']"));
                 page.press_action('r');
             }
-            Doing::Pause(node) | Doing::Resume(node) => {
+            LearnerAction::Pause(node) | LearnerAction::Resume(node) => {
                 page.show("Stage");
                 page.open_card(&format!("[data-node='{node}']"));
                 page.press_action('p');
             }
-            Doing::HealAll => {
+            LearnerAction::HealAll => {
                 page.show("Inspector");
-                // The button that mends all, or, if there is only one thing to mend, its own.
+                // The button that repairs everything or, if there is only one fault, that fault's button.
                 page.click("#faults-title ~ button, .faults button");
             }
-            Doing::Cut(link) => {
+            LearnerAction::Cut(link) => {
                 page.show("Stage");
                 // By keyboard, because a message can cover the link.
                 page.value("one(arg).focus() ?? true", format!("[data-link='{link}']"));
                 page.press("x");
                 page.just_did(&format!("cut {link}"));
             }
-            Doing::Hunt(end) => {
+            LearnerAction::Search(end) => {
                 page.show("Lesson");
                 page.click("[data-go]");
                 page.see(&format!(".lesson [data-hunt={end}]"));
             }
-            Doing::Choose(label) => {
+            LearnerAction::Choose(label) => {
                 page.show("Stage");
-                // The heading of a group sticks to the top of the list, over what is scrolled there.
+                // A group's heading sticks to the top of the list, and can cover the row.
                 let row = format!(".actions [data-choice='{label}']");
                 page.see(&row);
                 page.value("one(arg).scrollIntoView({ block: 'center' }) ?? true", row.as_str());
                 page.click(&row);
                 page.at_cursor(label);
             }
-            Doing::Request(client) => {
+            LearnerAction::Request(client) => {
                 page.show("Stage");
                 page.open_card(&format!("[data-node='{client}']"));
                 page.click(".card .samples button");
                 page.see_no(".card");
             }
-            Doing::Type(client, request) => {
+            LearnerAction::Type(client, request) => {
                 page.show("Stage");
                 page.open_card(&format!("[data-node='{client}']"));
                 page.click(".card-request input");
@@ -200,10 +200,10 @@ impl Doing {
                 page.press("Enter");
                 page.see_no(".card");
             }
-            Doing::RequestOf(client, place) => {
+            LearnerAction::NthRequest(client, position) => {
                 page.show("Stage");
                 page.open_card(&format!("[data-node='{client}']"));
-                page.click(&format!(".card .samples button:nth-child({place})"));
+                page.click(&format!(".card .samples button:nth-child({position})"));
                 page.see_no(".card");
             }
         }

@@ -1,9 +1,9 @@
-//! Why, and did it matter: asked of a property, of an event, of a fault, by mouse, by keyboard, by thumb.
+//! The “why?” and “did it matter?” questions about properties, events and faults.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
-/// Four servers that take half for a majority elect two leaders in one term: event 6 breaks election safety.
+/// Four servers that treat half as a majority elect two leaders in one term. Event 6 breaks election safety.
 fn two_leaders(page: &Page) {
     page.open_sandbox();
     page.show("Setup");
@@ -30,7 +30,7 @@ fn causes(page: &Page) -> Vec<u64> {
 }
 
 #[test]
-fn a_false_property_leads_to_where_it_broke_and_to_what_led_there() {
+fn a_false_property_links_to_the_event_that_broke_it_and_its_causes() {
     visit("why-false", LAPTOP.still(), |page| {
         two_leaders(page);
         page.forward();
@@ -41,7 +41,7 @@ fn a_false_property_leads_to_where_it_broke_and_to_what_led_there() {
         page.see("[data-why='6']");
         page.focus_on("#asked-title");
         page.read("#asked-words", "“Election safety” became false at event 6");
-        // n1 was elected beside it, and nothing on this way has heard of that.
+        // n1's election was concurrent, so it isn't among the causes.
         assert_eq!(causes(page), [4, 5]);
         page.read("[data-cause='5']", "n4 sent Vote#1 to n3.");
         page.read("[data-cause='5'].direct", "n4 votes for n3");
@@ -50,8 +50,8 @@ fn a_false_property_leads_to_where_it_broke_and_to_what_led_there() {
         page.see(".timeline.asking [data-past='3']");
         page.see("[data-node=n1].aside");
         page.see("[data-node=n3].kin");
-        page.must_fit("a past");
-        page.must_be_accessible("a past");
+        page.must_fit("the causes");
+        page.must_be_accessible("the causes");
         for (button, event) in [("next", 4), ("next", 5), ("next", 6), ("back", 5)] {
             page.click(&format!("[data-follow={button}]"));
             page.at_event(event);
@@ -60,7 +60,7 @@ fn a_false_property_leads_to_where_it_broke_and_to_what_led_there() {
         page.click("[data-view=space-time]");
         page.see(".sheet.asking");
         page.click("[data-view=cluster]");
-        // Each row leads to its event, and the past stays in sight.
+        // Each row goes to its event, and the causes stay visible.
         page.click("[data-cause='4']");
         page.at_event(4);
         page.see("[data-cause='4'].at");
@@ -75,7 +75,7 @@ fn a_false_property_leads_to_where_it_broke_and_to_what_led_there() {
 }
 
 #[test]
-fn any_event_is_asked_why_by_keyboard() {
+fn the_keyboard_can_ask_why_about_any_event() {
     visit("why-keys", LAPTOP.still(), |page| {
         two_leaders(page);
         page.tab_to("[data-event='6']");
@@ -92,12 +92,12 @@ fn any_event_is_asked_why_by_keyboard() {
         page.focus_on("[data-cause='4']");
         page.press("Escape");
         page.see_no("[data-why]");
-        // Without a row in focus, it is the event at the cursor that is meant.
+        // If no row has the focus, the question is about the event at the cursor.
         page.click("#events-title");
         page.press("y");
         page.see("[data-why='4']");
         page.read("#asked-words", "No earlier event led to this");
-        // Beside a row that has the focus stands its button.
+        // A focused row shows its button.
         page.press("Escape");
         page.tab_to("[data-event='4']");
         page.tab_to("[data-row='4'] [data-ask=why]");
@@ -107,7 +107,7 @@ fn any_event_is_asked_why_by_keyboard() {
 }
 
 #[test]
-fn a_fault_is_left_out_and_its_branch_is_visited() {
+fn removing_a_fault_creates_a_branch_that_can_be_opened() {
     visit("without", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.set_up(3, 0, "");
@@ -142,14 +142,18 @@ fn a_fault_is_left_out_and_its_branch_is_visited() {
         page.click("[data-visit]");
         page.node_is(&leader.node, "up");
         let branch = page.new_branch(branches + 1);
-        assert!(branch.words.contains(&format!("without “{crash}”")), "a branch says what it is: {}", branch.words);
+        assert!(
+            branch.tooltip.contains(&format!("without “{crash}”")),
+            "the tooltip names the fault: {}",
+            branch.tooltip
+        );
         page.see("[data-visit]:disabled");
         page.press("Escape");
         page.see_no("[data-without]");
     });
 }
 
-/// A pause in which nothing was due changes nothing, and the page says so.
+/// A pause changes nothing if no event was due during it, and the page says so.
 #[test]
 fn a_fault_that_touched_nothing_did_not_matter() {
     visit("without-effect", LAPTOP.still(), |page| {
@@ -169,14 +173,14 @@ fn a_fault_that_touched_nothing_did_not_matter() {
 }
 
 #[test]
-fn a_phone_asks_and_reads_with_the_thumb() {
+fn asking_why_works_on_a_phone() {
     for (name, screen) in [("why-phone", PHONE.still()), ("why-phone-dark", PHONE.still().dark())] {
         visit(name, screen, |page| {
             two_leaders(page);
             page.click("[data-why-false=election-safety]");
             page.see("[data-why='6']");
-            page.must_fit("a past on a phone");
-            page.must_be_accessible("a past on a phone");
+            page.must_fit("the causes on a phone");
+            page.must_be_accessible("the causes on a phone");
             page.click("[data-cause='5']");
             page.see("[data-cause='5'].at");
             page.click("[data-row='5'] [data-ask=why]");

@@ -1,4 +1,4 @@
-//! The page in another language: added by files, chosen by the reader, put in place while a run is open.
+//! Translations: adding a language with files, selecting it, and switching while a run is open.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
@@ -10,8 +10,8 @@ const ENGLISH: [&str; 4] = [
     include_str!("../../../crates/protocols/src/raft/words/en.ftl"),
 ];
 
-/// English in ‹brackets›: whoever reads words without them reads words that no translator can reach.
-fn pseudo() -> String {
+/// A pseudo-translation: English in ‹brackets›. Any text that appears without brackets can't be translated.
+fn pseudo_translation() -> String {
     let bracket = |line: &str| {
         let (head, text) = if line.starts_with(' ') { line.split_once("] ")? } else { line.split_once(" = ")? };
         let between = if line.starts_with(' ') { "] " } else { " = " };
@@ -22,18 +22,18 @@ fn pseudo() -> String {
     words.lines().map(|line| bracket(line).unwrap_or_else(|| line.to_owned()) + "\n").collect()
 }
 
-const LIST: &str = r#"[
+const LANGUAGES: &str = r#"[
     { "code": "en", "name": "English" },
     { "code": "eo", "name": "Esperanto" },
     { "code": "he", "name": "עברית", "dir": "rtl" },
     { "code": "fr", "name": "Damaged" }
 ]"#;
 
-fn give_languages(page: &Page) {
-    page.host_gives("/words/languages.json", LIST);
-    page.host_gives("/words/eo.ftl", &pseudo());
+fn serve_languages(page: &Page) {
+    page.host_gives("/words/languages.json", LANGUAGES);
+    page.host_gives("/words/eo.ftl", &pseudo_translation());
     page.host_gives("/words/he.ftl", "hero-title = שלום\n");
-    // The browser notes in its console what is not there; these lessons are not what the tests are about.
+    // The browser logs missing files to the console, so serve some text for every lesson.
     let prose = page.site_file("lessons/raft-election/en.md");
     for file in ["/eo.md", "/he.md", "/fr.md"] {
         page.host_gives(file, &prose);
@@ -45,7 +45,7 @@ fn give_languages(page: &Page) {
     page.host_gives("/words/fr.ftl", "open-sandbox = { $x\nhero-title = Damaged but there\n");
 }
 
-/// Chooses a language, as by the keys of the list.
+/// Selects a language, as if with the keyboard.
 #[track_caller]
 pub fn choose(page: &Page, code: &str) {
     page.see("[data-action=language]");
@@ -58,7 +58,7 @@ pub fn choose(page: &Page, code: &str) {
 }
 
 #[test]
-fn with_english_alone_there_is_nothing_to_choose() {
+fn there_is_no_language_menu_if_english_is_the_only_language() {
     visit("words-alone", LAPTOP, |page| {
         page.host_gives("/words/languages.json", r#"[{ "code": "en", "name": "English" }]"#);
         page.see(".tracks");
@@ -68,9 +68,9 @@ fn with_english_alone_there_is_nothing_to_choose() {
 }
 
 #[test]
-fn another_language_comes_by_files_and_takes_nothing_from_the_run() {
+fn switching_to_an_added_language_keeps_the_run() {
     visit("words-run", LAPTOP.still(), |page| {
-        give_languages(page);
+        serve_languages(page);
         page.reload();
         page.open_sandbox();
         for _ in 0..4 {
@@ -92,7 +92,7 @@ fn another_language_comes_by_files_and_takes_nothing_from_the_run() {
         page.focus_on("[data-action=language]");
         page.until("the tab's title", "document.title.includes('‹Sandbox›')", Value::Null);
         page.must_be_accessible("the sandbox in another language");
-        // It is kept over a reload, and English comes back without one.
+        // The choice survives a reload, and switching back to English doesn't need one.
         page.reload();
         page.see("[data-action=play][aria-label='‹Play›']");
         choose(page, "en");
@@ -101,14 +101,14 @@ fn another_language_comes_by_files_and_takes_nothing_from_the_run() {
 }
 
 #[test]
-fn no_words_of_the_start_page_are_out_of_a_translators_reach() {
+fn all_text_on_the_start_page_is_translatable() {
     visit("words-reach", LAPTOP.still(), |page| {
-        give_languages(page);
+        serve_languages(page);
         page.reload();
         choose(page, "eo");
         page.read(".hero h1", "‹");
-        // What is data, not words: names of nodes and languages, figures.
-        const BARE: &str = "(() => {
+        // Skips data: node names, language names and numbers.
+        const UNTRANSLATED: &str = "(() => {
             const walk = document.createTreeWalker(one('#app') ?? document.body, NodeFilter.SHOW_TEXT), bare = [];
             while (walk.nextNode()) {
                 const text = walk.currentNode, at = text.parentElement;
@@ -118,14 +118,14 @@ fn no_words_of_the_start_page_are_out_of_a_translators_reach() {
             }
             return bare;
         })()";
-        assert_eq!(page.value(BARE, Value::Null), json!([]), "words that stayed in English");
+        assert_eq!(page.value(UNTRANSLATED, Value::Null), json!([]), "untranslated text");
     });
 }
 
 #[test]
-fn a_lesson_without_words_in_that_language_says_that_it_is_in_english() {
+fn an_untranslated_lesson_says_that_it_is_in_english() {
     visit("words-lesson", LAPTOP.still(), |page| {
-        give_languages(page);
+        serve_languages(page);
         let prose = page.site_file("lessons/raft-election/en.md");
         page.host_loses(Some("/eo.md"));
         page.go("#/lesson/raft-election");
@@ -143,8 +143,8 @@ fn a_lesson_without_words_in_that_language_says_that_it_is_in_english() {
         page.host_gives("/raft-election/eo.md", &prose.replacen("# Raft: electing a leader", "# Terminoj", 1));
         choose(page, "eo");
         page.read(".crumbs", "Terminoj");
-        assert_eq!(page.clock(), clock, "the run goes on");
-        // Damaged words are no reason to lose the lesson.
+        assert_eq!(page.clock(), clock, "the run is unchanged");
+        // The lesson stays open even if its translation has an error.
         choose(page, "en");
         page.host_gives("/raft-election/eo.md", "# Terminoj\n\n## Bad Id\n");
         choose(page, "eo");
@@ -154,9 +154,9 @@ fn a_lesson_without_words_in_that_language_says_that_it_is_in_english() {
 }
 
 #[test]
-fn damaged_words_are_said_and_english_goes_on() {
+fn a_broken_translation_is_reported_and_falls_back_to_english() {
     visit("words-damaged", PHONE, |page| {
-        give_languages(page);
+        serve_languages(page);
         page.reload();
         choose(page, "fr");
         page.read(".hero h1", "Damaged but there");
@@ -171,7 +171,7 @@ fn damaged_words_are_said_and_english_goes_on() {
         choose(page, "he");
         page.read(".hero h1", "שלום");
         assert_eq!(page.value("document.documentElement.dir", Value::Null), "rtl");
-        // A choice whose words are gone leaves English, says so, and stays chosen.
+        // If the selected language's file is missing, the page reports it and falls back to English.
         page.host_loses(Some("/he.ftl"));
         page.reload();
         page.read(".words-trouble [role=alert]", "words/he.ftl couldn’t be loaded (error 404)");
@@ -180,7 +180,7 @@ fn damaged_words_are_said_and_english_goes_on() {
 }
 
 #[test]
-fn a_damaged_list_of_languages_is_said_and_english_goes_on() {
+fn a_broken_language_list_is_reported_and_falls_back_to_english() {
     visit("words-list", LAPTOP, |page| {
         page.host_gives("/words/languages.json", r#"[{ "code": "../secret", "name": "x" }]"#);
         page.reload();

@@ -1,4 +1,4 @@
-//! Accessibility as axe-core sees it.
+//! Accessibility checks with axe-core.
 
 use std::{env, fs};
 
@@ -6,8 +6,8 @@ use serde_json::Value;
 
 use crate::Page;
 
-/// Runs every rule of axe on the page, and keeps what matters: from each finding of weight its rule, what the rule
-/// asks for, and where it is broken.
+/// Runs all of axe's rules. For each serious or critical violation, returns the rule, its help text and the elements
+/// that break it.
 const RUN: &str = "
     const done = arguments[arguments.length - 1];
     axe.run(document, { resultTypes: ['violations'] }).then(result => done(result.violations
@@ -15,16 +15,16 @@ const RUN: &str = "
         .map(one => `${one.impact} ${one.id}: ${one.help}\\n` + one.nodes.map(node =>
             `    ${node.target.join(' ')}: ${node.failureSummary.replaceAll('\\n', ' ')}`).join('\\n'))));";
 
-/// axe-core's script, from where `cargo xtask test` has put it.
+/// Reads axe-core's script, which `cargo xtask test` installs.
 fn script() -> String {
     let file = env::var("QUORUM_AXE").unwrap_or_else(|_| {
-        panic!("QUORUM_AXE does not name axe-core's axe.min.js (npm install axe-core); `cargo xtask test` does")
+        panic!("set QUORUM_AXE to the path of axe.min.js (npm install axe-core), or run `cargo xtask test`")
     });
     fs::read_to_string(&file).unwrap_or_else(|why| panic!("{file}: {why}"))
 }
 
 impl Page {
-    /// Holds what is on the screen now to axe's rules (no serious and no critical finding) and to its width.
+    /// Checks that the page fits the screen and has no serious or critical axe violations.
     #[track_caller]
     pub fn must_be_accessible(&self, what: &str) {
         self.must_fit(what);
@@ -32,7 +32,7 @@ impl Page {
         let found = self.run(RUN);
         let found: Vec<&str> = found.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
         if !found.is_empty() {
-            self.fail(&format!("{what} without findings of axe"), &found.join("\n"));
+            self.fail(&format!("{what} to have no axe violations"), &found.join("\n"));
         }
     }
 }

@@ -1,4 +1,4 @@
-//! A Chromium under WebDriver (<https://www.w3.org/TR/webdriver2/>): one chromedriver, one session, a few commands.
+//! A minimal WebDriver client for Chromium (<https://www.w3.org/TR/webdriver2/>).
 
 use std::{
     env,
@@ -14,7 +14,8 @@ use ureq::Agent;
 
 use crate::Screen;
 
-/// A browser without a window, without a sandbox (which root and containers lack), without traffic of its own.
+/// Runs the browser headless, without background traffic, and without a sandbox (which doesn't work as root or in
+/// containers).
 const ARGS: [&str; 10] = [
     "--headless=new",
     "--no-sandbox",
@@ -28,28 +29,28 @@ const ARGS: [&str; 10] = [
     // A new tab reuses the last one's process, so pages load a third faster.
     "--renderer-process-limit=1",
 ];
-/// The longest that one command may take. Waiting has its own, shorter deadline.
+/// The timeout for one command. Waiting for a condition has its own, shorter timeout.
 const COMMAND_SECONDS: u64 = 40;
 
-/// What the browser would not do: WebDriver's error code and its words.
+/// A failed WebDriver command.
 #[derive(Debug)]
-pub struct Refusal {
-    /// `stale element reference`, `javascript error`…
+pub struct DriverError {
+    /// The error code, such as `stale element reference` or `javascript error`.
     pub code: String,
-    /// More of it.
-    pub words: String,
+    /// The error message.
+    pub message: String,
 }
 
-impl std::fmt::Display for Refusal {
+impl std::fmt::Display for DriverError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}: {}", self.code, self.words)
+        write!(f, "{}: {}", self.code, self.message)
     }
 }
 
-/// A browser under control.
+/// A chromedriver process and its browser session.
 pub struct Driver {
     process: Child,
-    /// Held open: chromedriver would fail to write to a closed pipe.
+    /// Stays open, because chromedriver can't write to a closed pipe.
     _output: BufReader<ChildStdout>,
     agent: Agent,
     session: String,
@@ -71,18 +72,18 @@ impl Driver {
         if let Some(chrome) = env::var_os("CHROME") {
             options["binary"] = json!(chrome.to_string_lossy());
         }
-        let wanted = json!({ "capabilities": { "alwaysMatch": {
+        let capabilities = json!({ "capabilities": { "alwaysMatch": {
             "browserName": "chrome", "goog:chromeOptions": options, "goog:loggingPrefs": { "browser": "ALL" },
         } } });
-        let session = driver.post("", wanted).unwrap_or_else(|refusal| panic!("no browser: {refusal}"));
-        let id = session["sessionId"].as_str().unwrap_or_else(|| panic!("a session without id: {session}"));
+        let session = driver.post("", capabilities).unwrap_or_else(|error| panic!("can't start the browser: {error}"));
+        let id = session["sessionId"].as_str().unwrap_or_else(|| panic!("the session has no ID: {session}"));
         driver.session = format!("{}/{id}", driver.session);
         driver
     }
 
-    /// Gives the page a screen of this size and kind.
+    /// Emulates this screen's size and settings.
     pub fn look_like(&self, screen: Screen) {
-        // A window has a least width, greater than a phone's; what the page sees is set here.
+        // A window can't be as narrow as a phone, so override the size that the page sees.
         let size = json!({
             "width": screen.width, "height": screen.height, "deviceScaleFactor": 1, "mobile": screen.width < 600,
         });
@@ -94,85 +95,85 @@ impl Driver {
         self.devtools("Emulation.setUserAgentOverride", json!({ "userAgent": "", "acceptLanguage": screen.language }));
     }
 
-    /// Sends a command of the browser's own protocol.
+    /// Sends a Chrome DevTools Protocol command.
     pub fn devtools(&self, command: &str, params: Value) {
-        let asked = self.post("/goog/cdp/execute", json!({ "cmd": command, "params": params }));
-        asked.unwrap_or_else(|refusal| panic!("{command}: {refusal}"));
+        let result = self.post("/goog/cdp/execute", json!({ "cmd": command, "params": params }));
+        result.unwrap_or_else(|error| panic!("{command}: {error}"));
     }
 
-    /// Sends a command of this session: its path below the session, and its parameters.
-    pub fn post(&self, path: &str, parameters: Value) -> Result<Value, Refusal> {
+    /// Sends a POST command. `path` is relative to the session.
+    pub fn post(&self, path: &str, parameters: Value) -> Result<Value, DriverError> {
         let response = self.agent.post(format!("{}{path}", self.session)).send_json(&parameters);
         Self::read(response)
     }
 
-    /// Asks for something of this session.
-    pub fn get(&self, path: &str) -> Result<Value, Refusal> {
+    /// Sends a GET command. `path` is relative to the session.
+    pub fn get(&self, path: &str) -> Result<Value, DriverError> {
         Self::read(self.agent.get(format!("{}{path}", self.session)).call())
     }
 
     /// Closes the tab, and continues in a new one.
-    pub fn replace_tab(&self) -> Result<(), Refusal> {
+    pub fn replace_tab(&self) -> Result<(), DriverError> {
         let new = self.post("/window/new", json!({ "type": "tab" }))?;
         Self::read(self.agent.delete(format!("{}/window", self.session)).call())?;
         self.post("/window", json!({ "handle": new["handle"] })).map(|_| ())
     }
 
-    fn read(response: Result<ureq::http::Response<ureq::Body>, ureq::Error>) -> Result<Value, Refusal> {
-        let broken =
-            |why: ureq::Error| Refusal { code: "no answer from chromedriver".to_owned(), words: why.to_string() };
-        let mut response = response.map_err(broken)?;
-        let body = response.body_mut().with_config().limit(64 << 20).read_json::<Value>().map_err(broken)?;
+    fn read(response: Result<ureq::http::Response<ureq::Body>, ureq::Error>) -> Result<Value, DriverError> {
+        let to_error =
+            |why: ureq::Error| DriverError { code: "no answer from chromedriver".to_owned(), message: why.to_string() };
+        let mut response = response.map_err(to_error)?;
+        let body = response.body_mut().with_config().limit(64 << 20).read_json::<Value>().map_err(to_error)?;
         let text = |key: &str| body["value"][key].as_str().unwrap_or_default().to_owned();
         if response.status().is_success() {
             return Ok(body["value"].clone());
         }
-        Err(Refusal { code: text("error"), words: text("message") })
+        Err(DriverError { code: text("error"), message: text("message") })
     }
 
-    /// What the page and the browser have logged since this was asked last: level and words.
+    /// The level and text of each console message since the last call.
     pub fn console(&self) -> Vec<(String, String)> {
-        let log = self.post("/se/log", json!({ "type": "browser" })).unwrap_or_else(|refusal| panic!("{refusal}"));
+        let log = self.post("/se/log", json!({ "type": "browser" })).unwrap_or_else(|error| panic!("{error}"));
         let text = |entry: &Value, key: &str| entry[key].as_str().unwrap_or_default().to_owned();
         let entries = log.as_array().map_or(&[][..], Vec::as_slice);
         entries.iter().map(|entry| (text(entry, "level"), text(entry, "message"))).collect()
     }
 
-    /// What the page looks like, as PNG.
+    /// Takes a PNG screenshot.
     pub fn screenshot(&self) -> Option<Vec<u8>> {
         let picture = self.get("/screenshot").ok()?;
         STANDARD.decode(picture.as_str()?).ok()
     }
 }
 
-/// Starts chromedriver on a port of its choice: the process, its output, the port.
+/// Starts chromedriver on a port that it picks. Returns the process, its output and the port.
 fn chromedriver() -> (Child, BufReader<ChildStdout>, u16) {
-    // It looks for a port that is free both in IPv4 and in IPv6, and gives up when another process takes it meanwhile.
+    // chromedriver looks for a port that is free in both IPv4 and IPv6, and exits if another process takes it first.
     const TRIES: usize = 5;
     let program = env::var_os("CHROMEDRIVER").map_or_else(|| PathBuf::from("chromedriver"), PathBuf::from);
-    let mut said = String::new();
+    let mut log = String::new();
     for _ in 0..TRIES {
         let started = Command::new(&program).arg("--port=0").stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
         let mut process = started.unwrap_or_else(|why| panic!("cannot start {}: {why}", program.display()));
-        let output = process.stdout.take().unwrap_or_else(|| panic!("chromedriver's output was asked for"));
+        let output = process.stdout.take().unwrap_or_else(|| panic!("chromedriver's stdout should be piped"));
         let mut output = BufReader::new(output);
-        if let Some(port) = port(&mut output, &mut said) {
+        if let Some(port) = port(&mut output, &mut log) {
             return (process, output, port);
         }
         let _ended = process.kill();
         let _waited = process.wait();
     }
-    panic!("{} did not start in {TRIES} tries; it said:\n{said}", program.display());
+    panic!("{} did not start in {TRIES} tries; its output was:\n{log}", program.display());
 }
 
-/// Reads on which port chromedriver listens. `said` gets its words; without a port it has ended.
-fn port(output: &mut BufReader<ChildStdout>, said: &mut String) -> Option<u16> {
+/// Reads chromedriver's port from its output, which is appended to `log`. Returns `None` if it exits first.
+fn port(output: &mut BufReader<ChildStdout>, log: &mut String) -> Option<u16> {
     loop {
-        let start = said.len();
-        if output.read_line(said).unwrap_or(0) == 0 {
+        let start = log.len();
+        if output.read_line(log).unwrap_or(0) == 0 {
             return None;
         }
-        let port = said[start..].split_once("successfully on port ").map(|(_, rest)| rest.trim().trim_end_matches('.'));
+        let port = log[start..].split_once("successfully on port ").map(|(_, rest)| rest.trim().trim_end_matches('.'));
         if let Some(port) = port {
             return port.parse().ok();
         }
@@ -181,7 +182,7 @@ fn port(output: &mut BufReader<ChildStdout>, said: &mut String) -> Option<u16> {
 
 impl Drop for Driver {
     fn drop(&mut self) {
-        // Ends the browser and takes its profile away; chromedriver alone would leave both.
+        // Closes the browser and deletes its profile. Killing chromedriver would leave both behind.
         let _gone = self.agent.delete(&self.session).call();
         let _ended = self.process.kill();
         let _waited = self.process.wait();

@@ -1,4 +1,4 @@
-// Runs before the page's own scripts. `settled()` waits until the engines have answered what they were asked, so that a
+// Runs before the page's own scripts. `settled()` waits until the engines have answered all pending requests, so that a
 // test doesn't look at the page between a click and its result.
 (() => {
   const busy = new Map();
@@ -19,7 +19,7 @@
     answered() { busy.get(this)?.resolve(); busy.delete(this); }
   };
   window.settled = async () => {
-    // While a run plays, there's always another question.
+    // While a run plays, there's always another request, so limit the rounds.
     for (let round = 0; round < 6 && busy.size; round += 1) {
       await Promise.all([...busy.values()].map(answer => answer.promise));
       await new Promise(done => setTimeout(done));

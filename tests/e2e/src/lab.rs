@@ -1,37 +1,37 @@
-//! The words of the lab: leader, crash, branch, event, card. Each says what a person does or sees.
+//! Page helpers for the lab's controls and concepts: leaders, branches, events and cards.
 
 use serde_json::{Value, json};
 
 use crate::Page;
 
-/// Who leads, in which term.
+/// A leader and its term.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Leader {
-    /// Its name.
+    /// The server's name.
     pub node: String,
-    /// Its term.
+    /// The term that it leads.
     pub term: u64,
 }
 
-/// Where the cursor is.
+/// The cursor's position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Clock {
-    /// After which event.
+    /// The number of the last event before the cursor.
     pub event: u64,
-    /// How many the branch has.
+    /// The number of events in the branch.
     pub events: u64,
-    /// At which virtual time.
+    /// The virtual time, in microseconds.
     pub us: u64,
 }
 
-/// A branch as the time line lists it.
+/// A branch in the timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Branch {
-    /// Its id.
+    /// The branch's ID.
     pub id: u64,
-    /// What its button says when pointed at: its letter, and the action that made it.
-    pub words: String,
-    /// Whether the cursor is on it.
+    /// The tooltip of its button: the branch's letter and the action that created it.
+    pub tooltip: String,
+    /// Whether the cursor is on this branch.
     pub here: bool,
 }
 
@@ -43,8 +43,8 @@ impl Page {
         self.see(".transport");
     }
 
-    /// Shows one of the three panes: `Lesson`, `Stage`, `Inspector`. A lesson shows the first two anyway, and the third as its
-    /// details: beside the stage on a wide screen, in place of the text on a narrow one.
+    /// Shows a pane, such as `Lesson`, `Stage` or `Inspector`. In a lesson, the inspector opens as the details: next to
+    /// the stage on a wide screen, and in place of the text on a narrow one.
     #[track_caller]
     pub fn show(&self, pane: &str) {
         self.see(".app:not(:has([data-loading]))");
@@ -60,20 +60,20 @@ impl Page {
             toggle("details", true);
         }
         // The stage's tab is also found by its icon, because tests in other languages need it.
-        let seen = "all('.tab-bar button').findIndex(tab => tab.checkVisibility()
+        let find_tab = "all('.tab-bar button').findIndex(tab => tab.checkVisibility()
             && (tab.textContent.trim() === arg || arg === 'Stage' && tab.innerHTML.includes('#i-cluster')))";
-        let Ok(place) = usize::try_from(self.value(seen, pane).as_i64().unwrap_or(-1)) else { return };
-        let tab = format!(".tab-bar button:nth-child({})", place + 1);
+        let Ok(index) = usize::try_from(self.value(find_tab, pane).as_i64().unwrap_or(-1)) else { return };
+        let tab = format!(".tab-bar button:nth-child({})", index + 1);
         self.click(&tab);
         self.see(&format!("{tab}[aria-current=page]"));
     }
 
-    /// Opens the cluster that the sandbox's form asks for, stops it, and goes back to its start.
+    /// Starts the cluster from the sandbox's form, pauses it, and rewinds to the start.
     #[track_caller]
     pub fn run_cluster(&self) {
         self.pause();
         self.click("[data-action=run-cluster]");
-        // Where nothing is due, time stops again at once.
+        // If no event is scheduled, playback stops immediately.
         let runs = "one('.app[data-playing=true], [data-action=forward][aria-disabled=true]') != null";
         self.until("the new cluster to run", runs, Value::Null);
         self.pause();
@@ -83,7 +83,7 @@ impl Page {
         self.see(".clock[data-event='0'][data-us='0']");
     }
 
-    /// Starts the sandbox anew with another cluster.
+    /// Restarts the sandbox with a different cluster.
     #[track_caller]
     pub fn set_up(&self, servers: u64, clients: u64, mutant: &str) {
         self.fill("servers", &servers.to_string());
@@ -97,7 +97,7 @@ impl Page {
         );
     }
 
-    /// Puts a value into a field of the sandbox's form, as typing or choosing from a list does.
+    /// Sets a field in the sandbox's form, and fires the same events as typing or selecting.
     #[track_caller]
     pub fn fill(&self, name: &str, value: &str) {
         let css = format!("form.setup [name={name}]");
@@ -109,14 +109,14 @@ impl Page {
         );
     }
 
-    /// Digest of the world at the cursor.
+    /// The digest of the world at the cursor.
     #[track_caller]
     pub fn digest(&self) -> String {
         self.clock();
         self.value("one('.clock').dataset.digest", Value::Null).as_str().unwrap_or_default().to_owned()
     }
 
-    /// Opens the share dialog and reads the link in it; the dialog is closed again.
+    /// Opens the share dialog, reads the link, and closes the dialog.
     #[track_caller]
     pub fn link(&self) -> String {
         self.click("[data-action=share]");
@@ -126,7 +126,7 @@ impl Page {
         link.as_str().unwrap_or_default().to_owned()
     }
 
-    /// Waits until the speed menu says this.
+    /// Waits until the speed menu shows this text.
     #[track_caller]
     pub fn speed_is(&self, words: &str) {
         let chosen = "one('[data-action=speed]').selectedOptions[0].textContent === arg";
@@ -140,7 +140,7 @@ impl Page {
         }
     }
 
-    /// Lets time run.
+    /// Starts playback.
     #[track_caller]
     pub fn play(&self) {
         if self.count(".app[data-playing=true]") == 0 {
@@ -148,7 +148,7 @@ impl Page {
         }
     }
 
-    /// Lets time stand.
+    /// Pauses playback.
     #[track_caller]
     pub fn pause(&self) {
         if self.count(".app[data-playing=true]") > 0 {
@@ -157,7 +157,7 @@ impl Page {
         self.see(".app[data-playing=false]");
     }
 
-    /// Where the cursor is.
+    /// Reads the cursor's position.
     #[track_caller]
     pub fn clock(&self) -> Clock {
         let data = self.until("the clock", "one('.clock') && { ...one('.clock').dataset }", Value::Null);
@@ -172,7 +172,7 @@ impl Page {
         self.see(&format!(".clock[data-event='{event}']"));
     }
 
-    /// One event on, by the transport's button.
+    /// Clicks the button that steps forward one event.
     #[track_caller]
     pub fn forward(&self) {
         let before = self.clock().event;
@@ -180,7 +180,7 @@ impl Page {
         self.at_event(before + 1);
     }
 
-    /// One event back, by the transport's button.
+    /// Clicks the button that steps back one event.
     #[track_caller]
     pub fn back(&self) {
         let before = self.clock().event;
@@ -188,13 +188,13 @@ impl Page {
         self.at_event(before - 1);
     }
 
-    /// The live leader of the highest term, if there is one now.
+    /// The running leader with the highest term, if there is one.
     #[track_caller]
     pub fn leader(&self) -> Option<Leader> {
         leader(&self.value(LEADERS, 0))
     }
 
-    /// Waits for a leader of a term after `term`.
+    /// Waits for a leader in a term later than `term`.
     #[track_caller]
     pub fn leader_after(&self, term: u64) -> Leader {
         let found = self.until(&format!("a leader after term {term}"), &format!("({LEADERS})[0]"), term);
@@ -207,7 +207,7 @@ impl Page {
         self.see(&format!("[data-node={node}][data-status={status}]"));
     }
 
-    /// A message of this kind on its way that no other lies over, if there is one now.
+    /// Finds a message of this kind that is in flight and isn't covered by anything.
     #[track_caller]
     pub fn reachable_message(&self, kind: &str) -> Option<String> {
         let found = self.value(
@@ -228,7 +228,7 @@ impl Page {
         self.see(".card");
     }
 
-    /// Presses a button of the open card, by its key.
+    /// Clicks the button on the open card that has this shortcut key.
     #[track_caller]
     pub fn press_action(&self, key: char) {
         self.click(&format!(".card [data-deed='{key}']"));
@@ -241,21 +241,21 @@ impl Page {
         strings(&self.value("all('[data-event] .label').map(label => label.textContent)", Value::Null))
     }
 
-    /// Waits until the latest event before the cursor is this one, done by hand.
+    /// Waits until the last event before the cursor is a manual action with this label.
     #[track_caller]
     pub fn just_did(&self, label: &str) {
-        let what = format!("“{label}” to be the last event, done by hand");
+        let what = format!("“{label}” to be the last event and a manual action");
         self.until(&what, "one('.event.at .hand') && one('.event.at .label').textContent === arg", label);
     }
 
-    /// Waits until the latest event before the cursor is this one, by whomever.
+    /// Waits until the last event before the cursor has this label, whether it's manual or not.
     #[track_caller]
     pub fn at_cursor(&self, label: &str) {
         let what = format!("“{label}” to be the last event");
         self.until(&what, "one('.event.at .label')?.textContent === arg", label);
     }
 
-    /// The branches, in the order they were made.
+    /// The branches, oldest first.
     #[track_caller]
     pub fn branches(&self) -> Vec<Branch> {
         let listed = self.value(
@@ -264,21 +264,26 @@ impl Page {
             Value::Null,
         );
         let read = |branch: &Value| {
-            Some(Branch { id: branch[0].as_u64()?, words: branch[1].as_str()?.to_owned(), here: branch[2].as_bool()? })
+            Some(Branch {
+                id: branch[0].as_u64()?,
+                tooltip: branch[1].as_str()?.to_owned(),
+                here: branch[2].as_bool()?,
+            })
         };
         let rows = listed.as_array().map_or(&[][..], Vec::as_slice);
         rows.iter().map(read).collect::<Option<_>>().unwrap_or_else(|| self.fail("branches", &listed.to_string()))
     }
 
-    /// Waits until the cursor is on the branch that was made last, and returns it.
+    /// Waits until there are `count` branches and the cursor is on the newest. Returns that branch.
     #[track_caller]
     pub fn new_branch(&self, count: usize) -> Branch {
-        let made = "all('[data-branch]').length === arg && all('[data-branch]').at(-1).matches('[aria-pressed=true]')";
-        self.until(&format!("branch {count}"), made, count);
+        let is_on_newest =
+            "all('[data-branch]').length === arg && all('[data-branch]').at(-1).matches('[aria-pressed=true]')";
+        self.until(&format!("branch {count}"), is_on_newest, count);
         self.branches().pop().unwrap_or_else(|| self.fail("a branch", "there is none"))
     }
 
-    /// Goes to a branch by its button in the time line.
+    /// Clicks a branch's button in the timeline.
     #[track_caller]
     pub fn go_to_branch(&self, id: u64) {
         self.click(&format!("[data-branch='{id}']"));
@@ -286,7 +291,7 @@ impl Page {
     }
 }
 
-/// Live leaders of terms after `arg`, as name and term, highest term first.
+/// The name and term of each running leader with a term later than `arg`, highest term first.
 const LEADERS: &str = "all('[data-node][data-role=leader][data-status=up]')
     .map(node => [node.dataset.node, Number(node.querySelector('.pill-words')?.textContent.replace(/\\D/g, ''))])
     .filter(([, term]) => term > arg).sort((a, b) => b[1] - a[1])";

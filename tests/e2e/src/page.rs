@@ -1,4 +1,4 @@
-//! What a test does on a page and sees of it. Whatever is looked for is waited for, up to a deadline.
+//! Actions and checks on a page. Checks wait for their condition, up to a timeout.
 
 use std::{
     cell::{Cell, RefCell},
@@ -12,43 +12,43 @@ use serde_json::{Value, json};
 
 use crate::{Screen, pool::PooledDriver, site::Site};
 
-/// The longest that anything is waited for. The slowest is a lesson that plays at its own speed.
-const PATIENCE: Duration = Duration::from_secs(28);
-/// WebDriver's name for the key of an element.
+/// The timeout for every wait. The slowest case is a lesson that plays at normal speed.
+const TIMEOUT: Duration = Duration::from_secs(28);
+/// The JSON key of an element reference in WebDriver.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
-/// How often a click is repeated if it misses.
+/// How many times to try a click that misses.
 const CLICKS_MAX: usize = 20;
-/// How many characters of a page a failure prints.
+/// How many characters of the page's text a failure prints.
 const PAGE_CHARS: usize = 1600;
 
-/// A tab with the site in it.
+/// A browser tab that shows the site.
 pub struct Page {
     name: String,
     driver: PooledDriver,
     site: Site,
-    /// Whether a failed load is part of the story, so that the console may tell of it.
-    told_of_losses: Cell<bool>,
-    /// What else the console may say, as it is part of the story.
+    /// Whether the test makes loads fail on purpose, so that 404 errors in the console are expected.
+    allows_404s: Cell<bool>,
+    /// Other console messages that the test expects.
     expected: RefCell<Vec<String>>,
     screen: Cell<Screen>,
     /// Whether the tab has gone to any address yet.
     is_open: Cell<bool>,
 }
 
-/// Opens the site's start page on a screen, runs a story on it, and holds the page to a clean console and to files
-/// that are all there. `name` names the screenshot of a failure.
-pub fn visit(name: &str, screen: Screen, story: impl FnOnce(&Page)) {
+/// Runs a test on the site, beginning at the start page. Then checks that the console is clean and that every requested
+/// file exists. If the test fails, a screenshot is saved under `name`.
+pub fn visit(name: &str, screen: Screen, test: impl FnOnce(&Page)) {
     let site = Site::serve();
     let page = Page {
         name: name.to_owned(),
         driver: PooledDriver::take(),
         site,
-        told_of_losses: Cell::new(false),
+        allows_404s: Cell::new(false),
         expected: RefCell::default(),
         screen: Cell::new(screen),
         is_open: Cell::new(false),
     };
-    // The browser can have served an earlier test on the same port.
+    // The browser may have run an earlier test on the same port.
     page.driver.devtools(
         "Storage.clearDataForOrigin",
         json!({ "origin": page.site.address(), "storageTypes": "local_storage,service_workers,cache_storage" }),
@@ -57,7 +57,7 @@ pub fn visit(name: &str, screen: Screen, story: impl FnOnce(&Page)) {
     page.prepare_tab();
     // Most tests change what the host answers, and a service worker would hide that.
     page.host_gives("/offline.js", "");
-    story(&page);
+    test(&page);
     page.must_be_clean();
 }
 
@@ -88,111 +88,111 @@ impl Page {
         self.site.set_down(down);
     }
 
-    /// From now on, the host has a new version of the site, and no longer the old one.
+    /// Makes the host replace the site with a new version.
     pub fn host_updates(&self) {
         self.site.update();
     }
 
-    /// Goes to an address below the site, such as `#/sandbox`.
-    pub fn go(&self, place: &str) {
-        let url = format!("{}{place}", self.site.address());
-        self.driver.post("/url", json!({ "url": url })).unwrap_or_else(|refusal| panic!("{url}: {refusal}"));
+    /// Goes to an address relative to the site, such as `#/sandbox`.
+    pub fn go(&self, path: &str) {
+        let url = format!("{}{path}", self.site.address());
+        self.driver.post("/url", json!({ "url": url })).unwrap_or_else(|error| panic!("{url}: {error}"));
         self.is_open.set(true);
         self.wait_for_live_page();
     }
 
-    /// Turns the screen into another one.
+    /// Switches to a different screen.
     pub fn look_on(&self, screen: Screen) {
         self.driver.look_like(screen);
         self.screen.set(screen);
         self.until("the new width", "innerWidth === arg", screen.width);
     }
 
-    /// What the screen shows, as PNG.
+    /// Takes a PNG screenshot.
     #[track_caller]
     pub fn picture(&self) -> Vec<u8> {
-        self.driver.screenshot().unwrap_or_else(|| self.fail("a picture", "the browser gave none"))
+        self.driver.screenshot().unwrap_or_else(|| self.fail("a screenshot", "the browser didn't return one"))
     }
 
-    /// Loads the page again.
+    /// Reloads the page.
     pub fn reload(&self) {
         if !self.is_open.get() {
             return self.go("");
         }
-        self.driver.post("/refresh", json!({})).unwrap_or_else(|refusal| panic!("reload: {refusal}"));
+        self.driver.post("/refresh", json!({})).unwrap_or_else(|error| panic!("reload: {error}"));
         self.wait_for_live_page();
     }
 
-    /// From now on the host has lost the files whose names end so (all are back with `None`), and the browser may
-    /// say so in its console.
-    pub fn host_loses(&self, end: Option<&str>) {
-        self.site.lose(end);
-        self.told_of_losses.set(true);
+    /// Makes the host return 404 for paths with this suffix, and allows 404 errors in the console. `None` restores the
+    /// files.
+    pub fn host_loses(&self, suffix: Option<&str>) {
+        self.site.lose(suffix);
+        self.allows_404s.set(true);
     }
 
-    /// From now on files whose names end so have this text, whether the site has them or not.
-    pub fn host_gives(&self, end: &str, text: &str) {
-        self.site.give(end, text);
+    /// Makes the host serve this text for paths with this suffix, whether or not the file exists.
+    pub fn host_gives(&self, suffix: &str, text: &str) {
+        self.site.give(suffix, text);
     }
 
-    /// The text of a file of the built site, by its path in it.
+    /// Reads a file from the built site. `path` is relative to the site's folder.
     pub fn site_file(&self, path: &str) -> String {
         self.site.file(path)
     }
 
-    /// Closes this tab at once, as by the browser's own button, and goes to an address in a new one.
-    pub fn in_new_tab(&self, place: &str) {
-        self.driver.replace_tab().unwrap_or_else(|refusal| panic!("a new tab: {refusal}"));
+    /// Closes this tab, like the browser's close button, and opens an address in a new one.
+    pub fn in_new_tab(&self, path: &str) {
+        self.driver.replace_tab().unwrap_or_else(|error| panic!("a new tab: {error}"));
         self.prepare_tab();
-        self.go(place);
+        self.go(path);
     }
 
-    /// From now on the console may say this.
-    pub fn expect_in_console(&self, words: &str) {
-        self.expected.borrow_mut().push(words.to_owned());
+    /// Allows console messages that contain this text.
+    pub fn expect_in_console(&self, text: &str) {
+        self.expected.borrow_mut().push(text.to_owned());
     }
 
-    /// Goes to a whole address, which may lead to this site only.
+    /// Goes to an absolute URL, which has to be on this site.
     pub fn follow(&self, link: &str) {
-        let place = link.strip_prefix(self.site.address());
-        self.go(place.unwrap_or_else(|| self.fail("a link to this site", link)));
+        let path = link.strip_prefix(self.site.address());
+        self.go(path.unwrap_or_else(|| self.fail("a link to this site", link)));
     }
 
-    /// From now on what the page saves goes into this folder.
+    /// Saves future downloads in this folder.
     pub fn download_into(&self, folder: &Path) {
         self.driver.devtools("Browser.setDownloadBehavior", json!({ "behavior": "allow", "downloadPath": folder }));
     }
 
-    /// The text of a file that the browser saves, once it is whole: until then it has another name.
+    /// Waits for a download and returns its text. The file has a different name until it's complete.
     #[track_caller]
     pub fn downloaded(&self, file: &Path) -> String {
         String::from_utf8(self.downloaded_bytes(file)).unwrap_or_else(|why| self.fail("a text", &why.to_string()))
     }
 
-    /// The same for a file that isn't text.
+    /// Waits for a download and returns its bytes.
     #[track_caller]
     pub fn downloaded_bytes(&self, file: &Path) -> Vec<u8> {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         while Instant::now() < deadline {
             if let Ok(bytes) = fs::read(file) {
                 return bytes;
             }
             thread::sleep(Duration::from_millis(20));
         }
-        self.fail(&file.display().to_string(), "it did not arrive")
+        self.fail(&file.display().to_string(), "the download didn't finish")
     }
 
-    /// Chooses files in a picker, as absolute paths.
+    /// Selects files in a file input. The paths have to be absolute.
     #[track_caller]
     pub fn pick(&self, css: &str, files: &[&Path]) {
         let found = self.driver.post("/element", json!({ "using": "css selector", "value": css }));
         let id = found.as_ref().ok().and_then(|found| found[ELEMENT].as_str()).unwrap_or_default().to_owned();
         let paths: Vec<_> = files.iter().map(|file| file.to_string_lossy()).collect();
         let picked = self.driver.post(&format!("/element/{id}/value"), json!({ "text": paths.join("\n") }));
-        picked.unwrap_or_else(|refusal| self.fail(&format!("to pick files in {css}"), &refusal.to_string()));
+        picked.unwrap_or_else(|error| self.fail(&format!("to pick files in {css}"), &error.to_string()));
     }
 
-    /// Drops files or folders, as absolute paths, in the middle of the page: over it, and then let go.
+    /// Drags files or folders over the page and drops them. The paths have to be absolute.
     pub fn drop_paths(&self, paths: &[&Path]) {
         self.open();
         let data = json!({ "items": [], "files": paths, "dragOperationsMask": 1 });
@@ -206,7 +206,7 @@ impl Page {
         self.see_no(".drop-veil");
     }
 
-    /// Drops a file that is made up on the spot.
+    /// Drops an in-memory file with this name and text.
     pub fn drop_text(&self, name: &str, text: &str) {
         const DROP: &str = "(() => {
             const dataTransfer = new DataTransfer();
@@ -215,12 +215,12 @@ impl Page {
             document.body.dispatchEvent(new DragEvent('dragover', how));
             return !document.body.dispatchEvent(new DragEvent('drop', how));
         })()";
-        let taken = self.value(DROP, json!([name, text]));
-        assert_eq!(taken, true, "the browser would leave the page for a file that is dropped");
+        let is_handled = self.value(DROP, json!([name, text]));
+        assert_eq!(is_handled, true, "the page should handle the drop, or the browser navigates to the file");
     }
 
-    /// Waits until a JavaScript expression is truthy, and returns it. `arg` is its `arg`; `one(css)` and `all(css)`
-    /// find elements, `visible(element)` tells whether one is seen.
+    /// Waits until a JavaScript expression is truthy, and returns its value. The expression can use `arg`, `one(css)`
+    /// and `all(css)` to find elements, and `visible(element)`.
     #[track_caller]
     pub fn until(&self, what: &str, expression: &str, arg: impl Into<Value>) -> Value {
         const WAIT: &str = "
@@ -239,21 +239,21 @@ impl Page {
         self.open();
         let script = WAIT.replace("EXPRESSION", expression);
         let arg = arg.into();
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             let left = deadline.saturating_duration_since(Instant::now()).as_millis() as u64;
             let found = self.driver.post("/execute/async", json!({ "script": script, "args": [arg, left] }));
             match found {
                 Ok(found) if found.get("value").is_some() => return found["value"].clone(),
-                Ok(found) => self.fail(what, &format!("the last look gave {}", found["late"])),
-                // The page went away under the script: a link, a reload.
-                Err(refusal) if refusal.code == "javascript error" && Instant::now() < deadline => {}
-                Err(refusal) => self.fail(what, &refusal.to_string()),
+                Ok(found) => self.fail(what, &format!("the last result was {}", found["late"])),
+                // A link or a reload unloaded the page while the script was running.
+                Err(error) if error.code == "javascript error" && Instant::now() < deadline => {}
+                Err(error) => self.fail(what, &error.to_string()),
             }
         }
     }
 
-    /// The value of a JavaScript expression now.
+    /// Evaluates a JavaScript expression once.
     #[track_caller]
     pub fn value(&self, expression: &str, arg: impl Into<Value>) -> Value {
         const NOW: &str = "
@@ -263,7 +263,7 @@ impl Page {
         self.open();
         let script = NOW.replace("EXPRESSION", expression);
         let value = self.driver.post("/execute/sync", json!({ "script": script, "args": [arg.into()] }));
-        value.unwrap_or_else(|refusal| self.fail(expression, &refusal.to_string()))
+        value.unwrap_or_else(|error| self.fail(expression, &error.to_string()))
     }
 
     /// Runs a long script that calls its last argument with its result.
@@ -271,14 +271,14 @@ impl Page {
     pub fn run(&self, script: &str) -> Value {
         self.open();
         let result = self.driver.post("/execute/async", json!({ "script": script, "args": [] }));
-        result.unwrap_or_else(|refusal| self.fail("a script", &refusal.to_string()))
+        result.unwrap_or_else(|error| self.fail("a script", &error.to_string()))
     }
 
-    /// Holds the page to the width of the screen, and each control to the width of its pane: nobody should have to
-    /// scroll sideways, or find one control over another. Only the tabs of views, which may be many, go on beyond it.
+    /// Checks that the page fits the screen's width and that each control fits its pane, so that users don't have to
+    /// scroll sideways and controls don't overlap. Only the view tabs can overflow, because there can be many.
     #[track_caller]
     pub fn must_fit(&self, what: &str) {
-        const BEYOND: &str = "(() => {
+        const FITS: &str = "(() => {
             const edge = element => element.getBoundingClientRect().right;
             const pane = element => element.closest('.left, .middle, .inspector, .live, dialog') ?? document.body;
             const root = document.documentElement;
@@ -289,42 +289,42 @@ impl Page {
             if (found.length) throw found.join('; ');
             return true;
         })()";
-        self.until(&format!("{what} to fit the screen"), BEYOND, Value::Null);
+        self.until(&format!("{what} to fit the screen"), FITS, Value::Null);
     }
 
-    /// Waits until something that a selector finds is visible.
+    /// Waits until a matching element is visible.
     #[track_caller]
     pub fn see(&self, css: &str) {
         self.until(&format!("to see {css}"), "all(arg).some(visible)", css);
     }
 
-    /// Waits until nothing that a selector finds is visible.
+    /// Waits until no matching element is visible.
     #[track_caller]
     pub fn see_no(&self, css: &str) {
         self.until(&format!("{css} to be gone"), "!all(arg).some(visible)", css);
     }
 
-    /// Waits until what a selector finds has these words somewhere.
+    /// Waits until a matching element contains this text.
     #[track_caller]
-    pub fn read(&self, css: &str, words: &str) {
-        let what = format!("to read “{words}” in {css}");
-        self.until(&what, "all(arg[0]).some(found => found.textContent.includes(arg[1]))", json!([css, words]));
+    pub fn read(&self, css: &str, text: &str) {
+        let what = format!("to read “{text}” in {css}");
+        self.until(&what, "all(arg[0]).some(found => found.textContent.includes(arg[1]))", json!([css, text]));
     }
 
-    /// The text of the first thing that a selector finds, once it is there.
+    /// Waits for a matching element, and returns the first one's text.
     #[track_caller]
     pub fn text(&self, css: &str) -> String {
         let found = self.until(&format!("the text of {css}"), "one(arg) && { text: one(arg).textContent }", css);
         found["text"].as_str().unwrap_or_default().trim().to_owned()
     }
 
-    /// How many things a selector finds now.
+    /// Counts the matching elements, without waiting for any to appear.
     #[track_caller]
     pub fn count(&self, css: &str) -> u64 {
         self.value("all(arg).length", css).as_u64().unwrap_or_default()
     }
 
-    /// Presses the mouse in the middle of what a selector finds, as soon as it can be hit there.
+    /// Clicks the middle of an element as soon as it's clickable.
     #[track_caller]
     pub fn click(&self, css: &str) {
         // WebDriver's own click does the same, but takes three times as long.
@@ -346,18 +346,18 @@ impl Page {
         self.value("hurry()", Value::Null);
     }
 
-    /// Moves the mouse to the middle of what a selector finds.
+    /// Moves the mouse to the middle of an element.
     #[track_caller]
     pub fn point_at(&self, css: &str) {
         self.see(css);
         let found = self.driver.post("/element", json!({ "using": "css selector", "value": css }));
-        let element = found.unwrap_or_else(|refusal| self.fail(&format!("to find {css}"), &refusal.to_string()));
+        let element = found.unwrap_or_else(|error| self.fail(&format!("to find {css}"), &error.to_string()));
         let step = json!({ "type": "pointerMove", "duration": 0, "x": 0, "y": 0, "origin": element });
         let mouse = json!({ "pointerType": "mouse" });
         self.act(json!({ "type": "pointer", "id": "mouse", "parameters": mouse, "actions": [step] }));
     }
 
-    /// Taps the middle of what a selector finds with a finger.
+    /// Taps the middle of an element.
     #[track_caller]
     pub fn tap(&self, css: &str) {
         let (x, y) = self.middle(css);
@@ -370,7 +370,7 @@ impl Page {
         self.driver.devtools("Input.dispatchTouchEvent", json!({ "type": kind, "touchPoints": points }));
     }
 
-    /// Moves a finger on what a selector finds, this many pixels to the right.
+    /// Swipes this many pixels to the right, starting on an element.
     #[track_caller]
     pub fn swipe(&self, css: &str, right: i32) {
         let (x, y) = self.middle(css);
@@ -378,7 +378,7 @@ impl Page {
         for step in 1..=10 {
             self.touch("touchMove", &[(x + f64::from(right * step) / 10.0, y)]);
         }
-        // After a rest, the content doesn't go on moving by itself. The next tap would only stop it.
+        // Pause to prevent momentum scrolling. Otherwise, the next tap would only stop the scrolling.
         thread::sleep(Duration::from_millis(200));
         self.touch("touchMove", &[(x + f64::from(right), y)]);
         self.touch("touchEnd", &[]);
@@ -404,7 +404,7 @@ impl Page {
         self.act(json!({ "type": "pointer", "id": "mouse", "parameters": parameters["parameters"], "actions": steps }));
     }
 
-    /// Presses a key, named as in `KeyboardEvent.key`; `Shift+Tab` holds a second one down.
+    /// Presses a key, named as in `KeyboardEvent.key`. A `Shift+` prefix holds Shift down.
     #[track_caller]
     pub fn press(&self, key: &str) {
         let mut keys: Vec<char> = Vec::new();
@@ -417,7 +417,7 @@ impl Page {
         self.act(json!({ "type": "key", "id": "keys", "actions": down.chain(up).collect::<Vec<_>>() }));
     }
 
-    /// Types a text, key by key.
+    /// Types text, one key at a time.
     #[track_caller]
     pub fn type_in(&self, text: &str) {
         for letter in text.chars() {
@@ -428,11 +428,11 @@ impl Page {
     #[track_caller]
     fn act(&self, source: Value) {
         let done = self.driver.post("/actions", json!({ "actions": [source] }));
-        done.unwrap_or_else(|refusal| self.fail("keys or mouse", &refusal.to_string()));
+        done.unwrap_or_else(|error| self.fail("keys or mouse", &error.to_string()));
         self.until("the engine's answer", "true", Value::Null);
     }
 
-    /// What has the focus, for people: its tag, its attributes that tests know, its name.
+    /// Describes the focused element for failure messages: its tag, main attributes and name.
     pub fn focus(&self) -> String {
         let described = self.value(
             "(element => element.tagName.toLowerCase()
@@ -445,26 +445,26 @@ impl Page {
         described.as_str().unwrap_or_default().to_owned()
     }
 
-    /// Waits until the focus is on what a selector finds.
+    /// Waits until a matching element has the focus.
     #[track_caller]
     pub fn focus_on(&self, css: &str) {
         self.until(&format!("the focus on {css}"), "document.activeElement?.matches(arg)", css);
     }
 
-    /// Presses Tab until the focus is on what a selector finds, and holds each stop on the way to a visible focus.
+    /// Presses Tab until a matching element has the focus, and checks that the focus is visible there.
     #[track_caller]
     pub fn tab_to(&self, css: &str) {
-        self.hop_to(css, "Tab");
+        self.move_focus_to(css, "Tab");
     }
 
-    /// The same backwards.
+    /// Like [`Page::tab_to`], but with Shift+Tab.
     #[track_caller]
     pub fn tab_back_to(&self, css: &str) {
-        self.hop_to(css, "Shift+Tab");
+        self.move_focus_to(css, "Shift+Tab");
     }
 
     #[track_caller]
-    fn hop_to(&self, css: &str, key: &str) {
+    fn move_focus_to(&self, css: &str, key: &str) {
         const STOPS_MAX: usize = 90;
         self.see(css);
         let mut stops = Vec::new();
@@ -473,7 +473,7 @@ impl Page {
             let at = self.value("document.activeElement?.matches(arg)", css);
             if at == Value::Bool(true) {
                 let shown = "document.activeElement.matches(':focus-visible')";
-                assert_eq!(self.value(shown, Value::Null), true, "the focus on {css} does not show");
+                assert_eq!(self.value(shown, Value::Null), true, "the focus on {css} isn't visible");
                 return;
             }
             stops.push(self.focus());
@@ -481,30 +481,30 @@ impl Page {
         self.fail(&format!("{key} to reach {css}"), &format!("it stopped at\n  {}", stops.join("\n  ")));
     }
 
-    /// The console must be empty and every file must have been there.
+    /// Checks that every requested file exists and that the console has no unexpected warnings or errors.
     #[track_caller]
     fn must_be_clean(&self) {
         let missing = self.site.missing();
         assert!(missing.is_empty(), "{}: these files are not there: {}", self.name, missing.join(", "));
-        let told = |words: &str| {
+        let is_expected = |text: &str| {
             let expected = self.expected.borrow();
-            self.told_of_losses.get() && words.contains("404") || expected.iter().any(|some| words.contains(some))
+            self.allows_404s.get() && text.contains("404") || expected.iter().any(|some| text.contains(some))
         };
-        let loud = |level: &str| matches!(level, "WARNING" | "SEVERE");
-        let said: Vec<_> = self.driver.console().into_iter().filter(|(level, _)| loud(level)).collect();
-        let said: Vec<_> = said.into_iter().filter(|(_, words)| !told(words)).collect();
-        assert!(said.is_empty(), "{}: the console is not empty: {said:#?}", self.name);
+        let is_problem = |level: &str| matches!(level, "WARNING" | "SEVERE");
+        let messages: Vec<_> = self.driver.console().into_iter().filter(|(level, _)| is_problem(level)).collect();
+        let messages: Vec<_> = messages.into_iter().filter(|(_, text)| !is_expected(text)).collect();
+        assert!(messages.is_empty(), "{}: the console is not empty: {messages:#?}", self.name);
     }
 
-    /// Fails a test with what was waited for, why it is not so, and what was on the page.
+    /// Fails the test, and reports what it waited for, what went wrong, and the page's text.
     #[track_caller]
     pub fn fail(&self, what: &str, why: &str) -> ! {
-        let words = self.driver.post(
+        let text = self.driver.post(
             "/execute/sync",
             json!({ "script": "return location.href + '\\n' + document.body.innerText", "args": [] }),
         );
-        let words = words.ok().and_then(|words| words.as_str().map(str::to_owned)).unwrap_or_default();
-        let shown: String = words.chars().take(PAGE_CHARS).collect();
+        let text = text.ok().and_then(|text| text.as_str().map(str::to_owned)).unwrap_or_default();
+        let shown: String = text.chars().take(PAGE_CHARS).collect();
         panic!("{}: waited for {what}; {why}\nfocus: {}\n--- the page: {shown}\n---", self.name, self.focus());
     }
 }
@@ -532,8 +532,8 @@ fn code(key: &str) -> char {
     }
 }
 
-/// Where the pictures of failures go: `e2e` in cargo's target folder.
-fn pictures() -> Option<PathBuf> {
+/// The folder for screenshots of failures: `e2e` in cargo's target folder.
+fn screenshot_folder() -> Option<PathBuf> {
     let folder = std::env::current_exe().ok()?.ancestors().nth(3)?.join("e2e");
     fs::create_dir_all(&folder).ok()?;
     Some(folder)
@@ -544,12 +544,12 @@ impl Drop for Page {
         if !thread::panicking() {
             return;
         }
-        let saved = pictures().zip(self.driver.screenshot()).and_then(|(folder, picture)| {
+        let saved = screenshot_folder().zip(self.driver.screenshot()).and_then(|(folder, picture)| {
             let file = folder.join(format!("{}.png", self.name));
             fs::write(&file, picture).ok().map(|()| file)
         });
         if let Some(file) = saved {
-            eprintln!("the page at that moment: {}", file.display());
+            eprintln!("screenshot of the failure: {}", file.display());
         }
     }
 }

@@ -1,21 +1,21 @@
-//! Pictures of a page in a quarter of their size: flat colours and letters need no more than 256 colours.
+//! Shrinks screenshots to a quarter of their file size. Flat colors and text only need 256 colors.
 
 use std::collections::BTreeMap;
 
 use png::{BitDepth, ColorType, Compression, Decoder, Encoder, Filter, Transformations};
 
-/// The most colours in a picture.
+/// The maximum number of colors in a palette.
 const COLOURS: usize = 256;
-/// Two colours nearer than this are one to the eye: the square of their distance.
+/// Two colors look the same if their squared distance is at most this.
 const NEAR: i32 = 24;
 
 type Colour = [u8; 3];
 
-/// The same picture with 256 colours: the most frequent ones that differ, each pixel in the nearest. The same picture
-/// gives the same bytes.
+/// Reduces a PNG to its 256 most frequent distinguishable colors, and maps each pixel to the nearest one. The output is
+/// deterministic.
 ///
 /// # Errors
-/// If these bytes are no PNG of eight bits a channel.
+/// Fails if the input isn't a color PNG with eight bits per channel.
 pub fn palette(picture: &[u8]) -> Result<Vec<u8>, String> {
     let (width, height, pixels) = read(picture)?;
     let mut counts: BTreeMap<Colour, u32> = BTreeMap::new();
@@ -50,7 +50,7 @@ fn read(picture: &[u8]) -> Result<(u32, u32, Vec<Colour>), String> {
     let step = match (info.color_type, info.bit_depth) {
         (ColorType::Rgb, BitDepth::Eight) => 3,
         (ColorType::Rgba, BitDepth::Eight) => 4,
-        other => return Err(format!("{other:?} is not what a browser makes")),
+        other => return Err(format!("unsupported pixel format: {other:?}")),
     };
     let pixels = bytes[..info.buffer_size()].chunks_exact(step).map(|pixel| [pixel[0], pixel[1], pixel[2]]);
     Ok((info.width, info.height, pixels.collect()))
@@ -63,7 +63,7 @@ fn write(width: u32, height: u32, colours: &[Colour], indices: &[u8]) -> Result<
     encoder.set_depth(BitDepth::Eight);
     encoder.set_palette(colours.concat());
     encoder.set_compression(Compression::High);
-    // Neighbours in a palette have nothing to do with each other.
+    // Filters don't help, because adjacent palette indices are unrelated.
     encoder.set_filter(Filter::NoFilter);
     let mut writer = encoder.write_header().map_err(|why| why.to_string())?;
     writer.write_image_data(indices).map_err(|why| why.to_string())?;
@@ -76,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn frequent_colours_stay_and_rare_ones_become_their_neighbours() {
+    fn frequent_colors_are_kept_and_rare_ones_map_to_the_nearest() {
         let mut picture = Vec::new();
         let mut encoder = Encoder::new(&mut picture, 4, 1);
         encoder.set_color(ColorType::Rgb);

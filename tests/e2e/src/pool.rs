@@ -1,4 +1,4 @@
-//! Passes browsers on from test to test, because starting one takes longer than most tests.
+//! Reuses browsers between tests, because starting one takes longer than most tests.
 
 use std::{
     ops::Deref,

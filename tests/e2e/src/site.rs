@@ -1,4 +1,4 @@
-//! A static host on this machine: the built site under the sub-path that it was built for.
+//! A local static file server that serves the built site under the subpath it was built for.
 
 use std::{
     fs,
@@ -9,8 +9,8 @@ use std::{
     thread,
 };
 
-/// Serves a folder until it is dropped: a thread for each connection, and one answer on it. Browsers open several
-/// connections at once and read when it suits them, so that none may wait for another.
+/// Serves a folder until it's dropped, with one thread and one response per connection. Browsers open several
+/// connections at once and read them in any order, so one connection must not block another.
 pub struct Site {
     host: Arc<Host>,
     listens_at: SocketAddr,
@@ -19,55 +19,55 @@ pub struct Site {
 
 struct Host {
     folder: PathBuf,
-    /// The sub-path under which the folder is served: `/lab/`.
+    /// The subpath that the folder is served under, such as `/lab/`.
     base: String,
-    notes: Mutex<Notes>,
+    state: Mutex<HostState>,
 }
 
-/// What the host was told, and what it saw.
+/// The test's settings for the host, and the host's record of missing files.
 #[derive(Default)]
-struct Notes {
-    /// Paths that end so are answered 404 on purpose.
-    lost: Option<String>,
-    /// What is answered for paths that end so, in place of a file.
-    given: Vec<(String, Vec<u8>)>,
-    /// Paths that were asked for and are not there.
+struct HostState {
+    /// Paths with this suffix get a 404 on purpose.
+    missing_suffix: Option<String>,
+    /// Path suffixes, and the content to serve for them instead of a file.
+    overrides: Vec<(String, Vec<u8>)>,
+    /// Requested paths that don't exist.
     missing: Vec<String>,
     /// Whether connections are closed without an answer.
     down: bool,
     /// Whether the programs have moved to another folder, as in a new version.
     updated: bool,
-    /// Whether the host is to stop.
+    /// Whether the host should stop.
     closing: bool,
 }
 
-/// The built site: what `cargo xtask test` says, or an explanation of how to say it.
+/// The built site's folder and subpath, which `cargo xtask test` sets. Panics with instructions if there is no site.
 fn folder() -> (PathBuf, String) {
-    let remedy = "build the site with `cargo xtask build --public-url /lab/ --dist target/site` and name its folder in \
+    let advice = "build the site with `cargo xtask build --public-url /lab/ --dist target/site` and name its folder in \
                   QUORUM_SITE; `cargo xtask test` does both";
     let folder = std::env::var_os("QUORUM_SITE").map(PathBuf::from);
-    let folder = folder.unwrap_or_else(|| panic!("QUORUM_SITE is not set: {remedy}"));
-    assert!(folder.join("index.html").is_file(), "there is no index.html in {}: {remedy}", folder.display());
+    let folder = folder.unwrap_or_else(|| panic!("QUORUM_SITE is not set: {advice}"));
+    assert!(folder.join("index.html").is_file(), "there is no index.html in {}: {advice}", folder.display());
     (folder, std::env::var("QUORUM_PUBLIC_URL").unwrap_or_else(|_| "/lab/".to_owned()))
 }
 
 impl Site {
-    /// Starts to serve the built site on a free port.
+    /// Starts serving the built site on a free port.
     pub fn serve() -> Self {
         let (folder, base) = folder();
         let listening = TcpListener::bind("127.0.0.1:0").and_then(|listener| Ok((listener.local_addr()?, listener)));
         let (listens_at, listener) = listening.unwrap_or_else(|why| panic!("cannot serve the site: {why}"));
         let address = format!("http://{listens_at}{base}");
-        let host = Arc::new(Host { folder, base, notes: Mutex::default() });
+        let host = Arc::new(Host { folder, base, state: Mutex::default() });
         {
             let host = host.clone();
             thread::spawn(move || {
                 for stream in listener.incoming().map_while(Result::ok) {
-                    if host.notes().closing {
+                    if host.state().closing {
                         break;
                     }
                     let host = host.clone();
-                    // A browser that goes away before the answer is none of the host's business.
+                    // Ignore errors: the browser can disconnect before it gets the response.
                     thread::spawn(move || host.answer(stream).is_ok());
                 }
             });
@@ -75,58 +75,58 @@ impl Site {
         Self { host, listens_at, address }
     }
 
-    /// Where the start page is, with a slash at the end.
+    /// The start page's URL, with a trailing slash.
     pub fn address(&self) -> &str {
         &self.address
     }
 
-    /// From now on files whose names end so are not there, or all are if `None`.
+    /// Returns 404 for paths with this suffix from now on. `None` restores the files.
     pub fn lose(&self, end: Option<&str>) {
-        self.host.notes().lost = end.map(str::to_owned);
+        self.host.state().missing_suffix = end.map(str::to_owned);
     }
 
-    /// From now on files whose names end so have this text, whether the site has them or not.
+    /// Serves this text for paths with this suffix from now on, whether or not the file exists.
     pub fn give(&self, end: &str, text: &str) {
-        self.host.notes().given.push((end.to_owned(), text.as_bytes().to_vec()));
+        self.host.state().overrides.push((end.to_owned(), text.as_bytes().to_vec()));
     }
 
     /// Undoes [`Site::give`].
     pub fn take_back(&self, end: &str) {
-        self.host.notes().given.retain(|(given, _)| given != end);
+        self.host.state().overrides.retain(|(suffix, _)| suffix != end);
     }
 
     pub fn set_down(&self, down: bool) {
-        self.host.notes().down = down;
+        self.host.state().down = down;
     }
 
     pub fn update(&self) {
-        self.host.notes().updated = true;
+        self.host.state().updated = true;
     }
 
-    /// The text of a file of the site, by its path in the site's folder.
+    /// Reads a file. `path` is relative to the site's folder.
     pub fn file(&self, path: &str) -> String {
         let file = self.host.folder.join(path);
         fs::read_to_string(&file).unwrap_or_else(|why| panic!("{}: {why}", file.display()))
     }
 
-    /// Paths that were asked for in vain, but for those lost on purpose.
+    /// Requested paths that don't exist, except for those passed to [`Site::lose`].
     pub fn missing(&self) -> Vec<String> {
-        self.host.notes().missing.clone()
+        self.host.state().missing.clone()
     }
 }
 
 impl Drop for Site {
     fn drop(&mut self) {
-        self.host.notes().closing = true;
-        // One more connection, so that the listener wakes up and sees it.
+        self.host.state().closing = true;
+        // Connect once more, so that the listener wakes up and sees the flag.
         let _closed = TcpStream::connect(self.listens_at);
     }
 }
 
 impl Host {
-    /// A test that failed while it held the lock has nothing to say about the notes.
-    fn notes(&self) -> MutexGuard<'_, Notes> {
-        self.notes.lock().unwrap_or_else(PoisonError::into_inner)
+    /// Ignores poisoning: the state is still valid if a test panicked while it held the lock.
+    fn state(&self) -> MutexGuard<'_, HostState> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn answer(&self, mut stream: TcpStream) -> io::Result<()> {
@@ -138,10 +138,10 @@ impl Host {
                 break;
             }
         }
-        if self.notes().down {
+        if self.state().down {
             return Ok(());
         }
-        let updated = self.notes().updated;
+        let updated = self.state().updated;
         let path = request.split(' ').nth(1).unwrap_or_default();
         let path = path.split('?').next().unwrap_or_default();
         let found = if updated { self.find_updated(path) } else { self.find(path) };
@@ -157,7 +157,7 @@ impl Host {
         stream.write_all(&content)
     }
 
-    /// The same site with another name for its folder of programs.
+    /// Serves the same site with its program folder renamed.
     fn find_updated(&self, path: &str) -> Option<(&'static str, Vec<u8>)> {
         const NEW: &str = "app-00000";
         if path.contains("/app-") {
@@ -171,11 +171,11 @@ impl Host {
     }
 
     fn find(&self, path: &str) -> Option<(&'static str, Vec<u8>)> {
-        let lost = self.notes().lost.as_ref().is_some_and(|end| path.ends_with(end));
-        if lost {
+        let is_missing = self.state().missing_suffix.as_ref().is_some_and(|end| path.ends_with(end));
+        if is_missing {
             return None;
         }
-        if let Some((_, text)) = self.notes().given.iter().rfind(|(end, _)| path.ends_with(end.as_str())) {
+        if let Some((_, text)) = self.state().overrides.iter().rfind(|(end, _)| path.ends_with(end.as_str())) {
             return Some((kind(Path::new(path)), text.clone()));
         }
         let file = path.strip_prefix(&self.base).filter(|file| !file.contains(".."));
@@ -183,7 +183,7 @@ impl Host {
         let file = file.map(|file| if file.is_dir() { file.join("index.html") } else { file });
         let found = file.and_then(|file| Some((kind(&file), fs::read(file).ok()?)));
         if found.is_none() {
-            self.notes().missing.push(path.to_owned());
+            self.state().missing.push(path.to_owned());
         }
         found
     }

@@ -1,4 +1,4 @@
-//! The lease as a protocol that can be searched and driven: what it promises, and no more to show than must be.
+//! Adds the lease's properties and a minimal display, so that the checker and the driver can run it.
 
 use quorum_kernel::{
     BadChoice, Choice, FaultModel, Inspect, LabProtocol, Members, Mode, NodeId, Property, SearchPlan, Shared, Spec,
@@ -8,7 +8,7 @@ use quorum_kernel::{
 
 use super::protocol::{Config, Lease, Lent, Note, SERVER};
 
-/// Whether the thing was used, and whether by one to whom it was not lent.
+/// Whether the resource was used, and whether a client used it without holding the lease.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize)]
 pub struct Use {
     used: bool,

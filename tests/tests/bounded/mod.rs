@@ -1,7 +1,7 @@
-//! What a search of a world with bounded time finds is an ordinary recording: replayed under the driver's clock it goes
-//! the same way, and breaks the same property at its end.
+//! A run found by a search with bounded timing is an ordinary recording. The driver replays it the same way, and it
+//! violates the same property at the end.
 
-// The kernel's tiny lease, which is right within its bounds alone, and what it is written with.
+// The kernel's tiny lease protocol, which is only correct within its timing bounds, and its helpers.
 #[allow(dead_code, unused_macros, unused_imports)]
 #[path = "../../../crates/kernel/tests/tiny/bench.rs"]
 mod bench;
@@ -17,10 +17,10 @@ use quorum_kernel::{
 };
 use quorum_sim::{History, LabeledAction, Link, Recording, Scenario, TICK_US};
 
-/// The widest bounds within which the lease is right: see its essay.
+/// The widest bounds within which the lease is correct. The protocol's documentation explains why.
 const BOUNDS: Bounds = Bounds { drift: Some(6), delay: Some(1), pause: Some(1) };
 
-/// A client asks for the thing, and then uses it if it thinks that it may; it pauses twice, at the worst moments.
+/// A client requests the lease, then uses the resource if it thinks it holds the lease. Up to two pauses are allowed.
 fn space(bounds: Bounds) -> Space<Lease> {
     let config = Lease::configure(&Lease::default_choice()).expect("a cluster");
     let mut world = World::new(config, Timing::Bounded(bounds));
@@ -49,47 +49,47 @@ fn history() -> History<Lease> {
     History::new(Scenario::of::<Lease>(1)).expect("a scenario")
 }
 
-/// Whether the property that a search breaks holds in a run.
+/// Whether the property that the search violated holds in this run.
 fn holds(history: &History<Lease>, broken: &Violation<Lease>) -> bool {
     let verdicts = history.run().monitor().verdicts(history.run().world());
     verdicts.iter().any(|(property, verdict)| property.id == broken.property.id && verdict.holds)
 }
 
 #[test]
-fn within_its_bounds_nothing_is_found() {
+fn the_search_finds_no_violation_within_the_bounds() {
     assert!(matches!(search(BOUNDS), Outcome::Complete));
 }
 
 #[test]
-fn just_outside_of_any_bound_the_run_that_is_found_replays_to_its_end() {
+fn exceeding_any_bound_gives_a_violation_that_replays() {
     for (bound, bounds) in [
         ("delay", Bounds { delay: Some(2), ..BOUNDS }),
         ("pause", Bounds { pause: Some(2), ..BOUNDS }),
         ("drift", Bounds { drift: Some(5), ..BOUNDS }),
     ] {
         let broken = broken(bounds);
-        // Whenever the driver would have had messages arrive: long after all is over, or at once.
+        // It doesn't matter when the driver would deliver messages: long after the run ends, or immediately.
         for (latency_us, timely) in [(1_000_000, true), (0, false)] {
             let mut scenario = Scenario::of::<Lease>(1);
             scenario.network.default = Link { latency_us, jitter_us: 0, ..Link::default() };
             let mut history = History::new(scenario).expect("a scenario");
             history.follow(Timing::Bounded(bounds), &broken.run).expect(bound);
-            replays(&history, &broken, timely);
+            assert_replays(&history, &broken, timely);
         }
     }
 }
 
-/// Its recording leads to the same end, where the property breaks and not before.
-fn replays(history: &History<Lease>, broken: &Violation<Lease>, timely: bool) {
+/// Checks that the recording replays to the same state, and that the property is only violated at the last event.
+fn assert_replays(history: &History<Lease>, broken: &Violation<Lease>, timely: bool) {
     let text = serde_json::to_string(&Recording::of(history)).expect("plain data");
-    let recording = Recording::parse(&text).expect("its own kind");
+    let recording = Recording::parse(&text).expect("a valid recording");
     assert_eq!(recording.automatic, timely, "{text}");
-    let replay = recording.replay::<Lease>().expect("its own protocol");
+    let replay = recording.replay::<Lease>().expect("the same protocol");
     assert_eq!(replay.departure, None, "{text}");
     let mut replayed = replay.history;
     assert_eq!(replayed.run().chain(), history.run().chain(), "{text}");
     assert!(!holds(&replayed, broken), "it holds at the end: {text}");
-    assert_eq!(replayed.run().clock_faults(), 0, "a search does nothing that no clock allows: {text}");
+    assert_eq!(replayed.run().clock_faults(), 0, "a search never causes a clock fault: {text}");
     replayed.back();
     assert!(holds(&replayed, broken), "it breaks before the end: {text}");
 }
@@ -102,7 +102,7 @@ fn ticks_are_virtual_time_and_slips_are_jumps_of_the_clock() {
     history.follow(Timing::Bounded(bounds), &broken.run).expect("the run that was found");
     let ticks = broken.run.iter().filter(|action| **action == Action::Tick).count();
     assert_eq!(history.at(), ticks as u64 * TICK_US);
-    assert_eq!(history.len() as usize, broken.run.len() - ticks, "all but a tick is an event");
+    assert_eq!(history.len() as usize, broken.run.len() - ticks, "every action except a tick is an event");
     let slips = broken.run.iter().filter_map(|action| match action {
         Action::Slip(node, slip) => Some((*node, if *slip == ClockSlip::Gain { 1 } else { -1 })),
         _ => None,
@@ -115,24 +115,27 @@ fn ticks_are_virtual_time_and_slips_are_jumps_of_the_clock() {
 }
 
 #[test]
-fn what_never_comes_is_shown_not_to_come() {
-    let property = |id: &str| Lease::properties().iter().find(|property| property.id == id).expect("one of its own");
+fn a_liveness_violation_is_found_and_replays() {
+    let property =
+        |id: &str| Lease::properties().iter().find(|property| property.id == id).expect("a property of the lease");
     let space = |id: &str| space(BOUNDS).checking(property(id)).within(60);
     let outcome =
-        |space| BreadthFirst::new(space, Limits::default()).advance(usize::MAX, 1).expect("it goes to its end");
-    assert!(matches!(outcome(space("returned")), Outcome::Complete), "a lease runs out by itself");
-    // Nobody uses a thing that nobody asked for.
-    let Outcome::Broken(broken) = outcome(space("used")) else { panic!("it is used by itself") };
+        |space| BreadthFirst::new(space, Limits::default()).advance(usize::MAX, 1).expect("the search finishes");
+    assert!(matches!(outcome(space("returned")), Outcome::Complete), "a lease expires by itself");
+    // The resource is never used unless a client requests it.
+    let Outcome::Broken(broken) = outcome(space("used")) else {
+        panic!("expected a run in which the resource is never used")
+    };
     let mut history = history();
     history.follow(Timing::Bounded(BOUNDS), &broken.run).expect("the run that was found");
     history.follow(Timing::Bounded(BOUNDS), &broken.fair).expect("the fair schedule");
     assert!(!holds(&history, &broken) && history.at() >= 50 * TICK_US, "{broken:?}");
 }
 
-/// Two worlds side by side, one that keeps time and one under the driver's clock: every way through the bounded one,
-/// walked a while, is a run whose handlers see the same.
+/// Compares a world with bounded timing to one under the driver's clock. After the same actions, both have the same
+/// node states, timers and messages.
 #[test]
-fn any_walk_through_a_bounded_world_goes_the_same_way_under_a_driver() {
+fn the_driver_reproduces_any_run_of_a_bounded_world() {
     let space = space(Bounds { drift: Some(3), delay: Some(2), pause: Some(2) });
     for walk in 0..200_usize {
         let (mut state, mut trace, mut run) = (space.start().clone(), Trace::default(), Vec::new());
@@ -158,10 +161,10 @@ fn any_walk_through_a_bounded_world_goes_the_same_way_under_a_driver() {
 }
 
 #[test]
-fn a_tick_is_nobodys_act() {
+fn a_tick_is_not_an_event() {
     let mut history = history();
     assert!(history.follow(Timing::Asynchronous, &[Action::Tick]).is_err());
     let ask = Action::Step(Step::Invoke { client: c(1), request: Request::Ask });
-    history.follow(Timing::Bounded(BOUNDS), &[Action::Tick, ask, Action::Tick]).expect("it can be done");
+    history.follow(Timing::Bounded(BOUNDS), &[Action::Tick, ask, Action::Tick]).expect("it is possible");
     assert_eq!((history.len(), history.run().now(), history.at()), (1, TICK_US, 2 * TICK_US));
 }

@@ -1,7 +1,7 @@
-//! A protocol that does nothing but speak: every member tells each of its own role one more number every 20 ms, whatever
-//! it hears. So a run is what the driver makes of it, and can be foretold. Servers speak over channels that promise
-//! nothing, clients over channels that keep order. A client writes how many numbers it has said when it is asked to: to
-//! `keep`, and it waits for the disk, or to `jot`, and it does not.
+//! A predictable protocol for testing the driver. Every 20 ms, each node sends the next number to every other node with
+//! the same role, regardless of what it receives. Servers use unordered channels, and clients use FIFO channels.
+//!
+//! On request, a client writes its latest number to disk: `keep` forces the write, and `jot` doesn't.
 
 use quorum_kernel::{
     BadChoice, Channel, Choice, Effects, Input, Inspect, LabProtocol, Members, NodeId, Property, Protocol, SearchPlan,
@@ -9,19 +9,19 @@ use quorum_kernel::{
     inspect::{Face, Icon, Tone},
 };
 
-/// How often a member speaks, in ticks of its clock.
-pub const EVERY: u32 = 20;
+/// How often a node sends, in ticks of its clock.
+pub const INTERVAL: u32 = 20;
 
-/// What a member has heard since it booted: a number from a peer, or `None` for a lost connection.
-pub type Heard = Vec<(NodeId, Option<u32>)>;
+/// What a node has received since it booted: a number from a peer, or `None` for a lost connection.
+pub type Received = Vec<(NodeId, Option<u32>)>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Beat {}
 
 impl Protocol for Beat {
     type Config = Members;
-    /// The number said last, and what was heard.
-    type State = (u32, Heard);
+    /// The last number sent, and everything received.
+    type State = (u32, Received);
     type Disk = Vec<u32>;
     type Write = u32;
     type Message = u32;
@@ -40,34 +40,34 @@ impl Protocol for Beat {
         if from.is_client() && to.is_client() { Channel::Fifo } else { Channel::Unordered }
     }
 
-    fn write(disk: &mut Vec<u32>, said: &u32) {
-        disk.push(*said);
+    fn write(disk: &mut Vec<u32>, counter: &u32) {
+        disk.push(*counter);
     }
 
-    fn boot(_: &Members, _: NodeId, fx: &mut Effects<'_, Self>) -> (u32, Heard) {
-        fx.set_timer("beat".to_owned(), EVERY..=EVERY);
+    fn boot(_: &Members, _: NodeId, fx: &mut Effects<'_, Self>) -> (u32, Received) {
+        fx.set_timer("beat".to_owned(), INTERVAL..=INTERVAL);
         (0, Vec::new())
     }
 
     fn step(
         members: &Members,
         id: NodeId,
-        (said, heard): &mut (u32, Heard),
+        (counter, received): &mut (u32, Received),
         input: Input<Self>,
         fx: &mut Effects<'_, Self>,
     ) {
         match input {
             Input::Timer(beat) => {
-                *said += 1;
+                *counter += 1;
                 for peer in members.iter().filter(|peer| *peer != id && peer.is_client() == id.is_client()) {
-                    fx.send(peer, *said);
+                    fx.send(peer, *counter);
                 }
-                fx.set_timer(beat, EVERY..=EVERY);
+                fx.set_timer(beat, INTERVAL..=INTERVAL);
             }
-            Input::Message { from, message } => heard.push((from, Some(message))),
-            Input::Disconnected(peer) => heard.push((peer, None)),
-            Input::Request(how) if how == "keep" => fx.force(*said),
-            Input::Request(how) if how == "jot" => fx.write(*said),
+            Input::Message { from, message } => received.push((from, Some(message))),
+            Input::Disconnected(peer) => received.push((peer, None)),
+            Input::Request(how) if how == "keep" => fx.force(*counter),
+            Input::Request(how) if how == "jot" => fx.write(*counter),
             Input::Request(_) => {}
         }
     }
@@ -99,7 +99,7 @@ impl LabProtocol for Beat {
 impl Inspect for Beat {
     const TEXTS: &'static str = "beat";
 
-    fn face(_: &Members, _: NodeId, _: &(u32, Heard), _: &Vec<u32>) -> Face {
+    fn face(_: &Members, _: NodeId, _: &(u32, Received), _: &Vec<u32>) -> Face {
         Face { icon: Icon::Client, tone: Tone::Calm, caption: Text::new("beat"), badge: None }
     }
 

@@ -1,9 +1,9 @@
-//! What an event depends on where order is kept, and where writes may be lost; and what comes first at one instant in a run
-//! without an action.
+//! Causes on FIFO channels and with writes that can be lost, and the order of simultaneous events in a counterfactual
+//! run.
 
 use quorum_sim::{Cause, Causes, History, Reason, Reason::*};
 
-use super::{beat::Beat, done, on, run, steady};
+use super::{beat::Beat, fixed_latency, history_with, perform, run};
 
 fn find(history: &History<Beat>, label: &str) -> u32 {
     let is =
@@ -20,68 +20,71 @@ fn cause(event: u32, why: Reason) -> Cause {
 }
 
 #[test]
-fn what_stands_behind_another_message_waits_for_its_delivery() {
-    let mut history = on(steady(15_000));
+fn a_queued_message_depends_on_the_delivery_of_the_one_ahead() {
+    let mut history = history_with(fixed_latency(15_000));
     run(&mut history, 25_000);
-    done(&mut history, "delay c1>c2 Beat#1 50ms");
+    perform(&mut history, "delay c1>c2 Beat#1 50ms");
     let delay = history.index();
     run(&mut history, 90_000);
-    let (said, ahead) = (find(&history, "fire c1 beat"), find(&history, "deliver c1>c2 Beat#1"));
-    let of_the_head = causes(&history, "deliver c1>c2 Beat#1");
+    let (sent, ahead) = (find(&history, "fire c1 beat"), find(&history, "deliver c1>c2 Beat#1"));
+    let head_causes = causes(&history, "deliver c1>c2 Beat#1");
     assert!(
-        of_the_head.contains(&cause(said, Sent)) && of_the_head.contains(&cause(delay, Delayed)),
-        "{of_the_head:?}"
+        head_causes.contains(&cause(sent, Sent)) && head_causes.contains(&cause(delay, Delayed)),
+        "{head_causes:?}"
     );
-    assert!(!of_the_head.iter().any(|cause| cause.why == MadeWay));
+    assert!(!head_causes.iter().any(|cause| cause.why == MadeWay));
     let behind = causes(&history, "deliver c1>c2 Beat#2");
     assert!(behind.contains(&cause(ahead, MadeWay)), "{behind:?}");
-    assert!(causes(&history, "deliver n1>n2 Beat#2").iter().all(|cause| cause.why != MadeWay), "no order, no waiting");
+    assert!(
+        causes(&history, "deliver n1>n2 Beat#2").iter().all(|cause| cause.why != MadeWay),
+        "messages on unordered channels don't wait"
+    );
 }
 
 #[test]
-fn a_lost_connection_goes_back_to_what_closed_it() {
-    let mut history = on(steady(15_000));
+fn a_disconnect_depends_on_the_crash_that_caused_it() {
+    let mut history = history_with(fixed_latency(15_000));
     run(&mut history, 45_000);
-    done(&mut history, "crash c1");
+    perform(&mut history, "crash c1");
     let crash = history.index();
     run(&mut history, 50_000);
-    done(&mut history, "restart c1");
+    perform(&mut history, "restart c1");
     run(&mut history, 110_000);
     assert!(causes(&history, "disconnect c1>c2").contains(&cause(crash, Closed)));
 }
 
 #[test]
-fn a_restart_depends_on_the_writes_that_survived_and_on_no_other() {
+fn a_restart_depends_only_on_the_writes_that_survived() {
     for (crash, last) in [("crash c1", 1), ("crash c1 keep 1", 2), ("crash c1 keep 2", 3)] {
-        let mut history = on(steady(15_000));
+        let mut history = history_with(fixed_latency(15_000));
         for label in ["invoke c1 keep", "invoke c1 jot", "invoke c1 jot", crash, "restart c1", "invoke c1 jot"] {
-            done(&mut history, label);
+            perform(&mut history, label);
         }
         let direct = |event| Causes::default().direct(&history, event);
         assert_eq!(direct(5), [cause(last, Wrote), cause(4, Crashed)], "{crash}");
         assert_eq!(direct(6), [cause(last, Wrote), cause(5, Started)], "{crash}");
     }
-    let mut history = on(steady(15_000));
+    let mut history = history_with(fixed_latency(15_000));
     for label in ["invoke c1 keep", "wipe c1", "restart c1"] {
-        done(&mut history, label);
+        perform(&mut history, label);
     }
     assert_eq!(causes(&history, "restart c1"), [cause(2, Crashed)], "nothing survived");
 }
 
-/// At one instant, what came before a manual action comes before it without another action, too.
+/// Leaving out one manual action doesn't reorder the other events that happen at the same time.
 #[test]
-fn a_run_without_an_act_keeps_the_order_of_an_instant() {
+fn a_counterfactual_run_keeps_the_order_of_simultaneous_events() {
     for due_first in [true, false] {
-        let mut history = on(steady(15_000));
+        let mut history = history_with(fixed_latency(15_000));
         run(&mut history, if due_first { 40_000 } else { 39_000 });
         history.look_at(40_000);
-        done(&mut history, "cut n1>n2");
+        perform(&mut history, "cut n1>n2");
         let cut = history.index();
-        done(&mut history, "crash n3");
+        perform(&mut history, "crash n3");
         run(&mut history, 100_000);
-        let without = history.without(cut).expect("by hand");
+        let without = history.without(cut).expect("a manual action");
         let first = without.first.expect("the cut loses something");
-        let labels = [first.with, first.without].map(|moment| moment.expect("something comes"));
+        let labels = [first.with, first.without].map(|moment| moment.expect("there is an event"));
         let labels = labels.map(|moment| (moment.at, moment.label));
         let expected = ["lost n1>n2 Beat#2", "deliver n1>n2 Beat#2"].map(|label| (55_000, label.to_owned()));
         assert_eq!(labels, expected, "{due_first}");

@@ -1,12 +1,12 @@
-//! Channels that keep order, under a driver that would rather not.
+//! FIFO channels keep their order despite jitter, loss, delays and crashes.
 
 use quorum_sim::{History, LabeledAction, Link, Micros};
 
-use super::{beat::Beat, done, heard, on, run, steady, times};
+use super::{beat::Beat, fixed_latency, history_with, perform, received, run, times};
 
-/// Whether numbers come without a gap, but where the connection was lost.
-fn in_order(heard: &[Option<u32>]) -> bool {
-    heard.windows(2).all(|pair| match pair {
+/// Whether the numbers are consecutive, except where the connection was lost.
+fn in_order(received: &[Option<u32>]) -> bool {
+    received.windows(2).all(|pair| match pair {
         [Some(one), Some(next)] => *next == one + 1,
         [None, Some(_)] | [_, None] => true,
         _ => false,
@@ -14,75 +14,75 @@ fn in_order(heard: &[Option<u32>]) -> bool {
 }
 
 #[test]
-fn nothing_overtakes_where_order_is_kept() {
-    let mut history = on(Link { jitter_us: 300_000, ..steady(1_000) });
+fn fifo_channels_never_reorder_messages() {
+    let mut history = history_with(Link { jitter_us: 300_000, ..fixed_latency(1_000) });
     run(&mut history, 5_000_000);
     let to_c2 = history.run().flights().filter(|flight| flight.name.to == "c2".parse().expect("a name"));
     let dues: Vec<Micros> = to_c2.map(|flight| flight.due).collect();
-    assert!(dues.len() > 2 && dues.is_sorted(), "none is due before the one ahead of it: {dues:?}");
-    let ordered = heard(&history, "c2", "c1");
+    assert!(dues.len() > 2 && dues.is_sorted(), "no message is due before the one ahead of it: {dues:?}");
+    let ordered = received(&history, "c2", "c1");
     assert!(ordered.len() > 200 && in_order(&ordered) && !ordered.contains(&None), "{ordered:?}");
-    let unordered = heard(&history, "n2", "n1");
-    assert!(!in_order(&unordered), "the same jitter lets messages between servers overtake");
+    let unordered = received(&history, "n2", "n1");
+    assert!(!in_order(&unordered), "the same jitter reorders messages between servers");
 }
 
 #[test]
-fn a_loss_closes_the_connection_both_ways_and_leaves_no_gap_unsaid() {
-    let mut history = on(Link { jitter_us: 50_000, loss_ppm: 30_000, ..steady(1_000) });
+fn a_loss_disconnects_both_sides_so_every_gap_is_reported() {
+    let mut history = history_with(Link { jitter_us: 50_000, loss_ppm: 30_000, ..fixed_latency(1_000) });
     run(&mut history, 20_000_000);
-    for (who, from) in [("c1", "c2"), ("c2", "c1")] {
-        let heard = heard(&history, who, from);
-        assert!(in_order(&heard), "{who}: {heard:?}");
-        assert!(heard.iter().flatten().count() > 300 && heard.iter().filter(|one| one.is_none()).count() > 10);
+    for (receiver, from) in [("c1", "c2"), ("c2", "c1")] {
+        let received = received(&history, receiver, from);
+        assert!(in_order(&received), "{receiver}: {received:?}");
+        assert!(received.iter().flatten().count() > 300 && received.iter().filter(|one| one.is_none()).count() > 10);
     }
 }
 
-/// The head of a channel, delayed at 25 ms by 50: due at 85 instead of 35.
+/// At 25 ms, delays the first message on a channel by 50 ms, so it's due at 85 ms instead of 35 ms.
 fn with_a_late_head() -> History<Beat> {
-    let mut history = on(steady(15_000));
+    let mut history = history_with(fixed_latency(15_000));
     run(&mut history, 25_000);
     let flight = history.run().flights().find(|flight| flight.name.to == "c2".parse().expect("a name"));
-    let name = flight.expect("on its way").name;
-    history.act(LabeledAction::Delay(name, 50_000)).expect("on its way");
+    let name = flight.expect("in transit").name;
+    history.act(LabeledAction::Delay(name, 50_000)).expect("in transit");
     history
 }
 
 #[test]
-fn what_stands_behind_a_late_head_waits_for_it() {
+fn messages_wait_behind_a_delayed_message() {
     let mut history = with_a_late_head();
     run(&mut history, 84_999);
-    assert_eq!(heard(&history, "c2", "c1"), []);
+    assert_eq!(received(&history, "c2", "c1"), []);
     run(&mut history, 85_000);
-    assert_eq!(heard(&history, "c2", "c1"), [1, 2, 3].map(Some));
+    assert_eq!(received(&history, "c2", "c1"), [1, 2, 3].map(Some));
     let all: Vec<Micros> = (1..=3).flat_map(|n| times(&history, &format!("deliver c1>c2 Beat#{n}"))).collect();
     assert_eq!(all, [85_000; 3]);
 }
 
 #[test]
-fn a_crash_tells_the_peer_and_nothing_crosses_incarnations() {
-    let mut history = on(steady(15_000));
+fn a_crash_disconnects_the_peer_and_old_messages_do_not_reach_the_restarted_node() {
+    let mut history = history_with(fixed_latency(15_000));
     run(&mut history, 45_000);
-    done(&mut history, "crash c1");
+    perform(&mut history, "crash c1");
     run(&mut history, 50_000);
-    done(&mut history, "restart c1");
+    perform(&mut history, "restart c1");
     run(&mut history, 110_000);
-    // c1 said 1 and 2 before its crash, and both outlive it; then the close; then 1 and 2 of its new life.
-    assert_eq!(heard(&history, "c2", "c1"), [Some(1), Some(2), None, Some(1), Some(2)]);
-    assert_eq!(times(&history, "disconnect c1>c2"), [60_000], "a close travels as long as a message");
-    // 2 was on its way to c1's former life. 3, said at 60 ms, was said to a connection whose end c2 learns at 60 ms.
-    let of_new_life = heard(&history, "c1", "c2");
-    assert!(of_new_life.iter().flatten().all(|number| *number > 2) && in_order(&of_new_life), "{of_new_life:?}");
-    assert!(of_new_life.contains(&Some(4)));
+    // c1 sent 1 and 2 before it crashed, and both arrive. Then come the disconnect, and 1 and 2 from after the restart.
+    assert_eq!(received(&history, "c2", "c1"), [Some(1), Some(2), None, Some(1), Some(2)]);
+    assert_eq!(times(&history, "disconnect c1>c2"), [60_000], "a disconnect has the same latency as a message");
+    // 2 was sent to c1 before the crash. 3 was sent at 60 ms, on the old connection, just as c2 learns that it closed.
+    let after_restart = received(&history, "c1", "c2");
+    assert!(after_restart.iter().flatten().all(|number| *number > 2) && in_order(&after_restart), "{after_restart:?}");
+    assert!(after_restart.contains(&Some(4)));
 }
 
 #[test]
-fn a_channel_that_closes_twice_before_anybody_is_told_is_told_of_twice() {
-    let mut history = on(steady(50_000));
+fn two_quick_crashes_cause_two_disconnects() {
+    let mut history = history_with(fixed_latency(50_000));
     run(&mut history, 45_000);
     for label in ["crash c1", "restart c1", "fire c1 beat", "crash c1"] {
-        done(&mut history, label);
+        perform(&mut history, label);
     }
-    // Before c2 speaks again, at 100 ms, and learns once more that nobody listens.
+    // Stop before c2 sends again at 100 ms and gets another disconnect.
     run(&mut history, 99_000);
-    assert_eq!(heard(&history, "c2", "c1"), [Some(1), Some(2), None, Some(1), None]);
+    assert_eq!(received(&history, "c2", "c1"), [Some(1), Some(2), None, Some(1), None]);
 }

@@ -1,5 +1,5 @@
-//! What manual mode lists, held against the kernel: all that is offered can be done, all that is refused cannot, and
-//! nothing that the kernel allows is missing.
+//! Compares the actions that manual mode lists with the kernel. Available actions succeed, unavailable ones fail, and
+//! every action that the kernel allows is listed.
 
 use proptest::prelude::*;
 use quorum_kernel::{Action, LabProtocol, NodeId, Step, Trace};
@@ -11,7 +11,7 @@ use quorum_sim::{
 
 use super::beat::Beat;
 
-/// A run on a network that loses, doubles and reorders.
+/// A run on a network that loses, duplicates and reorders messages.
 fn faulty_run<P: LabProtocol>(seed: u64) -> History<P> {
     let mut scenario = Scenario::of::<P>(seed);
     scenario.clients = 2;
@@ -20,7 +20,7 @@ fn faulty_run<P: LabProtocol>(seed: u64) -> History<P> {
     History::new(scenario).expect("a good scenario")
 }
 
-/// When an offer would happen: what is due next in its time, all else at once.
+/// When an action would happen: the next scheduled event at its due time, and anything else immediately.
 fn moment<P: LabProtocol>(run: &Run<P>, at: Micros, act: &LabeledAction<P>) -> Micros {
     match (run.next_due(), act) {
         (Some((due, next, _)), act) if *act == next => due,
@@ -29,18 +29,18 @@ fn moment<P: LabProtocol>(run: &Run<P>, at: Micros, act: &LabeledAction<P>) -> M
     }
 }
 
-/// Does what is offered on a copy, and demands that it goes as was judged.
-fn judge<P: LabProtocol>(run: &Run<P>, at: Micros, offer: &Offer<P>) {
+/// Performs an offered action on a copy of the run, and checks that the result matches its availability.
+fn check_offer<P: LabProtocol>(run: &Run<P>, at: Micros, offer: &Offer<P>) {
     let mut copy = run.clone();
     let before = (copy.chain(), copy.world_digest(), copy.clock_faults(), copy.now());
     let when = moment(run, at, &offer.action);
-    let done = copy.perform(when, &offer.action, Origin::Hand, &mut Trace::default());
+    let result = copy.perform(when, &offer.action, Origin::Hand, &mut Trace::default());
     let faults = copy.clock_faults() - before.2;
     match &offer.may {
-        Availability::Yes => assert_eq!((done, faults), (Ok(()), 0), "{}", offer.action),
-        Availability::ClockFault => assert_eq!((done, faults), (Ok(()), 1), "{}", offer.action),
+        Availability::Yes => assert_eq!((result, faults), (Ok(()), 0), "{}", offer.action),
+        Availability::ClockFault => assert_eq!((result, faults), (Ok(()), 1), "{}", offer.action),
         Availability::No(why) => {
-            assert_eq!(done.as_ref(), Err(why), "{}", offer.action);
+            assert_eq!(result.as_ref(), Err(why), "{}", offer.action);
             assert_eq!(
                 (copy.chain(), copy.world_digest(), copy.clock_faults(), copy.now()),
                 before,
@@ -51,17 +51,19 @@ fn judge<P: LabProtocol>(run: &Run<P>, at: Micros, offer: &Offer<P>) {
     }
 }
 
-/// Whether a labeled action is this kernel action.
-fn is<P: LabProtocol>(run: &Run<P>, act: &LabeledAction<P>, action: &Action<P>) -> bool {
-    let flies = |name: &FlightName, from: &NodeId, to: &NodeId, message: &P::Message| {
+/// Whether a labeled action corresponds to this kernel action.
+fn is_same_action<P: LabProtocol>(run: &Run<P>, act: &LabeledAction<P>, action: &Action<P>) -> bool {
+    let is_same_message = |name: &FlightName, from: &NodeId, to: &NodeId, message: &P::Message| {
         (name.from, name.to) == (*from, *to)
             && run.flights().any(|flight| flight.name == *name && flight.message == *message)
     };
-    let way = |ends: &LinkEnds, from: &NodeId, to: &NodeId| !ends.both && (ends.a, ends.b) == (*from, *to);
+    let is_same_link = |ends: &LinkEnds, from: &NodeId, to: &NodeId| !ends.both && (ends.a, ends.b) == (*from, *to);
     match (act, action) {
         (LabeledAction::Deliver(name), Action::Step(Step::Deliver { from, to, message }))
         | (LabeledAction::Drop(name), Action::Drop { from, to, message })
-        | (LabeledAction::Duplicate(name), Action::Duplicate { from, to, message }) => flies(name, from, to, message),
+        | (LabeledAction::Duplicate(name), Action::Duplicate { from, to, message }) => {
+            is_same_message(name, from, to, message)
+        }
         (LabeledAction::Disconnect { from, to }, Action::Step(Step::Disconnect { from: a, to: b })) => {
             (from, to) == (a, b)
         }
@@ -72,11 +74,11 @@ fn is<P: LabProtocol>(run: &Run<P>, act: &LabeledAction<P>, action: &Action<P>) 
         | (LabeledAction::Wipe(id), Action::Wipe(other))
         | (LabeledAction::Pause(id), Action::Pause(other))
         | (LabeledAction::Resume(id), Action::Resume(other)) => id == other,
-        (LabeledAction::Crash { node, keep }, Action::Crash { node: other, keep: kept }) => {
-            node == other && *keep as usize == *kept
+        (LabeledAction::Crash { node, keep }, Action::Crash { node: other, keep: other_keep }) => {
+            node == other && *keep as usize == *other_keep
         }
         (LabeledAction::Cut(ends), Action::Cut { from, to })
-        | (LabeledAction::Heal(ends), Action::Heal { from, to }) => way(ends, from, to),
+        | (LabeledAction::Heal(ends), Action::Heal { from, to }) => is_same_link(ends, from, to),
         _ => false,
     }
 }
@@ -87,18 +89,19 @@ fn check<P: LabProtocol>(history: &History<P>) {
     let labels: std::collections::BTreeSet<_> = offers.iter().map(|offer| offer.action.to_string()).collect();
     assert_eq!(labels.len(), offers.len(), "nothing is offered twice");
     for offer in &offers {
-        judge(run, at, offer);
+        check_offer(run, at, offer);
         assert_eq!(offer.action.to_string().parse().as_ref(), Ok(&offer.action));
     }
     for action in run.world().enabled() {
         let among_clients = matches!(&action, Action::Cut { from, to } | Action::Heal { from, to } if from.is_client() && to.is_client());
-        let offered =
-            offers.iter().any(|offer| !matches!(offer.may, Availability::No(_)) && is(run, &offer.action, &action));
+        let offered = offers
+            .iter()
+            .any(|offer| !matches!(offer.may, Availability::No(_)) && is_same_action(run, &offer.action, &action));
         assert!(offered || among_clients, "not offered: {action:?}");
     }
     if let Some((due, next, _)) = run.next_due() {
         let offer = offers.iter().find(|offer| offer.action == next).unwrap_or_else(|| panic!("not offered: {next}"));
-        assert_eq!((&offer.may, offer.due), (&Availability::Yes, Some(due)), "what is due next can be done");
+        assert_eq!((&offer.may, offer.due), (&Availability::Yes, Some(due)), "the next scheduled event is available");
     }
     if let Some((due, step, _)) = run.next_due().filter(|(_, act, _)| act.is_step()) {
         let crash = |after| LabeledAction::CrashDuring { step: Box::new(step.clone()), after, keep: 0 };
@@ -110,12 +113,12 @@ fn check<P: LabProtocol>(history: &History<P>) {
     let groups: Vec<_> = offers.iter().map(|offer| (offer.node.is_none(), offer.node)).collect();
     assert!(groups.is_sorted(), "nodes in order, the network last");
     for pair in offers.windows(2).filter(|pair| pair[0].node == pair[1].node) {
-        assert!(pair[0].due.is_some() || pair[1].due.is_none(), "what is due stands first");
+        assert!(pair[0].due.is_some() || pair[1].due.is_none(), "scheduled events come first");
         assert!(pair[1].due.is_none() || pair[0].due <= pair[1].due, "the soonest first");
     }
 }
 
-/// Walks through offers and time, and checks what is offered on the way.
+/// Alternates between advancing time and performing an offered action, and checks the offers at each step.
 fn walk<P: LabProtocol>(seed: u64, steps: &[(u16, u64)]) {
     let mut history = faulty_run::<P>(seed);
     for (pick, span) in steps {
@@ -123,9 +126,9 @@ fn walk<P: LabProtocol>(seed: u64, steps: &[(u16, u64)]) {
         history.advance(to, 40).expect("room for more");
         check(&history);
         let offers = history.run().offers(history.at());
-        let able: Vec<_> = offers.into_iter().filter(|offer| !matches!(offer.may, Availability::No(_))).collect();
-        let offer = &able[usize::from(*pick) % able.len()];
-        // A crash in the middle of what is due next may have fewer effects now than then.
+        let available: Vec<_> = offers.into_iter().filter(|offer| !matches!(offer.may, Availability::No(_))).collect();
+        let offer = &available[usize::from(*pick) % available.len()];
+        // A crash during the next event can be rejected: that event can have fewer effects now than when it's due.
         let _may_be_refused = history.act(offer.action.clone());
     }
 }
@@ -134,14 +137,14 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(24))]
 
     #[test]
-    fn what_is_offered_in_raft_is_what_the_kernel_allows(
+    fn offers_match_the_kernel_for_raft(
         seed in any::<u64>(), steps in prop::collection::vec((any::<u16>(), 0_u64..120_000), 1..30),
     ) {
         walk::<Raft>(seed, &steps);
     }
 
     #[test]
-    fn what_is_offered_on_channels_that_keep_order_is_what_the_kernel_allows(
+    fn offers_match_the_kernel_on_fifo_channels(
         seed in any::<u64>(), steps in prop::collection::vec((any::<u16>(), 0_u64..40_000), 1..30),
     ) {
         walk::<Beat>(seed, &steps);
@@ -149,7 +152,7 @@ proptest! {
 }
 
 #[test]
-fn what_a_channel_a_cut_or_a_pause_forbids_is_listed_with_the_reason() {
+fn unavailable_actions_are_listed_with_a_reason() {
     let mut history = History::<Beat>::new(Scenario::of::<Beat>(9)).expect("a good scenario");
     history.advance(20_000, 100).expect("room for more");
     history.advance(21_000, 100).expect("room for more");
@@ -177,6 +180,6 @@ fn what_a_channel_a_cut_or_a_pause_forbids_is_listed_with_the_reason() {
     assert_eq!(why("fire n2 beat"), "ClockFault");
     assert_eq!(why("heal n1>n2"), "Yes");
     let listed = |label: &str| offers.iter().any(|offer| offer.action.to_string() == label);
-    assert!(listed("restart n1") && !listed("crash n1"), "of two opposites, the one that makes sense");
+    assert!(listed("restart n1") && !listed("crash n1"), "only the applicable one of two opposites is listed");
     assert!(listed("crash n2") && !listed("restart n2"));
 }

@@ -8,7 +8,7 @@ use super::{
     two_phase_commit::{all, holds_all, in_doubt, not, record},
 };
 
-fn told(client: &str, outcome: &str) -> Value {
+fn client_outcome(client: &str, outcome: &str) -> Value {
     json!({"told": {"client": client, "outcome": outcome}})
 }
 
@@ -21,22 +21,25 @@ fn text_of_bank_transfer_matches_its_runs() {
     let c_holds = |is: i64| json!({"balance": {"node": "n4", "is": is}});
     let steps: [StepText<TwoPhaseCommit>; 7] = [
         StepText::of("where-is-it", all([holds_all(100, 100), c_holds(100)]), all([holds_all(70, 130), c_holds(100)]))
-            .by_way_of([all([record("n1", "commit"), holds_all(100, 100)]), all([holds_all(70, 100), in_doubt("n3")])]),
+            .passing_through([
+                all([record("n1", "commit"), holds_all(100, 100)]),
+                all([holds_all(70, 100), in_doubt("n3")]),
+            ]),
         StepText::of(
             "the-same-money",
             holds_all(100, 100),
-            all([holds_all(40, 160), c_holds(100), told("c1", "committed"), told("c2", "aborted")]),
+            all([holds_all(40, 160), c_holds(100), client_outcome("c1", "committed"), client_outcome("c2", "aborted")]),
         )
         // n2 refuses while A still has enough money, but is locked.
-        .by_way_of([all([in_doubt("n2"), record("n2", "aborted"), holds_all(100, 100)])]),
+        .passing_through([all([in_doubt("n2"), record("n2", "aborted"), holds_all(100, 100)])]),
         StepText::of("without-locks", holds_all(50, 100), holds_all(-10, 160)).or_else(
             [act("invoke c1 transfer A B 30"), run_for_ms(150), act("invoke c2 transfer A B 30"), run_for_ms(150)],
-            all([holds_all(20, 130), told("c2", "aborted")]),
+            all([holds_all(20, 130), client_outcome("c2", "aborted")]),
         ),
         StepText::of(
             "crossing",
             all([in_doubt("n2"), in_doubt("n3"), holds_all(100, 100)]),
-            all([holds_all(100, 100), told("c1", "aborted"), told("c2", "aborted")]),
+            all([holds_all(100, 100), client_outcome("c1", "aborted"), client_outcome("c2", "aborted")]),
         )
         .and_then([act("invoke c1 transfer A B 10"), run_for_ms(200)], holds_all(90, 110)),
         StepText::of(
@@ -49,7 +52,7 @@ fn text_of_bank_transfer_matches_its_runs() {
             ]),
             all([
                 holds_all(70, 130),
-                told("c1", "committed"),
+                client_outcome("c1", "committed"),
                 not(json!({"record": {"node": "n1", "kind": "commit", "times": 2}})),
             ]),
         ),

@@ -1,4 +1,4 @@
-//! What the words of `consensus-compared` tell, of the three clusters as a learner sees them beside each other.
+//! Checks what the text of `consensus-compared` claims about the three clusters that it shows side by side.
 
 use std::{fs, path::Path};
 
@@ -7,7 +7,7 @@ use quorum_scene::{Command, Lab, LessonSource, Scene};
 
 const ID: &str = "consensus-compared";
 
-/// The three clusters, at the moment at which a step is done.
+/// The three clusters at the moment when a step is done.
 struct Clusters {
     raft: Scene,
     paxos: Scene,
@@ -15,7 +15,7 @@ struct Clusters {
 }
 
 fn ask(lab: &mut Lab, command: Command) -> Scene {
-    lab.handle(command).expect("it can be done").into_scene().expect("a scene")
+    lab.handle(command).expect("it is possible").into_scene().expect("a scene")
 }
 
 fn when_done(step: u32) -> Clusters {
@@ -49,7 +49,7 @@ impl Clusters {
         node.icon == Some(Icon::Settled) && node.caption.args == [("value".to_owned(), Arg::Data("A".to_owned()))]
     }
 
-    /// The last call of each: what was asked, its messages that had to follow one another, its forced writes.
+    /// Each cluster's last call: the request, the number of sequential messages, and the number of forced writes.
     fn calls(&self) -> [(&str, u32, u32); 3] {
         self.all().map(|scene| {
             let call = scene.meters.call.as_ref().unwrap_or_else(|| panic!("{}: no call", scene.protocol));
@@ -71,37 +71,37 @@ impl Clusters {
 
 #[test]
 fn before_the_first_request_two_clusters_have_a_leader_and_paxos_has_sent_nothing() {
-    let then = when_done(0);
-    assert_eq!(then.leaders(), [vec!["n3".to_owned()], Vec::new(), vec!["n3".to_owned()]]);
-    assert_eq!((then.paxos.meters.messages, then.paxos.meters.forced_writes), (0, 0));
+    let clusters = when_done(0);
+    assert_eq!(clusters.leaders(), [vec!["n3".to_owned()], Vec::new(), vec!["n3".to_owned()]]);
+    assert_eq!((clusters.paxos.meters.messages, clusters.paxos.meters.forced_writes), (0, 0));
 }
 
 #[test]
 fn only_paxos_answers_right_away_when_n3_has_crashed() {
-    let then = when_done(2);
-    assert_eq!(then.calls().map(|(request, ..)| request), ["put x 1", "propose A", "put x 1"]);
-    let [raft, paxos, zab] = then.milliseconds();
+    let clusters = when_done(2);
+    assert_eq!(clusters.calls().map(|(request, ..)| request), ["put x 1", "propose A", "put x 1"]);
+    let [raft, paxos, zab] = clusters.milliseconds();
     assert_eq!(paxos, 96);
     assert!(raft > 400 && zab > 400, "{raft}, {zab}");
-    assert_eq!(then.leaders(), [vec!["n2".to_owned()], Vec::new(), vec!["n2".to_owned()]]);
-    let [_, (_, hops, _), _] = then.calls();
+    assert_eq!(clusters.leaders(), [vec!["n2".to_owned()], Vec::new(), vec!["n2".to_owned()]]);
+    let [_, (_, hops, _), _] = clusters.calls();
     assert_eq!(hops, 6, "one round trip with the client, and two rounds between the servers");
 }
 
 #[test]
 fn a_known_leader_needs_one_round() {
-    let then = when_done(4);
+    let clusters = when_done(4);
     assert_eq!(
-        then.calls().map(|(request, hops, _)| (request, hops)),
+        clusters.calls().map(|(request, hops, _)| (request, hops)),
         [("put x 2", 4), ("propose B", 2), ("put x 2", 4)]
     );
-    assert!(then.knows_a("n1"), "and answers with it");
+    assert!(clusters.knows_a("n1"), "n1 answers with A");
 }
 
 #[test]
 fn n3_catches_up_but_paxos_does_not_tell_it_anything() {
-    let (before, then) = (when_done(4), when_done(5));
-    assert_eq!(then.leaders(), [vec!["n2".to_owned()], Vec::new(), vec!["n2".to_owned()]]);
-    assert_eq!(before.paxos.meters.messages, then.paxos.meters.messages);
-    assert!(then.knows_a("n2") && !then.knows_a("n3"));
+    let (before, clusters) = (when_done(4), when_done(5));
+    assert_eq!(clusters.leaders(), [vec!["n2".to_owned()], Vec::new(), vec!["n2".to_owned()]]);
+    assert_eq!(before.paxos.meters.messages, clusters.paxos.meters.messages);
+    assert!(clusters.knows_a("n2") && !clusters.knows_a("n3"));
 }

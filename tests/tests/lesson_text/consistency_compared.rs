@@ -3,8 +3,8 @@
 use quorum_scene::{Command, LessonSource};
 use quorum_tests::Ask;
 
-/// The models that forbid the history after these requests, or `None` if it's linearizable. The run begins as the step
-/// does.
+/// The models that forbid the history after these requests, or `None` if it's linearizable. The run starts at the
+/// beginning of the step.
 fn forbidden_by(step: u32, requests: &[&str]) -> Option<Vec<String>> {
     let json = include_str!("../../../lessons/consistency-compared/lesson.json");
     let mut lab = quorum_tests::lab();

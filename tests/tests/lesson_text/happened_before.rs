@@ -35,7 +35,7 @@ fn text_of_happened_before_matches_its_runs() {
         )
         .or_else([act("invoke c2 post Yes!"), until(&chat("c3", &["Lunch?", "Yes!"]))], before()),
         StepText::of("concurrent", all([chat("c2", &["Lunch?", "Yes!"]), chat("c3", &["Hi"])]), concurrent()),
-        StepText::of("lamport-clocks", clock("c1", 0), first_two()).by_way_of([clock("c2", 2), clock("c2", 3)]),
+        StepText::of("lamport-clocks", clock("c1", 0), first_two()).passing_through([clock("c2", 2), clock("c2", 3)]),
         StepText::of("late-post", all([first_two(), clock("c1", 4), clock("c3", 0)]), stamped("Hi", 1)),
         StepText::of("only-numbers", all([first_two(), stamped("Hi", 1)]), all([before(), concurrent()])),
     ];

@@ -11,13 +11,13 @@ use super::{
 };
 
 #[test]
-fn what_the_words_of_hashing_compared_tell_is_what_happens() {
+fn text_of_hashing_compared_matches_its_runs() {
     let jump = || {
         let keys = [has_just("n2", "dlp"), has_just("n3", "gj"), has_just("n4", "ci"), has_just("n5", "aefmo")];
         all([all(keys), has_just("n6", "bhkn")])
     };
     let table = || all([has_just("n4", "gm"), holds("n2", "f"), not(holds("n3", "f"))]);
-    let told: [StepText<HashRing>; 4] = [
+    let steps: [StepText<HashRing>; 4] = [
         StepText::of("side-by-side", not(member("n6")), member("n6")),
         // h gets number 1, which is n3.
         StepText::of("the-last-goes", jump(), all([moved(4), has_just("n3", "ghj"), not(member("n6"))])),
@@ -33,12 +33,12 @@ fn what_the_words_of_hashing_compared_tell_is_what_happens() {
             all([moved(3), holds("n3", "f"), not(holds("n2", "f")), member("n2"), member("n3"), not(member("n4"))]),
         ),
     ];
-    check("hashing-compared", &told);
+    check("hashing-compared", &steps);
 }
 
 /// The bars that the first step describes.
 #[test]
-fn the_charts_of_the_first_step_are_as_told() {
+fn the_charts_in_the_first_step_match_the_text() {
     let json = include_str!("../../../lessons/hashing-compared/lesson.json");
     let lesson = Lesson::parse(json).and_then(BoundLesson::<HashRing>::new).unwrap_or_else(|fault| panic!("{fault}"));
     let mut history = History::new(lesson.lesson.scenario.clone()).expect("a good scenario");

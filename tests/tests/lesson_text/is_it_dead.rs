@@ -23,9 +23,9 @@ fn text_of_is_it_dead_matches_its_runs() {
     let paused_suspect = json!({"all": [{"paused": {"node": "n3"}}, n2_and_n1("suspected", "suspected")]});
     let cut_off = || [act("cut n1|n3"), act("cut n2|n3"), run_for_ms(1_000)];
     let healed = cut_off().into_iter().chain([act("heal n1|n3"), act("heal n2|n3"), run_for_ms(1_000)]);
-    let told: [StepText<Gossip>; 5] = [
-        StepText::of("a-crash", correct(), n2_and_n1("dead", "dead")).by_way_of([n2_and_n1("dead", "alive")]),
-        StepText::of("a-cut", correct(), false_alarm()).by_way_of([n2_and_n1("dead", "alive")]),
+    let steps: [StepText<Gossip>; 5] = [
+        StepText::of("a-crash", correct(), n2_and_n1("dead", "dead")).passing_through([n2_and_n1("dead", "alive")]),
+        StepText::of("a-cut", correct(), false_alarm()).passing_through([n2_and_n1("dead", "alive")]),
         StepText::of("ask-others", correct(), correct()).and_then([run_for_ms(5_000)], no_false_alarm()),
         StepText::of("suspect-first", paused_suspect, is_back())
             .and_then([run_for_ms(2_000)], no_false_alarm())
@@ -40,5 +40,5 @@ fn text_of_is_it_dead_matches_its_runs() {
             .or_else(cut_off(), false_alarm())
             .or_else(healed.collect::<Vec<_>>(), is_back()),
     ];
-    check("is-it-dead", &told);
+    check("is-it-dead", &steps);
 }

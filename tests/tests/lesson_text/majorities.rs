@@ -1,4 +1,4 @@
-//! What the words of `majorities` tell.
+//! Checks the claims that only the text of `majorities` makes.
 
 use quorum_kernel::NodeId;
 use quorum_protocols::raft::Raft;
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::{BoundMove, StepText, act, check, holds, play, run_for_ms, until};
 
-/// Who has `put x 1` on disk, of five.
+/// Of the five servers, exactly these have `put x 1` on disk.
 fn is_on(nodes: &[&str]) -> Value {
     let entry = |node: &str| json!({"entry": {"node": node, "index": 2, "command": "put x 1"}});
     let all = ["n1", "n2", "n3", "n4", "n5"]
@@ -16,15 +16,15 @@ fn is_on(nodes: &[&str]) -> Value {
 }
 
 #[test]
-fn what_the_words_of_majorities_tell_is_what_happens() {
+fn text_of_majorities_matches_its_runs() {
     let at_n3 = json!({"not": {"log-length": {"node": "n3", "at-least": 3}}});
-    let told = [
+    let steps = [
         StepText::of(
             "three-of-five",
             json!({"all": [{"leader": {"node": "n1", "term": 1, "followed-by": 4}}, is_on(&[])]}),
             json!({"all": [{"answered": {"client": "c1"}}, is_on(&["n1", "n3", "n5"])]}),
         )
-        .by_way_of([
+        .passing_through([
             is_on(&["n1"]),
             json!({"all": [{"committed": {"node": "n1", "index": 2}}, is_on(&["n1", "n3", "n5"])]}),
         ]),
@@ -33,7 +33,7 @@ fn what_the_words_of_majorities_tell_is_what_happens() {
             json!({"all": [{"role": {"node": "n1", "role": "leader"}}, is_on(&["n1", "n3", "n5"])]}),
             json!({"all": [{"leader": {"node": "n3", "term": 3}}, is_on(&["n1", "n3", "n5"])]}),
         )
-        .by_way_of([
+        .passing_through([
             json!({"candidate": {"node": "n2"}}),
             json!({"all": [{"candidate": {"node": "n2"}}, {"candidate": {"node": "n3"}}]}),
         ])
@@ -63,7 +63,7 @@ fn what_the_words_of_majorities_tell_is_what_happens() {
             json!({"leader": {"node": "n1", "followed-by": 2}}),
             json!({"all": [{"candidate": {"node": "n3"}}, {"down": {"node": "n1"}}, {"down": {"node": "n2"}}]}),
         )
-        .by_way_of([
+        .passing_through([
             json!({"all": [{"leader": {"node": "n2", "term": 2}}, {"down": {"node": "n1"}}]}),
             json!({"all": [{"leader": {"node": "n2"}}, {"committed": {"node": "n2", "index": 2}}]}),
             json!({"down": {"node": "n2"}}),
@@ -88,10 +88,10 @@ fn what_the_words_of_majorities_tell_is_what_happens() {
         )
         .and_then([act("restart n2"), until(&json!({"answered": {"client": "c1"}}))], json!({"down-at-least": 2})),
     ];
-    check("majorities", &told);
+    check("majorities", &steps);
 }
 
-/// The step that breaks State Machine Safety: what was told to the client is lost when the halves meet.
+/// The step that violates State Machine Safety: an acknowledged write is lost when the partition heals.
 fn half() -> StepText<Raft> {
     let heal = ["n1|n3", "n1|n4", "n2|n3", "n2|n4"].map(|link| act(&format!("heal {link}")));
     let put = |term: u32| json!({"entry": {"node": "n1", "index": 2, "term": term}});
@@ -103,7 +103,7 @@ fn half() -> StepText<Raft> {
             {"committed": {"node": "n3", "index": 2}}, {"entry": {"node": "n3", "index": 2, "term": 2}},
         ]}),
     )
-    .by_way_of([json!({"all": [{"stale-leader": {"node": "n1"}}, {"leader": {"node": "n3", "term": 2}}]})])
+    .passing_through([json!({"all": [{"stale-leader": {"node": "n1"}}, {"leader": {"node": "n3", "term": 2}}]})])
     .and_then(
         heal.into_iter().chain([until(&json!({"leader": {"followed-by": 3}}))]).collect::<Vec<_>>(),
         json!({"role": {"node": "n1", "role": "follower"}}),
@@ -111,8 +111,8 @@ fn half() -> StepText<Raft> {
     .and_then([run_for_ms(200)], json!({"all": [put(2), {"not": put(1)}]}))
 }
 
-/// Whether a cluster of so many still commits what a client asks for after so many crashes, its leader's among them.
-fn gets_over(servers: u8, crashes: u8) -> bool {
+/// Whether a cluster still commits a request after `crashes` servers crash, starting with the leader.
+fn survives(servers: u8, crashes: u8) -> bool {
     let scenario = json!({"protocol": "raft", "servers": servers, "clients": 1, "seed": "870"});
     let scenario: Scenario = serde_json::from_value(scenario).expect("a scenario");
     let mut history = History::<Raft>::new(scenario).expect("a good scenario");
@@ -132,10 +132,10 @@ fn gets_over(servers: u8, crashes: u8) -> bool {
 
 /// The table of step `the-formula`, and the rule below it.
 #[test]
-fn n_servers_get_over_as_many_crashes_as_the_table_says() {
+fn clusters_survive_as_many_crashes_as_the_table_says() {
     for (servers, most) in [(1, 0), (2, 0), (3, 1), (4, 1), (5, 2), (6, 2), (7, 3)] {
         assert_eq!(most, servers - (servers / 2 + 1), "the formula, for {servers}");
-        assert!(gets_over(servers, most), "{servers} servers get over {most} crashes");
-        assert!(!gets_over(servers, most + 1), "{servers} servers do not get over {} crashes", most + 1);
+        assert!(survives(servers, most), "{servers} servers survive {most} crashes");
+        assert!(!survives(servers, most + 1), "{servers} servers do not survive {} crashes", most + 1);
     }
 }

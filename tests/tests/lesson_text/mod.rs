@@ -1,5 +1,5 @@
-//! What the words of the lessons tell of servers by name is what happens: the check of a lesson replays what its
-//! structure claims; this, what only the text does.
+//! Checks claims that only a lesson's text makes, such as which server wins an election. The lesson check covers the
+//! claims in `lesson.json`.
 
 mod bank_transfer;
 mod cap_in_a_partition;
@@ -44,38 +44,38 @@ use serde_json::Value;
 /// What the text of one step says will happen.
 struct StepText<P: LabProtocol> {
     step: &'static str,
-    /// What is so where it begins.
-    at_first: Value,
-    /// What becomes so between there and the end of its solution, in this order.
+    /// True when the step starts.
+    at_start: Value,
+    /// Conditions that become true during the solution, in this order.
     on_the_way: Vec<Value>,
-    /// What is so at that end.
-    at_last: Value,
-    /// What a learner is told to try then, a try after the other: its moves, and what is so after them.
+    /// True at the end of the solution.
+    at_end: Value,
+    /// What the text suggests trying next, in order: the moves, and a condition that is true after them.
     afterwards: Vec<(Vec<BoundMove<P>>, Value)>,
-    /// What a learner may do instead of its solution, and is told of: its moves, and what is so after them.
+    /// Alternatives to the solution that the text mentions: the moves, and a condition that is true after them.
     instead: Vec<(Vec<BoundMove<P>>, Value)>,
 }
 
 impl<P: LabProtocol> StepText<P> {
-    fn of(step: &'static str, at_first: Value, at_last: Value) -> Self {
-        Self { step, at_first, on_the_way: Vec::new(), at_last, afterwards: Vec::new(), instead: Vec::new() }
+    fn of(step: &'static str, at_start: Value, at_end: Value) -> Self {
+        Self { step, at_start, on_the_way: Vec::new(), at_end, afterwards: Vec::new(), instead: Vec::new() }
     }
 
-    fn by_way_of(self, on_the_way: impl Into<Vec<Value>>) -> Self {
+    fn passing_through(self, on_the_way: impl Into<Vec<Value>>) -> Self {
         Self { on_the_way: on_the_way.into(), ..self }
     }
 
-    fn and_then(mut self, moves: impl Into<Vec<BoundMove<P>>>, so: Value) -> Self {
-        self.afterwards.push((moves.into(), so));
+    fn and_then(mut self, moves: impl Into<Vec<BoundMove<P>>>, expected: Value) -> Self {
+        self.afterwards.push((moves.into(), expected));
         self
     }
 
-    fn or_else(mut self, moves: impl Into<Vec<BoundMove<P>>>, so: Value) -> Self {
-        self.instead.push((moves.into(), so));
+    fn or_else(mut self, moves: impl Into<Vec<BoundMove<P>>>, expected: Value) -> Self {
+        self.instead.push((moves.into(), expected));
         self
     }
 
-    fn is_what_happens(&self, step: &BoundStep<P>, history: &mut History<P>) {
+    fn assert_matches_run(&self, step: &BoundStep<P>, history: &mut History<P>) {
         let id = self.step;
         let play = |moves: &[BoundMove<P>], history: &mut History<P>| {
             play(moves, history).unwrap_or_else(|error| panic!("{id}: {error}"));
@@ -86,25 +86,25 @@ impl<P: LabProtocol> StepText<P> {
             play(start, history);
         };
         begin(history);
-        assert!(holds(&self.at_first, history), "{id} begins otherwise than it is told");
+        assert!(holds(&self.at_start, history), "{id}: the start doesn't match the text");
         let first = history.index();
         play(&step.task.script(), history);
-        assert!(holds(&self.at_last, history), "{id} ends otherwise than it is told");
+        assert!(holds(&self.at_end, history), "{id}: the end doesn't match the text");
         let last = history.index();
-        let mut telling = self.on_the_way.iter().peekable();
+        let mut remaining = self.on_the_way.iter().peekable();
         for index in first..=last {
             history.seek(index);
-            while telling.next_if(|told| holds(told, history)).is_some() {}
+            while remaining.next_if(|condition| holds(condition, history)).is_some() {}
         }
-        assert_eq!(telling.next(), None, "{id} goes otherwise than it is told");
-        for (moves, so) in &self.afterwards {
+        assert_eq!(remaining.next(), None, "{id}: a condition from the text never became true");
+        for (moves, expected) in &self.afterwards {
             play(moves, history);
-            assert!(holds(so, history), "{id}: after it was done, {so} is not so");
+            assert!(holds(expected, history), "{id}: {expected} is false after the follow-up moves");
         }
-        for (moves, so) in &self.instead {
+        for (moves, expected) in &self.instead {
             begin(history);
             play(moves, history);
-            assert!(holds(so, history), "{id}: after another way, {so} is not so");
+            assert!(holds(expected, history), "{id}: {expected} is false after the alternative moves");
         }
     }
 }
@@ -130,13 +130,13 @@ fn until<P: LabProtocol>(json: &Value) -> BoundMove<P> {
 }
 
 /// Checks what a lesson's text says about these steps.
-fn check<P: LabProtocol>(id: &str, told: &[StepText<P>]) {
+fn check<P: LabProtocol>(id: &str, texts: &[StepText<P>]) {
     let path = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../lessons")).join(id).join("lesson.json");
     let json = fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
     let lesson = Lesson::parse(&json).and_then(BoundLesson::<P>::new).unwrap_or_else(|fault| panic!("{id}: {fault}"));
     let mut history = History::new(lesson.lesson.scenario.clone()).expect("a good scenario");
-    for told in told {
-        let step = lesson.steps.iter().find(|step| step.id == told.step);
-        told.is_what_happens(step.unwrap_or_else(|| panic!("no step {}", told.step)), &mut history);
+    for text in texts {
+        let step = lesson.steps.iter().find(|step| step.id == text.step);
+        text.assert_matches_run(step.unwrap_or_else(|| panic!("no step {}", text.step)), &mut history);
     }
 }

@@ -34,10 +34,10 @@ pub fn member(node: &str) -> Value {
 }
 
 #[test]
-fn what_the_words_of_modulo_vs_ring_tell_is_what_happens() {
+fn text_of_modulo_vs_ring_matches_its_runs() {
     let four = || all([has_just("n2", "hjn"), has_just("n3", "d"), has_just("n4", "efiklm"), has_just("n5", "abcgop")]);
     let swapped = || all([member("n6"), not(member("n2"))]);
-    let told: [StepText<HashRing>; 5] = [
+    let steps: [StepText<HashRing>; 5] = [
         StepText::of(
             "nobody-is-asked",
             all([member("n2"), member("n5"), not(member("n6")), not(member("n1"))]),
@@ -59,13 +59,13 @@ fn what_the_words_of_modulo_vs_ring_tell_is_what_happens() {
         ),
         // Only n2's three keys move when it leaves.
         StepText::of("swap", four(), all([swapped(), moved(3)]))
-            .by_way_of([all([member("n6"), member("n2"), has_just("n2", "hjn"), moved(2)])])
+            .passing_through([all([member("n6"), member("n2"), has_just("n2", "hjn"), moved(2)])])
             .or_else(
                 [act("invoke c2 leave n2"), act("invoke c2 join n6"), until(&swapped())],
                 not(json!({"changing": {}})),
             ),
     ];
-    check("modulo-vs-ring", &told);
+    check("modulo-vs-ring", &steps);
 }
 
 /// The answer to “How can you add servers so that keys only move to the new ones?”: add four to four.

@@ -1,4 +1,4 @@
-//! What the words of `paxos-why-adopt` tell.
+//! Checks the claims that only the text of `paxos-why-adopt` makes.
 
 use quorum_protocols::paxos::Paxos;
 use serde_json::{Value, json};
@@ -33,15 +33,15 @@ fn chosen(value: &str) -> Value {
     json!({"chosen": {"value": value}})
 }
 
-fn told(client: &str) -> Value {
+fn answered(client: &str) -> Value {
     json!({"answered": {"client": client}})
 }
 
 #[test]
-fn what_the_words_of_paxos_why_adopt_tell_is_what_happens() {
-    let nobody_else = [has_nothing("n4"), has_nothing("n5"), not(json!({"chosen": {}})), not(told("c1"))];
+fn text_of_paxos_why_adopt_matches_its_runs() {
+    let nowhere_else = [has_nothing("n4"), has_nothing("n5"), not(json!({"chosen": {}})), not(answered("c1"))];
     let alone =
-        all([[has("n3", "A", "1.n1"), json!({"down": {"node": "n1"}})].to_vec(), nobody_else.to_vec()].concat());
+        all([[has("n3", "A", "1.n1"), json!({"down": {"node": "n1"}})].to_vec(), nowhere_else.to_vec()].concat());
     check::<Paxos>(
         "paxos-why-adopt",
         &[
@@ -50,18 +50,22 @@ fn what_the_words_of_paxos_why_adopt_tell_is_what_happens() {
                 not(json!({"round-at-least": 1})),
                 all([knows("n1", "A"), knows("n2", "B")]),
             )
-            .by_way_of([
-                all([told("c1"), chosen("A"), not(json!({"knows": {"node": "n2"}}))]),
+            .passing_through([
+                all([answered("c1"), chosen("A"), not(json!({"knows": {"node": "n2"}}))]),
                 all([proposes("n2", "B"), chosen("A")]),
             ]),
             StepText::of(
                 "only-one-has-it",
                 alone.clone(),
-                all([told("c2"), chosen("A"), has_nothing("n5"), knows("n2", "A")]),
+                all([answered("c2"), chosen("A"), has_nothing("n5"), knows("n2", "A")]),
             )
-            .by_way_of([all([proposes("n2", "A"), not(json!({"chosen": {}}))])]),
-            StepText::of("not-asked", alone, all([told("c2"), chosen("B"), has("n3", "A", "1.n1"), knows("n2", "B")]))
-                .by_way_of([proposes("n2", "B")]),
+            .passing_through([all([proposes("n2", "A"), not(json!({"chosen": {}}))])]),
+            StepText::of(
+                "not-asked",
+                alone,
+                all([answered("c2"), chosen("B"), has("n3", "A", "1.n1"), knows("n2", "B")]),
+            )
+            .passing_through([proposes("n2", "B")]),
             StepText::of(
                 "two-reports",
                 all([
@@ -72,11 +76,11 @@ fn what_the_words_of_paxos_why_adopt_tell_is_what_happens() {
                     json!({"down": {"node": "n5"}}),
                     not(json!({"down": {"node": "n1"}})),
                     not(json!({"knows": {"node": "n1"}})),
-                    not(told("c1")),
+                    not(answered("c1")),
                 ]),
                 json!({"accepting": {"node": "n1", "value": "B", "ballot": "2.n1"}}),
             )
-            .by_way_of([json!({"preparing": {"node": "n1", "ballot": "2.n1", "promises": 1}})]),
+            .passing_through([json!({"preparing": {"node": "n1", "ballot": "2.n1", "promises": 1}})]),
         ],
     );
 }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::{StepText, act, check, run_for_ms};
 
-/// The servers from n1 on have these values for x. 0 means no value.
+/// The values of x on n1, n2 and so on. 0 means no value.
 pub fn stored(values: &[u8]) -> Value {
     let has = |(number, value): (u8, &u8)| {
         let value = (*value > 0).then(|| value.to_string());
@@ -29,7 +29,7 @@ fn text_of_quorums_matches_its_runs() {
     let unfinished = json!({"not": {"answered": {"client": "c1", "times": 2}}});
     let texts: [StepText<QuorumStore>; 6] = [
         StepText::of("a-write", n3_is_down.clone(), json!({"all": [stored(&[1, 1, 0]), c1_wrote(1)]}))
-            .by_way_of([stored(&[1, 0, 0])]),
+            .passing_through([stored(&[1, 0, 0])]),
         StepText::of("missed-write", json!({"all": [stored(&[2, 2, 1]), c1_wrote(2)]}), c2_read("2")),
         StepText::of("stale-read", stored(&[1, 1, 1]), json!({"all": [stored(&[2, 2, 1]), c1_wrote(2), c2_read("1")]})),
         StepText::of("five-replicas", stored(&[1, 1, 0, 0, 0]), c1_wrote(1))

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::{act, holds, play};
 
 /// Plays a run of a variant from the start, and checks what is true after each part of it.
-fn goes(mutant: &str, parts: &[(&[&str], Value)]) {
+fn check_run(mutant: &str, parts: &[(&[&str], Value)]) {
     let scenario = json!({"protocol": "raft", "servers": 3, "clients": 0, "seed": "11", "mutant": mutant});
     let scenario: Scenario = serde_json::from_value(scenario).expect("a scenario");
     let mut history = History::<Raft>::new(scenario).expect("a good scenario");
@@ -22,14 +22,14 @@ fn goes(mutant: &str, parts: &[(&[&str], Value)]) {
 fn a_winner_that_forgets_its_vote_votes_for_its_rival() {
     let requests = ["fire n1 election", "deliver n1>n2 RequestVote#1", "fire n3 election"];
     let wins = "deliver n2>n1 Vote#1";
-    goes(
+    check_run(
         "forgets-vote",
         &[(&requests, json!({"candidate": {"node": "n3"}})), (&[wins], json!({"leader": {"node": "n1"}}))],
     );
     // The crash comes before n1 has written its no-op. With that in its log, it would refuse to vote for n3.
     let crash = format!("crash after 1 of {wins}");
     let votes_again = [&crash, "restart n1", "deliver n3>n1 RequestVote#1", "deliver n1>n3 Vote#1"];
-    goes(
+    check_run(
         "forgets-vote",
         &[(&requests, json!({"no-leader": {}})), (&votes_again, json!({"leader": {"node": "n3", "term": 1}}))],
     );
@@ -38,7 +38,7 @@ fn a_winner_that_forgets_its_vote_votes_for_its_rival() {
 #[test]
 fn a_leader_without_a_committed_entry_wins_with_the_old_leaders_vote() {
     let empty = json!({"not": {"log-length": {"node": "n2", "at-least": 1}}});
-    goes(
+    check_run(
         "no-log-check",
         &[
             (

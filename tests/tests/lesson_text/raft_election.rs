@@ -1,4 +1,4 @@
-//! What the words of `raft-election` tell.
+//! Checks the claims that only the text of `raft-election` makes.
 
 use quorum_protocols::raft::Raft;
 use serde_json::json;
@@ -6,8 +6,8 @@ use serde_json::json;
 use super::{StepText, check};
 
 #[test]
-fn what_the_words_of_raft_election_tell_is_what_happens() {
-    let told = [
+fn text_of_raft_election_matches_its_runs() {
+    let steps = [
         StepText::<Raft>::of(
             "first-leader",
             json!({"all": [{"no-leader": {}}, {"not": {"term-at-least": 1}}]}),
@@ -37,7 +37,7 @@ fn what_the_words_of_raft_election_tell_is_what_happens() {
                 {"not": {"term-at-least": 4}},
             ]}),
         )
-        .by_way_of([json!({"candidate": {"node": "n4"}}), json!({"candidate": {"node": "n5"}})]),
+        .passing_through([json!({"candidate": {"node": "n4"}}), json!({"candidate": {"node": "n5"}})]),
         StepText::of(
             "minority-returns",
             json!({"all": [
@@ -50,7 +50,7 @@ fn what_the_words_of_raft_election_tell_is_what_happens() {
             json!({"leader": {"node": "n5", "term": 4, "followed-by": 4}}),
         )
         // The leader steps down while n5 and n4 are still in term 3: their replies depose it, not a new election.
-        .by_way_of([json!({"all": [{"no-leader": {}}, {"not": {"term-at-least": 4}}]})]),
+        .passing_through([json!({"all": [{"no-leader": {}}, {"not": {"term-at-least": 4}}]})]),
         StepText::of(
             "cut-off-the-leader",
             json!({"leader": {"node": "n3", "term": 1, "followed-by": 4}}),
@@ -65,5 +65,5 @@ fn what_the_words_of_raft_election_tell_is_what_happens() {
             ]}),
         ),
     ];
-    check("raft-election", &told);
+    check("raft-election", &steps);
 }

@@ -1,4 +1,4 @@
-//! What the words of `raft-figure-8` tell.
+//! Checks the claims that only the text of `raft-figure-8` makes.
 
 use quorum_protocols::raft::Raft;
 use serde_json::{Value, json};
@@ -30,7 +30,7 @@ fn down(node: &str) -> Value {
     json!({"down": {"node": node}})
 }
 
-fn told(yes: bool) -> Value {
+fn answered(yes: bool) -> Value {
     let answered = json!({"answered": {"client": "c1"}});
     if yes { answered } else { json!({"not": answered}) }
 }
@@ -43,14 +43,14 @@ fn all(these: impl Into<Vec<Value>>) -> Value {
     json!({"all": these.into()})
 }
 
-/// With the commit rule changed: pictures (a) to (d).
+/// With the commit rule changed: panels (a) to (d).
 fn the_variant() -> [StepText<Raft>; 4] {
-    let c = all([logs([&[2, 2], &[2, 2], &[2, 2], &[2, 2], &[2, 3]]), leads("n1", 4), down("n5"), told(true)]);
+    let c = all([logs([&[2, 2], &[2, 2], &[2, 2], &[2, 2], &[2, 3]]), leads("n1", 4), down("n5"), answered(true)]);
     [
         StepText::of(
             "two-of-five",
             all([leads("n1", 2), logs([&[2], &[2], &[2], &[2], &[2]]), x("n1", "0"), x("n5", "0")]),
-            all([logs([&[2, 2], &[2, 2], &[2], &[2], &[2]]), told(false)]),
+            all([logs([&[2, 2], &[2, 2], &[2], &[2], &[2]]), answered(false)]),
         ),
         StepText::of(
             "who-leads-next",
@@ -61,7 +61,7 @@ fn the_variant() -> [StepText<Raft>; 4] {
             ]),
             leads("n5", 3),
         )
-        .by_way_of([json!({"candidate": {"node": "n5"}})]),
+        .passing_through([json!({"candidate": {"node": "n5"}})]),
         StepText::of(
             "on-a-majority",
             all([
@@ -69,22 +69,22 @@ fn the_variant() -> [StepText<Raft>; 4] {
                 leads("n5", 3),
                 json!({"isolated": {"node": "n5"}}),
                 json!({"entry": {"node": "n5", "index": 2, "command": "put y 1"}}),
-                told(false),
+                answered(false),
             ]),
             c.clone(),
         )
-        .by_way_of([
+        .passing_through([
             all([leads("n1", 4), log("n1", &[2, 2]), log("n3", &[2])]),
             all([entry("n3", 2, 2), json!({"not": {"committed": {"node": "n1", "index": 2}}})]),
-            all([json!({"committed": {"node": "n1", "index": 2}}), told(false)]),
+            all([json!({"committed": {"node": "n1", "index": 2}}), answered(false)]),
         ]),
         StepText::of("make-it-vanish", c, all([log("n5", &[2, 3]), down("n1"), down("n2")]))
-            .by_way_of([json!({"leader": {"node": "n5", "term-at-least": 5}})])
+            .passing_through([json!({"leader": {"node": "n5", "term-at-least": 5}})])
             .and_then(
                 [until(&all([entry("n3", 2, 3), entry("n4", 2, 3), json!({"committed": {"node": "n5", "index": 2}})]))],
                 x("n5", "0"),
             )
-            // The hints: with one crash somebody else wins, and an n5 that comes back to a leader is put right by it.
+            // The hints: with one crash, another server wins. If n5 restarts while n1 leads, n1 repairs its log.
             .or_else(
                 [act("crash n1"), act("restart n5"), until(&json!({"leader": {"term-at-least": 5}}))],
                 json!({"not": {"leader": {"node": "n5"}}}),
@@ -94,32 +94,32 @@ fn the_variant() -> [StepText<Raft>; 4] {
 }
 
 #[test]
-fn what_the_words_of_raft_figure_8_tell_is_what_happens() {
+fn text_of_raft_figure_8_matches_its_runs() {
     let c = all([
         logs([&[2, 2, 4], &[2, 2], &[2, 2, 4], &[2], &[2, 3]]),
         json!({"entry": {"node": "n1", "index": 2, "command": "put x 1"}}),
         leads("n1", 4),
         down("n5"),
-        told(false),
+        answered(false),
     ]);
     let mut steps = Vec::from(the_variant());
     steps.extend([
         StepText::of(
             "the-rule",
             c.clone(),
-            all([json!({"leader": {"node": "n5", "term-at-least": 5}}), entry("n2", 2, 3), told(false)]),
+            all([json!({"leader": {"node": "n5", "term-at-least": 5}}), entry("n2", 2, 3), answered(false)]),
         )
-        .by_way_of([all([
+        .passing_through([all([
             json!({"leader": {"node": "n5", "term-at-least": 5}}),
             entry("n2", 2, 2),
             down("n1"),
             down("n3"),
         ])]),
-        StepText::of("own-term", c, all([told(true), x("n1", "1"), log("n2", &[2, 2, 4]), leads("n1", 4)]))
-            .by_way_of([all([json!({"committed": {"node": "n1", "index": 3}}), told(false)])]),
+        StepText::of("own-term", c, all([answered(true), x("n1", "1"), log("n2", &[2, 2, 4]), leads("n1", 4)]))
+            .passing_through([all([json!({"committed": {"node": "n1", "index": 3}}), answered(false)])]),
         StepText::of(
             "too-late",
-            all([logs([&[2, 2, 4], &[2, 2, 4], &[2, 2, 4], &[2], &[2, 3]]), down("n5"), told(true)]),
+            all([logs([&[2, 2, 4], &[2, 2, 4], &[2, 2, 4], &[2], &[2, 3]]), down("n5"), answered(true)]),
             all([
                 json!({"leader": {"node": "n2", "term-at-least": 5}}),
                 entry("n2", 2, 2),
@@ -128,7 +128,7 @@ fn what_the_words_of_raft_figure_8_tell_is_what_happens() {
                 down("n3"),
             ]),
         )
-        .by_way_of([json!({"candidate": {"node": "n5"}}), json!({"candidate": {"node": "n2"}})]),
+        .passing_through([json!({"candidate": {"node": "n5"}}), json!({"candidate": {"node": "n2"}})]),
     ]);
     check("raft-figure-8", &steps);
 }

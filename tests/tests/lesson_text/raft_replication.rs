@@ -1,17 +1,17 @@
-//! What the words of `raft-replication` tell.
+//! Checks the claims that only the text of `raft-replication` makes.
 
 use quorum_protocols::raft::Raft;
 use serde_json::{Value, json};
 
 use super::{StepText, act, check, until};
 
-/// Entry 2 of a server, by its term and its command.
+/// A server's entry 2 has this term and command.
 fn second(node: &str, term: u64, command: Option<&str>) -> Value {
     json!({"entry": {"node": node, "index": 2, "term": term, "command": command}})
 }
 
-fn not(so: &Value) -> Value {
-    json!({"not": so})
+fn not(condition: &Value) -> Value {
+    json!({"not": condition})
 }
 
 fn committed(node: &str, index: u64) -> Value {
@@ -34,7 +34,7 @@ fn answered() -> Value {
     json!({"answered": {"client": "c1"}})
 }
 
-/// A request on its way: to a leader, to a majority, to the client, to the followers.
+/// Follows one request to the leader, a majority, the client and the followers.
 fn one_request() -> [StepText<Raft>; 4] {
     let put = |node| second(node, 1, Some("put x 1"));
     let n1_leads = json!({"leader": {"node": "n1", "term": 1, "followed-by": 2}});
@@ -59,7 +59,7 @@ fn one_request() -> [StepText<Raft>; 4] {
             all([put("n1"), not(&put("n2")), not(&committed("n1", 2))]),
             only_the_leader_knows.clone(),
         )
-        .by_way_of([
+        .passing_through([
             all([put("n2"), not(&committed("n1", 2))]),
             all([committed("n1", 2), x("n1", Some("1")), not(&answered())]),
         ]),
@@ -68,7 +68,7 @@ fn one_request() -> [StepText<Raft>; 4] {
             only_the_leader_knows.clone(),
             all(["n1", "n2", "n3"].map(|node| x(node, Some("1")))),
         )
-        .by_way_of([all([x("n2", Some("1")), x("n3", None)])]),
+        .passing_through([all([x("n2", Some("1")), x("n3", None)])]),
         StepText::of(
             "leader-dies",
             only_the_leader_knows,
@@ -80,7 +80,7 @@ fn one_request() -> [StepText<Raft>; 4] {
                 x("n2", Some("1")),
             ]),
         )
-        .by_way_of([
+        .passing_through([
             all([is("n3", "candidate"), is("n2", "follower"), not(&put("n3"))]),
             all([is("n2", "candidate"), is("n3", "follower")]),
         ]),
@@ -88,11 +88,11 @@ fn one_request() -> [StepText<Raft>; 4] {
 }
 
 #[test]
-fn what_the_words_of_raft_replication_tell_is_what_happens() {
-    let vain = |node| second(node, 1, Some("put x 9"));
+fn text_of_raft_replication_matches_its_runs() {
+    let uncommitted = |node| second(node, 1, Some("put x 9"));
     let five = |node: &str| json!({"log-length": {"node": node, "at-least": 5}});
     let two_entries_2 = all([
-        vain("n1"),
+        uncommitted("n1"),
         second("n2", 2, None),
         second("n3", 2, None),
         committed("n3", 2),
@@ -104,8 +104,8 @@ fn what_the_words_of_raft_replication_tell_is_what_happens() {
         json!({"entry": {"node": "n3", "index": 3, "command": "put x 9"}}),
         json!({"not": {"entry": {"node": "n1", "index": 2, "term": 1}}}),
     ];
-    let mut told = Vec::from(one_request());
-    told.extend([
+    let mut steps = Vec::from(one_request());
+    steps.extend([
         StepText::of(
             "catch-up",
             all([
@@ -126,21 +126,21 @@ fn what_the_words_of_raft_replication_tell_is_what_happens() {
             ]),
             two_entries_2.clone(),
         )
-        .by_way_of([vain("n1"), json!({"leader": {"node": "n3", "term": 2}})]),
+        .passing_through([uncommitted("n1"), json!({"leader": {"node": "n3", "term": 2}})]),
         StepText::of("heal", two_entries_2, all([second("n1", 2, None), is("n1", "follower"), not(&answered())]))
-            .by_way_of([all([is("n1", "follower"), vain("n1")])])
+            .passing_through([all([is("n1", "follower"), uncommitted("n1")])])
             .and_then([until(&answered())], all(everywhere)),
         StepText::of(
             "too-tidy",
             json!({"leader": {"node": "n1", "term": 1, "followed-by": 2}}),
             all([second("n2", 2, None), not(&second("n2", 2, Some("put x 1")))]),
         )
-        .by_way_of([
+        .passing_through([
             all([answered(), second("n2", 1, None), second("n3", 1, None), not(&committed("n2", 2))]),
             json!({"down": {"node": "n1"}}),
         ])
         .and_then([act("restart n1"), until(&second("n1", 2, None))], all(["n1", "n2", "n3"].map(|node| x(node, None))))
-        // The hint: whoever knows that the entry is committed keeps it.
+        // The hint: a server that knows the entry is committed keeps it.
         .or_else(
             [
                 act("invoke c1 put x 1"),
@@ -151,5 +151,5 @@ fn what_the_words_of_raft_replication_tell_is_what_happens() {
             all([second("n2", 1, Some("put x 1")), second("n3", 1, Some("put x 1"))]),
         ),
     ]);
-    check("raft-replication", &told);
+    check("raft-replication", &steps);
 }

@@ -41,25 +41,26 @@ pub fn writes(count: u32) -> Value {
 #[test]
 fn text_of_redis_lock_matches_its_runs() {
     let two = || json!({"holders-at-least": 2});
-    let told: [StepText<RedisLock>; 5] = [
-        StepText::of("take-turns", all([value(0), key("n1", None)]), all([value(2), writes(2)])).by_way_of([
+    let steps: [StepText<RedisLock>; 5] = [
+        StepText::of("take-turns", all([value(0), key("n1", None)]), all([value(2), writes(2)])).passing_through([
             all([holds("c1"), key("n1", Some("c1"))]),
             all([phase("c2", "waiting"), holds("c1")]),
             all([value(1), answered("c1", "written")]),
             all([holds("c2"), not(holds("c1")), key("n1", Some("c2"))]),
         ]),
         StepText::of("look-then-set", value(0), two())
-            .by_way_of([all([phase("c2", "trying"), key("n1", None)])])
+            .passing_through([all([phase("c2", "trying"), key("n1", None)])])
             .and_then([run_for_ms(1000)], all([writes(2), value(1)])),
         StepText::of("crash", all([phase("c1", "working"), key("n1", Some("c1"))]), key("n1", Some("c1")))
             .and_then([until(&key("n1", None))], json!({"down": {"node": "c1"}}))
             .and_then([until(&answered("c2", "written"))], value(1)),
-        StepText::of("whose-key", all([phase("c1", "working"), holds("c1")]), answered("c1", "too-late")).by_way_of([
-            all([json!({"paused": {"node": "c1"}}), key("n1", None)]),
-            all([holds("c1"), holds("c2"), key("n1", Some("c2"))]),
-            // c2 is still working when its key is deleted.
-            all([holds("c2"), key("n1", None)]),
-        ]),
+        StepText::of("whose-key", all([phase("c1", "working"), holds("c1")]), answered("c1", "too-late"))
+            .passing_through([
+                all([json!({"paused": {"node": "c1"}}), key("n1", None)]),
+                all([holds("c1"), holds("c2"), key("n1", Some("c2"))]),
+                // c2 is still working when its key is deleted.
+                all([holds("c2"), key("n1", None)]),
+            ]),
         StepText::of(
             "replica",
             all([
@@ -70,8 +71,8 @@ fn text_of_redis_lock_matches_its_runs() {
             ]),
             two(),
         )
-        .by_way_of([all([json!({"role": {"node": "n2", "role": "master"}}), key("n2", None), holds("c1")])])
+        .passing_through([all([json!({"role": {"node": "n2", "role": "master"}}), key("n2", None), holds("c1")])])
         .and_then([run_for_ms(0)], all([json!({"down": {"node": "n1"}}), key("n2", Some("c2"))])),
     ];
-    check("redis-lock", &told);
+    check("redis-lock", &steps);
 }

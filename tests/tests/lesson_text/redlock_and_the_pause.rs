@@ -24,20 +24,20 @@ fn text_of_redlock_and_the_pause_matches_its_runs() {
     let two = || json!({"holders-at-least": 2});
     let (c1, c2) = (Some("c1"), Some("c2"));
     let by_three = || all([holds("c1"), keys([c1, c1, c1, None, None])]);
-    let told: [StepText<Redlock>; 5] = [
+    let steps: [StepText<Redlock>; 5] = [
         StepText::of(
             "three-of-five",
             all([json!({"down": {"node": "n4"}}), json!({"down": {"node": "n5"}}), value(0)]),
             value(1),
         )
-        .by_way_of([all([holds("c1"), json!({"keys-at-least": {"owner": "c1", "count": 3}})])]),
+        .passing_through([all([holds("c1"), json!({"keys-at-least": {"owner": "c1", "count": 3}})])]),
         StepText::of("one-crash", all([by_three(), phase("c2", "trying")]), all([two(), keys([c1, c1, c2, c2, c2])]))
-            .by_way_of([all([key("n3", None), holds("c1")])])
+            .passing_through([all([key("n3", None), holds("c1")])])
             // A later crash works too. Another server's crash doesn't, nor does n3's without a restart.
             .or_else([run_for_ms(100), act("crash n3"), act("restart n3"), until(&two())], value(0))
             .or_else([act("crash n1"), act("restart n1"), run_for_ms(200)], not(holds("c2")))
             .or_else([act("crash n3"), run_for_ms(200)], not(holds("c2"))),
-        StepText::of("clock", by_three(), all([two(), keys([c1, c1, c2, c2, c2])])).by_way_of([all([
+        StepText::of("clock", by_three(), all([two(), keys([c1, c1, c2, c2, c2])])).passing_through([all([
             key("n3", None),
             key("n1", c1),
             holds("c1"),
@@ -48,7 +48,7 @@ fn text_of_redlock_and_the_pause_matches_its_runs() {
             all([holds("c2"), not(holds("c1"))]),
         ),
         StepText::of("pause", all([phase("c1", "checked"), value(0), keys([c1; 5])]), all([writes(2), value(1)]))
-            .by_way_of([
+            .passing_through([
                 all([json!({"paused": {"node": "c1"}}), holds("c2"), holds("c1"), value(0)]),
                 all([answered("c2", "written"), value(1)]),
             ])
@@ -56,10 +56,10 @@ fn text_of_redlock_and_the_pause_matches_its_runs() {
             .or_else([until(&value(2))], writes(2))
             .or_else([act("pause c1"), run_for_ms(100), act("resume c1"), until(&value(2))], writes(2)),
     ];
-    check("redlock-and-the-pause", &told);
+    check("redlock-and-the-pause", &steps);
 }
 
-/// Makes `moves` from the start of a `break` step. Then lets the run continue, and panics if a note stops it before the
+/// Plays `moves` from the start of a `break` step. Then lets the run continue, and panics if a note stops it before the
 /// step's property is false.
 pub fn runs_until_broken<P: LabProtocol>(lesson: &str, step: &str, moves: &[BoundMove<P>]) {
     let path = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../lessons")).join(lesson).join("lesson.json");
@@ -79,7 +79,7 @@ pub fn runs_until_broken<P: LabProtocol>(lesson: &str, step: &str, moves: &[Boun
     }
 }
 
-/// A learner may resume c1 as soon as c2 has written 1, or later.
+/// A learner can resume c1 as soon as c2 has written 1, or later.
 #[test]
 fn nothing_stops_the_run_between_the_pause_and_the_lost_write() {
     for wait_ms in [0, 5, 10, 15, 100] {

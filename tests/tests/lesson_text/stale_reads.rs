@@ -41,7 +41,7 @@ fn text_of_stale_reads_matches_its_runs() {
     let turn_back = |times| (0..times).map(|_| act("clock n1 -50ms"));
     let write_and_read =
         [act("invoke c1 put x 2"), until(&answered("c1", 2)), act("invoke c2 get x"), until(&answered("c2", 1))];
-    let told: [StepText<Raft>; 6] = [
+    let steps: [StepText<Raft>; 6] = [
         StepText::of(
             "any-server",
             all([leads("n2"), has("n1", "1"), has("n2", "2"), has_entries("n3", 3)]),
@@ -57,5 +57,5 @@ fn text_of_stale_reads_matches_its_runs() {
             .or_else([until(&new_leader())], not(lease()))
             .or_else(turn_back(25).chain(write_and_read).collect::<Vec<_>>(), read("1")),
     ];
-    check("stale-reads", &told);
+    check("stale-reads", &steps);
 }

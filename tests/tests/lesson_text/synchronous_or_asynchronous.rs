@@ -22,9 +22,9 @@ fn text_of_synchronous_or_asynchronous_matches_its_runs() {
     let both_have = |x| all([value("n1", x), value("n2", x)]);
     let only_on_n1 = || all([answered(), value("n1", Some("1")), value("n2", None)]);
     let write = |ms| [act("invoke c1 put x 1"), run_for_ms(ms)];
-    let told: [StepText<PrimaryBackup>; 5] = [
+    let steps: [StepText<PrimaryBackup>; 5] = [
         StepText::of("two-copies", primaries(&["n1"]), both_have(Some("1")))
-            .by_way_of([all([both_have(Some("1")), not(answered())])])
+            .passing_through([all([both_have(Some("1")), not(answered())])])
             .or_else(write(99), not(answered()))
             .or_else(write(101), answered()),
         StepText::of("failover", both_have(Some("1")), primaries(&["n2"])),
@@ -32,11 +32,11 @@ fn text_of_synchronous_or_asynchronous_matches_its_runs() {
             .and_then([run_for_ms(3_000)], all([not(answered()), primaries(&["n1"])]))
             .and_then([act("heal n1|n2"), run_for_ms(500)], answered()),
         StepText::of("answer-first", both_have(None), both_have(Some("1")))
-            .by_way_of([only_on_n1()])
+            .passing_through([only_on_n1()])
             .or_else(write(19), not(answered()))
             .or_else(write(21), answered()),
         StepText::of("lose-a-write", both_have(None), all([only_on_n1(), primaries(&["n2"])]))
             .and_then([act("heal n1|n2"), act("restart n1"), run_for_ms(500)], both_have(None)),
     ];
-    check("synchronous-or-asynchronous", &told);
+    check("synchronous-or-asynchronous", &steps);
 }

@@ -40,13 +40,13 @@ fn text_of_two_phase_commit_matches_its_runs() {
             not(record("n1", "commit")),
         ])
     };
-    let told: [StepText<TwoPhaseCommit>; 6] = [
+    let steps: [StepText<TwoPhaseCommit>; 6] = [
         StepText::of(
             "can-you",
             all([json!({"idle": {}}), holds_all(100, 100)]),
             all([record("n2", "prepared"), record("n3", "prepared"), holds_all(100, 100)]),
         )
-        .by_way_of([
+        .passing_through([
             all([json!({"collecting": {}}), not(in_doubt("n2")), not(in_doubt("n3"))]),
             all([record("n2", "prepared"), not(record("n3", "prepared")), in_doubt("n2")]),
         ]),
@@ -61,13 +61,13 @@ fn text_of_two_phase_commit_matches_its_runs() {
                 holds_all(100, 100),
             ]),
         )
-        .by_way_of([json!({"down": {"node": "n1"}}), json!({"blocked": {}})]),
+        .passing_through([json!({"down": {"node": "n1"}}), json!({"blocked": {}})]),
         StepText::of(
             "after-the-record",
             about_to_decide(),
             all([record("n2", "committed"), record("n3", "committed"), holds_all(70, 130)]),
         )
-        .by_way_of([
+        .passing_through([
             all([
                 json!({"down": {"node": "n1"}}),
                 record("n1", "commit"),
@@ -88,7 +88,7 @@ fn text_of_two_phase_commit_matches_its_runs() {
                 not(record("n2", "prepared")),
             ]),
         )
-        .by_way_of([record("n2", "aborted"), record("n1", "aborted")])
+        .passing_through([record("n2", "aborted"), record("n1", "aborted")])
         .or_else(
             [
                 act("invoke c1 transfer A B 130"),
@@ -104,18 +104,18 @@ fn text_of_two_phase_commit_matches_its_runs() {
             all([record("n1", "commit"), not(record("n2", "committed")), in_doubt("n3")]),
             all([record("n1", "end"), record("n3", "committed"), json!({"idle": {}})]),
         )
-        .by_way_of([all([record("n2", "committed"), in_doubt("n3"), not(json!({"idle": {}}))])]),
+        .passing_through([all([record("n2", "committed"), in_doubt("n3"), not(json!({"idle": {}}))])]),
         StepText::of(
             "forget-early",
             all([record("n1", "commit"), record("n1", "end"), in_doubt("n2"), in_doubt("n3")]),
             all([record("n2", "committed"), record("n3", "aborted")]),
         )
-        .by_way_of([blocked("n3")])
+        .passing_through([blocked("n3")])
         .or_else(
             [act("cut n1|n3"), until(&blocked("n3")), act("heal n1|n3"), until(&record("n3", "aborted"))],
             record("n2", "committed"),
         )
         .or_else([run_for_ms(60)], all([record("n2", "committed"), record("n3", "committed")])),
     ];
-    check("two-phase-commit", &told);
+    check("two-phase-commit", &steps);
 }

@@ -13,19 +13,19 @@ use super::{
 fn text_of_two_phase_commit_blocking_matches_its_runs() {
     let down = || json!({"down": {"node": "n1"}});
     let both_blocked = || all([down(), blocked("n2"), blocked("n3"), in_doubt("n2"), in_doubt("n3")]);
-    let told: [StepText<TwoPhaseCommit>; 5] = [
+    let steps: [StepText<TwoPhaseCommit>; 5] = [
         StepText::of(
             "not-asked-yet",
             all([in_doubt("n2"), not(record("n3", "prepared")), not(record("n3", "aborted"))]),
             all([down(), record("n2", "aborted"), record("n3", "aborted"), not(record("n3", "prepared"))]),
         )
-        .by_way_of([blocked("n2"), all([record("n3", "aborted"), blocked("n2")])]),
+        .passing_through([blocked("n2"), all([record("n3", "aborted"), blocked("n2")])]),
         StepText::of(
             "one-knows",
             all([record("n2", "committed"), in_doubt("n3"), not(blocked("n3"))]),
             all([down(), record("n3", "committed")]),
         )
-        .by_way_of([all([down(), blocked("n3")])]),
+        .passing_through([all([down(), blocked("n3")])]),
         StepText::of("make-it-block", in_doubt("n2"), both_blocked())
             .and_then([run_for_ms(20_000)], both_blocked())
             .and_then([act("restart n1"), run_for_ms(500)], holds_all(100, 100))
@@ -49,5 +49,5 @@ fn text_of_two_phase_commit_blocking_matches_its_runs() {
         // If the link is cut at the start, the vote is lost too.
         .or_else([act("cut n1|n3"), run_for_ms(600)], record("n1", "aborted")),
     ];
-    check("two-phase-commit-blocking", &told);
+    check("two-phase-commit-blocking", &steps);
 }

@@ -26,13 +26,13 @@ fn between(least: u32, less_than: u32) -> Value {
 }
 
 #[test]
-fn what_the_words_of_virtual_nodes_tell_is_what_happens() {
+fn text_of_virtual_nodes_matches_its_runs() {
     let one_each = || {
         let keys = [has_just("n2", "defhiklm"), has_just("n3", "acgjo"), has_just("n4", ""), has_just("n6", "")];
         let shares = [owns_just("n2", 41), owns_just("n3", 21), owns_just("n6", 0)];
         all([all(keys), has_just("n5", "bnp"), all(shares)])
     };
-    let told: [StepText<HashRing>; 5] = [
+    let steps: [StepText<HashRing>; 5] = [
         StepText::of("one-point-each", not(holds("n2", "d")), one_each()),
         StepText::of(
             "who-inherits",
@@ -66,7 +66,7 @@ fn what_the_words_of_virtual_nodes_tell_is_what_happens() {
             not(holds("n3", "y")),
             all([holds("n3", "y"), not(holds("n2", "y")), not(holds("n4", "y")), not(holds("n6", "y"))]),
         )
-        // If n3 crashes too, nobody can read it.
+        // If n3 crashes too, the key can't be read.
         .and_then(
             [act("crash n3"), act("invoke c2 get y"), quorum_lesson::BoundMove::RunFor(5_000_000)],
             not(json!({"answered": {"client": "c2"}})),
@@ -74,12 +74,12 @@ fn what_the_words_of_virtual_nodes_tell_is_what_happens() {
         // If n5 is up, it's on two servers.
         .or_else([act("invoke c1 put y 2"), until(&all([holds("n5", "y"), holds("n3", "y")]))], not(holds("n2", "y"))),
     ];
-    check("virtual-nodes", &told);
+    check("virtual-nodes", &steps);
 }
 
 /// The shares that the text gives for other numbers of points.
 #[test]
-fn shares_are_as_told_with_other_numbers_of_points() {
+fn shares_match_the_text_for_other_numbers_of_points() {
     use quorum_kernel::{Choice, LabProtocol, NodeId};
     let shares = |points: u32| {
         let options =

@@ -21,13 +21,13 @@ fn answered() -> Value {
 fn text_of_what_can_go_wrong_matches_its_runs() {
     let one_ticket = || all([sold(1), answered()]);
     let on_its_way = || all([sold(1), not(answered())]);
-    let told: [StepText<Rpc>; 5] = [
-        StepText::of("a-call", all([sold(0), not(answered())]), one_ticket()).by_way_of([on_its_way()]),
+    let steps: [StepText<Rpc>; 5] = [
+        StepText::of("a-call", all([sold(0), not(answered())]), one_ticket()).passing_through([on_its_way()]),
         StepText::of("lost-call", sold(0), one_ticket()),
         StepText::of("lost-reply", on_its_way(), all([sold(2), answered()])),
         StepText::of("call-id", on_its_way(), one_ticket()),
         StepText::of("silence", all([json!({"down": {"node": "n1"}}), sold(0)]), not(answered()))
             .and_then([act("restart n1"), until(&answered())], sold(1)),
     ];
-    check("what-can-go-wrong", &told);
+    check("what-can-go-wrong", &steps);
 }

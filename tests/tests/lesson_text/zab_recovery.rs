@@ -1,4 +1,4 @@
-//! What the words of `zab-recovery` tell.
+//! Checks the claims that only the text of `zab-recovery` makes.
 
 use quorum_protocols::zab::Zab;
 use serde_json::json;
@@ -9,21 +9,21 @@ use super::{
 };
 
 #[test]
-fn what_the_words_of_zab_recovery_tell_is_what_happens() {
+fn text_of_zab_recovery_matches_its_runs() {
     let nobody_delivered = || not(json!({"delivered": {"zxid": "1.1"}}));
     let only_n3 = || all([has("n3", "1.1"), last("n1", "0.0"), last("n2", "0.0")]);
     let all_down = || all([down("n1"), down("n2"), down("n3")]);
     let behind = || all([last("n1", "1.1"), last("n3", "1.2")]);
-    let told: [StepText<Zab>; 5] = [
+    let steps: [StepText<Zab>; 5] = [
         StepText::of(
             "on-one-of-two",
             all([down("n3"), has("n1", "1.1"), last("n2", "0.0"), nobody_delivered(), not(answered("c1"))]),
             all([primary("n1", 2), delivered("n1", "1.1"), delivered("n2", "1.1")]),
         )
-        .by_way_of([
+        .passing_through([
             json!({"wants": {"node": "n2", "leader": "n2"}}),
             json!({"wants": {"node": "n2", "leader": "n1"}}),
-            // Whoever has it is not primary before the other has it too.
+            // n1 doesn't become primary until n2 has the transaction too.
             all([has("n2", "1.1"), not(json!({"primary": {}})), nobody_delivered()]),
         ]),
         StepText::of(
@@ -31,14 +31,14 @@ fn what_the_words_of_zab_recovery_tell_is_what_happens() {
             all([down("n3"), last("n3", "1.1"), primary("n2", 2), delivered("n2", "2.1"), not(has("n1", "1.1"))]),
             all([last("n3", "2.1"), not(has("n3", "1.1")), primary("n2", 2), not(has("n2", "1.1"))]),
         )
-        .by_way_of([all([phase("n3", "synchronization"), last("n3", "1.1")])]),
+        .passing_through([all([phase("n3", "synchronization"), last("n3", "1.1")])]),
         StepText::of("your-choice", all([all_down(), only_n3()]), all([primary("n3", 2), delivered("n3", "1.1")]))
-            // Whichever two, as long as n3 is among them.
+            // Any two servers work, as long as n3 is one of them.
             .or_else(
                 [act("restart n3"), act("restart n2"), until(&delivered("n3", "1.1"))],
                 all([primary("n3", 2), has("n2", "1.1")]),
             )
-            // Without it, it is gone for good.
+            // Without n3, the transaction is lost for good.
             .or_else(
                 [
                     act("restart n1"),
@@ -59,8 +59,8 @@ fn what_the_words_of_zab_recovery_tell_is_what_happens() {
             all([delivered("n1", "1.1"), delivered("n2", "1.1"), delivered("n3", "1.1"), primary("n3", 1)]),
             all([has("n1", "1.3"), not(has("n1", "1.2")), has("n3", "1.2"), has("n2", "1.2")]),
         )
-        .by_way_of([all([behind(), phase("n1", "broadcast")])])
-        // It does not show before something more is proposed.
+        .passing_through([all([behind(), phase("n1", "broadcast")])])
+        // The gap doesn't show until the next proposal.
         .or_else(
             [
                 act("crash n1"),
@@ -72,5 +72,5 @@ fn what_the_words_of_zab_recovery_tell_is_what_happens() {
             all([behind(), phase("n1", "broadcast"), value("n1", "x", Some("1"))]),
         ),
     ];
-    check("zab-recovery", &told);
+    check("zab-recovery", &steps);
 }

@@ -6,7 +6,7 @@ use quorum_scene::{Command, Gradebook, GradedFile, Lab, LessonSource, Reply, che
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
-use super::{curriculum, file, lesson, of_one, two_leaders, with};
+use super::{curriculum, file, lesson, one_step_lesson, two_leaders, with};
 
 const SOLUTION: [&str; 4] = ["cut n1|n3", "cut n1|n4", "cut n2|n3", "cut n2|n4"];
 
@@ -19,7 +19,7 @@ fn attempt(lab: &mut Lab) -> Option<Attempt> {
 fn play(step: &Value, actions: &[&str]) -> Value {
     let (mut lab, mut hand_in) = (quorum_tests::lab(), HandIn::new("one"));
     hand_in.name = "Ada".to_owned();
-    let source = LessonSource::new("one", student_copy(&of_one(step.clone())));
+    let source = LessonSource::new("one", student_copy(&one_step_lesson(step.clone())));
     lab.ask(Command::OpenLesson(LessonSource { seed: Some(hand_in.seed()), ..source })).expect("it opens");
     for label in actions {
         lab.ask(Command::Act { label: (*label).to_owned() }).expect(label);
@@ -31,7 +31,7 @@ fn play(step: &Value, actions: &[&str]) -> Value {
 
 #[track_caller]
 fn assert_grade(step: &Value, hand_in: &Value, expected: &str) {
-    let result = match grade(&of_one(step.clone()), &hand_in.to_string()).map(|grade| grade.steps[0].clone()) {
+    let result = match grade(&one_step_lesson(step.clone()), &hand_in.to_string()).map(|grade| grade.steps[0].clone()) {
         Ok(StepGrade::NotSolved(why)) => format!("NotSolved: {}", say(&why)),
         Ok(StepGrade::NoReplay(why)) => format!("NoReplay: {}", say(&why)),
         Ok(other) => format!("{other:?}"),
@@ -141,7 +141,7 @@ fn every_solution_on_the_site_earns_its_point() {
 #[test]
 fn an_earlier_attempt_does_not_change_how_a_step_starts() {
     let step = with(two_leaders(), "start", json!([{"run-for-ms": 5}, {"act": "crash n1"}]));
-    let mut json: Value = of_one(two_leaders()).parse().expect("JSON");
+    let mut json: Value = one_step_lesson(two_leaders()).parse().expect("JSON");
     json["steps"] = json!([two_leaders(), with(step, "id", "c".into())]);
     let mut lab = quorum_tests::lab();
     lab.ask(Command::OpenLesson(LessonSource::new("one", json.to_string()))).expect("it opens");
@@ -178,7 +178,7 @@ fn a_copy_for_students_has_the_text_but_no_solutions() {
 
 #[test]
 fn a_name_cannot_become_a_formula_or_another_row() {
-    let (json, mut hand_in) = (of_one(two_leaders()), play(&two_leaders(), &SOLUTION));
+    let (json, mut hand_in) = (one_step_lesson(two_leaders()), play(&two_leaders(), &SOLUTION));
     hand_in["name"] = " =SUM(\"a\"),\n9".into();
     let files = [GradedFile { file: "a.json".to_owned(), grade: grade(&json, &hand_in.to_string()) }];
     let csv = Gradebook { lesson: &Lesson::parse(&json).expect("a lesson"), files: &files }.csv();
@@ -196,11 +196,11 @@ fn the_sample_hand_in_is_solved() {
 #[test]
 fn a_step_is_open_again_if_its_task_has_changed() {
     let task = |json: &str| StepWork { task: quorum_lesson::task_digest(json, 0, None), ..StepWork::default() };
-    let (json, mut hand_in) = (of_one(two_leaders()), HandIn::new("one"));
+    let (json, mut hand_in) = (one_step_lesson(two_leaders()), HandIn::new("one"));
     hand_in.add("b", StepWork { done: true, ..task(&json) });
     hand_in.add("b", task(&student_copy(&json)));
     assert!(hand_in.steps["b"].done);
-    hand_in.add("b", task(&of_one(with(two_leaders(), "budget", json!({"cuts": 3})))));
+    hand_in.add("b", task(&one_step_lesson(with(two_leaders(), "budget", json!({"cuts": 3})))));
     assert!(!hand_in.steps["b"].done);
 }
 

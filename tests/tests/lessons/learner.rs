@@ -1,4 +1,4 @@
-//! What a learner sees of a step: what is counted, what comes up, what is left to do, and what ends it.
+//! What a learner sees during a step: the budget, notes and hints, the allowed actions, and when the step is done.
 
 use quorum_scene::{
     BudgetView, Command, Lab, LessonSource, LessonView, NoteAnchor, Problem, Scene, TaskView, words::say,
@@ -6,7 +6,7 @@ use quorum_scene::{
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
-use super::{of_one, two_leaders, with};
+use super::{one_step_lesson, two_leaders, with};
 
 /// A learner at the first step of a lesson.
 struct Learner(Lab);
@@ -20,7 +20,7 @@ impl Learner {
     }
 
     fn at(step: Value) -> (Self, Scene) {
-        Self::of(of_one(step))
+        Self::of(one_step_lesson(step))
     }
 
     fn ask(&mut self, command: Command) -> Scene {
@@ -55,8 +55,8 @@ fn notes(scene: &Scene) -> Vec<&str> {
     lesson(scene).notes.iter().map(|note| note.id.as_str()).collect()
 }
 
-/// What the budget says, whether it was kept, and how many actions broke the property.
-fn stand(scene: &Scene) -> (Vec<String>, bool, Option<u32>) {
+/// The budget's lines, whether the run is within the budget, and how many actions it took to violate the property.
+fn budget_status(scene: &Scene) -> (Vec<String>, bool, Option<u32>) {
     let TaskView::Break { budget, within, violated, holds, .. } = &lesson(scene).task else { panic!("a break step") };
     assert_eq!(*holds, violated.is_none());
     let line = |line: &BudgetView| format!("{} {}/{}", line.kind, line.used, line.of);
@@ -69,81 +69,85 @@ const HALVES: [&str; 4] = ["cut n1|n3", "cut n1|n4", "cut n2|n3", "cut n2|n4"];
 fn a_property_broken_within_the_budget_ends_the_step() {
     let (mut learner, scene) = Learner::at(two_leaders());
     assert_eq!((scene.nodes.len(), scene.mutant.as_deref()), (4, Some("counts-half")), "the step has its own cluster");
-    assert_eq!(stand(&scene), (vec!["cuts 0/4".to_owned()], true, None));
+    assert_eq!(budget_status(&scene), (vec!["cuts 0/4".to_owned()], true, None));
     for cut in HALVES {
         learner.act(cut);
     }
     let scene = learner.run_ms(1_000);
-    assert_eq!(stand(&scene), (vec!["cuts 4/4".to_owned()], true, Some(4)));
+    assert_eq!(budget_status(&scene), (vec!["cuts 4/4".to_owned()], true, Some(4)));
     assert!(lesson(&scene).done);
     assert!(matches!(lesson(&scene).task, TaskView::Break { best: Some(4), par: Some(4), .. }));
 }
 
 #[test]
-fn more_than_the_budget_allows_does_not_end_the_step_and_stepping_back_gives_it_back() {
+fn exceeding_the_budget_does_not_end_the_step_and_stepping_back_restores_it() {
     let (mut learner, _) = Learner::at(two_leaders());
-    // A fault that the budget does not name.
+    // A fault that the budget doesn't list.
     let over = learner.act("pause n1");
-    assert_eq!(stand(&over), (vec!["cuts 0/4".to_owned(), "pauses 1/0".to_owned()], false, None));
+    assert_eq!(budget_status(&over), (vec!["cuts 0/4".to_owned(), "pauses 1/0".to_owned()], false, None));
     learner.act("resume n1");
     for cut in HALVES {
         learner.act(cut);
     }
     let broken = learner.run_ms(1_000);
-    assert_eq!(stand(&broken).2, Some(6), "every act counts, whatever it is counted as");
+    assert_eq!(budget_status(&broken).2, Some(6), "every action counts, even if it isn't a fault");
     assert!(!lesson(&broken).done);
     let back = learner.ask(Command::Seek { event: 0 });
-    assert_eq!(stand(&back), (vec!["cuts 0/4".to_owned()], true, None));
+    assert_eq!(budget_status(&back), (vec!["cuts 0/4".to_owned()], true, None));
     for cut in HALVES {
         learner.act(cut);
     }
     let broken = learner.run_ms(1_000);
-    assert!(lesson(&broken).done && stand(&broken).1, "the other branch is another way");
+    assert!(lesson(&broken).done && budget_status(&broken).1, "the new branch has its own budget");
     let first = learner.ask(Command::Branch { id: 0 });
-    assert_eq!(stand(&first).0, ["cuts 4/4", "pauses 1/0"], "what was spent is counted on each branch");
-    assert!(lesson(&first).done, "what is done stays done");
+    assert_eq!(budget_status(&first).0, ["cuts 4/4", "pauses 1/0"], "each branch counts its own faults");
+    assert!(lesson(&first).done, "a completed step stays completed");
 }
 
 #[test]
-fn the_lesson_s_own_moves_cost_the_learner_nothing() {
+fn the_lessons_own_moves_do_not_use_the_budget() {
     let start = json!([{"act": "cut n1|n3"}, {"act": "cut n1|n4"}, {"run-for-ms": 10}]);
     let (mut learner, scene) = Learner::at(with(two_leaders(), "start", start));
     assert!(scene.clock.event >= 2);
-    assert_eq!(stand(&scene).0, ["cuts 0/4"]);
-    assert_eq!(stand(&learner.act("cut n2|n3")).0, ["cuts 1/4"]);
+    assert_eq!(budget_status(&scene).0, ["cuts 0/4"]);
+    assert_eq!(budget_status(&learner.act("cut n2|n3")).0, ["cuts 1/4"]);
     let before = learner.ask(Command::Seek { event: 0 });
-    assert_eq!(stand(&before).0, ["cuts 0/4"]);
-    assert_eq!(stand(&learner.act("cut n1|n2")).0, ["cuts 1/4"], "also on a branch that leaves before the step began");
-    assert_eq!(stand(&learner.ask(Command::Retry)).0, ["cuts 0/4"]);
+    assert_eq!(budget_status(&before).0, ["cuts 0/4"]);
+    assert_eq!(
+        budget_status(&learner.act("cut n1|n2")).0,
+        ["cuts 1/4"],
+        "also on a branch that forks before the step's start"
+    );
+    assert_eq!(budget_status(&learner.ask(Command::Retry)).0, ["cuts 0/4"]);
 }
 
 #[test]
-fn what_is_spent_is_counted_on_in_a_run_that_was_saved() {
+fn a_saved_run_keeps_its_used_budget() {
     let start = json!([{"act": "cut n1|n3"}, {"run-for-ms": 10}]);
     let step = with(two_leaders(), "start", start);
     let (mut learner, _) = Learner::at(step.clone());
     learner.act("cut n2|n3");
     let saved = learner.0.handle(Command::Save).expect("saved");
     let quorum_scene::Reply::Recording(json) = saved else { panic!("a recording") };
-    let source = LessonSource::new("one", of_one(step));
+    let source = LessonSource::new("one", one_step_lesson(step));
     let scene = quorum_tests::lab().ask(Command::OpenRecording { json, lesson: Some(source) }).expect("it replays");
-    assert_eq!(stand(&scene).0, ["cuts 1/4"]);
+    assert_eq!(budget_status(&scene).0, ["cuts 1/4"]);
 }
 
 #[test]
-fn only_what_the_step_leaves_to_the_learner_can_be_done() {
+fn only_the_actions_that_the_step_allows_are_possible() {
     let (mut learner, scene) = Learner::at(with(two_leaders(), "controls", json!(["cut", "heal"])));
     assert_eq!(lesson(&scene).controls.as_deref(), Some(&["cut".to_owned(), "heal".to_owned()][..]));
-    let refused = learner.try_act("crash n1").expect_err("it is not left to the learner");
+    let refused = learner.try_act("crash n1").expect_err("the step doesn't allow it");
     assert_eq!(say(&refused.text), "You can’t use “crash” in this step. You can only use cut and heal.");
     learner.act("cut n1|n2");
     let (mut idle, _) = Learner::at(with(two_leaders(), "controls", json!([])));
-    let refused = idle.try_act("cut n1|n2").expect_err("nothing is left");
+    let refused = idle.try_act("cut n1|n2").expect_err("the step allows no actions");
     assert!(say(&refused.text).starts_with("You don’t need any manual actions in this step"), "{}", say(&refused.text));
 }
 
 #[test]
-fn what_is_due_can_be_chosen_whatever_the_step_leaves() {
+fn the_next_scheduled_event_is_always_allowed() {
     let (mut learner, _) = Learner::at(with(two_leaders(), "controls", json!(["cut"])));
     let scene = learner.ask(Command::Manual { on: true });
     let next = scene.next[0].label.clone();
@@ -184,21 +188,21 @@ fn notes_follow_the_cursor() {
     assert_eq!(lesson(&last).notes[0].at, Some(NoteAnchor::Link(node("n1"), node("n2"))));
     assert!(lesson(&last).notes[0].pause);
     assert!(at[0].is_empty() && at.iter().any(|shown| shown == &["asked"]));
-    // Back and forth, by steps and by leaps, the same is to be seen in the same place.
+    // Each event shows the same notes, no matter how the cursor gets there.
     let places: Vec<u32> = (1..=last.clock.event).rev().chain([1, last.clock.event, 2]).collect();
     for event in places {
         assert_eq!(notes(&learner.ask(Command::Seek { event })), at[event as usize - 1], "event {event}");
     }
     assert_eq!(notes(&learner.ask(Command::Seek { event: 0 })), Vec::<&str>::new());
-    // On another branch it has not come up yet.
+    // On another branch, no note has appeared yet.
     let forked = learner.act("crash n1");
     assert_eq!(notes(&forked), Vec::<&str>::new());
     let leader = learner.ask(Command::Branch { id: 0 });
-    assert_eq!(notes(&leader), ["won"], "a leap to the end of a branch finds what came up on the way");
+    assert_eq!(notes(&leader), ["won"], "jumping to the end of a branch shows the note that appeared earlier");
 }
 
 #[test]
-fn a_hint_once_earned_stays_until_the_step_is_opened_again() {
+fn a_hint_stays_until_the_step_is_restarted() {
     let step = json!({"reach": {
         "id": "r",
         "start": [],
@@ -231,12 +235,12 @@ fn a_wrong_prediction_ends_the_step_and_stays_wrong() {
     let (mut learner, scene) = Learner::at(guess());
     assert_eq!(lesson(&scene).steps[0].right, None);
     let wrong = learner.predict("one");
-    assert!(lesson(&wrong).done, "the run has shown the truth");
+    assert!(lesson(&wrong).done, "the run has shown the answer");
     assert_eq!(lesson(&wrong).steps[0].right, Some(false));
     learner.ask(Command::Retry);
     let again = learner.predict("other");
     assert!(matches!(&lesson(&again).task, TaskView::Predict { verdict: Some(verdict), .. } if verdict.right));
-    assert_eq!(lesson(&again).steps[0].right, Some(false), "what is told is no prediction");
+    assert_eq!(lesson(&again).steps[0].right, Some(false), "only the first prediction counts");
 }
 
 #[test]
@@ -251,7 +255,7 @@ fn a_right_prediction_and_a_quiz_are_graded_by_the_first_answer() {
 }
 
 #[test]
-fn a_step_that_is_opened_again_stays_done_and_is_asked_anew() {
+fn a_reopened_step_stays_done_but_can_be_tried_again() {
     let guess = &guess()["predict"];
     let mut reach = guess.clone();
     reach["id"] = "r".into();
@@ -261,31 +265,31 @@ fn a_step_that_is_opened_again_stays_done_and_is_asked_anew() {
         reach.as_object_mut().expect("an object").remove(unknown);
     }
     let quiz = json!({"id": "q", "answers": ["a", "b"], "right": "b"});
-    let mut of_three: Value = serde_json::from_str(&of_one(json!({"predict": guess}))).expect("JSON");
+    let mut of_three: Value = serde_json::from_str(&one_step_lesson(json!({"predict": guess}))).expect("JSON");
     of_three["steps"] = json!([{"predict": guess}, {"reach": reach}, {"quiz": quiz}]);
     let (mut learner, _) = Learner::of(of_three.to_string());
     let done = |scene: &Scene| (lesson(scene).done, lesson(scene).settled);
     assert_eq!(done(&learner.predict("one")), (true, true));
     assert_eq!(done(&learner.ask(Command::Step { index: 1 })), (false, false));
     assert_eq!(done(&learner.act("crash n1")), (true, true));
-    assert_eq!(done(&learner.act("restart n1")), (true, true), "it was so");
+    assert_eq!(done(&learner.act("restart n1")), (true, true), "the condition was true earlier");
     learner.ask(Command::Step { index: 2 });
     assert_eq!(done(&learner.ask(Command::Choose { answer: "b".to_owned() })), (true, true));
 
     let again = learner.ask(Command::Step { index: 1 });
     assert_eq!(done(&again), (true, false));
-    assert!(matches!(lesson(&again).task, TaskView::Reach { reached: false, .. }), "n1 runs");
+    assert!(matches!(lesson(&again).task, TaskView::Reach { reached: false, .. }), "n1 is up");
     let again = learner.ask(Command::Step { index: 0 });
     assert_eq!(done(&again), (true, false));
     let TaskView::Predict { chosen, verdict, running, .. } = &lesson(&again).task else { panic!("a prediction") };
     assert_eq!((chosen, verdict, running), (&None, &None, &false), "this run has shown nothing yet");
     assert_eq!(lesson(&again).steps[0].right, Some(false));
     let again = learner.ask(Command::Step { index: 2 });
-    assert_eq!(done(&again), (true, true), "an answer is about no run");
+    assert_eq!(done(&again), (true, true), "a quiz answer doesn't depend on the run");
 }
 
 #[test]
-fn a_step_can_be_started_again_after_its_button_was_refused() {
+fn a_step_can_be_restarted_after_its_moves_were_rejected() {
     let (mut learner, scene) = Learner::at(guess());
     assert!(!lesson(&scene).tried);
     learner.act("crash n1");
@@ -293,13 +297,13 @@ fn a_step_can_be_started_again_after_its_button_was_refused() {
     let refused = learner.0.ask(Command::Go).expect_err("n1 is down already");
     assert!(say(&refused.text).contains("“crash n1” isn’t possible"), "{}", say(&refused.text));
     let scene = learner.ask(Command::Inspect { node: None });
-    assert!(lesson(&scene).tried, "there is something to go back from");
+    assert!(lesson(&scene).tried, "there is an attempt to undo");
     assert!(!lesson(&learner.ask(Command::Retry)).tried);
     assert!(lesson(&learner.predict("other")).done);
 }
 
 #[test]
-fn each_step_runs_on_its_own_cluster_and_the_next_one_goes_on_from_there() {
+fn each_step_uses_its_own_cluster_or_continues_the_previous_run() {
     let step = |id: &str, servers: Value| json!({"watch": {"id": id, "start": [], "cluster": servers, "until": {"leader": {}}}});
     let lesson = json!({
         "format": 1,
@@ -317,10 +321,10 @@ fn each_step_runs_on_its_own_cluster_and_the_next_one_goes_on_from_there() {
     assert_eq!(scene.nodes.len(), 3);
     let time = learner.run_ms(30).clock.now_us;
     let on = learner.ask(Command::Step { index: 1 });
-    assert_eq!((on.nodes.len(), on.clock.now_us), (3, time), "a step without a start goes on");
+    assert_eq!((on.nodes.len(), on.clock.now_us), (3, time), "a step without a start continues the run");
     assert_eq!(learner.ask(Command::Step { index: 2 }).nodes.len(), 5);
-    assert_eq!(learner.ask(Command::Step { index: 1 }).nodes.len(), 3, "but not in the run of another cluster");
-    assert_eq!(learner.ask(Command::Step { index: 3 }).nodes.len(), 3, "a question leaves in sight what there is");
+    assert_eq!(learner.ask(Command::Step { index: 1 }).nodes.len(), 3, "but not a run on another cluster");
+    assert_eq!(learner.ask(Command::Step { index: 3 }).nodes.len(), 3, "a quiz keeps the current run");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Every lesson on the site passes its check, and the check does find what is wrong with a lesson.
+//! Every lesson on the site passes the lesson check, and the check finds mistakes in lessons.
 
 mod capture;
 mod claims;
@@ -36,8 +36,8 @@ fn lesson(id: &str) -> Lesson {
     Lesson::parse(&file(&format!("{id}/lesson.json"))).unwrap_or_else(|fault| panic!("{id}: {fault}"))
 }
 
-/// What the check of the words says, a line each.
-fn faults_in_words(lesson: &Lesson, markdown: &str) -> Vec<String> {
+/// The problems in a lesson's text, one message each.
+fn text_problems(lesson: &Lesson, markdown: &str) -> Vec<String> {
     let prose = match Prose::parse(markdown) {
         Ok(prose) => prose,
         Err(problems) => return problems.iter().map(|problem| say(&problem.text())).collect(),
@@ -58,23 +58,23 @@ fn every_claim_of_every_lesson_holds() {
 }
 
 #[test]
-fn every_lesson_has_words_for_every_step() {
+fn every_lesson_has_text_for_every_step() {
     for id in curriculum().lessons() {
         let markdown = file(&format!("{id}/en.md"));
-        assert_eq!(faults_in_words(&lesson(id), &markdown), Vec::<String>::new(), "{id}");
+        assert_eq!(text_problems(&lesson(id), &markdown), Vec::<String>::new(), "{id}");
         let prose = Prose::parse(&markdown).expect("it was parsed just now");
-        assert!(prose.end.is_some(), "{id} has no closing words");
+        assert!(prose.end.is_some(), "{id} has no closing section");
         for question in prose.sections.iter().filter_map(|section| section.question.as_ref()) {
             for answer in &question.answers {
-                assert!(!answer.why.is_empty(), "{id}, line {}: no word on why “{}”", answer.line, answer.id);
+                assert!(!answer.why.is_empty(), "{id}, line {}: no explanation for “{}”", answer.line, answer.id);
             }
         }
     }
 }
 
-/// The map of the lessons is drawn from left to right and read from top to bottom: what is required comes before.
+/// The lesson map is drawn left to right and read top to bottom, so prerequisites have to come first.
 #[test]
-fn lessons_and_units_stand_in_an_order_that_can_be_learned() {
+fn prerequisites_come_before_the_lessons_that_need_them() {
     let curriculum = curriculum();
     let requires = curriculum.lessons().map(|id| (id.to_owned(), lesson(id).requires)).collect();
     for id in curriculum.lessons() {
@@ -90,14 +90,14 @@ fn lessons_and_units_stand_in_an_order_that_can_be_learned() {
     }
 }
 
-/// What stands in a file between one line that opens a block of code and the line that ends it.
+/// The contents of the code blocks that start with `fence`.
 fn blocks<'a>(markdown: &'a str, fence: &str) -> Vec<&'a str> {
     let opened = markdown.split(fence).skip(1);
     opened.map(|rest| rest.split_once("\n```").expect("every block ends").0).collect()
 }
 
 #[test]
-fn what_the_guide_for_authors_shows_is_so() {
+fn the_examples_in_the_authoring_guide_work() {
     let guide = file("README.md");
     let [example, scenario, step] = blocks(&guide, "```json\n")[..] else {
         panic!("the guide shows a lesson, a scenario and a step")
@@ -108,13 +108,13 @@ fn what_the_guide_for_authors_shows_is_so() {
     assert_eq!(check(&lesson), Ok(()));
     let texts = blocks(&guide, "```markdown\n").into_iter().map(Prose::parse).collect::<Result<Vec<_>, _>>();
     let texts = texts.unwrap_or_else(|problems| panic!("{problems:?}"));
-    assert_eq!(texts[0].check(&lesson.words()), [], "the first lesson's text belongs to its structure");
+    assert_eq!(texts[0].check(&lesson.words()), [], "the example's text matches its lesson.json");
     let step = serde_json::from_str(step).unwrap_or_else(|error| panic!("{error}"));
-    assert_eq!(Lesson::parse(&of_one(step)).and_then(|lesson| check(&lesson)), Ok(()));
+    assert_eq!(Lesson::parse(&one_step_lesson(step)).and_then(|lesson| check(&lesson)), Ok(()));
     let scenario: Scenario = serde_json::from_str(scenario).unwrap_or_else(|error| panic!("{error}"));
     History::<Raft>::new(scenario).unwrap_or_else(|wrong| panic!("{wrong}"));
     let mut parts = guide.split("\n## Conditions for ");
-    let moves = rows(parts.next().expect("there is something before them"));
+    let moves = rows(parts.next().expect("the guide has text before the conditions"));
     assert_eq!(moves.len(), 5, "the guide lists the moves");
     for json in moves {
         serde_json::from_str::<quorum_lesson::Move>(&json).unwrap_or_else(|error| panic!("{json}: {error}"));
@@ -122,32 +122,33 @@ fn what_the_guide_for_authors_shows_is_so() {
     for part in parts {
         let (title, table) = part.split_once('\n').expect("a heading ends");
         let (table, _) = table.split_once("\n## ").unwrap_or((table, ""));
-        visit(&title.to_lowercase(), Asks(rows(table))).unwrap_or_else(|| panic!("there is no protocol {title}"));
+        visit(&title.to_lowercase(), CheckConditions(rows(table)))
+            .unwrap_or_else(|| panic!("there is no protocol {title}"));
     }
 }
 
-/// What JSON stands first in the rows of a table.
+/// The JSON in the first column of each table row.
 fn rows(markdown: &str) -> Vec<String> {
     let rows = markdown.lines().filter_map(|line| line.strip_prefix("| `{")?.split_once('`'));
     rows.map(|(json, _)| format!("{{{json}")).collect()
 }
 
-/// Whether what the guide lists can be asked of a protocol.
-struct Asks(Vec<String>);
+/// Checks that the conditions listed in the guide are valid for a protocol.
+struct CheckConditions(Vec<String>);
 
-impl Visitor for Asks {
+impl Visitor for CheckConditions {
     type Output = ();
 
     fn visit<P: LabProtocol>(self) {
-        assert!(self.0.len() >= 9, "the guide lists what can be asked of {}", P::ID);
+        assert!(self.0.len() >= 9, "the guide lists the conditions for {}", P::ID);
         for json in self.0 {
             serde_json::from_str::<Condition<P>>(&json).unwrap_or_else(|error| panic!("{json}: {error}"));
         }
     }
 }
 
-/// A lesson of one step.
-fn of_one(step: Value) -> String {
+/// A lesson with one step.
+fn one_step_lesson(step: Value) -> String {
     json!({
         "format": 1,
         "id": "one",
@@ -158,16 +159,16 @@ fn of_one(step: Value) -> String {
     .to_string()
 }
 
-/// What is found wrong with a lesson of one step.
-fn wrong(step: Value) -> String {
-    match Lesson::parse(&of_one(step)).and_then(|lesson| check(&lesson)) {
+/// The error that the check reports for a lesson with this one step.
+fn check_error(step: Value) -> String {
+    match Lesson::parse(&one_step_lesson(step)).and_then(|lesson| check(&lesson)) {
         Ok(()) => panic!("the check found nothing"),
-        // The whole lesson stands in one line.
+        // The whole lesson is on one line.
         Err(fault) => say(&fault.text()).trim_start_matches("line 1, ").to_owned(),
     }
 }
 
-/// A sound step: four servers of which two are taken for a majority, cut in half.
+/// A valid step: it partitions four servers in half, with the variant that treats half as a majority.
 fn two_leaders() -> Value {
     json!({"break": {
         "id": "b",
@@ -186,7 +187,7 @@ fn two_leaders() -> Value {
     }})
 }
 
-/// A step with one field changed, added or, if it is `null`, taken away.
+/// Changes or adds one field of a step. A `null` value removes the field.
 fn with(mut step: Value, field: &str, value: Value) -> Value {
     let fields = step.as_object_mut().and_then(|step| step.values_mut().next()).and_then(Value::as_object_mut);
     let fields = fields.expect("a step is an object in an object");

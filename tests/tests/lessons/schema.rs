@@ -1,4 +1,4 @@
-//! The schema that editors complete and check lessons from says what the code does.
+//! The JSON schema that editors use to complete and validate lessons matches the code.
 
 use std::fs;
 
@@ -6,26 +6,26 @@ use jsonschema::Validator;
 use quorum_lesson::schema::{predicates, schema};
 use serde_json::{Value, json};
 
-use super::{blocks, curriculum, file, folder, of_one, two_leaders, with};
+use super::{blocks, curriculum, file, folder, one_step_lesson, two_leaders, with};
 
 fn validator() -> Validator {
     jsonschema::validator_for(&schema()).unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// What is found wrong with a lesson, a line each.
+/// The schema errors in a lesson, one message each.
 fn faults(lesson: &str) -> Vec<String> {
     let lesson: Value = serde_json::from_str(lesson).unwrap_or_else(|error| panic!("{error}"));
     validator().iter_errors(&lesson).map(|error| format!("{}: {error}", error.instance_path())).collect()
 }
 
-/// The file is written anew with `UPDATE_GOLDENFILES=1`, or by `quorum lesson schema`.
+/// To regenerate the file, set `UPDATE_GOLDENFILES=1` or run `quorum lesson schema`.
 #[test]
-fn the_schema_beside_the_lessons_is_current() {
+fn the_committed_schema_is_current() {
     let current = serde_json::to_string_pretty(&schema()).expect("it is JSON") + "\n";
     if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
         fs::write(folder().join("lesson.schema.json"), &current).expect("it can be written");
     }
-    assert!(file("lesson.schema.json") == current, "write it anew: quorum lesson schema > lessons/lesson.schema.json");
+    assert!(file("lesson.schema.json") == current, "regenerate it: quorum lesson schema > lessons/lesson.schema.json");
 }
 
 #[test]
@@ -36,12 +36,12 @@ fn every_lesson_and_every_example_fits_the_schema() {
     let guide = file("README.md");
     let [example, _, step] = blocks(&guide, "```json\n")[..] else { panic!("a lesson, a scenario and a step") };
     assert_eq!(faults(example), Vec::<String>::new());
-    assert_eq!(faults(&of_one(serde_json::from_str(step).expect("a step"))), Vec::<String>::new());
+    assert_eq!(faults(&one_step_lesson(serde_json::from_str(step).expect("a step"))), Vec::<String>::new());
 }
 
 #[test]
-fn what_the_code_refuses_the_schema_refuses() {
-    assert_eq!(faults(&of_one(two_leaders())), Vec::<String>::new());
+fn the_schema_rejects_what_the_code_rejects() {
+    assert_eq!(faults(&one_step_lesson(two_leaders())), Vec::<String>::new());
     for (field, value) in [
         ("untill", json!({"leader": {}})),
         ("controls", json!(["explode"])),
@@ -58,19 +58,19 @@ fn what_the_code_refuses_the_schema_refuses() {
         ("start", json!([{"act": 7}])),
     ] {
         let step = with(two_leaders(), field, value.clone());
-        assert_ne!(faults(&of_one(step)), Vec::<String>::new(), "{field}: {value}");
+        assert_ne!(faults(&one_step_lesson(step)), Vec::<String>::new(), "{field}: {value}");
     }
 }
 
-/// What stands in a predicate's doc comment is all that an author is told of it.
+/// A predicate's doc comment is the only documentation that authors get.
 #[test]
-fn every_predicate_and_argument_is_told_of() {
+fn every_predicate_and_argument_is_documented() {
     for id in quorum_protocols::IDS {
         let all = predicates(id).expect("the protocol is known");
         assert!(all.iter().any(|predicate| predicate.name == "all"), "{id}");
         for predicate in all {
             assert!(predicate.about.ends_with('.'), "{id}: {}: “{}”", predicate.name, predicate.about);
-            assert!(!predicate.about.contains("[`"), "{id}: {}: a link leads nowhere here", predicate.name);
+            assert!(!predicate.about.contains("[`"), "{id}: {}: doc links don't work here", predicate.name);
             for argument in predicate.arguments {
                 assert!(argument.about.ends_with('.'), "{id}: {}.{}", predicate.name, argument.name);
             }
@@ -80,7 +80,7 @@ fn every_predicate_and_argument_is_told_of() {
 }
 
 #[test]
-fn arguments_say_what_may_be_written() {
+fn arguments_describe_their_allowed_values() {
     let all = predicates("raft").expect("the protocol is known");
     let predicate = |name: &str| all.iter().find(|predicate| predicate.name == name).expect("Raft has it");
     let argument = |predicate_name: &str, name: &str| {

@@ -1,64 +1,64 @@
-//! What is found wrong with a lesson's shape before anything is run: where it is, and how to mend it.
+//! Structural mistakes in a lesson are found before anything runs. Each error says where it is and how to fix it.
 
 use quorum_lesson::Lesson;
 use quorum_scene::words::say;
 use serde_json::{Value, json};
 
-use super::{of_one, two_leaders, with, wrong};
+use super::{check_error, one_step_lesson, two_leaders, with};
 
 fn watch() -> Value {
     json!({"watch": {"id": "w", "until": {"leader": {}}}})
 }
 
 #[test]
-fn a_newer_format_is_told_even_where_it_has_fields_of_its_own() {
+fn a_newer_format_is_reported_even_if_it_has_unknown_fields() {
     let text = r#"{"format": 2, "id": "one", "acts": [{"sing": {}}]}"#;
     assert_eq!(
-        Lesson::parse(text).map_err(|fault| say(&fault.text())).expect_err("not read"),
+        Lesson::parse(text).map_err(|fault| say(&fault.text())).expect_err("it is invalid"),
         "format: the file uses format 2, but this version of Quorum Lab only reads format 1. Use a newer version, or write \
          \"format\": 1 and follow lessons/README.md"
     );
 }
 
 #[test]
-fn a_field_that_a_step_does_not_have_is_named_with_its_line_and_those_it_has() {
-    let text = of_one(json!({"quiz": {"id": "q", "answers": ["a", "b"], "right": "a"}}));
+fn an_unknown_field_is_reported_with_its_line_and_the_valid_fields() {
+    let text = one_step_lesson(json!({"quiz": {"id": "q", "answers": ["a", "b"], "right": "a"}}));
     let text = text.replace("\"id\":\"q\"", "\"id\":\"q\",\n\"until\":{}");
-    let found = Lesson::parse(&text).map_err(|fault| say(&fault.text())).expect_err("not read");
+    let found = Lesson::parse(&text).map_err(|fault| say(&fault.text())).expect_err("it is invalid");
     assert!(found.starts_with("line 2, column 7: unknown field `until`, expected one of `id`, `start`, "), "{found}");
     assert!(found.contains("`notes`, `answers`, `right`"), "{found}");
 }
 
 #[test]
-fn a_schema_may_be_named() {
-    let text = of_one(watch()).replacen('{', "{\"$schema\": \"../lesson.schema.json\", ", 1);
+fn a_lesson_can_name_its_schema() {
+    let text = one_step_lesson(watch()).replacen('{', "{\"$schema\": \"../lesson.schema.json\", ", 1);
     assert!(Lesson::parse(&text).is_ok());
 }
 
 #[test]
-fn what_needs_a_start_says_so() {
+fn a_missing_start_is_reported() {
     let cluster = with(watch(), "cluster", json!({"servers": 3}));
-    assert!(wrong(cluster).starts_with("steps[0].watch.cluster: the step needs a “start”"));
+    assert!(check_error(cluster).starts_with("steps[0].watch.cluster: the step needs a “start”"));
     let break_it = with(two_leaders(), "start", Value::Null);
     assert!(
-        wrong(with(break_it, "cluster", Value::Null))
+        check_error(with(break_it, "cluster", Value::Null))
             .starts_with("steps[0].break.start: a step with a budget needs a “start”")
     );
 }
 
 #[test]
-fn a_cluster_that_cannot_be_is_found_where_it_stands() {
+fn an_invalid_cluster_is_reported_with_its_location() {
     let step = with(with(watch(), "start", json!([])), "cluster", json!({"servers": 99}));
-    assert_eq!(wrong(step), "steps[0].watch.cluster: this protocol allows 1 to 9 servers");
+    assert_eq!(check_error(step), "steps[0].watch.cluster: this protocol allows 1 to 9 servers");
     let step = with(with(watch(), "start", json!([])), "cluster", json!({"seed": 7}));
-    assert!(wrong(step).contains("expected a"), "a seed is a string");
+    assert!(check_error(step).contains("expected a"), "a seed is a string");
     let step = with(with(watch(), "start", json!([])), "cluster", json!({"seed": "x"}));
-    assert!(wrong(step).contains("a seed is a whole number in quotes"));
+    assert!(check_error(step).contains("a seed is a whole number in quotes"));
 }
 
 #[test]
-fn a_control_that_is_no_act_is_found() {
-    let found = wrong(with(watch(), "controls", json!(["crash", "explode"])));
+fn an_unknown_control_is_found() {
+    let found = check_error(with(watch(), "controls", json!(["crash", "explode"])));
     assert!(
         found.starts_with("steps[0].watch.controls[1]: “explode” isn’t a valid action. Choose from deliver, drop, "),
         "{found}"
@@ -66,22 +66,22 @@ fn a_control_that_is_no_act_is_found() {
 }
 
 #[test]
-fn a_property_that_is_none_or_need_not_always_hold_is_found() {
+fn an_unknown_or_non_safety_property_is_found() {
     for id in ["election-safetyy", "live-leader"] {
-        let found = wrong(with(two_leaders(), "property", json!(id)));
+        let found = check_error(with(two_leaders(), "property", json!(id)));
         let says = format!("steps[0].break.property: “{id}” isn’t a safety property. Choose from election-");
         assert!(found.starts_with(&says) && !found.contains("there are: live-leader"), "{found}");
     }
 }
 
 #[test]
-fn a_budget_for_what_is_not_counted_is_found() {
-    let found = wrong(with(two_leaders(), "budget", json!({"cats": 1})));
+fn an_unknown_budget_kind_is_found() {
+    let found = check_error(with(two_leaders(), "budget", json!({"cats": 1})));
     assert!(found.contains("unknown variant `cats`, expected one of `crashes`, "), "{found}");
 }
 
 #[test]
-fn a_note_says_when_it_comes_up_and_where_there_is_something() {
+fn a_note_needs_a_valid_trigger_and_anchor() {
     for (note, says) in [
         (json!({"id": "n"}), "notes[0]: the note doesn’t say when to appear"),
         (json!({"id": "n", "on": "crash n1", "when": {"leader": {}}}), "notes[0]: the note has both “on” and “when”"),
@@ -107,46 +107,47 @@ fn a_note_says_when_it_comes_up_and_where_there_is_something() {
         (json!({"id": "n", "when": {"king": {}}}), "notes[0].when: unknown condition `king`"),
         (json!({"id": "N", "on": "crash n1"}), "notes[0].id: “N” isn’t a valid ID"),
     ] {
-        let found = wrong(with(watch(), "notes", json!([note])));
+        let found = check_error(with(watch(), "notes", json!([note])));
         assert!(found.starts_with(&format!("steps[0].watch.{says}")), "{found}");
     }
     let twice = json!([{"id": "n", "on": "crash n1"}, {"id": "n", "on": "crash n2"}]);
     assert_eq!(
-        wrong(with(watch(), "notes", twice)),
+        check_error(with(watch(), "notes", twice)),
         "steps[0].watch.notes[1].id: “n” appears twice. Change or remove one"
     );
 }
 
 #[test]
-fn what_could_grow_without_end_is_bounded() {
+fn sizes_and_nesting_are_limited() {
     let mut deep = json!({"leader": {}});
     for _ in 0..20 {
         deep = json!({"not": deep});
     }
     assert!(
-        wrong(with(watch(), "until", deep))
+        check_error(with(watch(), "until", deep))
             .starts_with("steps[0].watch.until: the condition is nested more than 16 levels deep")
     );
     let wide = json!({"any": vec![json!({"leader": {}}); 300]});
-    assert!(wrong(with(watch(), "until", wide)).starts_with("steps[0].watch.until: the condition has "));
+    assert!(check_error(with(watch(), "until", wide)).starts_with("steps[0].watch.until: the condition has "));
     let many = vec![json!({"act": "crash n1"}); 201];
-    assert!(wrong(with(watch(), "start", json!(many))).starts_with("steps[0].watch.start: there are 201 moves"));
+    assert!(check_error(with(watch(), "start", json!(many))).starts_with("steps[0].watch.start: there are 201 moves"));
     let long = json!([{"run-for-ms": 60_001}]);
     assert!(
-        wrong(with(watch(), "start", long)).starts_with("steps[0].watch.start[0].run-for-ms: “run-for-ms” is 60001")
+        check_error(with(watch(), "start", long))
+            .starts_with("steps[0].watch.start[0].run-for-ms: “run-for-ms” is 60001")
     );
     let notes: Vec<_> = (0..21).map(|n| json!({"id": format!("n{n}"), "on": "crash n1"})).collect();
     assert_eq!(
-        wrong(with(watch(), "notes", json!(notes))),
+        check_error(with(watch(), "notes", json!(notes))),
         "steps[0].watch.notes: the number has to be from 0 to 20, but it’s 21"
     );
-    // As deep as JSON may nest at all.
+    // Deeper than the JSON nesting limit.
     let nested = format!("{}{}", "[".repeat(100_000), "]".repeat(100_000));
-    let text = of_one(watch()).replace("{\"leader\":{}}", &nested);
+    let text = one_step_lesson(watch()).replace("{\"leader\":{}}", &nested);
     assert!(
         Lesson::parse(&text)
             .map_err(|fault| say(&fault.text()))
-            .expect_err("not read")
+            .expect_err("it is invalid")
             .contains("nested more than 128 levels deep")
     );
 }

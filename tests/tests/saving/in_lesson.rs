@@ -1,4 +1,4 @@
-//! Runs that were made in a lesson, opened in it again.
+//! Saving a run in a lesson and reopening it there.
 
 use quorum_scene::{Command, Lab, LessonSource, Scene, TaskView, recorded_lesson, words::say};
 use quorum_tests::Ask;
@@ -20,7 +20,7 @@ fn source(id: &str, json: &str) -> LessonSource {
     LessonSource::new(id, json)
 }
 
-/// The lesson at a step, after so much time.
+/// Opens the lesson at a step and advances to `to_us`.
 fn at_step(step: u32, to_us: u64) -> (Lab, Scene) {
     let mut lab = quorum_tests::lab();
     lab.ask(Command::OpenLesson(source("tiny", LESSON))).expect("a good lesson");
@@ -38,8 +38,8 @@ fn reopen_in(json: &str, lesson: LessonSource) -> (Lab, Scene) {
 }
 
 #[test]
-fn a_run_of_a_step_that_goes_on_opens_at_that_step_and_starts_again_where_it_began() {
-    let (mut lab, begun) = at_step(1, 0);
+fn a_run_saved_in_a_continuing_step_reopens_there_and_restarts_where_the_step_began() {
+    let (mut lab, start) = at_step(1, 0);
     lab.ask(Command::Advance { to_us: 900_000 }).expect("time passes");
     let here = lab.ask(act("pause n1")).expect("it is up");
     let json = save(&mut lab);
@@ -48,45 +48,45 @@ fn a_run_of_a_step_that_goes_on_opens_at_that_step_and_starts_again_where_it_beg
     assert_eq!((scene.departure, &scene.digest, scene.clock.now_us), (None, &here.digest, 900_000));
     let lesson = scene.lesson.expect("the lesson is open");
     assert_eq!(lesson.step, 1);
-    assert!(lesson.steps.iter().all(|step| !step.done), "what came before is not thereby done");
+    assert!(lesson.steps.iter().all(|step| !step.done), "earlier steps aren't marked as done");
     assert_eq!(save(&mut again), json);
     let crashed = again.ask(act("crash n2")).expect("it is up");
     assert!(crashed.lesson.expect("open").done, "the step is graded from there");
     let back = again.ask(Command::Retry).expect("it starts again");
-    assert_eq!((&back.digest, back.clock.event), (&begun.digest, begun.clock.event));
+    assert_eq!((&back.digest, back.clock.event), (&start.digest, start.clock.event));
 }
 
 #[test]
-fn a_run_of_a_step_with_a_beginning_of_its_own_is_graded_and_starts_again() {
-    let (mut lab, begun) = at_step(2, 0);
+fn a_run_saved_in_a_step_with_its_own_start_can_be_restarted_and_graded() {
+    let (mut lab, start) = at_step(2, 0);
     lab.ask(Command::Choose { answer: "yes".into() }).expect("an answer");
     lab.ask(Command::Go).expect("it can run");
-    let to_us = begun.clock.now_us + 100_000;
+    let to_us = start.clock.now_us + 100_000;
     let here = lab.ask(Command::Advance { to_us }).expect("time passes");
     let (mut again, scene) = reopen_in(&save(&mut lab), source("tiny", LESSON));
     assert_eq!((&scene.digest, scene.clock.now_us), (&here.digest, to_us));
     let back = again.ask(Command::Retry).expect("it starts again");
-    assert_eq!((&back.digest, back.clock.now_us), (&begun.digest, begun.clock.now_us));
+    assert_eq!((&back.digest, back.clock.now_us), (&start.digest, start.clock.now_us));
     again.ask(Command::Choose { answer: "yes".into() }).expect("an answer");
     again.ask(Command::Go).expect("it can run");
-    let ended = again.ask(Command::Advance { to_us: begun.clock.now_us + 700_000 }).expect("time passes");
+    let ended = again.ask(Command::Advance { to_us: start.clock.now_us + 700_000 }).expect("time passes");
     let TaskView::Predict { verdict, .. } = ended.lesson.expect("open").task else { panic!("a prediction") };
-    assert!(verdict.is_some(), "the run has decided");
+    assert!(verdict.is_some(), "the prediction has a result");
 }
 
 #[test]
-fn where_a_step_began_is_kept_only_on_branches_that_go_through_there() {
-    let (mut lab, begun) = at_step(1, 0);
+fn the_start_of_a_step_is_only_saved_on_branches_that_contain_it() {
+    let (mut lab, start) = at_step(1, 0);
     let field = |json: &str| serde_json::from_str::<serde_json::Value>(json).expect("JSON")["step-from"].clone();
-    assert_eq!(field(&save(&mut lab)), begun.clock.event);
-    lab.ask(Command::Seek { event: begun.clock.event - 1 }).expect("it is there");
-    assert_eq!(field(&save(&mut lab)), begun.clock.event, "it lies ahead on this branch");
+    assert_eq!(field(&save(&mut lab)), start.clock.event);
+    lab.ask(Command::Seek { event: start.clock.event - 1 }).expect("it is there");
+    assert_eq!(field(&save(&mut lab)), start.clock.event, "the start is still ahead on this branch");
     lab.ask(act("pause n1")).expect("it is up");
-    assert_eq!(field(&save(&mut lab)), serde_json::Value::Null, "another way");
+    assert_eq!(field(&save(&mut lab)), serde_json::Value::Null, "this branch forks before the start");
 }
 
 #[test]
-fn a_run_that_departs_before_its_step_began_opens_there_all_the_same() {
+fn a_run_that_diverges_before_its_step_still_opens_at_that_step() {
     let (mut lab, _) = at_step(1, 0);
     lab.ask(act("pause n1")).expect("it is up");
     lab.ask(Command::Advance { to_us: 2_000_000 }).expect("time passes");
@@ -97,12 +97,12 @@ fn a_run_that_departs_before_its_step_began_opens_there_all_the_same() {
     assert!(scene.departure.is_some());
     assert_eq!(scene.lesson.expect("open").step, 1);
     again.ask(act("crash n3")).expect("it is up");
-    assert_eq!(again.ask(Command::Retry).expect("it can").lesson.expect("open").step, 1);
+    assert_eq!(again.ask(Command::Retry).expect("it can").lesson.expect("it can restart").step, 1);
     save(&mut again);
 }
 
 #[test]
-fn a_run_under_another_seed_stays_and_the_next_step_begins_in_the_lessons_own() {
+fn a_run_keeps_its_changed_seed_but_the_next_step_uses_the_lessons_seed() {
     let (mut lab, _) = at_step(1, 0);
     lab.ask(Command::Reset { seed: "999".into() }).expect("a seed");
     let here = lab.ask(Command::Advance { to_us: 500_000 }).expect("time passes");
@@ -114,27 +114,27 @@ fn a_run_under_another_seed_stays_and_the_next_step_begins_in_the_lessons_own() 
 }
 
 #[test]
-fn a_lesson_that_lost_the_step_or_is_another_says_so() {
+fn a_missing_step_or_a_different_lesson_is_reported() {
     let (mut lab, here) = at_step(1, 900_000);
     let json = save(&mut lab);
     let renamed = LESSON.replace(r#""id": "crash""#, r#""id": "other""#);
     let (_, scene) = reopen_in(&json, source("tiny", &renamed));
     assert_eq!((scene.lesson.expect("open").step, &scene.digest), (0, &here.digest));
-    assert!(say(&scene.departure.expect("it is said")).contains("“crash”, which is no longer part"));
+    assert!(say(&scene.departure.expect("the missing step is reported")).contains("“crash”, which is no longer part"));
     let (_, alone) = reopen(&json);
     assert_eq!((alone.lesson, alone.digest), (None, here.digest));
     let other = source("other", &LESSON.replace("\"tiny\"", "\"other\""));
     let open = Command::OpenRecording { json, lesson: Some(other) };
-    let said = say(&quorum_tests::lab().ask(open).expect_err("another lesson").text);
-    assert!(said.contains("was made in the lesson “tiny”, not in “other”"), "{said}");
+    let message = say(&quorum_tests::lab().ask(open).expect_err("another lesson").text);
+    assert!(message.contains("was made in the lesson “tiny”, not in “other”"), "{message}");
 }
 
 #[test]
-fn who_opens_a_prediction_that_has_run_can_restart_it_or_answer_it() {
-    let (mut lab, begun) = at_step(2, 0);
+fn a_reopened_prediction_can_be_restarted_or_answered() {
+    let (mut lab, start) = at_step(2, 0);
     lab.ask(Command::Choose { answer: "yes".into() }).expect("an answer");
     lab.ask(Command::Go).expect("it can run");
-    let ended = lab.ask(Command::Advance { to_us: begun.clock.now_us + 700_000 }).expect("time passes");
+    let ended = lab.ask(Command::Advance { to_us: start.clock.now_us + 700_000 }).expect("time passes");
     let TaskView::Predict { verdict: Some(verdict), .. } = ended.lesson.expect("open").task else {
         panic!("a verdict")
     };
@@ -144,11 +144,11 @@ fn who_opens_a_prediction_that_has_run_can_restart_it_or_answer_it() {
     let lesson = scene.lesson.expect("open");
     assert!(lesson.tried, "the step can be restarted");
     assert!(matches!(lesson.task, TaskView::Predict { chosen: None, verdict: None, running: false, .. }));
-    // In this run n2 is paused already. The answer is tried in one of its own.
+    // n2 is already paused in this run, so the answer is tested in a new one.
     again.ask(Command::Choose { answer: "no".into() }).expect("an answer");
-    let went = again.ask(Command::Go).expect("it can run");
-    assert_eq!(went.clock.now_us, begun.clock.now_us, "from where the step begins");
-    let ended = again.ask(Command::Advance { to_us: begun.clock.now_us + 700_000 }).expect("time passes");
+    let restarted = again.ask(Command::Go).expect("it can run");
+    assert_eq!(restarted.clock.now_us, start.clock.now_us, "from where the step begins");
+    let ended = again.ask(Command::Advance { to_us: start.clock.now_us + 700_000 }).expect("time passes");
     let TaskView::Predict { chosen, verdict: again, .. } = ended.lesson.expect("open").task else {
         panic!("a prediction")
     };

@@ -1,4 +1,4 @@
-//! Manual mode: what is listed, and what choosing it does.
+//! Manual mode: which actions are listed, and what happens when you choose one.
 
 use quorum_protocols::raft::Raft;
 use quorum_scene::{Availability, Command, Scenario, Scene, words::say};
@@ -7,14 +7,14 @@ use quorum_tests::Ask;
 use super::{act, open};
 
 #[test]
-fn in_manual_mode_what_is_due_next_comes_in_its_time() {
+fn in_manual_mode_the_next_event_happens_at_its_due_time() {
     let (mut lab, first) = open(42);
     assert_eq!(first.actions, None);
     let manual = lab.ask(Command::Manual { on: true }).expect("a mode");
     assert_eq!(manual.digest, first.digest);
     let actions = manual.actions.expect("manual mode lists them");
     let next = &manual.next[0];
-    let due = actions.iter().find(|action| action.label == next.label).expect("what is due can be done");
+    let due = actions.iter().find(|action| action.label == next.label).expect("the next event is listed");
     assert_eq!((&due.may, due.due_us), (&Availability::Yes, Some(next.time_us)));
     let early = actions
         .iter()
@@ -42,20 +42,20 @@ fn switching_to_manual_mode_and_back_changes_nothing_but_the_list() {
 }
 
 #[test]
-fn a_crash_in_the_middle_of_what_is_due_next_comes_in_its_time() {
+fn a_crash_during_the_next_event_happens_at_its_due_time() {
     let (mut lab, first) = open(42);
     let next = first.next[0].clone();
     let label = format!("crash after 1 of {}", next.label);
     lab.ask(Command::Manual { on: true }).expect("a mode");
-    let crashed = lab.ask(act(&label)).expect("it can be done");
+    let crashed = lab.ask(act(&label)).expect("it is possible");
     assert_eq!((crashed.clock.now_us, crashed.clock.clock_faults), (next.time_us, 0));
     let (mut lab, _) = open(42);
-    let early = lab.ask(act(&label)).expect("it can be done");
+    let early = lab.ask(act(&label)).expect("it is possible");
     assert_eq!((early.clock.now_us, early.clock.clock_faults), (0, 1), "in auto mode it is done at the cursor");
 }
 
 #[test]
-fn a_long_list_is_cut_where_it_is_missed_least_and_says_how_much() {
+fn a_long_list_keeps_the_important_actions_and_counts_the_hidden_ones() {
     let mut lab = quorum_tests::lab();
     let scenario = Scenario { servers: 9, clients: 9, ..Scenario::of::<Raft>(3) };
     lab.ask(Command::Open(Box::new(scenario))).expect("a good scenario");
@@ -71,7 +71,7 @@ fn a_long_list_is_cut_where_it_is_missed_least_and_says_how_much() {
 }
 
 #[test]
-fn crashes_in_the_middle_of_an_event_are_listed_in_words() {
+fn crashes_during_an_event_have_descriptions() {
     let (mut lab, first) = open(42);
     let next = &first.next[0].label;
     let actions = lab.ask(Command::Manual { on: true }).expect("a mode").actions.expect("listed");

@@ -1,4 +1,4 @@
-//! Runs that are saved and opened again; what is listed to be done by hand.
+//! Saving and reopening runs, and the list of actions in manual mode.
 
 mod in_lesson;
 mod manual;
@@ -25,7 +25,7 @@ fn save(lab: &mut Lab) -> String {
     match lab.handle(Command::Save).expect("something is open") {
         Reply::Recording(json) => json,
         Reply::Scene(_) | Reply::Log(_) | Reply::Attempt(_) | Reply::SearchJob(_) => {
-            panic!("a recording was asked for")
+            panic!("expected a recording")
         }
     }
 }
@@ -37,7 +37,7 @@ fn reopen(json: &str) -> (Lab, Scene) {
 }
 
 #[test]
-fn a_saved_run_opens_at_its_cursor_with_what_lay_ahead() {
+fn a_saved_run_opens_at_its_cursor_and_keeps_later_events() {
     let (mut lab, _) = open(42);
     lab.ask(Command::Advance { to_us: 700_000 }).expect("time passes");
     lab.ask(act("crash n1")).expect("it is up");
@@ -52,11 +52,11 @@ fn a_saved_run_opens_at_its_cursor_with_what_lay_ahead() {
     assert_eq!(scene.departure, None);
     assert_eq!((&scene.digest, scene.clock.now_us, scene.clock.event), (&here.digest, 301_234, here.clock.event));
     assert_eq!((&scene.events, &scene.happened), (&here.events, &here.happened));
-    assert_eq!(scene.clock.events, here.clock.events, "what lay ahead is there");
+    assert_eq!(scene.clock.events, here.clock.events, "the events after the cursor are kept");
     assert_eq!(save(&mut again), json);
 }
 
-/// Opens a run, and does what chance says: actions from the list, time, jumps, other branches.
+/// Opens a run and applies random commands: listed actions, advancing time, seeking and switching branches.
 fn session(seed: u64, steps: &[(u8, u16, u32)]) -> (Lab, Scene) {
     let (mut lab, mut scene) = open(seed);
     scene = lab.ask(Command::Manual { on: seed.is_multiple_of(2) }).unwrap_or(scene);
@@ -66,10 +66,10 @@ fn session(seed: u64, steps: &[(u8, u16, u32)]) -> (Lab, Scene) {
         let command = match what {
             0..4 => {
                 let listed = lab.ask(Command::Manual { on: true }).expect("a mode").actions.expect("listed");
-                let able: Vec<_> =
+                let available: Vec<_> =
                     listed.into_iter().filter(|action| !matches!(action.may, Availability::No(_))).collect();
                 lab.ask(Command::Manual { on: pick.is_multiple_of(2) }).expect("a mode");
-                act(&able[pick % able.len()].label)
+                act(&available[pick % available.len()].label)
             }
             4 => Command::Seek { event: u32::from(*what) * span % (scene.clock.events + 1) },
             5 => Command::SeekTime { to_us: u64::from(*span) % (scene.clock.now_us + 1) },
@@ -77,13 +77,13 @@ fn session(seed: u64, steps: &[(u8, u16, u32)]) -> (Lab, Scene) {
             7 => Command::Back,
             _ => Command::Advance { to_us: scene.clock.now_us + u64::from(*span) },
         };
-        // A crash in the middle of a step may be refused by now; then nothing has changed.
+        // A crash during a step can be rejected by now. In that case, nothing changes.
         scene = lab.ask(command).or_else(|_| lab.ask(Command::Manual { on: false })).expect("a scene");
     }
     (lab, scene)
 }
 
-/// Every event of the current branch, with its time and who did it.
+/// Every event on the current branch: its index, time and label, and whether it was manual.
 fn branch(lab: &mut Lab) -> Vec<(u32, u64, String, bool)> {
     let end = lab.ask(Command::Seek { event: u32::MAX }).expect("the end");
     let mut events = Vec::new();
@@ -103,7 +103,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(48))]
 
     #[test]
-    fn whatever_was_done_a_fresh_engine_opens_it_where_it_stood(
+    fn any_saved_run_reopens_in_the_same_state_in_a_fresh_engine(
         seed in any::<u64>(),
         steps in prop::collection::vec((0_u8..12, any::<u16>(), 0_u32..400_000), 1..25),
     ) {
@@ -125,19 +125,19 @@ proptest! {
 }
 
 #[test]
-fn the_black_box_is_told_of_every_act_and_of_nothing_else() {
+fn the_black_box_is_updated_for_manual_actions_but_not_for_scheduled_events() {
     let (mut lab, first) = open(42);
-    let told = first.black_box.expect("a fresh run can be saved too");
+    let initial = first.black_box.expect("a fresh run can be saved too");
     let ran = lab.ask(Command::Advance { to_us: 700_000 }).expect("time passes");
-    assert_eq!(ran.black_box, None, "what comes by itself needs no telling");
+    assert_eq!(ran.black_box, None, "scheduled events don't need an update");
     let crashed = lab.ask(act("crash n1")).expect("it is up");
-    let box_ = crashed.black_box.expect("something was done by hand");
-    assert_ne!(box_, told);
-    let (_, again) = reopen(&box_);
+    let updated = crashed.black_box.expect("there was a manual action");
+    assert_ne!(updated, initial);
+    let (_, again) = reopen(&updated);
     assert_eq!((again.digest, again.clock.now_us), (crashed.digest, 700_000));
     assert_eq!(lab.ask(Command::Back).expect("an event back").black_box, None);
     let forked = lab.ask(act("crash n2")).expect("it is up");
-    let (_, again) = reopen(&forked.black_box.expect("something was done by hand"));
+    let (_, again) = reopen(&forked.black_box.expect("there was a manual action"));
     assert_eq!(again.digest, forked.digest);
     assert!(lab.ask(Command::Branch { id: 0 }).expect("a branch").black_box.is_some(), "another branch, another run");
     assert!(lab.ask(Command::Reset { seed: "1".into() }).expect("a seed").black_box.is_some());

@@ -1,4 +1,4 @@
-//! Recordings of every kind that there may be: old formats, other engines, runs that no clock made, damaged ones.
+//! Opening all kinds of recordings: old formats, other engine versions, untimed runs and damaged files.
 
 use quorum_scene::{Command, words::say};
 use quorum_tests::Ask;
@@ -10,7 +10,7 @@ fn value(json: &str) -> Value {
     serde_json::from_str(json).expect("JSON")
 }
 
-/// A run of three seconds with a crash in it, as JSON.
+/// A three-second run with a crash, as JSON.
 fn recorded() -> Value {
     let (mut lab, _) = open(42);
     lab.ask(Command::Advance { to_us: 700_000 }).expect("time passes");
@@ -20,7 +20,7 @@ fn recorded() -> Value {
 }
 
 #[test]
-fn every_format_that_ever_was_opens_on_the_world_that_was_saved() {
+fn every_format_version_opens_in_the_saved_state() {
     for (json, digest, at_us, branch) in [
         (include_str!("../../recordings/format-1.json"), "490714c4fcfc443b", 4_056_732, (688, 688)),
         (include_str!("../../recordings/format-2.json"), "f2e9efd1522acea2", 1_840_000, (300, 512)),
@@ -33,19 +33,19 @@ fn every_format_that_ever_was_opens_on_the_world_that_was_saved() {
 }
 
 #[test]
-fn a_run_of_another_engine_that_goes_the_same_way_says_so_and_no_more() {
+fn a_matching_run_from_another_engine_version_only_gets_a_notice() {
     let mut recording = recorded();
     let (_, same) = reopen(&recording.to_string());
     recording["engine"] = json!(99);
     let (_, scene) = reopen(&recording.to_string());
     assert_eq!(scene.digest, same.digest);
-    let said = scene.departure.expect("another engine made it");
-    assert_eq!(said.id, "departure-same");
-    assert!(say(&said).contains("version 99"), "{}", say(&said));
+    let message = scene.departure.expect("another engine made it");
+    assert_eq!(message.id, "departure-same");
+    assert!(say(&message).contains("version 99"), "{}", say(&message));
 }
 
 #[test]
-fn a_run_that_departs_says_where_and_keeps_what_replays() {
+fn a_diverging_run_reports_where_and_keeps_the_matching_part() {
     let recording = recorded();
     let crash = recording["acts"][0]["event"].as_u64().expect("a number");
     let (_, whole) = reopen(&recording.to_string());
@@ -56,26 +56,26 @@ fn a_run_that_departs_says_where_and_keeps_what_replays() {
         let mut other = recording.clone();
         other["acts"][0]["act"] = json!(act);
         let (mut lab, scene) = reopen(&other.to_string());
-        let said = say(&scene.departure.expect("it departs"));
-        assert!(said.contains(why) && !said.contains('⟦'), "{said}");
-        assert!(said.contains(&format!("The first {} events are the same", crash - 1)), "{said}");
-        assert_eq!(u64::from(scene.clock.event), crash - 1, "the cursor is where both are known to agree");
-        lab.ask(Command::Advance { to_us: 700_000 }).expect("one can go on from there");
+        let message = say(&scene.departure.expect("it diverges"));
+        assert!(message.contains(why) && !message.contains('⟦'), "{message}");
+        assert!(message.contains(&format!("The first {} events are the same", crash - 1)), "{message}");
+        assert_eq!(u64::from(scene.clock.event), crash - 1, "the cursor is at the last event known to match");
+        lab.ask(Command::Advance { to_us: 700_000 }).expect("the run can continue");
         other["engine"] = json!(99);
-        let said = say(&reopen(&other.to_string()).1.departure.expect("it departs"));
-        assert!(said.contains("version 99") && said.contains(why), "{said}");
+        let message = say(&reopen(&other.to_string()).1.departure.expect("it diverges"));
+        assert!(message.contains("version 99") && message.contains(why), "{message}");
     }
     let mut late = recording.clone();
     late["acts"][0]["at-us"] = json!(900_000);
-    let said = say(&reopen(&late.to_string()).1.departure.expect("something is due before"));
-    assert!(said.contains("a different order around “crash n1”"), "{said}");
+    let message = say(&reopen(&late.to_string()).1.departure.expect("another event is due first"));
+    assert!(message.contains("a different order around “crash n1”"), "{message}");
     let mut short = recording;
     short["marks"] = json!([]);
-    assert_eq!(reopen(&short.to_string()).1.digest, whole.digest, "marks may be left out");
+    assert_eq!(reopen(&short.to_string()).1.digest, whole.digest, "marks are optional");
 }
 
 #[test]
-fn a_run_in_which_no_clock_was_the_judge_opens_goes_on_and_is_saved_again() {
+fn an_untimed_run_can_be_opened_continued_and_saved_again() {
     let mut recording = recorded();
     recording["acts"] = json!([
         { "event": 1, "at-us": 0, "act": "fire n2 election" },
@@ -86,44 +86,44 @@ fn a_run_in_which_no_clock_was_the_judge_opens_goes_on_and_is_saved_again() {
     recording["cursor"] = json!(3);
     recording["at-us"] = json!(9_000_000);
     recording["marks"] = json!([]);
-    assert!(reopen(&recording.to_string()).1.departure.is_some(), "much was due before 9 s");
+    assert!(reopen(&recording.to_string()).1.departure.is_some(), "many events were due before 9 s");
     recording["automatic"] = json!(false);
     let (mut lab, scene) = reopen(&recording.to_string());
     assert_eq!((scene.departure, scene.clock.event, scene.clock.now_us), (None, 3, 9_000_000));
     let again = save(&mut lab);
     assert_eq!(value(&again)["automatic"], json!(false));
     assert_eq!(reopen(&again).1.digest, scene.digest);
-    lab.ask(Command::Forward).expect("what is overdue comes");
+    lab.ask(Command::Forward).expect("an overdue event happens");
     lab.ask(Command::Advance { to_us: 9_700_000 }).expect("time passes");
     let on = lab.ask(act("crash n5")).expect("it is up");
     let on_again = reopen(&save(&mut lab)).1;
     assert_eq!((on_again.departure, on_again.digest, on_again.events), (None, on.digest, on.events));
 }
 
-/// What the engine says of a recording that cannot be opened; and that it keeps the run it has.
-fn refused(json: &str) -> String {
+/// Returns the error for a recording that can't be opened, and checks that the open run is unchanged.
+fn open_error(json: &str) -> String {
     let (mut lab, before) = open(1);
     let open = Command::OpenRecording { json: json.to_owned(), lesson: None };
-    let said = say(&lab.ask(open).expect_err("it is damaged").text);
+    let message = say(&lab.ask(open).expect_err("it is damaged").text);
     let after = lab.ask(Command::Seek { event: 0 }).expect("the run is still there");
     assert_eq!(after.digest, before.digest);
-    assert!(!said.contains('⟦'), "{said}");
-    said
+    assert!(!message.contains('⟦'), "{message}");
+    message
 }
 
 #[test]
-fn what_cannot_be_opened_says_where_and_what_to_do_and_leaves_the_run_alone() {
+fn an_invalid_recording_gets_a_specific_error_and_leaves_the_run_unchanged() {
     let good = recorded();
     let with = |change: &dyn Fn(&mut Value)| {
         let mut bad = good.clone();
         change(&mut bad);
-        refused(&bad.to_string())
+        open_error(&bad.to_string())
     };
-    for (said, part) in [
-        (refused("{"), "line 1, column 1"),
-        (refused(&"[".repeat(100_000)), "There’s an error at line 1"),
-        (refused(&" ".repeat(5 << 20)), "The recording is too large: it’s 5,242,880 bytes"),
-        (refused(r#"{"format": 3, "whatever": 1}"#), "only reads formats 1 to 2"),
+    for (message, part) in [
+        (open_error("{"), "line 1, column 1"),
+        (open_error(&"[".repeat(100_000)), "There’s an error at line 1"),
+        (open_error(&" ".repeat(5 << 20)), "The recording is too large: it’s 5,242,880 bytes"),
+        (open_error(r#"{"format": 3, "whatever": 1}"#), "only reads formats 1 to 2"),
         (with(&|bad| bad["colour"] = json!("red")), "colour"),
         (with(&|bad| bad["events"] = json!(500_001)), "“events” is over the limit of 500,000"),
         (with(&|bad| bad["events"] = json!(3)), "“cursor” refers to an event"),
@@ -141,7 +141,7 @@ fn what_cannot_be_opened_says_where_and_what_to_do_and_leaves_the_run_alone() {
         (with(&|bad| bad["scenario"]["seed"] = json!("-1")), "seed"),
         (with(&|bad| bad["lesson"] = json!("x".repeat(200))), "“lesson” is over the limit of 100"),
     ] {
-        assert!(said.contains(part), "{part}: {said}");
+        assert!(message.contains(part), "{part}: {message}");
     }
     let nothing = quorum_tests::lab().handle(Command::Save).expect_err("nothing is open");
     assert_eq!(say(&nothing.text), "No lesson or cluster is open. Open one first.");

@@ -2,18 +2,18 @@
 
 use quorum_sim::{Counterfactual, CounterfactualError, Recording};
 
-use super::{done, find, forgotten_vote, label, raft, run};
+use super::{find, forgotten_vote, label, perform, raft, run};
 
-fn passed(without: &Counterfactual) -> Vec<u32> {
+fn skipped_events(without: &Counterfactual) -> Vec<u32> {
     without.passed_over.iter().map(|(event, _)| *event).collect()
 }
 
 #[test]
 fn without_the_crash_there_is_no_second_leader() {
     let mut history = forgotten_vote();
-    let without = history.without(5).expect("by hand");
-    assert_eq!((without.label.as_str(), passed(&without)), ("crash n3", vec![6]), "n3 is not down");
-    assert_eq!(without.first, None, "the same messages arrive at the same moments");
+    let without = history.without(5).expect("a manual action");
+    assert_eq!((without.label.as_str(), skipped_events(&without)), ("crash n3", vec![6]), "n3 is not down");
+    assert_eq!(without.first, None, "the same messages arrive at the same times");
     assert_eq!(without.properties, [("election-safety", false, true)]);
     assert!(!without.same());
     let branch = &history.branches()[without.branch];
@@ -31,124 +31,128 @@ fn without_the_crash_there_is_no_second_leader() {
 }
 
 #[test]
-fn without_a_crash_the_leader_goes_on_and_the_first_difference_is_what_it_does() {
+fn without_its_crash_the_leader_continues_and_causes_the_first_difference() {
     let mut history = raft(3, 1, None, 42);
     run(&mut history, 600_000);
     let leader = (1..=3)
         .find(|n| (1..=history.len()).any(|event| label(&history, event).starts_with(&format!("fire n{n} heartbeat"))));
-    let leader = format!("n{}", leader.expect("one leads"));
-    done(&mut history, &format!("crash {leader}"));
+    let leader = format!("n{}", leader.expect("there is a leader"));
+    perform(&mut history, &format!("crash {leader}"));
     let crash = history.index();
     run(&mut history, 1_500_000);
-    done(&mut history, &format!("restart {leader}"));
+    perform(&mut history, &format!("restart {leader}"));
     run(&mut history, 2_000_000);
-    let without = history.without(crash).expect("by hand");
-    let first = without.first.as_ref().expect("a leader beats");
-    let there = first.without.as_ref().expect("something comes");
-    let here = first.with.as_ref().expect("something comes");
-    assert!(there.at <= here.at, "what the crash held back comes first");
-    assert_eq!(passed(&without), [find(&history, &format!("restart {leader}"))]);
+    let without = history.without(crash).expect("a manual action");
+    let first = without.first.as_ref().expect("the leader sends heartbeats");
+    let there = first.without.as_ref().expect("there is an event");
+    let here = first.with.as_ref().expect("there is an event");
+    assert!(there.at <= here.at, "the event that the crash prevented comes first");
+    assert_eq!(skipped_events(&without), [find(&history, &format!("restart {leader}"))]);
     assert_eq!((without.until, without.cut_short), (2_000_000, false));
     assert_eq!(without.without.lost, 0);
     assert!(without.with.lost > 0 && !without.nodes.is_empty());
-    assert_eq!(without.properties, [], "another term, but a leader in both");
+    assert_eq!(without.properties, [], "the terms differ, but both runs have a leader");
 }
 
 #[test]
-fn a_fault_that_touched_nothing_did_not_matter() {
+fn a_fault_that_affected_nothing_did_not_matter() {
     let mut history = raft(3, 0, None, 42);
     run(&mut history, 600_000);
     // No message is due within these ten microseconds.
-    done(&mut history, "cut n1|n2");
+    perform(&mut history, "cut n1|n2");
     let cut = history.index();
     let to = history.at() + 10;
     run(&mut history, to);
     assert_eq!(history.index(), cut);
-    done(&mut history, "heal n1|n2");
+    perform(&mut history, "heal n1|n2");
     run(&mut history, 2_000_000);
-    let without = history.without(cut).expect("by hand");
-    assert_eq!((&without.first, without.same(), passed(&without)), (&None, true, vec![cut + 1]));
+    let without = history.without(cut).expect("a manual action");
+    assert_eq!((&without.first, without.same(), skipped_events(&without)), (&None, true, vec![cut + 1]));
     assert_eq!(without.with, without.without);
 }
 
 #[test]
-fn a_lost_request_is_answered_where_it_was_not_lost() {
+fn a_dropped_request_is_answered_in_the_run_without_the_drop() {
     let mut history = raft(3, 1, None, 42);
     run(&mut history, 700_000);
-    done(&mut history, "invoke c1 put x 1");
+    perform(&mut history, "invoke c1 put x 1");
     let flight = history.run().flights().map(|flight| flight.name).find(|name| name.from.is_client());
-    let name = flight.expect("the request is on its way").label::<quorum_protocols::raft::Raft>();
-    done(&mut history, &format!("drop {name}"));
+    let name = flight.expect("the request is in transit").label::<quorum_protocols::raft::Raft>();
+    perform(&mut history, &format!("drop {name}"));
     let drop = history.index();
     let to = history.at() + 90_000;
     run(&mut history, to);
-    let without = history.without(drop).expect("by hand");
+    let without = history.without(drop).expect("a manual action");
     assert_eq!((without.with.answered, without.without.answered), (0, 1));
     assert_eq!((without.with.lost, without.without.lost), (1, 0));
     assert_eq!(without.first.expect("it arrives").without.expect("it arrives").label, format!("deliver {name}"));
 }
 
 #[test]
-fn before_the_cursor_reaches_an_act_it_is_left_out_up_to_the_end() {
+fn an_action_after_the_cursor_is_compared_to_the_end_of_the_run() {
     let mut history = raft(3, 0, None, 42);
     run(&mut history, 600_000);
-    done(&mut history, "pause n1");
+    perform(&mut history, "pause n1");
     let pause = history.index();
     run(&mut history, 900_000);
-    let last = history.event(0, history.len()).expect("it went on").at;
+    let last = history.event(0, history.len()).expect("the run continued").at;
     history.seek(pause - 3);
-    let without = history.without(pause).expect("by hand");
+    let without = history.without(pause).expect("a manual action");
     assert_eq!((without.until, history.index()), (last, pause - 3));
 }
 
 #[test]
-fn right_after_an_act_the_run_without_it_is_a_branch_on_which_nothing_has_come_yet() {
+fn leaving_out_the_last_action_creates_an_empty_branch() {
     let mut history = raft(3, 0, None, 42);
     run(&mut history, 600_000);
-    done(&mut history, "crash n1");
+    perform(&mut history, "crash n1");
     let crash = history.index();
-    let without = history.without(crash).expect("by hand");
+    let without = history.without(crash).expect("a manual action");
     let branch = &history.branches()[without.branch];
     assert_eq!((branch.parent, branch.len()), (Some((0, crash - 1)), crash - 1));
-    assert_eq!((without.first.clone(), without.nodes.len(), without.same()), (None, 1, false), "n1 is up, or down");
+    assert_eq!(
+        (without.first.clone(), without.nodes.len(), without.same()),
+        (None, 1, false),
+        "n1 is up in one run and down in the other"
+    );
     history.go(without.branch);
-    assert!(history.forward().expect("room for more"), "it can be played on");
+    assert!(history.forward().expect("room for more"), "the branch can continue");
 }
 
-/// More events than are followed: what comes after the bound is not compared, on either side.
+/// The run exceeds the event limit. Events past the limit aren't compared in either run.
 #[test]
-fn a_very_long_run_is_compared_as_far_as_it_is_followed() {
+fn a_very_long_run_is_only_compared_up_to_the_limit() {
     let mut history = raft(7, 0, None, 42);
     run(&mut history, 600_000);
-    done(&mut history, "clock n1 +1ms");
+    perform(&mut history, "clock n1 +1ms");
     let step = history.index();
     while history.len() < step + 101_000 {
         let to = history.at() + 10_000_000;
         run(&mut history, to);
     }
-    let without = history.without(step).expect("by hand");
+    let without = history.without(step).expect("a manual action");
     assert!(without.cut_short && without.until < history.at());
     let branch = &history.branches()[without.branch];
     assert_eq!(branch.len(), step + 100_000);
     assert_eq!(without.without.lost, 0);
-    // A steady leader beats: about as many messages in as much time.
+    // A stable leader sends heartbeats, so both runs have about the same number of messages.
     assert!(without.with.messages.abs_diff(without.without.messages) < 200, "{:?}", (without.with, without.without));
 }
 
 #[test]
-fn only_what_hands_did_can_be_left_out() {
+fn only_manual_actions_can_be_left_out() {
     let mut history = raft(3, 0, None, 42);
     run(&mut history, 600_000);
-    let by_itself = label(&history, 1);
-    assert_eq!(history.without(1), Err(CounterfactualError::NotByHand(by_itself)));
+    let scheduled = label(&history, 1);
+    assert_eq!(history.without(1), Err(CounterfactualError::NotByHand(scheduled)));
     assert_eq!(history.without(90_000), Err(CounterfactualError::NoEvent(90_000)));
     assert_eq!(history.without(0), Err(CounterfactualError::NoEvent(0)));
     assert_eq!(history.branches().len(), 1);
 }
 
-/// What a search found has no clock: what was done happens again in the same order, and nothing between.
+/// A run found by a search has no timing. Its actions are repeated in order, with no other events in between.
 #[test]
-fn where_no_clock_was_the_judge_the_same_acts_come_in_the_same_order() {
+fn an_untimed_run_repeats_the_same_actions_in_the_same_order() {
     let mut recording = Recording::of(&forgotten_vote());
     recording.automatic = false;
     recording.marks.clear();
@@ -159,15 +163,15 @@ fn where_no_clock_was_the_judge_the_same_acts_come_in_the_same_order() {
     let mut history = replay.history;
     assert_eq!((replay.departure, history.timely(), history.len()), (None, false, 8));
     history.seek(8);
-    let without = history.without(5).expect("by hand");
-    assert_eq!((without.first.clone(), passed(&without)), (None, vec![6]));
+    let without = history.without(5).expect("a manual action");
+    assert_eq!((without.first.clone(), skipped_events(&without)), (None, vec![6]));
     assert_eq!(without.properties, [("election-safety", false, true)]);
-    assert_eq!(history.branches()[without.branch].len(), 6, "what is overdue stays overdue");
+    assert_eq!(history.branches()[without.branch].len(), 6, "overdue events stay overdue");
 }
 
-/// Of a crash within a step only the crash is left out.
+/// For a crash during a step, only the crash is left out.
 #[test]
-fn a_step_that_a_crash_struck_is_done_without_the_crash() {
+fn an_interrupted_step_still_happens_without_the_crash() {
     let mut recording = Recording::of(&forgotten_vote());
     recording.automatic = false;
     recording.marks.clear();
@@ -178,7 +182,7 @@ fn a_step_that_a_crash_struck_is_done_without_the_crash() {
     let mut history = recording.replay::<quorum_protocols::raft::Raft>().expect("a good recording").history;
     assert_eq!(label(&history, 5), "crash after 1 of fire n3 election");
     history.seek(history.len());
-    let without = history.without(5).expect("by hand");
+    let without = history.without(5).expect("a manual action");
     history.go(without.branch);
     assert_eq!(label(&history, 5), "fire n3 election");
 }

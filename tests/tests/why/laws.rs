@@ -1,4 +1,4 @@
-//! Laws of causes, over many runs.
+//! Property tests for causes and counterfactual runs.
 
 use std::collections::BTreeSet;
 
@@ -9,15 +9,15 @@ use quorum_tests::act;
 
 use super::{label, raft, run};
 
-/// What is done by hand: what, to whom, with whom, after how long.
+/// Manual actions: the kind of action, two node numbers, and how long to wait first.
 type Steps = Vec<(u8, u8, u8, u64)>;
 
 fn steps() -> impl Strategy<Value = Steps> {
     prop::collection::vec((0_u8..16, 1_u8..=3, 1_u8..=3, 0_u64..150_000), 1..20)
 }
 
-/// A cluster that somebody treats badly; what cannot be done is not done.
-fn treated(seed: u64, steps: &Steps) -> History<Raft> {
+/// A run with these manual actions. Impossible actions are skipped.
+fn faulty_run(seed: u64, steps: &Steps) -> History<Raft> {
     let mut history = raft(3, 1, None, seed);
     run(&mut history, 350_000);
     for (what, a, b, span) in steps {
@@ -54,7 +54,7 @@ fn treated(seed: u64, steps: &Steps) -> History<Raft> {
     history
 }
 
-/// What only adds: without it, nothing happens that it held back.
+/// Whether the action can only add events, and never prevents any.
 fn only_adds(act: &LabeledAction<Raft>) -> bool {
     matches!(
         act,
@@ -70,8 +70,8 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(48))]
 
     #[test]
-    fn causes_come_first_and_a_past_is_closed_under_them(seed in any::<u64>(), steps in steps()) {
-        let history = treated(seed, &steps);
+    fn causes_precede_their_effects_and_a_past_is_their_transitive_closure(seed in any::<u64>(), steps in steps()) {
+        let history = faulty_run(seed, &steps);
         let mut causes = Causes::default();
         let direct: Vec<Vec<u32>> = (1..=history.len())
             .map(|event| causes.direct(&history, event).iter().map(|cause| cause.event).collect())
@@ -94,11 +94,11 @@ proptest! {
         }
     }
 
-    /// An action in nobody's past has added nothing: the run without it is the same up to something that the action
-    /// held back.
+    /// If no event depends on an action, the run without it is the same until the first event that the action
+    /// prevented.
     #[test]
-    fn an_act_in_nobodys_past_changes_nothing_but_itself(seed in any::<u64>(), steps in steps()) {
-        let mut history = treated(seed, &steps);
+    fn an_action_that_causes_nothing_can_only_prevent_events(seed in any::<u64>(), steps in steps()) {
+        let mut history = faulty_run(seed, &steps);
         let mut causes = Causes::default();
         let needed: BTreeSet<u32> = (1..=history.len())
             .flat_map(|event| causes.direct(&history, event))
@@ -121,17 +121,17 @@ proptest! {
         }
     }
 
-    /// The cursor stays, asking again finds the same branch, and nothing is lost of what was there.
+    /// Asking again finds the same branch, adds no new one, and doesn't move the cursor.
     #[test]
-    fn asking_twice_finds_the_same_and_leaves_no_litter(seed in any::<u64>(), steps in steps()) {
-        let mut history = treated(seed, &steps);
+    fn asking_twice_gives_the_same_result_and_adds_no_branch(seed in any::<u64>(), steps in steps()) {
+        let mut history = faulty_run(seed, &steps);
         let middle = history.len() * 2 / 3;
         for cursor in [history.len(), middle] {
             history.seek(cursor);
             let here = (history.branch(), history.index(), history.at(), history.run().chain());
             let by_hand = |event: &u32| history.event(0, *event).is_some_and(|event| event.origin == Origin::Hand);
-            let hands: Vec<u32> = (1..=history.len()).filter(by_hand).collect();
-            for event in hands {
+            let manual_events: Vec<u32> = (1..=history.len()).filter(by_hand).collect();
+            for event in manual_events {
                 let first = history.without(event).expect("there is room");
                 let branches = history.branches().len();
                 let again = history.without(event).expect("there is room");

@@ -1,4 +1,4 @@
-//! Why an event happened, and whether a fault mattered: on runs whose causes are known, and as laws over many seeds.
+//! Why an event happened and whether a fault mattered, tested on runs with known causes and on random runs.
 
 mod causes;
 mod counterfactual;
@@ -9,7 +9,7 @@ use quorum_protocols::raft::Raft;
 use quorum_sim::{Cause, Causes, History, Reason, Scenario};
 use quorum_tests::act;
 
-/// A Raft cluster, correct or a mutant.
+/// A Raft cluster that runs the correct protocol or a buggy variant.
 fn raft(servers: u8, clients: u8, mutant: Option<&str>, seed: u64) -> History<Raft> {
     let choice = Choice { servers, clients, mutant: mutant.map(str::to_owned), ..Raft::default_choice() };
     History::new(Scenario::with::<Raft>(&choice, seed)).expect("a good scenario")
@@ -19,7 +19,7 @@ fn run<P: LabProtocol>(history: &mut History<P>, to: u64) {
     history.advance(to, u32::MAX).expect("room for more");
 }
 
-fn done<P: LabProtocol>(history: &mut History<P>, label: &str) {
+fn perform<P: LabProtocol>(history: &mut History<P>, label: &str) {
     history.act(act(label)).expect(label);
 }
 
@@ -36,7 +36,7 @@ fn forgotten_vote() -> History<Raft> {
         "deliver n2>n3 RequestVote#1",
         "deliver n3>n2 Vote#1",
     ] {
-        done(&mut history, label);
+        perform(&mut history, label);
     }
     history
 }

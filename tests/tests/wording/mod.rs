@@ -11,7 +11,7 @@ use std::{
 
 use rules::{Finding, Rules};
 
-/// The texts, from the project's folder on; `*` is one folder or file name. Translations have lists of their own to keep to.
+/// The files to check, relative to the project root. `*` matches within one name. Translations have their own rules.
 const TEXTS: [&str; 11] = [
     "README.md",
     "ARCHITECTURE.md",
@@ -70,7 +70,7 @@ fn texts_use_standard_terms_and_plain_english() {
     assert!(found.is_empty(), "{} phrases to replace (see tests/wording.json):\n{}", found.len(), found.join("\n"));
 }
 
-/// What is found in a text, as `line: phrase`.
+/// The findings in a text, as `line: phrase`.
 fn found(file: &str, text: &str) -> Vec<String> {
     let findings = rules().check(file, text);
     findings.iter().map(|Finding { line, phrase, .. }| format!("{line}: {phrase}")).collect()

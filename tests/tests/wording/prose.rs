@@ -1,9 +1,9 @@
-//! The sentences in a file, without markup: every line stays where it was, so that a place in them is a place in the file.
+//! Extracts the sentences from a file, without markup. Lines stay in place, so line numbers still match the file.
 
-/// Ends a sentence where markup ends it: no phrase continues past it.
+/// Marks where markup ends a sentence. No phrase continues past it.
 pub const BREAK: char = '¶';
 
-/// The text that people read in a file of this name.
+/// The text that people read in a file. The file name determines the format.
 pub fn prose(file: &str, text: &str) -> String {
     let text = text.replace('’', "'").replace('\u{a0}', " ");
     match file.rsplit('.').next() {
@@ -60,7 +60,7 @@ fn fluent(text: &str) -> String {
     replace_between(&lines, "{ ", " }", "x")
 }
 
-/// What a page shows, and its descriptions. Scripts keep their quoted text.
+/// A page's visible text and its descriptions. Scripts keep their quoted text.
 fn html(text: &str) -> String {
     let mut prose = String::new();
     for (index, part) in text.split('<').enumerate() {
@@ -81,11 +81,11 @@ fn html(text: &str) -> String {
     prose
 }
 
-/// The doc comments and string literals of a Rust file: its help and its errors. Of a JSON file, the strings. A string
+/// The doc comments and string literals in a Rust file (its help and errors), or the strings in a JSON file. A string
 /// without a space is an ID.
 fn literals(text: &str) -> String {
     let mut prose = String::new();
-    // The string that has begun.
+    // The string literal that is currently open.
     let mut string: Option<String> = None;
     for line in text.lines() {
         let comment = line.trim_start();
@@ -119,7 +119,7 @@ fn literals(text: &str) -> String {
     replace_between(&replace_between(&prose, "`", "`", "x"), "{", "}", "x")
 }
 
-/// Puts `instead` for everything from `open` to `close`; newlines stay. What isn't closed in its paragraph stays as it is.
+/// Replaces everything from `open` to `close` with `instead`, keeping newlines. Unclosed spans are left unchanged.
 fn replace_between(text: &str, open: &str, close: &str, instead: &str) -> String {
     let mut result = String::new();
     let mut rest = text;

@@ -1,4 +1,4 @@
-//! The phrases of `tests/wording.json`, and where a text has them.
+//! Reads the phrases in `tests/wording.json` and finds them in a text.
 
 use std::{fmt, ops::Range};
 
@@ -10,12 +10,12 @@ use super::prose::{BREAK, prose};
 /// A phrase that a text shouldn't have.
 struct Rule {
     avoid: Regex,
-    /// Phrases that contain it, and are fine.
+    /// Longer phrases that contain it but are allowed.
     except: Option<Regex>,
     write: String,
 }
 
-/// A phrase that was found.
+/// An occurrence of a phrase to avoid.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Finding {
     pub file: String,
@@ -30,11 +30,11 @@ impl fmt::Display for Finding {
     }
 }
 
-/// All rules of the list.
+/// All the rules in the list.
 pub struct Rules(Vec<Rule>);
 
 impl Rules {
-    /// Reads the list: an array of objects with `avoid`, `write`, and perhaps `except`.
+    /// Parses the list: an array of objects with `avoid`, `write`, and optionally `except`.
     pub fn parse(json: &str) -> Result<Self, String> {
         let list: Vec<Value> = serde_json::from_str(json).map_err(|why| why.to_string())?;
         let rule = |entry: &Value| {
@@ -45,7 +45,7 @@ impl Rules {
         list.iter().map(rule).collect::<Result<_, _>>().map(Self)
     }
 
-    /// Every phrase in this file that the list says to avoid, from top to bottom. Where two rules apply, the first counts.
+    /// Every phrase to avoid in this file, from top to bottom. If two rules overlap, the first one wins.
     pub fn check(&self, file: &str, text: &str) -> Vec<Finding> {
         let prose = prose(file, text);
         let mut found: Vec<(Range<usize>, &str)> = Vec::new();
@@ -70,7 +70,7 @@ impl Rules {
     }
 }
 
-/// Whole words, in small or capital letters; a space also matches the end of a line.
+/// Matches whole words, ignoring case. A space also matches a line break.
 fn phrase(pattern: &str) -> Result<Regex, String> {
     let words = pattern.replace(" ?", r"\s*").replace(' ', r"\s+");
     let whole = format!(r"\b{{start-half}}(?:{words})\b{{end-half}}");

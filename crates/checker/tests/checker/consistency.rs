@@ -102,7 +102,7 @@ fn a_write_that_never_returned_can_take_effect_late_or_never() {
 }
 
 #[test]
-fn the_first_answer_that_is_too_much_is_named() {
+fn the_first_forbidden_answer_is_reported() {
     let judged = judgments("a put x 1; b get x 1; c get x -; b get x -; a get x -; c get x 1");
     let first: Vec<&Judgment> = judged.iter().map(|(_, judgment)| judgment).take(4).collect();
     assert_eq!(first, [3, 3, 4, 3].map(Judgment::Forbidden).each_ref());
@@ -200,7 +200,7 @@ fn is_causal(calls: &[MachineCall], sources: &mut Vec<Option<usize>>) -> bool {
 }
 
 #[test]
-fn the_verdicts_are_the_same_as_by_trying_everything() {
+fn verdicts_match_a_brute_force_search() {
     let mut seed = 1_u64;
     let mut pick = |choices: &[&'static str]| {
         seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);

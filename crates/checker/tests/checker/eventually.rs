@@ -9,18 +9,18 @@ use quorum_kernel::{
 
 use super::search;
 
-/// n1 sends n2 a word over a connection. If the connection is lost, n1 sends the word again later, unless its
+/// n1 sends n2 a message over a connection. If the connection is lost, n1 resends the message later, unless its
 /// configuration says not to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-enum Telling {}
+enum OneMessage {}
 
-/// How many ticks n1 waits before it sends the word again. `None` means that it never does.
+/// How many ticks n1 waits before it sends the message again. `None` means that it never does.
 #[derive(Clone, Debug)]
 struct ResendAfter(Option<u32>);
 
-impl Protocol for Telling {
+impl Protocol for OneMessage {
     type Config = ResendAfter;
-    /// Whether the node has received the word.
+    /// Whether the node has received the message.
     type State = bool;
     type Disk = ();
     type Write = ();
@@ -49,9 +49,15 @@ impl Protocol for Telling {
         false
     }
 
-    fn step(resend_after: &ResendAfter, id: NodeId, heard: &mut bool, input: Input<Self>, fx: &mut Effects<'_, Self>) {
+    fn step(
+        resend_after: &ResendAfter,
+        id: NodeId,
+        received: &mut bool,
+        input: Input<Self>,
+        fx: &mut Effects<'_, Self>,
+    ) {
         match (input, resend_after.0) {
-            (Input::Message { .. }, _) => *heard = true,
+            (Input::Message { .. }, _) => *received = true,
             (Input::Disconnected(_), Some(after)) if id == NodeId::server(1) => {
                 fx.set_timer("again".to_owned(), after..=after);
             }
@@ -61,7 +67,7 @@ impl Protocol for Telling {
     }
 }
 
-impl Spec for Telling {
+impl Spec for OneMessage {
     type Ghost = ();
 
     fn properties() -> &'static [Property<Self>] {
@@ -77,19 +83,19 @@ impl Spec for Telling {
     }
 }
 
-const TROUBLE: Budget =
+const FAULTS: Budget =
     Budget::NONE.with(Fault::Crash, 2).with(Fault::Drop, 1).with(Fault::Cut, 1).with(Fault::Pause, 1);
 
-fn space(resend_after: Option<u32>, timing: Timing) -> Space<Telling> {
+fn space(resend_after: Option<u32>, timing: Timing) -> Space<OneMessage> {
     let mut world = World::new(ResendAfter(resend_after), timing);
     world.start(&mut Trace::default());
     let fires = if timing == Timing::Asynchronous { 2 } else { UNLIMITED };
-    Space::new(world, TROUBLE.with(Fault::Fire, fires)).checking(&Telling::properties()[0])
+    Space::new(world, FAULTS.with(Fault::Fire, fires)).checking(&OneMessage::properties()[0])
 }
 
 const BOUNDED: Timing = Timing::Bounded(Bounds { drift: Some(4), delay: Some(2), pause: Some(2) });
 
-fn broken(space: Space<Telling>) -> Violation<Telling> {
+fn broken(space: Space<OneMessage>) -> Violation<OneMessage> {
     match search(space, Limits::default(), 2).1 {
         Outcome::Broken(broken) => broken,
         outcome => panic!("{outcome:?}"),
@@ -97,7 +103,7 @@ fn broken(space: Space<Telling>) -> Violation<Telling> {
 }
 
 #[test]
-fn the_word_arrives_from_every_state_with_and_without_bounded_time() {
+fn the_message_arrives_from_every_state_with_and_without_bounded_time() {
     for timing in [Timing::Asynchronous, BOUNDED] {
         let (search, outcome) = search(space(Some(3), timing), Limits::default(), 2);
         assert!(matches!(outcome, Outcome::Complete), "{timing:?}: {outcome:?}");
@@ -106,18 +112,18 @@ fn the_word_arrives_from_every_state_with_and_without_bounded_time() {
 }
 
 #[test]
-fn the_fair_schedule_shows_that_the_word_never_arrives() {
+fn the_fair_schedule_shows_that_the_message_never_arrives() {
     for timing in [Timing::Asynchronous, BOUNDED] {
         let space = || space(None, timing).within(50);
         let broken = broken(space());
-        assert_eq!((broken.property.id, broken.run.len()), ("told", 1), "a loss of the word is enough: {broken:?}");
+        assert_eq!((broken.property.id, broken.run.len()), ("told", 1), "losing the message is enough: {broken:?}");
         assert!(broken.fair.len() <= 50, "{broken:?}");
         // n1 learns that the connection is lost, and does nothing about it.
         assert!(broken.fair.iter().any(|action| action.kind() == ActionKind::Disconnect), "{broken:?}");
         assert!(broken.fair.iter().filter(|action| **action == Action::Tick).count() <= 50);
         let mut world = space().start().world.clone();
         for action in broken.run.iter().chain(&broken.fair) {
-            world.apply(action, &mut Trace::default()).expect("it can be done");
+            world.apply(action, &mut Trace::default()).expect("the action is possible");
             assert!(!(broken.property.holds)(&(), &world), "it holds after {action:?}");
         }
     }
@@ -125,14 +131,14 @@ fn the_fair_schedule_shows_that_the_word_never_arrives() {
 
 #[test]
 fn the_limit_on_the_fair_schedule_counts_actions_and_ticks() {
-    // n1 learns of the loss, waits, and sends the word again. With bounded time, waiting takes ticks.
-    let least = |after: u32| {
+    // n1 learns of the loss, waits, and sends the message again. With bounded time, waiting takes ticks.
+    let smallest_limit = |after: u32| {
         let is_enough = |within: u32| {
             matches!(search(space(Some(after), BOUNDED).within(within), Limits::default(), 1).1, Outcome::Complete)
         };
-        (1..80).find(|within| is_enough(*within)).expect("it comes")
+        (1..80).find(|within| is_enough(*within)).expect("some limit is high enough")
     };
-    assert_eq!(least(9) - least(4), 5, "five ticks more");
+    assert_eq!(smallest_limit(9) - smallest_limit(4), 5, "five more ticks");
 }
 
 #[test]

@@ -17,7 +17,7 @@ fn space(budget: Budget, spare: u32, requests: &[&str]) -> Space<HashRing> {
     let mut world = World::new(HashRing::configure(&choice).expect("a cluster"), Timing::Asynchronous);
     world.start(&mut Trace::default());
     let parse = |text: &&str| {
-        let (client, request) = text.split_once(' ').expect("a client and what it is asked for");
+        let (client, request) = text.split_once(' ').expect("a client and its request");
         (client.parse::<NodeId>().expect("a client"), request.parse().expect("a request"))
     };
     Space::new(world, budget).asking(requests.iter().map(parse).collect())
@@ -51,7 +51,7 @@ fn once_faults_are_healed_every_change_ends() {
 
 /// Without this, the searches above could be clean because nothing happens in them.
 #[test]
-fn keys_do_move() {
+fn keys_move_in_some_run() {
     let space = space(Budget::NONE, 1, &["c1 put a 1", "c2 join n3"]).checking(property("keys-move"));
     let (search, outcome) = search(space, Limits::default(), 2);
     assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");

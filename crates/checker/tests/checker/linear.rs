@@ -59,20 +59,20 @@ fn misfit(operations: Vec<Op>) -> Misfit {
 }
 
 #[test]
-fn a_read_during_a_write_may_see_either() {
+fn a_read_during_a_write_can_see_the_old_or_the_new_value() {
     for value in [None, Some("1")] {
         order(vec![write("a", 0, "1", Some(10)), read("b", 2, 4, value)]);
     }
 }
 
 #[test]
-fn a_stale_read_fits_nowhere() {
+fn a_stale_read_is_not_linearizable() {
     let stale = vec![write("a", 0, "1", Some(1)), write("a", 2, "2", Some(3)), read("b", 4, 5, Some("1"))];
     assert_eq!(misfit(stale), Misfit { breaks: 2, longest: vec![0, 1], stuck: vec![2] });
 }
 
 #[test]
-fn reads_of_one_write_do_not_go_back() {
+fn a_read_cannot_see_an_older_value_than_an_earlier_read() {
     let back = vec![write("a", 0, "1", Some(20)), read("b", 1, 2, Some("1")), read("c", 3, 4, None)];
     assert_eq!(misfit(back).breaks, 2);
 }
@@ -87,7 +87,7 @@ fn a_split_brain_is_found() {
         read("d", 4, 5, Some("2")),
         read("c", 6, 7, Some("1")),
     ];
-    assert_eq!(misfit(split).breaks, 3, "there is no second write to have come between");
+    assert_eq!(misfit(split).breaks, 3, "no write can have happened between the reads");
 }
 
 #[test]
@@ -141,7 +141,7 @@ fn appends_show_their_order() {
 }
 
 #[test]
-fn a_store_swaps_and_deletes() {
+fn compare_and_swap_and_delete_are_checked() {
     let swaps = vec![
         write("a", 0, "1", Some(1)),
         cas("a", 2, ("1", "2"), Some((9, true))),
@@ -161,9 +161,9 @@ fn a_store_swaps_and_deletes() {
     };
     assert_eq!(order(deleted(None)), [0, 1, 2]);
     assert_eq!(misfit(deleted(Some("1"))).breaks, 2);
-    // An empty text is a value too.
+    // An empty string is a value too.
     assert_eq!(misfit(deleted(Some(""))).breaks, 2);
-    // An answer that no store gives fits nowhere.
+    // An answer of the wrong kind isn't linearizable.
     let nonsense = vec![operation("a", 0, "", KeyValueVerb::Get, Some((1, KeyValueAnswer::Swapped(true))))];
     assert_eq!(misfit(nonsense), Misfit { breaks: 0, longest: vec![], stuck: vec![0] });
 }
@@ -200,7 +200,7 @@ fn one_key_without_an_order_is_enough() {
 }
 
 #[test]
-fn a_counter_counts() {
+fn a_counter_returns_the_sum_of_its_additions() {
     let add = |client: &str, call, add, reply: Option<(u64, Option<i64>)>| Operation {
         client: client.to_owned(),
         call,
@@ -219,29 +219,29 @@ fn a_counter_counts() {
 
 #[test]
 fn a_lock_has_one_holder() {
-    let asks = |who: &str, call, verb, reply| Operation {
+    let lock_call = |who: &str, call, verb, reply| Operation {
         client: who.to_owned(),
         call,
         request: LockCall { lock: "".into(), who: who.into(), verb },
         reply,
     };
     let (acquire, release) = (LockVerb::Acquire, LockVerb::Release);
-    let both = vec![asks("a", 0, acquire, Some((1, true))), asks("b", 2, acquire, Some((3, true)))];
+    let both = vec![lock_call("a", 0, acquire, Some((1, true))), lock_call("b", 2, acquire, Some((3, true)))];
     assert_eq!(verdict(&check_all::<Lock>(both)), Verdict::Not);
-    let handed = |released| {
+    let handover = |released| {
         vec![
-            asks("a", 0, acquire, Some((1, true))),
-            asks("b", 2, acquire, Some((3, false))),
-            asks("a", 4, release, released),
-            asks("b", 5, acquire, Some((6, true))),
-            asks("a", 7, release, Some((8, false))),
+            lock_call("a", 0, acquire, Some((1, true))),
+            lock_call("b", 2, acquire, Some((3, false))),
+            lock_call("a", 4, release, released),
+            lock_call("b", 5, acquire, Some((6, true))),
+            lock_call("a", 7, release, Some((8, false))),
         ]
     };
     // A release that never returned may have taken effect.
     for released in [Some((5, true)), None] {
-        assert_eq!(verdict(&check_all::<Lock>(handed(released))), Verdict::Linearizable);
+        assert_eq!(verdict(&check_all::<Lock>(handover(released))), Verdict::Linearizable);
     }
-    assert_eq!(verdict(&check_all::<Lock>(handed(Some((5, false))))), Verdict::Not);
+    assert_eq!(verdict(&check_all::<Lock>(handover(Some((5, false))))), Verdict::Not);
 }
 
 #[test]
@@ -303,7 +303,7 @@ fn random(mut seed: u64) -> (Vec<Op>, bool) {
 }
 
 #[test]
-fn both_agree_on_random_histories() {
+fn verdicts_match_stateright_on_random_histories() {
     let (mut compared, mut fit) = (0, 0);
     for seed in 0.. {
         let (operations, expected) = random(seed);
@@ -318,7 +318,7 @@ fn both_agree_on_random_histories() {
             break;
         }
     }
-    assert!((10_000..90_000).contains(&fit), "histories of both kinds: {fit} fit");
+    assert!((10_000..90_000).contains(&fit), "too few histories of one kind: {fit} are linearizable");
 }
 
 /// A simple store with one key. Returns the answer to a call, and the value after it.
@@ -354,7 +354,7 @@ fn every_order(history: &[Op], value: Option<&str>, order: &mut Vec<usize>, visi
 }
 
 /// Tries all orders. Returns whether one of them contains every operation that returned, and the length of the longest.
-fn try_everything(history: &[Op]) -> (bool, usize) {
+fn brute_force(history: &[Op]) -> (bool, usize) {
     let (mut whole, mut longest) = (false, 0);
     every_order(history, None, &mut Vec::new(), &mut |order| {
         whole |= history.iter().enumerate().all(|(at, op)| op.reply.is_none() || order.contains(&at));
@@ -397,34 +397,34 @@ fn random_store(mut seed: u64) -> Vec<Op> {
 }
 
 #[test]
-fn the_result_is_the_same_as_by_trying_everything() {
+fn results_match_a_brute_force_search() {
     let mut misfits = 0;
     for seed in 0..20_000 {
         let history = random_store(seed);
-        let (whole, longest) = try_everything(&history);
+        let (whole, longest) = brute_force(&history);
         match check_one(history.clone()) {
             PartVerdict::Order(order) => {
                 assert!(whole, "seed {seed}: {history:#?}");
-                let mut is_one = false;
-                every_order(&history, None, &mut Vec::new(), &mut |other| is_one |= other == order);
-                assert!(is_one, "seed {seed}: {order:?} is no order of {history:#?}");
+                let mut is_valid_order = false;
+                every_order(&history, None, &mut Vec::new(), &mut |other| is_valid_order |= other == order);
+                assert!(is_valid_order, "seed {seed}: {order:?} isn't a valid order of {history:#?}");
             }
             PartVerdict::Misfit(misfit) => {
                 assert!(!whole, "seed {seed}: {history:#?}");
                 assert_eq!(misfit.longest.len(), longest, "seed {seed}: {history:#?}");
-                let mut is_one = false;
-                every_order(&history, None, &mut Vec::new(), &mut |other| is_one |= other == misfit.longest);
-                assert!(is_one && !misfit.stuck.is_empty(), "seed {seed}: {misfit:?} of {history:#?}");
+                let mut is_valid_order = false;
+                every_order(&history, None, &mut Vec::new(), &mut |other| is_valid_order |= other == misfit.longest);
+                assert!(is_valid_order && !misfit.stuck.is_empty(), "seed {seed}: {misfit:?} of {history:#?}");
                 // There's no order up to that return, but there's one up to just before it.
                 let broke = history[misfit.breaks].reply.as_ref().expect("it returned").0;
-                assert!(!try_everything(&until(&history, broke)).0, "seed {seed}: {history:#?}");
-                assert!(try_everything(&until(&history, broke - 1)).0, "seed {seed}: {history:#?}");
+                assert!(!brute_force(&until(&history, broke)).0, "seed {seed}: {history:#?}");
+                assert!(brute_force(&until(&history, broke - 1)).0, "seed {seed}: {history:#?}");
                 misfits += 1;
             }
             PartVerdict::Undecided => panic!("seed {seed} takes more than {STEPS} steps"),
         }
     }
-    assert!((4_000..16_000).contains(&misfits), "histories of both kinds: {misfits} do not fit");
+    assert!((4_000..16_000).contains(&misfits), "too few histories of one kind: {misfits} aren't linearizable");
 }
 
 /// A history as it was at a point in time.

@@ -102,7 +102,8 @@ fn a_search_that_finds_nothing_says_why_it_stopped() {
     assert!(matches!(outcome, Outcome::Limit(Limit::Depth)), "{outcome:?}");
     for method in [Method::BreadthFirst, DEPTH_FIRST, WALKS] {
         let limits = Limits { states: 1_500, ..Limits::default() };
-        let mut running = state_search(method, raft(3, None, FIRES_AND_CRASH), limits, 1).expect("it searches states");
+        let mut running =
+            state_search(method, raft(3, None, FIRES_AND_CRASH), limits, 1).expect("the method searches states");
         let outcome = running.advance(usize::MAX, 2);
         assert!(matches!(outcome, Some(Outcome::Limit(Limit::States))), "{method:?}: {outcome:?}");
     }
@@ -110,11 +111,11 @@ fn a_search_that_finds_nothing_says_why_it_stopped() {
 }
 
 #[test]
-fn another_seed_gives_other_walks() {
+fn a_different_seed_gives_different_walks() {
     let walk = |seed| {
         let space = raft(3, Some("no-log-check"), FIRES_AND_CRASH);
-        let mut running = state_search(WALKS, space, Limits::default(), seed).expect("it searches states");
-        let outcome = running.advance(usize::MAX, 1).expect("it goes to its end");
+        let mut running = state_search(WALKS, space, Limits::default(), seed).expect("the method searches states");
+        let outcome = running.advance(usize::MAX, 1).expect("the search finishes");
         (running.states(), broken(outcome).run)
     };
     assert_eq!(walk(1), walk(1));

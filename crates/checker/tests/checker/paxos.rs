@@ -29,17 +29,17 @@ fn once_faults_are_healed_every_client_gets_an_answer() {
         let (_, outcome) = search(space(servers, values, CRASH).checking(decided), Limits::default(), 2);
         assert!(matches!(outcome, Outcome::Complete), "{servers} servers: {outcome:?}");
         // Two actions aren't enough for both phases, so the clients are still waiting.
-        let hasty = space(servers, values, CRASH).checking(decided).within(2);
-        let (_, outcome) = search(hasty, Limits::default(), 2);
+        let too_short = space(servers, values, CRASH).checking(decided).within(2);
+        let (_, outcome) = search(too_short, Limits::default(), 2);
         assert!(matches!(&outcome, Outcome::Broken(broken) if broken.property.id == "decided"), "{outcome:?}");
     }
 }
 
 #[test]
 fn some_runs_learn_a_value_and_some_adopt_one() {
-    let (learnt, adopted) = (property("value-learnt"), property("value-adopted"));
+    let (learned, adopted) = (property("value-learnt"), property("value-adopted"));
     for (values, met) in [(&["A", "B"][..], [true, true]), (&["A"], [true, false]), (&[], [false, false])] {
-        let space = space(2, values, Budget::NONE).checking(learnt).checking(adopted);
+        let space = space(2, values, Budget::NONE).checking(learned).checking(adopted);
         let (search, outcome) = search(space, Limits::default(), 1);
         assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");
         assert_eq!(search.sometimes().map(|(_, met)| met).collect::<Vec<_>>(), met, "{values:?}");

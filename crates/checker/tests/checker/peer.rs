@@ -23,7 +23,7 @@ use stateright::{Checker, Model, Property};
 use super::search;
 
 /// The name of one property that combines all safety properties.
-const ALL: &str = "all that must hold";
+const ALL: &str = "all safety properties";
 
 /// A space as a model for stateright, with the same states, actions and properties.
 struct Peer<P: Spec>(Space<P>);
@@ -66,7 +66,7 @@ pub fn space<P: LabProtocol>(plan: &SearchPlan, mutant: Option<&str>) -> Space<P
     let mut world = World::new(P::configure(&choice).expect("a cluster"), plan.timing);
     world.start(&mut Trace::default());
     let request = |text: &&str| {
-        let (client, request) = text.split_once(' ').expect("a client and what it is asked for");
+        let (client, request) = text.split_once(' ').expect("a client and its request");
         (client.parse::<NodeId>().expect("a client"), request.parse().ok().expect("a request"))
     };
     let space = Space::new(world, plan.budget).asking(plan.requests.iter().map(request).collect()).checking_all();
@@ -122,12 +122,12 @@ fn both_find_the_same_states() {
     pin::<Zab>(one_put, 796);
     pin::<Zab>(with(one_put, [Crash]), 23_430);
     pin::<Zab>(SearchPlan { servers: 3, budget: Budget::NONE, ..one_put }, 2_460);
-    let punctual = Timing::Bounded(Bounds { drift: None, delay: Some(0), pause: None });
+    let no_delay = Timing::Bounded(Bounds { drift: None, delay: Some(0), pause: None });
     let locks = SearchPlan {
         clients: 2,
         requests: &["c1 increment", "c2 increment"],
         options: &[("ttl", 2), ("margin", 1), ("work", 0)],
-        timing: punctual,
+        timing: no_delay,
         within_steps: false,
         ..fires(2, 8)
     };

@@ -44,7 +44,7 @@ fn buggy_variants_are_found_in_a_shortest_run() {
             assert_eq!((broken.property.id, broken.run.len()), (breaks, actions), "{mutant}");
             (search.states(), broken.run)
         });
-        assert!(runs.iter().all(|run| *run == runs[0]), "{mutant}: threads change the answer");
+        assert!(runs.iter().all(|run| *run == runs[0]), "{mutant}: the result depends on the number of threads");
         // The last action of the run violates the property, and no earlier one does.
         let space = space(3, Some(mutant), FIRES_AND_CRASH, &[]).checking_all();
         let (mut state, mut trace) = (space.start().clone(), Trace::default());
@@ -93,8 +93,8 @@ fn once_faults_are_healed_a_leader_is_elected_from_every_state() {
     let (_, outcome) = search(space(3, None, FIRE_AND_CRASH, &[]).checking(live), Limits::default(), 2);
     assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");
     // Two actions aren't enough to elect a leader.
-    let hasty = space(3, None, FIRE_AND_CRASH, &[]).checking(live).within(2);
-    let (_, outcome) = search(hasty, Limits::default(), 2);
+    let too_short = space(3, None, FIRE_AND_CRASH, &[]).checking(live).within(2);
+    let (_, outcome) = search(too_short, Limits::default(), 2);
     assert!(matches!(&outcome, Outcome::Broken(broken) if broken.property.id == "live-leader"), "{outcome:?}");
 }
 

@@ -55,7 +55,7 @@ fn compare(mut seed: u64) -> u32 {
 }
 
 #[test]
-fn both_break_at_the_same_answer() {
+fn both_checks_fail_at_the_same_answer() {
     let long = (0..3_000).filter(|seed| compare(*seed) >= 8).count();
     assert!(long > 100, "only {long} histories stayed linearizable for long");
 }

@@ -39,7 +39,7 @@ fn renamed<P: Spec>(state: &State<P>, symmetry: &Symmetry<P>, renaming: &Renamin
     let (world, members) = (&state.world, state.world.members());
     let ids: Vec<NodeId> = members.iter().collect();
     let old = |id: NodeId| {
-        let id = ids.iter().find(|other| renaming.of(**other) == id).expect("renaming loses nobody");
+        let id = ids.iter().find(|other| renaming.of(**other) == id).expect("a renaming is a permutation");
         members.index(*id).expect("a member")
     };
     let nodes = ids.iter().map(|id| Arc::new(world.node_parts()[old(*id)].renamed(symmetry, renaming)));
@@ -61,7 +61,11 @@ fn a_search_up_to_names_finds_one_state_of_each_orbit() {
         let all = all_states(&space());
         let renamings = Renaming::all(&(symmetry.sets)(space().start().world.config()));
         let least = |state: &State<Raft>| {
-            renamings.iter().map(|renaming| digest(&renamed(state, &symmetry, renaming))).min().expect("there is one")
+            renamings
+                .iter()
+                .map(|renaming| digest(&renamed(state, &symmetry, renaming)))
+                .min()
+                .expect("there is at least one renaming")
         };
         let least: BTreeSet<u64> = all.iter().map(least).collect();
         assert_eq!((all.len(), least.len()), (states, orbits), "{servers} servers");
@@ -83,7 +87,7 @@ fn a_large_search_is_smaller_by_almost_the_number_of_renamings() {
 
 #[test]
 fn buggy_variants_violate_the_same_property_in_as_few_actions() {
-    let mut broken_ones = 0;
+    let mut violations = 0;
     for mutant in ["forgets-vote", "no-log-check", "counts-half", "sends-before-write", "leader-overwrites"] {
         let space = || space(3, Some(mutant), FIRES_AND_CRASH, &[]).crashing_between_steps().checking_all();
         let limits = Limits { depth: 8, ..Limits::default() };
@@ -98,14 +102,14 @@ fn buggy_variants_violate_the_same_property_in_as_few_actions() {
                 let (space, mut state) = (space(), space().start().clone());
                 let take = |action| space.take(&mut state, action, &mut Trace::default()).map(|broken| broken.id);
                 let last = up_to_names.run.iter().map(take).last().expect("a run has actions");
-                assert_eq!(last, Some(all.property.id), "{mutant}: the run that was found is a real one");
-                broken_ones += 1;
+                assert_eq!(last, Some(all.property.id), "{mutant}: the run has to replay");
+                violations += 1;
             }
             [Outcome::Limit(_), Outcome::Limit(_)] => {}
             outcomes => panic!("{mutant}: {outcomes:?}"),
         }
     }
-    assert_eq!(broken_ones, 4, "but for the one that shows in crashes within steps only");
+    assert_eq!(violations, 4, "all except the bug that needs a crash within a step");
 }
 
 #[test]
@@ -126,14 +130,14 @@ fn symmetry_is_ignored_where_it_could_hide_a_violation() {
 /// A protocol that compares the numbers of its nodes, so they aren't interchangeable. Its property is violated when a
 /// node gets a message from one with a higher number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-enum Pecking {}
+enum ComparesIds {}
 
 /// Whether the protocol falsely declares its nodes interchangeable.
 #[derive(Clone, Debug)]
-struct Lies(bool);
+struct ClaimsSymmetry(bool);
 
-impl Protocol for Pecking {
-    type Config = Lies;
+impl Protocol for ComparesIds {
+    type Config = ClaimsSymmetry;
     type State = ();
     type Disk = ();
     type Write = ();
@@ -145,17 +149,17 @@ impl Protocol for Pecking {
 
     const KINDS: &'static [&'static str] = &["Peck"];
 
-    fn members(_: &Lies) -> Members {
+    fn members(_: &ClaimsSymmetry) -> Members {
         Members { servers: 2, clients: 0 }
     }
 
     fn write((): &mut (), (): &()) {}
 
-    fn boot(_: &Lies, _: NodeId, fx: &mut Effects<'_, Self>) {
+    fn boot(_: &ClaimsSymmetry, _: NodeId, fx: &mut Effects<'_, Self>) {
         fx.set_timer("peck".to_owned(), 1..=1);
     }
 
-    fn step(_: &Lies, id: NodeId, (): &mut (), input: Input<Self>, fx: &mut Effects<'_, Self>) {
+    fn step(_: &ClaimsSymmetry, id: NodeId, (): &mut (), input: Input<Self>, fx: &mut Effects<'_, Self>) {
         match input {
             Input::Timer(_) => fx.send(NodeId::server(3 - id.number()), ()),
             Input::Message { from, .. } if from > id => fx.note(()),
@@ -164,7 +168,7 @@ impl Protocol for Pecking {
     }
 }
 
-impl Spec for Pecking {
+impl Spec for ComparesIds {
     type Ghost = bool;
 
     fn properties() -> &'static [Property<Self>] {
@@ -185,7 +189,9 @@ impl Spec for Pecking {
 
     fn symmetry() -> Option<Symmetry<Self>> {
         Some(Symmetry {
-            sets: |lies| if lies.0 { vec![vec![NodeId::server(1), NodeId::server(2)]] } else { Vec::new() },
+            sets: |claims_symmetry| {
+                if claims_symmetry.0 { vec![vec![NodeId::server(1), NodeId::server(2)]] } else { Vec::new() }
+            },
             within_steps: true,
             state: |(), _| (),
             disk: |(), _| (),
@@ -199,8 +205,8 @@ impl Spec for Pecking {
 
 #[test]
 fn a_protocol_that_compares_numbers_must_not_declare_its_nodes_interchangeable() {
-    let outcome = |lies: bool| {
-        let mut world = World::<Pecking>::new(Lies(lies), Timing::Asynchronous);
+    let outcome = |claims_symmetry: bool| {
+        let mut world = World::<ComparesIds>::new(ClaimsSymmetry(claims_symmetry), Timing::Asynchronous);
         world.start(&mut Trace::default());
         let space = Space::new(world, Budget::NONE.with(Fault::Fire, 1)).checking_all().up_to_names();
         search(space, Limits::default(), 1).1

@@ -13,7 +13,7 @@ const FIRE_AND_CRASH: Budget = FIRE.with(Fault::Crash, 1);
 /// The space of a bank with two accounts and one client for each request. It doesn't check any properties yet.
 fn space(budget: Budget, options: &[(&str, u32)], mutant: Option<&str>, requests: &[&str]) -> Space<TwoPhaseCommit> {
     let options: Options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    let clients = u8::try_from(requests.len()).expect("a few");
+    let clients = u8::try_from(requests.len()).expect("the number of requests fits in a u8");
     let choice = Choice { servers: 3, clients, mutant: mutant.map(str::to_owned), options, program: None };
     let mut world = World::new(TwoPhaseCommit::configure(&choice).expect("a cluster"), Timing::Asynchronous);
     world.start(&mut Trace::default());
@@ -61,7 +61,7 @@ fn buggy_variants_are_found_in_a_shortest_run() {
 fn an_audit_that_releases_its_locks_early_misses_money() {
     let space = space(Budget::NONE, &[], Some("releases-read-locks"), &["audit", "transfer B A 30"]).checking_all();
     let (_, outcome) = search(space, Limits::default(), 2);
-    let Outcome::Broken(broken) = outcome else { panic!("it survives: {outcome:?}") };
+    let Outcome::Broken(broken) = outcome else { panic!("the bug wasn't found: {outcome:?}") };
     assert_eq!((broken.property.id, broken.run.len()), ("audit-adds-up", 18));
 }
 
@@ -85,7 +85,7 @@ fn once_faults_are_healed_every_node_decides() {
     }
 }
 
-/// Shows that blocking really happens: in some run, a participant asks for the decision and nobody can answer. In some
+/// Shows that blocking really happens: in some run, a participant asks for the decision and no node can answer. In some
 /// run, a transfer commits.
 #[test]
 fn some_run_blocks_and_some_transfer_commits() {

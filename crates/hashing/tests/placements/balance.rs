@@ -78,7 +78,7 @@ fn maglev_shares_differ_by_at_most_one_place() {
         let table = Maglev::new(&members(count), places).expect("a prime");
         let share = |member| table.table().iter().filter(|owner| **owner == member).count();
         let shares: Vec<usize> = members(count).iter().map(share).collect();
-        let (least, most) = (shares.iter().min().expect("some"), shares.iter().max().expect("some"));
+        let (least, most) = (shares.iter().min().expect("some members"), shares.iter().max().expect("some members"));
         assert!(most - least <= 1, "{least} to {most}");
     }
 }

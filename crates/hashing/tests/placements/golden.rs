@@ -21,9 +21,9 @@ fn owners_never_change() {
         ("maglev", [8, 7, 4, 2, 6, 1, 7, 3, 1, 4]),
         ("bounded", [7, 1, 6, 4, 2, 5, 5, 9, 3, 1]),
     ];
-    for ((name, placement), (of, owners)) in all(&members(9), 16).into_iter().zip(expected) {
+    for ((name, placement), (expected_name, owners)) in all(&members(9), 16).into_iter().zip(expected) {
         let found: Vec<Member> = keys(10).map(|key| placement.owner(key)).collect();
-        assert_eq!((name, found), (of, owners.to_vec()));
+        assert_eq!((name, found), (expected_name, owners.to_vec()));
     }
 }
 

@@ -44,7 +44,7 @@ fn some_members() -> impl Strategy<Value = Members> {
     numbers.prop_map(|numbers| Members::new(numbers).expect("some members"))
 }
 
-/// Hashes. Those at both ends of the ring are more likely than by chance.
+/// Random hashes, biased toward both ends of the ring.
 fn some_key() -> impl Strategy<Value = u64> {
     prop_oneof![8 => any::<u64>(), 1 => Just(0), 1 => Just(u64::MAX), 1 => Just(u64::from(u32::MAX)), 1 => Just(1 << 32)]
 }
@@ -67,13 +67,13 @@ proptest! {
     }
 
     #[test]
-    fn a_key_belongs_to_the_first_point_at_or_after_its_place(
+    fn a_key_belongs_to_the_first_point_at_or_after_its_position(
         members in some_members(), virtual_nodes in 0..40_u16, key in some_key(), point in any::<proptest::sample::Index>(),
     ) {
         let ring = Ring::new(&members, virtual_nodes);
         prop_assert!(ring.points().is_sorted());
         prop_assert_eq!(ring.points().len(), members.len() * usize::from(virtual_nodes.max(1)));
-        // A random place, the place of a point, and the place after it.
+        // A random position, a point's position, and the position right after that point.
         let at = ring.points()[point.index(ring.points().len())].at;
         for place in [Ring::place(key), at, at.wrapping_add(1)] {
             let found = ring.points().iter().find(|point| point.at >= place).unwrap_or(&ring.points()[0]);
@@ -111,7 +111,7 @@ proptest! {
 }
 
 /// The paper's figure 1, with its floating-point numbers.
-fn jump_of_the_paper(mut key: u64, buckets: i64) -> i64 {
+fn reference_jump(mut key: u64, buckets: i64) -> i64 {
     let (mut last, mut next) = (-1_i64, 0_i64);
     while next < buckets {
         last = next;
@@ -125,11 +125,7 @@ fn jump_of_the_paper(mut key: u64, buckets: i64) -> i64 {
 fn jump_with_integers_matches_the_paper() {
     for buckets in [1, 2, 3, 10, 64, 1_000, 65_535] {
         for key in keys(5_000) {
-            assert_eq!(
-                i64::from(jump(buckets).owner(key)),
-                jump_of_the_paper(key, buckets.into()),
-                "{key} of {buckets}"
-            );
+            assert_eq!(i64::from(jump(buckets).owner(key)), reference_jump(key, buckets.into()), "{key} of {buckets}");
         }
     }
 }

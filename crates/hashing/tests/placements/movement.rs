@@ -10,8 +10,8 @@ fn moved(before: &dyn Placement, after: &dyn Placement) -> f64 {
 }
 
 #[track_caller]
-fn near(measured: f64, expected: f64, by: f64) {
-    assert!((measured - expected).abs() <= by, "{measured}, where theory expects {expected} ± {by}");
+fn assert_near(measured: f64, expected: f64, tolerance: f64) {
+    assert!((measured - expected).abs() <= tolerance, "{measured}, where theory expects {expected} ± {tolerance}");
 }
 
 proptest! {
@@ -38,7 +38,7 @@ proptest! {
 
     #[test]
     fn keys_jump_only_to_the_new_bucket(buckets in 1..2_000_u16, key in any::<u64>()) {
-        let (before, after) = (jump(buckets), jump(buckets).grown().expect("a number for it"));
+        let (before, after) = (jump(buckets), jump(buckets).grown().expect("room for another bucket"));
         let owner = after.owner(key);
         prop_assert!(owner == before.owner(key) || owner == buckets);
     }
@@ -51,9 +51,9 @@ fn a_new_member_gets_its_share_of_keys() {
     for count in [4_u16, 9, 19] {
         let (before, after) = (members(count), members(count + 1));
         let share = 1.0 / f64::from(count + 1);
-        near(moved(&Rendezvous::new(&before), &Rendezvous::new(&after)), share, 0.01);
-        near(moved(&jump(count), &jump(count + 1)), share, 0.01);
-        near(moved(&Ring::new(&before, 160), &Ring::new(&after, 160)), share, 0.3 * share);
+        assert_near(moved(&Rendezvous::new(&before), &Rendezvous::new(&after)), share, 0.01);
+        assert_near(moved(&jump(count), &jump(count + 1)), share, 0.01);
+        assert_near(moved(&Ring::new(&before, 160), &Ring::new(&after, 160)), share, 0.3 * share);
     }
 }
 
@@ -61,20 +61,21 @@ fn a_new_member_gets_its_share_of_keys() {
 fn with_modulo_nearly_all_keys_move() {
     for count in [4_u16, 9, 19] {
         let (before, after) = (Modulo::new(&members(count)), Modulo::new(&members(count + 1)));
-        near(moved(&before, &after), 1.0 - 1.0 / f64::from(count + 1), 0.01);
+        assert_near(moved(&before, &after), 1.0 - 1.0 / f64::from(count + 1), 0.01);
     }
 }
 
 /// Section 5.3 and figure 12 of the paper: in a larger table, fewer places move unnecessarily.
 #[test]
 fn maglev_moves_few_places_unnecessarily() {
-    let (before, after) = (members(10), members(10).without(4).expect("nine"));
+    let (before, after) = (members(10), members(10).without(4).expect("nine members remain"));
     let unneeded = |places| {
         let table = |members| Maglev::new(members, places).expect("a prime");
         let (before, after) = (table(&before), table(&after));
         let pairs = before.table().iter().zip(after.table());
-        let (kept, changed): (Vec<_>, Vec<_>) = pairs.filter(|(old, _)| **old != 4).partition(|(old, new)| old == new);
-        changed.len() as f64 / (kept.len() + changed.len()) as f64
+        let (unchanged, changed): (Vec<_>, Vec<_>) =
+            pairs.filter(|(old, _)| **old != 4).partition(|(old, new)| old == new);
+        changed.len() as f64 / (unchanged.len() + changed.len()) as f64
     };
     let [small, large] = [1_009, 65_537].map(unneeded);
     assert!(small > 0.0 && small < 0.1, "{small}");
@@ -84,11 +85,11 @@ fn maglev_moves_few_places_unnecessarily() {
 #[test]
 fn ranked_members_only_keep_their_keys_if_the_last_one_leaves() {
     let all = Ranked::new(&members(10));
-    let without = |member| Ranked::new(&members(10).without(member).expect("nine"));
-    near(moved(&all, &without(10)), 0.1, 0.01);
+    let without = |member| Ranked::new(&members(10).without(member).expect("nine members remain"));
+    assert_near(moved(&all, &without(10)), 0.1, 0.01);
     // All buckets get another owner. The last bucket is gone, and one in nine of its keys returns to its old owner by
     // chance.
-    near(moved(&all, &without(1)), 1.0 - 0.1 / 9.0, 0.01);
+    assert_near(moved(&all, &without(1)), 1.0 - 0.1 / 9.0, 0.01);
 }
 
 #[test]
@@ -100,6 +101,6 @@ fn a_tighter_bound_moves_more() {
     };
     let [tight, loose, none] = [5, 50, 1_000].map(share);
     let ring = moved(&Ring::new(&members(10), 16), &Ring::new(&members(11), 16));
-    assert_eq!(none, ring, "a bound that nobody comes near changes nothing");
+    assert_eq!(none, ring, "a bound that no member reaches has no effect");
     assert!(tight > loose && loose >= none, "{tight} {loose} {none}");
 }

@@ -82,22 +82,22 @@ impl<P: Protocol> Bench<P> {
     /// Applies an action that has to be possible, and returns what happened.
     pub fn act(&mut self, action: Action<P>) -> &[TraceEvent<P>] {
         if let Err(refusal) = self.world.apply(&action, &mut self.trace) {
-            panic!("{action:?} was refused: {refusal}");
+            panic!("{action:?} was rejected: {refusal}");
         }
         &self.trace.happened
     }
 
-    /// Tries an action that has to be refused, and returns the reason.
+    /// Tries an action that has to be rejected, and returns the reason.
     pub fn refused(&mut self, action: Action<P>) -> Refusal {
         match self.world.apply(&action, &mut self.trace) {
-            Ok(()) => panic!("{action:?} was done"),
+            Ok(()) => panic!("{action:?} should have been rejected"),
             Err(refusal) => refusal,
         }
     }
 
     /// The state of a running node.
     pub fn state(&self, id: NodeId) -> &P::State {
-        self.world.node(id).state.expect("the node runs")
+        self.world.node(id).state.expect("the node is running")
     }
 
     /// A node's disk, including unforced writes.

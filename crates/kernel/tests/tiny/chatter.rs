@@ -67,14 +67,14 @@ impl Protocol for Chatter {
     }
 
     fn step(_: &(), id: NodeId, state: &mut u16, input: Input<Self>, fx: &mut Effects<'_, Self>) {
-        let (hops, met) = match input {
+        let (hops, input_digest) = match input {
             Input::Message { from, message } => (message.hops, digest(&(0, from, message.sound))),
             Input::Timer(timer) => (2, digest(&(1, timer))),
             Input::Request(request) => (2, digest(&(2, request))),
             Input::Disconnected(peer) => (1, digest(&(3, peer))),
         };
         let clock = (fx.ticks_left(&Timer::Yawn), fx.ticks_left(&Timer::Cough));
-        let seed = digest(&(met, *state % 4, fx.disk().len() % 3, clock));
+        let seed = digest(&(input_digest, *state % 4, fx.disk().len() % 3, clock));
         *state = (seed % 8) as u16;
         talk(id, hops, seed, fx);
     }

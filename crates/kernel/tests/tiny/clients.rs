@@ -11,7 +11,7 @@
 //!
 //! # Caveats
 //!
-//! - The server stores nothing, so it does no harm to ask twice. Otherwise, clients would need sessions.
+//! - The server stores nothing, so asking twice does no harm. Otherwise, clients would need sessions.
 //! - “Gave up” is an answer too. It means that the client doesn't know what happened, not that nothing happened.
 
 use quorum_kernel::{
@@ -90,7 +90,7 @@ impl Protocol for Squares {
                 fx.send(from, Message::Answer(number, square));
             }
             Input::Message { message: Message::Answer(number, square), .. } => {
-                for (_, answer) in state.open.iter_mut().filter(|(asked, _)| *asked == number) {
+                for (_, answer) in state.open.iter_mut().filter(|(requested, _)| *requested == number) {
                     *answer = Some(square);
                 }
                 while let Some((_, Some(square))) = state.open.first() {

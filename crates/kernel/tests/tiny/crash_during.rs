@@ -113,7 +113,7 @@ fn bench(order: Order) -> Bench<Ballot> {
 
 /// Searches all runs in which the voter crashes at most once. No two candidates can be elected.
 fn search(order: Order, also: fn(&World<Ballot>) -> Vec<Action<Ballot>>) -> Result<usize, Vec<Action<Ballot>>> {
-    let one_at_most = |world: &World<Ballot>, _: &[TraceEvent<Ballot>]| {
+    let at_most_one = |world: &World<Ballot>, _: &[TraceEvent<Ballot>]| {
         world.servers().filter(|node| node.state == Some(&Elected(true))).count() <= 1
     };
     let faults = |action: &Action<Ballot>| match action {
@@ -124,7 +124,7 @@ fn search(order: Order, also: fn(&World<Ballot>) -> Vec<Action<Ballot>>) -> Resu
     };
     let start = bench(order).world;
     assert_eq!(start.channel(VOTER, n(2)), Channel::Unordered);
-    Search { faults, budget: 1, also, holds: one_at_most }.run(start)
+    Search { faults, budget: 1, also, holds: at_most_one }.run(start)
 }
 
 #[test]
@@ -149,7 +149,7 @@ fn only_effects_before_the_crash_happen() {
 }
 
 #[test]
-fn a_crash_after_too_many_effects_is_refused() {
+fn a_crash_after_too_many_effects_is_rejected() {
     let mut bench = bench(Order::WriteThenSend);
     let step = Step::Deliver { from: n(2), to: VOTER, message: Message::Ask };
     assert_eq!(bench.world.effects_of(&step, None), Some(2));
@@ -163,7 +163,7 @@ fn a_crash_after_too_many_effects_is_refused() {
 }
 
 #[test]
-fn a_steps_effects_are_foreseen_in_order() {
+fn a_steps_effects_are_predicted_in_order() {
     let ask = |from| Step::Deliver { from, to: VOTER, message: Message::Ask };
     let vote = Effect::Send { to: n(2), message: Message::Vote };
     let write = Effect::Write { write: Voted(n(2)), forced: true };
@@ -196,7 +196,7 @@ fn with_atomic_steps_the_mutant_looks_correct() {
 
 #[test]
 fn a_crash_within_a_step_reveals_the_mutant() {
-    let run = search(Order::SendThenWrite, crashes_during).expect_err("the vote was out and nobody remembered it");
+    let run = search(Order::SendThenWrite, crashes_during).expect_err("the voter sends its vote and then forgets it");
     let first = Step::Deliver { from: n(2), to: VOTER, message: Message::Ask };
     let shortest = [
         Action::CrashDuring { step: first, after: 1, keep: 0 },

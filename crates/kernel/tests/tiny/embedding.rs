@@ -130,7 +130,7 @@ mod mirror {
                     }
                 }
                 Input::Timer(Timer::Retry) => {
-                    let last = *fx.disk().log.last().expect("the timer runs behind an entry");
+                    let last = *fx.disk().log.last().expect("the timer only runs while an entry is open");
                     fx.write(Write::Retried);
                     fx.send(SECOND, Message::Copy(last));
                     fx.set_timer(Timer::Retry, 4..=6);
@@ -177,7 +177,7 @@ pub struct SawMirrored(usize);
 pub struct State {
     /// The client's order, until it gets its thanks.
     open: Option<u8>,
-    /// How often the server has thanked.
+    /// How many times the server has thanked the client.
     thanks: u8,
     /// The mirror has no state of its own.
     mirror: (),

@@ -1,8 +1,8 @@
 //! # Two clients that count in order, and a board
 //!
-//! Two clients send each other rising numbers over channels that keep order, like TCP. They also send each number to a
-//! board (a server), over channels that guarantee nothing. [`Protocol::channel`] declares the kind of channel for each
-//! pair of nodes.
+//! Two clients send each other increasing numbers over channels that keep order, like TCP. They also send each number to
+//! a board (a server), over channels that guarantee nothing. [`Protocol::channel`] declares the kind of channel for
+//! each pair of nodes.
 //!
 //! What a FIFO channel guarantees:
 //!
@@ -332,8 +332,8 @@ fn hanging_up_on_a_node_that_is_down_has_no_effect() {
     assert_eq!(bench.state(c(1)), &[Disconnected, Disconnected, Number(1)]);
 }
 
-/// Whether numbers only rise, without gaps unless there's a `Disconnected` in between. (The first number after a boot
-/// can be any.)
+/// Whether numbers only increase, without gaps unless there's a `Disconnected` in between. (The first number after a
+/// boot can have any value.)
 fn in_order(heard: &[Heard]) -> bool {
     let mut last = 0;
     heard.iter().enumerate().all(|(at, item)| {

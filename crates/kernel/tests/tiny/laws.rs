@@ -27,7 +27,7 @@ struct Moment {
 }
 
 /// All possible actions, including requests and crashes within a step.
-fn offers(world: &World<Chatter>) -> Vec<Action<Chatter>> {
+fn possible_actions(world: &World<Chatter>) -> Vec<Action<Chatter>> {
     let requests = [Request::Hum, Request::Sing].map(|request| invoke(c(1), request));
     let requests = requests.into_iter().filter(|action| world.refusal(action).is_none());
     world.enabled().into_iter().chain(requests).chain(crashes_during(world)).collect()
@@ -39,12 +39,12 @@ fn walk(timing: Timing, picks: &[u16]) -> Vec<Moment> {
     let Bench { mut world, mut trace } = Bench::<Chatter>::new((), timing);
     let mut moments = Vec::new();
     for pick in picks {
-        let mut choices = offers(&world);
+        let mut choices = possible_actions(&world);
         if pick % 2 == 0 && choices.iter().any(is_plain) {
             choices.retain(is_plain);
         }
         let (before, action) = (world.clone(), choices.swap_remove(usize::from(pick / 2) % choices.len()));
-        world.apply(&action, &mut trace).expect("what is offered can be done");
+        world.apply(&action, &mut trace).expect("an offered action is possible");
         moments.push(Moment { before, action, happened: trace.happened.clone(), after: world.clone() });
     }
     moments
@@ -350,7 +350,7 @@ proptest! {
 }
 
 /// All actions that could be possible, and many that can't be, for example with unknown nodes and absent messages.
-fn conceivable(world: &World<Chatter>) -> Vec<Action<Chatter>> {
+fn candidate_actions(world: &World<Chatter>) -> Vec<Action<Chatter>> {
     let ids: Vec<_> = world.members().iter().chain([n(4), c(2)]).collect();
     let absent = Word { hops: 9, sound: 9 };
     let words: BTreeSet<_> = world.in_flight().map(|flight| *flight.message).chain([absent]).collect();
@@ -383,11 +383,11 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 48, ..ProptestConfig::default() })]
 
     #[test]
-    fn refused_actions_change_nothing_and_all_others_are_possible(timing in timings(), picks in picks()) {
+    fn rejected_actions_change_nothing_and_all_others_are_possible(timing in timings(), picks in picks()) {
         let Some(Moment { after: world, happened, .. }) = walk(timing, &picks).pop() else { return Ok(()) };
         let mut trace = Trace::default();
         trace.happened = happened;
-        for action in conceivable(&world) {
+        for action in candidate_actions(&world) {
             let mut next = world.clone();
             let refusal = next.apply(&action, &mut trace).err();
             prop_assert_eq!(refusal, world.refusal(&action), "{:?}", action);
@@ -404,7 +404,7 @@ proptest! {
             let filled_in = |action: &Action<Chatter>| {
                 matches!(action, Action::CrashDuring { .. } | Action::Step(Step::Invoke { .. }))
             };
-            let possible = conceivable(&world).into_iter().filter(|action| !filled_in(action));
+            let possible = candidate_actions(&world).into_iter().filter(|action| !filled_in(action));
             let possible: BTreeSet<_> = possible.filter(|action| world.refusal(action).is_none()).collect();
             let offered = world.enabled();
             prop_assert_eq!(offered.len(), possible.len());

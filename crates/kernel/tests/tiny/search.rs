@@ -33,7 +33,7 @@ impl<P: Protocol> Search<P> {
                 let Some(left) = (self.faults)(&action).and_then(|faults| left.checked_sub(faults)) else { continue };
                 let mut next = world.clone();
                 if let Err(refusal) = next.apply(&action, &mut trace) {
-                    panic!("{action:?} was offered and refused: {refusal}");
+                    panic!("{action:?} was offered but rejected: {refusal}");
                 }
                 if !(self.holds)(&next, &trace.happened) {
                     let before = core::iter::successors(last, |at: &usize| taken[*at].1).map(|at| taken[at].0.clone());

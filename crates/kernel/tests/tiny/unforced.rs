@@ -1,8 +1,8 @@
 //! # A write-ahead log behind a cache
 //!
-//! A server appends numbered entries to a log on its disk, and tells its client which ones are safe. It's slow to force
-//! a write to the disk (`fsync`). So the server appends without waiting, and forces many entries at once, which is
-//! called group commit. An entry is only safe after a forced write, and the server must not call it safe before.
+//! A server appends numbered entries to a log on its disk, and tells its client which ones are safe. Forcing a write to
+//! disk (`fsync`) is slow. So the server appends without waiting, and forces many entries at once, which is called
+//! group commit. An entry is only safe after a forced write, and the server must not acknowledge it earlier.
 //!
 //! What the kernel guarantees about a disk:
 //!
@@ -150,7 +150,7 @@ fn a_prefix_of_the_unforced_writes_survives() {
         let mut bench = three_unforced();
         bench.act(Action::Crash { node: SERVER, keep });
         assert_eq!(bench.disk(SERVER), &[1, 2, 3][..keep]);
-        assert_eq!(bench.world.node(SERVER).unforced_writes, 0, "what survived is on the platter");
+        assert_eq!(bench.world.node(SERVER).unforced_writes, 0, "the surviving writes are durable");
     }
     assert_eq!(three_unforced().refused(Action::Crash { node: SERVER, keep: 4 }), Refusal::BeyondEnd(SERVER));
 }
@@ -162,7 +162,11 @@ fn a_forced_write_saves_all_earlier_ones() {
     assert_eq!(bench.world.node(SERVER).unforced_writes, 0);
     bench.act(crash(SERVER));
     assert_eq!(bench.disk(SERVER), &[1, 2, 3]);
-    assert_eq!(bench.between(SERVER, CLIENT), [Message::Safe(3)], "said once it was so; it outlives its sender");
+    assert_eq!(
+        bench.between(SERVER, CLIENT),
+        [Message::Safe(3)],
+        "the acknowledgment is still in flight after the crash"
+    );
 }
 
 #[test]
@@ -184,7 +188,7 @@ fn a_wipe_also_erases_forced_writes() {
 /// Searches all runs with two appends and one crash of the server, which can keep any prefix. No entry that was called
 /// safe can be lost.
 fn search(ack: Ack) -> Result<usize, Vec<Action<Wal>>> {
-    let safe_is_safe = |world: &World<Wal>, _: &[TraceEvent<Wal>]| {
+    let no_safe_entry_is_lost = |world: &World<Wal>, _: &[TraceEvent<Wal>]| {
         let safe = world.node(CLIENT).state.map_or(0, |state| state.safe);
         world.node(SERVER).disk.len() >= safe
     };
@@ -201,7 +205,7 @@ fn search(ack: Ack) -> Result<usize, Vec<Action<Wal>>> {
         }
         actions
     };
-    Search { faults, budget: 1, also, holds: safe_is_safe }.run(Bench::new(ack, Timing::Asynchronous).world)
+    Search { faults, budget: 1, also, holds: no_safe_entry_is_lost }.run(Bench::new(ack, Timing::Asynchronous).world)
 }
 
 #[test]
@@ -234,8 +238,8 @@ fn crash_points_say_how_many_writes_a_crash_can_keep() {
     let flush: Action<Wal> = fire(SERVER, Timer::Flush);
     // Two entries aren't forced yet. An append adds a third, and a flush leaves none.
     for (action, expected) in [(append, [2, 3, 3]), (flush, [2, 0, 0])] {
-        let Action::Step(step) = action else { panic!("a step") };
-        let points = bench.world.crash_points(&step, None).expect("it can be taken");
+        let Action::Step(step) = action else { panic!("expected a step") };
+        let points = bench.world.crash_points(&step, None).expect("the step is possible");
         assert_eq!(points, expected, "{step:?}");
         for (after, unforced) in points.into_iter().enumerate() {
             for keep in 0..=unforced + 1 {
@@ -244,5 +248,5 @@ fn crash_points_say_how_many_writes_a_crash_can_keep() {
             }
         }
     }
-    assert_eq!(bench.world.crash_points(&Step::Restart(SERVER), None), None, "it is up");
+    assert_eq!(bench.world.crash_points(&Step::Restart(SERVER), None), None, "a running server can't restart");
 }

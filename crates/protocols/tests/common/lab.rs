@@ -1,7 +1,7 @@
-//! A cluster under a script: commands in words, a transcript of what they did.
+//! A scripted cluster: it runs text commands and returns a transcript of their effects.
 //!
-//! Messages are named as the lab's own driver names them: `n1>n3 RequestVote#2` is the second RequestVote that n1 ever
-//! sent n3. Without a number, the oldest of that kind in flight is meant.
+//! Messages have the same names as in the lab's driver: `n1>n3 RequestVote#2` is the second RequestVote that n1 sent to
+//! n3. A name without a number refers to the oldest message of that kind in flight.
 
 use std::{collections::BTreeMap, error::Error, str::FromStr};
 
@@ -17,23 +17,23 @@ pub type Result<T> = core::result::Result<T, Box<dyn Error>>;
 /// After this many events, a cluster that still sends messages is in a livelock.
 pub const SETTLE_EVENTS_MAX: usize = 200_000;
 
-/// What a protocol's tests add to a lab: short lines for what only the protocol knows, and commands of its own.
+/// The protocol-specific parts of a lab: transcript formatting and extra commands.
 pub trait Tested: LabProtocol {
-    /// A write, in a few words.
+    /// Formats a disk write for the transcript.
     fn written(write: &Self::Write) -> String;
-    /// A note, in a few words.
+    /// Formats a note for the transcript.
     fn noted(node: NodeId, note: &Self::Note) -> String;
-    /// An answer, in a few words.
+    /// Formats a reply to a client for the transcript.
     fn replied(reply: &Self::Reply) -> String;
-    /// A line a server: what matters of it, for the command `logs` and for tests that fail.
+    /// Summarizes each server in one line, for the `logs` command and for failure messages.
     fn logs(world: &World<Self>) -> String;
-    /// A command that only this protocol has; `None`: it has none of that name.
+    /// Runs a protocol-specific command. Returns `None` if the protocol has no command with that name.
     fn command(_lab: &mut Lab<Self>, _name: &str, _words: &[&str]) -> Option<Result<String>> {
         None
     }
 }
 
-/// A message in flight, with its name.
+/// A message in flight. `number` counts the messages of its kind on its link.
 #[derive(Clone)]
 pub struct Flight<M> {
     pub from: NodeId,
@@ -48,9 +48,9 @@ pub struct Lab<P: Tested> {
     trace: Trace<P>,
     flights: Vec<Flight<P::Message>>,
     sent: BTreeMap<(NodeId, NodeId, quorum_kernel::Kind), u32>,
-    /// What clients were answered, in order.
+    /// The replies that clients received, in order.
     pub replies: Vec<String>,
-    /// The first violation of a property that must always hold.
+    /// The ID of the first safety property that was violated.
     pub violated: Option<&'static str>,
 }
 
@@ -66,39 +66,39 @@ impl<P: Tested> Lab<P> {
             violated: None,
         };
         lab.world.start(&mut lab.trace);
-        lab.take_in();
+        lab.process_events();
         lab
     }
 
-    /// A cluster of the correct protocol.
+    /// Creates a cluster that runs the correct protocol.
     pub fn of(servers: u8, clients: u8) -> Self {
         Self::chosen(&Choice { servers, clients, ..P::default_choice() })
     }
 
-    /// A cluster of a mutant.
+    /// Creates a cluster that runs a buggy variant.
     pub fn of_mutant(servers: u8, clients: u8, mutant: &str) -> Self {
         Self::chosen(&Choice { servers, clients, mutant: Some(mutant.to_owned()), ..P::default_choice() })
     }
 
-    /// The cluster that a test chose.
+    /// Creates the cluster that `choice` describes.
     pub fn chosen(choice: &Choice) -> Self {
-        Self::new(P::configure(choice).expect("a choice of this test"))
+        Self::new(P::configure(choice).expect("the test's configuration is valid"))
     }
 
-    /// Runs commands, one a line; all must be possible. Gives the transcript.
+    /// Runs one command per line and returns the transcript. Panics if a command fails.
     pub fn run(&mut self, script: &str) -> String {
         let mut transcript = String::new();
         for line in script.lines().map(str::trim).filter(|line| !line.is_empty()) {
             match self.command(line) {
-                Ok(said) => transcript += &said,
+                Ok(output) => transcript += &output,
                 Err(error) => panic!("`{line}`: {error}\n{}", self.logs()),
             }
         }
         transcript
     }
 
-    /// Runs commands, one a line, passing over those that are not possible: mutants and the correct protocol part
-    /// ways somewhere.
+    /// Runs one command per line and skips any that fail. This lets a buggy variant and the correct protocol share a
+    /// script even after their runs diverge.
     pub fn run_what_can(&mut self, script: &str) {
         for line in script.lines().map(str::trim).filter(|line| !line.is_empty()) {
             let _ = self.command(line);
@@ -119,7 +119,7 @@ impl<P: Tested> Lab<P> {
             ("state", [node]) => self.state(node.parse()?),
             ("check", []) => Ok(self.verdicts()),
             ("flights", []) => Ok(self.flights_listed()),
-            ("isolate" | "join", [node]) => self.cut_off(node.parse()?, name == "isolate"),
+            ("isolate" | "join", [node]) => self.set_isolated(node.parse()?, name == "isolate"),
             ("cut" | "heal", [link]) => self.cut(link, name == "cut"),
             ("crash-during", [after, "keep", keep, step @ ..]) => {
                 let step = self.step(&step.join(" "))?;
@@ -155,29 +155,29 @@ impl<P: Tested> Lab<P> {
         })
     }
 
-    /// The step that a command names: `deliver n1>n2 Vote`.
+    /// Parses a step such as `deliver n1>n2 Vote`.
     pub fn step(&self, text: &str) -> Result<Step<P>> {
-        let (name, rest) = text.split_once(' ').ok_or("a command wants arguments")?;
+        let (name, rest) = text.split_once(' ').ok_or("the command needs arguments")?;
         Ok(match (name, rest.trim().split_once(' ')) {
             ("disconnect", None) => {
-                let (from, to) = ends(rest)?;
+                let (from, to) = parse_link(rest)?;
                 Step::Disconnect { from, to }
             }
             ("deliver", Some(_)) => {
                 let Flight { from, to, message, .. } = self.find(rest)?;
                 Step::Deliver { from, to, message }
             }
-            ("fire", Some((node, timer))) => Step::Fire { node: node.parse()?, timer: parsed(timer)? },
-            ("ask", Some((client, request))) => Step::Invoke { client: client.parse()?, request: parsed(request)? },
+            ("fire", Some((node, timer))) => Step::Fire { node: node.parse()?, timer: parse_word(timer)? },
+            ("ask", Some((client, request))) => Step::Invoke { client: client.parse()?, request: parse_word(request)? },
             ("restart", None) => Step::Restart(rest.parse()?),
             _ => return Err(format!("no such command: {text}").into()),
         })
     }
 
-    /// The message in flight that a label names.
+    /// Finds the message in flight with this label.
     fn find(&self, label: &str) -> Result<Flight<P::Message>> {
         let (link, kind) = label.trim().split_once(' ').ok_or("expected `n1>n2 Vote`")?;
-        let (from, to) = ends(link)?;
+        let (from, to) = parse_link(link)?;
         let (kind, number) = match kind.split_once('#') {
             Some((kind, number)) => (kind, Some(number.parse::<u32>()?)),
             None => (kind, None),
@@ -190,64 +190,66 @@ impl<P: Tested> Lab<P> {
         Ok(self.flights.iter().find(named).ok_or_else(|| format!("{label} is not in flight"))?.clone())
     }
 
-    /// Applies an action, and tells all that it did.
+    /// Applies an action and returns its transcript.
     pub fn act(&mut self, action: &Action<P>) -> Result<String> {
         self.world.apply(action, &mut self.trace)?;
-        Ok(self.take_in().join(""))
+        Ok(self.process_events().join(""))
     }
 
-    /// Takes in what happened; gives a line for each thing.
-    fn take_in(&mut self) -> Vec<String> {
+    /// Passes the new events to the monitor and returns one transcript line per event.
+    fn process_events(&mut self) -> Vec<String> {
         self.monitor.observe(&self.world, &self.trace.happened);
         if let (None, Some((property, _))) = (self.violated, self.monitor.violation(&self.world)) {
             self.violated = Some(property.id);
         }
         let happened = core::mem::take(&mut self.trace.happened);
-        happened.iter().map(|event| self.tell(event)).collect()
+        happened.iter().map(|event| self.record_event(event)).collect()
     }
 
-    /// Delivers all that is in flight and all that comes of it, oldest first. What is due over a cut link or at a node
-    /// that is down is lost. Tells notes and replies only.
+    /// Delivers messages, oldest first, until none are in flight. Drops a message if its link is cut or its receiver is
+    /// down. The transcript only shows notes, replies, lost messages and disconnects.
     fn settle(&mut self) -> Result<String> {
-        let mut said = String::new();
+        let mut output = String::new();
         for _ in 0..SETTLE_EVENTS_MAX {
-            // Nothing behind the end of a connection arrives before that is known.
+            // A node has to notice a closed connection before it can receive any later messages.
             if let Some(closed) = self.world.enabled_of(|kind| kind == ActionKind::Disconnect).first() {
-                said += &self.act(closed)?;
+                output += &self.act(closed)?;
                 continue;
             }
-            let Some(Flight { from, to, message, .. }) = self.flights.first().cloned() else { return Ok(said) };
+            let Some(Flight { from, to, message, .. }) = self.flights.first().cloned() else { return Ok(output) };
             let lost = self.world.is_cut(from, to) || self.world.node(to).status == Status::Down;
             let action = match lost {
                 true => Action::Drop { from, to, message },
                 false => Action::Step(Step::Deliver { from, to, message }),
             };
             self.world.apply(&action, &mut self.trace)?;
-            let remarkable = |event: &TraceEvent<P>| {
+            let is_shown = |event: &TraceEvent<P>| {
                 matches!(event, TraceEvent::Noted { .. } | TraceEvent::Replied { .. } | TraceEvent::Lost { .. })
             };
-            let told: Vec<bool> = self.trace.happened.iter().map(remarkable).collect();
-            said.extend(self.take_in().into_iter().zip(told).filter(|(_, told)| *told).map(|(line, _)| line));
+            let shown: Vec<bool> = self.trace.happened.iter().map(is_shown).collect();
+            output
+                .extend(self.process_events().into_iter().zip(shown).filter(|(_, shown)| *shown).map(|(line, _)| line));
         }
-        Err("the messages never end".into())
+        Err("the cluster never stops sending messages".into())
     }
 
-    /// Loses all that is in flight.
+    /// Drops every message in flight.
     fn drop_all(&mut self) -> Result<String> {
-        let mut said = String::new();
+        let mut output = String::new();
         while let Some(Flight { from, to, message, .. }) = self.flights.first().cloned() {
-            said += &self.act(&Action::Drop { from, to, message })?;
+            output += &self.act(&Action::Drop { from, to, message })?;
         }
-        Ok(said)
+        Ok(output)
     }
 
-    fn cut_off(&mut self, node: NodeId, cut: bool) -> Result<String> {
+    fn set_isolated(&mut self, node: NodeId, cut: bool) -> Result<String> {
         let others: Vec<_> = self.world.members().iter().filter(|other| *other != node).collect();
-        let mut said = String::new();
+        let mut output = String::new();
         for other in others {
-            said += &self.command(&format!("{} {node}|{other}", if cut { "cut" } else { "heal" })).unwrap_or_default();
+            output +=
+                &self.command(&format!("{} {node}|{other}", if cut { "cut" } else { "heal" })).unwrap_or_default();
         }
-        Ok(said)
+        Ok(output)
     }
 
     /// Cuts or heals a link: `n1|n2` both ways, `n1>n2` one way.
@@ -257,21 +259,21 @@ impl<P: Tested> Lab<P> {
             let (a, b) = (a.parse()?, b.parse()?);
             return Ok(self.act(&act(a, b))? + &self.act(&act(b, a))?);
         }
-        let (from, to) = ends(link)?;
+        let (from, to) = parse_link(link)?;
         self.act(&act(from, to))
     }
 
-    // What tests ask.
+    // Queries for tests.
 
-    /// Messages in flight of one kind from one node to another.
+    /// The messages of one kind that are in flight on a link.
     pub fn in_flight(&self, link: &str, kind: &str) -> Vec<P::Message> {
-        let (from, to) = ends(link).expect("a link of this test");
+        let (from, to) = parse_link(link).expect("the link is valid");
         let flights = self.flights.iter().filter(|flight| (flight.from, flight.to) == (from, to));
         let of_kind = flights.filter(|flight| P::kind_name(P::kind(&flight.message)) == kind);
         of_kind.map(|flight| flight.message.clone()).collect()
     }
 
-    /// The names of all messages in flight, a line each, oldest first.
+    /// The names of all messages in flight, one per line, oldest first.
     pub fn flights_listed(&self) -> String {
         self.flights.iter().map(|flight| format!("{}\n", name_of::<P>(flight))).collect()
     }
@@ -281,21 +283,21 @@ impl<P: Tested> Lab<P> {
         self.flights.len()
     }
 
-    // What is written down.
+    // Transcript output.
 
-    /// A line a server.
+    /// Summarizes each server in one line.
     pub fn logs(&self) -> String {
         P::logs(&self.world)
     }
 
     fn state(&self, id: NodeId) -> Result<String> {
         let node = self.world.node(id);
-        let mut said = String::new();
+        let mut output = String::new();
         if let Some(state) = node.state {
-            said += &lines(&P::memory(self.world.config(), id, state), "memory ");
+            output += &lines(&P::memory(self.world.config(), id, state), "memory ");
         }
-        said += &lines(&P::durable(self.world.config(), id, node.disk), "disk ");
-        Ok(said)
+        output += &lines(&P::durable(self.world.config(), id, node.disk), "disk ");
+        Ok(output)
     }
 
     fn verdicts(&self) -> String {
@@ -309,12 +311,12 @@ impl<P: Tested> Lab<P> {
             .collect()
     }
 
-    /// A line for one thing that happened. Names what was sent, and forgets what arrived.
-    fn tell(&mut self, event: &TraceEvent<P>) -> String {
+    /// Formats an event as a transcript line, and updates the list of messages in flight.
+    fn record_event(&mut self, event: &TraceEvent<P>) -> String {
         let mut line = match event {
             TraceEvent::Booted(node) => format!("{node} boots"),
             TraceEvent::Delivered { from, to, message } => {
-                format!("{} arrives", self.forget(*from, *to, message))
+                format!("{} arrives", self.remove_flight(*from, *to, message))
             }
             TraceEvent::Fired { node, timer } => format!("{node} {timer} timer fires"),
             TraceEvent::Invoked { client, request } => format!("{client} is asked: {request}"),
@@ -333,12 +335,12 @@ impl<P: Tested> Lab<P> {
                     LossReason::Down => "its receiver is down",
                     LossReason::Closed => "closed",
                 };
-                format!("{} is lost: {why}", self.forget(*from, *to, message))
+                format!("{} is lost: {why}", self.remove_flight(*from, *to, message))
             }
             TraceEvent::Duplicated { from, to, message } => {
                 let same =
                     |flight: &&Flight<P::Message>| (flight.from, flight.to, &flight.message) == (*from, *to, message);
-                let copy = self.flights.iter().find(same).expect("its original is in flight").clone();
+                let copy = self.flights.iter().find(same).expect("the original message is in flight").clone();
                 let line = format!("{} is duplicated", name_of::<P>(&copy));
                 self.flights.push(copy);
                 line
@@ -368,18 +370,18 @@ impl<P: Tested> Lab<P> {
         line
     }
 
-    fn forget(&mut self, from: NodeId, to: NodeId, message: &P::Message) -> String {
+    fn remove_flight(&mut self, from: NodeId, to: NodeId, message: &P::Message) -> String {
         let same = |flight: &Flight<P::Message>| (flight.from, flight.to, &flight.message) == (from, to, message);
-        let place = self.flights.iter().position(same).expect("what arrives or is lost was in flight");
-        name_of::<P>(&self.flights.remove(place))
+        let index = self.flights.iter().position(same).expect("a delivered or lost message was in flight");
+        name_of::<P>(&self.flights.remove(index))
     }
 }
 
-fn ends(link: &str) -> Result<(NodeId, NodeId)> {
+fn parse_link(link: &str) -> Result<(NodeId, NodeId)> {
     let (from, to) = link.split_once('>').ok_or("expected `n1>n2`")?;
     Ok((from.parse()?, to.parse()?))
 }
 
-fn parsed<T: FromStr>(text: &str) -> Result<T> {
-    text.parse().map_err(|_| format!("this protocol knows no such word: {text}").into())
+fn parse_word<T: FromStr>(text: &str) -> Result<T> {
+    text.parse().map_err(|_| format!("unknown timer or request: {text}").into())
 }

@@ -1,6 +1,6 @@
-//! What the tests of all protocols share: a cluster under a script (`lab`), scripts whose transcripts are kept
-//! (`golden`), and chance for random walks (`random`).
-#![allow(dead_code, reason = "each protocol's tests use a part of it")]
+//! Helpers shared by all protocol tests: a scripted cluster (`lab`), scripts with saved transcripts (`golden`), and
+//! random numbers for random walks (`random`).
+#![allow(dead_code, reason = "each protocol's tests use only some of the helpers")]
 
 pub mod golden;
 pub mod lab;

@@ -1,6 +1,6 @@
-//! Chance for random walks, the same everywhere and for good.
+//! Random numbers for random walks. A seed produces the same sequence on every platform and in every version.
 
-/// SplitMix64: small, fixed for good, and good enough to wander about.
+/// SplitMix64: small, stable, and good enough for random walks.
 pub struct Random(pub u64);
 
 impl Random {
@@ -14,10 +14,10 @@ impl Random {
 
     /// A number below `bound`.
     pub fn below(&mut self, bound: usize) -> usize {
-        usize::try_from(self.next() % bound as u64).expect("below a usize")
+        usize::try_from(self.next() % bound as u64).expect("the number fits in a usize")
     }
 
-    /// One of the items, each as likely as its weight; `None` if all weigh nothing.
+    /// Picks an item with a probability proportional to its weight. Returns `None` if all weights are zero.
     pub fn weighed<T>(&mut self, mut items: Vec<T>, weigh: impl Fn(&T) -> usize) -> Option<T> {
         items.retain(|item| weigh(item) > 0);
         let total: usize = items.iter().map(&weigh).sum();
@@ -25,19 +25,19 @@ impl Random {
             return None;
         }
         let mut at = self.below(total);
-        let place = items.iter().position(|item| match at.checked_sub(weigh(item)) {
+        let index = items.iter().position(|item| match at.checked_sub(weigh(item)) {
             Some(rest) => {
                 at = rest;
                 false
             }
             None => true,
         });
-        place.map(|place| items.swap_remove(place))
+        index.map(|index| items.swap_remove(index))
     }
 }
 
 #[test]
-fn the_generator_is_pinned() {
+fn the_generator_matches_the_reference_implementation() {
     let mut random = Random(1234567);
     assert_eq!(random.next(), 6457827717110365317, "the first number of the reference implementation");
     assert_eq!(random.weighed(vec![1, 2], |_| 0), None);

@@ -1,4 +1,4 @@
-//! A transcript's words: messages and fields as short lines.
+//! Formats messages and fields for transcripts.
 
 use quorum_kernel::{
     Arg, Protocol, Text,
@@ -27,7 +27,7 @@ pub fn shown(value: &FieldValue) -> String {
     }
 }
 
-/// A text as its id and arguments: words are the catalogue's.
+/// Formats a text as its ID and arguments, so transcripts don't depend on the wording.
 pub fn plain(text: &Text) -> String {
     let args: Vec<_> = text.args.iter().map(|(name, value)| format!("{name}={}", argument(value))).collect();
     if args.is_empty() { text.id.clone() } else { format!("{}({})", text.id, args.join(" ")) }

@@ -8,7 +8,8 @@ use crate::{
     lab::Lab,
 };
 
-/// The cluster that `cluster servers=3 clients=1 mutant=same-node replicas=1` asks for; all is optional.
+/// Creates a cluster from a line like `cluster servers=3 clients=1 mutant=same-node replicas=1`. Every argument is
+/// optional.
 fn cluster(args: &str) -> Result<Lab> {
     let mut choice = Choice { servers: 3, clients: 2, ..HashRing::default_choice() };
     choice.options = [("replicas", 1), ("virtual-nodes", 1)].map(|(id, value)| (id.to_owned(), value)).into();

@@ -1,4 +1,4 @@
-//! A hash ring under a script: what its tests say of it, and ask.
+//! Runs a hash ring from test scripts: transcript formatting and helpers for assertions.
 
 use std::fmt::Write as _;
 
@@ -48,34 +48,34 @@ impl Tested for HashRing {
         reply.to_string()
     }
 
-    /// A line a storage node: the view that it is in, and what it holds.
+    /// One line per storage node: its view and its keys.
     fn logs(world: &World<HashRing>) -> String {
-        let mut said = String::new();
+        let mut text = String::new();
         for node in world.servers().filter(|node| node.id != VIEW_COORDINATOR) {
             let held = node.disk.items.iter().map(|(key, item)| format!("{key}={}({})", item.value, item.version));
             let held = held.collect::<Vec<_>>().join(" ");
             let down = if node.state.is_none() { " down" } else { "" };
-            let _ = writeln!(said, "{}{down} view=[{}] holds=[{held}]", node.id, node.disk.view(world.config()));
+            let _ = writeln!(text, "{}{down} view=[{}] holds=[{held}]", node.id, node.disk.view(world.config()));
         }
-        said
+        text
     }
 }
 
-/// A cluster of the correct protocol, or of a mutant, with settings.
+/// Creates a cluster with these settings that runs the correct protocol or a mutant.
 pub fn cluster(servers: u8, mutant: Option<&str>, options: &[(&str, u32)]) -> Lab {
     let options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
     Lab::chosen(&Choice { servers, clients: 2, mutant: mutant.map(str::to_owned), options, program: None })
 }
 
-/// n2 alone owns all keys, and n3 can come: it is to own `a`, and not `d`. One replica.
+/// One replica and one virtual node. With three servers, n2 owns all keys. If n3 joins, it takes over `a` but not `d`.
 pub const ONE: &[(&str, u32)] = &[("replicas", 1), ("virtual-nodes", 1)];
 
-/// The default settings, and the default choice has six servers: n2 to n5 are members, n6 can come.
+/// The default cluster of six servers: n2 to n5 are members, and n6 can join.
 pub fn six() -> Lab {
     Lab::chosen(&HashRing::default_choice())
 }
 
-// What tests ask.
+// Helpers for assertions.
 impl Lab {
     pub fn disk(&self, number: u8) -> &Disk {
         self.world.node(NodeId::server(number)).disk
@@ -86,7 +86,7 @@ impl Lab {
         self.disk(number).items.get(key).map(|item| item.value.to_string())
     }
 
-    /// Who holds a key, by number.
+    /// The numbers of the nodes that store a key.
     pub fn holders(&self, key: &str) -> Vec<u8> {
         let numbers = 2..=self.world.members().servers;
         numbers.filter(|number| self.value(*number, key).is_some()).collect()

@@ -1,7 +1,7 @@
-//! Consistent hashing, tested: scripts whose transcripts are kept (`golden`), a test for each claim of the sources
-//! (`paper`), what moves and how much under each placement (`placements`), a script for each mutant (`mutants`), random
-//! walks (`walk`), what lessons ask (`predicates`), what is shown (`shown`), also of the placements side by side (`compared`), and
-//! the words for it all (`words`).
+//! Tests for consistent hashing: scripts with saved transcripts (`golden`), the claims in the sources (`paper`), which
+//! keys move under each hashing scheme (`placements`), a script for each mutant (`mutants`), random walks (`walk`),
+//! lesson predicates (`predicates`), the display (`shown`), the charts that compare schemes (`compared`), and interface
+//! text (`words`).
 
 #[path = "../common/mod.rs"]
 mod common;

@@ -1,4 +1,4 @@
-//! The same run under each placement: what moves is what the placement changes, and how much that is.
+//! Runs the same scenario under each hashing scheme, and checks which keys move and how many.
 
 use quorum_kernel::{LabProtocol, NodeId, Text, Verdict};
 use quorum_protocols::hash_ring::{HashRing, Nodes};
@@ -11,8 +11,8 @@ fn nodes(numbers: impl IntoIterator<Item = u8>) -> Nodes {
     numbers.into_iter().map(NodeId::server).collect()
 }
 
-/// Four members with all keys and one replica, and then a fifth.
-fn grown(placement: u32) -> Lab {
+/// Writes all keys to four members with one replica, and then adds a fifth member.
+fn after_join(placement: u32) -> Lab {
     let mut lab = cluster(6, None, &[("placement", placement), ("replicas", 1), ("virtual-nodes", 64)]);
     for key in KEYS {
         lab.run(&format!("ask c1 put {key} {key}1\nsettle"));
@@ -21,17 +21,17 @@ fn grown(placement: u32) -> Lab {
     lab
 }
 
-/// How many copies the latest change made, by its own chart, and how many consistent hashing expects.
+/// The number of copies that the latest change made according to the chart, and the number that theory predicts.
 fn moved(lab: &Lab) -> (u64, u64) {
     let chart = HashRing::chart(&lab.world, &lab.monitor, "moved");
     let bar = chart.bars.last().expect("there was a change");
-    (bar.value, bar.expected.expect("theory says"))
+    (bar.value, bar.expected.expect("the bar has an expected value"))
 }
 
 #[test]
-fn each_key_is_where_its_placement_says_and_nowhere_else() {
+fn each_key_is_stored_only_on_its_owner() {
     for placement in 0..=4 {
-        let mut lab = grown(placement);
+        let mut lab = after_join(placement);
         let owners = |lab: &Lab, members, key: char| {
             nodes(lab.world.config().places.owners(members, &key.to_string()).iter().map(|node| node.number()))
         };
@@ -53,9 +53,9 @@ fn each_key_is_where_its_placement_says_and_nowhere_else() {
 }
 
 #[test]
-fn exactly_the_keys_are_copied_whose_owner_changes() {
+fn a_key_is_copied_exactly_if_its_owner_changes() {
     for placement in 0..=4 {
-        let lab = grown(placement);
+        let lab = after_join(placement);
         let places = &lab.world.config().places;
         let changed = KEYS.filter(|key| {
             let owner = |members| places.owners(members, &key.to_string());
@@ -67,46 +67,46 @@ fn exactly_the_keys_are_copied_whose_owner_changes() {
     }
 }
 
-/// The property names the numbers. Only the ring and rendezvous hashing guarantee that it holds.
+/// The property's verdict includes the counts. Only the ring and rendezvous hashing guarantee that it holds.
 #[test]
 fn keys_that_move_between_nodes_that_stay_are_counted() {
     let only_what_must_move = |lab: &Lab| {
         let verdicts = lab.monitor.verdicts(&lab.world);
         let found = verdicts.into_iter().find(|(property, _)| property.id == "only-what-must-move");
-        let (property, verdict) = found.expect("it is a property");
+        let (property, verdict) = found.expect("the property exists");
         (verdict, (property.fault_model)(lab.world.config()).is_some())
     };
-    let (verdict, is_guaranteed) = only_what_must_move(&grown(1));
+    let (verdict, is_guaranteed) = only_what_must_move(&after_join(1));
     let counts = [("moved", 24_u32), ("keys", 26), ("needed", 5)];
     let detail = counts.into_iter().fold(Text::new("hash-ring-moved-too-many"), |text, (name, n)| text.with(name, n));
     assert_eq!((verdict, is_guaranteed), (Verdict { holds: false, detail }, false));
     for placement in [0, 2] {
-        let mut lab = grown(placement);
+        let mut lab = after_join(placement);
         lab.run("ask c2 leave n3\nsettle");
         let (verdict, is_guaranteed) = only_what_must_move(&lab);
         assert!(verdict.holds && is_guaranteed, "placement {placement}: {verdict:?}");
     }
     // Jump hashing moves only what it has to as long as servers join and leave at the end.
-    let mut lab = grown(3);
+    let mut lab = after_join(3);
     assert!(only_what_must_move(&lab).0.holds);
     lab.run("ask c2 leave n3\nsettle");
     assert!(!only_what_must_move(&lab).0.holds);
 }
 
-/// 26 keys, and a fifth node: a fifth of them should move, five. Under `key mod n` four fifths do.
+/// When a fifth node joins, a fifth of the 26 keys should move: about five. With `key mod n`, four fifths move.
 #[test]
-fn key_mod_n_moves_nearly_all_and_the_others_hardly_any() {
-    let [ring, modulo, rendezvous, jump, maglev] = [0, 1, 2, 3, 4].map(|placement| moved(&grown(placement)).0);
-    assert_eq!(moved(&grown(0)).1, 5);
+fn modulo_moves_most_keys_and_the_other_schemes_move_few() {
+    let [ring, modulo, rendezvous, jump, maglev] = [0, 1, 2, 3, 4].map(|placement| moved(&after_join(placement)).0);
+    assert_eq!(moved(&after_join(0)).1, 5);
     assert!(modulo >= 18, "{modulo}");
     for few in [ring, rendezvous, jump, maglev] {
         assert!((1..=10).contains(&few), "{ring} {rendezvous} {jump} {maglev}");
     }
 }
 
-/// The bound that is promised holds for all members that a cluster can have.
+/// The guaranteed load bound holds for every set of members that a cluster can have.
 #[test]
-fn no_members_break_the_bound_on_the_load() {
+fn the_load_bound_holds_for_every_set_of_members() {
     for virtual_nodes in [1, 4, 16, 64] {
         let lab = cluster(10, None, &[("virtual-nodes", virtual_nodes), ("spare", 0)]);
         let places = &lab.world.config().places;

@@ -1,4 +1,4 @@
-//! What lessons can ask: each predicate false before, true after.
+//! The predicates that lessons can use. Each one is tested with a run that changes it from false to true.
 
 use quorum_kernel::{Condition, Text};
 use quorum_protocols::hash_ring::HashRing;
@@ -13,7 +13,7 @@ fn holds(lab: &Lab, json: &str) -> bool {
     predicate(json).holds(&lab.world, &lab.monitor)
 }
 
-/// A run that makes the predicate true, which it was not before.
+/// Checks that the predicate is false after the script `before`, and true after the script `run`.
 fn becomes_true(before: &str, json: &str, run: &str) {
     let mut lab = cluster(3, None, ONE);
     lab.run(before);
@@ -25,7 +25,7 @@ fn becomes_true(before: &str, json: &str, run: &str) {
 const JOINING: &str = "ask c2 join n3\ndeliver c2>n1 Change";
 
 #[test]
-fn each_becomes_true() {
+fn each_predicate_becomes_true() {
     becomes_true("ask c2 join n3", r#"{"changing": {}}"#, "deliver c2>n1 Change");
     becomes_true(JOINING, r#"{"member": {"node": "n3"}}"#, "settle");
     becomes_true("ask c2 join n3\nsettle", r#"{"not": {"member": {"node": "n3"}}}"#, "ask c2 leave n3\nsettle");
@@ -38,10 +38,10 @@ fn each_becomes_true() {
         "ask c1 put a 2\nsettle\ncrash n2",
     );
     becomes_true(JOINING, r#"{"heard": {"node": "n3", "at-least": 1}}"#, "deliver n1>n2 Announce\ndeliver n2>n3 Copy");
-    // Of these two keys one is to be n3's.
-    let two = "ask c1 put a 1\nask c1 put d 1\nsettle";
-    becomes_true(two, r#"{"moved": {"at-least": 1, "at-most": 1}}"#, "ask c2 join n3\nsettle");
-    becomes_true(two, r#"{"moved": {}}"#, "ask c2 join n3\nsettle");
+    // One of these two keys will move to n3.
+    let two_keys = "ask c1 put a 1\nask c1 put d 1\nsettle";
+    becomes_true(two_keys, r#"{"moved": {"at-least": 1, "at-most": 1}}"#, "ask c2 join n3\nsettle");
+    becomes_true(two_keys, r#"{"moved": {}}"#, "ask c2 join n3\nsettle");
     becomes_true("", r#"{"owns": {"node": "n3", "percent": 1}}"#, "ask c2 join n3\nsettle");
     becomes_true(
         "ask c2 join n3\nsettle",
@@ -59,7 +59,7 @@ fn each_becomes_true() {
 }
 
 #[test]
-fn what_is_not_so_is_not_so_of_anybody() {
+fn predicates_are_false_for_nodes_they_do_not_apply_to() {
     let mut lab = cluster(3, None, ONE);
     lab.run("ask c1 put a 1\nsettle\ncrash c1");
     for json in [
@@ -82,14 +82,14 @@ fn what_is_not_so_is_not_so_of_anybody() {
 }
 
 #[test]
-fn a_predicate_that_is_misspelt_is_refused() {
+fn a_misspelled_predicate_is_rejected() {
     for json in [r#"{"moving": {}}"#, r#"{"holds": {"node": "n1"}}"#, r#"{"changing": {"node": "n1"}}"#] {
         assert!(serde_json::from_str::<Condition<HashRing>>(json).is_err(), "{json}");
     }
 }
 
 #[test]
-fn progress_tells_how_many_were_heard() {
+fn progress_shows_how_many_nodes_have_sent_their_keys() {
     let lab = cluster(3, None, ONE);
     let progress = |json: &str| predicate(json).progress(&lab.world, &lab.monitor);
     let text = Text::new("hash-ring-heard-so-far").with("node", "n3").with("heard", 0_u32).with("needed", 1_u32);

@@ -1,12 +1,12 @@
-//! Random walks: any action that is possible, in any order, and every property that must always hold is asked after
-//! each. Then the faults heal, and every request must be answered, every change come to its end.
+//! Random walks: any enabled action, in any order, with every safety property checked after each action. Then all
+//! faults are repaired, every request has to get a reply, and every membership change has to finish.
 
 use quorum_kernel::{Action, Choice, LabProtocol, NodeId, Status, Step};
 use quorum_protocols::hash_ring::{HashRing, Request, State, VIEW_COORDINATOR};
 
 use crate::{common::random::Random, lab::Lab};
 
-/// How likely a walk takes an action, in relation to others; faults are rarer than progress, or nothing would happen.
+/// An action's relative probability in a walk. Faults are rarer than normal steps, so that walks make progress.
 fn weight(action: &Action<HashRing>, crowded: bool) -> usize {
     match action {
         Action::Step(Step::Deliver { .. }) => 24,
@@ -14,7 +14,7 @@ fn weight(action: &Action<HashRing>, crowded: bool) -> usize {
         Action::Step(Step::Restart(_)) => 30,
         Action::Drop { .. } => 1 + 39 * usize::from(crowded),
         Action::Duplicate { .. } => usize::from(!crowded),
-        // A client that crashes forgets its requests: then nobody is left to wait for an answer.
+        // Clients don't crash here, because a crashed client forgets its requests and stops waiting for replies.
         Action::Crash { node, .. } => 2 * usize::from(!node.is_client()),
         Action::Heal { .. } => 6,
         Action::Cut { .. } => 1,
@@ -24,10 +24,10 @@ fn weight(action: &Action<HashRing>, crowded: bool) -> usize {
     }
 }
 
-/// A request: mostly for one of two keys, of which each moves now and then.
+/// A random request. Most read or write one of two keys, and the rest are membership changes that can move those keys.
 fn request(random: &mut Random, servers: u8) -> Request {
     let key = ["a", "bnkuqmv"][random.below(2)];
-    let node = 2 + u8::try_from(random.below(usize::from(servers) - 1)).expect("a handful");
+    let node = 2 + u8::try_from(random.below(usize::from(servers) - 1)).expect("only a few servers");
     let text = match random.below(9) {
         0 => format!("join n{node}"),
         1 => format!("leave n{node}"),
@@ -37,16 +37,16 @@ fn request(random: &mut Random, servers: u8) -> Request {
     text.parse().expect("a request")
 }
 
-/// One action of a walk.
+/// Chooses a walk's next action.
 fn choose(lab: &Lab, random: &mut Random) -> Action<HashRing> {
-    let client = NodeId::client(1 + u8::try_from(random.below(2)).expect("one of two"));
+    let client = NodeId::client(1 + u8::try_from(random.below(2)).expect("0 or 1"));
     if random.below(16) == 0 && lab.world.node(client).status == Status::Up {
         let request = request(random, lab.world.members().servers);
         return Action::Step(Step::Invoke { client, request });
     }
     let crowded = lab.count_in_flight() > 40;
     let chosen = random.weighed(lab.world.enabled(), |action| weight(action, crowded));
-    match chosen.expect("a crash is always possible, or a restart") {
+    match chosen.expect("a crash or a restart is always enabled") {
         Action::Step(step) if !step.node().is_client() && random.below(12) == 0 => {
             let points = lab.world.crash_points(&step, None).unwrap_or_default();
             let after = random.below(points.len());
@@ -57,12 +57,12 @@ fn choose(lab: &Lab, random: &mut Random) -> Action<HashRing> {
     }
 }
 
-/// Walks; gives the property that broke, if one did.
+/// Runs a random walk and returns the violated property, if any.
 fn walk(lab: &mut Lab, seed: u64, steps: u32) -> Option<&'static str> {
     let mut random = Random(seed);
     for _ in 0..steps {
         let action = choose(lab, &mut random);
-        lab.act(&action).expect("what is enabled can be done");
+        lab.act(&action).expect("the action is enabled");
         if lab.violated.is_some() {
             break;
         }
@@ -70,7 +70,7 @@ fn walk(lab: &mut Lab, seed: u64, steps: u32) -> Option<&'static str> {
     lab.violated
 }
 
-/// A cluster of each kind in turn: servers, and settings.
+/// The number of servers and the settings for a seed. Seeds cycle through five kinds of cluster.
 fn kind(seed: u64) -> (u8, &'static [(&'static str, u32)]) {
     const KINDS: [(u8, &[(&str, u32)]); 5] = [
         (3, &[("replicas", 1), ("virtual-nodes", 1)]),
@@ -79,7 +79,7 @@ fn kind(seed: u64) -> (u8, &'static [(&'static str, u32)]) {
         (6, &[]),
         (5, &[("placement", 1), ("replicas", 1)]),
     ];
-    KINDS[usize::try_from(seed % 5).expect("one of five")]
+    KINDS[usize::try_from(seed % 5).expect("less than 5")]
 }
 
 fn lab_of(seed: u64, mutant: Option<&str>) -> Lab {
@@ -88,14 +88,14 @@ fn lab_of(seed: u64, mutant: Option<&str>) -> Lab {
     Lab::chosen(&Choice { servers, clients: 2, mutant: mutant.map(str::to_owned), options, program: None })
 }
 
-/// Walks with many seeds; gives how many changes were made in all, and how many requests were answered.
-fn walk_well(seeds: core::ops::Range<u64>, steps: u32) -> (usize, usize) {
+/// Runs and checks one walk per seed. Returns the total numbers of membership changes and replies.
+fn check_walks(seeds: core::ops::Range<u64>, steps: u32) -> (usize, usize) {
     let (mut changes, mut answers) = (0, 0);
     for seed in seeds {
         let mut lab = lab_of(seed, None);
         let broken = walk(&mut lab, seed, steps);
         assert_eq!(broken, None, "seed {seed}\n{}{}", lab.command("check").unwrap_or_default(), lab.logs());
-        come_to_an_end(&mut lab, seed);
+        recover_and_finish(&mut lab, seed);
         changes += lab.disk(VIEW_COORDINATOR.number()).settled.len();
         answers += lab.replies.len();
     }
@@ -103,23 +103,24 @@ fn walk_well(seeds: core::ops::Range<u64>, steps: u32) -> (usize, usize) {
 }
 
 #[test]
-fn no_walk_breaks_a_property_and_every_walk_ends_well() {
-    let (changes, answers) = walk_well(0..100, 1_500);
-    assert!(changes > 100 && answers > 1_000, "walks that get nothing done show nothing: {changes}, {answers}");
+fn no_walk_breaks_a_property_and_every_walk_recovers() {
+    let (changes, answers) = check_walks(0..100, 1_500);
+    assert!(changes > 100 && answers > 1_000, "the walks made too little progress: {changes}, {answers}");
 }
 
 #[test]
-#[ignore = "minutes: part of the full tests"]
+#[ignore = "takes minutes: part of the full tests"]
 fn no_long_walk_breaks_a_property() {
-    let (changes, answers) = walk_well(0..2_000, 4_000);
+    let (changes, answers) = check_walks(0..2_000, 4_000);
     assert!(changes > 1_000 && answers > 10_000, "{changes}, {answers}");
 }
 
-/// Heals everything and lets time do the rest: all that was asked is answered, and every node is in the view that is.
-fn come_to_an_end(lab: &mut Lab, seed: u64) {
+/// Repairs all faults and fires timers until none are left. Checks that every request has a reply and every node is in
+/// the newest view.
+fn recover_and_finish(lab: &mut Lab, seed: u64) {
     for action in lab.world.enabled() {
         if matches!(action, Action::Heal { .. } | Action::Resume(_) | Action::Step(Step::Restart(_))) {
-            lab.act(&action).expect("what is enabled can be done");
+            lab.act(&action).expect("the action is enabled");
         }
     }
     for _ in 0..400 {
@@ -133,18 +134,19 @@ fn come_to_an_end(lab: &mut Lab, seed: u64) {
     }
     let open = lab.world.nodes().any(|node| matches!(node.state, Some(State::Client(client)) if client.call.is_some()));
     let newest = lab.disk(VIEW_COORDINATOR.number()).view(lab.world.config());
-    let all_in = (2..=lab.world.members().servers).all(|number| lab.disk(number).view(lab.world.config()) == newest);
-    assert!(!open && all_in && !newest.is_changing(), "seed {seed}: no end\n{}", lab.logs());
+    let all_up_to_date =
+        (2..=lab.world.members().servers).all(|number| lab.disk(number).view(lab.world.config()) == newest);
+    assert!(!open && all_up_to_date && !newest.is_changing(), "seed {seed}: the run didn't finish\n{}", lab.logs());
     assert_eq!(lab.violated, None, "seed {seed}");
 }
 
-/// How many walks a mutant is given to show itself.
+/// The maximum number of walks for catching a mutant.
 const SEEDS: u64 = 2_000;
 
 #[test]
 fn walks_catch_every_mutant() {
     for mutant in HashRing::MUTANTS {
-        let breaks = |seed| walk(&mut lab_of(seed, Some(mutant.id)), seed, 1_500).is_some();
-        assert!((0..SEEDS).any(breaks), "{} survives {SEEDS} walks", mutant.id);
+        let finds_violation = |seed| walk(&mut lab_of(seed, Some(mutant.id)), seed, 1_500).is_some();
+        assert!((0..SEEDS).any(finds_violation), "{} survives {SEEDS} walks", mutant.id);
     }
 }

@@ -8,8 +8,8 @@ use crate::{
     lab::Lab,
 };
 
-/// The cluster that `cluster servers=3 clients=2 mutant=counts-half proposers=2` asks for; all is optional, and what is
-/// not named here is a setting.
+/// Builds the cluster for a command like `cluster servers=3 clients=2 mutant=counts-half proposers=2`. All arguments
+/// are optional. Any key other than `servers`, `clients` and `mutant` is a protocol setting.
 fn cluster(args: &str) -> Result<Lab> {
     let mut choice = Choice { servers: 3, clients: 2, ..Paxos::default_choice() };
     for arg in args.split_whitespace() {

@@ -1,4 +1,4 @@
-//! A Paxos cluster under a script: what its tests say of it, and ask.
+//! A Paxos cluster that runs scripts: transcript formatting, and queries for tests.
 
 use std::fmt::Write as _;
 
@@ -43,9 +43,9 @@ impl Tested for Paxos {
         reply.to_string()
     }
 
-    /// A line a server: phase and ballot, what it promised and accepted, what it knows.
+    /// One line per server: phase, ballot, promise, accepted proposal, and learned value.
     fn logs(world: &World<Paxos>) -> String {
-        let mut said = String::new();
+        let mut output = String::new();
         for node in world.servers() {
             let (phase, chosen) = match node.state {
                 Some(State::Server(server)) => {
@@ -56,13 +56,13 @@ impl Tested for Paxos {
             };
             let Disk { promised, accepted, .. } = node.disk;
             let (promised, accepted) = (or_none(*promised), or_none(accepted.as_ref()));
-            let _ = writeln!(said, "{} {phase} promised={promised} accepted={accepted} chosen={chosen}", node.id);
+            let _ = writeln!(output, "{} {phase} promised={promised} accepted={accepted} chosen={chosen}", node.id);
         }
-        said
+        output
     }
 }
 
-// What tests ask.
+// Queries for tests.
 impl Lab {
     pub fn server(&self, number: u8) -> &Server {
         match self.world.node(NodeId::server(number)).state {
@@ -79,17 +79,17 @@ impl Lab {
         self.disk(number).promised
     }
 
-    /// What a server has accepted: `A in 1.n1`.
+    /// The proposal that a server has accepted, such as `A in 1.n1`.
     pub fn accepted(&self, number: u8) -> Option<String> {
         self.disk(number).accepted.as_ref().map(ToString::to_string)
     }
 
-    /// What a server knows to be chosen.
-    pub fn known(&self, number: u8) -> Option<String> {
+    /// The value that a server has learned.
+    pub fn learned(&self, number: u8) -> Option<String> {
         self.server(number).chosen.as_ref().map(ToString::to_string)
     }
 
-    /// What a proposer proposes in its second phase: `A in 1.n1`.
+    /// A proposer's current proposal in phase 2, such as `A in 1.n1`.
     pub fn proposed(&self, number: u8) -> Option<String> {
         match &self.server(number).phase {
             Phase::Accepting(accepting) => Some(accepting.proposal.to_string()),
@@ -98,7 +98,7 @@ impl Lab {
     }
 }
 
-/// A ballot by its text.
+/// Parses a ballot such as `1.n1`.
 pub fn ballot(text: &str) -> Ballot {
-    text.parse().expect("a ballot of this test")
+    text.parse().expect("the ballot is valid")
 }

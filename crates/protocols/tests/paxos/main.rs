@@ -1,6 +1,5 @@
-//! Paxos, tested: scripts whose transcripts are kept (`golden`), a test for each claim of the paper (`paper`), a script
-//! for each mutant (`mutants`), long random walks (`walk`), what lessons ask and the stage shows (`predicates`), and the
-//! words for it all (`words`).
+//! Paxos tests: scripts with saved transcripts (`golden`), the paper's claims (`paper`), buggy variants (`mutants`),
+//! random walks (`walk`), conditions for lessons (`predicates`), and the protocol's text (`words`).
 
 #[path = "../common/mod.rs"]
 mod common;

@@ -1,30 +1,31 @@
-//! Each mutant in the run that shows it, and the correct protocol in the same run. Where the two part ways, commands
-//! that are not possible any more are passed over.
+//! For each buggy variant, a script that exposes the bug. The correct protocol runs the same script. Once the two runs
+//! diverge, commands that no longer apply are skipped.
 
 use quorum_kernel::{Choice, LabProtocol, Options};
 use quorum_protocols::paxos::Paxos;
 
 use crate::lab::Lab;
 
-/// Runs a script on a mutant and on the correct protocol; only the mutant may break something.
-fn shows(mutant: &str, servers: u8, options: &[(&str, u32)], breaks: &str, script: &str) {
+/// Asserts that the script makes the variant violate `expected`, and that the correct protocol violates nothing.
+fn assert_exposes_bug(mutant: &str, servers: u8, options: &[(&str, u32)], expected: &str, script: &str) {
     let options: Options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
     let choice = Choice { servers, clients: 2, options, ..Paxos::default_choice() };
     let mut correct = Lab::chosen(&choice);
     correct.run_what_can(script);
-    assert_eq!(correct.violated, None, "the correct protocol broke\n{}", correct.logs());
-    let mut wrong = Lab::chosen(&Choice { mutant: Some(mutant.to_owned()), ..choice });
-    wrong.run_what_can(script);
-    assert_eq!(wrong.violated, Some(breaks), "{mutant}\n{}", wrong.logs());
-    let always = wrong.monitor.verdicts(&wrong.world).into_iter();
+    assert_eq!(correct.violated, None, "the correct protocol violated a property\n{}", correct.logs());
+    let mut buggy = Lab::chosen(&Choice { mutant: Some(mutant.to_owned()), ..choice });
+    buggy.run_what_can(script);
+    assert_eq!(buggy.violated, Some(expected), "{mutant}\n{}", buggy.logs());
+    let always = buggy.monitor.verdicts(&buggy.world).into_iter();
     let broken: Vec<_> = always.filter(|(_, verdict)| !verdict.holds).map(|(property, _)| property.id).collect();
-    assert!(broken.contains(&"agreement"), "{mutant} ends in two answers, not only in {broken:?}\n{}", wrong.logs());
+    assert!(broken.contains(&"agreement"), "{mutant} should violate agreement, not just {broken:?}\n{}", buggy.logs());
 }
 
-/// n3 promises 1.n2, restarts, and accepts in 1.n1 what n2 was told nobody had. n1 learns A, n2 learns B.
+/// n3 promises 1.n2 and reports no accepted value. It then restarts and accepts ballot 1.n1. n1 learns A, and n2 learns
+/// B.
 #[test]
 fn forgets_promise() {
-    shows(
+    assert_exposes_bug(
         "forgets-promise",
         3,
         &[],
@@ -46,10 +47,10 @@ fn forgets_promise() {
     );
 }
 
-/// A is chosen by n1 and n3. n2 hears of it from n3, and proposes B nevertheless.
+/// A is chosen by n1 and n3. n2 hears about it from n3, but still proposes B.
 #[test]
 fn ignores_accepted() {
-    shows(
+    assert_exposes_bug(
         "ignores-accepted",
         3,
         &[],
@@ -69,10 +70,10 @@ fn ignores_accepted() {
     );
 }
 
-/// Two of four choose A, the two others B.
+/// Two of the four servers choose A, and the other two choose B.
 #[test]
 fn counts_half() {
-    shows(
+    assert_exposes_bug(
         "counts-half",
         4,
         &[],
@@ -92,10 +93,10 @@ fn counts_half() {
     );
 }
 
-/// n1 and n2 both begin 1.n1. n3 promises to both and accepts from both, as it takes them for one.
+/// n1 and n2 both start ballot 1.n1. n3 can't tell them apart, so it promises both and accepts both proposals.
 #[test]
 fn shares_ballots() {
-    shows(
+    assert_exposes_bug(
         "shares-ballots",
         3,
         &[],
@@ -115,10 +116,10 @@ fn shares_ballots() {
     );
 }
 
-/// n1 has accepted B alone. A is then said to be chosen by n1 and n2, but n1 kept B, and has a third ballot adopt it.
+/// Only n1 has accepted B. n2 then thinks that n1 and n2 have chosen A, but n1 kept B, and a third ballot adopts it.
 #[test]
 fn prefers_larger_value() {
-    shows(
+    assert_exposes_bug(
         "prefers-larger-value",
         3,
         &[],
@@ -143,10 +144,10 @@ fn prefers_larger_value() {
     );
 }
 
-/// n3 says that it has accepted A, crashes before it has, and knows nothing of A when n2 asks.
+/// n3 reports that it has accepted A, but crashes before writing it to disk. When n2 asks, n3 has no record of A.
 #[test]
-fn sends_before_write_of_an_acceptance() {
-    shows(
+fn sends_before_writing_an_acceptance() {
+    assert_exposes_bug(
         "sends-before-write",
         3,
         &[],
@@ -168,10 +169,10 @@ fn sends_before_write_of_an_acceptance() {
     );
 }
 
-/// n3 promises 1.n2, crashes before it has written that down, and accepts in 1.n1.
+/// n3 promises 1.n2, crashes before writing the promise to disk, and then accepts ballot 1.n1.
 #[test]
-fn sends_before_write_of_a_promise() {
-    shows(
+fn sends_before_writing_a_promise() {
+    assert_exposes_bug(
         "sends-before-write",
         3,
         &[],
@@ -192,11 +193,11 @@ fn sends_before_write_of_a_promise() {
     );
 }
 
-/// n1 gets A accepted by n4 in 1.n1 and restarts; what it still has on its way, n5 accepts. Meanwhile it has begun 1.n1
-/// again, for B, and both are accepted by a majority: A by n4 and n5, B by n3 and n4.
+/// n1 proposes A in ballot 1.n1, restarts, and reuses 1.n1 for B. n3 and n4 accept B. Then the old requests arrive, and
+/// n4 and n5 accept A. So each value has been accepted by a majority.
 #[test]
 fn reuses_ballots() {
-    shows(
+    assert_exposes_bug(
         "reuses-ballots",
         5,
         &[("proposers", 1), ("acceptors", 3)],

@@ -1,4 +1,4 @@
-//! What lessons can ask: each predicate false before, true after.
+//! The predicates that lessons can use. Each one is checked in a state where it's false and in one where it's true.
 
 use quorum_kernel::{Condition, Text};
 use quorum_protocols::paxos::Paxos;
@@ -13,7 +13,7 @@ fn holds(lab: &Lab, json: &str) -> bool {
     predicate(json).holds(&lab.world, &lab.monitor)
 }
 
-/// A run that makes the predicate true, which it was not before.
+/// Asserts that the predicate is false after the script `before`, and true after `run` follows it.
 fn becomes_true(before: &str, json: &str, run: &str) {
     let mut lab = Lab::of(3, 2);
     lab.run(before);
@@ -22,34 +22,34 @@ fn becomes_true(before: &str, json: &str, run: &str) {
     assert!(holds(&lab, json), "{json} after\n{}", lab.logs());
 }
 
-const ASKED: &str = "ask c1 propose A\ndeliver c1>n1 Request";
+const REQUEST_DELIVERED: &str = "ask c1 propose A\ndeliver c1>n1 Request";
 const PREPARED: &str = "ask c1 propose A\ndeliver c1>n1 Request\ndeliver n1>n2 Prepare\ndeliver n2>n1 Promise";
 const CHOSEN: &str =
     "ask c1 propose A\ndeliver c1>n1 Request\ndeliver n1>n2 Prepare\ndeliver n2>n1 Promise\ndeliver n1>n2 Accept";
 const DECIDED: &str = "ask c1 propose A\nsettle";
 
 #[test]
-fn each_becomes_true() {
+fn chosen_knows_and_preparing_predicates_become_true() {
     becomes_true(PREPARED, r#"{"chosen": {}}"#, "deliver n1>n2 Accept");
     becomes_true(PREPARED, r#"{"chosen": {"value": "A", "ballot": "1.n1"}}"#, "deliver n1>n2 Accept");
     becomes_true(CHOSEN, r#"{"knows": {"node": "n1", "value": "A"}}"#, "deliver n2>n1 Accepted");
     becomes_true(CHOSEN, r#"{"knows": {}}"#, "settle");
     becomes_true(CHOSEN, r#"{"known-by": 3}"#, "settle");
-    becomes_true("", r#"{"preparing": {"node": "n1", "ballot": "1.n1"}}"#, ASKED);
-    becomes_true("", r#"{"preparing": {}}"#, ASKED);
+    becomes_true("", r#"{"preparing": {"node": "n1", "ballot": "1.n1"}}"#, REQUEST_DELIVERED);
+    becomes_true("", r#"{"preparing": {}}"#, REQUEST_DELIVERED);
     becomes_true("ask c1 propose A", r#"{"preparing": {"promises": 1}}"#, "deliver c1>n1 Request");
 }
 
 #[test]
-fn the_rest_becomes_true() {
+fn the_other_predicates_become_true() {
     let promise = "deliver n1>n2 Prepare\ndeliver n2>n1 Promise";
-    becomes_true(ASKED, r#"{"accepting": {"node": "n1", "ballot": "1.n1", "value": "A"}}"#, promise);
-    becomes_true(ASKED, r#"{"accepting": {}}"#, promise);
-    becomes_true(ASKED, r#"{"backing-off": {"node": "n1"}}"#, "fire n1 patience");
-    becomes_true(ASKED, r#"{"bound": {"node": "n2", "ballot": "1.n1"}}"#, "deliver n1>n2 Prepare");
+    becomes_true(REQUEST_DELIVERED, r#"{"accepting": {"node": "n1", "ballot": "1.n1", "value": "A"}}"#, promise);
+    becomes_true(REQUEST_DELIVERED, r#"{"accepting": {}}"#, promise);
+    becomes_true(REQUEST_DELIVERED, r#"{"backing-off": {"node": "n1"}}"#, "fire n1 patience");
+    becomes_true(REQUEST_DELIVERED, r#"{"bound": {"node": "n2", "ballot": "1.n1"}}"#, "deliver n1>n2 Prepare");
     becomes_true(PREPARED, r#"{"accepted": {"node": "n2", "ballot": "1.n1", "value": "A"}}"#, "deliver n1>n2 Accept");
     becomes_true(PREPARED, r#"{"accepted": {"node": "n2"}}"#, "deliver n1>n2 Accept\ncrash n2");
-    becomes_true(ASKED, r#"{"round-at-least": 2}"#, "fire n1 patience\nfire n1 backoff");
+    becomes_true(REQUEST_DELIVERED, r#"{"round-at-least": 2}"#, "fire n1 patience\nfire n1 backoff");
     becomes_true("", r#"{"down": {"node": "n1"}}"#, "crash n1");
     becomes_true("crash n1\ncrash c1", r#"{"down-at-least": 2}"#, "crash n3");
     becomes_true(CHOSEN, r#"{"answered": {"client": "c1"}}"#, "settle");
@@ -60,7 +60,7 @@ fn the_rest_becomes_true() {
 }
 
 #[test]
-fn what_is_asked_is_asked_in_all_respects() {
+fn a_predicate_is_false_unless_every_field_matches() {
     let mut lab = Lab::of(3, 2);
     lab.run(CHOSEN);
     for json in [
@@ -85,7 +85,7 @@ fn what_is_asked_is_asked_in_all_respects() {
 }
 
 #[test]
-fn a_predicate_that_is_misspelt_is_refused() {
+fn a_misspelled_predicate_is_rejected() {
     for json in [
         r#"{"choosen": {}}"#,
         r#"{"chosen": {"ballot": "1"}}"#,

@@ -1,5 +1,5 @@
-//! Random walks: any action that is possible, in any order, and every property that must always hold is asked after
-//! each. Then the faults heal, and whoever asked must learn.
+//! Random walks: apply enabled actions in random order, and check every safety property after each one. Then heal all
+//! faults, and check that the cluster makes progress again.
 
 use quorum_kernel::{Action, Inspect, LabProtocol, NodeId, Status, Step};
 use quorum_protocols::paxos::{Paxos, Phase, State};
@@ -8,12 +8,12 @@ use crate::{common::random::Random, lab::Lab};
 
 const CLIENTS: u8 = 3;
 
-/// How likely a walk takes an action, in relation to others; faults are rarer than progress, or nothing would happen.
-fn weight(action: &Action<Paxos>, crowded: bool) -> usize {
+/// An action's relative probability. Faults have to be rare, or the cluster would never make progress.
+fn weight(action: &Action<Paxos>, congested: bool) -> usize {
     match action {
-        Action::Duplicate { .. } if crowded => 0,
-        Action::Drop { .. } if crowded => 40,
-        // A client that crashes forgets its requests: then nobody is left to wait for an answer.
+        Action::Duplicate { .. } if congested => 0,
+        Action::Drop { .. } if congested => 40,
+        // A crashed client forgets its requests, so it would no longer wait for a reply.
         Action::Crash { node, .. } if node.is_client() => 0,
         Action::Step(Step::Deliver { .. }) => 24,
         Action::Step(Step::Restart(_)) => 20,
@@ -27,16 +27,16 @@ fn weight(action: &Action<Paxos>, crowded: bool) -> usize {
     }
 }
 
-/// One action of a walk.
+/// Picks a walk's next action.
 fn choose(lab: &Lab, random: &mut Random) -> Action<Paxos> {
-    let client = NodeId::client(1 + u8::try_from(random.below(CLIENTS.into())).expect("a few clients"));
+    let client = NodeId::client(1 + u8::try_from(random.below(CLIENTS.into())).expect("the index fits in a u8"));
     let idle = matches!(lab.world.node(client).state, Some(State::Client(client)) if client.call().is_none());
     if random.below(8) == 0 && idle && lab.world.node(client).status == Status::Up {
-        let request = Paxos::sample_requests()[random.below(3)].parse().expect("a sample");
+        let request = Paxos::sample_requests()[random.below(3)].parse().expect("the sample is valid");
         return Action::Step(Step::Invoke { client, request });
     }
-    let crowded = lab.count_in_flight() > 40;
-    let action = random.weighed(lab.world.enabled(), |action| weight(action, crowded)).expect("something can happen");
+    let congested = lab.count_in_flight() > 40;
+    let action = random.weighed(lab.world.enabled(), |action| weight(action, congested)).expect("an action is enabled");
     match action {
         Action::Step(step) if !step.node().is_client() && random.below(15) == 0 => {
             let effects = lab.world.effects_of(&step, None).unwrap_or(0);
@@ -46,12 +46,12 @@ fn choose(lab: &Lab, random: &mut Random) -> Action<Paxos> {
     }
 }
 
-/// Walks; gives the property that broke, if one did.
+/// Runs one random walk. Returns the violated property, if any.
 fn walk(lab: &mut Lab, seed: u64, steps: u32) -> Option<&'static str> {
     let mut random = Random(seed);
     for _ in 0..steps {
         let action = choose(lab, &mut random);
-        lab.act(&action).expect("what is enabled can be done");
+        lab.act(&action).expect("an enabled action succeeds");
         if lab.violated.is_some() {
             break;
         }
@@ -59,14 +59,15 @@ fn walk(lab: &mut Lab, seed: u64, steps: u32) -> Option<&'static str> {
     lab.violated
 }
 
-/// Walks with many seeds; gives how many requests were answered in all, and after how many walks a value had been adopted.
-fn walk_well(seeds: core::ops::Range<u64>, servers: u8, steps: u32) -> (usize, usize) {
+/// Runs and checks one walk per seed. Returns the total number of answered requests, and the number of walks in which a
+/// proposer adopted a value.
+fn check_walks(seeds: core::ops::Range<u64>, servers: u8, steps: u32) -> (usize, usize) {
     let (mut answered, mut adopted) = (0, 0);
     for seed in seeds {
         let mut lab = Lab::of(servers, CLIENTS);
-        let broken = walk(&mut lab, seed, steps);
-        assert_eq!(broken, None, "seed {seed}\n{}{}", lab.command("check").unwrap_or_default(), lab.logs());
-        get_going_again(&mut lab, seed);
+        let violated = walk(&mut lab, seed, steps);
+        assert_eq!(violated, None, "seed {seed}\n{}{}", lab.command("check").unwrap_or_default(), lab.logs());
+        heal_and_assert_progress(&mut lab, seed);
         answered += lab.replies.len();
         adopted += usize::from(lab.monitor.ghost("value-adopted").is_some_and(|ghost| ghost.adopted.is_some()));
     }
@@ -74,28 +75,28 @@ fn walk_well(seeds: core::ops::Range<u64>, servers: u8, steps: u32) -> (usize, u
 }
 
 #[test]
-fn no_walk_breaks_a_property_and_every_walk_ends_well() {
-    let (answered, adopted) = walk_well(0..300, 3, 400);
-    assert!(answered > 1_000 && adopted > 100, "walks that meet nothing show nothing: {answered}, {adopted}");
+fn random_walks_are_safe_and_recover_after_healing() {
+    let (answered, adopted) = check_walks(0..300, 3, 400);
+    assert!(answered > 1_000 && adopted > 100, "too few replies or adoptions: {answered}, {adopted}");
 }
 
 #[test]
-#[ignore = "minutes: part of the full tests"]
-fn no_long_walk_breaks_a_property() {
+#[ignore = "takes minutes; runs in the full test suite"]
+fn long_random_walks_are_safe() {
     for servers in [2, 3, 4, 5] {
-        let (answered, adopted) = walk_well(0..4_000, servers, 1_000);
-        assert!(answered > 4_000 && adopted > 500, "walks that meet nothing show nothing: {answered}, {adopted}");
+        let (answered, adopted) = check_walks(0..4_000, servers, 1_000);
+        assert!(answered > 4_000 && adopted > 500, "too few replies or adoptions: {answered}, {adopted}");
     }
 }
 
-/// Heals everything, and lets one node after the other have its turn: whoever asked must be answered, all the same.
-fn get_going_again(lab: &mut Lab, seed: u64) {
-    let wants = |lab: &Lab| {
+/// Heals all faults and fires each node's timer in turn. Every request must be answered, all with the same value.
+fn heal_and_assert_progress(lab: &mut Lab, seed: u64) {
+    let undecided = |lab: &Lab| {
         lab.monitor.verdicts(&lab.world).iter().any(|(property, verdict)| property.id == "decided" && !verdict.holds)
     };
     for action in lab.world.enabled() {
         if matches!(action, Action::Heal { .. } | Action::Resume(_) | Action::Step(Step::Restart(_))) {
-            lab.act(&action).expect("what is enabled can be done");
+            lab.act(&action).expect("an enabled action succeeds");
         }
     }
     lab.run("settle");
@@ -118,7 +119,7 @@ fn get_going_again(lab: &mut Lab, seed: u64) {
         for turn in turns {
             lab.run_what_can(&turn);
         }
-        if !wants(lab) {
+        if !undecided(lab) {
             assert!(lab.replies.windows(2).all(|two| two[0] == two[1]), "seed {seed}: {:?}", lab.replies);
             return;
         }
@@ -127,9 +128,9 @@ fn get_going_again(lab: &mut Lab, seed: u64) {
 }
 
 #[test]
-fn walks_catch_every_mutant() {
+fn random_walks_catch_every_buggy_variant() {
     for mutant in Paxos::MUTANTS {
-        let breaks = |seed| walk(&mut Lab::of_mutant(3, CLIENTS, mutant.id), seed, 400).is_some();
-        assert!((0..1_000).any(breaks), "{} survives", mutant.id);
+        let finds_bug = |seed| walk(&mut Lab::of_mutant(3, CLIENTS, mutant.id), seed, 400).is_some();
+        assert!((0..1_000).any(finds_bug), "no walk catches {}", mutant.id);
     }
 }

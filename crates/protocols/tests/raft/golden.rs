@@ -8,7 +8,8 @@ use crate::{
     lab::Lab,
 };
 
-/// The cluster that `cluster servers=3 clients=1 mutant=no-log-check reads=2 batch=1` asks for; all is optional.
+/// Builds the cluster for a command like `cluster servers=3 clients=1 mutant=no-log-check reads=2 batch=1`. All
+/// arguments are optional.
 fn cluster(args: &str) -> Result<Lab> {
     let mut choice = Choice { servers: 3, clients: 0, ..Raft::default_choice() };
     let mut batch = None;
@@ -19,7 +20,7 @@ fn cluster(args: &str) -> Result<Lab> {
             ("mutant", id) => choice.mutant = Some(id.to_owned()),
             ("reads", number) => drop(choice.options.insert("reads".to_owned(), number.parse()?)),
             ("batch", number) => batch = Some(number.parse()?),
-            (key, _) => return Err(format!("a cluster has no `{key}`").into()),
+            (key, _) => return Err(format!("unknown cluster argument `{key}`").into()),
         }
     }
     let config = Raft::configure(&choice)?;

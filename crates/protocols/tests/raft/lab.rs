@@ -1,4 +1,4 @@
-//! A Raft cluster under a script: what its tests say of it, and ask.
+//! A Raft cluster that runs scripts: transcript formatting, and queries for tests.
 
 use std::fmt::Write as _;
 
@@ -53,9 +53,9 @@ impl Tested for Raft {
         reply.to_string()
     }
 
-    /// A line a server: role, term, vote, the terms of its log, how far it is committed.
+    /// One line per server: role, term, vote, commit index, and the terms of its log entries.
     fn logs(world: &World<Raft>) -> String {
-        let mut said = String::new();
+        let mut output = String::new();
         for node in world.servers() {
             let (role, commit) = match node.state {
                 Some(State::Server(server)) => (variant(&server.role).to_lowercase(), server.commit_index.to_string()),
@@ -64,9 +64,9 @@ impl Tested for Raft {
             let terms: Vec<_> = node.disk.log.iter().map(|entry| entry.term.to_string()).collect();
             let vote = node.disk.voted_for.map_or("none".to_owned(), |vote| vote.to_string());
             let (id, term) = (node.id, node.disk.term);
-            let _ = writeln!(said, "{id} {role} term={term} vote={vote} commit={commit} log=[{}]", terms.join(" "));
+            let _ = writeln!(output, "{id} {role} term={term} vote={vote} commit={commit} log=[{}]", terms.join(" "));
         }
-        said
+        output
     }
 
     fn command(lab: &mut Lab, name: &str, words: &[&str]) -> Option<Result<String>> {
@@ -79,7 +79,7 @@ impl Tested for Raft {
     }
 }
 
-// What tests ask.
+// Queries for tests.
 impl Lab {
     pub fn server(&self, number: u8) -> &Server {
         match self.world.node(NodeId::server(number)).state {
@@ -104,7 +104,7 @@ impl Lab {
         &self.world.node(NodeId::server(number)).disk.log
     }
 
-    /// The terms of a server's log.
+    /// The term of each entry in a server's log.
     pub fn terms(&self, number: u8) -> Vec<u64> {
         self.log(number).iter().map(|entry| entry.term).collect()
     }

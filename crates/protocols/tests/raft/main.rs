@@ -1,6 +1,6 @@
-//! Raft, tested: scripts whose transcripts are kept (`golden`), a test for each claim of the paper
-//! (`paper`), a script for each mutant (`mutants`), long random walks (`walk`), what lessons
-//! ask (`predicates`), reads that bypass the log (`reads`), and the words for it all (`words`).
+//! Raft tests: scripts with saved transcripts (`golden`), the paper's claims (`paper`), buggy variants (`mutants`),
+//! random walks (`walk`), conditions for lessons (`predicates`), reads that bypass the log (`reads`), and the
+//! protocol's text (`words`).
 
 #[path = "../common/mod.rs"]
 mod common;

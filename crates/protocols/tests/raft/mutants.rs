@@ -1,22 +1,22 @@
-//! Each mutant in the run that shows it, and the correct protocol in the same run. Where the two part ways, commands
-//! that are not possible any more are passed over.
+//! For each buggy variant, a script that exposes the bug. The correct protocol runs the same script. Once the two runs
+//! diverge, commands that no longer apply are skipped.
 
 use crate::lab::Lab;
 
-/// Runs a script on a mutant and on the correct protocol; only the mutant may break something.
-fn shows(mutant: &str, servers: u8, breaks: &str, script: &str) {
+/// Asserts that the script makes the variant violate `expected`, and that the correct protocol violates nothing.
+fn assert_exposes_bug(mutant: &str, servers: u8, expected: &str, script: &str) {
     let mut correct = Lab::of(servers, 1);
     correct.run_what_can(script);
-    assert_eq!(correct.violated, None, "the correct protocol broke\n{}", correct.logs());
-    let mut wrong = Lab::of_mutant(servers, 1, mutant);
-    wrong.run_what_can(script);
-    assert_eq!(wrong.violated, Some(breaks), "{mutant}\n{}", wrong.logs());
+    assert_eq!(correct.violated, None, "the correct protocol violated a property\n{}", correct.logs());
+    let mut buggy = Lab::of_mutant(servers, 1, mutant);
+    buggy.run_what_can(script);
+    assert_eq!(buggy.violated, Some(expected), "{mutant}\n{}", buggy.logs());
 }
 
 /// n3 votes for n1, restarts, and votes for n2 in the same term.
 #[test]
 fn forgets_vote() {
-    shows(
+    assert_exposes_bug(
         "forgets-vote",
         3,
         "election-safety",
@@ -31,10 +31,10 @@ fn forgets_vote() {
     );
 }
 
-/// n3 has missed a committed entry, and wins nevertheless.
+/// n3 has missed a committed entry, but still wins the election.
 #[test]
 fn no_log_check() {
-    shows(
+    assert_exposes_bug(
         "no-log-check",
         3,
         "leader-completeness",
@@ -50,11 +50,11 @@ fn no_log_check() {
     );
 }
 
-/// Figure 8: n1 counts an entry of term 1 in term 3 and calls it committed; n5, with an entry of term 2, wins term 4
-/// and overwrites it.
+/// Figure 8: in term 3, n1 commits an entry from term 1 by counting replicas. n5, which has an entry from term 2, wins
+/// term 4 and overwrites it.
 #[test]
 fn commits_old_term() {
-    shows(
+    assert_exposes_bug(
         "commits-old-term",
         5,
         "leader-completeness",
@@ -102,10 +102,10 @@ fn commits_old_term() {
     );
 }
 
-/// n1 has an entry that it does not know to be committed when it leads again.
+/// n1 is re-elected after a restart, and doesn't know that its entry is committed.
 #[test]
 fn leader_overwrites() {
-    shows(
+    assert_exposes_bug(
         "leader-overwrites",
         3,
         "leader-append-only",
@@ -118,12 +118,12 @@ fn leader_overwrites() {
     );
 }
 
-/// n3 grants its vote to n1, crashes before the write, and grants another.
+/// n3 grants its vote to n1, crashes before the write, and then votes for n2.
 #[test]
-fn sends_before_write_of_a_vote() {
-    // Of a correct vote the first three effects are a timer, the write and the message; of the mutant's, the message
-    // comes second.
-    shows(
+fn sends_before_writing_a_vote() {
+    // In the correct protocol, a vote's first three effects are the timer, the write and the message. The variant sends
+    // the message second.
+    assert_exposes_bug(
         "sends-before-write",
         3,
         "election-safety",
@@ -137,10 +137,10 @@ fn sends_before_write_of_a_vote() {
     );
 }
 
-/// n2 acknowledges an entry, crashes before the write, and the entry that the leader took for committed is lost.
+/// n2 acknowledges an entry and crashes before writing it. The leader has committed the entry, but it's lost.
 #[test]
-fn sends_before_write_of_an_entry() {
-    shows(
+fn sends_before_writing_an_entry() {
+    assert_exposes_bug(
         "sends-before-write",
         3,
         "leader-completeness",
@@ -157,10 +157,10 @@ fn sends_before_write_of_an_entry() {
     );
 }
 
-/// Two of five elect n1, two others n5.
+/// Two of the five servers elect n1, and two others elect n5.
 #[test]
 fn counts_half() {
-    shows(
+    assert_exposes_bug(
         "counts-half",
         5,
         "election-safety",

@@ -1,4 +1,4 @@
-//! A test for each claim of the extended paper, named by its sentence, the section in a comment.
+//! One test for each claim in the extended Raft paper. Each test's comment cites the section.
 
 use quorum_kernel::NodeId;
 use quorum_protocols::raft::{Appended, Config, Message, Role};
@@ -21,7 +21,7 @@ fn a_smaller_term_is_updated_to_the_larger_value() {
 
 /// §5.1: "If a candidate or leader discovers that its term is out of date, it immediately reverts to follower state."
 #[test]
-fn a_leader_out_of_date_reverts_to_follower() {
+fn a_leader_with_a_stale_term_reverts_to_follower() {
     let mut lab = Lab::of(3, 0);
     lab.run("elect n1\nfire n2 election\ndeliver n2>n1 RequestVote");
     assert!(!lab.is_leader(1));
@@ -36,7 +36,7 @@ fn a_request_with_a_stale_term_is_rejected() {
     let before = lab.log(2).clone();
     lab.run("deliver n1>n2 AppendEntries");
     let Some(Message::AppendResponse(response)) = lab.in_flight("n2>n1", "AppendResponse").pop() else {
-        panic!("n2 answers")
+        panic!("n2 should have responded")
     };
     assert_eq!(response.outcome, Appended::OldTerm);
     assert_eq!(*lab.log(2), before);
@@ -62,19 +62,19 @@ fn a_candidate_increments_its_term_votes_for_itself_and_asks_all_others() {
 }
 
 /// §5.2: "A candidate wins an election if it receives votes from a majority of the servers in the full cluster for the
-/// same term." Servers that are down count in the full cluster.
+/// same term." Servers that are down still count as part of the full cluster.
 #[test]
-fn a_majority_is_of_the_full_cluster() {
+fn a_candidate_needs_a_majority_of_the_full_cluster() {
     let mut lab = Lab::of(5, 0);
     lab.run("crash n4\ncrash n5\nelect n1");
     assert!(lab.is_leader(1), "three of five are a majority");
     lab.run("crash n3\nelect n2");
-    assert!(!lab.is_leader(2), "two of five are none, though only two are left");
+    assert!(!lab.is_leader(2), "two of five aren't a majority, even if only two are up");
 }
 
 /// §5.2: "Each server will vote for at most one candidate in a given term, on a first-come-first-served basis."
 #[test]
-fn each_server_votes_once_a_term_first_come_first_served() {
+fn each_server_votes_once_per_term_first_come_first_served() {
     let mut lab = Lab::of(3, 0);
     lab.run("fire n1 election\nfire n2 election\ndeliver n2>n3 RequestVote\ndeliver n1>n3 RequestVote\nsettle");
     assert_eq!(lab.voted_for(3), Some(N2));
@@ -84,7 +84,7 @@ fn each_server_votes_once_a_term_first_come_first_served() {
 /// §5.2: "It then sends heartbeat messages to all of the other servers to establish its authority and prevent new
 /// elections."
 #[test]
-fn a_new_leader_speaks_to_all_others_at_once() {
+fn a_new_leader_immediately_contacts_all_other_servers() {
     let mut lab = Lab::of(3, 0);
     lab.run("fire n1 election\ndeliver n1>n2 RequestVote\ndeliver n2>n1 Vote");
     assert!((2..=3).all(|number| lab.in_flight(&format!("n1>n{number}"), "AppendEntries").len() == 1));
@@ -121,9 +121,9 @@ fn a_split_vote_ends_in_a_new_election() {
     assert_eq!(lab.term(1), 2);
 }
 
-/// Figure 2: the election timer starts again on "granting vote to candidate", not on refusing one.
+/// Figure 2: the election timer is reset on "granting vote to candidate", but not on denying a vote.
 #[test]
-fn only_a_granted_vote_restarts_the_wait() {
+fn only_granting_a_vote_resets_the_election_timer() {
     let mut lab = Lab::of(3, 0);
     let granted = lab.run("fire n1 election\ndeliver n1>n3 RequestVote");
     assert!(granted.contains("arms election 150..300\n  forces term 1, vote n1"), "{granted}");
@@ -140,16 +140,16 @@ fn only_a_granted_vote_restarts_the_wait() {
 fn the_leader_appends_then_sends_in_parallel() {
     let mut lab = Lab::of(3, 1);
     lab.run("elect n1\nask c1 put x 1");
-    let said = lab.run("deliver c1>n1 Request");
-    let write = said.find("forces log").expect("it writes");
-    let first_send = said.find("sends n1>n2 AppendEntries").expect("it sends to n2");
-    assert!(write < first_send && said.contains("sends n1>n3 AppendEntries"), "{said}");
+    let output = lab.run("deliver c1>n1 Request");
+    let write = output.find("forces log").expect("n1 writes the entry");
+    let first_send = output.find("sends n1>n2 AppendEntries").expect("n1 sends the entry to n2");
+    assert!(write < first_send && output.contains("sends n1>n3 AppendEntries"), "{output}");
 }
 
 /// §5.3: "A log entry is committed once the leader that created the entry has replicated it on a majority of the
 /// servers."
 #[test]
-fn an_entry_is_committed_once_on_a_majority() {
+fn an_entry_is_committed_once_a_majority_has_it() {
     let mut lab = Lab::of(5, 1);
     lab.run("elect n1\nask c1 put x 1\ndeliver c1>n1 Request");
     lab.run("deliver n1>n2 AppendEntries\ndeliver n2>n1 AppendResponse");
@@ -160,7 +160,7 @@ fn an_entry_is_committed_once_on_a_majority() {
 
 /// §5.3: "This also commits all preceding entries in the leader's log, including entries created by previous leaders."
 #[test]
-fn a_commit_commits_all_before() {
+fn committing_an_entry_commits_all_earlier_entries() {
     let mut lab = Lab::of(3, 1);
     lab.run("elect n1\nask c1 put x 1\ndeliver c1>n1 Request\ncrash n1\ndrop-all\nrestart n1\nelect n1");
     assert_eq!(lab.terms(1), [1, 1, 2]);
@@ -192,8 +192,8 @@ fn the_leader_retries_even_after_it_has_responded() {
 
 /// Figure 2: "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)".
 #[test]
-fn a_follower_takes_for_committed_only_what_it_has_checked() {
-    // One entry a message: n3 is told of four committed entries while it gets them one by one.
+fn a_follower_commits_only_up_to_the_last_new_entry() {
+    // With one entry per message, n3 hears that four entries are committed but receives them one at a time.
     let mut lab = Lab::new(Config { batch: 1, ..Config::new(3, 1) });
     lab.run("isolate n3\nelect n1");
     for value in 1..=3 {
@@ -208,13 +208,13 @@ fn a_follower_takes_for_committed_only_what_it_has_checked() {
 }
 
 /// Figure 2: matchIndex is "the highest log entry known to be replicated on server", and "increases monotonically":
-/// an answer that was overtaken takes nothing back.
+/// a response that arrives out of order doesn't lower it.
 #[test]
-fn what_is_known_to_be_replicated_stays_known() {
+fn the_match_index_never_decreases() {
     let mut lab = Lab::of(3, 1);
     lab.run("elect n1\nfire n1 heartbeat\ndeliver n1>n2 AppendEntries\nask c1 put x 1\ndeliver c1>n1 Request");
     lab.run("deliver n1>n2 AppendEntries\ndeliver n2>n1 AppendResponse#3\ndeliver n2>n1 AppendResponse#2");
-    let Role::Leader(leader) = &lab.server(1).role else { panic!("n1 leads") };
+    let Role::Leader(leader) = &lab.server(1).role else { panic!("n1 should be the leader") };
     let (_, n2) = leader.progress().nth(1).expect("three servers");
     assert_eq!((n2.match_index, n2.next_index), (2, 3));
 }
@@ -222,19 +222,20 @@ fn what_is_known_to_be_replicated_stays_known() {
 /// §5.3: "If the follower does not find an entry in its log with the same index and term, then it refuses the new
 /// entries."
 #[test]
-fn a_follower_refuses_what_does_not_fit() {
+fn a_follower_rejects_entries_if_the_previous_entry_does_not_match() {
     let mut lab = Lab::of(3, 1);
     lab.run("elect n1\nask c1 put x 1\ndeliver c1>n1 Request\ndrop n1>n2 AppendEntries\nfire n1 heartbeat");
     lab.run("deliver n1>n2 AppendEntries");
     let Some(Message::AppendResponse(response)) = lab.in_flight("n2>n1", "AppendResponse").pop() else {
-        panic!("n2 answers")
+        panic!("n2 should have responded")
     };
     assert_eq!(response.outcome, Appended::Conflict { prev_log_index: 2, conflict_term: None, conflict_index: 2 });
     assert_eq!(lab.terms(2), [1]);
 }
 
-/// n1 led terms 2 and 3 without its entries reaching anybody, and is back; n2 leads term 4, with as long a log.
-fn divergent() -> Lab {
+/// n1 led terms 2 and 3 without replicating any entries, and has now rejoined. n2 leads term 4, and its log is as long
+/// as n1's.
+fn cluster_with_divergent_logs() -> Lab {
     let mut lab = Lab::of(3, 1);
     lab.run("elect n1\nsettle");
     for _ in 0..2 {
@@ -252,8 +253,8 @@ fn divergent() -> Lab {
 /// §5.3: "In Raft, the leader handles inconsistencies by forcing the followers' logs to duplicate its own. This means
 /// that conflicting entries in follower logs will be overwritten with entries from the leader's log."
 #[test]
-fn conflicting_entries_are_overwritten_with_the_leaders() {
-    let mut lab = divergent();
+fn the_leader_overwrites_a_followers_conflicting_entries() {
+    let mut lab = cluster_with_divergent_logs();
     lab.run("fire n2 heartbeat\nsettle\nfire n2 heartbeat\nsettle");
     assert_eq!(lab.log(1), lab.log(2));
     assert_eq!(lab.violated, None);
@@ -263,19 +264,19 @@ fn conflicting_entries_are_overwritten_with_the_leaders() {
 /// term; one AppendEntries RPC will be required for each term with conflicting entries, rather than one RPC per entry."
 #[test]
 fn one_rpc_for_each_term_with_conflicting_entries() {
-    let mut lab = divergent();
+    let mut lab = cluster_with_divergent_logs();
     lab.run("fire n2 heartbeat");
-    let mut refusals = 0;
+    let mut rejections = 0;
     while lab.terms(1) != lab.terms(2) {
         lab.run("deliver n2>n1 AppendEntries");
         if let Some(Message::AppendResponse(response)) = lab.in_flight("n1>n2", "AppendResponse").pop()
             && matches!(response.outcome, Appended::Conflict { .. })
         {
-            refusals += 1;
+            rejections += 1;
             lab.run("deliver n1>n2 AppendResponse");
         }
     }
-    assert_eq!(refusals, 2, "one for term 3 and one for term 2");
+    assert_eq!(rejections, 2, "one for term 3 and one for term 2");
 }
 
 /// §5.3: "A leader never overwrites or deletes entries in its own log."
@@ -290,9 +291,9 @@ fn a_leader_never_overwrites_its_own_log() {
 }
 
 /// Figure 2: "If an existing entry conflicts with a new one […], delete the existing entry and all that follow it":
-/// without a conflict nothing is deleted, though the message ends early.
+/// without a conflict nothing is deleted, even if the log extends past the message's last entry.
 #[test]
-fn an_overtaken_message_deletes_nothing() {
+fn an_out_of_order_message_deletes_no_entries() {
     let mut lab = Lab::of(3, 2);
     lab.run("elect n1\nask c1 put x 1\ndeliver c1>n1 Request\nduplicate n1>n2 AppendEntries");
     lab.run("deliver n1>n2 AppendEntries\nask c2 put y 2\ndeliver c2>n1 Request\ndeliver n1>n2 AppendEntries#3");
@@ -303,14 +304,14 @@ fn an_overtaken_message_deletes_nothing() {
 
 // §5.4 Safety.
 
-/// §5.4.1: "The voter denies its vote if its own log is more up-to-date than that of the candidate." By the last term
-/// first, then by length.
+/// §5.4.1: "The voter denies its vote if its own log is more up-to-date than that of the candidate." Logs are compared
+/// by last term first, then by length.
 #[test]
 fn a_voter_denies_its_vote_to_a_log_behind_its_own() {
     let mut lab = Lab::of(3, 1);
     lab.run("isolate n3\nelect n1\nsettle\njoin n3\nfire n3 election\nfire n3 election\nsettle");
     assert!(!lab.is_leader(3));
-    // n1 has the longer log of term 1, n2 the newer last term.
+    // n1's last entry is from term 1, and n3's is from term 2.
     let mut lab = Lab::of(3, 1);
     lab.run(
         "elect n1\nisolate n1\nheal n1|c1\nask c1 put x 1\nsettle\nelect n2\ncrash n2\ncrash n1\nrestart n1\njoin n1",
@@ -323,11 +324,12 @@ fn a_voter_denies_its_vote_to_a_log_behind_its_own() {
 /// §5.4.2: "Raft never commits log entries from previous terms by counting replicas. Only log entries from the leader's
 /// current term are committed by counting replicas."
 #[test]
-fn entries_of_earlier_terms_are_not_committed_by_counting() {
+fn entries_from_earlier_terms_are_not_committed_by_counting_replicas() {
     let mut lab = Lab::of(3, 1);
     lab.run("elect n1\nask c1 put x 1\ndeliver c1>n1 Request\ncrash n1\ndrop-all\nrestart n1\nfire n1 election");
     lab.run("deliver n1>n2 RequestVote\ndeliver n2>n1 Vote");
-    // The no-op of term 2 does not fit at n2, which then gets entry 2 of term 1 together with it: commit both or none.
+    // n2 rejects the no-op from term 2, then receives it together with entry 2 from term 1. So both entries are
+    // committed at once.
     lab.run("deliver n1>n2 AppendEntries\ndeliver n2>n1 AppendResponse");
     assert_eq!(lab.server(1).commit_index, 0);
     lab.run("deliver n1>n2 AppendEntries\ndeliver n2>n1 AppendResponse");
@@ -346,7 +348,7 @@ fn messages_are_idempotent() {
 
 /// Figure 2: persistent state is "updated on stable storage before responding to RPCs".
 #[test]
-fn state_is_on_disk_before_it_is_answered_for() {
+fn state_is_on_disk_before_a_server_responds() {
     let mut lab = Lab::of(3, 1);
     let vote = lab.run("fire n1 election\ndeliver n1>n2 RequestVote");
     assert!(vote.find("forces term 1, vote n1\n  sends n2>n1 Vote").is_some(), "{vote}");
@@ -360,14 +362,14 @@ fn state_is_on_disk_before_it_is_answered_for() {
 /// §8: "If the client's first choice is not the leader, that server will reject the client's request and supply
 /// information about the most recent leader it has heard from."
 #[test]
-fn a_client_is_sent_on_to_the_leader() {
+fn a_client_is_redirected_to_the_leader() {
     let mut lab = Lab::of(3, 1);
     lab.run("elect n3\nask c1 put x 1\nsettle");
     assert_eq!(lab.replies, ["ok"]);
 }
 
 /// §8: "If the leader crashes, client requests will time out; clients then try again with randomly-chosen servers"
-/// (ours: in turn).
+/// (our clients try the servers in order).
 #[test]
 fn a_client_tries_other_servers_when_the_leader_crashes() {
     let mut lab = Lab::of(3, 1);
@@ -386,7 +388,7 @@ fn a_command_is_executed_once() {
     lab.run("fire c1 retry\nfire c1 retry\nfire c1 retry\nsettle");
     assert_eq!(lab.replies, ["ok"]);
     assert_eq!(lab.value(1, "x").as_deref(), Some("a"));
-    assert_eq!(lab.log(1).last_index(), length, "the leader knew the answer still");
+    assert_eq!(lab.log(1).last_index(), length, "the leader still had the reply");
 }
 
 /// §8: "Raft handles this by having each leader commit a blank no-op entry into the log at the start of its term."
@@ -400,12 +402,12 @@ fn a_leader_commits_a_no_op_at_the_start_of_its_term() {
 
 /// §8: reads must not return stale data. Ours go through the log, so a leader that was replaced cannot answer one.
 #[test]
-fn a_replaced_leader_answers_no_read() {
+fn a_replaced_leader_does_not_answer_reads() {
     let mut lab = Lab::of(3, 2);
     lab.run("elect n1\nask c1 put x 1\nsettle\ncut n1|n2\ncut n1|n3\nelect n2");
     lab.run("ask c2 put x 2\ndrop c2>n1 Request\nfire c2 retry\nsettle");
     lab.run("ask c1 get x\nsettle");
-    assert_eq!(lab.replies, ["ok", "ok"], "n1 leads still, it thinks, but has no majority to confirm the read");
+    assert_eq!(lab.replies, ["ok", "ok"], "n1 thinks it's the leader, but no majority confirms the read");
     lab.run("fire c1 retry\nsettle");
     assert_eq!(lab.replies.last().map(String::as_str), Some("2"));
 }

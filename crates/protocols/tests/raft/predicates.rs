@@ -1,4 +1,4 @@
-//! What lessons can ask: each predicate false before, true after.
+//! The predicates that lessons can use. Each one is checked in a state where it's false and in one where it's true.
 
 use quorum_kernel::{Condition, Inspect, Text, Verdict, inspect::VoteState};
 use quorum_protocols::raft::Raft;
@@ -13,7 +13,7 @@ fn holds(lab: &Lab, json: &str) -> bool {
     predicate(json).holds(&lab.world, &lab.monitor)
 }
 
-/// A run that makes the predicate true, which it was not before.
+/// Asserts that the predicate is false after the script `before`, and true after `run` follows it.
 fn becomes_true(servers: u8, before: &str, json: &str, run: &str) {
     let mut lab = Lab::of(servers, 1);
     lab.run(before);
@@ -23,7 +23,7 @@ fn becomes_true(servers: u8, before: &str, json: &str, run: &str) {
 }
 
 #[test]
-fn each_becomes_true() {
+fn each_predicate_becomes_true() {
     becomes_true(3, "", r#"{"leader": {}}"#, "elect n1");
     becomes_true(3, "elect n1", r#"{"leader": {"node": "n2", "term": 2}}"#, "elect n2\nsettle");
     becomes_true(3, "elect n1", r#"{"leader": {"term-at-least": 2}}"#, "elect n2");
@@ -78,10 +78,10 @@ fn each_becomes_true() {
 }
 
 #[test]
-fn an_entry_is_what_it_is_asked_to_be_in_all_respects() {
+fn a_predicate_is_false_unless_every_field_matches() {
     let mut lab = Lab::of(3, 1);
     lab.run("elect n1\nask c1 put x 1\nsettle\ncrash n2");
-    assert!(holds(&lab, r#"{"entry": {"node": "n2", "index": 2}}"#), "a disk keeps its log");
+    assert!(holds(&lab, r#"{"entry": {"node": "n2", "index": 2}}"#), "the log survives on disk");
     for json in [
         r#"{"entry": {"node": "n2", "index": 2, "term": 2}}"#,
         r#"{"entry": {"node": "n2", "index": 2, "command": "put x 2"}}"#,
@@ -95,14 +95,14 @@ fn an_entry_is_what_it_is_asked_to_be_in_all_respects() {
         assert!(!holds(&lab, json), "{json}");
     }
     lab.run("crash c1");
-    assert!(!holds(&lab, r#"{"answered": {"client": "c1"}}"#), "who is down has no answers");
+    assert!(!holds(&lab, r#"{"answered": {"client": "c1"}}"#), "a crashed client has no replies");
 }
 
 #[test]
-fn a_leader_cut_off_in_a_minority_is_told_from_its_successor() {
+fn an_isolated_leader_becomes_stale_when_a_successor_is_elected() {
     let mut lab = Lab::of(5, 0);
     lab.run("elect n1\nisolate n1");
-    assert!(holds(&lab, r#"{"leader": {"node": "n1"}}"#), "nobody knows better yet");
+    assert!(holds(&lab, r#"{"leader": {"node": "n1"}}"#), "there is no newer leader yet");
     assert!(!holds(&lab, r#"{"stale-leader": {}}"#));
     lab.run("elect n2");
     assert!(holds(&lab, r#"{"leader": {"node": "n2", "followed-by": 3}}"#));
@@ -111,7 +111,7 @@ fn a_leader_cut_off_in_a_minority_is_told_from_its_successor() {
 }
 
 #[test]
-fn a_predicate_that_is_misspelt_is_refused() {
+fn a_misspelled_predicate_is_rejected() {
     for json in
         [r#"{"leeder": {}}"#, r#"{"leader": {"nod": "n1"}}"#, r#"{"leader": {"node": "x1"}}"#, r#"{"committed": {}}"#]
     {
@@ -133,25 +133,25 @@ fn progress_counts_votes() {
 }
 
 #[test]
-fn progress_counts_followers_once_the_right_one_leads() {
+fn progress_counts_followers_only_for_a_matching_leader() {
     let mut lab = Lab::of(5, 0);
     lab.run("isolate n4\nelect n2\nfire n2 heartbeat\nsettle");
     let progress = |json: &str| predicate(json).progress(&lab.world, &lab.monitor);
     let followers = Text::new("raft-followers-so-far").with("leader", "n2").with("term", 1_u32);
     let followers = followers.with("followers", 3_u32).with("needed", 4_u32);
     assert_eq!(progress(r#"{"leader": {"followed-by": 4}}"#), Some(followers));
-    let nobody = Some(Text::new("raft-nobody-stands"));
-    assert_eq!(progress(r#"{"leader": {"node": "n3", "followed-by": 4}}"#), nobody, "it is not n3 that leads");
+    let no_candidate = Some(Text::new("raft-nobody-stands"));
+    assert_eq!(progress(r#"{"leader": {"node": "n3", "followed-by": 4}}"#), no_candidate, "n3 isn't the leader");
 }
 
-/// The moment that the design's picture shows.
+/// This is the state shown in the design mockup.
 #[test]
-fn a_tally_tells_given_travelling_open_and_down_apart() {
+fn a_tally_distinguishes_given_in_flight_open_and_down_votes() {
     let mut lab = Lab::of(5, 0);
     lab.run("elect n1\nfire n1 heartbeat\nsettle\ncrash n1\ncut n2|n5\nfire n3 election\ndeliver n3>n4 RequestVote");
     lab.run("deliver n4>n3 Vote\ndrop n3>n1 RequestVote#1\ndeliver n3>n5 RequestVote#1");
     let tallies = Raft::tallies(&lab.world);
-    let [tally] = tallies.as_slice() else { panic!("one election is under way") };
+    let [tally] = tallies.as_slice() else { panic!("expected exactly one election") };
     let votes: Vec<_> = tally.votes.iter().map(|vote| (vote.node.to_string(), vote.state)).collect();
     let expected = [
         ("n3", VoteState::Given),
@@ -163,27 +163,28 @@ fn a_tally_tells_given_travelling_open_and_down_apart() {
     assert_eq!(votes, expected.map(|(node, state)| (node.to_owned(), state)));
     assert_eq!(tally.needed, 3);
     lab.run("settle");
-    assert_eq!(Raft::tallies(&lab.world), [], "the election is over");
+    assert_eq!(Raft::tallies(&lab.world), [], "the election has ended");
 }
 
 #[test]
-fn candidates_of_one_term_are_counted_side_by_side_and_none_of_an_older_term() {
+fn tallies_show_only_candidates_in_the_newest_term() {
     let mut lab = Lab::of(5, 0);
-    let counted = |lab: &Lab| Raft::tallies(&lab.world).iter().map(|tally| tally.node.to_string()).collect::<Vec<_>>();
+    let candidates =
+        |lab: &Lab| Raft::tallies(&lab.world).iter().map(|tally| tally.node.to_string()).collect::<Vec<_>>();
     lab.run("fire n5 election\nfire n2 election");
-    assert_eq!(counted(&lab), ["n2", "n5"]);
+    assert_eq!(candidates(&lab), ["n2", "n5"]);
     lab.run("fire n1 election\ndeliver n5>n4 RequestVote\ndeliver n4>n5 Vote");
-    assert_eq!(counted(&lab), ["n1", "n5"], "of three, those with the most votes, and then the first");
+    assert_eq!(candidates(&lab), ["n1", "n5"], "most votes first, then the lowest ID");
     lab.run("fire n2 election");
-    assert_eq!(counted(&lab), ["n2"], "n2 stands in term 2");
+    assert_eq!(candidates(&lab), ["n2"], "n2 is the only candidate in term 2");
 }
 
 #[test]
-fn a_cluster_says_why_nobody_leads() {
+fn the_verdict_explains_why_there_is_no_leader() {
     let mut lab = Lab::of(5, 0);
     lab.run("elect n1\ncrash n1\nfire n3 election\ndeliver n3>n4 RequestVote\ndeliver n4>n3 Vote");
     let verdicts = lab.monitor.verdicts(&lab.world);
-    let (_, verdict) = verdicts.iter().find(|(property, _)| property.id == "live-leader").expect("it is a property");
+    let (_, verdict) = verdicts.iter().find(|(property, _)| property.id == "live-leader").expect("the property exists");
     let past = Text::new("raft-leader-down").with("leader", "n1").with("term", 1_u32);
     let candidate = Text::new("raft-has-votes").with("node", "n3").with("votes", 2_u32).with("needed", 3_u32);
     let candidates = quorum_kernel::Arg::List(vec![candidate.into()]);
@@ -192,13 +193,13 @@ fn a_cluster_says_why_nobody_leads() {
     assert_eq!(verdict.detail, Text::new("raft-no-live-leader").with("past", past).with("present", present));
 }
 
-/// An isolated server starts one election after the other. That doesn't depose the leader that the others follow.
+/// An isolated server starts one election after another. That doesn't depose the leader that the others follow.
 #[test]
 fn a_leader_is_live_while_a_majority_can_follow_it() {
     let live = |lab: &Lab| {
         let verdicts = lab.monitor.verdicts(&lab.world);
         let found = verdicts.into_iter().find(|(property, _)| property.id == "live-leader");
-        found.expect("it is a property").1
+        found.expect("the property exists").1
     };
     let leads = Text::new("raft-leads").with("leader", "n1").with("term", 1_u32);
     let mut lab = Lab::of(5, 0);

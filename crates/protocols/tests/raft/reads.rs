@@ -20,11 +20,11 @@ fn correct(reads: Reads) -> Lab {
 
 fn variant(id: &str) -> Config {
     let choice = Choice { servers: 3, clients: 2, mutant: Some(id.to_owned()), ..Raft::default_choice() };
-    Raft::configure(&choice).expect("a variant of Raft")
+    Raft::configure(&choice).expect("the variant exists")
 }
 
 fn holds(lab: &Lab, condition: serde_json::Value) -> bool {
-    serde_json::from_value::<Predicate>(condition).expect("a condition").holds(&lab.world, &lab.monitor)
+    serde_json::from_value::<Predicate>(condition).expect("the condition is valid").holds(&lab.world, &lab.monitor)
 }
 
 /// n2 replaces n1 and commits `put x 2`. Then c2 asks n1.
@@ -38,7 +38,7 @@ fn any_server_can_give_a_stale_answer() {
     lab.run("ask c2 get x\ndrop-all\nfire c2 retry\nsettle");
     assert!(holds(&lab, json!({"read": {"client": "c2", "value": null}})));
     assert!(lab.run("check").contains("linearizable BROKEN"));
-    assert_eq!(lab.violated, None, "this setting doesn't guarantee it");
+    assert_eq!(lab.violated, None, "this setting doesn't guarantee linearizability");
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn a_leader_answers_on_its_own_until_its_lease_expires() {
 }
 
 #[test]
-fn a_late_answer_starts_no_lease() {
+fn a_late_answer_does_not_start_a_lease() {
     let mut lab = correct(Reads::Lease);
     lab.run("fire n1 heartbeat\nfire n1 lease\nfire n1 renewal\nsettle");
     assert!(!lab.server(1).has_lease());
@@ -168,7 +168,10 @@ fn renaming_servers_renames_their_acknowledgements() {
     let mut lab = correct(Reads::Lease);
     lab.run("cut n1|n3\nfire n1 heartbeat\nsettle");
     let swap = &Renaming::all(&[vec![NodeId::server(2), NodeId::server(3)]])[1];
-    let renamed = (Raft::symmetry().expect("Raft has one").state)(&State::Server(lab.server(1).clone()), swap);
-    let Some(Role::Leader(leader)) = renamed.server().map(|server| &server.role) else { panic!("n1 leads") };
+    let renamed =
+        (Raft::symmetry().expect("Raft defines a symmetry").state)(&State::Server(lab.server(1).clone()), swap);
+    let Some(Role::Leader(leader)) = renamed.server().map(|server| &server.role) else {
+        panic!("n1 should be the leader")
+    };
     assert_eq!(leader.progress().map(|(_, progress)| progress.round.0).collect::<Vec<_>>(), [2, 1, 2]);
 }

@@ -11,7 +11,8 @@ use crate::{
     lab::Lab,
 };
 
-/// The cluster that `cluster servers=3 clients=1 mutant=no-expiry fencing=0` asks for; all is optional.
+/// Creates a cluster from a line like `cluster servers=3 clients=1 mutant=no-expiry fencing=0`. Every argument is
+/// optional.
 fn cluster<P: Tested + LabProtocol>(args: &str) -> Result<Lab<P>> {
     let mut choice: Choice = P::default_choice();
     for arg in args.split_whitespace() {

@@ -1,4 +1,4 @@
-//! A lock under a script: what its tests say of it, and ask.
+//! Runs the locks from test scripts: transcript formatting and helpers for assertions.
 
 use std::fmt::Write as _;
 
@@ -13,9 +13,9 @@ impl<K: Deployment> Tested for Lock<K> {
     fn written(write: &Write) -> String {
         match write {
             Write::Life => "another life".to_owned(),
-            Write::Redis(kept) => {
-                let keys: Vec<_> = kept.store.iter().map(|(key, entry)| format!("{key:?}={}", entry.value)).collect();
-                format!("epoch {} keys [{}]", kept.epoch, keys.join(" ").to_lowercase())
+            Write::Redis(disk) => {
+                let keys: Vec<_> = disk.store.iter().map(|(key, entry)| format!("{key:?}={}", entry.value)).collect();
+                format!("epoch {} keys [{}]", disk.epoch, keys.join(" ").to_lowercase())
             }
             Write::Resource(resource) => resource_line(resource),
         }
@@ -43,20 +43,20 @@ impl<K: Deployment> Tested for Lock<K> {
         reply.to_string()
     }
 
-    /// A line a server: whose key it has, or what number.
+    /// One line per server: the key's owner for a Redis, or the counter for the resource.
     fn logs(world: &World<Self>) -> String {
-        let mut said = String::new();
+        let mut text = String::new();
         for node in world.servers() {
             let _ = match node.state {
                 Some(State::Redis(redis)) => {
                     let owner = redis.store.owner().map_or("nobody".to_owned(), |owner| owner.to_string());
-                    writeln!(said, "{} {} owner={owner}", node.id, format!("{:?}", redis.role).to_lowercase())
+                    writeln!(text, "{} {} owner={owner}", node.id, format!("{:?}", redis.role).to_lowercase())
                 }
-                Some(State::Resource) => writeln!(said, "{} {}", node.id, resource_line(&node.disk.resource)),
-                _ => writeln!(said, "{} down", node.id),
+                Some(State::Resource) => writeln!(text, "{} {}", node.id, resource_line(&node.disk.resource)),
+                _ => writeln!(text, "{} down", node.id),
             };
         }
-        said
+        text
     }
 }
 
@@ -65,17 +65,17 @@ fn resource_line(resource: &Resource) -> String {
     format!("value {} highest {} claimed by {claimed}", resource.value, resource.highest)
 }
 
-/// A cluster with some settings.
+/// Creates a cluster with these settings.
 pub fn with<P: Tested>(servers: u8, mutant: Option<&str>, options: &[(&str, u32)]) -> Lab<P> {
     let options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
     Lab::chosen(&Choice { servers, mutant: mutant.map(str::to_owned), options, ..P::default_choice() })
 }
 
-// What tests ask.
+// Helpers for assertions.
 pub fn redis<K: Deployment>(lab: &Lab<Lock<K>>, number: u8) -> &Redis {
     match lab.world.node(NodeId::server(number)).state {
         Some(State::Redis(redis)) => redis,
-        _ => panic!("n{number} is no Redis that runs"),
+        _ => panic!("n{number} isn't a running Redis"),
     }
 }
 
@@ -86,12 +86,12 @@ pub fn client<K: Deployment>(lab: &Lab<Lock<K>>, number: u8) -> &Client {
     }
 }
 
-/// Whose key a Redis has: `c1.1.1`, or nothing.
+/// The owner of a Redis's key, such as `c1.1.1`. Empty if the key isn't set.
 pub fn owner<K: Deployment>(lab: &Lab<Lock<K>>, number: u8) -> String {
     redis(lab, number).store.owner().map(|owner| owner.to_string()).unwrap_or_default()
 }
 
-pub fn rests<K: Deployment>(lab: &Lab<Lock<K>>, number: u8) -> bool {
+pub fn is_resting<K: Deployment>(lab: &Lab<Lock<K>>, number: u8) -> bool {
     redis(lab, number).role == Role::Resting
 }
 
@@ -99,17 +99,16 @@ pub fn holds<K: Deployment>(lab: &Lab<Lock<K>>, number: u8) -> bool {
     matches!(client(lab, number).phase, Phase::Holding(_))
 }
 
-/// What the resource holds.
+/// The state on the resource's disk.
 pub fn resource<K: Deployment>(lab: &Lab<Lock<K>>) -> Resource {
     lab.world.node(lab.world.config().resource()).disk.resource
 }
 
-/// Whether a property holds.
-pub fn so<P: Tested>(lab: &Lab<P>, id: &str) -> bool {
+pub fn property_holds<P: Tested>(lab: &Lab<P>, id: &str) -> bool {
     lab.monitor.broken(&lab.world, |property| property.id == id).is_none()
 }
 
-/// The default choice with other clients, for walks.
+/// The default choice with this number of clients, for random walks.
 pub fn choice<P: LabProtocol>(clients: u8) -> Choice {
     Choice { clients, ..P::default_choice() }
 }

@@ -1,6 +1,6 @@
-//! The locks on Redis, tested: scripts whose transcripts are kept (`golden`), a test for each claim of the document and of
-//! the two answers to it (`document`), time (`time`), a script for each mutant (`mutants`), random walks (`walk`), what
-//! lessons ask (`predicates`), and the words for it all (`words`).
+//! Tests for the Redis locks: scripts with saved transcripts (`golden`), the claims in the Redis documentation and the
+//! two articles about it (`document`), timing (`time`), a script for each mutant (`mutants`), random walks (`walk`),
+//! lesson predicates (`predicates`), and interface text (`words`).
 
 #[path = "../common/mod.rs"]
 mod common;

@@ -1,25 +1,25 @@
-//! Each mutant in the run that shows it, and the correct protocol in the same run. Where the two part ways, commands
-//! that are not possible any more are passed over.
+//! Runs each mutant and the correct protocol through a script that exposes the mutant's bug. Once the two diverge,
+//! commands that are no longer possible are skipped.
 
 use quorum_kernel::Status;
 use quorum_protocols::redis::{Deployment, Lock, Majority, Single};
 
-use crate::lab::{self, Lab, so};
+use crate::lab::{self, Lab, property_holds};
 
-/// Runs a script on a mutant and on the correct protocol; only the mutant may break the property.
-fn shows<K: Deployment>(mutant: &str, servers: u8, breaks: &str, script: &str) {
+/// Runs a script on a mutant and on the correct protocol, and checks that only the mutant violates the property.
+fn assert_only_mutant_violates<K: Deployment>(mutant: &str, servers: u8, property: &str, script: &str) {
     let run = |mutant| {
         let mut lab: Lab<Lock<K>> = lab::with(servers, mutant, &[]);
         lab.run_what_can(script);
         lab
     };
     let correct = run(None);
-    assert!(so(&correct, breaks), "the correct protocol broke\n{}", correct.logs());
-    let wrong = run(Some(mutant));
-    assert!(!so(&wrong, breaks), "{mutant}\n{}", wrong.logs());
+    assert!(property_holds(&correct, property), "the correct protocol violated the property\n{}", correct.logs());
+    let buggy = run(Some(mutant));
+    assert!(!property_holds(&buggy, property), "{mutant}\n{}", buggy.logs());
 }
 
-/// c1's time is over when c2 gets the lock, and c1 deletes c2's key.
+/// c1's lock expires and c2 gets the lock. Then c1 tries to delete the key, which is now c2's.
 const TOO_LATE: &str = "
     ask c1 increment
     deliver c1>n1 Set
@@ -32,12 +32,12 @@ const TOO_LATE: &str = "
 
 #[test]
 fn deletes_anyones() {
-    shows::<Single>("deletes-anyones", 2, "owner-releases", TOO_LATE);
-    shows::<Majority>("deletes-anyones", 2, "owner-releases", TOO_LATE);
+    assert_only_mutant_violates::<Single>("deletes-anyones", 2, "owner-releases", TOO_LATE);
+    assert_only_mutant_violates::<Majority>("deletes-anyones", 2, "owner-releases", TOO_LATE);
 }
 
-/// Both look before either sets.
-const BOTH_LOOK: &str = "
+/// Both clients check the key before either one sets it.
+const BOTH_CHECK: &str = "
     ask c1 increment
     ask c2 increment
     deliver c1>n1 Get
@@ -50,28 +50,28 @@ const BOTH_LOOK: &str = "
 
 #[test]
 fn check_then_set() {
-    // The correct one holds one at a time throughout: `settle` ends with nobody in.
-    let look = BOTH_LOOK.replace("    settle\n", "    deliver n1>c1 Answer\n    deliver n1>c2 Answer\n");
-    shows::<Single>("check-then-set", 2, "one-holder", &look);
-    shows::<Majority>("check-then-set", 2, "one-holder", &look);
+    // Deliver only the replies to `Get`. With `settle`, the clients wouldn't hold the lock at the same time.
+    let script = BOTH_CHECK.replace("    settle\n", "    deliver n1>c1 Answer\n    deliver n1>c2 Answer\n");
+    assert_only_mutant_violates::<Single>("check-then-set", 2, "one-holder", &script);
+    assert_only_mutant_violates::<Majority>("check-then-set", 2, "one-holder", &script);
 }
 
 #[test]
 fn no_expiry() {
-    fn frees<K: Deployment>(mutant: Option<&str>) -> bool {
+    fn lock_is_freed<K: Deployment>(mutant: Option<&str>) -> bool {
         let mut lab: Lab<Lock<K>> = lab::with(2, mutant, &[]);
         lab.run_what_can("ask c1 increment\ndeliver c1>n1 Set\ncrash c1\nfire n1 expire lock");
         assert!(lab.world.nodes().any(|node| node.status == Status::Down));
-        so(&lab, "lock-frees")
+        property_holds(&lab, "lock-frees")
     }
-    assert!(frees::<Single>(None) && !frees::<Single>(Some("no-expiry")));
-    assert!(frees::<Majority>(None) && !frees::<Majority>(Some("no-expiry")));
+    assert!(lock_is_freed::<Single>(None) && !lock_is_freed::<Single>(Some("no-expiry")));
+    assert!(lock_is_freed::<Majority>(None) && !lock_is_freed::<Majority>(Some("no-expiry")));
 }
 
-/// c1 is about to write when its key ends; c2 reads; c1 writes, and c2 writes over it.
+/// c1 is about to write when its key expires. c2 reads, c1 writes, and c2 overwrites c1's value.
 #[test]
 fn fence_stands_still() {
-    shows::<Single>(
+    assert_only_mutant_violates::<Single>(
         "fence-stands-still",
         2,
         "exclusion",
@@ -95,10 +95,10 @@ fn fence_stands_still() {
     );
 }
 
-/// Of two masters each client gets one.
+/// There are two masters, and each client locks one.
 #[test]
 fn counts_half() {
-    shows::<Majority>(
+    assert_only_mutant_violates::<Majority>(
         "counts-half",
         3,
         "one-holder",
@@ -111,10 +111,10 @@ fn counts_half() {
     );
 }
 
-/// c1 has n1, n2 and n3; n3 loses its key; c2 has n3, n4 and n5.
+/// c1 locks n1, n2 and n3. Then n3 loses its key, and c2 locks n3, n4 and n5.
 #[test]
 fn restarts_at_once() {
-    shows::<Majority>(
+    assert_only_mutant_violates::<Majority>(
         "restarts-at-once",
         6,
         "one-holder",

@@ -1,4 +1,4 @@
-//! What lessons can ask: each predicate false before, true after.
+//! The predicates that lessons can use. Each one is tested with a run that changes it from false to true.
 
 use quorum_kernel::{Condition, Inspect, LabProtocol, Text, inspect::VoteState, operation::Meaning};
 use quorum_protocols::redis::{Deployment, Lock, Majority, RedisLock, Redlock, Reply, Single};
@@ -9,24 +9,24 @@ fn predicate<K: Deployment>(json: &str) -> Condition<Lock<K>> {
     serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
 }
 
-fn is<K: Deployment>(lab: &Lab<Lock<K>>, json: &str) -> bool {
+fn is_true<K: Deployment>(lab: &Lab<Lock<K>>, json: &str) -> bool {
     predicate(json).holds(&lab.world, &lab.monitor)
 }
 
-/// A run that makes the predicate true, which it was not before.
+/// Checks that the predicate is false after the script `before`, and true after the script `run`.
 fn becomes_true<K: Deployment>(servers: u8, before: &str, json: &str, run: &str) {
     let mut lab: Lab<Lock<K>> = lab::with(servers, None, &[]);
     lab.run(before);
-    assert!(!is(&lab, json), "{json} before");
+    assert!(!is_true(&lab, json), "{json} before");
     lab.run(run);
-    assert!(is(&lab, json), "{json} after\n{}", lab.logs());
+    assert!(is_true(&lab, json), "{json} after\n{}", lab.logs());
 }
 
 const LOCKED: &str = "ask c1 increment\ndeliver c1>n1 Set\ndeliver n1>c1 Answer";
 const READ: &str = "ask c1 increment\ndeliver c1>n1 Set\ndeliver n1>c1 Answer\ndeliver c1>n2 Read\ndeliver n2>c1 Value";
 
 #[test]
-fn each_becomes_true() {
+fn each_predicate_becomes_true() {
     becomes_true::<Single>(2, "", r#"{"holds": {}}"#, LOCKED);
     becomes_true::<Single>(2, "", r#"{"holds": {"client": "c1"}}"#, LOCKED);
     becomes_true::<Single>(2, LOCKED, r#"{"not": {"holds": {"client": "c1"}}}"#, "fire c1 valid");
@@ -73,15 +73,15 @@ fn each_becomes_true() {
 }
 
 #[test]
-fn who_is_refused_is_told_so() {
+fn a_rejected_client_gets_a_reply() {
     let mut lab: Lab<RedisLock> = lab::with(2, None, &[]);
     lab.run(&format!("{READ}\nfire c1 work\nfire n1 expire lock\nask c2 increment\ndeliver c2>n1 Set"));
     lab.run("deliver n1>c2 Answer\ndeliver c2>n2 Read\nfire c1 use\ndeliver c1>n2 Write\ndeliver n2>c1 Written");
-    assert!(is(&lab, r#"{"answered": {"client": "c1", "with": "refused"}}"#));
+    assert!(is_true(&lab, r#"{"answered": {"client": "c1", "with": "refused"}}"#));
 }
 
 #[test]
-fn a_predicate_that_is_misspelt_is_refused() {
+fn a_misspelled_predicate_is_rejected() {
     for json in
         [r#"{"hold": {}}"#, r#"{"holds": {"node": "c1"}}"#, r#"{"holds": {"client": "x1"}}"#, r#"{"key": {}, "a": 1}"#]
     {
@@ -90,7 +90,7 @@ fn a_predicate_that_is_misspelt_is_refused() {
 }
 
 #[test]
-fn progress_counts() {
+fn progress_counts_the_keys_that_are_set() {
     let mut lab: Lab<Redlock> = lab::with(6, None, &[]);
     lab.run("ask c1 increment\ndeliver c1>n1 Set\ndeliver c1>n2 Set\ndeliver n1>c1 Answer");
     let progress = |json: &str| predicate(json).progress(&lab.world, &lab.monitor);
@@ -101,11 +101,11 @@ fn progress_counts() {
 }
 
 #[test]
-fn a_tally_tells_who_has_set_the_key() {
+fn a_tally_shows_which_masters_have_set_the_key() {
     let mut lab: Lab<Redlock> = lab::with(6, None, &[]);
     lab.run("crash n5\nask c1 increment\ndeliver c1>n1 Set\ndeliver c1>n2 Set\ndeliver n1>c1 Answer");
     let tallies = Redlock::tallies(&lab.world);
-    let [tally] = tallies.as_slice() else { panic!("one attempt is under way") };
+    let [tally] = tallies.as_slice() else { panic!("expected exactly one attempt in progress") };
     let votes: Vec<_> = tally.votes.iter().map(|vote| (vote.node.to_string(), vote.state)).collect();
     let expected = [
         ("n1", VoteState::Given),
@@ -118,14 +118,15 @@ fn a_tally_tells_who_has_set_the_key() {
     assert_eq!(tally.needed, 3);
     let mut one: Lab<RedisLock> = lab::with(2, None, &[]);
     one.run("ask c1 increment");
-    assert_eq!(RedisLock::tallies(&one.world), [], "of one Redis there is nothing to count");
+    assert_eq!(RedisLock::tallies(&one.world), [], "a single Redis has no votes to count");
 }
 
 #[test]
-fn an_increment_is_one_of_a_counter() {
+fn an_increment_maps_to_a_counter_operation() {
     let client = quorum_kernel::NodeId::client(1);
     let increment = "increment".parse().expect("a request");
-    let meaning = |reply: Option<&Reply>| RedisLock::meaning(client, &increment, reply).expect("it means something");
+    let meaning =
+        |reply: Option<&Reply>| RedisLock::meaning(client, &increment, reply).expect("an increment has a meaning");
     for (reply, add, answered) in [
         (None, 1, false),
         (Some(Reply::Written(4)), 1, true),
@@ -133,7 +134,7 @@ fn an_increment_is_one_of_a_counter() {
         (Some(Reply::TooLate), 0, true),
         (Some(Reply::Unknown), 1, false),
     ] {
-        let Meaning::Counter(call, answer) = meaning(reply.as_ref()) else { panic!("a counter") };
+        let Meaning::Counter(call, answer) = meaning(reply.as_ref()) else { panic!("expected a counter operation") };
         assert_eq!((call.add, answer.is_some()), (add, answered), "{reply:?}");
     }
 }

@@ -1,4 +1,4 @@
-//! How the locks count time: worlds in which it is bounded, a tick at a time.
+//! How the locks measure time. These tests use bounded timing and advance one tick at a time.
 
 use quorum_kernel::{Action, Bounds, Choice, LabProtocol, NodeId, Spec, Step, Timing, Trace, World};
 use quorum_protocols::redis::{Deployment, Lock, Majority, Phase, RedisLock, Redlock, Single, Stage, State, Timer};
@@ -6,12 +6,12 @@ use quorum_protocols::redis::{Deployment, Lock, Majority, Phase, RedisLock, Redl
 const C1: NodeId = NodeId::client(1);
 const N1: NodeId = NodeId::server(1);
 
-/// A world in which clocks are right, with these settings, in which c1 has just asked for the lock.
-fn asked<K: Deployment>(servers: u8, mutant: Option<&str>, ttl: u32, margin: u32, work: u32) -> World<Lock<K>> {
+/// A world with accurate clocks and these settings, in which c1 has just requested the lock.
+fn after_request<K: Deployment>(servers: u8, mutant: Option<&str>, ttl: u32, margin: u32, work: u32) -> World<Lock<K>> {
     let options = [("ttl", ttl), ("margin", margin), ("work", work)].map(|(id, value)| (id.to_owned(), value));
     let default = <Lock<K> as LabProtocol>::default_choice();
     let choice = Choice { servers, mutant: mutant.map(str::to_owned), options: options.into(), ..default };
-    let config = <Lock<K> as LabProtocol>::configure(&choice).expect("a choice of this test");
+    let config = <Lock<K> as LabProtocol>::configure(&choice).expect("a valid choice");
     let mut world = World::new(config, Timing::Bounded(Bounds::default()));
     world.start(&mut Trace::default());
     act(&mut world, Action::Step(Step::Invoke { client: C1, request: "increment".parse().expect("a request") }));
@@ -29,7 +29,7 @@ fn ticks<P: Spec>(world: &mut World<P>, count: u32) {
 /// Delivers the oldest message from one node to another.
 fn deliver<P: Spec>(world: &mut World<P>, from: NodeId, to: NodeId) {
     let message = world.in_flight().find(|flight| (flight.from, flight.to) == (from, to));
-    let message = message.unwrap_or_else(|| panic!("{from} sent {to} nothing")).message.clone();
+    let message = message.unwrap_or_else(|| panic!("no message from {from} to {to}")).message.clone();
     act(world, Action::Step(Step::Deliver { from, to, message }));
 }
 
@@ -48,10 +48,10 @@ fn holds<K: Deployment>(world: &World<Lock<K>>) -> bool {
     matches!(phase(world), Phase::Holding(_))
 }
 
-/// "Its validity time is considered to be the initial validity time minus the time elapsed", less the drift.
+/// "Its validity time is considered to be the initial validity time minus the time elapsed", minus the clock drift.
 #[test]
-fn what_asking_took_is_not_left() {
-    let mut world = asked::<Single>(2, None, 20, 3, 0);
+fn the_time_spent_acquiring_is_subtracted_from_the_validity() {
+    let mut world = after_request::<Single>(2, None, 20, 3, 0);
     ticks(&mut world, 2);
     deliver(&mut world, C1, N1);
     ticks(&mut world, 4);
@@ -63,21 +63,21 @@ fn what_asking_took_is_not_left() {
 
 /// "The total time elapsed to acquire the lock is less than lock validity time."
 #[test]
-fn a_lock_that_took_its_whole_time_is_none() {
-    // Its time is shorter than its patience.
-    let mut world = asked::<Single>(2, None, 20, 16, 0);
+fn a_lock_is_not_acquired_if_acquiring_uses_up_its_validity() {
+    // The lock's validity is shorter than the client's retry timeout.
+    let mut world = after_request::<Single>(2, None, 20, 16, 0);
     deliver(&mut world, C1, N1);
     ticks(&mut world, 4);
-    // Its time is over, though it has not been told: an answer that comes first does not help.
+    // The validity has ended, but the timer hasn't fired yet. A reply that arrives before the timer doesn't help.
     deliver(&mut world, N1, C1);
     assert!(!holds(&world));
     deliver(&mut world, C1, N1);
-    assert!(world.timers(N1).next().is_none(), "it let go of the key");
+    assert!(world.timers(N1).next().is_none(), "c1 released the key");
 }
 
 #[test]
-fn who_ignores_what_asking_took_takes_it_for_a_lock() {
-    let mut world = asked::<Single>(2, Some("ignores-elapsed"), 20, 16, 0);
+fn a_client_that_ignores_elapsed_time_thinks_it_holds_the_lock() {
+    let mut world = after_request::<Single>(2, Some("ignores-elapsed"), 20, 16, 0);
     deliver(&mut world, C1, N1);
     ticks(&mut world, 4);
     deliver(&mut world, N1, C1);
@@ -85,10 +85,10 @@ fn who_ignores_what_asking_took_takes_it_for_a_lock() {
     assert_eq!(world.ticks_left(C1, &Timer::Valid), Some(4), "as if no time had passed");
 }
 
-/// The majority's last answer counts, and all the time until it came.
+/// The elapsed time runs until the reply that completes the majority.
 #[test]
 fn redlock_counts_until_the_majority_has_answered() {
-    let mut world = asked::<Majority>(6, None, 20, 3, 0);
+    let mut world = after_request::<Majority>(6, None, 20, 3, 0);
     for (number, wait) in [(1, 1), (2, 2), (3, 3)] {
         assert!(!holds(&world));
         ticks(&mut world, wait);
@@ -99,9 +99,9 @@ fn redlock_counts_until_the_majority_has_answered() {
     assert_eq!(world.ticks_left(C1, &Timer::Valid), Some(20 - 3 - 6));
 }
 
-/// c1 has the lock since a moment, and works.
+/// A world in which c1 has just acquired the lock and started its work.
 fn working(ttl: u32, margin: u32, work: u32) -> World<Lock<Single>> {
-    let mut world = asked::<Single>(2, None, ttl, margin, work);
+    let mut world = after_request::<Single>(2, None, ttl, margin, work);
     for (from, to) in [(C1, N1), (N1, C1), (C1, NodeId::server(2)), (NodeId::server(2), C1)] {
         deliver(&mut world, from, to);
     }
@@ -112,13 +112,13 @@ fn working(ttl: u32, margin: u32, work: u32) -> World<Lock<Single>> {
 fn work_that_takes_too_long_is_not_written() {
     let mut world = working(20, 3, 17);
     ticks(&mut world, 17);
-    // Both timers are due, and whichever comes first, it sees that nothing is left.
+    // Both timers are due. Whichever fires first, c1 sees that it has no time left.
     fire(&mut world, C1, Timer::Work);
     assert_eq!(*phase(&world), Phase::Idle);
 }
 
 #[test]
-fn a_pause_between_the_look_at_the_clock_and_the_write_is_not_noticed() {
+fn a_pause_between_the_clock_check_and_the_write_is_not_noticed() {
     let mut world = working(20, 3, 5);
     ticks(&mut world, 5);
     fire(&mut world, C1, Timer::Work);
@@ -133,7 +133,7 @@ fn a_pause_between_the_look_at_the_clock_and_the_write_is_not_noticed() {
 }
 
 #[test]
-fn a_pause_before_the_look_is() {
+fn a_pause_before_the_clock_check_is_noticed() {
     let mut world = working(20, 3, 5);
     act(&mut world, Action::Pause(C1));
     ticks(&mut world, 20);
@@ -144,22 +144,22 @@ fn a_pause_before_the_look_is() {
 
 /// "Unavailable for at least a bit more than the max TTL."
 #[test]
-fn a_redis_rests_longer_than_any_key_lives() {
-    let mut world = asked::<Majority>(6, None, 20, 3, 0);
+fn the_restart_delay_is_longer_than_the_ttl() {
+    let mut world = after_request::<Majority>(6, None, 20, 3, 0);
     act(&mut world, Action::Crash { node: N1, keep: 0 });
     act(&mut world, Action::Step(Step::Restart(N1)));
     assert_eq!(world.ticks_left(N1, &Timer::Rejoin), Some(21));
 }
 
 #[test]
-fn times_are_as_they_are_set() {
-    let refused = |ttl: u32, margin: u32| {
+fn invalid_settings_are_rejected() {
+    let is_rejected = |ttl: u32, margin: u32| {
         let options = [("ttl".to_owned(), ttl), ("margin".to_owned(), margin)].into();
         let choice = |options| Choice { options, ..RedisLock::default_choice() };
         RedisLock::configure(&choice(options)).is_err()
     };
-    assert!(!refused(20, 19) && refused(20, 20), "a lock that is over before it begins is none");
-    assert!(refused(1, 0));
-    let of_redlock = Choice { options: [("persist".to_owned(), 1)].into(), ..Redlock::default_choice() };
-    assert!(Redlock::configure(&of_redlock).is_err(), "a setting of the other");
+    assert!(!is_rejected(20, 19) && is_rejected(20, 20), "the margin has to be less than the TTL");
+    assert!(is_rejected(1, 0));
+    let redlock_choice = Choice { options: [("persist".to_owned(), 1)].into(), ..Redlock::default_choice() };
+    assert!(Redlock::configure(&redlock_choice).is_err(), "only the single-Redis lock has this setting");
 }

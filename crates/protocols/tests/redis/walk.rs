@@ -1,5 +1,5 @@
-//! Random walks: any action that is possible, in any order, at any time. What is promised under wrong clocks must hold all
-//! along; then all heals, and whoever asked must be answered.
+//! Random walks: any enabled action, in any order, at any time. Properties that don't depend on clocks have to hold
+//! after every action. Then all faults are repaired, and every request has to get a reply.
 
 use quorum_kernel::{Action, FaultModel, Mode, NodeId, Status, Step};
 use quorum_protocols::redis::{Lock, Majority, Phase, Single, State, Timer};
@@ -11,12 +11,12 @@ use crate::{
 
 const CLIENTS: u8 = 3;
 
-/// How likely a walk takes an action, in relation to others; faults are rarer than progress, or nothing would happen.
+/// An action's relative probability in a walk. Faults are rarer than normal steps, so that walks make progress.
 fn weight<P: Tested<Timer = Timer>>(action: &Action<P>, fault_model: FaultModel, crowded: bool) -> usize {
     match action {
         Action::Duplicate { .. } if crowded || !fault_model.duplication => 0,
         Action::Drop { .. } if crowded => 40,
-        // A client that crashes forgets its requests: then nobody is left to wait for an answer.
+        // Clients don't crash here, because a crashed client forgets its requests and stops waiting for replies.
         Action::Crash { node, .. } if node.is_client() || !fault_model.crash => 0,
         Action::Step(Step::Deliver { .. }) => 24,
         Action::Step(Step::Restart(_)) => 20,
@@ -32,11 +32,12 @@ fn weight<P: Tested<Timer = Timer>>(action: &Action<P>, fault_model: FaultModel,
     }
 }
 
-/// Walks under what the exclusion at the resource is promised under; gives what broke, of what is promised as much.
+/// Runs a random walk within the fault model of the exclusion property. Returns the first violated property among those
+/// that are guaranteed in that model.
 fn walk<P: Tested<Timer = Timer>>(lab: &mut Lab<P>, seed: u64, steps: u32) -> Option<&'static str> {
     let mut random = Random(seed);
     let config = lab.world.config().clone();
-    let fault_model = (P::properties()[0].fault_model)(&config).expect("locks exclude under some faults");
+    let fault_model = (P::properties()[0].fault_model)(&config).expect("exclusion has a fault model");
     for _ in 0..steps {
         let client = NodeId::client(1 + u8::try_from(random.below(CLIENTS.into())).expect("a few clients"));
         let action = if random.below(12) == 0 && lab.world.node(client).status == Status::Up {
@@ -46,25 +47,25 @@ fn walk<P: Tested<Timer = Timer>>(lab: &mut Lab<P>, seed: u64, steps: u32) -> Op
             let crowded = lab.count_in_flight() > 40;
             random
                 .weighed(lab.world.enabled(), |action| weight(action, fault_model, crowded))
-                .expect("something can happen")
+                .expect("some action is enabled")
         };
-        lab.act(&action).expect("what is enabled can be done");
-        let asked = |property: &quorum_kernel::Property<P>| {
+        lab.act(&action).expect("the action is enabled");
+        let is_guaranteed = |property: &quorum_kernel::Property<P>| {
             property.mode == Mode::Always
                 && (property.fault_model)(&config).is_some_and(|other| other.covers(fault_model))
         };
-        if let Some((property, _)) = lab.monitor.broken(&lab.world, asked) {
+        if let Some((property, _)) = lab.monitor.broken(&lab.world, is_guaranteed) {
             return Some(property.id);
         }
     }
     None
 }
 
-/// Heals everything, and lets one node after the other have its turn: all that was asked must be answered.
-fn get_going_again<K: quorum_protocols::redis::Deployment>(lab: &mut Lab<Lock<K>>, seed: u64) {
+/// Repairs all faults, then fires each node's timers in turn until every request has a reply.
+fn recover_and_finish<K: quorum_protocols::redis::Deployment>(lab: &mut Lab<Lock<K>>, seed: u64) {
     for action in lab.world.enabled() {
         if matches!(action, Action::Heal { .. } | Action::Resume(_) | Action::Step(Step::Restart(_))) {
-            lab.act(&action).expect("what is enabled can be done");
+            lab.act(&action).expect("the action is enabled");
         }
     }
     lab.run("settle");
@@ -82,7 +83,7 @@ fn get_going_again<K: quorum_protocols::redis::Deployment>(lab: &mut Lab<Lock<K>
                 lab.run_what_can(&format!("fire {node} {timer}\nsettle"));
             }
         }
-        // Whoever waits in vain for an answer of the resource: its time ends.
+        // A client that's still waiting for the resource times out when its lock's validity ends.
         for number in 1..=CLIENTS {
             if let Some(State::Client(client)) = lab.world.node(NodeId::client(number)).state
                 && client.holding().is_some()
@@ -95,35 +96,35 @@ fn get_going_again<K: quorum_protocols::redis::Deployment>(lab: &mut Lab<Lock<K>
     panic!("seed {seed}: no progress after healing\n{}", lab.logs());
 }
 
-fn walk_well<K: quorum_protocols::redis::Deployment>(seeds: u64, fencing: u32, steps: u32) -> usize {
-    let mut answered = 0;
+fn check_walks<K: quorum_protocols::redis::Deployment>(seeds: u64, fencing: u32, steps: u32) -> usize {
+    let mut writes = 0;
     for seed in 0..seeds {
         let mut choice = lab::choice::<Lock<K>>(CLIENTS);
         choice.options.insert("fencing".to_owned(), fencing);
         let mut lab = Lab::<Lock<K>>::chosen(&choice);
         let broken = walk(&mut lab, seed, steps);
         assert_eq!(broken, None, "seed {seed}\n{}{}", lab.command("check").unwrap_or_default(), lab.logs());
-        get_going_again(&mut lab, seed);
-        answered += lab.replies.iter().filter(|reply| reply.starts_with("wrote")).count();
+        recover_and_finish(&mut lab, seed);
+        writes += lab.replies.iter().filter(|reply| reply.starts_with("wrote")).count();
     }
-    answered
+    writes
 }
 
 #[test]
-fn with_fencing_no_walk_loses_a_write_and_every_walk_ends_well() {
-    let answered = walk_well::<Single>(150, 1, 600);
-    assert!(answered > 500, "walks that get nothing done show nothing: {answered} writes");
-    let answered = walk_well::<Majority>(60, 1, 900);
-    assert!(answered > 50, "walks that get nothing done show nothing: {answered} writes");
+fn with_fencing_no_walk_loses_a_write_and_every_walk_recovers() {
+    let writes = check_walks::<Single>(150, 1, 600);
+    assert!(writes > 500, "the walks made too little progress: {writes} writes");
+    let writes = check_walks::<Majority>(60, 1, 900);
+    assert!(writes > 50, "the walks made too little progress: {writes} writes");
 }
 
 #[test]
-fn walks_with_wrong_clocks_lose_writes_where_nothing_fences() {
-    // A walk of this kind fires timers at any time, which is not promised without fencing.
-    let loses = |seed| {
+fn walks_with_wrong_clocks_lose_writes_if_fencing_is_broken() {
+    // These walks fire timers at any time, which is only safe with fencing.
+    let loses_a_write = |seed| {
         let mut choice = lab::choice::<Lock<Single>>(CLIENTS);
         choice.mutant = Some("fence-stands-still".to_owned());
         walk(&mut Lab::<Lock<Single>>::chosen(&choice), seed, 600) == Some("exclusion")
     };
-    assert!((0..200).any(loses));
+    assert!((0..200).any(loses_a_write));
 }

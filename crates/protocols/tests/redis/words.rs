@@ -1,12 +1,12 @@
-//! Every text that the locks name has its words, and no words are left over.
+//! Every message ID that the locks use has a text, and no text is unused.
 
 use quorum_protocols::redis::{RedisLock, Redlock};
 
 use crate::common::words;
 
 #[test]
-fn every_text_has_words_and_no_words_are_left_over() {
-    // What both share stands with the first.
+fn no_text_is_missing_or_unused() {
+    // The text that both locks share is in the first lock's file.
     words::check::<RedisLock>("redis", "locks-");
     words::check::<Redlock>("redis", "redlock-");
 }

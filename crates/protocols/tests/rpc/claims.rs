@@ -10,7 +10,7 @@ fn holds(lab: &Lab<Rpc>, json: &str) -> bool {
     condition.holds(&lab.world, &lab.monitor)
 }
 
-/// Runs a script, and expects that many tickets to be sold and that many of c1's requests to be answered.
+/// Runs a script, then asserts the number of tickets sold and the number of requests answered.
 #[track_caller]
 fn expect(mut lab: Lab<Rpc>, script: &str, sold: u32, answered: usize) -> Lab<Rpc> {
     lab.run(script);
@@ -41,8 +41,8 @@ fn without_ids_a_lost_reply_means_two_tickets() {
     assert_eq!(lab.violated, Some("at-most-once"));
 }
 
-/// §3.2: The ID "allows the caller to determine that the result packet is truly the result of his current call (not, for
-/// example, a much delayed result of some previous call)".
+/// §3.2: The ID "allows the caller to determine that the result packet is truly the result of his current call (not,
+/// for example, a much delayed result of some previous call)".
 #[test]
 fn a_late_reply_does_not_answer_the_next_call() {
     let late = "ask c1 buy
@@ -55,7 +55,7 @@ fn a_late_reply_does_not_answer_the_next_call() {
     expect(lab, "settle", 2, 2);
 }
 
-/// The ticket and the reply are on disk, or neither is.
+/// Either both the ticket and the reply are on disk, or neither is.
 #[test]
 fn a_server_that_crashes_at_any_moment_sells_one_ticket() {
     for effects in 0..=3 {
@@ -67,7 +67,7 @@ fn a_server_that_crashes_at_any_moment_sells_one_ticket() {
 
 /// A client that crashes forgets what it wanted to buy, but not the ID of its last call.
 #[test]
-fn a_client_that_restarts_does_not_use_an_id_again() {
+fn a_restarted_client_does_not_reuse_an_id() {
     let lab = expect(Lab::of(1, 1), "ask c1 buy\ndeliver c1>n1 Call\ncrash c1\nrestart c1\nsettle", 1, 0);
     expect(lab, "ask c1 buy\nsettle", 2, 1);
 }

@@ -8,7 +8,7 @@ use crate::common::{
     lab::{Lab, Result, Tested},
 };
 
-/// How transcripts show what only this protocol has.
+/// Formats this protocol's writes, notes and replies for transcripts.
 impl Tested for Rpc {
     fn written(write: &Write) -> String {
         format!("{write:?}")
@@ -27,7 +27,7 @@ impl Tested for Rpc {
     }
 }
 
-/// The cluster for the command `cluster`, or `cluster forgets-calls` for the buggy variant.
+/// Builds the cluster for the command `cluster`, or `cluster forgets-calls` for the buggy variant.
 fn cluster(mutant: &str) -> Result<Lab<Rpc>> {
     let mutant = Some(mutant.trim().to_owned()).filter(|id| !id.is_empty());
     Ok(Lab::new(Rpc::configure(&Choice { mutant, clients: 2, ..Rpc::default_choice() })?))

@@ -1,5 +1,5 @@
-//! Tests of at-most-once remote procedure calls: scripts with their transcripts (`golden`), a test for each claim (`claims`),
-//! the protocol's text (`words`), and its tutorial (`tutorial`).
+//! Tests for at-most-once remote procedure calls: scripts with their transcripts (`golden`), a test for each claim
+//! (`claims`), the protocol's text (`words`), and its tutorial (`tutorial`).
 
 #[path = "../common/mod.rs"]
 mod common;

@@ -1,4 +1,4 @@
-//! `docs/add-a-protocol.md` shows the code that compiles.
+//! Checks that the excerpts in `docs/add-a-protocol.md` match the real code.
 
 use std::{fs, path::Path};
 
@@ -11,7 +11,7 @@ fn read(file: &str) -> String {
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/// The lines without their indentation, which excerpts leave out.
+/// The non-empty lines, trimmed because excerpts can be indented differently.
 fn lines(text: &str) -> Vec<&str> {
     text.lines().map(str::trim).filter(|line| !line.is_empty()).collect()
 }

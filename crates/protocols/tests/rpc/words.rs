@@ -1,4 +1,4 @@
-//! Every text that the protocol uses exists, and no other.
+//! Every text that the protocol uses is defined, and every defined text is used.
 
 use quorum_protocols::rpc::Rpc;
 

@@ -1,5 +1,5 @@
-//! A crash after every single effect of a transfer, at the coordinator and at both participants: who is blocked by it, and
-//! what becomes of the transfer. `docs/two-phase-commit-crashes.md` is written by this run
+//! Crashes the coordinator and both participants after every effect of a transfer, and records which participants are
+//! blocked and how the transfer ends. This test generates `docs/two-phase-commit-crashes.md`
 //! (`UPDATE_GOLDENFILES=1 cargo test -p quorum-protocols --test two_phase_commit`).
 
 use std::{env, fmt::Write as _, fs};
@@ -11,7 +11,7 @@ use crate::lab::Lab;
 
 const TX: TxId = TxId { life: 1, number: 1 };
 
-/// A transfer without a crash: what is asked, and every step of a server, in order.
+/// A transfer without a crash: the request, and every server step in order.
 struct Run {
     title: &'static str,
     ask: &'static str,
@@ -47,22 +47,22 @@ const ABORTS: Run = Run {
     ],
 };
 
-/// One crash, and what came of it.
+/// One crash and its outcome.
 #[derive(Clone, PartialEq, Eq)]
 struct Row {
     step: &'static str,
-    /// What the node did last; `None`: nothing in this step.
+    /// The node's last effect before the crash, or `None` if it had none in this step.
     last: Option<String>,
-    /// Of how many writes that were not forced how many survived.
+    /// The number of unforced writes that survived, and the total number of unforced writes.
     kept: (usize, usize),
-    /// What the others come to while it is down.
+    /// The states that the running participants reach while the node is down.
     meanwhile: String,
-    /// What all come to once it is back.
+    /// The outcome after the node restarts.
     at_last: String,
 }
 
-/// Every crash of a run. Of effects that only observers see, such as a timer, there is no row: a crash after one is a
-/// crash after the effect before it, which is checked.
+/// One row for each crash point in a run. Effects that only observers see, such as setting a timer, don't get a row.
+/// This function checks that a crash after such an effect is the same as a crash after the previous one.
 fn rows(run: &Run) -> Vec<Row> {
     let mut rows: Vec<Row> = Vec::new();
     for (at, step) in run.steps.iter().enumerate() {
@@ -72,10 +72,10 @@ fn rows(run: &Run) -> Vec<Row> {
         for (after, unforced) in points.expect("the step is possible").into_iter().enumerate() {
             for keep in 0..=unforced {
                 let row = crash(run, at, after, (keep, unforced));
-                let like = rows[first..].iter().find(|other| (&other.last, other.kept) == (&row.last, row.kept));
-                match like {
+                let same_row = rows[first..].iter().find(|other| (&other.last, other.kept) == (&row.last, row.kept));
+                match same_row {
                     None => rows.push(row),
-                    Some(like) => assert!(*like == row, "{step}, after {after} effects: {}", row.meanwhile),
+                    Some(same_row) => assert!(*same_row == row, "{step}, after {after} effects: {}", row.meanwhile),
                 }
             }
         }
@@ -83,7 +83,7 @@ fn rows(run: &Run) -> Vec<Row> {
     rows
 }
 
-/// A run up to a step.
+/// Executes a run up to, but not including, step `at`.
 fn before(run: &Run, at: usize) -> Lab {
     let mut lab = Lab::of(3, 1);
     lab.run(run.ask);
@@ -91,24 +91,25 @@ fn before(run: &Run, at: usize) -> Lab {
     lab
 }
 
-/// Crashes a node within a step, lets the others run, and brings it back.
+/// Crashes a node during a step, lets the other nodes run, and restarts it.
 fn crash(run: &Run, at: usize, after: usize, kept: (usize, usize)) -> Row {
     let step = run.steps[at];
     let mut lab = before(run, at);
     let node = lab.step(step).expect("a step of the run").node();
-    let said = lab.run(&format!("crash-during {after} keep {} {step}", kept.0));
-    let told = |line: &&str| ["  sends ", "  forces ", "  writes "].iter().any(|start| line.starts_with(start));
-    let last = said.lines().rfind(told).map(|line| words(line.trim()));
+    let transcript = lab.run(&format!("crash-during {after} keep {} {step}", kept.0));
+    let is_visible_effect =
+        |line: &&str| ["  sends ", "  forces ", "  writes "].iter().any(|start| line.starts_with(start));
+    let last = transcript.lines().rfind(is_visible_effect).map(|line| strip_details(line.trim()));
     let votes_yes = !lab.in_flight(&format!("{node}>n1"), "Yes").is_empty();
-    // What was on its way arrives. Then everybody's patience ends, more than once.
+    // Deliver the messages in flight. Then let every timer expire several times.
     lab.run("settle");
-    let expected = expected_meanwhile(&lab, node);
-    be_impatient(&mut lab, node);
+    let expected = expects_blocking(&lab, node);
+    fire_timers(&mut lab, node);
     let meanwhile = survivors(&lab, node).map(|other| state(&lab, other)).collect::<Vec<_>>();
     assert_eq!(meanwhile.contains(&State::Blocked), expected, "{step}, after {after}: {}", lab.logs());
     let committed = is_committed(&lab);
     lab.run(&format!("restart {node}\nsettle"));
-    be_impatient(&mut lab, COORDINATOR);
+    fire_timers(&mut lab, COORDINATOR);
     assert_eq!(lab.violated, None, "{step}, after {after}\n{}", lab.logs());
     let ends: Vec<_> = [2, 3].map(|number| state(&lab, NodeId::server(number))).into();
     let outcome = State::Ended(if committed { Decision::Commit } else { Decision::Abort });
@@ -117,38 +118,38 @@ fn crash(run: &Run, at: usize, after: usize, kept: (usize, usize)) -> Row {
         "{step}, after {after}\n{}",
         lab.logs()
     );
-    // A participant that crashes with its yes on the way cannot stop it any more.
+    // Once a participant has sent its yes vote, crashing can't change the outcome.
     assert!(!votes_yes || committed == (run.title == COMMITS.title), "{step}, after {after}");
     let outcome = if ends == [State::Untouched; 2] { State::Untouched } else { outcome };
-    let others = survivors(&lab, node).zip(meanwhile).map(|(other, state)| format!("{other} {}", state.words()));
+    let others = survivors(&lab, node).zip(meanwhile).map(|(other, state)| format!("{other} {}", state.label()));
     let meanwhile = others.collect::<Vec<_>>().join(", ");
     Row {
         step,
         last,
         kept,
         meanwhile,
-        at_last: if outcome == State::Untouched { "nothing" } else { outcome.words() }.to_owned(),
+        at_last: if outcome == State::Untouched { "nothing" } else { outcome.label() }.to_owned(),
     }
 }
 
-/// What theory says: participants that run are blocked exactly if the coordinator is down, and all of them that run have
-/// voted yes and do not know the end (BHG §7.4).
-fn expected_meanwhile(lab: &Lab, down: NodeId) -> bool {
+/// Whether the theory predicts blocking: running participants are blocked exactly if the coordinator is down and all of
+/// them have voted yes without learning the decision (BHG §7.4).
+fn expects_blocking(lab: &Lab, down: NodeId) -> bool {
     let states = survivors(lab, down).map(|other| lab.world.node(other).disk.state_of(TX));
     let states: Vec<_> = states.collect();
     down == COORDINATOR && states.iter().all(|state_of| matches!(state_of, Some(TransactionState::InDoubt(_))))
 }
 
-/// The participants but for this node.
+/// All participants except `down`.
 fn survivors(lab: &Lab, down: NodeId) -> impl Iterator<Item = NodeId> + use<> {
     lab.world.members().server_ids().filter(move |id| *id != COORDINATOR && *id != down).collect::<Vec<_>>().into_iter()
 }
 
-/// Lets all timers of servers run out, some times over, but those of `but` if it is down.
-fn be_impatient(lab: &mut Lab, but: NodeId) {
+/// Fires every server's timers, in three rounds. Skips `except` if it's down.
+fn fire_timers(lab: &mut Lab, except: NodeId) {
     for _ in 0..3 {
         for id in lab.world.members().server_ids() {
-            if id == but && lab.world.node(id).status == Status::Down {
+            if id == except && lab.world.node(id).status == Status::Down {
                 continue;
             }
             for timer in lab.world.timers(id).copied().collect::<Vec<_>>() {
@@ -164,7 +165,7 @@ fn is_committed(lab: &Lab) -> bool {
     lab.disk(1).commits().next().is_some()
 }
 
-/// What a participant has come to.
+/// A participant's state in the transfer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum State {
     Untouched,
@@ -173,7 +174,7 @@ enum State {
 }
 
 impl State {
-    fn words(self) -> &'static str {
+    fn label(self) -> &'static str {
         match self {
             State::Untouched => "was not asked",
             State::Blocked => "**blocked**",
@@ -191,8 +192,8 @@ fn state(lab: &Lab, id: NodeId) -> State {
     }
 }
 
-/// A line of a transcript without its numbers.
-fn words(line: &str) -> String {
+/// Strips the IDs and other details from a transcript line.
+fn strip_details(line: &str) -> String {
     let line = line.split(" tx=").next().unwrap_or(line).split(" serial=").next().unwrap_or(line);
     let line = line.split([',', '#']).next().unwrap_or(line).split(" for ").next().unwrap_or(line);
     line.replace(" T1.1", "")
@@ -212,34 +213,34 @@ decision. The transfer commits exactly if the coordinator has forced its commit 
 ";
 
 fn table(run: &Run) -> String {
-    let mut said = format!("\n## {}: `{}`\n\n", run.title, run.ask.trim_start_matches("ask c1 "));
-    said += "| at | crashes after it | kept | meanwhile | at last |\n|---|---|---|---|---|\n";
+    let mut text = format!("\n## {}: `{}`\n\n", run.title, run.ask.trim_start_matches("ask c1 "));
+    text += "| at | crashes after it | kept | meanwhile | at last |\n|---|---|---|---|---|\n";
     for row in rows(run) {
         let Row { step, last, kept: (kept, of), meanwhile, at_last } = row;
         let step = step.trim_start_matches("deliver ").replace('>', " → ");
         let last = last.unwrap_or("received it".to_owned());
         let kept = if of == 0 { String::new() } else { format!("{kept} of {of}") };
-        let _ = writeln!(said, "| {step} | {last} | {kept} | {meanwhile} | {at_last} |");
+        let _ = writeln!(text, "| {step} | {last} | {kept} | {meanwhile} | {at_last} |");
     }
-    said
+    text
 }
 
 #[test]
-fn the_table_is_what_happens() {
+fn the_table_in_the_docs_is_up_to_date() {
     let table = format!("{HEAD}{}{}", table(&COMMITS), table(&ABORTS));
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/two-phase-commit-crashes.md");
     if env::var_os("UPDATE_GOLDENFILES").is_some_and(|value| value == "1") {
         fs::write(path, &table).expect("the table can be written");
     }
-    let kept = fs::read_to_string(path).expect("the table is there");
-    let differ = kept.lines().zip(table.lines()).find(|(kept, now)| kept != now);
-    assert_eq!(differ, None, "the table in docs is not what happens");
-    assert_eq!(kept.len(), table.len(), "the table in docs is longer or shorter than what happens");
+    let saved = fs::read_to_string(path).expect("the table exists");
+    let difference = saved.lines().zip(table.lines()).find(|(old, new)| old != new);
+    assert_eq!(difference, None, "the table in the docs is out of date");
+    assert_eq!(saved.len(), table.len(), "the table in the docs has the wrong length");
 }
 
-/// Without a single crash both runs end as their titles say: else the rows would show little.
+/// Without a crash, one run commits and the other aborts. Otherwise, the table wouldn't mean much.
 #[test]
-fn the_runs_end_as_they_should() {
+fn without_crashes_one_run_commits_and_the_other_aborts() {
     for (run, balances) in [(COMMITS, [70, 130]), (ABORTS, [100, 100])] {
         let mut lab = before(&run, run.steps.len());
         assert_eq!(lab.balances(), balances);

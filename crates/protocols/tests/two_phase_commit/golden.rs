@@ -8,7 +8,8 @@ use crate::{
     lab::Lab,
 };
 
-/// The cluster that `cluster servers=3 clients=1 mutant=no-locks forces-no=1` asks for; all is optional.
+/// Creates a cluster from a line like `cluster servers=3 clients=1 mutant=no-locks forces-no=1`. Every argument is
+/// optional.
 fn cluster(args: &str) -> Result<Lab> {
     let mut choice = Choice { servers: 3, clients: 1, ..TwoPhaseCommit::default_choice() };
     for arg in args.split_whitespace() {

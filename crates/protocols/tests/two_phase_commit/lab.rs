@@ -1,4 +1,4 @@
-//! A bank under a script: what its tests say of it, and ask.
+//! Runs the bank from test scripts: transcript formatting and helpers for assertions.
 
 use std::fmt::Write as _;
 
@@ -48,30 +48,30 @@ impl Tested for TwoPhaseCommit {
         outcome.to_string()
     }
 
-    /// A line a server: what the coordinator waits for; what an account holds, and what locks it.
+    /// One line per server: the coordinator's open transactions, or an account's balance and locks.
     fn logs(world: &World<TwoPhaseCommit>) -> String {
-        let mut said = String::new();
+        let mut text = String::new();
         for node in world.servers() {
             let id = node.id;
             let _ = match node.state {
-                Some(State::Coordinator(memory)) => writeln!(said, "{id} {}", coordinator(memory)),
+                Some(State::Coordinator(memory)) => writeln!(text, "{id} {}", coordinator(memory)),
                 None if id == COORDINATOR => {
-                    writeln!(said, "{id} down, commits without end=[{}]", list(node.disk.committing.keys()))
+                    writeln!(text, "{id} down, commits without end=[{}]", list(node.disk.committing.keys()))
                 }
                 state => {
                     let role = if state.is_some() { "participant" } else { "down" };
                     let in_doubt = list(node.disk.in_doubt.keys());
-                    let _ = write!(said, "{id} {role} holds={} in-doubt=[{in_doubt}]", node.disk.balance());
+                    let _ = write!(text, "{id} {role} holds={} in-doubt=[{in_doubt}]", node.disk.balance());
                     match state {
                         Some(State::Participant(Participant { readers, .. })) if !readers.is_empty() => {
-                            writeln!(said, " read-locked=[{}]", list(readers.iter()))
+                            writeln!(text, " read-locked=[{}]", list(readers.iter()))
                         }
-                        _ => writeln!(said),
+                        _ => writeln!(text),
                     }
                 }
             };
         }
-        said
+        text
     }
 }
 
@@ -83,13 +83,13 @@ fn list<'a>(transactions: impl Iterator<Item = &'a TxId>) -> String {
     transactions.map(TxId::to_string).collect::<Vec<_>>().join(" ")
 }
 
-// What tests ask.
+// Helpers for assertions.
 impl Lab {
     pub fn disk(&self, number: u8) -> &Disk {
         self.world.node(NodeId::server(number)).disk
     }
 
-    /// What participants hold, from n2 on.
+    /// The participants' balances, starting with n2's.
     pub fn balances(&self) -> Vec<i64> {
         self.world.servers().skip(1).map(|node| node.disk.balance()).collect()
     }
@@ -101,12 +101,12 @@ impl Lab {
         }
     }
 
-    /// How a participant's log says that a transaction ended.
+    /// A transaction's outcome according to a participant's log.
     pub fn ended(&self, number: u8, tx: &str) -> Option<Decision> {
         self.disk(number).ended.iter().find(|(ended, _)| ended.to_string() == tx).map(|(_, decision)| *decision)
     }
 
-    /// Whether a participant voted yes to something and knows no end of it.
+    /// Whether a participant has voted yes on a transaction and doesn't know the decision.
     pub fn in_doubt(&self, number: u8) -> bool {
         !self.disk(number).in_doubt.is_empty()
     }

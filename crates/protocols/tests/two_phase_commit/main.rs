@@ -1,6 +1,6 @@
-//! Two-phase commit, tested: scripts whose transcripts are kept (`golden`), a test for each claim of the sources
-//! (`paper`), a crash after every effect (`crashes`), a script for each mutant (`mutants`), random walks (`walk`), what
-//! lessons ask (`predicates`), and the words for it all (`words`).
+//! Tests for two-phase commit: scripts with saved transcripts (`golden`), the claims in the sources (`paper`), a crash
+//! after every effect (`crashes`), a script for each mutant (`mutants`), random walks (`walk`), lesson predicates
+//! (`predicates`), and interface text (`words`).
 
 #[path = "../common/mod.rs"]
 mod common;

@@ -1,29 +1,29 @@
-//! Each mutant in the run that shows it, and the correct protocol in the same run. Where the two part ways, commands
-//! that are not possible any more are passed over.
+//! Runs each mutant and the correct protocol through a script that exposes the mutant's bug. Once the two diverge,
+//! commands that are no longer possible are skipped.
 
 use crate::lab::Lab;
 
-/// Runs a script on a mutant and on the correct protocol; only the mutant may break something.
-fn shows(mutant: &str, breaks: &str, script: &str) {
+/// Runs a script on a mutant and on the correct protocol, and checks that only the mutant violates a property.
+fn assert_only_mutant_violates(mutant: &str, property: &str, script: &str) {
     let mut correct = Lab::of(3, 2);
     correct.run_what_can(script);
-    assert_eq!(correct.violated, None, "the correct protocol broke\n{}", correct.logs());
-    let mut wrong = Lab::of_mutant(3, 2, mutant);
-    wrong.run_what_can(script);
-    assert_eq!(wrong.violated, Some(breaks), "{mutant}\n{}", wrong.logs());
+    assert_eq!(correct.violated, None, "the correct protocol violated a property\n{}", correct.logs());
+    let mut buggy = Lab::of_mutant(3, 2, mutant);
+    buggy.run_what_can(script);
+    assert_eq!(buggy.violated, Some(property), "{mutant}\n{}", buggy.logs());
 }
 
-/// Both voted yes.
+/// Both participants have voted yes, and n1 has received n2's vote.
 const BOTH_READY: &str = "ask c1 transfer A B 30
      deliver c1>n1 Request
      deliver n1>n2 Prepare
      deliver n1>n3 Prepare
      deliver n2>n1 Yes";
 
-/// n1 tells n2 of the commit, and crashes before its record: n3 is told that it was aborted.
+/// n1 sends the commit to n2 and crashes before it writes the record. Later, it tells n3 that the transfer was aborted.
 #[test]
 fn commit_before_record() {
-    shows(
+    assert_only_mutant_violates(
         "commit-before-record",
         "one-decision",
         &format!(
@@ -40,10 +40,10 @@ fn commit_before_record() {
     );
 }
 
-/// n3 votes yes, crashes, and knows nothing of it: n2 pays, and nobody is paid.
+/// n3 votes yes, crashes, and forgets its vote. A is debited, but B is never credited.
 #[test]
 fn forgets_yes() {
-    shows(
+    assert_only_mutant_violates(
         "forgets-yes",
         "money-conserved",
         &format!(
@@ -56,10 +56,10 @@ fn forgets_yes() {
     );
 }
 
-/// n3 does not hear of the commit for long, and aborts.
+/// n3 times out while it waits for the commit, and aborts.
 #[test]
 fn aborts_in_doubt() {
-    shows(
+    assert_only_mutant_violates(
         "aborts-in-doubt",
         "one-decision",
         &format!(
@@ -71,10 +71,10 @@ fn aborts_in_doubt() {
     );
 }
 
-/// n2 votes no, and n1 forgets the abort. n3 missed it and asks.
+/// n2 votes no, and n1 forgets the abort. n3 misses the abort and asks n1.
 #[test]
 fn commits_without_record() {
-    shows(
+    assert_only_mutant_violates(
         "commits-without-record",
         "one-decision",
         "ask c1 transfer A B 130
@@ -90,10 +90,10 @@ fn commits_without_record() {
     );
 }
 
-/// n1 forgets the commit at once. n3 missed it and asks.
+/// n1 forgets the commit immediately. n3 misses the commit and asks n1.
 #[test]
 fn forgets_early() {
-    shows(
+    assert_only_mutant_violates(
         "forgets-early",
         "one-decision",
         &format!(
@@ -109,10 +109,10 @@ fn forgets_early() {
     );
 }
 
-/// A holds 100, and two clients want 60 of it.
+/// A's balance is 100, and two clients each transfer 60 from it.
 #[test]
 fn no_locks() {
-    shows(
+    assert_only_mutant_violates(
         "no-locks",
         "no-overdraft",
         "ask c1 transfer A B 60
@@ -121,10 +121,10 @@ fn no_locks() {
     );
 }
 
-/// The audit has read A. Then 30 move from B to A, and it reads B.
+/// The audit reads A. Then a transfer moves 30 from B to A, and the audit reads B.
 #[test]
 fn releases_read_locks() {
-    shows(
+    assert_only_mutant_violates(
         "releases-read-locks",
         "audit-adds-up",
         "ask c1 audit
@@ -141,10 +141,11 @@ fn releases_read_locks() {
     );
 }
 
-/// c1 crashes and asks for another transfer, which commits. Then its first one is refused, and c1 asks again about the second.
+/// c1 crashes and requests a second transfer, which commits. Then its first transfer is aborted, and c1 retries the
+/// second.
 #[test]
 fn forgets_answer() {
-    shows(
+    assert_only_mutant_violates(
         "forgets-answer",
         "answers-true",
         "ask c1 transfer A B 30

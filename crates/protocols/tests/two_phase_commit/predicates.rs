@@ -1,4 +1,4 @@
-//! What lessons can ask: each predicate false before, true after.
+//! The predicates that lessons can use. Each one is tested with a run that changes it from false to true.
 
 use quorum_kernel::{Condition, Inspect, Text, inspect::VoteState};
 use quorum_protocols::two_phase_commit::TwoPhaseCommit;
@@ -13,7 +13,7 @@ fn holds(lab: &Lab, json: &str) -> bool {
     predicate(json).holds(&lab.world, &lab.monitor)
 }
 
-/// A run that makes the predicate true, which it was not before.
+/// Checks that the predicate is false after the script `before`, and true after the script `run`.
 fn becomes_true(before: &str, json: &str, run: &str) {
     let mut lab = Lab::of(3, 1);
     lab.run(before);
@@ -22,16 +22,16 @@ fn becomes_true(before: &str, json: &str, run: &str) {
     assert!(holds(&lab, json), "{json} after\n{}", lab.logs());
 }
 
-const ASKED: &str = "ask c1 transfer A B 30\ndeliver c1>n1 Request";
+const REQUESTED: &str = "ask c1 transfer A B 30\ndeliver c1>n1 Request";
 const READY: &str = "ask c1 transfer A B 30\ndeliver c1>n1 Request\ndeliver n1>n2 Prepare\ndeliver n1>n3 Prepare";
 
 #[test]
-fn each_becomes_true() {
-    becomes_true("", r#"{"collecting": {}}"#, ASKED);
+fn each_predicate_becomes_true() {
+    becomes_true("", r#"{"collecting": {}}"#, REQUESTED);
     becomes_true(READY, r#"{"collecting": {"yes-at-least": 1}}"#, "deliver n2>n1 Yes");
-    becomes_true(ASKED, r#"{"idle": {}}"#, "settle");
-    becomes_true(ASKED, r#"{"in-doubt": {}}"#, "deliver n1>n3 Prepare");
-    becomes_true(ASKED, r#"{"in-doubt": {"node": "n2"}}"#, "deliver n1>n2 Prepare\ncrash n2");
+    becomes_true(REQUESTED, r#"{"idle": {}}"#, "settle");
+    becomes_true(REQUESTED, r#"{"in-doubt": {}}"#, "deliver n1>n3 Prepare");
+    becomes_true(REQUESTED, r#"{"in-doubt": {"node": "n2"}}"#, "deliver n1>n2 Prepare\ncrash n2");
     becomes_true(READY, r#"{"blocked": {"node": "n2"}}"#, "fire n2 inquire");
     becomes_true(READY, r#"{"blocked": {}}"#, "crash n3\nrestart n3");
     becomes_true(
@@ -39,7 +39,7 @@ fn each_becomes_true() {
         r#"{"uncertain": {"node": "n2"}}"#,
         "fire n2 inquire\ndeliver n2>n3 Inquiry\ndeliver n3>n2 Uncertain",
     );
-    becomes_true(ASKED, r#"{"record": {"node": "n2", "kind": "prepared"}}"#, "deliver n1>n2 Prepare\ncrash n2");
+    becomes_true(REQUESTED, r#"{"record": {"node": "n2", "kind": "prepared"}}"#, "deliver n1>n2 Prepare\ncrash n2");
     becomes_true(READY, r#"{"record": {"node": "n1", "kind": "commit"}}"#, "deliver n2>n1 Yes\ndeliver n3>n1 Yes");
     becomes_true(READY, r#"{"record": {"node": "n3", "kind": "committed"}}"#, "settle");
     becomes_true(READY, r#"{"record": {"node": "n1", "kind": "end"}}"#, "settle");
@@ -63,7 +63,7 @@ fn each_becomes_true() {
 }
 
 #[test]
-fn what_is_not_so_is_not_so_of_anybody() {
+fn predicates_are_false_for_nodes_they_do_not_apply_to() {
     let mut lab = Lab::of(3, 1);
     lab.run(READY);
     lab.run("crash n2\ncrash c1");
@@ -83,7 +83,7 @@ fn what_is_not_so_is_not_so_of_anybody() {
 }
 
 #[test]
-fn a_predicate_that_is_misspelt_is_refused() {
+fn a_misspelled_predicate_is_rejected() {
     for json in [
         r#"{"blockt": {}}"#,
         r#"{"blocked": {"nod": "n1"}}"#,
@@ -96,7 +96,7 @@ fn a_predicate_that_is_misspelt_is_refused() {
 }
 
 #[test]
-fn progress_tells_what_an_account_holds() {
+fn progress_shows_the_balance() {
     let lab = Lab::of(3, 1);
     let progress = |json: &str| predicate(json).progress(&lab.world, &lab.monitor);
     let text = Text::new("tpc-balance-so-far").with("account", "B").with("held", 100_i64).with("wanted", 130_i64);
@@ -106,12 +106,12 @@ fn progress_tells_what_an_account_holds() {
 }
 
 #[test]
-fn a_tally_counts_the_votes_of_both() {
+fn a_tally_counts_both_participants_votes() {
     let mut lab = Lab::of(3, 1);
     lab.run(READY);
     lab.run("deliver n2>n1 Yes");
     let tallies = TwoPhaseCommit::tallies(&lab.world);
-    let [tally] = tallies.as_slice() else { panic!("one transaction is under way") };
+    let [tally] = tallies.as_slice() else { panic!("expected exactly one transaction in progress") };
     let votes: Vec<_> = tally.votes.iter().map(|vote| (vote.node.to_string(), vote.state)).collect();
     assert_eq!(votes, [("n2".to_owned(), VoteState::Given), ("n3".to_owned(), VoteState::OnItsWay)]);
     assert_eq!(tally.needed, 2);

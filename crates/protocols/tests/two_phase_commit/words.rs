@@ -1,10 +1,10 @@
-//! Every text that two-phase commit names has its words, and no words are left over.
+//! Every message ID that two-phase commit uses has a text, and no text is unused.
 
 use quorum_protocols::two_phase_commit::TwoPhaseCommit;
 
 use crate::common::words;
 
 #[test]
-fn every_text_has_words_and_no_words_are_left_over() {
+fn no_text_is_missing_or_unused() {
     words::check::<TwoPhaseCommit>("two_phase_commit", "tpc-");
 }

@@ -8,7 +8,8 @@ use crate::{
     lab::Lab,
 };
 
-/// The cluster that `cluster servers=3 clients=1 mutant=id-first window=2` asks for; all is optional.
+/// Builds the cluster for a command like `cluster servers=3 clients=1 mutant=id-first window=2`. All arguments are
+/// optional.
 fn cluster(args: &str) -> Result<Lab> {
     let mut choice = Choice { servers: 3, clients: 0, ..Zab::default_choice() };
     for arg in args.split_whitespace() {

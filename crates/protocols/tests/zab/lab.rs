@@ -1,4 +1,4 @@
-//! A Zab cluster under a script: what its tests say of it, and ask.
+//! A Zab cluster that runs scripts: transcript formatting, and queries for tests.
 
 use std::fmt::Write as _;
 
@@ -66,9 +66,9 @@ impl Tested for Zab {
         reply.to_string()
     }
 
-    /// A line a server: what it does, its epochs, its history, how far it has delivered.
+    /// One line per server: role, phase, epochs, history, and last delivered zxid.
     fn logs(world: &World<Zab>) -> String {
-        let mut said = String::new();
+        let mut output = String::new();
         for node in world.servers() {
             let (role, delivered) = match node.state {
                 Some(State::Server(server)) => {
@@ -81,42 +81,42 @@ impl Tested for Zab {
             let snapshot = history.snapshot().map_or(String::new(), |snapshot| format!("..{} ", snapshot.upto));
             let (id, txns) = (node.id, zxids(history.iter()));
             let _ = writeln!(
-                said,
+                output,
                 "{id} {role} accepted={accepted_epoch} current={current_epoch} history=[{snapshot}{txns}] delivered={delivered}"
             );
         }
-        said
+        output
     }
 
     fn command(lab: &mut Lab, name: &str, words: &[&str]) -> Option<Result<String>> {
         match (name, words) {
-            // Who looks decides, as nothing better is heard; then all goes on.
+            // Settles, fires each listed server's `decide` timer to end its election, and settles again.
             ("elect", nodes) => Some(
                 nodes
                     .iter()
-                    .try_fold(lab.command("settle").ok()?, |said, node| {
-                        Ok(said + &lab.command(&format!("fire {node} decide"))?)
+                    .try_fold(lab.command("settle").ok()?, |output, node| {
+                        Ok(output + &lab.command(&format!("fire {node} decide"))?)
                     })
-                    .and_then(|said| Ok(said + &lab.command("settle")?)),
+                    .and_then(|output| Ok(output + &lab.command("settle")?)),
             ),
             _ => None,
         }
     }
 }
 
-// What tests ask.
+// Queries for tests.
 impl Lab {
-    /// What is due next, as the network is neither slow nor lossy: whoever is to be told that a connection is lost, else
-    /// the oldest message.
-    pub fn oldest(&self) -> Option<Action<Zab>> {
-        let told = self.world.enabled_of(|kind| kind == ActionKind::Disconnect);
-        told.into_iter().next().or_else(|| {
-            let oldest = self.command_of_oldest()?;
-            Some(Action::Step(self.step(&oldest).expect("it is in flight")))
+    /// The next action on a reliable network: a pending disconnect if there is one, or else delivering the oldest
+    /// message.
+    pub fn next_action(&self) -> Option<Action<Zab>> {
+        let disconnects = self.world.enabled_of(|kind| kind == ActionKind::Disconnect);
+        disconnects.into_iter().next().or_else(|| {
+            let oldest = self.deliver_oldest_command()?;
+            Some(Action::Step(self.step(&oldest).expect("the message is in flight")))
         })
     }
 
-    fn command_of_oldest(&self) -> Option<String> {
+    fn deliver_oldest_command(&self) -> Option<String> {
         let first = self.flights_listed().lines().next().map(str::to_owned)?;
         Some(format!("deliver {first}"))
     }
@@ -132,23 +132,23 @@ impl Lab {
         self.world.node(NodeId::server(number)).disk
     }
 
-    /// Whether it is primary.
+    /// Whether a server considers itself the primary.
     pub fn is_primary(&self, number: u8) -> bool {
         self.server(number).leader(NodeId::server(number)) == Some(NodeId::server(number))
     }
 
-    /// What it does, and in which phase: `Following Broadcast`.
-    pub fn does(&self, number: u8) -> String {
+    /// A server's role and phase, such as `Following Broadcast`.
+    pub fn role_and_phase(&self, number: u8) -> String {
         let role = &self.server(number).role;
         format!("{} {:?}", variant(role), role.phase())
     }
 
-    /// The identifiers in its history.
+    /// The zxids in a server's history.
     pub fn history(&self, number: u8) -> String {
         zxids(self.disk(number).history.iter())
     }
 
-    /// The last that it has delivered.
+    /// The last zxid that a server has delivered.
     pub fn delivered(&self, number: u8) -> String {
         self.server(number).last_delivered.to_string()
     }

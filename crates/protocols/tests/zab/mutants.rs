@@ -1,20 +1,20 @@
-//! Each mutant in the run that shows it, and the correct protocol in the same run. Where the two part ways, commands
-//! that are not possible any more are passed over. Longer runs stand in `tests/violations`.
+//! For each buggy variant, a script that exposes the bug. The correct protocol runs the same script. Once the two runs
+//! diverge, commands that no longer apply are skipped. Longer runs are in `tests/violations`.
 
 use crate::lab::Lab;
 
-/// Runs a script on a mutant and on the correct protocol; only the mutant may break something.
-fn shows(mutant: &str, breaks: &str, script: &str) {
+/// Asserts that the script makes the variant violate `expected`, and that the correct protocol violates nothing.
+fn assert_exposes_bug(mutant: &str, expected: &str, script: &str) {
     let mut correct = Lab::of(3, 2);
     correct.run_what_can(script);
-    assert_eq!(correct.violated, None, "the correct protocol broke\n{}", correct.logs());
-    let mut wrong = Lab::of_mutant(3, 2, mutant);
-    wrong.run_what_can(script);
-    assert_eq!(wrong.violated, Some(breaks), "{mutant}\n{}", wrong.logs());
+    assert_eq!(correct.violated, None, "the correct protocol violated a property\n{}", correct.logs());
+    let mut buggy = Lab::of_mutant(3, 2, mutant);
+    buggy.run_what_can(script);
+    assert_eq!(buggy.violated, Some(expected), "{mutant}\n{}", buggy.logs());
 }
 
-/// n3 wrote 1.1 and reached nobody with it; the three are about to elect again.
-const ALONE: &str = "settle
+/// n3 has written 1.1, but its proposal reached neither follower.
+const ONLY_N3_HAS_PROPOSAL: &str = "settle
     ask c1 put x 1
     deliver c1>n1 Request
     deliver n1>c1 Reply
@@ -22,10 +22,10 @@ const ALONE: &str = "settle
     drop n3>n1 Proposal
     drop n3>n2 Proposal";
 
-/// All forget epoch 1, and n3 is primary of it a second time.
+/// All servers forget epoch 1, and n3 becomes its primary a second time.
 #[test]
 fn epoch_not_forced() {
-    shows(
+    assert_exposes_bug(
         "epoch-not-forced",
         "one-primary",
         "settle
@@ -39,10 +39,10 @@ fn epoch_not_forced() {
     );
 }
 
-/// n2 comes back, is sent nothing, and delivers the second transaction first.
+/// n2 restarts, isn't synchronized, and delivers the second transaction first.
 #[test]
 fn skips_synchronization() {
-    shows(
+    assert_exposes_bug(
         "skips-synchronization",
         "total-order",
         "settle
@@ -57,10 +57,10 @@ fn skips_synchronization() {
     );
 }
 
-/// n1 delivers what n3 proposed and did not live to write; n2 and n3 never see it.
+/// n3 proposes a transaction and crashes before writing it. n1 delivers it, but n2 and n3 never do.
 #[test]
 fn delivers_proposals() {
-    shows(
+    assert_exposes_bug(
         "delivers-proposals",
         "primary-integrity",
         "settle
@@ -84,14 +84,14 @@ fn delivers_proposals() {
     );
 }
 
-/// n3 serves, and delivers 1.1, when n1 has promised and nobody has taken over.
+/// n3 becomes active and delivers 1.1 after n1's promise, before any follower has synchronized.
 #[test]
 fn active_too_early() {
-    shows(
+    assert_exposes_bug(
         "active-too-early",
         "primary-integrity",
         &format!(
-            "{ALONE}
+            "{ONLY_N3_HAS_PROPOSAL}
              crash n2
              disconnect n1>n3
              disconnect n2>n3
@@ -121,7 +121,7 @@ fn active_too_early() {
     );
 }
 
-/// n3 is elected for its number, finds the others ahead, and gives up, again and again; nothing is lost.
+/// n3 is elected because of its ID, finds that the others are ahead, and steps down. This repeats, but no data is lost.
 #[test]
 fn id_first() {
     let script = "crash n3
@@ -136,16 +136,16 @@ fn id_first() {
         restart n1
         restart n2
         restart n3";
-    let mut wrong = Lab::of_mutant(3, 1, "id-first");
-    wrong.run(script);
-    // A round of the election takes some twenty messages; this is time for many.
+    let mut buggy = Lab::of_mutant(3, 1, "id-first");
+    buggy.run(script);
+    // An election round takes about twenty messages, so this is enough for many rounds.
     for _ in 0..300 {
-        let Some(step) = wrong.oldest() else { break };
-        wrong.act(&step).expect("what is due can be done");
-        assert!((1..=3).all(|number| !wrong.is_primary(number)), "{}", wrong.logs());
+        let Some(step) = buggy.next_action() else { break };
+        buggy.act(&step).expect("the next action succeeds");
+        assert!((1..=3).all(|number| !buggy.is_primary(number)), "{}", buggy.logs());
     }
-    assert!(wrong.server(3).round > 5, "it is elected again and again\n{}", wrong.logs());
-    assert_eq!((wrong.history(1).as_str(), wrong.history(2).as_str(), wrong.violated), ("1.1", "1.1", None));
+    assert!(buggy.server(3).round > 5, "n3 is elected repeatedly\n{}", buggy.logs());
+    assert_eq!((buggy.history(1).as_str(), buggy.history(2).as_str(), buggy.violated), ("1.1", "1.1", None));
 
     let mut correct = Lab::of(3, 1);
     correct.run(script);

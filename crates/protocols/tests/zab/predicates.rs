@@ -1,4 +1,4 @@
-//! What lessons can ask: each predicate false before, true after.
+//! The predicates that lessons can use. Each one is checked in a state where it's false and in one where it's true.
 
 use quorum_kernel::{Condition, Inspect};
 use quorum_protocols::zab::Zab;
@@ -13,7 +13,7 @@ fn holds(lab: &Lab, json: &str) -> bool {
     predicate(json).holds(&lab.world, &lab.monitor)
 }
 
-/// A run that makes the predicate true, which it was not before.
+/// Asserts that the predicate is false after the script `before`, and true after `run` follows it.
 fn becomes_true(before: &str, json: &str, run: &str) {
     let mut lab = Lab::of(3, 1);
     lab.run(before);
@@ -23,7 +23,7 @@ fn becomes_true(before: &str, json: &str, run: &str) {
 }
 
 #[test]
-fn each_becomes_true() {
+fn each_predicate_becomes_true() {
     becomes_true("", r#"{"primary": {}}"#, "settle");
     becomes_true("settle", r#"{"primary": {"node": "n2", "epoch": 2}}"#, "crash n3\nelect n1 n2");
     becomes_true("settle", r#"{"primary": {"epoch-at-least": 2}}"#, "crash n3\nelect n1 n2");
@@ -52,7 +52,7 @@ fn each_becomes_true() {
 }
 
 #[test]
-fn what_is_not_there_is_not_so() {
+fn a_predicate_about_an_invalid_node_is_false() {
     let lab = Lab::of(3, 1);
     for json in [
         r#"{"down": {"node": "n9"}}"#,
@@ -67,7 +67,7 @@ fn what_is_not_there_is_not_so() {
 }
 
 #[test]
-fn every_look_is_in_the_legend_and_no_two_are_alike() {
+fn the_legend_has_no_duplicates() {
     let legend = Zab::legend();
     for (at, (look, _)) in legend.iter().enumerate() {
         assert!(legend[..at].iter().all(|(other, _)| other != look), "{look:?}");
@@ -75,14 +75,14 @@ fn every_look_is_in_the_legend_and_no_two_are_alike() {
 }
 
 #[test]
-fn goals_tell_how_far_they_are_and_counts_follow_the_phases() {
+fn goals_report_progress_and_tallies_follow_the_phases() {
     let mut lab = Lab::of(3, 1);
     let progress = |lab: &Lab, json: &str| predicate(json).progress(&lab.world, &lab.monitor).map(|text| text.id);
     let title = |lab: &Lab| Zab::tallies(&lab.world).first().map(|tally| tally.title.id.clone());
     let mut seen = vec![title(&lab)];
     assert_eq!(progress(&lab, r#"{"primary": {}}"#).as_deref(), Some("zab-nobody-elected"));
-    while let Some(step) = lab.oldest() {
-        lab.act(&step).expect("what is due can be done");
+    while let Some(step) = lab.next_action() {
+        lab.act(&step).expect("the next action succeeds");
         if seen.last() != Some(&title(&lab)) {
             seen.push(title(&lab));
         }

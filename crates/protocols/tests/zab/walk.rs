@@ -1,5 +1,5 @@
-//! Random walks: any action that is possible, in any order, and every property that must always hold is asked after
-//! each. Then the faults heal, and the cluster must get going again.
+//! Random walks: apply enabled actions in random order, and check every safety property after each one. Then heal all
+//! faults, and check that the cluster makes progress again.
 
 use quorum_kernel::{Action, NodeId, Status, Step};
 use quorum_protocols::zab::{Config, Timer, Zab};
@@ -9,7 +9,7 @@ use crate::{
     lab::Lab,
 };
 
-/// How likely a walk takes an action, in relation to others; faults are rarer than progress, or nothing would happen.
+/// An action's relative probability. Faults have to be rare, or the cluster would never make progress.
 fn weight(action: &Action<Zab>) -> usize {
     match action {
         Action::Step(Step::Deliver { .. }) => 40,
@@ -23,11 +23,11 @@ fn weight(action: &Action<Zab>) -> usize {
     }
 }
 
-fn choose(lab: &Lab, random: &mut Random, asked: &mut u32) -> Action<Zab> {
+fn choose(lab: &Lab, random: &mut Random, request_count: &mut u32) -> Action<Zab> {
     let client = NodeId::client(1);
     if random.below(10) == 0 && lab.world.node(client).status == Status::Up {
-        *asked += 1;
-        let request = format!("append x {asked}.").parse().expect("a command");
+        *request_count += 1;
+        let request = format!("append x {request_count}.").parse().expect("the command is valid");
         return Action::Step(Step::Invoke { client, request });
     }
     // A larger cluster has many more links that can fail, so progress needs more weight.
@@ -46,18 +46,18 @@ fn choose(lab: &Lab, random: &mut Random, asked: &mut u32) -> Action<Zab> {
     }
 }
 
-/// Walks; gives how many requests were answered.
+/// Runs and checks one random walk. Returns the number of answered requests.
 fn walk(seed: u64, servers: u8, steps: u32) -> usize {
     // A small window needs snapshots, a large one does not.
-    let window = [1, 3, 100][usize::try_from(seed % 3).expect("below three")];
+    let window = [1, 3, 100][usize::try_from(seed % 3).expect("the index fits in a usize")];
     let mut lab = Lab::new(Config { window, ..Config::new(servers, 1) });
-    let (mut random, mut asked) = (Random(seed), 0);
+    let (mut random, mut request_count) = (Random(seed), 0);
     for _ in 0..steps {
-        let action = choose(&lab, &mut random, &mut asked);
-        lab.act(&action).expect("what is enabled can be done");
+        let action = choose(&lab, &mut random, &mut request_count);
+        lab.act(&action).expect("an enabled action succeeds");
         assert_eq!(lab.violated, None, "seed {seed}\n{}", lab.logs());
     }
-    get_going_again(&mut lab, seed);
+    heal_and_assert_progress(&mut lab, seed);
     lab.replies.len()
 }
 
@@ -65,36 +65,39 @@ fn walk(seed: u64, servers: u8, steps: u32) -> usize {
 /// would. Otherwise that server would try forever.
 fn settle(lab: &mut Lab) {
     for _ in 0..SETTLE_EVENTS_MAX {
-        let Some(action) = lab.oldest() else { return };
-        let said = lab.act(&action).expect("what is due can be done");
+        let Some(action) = lab.next_action() else { return };
+        let output = lab.act(&action).expect("the next action succeeds");
         if let Action::Step(Step::Deliver { from: leader, .. }) = action
-            && said.contains("an old epoch")
+            && output.contains("an old epoch")
         {
             lab.run(&format!("crash {leader}\nrestart {leader}"));
         }
     }
-    panic!("the messages never end\n{}", lab.logs());
+    panic!("the cluster never stops sending messages\n{}", lab.logs());
 }
 
-/// Heals everything and lets time do the rest: a primary serves, and all histories become one.
-pub fn get_going_again(lab: &mut Lab, seed: u64) {
+/// Heals all faults and fires timers until there is a primary, every server is in the broadcast phase, and all
+/// histories end with the same zxid.
+pub fn heal_and_assert_progress(lab: &mut Lab, seed: u64) {
     for action in lab.world.enabled() {
         if matches!(action, Action::Heal { .. } | Action::Step(Step::Restart(_))) {
-            lab.act(&action).expect("what is enabled can be done");
+            lab.act(&action).expect("an enabled action succeeds");
         }
     }
     let servers = lab.world.members().servers;
     for _ in 0..200 {
         settle(lab);
-        let serve = (1..=servers).filter(|number| lab.does(*number).ends_with("Broadcast")).count();
+        let broadcasting = (1..=servers).filter(|number| lab.role_and_phase(*number).ends_with("Broadcast")).count();
         let primary = (1..=servers).any(|number| lab.is_primary(number));
-        let one = (2..=servers).all(|number| lab.disk(number).history.last() == lab.disk(1).history.last());
-        if primary && serve == usize::from(servers) && one {
+        let histories_match = (2..=servers).all(|number| lab.disk(number).history.last() == lab.disk(1).history.last());
+        if primary && broadcasting == usize::from(servers) && histories_match {
             return;
         }
-        // Nobody waits for ever: who can decide does, and all others lose patience, but for a primary that is heard.
+        // Fire `decide` where possible. Every other server times out unless it's already in the broadcast phase.
         for number in 1..=servers {
-            if lab.command(&format!("fire n{number} decide")).is_err() && !lab.does(number).ends_with("Broadcast") {
+            if lab.command(&format!("fire n{number} decide")).is_err()
+                && !lab.role_and_phase(number).ends_with("Broadcast")
+            {
                 lab.run(&format!("fire n{number} patience"));
             }
         }
@@ -108,16 +111,16 @@ pub fn get_going_again(lab: &mut Lab, seed: u64) {
 }
 
 #[test]
-fn no_walk_breaks_a_property_and_every_walk_ends_well() {
+fn random_walks_are_safe_and_recover_after_healing() {
     let answered: usize = (0..60).map(|seed| walk(seed, 3, 1_200)).sum();
-    assert!(answered > 100, "walks that get nothing done show nothing: {answered} answers");
+    assert!(answered > 100, "the walks made too little progress: {answered} answers");
 }
 
 #[test]
-#[ignore = "minutes: part of the full tests"]
-fn no_long_walk_breaks_a_property() {
+#[ignore = "takes minutes; runs in the full test suite"]
+fn long_random_walks_are_safe() {
     for servers in [1, 2, 3, 4, 5] {
         let answered: usize = (0..500).map(|seed| walk(seed, servers, 4_000)).sum();
-        assert!(answered > 500, "walks that get nothing done show nothing: {answered} answers from {servers} servers");
+        assert!(answered > 500, "the walks made too little progress: {answered} answers from {servers} servers");
     }
 }

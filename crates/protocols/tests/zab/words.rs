@@ -1,10 +1,10 @@
-//! Every text that Zab names has its words, and no words are left over.
+//! Every text that Zab uses is defined, and every defined text is used.
 
 use quorum_protocols::zab::Zab;
 
 use crate::common::words;
 
 #[test]
-fn every_text_has_words_and_no_words_are_left_over() {
+fn every_text_exists_and_is_used() {
     words::check::<Zab>("zab", "zab-");
 }

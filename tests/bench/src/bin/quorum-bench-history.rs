@@ -1,10 +1,10 @@
-//! Seek time and memory of a long history. A program of its own, since counting every allocation would slow down what
-//! the other one measures.
+//! Measures the seek time and memory use of a long history. This is a separate program, because counting every
+//! allocation would slow down the other benchmarks.
 
 #[cfg(not(target_arch = "wasm32"))]
 use {
     peak_alloc::PeakAlloc,
-    quorum_bench::recorded::{self, Held},
+    quorum_bench::recorded::{self, HistoryStats},
 };
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -20,6 +20,6 @@ fn main() {
     let (mut history, _) = recorded::record(recorded::EVENTS);
     let bytes = (MEMORY.current_usage() - before) as u64;
     let (seek_median_ms, seek_worst_ms) = recorded::seeks(&mut history);
-    let held = Held { bytes, seek_median_ms, seek_worst_ms };
-    println!("{}", serde_json::to_string(&held).expect("plain data"));
+    let stats = HistoryStats { bytes, seek_median_ms, seek_worst_ms };
+    println!("{}", serde_json::to_string(&stats).expect("plain data"));
 }

@@ -1,4 +1,5 @@
-//! One search, ours or stateright's: a program of its own, so that its memory can be told from that of others.
+//! Runs one search, ours or stateright's. This is a separate program, so that each search's memory use can be measured
+//! on its own.
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> anyhow::Result<()> {

@@ -1,4 +1,4 @@
-//! The crates beside which this workspace's placements are measured.
+//! Other crates that our placements are compared with.
 
 use std::hash::{BuildHasher, Hasher};
 
@@ -6,26 +6,26 @@ use hashring::HashRing;
 use maglev::{ConsistentHasher, Maglev};
 use quorum_hashing::Member;
 
-use super::{JUMP, MAGLEV, Placed, RING, VIRTUAL_NODES, hash, measure, places};
+use super::{JUMP, MAGLEV, PlacementStats, RING, VIRTUAL_NODES, hash, measure, table_size};
 
-/// Each of them with this many members, with the name of what it is compared with.
-pub fn peers(members: u16, numbers: &[u64]) -> Vec<(&'static str, Placed)> {
+/// Measures each crate with this many members. Each result comes with the name of our corresponding placement.
+pub fn peers(members: u16, numbers: &[u64]) -> Vec<(&'static str, PlacementStats)> {
     let ring = |count| batch(HashRing::new(), count);
     let same = |count| batch(HashRing::with_hasher(SameHash), count);
-    let table = |count| Maglev::with_capacity(0..count, places(members) as usize);
-    let member = |point: Option<&(Member, u16)>| point.expect("somebody is there").0;
-    let table_of = |table: &Maglev<Member>, number| *table.get(&number).expect("somebody is there");
+    let table = |count| Maglev::with_capacity(0..count, table_size(members) as usize);
+    let member = |point: Option<&(Member, u16)>| point.expect("the ring isn't empty").0;
+    let table_of = |table: &Maglev<Member>, number| *table.get(&number).expect("the table isn't empty");
     let bucket = |count: &usize, number| {
-        Member::try_from(jump_consistent_hash::hash(hash(number), *count)).expect("less than there are members")
+        Member::try_from(jump_consistent_hash::hash(hash(number), *count)).expect("a bucket is a member's index")
     };
     vec![
         (RING, measure("crate hashring", members, numbers, ring, |ring, number| member(ring.get(&number)))),
         (
             RING,
-            measure("crate hashring, hash as here", members, numbers, same, |ring, number| member(ring.get(&number))),
+            measure("crate hashring, with our hash", members, numbers, same, |ring, number| member(ring.get(&number))),
         ),
         (MAGLEV, measure("crate maglev", members, numbers, table, table_of)),
-        (JUMP, measure("crate jump-consistent-hash, hash as here", members, numbers, usize::from, bucket)),
+        (JUMP, measure("crate jump-consistent-hash, with our hash", members, numbers, usize::from, bucket)),
     ]
 }
 
@@ -34,7 +34,7 @@ fn batch<S: BuildHasher>(mut ring: HashRing<(Member, u16), S>, members: u16) -> 
     ring
 }
 
-/// Hashes as the placements of this workspace do, so that the rest of a look-up can be compared.
+/// Uses the same hash function as our placements, so that the rest of a lookup can be compared.
 #[derive(Default)]
 struct SameHash;
 
@@ -49,7 +49,7 @@ impl BuildHasher for SameHash {
 struct Same(u64);
 
 impl Hasher for Same {
-    /// A key's number; or, one after the other, the two numbers of a point.
+    /// Gets either a key's number, or a point's two numbers in two calls.
     fn write(&mut self, bytes: &[u8]) {
         self.0 = self.0.rotate_left(1) ^ quorum_hashing::key(bytes);
     }

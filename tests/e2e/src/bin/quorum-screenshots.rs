@@ -1,13 +1,13 @@
-//! Pictures of the built site for its readers: `cargo xtask screenshots` builds the site and calls this with the folder
-//! to write to. Each shows a moment of a run that its seed decides, found by stepping, not by waiting; only the start
-//! page, whose cluster runs by itself, is taken as it comes.
+//! Takes screenshots of the built site. `cargo xtask screenshots` builds the site and passes the output folder. Each
+//! screenshot is deterministic, because it steps through a seeded run. The exception is the start page, where the
+//! cluster plays automatically.
 
 use std::{env, fs, path::PathBuf};
 
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, palette, visit};
 
 fn main() {
-    let folder = env::args_os().nth(1).map(PathBuf::from).unwrap_or_else(|| panic!("name the folder to write to"));
+    let folder = env::args_os().nth(1).map(PathBuf::from).unwrap_or_else(|| panic!("pass the output folder"));
     fs::create_dir_all(&folder).unwrap_or_else(|why| panic!("{}: {why}", folder.display()));
     for (size, screen) in [("laptop", LAPTOP), ("phone", PHONE)] {
         for (theme, screen) in [("light", screen), ("dark", screen.dark())] {
@@ -41,7 +41,7 @@ fn save(page: &Page, folder: &std::path::Path, name: &str) {
     println!("{:>8} bytes  {}", picture.len(), file.display());
 }
 
-/// The three pages on one screen, each from a fresh load.
+/// Takes screenshots of the three pages at one screen size, each after a fresh load.
 fn take_all(folder: &std::path::Path, kind: &str, screen: Screen) {
     let take = |name: &str, screen: Screen, scene: fn(&Page)| {
         let name = format!("{name}-{kind}");
@@ -50,7 +50,7 @@ fn take_all(folder: &std::path::Path, kind: &str, screen: Screen) {
             save(page, folder, &name);
         });
     };
-    // The start page's cluster runs by itself for those only who have not asked for stillness.
+    // The start page's cluster only plays automatically if reduced motion is off.
     take("landing", screen, landing);
     take("lesson", screen.still(), lesson);
     take("sandbox", screen.still(), sandbox);
@@ -61,10 +61,10 @@ fn landing(page: &Page) {
     page.see(".live [data-node][data-role=leader]");
 }
 
-/// The step on a split vote, as somebody finds it who did those before: two candidates, and votes on their way.
+/// The split-vote step with the earlier steps done: two candidates, and messages in flight.
 fn lesson(page: &Page) {
-    let kept = r#"{"format":2,"done":["first-leader","one-leader-a-term","crash-the-leader"],"open":"split-vote"}"#;
-    page.value("localStorage.setItem('quorum.progress.raft-election', arg)", kept);
+    let progress = r#"{"format":2,"done":["first-leader","one-leader-a-term","crash-the-leader"],"open":"split-vote"}"#;
+    page.value("localStorage.setItem('quorum.progress.raft-election', arg)", progress);
     page.go("#/lesson/raft-election");
     page.see("[data-step=split-vote]");
     page.show("Stage");
@@ -73,7 +73,7 @@ fn lesson(page: &Page) {
     }
 }
 
-/// A leader, known to the others, whose messages are on their way.
+/// A leader, with messages in flight.
 fn sandbox(page: &Page) {
     page.open_sandbox();
     page.show("Stage");

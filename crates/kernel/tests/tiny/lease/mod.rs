@@ -25,7 +25,7 @@
 //!
 //! - The server forgets its lease when it crashes, and could then lend the same thing twice. To prevent that, it would
 //!   have to wait for the length of a lease after each boot.
-//! - A client isn't told if its request is refused.
+//! - A client isn't told if its request is rejected.
 
 mod protocol;
 
@@ -91,7 +91,7 @@ fn just_outside_any_bound_the_lease_is_unsafe() {
 
 #[test]
 fn without_bounds_no_lease_is_safe() {
-    let run = search(Timing::Asynchronous).expect_err("any timer may fire at any moment");
+    let run = search(Timing::Asynchronous).expect_err("any timer can fire at any time");
     assert!(!run.contains(&Action::Tick));
 }
 
@@ -129,9 +129,13 @@ fn clocks_keep_running_during_a_pause_but_timers_wait() {
     assert_eq!(bench.refused(fire(c(1), Timer::Use)), Refusal::Paused(c(1)));
     bench.act(Action::Tick);
     assert_eq!(bench.world.ticks_left(c(1), &Timer::Lease), Some(0));
-    assert_eq!(bench.refused(Action::Tick), Refusal::Overdue, "no pause is longer than its bound");
+    assert_eq!(bench.refused(Action::Tick), Refusal::Overdue, "a pause can't exceed its bound");
     bench.act(Action::Resume(c(1)));
-    assert_eq!(bench.refused(Action::Pause(c(1))), Refusal::PausedLately(c(1)), "nor is it longer by being two");
+    assert_eq!(
+        bench.refused(Action::Pause(c(1))),
+        Refusal::PausedLately(c(1)),
+        "two pauses in a row can't exceed it either"
+    );
     let mut crashed = bench.clone();
     crashed.act(crash(c(1)));
     crashed.act(restart(c(1)));

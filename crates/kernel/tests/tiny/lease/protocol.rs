@@ -11,9 +11,9 @@ pub enum Lease {}
 /// How long a lease lasts, in ticks.
 #[derive(Clone, Copy, Debug)]
 pub struct Config {
-    /// The server's.
+    /// The duration on the server.
     pub lease: u32,
-    /// The client's, which is shorter.
+    /// The duration on the client, which is shorter.
     pub hold: u32,
     /// How many clients there are.
     pub clients: u8,
