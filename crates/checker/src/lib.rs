@@ -25,6 +25,7 @@ mod random_walks;
 pub mod search_job;
 mod shrink;
 mod space;
+mod state;
 mod state_expander;
 mod store;
 mod table;
@@ -33,7 +34,8 @@ pub use breadth_first::BreadthFirst;
 pub use depth_first::DepthFirst;
 pub use outcome::{Limit, Limits, Outcome, StateSearch, Violation};
 pub use random_walks::RandomWalks;
-pub use space::{Space, State};
+pub use space::Space;
+pub use state::State;
 
 use quorum_kernel::{Method, Spec};
 

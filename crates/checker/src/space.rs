@@ -5,7 +5,7 @@ use quorum_kernel::{
 };
 
 use crate::{
-    Violation,
+    State, Violation,
     fair::{FairSchedule, fair_run},
 };
 
@@ -29,17 +29,6 @@ pub struct Space<P: Spec> {
     patience: u32,
     /// Whether states that only differ in the names of interchangeable nodes count as one.
     up_to_names: bool,
-}
-
-/// A state of the search: the world, what the checked properties remember, and what can still go wrong.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct State<P: Spec> {
-    /// The nodes and links.
-    pub world: World<P>,
-    /// What each checked property remembers, in the order in which the properties were added.
-    pub ghosts: Vec<Shared<P::Ghost>>,
-    /// How often each fault can still happen.
-    pub left: Budget,
 }
 
 impl<P: Spec> Space<P> {

@@ -105,7 +105,7 @@ mod tests {
             assert!(table.insert(spread(n)), "{n} is new");
         }
         for n in 0..100_000 {
-            assert!(table.contains(spread(n)) && !table.insert(spread(n)), "{n} is in it");
+            assert!(table.contains(spread(n)) && !table.insert(spread(n)), "{n} is already in the table");
         }
         assert!((100_000..200_000).all(|n| !table.contains(spread(n))));
         assert!(table.bytes() < 100_000 * 22, "{} bytes", table.bytes());

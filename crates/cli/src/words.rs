@@ -96,7 +96,7 @@ mod tests {
         assert_eq!(translated, english_entries().len());
     }
 
-    /// A new message doesn't have to be translated at once, but a message that has changed can't be left behind.
+    /// A new message doesn't have to be translated right away, but an existing translation has to stay valid.
     #[test]
     fn the_chinese_text_fits_the_english_text() {
         let (_, mut problems) = problems(include_str!("../../../www/words/zh.ftl"));

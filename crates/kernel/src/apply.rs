@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::{
-    Action, Bounds, Channel, ClockSlip, Effect, Input, LossReason, NodeId, Protocol, Refusal, Status, Step, Timing,
-    TraceEvent, World,
+    Action, Bounds, Channel, Clock, ClockSlip, Effect, Input, LossReason, NodeId, Protocol, Refusal, Status, Step,
+    Timing, TraceEvent, World,
     network::{Flight, Packet},
     timing::Countdown,
     world::Node,
@@ -23,9 +23,6 @@ impl<P: Protocol> Default for Trace<P> {
         Self { happened: Vec::new(), effects: Vec::new() }
     }
 }
-
-/// The clock of a driver that keeps time outside of the world. Returns how many ticks a node's timer has left.
-pub type Clock<'a, P> = &'a dyn Fn(NodeId, &<P as Protocol>::Timer) -> Option<u32>;
 
 impl<P: Protocol> World<P> {
     /// Starts every member that doesn't start down. Call this once, on a new world.

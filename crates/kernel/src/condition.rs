@@ -4,33 +4,11 @@ use core::{fmt, marker::PhantomData};
 
 use serde::{
     Deserialize, Deserializer,
-    de::{
-        self, DeserializeOwned, DeserializeSeed, Error as _, IntoDeserializer, MapAccess, Visitor,
-        value::MapAccessDeserializer,
-    },
+    de::{self, DeserializeSeed, Error as _, IntoDeserializer, MapAccess, Visitor, value::MapAccessDeserializer},
     forward_to_deserialize_any,
 };
 
-use crate::{Describe, LabProtocol, Monitor, NodeId, Spec, Status, Text, World};
-
-/// A protocol's own conditions. This is an enum, written like `{"leader": {"term-at-least": 2}}`. Lesson authors read
-/// its doc comments.
-pub trait ProtocolCondition<P: Spec>: Clone + fmt::Debug + DeserializeOwned + Describe {
-    /// Whether the condition is true in this world.
-    fn holds(&self, world: &World<P>, monitor: &Monitor<P>) -> bool;
-
-    /// How close the condition is to being true, to show next to a goal: “n3 has 2 of 3 votes”.
-    fn progress(&self, _world: &World<P>, _monitor: &Monitor<P>) -> Option<Text> {
-        None
-    }
-}
-
-/// For protocols without their own conditions.
-impl<P: Spec> ProtocolCondition<P> for () {
-    fn holds(&self, _: &World<P>, _: &Monitor<P>) -> bool {
-        true
-    }
-}
+use crate::{LabProtocol, Monitor, NodeId, ProtocolCondition, Status, Text, World};
 
 /// A condition that a lesson can check: `{"leader": {"term-at-least": 2}}`.
 #[derive(Clone, Debug)]

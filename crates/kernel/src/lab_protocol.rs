@@ -1,114 +1,15 @@
 //! What the lab needs from a protocol besides its state machine: settings, views, text, searches and buggy variants.
 
-use core::{fmt, ops::RangeInclusive};
+use core::ops::RangeInclusive;
 
 use crate::{
-    Arg, Kinds, Members, Monitor, NodeId, Options, Program, Protocol, ProtocolCondition, SearchPlan, Setting, Spec,
-    Text, TraceEvent, World,
+    BadChoice, Choice, Kinds, Members, Monitor, NodeId, Options, Protocol, ProtocolCondition, SearchPlan, Setting,
+    Spec, Text, TraceEvent, World,
     inspect::{
         self, Arrangement, Board, Chart, ChartInfo, Face, Field, LanesInfo, Look, Ring, Slot, Stroke, StrokeKind, Tally,
     },
     operation::Meaning,
 };
-
-/// The cluster that people choose to open.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Choice {
-    /// How many servers.
-    pub servers: u8,
-    /// How many clients.
-    pub clients: u8,
-    /// The mutant's ID, or `None` for the correct protocol.
-    pub mutant: Option<String>,
-    /// The settings that differ from the protocol's defaults.
-    pub options: Options,
-    /// What the servers run, if a learner wrote them.
-    pub program: Option<Program>,
-}
-
-/// Why a [`Choice`] isn't a valid cluster.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BadChoice {
-    /// Too few or too many servers.
-    Servers {
-        /// The smallest number allowed.
-        min: u8,
-        /// The largest number allowed.
-        max: u8,
-    },
-    /// Too few or too many clients.
-    Clients {
-        /// The smallest number allowed.
-        min: u8,
-        /// The largest number allowed.
-        max: u8,
-    },
-    /// No mutant has this ID.
-    Mutant {
-        /// The unknown ID.
-        id: String,
-        /// The IDs that exist.
-        known: Vec<&'static str>,
-    },
-    /// No setting has this ID.
-    Setting {
-        /// The unknown ID.
-        id: String,
-        /// The IDs that exist.
-        known: Vec<&'static str>,
-    },
-    /// The protocol doesn't run programs.
-    Program,
-    /// A setting is too low or too high.
-    Range {
-        /// The setting's ID.
-        id: &'static str,
-        /// The lowest value allowed.
-        min: u32,
-        /// The highest value allowed.
-        max: u32,
-    },
-}
-
-impl BadChoice {
-    /// What is wrong, as text for people.
-    pub fn text(&self) -> Text {
-        match self {
-            BadChoice::Servers { min, max } => Text::new("choice-servers").with("min", *min).with("max", *max),
-            BadChoice::Clients { min, max } => Text::new("choice-clients").with("min", *min).with("max", *max),
-            BadChoice::Mutant { id, known } => unknown("choice-mutant", id, known),
-            BadChoice::Setting { id, known } => unknown("choice-setting", id, known),
-            BadChoice::Program => Text::new("choice-program"),
-            BadChoice::Range { id, min, max } => {
-                Text::new("choice-range").with("id", *id).with("min", *min).with("max", *max)
-            }
-        }
-    }
-}
-
-fn unknown(text: &str, id: &str, known: &[&'static str]) -> Text {
-    let text = Text::new(text).with("id", id.chars().take(60).collect::<String>());
-    text.with("known", known.iter().copied().collect::<Arg>())
-}
-
-impl fmt::Display for BadChoice {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}", self.text())
-    }
-}
-
-impl core::error::Error for BadChoice {}
-
-/// A type that can describe itself as a JSON Schema. Without the feature `schema`, every type counts as one.
-#[cfg(feature = "schema")]
-pub use schemars::JsonSchema as Describe;
-
-/// A type that can describe itself as a JSON Schema. Without the feature `schema`, every type counts as one.
-#[cfg(not(feature = "schema"))]
-pub trait Describe {}
-
-#[cfg(not(feature = "schema"))]
-impl<T> Describe for T {}
 
 /// A variant with one bug, for clusters with the configuration `C`.
 #[derive(Debug)]
@@ -137,7 +38,7 @@ pub trait LabProtocol: Spec + Inspect {
     /// The protocol's version. It has to change whenever the same seed and actions give a different run. Recordings
     /// store it.
     const VERSION: u32 = 1;
-    /// Whether its servers run a learner's [`Program`].
+    /// Whether its servers run a learner's [`Program`](crate::Program).
     const RUNS_PROGRAMS: bool = false;
     /// Its buggy variants.
     const MUTANTS: &'static [Mutant<Self::Config>] = &[];

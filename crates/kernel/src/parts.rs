@@ -3,7 +3,11 @@
 
 use std::sync::Arc;
 
-use crate::{Protocol, World};
+use crate::{
+    Protocol, Renaming, Spec, Symmetry, World,
+    network::{Flight, Packet},
+    world::{Drive, Unforced},
+};
 
 pub use crate::{network::Link as LinkPart, world::Node as NodePart};
 
@@ -46,5 +50,49 @@ impl<P: Protocol> World<P> {
             network: self.network.with_links(links.collect()),
             timing: self.timing,
         }
+    }
+}
+
+impl<P: Protocol> NodePart<P> {
+    /// Returns a copy with renamed members in its state, disk and timers. The caller has to move it to its new index.
+    pub fn renamed(&self, symmetry: &Symmetry<P>, renaming: &Renaming) -> Self
+    where
+        P: Spec,
+    {
+        let disk = |disk: &Arc<P::Disk>| Arc::new((symmetry.disk)(disk, renaming));
+        let unforced = self.drive.unforced.as_ref().map(|unforced| Unforced {
+            durable: disk(&unforced.durable),
+            writes: unforced.writes.iter().map(|write| (symmetry.write)(write, renaming)).collect(),
+        });
+        let timers =
+            self.timers.iter().map(|(timer, countdown)| ((symmetry.timer)(timer, renaming), countdown.clone()));
+        let mut timers: Vec<_> = timers.collect();
+        timers.sort();
+        Self {
+            status: self.status,
+            state: self.state.as_ref().map(|state| Arc::new((symmetry.state)(state, renaming))),
+            drive: Drive { disk: disk(&self.drive.disk), unforced },
+            timers,
+            ticks_since_slip: self.ticks_since_slip,
+            just_resumed: self.just_resumed,
+        }
+    }
+}
+
+impl<M: Clone + Ord> LinkPart<M> {
+    /// Returns a copy with renamed members in its messages. `ordered` is true for FIFO links.
+    pub fn renamed<P: Spec<Message = M>>(&self, ordered: bool, symmetry: &Symmetry<P>, renaming: &Renaming) -> Self {
+        let renamed = |flight: &Flight<M>| Flight {
+            packet: match &flight.packet {
+                Packet::Message(message) => Packet::Message((symmetry.message)(message, renaming)),
+                Packet::Closed => Packet::Closed,
+            },
+            left: flight.left,
+        };
+        let mut flights: Vec<_> = self.flights.iter().map(renamed).collect();
+        if !ordered {
+            flights.sort();
+        }
+        Self { flights, cut: self.cut }
     }
 }

@@ -1,8 +1,8 @@
-//! Properties, each with the fault model under which it holds.
+//! A protocol's specification: its properties, each with the fault model under which it holds, and its symmetry.
 
 use core::fmt::Debug;
 
-use crate::{Protocol, Shared, Symmetry, Text, TraceEvent, Value, World};
+use crate::{NodeId, Protocol, Rename, Shared, Text, TraceEvent, Value, World};
 
 /// When a property must hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -71,6 +71,36 @@ pub trait Spec: Protocol {
     /// default, none are. A correct symmetry makes a search several times smaller, and a wrong one hides bugs.
     fn symmetry() -> Option<Symmetry<Self>> {
         None
+    }
+}
+
+/// Which members are interchangeable, and how to rename members in each kind of value.
+///
+/// Only declare a symmetry if renaming a state and then taking a step has the same result as taking the step and then
+/// renaming. That's not the case if the protocol compares node IDs, or visits members in the order of their numbers.
+pub struct Symmetry<P: Spec> {
+    /// The sets of interchangeable members in a cluster with this configuration. They must not overlap.
+    pub sets: fn(&P::Config) -> Vec<Vec<NodeId>>,
+    /// Whether they are interchangeable even if a crash can happen between two effects of a step. They aren't if a step
+    /// sends messages to them in the order of their numbers.
+    pub within_steps: bool,
+    /// Renames members in a state.
+    pub state: Rename<P::State>,
+    /// Renames members on a disk.
+    pub disk: Rename<P::Disk>,
+    /// Renames members in a write.
+    pub write: Rename<P::Write>,
+    /// Renames members in a message.
+    pub message: Rename<P::Message>,
+    /// Renames members in a timer.
+    pub timer: Rename<P::Timer>,
+    /// Renames members in what a property remembers.
+    pub ghost: Rename<P::Ghost>,
+}
+
+impl<P: Spec> Debug for Symmetry<P> {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        f.write_str("Symmetry")
     }
 }
 

@@ -2,14 +2,7 @@
 
 use core::{fmt::Debug, hash::Hash, ops::RangeInclusive};
 
-use serde::Serialize;
-
-use crate::{Effects, Kind, Kinds, LabelText, NodeId};
-
-/// The traits that states, messages and similar types need. Worlds are compared, sorted and hashed by searches, which
-/// also share them between threads. The page shows values as they're serialized.
-pub trait Value: Clone + Eq + Ord + Hash + Debug + Serialize + Send + Sync + 'static {}
-impl<T: Clone + Eq + Ord + Hash + Debug + Serialize + Send + Sync + 'static> Value for T {}
+use crate::{Kind, Kinds, LabelText, NodeId, Value};
 
 /// A protocol as a pure state machine, without clocks, randomness or I/O. A handler gets an [`Input`] and responds
 /// through [`Effects`].
@@ -173,3 +166,187 @@ pub enum Channel {
 
 /// How long a timer runs, as a range of ticks of the node's own clock. The driver or the search picks the exact time.
 pub type After = RangeInclusive<u32>;
+
+/// One effect of a step. Effects happen in the order in which the handler requested them, and a crash can happen
+/// between any two.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Effect<P: Protocol> {
+    /// Sends a message.
+    Send {
+        /// The receiver. A node can't send messages to itself.
+        to: NodeId,
+        /// The content.
+        message: P::Message,
+    },
+    /// Changes the disk.
+    Write {
+        /// The change.
+        write: P::Write,
+        /// Whether to wait until this write and all earlier ones are safe, like `fsync`. A crash can lose writes that
+        /// aren't forced.
+        forced: bool,
+    },
+    /// Sets a timer. If it's already set, it starts again.
+    SetTimer {
+        /// The timer.
+        timer: P::Timer,
+        /// How long it runs, in ticks of the node's clock.
+        after: After,
+    },
+    /// Cancels a timer, if it's set.
+    CancelTimer(P::Timer),
+    /// Closes the FIFO connection to a peer. Messages from the peer that haven't arrived yet are lost. The peer still
+    /// gets everything that this node has sent, and then [`Input::Disconnected`]. Later messages use a new connection.
+    Close(NodeId),
+    /// Answers the oldest open request. Only clients can do this.
+    Reply(P::Reply),
+    /// Reports something to observers.
+    Note(P::Note),
+}
+
+/// What a handler runs on: a node or, if the protocol is embedded, the protocol around it.
+pub(crate) trait Host<P: Protocol> {
+    fn disk(&self) -> &P::Disk;
+    fn ticks_left(&self, timer: &P::Timer) -> Option<u32>;
+    fn push(&mut self, effect: Effect<P>);
+}
+
+/// Returns how many ticks of the node's own clock a timer has left, or `None` if it isn't set.
+pub(crate) type TicksLeft<'a, P> = &'a dyn Fn(&<P as Protocol>::Timer) -> Option<u32>;
+
+/// Lets a handler read its disk and request effects.
+///
+/// A write can be read back at once through [`Effects::disk`], like data in the operating system's page cache.
+pub struct Effects<'a, P: Protocol> {
+    host: &'a mut (dyn Host<P> + 'a),
+}
+
+impl<'a, P: Protocol> Effects<'a, P> {
+    pub(crate) fn new(host: &'a mut (dyn Host<P> + 'a)) -> Self {
+        Self { host }
+    }
+
+    /// The disk as this process sees it, including writes that aren't forced.
+    pub fn disk(&self) -> &P::Disk {
+        self.host.disk()
+    }
+
+    /// Changes the disk, and waits until this write and all earlier ones are safe.
+    pub fn force(&mut self, write: P::Write) {
+        self.host.push(Effect::Write { write, forced: true });
+    }
+
+    /// Changes the disk without waiting. A crash can lose this write, together with all unforced writes after it.
+    pub fn write(&mut self, write: P::Write) {
+        self.host.push(Effect::Write { write, forced: false });
+    }
+
+    /// Sends a message to another node.
+    pub fn send(&mut self, to: NodeId, message: P::Message) {
+        self.host.push(Effect::Send { to, message });
+    }
+
+    /// Sets a timer for a range of ticks of this node's own clock. If it's already set, it starts again.
+    ///
+    /// # Panics
+    /// If the range is empty.
+    pub fn set_timer(&mut self, timer: P::Timer, after: After) {
+        assert!(after.start() <= after.end(), "a timer's range must not be empty: {after:?}");
+        self.host.push(Effect::SetTimer { timer, after });
+    }
+
+    /// Cancels a timer, if it's set.
+    pub fn cancel_timer(&mut self, timer: P::Timer) {
+        self.host.push(Effect::CancelTimer(timer));
+    }
+
+    /// Closes the FIFO connection to a peer, for example because this node gives up on it. This node doesn't get
+    /// [`Input::Disconnected`] for a connection that it closed itself, unless the connection had already been lost.
+    pub fn close(&mut self, peer: NodeId) {
+        self.host.push(Effect::Close(peer));
+    }
+
+    /// Answers this client's oldest open request.
+    pub fn reply(&mut self, reply: P::Reply) {
+        self.host.push(Effect::Reply(reply));
+    }
+
+    /// Reports something to observers, such as properties and transcripts.
+    pub fn note(&mut self, note: P::Note) {
+        self.host.push(Effect::Note(note));
+    }
+
+    /// How many ticks of this node's own clock a timer had left when the step began. `None` if it wasn't set, and 0 if
+    /// it has expired and is about to fire.
+    ///
+    /// This is all that a protocol knows about time. If the timer was set for a range, this is the longest time that it
+    /// can still run, because a node can't know when exactly its timer fires. In an asynchronous world without a
+    /// driver's clock, it's always `u32::MAX`, because nothing measures time there.
+    pub fn ticks_left(&self, timer: &P::Timer) -> Option<u32> {
+        self.host.ticks_left(timer)
+    }
+
+    /// Runs an embedded protocol on its part of the disk. `parts` turns its messages, writes and timers into this
+    /// protocol's. Each of its replies and notes is passed to `output` at once. So the effects that `output` requests
+    /// come at that point in the order, and it sees the disk as it is at that moment.
+    pub fn embed<Q: Protocol, R>(
+        &mut self,
+        parts: &Embedding<P, Q>,
+        run: impl FnOnce(&mut Effects<'_, Q>) -> R,
+        output: impl FnMut(Output<Q>, &mut Self),
+    ) -> R {
+        run(&mut Effects::new(&mut EmbeddedHost { outer: self, parts, output }))
+    }
+}
+
+/// How a protocol `Q` is embedded in a protocol `P`.
+pub struct Embedding<P: Protocol, Q: Protocol> {
+    /// `Q`'s part of the disk. `P`'s own writes must not change it.
+    pub disk: fn(&P::Disk) -> &Q::Disk,
+    /// Turns a write of `Q` into one of `P`.
+    pub write: fn(Q::Write) -> P::Write,
+    /// Turns a message of `Q` into one of `P`.
+    pub message: fn(Q::Message) -> P::Message,
+    /// Turns a timer of `Q` into one of `P`.
+    pub timer: fn(Q::Timer) -> P::Timer,
+}
+
+/// What an embedded protocol passes to the protocol around it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Output<Q: Protocol> {
+    /// A reply to a request.
+    Reply(Q::Reply),
+    /// A note for observers.
+    Note(Q::Note),
+}
+
+/// Runs an embedded protocol: turns its effects into effects of the protocol around it.
+struct EmbeddedHost<'g, 'a, P: Protocol, Q: Protocol, F> {
+    outer: &'g mut Effects<'a, P>,
+    parts: &'g Embedding<P, Q>,
+    output: F,
+}
+
+impl<'a, P: Protocol, Q: Protocol, F: FnMut(Output<Q>, &mut Effects<'a, P>)> Host<Q> for EmbeddedHost<'_, 'a, P, Q, F> {
+    fn disk(&self) -> &Q::Disk {
+        (self.parts.disk)(self.outer.disk())
+    }
+
+    fn ticks_left(&self, timer: &Q::Timer) -> Option<u32> {
+        self.outer.ticks_left(&(self.parts.timer)(timer.clone()))
+    }
+
+    fn push(&mut self, effect: Effect<Q>) {
+        let Self { outer, parts, output } = self;
+        match effect {
+            Effect::Send { to, message } => outer.send(to, (parts.message)(message)),
+            Effect::Write { write, forced: true } => outer.force((parts.write)(write)),
+            Effect::Write { write, forced: false } => outer.write((parts.write)(write)),
+            Effect::SetTimer { timer, after } => outer.set_timer((parts.timer)(timer), after),
+            Effect::CancelTimer(timer) => outer.cancel_timer((parts.timer)(timer)),
+            Effect::Close(peer) => outer.close(peer),
+            Effect::Reply(reply) => output(Output::Reply(reply), outer),
+            Effect::Note(note) => output(Output::Note(note), outer),
+        }
+    }
+}

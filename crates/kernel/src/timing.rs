@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::protocol::After;
+use crate::{After, NodeId, Protocol};
 
 /// What a world guarantees about time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -28,6 +28,9 @@ pub struct Bounds {
     /// A pause lasts at most this many ticks.
     pub pause: Option<u32>,
 }
+
+/// The clock of a driver that keeps time outside of the world. Returns how many ticks a node's timer has left.
+pub type Clock<'a, P> = &'a dyn Fn(NodeId, &<P as Protocol>::Timer) -> Option<u32>;
 
 /// How long a timer still runs, in ticks of its node's clock. Only used if time is bounded.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

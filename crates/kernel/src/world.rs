@@ -4,9 +4,8 @@ use std::sync::Arc;
 
 use crate::{
     Bounds, Channel, Clock, Effect, Effects, Input, NodeId, Protocol, Timing,
-    effects::{Host, TicksLeft},
     network::{InFlight, Network, Packet},
-    protocol::Members,
+    protocol::{Host, Members, TicksLeft},
     timing::Countdown,
 };
 

@@ -133,7 +133,7 @@ mod tests {
     use super::*;
 
     fn fault(json: &str) -> (String, String) {
-        let fault = Curriculum::parse(json).expect_err("it must not be read");
+        let fault = Curriculum::parse(json).expect_err("the index is invalid");
         (fault.place, fault.problem.id)
     }
 
@@ -144,15 +144,16 @@ mod tests {
     #[test]
     fn units_keep_their_lessons_in_order() {
         let json = r#"{"units": [{"id": "one", "lessons": ["b", "a"]}, {"id": "two", "lessons": ["c"]}]}"#;
-        let curriculum = Curriculum::parse(json).expect("it is sound");
+        let curriculum = Curriculum::parse(json).expect("the index is valid");
         assert_eq!(curriculum.lessons().collect::<Vec<_>>(), ["b", "a", "c"]);
         assert_eq!(["b", "a", "c", "d"].map(|id| curriculum.after(id)), [Some("a"), Some("c"), None, None]);
-        let strange = Curriculum::parse(&json.replace("\"a\"", "\"../a\"")).expect("whoever opens it finds out");
-        assert_eq!(strange.after("b"), None, "no folder is called so");
+        let strange = Curriculum::parse(&json.replace("\"a\"", "\"../a\""))
+            .expect("a bad lesson ID doesn't fail the whole index");
+        assert_eq!(strange.after("b"), None, "that isn't a valid folder name");
     }
 
     #[test]
-    fn faults_say_where_they_are() {
+    fn errors_include_their_location() {
         assert_eq!(fault(r#"{"units": []}"#), says("line 1, units", "json-between"));
         assert_eq!(
             fault("{\"units\": [\n{\"id\": \"x\", \"lessons\": []}]}"),
@@ -169,7 +170,7 @@ mod tests {
         assert_eq!(fault(&many), says("line 1, units", "json-many-lessons"));
     }
 
-    /// The faults of one of these lessons, if the index lists them in this order.
+    /// The errors for one of these lessons, if the index lists them in this order.
     fn misplaced(lesson: &str, lessons: &[(&str, &[&str])]) -> Vec<(String, Text)> {
         let ids = lessons.iter().map(|(id, _)| (*id).to_owned()).collect();
         let curriculum = Curriculum { units: vec![Unit { id: "u".to_owned(), lessons: ids }] };
@@ -180,10 +181,10 @@ mod tests {
     }
 
     #[test]
-    fn a_lesson_builds_on_those_before_it() {
-        let sound: &[(&str, &[&str])] = &[("a", &[]), ("b", &["a"]), ("c", &["a", "b"])];
-        for (id, _) in sound {
-            assert_eq!(misplaced(id, sound), []);
+    fn prerequisites_have_to_be_listed_earlier() {
+        let valid: &[(&str, &[&str])] = &[("a", &[]), ("b", &["a"]), ("c", &["a", "b"])];
+        for (id, _) in valid {
+            assert_eq!(misplaced(id, valid), []);
         }
         let unknown = ("requires[1]".to_owned(), Text::new("index-unknown").with("id", "x"));
         assert_eq!(misplaced("b", &[("a", &[]), ("b", &["a", "x"])]), [unknown]);
@@ -193,11 +194,11 @@ mod tests {
 
     #[test]
     fn a_cycle_is_reported_in_full() {
-        let circle: &[(&str, &[&str])] = &[("a", &["c"]), ("b", &["a"]), ("c", &["b"]), ("d", &["c"])];
+        let cycle: &[(&str, &[&str])] = &[("a", &["c"]), ("b", &["a"]), ("c", &["b"]), ("d", &["c"])];
         let named = |way: &str| [("requires[0]".to_owned(), Text::new("index-circle").with("way", way))];
-        assert_eq!(misplaced("a", circle), named("a → c → b → a"));
-        assert_eq!(misplaced("c", circle), named("c → b → a → c"));
-        assert_eq!(misplaced("d", circle), [], "it is not in the circle");
+        assert_eq!(misplaced("a", cycle), named("a → c → b → a"));
+        assert_eq!(misplaced("c", cycle), named("c → b → a → c"));
+        assert_eq!(misplaced("d", cycle), [], "d isn't part of the cycle");
         assert_eq!(misplaced("a", &[("a", &["a"])]), named("a → a"));
     }
 }

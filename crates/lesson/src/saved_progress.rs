@@ -179,7 +179,7 @@ mod tests {
     }
 
     fn fault(text: &str) -> String {
-        SavedProgress::parse(text, &STEPS).expect_err("it must not be read").id
+        SavedProgress::parse(text, &STEPS).expect_err("the progress is invalid").id
     }
 
     #[test]
@@ -208,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_answer_counts_whichever_tab_adds_another() {
+    fn merging_keeps_the_first_answer() {
         let mut first = answered(&[("a", false)]);
         first.add(answered(&[("a", true), ("b", true)]), &STEPS);
         assert_eq!(first, answered(&[("a", false), ("b", true)]));
@@ -254,7 +254,7 @@ mod tests {
             first_answers: all.iter().map(|id| (id.clone(), false)).collect(),
             open: Some(long(0)),
         };
-        assert_eq!(SavedProgress::parse(&full.write(), &STEPS), Ok(full.clone()), "as much as there can be");
+        assert_eq!(SavedProgress::parse(&full.write(), &STEPS), Ok(full.clone()), "the maximum size");
         let one_more = SavedProgress { first_answers: answered(&[("a", true)]).first_answers, ..saved(&["a"], None) };
         full.add(one_more.clone(), &STEPS);
         assert_eq!((&full.done, &full.first_answers), (&one_more.done, &one_more.first_answers));
@@ -263,11 +263,11 @@ mod tests {
 
     #[test]
     fn a_lesson_continues_where_the_learner_was() {
-        assert_eq!(saved(&[], Some("a")).resume(&STEPS), None, "it was not begun");
-        assert_eq!(saved(&["a", "b"], Some("a")).resume(&STEPS), Some(0), "one may read a step again");
+        assert_eq!(saved(&[], Some("a")).resume(&STEPS), None, "the lesson hasn't been started");
+        assert_eq!(saved(&["a", "b"], Some("a")).resume(&STEPS), Some(0), "a finished step can be reopened");
         assert_eq!(saved(&["a", "b"], Some("c")).resume(&STEPS), Some(2));
-        assert_eq!(saved(&["a", "b"], Some("d")).resume(&STEPS), Some(2), "d is not open yet");
+        assert_eq!(saved(&["a", "b"], Some("d")).resume(&STEPS), Some(2), "d isn't unlocked yet");
         assert_eq!(saved(&["a", "c", "d"], Some("gone")).resume(&STEPS), Some(1), "b is new");
-        assert_eq!(saved(&STEPS, Some("d")).resume(&STEPS), None, "it is finished");
+        assert_eq!(saved(&STEPS, Some("d")).resume(&STEPS), None, "the lesson is finished");
     }
 }

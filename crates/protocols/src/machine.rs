@@ -167,7 +167,7 @@ mod tests {
     /// Runs commands on an empty store and returns the answers.
     fn run(commands: &[&str]) -> Vec<String> {
         let mut store = KeyValue::default();
-        let apply = |text: &&str| store.apply(&text.parse().expect("a command of this test")).to_string();
+        let apply = |text: &&str| store.apply(&text.parse().expect("a valid command")).to_string();
         commands.iter().map(apply).collect()
     }
 

@@ -110,7 +110,7 @@ mod tests {
     use crate::machine::{Answer, Command, KeyValue};
 
     fn call(life: u32, number: u32, command: &str) -> Call<Command> {
-        let command = command.parse().expect("a command of this test");
+        let command = command.parse().expect("a valid command");
         Call { client: NodeId::client(1), serial: Serial { life, number }, command }
     }
 
@@ -120,12 +120,12 @@ mod tests {
         assert_eq!(sessions.apply(&call(1, 1, "append x a")), Some(Answer::Done));
         assert_eq!(sessions.apply(&call(1, 1, "append x a")), Some(Answer::Done));
         assert_eq!(sessions.apply(&call(1, 2, "get x")), Some(Answer::Value(Some("a".into()))));
-        assert_eq!(sessions.apply(&call(1, 1, "append x a")), None, "nobody waits for an old answer");
+        assert_eq!(sessions.apply(&call(1, 1, "append x a")), None, "the client no longer needs an old answer");
         assert_eq!(sessions.answer(&call(1, 2, "get x")), Some(&Answer::Value(Some("a".into()))));
     }
 
     #[test]
-    fn a_command_after_a_restart_is_not_a_repetition() {
+    fn a_command_after_a_restart_is_not_a_duplicate() {
         let mut sessions = Sessions::<KeyValue>::default();
         sessions.apply(&call(1, 1, "append x a"));
         sessions.apply(&call(2, 1, "append x b"));

@@ -2,12 +2,12 @@
 //! the page sends a [`Command`] and gets a [`Reply`] or a [`Problem`].
 
 use quorum_checker::search_job::SearchJob;
-use quorum_kernel::{NodeId, Text};
+use quorum_kernel::NodeId;
 use quorum_lesson::{Attempt, SavedProgress, StepSearchResult};
 use quorum_sim::Scenario;
 use serde::{Deserialize, Serialize};
 
-use crate::{DiagramOptions, ManualAction, Scene, wire::as_json};
+use crate::{DiagramOptions, ManualAction, Problem, Scene, as_json};
 
 /// A command from the page to the engine.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -260,17 +260,4 @@ impl Reply {
             Reply::Recording(_) | Reply::Log(_) | Reply::Attempt(_) | Reply::SearchJob(_) => None,
         }
     }
-}
-
-impl From<quorum_sim::link::BadLink> for Problem {
-    fn from(error: quorum_sim::link::BadLink) -> Self {
-        Self::because("problem-link", error.text())
-    }
-}
-
-/// Why a command failed. The run hasn't changed.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Problem {
-    /// What is wrong and how to fix it.
-    pub text: Text,
 }

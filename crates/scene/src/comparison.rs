@@ -1,31 +1,9 @@
 //! Runs that are shown side by side with another one and repeat its manual actions.
 
 use quorum_kernel::LabProtocol;
-use quorum_sim::{History, Micros};
-use serde::{Deserialize, Serialize};
+use quorum_sim::Micros;
 
-use crate::{Problem, open_run::OpenRun, open_run::refused, view};
-
-/// A manual action and its time, so that it can be repeated in another run.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ManualAction {
-    /// When it happened, in microseconds since the start.
-    pub at_us: u64,
-    /// The action's label: `crash n3`.
-    pub label: String,
-}
-
-/// The actions of the other run that were repeated here. Each has the number of events before it in this run.
-pub(crate) type FollowedActions = Vec<(ManualAction, u32)>;
-
-/// The manual actions before the cursor.
-pub(crate) fn manual_actions<P: LabProtocol>(history: &History<P>) -> Vec<ManualAction> {
-    let events = history.way(history.branch()).take(history.index() as usize);
-    events
-        .filter(|event| view::by_hand(event))
-        .map(|event| ManualAction { at_us: event.at, label: event.action.to_string() })
-        .collect()
-}
+use crate::{ManualAction, Problem, open_run::OpenRun, problem::refused};
 
 impl<P: LabProtocol> OpenRun<P> {
     /// Repeats the manual actions of the run that this one follows, and puts the cursor at `to`. If the other run has

@@ -8,8 +8,11 @@ use quorum_sim::{CausalPast, Causes, Counterfactual, Event, History, LabeledActi
 use crate::{
     CausalPastView, CausalRole, CauseView, CounterfactualView, DifferenceView, MomentView, Problem, PropertyDifference,
     SideView,
-    open_run::OpenRun,
-    view::{by_hand, event_icon, headline, letter, mark_view},
+    manual_action::by_hand,
+    view::{
+        events::{headline, icon},
+        timeline::{letter, mark_view},
+    },
 };
 
 /// The maximum number of causes that a scene lists.
@@ -80,58 +83,37 @@ impl<P: LabProtocol> Explanations<P> {
     pub fn forget(&mut self) {
         *self = Self { count: self.count, ..Self::default() };
     }
-}
 
-impl<P: LabProtocol> OpenRun<P> {
     /// Finds the causal past of an event on the current branch. `property` is the name of the property that the event
     /// made false, if the question was about that.
-    pub fn ask_why(&mut self, event: u32, property: Option<Text>) -> Result<(), Problem> {
-        let history = &self.history;
+    pub fn ask_why(&mut self, history: &History<P>, event: u32, property: Option<Text>) -> Result<(), Problem> {
         let Some(effect) = history.event(history.branch(), event).cloned() else {
             return Err(Problem {
                 text: Text::new("problem-no-event").with("event", event).with("events", history.len()),
             });
         };
-        let past = self.explanations.causes.past(history, event);
-        self.explanations.count += 1;
-        let view = Arc::new(self.why_view(&past, &effect, property));
+        let past = self.causes.past(history, event);
+        self.count += 1;
+        let view = Arc::new(self.why_view(history, &past, &effect, property));
         // Only one answer is shown at a time, so that it's clear what is highlighted.
-        (self.explanations.why, self.explanations.without) =
-            (Some(ShownPast { chain: effect.chain, past, view }), None);
+        (self.why, self.without) = (Some(ShownPast { chain: effect.chain, past, view }), None);
         Ok(())
     }
 
-    /// Goes to the event before the cursor that made a property false, and finds its causal past.
-    pub fn ask_why_false(&mut self, property: &str) -> Result<(), Problem> {
-        let known = P::properties().iter().find(|known| known.id == property);
-        let unknown = || Problem::detail("problem-no-property", property.chars().take(60).collect::<String>());
-        let title = title::<P>(known.ok_or_else(unknown)?.id);
-        match self.history.broke_at(property, self.history.index()) {
-            None => Err(Problem { text: Text::new("problem-never-false").with("property", title) }),
-            Some(0) => Err(Problem { text: Text::new("problem-false-from-start").with("property", title) }),
-            Some(event) => {
-                self.seek(event);
-                self.remember_broken(property);
-                self.observe()?;
-                self.ask_why(event, Some(title))
-            }
-        }
+    /// Shows the result of leaving out a manual action.
+    pub fn show_without(&mut self, without: Counterfactual) {
+        self.count += 1;
+        let view = Arc::new(without_view::<P>(without, self.count));
+        (self.why, self.without) = (None, Some(view));
     }
 
-    /// Replays the run without a manual action, and compares the two.
-    pub fn ask_without(&mut self, event: u32) -> Result<(), Problem> {
-        let result = self.history.without(event);
-        // The replay has moved the cursor, so the scene's description of the last event has to be restored.
-        self.replay_last_event();
-        let without = result.map_err(|error| Problem::because("problem-without", error.text()))?;
-        self.explanations.count += 1;
-        let view = Arc::new(without_view::<P>(without, self.explanations.count));
-        (self.explanations.why, self.explanations.without) = (None, Some(view));
-        Ok(())
-    }
-
-    fn why_view(&mut self, past: &CausalPast, effect: &Event<P>, property: Option<Text>) -> CausalPastView {
-        let history = &self.history;
+    fn why_view(
+        &mut self,
+        history: &History<P>,
+        past: &CausalPast,
+        effect: &Event<P>,
+        property: Option<Text>,
+    ) -> CausalPastView {
         let event = |index: u32| history.event(history.branch(), index).expect("a past lies on its branch");
         let row = |explained: quorum_sim::ExplainedCause| {
             let cause = event(explained.event);
@@ -139,21 +121,20 @@ impl<P: LabProtocol> OpenRun<P> {
                 event: explained.event,
                 time_us: cause.at,
                 headline: headline(cause),
-                icon: event_icon(&cause.action),
+                icon: icon(&cause.action),
                 look: cause.look,
                 by_hand: by_hand(cause),
                 direct: explained.direct,
                 because: explained.because,
             }
         };
-        let rows: Vec<CauseView> =
-            self.explanations.causes.explain(history, past, ROWS).into_iter().rev().map(row).collect();
+        let rows: Vec<CauseView> = self.causes.explain(history, past, ROWS).into_iter().rev().map(row).collect();
         let stride = past.events.len().div_ceil(MARKS).max(1);
         let shown = past.events.iter().enumerate();
         let shown = shown.filter(|(at, index)| at % stride == 0 || by_hand(event(**index))).map(|(_, index)| *index);
         let marks = shown.chain([past.effect]).map(|index| mark_view(index, event(index))).collect();
         let actions = past.events.iter().map(|index| &event(*index).action).chain([&effect.action]);
-        let mut nodes: Vec<NodeId> = actions.filter_map(happens_to).collect();
+        let mut nodes: Vec<NodeId> = actions.filter_map(LabeledAction::happens_to).collect();
         nodes.compact_sort();
         nodes.dedup();
         let words = match &property {
@@ -163,7 +144,7 @@ impl<P: LabProtocol> OpenRun<P> {
         };
         let words = words.with("event", past.effect);
         CausalPastView {
-            question: self.explanations.count,
+            question: self.count,
             event: past.effect,
             time_us: effect.at,
             headline: headline(effect),
@@ -192,8 +173,11 @@ fn without_view<P: LabProtocol>(without: Counterfactual, question: u32) -> Count
         (true, true) => Text::new("without-same-end"),
         (false, _) => Text::new("without-other-end"),
     };
-    let property =
-        |(id, with, without): (&'static str, bool, bool)| PropertyDifference { title: title::<P>(id), with, without };
+    let property = |(id, with, without): (&'static str, bool, bool)| PropertyDifference {
+        title: property_title::<P>(id),
+        with,
+        without,
+    };
     let hidden = without.passed_over.len().saturating_sub(PASSED_OVER);
     CounterfactualView {
         question,
@@ -215,29 +199,11 @@ fn without_view<P: LabProtocol>(without: Counterfactual, question: u32) -> Count
     }
 }
 
-fn title<P: LabProtocol>(property: &str) -> Text {
+/// The name of the property with this ID.
+pub(crate) fn property_title<P: LabProtocol>(property: &str) -> Text {
     Text::new(format!("{}-{property}", P::ID))
 }
 
 fn count(n: usize) -> u32 {
     u32::try_from(n).unwrap_or(u32::MAX)
-}
-
-/// The node where an action happens. `None` for a link.
-pub(crate) fn happens_to<P: LabProtocol>(action: &LabeledAction<P>) -> Option<NodeId> {
-    match action {
-        LabeledAction::Disconnect { to, .. } => Some(*to),
-        LabeledAction::Fire { node, .. }
-        | LabeledAction::Crash { node, .. }
-        | LabeledAction::StepClock { node, .. } => Some(*node),
-        LabeledAction::Invoke { client, .. } => Some(*client),
-        LabeledAction::CrashDuring { step, .. } => happens_to(step),
-        LabeledAction::Wipe(node)
-        | LabeledAction::Restart(node)
-        | LabeledAction::Pause(node)
-        | LabeledAction::Resume(node) => Some(*node),
-        LabeledAction::Isolate(node) | LabeledAction::Rejoin(node) => Some(*node),
-        LabeledAction::Cut(_) | LabeledAction::Heal(_) => None,
-        action => action.flight().map(|name| name.to),
-    }
 }

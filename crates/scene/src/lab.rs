@@ -3,12 +3,11 @@
 use quorum_kernel::{Arg, LabProtocol, Text};
 use quorum_lesson::{BoundLesson, Lesson, LessonFault, SavedProgress};
 use quorum_protocols::{Family, IDS, Visitor, family_of};
-use quorum_sim::{BadRecording, Recording, Scenario};
+use quorum_sim::{Recording, Scenario};
 
 use crate::{
-    Answer, Command, LessonSource, Problem, Reply,
-    lesson_files::broken_structure,
-    open_run::{AnyOpenRun, OpenRun},
+    Answer, Command, LessonSource, Problem, Reply, any_open_run::AnyOpenRun, lesson_files::broken_structure,
+    open_run::OpenRun, problem::bad_recording,
 };
 
 /// The engine, with at most one open run. It supports the protocols of one family, so that a program doesn't contain
@@ -96,18 +95,6 @@ impl Lab {
 
     fn open_run(&mut self) -> Result<&mut Box<dyn AnyOpenRun>, Problem> {
         self.open_run.as_mut().ok_or_else(|| Problem { text: Text::new("problem-nothing-open") })
-    }
-}
-
-impl Problem {
-    /// A problem with a detail that isn't translated, such as an ID.
-    pub(crate) fn detail(id: &str, detail: impl ToString) -> Self {
-        Self { text: Text::new(id).with("detail", detail.to_string()) }
-    }
-
-    /// A problem with its reason, which is a sentence of its own.
-    pub(crate) fn because(id: &str, why: Text) -> Self {
-        Self { text: Text::new(id).with("why", why) }
     }
 }
 
@@ -204,12 +191,4 @@ fn quoted(id: &str) -> String {
 
 fn bad_lesson(id: &str, fault: &LessonFault) -> Problem {
     Problem::because("problem-lesson", broken_structure(id, fault))
-}
-
-pub(crate) fn bad_recording(error: &BadRecording) -> Problem {
-    Problem::because("problem-recording", error.text())
-}
-
-pub(crate) fn parse_seed(text: &str) -> Result<u64, Problem> {
-    text.parse().map_err(|_| Problem::detail("problem-seed", text.chars().take(40).collect::<String>()))
 }

@@ -1,15 +1,20 @@
 //! The engine as the page sees it: commands that control a run, and scenes to draw.
 
+mod any_open_run;
+mod as_json;
 mod command;
 mod comparison;
 mod explanations;
 mod gradebook;
 mod lab;
 mod lesson_files;
+mod manual_action;
 mod model;
 mod new_code;
 mod open_run;
 mod operations;
+mod problem;
+mod questions;
 mod register;
 mod saving;
 mod shiviz;
@@ -18,12 +23,13 @@ mod view;
 mod wire;
 pub mod words;
 
-pub use command::{Answer, Command, LessonSource, Problem, Reply};
-pub use comparison::ManualAction;
+pub use command::{Answer, Command, LessonSource, Reply};
 pub use gradebook::{Gradebook, GradedFile, most_common_lesson};
 pub use lab::{Lab, recorded_code, recorded_lesson};
 pub use lesson_files::read_lesson;
+pub use manual_action::ManualAction;
 pub use model::*;
+pub use problem::Problem;
 pub use quorum_checker::search_job;
 pub use quorum_checker::{Limit, Limits};
 pub use quorum_kernel::Text;

@@ -1,19 +1,16 @@
 //! The open run: its history, the lesson if there is one, and what the page is looking at.
 
-use quorum_checker::search_job::SearchJob;
 use quorum_kernel::{Arg, LabProtocol, Mode, NodeId, Text, World};
-use quorum_lesson::{Attempt, BoundLesson, Player, SavedProgress, ScriptError, Task};
-use quorum_sim::{ActionError, History, LabeledAction, Micros, Scenario};
+use quorum_lesson::{BoundLesson, Player, SavedProgress, ScriptError, Task};
+use quorum_sim::{History, LabeledAction, Micros, Scenario};
 
 use crate::{
-    CallCost, Command, Problem, Scene,
-    comparison::FollowedActions,
+    CallCost, Command, ManualAction, Problem,
     explanations::Explanations,
-    lab::parse_seed,
+    manual_action::by_hand,
     operations::Operations,
-    saving::BlackBoxVersion,
-    shiviz,
-    view::{self, Diagram, Marks},
+    problem::{refused, script},
+    view::{timeline::Marks, views::space_time::Diagram},
 };
 
 /// The maximum number of events in one command, so that the page stays responsive. It then sends the command again.
@@ -27,16 +24,11 @@ pub(crate) struct BrokenProperty {
     pub chain: u64,
 }
 
-/// An open run of any protocol.
-pub(crate) trait AnyOpenRun {
-    fn handle(&mut self, command: Command) -> Result<(), Problem>;
-    fn scene(&mut self) -> Scene;
-    fn save(&self) -> Result<String, Problem>;
-    fn log(&self) -> Result<String, Problem>;
-    fn attempt(&self) -> Option<Attempt>;
-    fn search_job(&self) -> Result<SearchJob, Problem>;
-    fn declared(&self, mutant: Option<&str>) -> Result<SearchJob, Problem>;
-}
+/// The actions of the other run that were repeated here. Each has the number of events before it in this run.
+pub(crate) type FollowedActions = Vec<(ManualAction, u32)>;
+
+/// When the last black box was made: the branch, the number of manual actions, and the lesson's step.
+pub(crate) type BlackBoxVersion = (usize, u32, Option<usize>);
 
 /// An open run of the protocol `P`.
 pub(crate) struct OpenRun<P: LabProtocol> {
@@ -61,9 +53,9 @@ pub(crate) struct OpenRun<P: LabProtocol> {
     pub broke: Option<BrokenProperty>,
     /// Whether manual mode is on.
     pub manual: bool,
-    /// A message about the recording that was opened. See [`Scene::departure`].
+    /// A message about the recording that was opened. See [`Scene::departure`](crate::Scene::departure).
     pub departure: Option<Text>,
-    /// The version of the last [`Scene::black_box`] that was sent.
+    /// The version of the last [`Scene::black_box`](crate::Scene::black_box) that was sent.
     pub last_black_box: Option<BlackBoxVersion>,
     /// The manual actions repeated from another run, if this one follows another.
     pub followed: Option<FollowedActions>,
@@ -116,7 +108,7 @@ impl<P: LabProtocol> OpenRun<P> {
         Ok(())
     }
 
-    fn start_at(&mut self, step: usize) -> Result<(), Problem> {
+    pub(crate) fn start_at(&mut self, step: usize) -> Result<(), Problem> {
         if let Some(player) = &self.player
             && let Some(own) = player.lesson().steps.get(step)
             && let Ok(mut history) = History::new(own.scenario.clone())
@@ -175,7 +167,7 @@ impl<P: LabProtocol> OpenRun<P> {
     }
 
     /// Goes forward by one event, and continues the lesson's pending moves.
-    fn forward(&mut self) -> Result<bool, Problem> {
+    pub(crate) fn forward(&mut self) -> Result<bool, Problem> {
         let before = self.history.run().world().clone();
         if let Some(deadline) = self.deadline()
             && self.next_at().is_none_or(|next| next > deadline)
@@ -217,8 +209,8 @@ impl<P: LabProtocol> OpenRun<P> {
     /// If the event at the cursor is a manual action, [`Change::Since`](crate::Change::Since) counts from it.
     fn after_event(&mut self) {
         let index = self.history.index();
-        let by_hand = self.history.event(self.history.branch(), index).is_some_and(view::by_hand);
-        if by_hand && let Some(before) = &self.before {
+        let is_manual = self.history.event(self.history.branch(), index).is_some_and(by_hand);
+        if is_manual && let Some(before) = &self.before {
             self.since = (index, before.clone());
         }
     }
@@ -237,7 +229,7 @@ impl<P: LabProtocol> OpenRun<P> {
         Ok(())
     }
 
-    fn advance(&mut self, to: Micros) -> Result<(), Problem> {
+    pub(crate) fn advance(&mut self, to: Micros) -> Result<(), Problem> {
         for _ in 0..EVENTS_MAX {
             let stop = self.deadline().map_or(to, |deadline| deadline.min(to));
             match self.next_at() {
@@ -263,7 +255,7 @@ impl<P: LabProtocol> OpenRun<P> {
     fn after_jump(&mut self) {
         let (branch, index) = (self.history.branch(), self.history.index());
         self.before = index.checked_sub(1).map(|before| self.history.world_at(before));
-        let event = |index: &u32| self.history.event(branch, *index).is_some_and(view::by_hand);
+        let event = |index: &u32| self.history.event(branch, *index).is_some_and(by_hand);
         let last = (1..=index).rev().find(event).unwrap_or(0);
         if self.since.0 != last || last == 0 {
             self.since = (last, self.history.world_at(last.saturating_sub(1)));
@@ -296,7 +288,7 @@ impl<P: LabProtocol> OpenRun<P> {
         self.history.look_at(at);
     }
 
-    fn act(&mut self, label: &str) -> Result<(), Problem> {
+    pub(crate) fn act(&mut self, label: &str) -> Result<(), Problem> {
         let action =
             label.parse::<LabeledAction<P>>().map_err(|error| Problem::because("problem-label", error.text()))?;
         if let Some(text) = self.why_not_allowed(&action) {
@@ -358,7 +350,7 @@ impl<P: LabProtocol> OpenRun<P> {
         }
     }
 
-    fn reset(&mut self, seed: &str) -> Result<(), Problem> {
+    pub(crate) fn reset(&mut self, seed: &str) -> Result<(), Problem> {
         let seed = parse_seed(seed)?;
         self.replace(Scenario { seed, ..Scenario::clone(self.history.run().scenario()) })?;
         if let Some(player) = &mut self.player {
@@ -367,7 +359,7 @@ impl<P: LabProtocol> OpenRun<P> {
         self.observe()
     }
 
-    fn lesson(&mut self, command: Command) -> Result<(), Problem> {
+    pub(crate) fn lesson(&mut self, command: Command) -> Result<(), Problem> {
         let Some(player) = &mut self.player else { return Ok(()) };
         match command {
             Command::Step { index } => return self.open_step(index as usize),
@@ -418,136 +410,6 @@ impl<P: LabProtocol> OpenRun<P> {
     }
 }
 
-impl<P: LabProtocol> AnyOpenRun for OpenRun<P> {
-    fn handle(&mut self, command: Command) -> Result<(), Problem> {
-        match command {
-            Command::Open(_)
-            | Command::OpenComparison(_)
-            | Command::OpenLesson(_)
-            | Command::OpenRecording { .. }
-            | Command::Reopen
-            | Command::Save
-            | Command::Log
-            | Command::Attempt
-            | Command::DeclaredSearch { .. }
-            | Command::StepSearch => Ok(()),
-            Command::Show { json, property } => self.show(&json, property.as_deref()),
-            Command::SearchEnded { step, search_result } => {
-                if let Some(player) = &mut self.player {
-                    player.search_ended(&step, search_result);
-                }
-                Ok(())
-            }
-            // The condition is a constant, so other engines don't contain this code.
-            Command::SetCode(code) => {
-                if P::RUNS_PROGRAMS {
-                    self.set_code(&code)
-                } else {
-                    Ok(())
-                }
-            }
-            Command::TestsEnded { step, failed } => {
-                if let Some(player) = &mut self.player {
-                    player.tests_ended(&step, failed);
-                }
-                Ok(())
-            }
-            Command::Look => {
-                // In the meantime, the page may have stored the black box of another run.
-                self.last_black_box = None;
-                Ok(())
-            }
-            Command::Manual { on } => {
-                self.manual = on;
-                Ok(())
-            }
-            Command::Forward => self.forward().map(|_| ()),
-            Command::Back => {
-                self.seek(self.history.index().saturating_sub(1));
-                self.observe()
-            }
-            Command::Advance { to_us } => self.advance(to_us),
-            Command::Seek { event } => {
-                self.seek(event);
-                self.observe()
-            }
-            Command::SeekTime { to_us } => {
-                self.history.seek_time(to_us);
-                self.replay_last_event();
-                self.observe()
-            }
-            Command::Branch { id } => {
-                if !self.history.go(id as usize) {
-                    return Err(Problem::detail("problem-branch", id));
-                }
-                self.seek(self.history.len());
-                self.observe()
-            }
-            Command::Act { label } => self.act(&label),
-            Command::Follow { manual_actions, to_us } => self.follow(manual_actions, to_us),
-            Command::Why { event } => self.ask_why(event, None),
-            Command::WhyFalse { property } => self.ask_why_false(&property),
-            Command::Without { event } => self.ask_without(event),
-            Command::PutAway => {
-                self.explanations.put_away();
-                Ok(())
-            }
-            Command::Inspect { node } => {
-                self.inspected = node.filter(|id| self.history.run().world().members().index(*id).is_some());
-                Ok(())
-            }
-            Command::View { id } => {
-                self.view = id;
-                Ok(())
-            }
-            Command::Diagram(options) => {
-                self.diagram.set(options, &self.history);
-                Ok(())
-            }
-            Command::StartAt { index } => self.start_at(index as usize),
-            Command::Reset { seed } => self.reset(&seed),
-            lesson @ (Command::Step { .. }
-            | Command::Choose { .. }
-            | Command::Go
-            | Command::Retry
-            | Command::Solve
-            | Command::Demonstrate) => self.lesson(lesson),
-        }
-    }
-
-    fn scene(&mut self) -> Scene {
-        // If the engine breaks, the page saves the run that this one follows.
-        let black_box = if self.followed.is_some() { None } else { self.black_box() };
-        Scene { black_box, ..view::scene(self) }
-    }
-
-    fn save(&self) -> Result<String, Problem> {
-        self.saved()
-    }
-
-    fn attempt(&self) -> Option<Attempt> {
-        self.player.as_ref()?.attempt(&self.history)
-    }
-
-    fn log(&self) -> Result<String, Problem> {
-        shiviz::log(&self.history)
-    }
-
-    fn search_job(&self) -> Result<SearchJob, Problem> {
-        let job = self.player.as_ref().and_then(|player| player.search_job(&self.history));
-        job.ok_or_else(|| Problem { text: Text::new("problem-no-search") })
-    }
-
-    fn declared(&self, mutant: Option<&str>) -> Result<SearchJob, Problem> {
-        // The declared search has its own small cluster, independent of the open run.
-        SearchJob::of::<P>(mutant, 1).map_err(|bad| Problem { text: bad.text() })
-    }
-}
-
-pub(crate) fn refused(why: ActionError) -> Problem {
-    Problem::because("problem-refused", why.text())
-}
-
-fn script(why: ScriptError) -> Problem {
-    Problem::because("problem-script", why.text())
+fn parse_seed(text: &str) -> Result<u64, Problem> {
+    text.parse().map_err(|_| Problem::detail("problem-seed", text.chars().take(40).collect::<String>()))
 }

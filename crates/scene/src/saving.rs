@@ -4,10 +4,11 @@ use quorum_kernel::{LabProtocol, Mode, Text};
 use quorum_lesson::{BoundLesson, SavedProgress};
 use quorum_sim::{ACTIONS_MAX, RECORDING_BYTES_MAX, Recording, Replay};
 
-use crate::{Problem, lab::bad_recording, open_run::OpenRun};
-
-/// When the last black box was made: the branch, the number of manual actions, and the lesson's step.
-pub(crate) type BlackBoxVersion = (usize, u32, Option<usize>);
+use crate::{
+    Problem,
+    open_run::{BlackBoxVersion, OpenRun},
+    problem::bad_recording,
+};
 
 impl<P: LabProtocol> OpenRun<P> {
     /// Replays a recording. If it comes with a lesson, the step that was open is opened again.

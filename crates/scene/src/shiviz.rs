@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use quorum_kernel::{LabProtocol, Members, NodeId, Status, Text};
 use quorum_sim::{Event, FlightName, History, LabeledAction, MessageChange, MessageStatus};
 
-use crate::{Problem, explanations::happens_to};
+use crate::Problem;
 
 /// The most events in a log. ShiViz gets slow long before.
 const EVENTS_MAX: u32 = 100_000;
@@ -68,7 +68,7 @@ impl Log {
             | LabeledAction::Delay(..)
             | LabeledAction::Isolate(_)
             | LabeledAction::Rejoin(_) => None,
-            action => happens_to(action),
+            action => action.happens_to(),
         };
         let (host, message) = (self.index(node), event.action.flight());
         self.write(host, message, &event.action.to_string());

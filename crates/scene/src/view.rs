@@ -1,29 +1,21 @@
 //! Turns the open run into a scene.
 
 mod actions;
-mod events;
+pub(crate) mod events;
 mod lesson;
 mod plot;
 mod stage;
 mod state;
-mod timeline;
-mod views;
+pub(crate) mod timeline;
+pub(crate) mod views;
 
 use quorum_kernel::{LabProtocol, Mode, Monitor, NodeRef, Text, World, hex, inspect::Tone};
-use quorum_sim::{Event, History, Origin, Price};
-
-pub(crate) use events::{headline, icon as event_icon};
-pub(crate) use timeline::{Marks, letter, mark_view};
-pub(crate) use views::Diagram;
+use quorum_sim::{History, Price};
 
 use crate::{CallCost, Clock, LegendItem, Meters, PropertyMode, PropertyView, Scene, ViolationView, open_run::OpenRun};
 
 /// The maximum number of scheduled events that a scene lists.
 const NEXT_SHOWN: usize = 8;
-
-pub(crate) fn by_hand<P: LabProtocol>(event: &Event<P>) -> bool {
-    event.origin == Origin::Hand
-}
 
 /// Everything that the page draws.
 pub(crate) fn scene<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Scene {

@@ -17,8 +17,8 @@ mod catalogue;
 mod language;
 mod style;
 
-pub use audit::{Entry, entries};
-pub use catalogue::{BYTES_MAX, Broken, Catalogue};
+pub use audit::{BYTES_MAX, Broken, Entry, entries};
+pub use catalogue::Catalogue;
 pub use language::{Direction, ENGLISH, Language, languages, pick};
 use style::Style;
 

@@ -5,8 +5,8 @@ use quorum_kernel::{Channel, LabProtocol, LossReason, NodeId, Trace, TraceEvent}
 use crate::{
     FlightName, MessageChange, MessageStatus, Run,
     draw::{Purpose, below, draw},
-    due::Due,
     in_transit::{Fate, FinishedFlight, Flight},
+    schedule::Due,
 };
 
 impl<P: LabProtocol> Run<P> {

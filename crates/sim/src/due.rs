@@ -2,25 +2,7 @@
 
 use quorum_kernel::{Action, Channel, LabProtocol, NodeId, Status, Step};
 
-use crate::{FlightName, LabeledAction, Micros, Origin, Run};
-
-/// Something that's due. If several things are due at the same time, the smallest comes first.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Due<P: LabProtocol> {
-    Arrive(FlightName),
-    Lose(FlightName),
-    Duplicate(FlightName),
-    /// `nth` counts the closes, because a connection can close again before the receiver learns about it.
-    Disconnect {
-        from: NodeId,
-        to: NodeId,
-        nth: u32,
-    },
-    Fire {
-        node: NodeId,
-        timer: P::Timer,
-    },
-}
+use crate::{FlightName, LabeledAction, Micros, Origin, Run, schedule::Due};
 
 impl<P: LabProtocol> Run<P> {
     /// Returns what's due next, and when. Skips scripted actions that aren't possible.

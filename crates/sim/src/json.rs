@@ -61,7 +61,7 @@ mod tests {
     use super::json_words;
 
     fn words<T: serde::de::DeserializeOwned>(json: &str) -> String {
-        json_words(&serde_json::from_str::<T>(json).map(|_| ()).expect_err("it must not be read"))
+        json_words(&serde_json::from_str::<T>(json).map(|_| ()).expect_err("the JSON is invalid"))
     }
 
     #[test]

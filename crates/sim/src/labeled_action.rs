@@ -321,6 +321,25 @@ pub const VERBS: &[&str] = &[
 ];
 
 impl<P: Protocol> LabeledAction<P> {
+    /// The node where it happens. `None` for a link.
+    pub fn happens_to(&self) -> Option<NodeId> {
+        match self {
+            LabeledAction::Disconnect { to, .. } => Some(*to),
+            LabeledAction::Fire { node, .. }
+            | LabeledAction::Crash { node, .. }
+            | LabeledAction::StepClock { node, .. } => Some(*node),
+            LabeledAction::Invoke { client, .. } => Some(*client),
+            LabeledAction::CrashDuring { step, .. } => step.happens_to(),
+            LabeledAction::Wipe(node)
+            | LabeledAction::Restart(node)
+            | LabeledAction::Pause(node)
+            | LabeledAction::Resume(node) => Some(*node),
+            LabeledAction::Isolate(node) | LabeledAction::Rejoin(node) => Some(*node),
+            LabeledAction::Cut(_) | LabeledAction::Heal(_) => None,
+            action => action.flight().map(|name| name.to),
+        }
+    }
+
     /// The first word of its label: one of [`VERBS`], or `lost`, which only the network does.
     pub fn verb(&self) -> &'static str {
         match self {

@@ -183,8 +183,8 @@ mod tests {
         assert_eq!(unframe("2Zg"), Err(BadLink::Version(Some('2'))));
         assert_eq!(unframe("1Zm9v+A"), Err(BadLink::Character { found: '+', at: 5 }));
         assert_eq!(unframe("1Zm9v…"), Err(BadLink::Character { found: '…', at: 5 }));
-        assert_eq!(unframe("1Zm9vZ"), Err(BadLink::Cut), "one character is no byte");
-        assert_eq!(unframe("1Zh"), Err(BadLink::Cut), "bits that no byte has");
+        assert_eq!(unframe("1Zm9vZ"), Err(BadLink::Cut), "one character isn't enough for a byte");
+        assert_eq!(unframe("1Zh"), Err(BadLink::Cut), "the leftover bits aren't zero");
         assert_eq!(unframe(&"1".repeat(PAYLOAD_MAX + 1)), Err(BadLink::TooLong(PAYLOAD_MAX + 1)));
     }
 

@@ -11,10 +11,9 @@ use crate::{
     FlightName, LabeledAction, MessageChange, Micros, Scenario,
     activity_log::ActivityLog,
     draw::{Purpose, below, draw},
-    due::Due,
     in_transit::{Fate, FinishedFlight, Flight, MessagesInTransit},
     scenario::Link,
-    schedule::Schedule,
+    schedule::{Due, Schedule},
     timers::Timers,
 };
 

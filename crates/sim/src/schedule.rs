@@ -1,6 +1,26 @@
 //! A schedule: what's due, and when.
 
-use crate::Micros;
+use quorum_kernel::{LabProtocol, NodeId};
+
+use crate::{FlightName, Micros};
+
+/// Something that's due. If several things are due at the same time, the smallest comes first.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum Due<P: LabProtocol> {
+    Arrive(FlightName),
+    Lose(FlightName),
+    Duplicate(FlightName),
+    /// `nth` counts the closes, because a connection can close again before the receiver learns about it.
+    Disconnect {
+        from: NodeId,
+        to: NodeId,
+        nth: u32,
+    },
+    Fire {
+        node: NodeId,
+        timer: P::Timer,
+    },
+}
 
 /// Everything that's due, sorted by time. If several items are due at the same time, the smallest comes first.
 ///

@@ -165,7 +165,7 @@ mod tests {
         let (mut timers, _) = armed(0);
         assert_eq!(timers.step(10_000, 30_000), [("t".to_owned(), 100_000, 70_000)]);
         assert_eq!(timers.step(10_000, 900_000), [("t".to_owned(), 70_000, 10_000)]);
-        assert_eq!(timers.step(10_000, -5_000), [("t".to_owned(), 10_000, 10_000)], "it has run out for good");
+        assert_eq!(timers.step(10_000, -5_000), [("t".to_owned(), 10_000, 10_000)], "an expired timer stays expired");
         let (mut timers, _) = armed(0);
         assert_eq!(timers.step(10_000, -5_000), [("t".to_owned(), 100_000, 105_000)]);
     }
@@ -175,7 +175,7 @@ mod tests {
         let mut timers = Timers::new(0);
         let timer = "t".to_owned();
         let (_, due) = timers.arm(&timer, &(10..=30), 1_000, |_, _, _| 7_000);
-        assert_eq!((due, timers.ticks_left(&timer, 1_000)), (18_000, Some(30)), "its node is not told what was drawn");
+        assert_eq!((due, timers.ticks_left(&timer, 1_000)), (18_000, Some(30)), "the node only sees the upper bound");
         assert!(timers.too_early(&timer, 10_999) && !timers.too_early(&timer, 11_000));
         timers.step(2_000, -4_000);
         assert!(timers.too_early(&timer, 14_999) && !timers.too_early(&timer, 15_000));

@@ -249,7 +249,10 @@ mod tests {
         assert!(watch.clone().reduce(AppAction::Details(true)).shows_details());
         let steps = watch.scene.as_ref().and_then(|scene| scene.lesson.as_ref()).map_or(0, |lesson| lesson.steps.len());
         let needed = |index| after([ask(Command::Step { index })]).shows_details();
-        let open = (0..u32::try_from(steps).expect("a few")).map(needed).filter(|needed| *needed).count();
+        let open = (0..u32::try_from(steps).expect("the number of steps fits in a u32"))
+            .map(needed)
+            .filter(|needed| *needed)
+            .count();
         assert_eq!(open, 0, "the text has everything that's needed to break a property");
         assert!(after([AppAction::Arrived(scene(3))]).shows_details(), "the sandbox shows everything");
     }

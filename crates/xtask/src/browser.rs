@@ -1,11 +1,12 @@
 //! Finds or installs Chromium and its WebDriver, for the tests that run in a browser.
 
+use crate::install::{apt_install, can_apt, have, installing};
 use crate::project::{Project, installed_version};
+use crate::shell;
 use crate::version::Version;
-use crate::{shell, tools};
 use anyhow::{Context, Result, bail};
 use serde_json::json;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 
 /// The headless shell comes first, because it's faster. Debian's script for it would leave the browser running when
@@ -41,8 +42,8 @@ pub struct Browser {
 impl Browser {
     /// Prints the versions of the browser and its driver.
     pub fn print_versions(&self) {
-        tools::have("Chromium", &self.chromium.1);
-        tools::have("ChromeDriver", &self.driver.1);
+        have("Chromium", &self.chromium.1);
+        have("ChromeDriver", &self.driver.1);
     }
 
     /// Tells `command` where the browser is, with the variables `CHROME` and `CHROMEDRIVER` and a file of capabilities
@@ -75,7 +76,7 @@ pub fn find_or_install(project: &Project) -> Result<Browser> {
     let debian = ["chromium-headless-shell", "chromium-driver", "fonts-liberation", "fonts-droid-fallback"];
     let ubuntu = ["chromium-browser", "chromium-chromedriver", "fonts-liberation", "fonts-droid-fallback"];
     let packages = if is_ubuntu() { ubuntu } else { debian };
-    tools::installing(&packages.join(", "), "of this system", "the checks drive a browser", "a minute", || {
+    installing(&packages.join(", "), "of this system", "the checks drive a browser", "a minute", || {
         apt_install(project, &packages)
     })?;
     let browser = find(project).context(
@@ -103,21 +104,7 @@ fn check_versions(browser: Browser) -> Result<Browser> {
     Ok(browser)
 }
 
-/// Whether this is Debian or Ubuntu, and the user can install packages.
-pub fn can_apt() -> bool {
-    let root = || shell::stdout(Command::new("id").arg("-u")).is_some_and(|id| id.trim() == "0");
-    Path::new("/etc/debian_version").exists() && shell::find(&["apt-get"]).is_some() && root()
-}
-
 fn is_ubuntu() -> bool {
     let release = std::fs::read_to_string("/etc/os-release").unwrap_or_default();
     release.lines().any(|line| line == "ID=ubuntu")
-}
-
-/// Installs system packages, after updating the list of packages.
-pub fn apt_install(project: &Project, packages: &[&str]) -> Result<()> {
-    let apt =
-        |args: &[&str]| shell::run(project.command("apt-get").args(args).env("DEBIAN_FRONTEND", "noninteractive"));
-    apt(&["update", "--quiet"])?;
-    apt(&[&["install", "--quiet", "--yes", "--no-install-recommends"], packages].concat())
 }

@@ -1,10 +1,9 @@
 //! clang, which compiles QuickJS to WebAssembly. Only the labs need it, so the rest of the site builds without it.
 
+use crate::install::{apt_install, can_apt, installing};
 use crate::project::Project;
-use crate::site::{self, Program};
-use crate::{browser, shell, tools};
-use anyhow::{Context, Result, ensure};
-use std::path::PathBuf;
+use crate::shell;
+use anyhow::{Result, ensure};
 
 const GET_CLANG: &str = "Install it with `apt-get install clang` on Debian and Ubuntu. On macOS, run `brew install llvm` \
                          and put it first on PATH, because Apple's clang can't compile to WebAssembly";
@@ -24,24 +23,10 @@ pub fn is_installed_or_warn(project: &Project) -> bool {
 
 /// Installs clang if it's missing. That takes root on Debian or Ubuntu.
 pub fn install(project: &Project) -> Result<()> {
-    if !is_installed(project) && browser::can_apt() {
+    if !is_installed(project) && can_apt() {
         let why = "it compiles the labs' JavaScript interpreter";
-        tools::installing("clang", "of this system", why, "a minute", || browser::apt_install(project, &["clang"]))?;
+        installing("clang", "of this system", why, "a minute", || apt_install(project, &["clang"]))?;
     }
     ensure!(is_installed(project), "the checks of the labs need clang. {GET_CLANG}");
     Ok(())
-}
-
-/// Adds the engine for learners' code to the site that trunk is building.
-pub fn build_for_trunk(project: &Project) -> Result<()> {
-    let out = PathBuf::from(std::env::var_os("TRUNK_STAGING_DIR").context("only trunk can run this command")?);
-    if !is_installed_or_warn(project) {
-        return Ok(());
-    }
-    if std::env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release") {
-        tools::for_builds(project)?;
-        return site::release(project, &[&Program::node_engine()], &out);
-    }
-    tools::wasm_bindgen(project)?;
-    site::develop(project, &[&Program::node_engine()], &out)
 }

@@ -96,7 +96,7 @@ mod tests {
 
     #[track_caller]
     fn policy(page: &str) -> String {
-        let page = insert(page).expect("the page is sound");
+        let page = insert(page).expect("the page is valid");
         let start = page.find("content=\"").expect("it has a policy") + "content=\"".len();
         let end = page[start..].find('"').expect("the policy ends");
         page[start..start + end].to_string()
@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn the_hash_is_of_every_byte_between_the_tags() {
+    fn the_hash_covers_every_byte_between_the_tags() {
         let policy = policy(&format!("<head></head><script>\n{ALERT}</script>"));
         assert!(policy.contains("'sha256-"), "{policy}");
         assert!(!policy.contains(ALERT_HASH), "a line break counts: {policy}");
@@ -156,14 +156,14 @@ mod tests {
     #[test]
     fn the_policy_follows_the_encoding_and_precedes_the_rest() {
         let page =
-            insert("<!doctype html><html><head><meta charset=utf-8><link href=a.css>").expect("the page is sound");
+            insert("<!doctype html><html><head><meta charset=utf-8><link href=a.css>").expect("the page is valid");
         assert!(page.starts_with("<!doctype html><html><head><meta charset=utf-8><meta http-equiv="), "{page}");
         assert!(page.ends_with("\"><link href=a.css>"), "{page}");
     }
 
     #[test]
     fn head_is_not_header() {
-        let page = insert("<head></head><header></header>").expect("the page is sound");
+        let page = insert("<head></head><header></header>").expect("the page is valid");
         assert!(page.starts_with("<head><meta http-equiv"), "{page}");
         assert!(insert("<header></header>").is_err(), "no head");
     }
@@ -172,7 +172,7 @@ mod tests {
     fn pages_that_a_policy_cannot_protect_are_rejected() {
         assert!(insert("<p>no head").is_err());
         assert!(insert("<head><script>1</script><meta charset=utf-8>").is_err(), "a script before the policy");
-        let once = insert("<head></head>").expect("the page is sound");
+        let once = insert("<head></head>").expect("the page is valid");
         assert!(insert(&once).is_err(), "two policies");
     }
 }

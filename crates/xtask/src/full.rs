@@ -99,7 +99,7 @@ mod tests {
     fn protocols_and_mutants_are_read() {
         let json = r#"[{"id":"raft","title":"Raft","properties":[],"mutants":["forgets-vote",{"id":"early-send"}]}]"#;
         let expected = ProtocolInfo { id: "raft".into(), mutants: vec!["forgets-vote".into(), "early-send".into()] };
-        assert_eq!(parse_protocols(json).expect("it is as agreed"), [expected]);
+        assert_eq!(parse_protocols(json).expect("the JSON has the expected format"), [expected]);
     }
 
     #[test]

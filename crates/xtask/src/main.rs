@@ -9,6 +9,7 @@ mod clang;
 mod csp;
 mod full;
 mod fuzz;
+mod install;
 mod pins;
 mod project;
 mod screenshots;
@@ -19,6 +20,7 @@ mod test;
 #[cfg(test)]
 mod tidy;
 mod tools;
+mod trunk_hook;
 mod version;
 
 use anyhow::{Result, bail};
@@ -94,7 +96,7 @@ fn run() -> Result<()> {
             fuzz::fuzz(&project, target.as_deref(), minutes)?;
         }
         // Only `Trunk.toml` uses this.
-        "trunk-hook" => clang::build_for_trunk(&project)?,
+        "trunk-hook" => trunk_hook::build_for_trunk(&project)?,
         "screenshots" => {
             nothing_left(args)?;
             screenshots::screenshots(&project)?;

@@ -81,7 +81,7 @@ mod tests {
             format!("wasm_bindgen = \"{}\"", WASM_BINDGEN.version),
             format!("wasm_opt = \"version_{wasm_opt}\""),
         ] {
-            assert!(settings.lines().any(|l| l == line), "Trunk.toml lacks the line {line}");
+            assert!(settings.lines().any(|l| l == line), "Trunk.toml is missing the line {line}");
         }
     }
 
@@ -97,6 +97,6 @@ mod tests {
     #[test]
     fn the_workspace_asks_for_the_same_rust() {
         let line = format!("rust-version = \"{}.{}\"", RUST.major, RUST.minor);
-        assert!(read("Cargo.toml").lines().any(|l| l == line), "Cargo.toml lacks {line}");
+        assert!(read("Cargo.toml").lines().any(|l| l == line), "Cargo.toml is missing {line}");
     }
 }

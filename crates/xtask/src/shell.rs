@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_can_be_typed_again() {
+    fn a_printed_command_can_be_pasted_into_a_shell() {
         let mut command = Command::new("/usr/bin/cargo");
         command.args(["test", "--test", "wasm_*"]).env("RUSTDOCFLAGS", "-D warnings").env("PATH", "/long");
         assert_eq!(command_line(&command), "RUSTDOCFLAGS='-D warnings' cargo test --test 'wasm_*'");
@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn a_failure_side_by_side_is_a_failure() {
+    fn parallel_work_fails_if_one_item_fails() {
         let done = std::sync::atomic::AtomicUsize::new(0);
         let work = |item: &usize| {
             done.fetch_add(*item, std::sync::atomic::Ordering::SeqCst);

@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn a_public_url_without_a_start_is_refused() {
+    fn a_public_url_without_a_prefix_is_rejected() {
         assert!(with_slash("lab").is_err(), "it could be a folder or a host");
     }
 }

@@ -1,11 +1,11 @@
 //! Finds the tools that a command needs, and installs those that are missing. It prints what it does.
 
+use crate::install::{apt_install, can_apt, have, installing};
 use crate::pins::{self, Pin};
 use crate::project::{Project, installed_version};
 use crate::{browser, clang, shell};
 use anyhow::{Context, Result, bail};
 use std::path::{Path, PathBuf};
-use std::time::Instant;
 
 const WASM: &str = "wasm32-unknown-unknown";
 const GET_RUST: &str = "get rustup at https://rustup.rs, then run `rustup update stable`";
@@ -184,13 +184,13 @@ fn npm(project: &Project) -> Result<()> {
         return Ok(());
     }
     let packages = ["nodejs", "npm"];
-    if !browser::can_apt() {
+    if !can_apt() {
         bail!(
             "npm is missing, and wasm-opt and axe-core come from it: install Node.js from https://nodejs.org and try again"
         );
     }
     installing("Node.js and npm", "of this system", "wasm-opt and axe-core come from npm", "a minute", || {
-        browser::apt_install(project, &packages)
+        apt_install(project, &packages)
     })
 }
 
@@ -198,24 +198,4 @@ fn npm(project: &Project) -> Result<()> {
 fn fetch(project: &Project) -> Result<()> {
     shell::run(&mut project.cargo(&["fetch", "--quiet"]))
         .context("the crates that this project uses could not be downloaded")
-}
-
-/// Prints that a tool is already installed.
-pub fn have(name: &str, version: &impl ToString) {
-    eprintln!("have {name} {}", version.to_string());
-}
-
-/// Prints what is being installed, why, and how long it takes. Then installs it.
-pub fn installing(
-    what: &str,
-    version: &str,
-    why: &str,
-    time: &str,
-    install: impl FnOnce() -> Result<()>,
-) -> Result<()> {
-    eprintln!("\ninstalling {what} {version}: {why} ({time}, once)");
-    let start = Instant::now();
-    install().with_context(|| format!("cannot install {what} {version}"))?;
-    eprintln!("installed {what} in {:.0} s\n", start.elapsed().as_secs_f64());
-    Ok(())
 }

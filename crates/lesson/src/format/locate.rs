@@ -133,7 +133,7 @@ mod tests {
 }"#;
 
     #[test]
-    fn a_place_has_a_line() {
+    fn a_json_path_maps_to_its_line() {
         for (place, line) in [
             ("format", 2),
             ("steps", 3),

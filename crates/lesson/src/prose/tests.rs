@@ -58,9 +58,9 @@ fn broken(from: &str, to: &str) -> Vec<String> {
 
 #[test]
 fn a_file_becomes_sections_and_parts() {
-    let prose = Prose::parse(GOOD).expect("the file is right");
+    let prose = Prose::parse(GOOD).expect("the file is valid");
     assert_eq!(prose.title, "Electing a leader");
-    assert_eq!(prose.sections.len(), 1, "the end is no step");
+    assert_eq!(prose.sections.len(), 1, "the end section isn't a step");
     assert_eq!(prose.end.as_ref().map(|end| end.title.as_str()), Some("What next"));
     let section = prose.section("split").expect("it has a section");
     assert_eq!((section.line, section.title.as_str()), (5, "Three of five"));
@@ -75,34 +75,42 @@ fn a_file_becomes_sections_and_parts() {
 
 #[test]
 fn answers_keep_their_text_and_explanation() {
-    let prose = Prose::parse(GOOD).expect("the file is right");
-    let question = prose.sections[0].question.as_ref().expect("it asks");
+    let prose = Prose::parse(GOOD).expect("the file is valid");
+    let question = prose.sections[0].question.as_ref().expect("the step has a question");
     let ids: Vec<_> = question.answers.iter().map(|choice| choice.id.as_str()).collect();
     assert_eq!(ids, ["n3", "nobody"]);
     let n3 = question.choice("n3").expect("the answer is there");
     let Some(Block::Paragraph(text)) = n3.text.first() else { panic!("a paragraph") };
-    assert_eq!(text.last(), Some(&Inline::Text("is on its way.".to_owned())), "an answer may go on below");
+    assert_eq!(
+        text.last(),
+        Some(&Inline::Text("is on its way.".to_owned())),
+        "an answer can continue on the next line"
+    );
     let Some(Block::Paragraph(why)) = n3.why.first() else { panic!("a paragraph") };
     assert!(why.iter().any(|part| matches!(part, Inline::Link { href, .. } if href.starts_with("https://raft"))));
-    assert_eq!(why.last(), Some(&Inline::Text("It says so.".to_owned())), "so may an explanation");
+    assert_eq!(
+        why.last(),
+        Some(&Inline::Text("It says so.".to_owned())),
+        "an explanation can continue on the next line"
+    );
 }
 
 #[test]
 fn html_and_images_are_left_out() {
     let text = "# T\n\n<script>alert(1)</script>\n\na <b onclick='x'>bold</b> ![pic](https://x/y.png) end\n";
-    let shown = format!("{:?}", Prose::parse(text).expect("it is only ignored"));
+    let shown = format!("{:?}", Prose::parse(text).expect("HTML isn't an error"));
     assert!(!shown.contains("script") && !shown.contains("onclick") && !shown.contains("pic"), "{shown}");
     assert!(shown.contains("bold") && shown.contains("end"));
 }
 
 #[test]
 fn headings_in_code_are_code() {
-    let prose = Prose::parse("# T\n\n```\n## not-a-section\n```\n").expect("right");
+    let prose = Prose::parse("# T\n\n```\n## not-a-section\n```\n").expect("the file is valid");
     assert_eq!(prose.summary, [Block::Code("## not-a-section\n".to_owned())]);
 }
 
 #[test]
-fn each_mistake_names_its_line_and_remedy() {
+fn each_error_names_its_line_and_a_fix() {
     for (from, to, says) in [
         ("# Electing a leader\n", "\n", "line 1: the lesson has no title"),
         ("## split", "## Split it", "line 5: “Split it” isn’t a valid step ID"),
@@ -133,7 +141,7 @@ fn split(answers: [&str; 2]) -> ExpectedSection {
 }
 
 fn check(markdown: &str, steps: &[ExpectedSection]) -> Vec<String> {
-    let prose = Prose::parse(markdown).expect("the file is right");
+    let prose = Prose::parse(markdown).expect("the file is valid");
     prose.check(steps).iter().map(|problem| say(&problem.text())).collect()
 }
 
@@ -151,11 +159,11 @@ fn the_steps_of_the_lesson_are_compared_with_the_sections() {
 }
 
 #[test]
-fn hints_and_notes_have_ids_and_words() {
+fn hints_and_notes_have_ids_and_text() {
     let with =
         GOOD.replace("#### Then", "#### Hint (slow)\nWait.\n\n#### Note (third-vote)\nNow [[n3]] leads.\n\n#### Then");
-    let section = Prose::parse(&with).expect("the file is right").sections.remove(0);
-    assert!(!section.hint.is_empty(), "a hint without an id is another part");
+    let section = Prose::parse(&with).expect("the file is valid").sections.remove(0);
+    assert!(!section.hint.is_empty(), "a hint without an ID is a separate part");
     assert!(section.hint("slow").is_some_and(|hint| hint.text.len() == 1 && hint.line == 31));
     assert!(section.note("third-vote").is_some_and(|note| note.text.len() == 1));
     let mut expected = split(["n3", "nobody"]);
@@ -198,6 +206,6 @@ fn faulty_parts_are_left_out_and_the_rest_is_read() {
         words("."),
     ];
     assert_eq!(prose.sections[0].hint, [Block::Paragraph(expected.to_vec())]);
-    assert!(Prose::parse(&bad).is_err(), "the check says so");
+    assert!(Prose::parse(&bad).is_err(), "strict parsing rejects the file");
     assert!(Prose::read("## no title\n### T\n").is_err());
 }

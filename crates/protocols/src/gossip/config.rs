@@ -2,8 +2,6 @@
 
 use quorum_kernel::{BadChoice, Choice, Members, Setting};
 
-use super::mutants::Bugs;
-
 const INDIRECT: Setting = Setting { id: "indirect", default: 3, min: 0, max: 7 };
 const SUSPICION: Setting = Setting { id: "suspicion", default: 5, min: 0, max: 20 };
 const PERIOD: Setting = Setting { id: "period", default: 400, min: 3, max: 500 };
@@ -20,6 +18,21 @@ pub struct Config {
     /// The protocol period, in milliseconds.
     pub period: u32,
     pub bugs: Bugs,
+}
+
+/// What's wrong with a buggy variant. In the correct protocol, nothing is.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Bugs {
+    /// A member believes the news that arrives last, without comparing incarnations.
+    pub last_news_wins: bool,
+    /// A member that hears from a suspect raises the suspect's incarnation itself.
+    pub clears_suspects: bool,
+    /// The suspicion timer keeps running after the suspicion is refuted.
+    pub keeps_timer: bool,
+    /// A missing ack counts against the newest known incarnation, even if the ping went to an earlier one.
+    pub blames_new_incarnation: bool,
+    /// Dead members get no pings. That's fine in the paper, where they never come back.
+    pub never_pings_dead: bool,
 }
 
 impl Config {

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use quorum_kernel::{NodeId, Status, TraceEvent, World};
 use serde::Serialize;
 
-use super::{Gossip, Health, News, Note, Timer, spec::Incarnations};
+use super::{Gossip, Health, News, Note, Timer, incarnations::Incarnations};
 
 /// How many crashes are remembered.
 const CRASHES_MAX: usize = 4;

@@ -40,9 +40,11 @@
 //!   each member's first period starts, and how long messages take.
 //! - Clients aren't part of SWIM. Here, they can ask a member for its list.
 
+mod belief;
 mod charts;
 mod client;
 mod config;
+mod incarnations;
 mod inspect;
 mod measure;
 mod message;
@@ -58,11 +60,12 @@ mod state;
 
 use quorum_kernel::{Effects, Input, LabelText, Members, NodeId, Protocol};
 
+pub use belief::{Belief, Health};
 pub use config::Config;
 pub use measure::Measurements;
 pub use message::{Message, News};
 pub use note::Note;
-pub use state::{Belief, Disk, Health, State, Write};
+pub use state::{Disk, State, Write};
 
 /// Failure detection and membership after SWIM.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

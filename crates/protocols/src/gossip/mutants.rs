@@ -4,21 +4,6 @@ use quorum_kernel::Mutant;
 
 use super::{Config, searches};
 
-/// What's wrong with a buggy variant. In the correct protocol, nothing is.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Bugs {
-    /// A member believes the news that arrives last, without comparing incarnations.
-    pub last_news_wins: bool,
-    /// A member that hears from a suspect raises the suspect's incarnation itself.
-    pub clears_suspects: bool,
-    /// The suspicion timer keeps running after the suspicion is refuted.
-    pub keeps_timer: bool,
-    /// A missing ack counts against the newest known incarnation, even if the ping went to an earlier one.
-    pub blames_new_incarnation: bool,
-    /// Dead members get no pings. That's fine in the paper, where they never come back.
-    pub never_pings_dead: bool,
-}
-
 /// The buggy variants, each with the property that it breaks, and the search that shows it.
 pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("last-news-wins", "newer-news-wins", searches::LATE_NEWS, |config| config.bugs.last_news_wins = true),

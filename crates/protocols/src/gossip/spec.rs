@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use quorum_kernel::{FaultModel, Mode, Monitor, NodeId, Property, Shared, Spec, Text, TraceEvent, World, text};
 use serde::Serialize;
 
-use super::{Belief, Gossip, Health, Measurements, News, Timer, Write};
+use super::{Belief, Gossip, Health, Measurements, News, Timer, incarnations::Incarnations};
 use crate::property::{self, always, of_state, property};
 
 const ALL_FAULTS: FaultModel = FaultModel { wipe: true, ..FaultModel::ALL_BUT_WIPE };
@@ -24,38 +24,6 @@ pub struct Facts {
     beliefs: BTreeMap<(NodeId, NodeId), Belief>,
     incarnations: Incarnations,
     measurements: Measurements,
-}
-
-/// What really happened to each member's incarnations, which other members can't know.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub struct Incarnations {
-    /// The highest incarnation that each member has written, if that's above 1.
-    highest: BTreeMap<NodeId, u32>,
-    /// Each member's highest incarnation at its last crash.
-    crashed: BTreeMap<NodeId, u32>,
-}
-
-impl Incarnations {
-    pub fn observe(&mut self, event: &TraceEvent<Gossip>) {
-        match *event {
-            TraceEvent::Wrote { node, write: Write::Incarnation(new), .. } if new > self.highest(node) => {
-                self.highest.insert(node, new);
-            }
-            TraceEvent::Crashed { node, .. } if !node.is_client() => {
-                self.crashed.insert(node, self.highest(node));
-            }
-            _ => {}
-        }
-    }
-
-    fn highest(&self, member: NodeId) -> u32 {
-        self.highest.get(&member).copied().unwrap_or(1)
-    }
-
-    /// Whether the member has crashed during or after the incarnation that the news is about.
-    pub fn has_crashed(&self, news: News) -> bool {
-        self.crashed.get(&news.member).is_some_and(|crashed| news.belief.incarnation <= *crashed)
-    }
 }
 
 impl Spec for Gossip {

@@ -8,7 +8,7 @@ use quorum_kernel::{
     text,
 };
 
-use super::{Config, HashRing, Nodes, VIEW_COORDINATOR, explain, spec};
+use super::{Config, HashRing, Nodes, VIEW_COORDINATOR, explain};
 
 /// How many copies of keys each member should store if they're spread evenly, rounded.
 pub fn fair_share(keys: usize, replicas: u32, members: u32) -> u64 {
@@ -18,9 +18,9 @@ pub fn fair_share(keys: usize, replicas: u32, members: u32) -> u64 {
 
 /// How many keys each storage node stores, compared with a fair share.
 pub fn load(world: &World<HashRing>) -> Chart {
-    let (members, replicas) = (spec::newest(world).members, world.config().replicas);
-    let keys = spec::keys(world).len();
-    let bars = spec::stores(world).map(|(node, disk)| {
+    let (members, replicas) = (explain::newest(world).members, world.config().replicas);
+    let keys = explain::keys(world).len();
+    let bars = explain::stores(world).map(|(node, disk)| {
         let is_member = members.has(node);
         ChartBar {
             label: text!("hash-ring-bar-node", node),
@@ -37,7 +37,7 @@ pub fn load(world: &World<HashRing>) -> Chart {
 pub fn moved(world: &World<HashRing>) -> Chart {
     let config = world.config();
     let coordinator = world.node(VIEW_COORDINATOR).disk;
-    let keys = spec::keys(world);
+    let keys = explain::keys(world);
     let mut before = config.first_view().members;
     let bars = coordinator.settled.iter().map(|after| {
         let bar = change(config, &keys, before, *after);

@@ -119,12 +119,12 @@ impl Node<'_, '_, HashRing, Client> {
         match (request, phase) {
             (Request::Change(change), _) => self.fx.send(VIEW_COORDINATOR, Message::Change { serial, change: *change }),
             (Request::Put { key, .. } | Request::Get { key }, Phase::Querying { heard, .. }) => {
-                for owner in view.owners(self.config, key).minus(*heard).iter() {
+                for owner in view.owners(&self.config.places, key).minus(*heard).iter() {
                     self.fx.send(owner, Message::Query { view, serial, key: key.clone() });
                 }
             }
             (Request::Put { key, .. } | Request::Get { key }, Phase::Storing { item, holding }) => {
-                for owner in self.write_view().owners(self.config, key).minus(*holding).iter() {
+                for owner in self.write_view().owners(&self.config.places, key).minus(*holding).iter() {
                     let (key, item) = (key.clone(), item.clone());
                     self.fx.send(owner, Message::Store { view, serial, key, item });
                 }
@@ -156,7 +156,7 @@ impl Node<'_, '_, HashRing, Client> {
         }
         let (heard, holding, found, request) = (*heard, *holding, found.clone(), request.clone());
         let Some(key) = request.key() else { return };
-        if !self.state.view.is_quorum(self.config, key, heard) {
+        if !self.state.view.is_quorum(&self.config.places, key, heard) {
             return;
         }
         match (&request, found) {
@@ -166,7 +166,7 @@ impl Node<'_, '_, HashRing, Client> {
                 self.store(Item { version, value: value.clone() }, Nodes::NONE);
             }
             (_, None) => self.finish(None),
-            (_, Some(item)) if self.state.view.is_quorum(self.config, key, holding) => self.finish(Some(item)),
+            (_, Some(item)) if self.state.view.is_quorum(&self.config.places, key, holding) => self.finish(Some(item)),
             (_, Some(item)) => self.store(item, holding),
         }
     }
@@ -183,7 +183,7 @@ impl Node<'_, '_, HashRing, Client> {
         let by = self.write_view();
         let Some(Call { request, phase: Phase::Storing { item, holding } }) = &mut self.state.call else { return };
         *holding = holding.with(from);
-        let done = request.key().is_some_and(|key| by.is_quorum(self.config, key, *holding));
+        let done = request.key().is_some_and(|key| by.is_quorum(&self.config.places, key, *holding));
         if done {
             let item = item.clone();
             self.finish(Some(item));

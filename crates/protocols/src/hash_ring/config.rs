@@ -2,7 +2,7 @@
 
 use quorum_kernel::{After, BadChoice, Choice, Members, NodeId, Setting};
 
-use super::{Epoch, Nodes, Placement, Places, VIEW_COORDINATOR, View, mutants::Bugs};
+use super::{Epoch, Nodes, Placement, Places, VIEW_COORDINATOR, View};
 
 /// A cluster's size, placement, timing and rules. Times are in ticks of one millisecond.
 #[derive(Clone, Debug)]
@@ -21,6 +21,21 @@ pub struct Config {
     pub resend: After,
     /// What's wrong with a buggy variant.
     pub bugs: Bugs,
+}
+
+/// What's wrong with a buggy variant. In the correct protocol, nothing is.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Bugs {
+    /// A range is handed over without its end, so a key exactly at that point stays behind.
+    pub drops_boundary: bool,
+    /// Keys change owners as soon as any node is ready, even if it isn't the one that takes them over.
+    pub switches_early: bool,
+    /// A node serves every request, even from an old view.
+    pub serves_stale: bool,
+    /// During a handover, writes only go to the old owners.
+    pub writes_to_old: bool,
+    /// A received copy replaces the node's own value, even if that's newer.
+    pub copy_overwrites: bool,
 }
 
 /// The settings that people can change, besides the size.

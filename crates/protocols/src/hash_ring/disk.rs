@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, fmt, sync::Arc};
 use quorum_kernel::NodeId;
 use serde::Serialize;
 
-use super::{Config, Nodes, Outcome, View, message::KeyCopy};
+use super::{Config, Nodes, Outcome, View};
 use crate::session::{Serial, is_zero};
 
 /// The version of a value. The larger of two versions is the newer one. Versions are unique, because a client writes
@@ -36,6 +36,9 @@ pub struct Item {
     pub version: Version,
     pub value: Arc<str>,
 }
+
+/// A key with its value and version, as sent to another node.
+pub type KeyCopy = (Arc<str>, Item);
 
 /// A node's disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]

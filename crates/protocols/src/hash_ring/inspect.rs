@@ -167,7 +167,7 @@ fn badge(epoch: u32) -> Text {
 fn coordinator_face(config: &Config, coordinator: &ViewCoordinator, disk: &Disk) -> Face {
     let view = disk.view(config);
     let (tone, caption) = if view.is_changing() {
-        let gainers = view.gainers(config);
+        let gainers = view.gainers(&config.places);
         let ready = gainers.and(coordinator.ready).len();
         (Tone::Ask, text!("hash-ring-keeper-changing", ready, needed = gainers.len()))
     } else {
@@ -178,8 +178,8 @@ fn coordinator_face(config: &Config, coordinator: &ViewCoordinator, disk: &Disk)
 
 fn store_face(config: &Config, id: NodeId, disk: &Disk) -> Face {
     let (view, keys) = (disk.view(config), disk.items.len());
-    let (tone, caption) = if !view.has_all(config, id, disk.heard) {
-        let needed = view.sources_needed(config, view.sources(config, id));
+    let (tone, caption) = if !view.has_all(&config.places, id, disk.heard) {
+        let needed = view.sources_needed(&config.places, view.sources(&config.places, id));
         (Tone::Ask, text!("hash-ring-takes-over", heard = disk.heard.len(), needed))
     } else if view.member_sets().any(|members| members.has(id)) {
         (Tone::Grant, text!("hash-ring-holds", keys))
@@ -208,5 +208,6 @@ fn tally(world: &World<HashRing>, client: NodeId, memory: &Client, call: &Call) 
     let needed = super::view::majority(owners.len());
     let title = text!(id, client, request = call.request);
     let counted = |owner| given.has(owner).then_some(true);
-    Some(crate::tally::tally(world, client, title, needed, memory.view.owners(config, key).iter(), counted, answer))
+    let voters = memory.view.owners(&config.places, key);
+    Some(crate::tally::tally(world, client, title, needed, voters.iter(), counted, answer))
 }

@@ -6,7 +6,7 @@ use quorum_kernel::{
     text,
 };
 
-use super::{Disk, HashRing, Item, Note, VIEW_COORDINATOR, View, disk::Write, explain, spec};
+use super::{Disk, HashRing, Item, Note, VIEW_COORDINATOR, View, disk::Write, explain};
 
 /// What an event draws: a bar for the view that a server uses, and marks for keys sent or received and for rejected
 /// requests. The view is on disk, so a crash doesn't end its bar.
@@ -41,7 +41,7 @@ pub fn holdings(world: &World<HashRing>) -> Board {
 
 fn row(world: &World<HashRing>, node: NodeId, disk: &Disk) -> BoardRow {
     let view = disk.view(world.config());
-    let newest = spec::newest(world);
+    let newest = explain::newest(world);
     let tone = if view.epoch < newest.epoch { Tone::Refuse } else { Tone::Calm };
     let known = Cell::toned([explain::view(view)], tone);
     if node == VIEW_COORDINATOR {

@@ -5,11 +5,8 @@ use std::sync::Arc;
 use quorum_kernel::{Kinds, LabelText, NodeId};
 use serde::Serialize;
 
-use super::{Change, Epoch, Item, Outcome, Request, Version, View};
+use super::{Change, Epoch, Item, KeyCopy, Outcome, Request, Version, View};
 use crate::session::Serial;
-
-/// A key with its value and version, as sent to another node.
-pub type KeyCopy = (Arc<str>, Item);
 
 /// The messages that clients, storage nodes and the view coordinator send.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]

@@ -126,6 +126,7 @@ mod compared;
 mod config;
 mod disk;
 mod explain;
+mod ghost;
 mod inspect;
 mod lanes;
 mod message;
@@ -148,13 +149,13 @@ use crate::node::Node;
 
 pub use client::{Call, Client, Phase};
 pub use config::Config;
-pub use disk::{Disk, Item, Version, Write};
-pub use message::{KeyCopy, Message, Note, Timer};
+pub use disk::{Disk, Item, KeyCopy, Version, Write};
+pub use ghost::Ghost;
+pub use message::{Message, Note, Timer};
 pub use nodes::Nodes;
 pub use places::{Placement, Places};
 pub use predicate::Predicate;
 pub use request::{Change, Outcome, Reply, Request};
-pub use spec::Ghost;
 pub use view::{Epoch, View};
 pub use view_coordinator::ViewCoordinator;
 

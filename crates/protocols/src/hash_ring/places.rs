@@ -103,6 +103,11 @@ impl Places {
         self.placement
     }
 
+    /// How many nodes store each key.
+    pub fn replicas(&self) -> u32 {
+        self.replicas
+    }
+
     /// Whether membership changes only move keys that have to move. See [`Placement::is_monotone`].
     pub fn is_monotone(&self) -> bool {
         self.placement.is_monotone()

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use quorum_kernel::{Monitor, NodeId, ProtocolCondition, Text, World, text};
 use serde::Deserialize;
 
-use super::{Client, Disk, HashRing, State, charts, spec};
+use super::{Client, Disk, HashRing, State, charts, explain};
 use crate::condition::fits;
 
 /// A condition that a lesson can check.
@@ -69,7 +69,7 @@ pub enum Predicate {
 
 impl ProtocolCondition<HashRing> for Predicate {
     fn holds(&self, world: &World<HashRing>, _: &Monitor<HashRing>) -> bool {
-        let newest = spec::newest(world);
+        let newest = explain::newest(world);
         match self {
             Predicate::Changing {} => newest.is_changing(),
             Predicate::Member { node } => !newest.is_changing() && newest.members.has(*node),
@@ -103,7 +103,7 @@ impl ProtocolCondition<HashRing> for Predicate {
 
 /// A storage node's disk, or `None` for other nodes.
 fn store(world: &World<HashRing>, id: NodeId) -> Option<&Disk> {
-    spec::stores(world).find(|(node, _)| *node == id).map(|(_, disk)| disk)
+    explain::stores(world).find(|(node, _)| *node == id).map(|(_, disk)| disk)
 }
 
 fn client(world: &World<HashRing>, id: NodeId) -> Option<&Client> {

@@ -8,11 +8,11 @@ use quorum_kernel::{
     text,
 };
 
-use super::{Config, HashRing, Item, Nodes, View, explain, places, spec};
+use super::{Config, HashRing, Item, Nodes, View, explain, places};
 
 /// The storage nodes in the order of their first points, each with the keys that it owns.
 pub fn arrangement(world: &World<HashRing>) -> Arrangement {
-    let (config, view) = (world.config(), spec::newest(world));
+    let (config, view) = (world.config(), explain::newest(world));
     let all = config.storage();
     let mut order: Vec<NodeId> = Vec::new();
     let points = config.places.points(all).iter().map(|point| places::node(point.member));
@@ -21,7 +21,7 @@ pub fn arrangement(world: &World<HashRing>) -> Arrangement {
             order.push(node);
         }
     }
-    let names = spec::keys(world);
+    let names = explain::keys(world);
     let keys_of = |node: NodeId| {
         let owns = |key: &&Arc<str>| config.places.owners(view.members, key).first() == Some(&node);
         let end = config.places.points(all).iter().find(|point| places::node(point.member) == node);
@@ -37,7 +37,7 @@ pub fn arrangement(world: &World<HashRing>) -> Arrangement {
 
 /// The ring, according to the newest view.
 pub fn ring(world: &World<HashRing>) -> inspect::Ring {
-    let (config, view) = (world.config(), spec::newest(world));
+    let (config, view) = (world.config(), explain::newest(world));
     inspect::Ring {
         title: text!("hash-ring-circle"),
         about: text!("hash-ring-circle-about"),
@@ -76,7 +76,7 @@ fn arcs(config: &Config, view: View) -> Vec<RingArc> {
 
 /// All keys that some node stores.
 fn keys(world: &World<HashRing>, view: View) -> Vec<RingKey> {
-    let mut keys: Vec<RingKey> = spec::keys(world).iter().map(|key| ring_key(world, view, key)).collect();
+    let mut keys: Vec<RingKey> = explain::keys(world).iter().map(|key| ring_key(world, view, key)).collect();
     keys.compact_sort_by_key(|key| key.at);
     keys
 }
@@ -84,7 +84,8 @@ fn keys(world: &World<HashRing>, view: View) -> Vec<RingKey> {
 fn ring_key(world: &World<HashRing>, view: View, key: &str) -> RingKey {
     let config = world.config();
     let held = |node: NodeId| world.node(node).disk.items.get(key);
-    let holding: Nodes = spec::stores(world).filter(|(node, _)| held(*node).is_some()).map(|(node, _)| node).collect();
+    let holding: Nodes =
+        explain::stores(world).filter(|(node, _)| held(*node).is_some()).map(|(node, _)| node).collect();
     let owners = config.places.owners(view.members, key);
     let next = view.next.map(|next| config.places.owners(next, key)).unwrap_or_default();
     let mut holders: Vec<NodeId> = Vec::new();
@@ -96,7 +97,7 @@ fn ring_key(world: &World<HashRing>, view: View, key: &str) -> RingKey {
     let newest: Option<&Item> = holders.iter().filter_map(|node| held(*node)).max_by_key(|item| item.version);
     let gains: Nodes = next.iter().copied().filter(|node| !owners.contains(node)).collect();
     let note = newest.map(|Item { value, version }| {
-        let holders = explain::list(spec::holders(world, key, *version));
+        let holders = explain::list(explain::holders(world, key, *version));
         text!("hash-ring-key-held", value, version, holders)
     });
     let tone = (!gains.is_empty()).then_some(Tone::Ask);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use quorum_kernel::{Input, NodeId};
 
-use super::{HashRing, Item, Message, Note, VIEW_COORDINATOR, View, disk::Write, message::KeyCopy, places};
+use super::{HashRing, Item, KeyCopy, Message, Note, VIEW_COORDINATOR, View, disk::Write, places};
 use crate::{node::Node, session::Serial};
 
 impl Node<'_, '_, HashRing, ()> {
@@ -78,12 +78,12 @@ impl Node<'_, '_, HashRing, ()> {
     }
 
     fn adopt(&mut self, view: View) {
-        let not_ours = |key: &&Arc<str>| !view.owners(self.config, key).has(self.id);
+        let not_ours = |key: &&Arc<str>| !view.owners(&self.config.places, key).has(self.id);
         let drops: Vec<Arc<str>> = self.disk().items.keys().filter(not_ours).cloned().collect();
         let dropped = u32::try_from(drops.len()).unwrap_or(u32::MAX);
         self.fx.force(Write::View { view, drops });
         self.fx.note(Note::Adopted { view, drops: dropped });
-        view.receivers(self.config, self.id).iter().for_each(|receiver| self.hand_over(view, receiver));
+        view.receivers(&self.config.places, self.id).iter().for_each(|receiver| self.hand_over(view, receiver));
         self.report();
     }
 
@@ -96,14 +96,14 @@ impl Node<'_, '_, HashRing, ()> {
         if self.is_ready() {
             self.report();
         } else {
-            let silent = view.sources(self.config, self.id).minus(self.disk().heard);
+            let silent = view.sources(&self.config.places, self.id).minus(self.disk().heard);
             silent.iter().for_each(|source| self.fx.send(source, Message::Pull { view }));
         }
     }
 
     /// Whether it has all keys that it takes over.
     fn is_ready(&self) -> bool {
-        self.view().has_all(self.config, self.id, self.disk().heard)
+        self.view().has_all(&self.config.places, self.id, self.disk().heard)
     }
 
     fn report(&mut self) {
@@ -128,7 +128,7 @@ impl Node<'_, '_, HashRing, ()> {
             .disk()
             .items
             .iter()
-            .filter(|(key, _)| view.gains(self.config, gainer, key) && !self.forgets(view, key))
+            .filter(|(key, _)| view.gains(&self.config.places, gainer, key) && !self.forgets(view, key))
             .map(|(key, item)| (key.clone(), item.clone()))
             .collect();
         self.fx.note(Note::HandsOver { to: gainer, keys: u32::try_from(items.len()).unwrap_or(u32::MAX) });

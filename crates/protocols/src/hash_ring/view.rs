@@ -5,7 +5,7 @@ use std::fmt;
 
 use quorum_kernel::NodeId;
 
-use super::{Config, Nodes};
+use super::{Nodes, Places};
 
 /// The number of a view. Each membership change has two steps: the next view is one in which keys are handed over, and
 /// the one after that is settled again. So settled views have odd numbers.
@@ -51,59 +51,59 @@ impl View {
     }
 
     /// All nodes that own this key, or will own it after the current change.
-    pub fn owners(self, config: &Config, key: &str) -> Nodes {
-        self.member_sets().flat_map(|members| config.places.owners(members, key)).collect()
+    pub fn owners(self, places: &Places, key: &str) -> Nodes {
+        self.member_sets().flat_map(|members| places.owners(members, key)).collect()
     }
 
     /// Whether these nodes are a quorum for a key: a majority of its owners, and during a change also a majority of its
     /// next owners.
-    pub fn is_quorum(self, config: &Config, key: &str, nodes: Nodes) -> bool {
+    pub fn is_quorum(self, places: &Places, key: &str, nodes: Nodes) -> bool {
         self.member_sets().all(|members| {
-            let owners = config.places.owners(members, key);
+            let owners = places.owners(members, key);
             let counted = owners.iter().filter(|owner| nodes.has(**owner)).count();
             counted >= majority(owners.len())
         })
     }
 
     /// The nodes that take over keys in the current change, each with the previous owners of those keys.
-    fn moves(self, config: &Config) -> Vec<(NodeId, Nodes)> {
-        self.next.map(|next| config.places.moves(self.members, next)).unwrap_or_default()
+    fn moves(self, places: &Places) -> Vec<(NodeId, Nodes)> {
+        self.next.map(|next| places.moves(self.members, next)).unwrap_or_default()
     }
 
     /// The nodes that take over keys in the current change.
-    pub fn gainers(self, config: &Config) -> Nodes {
-        self.moves(config).into_iter().map(|(gainer, _)| gainer).collect()
+    pub fn gainers(self, places: &Places) -> Nodes {
+        self.moves(places).into_iter().map(|(gainer, _)| gainer).collect()
     }
 
     /// The previous owners of the keys that a node takes over.
-    pub fn sources(self, config: &Config, node: NodeId) -> Nodes {
-        let moves = self.moves(config);
+    pub fn sources(self, places: &Places, node: NodeId) -> Nodes {
+        let moves = self.moves(places);
         moves.into_iter().find(|(gainer, _)| *gainer == node).map_or(Nodes::NONE, |(_, sources)| sources)
     }
 
     /// The nodes that take over keys from this node.
-    pub fn receivers(self, config: &Config, node: NodeId) -> Nodes {
-        let moves = self.moves(config);
+    pub fn receivers(self, places: &Places, node: NodeId) -> Nodes {
+        let moves = self.moves(places);
         moves.into_iter().filter(|(_, sources)| sources.has(node)).map(|(gainer, _)| gainer).collect()
     }
 
     /// Whether a node takes over a key in the current change.
-    pub fn gains(self, config: &Config, node: NodeId, key: &str) -> bool {
-        let owns = |members: Nodes| config.places.owners(members, key).contains(&node);
+    pub fn gains(self, places: &Places, node: NodeId, key: &str) -> bool {
+        let owns = |members: Nodes| places.owners(members, key).contains(&node);
         self.next.is_some_and(owns) && !owns(self.members)
     }
 
     /// How many of these sources have to send their keys before a node has every acknowledged value: all except a
     /// minority of a key's owners. Then a majority of every key's previous owners is among them.
-    pub fn sources_needed(self, config: &Config, sources: Nodes) -> u32 {
-        let owners = config.replicas.min(self.members.len());
+    pub fn sources_needed(self, places: &Places, sources: Nodes) -> u32 {
+        let owners = places.replicas().min(self.members.len());
         let minority = owners - u32::try_from(majority(owners as usize)).expect("a handful");
         sources.len().saturating_sub(minority)
     }
 
     /// Whether a node has all keys that it takes over, if these nodes have sent theirs.
-    pub fn has_all(self, config: &Config, node: NodeId, heard: Nodes) -> bool {
-        heard.len() >= self.sources_needed(config, self.sources(config, node))
+    pub fn has_all(self, places: &Places, node: NodeId, heard: Nodes) -> bool {
+        heard.len() >= self.sources_needed(places, self.sources(places, node))
     }
 }
 

@@ -98,7 +98,7 @@ impl Node<'_, '_, HashRing, ViewCoordinator> {
         }
         self.state.ready = self.state.ready.with(from);
         let ready = self.state.ready;
-        let all_have_their_keys = view.gainers(self.config).all_in(ready) || self.config.bugs.switches_early;
+        let all_have_their_keys = view.gainers(&self.config.places).all_in(ready) || self.config.bugs.switches_early;
         if view.is_changing() && all_have_their_keys {
             self.settle(view.settled());
         } else if self.config.storage().all_in(ready) {

@@ -91,11 +91,11 @@ mod tests {
     use super::*;
 
     fn ballot(text: &str) -> Ballot {
-        text.parse().expect("a ballot of this test")
+        text.parse().expect("a valid ballot")
     }
 
     #[test]
-    fn the_round_counts_first_and_the_proposer_between_equal_rounds() {
+    fn ballots_are_ordered_by_round_and_then_by_proposer() {
         assert!(ballot("1.n2") > ballot("1.n1"));
         assert!(ballot("2.n1") > ballot("1.n9"));
         assert!(ballot("10.n1") > ballot("9.n1"));

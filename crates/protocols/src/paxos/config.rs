@@ -2,8 +2,6 @@
 
 use quorum_kernel::{After, BadChoice, Choice, Members, NodeId, Setting};
 
-use super::mutants::Bugs;
-
 /// A cluster's roles, timeouts and rules. Times are in milliseconds.
 #[derive(Clone, Debug)]
 pub struct Config {
@@ -22,6 +20,26 @@ pub struct Config {
     pub retry: After,
     /// What's wrong with a buggy variant.
     pub bugs: Bugs,
+}
+
+/// What's wrong with a buggy variant. In correct Paxos, nothing is.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Bugs {
+    /// An acceptor forgets its promise when it restarts, but not what it has accepted.
+    pub forgets_promise: bool,
+    /// A proposer always proposes its own value, even if the promises report another one.
+    pub ignores_accepted: bool,
+    /// Half of the acceptors, rounded down, count as a majority.
+    pub counts_half: bool,
+    /// All proposers use the same ballots.
+    pub shares_ballots: bool,
+    /// An acceptor that accepts a second proposal keeps the one with the larger *value*.
+    pub prefers_larger_value: bool,
+    /// An acceptor answers before it writes. If it crashes in between, it has promised or accepted something that it
+    /// doesn't remember.
+    pub sends_before_write: bool,
+    /// A proposer starts again with round 1 when it restarts.
+    pub reuses_ballots: bool,
 }
 
 /// How often a backoff range can double.
@@ -136,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn a_back_off_grows_up_to_a_bound_and_can_be_switched_off() {
+    fn backoff_grows_up_to_a_limit_and_can_be_turned_off() {
         let config = choose(3, &[]).expect("a choice");
         let longest = |failures| config.backoff(failures).map(|range| *range.end());
         assert_eq!([1, 2, 3, 5, 6, 255].map(longest), [50, 100, 200, 800, 800, 800].map(Some));

@@ -113,6 +113,7 @@ mod board;
 mod config;
 mod disk;
 mod explain;
+mod ghost;
 mod inspect;
 mod learner;
 mod message;
@@ -131,9 +132,9 @@ use quorum_kernel::{After, Effects, Input, Members, NodeId, Protocol};
 pub use ballot::{Ballot, Proposal, Round, Value};
 pub use config::Config;
 pub use disk::{Disk, Write};
+pub use ghost::Ghost;
 pub use message::{Message, Nack, Note, Promise, Propose, Reply, Timer};
 pub use predicate::Predicate;
-pub use spec::Ghost;
 pub use state::{Accepting, Phase, Preparing, Server, State};
 
 use crate::{

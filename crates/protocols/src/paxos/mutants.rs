@@ -7,26 +7,6 @@ use super::{
     searches::{LARGER_FIRST, LOST_VALUE, ONE_PROPOSER, TWO, TWO_AND_CRASH, TWO_VALUES},
 };
 
-/// What's wrong with a buggy variant. In correct Paxos, nothing is.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Bugs {
-    /// An acceptor forgets its promise when it restarts, but not what it has accepted.
-    pub forgets_promise: bool,
-    /// A proposer always proposes its own value, even if the promises report another one.
-    pub ignores_accepted: bool,
-    /// Half of the acceptors, rounded down, count as a majority.
-    pub counts_half: bool,
-    /// All proposers use the same ballots.
-    pub shares_ballots: bool,
-    /// An acceptor that accepts a second proposal keeps the one with the larger *value*.
-    pub prefers_larger_value: bool,
-    /// An acceptor answers before it writes. If it crashes in between, it has promised or accepted something that it
-    /// doesn't remember.
-    pub sends_before_write: bool,
-    /// A proposer starts again with round 1 when it restarts.
-    pub reuses_ballots: bool,
-}
-
 /// The buggy variants, each with the property that it breaks, and the search that shows it.
 pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("forgets-promise", "chosen-stays", LOST_VALUE, |config| config.bugs.forgets_promise = true),

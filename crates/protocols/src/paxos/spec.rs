@@ -1,37 +1,10 @@
 //! What Paxos guarantees: the safety requirements of §2.1 and the invariants of §2.2. Each property only reads what an
 //! action changed, so it can be checked after every action.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use quorum_kernel::{Mode, NodeId, Property, Shared, Spec, TraceEvent, World, text};
-use serde::Serialize;
 
-use super::{Ballot, Message, Note, Paxos, Proposal, Propose, Value, Write, explain};
-use crate::property::{self, always, notes, property};
-
-/// What a property remembers about a run.
-pub type Ghost = property::Ghost<Facts>;
-
-/// Facts about a run. Each property has its own copy, and uses only some of the fields.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub struct Facts {
-    /// The values that clients asked to propose (Validity).
-    pub asked: BTreeSet<Value>,
-    /// Which acceptors accepted which value, by ballot.
-    pub votes: BTreeMap<Ballot, BTreeMap<NodeId, Value>>,
-    /// The first proposal that a majority of the acceptors accepted.
-    pub chosen: Option<Proposal>,
-    /// The value that was proposed in each ballot.
-    pub proposed: BTreeMap<Ballot, Value>,
-    /// The highest ballot that each acceptor has promised.
-    pub promised: BTreeMap<NodeId, Ballot>,
-    /// The ballots that were started.
-    pub begun: BTreeSet<Ballot>,
-    /// The first server that learned a value, and this value.
-    pub learnt: Option<(NodeId, Value)>,
-    /// The first proposal that adopted its value, and the ballot that the value came from.
-    pub adopted: Option<(Proposal, Ballot)>,
-}
+use super::{Ghost, Message, Note, Paxos, Proposal, Propose, Write, explain};
+use crate::property::{always, notes, property};
 
 impl Spec for Paxos {
     type Ghost = Ghost;

@@ -30,7 +30,7 @@ pub struct Client {
 impl Client {
     pub(super) fn new(config: &Config, life: u32) -> Self {
         let serial = Serial { life, number: 0 };
-        Self { view: config.first_view(), serial, waits_for: None, queue: VecDeque::new(), last: None }
+        Self { view: View::first(config), serial, waits_for: None, queue: VecDeque::new(), last: None }
     }
 
     /// How many answers it has received since it started.

@@ -1,10 +1,6 @@
 //! A cluster's settings and timeouts.
 
-use std::sync::Arc;
-
 use quorum_kernel::{After, BadChoice, Choice, Members, NodeId, Setting};
-
-use super::{View, mutants::Bugs};
 
 /// How often a server sends a heartbeat, in milliseconds.
 pub const HEARTBEAT: After = 120..=120;
@@ -42,6 +38,21 @@ pub struct Config {
     pub bugs: Bugs,
 }
 
+/// What's wrong with a buggy variant. In a correct cluster, nothing is.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Bugs {
+    /// A synchronous primary answers reads without its backups, so it doesn't notice that it has been replaced.
+    pub reads_locally: bool,
+    /// A server accepts updates from an older view, so an old primary can still acknowledge writes.
+    pub accepts_old_views: bool,
+    /// The primary answers after the first acknowledgement, although another backup can become the primary.
+    pub waits_for_one_backup: bool,
+    /// If all servers with the data are silent, the service promotes one without it.
+    pub promotes_any_server: bool,
+    /// The head of a chain answers a repeated request from its own log, before the request has reached the tail.
+    pub answers_retries_early: bool,
+}
+
 impl Config {
     /// The correct cluster for the chosen size and settings.
     pub fn correct(choice: &Choice) -> Result<Self, BadChoice> {
@@ -72,10 +83,5 @@ impl Config {
 
     pub fn is_chain(&self) -> bool {
         self.replication == Replication::Chain
-    }
-
-    /// The view that all nodes start with.
-    pub fn first_view(&self) -> Arc<View> {
-        Arc::new(View { number: 1, servers: self.replicas().collect(), joining: Vec::new() })
     }
 }

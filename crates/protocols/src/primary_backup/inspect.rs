@@ -13,9 +13,9 @@ use super::{
     Answered, Config, Disk, Message, Predicate, PrimaryBackup, State,
     client::Client,
     config::{NAMED, REPLICATION, VIEW_SERVICE},
+    disk::newest_view,
     mutants, searches,
     server::Server,
-    state::newest_view,
 };
 use crate::{
     client,

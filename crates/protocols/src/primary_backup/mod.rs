@@ -53,6 +53,7 @@
 
 mod client;
 mod config;
+mod disk;
 mod inspect;
 mod message;
 mod mutants;
@@ -68,9 +69,10 @@ mod view;
 use quorum_kernel::{Effects, Input, Members, NodeId, Protocol, Text};
 
 pub use config::{Config, Replication};
+pub use disk::{Disk, Write};
 pub use message::{Answered, Entry, Message, Timer};
 pub use predicate::Predicate;
-pub use state::{Disk, State, Write};
+pub use state::State;
 pub use view::View;
 
 use crate::machine::Command;

@@ -4,21 +4,6 @@ use quorum_kernel::Mutant;
 
 use super::{Config, Replication, searches};
 
-/// What's wrong with a buggy variant. In a correct cluster, nothing is.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Bugs {
-    /// A synchronous primary answers reads without its backups, so it doesn't notice that it has been replaced.
-    pub reads_locally: bool,
-    /// A server accepts updates from an older view, so an old primary can still acknowledge writes.
-    pub accepts_old_views: bool,
-    /// The primary answers after the first acknowledgement, although another backup can become the primary.
-    pub waits_for_one_backup: bool,
-    /// If all servers with the data are silent, the service promotes one without it.
-    pub promotes_any_server: bool,
-    /// The head of a chain answers a repeated request from its own log, before the request has reached the tail.
-    pub answers_retries_early: bool,
-}
-
 pub const ALL: &[Mutant<Config>] = &[
     Mutant::new("reads-locally", "linearizable", searches::READS_LOCALLY, |config| config.bugs.reads_locally = true),
     Mutant::new("accepts-old-views", "update-propagation", searches::ACCEPTS_OLD_VIEWS, |config| {

@@ -5,7 +5,7 @@ use serde::Deserialize;
 
 use super::{
     PrimaryBackup, State,
-    state::{newest_view, replicas},
+    disk::{newest_view, replicas},
 };
 use crate::machine::Answer;
 

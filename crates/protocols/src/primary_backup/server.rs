@@ -36,7 +36,7 @@ pub struct Server {
 impl Node<'_, '_, Server> {
     pub(super) fn boot(&mut self) {
         if self.disk().view.number == 0 {
-            let view = self.config.first_view();
+            let view = View::first(self.config);
             self.state.acked = view.receivers(self.config, self.id).iter().map(|server| (*server, 0)).collect();
             self.fx.force(Write::View(view));
             self.fx.set_timer(Timer::Heartbeat, HEARTBEAT);

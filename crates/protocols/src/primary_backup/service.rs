@@ -19,7 +19,7 @@ pub struct Service {
 impl Node<'_, '_, Service> {
     pub(super) fn boot(&mut self) {
         if self.disk().view.number == 0 {
-            self.fx.force(Write::View(self.config.first_view()));
+            self.fx.force(Write::View(View::first(self.config)));
         }
         for server in self.config.replicas() {
             self.fx.set_timer(Timer::Silence(server), SILENCE);

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use super::{
     Config, Disk, Entry, PrimaryBackup, Replication, Write,
-    state::{newest_view, replicas},
+    disk::{newest_view, replicas},
 };
 use crate::{
     linearizable::{self, SingleCopy},

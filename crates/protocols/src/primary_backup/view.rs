@@ -1,5 +1,7 @@
 //! Views, and the role that a view gives each server.
 
+use std::sync::Arc;
+
 use quorum_kernel::NodeId;
 use serde::Serialize;
 
@@ -20,6 +22,11 @@ pub struct View {
 }
 
 impl View {
+    /// The view that all nodes start with.
+    pub fn first(config: &Config) -> Arc<Self> {
+        Arc::new(Self { number: 1, servers: config.replicas().collect(), joining: Vec::new() })
+    }
+
     /// Whether this server is the primary, which is the head in a chain.
     pub fn is_primary(&self, id: NodeId) -> bool {
         self.servers.first() == Some(&id)

@@ -77,7 +77,7 @@ mod tests {
     #[test]
     fn the_last_term_counts_more_than_the_length() {
         assert!(log(&[1, 2]).end() > log(&[1, 1, 1]).end(), "a later last term wins over length");
-        assert!(log(&[1, 1, 1]).end() > log(&[1, 1]).end(), "of one last term the longer wins");
+        assert!(log(&[1, 1, 1]).end() > log(&[1, 1]).end(), "with equal last terms, the longer log wins");
         assert!(log(&[]).end() < log(&[1]).end());
     }
 

@@ -135,6 +135,7 @@ mod config;
 mod disk;
 mod election;
 mod explain;
+mod ghost;
 mod inspect;
 mod log;
 mod message;
@@ -154,10 +155,10 @@ use quorum_kernel::{After, Effects, Input, Members, NodeId, Protocol};
 
 pub use config::{Config, DRIFT, Reads};
 pub use disk::{Disk, Write};
+pub use ghost::Ghost;
 pub use log::{Entries, Entry, Index, Log, LogEnd, Term};
 pub use message::{AppendEntries, AppendResponse, Appended, Message, Note, ReadCheck, RequestVote, Timer, Vote};
 pub use predicate::Predicate;
-pub use spec::Ghost;
 pub use state::{Candidate, Follower, IfUsed, Leader, LeaderReads, Progress, Role, Round, Server, State, WaitingRead};
 
 use crate::{

@@ -1,46 +1,14 @@
 //! What Raft guarantees (figure 3), and what its reads guarantee. Each property is cheap enough to be checked after
 //! every action.
 
-use std::collections::BTreeMap;
-
 use quorum_kernel::{FaultModel, Mode, NodeId, Property, Shared, Spec, Symmetry, TraceEvent, World, text};
-use serde::Serialize;
 
-use super::{Config, Index, Log, Note, Raft, Reads, Term, Write, explain, symmetry::SYMMETRY};
+use super::{Config, Ghost, Index, Log, Note, Raft, Reads, Term, Write, explain, symmetry::SYMMETRY};
 use crate::{
     client::running,
-    linearizable::{self, SingleCopy},
-    log,
-    machine::Command,
-    property::{self, always, notes, property},
+    linearizable,
+    property::{always, notes, property},
 };
-
-/// What a property remembers about a run.
-pub type Ghost = property::Ghost<Facts>;
-
-/// Facts about a run. Each property has its own copy, and uses only some of the fields.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub struct Facts {
-    /// The winner of each term's election.
-    pub leaders: BTreeMap<Term, NodeId>,
-    /// The log that each term's leader had when it was elected (Leader Completeness).
-    pub logs: BTreeMap<Term, Log>,
-    /// The length of each current leader's log (Leader Append-Only).
-    pub lengths: BTreeMap<NodeId, Index>,
-    /// The entries that were committed (or applied, for State Machine Safety), in the order of their indices.
-    pub entries: Log,
-    /// The term in which each of these entries was committed.
-    pub committed_in: log::Log<Term>,
-    /// What a single copy of the store could have answered (linearizability).
-    pub copy: SingleCopy<Command>,
-}
-
-impl Facts {
-    /// The newest term that has a leader, and this leader.
-    pub fn latest_leader(&self) -> Option<(Term, NodeId)> {
-        self.leaders.last_key_value().map(|(term, leader)| (*term, *leader))
-    }
-}
 
 impl Spec for Raft {
     type Ghost = Ghost;

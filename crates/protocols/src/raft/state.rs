@@ -215,7 +215,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_majority_has_what_its_slowest_member_has() {
+    fn finds_the_highest_index_stored_on_a_majority() {
         let leader = |matches: &[Index]| Leader {
             progress: matches
                 .iter()

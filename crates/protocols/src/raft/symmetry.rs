@@ -4,8 +4,7 @@
 use quorum_kernel::{NodeId, Renaming, Symmetry};
 
 use super::{
-    Config, Disk, Raft, Role, State, Write,
-    spec::Ghost,
+    Config, Disk, Ghost, Raft, Role, State, Write,
     state::{Candidate, Follower, Server},
 };
 

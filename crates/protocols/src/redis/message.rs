@@ -5,10 +5,7 @@ use std::fmt;
 use quorum_kernel::{Kinds, LabelText};
 use serde::Serialize;
 
-use super::{
-    state::Offset,
-    store::{Key, Store, Token},
-};
+use super::store::{Key, Store, Token};
 use crate::session::is_zero;
 
 /// The messages that clients, Redis servers and the resource send.
@@ -91,6 +88,14 @@ pub struct Snapshot {
     /// The master's replication offset, so that the replica can ignore an older snapshot that arrives late.
     pub offset: Offset,
     pub store: Store,
+}
+
+/// A position in a master's history of changes. A restarted master may have lost its keys, so each life starts a new
+/// history, and every position in it counts as newer than those of earlier lives.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Offset {
+    pub life: u32,
+    pub changes: u32,
 }
 
 /// What a client sends with each read and write to show that it has the lock.

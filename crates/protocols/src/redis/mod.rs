@@ -107,6 +107,7 @@
 mod client;
 mod config;
 mod explain;
+mod ghost;
 mod inspect;
 mod message;
 mod mutants;
@@ -124,10 +125,10 @@ use core::{fmt::Debug, hash::Hash, marker::PhantomData, ops::RangeInclusive};
 use quorum_kernel::{Effects, Input, Members, Mutant, NodeId, Protocol, SearchPlan, Setting};
 
 pub use config::{Config, Scheme};
-pub use message::{Message, Note, Outcome, Pass, Reply, Request, Set, Snapshot, Timer};
+pub use ghost::Ghost;
+pub use message::{Message, Note, Offset, Outcome, Pass, Reply, Request, Set, Snapshot, Timer};
 pub use predicate::Predicate;
-pub use spec::Ghost;
-pub use state::{Client, Disk, Holding, Offset, Phase, Redis, RedisDisk, Resource, Role, Stage, State, Trying, Write};
+pub use state::{Client, Disk, Holding, Phase, Redis, RedisDisk, Resource, Role, Stage, State, Trying, Write};
 pub use store::{Entry, Key, Store, Token, Value};
 
 use crate::node::Node;

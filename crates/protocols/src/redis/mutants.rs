@@ -4,25 +4,6 @@ use quorum_kernel::Mutant;
 
 use super::{Config, searches};
 
-/// What's wrong with a buggy variant. In a correct cluster, nothing is.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Bugs {
-    /// A client that releases its lock deletes the key, even if it's another client's by now.
-    pub deletes_anyones: bool,
-    /// A client looks for the key, and sets it if it doesn't exist. Another client can set it in between.
-    pub check_then_set: bool,
-    /// A key never expires, even if its client has crashed.
-    pub no_expiry: bool,
-    /// Every grant gets the same fencing token.
-    pub fence_stands_still: bool,
-    /// A client's lock starts to run when the answer arrives, so the time spent waiting isn't subtracted.
-    pub ignores_elapsed: bool,
-    /// A Redis server that lost its keys in a crash grants locks right away.
-    pub restarts_at_once: bool,
-    /// Half of the masters, rounded down, count as a majority.
-    pub counts_half: bool,
-}
-
 const DELETES_ANYONES: Mutant<Config> =
     Mutant::new("deletes-anyones", "owner-releases", searches::DELETES_ANYONES, |config| {
         config.bugs.deletes_anyones = true;

@@ -4,8 +4,8 @@ use quorum_kernel::{Effects, Input, NodeId};
 
 use super::{
     Config, Deployment, Lock,
-    message::{Message, Note, Outcome, Pass, Set, Snapshot, Timer},
-    state::{Offset, Redis, RedisDisk, Role, Write},
+    message::{Message, Note, Offset, Outcome, Pass, Set, Snapshot, Timer},
+    state::{Redis, RedisDisk, Role, Write},
     store::{Entry, Key, Store, Token, Value},
 };
 use crate::node::Node;

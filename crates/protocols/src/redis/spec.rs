@@ -2,22 +2,9 @@
 //! have the lock.
 
 use quorum_kernel::{FaultModel, Mode, Property, Shared, Spec, Symmetry, TraceEvent, World, text};
-use serde::Serialize;
 
-use super::{Config, Deployment, Lock, Note, Scheme, Token, Write, explain, symmetry};
-use crate::property::{self, always, notes, of_state, property};
-
-/// What a property remembers of a run.
-pub type Ghost = property::Ghost<Facts>;
-
-/// The facts that properties remember. Each property has its own copy, and uses some of the fields.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub struct Facts {
-    /// How many writes the resource has accepted. A duplicate counts once.
-    pub writes: u32,
-    /// The attempt that made the last of them.
-    pub writer: Option<Token>,
-}
+use super::{Config, Deployment, Ghost, Lock, Note, Scheme, Write, explain, symmetry};
+use crate::property::{always, notes, of_state, property};
 
 impl<K: Deployment> Spec for Lock<K> {
     type Ghost = Ghost;

@@ -6,7 +6,7 @@ use quorum_kernel::NodeId;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    message::{Pass, Reply},
+    message::{Offset, Pass, Reply},
     store::{Store, Token},
 };
 
@@ -29,14 +29,6 @@ pub struct Redis {
     pub role: Role,
     pub offset: Offset,
     pub store: Store,
-}
-
-/// A position in a master's history of changes. A restarted master may have lost its keys, so each life starts a new
-/// history, and every position in it counts as newer than those of earlier lives.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub struct Offset {
-    pub life: u32,
-    pub changes: u32,
 }
 
 /// A Redis server's role.

@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn every_server_but_the_first_keeps_an_account() {
+    fn every_server_except_the_first_has_an_account() {
         let accounts = (1..=9).map(NodeId::server).chain([NodeId::client(3)]).map(Account::of);
         let accounts: Vec<_> = accounts.map(|account| account.map(|account| account.to_string())).collect();
         let named = ["A", "B", "C", "D", "E", "F", "G", "H"].map(|name| Some(name.to_owned()));

@@ -2,8 +2,6 @@
 
 use quorum_kernel::{After, BadChoice, Choice, Members, Setting};
 
-use super::mutants::Bugs;
-
 /// A cluster's size, timing and rules. Times are in ticks of one millisecond.
 #[derive(Clone, Debug)]
 pub struct Config {
@@ -25,6 +23,30 @@ pub struct Config {
     pub forces_no: bool,
     /// What's wrong with a buggy variant.
     pub bugs: Bugs,
+}
+
+/// What's wrong with a buggy variant. In the correct protocol, nothing is.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Bugs {
+    /// The coordinator announces the commit before it forces its record. If it crashes in between, it doesn't remember
+    /// what it has announced.
+    pub commit_before_record: bool,
+    /// A participant votes yes without forcing its record. After a crash, it has forgotten its vote.
+    pub forgets_yes: bool,
+    /// A participant that voted yes and hears nothing aborts on its own.
+    pub aborts_in_doubt: bool,
+    /// The coordinator assumes that a transaction without a record was committed.
+    pub commits_without_record: bool,
+    /// The coordinator forgets a commit as soon as it has announced it. A participant that asks later is told that the
+    /// transaction was aborted.
+    pub forgets_early: bool,
+    /// A yes doesn't lock the account, so two transfers can be promised the same money.
+    pub no_locks: bool,
+    /// An audit releases each read lock as soon as it has read the balance: a transfer can slip in between two reads.
+    pub releases_read_locks: bool,
+    /// When an older request of a client ends, the coordinator forgets how the newest one ended, and carries it out
+    /// again if the client repeats it.
+    pub forgets_answer: bool,
 }
 
 /// The settings that people can change, besides the size.

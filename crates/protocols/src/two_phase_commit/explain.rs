@@ -1,8 +1,10 @@
-//! The texts that explain why a property is true or false.
+//! Shared queries about the state of a world, and the texts that explain why a property is true or false.
 
-use quorum_kernel::{Arg, NodeId, Status, Text, World, text};
+use quorum_kernel::{Arg, NodeId, NodeRef, Status, Text, World, text};
 
-use super::{Decision, Ghost, Participant, Record, State, TwoPhaseCommit, TxId, Vote, spec};
+use super::{
+    COORDINATOR, Decision, Ghost, OPENING, Participant, Record, State, TransactionState, TwoPhaseCommit, TxId, Vote,
+};
 
 /// A decision, as a word for use in a sentence.
 pub(super) fn decision(decision: Decision) -> Text {
@@ -36,9 +38,46 @@ pub(super) fn record(record: &Record) -> Text {
     }
 }
 
+pub(super) fn participants(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = NodeRef<'_, TwoPhaseCommit>> {
+    world.servers().filter(|server| server.id != COORDINATOR)
+}
+
+/// Every participant that's in doubt according to its disk, with the transaction and the amount that a commit would add
+/// to its account.
+pub(super) fn in_doubt(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (NodeId, TxId, i64)> {
+    participants(world)
+        .flat_map(|node| node.disk.in_doubt.iter().map(move |(tx, prepared)| (node.id, *tx, prepared.delta)))
+}
+
+/// How many transactions the coordinator is collecting votes for.
+pub(super) fn collecting(world: &World<TwoPhaseCommit>) -> usize {
+    match world.node(COORDINATOR).state {
+        Some(State::Coordinator(coordinator)) => coordinator.collecting.len(),
+        _ => 0,
+    }
+}
+
+/// Whether the coordinator's or a participant's log says that a transaction is committed.
+fn is_committed(world: &World<TwoPhaseCommit>, tx: TxId) -> bool {
+    world.node(COORDINATOR).disk.committing.contains_key(&tx)
+        || participants(world).any(|node| node.disk.state_of(tx) == Some(TransactionState::Ended(Decision::Commit)))
+}
+
+/// The sum of all balances, including committed changes that haven't been applied yet.
+pub(super) fn money(world: &World<TwoPhaseCommit>) -> i64 {
+    let booked: i64 = participants(world).map(|node| node.disk.balance()).sum();
+    let due: i64 = in_doubt(world).filter(|(_, tx, _)| is_committed(world, *tx)).map(|(_, _, delta)| delta).sum();
+    booked + due
+}
+
+/// The sum of all balances at the start.
+pub(super) fn opening(world: &World<TwoPhaseCommit>) -> i64 {
+    OPENING * i64::from(world.members().servers - 1)
+}
+
 /// Every running participant that's in doubt and has asked for the outcome without learning it.
 pub(super) fn blocked(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (NodeId, TxId, &Participant)> {
-    spec::participants(world).filter(|node| node.status == Status::Up).flat_map(|node| {
+    participants(world).filter(|node| node.status == Status::Up).flat_map(|node| {
         let memory = match node.state {
             Some(State::Participant(memory)) => Some(memory),
             _ => None,
@@ -80,8 +119,8 @@ pub(super) fn all_well(ghost: &Ghost, _: &World<TwoPhaseCommit>) -> Text {
 }
 
 pub(super) fn all_decide(_: &Ghost, world: &World<TwoPhaseCommit>) -> Text {
-    let doubts = spec::in_doubt(world).map(|(node, tx, _)| text!("tpc-doubts", node, tx));
-    match (spec::in_doubt(world).count(), spec::collecting(world)) {
+    let doubts = in_doubt(world).map(|(node, tx, _)| text!("tpc-doubts", node, tx));
+    match (in_doubt(world).count(), collecting(world)) {
         (0, 0) => text!("tpc-none-in-doubt"),
         (0, count) => text!("tpc-votes-open", count),
         _ => text!("tpc-in-doubt", nodes = doubts.collect::<Arg>()),
@@ -89,13 +128,13 @@ pub(super) fn all_decide(_: &Ghost, world: &World<TwoPhaseCommit>) -> Text {
 }
 
 pub(super) fn money_conserved(_: &Ghost, world: &World<TwoPhaseCommit>) -> Text {
-    let (money, opening) = (spec::money(world), spec::opening(world));
+    let (money, opening) = (money(world), opening(world));
     let id = if money == opening { "tpc-money-kept" } else { "tpc-money-changed" };
     text!(id, money, opening)
 }
 
 pub(super) fn no_overdraft(_: &Ghost, world: &World<TwoPhaseCommit>) -> Text {
-    let lowest = spec::participants(world).min_by_key(|node| node.disk.balance());
+    let lowest = participants(world).min_by_key(|node| node.disk.balance());
     let Some(lowest) = lowest else { return text!("tpc-nothing-begun") };
     let id = if lowest.disk.balance() < 0 { "tpc-overdrawn" } else { "tpc-lowest" };
     text!(id, node = lowest.id, balance = lowest.disk.balance())

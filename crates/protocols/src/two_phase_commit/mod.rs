@@ -136,6 +136,7 @@ mod config;
 mod coordinator;
 mod disk;
 mod explain;
+mod ghost;
 mod inspect;
 mod lanes;
 mod message;
@@ -155,10 +156,10 @@ pub use client::Client;
 pub use config::Config;
 pub use coordinator::{Collecting, Coordinator};
 pub use disk::{Disk, Prepared, Record, TransactionState};
+pub use ghost::{Attempt, Ghost};
 pub use message::{Decision, Message, Note, Outcome, Timer, TxId, Vote};
 pub use participant::Participant;
 pub use predicate::Predicate;
-pub use spec::{Attempt, Ghost};
 
 /// The coordinator. All other servers are participants.
 pub const COORDINATOR: NodeId = NodeId::server(1);

@@ -7,30 +7,6 @@ use super::{
     searches::{ASK, AUDIT, CRASH_AND_ASK, OLD_REQUEST, TWO_TRANSFERS},
 };
 
-/// What's wrong with a buggy variant. In the correct protocol, nothing is.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Bugs {
-    /// The coordinator announces the commit before it forces its record. If it crashes in between, it doesn't remember
-    /// what it has announced.
-    pub commit_before_record: bool,
-    /// A participant votes yes without forcing its record. After a crash, it has forgotten its vote.
-    pub forgets_yes: bool,
-    /// A participant that voted yes and hears nothing aborts on its own.
-    pub aborts_in_doubt: bool,
-    /// The coordinator assumes that a transaction without a record was committed.
-    pub commits_without_record: bool,
-    /// The coordinator forgets a commit as soon as it has announced it. A participant that asks later is told that the
-    /// transaction was aborted.
-    pub forgets_early: bool,
-    /// A yes doesn't lock the account, so two transfers can be promised the same money.
-    pub no_locks: bool,
-    /// An audit releases each read lock as soon as it has read the balance: a transfer can slip in between two reads.
-    pub releases_read_locks: bool,
-    /// When an older request of a client ends, the coordinator forgets how the newest one ended, and carries it out
-    /// again if the client repeats it.
-    pub forgets_answer: bool,
-}
-
 /// The buggy variants, each with the property that it breaks, and the search that shows it.
 pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("commit-before-record", "one-decision", CRASH_AND_ASK, |config| {

@@ -3,7 +3,7 @@
 use quorum_kernel::{Monitor, NodeId, ProtocolCondition, Text, World, text};
 use serde::Deserialize;
 
-use super::{COORDINATOR, Coordinator, Outcome, Record, State, TwoPhaseCommit, bank::Account, explain, spec};
+use super::{COORDINATOR, Coordinator, Outcome, Record, State, TwoPhaseCommit, bank::Account, explain};
 use crate::condition::fits;
 
 /// A condition that a lesson can check.
@@ -107,7 +107,7 @@ impl ProtocolCondition<TwoPhaseCommit> for Predicate {
             Predicate::Idle {} => {
                 coordinator(world).is_some_and(|memory| memory.collecting.is_empty() && memory.committing.is_empty())
             }
-            Predicate::InDoubt { node } => spec::in_doubt(world).any(|(id, ..)| fits(node, id)),
+            Predicate::InDoubt { node } => explain::in_doubt(world).any(|(id, ..)| fits(node, id)),
             Predicate::Blocked { node } => explain::blocked(world).any(|(id, ..)| fits(node, id)),
             Predicate::Uncertain { node } => explain::blocked(world)
                 .any(|(id, tx, memory)| id == *node && memory.asked.get(&tx).is_some_and(|asked| !asked.is_empty())),
@@ -117,7 +117,7 @@ impl ProtocolCondition<TwoPhaseCommit> for Predicate {
                 records.filter(|record| record.kind() == Some(*kind)).count() >= *times as usize
             }
             Predicate::Balance { node, is } => {
-                spec::participants(world).any(|server| server.id == *node && server.disk.balance() == *is)
+                explain::participants(world).any(|server| server.id == *node && server.disk.balance() == *is)
             }
             Predicate::Told { client, outcome } => match told(world, *client) {
                 Some(Outcome::Committed) => *outcome == OutcomeName::Committed,
@@ -132,7 +132,7 @@ impl ProtocolCondition<TwoPhaseCommit> for Predicate {
 
     fn progress(&self, world: &World<TwoPhaseCommit>, _: &Monitor<TwoPhaseCommit>) -> Option<Text> {
         let Predicate::Balance { node, is } = self else { return None };
-        let held = spec::participants(world).find(|server| server.id == *node)?.disk.balance();
+        let held = explain::participants(world).find(|server| server.id == *node)?.disk.balance();
         Some(text!("tpc-balance-so-far", account = Account::of(*node)?, held, wanted = is))
     }
 }

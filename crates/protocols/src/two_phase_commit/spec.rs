@@ -1,51 +1,10 @@
 //! The properties of two-phase commit: the five of an atomic commitment protocol (BHG §7.3), and those that a bank
 //! needs. Each is checked during a run, and only looks at what an action changed.
 
-use std::collections::{BTreeMap, BTreeSet};
+use quorum_kernel::{FaultModel, Mode, NodeId, Property, Shared, Spec, Status, TraceEvent, World, text};
 
-use quorum_kernel::{FaultModel, Mode, NodeId, NodeRef, Property, Shared, Spec, Status, TraceEvent, World, text};
-use serde::Serialize;
-
-use super::{
-    COORDINATOR, Config, Decision, Note, Outcome, State, Timer, TransactionState, TwoPhaseCommit, TxId, Vote,
-    bank::{OPENING, Transfer},
-    explain,
-};
-use crate::{
-    property::{self, always, notes, of_state, property},
-    session::{Call, Serial},
-};
-
-/// What a property remembers of a run.
-pub type Ghost = property::Ghost<Facts>;
-
-/// The facts that properties remember. Each property has its own copy, and uses some of the fields.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub struct Facts {
-    /// The first decision on each transaction, and the server that made it (AC1).
-    pub first: BTreeMap<TxId, (NodeId, Decision)>,
-    /// Every server's decision on each transaction (AC2).
-    pub each: BTreeMap<(TxId, NodeId), Decision>,
-    /// The participants that voted yes (AC3).
-    pub yes: BTreeMap<TxId, BTreeSet<NodeId>>,
-    /// For AC3, the request behind each transaction. For AC4, only the unfinished transactions without a failure so
-    /// far.
-    pub open: BTreeMap<TxId, Call<Transfer>>,
-    /// Each client's latest request, as last attempted by the coordinator.
-    pub attempts: BTreeMap<NodeId, Attempt>,
-    /// Each client's latest request that it was told is aborted.
-    pub refused: BTreeMap<NodeId, Serial>,
-    /// 1 once a transaction has been committed.
-    pub commits: u32,
-}
-
-/// The coordinator's latest attempt at a client's request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub struct Attempt {
-    pub serial: Serial,
-    pub tx: TxId,
-    pub committed: bool,
-}
+use super::{Attempt, COORDINATOR, Config, Decision, Ghost, Note, Outcome, Timer, TwoPhaseCommit, TxId, Vote, explain};
+use crate::property::{always, notes, of_state, property};
 
 impl Spec for TwoPhaseCommit {
     type Ghost = Ghost;
@@ -70,19 +29,19 @@ static PROPERTIES: &[Property<TwoPhaseCommit>] = &[
     promised(of_state(
         Mode::Eventually,
         "all-decide",
-        |_, world| in_doubt(world).next().is_none() && collecting(world) == 0,
+        |_, world| explain::in_doubt(world).next().is_none() && explain::collecting(world) == 0,
         explain::all_decide,
     )),
     promised(of_state(
         Mode::Always,
         "money-conserved",
-        |_, world| money(world) == opening(world),
+        |_, world| explain::money(world) == explain::opening(world),
         explain::money_conserved,
     )),
     promised(of_state(
         Mode::Always,
         "no-overdraft",
-        |_, world| participants(world).all(|node| node.disk.balance() >= 0),
+        |_, world| explain::participants(world).all(|node| node.disk.balance() >= 0),
         explain::no_overdraft,
     )),
     promised(always("answers-true", fold_answers_true, |_, _| text!("tpc-told-true"))),
@@ -249,7 +208,7 @@ fn fold_answers_true(ghost: &mut Shared<Ghost>, _: &World<TwoPhaseCommit>, happe
 fn fold_audits(ghost: &mut Shared<Ghost>, world: &World<TwoPhaseCommit>, happened: &[TraceEvent<TwoPhaseCommit>]) {
     for (client, note) in notes(happened) {
         let Note::Told { outcome: Outcome::Total(total), .. } = note else { continue };
-        let opening = opening(world);
+        let opening = explain::opening(world);
         if *total != opening {
             ghost.break_with(text!("tpc-audit-wrong", client, total, opening));
         }
@@ -263,41 +222,4 @@ fn fold_commits(ghost: &mut Shared<Ghost>, _: &World<TwoPhaseCommit>, happened: 
     if count > 0 && ghost.commits == 0 {
         ghost.commits = 1;
     }
-}
-
-pub(super) fn participants(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = NodeRef<'_, TwoPhaseCommit>> {
-    world.servers().filter(|server| server.id != COORDINATOR)
-}
-
-/// Every participant that's in doubt according to its disk, with the transaction and the amount that a commit would add
-/// to its account.
-pub(super) fn in_doubt(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (NodeId, TxId, i64)> {
-    participants(world)
-        .flat_map(|node| node.disk.in_doubt.iter().map(move |(tx, prepared)| (node.id, *tx, prepared.delta)))
-}
-
-/// How many transactions the coordinator is collecting votes for.
-pub(super) fn collecting(world: &World<TwoPhaseCommit>) -> usize {
-    match world.node(COORDINATOR).state {
-        Some(State::Coordinator(coordinator)) => coordinator.collecting.len(),
-        _ => 0,
-    }
-}
-
-/// Whether the coordinator's or a participant's log says that a transaction is committed.
-pub(super) fn is_committed(world: &World<TwoPhaseCommit>, tx: TxId) -> bool {
-    world.node(COORDINATOR).disk.committing.contains_key(&tx)
-        || participants(world).any(|node| node.disk.state_of(tx) == Some(TransactionState::Ended(Decision::Commit)))
-}
-
-/// The sum of all balances, including committed changes that haven't been applied yet.
-pub(super) fn money(world: &World<TwoPhaseCommit>) -> i64 {
-    let booked: i64 = participants(world).map(|node| node.disk.balance()).sum();
-    let due: i64 = in_doubt(world).filter(|(_, tx, _)| is_committed(world, *tx)).map(|(_, _, delta)| delta).sum();
-    booked + due
-}
-
-/// The sum of all balances at the start.
-pub(super) fn opening(world: &World<TwoPhaseCommit>) -> i64 {
-    OPENING * i64::from(world.members().servers - 1)
 }

@@ -2,10 +2,7 @@
 
 use quorum_kernel::{After, BadChoice, Choice, Members, Setting};
 
-use super::{
-    history::{Epoch, Index, Zxid},
-    mutants::Bugs,
-};
+use super::history::{Epoch, Index, Zxid};
 
 /// The size, timing and rules of a cluster. Times are in ticks of one millisecond.
 #[derive(Clone, Debug)]
@@ -29,6 +26,26 @@ pub struct Config {
     pub local_reads: bool,
     /// What's wrong with a buggy variant.
     pub bugs: Bugs,
+}
+
+/// What's wrong with a buggy variant. In correct Zab, nothing is.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Bugs {
+    /// The server with the highest number wins the election, even if its history is behind.
+    pub id_first: bool,
+    /// Only the last transaction decides how recent a history is. The current epoch is ignored.
+    pub ignores_epoch: bool,
+    /// A leader starts to serve as soon as a quorum has accepted its epoch, before a quorum has taken over its history.
+    pub active_too_early: bool,
+    /// A follower is told that it has the whole history, but gets no transactions.
+    pub skips_synchronization: bool,
+    /// Epochs are written but not forced, so a crash can undo them.
+    pub epoch_not_forced: bool,
+    /// A follower writes the epoch before the history. If it crashes in between, its old history counts as recent
+    /// (ZOOKEEPER-4643).
+    pub epoch_before_history: bool,
+    /// A follower delivers proposals without waiting for the commit.
+    pub delivers_proposals: bool,
 }
 
 /// See [`Config::window`].

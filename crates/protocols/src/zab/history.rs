@@ -214,6 +214,6 @@ mod tests {
         assert_eq!(history.upto(Zxid { epoch: 1, counter: 4 }), Some(4));
         assert_eq!((zxids(&history.after(4)), history.get(4)), (vec!["1.5".to_owned()], None));
         history.replace(2, &[]);
-        assert_eq!(history.length(), 4, "a snapshot cannot be cut");
+        assert_eq!(history.length(), 4, "a snapshot can't be truncated");
     }
 }

@@ -147,6 +147,7 @@ mod disk;
 mod election;
 mod explain;
 mod follower;
+mod ghost;
 mod history;
 mod inspect;
 mod leader;
@@ -165,10 +166,10 @@ use quorum_kernel::{After, Channel, Effects, Input, Members, NodeId, Protocol};
 
 pub use config::Config;
 pub use disk::{Disk, Write};
+pub use ghost::Ghost;
 pub use history::{Epoch, History, Index, Snapshot, Txn, Txns, Zxid};
 pub use message::{AbandonReason, Message, Note, Notification, PeerState, Sync, Timer, Vote};
 pub use predicate::Predicate;
-pub use spec::Ghost;
 pub use state::{FollowerPhase, Following, LeaderPhase, Leading, Learner, Looking, Role, Server, SettledVote, State};
 
 use crate::{

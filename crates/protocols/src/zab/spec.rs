@@ -4,32 +4,10 @@
 //! A server that restarts delivers its transactions again, starting from its snapshot, because its state machine is
 //! only in memory. Deliveries from before the crash still count.
 
-use std::collections::BTreeMap;
-
 use quorum_kernel::{Mode, NodeId, Property, Shared, Spec, Text, TraceEvent, World, text};
-use serde::Serialize;
 
-use super::{Epoch, Index, Note, Txn, Zab, Zxid, explain};
-use crate::{
-    log::Log,
-    property::{self, always, notes, property},
-};
-
-/// What a property remembers of a run.
-pub type Ghost = property::Ghost<Facts>;
-
-/// The facts that properties remember. Each property has its own copy, and uses some of the fields.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub struct Facts {
-    /// The primary of each epoch. If there were several, the first one.
-    pub primaries: BTreeMap<Epoch, NodeId>,
-    /// All transactions that were broadcast, in the order of their IDs. If an ID has more than one, something is wrong.
-    pub broadcast: BTreeMap<Zxid, Vec<Txn>>,
-    /// The longest sequence of transactions that any server has delivered.
-    pub delivered: Log<Txn>,
-    /// How many transactions each epoch's primary had delivered before its first broadcast.
-    pub began_with: BTreeMap<Epoch, Index>,
-}
+use super::{Ghost, Index, Note, Txn, Zab, Zxid, explain};
+use crate::property::{always, notes, property};
 
 impl Spec for Zab {
     type Ghost = Ghost;

@@ -6,7 +6,7 @@ use quorum_kernel::{
 };
 use quorum_sim::{Event, FlightName, History, LabeledAction, MessageStatus, Origin};
 
-use crate::{Caption, CausalRole, EventIcon, EventView, NextView, explanations::happens_to};
+use crate::{Caption, CausalRole, EventIcon, EventView, NextView};
 
 /// How many events a scene lists before the cursor, and how many recorded ones after it.
 const BEFORE: u32 = 120;
@@ -136,7 +136,7 @@ pub fn caption<P: LabProtocol>(
     let first = sentences.remove(0);
     let mut what = changed_links(history).or_else(|| event.map(short_sentence)).unwrap_or(first);
     let count = event.and_then(|event| count(&event.action, tallies));
-    let node = event.and_then(|event| happens_to(&event.action));
+    let node = event.and_then(|event| event.action.happens_to());
     let refuses = event.and_then(|event| event.look).is_some_and(|look| look.tone == Tone::Refuse);
     let by_hand = event.is_some_and(|event| event.origin == Origin::Hand);
     let notes = event.map_or(&[][..], |event| &event.notes[..]);

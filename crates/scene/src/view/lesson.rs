@@ -4,7 +4,7 @@ use quorum_kernel::{LabProtocol, Text};
 use quorum_lesson::{Anchor, BoundMove, BreakProgress, BudgetLine, Mode, Player, ShownNote, StepProgress, Task};
 use quorum_sim::History;
 
-use crate::{BudgetView, LessonView, NoteAnchor, NoteView, StepMark, TaskView, Verdict, comparison::manual_actions};
+use crate::{BudgetView, LessonView, NoteAnchor, NoteView, StepMark, TaskView, Verdict, manual_action::manual_actions};
 
 pub fn lesson<P: LabProtocol>(player: &Player<P>, history: &History<P>) -> LessonView {
     let lesson = player.lesson();

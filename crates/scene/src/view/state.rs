@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn a_set_shows_what_came_and_what_went() {
+    fn a_set_shows_added_and_removed_items() {
         let row =
             row(Field::many("votes", ["n3", "n4"]), Field::many("votes", ["n1", "n3"]), Field::many("votes", [""; 0]));
         let marks: Vec<_> = row.value.iter().map(|piece| (piece.text.as_str(), piece.mark)).collect();

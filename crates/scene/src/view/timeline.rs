@@ -3,9 +3,7 @@
 use quorum_kernel::LabProtocol;
 use quorum_sim::{Branch, Event, History};
 
-use crate::{BranchView, Era, MarkView, Timeline};
-
-use super::by_hand;
+use crate::{BranchView, Era, MarkView, Timeline, manual_action::by_hand};
 
 /// The maximum number of marks on a branch. If there are more events, only every second, fourth, eighth… has a mark.
 const MARKS_MAX: usize = 400;

@@ -3,7 +3,7 @@
 mod calls;
 mod consistency;
 mod lanes;
-mod space_time;
+pub(crate) mod space_time;
 
 use quorum_kernel::{
     LabProtocol, Text, World,
@@ -14,7 +14,6 @@ use super::plot;
 use crate::{OpenView, ViewBody, ViewTab, open_run::OpenRun};
 
 pub use quorum_lesson::views::{OPERATIONS, RING, SPACE_TIME};
-pub use space_time::Diagram;
 
 /// The views that this run has, in the order of their tabs.
 pub fn tabs<P: LabProtocol>(open_run: &OpenRun<P>) -> Vec<ViewTab> {

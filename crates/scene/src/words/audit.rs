@@ -12,7 +12,8 @@ use fluent_syntax::{
 };
 use quorum_kernel::Text;
 
-use super::{BYTES_MAX, Broken};
+/// The maximum size of a catalog, in bytes.
+pub const BYTES_MAX: usize = 512 * 1024;
 
 /// How deep braces can be nested. The parser is recursive.
 const DEPTH_MAX: usize = 16;
@@ -34,6 +35,15 @@ pub struct Entry {
     pub args: BTreeSet<String>,
     /// Why the message can't be used, if that's the case.
     pub wrong: Option<Text>,
+}
+
+/// An error in a catalog.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Broken {
+    /// The line of the error, from 1.
+    pub line: u32,
+    /// What is wrong.
+    pub why: Text,
 }
 
 /// The messages of a catalog in the order of the file, including duplicates, and the syntax errors.

@@ -5,25 +5,13 @@ use std::collections::BTreeSet;
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource, FluentValue};
 use quorum_kernel::Text;
 
-use super::{Direction, audit, with_style};
-
-/// The maximum size of a catalog, in bytes.
-pub const BYTES_MAX: usize = 512 * 1024;
+use super::{Broken, Direction, audit, with_style};
 
 /// The text of one language.
 pub struct Catalogue {
     bundle: FluentBundle<FluentResource>,
     /// The IDs of messages that use unsupported parts of Fluent. They are treated as missing.
     refused: BTreeSet<String>,
-}
-
-/// An error in a catalog.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Broken {
-    /// The line of the error, from 1.
-    pub line: u32,
-    /// What is wrong.
-    pub why: Text,
 }
 
 impl Catalogue {

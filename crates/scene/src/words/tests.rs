@@ -1,19 +1,19 @@
-//! Checks the sentences in English and in other languages.
+//! Tests message formatting in English and in other languages.
 
 use super::*;
 
 /// Formats `text` with another catalog, and switches back to English.
-fn said_in(code: &str, dir: Direction, source: &str, text: &Text) -> String {
+fn format_in(code: &str, dir: Direction, source: &str, text: &Text) -> String {
     let (catalogue, broken) = Catalogue::read(code, dir, &[source]);
     assert_eq!(broken, []);
     speak(Some(catalogue));
-    let said = say(text);
+    let formatted = say(text);
     speak(None);
-    said
+    formatted
 }
 
-fn said(source: &str, text: &Text) -> String {
-    said_in("en", Direction::Ltr, source, text)
+fn formatted(source: &str, text: &Text) -> String {
+    format_in("en", Direction::Ltr, source, text)
 }
 
 fn faults(source: &str) -> Vec<(u32, String)> {
@@ -22,7 +22,7 @@ fn faults(source: &str) -> Vec<(u32, String)> {
 }
 
 #[test]
-fn the_english_catalogues_joined_have_no_mistakes() {
+fn the_combined_english_catalogs_have_no_errors() {
     let (_, broken) = Catalogue::read("en", Direction::Ltr, &english());
     assert_eq!(broken, []);
 }
@@ -31,40 +31,40 @@ fn the_english_catalogues_joined_have_no_mistakes() {
 fn duplicate_messages_are_reported() {
     let (catalogue, broken) = Catalogue::read("en", Direction::Ltr, &["a = x", "b = y\na = z"]);
     assert_eq!(broken, [Broken { line: 2, why: Text::new("words-twice").with("id", "a") }]);
-    assert_eq!(catalogue.say("a", &FluentArgs::new()), Ok("x".to_owned()), "the first stays");
+    assert_eq!(catalogue.say("a", &FluentArgs::new()), Ok("x".to_owned()), "the first definition wins");
     assert_eq!(faults("a = x\nb = y\na = z"), [(3, "words-twice".to_owned())]);
 }
 
 #[test]
-fn arguments_fill_the_gaps() {
+fn arguments_fill_the_placeholders() {
     let text = Text::new("a").with("n", 12_480_u32).with("who", "n3");
-    assert_eq!(said("a = { $who } sent { $n }", &text), "n3 sent 12,480");
+    assert_eq!(formatted("a = { $who } sent { $n }", &text), "n3 sent 12,480");
 }
 
 #[test]
-fn a_number_chooses_its_words_by_the_rules_of_its_language() {
+fn plurals_follow_the_rules_of_the_language() {
     let source = "a = { $n ->\n    [0] none\n    [one] one vote\n   *[other] { $n } votes\n} so far";
     for (n, words) in [(0_u32, "none so far"), (1, "one vote so far"), (2, "2 votes so far")] {
-        assert_eq!(said(source, &Text::new("a").with("n", n)), words);
+        assert_eq!(formatted(source, &Text::new("a").with("n", n)), words);
     }
     let polish = "a = { $n } { $n ->\n    [one] głos\n    [few] głosy\n   *[other] głosów\n}";
     for (n, words) in [(1_u32, "1 głos"), (3, "3 głosy"), (5, "5 głosów"), (23, "23 głosy")] {
-        assert_eq!(said_in("pl", Direction::Ltr, polish, &Text::new("a").with("n", n)), words);
+        assert_eq!(format_in("pl", Direction::Ltr, polish, &Text::new("a").with("n", n)), words);
     }
 }
 
 #[test]
-fn times_are_written_for_people() {
+fn times_are_formatted_with_units() {
     let text = Text::new("a").with("at", 1_425_000_u32).with("left", 23_400_u32).with("short", 4_200_u32);
-    assert_eq!(said("a = { TIME($at) }, { MS($left) }, { MS($short) }", &text), "1.425 s, 23 ms, 4.2 ms");
+    assert_eq!(formatted("a = { TIME($at) }, { MS($left) }, { MS($short) }", &text), "1.425 s, 23 ms, 4.2 ms");
     assert_eq!(time(-1_425_000), "−1.425 s");
 }
 
 #[test]
-fn numbers_and_spans_are_written_the_readers_way() {
+fn numbers_and_durations_are_localized() {
     let german = "number-group = .\nnumber-point = { \",\" }\nunit-seconds = { $n } Sek.\na = { $n }: { TIME($n) }";
     let text = Text::new("a").with("n", -1_234_567_i64);
-    assert_eq!(said_in("de", Direction::Ltr, german, &text), "−1.234.567: −1,234 Sek.");
+    assert_eq!(format_in("de", Direction::Ltr, german, &text), "−1.234.567: −1,234 Sek.");
     assert_eq!(say(&Text::new("plain-number").with("n", 1234_u32)), "1,234", "English again");
 }
 
@@ -72,19 +72,19 @@ fn numbers_and_spans_are_written_the_readers_way() {
 fn arguments_can_be_lists_and_sentences() {
     let who: Arg = ["n1", "n2", "n3"].into_iter().collect();
     let text = Text::new("a").with("who", who).with("why", Text::new("b"));
-    assert_eq!(said("a = { $who }: { $why }\nb = down", &text), "n1, n2 and n3: down");
-    assert_eq!(said("a = { $who }\nlist-last = { \" und \" }", &text), "n1, n2 und n3");
+    assert_eq!(formatted("a = { $who }: { $why }\nb = down", &text), "n1, n2 and n3: down");
+    assert_eq!(formatted("a = { $who }\nlist-last = { \" und \" }", &text), "n1, n2 und n3");
 }
 
 #[test]
 fn missing_and_faulty_messages_are_shown_in_english() {
-    let brand = Text::new("restart-node").with("node", "n3");
-    assert_eq!(said("other = x", &brand), "Restart n3", "missing");
-    assert_eq!(said("restart-node = { $nod } neu starten", &brand), "Restart n3", "another argument");
+    let restart = Text::new("restart-node").with("node", "n3");
+    assert_eq!(formatted("other = x", &restart), "Restart n3", "missing");
+    assert_eq!(formatted("restart-node = { $nod } neu starten", &restart), "Restart n3", "a misspelled argument");
     let (catalogue, broken) = Catalogue::read("de", Direction::Ltr, &["restart-node = { $node \nplay = Los"]);
     assert_eq!(broken.len(), 1);
     speak(Some(catalogue));
-    assert_eq!((say(&brand), say(&Text::new("play"))), ("Restart n3".to_owned(), "Los".to_owned()));
+    assert_eq!((say(&restart), say(&Text::new("play"))), ("Restart n3".to_owned(), "Los".to_owned()));
     speak(None);
 }
 
@@ -95,10 +95,10 @@ fn missing_messages_and_arguments_are_visible() {
 }
 
 #[test]
-fn only_a_language_that_runs_the_other_way_isolates_its_arguments() {
+fn only_right_to_left_languages_isolate_their_arguments() {
     let text = Text::new("a").with("who", "n1");
-    assert_eq!(said_in("he", Direction::Rtl, "a = ‏{ $who } כאן", &text), "‏\u{2068}n1\u{2069} כאן");
-    assert_eq!(said_in("de", Direction::Ltr, "a = { $who } hier", &text), "n1 hier");
+    assert_eq!(format_in("he", Direction::Rtl, "a = ‏{ $who } כאן", &text), "‏\u{2068}n1\u{2069} כאן");
+    assert_eq!(format_in("de", Direction::Ltr, "a = { $who } hier", &text), "n1 hier");
 }
 
 #[test]
@@ -139,7 +139,7 @@ fn a_hostile_catalog_causes_no_panic() {
 #[test]
 fn the_list_of_languages_is_checked() {
     let two = r#"[{"code": "de", "name": "Deutsch"}, {"code": "he", "name": "עברית", "dir": "rtl"}]"#;
-    let read = languages(two).expect("a sound list");
+    let read = languages(two).expect("a valid list");
     let codes: Vec<&str> = read.iter().map(|language| language.code.as_str()).collect();
     assert_eq!(codes, ["en", "de", "he"], "English is always there");
     assert_eq!(read[2].dir, Direction::Rtl);
@@ -154,15 +154,15 @@ fn the_list_of_languages_is_checked() {
 }
 
 #[test]
-fn the_reader_gets_the_language_of_their_choice_then_of_their_browser() {
+fn the_saved_language_wins_over_the_browser_language() {
     let all =
-        languages(r#"[{"code": "de", "name": "Deutsch"}, {"code": "zh", "name": "中文"}]"#).expect("a sound list");
+        languages(r#"[{"code": "de", "name": "Deutsch"}, {"code": "zh", "name": "中文"}]"#).expect("a valid list");
     let picked = |stored, preferred: &[&str]| {
         let preferred: Vec<String> = preferred.iter().map(|tag| (*tag).to_owned()).collect();
         pick(&all, stored, &preferred).code.clone()
     };
     assert_eq!(picked(Some("zh"), &["de"]), "zh");
-    assert_eq!(picked(Some("xx"), &["de-AT", "zh"]), "de", "a choice that is gone; a region");
+    assert_eq!(picked(Some("xx"), &["de-AT", "zh"]), "de", "an unknown saved language is ignored, and so is a region");
     assert_eq!(picked(None, &["fr", "ZH-tw"]), "zh");
     assert_eq!(picked(None, &["en-GB", "de"]), "en");
     assert_eq!(picked(None, &["fr"]), "en");

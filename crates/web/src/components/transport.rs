@@ -182,7 +182,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn speeds_say_how_they_compare() {
+    fn each_speed_has_a_label() {
         let words = SPEEDS.map(speed_words);
         assert_eq!(words, ["0.25×", "0.5×", "1×", "2×", "4×", "Real time", "4× real time"]);
     }

@@ -8,7 +8,7 @@ use quorum_scene::words::ENGLISH;
 use wasm_bindgen_futures::spawn_local;
 use yew::{hook, use_effect_with, use_state};
 
-use super::{Loaded, lesson_files::fetch_text};
+use super::{Loaded, fetch::fetch_text};
 
 /// The glossary, and what is wrong with its translation.
 #[derive(Clone, Debug, PartialEq)]

@@ -7,7 +7,7 @@ use quorum_scene::words::{Catalogue, ENGLISH, Language, languages, pick, speak};
 use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Reducible, UseReducerDispatcher, hook, use_context, use_effect_with, use_reducer_eq};
 
-use super::{lesson_files::fetch_text, progress::storage};
+use super::{fetch::fetch_text, progress::storage};
 
 const LANGUAGE: &str = "quorum.language";
 

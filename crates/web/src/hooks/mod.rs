@@ -1,5 +1,6 @@
 //! Hooks that connect the page to the browser and the engine, such as time, storage and keys.
 
+mod fetch;
 mod file_content;
 mod focus;
 mod glossary;
@@ -13,16 +14,16 @@ mod search;
 mod session;
 mod task;
 mod theme;
+mod title;
 mod width;
 mod work;
 
+pub use fetch::fetch_text;
 pub use focus::{keep_focus, move_focus};
 pub use glossary::{fetch_glossary, use_glossary};
 pub use keys::use_keys;
 pub use language::{CurrentLanguage, LanguageAction, choose, use_languages, use_words};
-pub use lesson_files::{
-    LessonFiles, LessonOrigin, Loaded, fetch_curriculum, fetch_text, use_lesson_after, use_lesson_files,
-};
+pub use lesson_files::{LessonFiles, LessonOrigin, Loaded, fetch_curriculum, use_lesson_after, use_lesson_files};
 pub use opened::{Files, OpenFiles, Opened, Outcome, use_files};
 pub use packing::{pack, unpack};
 pub use progress::{
@@ -33,5 +34,6 @@ pub use search::{SearchHandle, SearchState, use_search};
 pub use session::{Session, reduced_motion, use_session};
 pub use task::use_task;
 pub use theme::use_theme;
+pub use title::use_title;
 pub use width::use_width;
 pub use work::{Work, use_work, use_work_tracking};

@@ -5,8 +5,6 @@ use yew::{Callback, Html, MouseEvent, classes, html};
 
 use crate::{components::draw_icon, t};
 
-use super::pane::reachable;
-
 /// Whether a step or the lesson's end is open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LessonPosition {
@@ -80,6 +78,11 @@ pub fn draw_footer(footer: &Footer) -> Html {
     }
 }
 
+/// Whether the learner can open a step. They can open the steps that are done, and the first one that isn't.
+pub fn reachable(lesson: &LessonView, index: usize) -> bool {
+    lesson.steps.get(index).is_some_and(|step| step.done) || lesson.steps.iter().take(index).all(|step| step.done)
+}
+
 /// The step's own button, as long as there's a reason to press it.
 fn step_button(footer: &Footer) -> Html {
     let own = |words: String| footer.button.clone().unwrap_or(words);
@@ -137,4 +140,34 @@ fn retry(footer: &Footer) -> Html {
     // The code stays.
     let words = if footer.lesson.task == TaskView::Write { t!("task-restart-run") } else { t!("task-restart") };
     html! { <button class="btn quiet" {onclick} data-retry="">{ words }</button> }
+}
+
+#[cfg(test)]
+mod tests {
+    use quorum_scene::StepMark;
+
+    use super::*;
+
+    #[test]
+    fn steps_open_one_after_another() {
+        let step = |id: &str, done| StepMark { id: id.to_owned(), done, right: None };
+        let lesson = LessonView {
+            id: "lesson".to_owned(),
+            minutes: 5,
+            comparisons: Vec::new(),
+            steps: vec![step("a", true), step("b", false), step("c", false), step("d", true)],
+            step: 0,
+            task: TaskView::Watch { reached: true },
+            done: true,
+            settled: true,
+            manual_actions: Vec::new(),
+            tried: true,
+            hints: Vec::new(),
+            notes: Vec::new(),
+            controls: None,
+            manual: None,
+            views: Vec::new(),
+        };
+        assert_eq!([0, 1, 2, 3].map(|index| reachable(&lesson, index)), [true, true, false, true]);
+    }
 }

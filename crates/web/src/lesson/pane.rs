@@ -22,7 +22,7 @@ use crate::{
 };
 
 use super::{
-    footer::{Footer, LessonPosition, draw_footer},
+    footer::{Footer, LessonPosition, draw_footer, reachable},
     more_text::{MoreText, use_more_text},
     notes,
     prose::ProseRenderer,
@@ -226,11 +226,6 @@ fn step_of(lesson: &LessonView) -> Option<&StepMark> {
     lesson.steps.get(lesson.step as usize)
 }
 
-/// Whether the learner can open a step. They can open the steps that are done, and the first one that isn't.
-pub fn reachable(lesson: &LessonView, index: usize) -> bool {
-    lesson.steps.get(index).is_some_and(|step| step.done) || lesson.steps.iter().take(index).all(|step| step.done)
-}
-
 fn progress(
     lesson: &LessonView,
     ended: bool,
@@ -361,33 +356,5 @@ fn LessonAfter(props: &LessonAfterProps) -> Html {
                 { t!("task-next-lesson", title = title) }{ draw_icon("chevron-right") }
             </a>
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn steps_open_one_after_another() {
-        let step = |id: &str, done| StepMark { id: id.to_owned(), done, right: None };
-        let lesson = LessonView {
-            id: "lesson".to_owned(),
-            minutes: 5,
-            comparisons: Vec::new(),
-            steps: vec![step("a", true), step("b", false), step("c", false), step("d", true)],
-            step: 0,
-            task: TaskView::Watch { reached: true },
-            done: true,
-            settled: true,
-            manual_actions: Vec::new(),
-            tried: true,
-            hints: Vec::new(),
-            notes: Vec::new(),
-            controls: None,
-            manual: None,
-            views: Vec::new(),
-        };
-        assert_eq!([0, 1, 2, 3].map(|index| reachable(&lesson, index)), [true, true, false, true]);
     }
 }

@@ -123,7 +123,8 @@ mod tests {
     #[test]
     fn three_crashes_of_five_leave_no_majority() {
         let mut lab = Lab::of::<quorum_scene::families::Raft>();
-        let mut ask = |command: Command| lab.handle(command).expect("it can be done").into_scene().expect("a scene");
+        let mut ask =
+            |command: Command| lab.handle(command).expect("the command succeeds").into_scene().expect("a scene");
         let scene = ask(Command::Open(Box::new(default_scenario(None))));
         assert!(caption(&scene).starts_with("A live Raft cluster"));
         for (label, start) in

@@ -10,13 +10,10 @@ use yew::{
     use_state_eq,
 };
 
-use super::{
-    catalogue::{Catalogue, use_catalogue},
-    lesson::use_title,
-};
+use super::catalogue::{Catalogue, use_catalogue};
 use crate::{
     components::{Crumb, Header},
-    hooks::{Loaded, use_glossary, use_words},
+    hooks::{Loaded, use_glossary, use_title, use_words},
     lesson::english_name,
     route::Route,
     t,

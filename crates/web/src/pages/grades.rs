@@ -7,10 +7,9 @@ use quorum_lesson::{StepGrade, ToolRequest};
 use quorum_scene::{Gradebook, GradedFile, most_common_lesson, words::Language};
 use yew::{Callback, Html, Properties, component, html};
 
-use super::lesson::use_title;
 use crate::{
     components::{Crumb, FilePicker, Header, when_loaded},
-    hooks::{LessonFiles, Opened, use_task, use_words},
+    hooks::{LessonFiles, Opened, use_task, use_title, use_words},
     t,
     teach::{Tools, download_button},
 };

@@ -6,12 +6,11 @@ use yew::{Callback, Html, component, html, use_state_eq};
 use super::{
     catalogue::{Catalogue, use_catalogue},
     demo::Demo,
-    lesson::use_title,
     map::{LessonMap, LessonStatus, Plan},
 };
 use crate::{
     components::{Crumb, Header, Offline, draw_icon},
-    hooks::{Loaded, use_storage_changes},
+    hooks::{Loaded, use_storage_changes, use_title},
     route::Route,
     t,
 };

@@ -7,20 +7,19 @@ use quorum_scene::{
     Command, LessonSource, Scene, TaskView, Text,
     words::{ENGLISH, say},
 };
-use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
+use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
 
 use super::{
-    Workbench,
     print::PrintPage,
     progress::{use_resumed, use_saved_progress, use_saving},
     review::use_review,
-    shared::fallback_link,
+    workbench::{Workbench, fallback_link},
 };
 use crate::{
     components::{Crumb, Header, Modal},
     hooks::{
-        LessonFiles, Loaded, Session, Work, forget_progress, use_glossary, use_lesson_files, use_session, use_words,
-        use_work, use_work_tracking,
+        LessonFiles, Loaded, Session, Work, forget_progress, use_glossary, use_lesson_files, use_session, use_title,
+        use_words, use_work, use_work_tracking,
     },
     lesson::{HandInDialog, LessonPane, NameForm, ProseRenderer, Workshop, bubbles, spoken},
     query::{Layout, use_query},
@@ -276,13 +275,4 @@ fn confirm(title: &str, keep: &Callback<()>, start_over: &Callback<()>) -> Html 
             </p>
         </Modal>
     }
-}
-
-/// Sets the title of the browser's tab.
-#[yew::hook]
-pub fn use_title(title: &str) {
-    let language = use_words().languages.spoken;
-    use_effect_with((title.to_owned(), language), |(title, _)| {
-        gloo::utils::document().set_title(&t!("tab-title", title = title.as_str()));
-    });
 }

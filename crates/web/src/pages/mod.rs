@@ -22,4 +22,3 @@ pub use lesson::LessonPage;
 pub use missing::MissingPage;
 pub use sandbox::SandboxPage;
 pub use shared::{PackedPage, SharedPage};
-pub use workbench::Workbench;

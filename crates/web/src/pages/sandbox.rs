@@ -6,14 +6,12 @@ use quorum_scene::{Command, Scenario, words::say};
 use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
 
 use super::{
-    Workbench,
-    lesson::use_title,
     review::{draw_code, use_review},
-    shared::fallback_link,
+    workbench::{Workbench, fallback_link},
 };
 use crate::{
     components::Crumb,
-    hooks::use_session,
+    hooks::{use_session, use_title},
     setup::{SetupPanel, Variant, default_scenario},
     t,
 };

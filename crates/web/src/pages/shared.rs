@@ -9,11 +9,12 @@ use yew::{Html, Properties, component, html};
 
 use super::{
     LessonPage, SandboxPage,
-    lesson::{lesson_failed, lesson_loading, use_title},
+    lesson::{lesson_failed, lesson_loading},
+    workbench::fallback_link,
 };
 use crate::{
     components::{Crumb, Header},
-    hooks::{LessonFiles, LessonOrigin, Loaded, unpack, use_task},
+    hooks::{LessonFiles, LessonOrigin, Loaded, unpack, use_task, use_title},
     route::Route,
     t,
 };
@@ -81,13 +82,4 @@ pub fn PackedPage(props: &PackedPageProps) -> Html {
             html! { <SharedPage lesson={files.id.clone()} files={files.clone()} {run} /> }
         }
     }
-}
-
-/// A link to the lesson or the sandbox, for when the run can't be opened.
-pub fn fallback_link(lesson: Option<Route>) -> Html {
-    let (route, words) = match lesson {
-        None => (Route::Sandbox(None), t!("shared-sandbox")),
-        Some(route) => (route, t!("shared-lesson")),
-    };
-    html! { <a class="btn primary" href={route.href()}>{ words }</a> }
 }

@@ -16,6 +16,7 @@ use crate::{
     hooks::{LessonFiles, Session, use_keys},
     playback::Frames,
     query::{Layout, Query, use_query},
+    route::Route,
     search::{SearchDialog, search_status},
     setup::Variant,
     stage::{Bubble, Cluster, use_moved_keys},
@@ -56,6 +57,15 @@ pub struct WorkbenchProps {
     pub fallback: Option<Html>,
     /// The content of the left pane.
     pub children: Html,
+}
+
+/// A link to the lesson or the sandbox, for when the run can't be opened.
+pub fn fallback_link(lesson: Option<Route>) -> Html {
+    let (route, words) = match lesson {
+        None => (Route::Sandbox(None), t!("shared-sandbox")),
+        Some(route) => (route, t!("shared-lesson")),
+    };
+    html! { <a class="btn primary" href={route.href()}>{ words }</a> }
 }
 
 /// The three panes. A narrow screen shows one at a time, or the stage with one of the others below it.

@@ -197,7 +197,7 @@ mod tests {
     }
 
     #[test]
-    fn the_next_event_is_asked_for_once_and_view_time_waits_for_the_answer() {
+    fn the_next_event_is_requested_once_and_view_time_waits_for_the_answer() {
         let mut clock = ViewClock::default();
         clock.arrive(0, Some(1_500));
         clock.run(REAL_TIME);
@@ -231,7 +231,7 @@ mod tests {
         assert_eq!(rested, 5);
         clock.run(2.0);
         clock.rest(50.0);
-        assert_eq!(clock.tick(10.0), Some(Due::Advance(320_500)), "no rest at the speed of life");
+        assert_eq!(clock.tick(10.0), Some(Due::Advance(320_500)), "there are no rests at real-time speed or faster");
     }
 
     #[test]

@@ -229,7 +229,7 @@ mod tests {
         for (_, link) in PRESETS {
             let scenario = Scenario {
                 network: Network { default: link, ..Network::default() },
-                ..form().scenario().expect("right")
+                ..form().scenario().expect("the form is valid")
             };
             assert_eq!(Form::of(&scenario).scenario(), Ok(scenario));
         }
@@ -237,11 +237,11 @@ mod tests {
 
     #[test]
     fn a_form_matches_its_scenario_until_it_is_edited() {
-        let scenario = form().scenario().expect("right");
+        let scenario = form().scenario().expect("the form is valid");
         assert!(form().matches(&scenario));
-        assert!(with(Field::Latency, "10.0").matches(&scenario), "the same, written otherwise");
+        assert!(with(Field::Latency, "10.0").matches(&scenario), "the same value in a different notation");
         assert!(!with(Field::Servers, "3").matches(&scenario));
-        assert!(!with(Field::Servers, "").matches(&scenario), "what is half typed stays");
+        assert!(!with(Field::Servers, "").matches(&scenario), "an incomplete value counts as an edit");
         let mut wrong = form();
         wrong.mutant = Some("forgets-vote".to_owned());
         assert!(!wrong.matches(&scenario));
@@ -249,9 +249,9 @@ mod tests {
 
     #[test]
     fn numbers_are_read_as_people_write_them() {
-        assert_eq!(with(Field::Latency, " 12.5 ").link().expect("right").latency_us, 12_500);
-        assert_eq!(with(Field::Loss, "2,5").link().expect("right").loss_ppm, 25_000);
-        assert_eq!(with(Field::Seed, " 18446744073709551615 ").scenario().expect("right").seed, u64::MAX);
+        assert_eq!(with(Field::Latency, " 12.5 ").link().expect("the form is valid").latency_us, 12_500);
+        assert_eq!(with(Field::Loss, "2,5").link().expect("the form is valid").loss_ppm, 25_000);
+        assert_eq!(with(Field::Seed, " 18446744073709551615 ").scenario().expect("the form is valid").seed, u64::MAX);
     }
 
     #[test]
@@ -272,9 +272,12 @@ mod tests {
         for (field, typed, id) in cases {
             let form = with(field, typed);
             assert_eq!(form.scenario(), Err(field), "{typed}");
-            assert_eq!(form.error(field).expect("a fault").id, id, "{field:?} {typed}");
+            assert_eq!(form.error(field).expect("the field has an error").id, id, "{field:?} {typed}");
             let others = Field::ALL.into_iter().filter(|other| *other != field);
-            assert!(others.into_iter().all(|other| form.error(other).is_none()), "{field:?} {typed}: one fault only");
+            assert!(
+                others.into_iter().all(|other| form.error(other).is_none()),
+                "{field:?} {typed}: only one field has an error"
+            );
         }
     }
 }

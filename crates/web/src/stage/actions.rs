@@ -127,7 +127,7 @@ mod tests {
             keys.sort_unstable();
             keys.dedup();
             assert_eq!(keys.len(), count);
-            assert_eq!(keys.contains(&'h'), cut_ab || cut_ba, "what is cut can be healed");
+            assert_eq!(keys.contains(&'h'), cut_ab || cut_ba, "a cut link can be healed");
         }
     }
 

@@ -2,6 +2,8 @@
 
 use super::geometry::{Point, Rect, point};
 
+/// On a stage narrower than this, a card is a sheet at the bottom, and notes are only in the lesson pane.
+pub const SHEET_BELOW: f64 = 520.0;
 /// The distances between box and target to try, in pixels.
 const DISTANCES: [f64; 6] = [56.0, 82.0, 110.0, 150.0, 190.0, 250.0];
 

@@ -13,9 +13,10 @@ use crate::{components::tone_class, t};
 
 use super::{
     geometry::{Point, Rect, point},
-    layout::{CAPTION_LINES, Layout, Place, Side},
+    layout::Layout,
     node::whole_ms,
     painter::{Painters, translate_style, write},
+    place::{CAPTION_LINES, Place, Side},
     text::{text_width, wrap},
 };
 

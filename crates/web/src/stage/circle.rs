@@ -6,7 +6,7 @@ use quorum_kernel::NodeId;
 
 use super::{
     geometry::{Point, Rect, point},
-    layout::{BODY, CAPTION_LINES, Place, RIM, ROOMY_WIDTH, Side},
+    place::{BODY, CAPTION_LINES, Place, RIM, ROOMY_WIDTH, Side},
 };
 
 /// The space for a caption beside the circle.

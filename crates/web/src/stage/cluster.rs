@@ -12,7 +12,9 @@ use yew::{
 use crate::{controls::left, playback::Frames, stage_props::Selection, t};
 
 use super::{
-    bubble::{Bubble, use_bubbles},
+    bubble::Bubble,
+    bubble_marks::use_bubbles,
+    callout::SHEET_BELOW,
     caption::caption_mark,
     card::{Card, Subject},
     flight::{flight_mark, trail},
@@ -32,8 +34,6 @@ use super::{
     wall::wall_marks,
 };
 
-/// On a stage narrower than this, a card is a sheet at the bottom.
-pub const SHEET_BELOW: f64 = 520.0;
 /// With more clients than this, only their cut links are drawn.
 const CLIENT_LINKS_MAX: usize = 3;
 
@@ -119,7 +119,7 @@ pub fn Cluster(props: &ClusterProps) -> Html {
     let shows_links = allowed.iter().flatten().any(|verb| verb == "cut");
     let frames = use_context::<Frames>();
     let mut painters = Painters::at(frames.map_or(scene.clock.now_us as f64, |frames| frames.now()));
-    let bubbles = use_bubbles(props, closed_notes, picture.as_ref(), &canvas, &mut painters);
+    let bubbles = use_bubbles(&props.scene, &props.notes, closed_notes, picture.as_ref(), &canvas, &mut painters);
     // Pointing at something highlights it like a selection, for as long as it lasts.
     let highlighted = props.pointed.as_ref().or(selected.as_ref());
     let drawn = picture.as_ref().map(|picture| {

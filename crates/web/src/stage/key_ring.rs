@@ -6,12 +6,7 @@ use quorum_kernel::{NodeId, inspect::Arrangement};
 use quorum_scene::Scene;
 use yew::{Html, classes, hook, html, use_mut_ref};
 
-use super::{
-    geometry::{Point, Rect},
-    layout::Layout,
-    painter::translate_style,
-    picture::Picture,
-};
+use super::{geometry::Point, painter::translate_style, picture::Picture};
 
 /// The width and height of a key that shows its name.
 const NAMED_SIZE: f64 = 14.0;
@@ -32,19 +27,6 @@ pub fn use_moved_keys(scene: Option<Rc<Scene>>) -> Vec<String> {
     keys.filter(|(key, node)| first_owners.entry((*key).clone()).or_insert(*node) != node)
         .map(|(key, _)| key.clone())
         .collect()
-}
-
-/// Returns the keys that have room for their name, and adds their boxes to `texts`.
-pub fn name_keys(layout: &Layout, texts: &mut Vec<Rect>) -> Vec<String> {
-    let mut named = Vec::new();
-    for (name, at) in layout.ring.iter().flat_map(|ring| &ring.keys) {
-        let letter = Rect::around(*at, 8.0, 11.0);
-        if name.chars().count() == 1 && letter.covers(&*texts) == 0.0 {
-            texts.push(letter);
-            named.push(name.clone());
-        }
-    }
-    named
 }
 
 pub fn ring_marks(picture: &Picture, moved: &[String]) -> Html {

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
     geometry::{Point, Rect, Segment, point},
-    layout::ROOMY_WIDTH,
+    place::ROOMY_WIDTH,
 };
 use quorum_kernel::CompactCollect;
 

@@ -82,7 +82,7 @@ mod tests {
     #[test]
     fn the_deciding_vote_stays_until_the_next_election() {
         let mut lab = Lab::of::<quorum_scene::families::Raft>();
-        let mut ask = |command| lab.handle(command).ok().and_then(Reply::into_scene).expect("it can be done");
+        let mut ask = |command| lab.handle(command).ok().and_then(Reply::into_scene).expect("the command succeeds");
         let mut last = LastTallies::default();
         let mut scene = ask(Command::Open(Box::new(protocols().remove(0).scenario(1))));
         let leads = |scene: &Scene| scene.nodes.iter().any(|node| node.tone == Tone::Lead);

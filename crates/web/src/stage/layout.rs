@@ -13,13 +13,10 @@ use super::{
     circle::{Circle, CircleNodes, place_outside},
     geometry::{Point, Rect, Segment, point},
     partition::Partition,
+    place::{CAPTION_LINES, Place, ROOMY_WIDTH, Side},
     rows::place_rows,
 };
 
-/// The radius of a server's disc at full size.
-pub const BODY: f64 = 31.0;
-/// The radius of a server's timer arc at full size.
-pub const RIM: f64 = 40.0;
 /// The smallest radius of a timer arc that can still be read.
 const RIM_MIN: f64 = 14.0;
 /// The gap between the sender's rim and the start of a message's path.
@@ -32,12 +29,8 @@ const PILL_SIZE: Point = point(82.0, 40.0);
 pub const TRACK_OFFSET: f64 = 10.0;
 /// The distance between two tracks of the same direction.
 pub const TRACK_STEP: f64 = 21.0;
-/// From this width on, captions fit beside the circle.
-pub const ROOMY_WIDTH: f64 = 600.0;
 /// Below this height, a narrow stage has smaller nodes with shorter captions: on a phone, it shares the screen with text.
 const LOW_HEIGHT: f64 = 400.0;
-/// How many lines a caption can have.
-pub const CAPTION_LINES: usize = 3;
 /// The space between two sides of a partition, for the wall.
 const WALL_SPACE: f64 = 44.0;
 const WALL_WIDTH: f64 = 18.0;
@@ -51,60 +44,6 @@ const SIDE_HEIGHT: f64 = 136.0;
 const SIDE_WIDTH: f64 = 64.0;
 /// The width for the titles of rows.
 const TITLE_WIDTH: f64 = 92.0;
-
-/// Where a caption is, as seen from its node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Side {
-    Right,
-    Left,
-    Below,
-    Above,
-}
-
-/// A node's position, size and caption space.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Place {
-    /// The center of the node.
-    pub at: Point,
-    /// The radius of the disc.
-    pub body: f64,
-    /// The radius of the timer arc.
-    pub rim: f64,
-    /// Where the caption is.
-    pub side: Side,
-    /// The largest width of the caption, or 0 if there's no room for one.
-    pub caption_width: f64,
-    /// The largest number of lines in the caption.
-    pub caption_lines: usize,
-    /// How far a caption above the node is shifted to the right.
-    pub caption_shift: f64,
-}
-
-impl Place {
-    /// The box around disc, arc and pill.
-    pub fn bounds(&self) -> Rect {
-        let size = 2.0 * self.rim + 6.0;
-        Rect { height: size + 8.0, ..Rect::around(self.at, size, size) }
-    }
-
-    /// Boxes that cover disc and arc, but hardly any of the free corners around them.
-    pub fn outline(&self) -> [Rect; 2] {
-        let (long, short) = (2.0 * self.rim + 4.0, 1.2 * self.rim);
-        [Rect::around(self.at, long, short), Rect::around(self.at, short, long)]
-    }
-
-    /// The box that a caption can take.
-    pub fn caption_room(&self) -> Rect {
-        let (width, height) = (self.caption_width, self.caption_lines as f64 * 16.0 - 2.0);
-        let (left, top) = match self.side {
-            Side::Right => (self.at.x + self.rim + 6.0, self.at.y - height / 2.0),
-            Side::Left => (self.at.x - self.rim - 6.0 - width, self.at.y - height / 2.0),
-            Side::Below => (self.at.x - width / 2.0, self.at.y + self.rim + 8.0),
-            Side::Above => (self.at.x - width / 2.0, self.at.y - self.rim - 4.0 - height),
-        };
-        Rect { left, top, width, height }
-    }
-}
 
 /// A wall between two sides of a partition.
 #[derive(Clone, Debug, PartialEq)]
@@ -394,7 +333,7 @@ mod tests {
                 let (one, other) = (at(NodeId::server(one)), at(NodeId::server(other)));
                 let (a, b) = ((one - client).unit(), (other - client).unit());
                 let apart = (a.x * b.y - a.y * b.x).abs();
-                assert!(apart > 0.05, "of {servers} servers, two stand in a line with the client: {one:?} {other:?}");
+                assert!(apart > 0.05, "with {servers} servers, two are in line with the client: {one:?} {other:?}");
             }
         }
     }
@@ -445,7 +384,7 @@ mod tests {
     fn must_fit(layout: &Layout, nodes: usize, what: &str) {
         let stage = Rect { left: 0.0, top: 0.0, width: layout.size.x, height: layout.size.y };
         let places: Vec<_> = layout.places().collect();
-        assert_eq!(places.len(), nodes, "{what}: not everybody is there");
+        assert_eq!(places.len(), nodes, "{what}: some nodes are missing");
         for (index, (id, place)) in places.iter().enumerate() {
             let disc = Rect::around(place.at, 2.0 * place.rim, 2.0 * place.rim);
             assert!(disc.outside(&stage) < 1.0, "{id} is outside at {:?}: {what}", place.at);

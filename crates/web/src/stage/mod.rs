@@ -4,6 +4,7 @@
 
 mod actions;
 mod bubble;
+mod bubble_marks;
 mod callout;
 mod caption;
 mod card;
@@ -23,6 +24,7 @@ mod node;
 mod painter;
 mod partition;
 mod picture;
+mod place;
 mod route;
 mod rows;
 mod size;

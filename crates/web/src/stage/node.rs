@@ -11,8 +11,8 @@ use crate::{
 
 use super::{
     geometry::{Rect, point},
-    layout::Place,
     painter::{Painters, set, translate_style},
+    place::Place,
     text::text_width,
 };
 

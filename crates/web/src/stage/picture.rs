@@ -11,10 +11,10 @@ use crate::stage_props::Selection;
 
 use super::{
     bubble::Bubble,
+    callout::{SHEET_BELOW, place_callout},
     caption::{Caption, place_captions},
     flight::label_widths,
-    geometry::{Point, Rect},
-    key_ring::name_keys,
+    geometry::{Point, Rect, point},
     labels::{self, LabelRequest, LabelRule, Spots},
     layout::Layout,
     link::CutMark,
@@ -109,12 +109,33 @@ impl Picture {
         let before = before.filter(|before| before.layout == picture.layout);
         for note in notes {
             let old = before.and_then(|before| before.notes.get(&note.id).copied());
-            let rect = old.filter(|rect| rect.covers(&picture.texts) < 1.0).or_else(|| note.place(scene, &picture));
+            let rect = old.filter(|rect| rect.covers(&picture.texts) < 1.0).or_else(|| picture.place_note(scene, note));
             picture.texts.extend(rect);
             picture.notes.extend(rect.map(|rect| (note.id.clone(), rect)));
         }
         picture.spots = picture.place_labels(scene, selected, before.map(|before| &before.spots));
         picture
+    }
+
+    /// A place near the note's target that doesn't cover any text. Without one, the note is only in the lesson pane.
+    fn place_note(&self, scene: &Scene, note: &Bubble) -> Option<Rect> {
+        if self.layout.size.x < SHEET_BELOW {
+            return None;
+        }
+        let now = scene.clock.now_us as f64;
+        let (stage, size, clear) = (self.layout.bounds(), note.size(), self.keep_clear(scene, now));
+        let anchor = note.target(scene).and_then(|target| self.anchor(scene, &target, now));
+        let is_free = |rect: &Rect| rect.covers(&self.texts) < 1.0;
+        let anywhere = || {
+            let near = anchor.unwrap_or(point(0.0, stage.height));
+            let cost = |rect: &Rect| rect.covers(&clear) + (rect.nearest(near) - near).length();
+            let grid = (0..21 * 21)
+                .map(|index| point(f64::from(index % 21) * stage.width, f64::from(index / 21) * stage.height) * 0.05);
+            let rects = grid.map(|at| Rect::around(at, size.x, size.y).pushed_into(&stage));
+            let off_target = |rect: &Rect| anchor.is_none_or(|anchor| rect.nearest(anchor) != anchor);
+            rects.filter(is_free).filter(off_target).min_by(|a, b| cost(a).total_cmp(&cost(b)))
+        };
+        anchor.map(|anchor| place_callout(anchor, size, &clear, &stage)).filter(is_free).or_else(anywhere)
     }
 
     fn place_labels(&self, scene: &Scene, selected: Option<&Selection>, old: Option<&Spots>) -> Spots {
@@ -194,6 +215,19 @@ fn fixed_texts(scene: &Scene, layout: &Layout) -> Vec<Rect> {
     };
     let counts = side_counts(layout).into_iter().map(|(_, rect)| rect);
     names.chain(pills).chain(layout.titles.iter().map(title)).chain(counts).collect()
+}
+
+/// Returns the keys that have room for their name, and adds their boxes to `texts`.
+fn name_keys(layout: &Layout, texts: &mut Vec<Rect>) -> Vec<String> {
+    let mut named = Vec::new();
+    for (name, at) in layout.ring.iter().flat_map(|ring| &ring.keys) {
+        let letter = Rect::around(*at, 8.0, 11.0);
+        if name.chars().count() == 1 && letter.covers(&*texts) == 0.0 {
+            texts.push(letter);
+            named.push(name.clone());
+        }
+    }
+    named
 }
 
 /// Marks the cut links, and adds their text to `texts`. A mark has no text if that would cover another one.

@@ -6,8 +6,8 @@ use quorum_kernel::{NodeId, inspect::NodeRow};
 
 use super::{
     geometry::{Rect, point},
-    layout::{BODY, CAPTION_LINES, Place, RIM, Side},
     partition::Partition,
+    place::{BODY, CAPTION_LINES, Place, RIM, Side},
 };
 
 /// The largest distance between two nodes in a row.

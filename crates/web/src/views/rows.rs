@@ -75,8 +75,8 @@ mod tests {
         let (placed, rows) = place(&bars, &at(0), 700);
         assert_eq!(placed.iter().map(|bar| bar.row).collect::<Vec<_>>(), [0, 1, 1, 0]);
         assert_eq!(rows, 2);
-        assert_eq!((placed[2].left, placed[2].width), (208.0, 499.0), "what has not ended reaches the cursor");
-        assert_eq!(place(&[], &at(0), 0), (Vec::new(), 1), "an empty lane has its row");
+        assert_eq!((placed[2].left, placed[2].width), (208.0, 499.0), "an unfinished bar extends to the cursor");
+        assert_eq!(place(&[], &at(0), 0), (Vec::new(), 1), "an empty lane still has one row");
     }
 
     #[test]

@@ -113,14 +113,14 @@ mod tests {
     }
 
     #[test]
-    fn a_request_waits_for_its_program_and_the_page_is_told() {
+    fn a_request_waits_for_its_program_and_the_page_is_notified() {
         let progress = Arc::new(Progress::default());
         let waiting = {
             let progress = progress.clone();
             std::thread::spawn(move || progress.wait("engine"))
         };
-        let told = news(&progress, "0");
-        assert_eq!(told["awaited"], json!(["engine"]));
+        let status = news(&progress, "0");
+        assert_eq!(status["awaited"], json!(["engine"]));
         progress.set(&[&engine()], State::Ready);
         assert!(waiting.join().expect("it doesn't panic"));
         assert_eq!(news(&progress, "1")["awaited"], json!([]));

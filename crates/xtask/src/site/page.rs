@@ -135,7 +135,7 @@ mod tests {
     fn parts_are_found_and_written_in_their_places() {
         let html = "<head>\n<link data-trunk rel=\"css\" href=\"styles/a.css\">\n<link data-trunk rel=\"rust\" \
                     href=\"../crates/web/Cargo.toml\" data-bin=\"web\" data-type=\"main\" data-initializer=\"boot.js\">\n</head>";
-        let page = Page::parse(html, Path::new("www")).expect("it's sound");
+        let page = Page::parse(html, Path::new("www")).expect("the page is valid");
         assert_eq!(page.parts.len(), 2);
         assert!(page.programs()[0].is_page);
         let written = page.html(|part| Ok(if matches!(part, Part::Program(_)) { "P" } else { "S" }.to_owned()));
@@ -146,7 +146,7 @@ mod tests {
     #[test]
     fn the_pages_parts_exist() {
         let root = Project::read().expect("the workspace can be read").root;
-        let page = Page::read(&root).expect("the page is sound");
+        let page = Page::read(&root).expect("the page is valid");
         for part in &page.parts {
             let (Part::Linked { file, .. } | Part::File(file) | Part::Folder(file)) = part else { continue };
             assert!(file.exists(), "{} doesn't exist", file.display());

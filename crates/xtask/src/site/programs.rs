@@ -104,7 +104,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_builders_folders_stay_out_and_the_callers_flags_stay_in() {
+    fn build_paths_are_remapped_and_existing_flags_are_kept() {
         let flags = compiler_flags(Some(" -C  debuginfo=0".to_string()), Some("/home/a b/.cargo".into()));
         assert_eq!(flags, "-C\x1fdebuginfo=0\x1f--remap-path-prefix=/home/a b/.cargo=cargo");
         assert_eq!(compiler_flags(None, None), "");

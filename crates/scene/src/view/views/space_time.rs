@@ -12,8 +12,8 @@ use super::lanes;
 use crate::{
     ComparedBranch, DiagramBar, DiagramBranch, DiagramCursor, DiagramEvent, DiagramFate, DiagramMessage,
     DiagramOptions, DiagramPlace, SpaceTime,
-    explanations::happens_to,
-    view::{by_hand, events, letter, stage},
+    manual_action::by_hand,
+    view::{events, stage, timeline::letter},
 };
 use track::{EventFacts, EventKind, Journey, Track};
 
@@ -122,7 +122,7 @@ fn facts<P: LabProtocol>(event: &Event<P>) -> EventFacts<'_> {
     let kind = match &event.action {
         LabeledAction::Crash { node, .. } | LabeledAction::Wipe(node) => EventKind::Outage { node: *node, down: true },
         LabeledAction::CrashDuring { step, .. } => {
-            happens_to(step).map_or(EventKind::Other, |node| EventKind::Outage { node, down: true })
+            step.happens_to().map_or(EventKind::Other, |node| EventKind::Outage { node, down: true })
         }
         LabeledAction::Restart(node) => EventKind::Outage { node: *node, down: false },
         LabeledAction::Cut(_) => EventKind::Link { cut: true },
@@ -368,6 +368,6 @@ fn place<P: LabProtocol>(action: &LabeledAction<P>) -> Option<DiagramPlace> {
         | LabeledAction::Duplicate(name)
         | LabeledAction::Delay(name, _) => Some(DiagramPlace::Message(name.label::<P>())),
         LabeledAction::Cut(ends) | LabeledAction::Heal(ends) => Some(DiagramPlace::Links(vec![(ends.a, ends.b)])),
-        action => happens_to(action).map(DiagramPlace::Node),
+        action => action.happens_to().map(DiagramPlace::Node),
     }
 }

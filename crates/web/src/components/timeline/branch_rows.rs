@@ -139,12 +139,12 @@ mod tests {
         assert_eq!(at, [0, 0, 1, 1, 3, 3]);
         assert_eq!(rows.shared_until(0), Some(1_000));
         assert_eq!(rows.shared_until(1), Some(2_000));
-        assert_eq!(rows.shared_until(2), None, "branch 2 is no part of this run");
+        assert_eq!(rows.shared_until(2), None, "branch 2 isn't part of this run");
         assert_eq!(rows.shared_until(3), Some(u64::MAX));
     }
 
     #[test]
-    fn a_branch_leaves_its_parent_in_a_curve_and_goes_on_straight() {
+    fn a_branch_curves_away_from_its_parent_and_continues_straight() {
         let timeline = forked();
         let rows = BranchRows::new(&timeline, 1);
         let scale = Scale { from_us: 0, span_us: 5_000, width: 516.0 };

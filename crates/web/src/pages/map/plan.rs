@@ -183,7 +183,11 @@ mod tests {
     #[test]
     fn a_started_lesson_comes_before_a_new_one_whose_requirements_are_done() {
         assert_eq!(next(&[(Open, &[]), (Open, &[0])]), Some(0));
-        assert_eq!(next(&[(Open, &[]), (Begun(2), &[0])]), Some(1), "begun, although it builds on the first");
+        assert_eq!(
+            next(&[(Open, &[]), (Begun(2), &[0])]),
+            Some(1),
+            "a started lesson wins, even if its prerequisite isn't done"
+        );
         assert_eq!(next(&[(Done, &[]), (Open, &[2]), (Open, &[0])]), Some(2));
         assert_eq!(next(&[(Unknown, &[]), (Open, &[0])]), Some(1), "a broken lesson blocks nothing");
         assert_eq!(next(&[(Open, &[]), (Done, &[]), (Open, &[1])]), Some(2), "the first one was skipped");

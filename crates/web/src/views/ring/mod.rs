@@ -133,7 +133,7 @@ mod tests {
         assert_eq!(step("ArrowLeft", None, 3), Some(Some(2)));
         assert_eq!(step("ArrowLeft", Some(0), 3), Some(Some(2)));
         assert_eq!(step("Escape", Some(0), 3), Some(None));
-        assert_eq!(step("Escape", None, 3), None, "it closes what else is open");
+        assert_eq!(step("Escape", None, 3), None, "Escape is left for other handlers");
         assert_eq!(step("ArrowRight", None, 0), None);
         assert_eq!(step("k", Some(0), 3), None);
     }

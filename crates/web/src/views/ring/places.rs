@@ -156,9 +156,9 @@ mod tests {
     #[test]
     fn nine_lanes_fit_on_a_phone() {
         let drawing = Drawing::new(340.0, 9);
-        assert!(drawing.lane(0) > 20.0, "the first has room: {}", drawing.lane(0));
-        assert!(drawing.thickness() >= 4.0, "and can be seen: {}", drawing.thickness());
-        assert!(drawing.lane(8) + drawing.thickness() / 2.0 < drawing.inner, "none lies in the band");
+        assert!(drawing.lane(0) > 20.0, "the first lane has room: {}", drawing.lane(0));
+        assert!(drawing.thickness() >= 4.0, "lanes are thick enough to see: {}", drawing.thickness());
+        assert!(drawing.lane(8) + drawing.thickness() / 2.0 < drawing.inner, "no lane overlaps the band");
     }
 
     #[test]

@@ -326,7 +326,7 @@ mod tests {
         assert_eq!(track.drawn(), [2, 3, 4], "an event that sends something visible stays");
         let shown: Vec<_> = track.journeys(0, u32::MAX).map(|journey| (journey.sent, journey.ended)).collect();
         assert_eq!(shown, [(2, Some((3, Some(LossReason::Cut))))]);
-        assert_eq!(track.journeys(track.x(4), u32::MAX).count(), 0, "it ended before");
+        assert_eq!(track.journeys(track.x(4), u32::MAX).count(), 0, "the message ended earlier");
     }
 
     #[test]
