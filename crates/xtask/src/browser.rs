@@ -46,6 +46,11 @@ impl Browser {
         have("ChromeDriver", &self.driver.1);
     }
 
+    /// Whether tests can start the browser's frames themselves, and save the time for drawing them.
+    pub fn can_skip_drawing(&self) -> bool {
+        cfg!(target_os = "linux") && self.chromium.0.to_string_lossy().contains("headless-shell")
+    }
+
     /// Tells `command` where the browser is, with the variables `CHROME` and `CHROMEDRIVER` and a file of capabilities
     /// for test runners.
     pub fn configure(&self, command: &mut Command, project: &Project) -> Result<()> {

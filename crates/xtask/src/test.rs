@@ -147,11 +147,13 @@ fn browser_tests(project: &Project, options: &[&str]) -> Result<()> {
     // This names the whole workspace, because cargo chooses features for all packages together. For one package, it
     // would compile the dependencies again with other features.
     let mut command = project.cargo(&["test", "--workspace", "--test", "browser", "--"]);
-    // A test often waits for an animation, so there's room for one more than there are cores.
-    let threads = std::thread::available_parallelism().map_or(1, usize::from) + 1;
+    // A test often waits for an animation, so there's room for two per core.
+    let threads = 2 * std::thread::available_parallelism().map_or(1, usize::from);
     command.arg(format!("--test-threads={threads}")).args(options);
     command.env("QUORUM_SITE", site_folder(project)).env("QUORUM_PUBLIC_URL", PUBLIC_URL);
     command.env("QUORUM_AXE", tools::axe(project)?);
-    browser::find_or_install(project)?.configure(&mut command, project)?;
+    let browser = browser::find_or_install(project)?;
+    browser.configure(&mut command, project)?;
+    command.envs(browser.can_skip_drawing().then_some(("QUORUM_SKIP_DRAWING", "1")));
     shell::run(&mut command)
 }

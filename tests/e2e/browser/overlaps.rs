@@ -1,5 +1,13 @@
 //! No text on the stage is covered, in any step of any lesson.
 
+use std::{
+    sync::{
+        Mutex,
+        atomic::{AtomicUsize, Ordering},
+    },
+    thread,
+};
+
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::{Value, json};
 
@@ -41,23 +49,32 @@ fn every_chinese_text_can_be_read_on_a_phone() {
     check_lessons("overlaps-chinese-phone", PHONE.chinese(), ALL);
 }
 
+/// Checks the first `count` lessons, in two browsers, because this takes longer than any other test.
 fn check_lessons(name: &str, screen: Screen, count: usize) {
-    visit(name, screen.still(), |page| {
+    let next = AtomicUsize::new(0);
+    let problems = Mutex::new(Vec::new());
+    let check = |page: &Page| {
         let read = |path: &str| -> Value { serde_json::from_str(&page.site_file(path)).expect("JSON") };
         let index = read("lessons/index.json");
         let units = index["units"].as_array().expect("units").iter();
         let lessons = units.flat_map(|unit| unit["lessons"].as_array().expect("lessons")).filter_map(Value::as_str);
-        let mut problems = Vec::new();
-        for lesson in lessons.take(count) {
+        let lessons: Vec<&str> = lessons.take(count).collect();
+        while let Some(lesson) = lessons.get(next.fetch_add(1, Ordering::Relaxed)) {
             let steps = read(&format!("lessons/{lesson}/lesson.json"))["steps"].as_array().expect("steps").clone();
             let id = |step: &Value| step.as_object()?.values().next()?["id"].as_str().map(str::to_owned);
             let steps: Vec<String> = steps.iter().map(|step| id(step).expect("a step's id")).collect();
             for (index, step) in steps.iter().enumerate() {
-                problems.extend(check_step(page, lesson, &steps[..index], step));
+                let found = check_step(page, lesson, &steps[..index], step);
+                problems.lock().expect("nothing panics with the lock").extend(found);
             }
         }
-        assert!(problems.is_empty(), "{} texts can't be read:\n{}", problems.len(), problems.join("\n"));
+    };
+    thread::scope(|scope| {
+        scope.spawn(|| visit(name, screen.still(), check));
+        visit(name, screen.still(), check);
     });
+    let problems = problems.into_inner().expect("nothing panics with the lock");
+    assert!(problems.is_empty(), "{} texts can't be read:\n{}", problems.len(), problems.join("\n"));
 }
 
 fn check_step(page: &Page, lesson: &str, done: &[String], step: &str) -> Vec<String> {

@@ -323,7 +323,7 @@ fn a_damaged_link_shows_an_error_and_a_way_to_continue() {
 }
 
 /// Plays a run with the page's controls. A seed determines the cluster, the network and the actions. It's a single
-/// script, because sending every input through WebDriver would take minutes.
+/// script, because sending every input from the test would take minutes.
 const PLAY: &str = "
     const [seed, done] = [SEED, arguments[arguments.length - 1]];
     let state = seed * 2654435761 >>> 0;

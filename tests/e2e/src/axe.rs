@@ -28,7 +28,9 @@ impl Page {
     #[track_caller]
     pub fn must_be_accessible(&self, what: &str) {
         self.must_fit(what);
-        self.run(&format!("{}\narguments[arguments.length - 1](true);", script()));
+        if self.value("window.axe == null", Value::Null) == true {
+            self.run(&format!("{}\narguments[arguments.length - 1](true);", script()));
+        }
         let found = self.run(RUN);
         let found: Vec<&str> = found.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
         if !found.is_empty() {

@@ -1,84 +1,59 @@
-//! A minimal WebDriver client for Chromium (<https://www.w3.org/TR/webdriver2/>).
+//! Controls one tab of a browser: loads pages, runs scripts, and collects the console's warnings and errors.
 
 use std::{
-    env,
-    io::{BufRead, BufReader},
-    path::PathBuf,
-    process::{Child, ChildStdout, Command, Stdio},
-    time::Duration,
+    cell::RefCell,
+    time::{Duration, Instant},
 };
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use serde_json::{Value, json};
-use ureq::Agent;
 
-use crate::Screen;
+use crate::{Screen, devtools::Browser};
 
-/// Runs the browser headless, without background traffic, and without a sandbox (which doesn't work as root or in
-/// containers).
-const ARGS: [&str; 10] = [
-    "--headless=new",
-    "--no-sandbox",
-    "--disable-gpu",
-    "--disable-dev-shm-usage",
-    "--no-first-run",
-    "--disable-background-networking",
-    "--disable-component-update",
-    "--disable-sync",
-    "--hide-scrollbars",
-    // A new tab reuses the last one's process, so pages load a third faster.
-    "--renderer-process-limit=1",
-];
 /// The timeout for one command. Waiting for a condition has its own, shorter timeout.
-const COMMAND_SECONDS: u64 = 40;
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(40);
+/// The time between two frames that the driver starts.
+const FRAME: Duration = Duration::from_millis(33);
 
-/// A failed WebDriver command.
-#[derive(Debug)]
-pub struct DriverError {
-    /// The error code, such as `stale element reference` or `javascript error`.
-    pub code: String,
-    /// The error message.
-    pub message: String,
+/// A browser with one tab. Errors are the browser's own messages.
+pub struct Driver(RefCell<Connection>);
+
+struct Connection {
+    browser: Browser,
+    tab: Tab,
+    /// The console's warnings and errors that haven't been taken yet.
+    console: Vec<String>,
 }
 
-impl std::fmt::Display for DriverError {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}: {}", self.code, self.message)
-    }
-}
-
-/// A chromedriver process and its browser session.
-pub struct Driver {
-    process: Child,
-    /// Stays open, because chromedriver can't write to a closed pipe.
-    _output: BufReader<ChildStdout>,
-    agent: Agent,
+#[derive(Default)]
+struct Tab {
+    /// The tab's ID, which is also that of its main frame.
+    target: String,
     session: String,
+    is_loading: bool,
+    frames: Frames,
+    /// Whether the tab has been touched. The browser can only scroll by touch if it draws.
+    is_touched: bool,
+}
+
+/// Who starts the tab's animation frames.
+#[derive(Clone, Copy, Default)]
+enum Frames {
+    /// The browser does, as usual.
+    #[default]
+    Automatic,
+    /// The driver does, and the next one is due at this time.
+    Due(Instant),
+    /// The driver has started one with the command that has this ID, at this time.
+    Running(u64, Instant),
 }
 
 impl Driver {
-    /// Starts chromedriver on a free port, and a browser.
+    /// Starts a browser.
     pub fn start() -> Self {
-        let (process, output, port) = chromedriver();
-        let timeout = Duration::from_secs(COMMAND_SECONDS);
-        let config = Agent::config_builder().http_status_as_error(false).timeout_global(Some(timeout)).build();
-        let mut driver = Self {
-            process,
-            _output: output,
-            agent: config.into(),
-            session: format!("http://127.0.0.1:{port}/session"),
-        };
-        let mut options = json!({ "args": ARGS });
-        if let Some(chrome) = env::var_os("CHROME") {
-            options["binary"] = json!(chrome.to_string_lossy());
-        }
-        let capabilities = json!({ "capabilities": { "alwaysMatch": {
-            "browserName": "chrome", "goog:chromeOptions": options, "goog:loggingPrefs": { "browser": "ALL" },
-        } } });
-        let session = driver.post("", capabilities).unwrap_or_else(|error| panic!("can't start the browser: {error}"));
-        let id = session["sessionId"].as_str().unwrap_or_else(|| panic!("the session has no ID: {session}"));
-        driver.session = format!("{}/{id}", driver.session);
-        driver
+        let mut connection = Connection { browser: Browser::start(), tab: Tab::default(), console: Vec::new() };
+        connection.open_tab().unwrap_or_else(|error| panic!("can't open a tab: {error}"));
+        Self(RefCell::new(connection))
     }
 
     /// Emulates this screen's size and settings.
@@ -95,96 +70,169 @@ impl Driver {
         self.devtools("Emulation.setUserAgentOverride", json!({ "userAgent": "", "acceptLanguage": screen.language }));
     }
 
-    /// Sends a Chrome DevTools Protocol command.
-    pub fn devtools(&self, command: &str, params: Value) {
-        let result = self.post("/goog/cdp/execute", json!({ "cmd": command, "params": params }));
-        result.unwrap_or_else(|error| panic!("{command}: {error}"));
+    /// Sends a command to the tab, and returns its result.
+    pub fn devtools(&self, method: &str, params: Value) -> Value {
+        let result = self.0.borrow_mut().call_tab(method, params);
+        result.unwrap_or_else(|error| panic!("{method}: {error}"))
     }
 
-    /// Sends a POST command. `path` is relative to the session.
-    pub fn post(&self, path: &str, parameters: Value) -> Result<Value, DriverError> {
-        let response = self.agent.post(format!("{}{path}", self.session)).send_json(&parameters);
-        Self::read(response)
+    /// Goes to an address, and waits until the page has loaded.
+    pub fn go(&self, url: &str) -> Result<(), String> {
+        let mut connection = self.0.borrow_mut();
+        let result = connection.call_tab("Page.navigate", json!({ "url": url }))?;
+        result["errorText"].as_str().map_or_else(|| connection.wait_for_load(), |error| Err(error.to_owned()))
     }
 
-    /// Sends a GET command. `path` is relative to the session.
-    pub fn get(&self, path: &str) -> Result<Value, DriverError> {
-        Self::read(self.agent.get(format!("{}{path}", self.session)).call())
+    /// Reloads the page, and waits until it has loaded.
+    pub fn reload(&self) -> Result<(), String> {
+        let mut connection = self.0.borrow_mut();
+        connection.tab.is_loading = true;
+        connection.call_tab("Page.reload", json!({}))?;
+        connection.wait_for_load()
+    }
+
+    /// Evaluates a JavaScript expression once the page has loaded. Waits for a promise, and returns the value as JSON.
+    pub fn evaluate(&self, expression: &str) -> Result<Value, String> {
+        let mut connection = self.0.borrow_mut();
+        connection.wait_for_load()?;
+        let expression = format!("Promise.resolve({expression}).then(value => JSON.stringify(value) ?? 'null')");
+        let answer =
+            connection.call_tab("Runtime.evaluate", json!({ "expression": expression, "awaitPromise": true }))?;
+        if let Some(details) = answer.get("exceptionDetails") {
+            return Err(exception(details));
+        }
+        serde_json::from_str(answer["result"]["value"].as_str().unwrap_or_default()).map_err(|why| why.to_string())
     }
 
     /// Closes the tab, and continues in a new one.
-    pub fn replace_tab(&self) -> Result<(), DriverError> {
-        let new = self.post("/window/new", json!({ "type": "tab" }))?;
-        Self::read(self.agent.delete(format!("{}/window", self.session)).call())?;
-        self.post("/window", json!({ "handle": new["handle"] })).map(|_| ())
+    pub fn replace_tab(&self) -> Result<(), String> {
+        let mut connection = self.0.borrow_mut();
+        let old = connection.tab.target.clone();
+        connection.open_tab()?;
+        connection.call(None, "Target.closeTarget", json!({ "targetId": old })).map(|_| ())
     }
 
-    fn read(response: Result<ureq::http::Response<ureq::Body>, ureq::Error>) -> Result<Value, DriverError> {
-        let to_error =
-            |why: ureq::Error| DriverError { code: "no answer from chromedriver".to_owned(), message: why.to_string() };
-        let mut response = response.map_err(to_error)?;
-        let body = response.body_mut().with_config().limit(64 << 20).read_json::<Value>().map_err(to_error)?;
-        let text = |key: &str| body["value"][key].as_str().unwrap_or_default().to_owned();
-        if response.status().is_success() {
-            return Ok(body["value"].clone());
-        }
-        Err(DriverError { code: text("error"), message: text("message") })
-    }
-
-    /// The level and text of each console message since the last call.
-    pub fn console(&self) -> Vec<(String, String)> {
-        let log = self.post("/se/log", json!({ "type": "browser" })).unwrap_or_else(|error| panic!("{error}"));
-        let text = |entry: &Value, key: &str| entry[key].as_str().unwrap_or_default().to_owned();
-        let entries = log.as_array().map_or(&[][..], Vec::as_slice);
-        entries.iter().map(|entry| (text(entry, "level"), text(entry, "message"))).collect()
+    /// The console's warnings and errors since the last call.
+    pub fn console(&self) -> Vec<String> {
+        // Earlier messages arrive before this answer.
+        let _answer = self.evaluate("null");
+        std::mem::take(&mut self.0.borrow_mut().console)
     }
 
     /// Takes a PNG screenshot.
     pub fn screenshot(&self) -> Option<Vec<u8>> {
-        let picture = self.get("/screenshot").ok()?;
+        let mut connection = self.0.borrow_mut();
+        let picture = if connection.browser.waits_for_frames() {
+            let deadline = Instant::now() + COMMAND_TIMEOUT;
+            while let Frames::Running(..) = connection.tab.frames {
+                connection.receive(deadline).ok()?;
+            }
+            connection.tab.frames = Frames::Due(deadline);
+            let frame = connection.call_tab("HeadlessExperimental.beginFrame", json!({ "screenshot": {} }));
+            connection.tab.frames = Frames::Due(Instant::now());
+            frame.ok()?["screenshotData"].take()
+        } else {
+            connection.call_tab("Page.captureScreenshot", json!({})).ok()?["data"].take()
+        };
         STANDARD.decode(picture.as_str()?).ok()
     }
 }
 
-/// Starts chromedriver on a port that it picks. Returns the process, its output and the port.
-fn chromedriver() -> (Child, BufReader<ChildStdout>, u16) {
-    // chromedriver looks for a port that is free in both IPv4 and IPv6, and exits if another process takes it first.
-    const TRIES: usize = 5;
-    let program = env::var_os("CHROMEDRIVER").map_or_else(|| PathBuf::from("chromedriver"), PathBuf::from);
-    let mut log = String::new();
-    for _ in 0..TRIES {
-        let started = Command::new(&program).arg("--port=0").stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
-        let mut process = started.unwrap_or_else(|why| panic!("cannot start {}: {why}", program.display()));
-        let output = process.stdout.take().unwrap_or_else(|| panic!("chromedriver's stdout should be piped"));
-        let mut output = BufReader::new(output);
-        if let Some(port) = port(&mut output, &mut log) {
-            return (process, output, port);
+impl Connection {
+    fn open_tab(&mut self) -> Result<(), String> {
+        let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+        let waits = self.browser.waits_for_frames();
+        let tab = json!({ "url": "about:blank", "enableBeginFrameControl": waits });
+        let target = text(&self.call(None, "Target.createTarget", tab)?["targetId"]);
+        let attached = self.call(None, "Target.attachToTarget", json!({ "targetId": target, "flatten": true }))?;
+        let frames = if waits { Frames::Due(Instant::now()) } else { Frames::Automatic };
+        self.tab = Tab { target, session: text(&attached["sessionId"]), frames, ..Tab::default() };
+        for method in ["Page.enable", "Runtime.enable", "Log.enable"] {
+            self.call_tab(method, json!({}))?;
         }
-        let _ended = process.kill();
-        let _waited = process.wait();
+        Ok(())
     }
-    panic!("{} did not start in {TRIES} tries; its output was:\n{log}", program.display());
+
+    fn call_tab(&mut self, method: &str, params: Value) -> Result<Value, String> {
+        self.tab.is_touched |= method == "Input.dispatchTouchEvent";
+        self.call(Some(&self.tab.session.clone()), method, params)
+    }
+
+    fn call(&mut self, session: Option<&str>, method: &str, params: Value) -> Result<Value, String> {
+        let id = self.browser.send(session, method, params)?;
+        let deadline = Instant::now() + COMMAND_TIMEOUT;
+        loop {
+            let mut message = self.receive(deadline)?;
+            if message["id"] == id {
+                let error = message["error"]["message"].as_str().map(str::to_owned);
+                return error.map_or_else(|| Ok(message["result"].take()), Err);
+            }
+        }
+    }
+
+    fn wait_for_load(&mut self) -> Result<(), String> {
+        let deadline = Instant::now() + COMMAND_TIMEOUT;
+        while self.tab.is_loading {
+            self.receive(deadline)?;
+        }
+        Ok(())
+    }
+
+    /// Returns the next answer or event, after taking note of what it says about the tab. Starts frames while it waits.
+    fn receive(&mut self, deadline: Instant) -> Result<Value, String> {
+        loop {
+            let now = Instant::now();
+            if now > deadline {
+                return Err("the browser didn't answer".to_owned());
+            }
+            let wake_up = match self.tab.frames {
+                Frames::Due(due) if due <= now => {
+                    let frame = json!({ "interval": FRAME.as_millis(), "noDisplayUpdates": !self.tab.is_touched });
+                    let id = self.browser.send(Some(&self.tab.session), "HeadlessExperimental.beginFrame", frame)?;
+                    self.tab.frames = Frames::Running(id, now);
+                    deadline
+                }
+                Frames::Due(due) => due,
+                Frames::Automatic | Frames::Running(..) => deadline,
+            };
+            let Some(message) = self.browser.receive(wake_up - now)? else { continue };
+            if let Frames::Running(id, start) = self.tab.frames
+                && message["id"] == id
+            {
+                self.tab.frames = Frames::Due(start + FRAME);
+            }
+            if message["sessionId"] == self.tab.session {
+                self.note(message["method"].as_str().unwrap_or_default(), &message["params"]);
+            }
+            return Ok(message);
+        }
+    }
+
+    fn note(&mut self, event: &str, params: &Value) {
+        let is_problem = |level: &Value| matches!(level.as_str(), Some("warning" | "error" | "assert"));
+        let is_main_frame = params["frameId"] == self.tab.target;
+        match event {
+            "Page.frameStartedLoading" if is_main_frame => self.tab.is_loading = true,
+            "Page.frameStoppedLoading" if is_main_frame => self.tab.is_loading = false,
+            "Runtime.exceptionThrown" => self.console.push(exception(&params["exceptionDetails"])),
+            "Runtime.consoleAPICalled" if is_problem(&params["type"]) => {
+                let args: Vec<_> = params["args"].as_array().into_iter().flatten().map(describe).collect();
+                self.console.push(args.join(" "));
+            }
+            "Log.entryAdded" if is_problem(&params["entry"]["level"]) => {
+                let text = |key: &str| params["entry"][key].as_str().unwrap_or_default();
+                self.console.push(format!("{} {}", text("url"), text("text")));
+            }
+            _ => {}
+        }
+    }
 }
 
-/// Reads chromedriver's port from its output, which is appended to `log`. Returns `None` if it exits first.
-fn port(output: &mut BufReader<ChildStdout>, log: &mut String) -> Option<u16> {
-    loop {
-        let start = log.len();
-        if output.read_line(log).unwrap_or(0) == 0 {
-            return None;
-        }
-        let port = log[start..].split_once("successfully on port ").map(|(_, rest)| rest.trim().trim_end_matches('.'));
-        if let Some(port) = port {
-            return port.parse().ok();
-        }
-    }
+fn exception(details: &Value) -> String {
+    format!("{} {}", details["text"].as_str().unwrap_or_default(), describe(&details["exception"]))
 }
 
-impl Drop for Driver {
-    fn drop(&mut self) {
-        // Closes the browser and deletes its profile. Killing chromedriver would leave both behind.
-        let _gone = self.agent.delete(&self.session).call();
-        let _ended = self.process.kill();
-        let _waited = self.process.wait();
-    }
+/// A JavaScript value as the console shows it.
+fn describe(object: &Value) -> String {
+    object["description"].as_str().or(object["value"].as_str()).map_or_else(|| object.to_string(), str::to_owned)
 }

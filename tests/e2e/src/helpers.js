@@ -27,6 +27,8 @@
   };
 })();
 
+let isScrolling = false;
+
 // The middle of an element's visible part, after scrolling to it if necessary. Fails if something else is there.
 window.clickTarget = element => {
   const target = () => {
@@ -35,8 +37,13 @@ window.clickTarget = element => {
     const point = [middle(left, right, innerWidth), middle(top, bottom, innerHeight)];
     return element.contains(document.elementFromPoint(...point)) && point;
   };
-  if (!target()) element.scrollIntoView({ block: "center", inline: "nearest", behavior: "instant" });
-  if (!target()) throw new Error("it's hidden or covered");
+  if (!target()) {
+    element.scrollIntoView({ block: "center", inline: "nearest", behavior: "instant" });
+    // The page only hears of this in the next frame, and may then close what the click opened.
+    isScrolling = true;
+    requestAnimationFrame(() => { isScrolling = false; });
+  }
+  if (isScrolling) throw new Error("it's hidden or covered");
   click = { element, place: placeOf(element) };
   return target();
 };

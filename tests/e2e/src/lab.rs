@@ -41,6 +41,8 @@ impl Page {
     pub fn open_sandbox(&self) {
         self.go("#/sandbox");
         self.see(".transport");
+        // The page inspects the first node one frame later, which would undo a click on another one.
+        self.until("the inspector", "one('#state-title') != null", Value::Null);
     }
 
     /// Shows a pane, such as `Lesson`, `Stage` or `Inspector`. In a lesson, the inspector opens as the details: next to

@@ -1,6 +1,6 @@
 //! Drives the built site in a real browser.
 //!
-//! `site.rs` serves the site locally, and `driver.rs` controls Chromium through WebDriver. Tests use both through a
+//! `site.rs` serves the site locally, and `driver.rs` controls a tab in Chromium. Tests use both through a
 //! [`Page`], which waits for conditions instead of fixed times. Every test also checks that the console has no warnings
 //! or errors and that every requested file exists. The tests are in `browser/`.
 //!
@@ -8,7 +8,9 @@
 //! user sees and the `data-` attributes that locate it. A test can open a saved file with its own engine.
 
 mod axe;
+mod devtools;
 mod driver;
+mod input;
 mod lab;
 mod page;
 mod palette;

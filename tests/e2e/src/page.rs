@@ -14,17 +14,16 @@ use crate::{Screen, pool::PooledDriver, site::Site};
 
 /// The timeout for every wait. The slowest case is a lesson that plays at normal speed.
 const TIMEOUT: Duration = Duration::from_secs(28);
-/// The JSON key of an element reference in WebDriver.
-const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
-/// How many times to try a click that misses.
-const CLICKS_MAX: usize = 20;
+/// What the browser says if a link or a reload unloads the page while a script runs.
+const UNLOADED: [&str; 4] =
+    ["context was destroyed", "navigated or closed", "execution context", "Promise was collected"];
 /// How many characters of the page's text a failure prints.
 const PAGE_CHARS: usize = 1600;
 
 /// A browser tab that shows the site.
 pub struct Page {
     name: String,
-    driver: PooledDriver,
+    pub(crate) driver: PooledDriver,
     site: Site,
     /// Whether the test makes loads fail on purpose, so that 404 errors in the console are expected.
     allows_404s: Cell<bool>,
@@ -68,7 +67,7 @@ impl Page {
     }
 
     /// Opens the start page, unless the test has gone somewhere else first.
-    fn open(&self) {
+    pub(crate) fn open(&self) {
         if !self.is_open.get() {
             self.go("");
         }
@@ -96,7 +95,7 @@ impl Page {
     /// Goes to an address relative to the site, such as `#/sandbox`.
     pub fn go(&self, path: &str) {
         let url = format!("{}{path}", self.site.address());
-        self.driver.post("/url", json!({ "url": url })).unwrap_or_else(|error| panic!("{url}: {error}"));
+        self.driver.go(&url).unwrap_or_else(|error| panic!("{url}: {error}"));
         self.is_open.set(true);
         self.wait_for_live_page();
     }
@@ -119,7 +118,7 @@ impl Page {
         if !self.is_open.get() {
             return self.go("");
         }
-        self.driver.post("/refresh", json!({})).unwrap_or_else(|error| panic!("reload: {error}"));
+        self.driver.reload().unwrap_or_else(|error| panic!("reload: {error}"));
         self.wait_for_live_page();
     }
 
@@ -185,11 +184,11 @@ impl Page {
     /// Selects files in a file input. The paths have to be absolute.
     #[track_caller]
     pub fn pick(&self, css: &str, files: &[&Path]) {
-        let found = self.driver.post("/element", json!({ "using": "css selector", "value": css }));
-        let id = found.as_ref().ok().and_then(|found| found[ELEMENT].as_str()).unwrap_or_default().to_owned();
-        let paths: Vec<_> = files.iter().map(|file| file.to_string_lossy()).collect();
-        let picked = self.driver.post(&format!("/element/{id}/value"), json!({ "text": paths.join("\n") }));
-        picked.unwrap_or_else(|error| self.fail(&format!("to pick files in {css}"), &error.to_string()));
+        self.until(css, "one(arg) != null", css);
+        let expression = format!("document.querySelector({})", json!(css));
+        let input = self.driver.devtools("Runtime.evaluate", json!({ "expression": expression }));
+        self.driver
+            .devtools("DOM.setFileInputFiles", json!({ "objectId": input["result"]["objectId"], "files": files }));
     }
 
     /// Drags files or folders over the page and drops them. The paths have to be absolute.
@@ -223,11 +222,8 @@ impl Page {
     /// and `all(css)` to find elements, and `visible(element)`.
     #[track_caller]
     pub fn until(&self, what: &str, expression: &str, arg: impl Into<Value>) -> Value {
-        const WAIT: &str = "
-            const [arg, patience, done] = arguments;
-            const one = css => document.querySelector(css), all = css => [...document.querySelectorAll(css)];
-            const visible = element => Boolean(element) && element.checkVisibility({ visibilityProperty: true });
-            const end = performance.now() + patience;
+        const WAIT: &str = "new Promise(done => {
+            const end = performance.now() + TIMEOUT;
             const look = () => {
                 let value = null, error = null;
                 try { value = EXPRESSION; } catch (problem) { error = String(problem); }
@@ -235,43 +231,45 @@ impl Page {
                 else if (performance.now() > end) done({ late: error ?? String(value) });
                 else setTimeout(look, 20);
             };
-            settled().then(look);";
-        self.open();
-        let script = WAIT.replace("EXPRESSION", expression);
+            look();
+        })";
         let arg = arg.into();
         let deadline = Instant::now() + TIMEOUT;
         loop {
-            let left = deadline.saturating_duration_since(Instant::now()).as_millis() as u64;
-            let found = self.driver.post("/execute/async", json!({ "script": script, "args": [arg, left] }));
-            match found {
-                Ok(found) if found.get("value").is_some() => return found["value"].clone(),
+            let left = deadline.saturating_duration_since(Instant::now()).as_millis().to_string();
+            match self.evaluate(&WAIT.replace("TIMEOUT", &left).replace("EXPRESSION", expression), &arg) {
+                Ok(found) if found.get("late").is_none() => return found["value"].clone(),
                 Ok(found) => self.fail(what, &format!("the last result was {}", found["late"])),
-                // A link or a reload unloaded the page while the script was running.
-                Err(error) if error.code == "javascript error" && Instant::now() < deadline => {}
-                Err(error) => self.fail(what, &error.to_string()),
+                Err(error) if UNLOADED.iter().any(|text| error.contains(text)) && Instant::now() < deadline => {}
+                Err(error) => self.fail(what, &error),
             }
         }
     }
 
-    /// Evaluates a JavaScript expression once.
+    /// Evaluates a JavaScript expression once. It can use the same names as in [`Page::until`].
     #[track_caller]
     pub fn value(&self, expression: &str, arg: impl Into<Value>) -> Value {
-        const NOW: &str = "
-            const [arg] = arguments;
-            const one = css => document.querySelector(css), all = css => [...document.querySelectorAll(css)];
-            return settled().then(() => { return EXPRESSION; });";
+        self.evaluate(expression, &arg.into()).unwrap_or_else(|error| self.fail(expression, &error))
+    }
+
+    /// Evaluates an expression after the engines have answered.
+    fn evaluate(&self, expression: &str, arg: &Value) -> Result<Value, String> {
         self.open();
-        let script = NOW.replace("EXPRESSION", expression);
-        let value = self.driver.post("/execute/sync", json!({ "script": script, "args": [arg.into()] }));
-        value.unwrap_or_else(|error| self.fail(expression, &error.to_string()))
+        self.driver.evaluate(&format!(
+            "settled().then(() => {{
+                const arg = {arg}, one = css => document.querySelector(css), all = css => [...document.querySelectorAll(css)];
+                const visible = element => Boolean(element) && element.checkVisibility({{ visibilityProperty: true }});
+                return {expression};
+            }})"
+        ))
     }
 
     /// Runs a long script that calls its last argument with its result.
     #[track_caller]
     pub fn run(&self, script: &str) -> Value {
         self.open();
-        let result = self.driver.post("/execute/async", json!({ "script": script, "args": [] }));
-        result.unwrap_or_else(|error| self.fail("a script", &error.to_string()))
+        let result = self.driver.evaluate(&format!("new Promise(done => (function () {{ {script}\n}})(done))"));
+        result.unwrap_or_else(|error| self.fail("a script", &error))
     }
 
     /// Checks that the page fits the screen's width and that each control fits its pane, so that users don't have to
@@ -324,112 +322,9 @@ impl Page {
         self.value("all(arg).length", css).as_u64().unwrap_or_default()
     }
 
-    /// Clicks the middle of an element as soon as it's clickable.
-    #[track_caller]
-    pub fn click(&self, css: &str) {
-        // WebDriver's own click does the same, but takes three times as long.
-        for _ in 0..CLICKS_MAX {
-            let target = self.until(&format!("to click {css}"), "clickTarget(one(arg))", css);
-            for kind in ["mousePressed", "mouseReleased"] {
-                let event = json!({ "type": kind, "x": target[0], "y": target[1], "button": "left", "clickCount": 1 });
-                self.driver.devtools("Input.dispatchMouseEvent", event);
-            }
-            if self.until("the click to end", "[clickMissed()]", Value::Null)[0] == false {
-                return;
-            }
-        }
-        self.fail(&format!("to click {css}"), "it keeps moving away");
-    }
-
     /// Makes Play four times as fast until the page is reloaded, for tests that only wait for it.
     pub fn hurry(&self) {
         self.value("hurry()", Value::Null);
-    }
-
-    /// Moves the mouse to the middle of an element.
-    #[track_caller]
-    pub fn point_at(&self, css: &str) {
-        self.see(css);
-        let found = self.driver.post("/element", json!({ "using": "css selector", "value": css }));
-        let element = found.unwrap_or_else(|error| self.fail(&format!("to find {css}"), &error.to_string()));
-        let step = json!({ "type": "pointerMove", "duration": 0, "x": 0, "y": 0, "origin": element });
-        let mouse = json!({ "pointerType": "mouse" });
-        self.act(json!({ "type": "pointer", "id": "mouse", "parameters": mouse, "actions": [step] }));
-    }
-
-    /// Taps the middle of an element.
-    #[track_caller]
-    pub fn tap(&self, css: &str) {
-        let (x, y) = self.middle(css);
-        self.touch("touchStart", &[(x, y)]);
-        self.touch("touchEnd", &[]);
-    }
-
-    fn touch(&self, kind: &str, points: &[(f64, f64)]) {
-        let points: Vec<Value> = points.iter().map(|(x, y)| json!({ "x": x, "y": y })).collect();
-        self.driver.devtools("Input.dispatchTouchEvent", json!({ "type": kind, "touchPoints": points }));
-    }
-
-    /// Swipes this many pixels to the right, starting on an element.
-    #[track_caller]
-    pub fn swipe(&self, css: &str, right: i32) {
-        let (x, y) = self.middle(css);
-        self.touch("touchStart", &[(x, y)]);
-        for step in 1..=10 {
-            self.touch("touchMove", &[(x + f64::from(right * step) / 10.0, y)]);
-        }
-        // Pause to prevent momentum scrolling. Otherwise, the next tap would only stop the scrolling.
-        thread::sleep(Duration::from_millis(200));
-        self.touch("touchMove", &[(x + f64::from(right), y)]);
-        self.touch("touchEnd", &[]);
-    }
-
-    #[track_caller]
-    fn middle(&self, css: &str) -> (f64, f64) {
-        const MIDDLE: &str =
-            "(({ x, y, width, height }) => [x + width / 2, y + height / 2])(one(arg).getBoundingClientRect())";
-        self.see(css);
-        let middle = self.value(MIDDLE, css);
-        (middle[0].as_f64().unwrap_or_default(), middle[1].as_f64().unwrap_or_default())
-    }
-
-    /// Presses the mouse at one point, drags it to another, and lets go. Points are in CSS pixels of the viewport.
-    #[track_caller]
-    pub fn drag(&self, from: (f64, f64), to: (f64, f64)) {
-        let go = |(x, y): (f64, f64), ms: u64| json!({ "type": "pointerMove", "duration": ms, "x": x.round() as i64, "y": y.round() as i64 });
-        let steps = json!([
-            go(from, 0), { "type": "pointerDown", "button": 0 }, go(to, 60), { "type": "pointerUp", "button": 0 },
-        ]);
-        let parameters = json!({ "parameters": { "pointerType": "mouse" } });
-        self.act(json!({ "type": "pointer", "id": "mouse", "parameters": parameters["parameters"], "actions": steps }));
-    }
-
-    /// Presses a key, named as in `KeyboardEvent.key`. A `Shift+` prefix holds Shift down.
-    #[track_caller]
-    pub fn press(&self, key: &str) {
-        let mut keys: Vec<char> = Vec::new();
-        match key.strip_prefix("Shift+") {
-            Some(key) => keys.extend([code("Shift"), code(key)]),
-            None => keys.push(code(key)),
-        }
-        let down = keys.iter().map(|key| json!({ "type": "keyDown", "value": key.to_string() }));
-        let up = keys.iter().rev().map(|key| json!({ "type": "keyUp", "value": key.to_string() }));
-        self.act(json!({ "type": "key", "id": "keys", "actions": down.chain(up).collect::<Vec<_>>() }));
-    }
-
-    /// Types text, one key at a time.
-    #[track_caller]
-    pub fn type_in(&self, text: &str) {
-        for letter in text.chars() {
-            self.press(&letter.to_string());
-        }
-    }
-
-    #[track_caller]
-    fn act(&self, source: Value) {
-        let done = self.driver.post("/actions", json!({ "actions": [source] }));
-        done.unwrap_or_else(|error| self.fail("keys or mouse", &error.to_string()));
-        self.until("the engine's answer", "true", Value::Null);
     }
 
     /// Describes the focused element for failure messages: its tag, main attributes and name.
@@ -490,45 +385,17 @@ impl Page {
             let expected = self.expected.borrow();
             self.allows_404s.get() && text.contains("404") || expected.iter().any(|some| text.contains(some))
         };
-        let is_problem = |level: &str| matches!(level, "WARNING" | "SEVERE");
-        let messages: Vec<_> = self.driver.console().into_iter().filter(|(level, _)| is_problem(level)).collect();
-        let messages: Vec<_> = messages.into_iter().filter(|(_, text)| !is_expected(text)).collect();
+        let messages: Vec<_> = self.driver.console().into_iter().filter(|text| !is_expected(text)).collect();
         assert!(messages.is_empty(), "{}: the console is not empty: {messages:#?}", self.name);
     }
 
     /// Fails the test, and reports what it waited for, what went wrong, and the page's text.
     #[track_caller]
     pub fn fail(&self, what: &str, why: &str) -> ! {
-        let text = self.driver.post(
-            "/execute/sync",
-            json!({ "script": "return location.href + '\\n' + document.body.innerText", "args": [] }),
-        );
+        let text = self.driver.evaluate("location.href + '\\n' + document.body.innerText");
         let text = text.ok().and_then(|text| text.as_str().map(str::to_owned)).unwrap_or_default();
         let shown: String = text.chars().take(PAGE_CHARS).collect();
         panic!("{}: waited for {what}; {why}\nfocus: {}\n--- the page: {shown}\n---", self.name, self.focus());
-    }
-}
-
-/// WebDriver's character for a key.
-fn code(key: &str) -> char {
-    match key {
-        "Tab" => '\u{E004}',
-        "Enter" => '\u{E007}',
-        "Shift" => '\u{E008}',
-        "Escape" => '\u{E00C}',
-        "End" => '\u{E010}',
-        "Home" => '\u{E011}',
-        "ArrowLeft" => '\u{E012}',
-        "ArrowUp" => '\u{E013}',
-        "ArrowRight" => '\u{E014}',
-        "ArrowDown" => '\u{E015}',
-        "Backspace" => '\u{E003}',
-        "Space" => ' ',
-        key => {
-            let mut chars = key.chars();
-            let (first, rest) = (chars.next(), chars.next());
-            first.filter(|_| rest.is_none()).unwrap_or_else(|| panic!("there is no key “{key}”"))
-        }
     }
 }
 

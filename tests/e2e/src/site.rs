@@ -9,7 +9,7 @@ use std::{
     thread,
 };
 
-/// Serves a folder until it's dropped, with one thread and one response per connection. Browsers open several
+/// Serves a folder until it's dropped, with one thread per connection. Browsers open several
 /// connections at once and read them in any order, so one connection must not block another.
 pub struct Site {
     host: Arc<Host>,
@@ -68,7 +68,7 @@ impl Site {
                     }
                     let host = host.clone();
                     // Ignore errors: the browser can disconnect before it gets the response.
-                    thread::spawn(move || host.answer(stream).is_ok());
+                    thread::spawn(move || host.serve(&stream).is_ok());
                 }
             });
         }
@@ -129,32 +129,35 @@ impl Host {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn answer(&self, mut stream: TcpStream) -> io::Result<()> {
-        let mut lines = BufReader::new(stream.try_clone()?).lines();
+    /// Answers the requests on one connection, until the browser closes it or the host goes down.
+    fn serve(&self, stream: &TcpStream) -> io::Result<()> {
+        stream.set_nodelay(true)?;
+        let mut lines = BufReader::new(stream).lines().map_while(Result::ok);
         // `GET /lab/index.html HTTP/1.1`, then headers up to an empty line.
-        let Some(request) = lines.next().transpose()? else { return Ok(()) };
-        for line in lines {
-            if line?.is_empty() {
+        while let Some(request) = lines.next() {
+            lines.find(String::is_empty);
+            if self.state().down || self.state().closing {
                 break;
             }
+            let path = request.split(' ').nth(1).unwrap_or_default();
+            self.answer(path.split('?').next().unwrap_or_default(), stream)?;
         }
-        if self.state().down {
-            return Ok(());
-        }
+        Ok(())
+    }
+
+    fn answer(&self, path: &str, mut stream: &TcpStream) -> io::Result<()> {
         let updated = self.state().updated;
-        let path = request.split(' ').nth(1).unwrap_or_default();
-        let path = path.split('?').next().unwrap_or_default();
         let found = if updated { self.find_updated(path) } else { self.find(path) };
         let (status, kind, content) = match found {
             Some((kind, content)) => ("200 OK", kind, content),
             None => ("404 Not Found", "text/plain", b"There is no such file.".to_vec()),
         };
         let length = content.len();
-        write!(
-            stream,
-            "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {length}\r\nConnection: close\r\n\r\n"
-        )?;
-        stream.write_all(&content)
+        // Tests change what the host answers, so the browser mustn't keep it.
+        let head = format!(
+            "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {length}\r\nCache-Control: no-store\r\n\r\n"
+        );
+        stream.write_all(&[head.as_bytes(), &content].concat())
     }
 
     /// Serves the same site with its program folder renamed.
