@@ -71,6 +71,6 @@ fn every_protocol_counts_its_calls() {
         }
     }
     for id in quorum_protocols::IDS {
-        quorum_protocols::visit(id, CheckCost);
+        quorum_protocols::visit(id, CheckCost).expect("a registered protocol");
     }
 }

@@ -136,7 +136,8 @@ fn the_limit_on_the_fair_schedule_counts_actions_and_ticks() {
         let is_enough = |within: u32| {
             matches!(search(space(Some(after), BOUNDED).within(within), Limits::default(), 1).1, Outcome::Complete)
         };
-        (1..80).find(|within| is_enough(*within)).expect("some limit is high enough")
+        // If a limit is enough, so is every higher one.
+        Vec::from_iter(0..80).partition_point(|within| !is_enough(*within))
     };
     assert_eq!(smallest_limit(9) - smallest_limit(4), 5, "five more ticks");
 }

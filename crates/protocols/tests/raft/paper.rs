@@ -324,7 +324,7 @@ fn a_voter_denies_its_vote_to_a_log_behind_its_own() {
 /// §5.4.2: "Raft never commits log entries from previous terms by counting replicas. Only log entries from the leader's
 /// current term are committed by counting replicas."
 #[test]
-fn entries_from_earlier_terms_are_not_committed_by_counting_replicas() {
+fn an_entry_from_an_earlier_term_is_committed_with_one_from_the_current_term() {
     let mut lab = Lab::of(3, 1);
     lab.run("elect n1\nask c1 put x 1\ndeliver c1>n1 Request\ncrash n1\ndrop-all\nrestart n1\nfire n1 election");
     lab.run("deliver n1>n2 RequestVote\ndeliver n2>n1 Vote");

@@ -56,8 +56,10 @@ fn all_abort_if_one_votes_no() {
 #[test]
 fn a_decision_is_not_reversed() {
     let mut lab = committed_at_coordinator();
-    lab.run("fire n2 inquire\ndrop n2>n3 Inquiry\ndeliver n1>n2 Commit\ndeliver n1>n3 Commit\nsettle");
-    assert!(lab.coordinator().committing.is_empty(), "n1 has forgotten the transaction");
+    lab.run("fire n2 inquire\ndrop n2>n3 Inquiry\ndeliver n1>n2 Commit\ndeliver n1>n3 Commit");
+    lab.run("deliver n2>n1 Ack\ndeliver n3>n1 Ack\ndeliver n2>n1 Inquiry");
+    assert_eq!(lab.in_flight("n1>n2", "Abort").len(), 1, "n1 has forgotten the transaction, so it presumes an abort");
+    lab.run("settle");
     assert_eq!(lab.ended(2, "T1.1"), Some(Decision::Commit), "n2 keeps its decision");
     assert_eq!(lab.violated, None);
 }
