@@ -103,3 +103,15 @@ fn a_node_shows_that_its_clock_has_jumped() {
     assert_eq!(jumps(Command::Act { label: "clock n2 +90ms".to_owned() }), [None, Some(90)]);
     assert_eq!(jumps(Command::Back), [None, None]);
 }
+
+#[test]
+fn a_crash_in_the_middle_of_a_step_names_the_node_and_what_it_was_handling() {
+    let mut lab = quorum_tests::lab();
+    lab.ask(Command::Open(Box::new(Scenario::of::<Raft>(42)))).expect("a good setup");
+    let mut act = |label: &str| lab.ask(Command::Act { label: label.to_owned() }).expect(label).happened.remove(0);
+    act("fire n1 election");
+    let message = say(&act("crash after 0 of deliver n1>n2 RequestVote#1"));
+    assert_eq!(message, "n2 crashed while handling RequestVote#1, before doing anything.");
+    let timer = say(&act("crash after 1 of fire n3 election"));
+    assert!(timer.starts_with("n3 crashed while handling its election timer, after one step"), "{timer}");
+}

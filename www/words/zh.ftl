@@ -193,8 +193,14 @@ to-start = 跳到开头
 one-back = 后退一个事件
 one-forward = 前进一个事件
 to-end = 跳到本分支末尾
-clock-at-head = 事件 { $event }，分支 { $branch }
-clock-within = 事件 { $event }/{ $events }，分支 { $branch }
+clock-at-head = { $branches ->
+    [1] 事件 { $event }
+   *[other] 事件 { $event }，分支 { $branch }
+}
+clock-within = { $branches ->
+    [1] 事件 { $event }/{ $events }
+   *[other] 事件 { $event }/{ $events }，分支 { $branch }
+}
 speed = 速度
 speed-times = { $times }×
 speed-real = 实时
@@ -620,6 +626,7 @@ task-less-text = 收起文字
 task-acts = 按钮会执行：
 task-hint = 提示：
 task-hint-button = 提示
+task-hint-new = 卡住了？看看提示。
 break-title = 动手破坏
 break-holds = 尚未违反
 break-false = 已违反
@@ -1213,7 +1220,11 @@ happened-fired = { $timer ->
 happened-fired-for = { $node } 等待 { $other } 的计时器到期了。
 happened-invoked = { $node } 有了新请求：“{ $request }”。
 happened-crashed = { $node } 崩溃了。
-happened-crashed-during = 节点在处理“{ $step }”的过程中崩溃了，当时{ $after ->
+happened-crashed-during = { $node } 在处理{ $kind ->
+    [message] 消息 { $step }{ " " }
+    [timer] “{ $step }”计时器
+   *[other] “{ $step }”
+}的过程中崩溃了，当时{ $after ->
     [0] 还什么都没做
    *[other] 已完成 { $after } 步（如写盘或发送消息）
 }。

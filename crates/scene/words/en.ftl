@@ -212,8 +212,14 @@ to-start = Go to the start
 one-back = Back one event
 one-forward = Forward one event
 to-end = Go to the end of this branch
-clock-at-head = event { $event }, branch { $branch }
-clock-within = event { $event } of { $events }, branch { $branch }
+clock-at-head = { $branches ->
+    [1] event { $event }
+   *[other] event { $event }, branch { $branch }
+}
+clock-within = { $branches ->
+    [1] event { $event } of { $events }
+   *[other] event { $event } of { $events }, branch { $branch }
+}
 speed = Speed
 speed-times = { $times }×
 speed-real = Real time
@@ -601,6 +607,7 @@ task-less-text = Less text
 task-acts = What the button does:
 task-hint = Hint:
 task-hint-button = Hint
+task-hint-new = Stuck? Here’s a hint.
 break-title = Break it
 break-holds = not broken yet
 break-false = broken

@@ -262,10 +262,14 @@ happened-fired = { $node }’s { $timer } timer expired.
 happened-fired-for = { $node }’s timer for { $other } expired.
 happened-invoked = { $node } has a new request: “{ $request }”.
 happened-crashed = { $node } crashed.
-happened-crashed-during = The node crashed while handling “{ $step }”, { $after ->
+happened-crashed-during = { $node } crashed while handling { $kind ->
+    [message] { $step }
+    [timer] its { $step } timer
+   *[other] “{ $step }”
+}, { $after ->
     [0] before doing anything
-    [one] after finishing one step (such as a disk write or a message)
-   *[other] after finishing { $after } steps (such as disk writes or messages)
+    [one] after one step (such as a disk write or a message)
+   *[other] after { $after } steps (such as disk writes or messages)
 }.
 happened-lost-writes = { $node } lost { $n ->
     [one] one write that wasn’t

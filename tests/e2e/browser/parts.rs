@@ -72,22 +72,25 @@ fn closing_a_note_by_keyboard_keeps_its_text_in_the_lesson() {
     });
 }
 
-/// A hint is announced to screen readers, and doesn't take the focus.
+/// A hint is announced to screen readers, doesn't take the focus, and only opens on request.
 #[test]
-fn a_hint_appears_when_its_condition_is_true() {
+fn a_hint_is_offered_when_its_condition_is_true() {
     visit("hints", LAPTOP.still(), |page| {
         open_at(page, "notes", &[]);
         page.value("one('[data-action=forward]').focus()", Value::Null);
         page.see_no("[data-hint-words]");
         while page.leader().is_none() {
-            page.press("Enter");
             let at = page.clock().event;
-            page.until("one more event", "Number(one('.clock').dataset.event) >= arg", at);
+            page.press("Enter");
+            page.at_event(at + 1);
         }
-        page.read("[data-hint-words=leader]", "There is a leader.");
-        page.read("[data-said]", "There is a leader.");
+        page.see("[data-hint-words=leader] summary");
+        page.see_no("[data-hint-words=leader] p");
+        page.read("[data-said]", "Here’s a hint.");
         page.focus_on("[data-action=forward]");
         page.press("ArrowLeft");
+        page.click("[data-hint-words=leader] summary");
+        page.see("[data-hint-words=leader] p");
         page.read("[data-hint-words=leader]", "There is a leader.");
     });
 }

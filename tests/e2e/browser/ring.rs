@@ -161,6 +161,26 @@ fn a_new_step_returns_to_the_cluster_and_marks_the_keys_that_move() {
 }
 
 #[test]
+fn without_a_ring_every_key_is_right_below_its_servers_caption() {
+    const KEYS_BY_SERVER: &str = "(() => {
+        const box = element => element.getBoundingClientRect();
+        const isBelow = (key, caption) => key.left >= caption.left - 20 && key.right <= caption.right + 20
+            && key.top > caption.top && key.top < caption.bottom + 48;
+        const keys = caption => all('.drawing [data-key]').filter(key => isBelow(box(key), box(caption)));
+        return all('[data-caption-of]').filter(caption => caption.textContent.includes('keys'))
+            .map(caption => keys(caption).map(key => key.dataset.key).join('')).join(' ');
+    })()";
+    for screen in [LAPTOP, quorum_e2e::PHONE] {
+        visit("key-trays", screen.still(), |page| {
+            let progress = r#"{"format":2,"done":["nobody-is-asked"]}"#;
+            page.value("localStorage.setItem('quorum.progress.modulo-vs-ring', arg)", progress);
+            page.go("lessons/modulo-vs-ring/");
+            page.until("four groups of keys", &format!("{KEYS_BY_SERVER} === arg"), "bcjlp efhn gko adim");
+        });
+    }
+}
+
+#[test]
 fn a_lesson_draws_a_simple_ring_and_marks_the_keys_that_moved() {
     visit("simple-ring", LAPTOP.still(), |page| {
         let progress = r#"{"format":2,"done":["nobody-is-asked","one-more","monotone","the-circle"]}"#;

@@ -80,3 +80,47 @@ fn a_run_that_ends_before_its_goal_says_what_to_do() {
         page.see_no(".stuck");
     });
 }
+
+#[test]
+fn the_caption_leads_to_the_causes_of_its_event() {
+    for screen in [LAPTOP, PHONE] {
+        visit("caption-why", screen.still(), |page| {
+            page.go("#/lesson/raft-election");
+            page.see(".story");
+            page.see_no(".story .why");
+            page.forward();
+            page.forward();
+            page.read(".story", "votes for");
+            page.click(".story .why");
+            page.see("[data-why]");
+            page.read("[data-why]", "starts an election");
+        });
+    }
+}
+
+#[test]
+fn after_fast_playback_the_caption_is_about_the_last_event() {
+    visit("caption-after-real-time", LAPTOP.still(), |page| {
+        page.open_sandbox();
+        page.full_speed();
+        page.play();
+        page.until("two seconds of virtual time to pass", "one('.clock').dataset.us > 2e6", Value::Null);
+        page.pause();
+        page.until("the last event's caption", "one('.story').dataset.caption === one('.clock').dataset.event", "");
+    });
+}
+
+#[test]
+fn a_lesson_only_names_branches_once_there_are_two() {
+    visit("branch-names", LAPTOP.still(), |page| {
+        page.go("#/lesson/raft-election");
+        page.forward();
+        page.back();
+        assert_eq!(page.text(".clock small"), "event 0 of 1");
+        page.see_no(".branches");
+        page.open_card("[data-node=n1]");
+        page.press_action('x');
+        page.read(".clock", "branch B");
+        page.see(".branches");
+    });
+}

@@ -261,7 +261,18 @@ fn describe<P: LabProtocol>(event: &Event<P>, message_name: fn(&FlightName) -> S
         }
         LabeledAction::Crash { node: id, .. } => node("happened-crashed", *id),
         LabeledAction::CrashDuring { step, after, .. } => {
-            Text::new("happened-crashed-during").with("after", *after).with("step", step.to_string())
+            let (kind, step) = match &**step {
+                LabeledAction::Deliver(name) => ("message", message_name(name)),
+                LabeledAction::Fire { timer, .. } => ("timer", timer.to_string()),
+                LabeledAction::Invoke { request, .. } => ("other", request.to_string()),
+                other => ("other", other.verb().to_owned()),
+            };
+            let crashed = event.action.happens_to().map_or_else(String::new, |node| node.to_string());
+            Text::new("happened-crashed-during")
+                .with("node", crashed)
+                .with("kind", kind)
+                .with("step", step)
+                .with("after", *after)
         }
         LabeledAction::Wipe(id) => node("happened-wiped", *id),
         LabeledAction::Restart(id) => node("happened-restarted", *id),

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorum_kernel::Text;
 use quorum_scene::{Caption, LessonView, Scene, TaskView, words::say};
-use yew::{Html, Properties, component, html, use_mut_ref};
+use yew::{Callback, Html, Properties, component, html, use_mut_ref};
 
 use crate::t;
 
@@ -15,6 +15,9 @@ const WAIT_US_MIN: u64 = 40_000;
 pub struct StoryCaptionProps {
     pub scene: Rc<Scene>,
     pub playing: bool,
+    /// Asks why the event with this number happened. Without it, the caption has no button for that.
+    #[prop_or_default]
+    pub on_why: Option<Callback<u32>>,
 }
 
 /// The state after the last render.
@@ -24,6 +27,8 @@ struct Before {
     was_playing: bool,
     /// The last event that Play reached, until the reader moves the cursor.
     passed: Option<u32>,
+    /// The event of the last scene, and whether events without a scene have happened since the caption's.
+    last_scene: (u32, bool),
     /// The open step, and the last event that set it up.
     setup: Option<(u32, u32)>,
 }
@@ -44,7 +49,7 @@ pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
     crate::hooks::use_words();
     let before = use_mut_ref(Before::default);
     let Scene { clock, caption, .. } = &*props.scene;
-    let Before { shown, was_playing, passed, setup } = &mut *before.borrow_mut();
+    let Before { shown, was_playing, passed, last_scene: (last_event, has_skipped), setup } = &mut *before.borrow_mut();
     let plays = std::mem::replace(was_playing, props.playing) || props.playing;
     if plays {
         *passed = Some(clock.event);
@@ -52,7 +57,11 @@ pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
         *passed = None;
     }
     let is_new = shown.as_ref().is_none_or(|shown| shown.event != clock.event || shown.caption != *caption);
-    if is_new && (caption.rests || passed.is_none() || shown.as_ref().is_none_or(|shown| shown.event > clock.event)) {
+    // At high speeds, the caption can miss what mattered, so it doesn't outlast Play.
+    *has_skipped |= std::mem::replace(last_event, clock.event) + 1 < clock.event;
+    let is_outdated = shown.as_ref().is_none_or(|shown| shown.event > clock.event) || *has_skipped && !props.playing;
+    if is_new && (caption.rests || passed.is_none() || is_outdated) {
+        *has_skipped = false;
         let before = shown.as_ref().filter(|shown| shown.event < clock.event).map(|shown| shown.at_us);
         let later_us = before.and_then(|before| clock.event_us.checked_sub(before)).filter(|us| *us >= WAIT_US_MIN);
         *shown = Some(ShownCaption { event: clock.event, at_us: clock.event_us, later_us, caption: caption.clone() });
@@ -75,10 +84,17 @@ pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
     let later = later_us.map(|us| t!("caption-later", us = us as i64));
     let detail = caption.detail.as_ref().map(say);
     let between = if later.is_some() && detail.is_some() { " · " } else { "" };
+    let why = props.on_why.as_ref().filter(|_| event > 0 && setup.is_none()).map(|on_why| {
+        html! {
+            <button class="why" data-action="why" title={t!("ask-why-of", label = lead.as_str())} onclick={on_why.reform(move |_| event)}>
+                { t!("ask-why") }
+            </button>
+        }
+    });
     html! {
         <div class="story" data-caption={event.to_string()}>
             <p class="lead" style={format!("--length:{}", crate::typography::columns(&lead))}>{ &lead }</p>
-            <p>{ for later.map(|later| html! { <span class="later">{ later }{ between }</span> }) }{ for detail }</p>
+            <p>{ for later.map(|later| html! { <span class="later">{ later }{ between }</span> }) }{ for detail }{ for why }</p>
         </div>
     }
 }

@@ -140,8 +140,8 @@ fn clock_face(scene: &Scene, painters: &mut Painters) -> Html {
         .find(|branch| branch.id == clock.branch)
         .map_or_else(String::new, |branch| branch.letter.clone());
     let place = if clock.event == clock.events { "clock-at-head" } else { "clock-within" };
-    let where_words =
-        words::say(&Text::new(place).with("event", clock.event).with("events", clock.events).with("branch", letter));
+    let text = Text::new(place).with("event", clock.event).with("events", clock.events);
+    let where_words = words::say(&text.with("branch", letter).with("branches", scene.timeline.branches.len()));
     html! {
         <div class="clock" data-event={clock.event.to_string()} data-events={clock.events.to_string()} data-us={clock.now_us.to_string()}
             data-digest={scene.digest.clone()}>

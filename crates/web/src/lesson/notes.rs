@@ -44,15 +44,15 @@ fn place_words(at: Option<&NoteAnchor>) -> String {
     }
 }
 
-/// The hints that the learner has earned.
+/// The hints that fit what the learner has done. They start closed, because they can give away the solution.
 pub fn hint_list(lesson: &LessonView, section: &Section, renderer: &ProseRenderer) -> Html {
     let words = lesson.hints.iter().filter(|_| !lesson.settled).filter_map(|id| section.hint(id));
     words
         .map(|hint| {
             html! {
-                <div key={hint.id.clone()} class="hint earned" role="note" data-hint-words={hint.id.clone()}>
-                    <b>{ t!("task-hint") }</b>{ renderer.blocks(&hint.text) }
-                </div>
+                <details key={hint.id.clone()} class="hint earned" data-hint-words={hint.id.clone()}>
+                    <summary>{ t!("task-hint-new") }</summary>{ renderer.blocks(&hint.text) }
+                </details>
             }
         })
         .collect()
@@ -71,13 +71,13 @@ pub fn bubbles(lesson: &LessonView, prose: &Prose, renderer: &ProseRenderer) -> 
         .collect()
 }
 
-/// The plain text of the current notes and hints, for screen readers.
+/// The plain text of the current notes, and of the offers of hints, for screen readers.
 pub fn spoken(lesson: &LessonView, prose: &Prose) -> String {
     let Some(section) = section(lesson, prose) else { return String::new() };
     let notes = notes(lesson, section)
         .map(|(note, words)| format!("{}: {}", place_words(note.at.as_ref()), plain(&words.text)));
     // Once the step is complete, its hints no longer matter.
     let hints = lesson.hints.iter().filter(|_| !lesson.settled).filter_map(|id| section.hint(id));
-    let hints = hints.map(|hint| format!("{} {}", t!("task-hint"), plain(&hint.text)));
+    let hints = hints.map(|_| t!("task-hint-new"));
     notes.chain(hints).collect::<Vec<_>>().join(" ")
 }

@@ -215,6 +215,14 @@ fn stage(
         let session = session.clone();
         Callback::from(move |id| session.view(id))
     };
+    let on_why = {
+        let session = session.clone();
+        Callback::from(move |event| {
+            session.ask_about(Command::Why { event });
+            // On a narrow screen, the answer is in another pane.
+            session.state.dispatch(AppAction::Show(Pane::Inspector));
+        })
+    };
     let cluster = html! {
         <Cluster scene={scene.clone()} selected={state.selected.clone()} pointed={(**pointed).clone()} notes={notes.to_vec()} moved_keys={moved_keys.clone()}
             {on_select} on_action={on_action(session)} />
@@ -238,7 +246,7 @@ fn stage(
                 if state.replaced && state.problem.is_none() { { replaced_toast(&with(Session::reopen), &seen) } }
             </div>
             if !has_own_caption && scene.actions.is_none() && comparisons(scene).is_empty() {
-                <StoryCaption scene={scene.clone()} playing={state.playing} />
+                <StoryCaption scene={scene.clone()} playing={state.playing} {on_why} />
             }
             if let Some(actions) = &scene.actions {
                 <Actions actions={actions.clone()} hidden={scene.actions_hidden} clock_faults={scene.clock.clock_faults} on_action={on_action(session)} {on_point} />

@@ -1,4 +1,4 @@
-//! The text next to a node: its role, its timer and its log.
+//! The text next to a node: its role, its timer, and its log or its keys.
 //!
 //! The layout suggests a side for each caption. A caption that would cover something there is wrapped differently, moves
 //! around its node, or says less.
@@ -18,6 +18,7 @@ use super::{
     painter::{Painters, translate_style, write},
     place::{CAPTION_LINES, Place, Side},
     text::{text_width, wrap},
+    tray,
 };
 
 /// The gap that keeps two captions from reading as one line.
@@ -51,8 +52,10 @@ struct Lines {
     small: Vec<String>,
     /// Whether the remaining time of the node's timer is below the other lines.
     has_timer: bool,
-    /// The size of the lines, including the log below them.
+    /// The size of the lines, including the log or the keys below them.
     size: Point,
+    /// The size of the tray for the keys.
+    tray: Point,
     /// Whether the font is smaller and lighter, for a small stage.
     compact: bool,
 }
@@ -72,7 +75,7 @@ pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect]) -
     let has_room = |place: &&Place| place.caption_width > 0.0;
     let nodes: Vec<_> = nodes.iter().filter_map(|node| Some((node, layout.place(node.id).filter(has_room)?))).collect();
     let suggested = |&(node, place): &(&NodeView, &Place)| {
-        let text = Lines::new(node, place, place.caption_width, Detail::All);
+        let text = Lines::new(node, place, layout.bucket(node.id).len(), place.caption_width, Detail::All);
         let rect = rect_beside(node, place, text.size, place.side, 0.0).pushed_into(&stage);
         (node.id, Caption::new(text, place, place.side, rect))
     };
@@ -92,7 +95,7 @@ pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect]) -
         let taken: Vec<Rect> = others.chain(obstacles.repeat(2)).collect();
         if captions[&node.id].rect.covers(&taken) >= 1.0
             && let Some(better) =
-                best_compromise(node, place, &taken, &stage).filter(|best| *best != captions[&node.id])
+                best_compromise(node, place, layout, &taken).filter(|best| *best != captions[&node.id])
         {
             captions.insert(node.id, better);
             unchanged = 1;
@@ -101,7 +104,8 @@ pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect]) -
     captions
 }
 
-fn best_compromise(node: &NodeView, place: &Place, taken: &[Rect], stage: &Rect) -> Option<Caption> {
+fn best_compromise(node: &NodeView, place: &Place, layout: &Layout, taken: &[Rect]) -> Option<Caption> {
+    let (stage, keys) = (&layout.bounds(), layout.bucket(node.id).len());
     let (mut lowest, mut best) = (f64::MAX, None);
     for (detail, omitted) in [(Detail::All, 0.0), (Detail::Main, 0.5), (Detail::Role, 2.0)] {
         for width in [place.caption_width, 180.0, 120.0, 90.0, 64.0] {
@@ -109,7 +113,7 @@ fn best_compromise(node: &NodeView, place: &Place, taken: &[Rect], stage: &Rect)
             if text_cost >= lowest {
                 continue;
             }
-            let text = Lines::new(node, place, width, detail);
+            let text = Lines::new(node, place, keys, width, detail);
             let text_cost = text_cost + text.lines().saturating_sub(CAPTION_LINES) as f64 * OMIT_COST;
             for side in [Side::Below, Side::Above, Side::Right, Side::Left] {
                 for slide in [0.0_f64, -0.3, 0.3, -0.6, 0.6, -1.0, 1.0] {
@@ -151,14 +155,25 @@ impl Caption {
         Self { text, node_at: place.at, anchor, rect }
     }
 
-    /// The anchor of the first line.
-    fn baseline(&self) -> Point {
-        let share = match self.anchor {
+    /// Where the text is aligned, from 0 for left to 1 for right.
+    fn alignment(&self) -> f64 {
+        match self.anchor {
             "start" => 0.0,
             "end" => 1.0,
             _ => 0.5,
-        };
-        point(self.rect.left + share * self.rect.width, self.rect.top + 11.0)
+        }
+    }
+
+    /// The anchor of the first line.
+    fn baseline(&self) -> Point {
+        point(self.rect.left + self.alignment() * self.rect.width, self.rect.top + 11.0)
+    }
+
+    /// The part below the text that's kept free for the node's keys.
+    pub fn tray(&self) -> Rect {
+        let Point { x: width, y: height } = self.text.tray;
+        let left = self.rect.left + self.alignment() * (self.rect.width - width);
+        Rect { left, top: self.rect.top + self.rect.height - height, width, height }
     }
 }
 
@@ -167,7 +182,7 @@ const fn line_height(compact: bool) -> f64 {
 }
 
 impl Lines {
-    fn new(node: &NodeView, place: &Place, width: f64, detail: Detail) -> Self {
+    fn new(node: &NodeView, place: &Place, keys: usize, width: f64, detail: Detail) -> Self {
         let caption = say(&node.caption);
         let (strong, small) = match node.status {
             NodeStatus::Up => {
@@ -195,8 +210,9 @@ impl Lines {
         let widths = widths.chain(small.iter().chain(&timer).map(|line| text_width(line, 11.0, false)));
         let has_timer = timer.is_some();
         let height = (rows + usize::from(has_timer)) as f64 * line_height(compact) + 1.0;
-        let size = point(widths.fold(slots_width(&node.slots), f64::max), height);
-        Self { strong, small, has_timer, size, compact }
+        let tray = tray::size(keys);
+        let size = point(widths.fold(slots_width(&node.slots).max(tray.x), f64::max), height + tray.y);
+        Self { strong, small, has_timer, size, tray, compact }
     }
 
     fn lines(&self) -> usize {

@@ -20,7 +20,7 @@ use super::{
     flight::{flight_mark, trail},
     focus::{self, KeyAction},
     geometry::{Point, Rect},
-    key_ring::ring_marks,
+    key_ring::{key_marks, ring_mark},
     last_tallies::use_last_tallies,
     legend::legend,
     link::{link_focus, link_mark},
@@ -215,12 +215,12 @@ fn use_picture(
     (*picture).clone()
 }
 
-/// What's drawn behind the nodes: titles of rows, or a ring of keys.
+/// What's drawn behind the nodes: titles of rows, or keys and their ring.
 fn draw_background(picture: &Picture, moved_keys: &[String]) -> Html {
     let title = |(words, at): &(Text, Point)| {
         html! { <text class="row-title" x={format!("{:.1}", at.x)} y={format!("{:.1}", at.y)}>{ say(words) }</text> }
     };
-    html! { <>{ for picture.layout.titles.iter().map(title) }{ ring_marks(picture, moved_keys) }</> }
+    html! { <>{ for picture.layout.titles.iter().map(title) }{ ring_mark(picture) }{ key_marks(picture, moved_keys) }</> }
 }
 
 /// Draws the scene, and adds painters for everything that moves.

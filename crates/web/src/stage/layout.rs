@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use quorum_kernel::{
-    NodeId, Text,
+    CompactSort, NodeId, Text,
     inspect::{Arrangement, KeyOwner, NodeRow},
 };
 
@@ -42,6 +42,8 @@ const SIDES_MAX: usize = 3;
 const SIDE_HEIGHT: f64 = 136.0;
 /// The smallest width of a side if the sides are next to each other.
 const SIDE_WIDTH: f64 = 64.0;
+/// The height for the keys below the lowest servers' captions.
+const KEYS_HEIGHT: f64 = 20.0;
 /// The width for the titles of rows.
 const TITLE_WIDTH: f64 = 92.0;
 
@@ -61,8 +63,6 @@ pub struct KeyRing {
     pub keys: Vec<(String, Point)>,
     /// For each server, a line through its keys that ends at the server.
     pub bands: Vec<Vec<Point>>,
-    /// Whether the circle itself is drawn. It would be misleading for a scheme without a ring.
-    pub is_drawn: bool,
 }
 
 /// Where everything is on a stage of a certain size.
@@ -78,6 +78,8 @@ pub struct Layout {
     /// The titles of rows, and where they are.
     pub titles: Vec<(Text, Point)>,
     pub ring: Option<KeyRing>,
+    /// The keys that go below each server's caption, if there's no ring.
+    buckets: Vec<KeyOwner>,
 }
 
 impl Layout {
@@ -115,13 +117,18 @@ impl Layout {
         let is_drawn = is_drawn && partition.sides.len() <= SIDES_MAX;
         let partition = if is_drawn { partition.clone() } else { Partition::none(nodes) };
         let (places, walls, titles, ring) = (BTreeMap::new(), Vec::new(), Vec::new(), None);
-        let mut layout = Self { size, places, partition, walls, titles, ring };
+        let mut layout = Self { size, places, partition, walls, titles, ring, buckets: Vec::new() };
         match arrangement {
             Arrangement::Circle => layout.place_circles(nodes, None, room),
             Arrangement::Star(middle) => layout.place_circles(nodes, Some(*middle), room),
             Arrangement::Rows(rows) => layout.place_rows(rows, room),
-            Arrangement::Ring(owners) => layout.place_ring(nodes, owners, true, room),
-            Arrangement::Buckets(owners) => layout.place_ring(nodes, owners, false, room),
+            Arrangement::Ring(owners) => layout.place_ring(nodes, owners, room),
+            Arrangement::Buckets(owners) => {
+                let in_order = nodes.iter().copied().filter(|id| owners.iter().any(|owner| owner.node == *id));
+                layout.place_owners(nodes, in_order.collect(), Rect { height: room.height - KEYS_HEIGHT, ..room });
+                layout.buckets.clone_from(owners);
+                layout.buckets.iter_mut().for_each(|owner| owner.keys.compact_sort());
+            }
         }
         layout
     }
@@ -220,12 +227,15 @@ impl Layout {
         }
     }
 
-    /// Places the servers on a ring, and the keys of each server before it.
-    fn place_ring(&mut self, nodes: &[NodeId], owners: &[KeyOwner], is_drawn: bool, room: Rect) {
-        let around: Vec<NodeId> = owners.iter().map(|owner| owner.node).collect();
+    /// Places the servers that own keys on a circle, and the other nodes outside.
+    fn place_owners(&mut self, nodes: &[NodeId], around: Vec<NodeId>, room: Rect) -> Circle {
         let outside = nodes.iter().copied().filter(|id| !around.contains(id)).collect();
-        let nodes = CircleNodes { around, middle: None, outside, lines: self.caption_lines() };
-        let circle = nodes.place(room, &mut self.places);
+        CircleNodes { around, middle: None, outside, lines: self.caption_lines() }.place(room, &mut self.places)
+    }
+
+    /// Places the servers on a ring, and the keys of each server before it.
+    fn place_ring(&mut self, nodes: &[NodeId], owners: &[KeyOwner], room: Rect) {
+        let circle = self.place_owners(nodes, owners.iter().map(|owner| owner.node).collect(), room);
         let (mut keys, mut bands) = (Vec::new(), Vec::new());
         for (index, owner) in owners.iter().enumerate() {
             let first = keys.len();
@@ -233,7 +243,12 @@ impl Layout {
             let server = self.place(owner.node).map(|place| place.at);
             bands.push(keys[first..].iter().map(|(_, at)| *at).chain(server).collect());
         }
-        self.ring = Some(KeyRing { circle, keys, bands, is_drawn });
+        self.ring = Some(KeyRing { circle, keys, bands });
+    }
+
+    /// The keys that go below a server's caption.
+    pub fn bucket(&self, id: NodeId) -> &[String] {
+        self.buckets.iter().find(|owner| owner.node == id).map_or(&[], |owner| &owner.keys)
     }
 
     pub fn place(&self, id: NodeId) -> Option<&Place> {

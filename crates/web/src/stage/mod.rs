@@ -31,6 +31,7 @@ mod size;
 mod tally;
 mod text;
 mod tracks;
+mod tray;
 mod wall;
 
 pub use bubble::Bubble;

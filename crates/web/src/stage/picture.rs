@@ -24,6 +24,7 @@ use super::{
     tally,
     text::text_width,
     tracks::{Tracks, progress},
+    tray,
     wall::side_counts,
 };
 
@@ -51,12 +52,21 @@ pub struct Picture {
     pub tracks: Tracks,
     /// The area of the vote counts.
     pub tally: Option<Rect>,
-    /// The keys on a ring that show their name.
-    pub named_keys: Vec<String>,
+    /// The keys, on a ring or below the captions.
+    pub keys: Vec<KeyMark>,
     /// The places of the notes that fit on the stage, by ID.
     pub notes: BTreeMap<String, Rect>,
     /// The boxes of all text that doesn't move.
     pub texts: Vec<Rect>,
+}
+
+/// A key at its place.
+#[derive(Clone, Debug, PartialEq)]
+pub struct KeyMark {
+    pub name: String,
+    pub at: Point,
+    /// Whether there's room for its name.
+    pub is_named: bool,
 }
 
 impl Picture {
@@ -73,12 +83,15 @@ impl Picture {
         let layout = Layout::new(&ids, &scene.arrangement, &partition, size);
         let bounds = layout.bounds();
         let mut texts = fixed_texts(scene, &layout);
-        let named_keys = name_keys(&layout, &mut texts);
+        let mut keys = keys_on_ring(&layout, &mut texts);
         let tally = tally::room(&scene.tallies, &layout, &texts);
         texts.extend(tally);
         let obstacles: Vec<Rect> = shapes(&layout).chain(texts.iter().copied()).collect();
         let captions = place_captions(&scene.nodes, &layout, &obstacles);
         texts.extend(captions.values().map(|caption| caption.rect));
+        keys.extend(keys_in_trays(&layout, &captions));
+        // In this order, a key's element stays where it is, so that it can glide to another server.
+        keys.compact_sort_by_key(|key| key.name.clone());
         let cuts = cut_marks(scene, &layout, &mut texts);
         let path_length = |flight: &FlightView| {
             layout.path(flight.from, flight.to, 0).map_or(0.0, |path| (path.end - path.start).length())
@@ -101,7 +114,7 @@ impl Picture {
             spots: Spots::new(),
             tracks,
             tally,
-            named_keys,
+            keys,
             notes: BTreeMap::new(),
             texts,
         };
@@ -217,17 +230,20 @@ fn fixed_texts(scene: &Scene, layout: &Layout) -> Vec<Rect> {
     names.chain(pills).chain(layout.titles.iter().map(title)).chain(counts).collect()
 }
 
-/// Returns the keys that have room for their name, and adds their boxes to `texts`.
-fn name_keys(layout: &Layout, texts: &mut Vec<Rect>) -> Vec<String> {
-    let mut named = Vec::new();
-    for (name, at) in layout.ring.iter().flat_map(|ring| &ring.keys) {
+/// Returns the keys on the ring, and adds the boxes of their names to `texts`.
+fn keys_on_ring(layout: &Layout, texts: &mut Vec<Rect>) -> Vec<KeyMark> {
+    let mark = |(name, at): &(String, Point)| {
         let letter = Rect::around(*at, 8.0, 11.0);
-        if name.chars().count() == 1 && letter.covers(&*texts) == 0.0 {
-            texts.push(letter);
-            named.push(name.clone());
-        }
-    }
-    named
+        let is_named = name.chars().count() == 1 && letter.covers(&*texts) == 0.0;
+        texts.extend(is_named.then_some(letter));
+        KeyMark { name: name.clone(), at: *at, is_named }
+    };
+    layout.ring.iter().flat_map(|ring| &ring.keys).map(mark).collect()
+}
+
+fn keys_in_trays(layout: &Layout, captions: &BTreeMap<NodeId, Caption>) -> impl Iterator<Item = KeyMark> {
+    let keys = captions.iter().flat_map(|(id, caption)| layout.bucket(*id).iter().zip(tray::points(caption.tray())));
+    keys.map(|(name, at)| KeyMark { name: name.clone(), at, is_named: name.chars().count() == 1 })
 }
 
 /// Marks the cut links, and adds their text to `texts`. A mark has no text if that would cover another one.
