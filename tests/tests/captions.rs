@@ -1,8 +1,8 @@
 //! Captions during playback: each event has one, and playback pauses whenever there's something new to read.
 
 use quorum_kernel::LabProtocol;
-use quorum_protocols::{IDS, Visitor, raft::Raft, visit};
-use quorum_scene::{Caption, Command, Lab, Scenario, words::say};
+use quorum_protocols::{IDS, Visitor, raft::Raft, redis::Redlock, visit};
+use quorum_scene::{Caption, Command, Lab, LessonSource, Scenario, words::say};
 use quorum_tests::Ask;
 
 /// Sends `requests` from the first client, runs up to `events` events, and returns the captions.
@@ -114,4 +114,50 @@ fn a_crash_in_the_middle_of_a_step_names_the_node_and_what_it_was_handling() {
     assert_eq!(message, "n2 crashed while handling RequestVote#1, before doing anything.");
     let timer = say(&act("crash after 1 of fire n3 election"));
     assert!(timer.starts_with("n3 crashed while handling its election timer, after one step"), "{timer}");
+}
+
+#[test]
+fn a_refusal_is_called_a_refusal() {
+    let mut lab = quorum_tests::lab();
+    lab.ask(Command::Open(Box::new(Scenario::of::<Raft>(42)))).expect("a good setup");
+    let labels = ["fire n1 election", "fire n2 election", "deliver n1>n2 RequestVote#1", "deliver n2>n1 Vote#1"];
+    let [.., last] = labels.map(|label| lab.ask(Command::Act { label: label.to_owned() }).expect(label).caption);
+    assert_eq!(say(&last.lead[0]), "“Vote, refused” from n2 reached n1.");
+}
+
+#[test]
+fn keys_that_expire_together_are_one_beat() {
+    let mut lab = quorum_tests::lab();
+    let mut scene = lab.ask(Command::Open(Box::new(Scenario::of::<Redlock>(1)))).expect("a good setup");
+    for label in ["invoke c1 increment", "pause c1"] {
+        scene = lab.ask(Command::Act { label: label.to_owned() }).expect(label);
+    }
+    let mut beats = Vec::new();
+    while scene.clock.next_us.is_some() {
+        scene = lab.ask(Command::Forward).expect("an event");
+        beats.extend(caption_text(&scene.caption).contains("key expires").then_some(scene.caption.continues_beat));
+    }
+    assert_eq!(beats, [false, true, true, true, true]);
+}
+
+#[test]
+fn keys_move_on_the_stage_when_their_copies_arrive() {
+    let json = include_str!("../../lessons/modulo-vs-ring/lesson.json");
+    let mut lab = quorum_tests::lab();
+    lab.ask(Command::OpenLesson(LessonSource::new("modulo-vs-ring", json))).expect("it opens");
+    for command in [Command::StartAt { index: 1 }, Command::Choose { answer: "most".to_owned() }] {
+        lab.ask(command).expect("the step opens");
+    }
+    let mut scene = lab.ask(Command::Go).expect("n6 joins");
+    let mut arrivals = 0;
+    while scene.lesson.as_ref().is_some_and(|lesson| !lesson.settled) {
+        let next = lab.ask(Command::Forward).expect("an event");
+        let has_moved = next.arrangement != scene.arrangement;
+        let text = caption_text(&next.caption);
+        assert_eq!(has_moved, next.caption.rests && text.contains(" receives "), "{text}");
+        assert!(!has_moved || next.caption.lead.len() == 1, "routine notes are left out: {text}");
+        arrivals += usize::from(has_moved);
+        scene = next;
+    }
+    assert!(arrivals > 4, "{arrivals}");
 }

@@ -193,14 +193,9 @@ to-start = 跳到开头
 one-back = 后退一个事件
 one-forward = 前进一个事件
 to-end = 跳到本分支末尾
-clock-at-head = { $branches ->
-    [1] 事件 { $event }
-   *[other] 事件 { $event }，分支 { $branch }
-}
-clock-within = { $branches ->
-    [1] 事件 { $event }/{ $events }
-   *[other] 事件 { $event }/{ $events }，分支 { $branch }
-}
+clock-at-head = 事件 { $event }
+clock-within = 事件 { $event }/{ $events }
+clock-on-branch = { $place }，分支 { $branch }
 speed = 速度
 speed-times = { $times }×
 speed-real = 实时
@@ -626,8 +621,8 @@ task-less-text = 收起文字
 task-acts = 按钮会执行：
 task-hint = 提示：
 task-hint-button = 提示
-task-hint-new = 卡住了？看看提示。
-break-title = 动手破坏
+task-hint-new = 有一条新提示。
+break-title = 要破坏的性质
 break-holds = 尚未违反
 break-false = 已违反
 break-budget = 已用预算
@@ -1185,6 +1180,7 @@ caption-healed = { $links } 条链路已恢复。
 caption-count = { $title }：{ $given }（需要 { $needed }）
 happened-start = 还没有发生任何事件。
 happened-delivered = { $from } 发出的 { $message } 到达了 { $to }。
+happened-refusal = { $from } 发出的“{ $message }”到达了 { $to }。
 happened-lost = { $from } 发给 { $to } 的 { $message } 丢失了。
 happened-lost-down = { $to } 已宕机，{ $from } 发来的 { $message } 丢失了。
 happened-lost-cut = 通往 { $to } 的链路已切断，{ $from } 发出的 { $message } 丢失了。
@@ -2272,6 +2268,7 @@ hash-ring-keeper = 管理成员
 hash-ring-keeper-changing = 新所有者就绪：{ $ready }/{ $needed }
 hash-ring-holds = 存有 { $keys } 个键
 hash-ring-takes-over = 正在拉取键：已收到 { $heard }/{ $needed } 个回复
+hash-ring-has-all = 已收齐自己的键
 hash-ring-no-member = 不是成员
 hash-ring-client-idle = 空闲的客户端
 hash-ring-client-asks = 等待“{ $request }”的回复
@@ -2296,8 +2293,8 @@ hash-ring-look-copy = Copy
 # Notes.
 hash-ring-note-began = { $node } 发起“{ $request }”
 hash-ring-note-read-nothing = { $node } 读取 { $key }：没有值
-hash-ring-note-read = { $node } 读取 { $key }：版本 { $version }
-hash-ring-note-wrote = { $node } 写入 { $key }：版本 { $version }
+hash-ring-note-read = { $node } 读到了 { $key }
+hash-ring-note-wrote = { $node } 存入了 { $key }
 hash-ring-note-corrected = { $node } 从 { $by } 得到较新的视图（{ $view }）
 hash-ring-note-adopted = { $drops ->
     [0] { $node } 切换到{ $view }
@@ -2310,7 +2307,7 @@ hash-ring-note-hands-over = { $keys ->
 }
 hash-ring-note-takes-over = { $keys ->
     [0] { $node } 没有从 { $from } 收到新值
-   *[other] { $node } 从 { $from } 收到 { $keys } 个新值
+   *[other] { $node } 从 { $from } 收到 { $keys } 个键
 }
 hash-ring-note-has-all = { $node } 已收齐视图 { $epoch } 中应由自己接管的键
 hash-ring-note-begins = { $node } 开始成员变更：{ $change }

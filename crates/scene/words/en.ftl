@@ -212,14 +212,9 @@ to-start = Go to the start
 one-back = Back one event
 one-forward = Forward one event
 to-end = Go to the end of this branch
-clock-at-head = { $branches ->
-    [1] event { $event }
-   *[other] event { $event }, branch { $branch }
-}
-clock-within = { $branches ->
-    [1] event { $event } of { $events }
-   *[other] event { $event } of { $events }, branch { $branch }
-}
+clock-at-head = event { $event }
+clock-within = event { $event } of { $events }
+clock-on-branch = { $place }, branch { $branch }
 speed = Speed
 speed-times = { $times }×
 speed-real = Real time
@@ -607,8 +602,8 @@ task-less-text = Less text
 task-acts = What the button does:
 task-hint = Hint:
 task-hint-button = Hint
-task-hint-new = Stuck? Here’s a hint.
-break-title = Break it
+task-hint-new = There’s a new hint.
+break-title = Property to break
 break-holds = not broken yet
 break-false = broken
 break-budget = Budget used

@@ -251,6 +251,7 @@ caption-healed = { $links } links were healed.
 caption-count = { $title }: { $given } (needed: { $needed })
 happened-start = Nothing has happened yet.
 happened-delivered = { $message } from { $from } reached { $to }.
+happened-refusal = “{ $message }” from { $from } reached { $to }.
 happened-lost = { $message } from { $from } to { $to } was lost.
 happened-lost-down = { $message } from { $from } was lost because { $to } is down.
 happened-lost-cut = { $message } from { $from } was lost because the link to { $to } is cut.

@@ -87,10 +87,14 @@ impl AppState {
     /// Whether a wide screen shows the run's details: state, faults, properties, events and cost. A lesson shows them when
     /// its step asks the reader to start a search, or when the reader asked why something happened.
     pub fn shows_details(&self) -> bool {
+        self.wants_details() || self.scene.as_ref().is_some_and(|scene| scene.why.is_some() || scene.without.is_some())
+    }
+
+    /// Whether the details would be shown without an open answer.
+    pub fn wants_details(&self) -> bool {
         let Some(scene) = &self.scene else { return false };
         let Some(lesson) = &scene.lesson else { return true };
-        let needed = matches!(lesson.task, TaskView::Hunt { .. });
-        self.details.unwrap_or(needed) || scene.why.is_some() || scene.without.is_some()
+        self.details.unwrap_or(matches!(lesson.task, TaskView::Hunt { .. }))
     }
 }
 

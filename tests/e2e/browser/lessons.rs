@@ -339,7 +339,7 @@ fn modulo_vs_ring() {
             ("monotone", &[Answer("double")]),
             ("the-circle", &[Go]),
             ("one-more-again", &[Answer("few"), Go]),
-            ("swap", &[NthRequest("c2", JOIN_N6), NthRequest("c2", LEAVE_N2), Play]),
+            ("leave", &[NthRequest("c2", LEAVE_N2), Play]),
             ("when-it-is-fine", &[Answer("parts")]),
         ],
     );
@@ -377,8 +377,7 @@ fn hashing_compared() {
     );
 }
 
-// Positions of sample requests on a hash ring client's card.
-const JOIN_N6: u8 = 3;
+/// The position of this request on a hash ring client's card.
 const LEAVE_N2: u8 = 4;
 
 #[test]

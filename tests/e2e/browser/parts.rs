@@ -86,7 +86,7 @@ fn a_hint_is_offered_when_its_condition_is_true() {
         }
         page.see("[data-hint-words=leader] summary");
         page.see_no("[data-hint-words=leader] p");
-        page.read("[data-said]", "Here’s a hint.");
+        page.read("[data-said]", "There’s a new hint.");
         page.focus_on("[data-action=forward]");
         page.press("ArrowLeft");
         page.click("[data-hint-words=leader] summary");

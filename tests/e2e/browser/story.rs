@@ -94,6 +94,9 @@ fn the_caption_leads_to_the_causes_of_its_event() {
             page.click(".story .why");
             page.see("[data-why]");
             page.read("[data-why]", "starts an election");
+            page.click("[data-why] h2 button");
+            page.see(".lesson .foot");
+            page.see_no(".inspector");
         });
     }
 }
@@ -111,16 +114,15 @@ fn after_fast_playback_the_caption_is_about_the_last_event() {
 }
 
 #[test]
-fn a_lesson_only_names_branches_once_there_are_two() {
+fn a_lesson_only_names_branches_in_its_details() {
     visit("branch-names", LAPTOP.still(), |page| {
         page.go("#/lesson/raft-election");
         page.forward();
         page.back();
         assert_eq!(page.text(".clock small"), "event 0 of 1");
         page.see_no(".branches");
-        page.open_card("[data-node=n1]");
-        page.press_action('x');
-        page.read(".clock", "branch B");
+        page.show("Inspector");
+        page.read(".clock", "event 0 of 1, branch A");
         page.see(".branches");
     });
 }

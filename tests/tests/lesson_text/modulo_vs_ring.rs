@@ -4,7 +4,7 @@ use quorum_kernel::{Choice, LabProtocol};
 use quorum_protocols::hash_ring::HashRing;
 use serde_json::{Value, json};
 
-use super::{StepText, act, check, until};
+use super::{StepText, check};
 
 pub fn all(these: impl Into<Vec<Value>>) -> Value {
     json!({"all": these.into()})
@@ -36,7 +36,6 @@ pub fn member(node: &str) -> Value {
 #[test]
 fn text_of_modulo_vs_ring_matches_its_runs() {
     let four = || all([has_just("n2", "hjn"), has_just("n3", "d"), has_just("n4", "efiklm"), has_just("n5", "abcgop")]);
-    let swapped = || all([member("n6"), not(member("n2"))]);
     let steps: [StepText<HashRing>; 5] = [
         StepText::of(
             "nobody-is-asked",
@@ -58,12 +57,7 @@ fn text_of_modulo_vs_ring_matches_its_runs() {
             ]),
         ),
         // Only n2's three keys move when it leaves.
-        StepText::of("swap", four(), all([swapped(), moved(3)]))
-            .passing_through([all([member("n6"), member("n2"), has_just("n2", "hjn"), moved(2)])])
-            .or_else(
-                [act("invoke c2 leave n2"), act("invoke c2 join n6"), until(&swapped())],
-                not(json!({"changing": {}})),
-            ),
+        StepText::of("leave", all([four(), has_just("n2", "hjn")]), all([not(member("n2")), moved(3)])),
     ];
     check("modulo-vs-ring", &steps);
 }

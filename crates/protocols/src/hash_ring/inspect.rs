@@ -107,8 +107,8 @@ impl Inspect for HashRing {
         match note {
             Note::Began { request } => text!("hash-ring-note-began", request),
             Note::Finished { key, version: None, .. } => text!("hash-ring-note-read-nothing", key),
-            Note::Finished { key, version: Some(version), wrote: true } => text!("hash-ring-note-wrote", version, key),
-            Note::Finished { key, version: Some(version), wrote: false } => text!("hash-ring-note-read", version, key),
+            Note::Finished { key, wrote: true, .. } => text!("hash-ring-note-wrote", key),
+            Note::Finished { key, wrote: false, .. } => text!("hash-ring-note-read", key),
             Note::Corrected { by, view } => text!("hash-ring-note-corrected", by, view = explain::view(*view)),
             Note::Adopted { view, drops } => text!("hash-ring-note-adopted", view = explain::view(*view), drops),
             Note::TurnedAway { client, epoch } => text!("hash-ring-note-turned-away", client, epoch),
@@ -120,8 +120,16 @@ impl Inspect for HashRing {
         }
     }
 
+    /// A membership change is told by its start, the keys that arrive, and its end.
     fn is_routine(note: &Note) -> bool {
-        matches!(note, Note::HandsOver { keys: 0, .. } | Note::TakesOver { keys: 0, .. })
+        matches!(
+            note,
+            Note::Began { .. }
+                | Note::Adopted { .. }
+                | Note::HandsOver { .. }
+                | Note::TakesOver { keys: 0, .. }
+                | Note::HasAll { .. }
+        )
     }
 
     fn tallies(world: &World<Self>) -> Vec<Tally> {
@@ -181,7 +189,10 @@ fn store_face(config: &Config, id: NodeId, disk: &Disk) -> Face {
     let (tone, caption) = if !view.has_all(&config.places, id, disk.heard) {
         let needed = view.sources_needed(&config.places, view.sources(&config.places, id));
         (Tone::Ask, text!("hash-ring-takes-over", heard = disk.heard.len(), needed))
-    } else if view.member_sets().any(|members| members.has(id)) {
+    } else if view.is_changing() && view.member_sets().any(|members| members.has(id)) {
+        // Until the change ends, it also stores the keys that it has handed over.
+        (Tone::Grant, text!("hash-ring-has-all"))
+    } else if view.members.has(id) {
         (Tone::Grant, text!("hash-ring-holds", keys))
     } else {
         (Tone::Calm, text!("hash-ring-no-member"))

@@ -10,7 +10,8 @@ use quorum_kernel::{
 
 use super::{Config, HashRing, Item, Nodes, View, explain, places};
 
-/// The storage nodes in the order of their first points, each with the keys that it owns.
+/// The storage nodes in the order of their first points, each with the keys that it owns. During a membership change, a
+/// key is with its new owner as soon as it has arrived there.
 pub fn arrangement(world: &World<HashRing>) -> Arrangement {
     let (config, view) = (world.config(), explain::newest(world));
     let all = config.storage();
@@ -22,8 +23,13 @@ pub fn arrangement(world: &World<HashRing>) -> Arrangement {
         }
     }
     let names = explain::keys(world);
+    let owner = |key: &str| {
+        let among = |members| config.places.owners(members, key).first().copied();
+        let new = view.next.and_then(among).filter(|new| world.node(*new).disk.items.contains_key(key));
+        new.or_else(|| among(view.members))
+    };
     let keys_of = |node: NodeId| {
-        let owns = |key: &&Arc<str>| config.places.owners(view.members, key).first() == Some(&node);
+        let owns = |key: &&Arc<str>| owner(key) == Some(node);
         let end = config.places.points(all).iter().find(|point| places::node(point.member) == node);
         let mut keys: Vec<&Arc<str>> = names.iter().filter(owns).collect();
         keys.compact_sort_by_key(|key| Reverse(end.map_or(0, |end| end.at).wrapping_sub(places::place(key))));

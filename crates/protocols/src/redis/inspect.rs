@@ -162,6 +162,11 @@ impl<K: Deployment> Inspect for Lock<K> {
 /// How many attempts are shown with their grants.
 const TALLIES_MAX: usize = 2;
 
+/// A client that holds the lock has the same color as the servers with its key. Two clients take turns with two colors.
+fn holder_tone(client: NodeId) -> Tone {
+    if client.number() % 2 == 1 { Tone::Lead } else { Tone::Grant }
+}
+
 fn redis_face(config: &Config, redis: &Redis, disk: &Disk) -> Face {
     let owner = redis.store.owner();
     let (tone, caption) = match (redis.role, owner) {
@@ -169,7 +174,7 @@ fn redis_face(config: &Config, redis: &Redis, disk: &Disk) -> Face {
         (Role::Replica, None) => (Tone::Calm, text!("locks-replica")),
         (Role::Replica, Some(owner)) => (Tone::Calm, text!("locks-replica-of", owner)),
         (Role::Master, None) => (Tone::Calm, text!("locks-free")),
-        (Role::Master, Some(owner)) => (Tone::Grant, text!("locks-locked", owner = owner.client)),
+        (Role::Master, Some(owner)) => (holder_tone(owner.client), text!("locks-locked", owner = owner.client)),
     };
     let badge = config.has_replica().then(|| text!("locks-epoch", epoch = disk.redis.epoch));
     Face { icon: Icon::Store, tone, caption, badge }
@@ -196,7 +201,7 @@ fn client_face(config: &Config, client: &Client) -> Face {
                 Stage::Checked(value) => text!("locks-client-checked", value),
                 Stage::Writing(value) => text!("locks-client-writes", value),
             };
-            (Tone::Lead, text)
+            (holder_tone(holding.pass.token.client), text)
         }
     };
     let fence = client.holding().map(|holding| holding.pass.fence).filter(|fence| *fence > 0);

@@ -112,7 +112,9 @@ pub fn happened<P: LabProtocol>(history: &History<P>) -> Vec<Text> {
     let mut sentences = vec![sentence(event)];
     for trace_event in &history.trace().happened {
         match trace_event {
-            TraceEvent::Noted { node, note } => sentences.push(P::describe_note(note).with("node", *node)),
+            TraceEvent::Noted { node, note } if is_worth_telling(event, note) => {
+                sentences.push(P::describe_note(note).with("node", *node));
+            }
             TraceEvent::Crashed { node, lost_writes, .. } if *lost_writes > 0 => {
                 sentences.push(Text::new("happened-lost-writes").with("node", *node).with("n", *lost_writes));
             }
@@ -146,7 +148,7 @@ pub fn caption<P: LabProtocol>(
     // A partition is told once, after its last link.
     let next = history.event(history.branch(), history.index() + 1);
     let rests = rests && !event.zip(next).is_some_and(|(event, next)| change_links_together(event, next));
-    let earlier = earlier_receivers(history).unwrap_or_default();
+    let earlier = earlier_receivers(history).or_else(|| earlier_timers(history)).unwrap_or_default();
     let continues_beat = !earlier.is_empty();
     if sentences.is_empty() {
         return Caption { lead: vec![what], detail: count, node, rests, continues_beat };
@@ -163,7 +165,13 @@ pub fn headline<P: LabProtocol>(event: &Event<P>) -> Vec<Text> {
     if event.notes.is_empty() {
         return vec![short_sentence(event)];
     }
-    event.notes.iter().take(LEADS).map(|(node, note)| P::describe_note(note).with("node", *node)).collect()
+    let notes = event.notes.iter().filter(|(_, note)| is_worth_telling(event, note));
+    notes.take(LEADS).map(|(node, note)| P::describe_note(note).with("node", *node)).collect()
+}
+
+/// A routine note is only told if its event has nothing else to say.
+fn is_worth_telling<P: LabProtocol>(event: &Event<P>, note: &P::Note) -> bool {
+    !P::is_routine(note) || event.notes.iter().all(|(_, other)| P::is_routine(other))
 }
 
 /// If the event at the cursor delivered part of a broadcast: the nodes that got it earlier and reacted in the same way.
@@ -174,19 +182,37 @@ fn earlier_receivers<P: LabProtocol>(history: &History<P>) -> Option<Vec<NodeId>
     let events = events.take(BEAT_EVENTS_MAX);
     let touches = |event: &Event<P>, name: &FlightName| event.messages.iter().any(|change| change.name == *name);
     let broadcast = events.clone().filter(|event| touches(event, name)).last()?;
-    let same_reaction =
-        |event: &&Event<P>| event.notes.iter().map(|(_, note)| note).eq(last.notes.iter().map(|(_, note)| note));
     let is_sibling = |other: &FlightName| {
         (other.from, other.kind) == (name.from, name.kind) && other.to != name.to && touches(broadcast, other)
     };
-    let receivers = events.filter(same_reaction).filter_map(|event| match &event.action {
+    let receivers = events.filter(|event| have_same_notes(event, last)).filter_map(|event| match &event.action {
         LabeledAction::Deliver(other) if is_sibling(other) => Some(other.to),
         _ => None,
     });
-    let mut receivers: Vec<NodeId> = receivers.collect();
-    receivers.compact_sort();
-    receivers.dedup();
-    Some(receivers)
+    Some(sorted_set(receivers.collect()))
+}
+
+/// If the event at the cursor is a timer that sent nothing: the other nodes whose timers just had the same result.
+fn earlier_timers<P: LabProtocol>(history: &History<P>) -> Option<Vec<NodeId>> {
+    let mut events = (1..=history.index()).rev().map_while(|index| history.event(history.branch(), index));
+    let last = events.next().filter(|last| last.messages.is_empty())?;
+    let LabeledAction::Fire { node: own, .. } = last.action else { return None };
+    let same = events.take(BEAT_EVENTS_MAX).filter(|event| have_same_notes(event, last));
+    let nodes = same.filter_map(|event| match event.action {
+        LabeledAction::Fire { node, .. } if node != own => Some(node),
+        _ => None,
+    });
+    Some(sorted_set(nodes.collect()))
+}
+
+fn have_same_notes<P: LabProtocol>(one: &Event<P>, other: &Event<P>) -> bool {
+    one.notes.iter().map(|(_, note)| note).eq(other.notes.iter().map(|(_, note)| note))
+}
+
+fn sorted_set(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
+    nodes.compact_sort();
+    nodes.dedup();
+    nodes
 }
 
 /// Whether two events both cut links or both heal links, at the same moment.
@@ -223,8 +249,15 @@ pub fn sentence<P: LabProtocol>(event: &Event<P>) -> Text {
     describe(event, |name| name.short::<P>())
 }
 
-/// The same without the message's number.
+/// The same without the message's number. A refusal has its name from the legend, such as “Vote, refused”.
 fn short_sentence<P: LabProtocol>(event: &Event<P>) -> Text {
+    // A learner's kinds share a few looks, so the legend's names would hide them.
+    let refusal = event.look.filter(|look| look.tone == Tone::Refuse && !P::RUNS_PROGRAMS);
+    if let (Some(look), LabeledAction::Deliver(name)) = (refusal, &event.action)
+        && let Some((_, title)) = P::legend().into_iter().find(|(listed, _)| *listed == look)
+    {
+        return Text::new("happened-refusal").with("message", title).with("from", name.from).with("to", name.to);
+    }
     describe(event, |name| P::kind_name(name.kind))
 }
 

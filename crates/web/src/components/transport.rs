@@ -74,7 +74,7 @@ pub fn Transport(props: &TransportProps) -> Html {
     // With the details closed, the basic controls are enough.
     let all_controls = props.details.is_none_or(|details| details.beside);
     let mut painters = Painters::default();
-    let clock_face = clock_face(&props.scene, &mut painters);
+    let clock_face = clock_face(&props.scene, all_controls, &mut painters);
     use_painters(painters);
     html! {
         <div class="controls" role="group" aria-label={t!("transport")}>
@@ -128,7 +128,7 @@ fn mode_switch(manual: bool, on_manual: &Callback<bool>) -> Html {
 }
 
 /// The virtual time, updated in every frame, and the position of the cursor.
-fn clock_face(scene: &Scene, painters: &mut Painters) -> Html {
+fn clock_face(scene: &Scene, names_branch: bool, painters: &mut Painters) -> Html {
     let face = NodeRef::default();
     let painted = face.clone();
     painters.add(move |now_us| write(&painted, &words::time(now_us as i64)));
@@ -140,8 +140,8 @@ fn clock_face(scene: &Scene, painters: &mut Painters) -> Html {
         .find(|branch| branch.id == clock.branch)
         .map_or_else(String::new, |branch| branch.letter.clone());
     let place = if clock.event == clock.events { "clock-at-head" } else { "clock-within" };
-    let text = Text::new(place).with("event", clock.event).with("events", clock.events);
-    let where_words = words::say(&text.with("branch", letter).with("branches", scene.timeline.branches.len()));
+    let place = words::say(&Text::new(place).with("event", clock.event).with("events", clock.events));
+    let where_words = if names_branch { t!("clock-on-branch", place = place, branch = letter) } else { place };
     html! {
         <div class="clock" data-event={clock.event.to_string()} data-events={clock.events.to_string()} data-us={clock.now_us.to_string()}
             data-digest={scene.digest.clone()}>

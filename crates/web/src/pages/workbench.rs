@@ -322,7 +322,16 @@ fn inspector_pane(session: &Session, scene: &Rc<Scene>) -> Html {
         Callback::from(move |command| session.ask_about(command))
     };
     let on_why_false = on_ask.reform(|property| Command::WhyFalse { property });
-    let on_close = on_ask.reform(|()| Command::PutAway);
+    let on_close = {
+        let session = session.clone();
+        Callback::from(move |()| {
+            session.ask_about(Command::PutAway);
+            // If only the question opened the details, they close with its answer.
+            if !session.state.wants_details() {
+                session.state.dispatch(AppAction::Show(Pane::Stage));
+            }
+        })
+    };
     let dispatch = session.state.dispatcher();
     let back = move |_| dispatch.dispatch(AppAction::Details(false));
     // In manual mode, the list of actions already shows the events that are due.

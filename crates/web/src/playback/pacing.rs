@@ -8,8 +8,10 @@ use crate::typography::word_count;
 
 /// The longest rest for a caption.
 const READING_MS_MAX: f64 = 3_000.0;
-/// The rest for an event that continues a beat. The reader already knows its sentence.
+/// The rest for an event that continues a beat or repeats a caption. The reader already knows its sentence.
 const GLANCE_MS: f64 = 550.0;
+/// How many captions the reader is assumed to remember.
+const REMEMBERED: usize = 16;
 /// The rest for each new note of a lesson.
 const NOTE_MS: f64 = 3_500.0;
 
@@ -24,6 +26,8 @@ pub enum Pace {
 #[derive(Default)]
 pub struct Pacing {
     event: u32,
+    /// The last captions that Play rested for, oldest first.
+    read: Vec<String>,
     /// The IDs of the notes on the stage.
     notes: Vec<String>,
     /// The open step of the lesson, and whether its task is complete.
@@ -75,6 +79,10 @@ impl Pacing {
             || scene.broke.is_some() && self.event != scene.clock.event;
         let reading = if self.event == scene.clock.event { 0.0 } else { reading_ms(&scene.caption) };
         let starts_beat = reading > 0.0 && !scene.caption.continues_beat || !new_notes.is_empty();
+        if step != self.step || scene.clock.event < self.event {
+            self.read.clear();
+        }
+        let reading = if reading > 0.0 && self.remember(&scene.caption) { GLANCE_MS } else { reading };
         if step != self.step {
             self.completed_at = completes_step.then_some(scene.clock.event);
         }
@@ -85,6 +93,15 @@ impl Pacing {
             return Pace::Stop;
         }
         Pace::Rest { ms: reading + new_notes.len() as f64 * NOTE_MS }
+    }
+
+    /// Remembers a caption, and returns whether the reader has just read the same one, as in a retry.
+    fn remember(&mut self, caption: &Caption) -> bool {
+        let lead: String = caption.lead.iter().map(say).collect();
+        let is_known = self.read.contains(&lead);
+        self.read.drain(..self.read.len().saturating_sub(REMEMBERED - 1));
+        self.read.push(lead);
+        is_known
     }
 }
 
@@ -135,6 +152,18 @@ mod tests {
         let (scene, rests) = play(Pacing::default());
         assert!(scene.lesson.is_some_and(|lesson| lesson.settled));
         assert!(rests >= 6, "{rests}");
+    }
+
+    #[test]
+    fn a_repeated_caption_gets_a_glance_unless_the_reader_went_back() {
+        let (mut scene, _) = play(Pacing { one_beat: true, ..Pacing::default() });
+        let (mut pacing, ms) = (Pacing::default(), reading_ms(&scene.caption));
+        assert!(ms > GLANCE_MS);
+        scene.lesson = None;
+        for (event, ms) in [(1, ms), (2, GLANCE_MS), (1, ms)] {
+            scene.clock.event = event;
+            assert_eq!(pacing.after(&scene, true), Pace::Rest { ms });
+        }
     }
 
     #[test]

@@ -73,7 +73,8 @@ hash-ring-view-leaving = view { $epoch }: { $members }; { $nodes } leaving
 hash-ring-keeper = manages membership
 hash-ring-keeper-changing = new owners ready: { $ready } of { $needed }
 hash-ring-holds = keys stored: { $keys }
-hash-ring-takes-over = fetching keys: { $heard } of { $needed } replies
+hash-ring-takes-over = fetching keys ({ $heard } of { $needed } replies)
+hash-ring-has-all = has all its keys
 hash-ring-no-member = not a member
 hash-ring-client-idle = idle client
 hash-ring-client-asks = waiting for an answer to “{ $request }”
@@ -98,8 +99,8 @@ hash-ring-look-copy = Copy
 # Notes.
 hash-ring-note-began = { $node } starts “{ $request }”
 hash-ring-note-read-nothing = { $node } finds no value for { $key }
-hash-ring-note-read = { $node } reads version { $version } of { $key }
-hash-ring-note-wrote = { $node } writes version { $version } of { $key }
+hash-ring-note-read = { $node } has read { $key }
+hash-ring-note-wrote = { $node } has stored { $key }
 hash-ring-note-corrected = { $node } gets a newer view from { $by } ({ $view })
 hash-ring-note-adopted = { $drops ->
     [0] { $node } switches to { $view }
@@ -114,8 +115,8 @@ hash-ring-note-hands-over = { $node } sends { $keys ->
 } to { $to }
 hash-ring-note-takes-over = { $node } receives { $keys ->
     [0] nothing new
-    [one] one new value
-   *[other] { $keys } new values
+    [one] one key
+   *[other] { $keys } keys
 } from { $from }
 hash-ring-note-has-all = { $node } has received all the keys it’s taking over in view { $epoch }
 hash-ring-note-begins = { $node } starts a membership change: { $change }

@@ -112,7 +112,7 @@ locks-note-rejected-numbered = { $node } rejects the request from { $token }, be
 locks-reply-written = writing { $value }
 locks-reply-refused = its update was rejected
 locks-reply-too-late = running out of time
-locks-reply-unknown = its request timed out
+locks-reply-unknown = waiting too long for a reply
 locks-era-holds = { $node } has the lock
 locks-era-master = { $node } is master
 
