@@ -2269,6 +2269,7 @@ hash-ring-keeper-changing = 新所有者就绪：{ $ready }/{ $needed }
 hash-ring-holds = 存有 { $keys } 个键
 hash-ring-takes-over = 正在拉取键：已收到 { $heard }/{ $needed } 个回复
 hash-ring-has-all = 已收齐自己的键
+hash-ring-leaves = 正在离开
 hash-ring-no-member = 不是成员
 hash-ring-client-idle = 空闲的客户端
 hash-ring-client-asks = 等待“{ $request }”的回复

@@ -54,6 +54,8 @@ fn a_learner_crashes_the_leader_forks_and_predicts_by_keyboard() {
         page.press("k");
         page.see(".app[data-playing=false]");
 
+        page.tab_to("[data-action=details]");
+        page.press("Enter");
         page.tab_to("[data-branch='0']");
         page.press("Enter");
         page.see("[data-branch='0'][aria-pressed=true]");
@@ -219,6 +221,15 @@ fn the_whole_lesson_works_with_a_keyboard() {
         press("Enter", ".inspector");
         page.see_no(".faults");
         press("k", ".inspector");
+        page.see(".lesson[data-done=true]");
+
+        next_step("no-more-leaders");
+        for server in ["n1", "n2", "n3"] {
+            page.value("one(arg).focus()", format!("[data-node={server}]"));
+            page.press("x");
+            page.node_is(server, "down");
+        }
+        page.press("k");
         page.see(".lesson[data-done=true]");
 
         next_step("how-many-may-crash");

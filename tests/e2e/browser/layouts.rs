@@ -79,13 +79,13 @@ fn a_frame_and_a_zoomed_projector_have_the_stage_next_to_the_text() {
 #[test]
 fn only_the_answer_key_has_answers() {
     visit("print", LAPTOP.still(), |page| {
-        for (query, answers, solutions) in [("handout", 0, 0), ("answer-key", 6, 1)] {
+        for (query, answers, solutions) in [("handout", 0, 0), ("answer-key", 6, 2)] {
             page.go(&format!("#/lesson/raft-election?{query}"));
             page.read("h1", if answers > 0 { "Answer key" } else { "Raft" });
-            page.until("all pictures", "all('figure .drawing').length === 7", Value::Null);
+            page.until("all pictures", "all('figure .drawing').length === 8", Value::Null);
             assert_eq!(
                 ["[data-printed]", "[data-right]", ".solution"].map(|css| page.count(css)),
-                [9, answers, solutions]
+                [10, answers, solutions]
             );
         }
         page.see("[data-printed=crash-the-leader] [data-node=n3][data-status=down]");

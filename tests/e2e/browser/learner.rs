@@ -146,6 +146,12 @@ fn the_whole_lesson_works_with_a_mouse() {
         page.click(".partition");
         page.see_no(".partition");
         page.play();
+        next(page, "no-more-leaders");
+        for server in ["n3", "n4", "n5"] {
+            page.open_card(&format!("[data-node={server}]"));
+            page.press_action('x');
+        }
+        page.play();
         next(page, "how-many-may-crash");
         page.click("[data-answer=one] input");
         page.click(".foot [data-next]");

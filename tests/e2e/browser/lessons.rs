@@ -339,7 +339,7 @@ fn modulo_vs_ring() {
             ("monotone", &[Answer("double")]),
             ("the-circle", &[Go]),
             ("one-more-again", &[Answer("few"), Go]),
-            ("leave", &[NthRequest("c2", LEAVE_N2), Play]),
+            ("leave", &[Answer("n4"), Go]),
             ("when-it-is-fine", &[Answer("parts")]),
         ],
     );
@@ -376,9 +376,6 @@ fn hashing_compared() {
         ],
     );
 }
-
-/// The position of this request on a hash ring client's card.
-const LEAVE_N2: u8 = 4;
 
 #[test]
 fn happened_before() {

@@ -51,7 +51,7 @@ fn progress_survives_a_reload_and_a_closed_tab() {
         page.see("[data-step=crash-the-leader]");
         page.see("[data-step=crash-the-leader][data-done=false]");
         page.go("#/");
-        page.read(CARD, "continue at step 3 of 9");
+        page.read(CARD, "continue at step 3 of 10");
         page.click(".hero .btn.primary");
         page.see("[data-step=crash-the-leader]");
     });
@@ -99,7 +99,7 @@ fn the_lesson_list_shows_progress_from_another_tab() {
         store(page, r#"{"format":2,"done":["first-leader"],"open":"one-leader-a-term"}"#);
         // The browser sends this event to every tab except the one that wrote.
         page.value("dispatchEvent(new StorageEvent('storage'))", Value::Null);
-        page.read(CARD, "continue at step 2 of 9");
+        page.read(CARD, "continue at step 2 of 10");
     });
 }
 
@@ -110,7 +110,7 @@ fn older_progress_is_read() {
         page.see(CARD);
         store(page, r#"{"step":2,"done":2,"of":8}"#);
         page.reload();
-        page.read(CARD, "continue at step 3 of 9");
+        page.read(CARD, "continue at step 3 of 10");
         page.go("#/lesson/raft-election");
         page.see("[data-step=crash-the-leader]");
 
@@ -135,7 +135,7 @@ fn a_reset_from_the_card_can_be_undone() {
         let text = r#"{"format":2,"done":["first-leader"],"open":"one-leader-a-term"}"#;
         store(page, text);
         page.reload();
-        page.read(CARD, "continue at step 2 of 9");
+        page.read(CARD, "continue at step 2 of 10");
         page.tab_to(&format!("{CARD} [data-action=forget]"));
         page.press("Enter");
         page.read(CARD, "not started");
@@ -143,7 +143,7 @@ fn a_reset_from_the_card_can_be_undone() {
         assert_eq!(stored(page, KEY), None);
         page.focus_on("[data-action=undo]");
         page.press("Enter");
-        page.read(CARD, "continue at step 2 of 9");
+        page.read(CARD, "continue at step 2 of 10");
         page.focus_on("[data-action=forget]");
         assert_eq!(stored(page, KEY).as_deref(), Some(text));
         page.click("[data-action=forget]");

@@ -57,7 +57,17 @@ fn text_of_modulo_vs_ring_matches_its_runs() {
             ]),
         ),
         // Only n2's three keys move when it leaves.
-        StepText::of("leave", all([four(), has_just("n2", "hjn")]), all([not(member("n2")), moved(3)])),
+        StepText::of(
+            "leave",
+            all([four(), has_just("n2", "hjn")]),
+            all([
+                not(member("n2")),
+                moved(3),
+                has_just("n3", "d"),
+                has_just("n4", "efijklm"),
+                has_just("n5", "abcghnop"),
+            ]),
+        ),
     ];
     check("modulo-vs-ring", &steps);
 }

@@ -3,7 +3,7 @@
 use quorum_protocols::raft::Raft;
 use serde_json::json;
 
-use super::{StepText, check};
+use super::{StepText, act, check, until};
 
 #[test]
 fn text_of_raft_election_matches_its_runs() {
@@ -47,7 +47,7 @@ fn text_of_raft_election_matches_its_runs() {
                 {"term-at-least": 3},
                 {"not": {"term-at-least": 4}},
             ]}),
-            json!({"leader": {"node": "n5", "term": 4, "followed-by": 4}}),
+            json!({"all": [{"candidate": {}}, {"term-at-least": 4}]}),
         )
         // The leader steps down while n5 and n4 are still in term 3: their replies depose it, not a new election.
         .passing_through([json!({"all": [{"no-leader": {}}, {"not": {"term-at-least": 4}}]})]),
@@ -64,6 +64,12 @@ fn text_of_raft_election_matches_its_runs() {
                 {"role": {"node": "n3", "role": "follower"}},
             ]}),
         ),
+        StepText::of("no-more-leaders", json!({"leader": {"followed-by": 4}}), json!({"no-leader": {}}))
+            // Two crashes aren't enough.
+            .or_else(
+                [act("crash n3"), act("crash n1"), until(&json!({"leader": {"term-at-least": 2}}))],
+                json!({"leader": {}}),
+            ),
     ];
     check("raft-election", &steps);
 }

@@ -41,6 +41,8 @@ fn faulty_run(seed: u64, steps: &Steps) -> History<Raft> {
                 let Some(name) = flight else { continue };
                 match other {
                     12 => LabeledAction::Drop(name),
+                    // Copies are numbered, so a run without the first one would have another name for the second.
+                    13 if flights.iter().any(|name| name.copy > 0) => continue,
                     13 => LabeledAction::Duplicate(name),
                     14 => LabeledAction::Delay(name, 20_000 * u64::from(*b)),
                     _ => LabeledAction::Deliver(name),

@@ -189,9 +189,11 @@ fn store_face(config: &Config, id: NodeId, disk: &Disk) -> Face {
     let (tone, caption) = if !view.has_all(&config.places, id, disk.heard) {
         let needed = view.sources_needed(&config.places, view.sources(&config.places, id));
         (Tone::Ask, text!("hash-ring-takes-over", heard = disk.heard.len(), needed))
-    } else if view.is_changing() && view.member_sets().any(|members| members.has(id)) {
+    } else if view.next.is_some_and(|next| next.has(id)) {
         // Until the change ends, it also stores the keys that it has handed over.
         (Tone::Grant, text!("hash-ring-has-all"))
+    } else if view.is_changing() && view.members.has(id) {
+        (Tone::Ask, text!("hash-ring-leaves"))
     } else if view.members.has(id) {
         (Tone::Grant, text!("hash-ring-holds", keys))
     } else {

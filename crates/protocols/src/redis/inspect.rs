@@ -116,6 +116,11 @@ impl<K: Deployment> Inspect for Lock<K> {
         }
     }
 
+    /// A client that stops waiting doesn't change the counter, and its write may be about to.
+    fn is_routine(note: &Note) -> bool {
+        matches!(note, Note::Ended { reply: Reply::Unknown, .. })
+    }
+
     fn tallies(world: &World<Self>) -> Vec<Tally> {
         let attempts = explain::clients(world).filter_map(|(id, client)| match &client.phase {
             Phase::Trying(trying) => Some(tally(world, id, client, trying)),

@@ -44,6 +44,8 @@ pub struct Details {
     pub beside: bool,
     /// Below the stage, on a narrow screen.
     pub below: bool,
+    /// Whether they are open for their own sake, and not only for the answer to a question.
+    pub wanted: bool,
 }
 
 /// The controls below the stage.
@@ -72,7 +74,7 @@ pub fn Transport(props: &TransportProps) -> Html {
         props.on_play.reform(move |_| !playing)
     };
     // With the details closed, the basic controls are enough.
-    let all_controls = props.details.is_none_or(|details| details.beside);
+    let all_controls = props.details.is_none_or(|details| details.wanted);
     let mut painters = Painters::default();
     let clock_face = clock_face(&props.scene, all_controls, &mut painters);
     use_painters(painters);
@@ -96,7 +98,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             if all_controls {
                 <SeedButton seed={props.scene.seed.clone()} on_reset={props.on_jump.reform(|seed| Command::Reset { seed })} />
             }
-            if let Some(Details { beside, below }) = props.details {
+            if let Some(Details { beside, below, .. }) = props.details {
                 { details_button("details", "btn small wide-only", beside, &props.on_details) }
                 { details_button("details-below", "icon-btn narrow-only", below, &props.on_details) }
             }

@@ -197,8 +197,11 @@ fn stage(
         })
     };
     // Compared runs need the space of the details.
-    let details = (scene.lesson.is_some() && comparisons(scene).is_empty())
-        .then(|| Details { beside: state.shows_details(), below: state.pane == Pane::Inspector });
+    let details = (scene.lesson.is_some() && comparisons(scene).is_empty()).then(|| Details {
+        beside: state.shows_details(),
+        below: state.pane == Pane::Inspector,
+        wanted: state.wants_details(),
+    });
     let on_point = {
         let pointed = pointed.clone();
         Callback::from(move |at| pointed.set(at))

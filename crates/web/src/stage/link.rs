@@ -52,6 +52,8 @@ pub fn aria_label(link: &LinkView) -> String {
 #[derive(Clone, Debug, PartialEq)]
 pub struct CutMark {
     cut: Cut,
+    /// Whether it's only the scissors. A client's links are close together, so more would be a tangle.
+    is_plain: bool,
     middle: Point,
     words: Option<String>,
     words_at: Point,
@@ -77,7 +79,8 @@ impl CutMark {
             _ if link.a.is_client() => (segment.at(0.75), false),
             _ => (segment.at(0.5), false),
         };
-        let words = (!fenced && !quiet).then(|| match cut {
+        let is_plain = cut == Cut::Both && !fenced && link.a.is_client() != link.b.is_client();
+        let words = (!fenced && !quiet && !is_plain).then(|| match cut {
             Cut::AToB => t!("stage-cut-from", from = link.a, to = link.b),
             Cut::BToA => t!("stage-cut-from", from = link.b, to = link.a),
             _ => t!("stage-cut", a = link.a, b = link.b),
@@ -86,7 +89,7 @@ impl CutMark {
         let width = words.as_ref().map_or(0.0, |words| text_width(words, 11.0, false)).max(38.0);
         let height = if words.is_some() { 44.0 } else { 24.0 };
         let rect = Rect { left: middle.x - width / 2.0, top: middle.y - 12.0, width, height };
-        Some(Self { cut, middle, words, words_at, rect })
+        Some(Self { cut, is_plain, middle, words, words_at, rect })
     }
 
     /// The box around the text, if there is any.
@@ -119,8 +122,8 @@ fn line(segment: &Segment) -> String {
 fn walls(segment: &Segment, mark: &CutMark) -> Html {
     let along = segment.end - segment.start;
     let degrees = along.y.atan2(along.x).to_degrees();
-    let first = matches!(mark.cut, Cut::AToB | Cut::Both);
-    let second = matches!(mark.cut, Cut::BToA | Cut::Both);
+    let first = !mark.is_plain && matches!(mark.cut, Cut::AToB | Cut::Both);
+    let second = !mark.is_plain && matches!(mark.cut, Cut::BToA | Cut::Both);
     let chevron = match mark.cut {
         Cut::AToB => Some(format!("M{:.0}-4.5l5 4.5-5 4.5", -WALL_OFFSET - 10.0)),
         Cut::BToA => Some(format!("M{:.0}-4.5l-5 4.5 5 4.5", WALL_OFFSET + 10.0)),

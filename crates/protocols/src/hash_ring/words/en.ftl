@@ -75,6 +75,7 @@ hash-ring-keeper-changing = new owners ready: { $ready } of { $needed }
 hash-ring-holds = keys stored: { $keys }
 hash-ring-takes-over = fetching keys ({ $heard } of { $needed } replies)
 hash-ring-has-all = has all its keys
+hash-ring-leaves = leaving
 hash-ring-no-member = not a member
 hash-ring-client-idle = idle client
 hash-ring-client-asks = waiting for an answer to “{ $request }”
