@@ -154,8 +154,8 @@ fn keys_move_on_the_stage_when_their_copies_arrive() {
         let next = lab.ask(Command::Forward).expect("an event");
         let has_moved = next.arrangement != scene.arrangement;
         let text = caption_text(&next.caption);
-        assert_eq!(has_moved, next.caption.rests && text.contains(" receives "), "{text}");
-        assert!(!has_moved || next.caption.lead.len() == 1, "routine notes are left out: {text}");
+        assert_eq!(has_moved, text.contains(" key from ") || text.contains(" keys from "), "{text}");
+        assert!(!has_moved || next.caption.rests, "{text}");
         arrivals += usize::from(has_moved);
         scene = next;
     }

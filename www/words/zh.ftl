@@ -1218,7 +1218,7 @@ happened-invoked = { $node } 有了新请求：“{ $request }”。
 happened-crashed = { $node } 崩溃了。
 happened-crashed-during = { $node } 在处理{ $kind ->
     [message] 消息 { $step }{ " " }
-    [timer] “{ $step }”计时器
+    [timer] 计时器到期事件
    *[other] “{ $step }”
 }的过程中崩溃了，当时{ $after ->
     [0] 还什么都没做
@@ -2294,7 +2294,7 @@ hash-ring-look-copy = Copy
 # Notes.
 hash-ring-note-began = { $node } 发起“{ $request }”
 hash-ring-note-read-nothing = { $node } 读取 { $key }：没有值
-hash-ring-note-read = { $node } 读到了 { $key }
+hash-ring-note-read = { $node } 读到了 { $key }（版本 { $version }）
 hash-ring-note-wrote = { $node } 存入了 { $key }
 hash-ring-note-corrected = { $node } 从 { $by } 得到较新的视图（{ $view }）
 hash-ring-note-adopted = { $drops ->
@@ -2310,7 +2310,7 @@ hash-ring-note-takes-over = { $keys ->
     [0] { $node } 没有从 { $from } 收到新值
    *[other] { $node } 从 { $from } 收到 { $keys } 个键
 }
-hash-ring-note-has-all = { $node } 已收齐视图 { $epoch } 中应由自己接管的键
+hash-ring-note-has-all = { $node } 已收齐自己的键
 hash-ring-note-begins = { $node } 开始成员变更：{ $change }
 hash-ring-note-settles = { $node } 完成成员变更（{ $view }）
 hash-ring-era-begins = { $change }

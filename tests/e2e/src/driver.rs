@@ -114,8 +114,8 @@ impl Driver {
 
     /// The console's warnings and errors since the last call.
     pub fn console(&self) -> Vec<String> {
-        // Earlier messages arrive before this answer.
-        let _answer = self.evaluate("null");
+        // Earlier messages arrive before this answer, and a tab that has crashed doesn't give one.
+        self.devtools("Runtime.getIsolateId", json!({}));
         std::mem::take(&mut self.0.borrow_mut().console)
     }
 

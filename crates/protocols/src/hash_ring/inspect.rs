@@ -108,13 +108,13 @@ impl Inspect for HashRing {
             Note::Began { request } => text!("hash-ring-note-began", request),
             Note::Finished { key, version: None, .. } => text!("hash-ring-note-read-nothing", key),
             Note::Finished { key, wrote: true, .. } => text!("hash-ring-note-wrote", key),
-            Note::Finished { key, wrote: false, .. } => text!("hash-ring-note-read", key),
+            Note::Finished { key, version: Some(version), wrote: false } => text!("hash-ring-note-read", version, key),
             Note::Corrected { by, view } => text!("hash-ring-note-corrected", by, view = explain::view(*view)),
             Note::Adopted { view, drops } => text!("hash-ring-note-adopted", view = explain::view(*view), drops),
             Note::TurnedAway { client, epoch } => text!("hash-ring-note-turned-away", client, epoch),
             Note::HandsOver { to, keys } => text!("hash-ring-note-hands-over", to, keys),
             Note::TakesOver { from, keys } => text!("hash-ring-note-takes-over", from, keys),
-            Note::HasAll { epoch } => text!("hash-ring-note-has-all", epoch),
+            Note::HasAll { .. } => text!("hash-ring-note-has-all"),
             Note::Begins { change } => text!("hash-ring-note-begins", change),
             Note::Settles { view } => text!("hash-ring-note-settles", view = explain::view(*view)),
         }
@@ -124,11 +124,7 @@ impl Inspect for HashRing {
     fn is_routine(note: &Note) -> bool {
         matches!(
             note,
-            Note::Began { .. }
-                | Note::Adopted { .. }
-                | Note::HandsOver { .. }
-                | Note::TakesOver { keys: 0, .. }
-                | Note::HasAll { .. }
+            Note::Began { .. } | Note::Adopted { .. } | Note::HandsOver { .. } | Note::TakesOver { keys: 0, .. }
         )
     }
 

@@ -15,6 +15,8 @@ const AFTER: u32 = 12;
 const SENTENCES: usize = 6;
 /// The maximum number of sentences in a caption's first line.
 const LEADS: usize = 2;
+/// How long before a timer its beat can begin, in microseconds of virtual time.
+const BEAT_US_MAX: u64 = 50_000;
 /// How many events back a beat can begin.
 const BEAT_EVENTS_MAX: usize = 64;
 
@@ -112,9 +114,7 @@ pub fn happened<P: LabProtocol>(history: &History<P>) -> Vec<Text> {
     let mut sentences = vec![sentence(event)];
     for trace_event in &history.trace().happened {
         match trace_event {
-            TraceEvent::Noted { node, note } if is_worth_telling(event, note) => {
-                sentences.push(P::describe_note(note).with("node", *node));
-            }
+            TraceEvent::Noted { node, note } => sentences.push(P::describe_note(note).with("node", *node)),
             TraceEvent::Crashed { node, lost_writes, .. } if *lost_writes > 0 => {
                 sentences.push(Text::new("happened-lost-writes").with("node", *node).with("n", *lost_writes));
             }
@@ -165,13 +165,7 @@ pub fn headline<P: LabProtocol>(event: &Event<P>) -> Vec<Text> {
     if event.notes.is_empty() {
         return vec![short_sentence(event)];
     }
-    let notes = event.notes.iter().filter(|(_, note)| is_worth_telling(event, note));
-    notes.take(LEADS).map(|(node, note)| P::describe_note(note).with("node", *node)).collect()
-}
-
-/// A routine note is only told if its event has nothing else to say.
-fn is_worth_telling<P: LabProtocol>(event: &Event<P>, note: &P::Note) -> bool {
-    !P::is_routine(note) || event.notes.iter().all(|(_, other)| P::is_routine(other))
+    event.notes.iter().take(LEADS).map(|(node, note)| P::describe_note(note).with("node", *node)).collect()
 }
 
 /// If the event at the cursor delivered part of a broadcast: the nodes that got it earlier and reacted in the same way.
@@ -195,11 +189,11 @@ fn earlier_receivers<P: LabProtocol>(history: &History<P>) -> Option<Vec<NodeId>
 /// If the event at the cursor is a timer that sent nothing: the other nodes whose timers just had the same result.
 fn earlier_timers<P: LabProtocol>(history: &History<P>) -> Option<Vec<NodeId>> {
     let mut events = (1..=history.index()).rev().map_while(|index| history.event(history.branch(), index));
-    let last = events.next().filter(|last| last.messages.is_empty())?;
-    let LabeledAction::Fire { node: own, .. } = last.action else { return None };
-    let same = events.take(BEAT_EVENTS_MAX).filter(|event| have_same_notes(event, last));
-    let nodes = same.filter_map(|event| match event.action {
-        LabeledAction::Fire { node, .. } if node != own => Some(node),
+    let last = events.next().filter(|last| last.messages.is_empty() && !last.notes.is_empty())?;
+    let LabeledAction::Fire { node: own, timer: own_timer } = &last.action else { return None };
+    let recent = events.take(BEAT_EVENTS_MAX).take_while(|event| last.at - event.at <= BEAT_US_MAX);
+    let nodes = recent.filter(|event| have_same_notes(event, last)).filter_map(|event| match &event.action {
+        LabeledAction::Fire { node, timer } if node != own && timer == own_timer => Some(*node),
         _ => None,
     });
     Some(sorted_set(nodes.collect()))

@@ -5,7 +5,7 @@ use super::geometry::{Point, Rect, point};
 /// The distance between the centers of two keys.
 const PITCH: f64 = 16.0;
 const COLUMNS: usize = 4;
-/// The most keys in a tray. The caption says how many there are.
+/// The most keys in a tray. More would crowd out the other nodes, and the views list them all.
 const KEYS_MAX: usize = 12;
 
 /// The size of a tray with this many keys.

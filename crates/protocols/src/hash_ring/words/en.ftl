@@ -100,7 +100,7 @@ hash-ring-look-copy = Copy
 # Notes.
 hash-ring-note-began = { $node } starts “{ $request }”
 hash-ring-note-read-nothing = { $node } finds no value for { $key }
-hash-ring-note-read = { $node } has read { $key }
+hash-ring-note-read = { $node } has read { $key } (version { $version })
 hash-ring-note-wrote = { $node } has stored { $key }
 hash-ring-note-corrected = { $node } gets a newer view from { $by } ({ $view })
 hash-ring-note-adopted = { $drops ->
@@ -119,7 +119,7 @@ hash-ring-note-takes-over = { $node } receives { $keys ->
     [one] one key
    *[other] { $keys } keys
 } from { $from }
-hash-ring-note-has-all = { $node } has received all the keys it’s taking over in view { $epoch }
+hash-ring-note-has-all = { $node } has all its keys
 hash-ring-note-begins = { $node } starts a membership change: { $change }
 hash-ring-note-settles = { $node } finishes the membership change ({ $view })
 hash-ring-era-begins = { $change }
