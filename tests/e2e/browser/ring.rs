@@ -170,7 +170,7 @@ fn without_a_ring_every_key_is_right_below_its_servers_caption() {
         return all('[data-caption-of]').filter(caption => caption.textContent.includes('keys'))
             .map(caption => keys(caption).map(key => key.dataset.key).join('')).join(' ');
     })()";
-    for screen in [LAPTOP, quorum_e2e::PHONE] {
+    for screen in [LAPTOP, PHONE] {
         visit("key-trays", screen.still(), |page| {
             let progress = r#"{"format":2,"done":["nobody-is-asked"]}"#;
             page.value("localStorage.setItem('quorum.progress.modulo-vs-ring', arg)", progress);

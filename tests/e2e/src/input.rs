@@ -17,6 +17,8 @@ impl Page {
     pub fn click(&self, css: &str) {
         for _ in 0..CLICKS_MAX {
             let target = point(&self.until(&format!("to click {css}"), "clickTarget(one(arg))", css));
+            // The framework yields between drawing an element and adding its listeners. No person could click that fast.
+            self.value("new Promise(done => setTimeout(() => setTimeout(done)))", Value::Null);
             self.mouse("mousePressed", target, "left");
             self.mouse("mouseReleased", target, "left");
             if self.until("the click to end", "[clickMissed()]", Value::Null)[0] == false {
