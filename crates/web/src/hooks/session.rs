@@ -253,6 +253,14 @@ impl Session {
         }
     }
 
+    /// Shows or hides the run's details. Hiding them also closes an open answer, which is part of them.
+    pub fn show_details(&self, shown: bool) {
+        if !shown {
+            self.put_away();
+        }
+        self.state.dispatch(AppAction::Details(shown));
+    }
+
     /// Moves to the end of the current branch.
     pub fn to_end(&self) {
         if let Some(scene) = &self.state.scene {

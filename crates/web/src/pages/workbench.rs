@@ -188,13 +188,7 @@ fn stage(
     };
     let on_details = {
         let session = session.clone();
-        Callback::from(move |shown: bool| {
-            // An open answer would keep the details next to the stage.
-            if !shown {
-                session.put_away();
-            }
-            session.state.dispatch(AppAction::Details(shown));
-        })
+        Callback::from(move |shown| session.show_details(shown))
     };
     // Compared runs need the space of the details.
     let details = (scene.lesson.is_some() && comparisons(scene).is_empty()).then(|| Details {
@@ -335,8 +329,10 @@ fn inspector_pane(session: &Session, scene: &Rc<Scene>) -> Html {
             }
         })
     };
-    let dispatch = session.state.dispatcher();
-    let back = move |_| dispatch.dispatch(AppAction::Details(false));
+    let back = {
+        let session = session.clone();
+        move |_| session.show_details(false)
+    };
     // In manual mode, the list of actions already shows the events that are due.
     let next = if scene.actions.is_some() { Vec::new() } else { scene.next.clone() };
     html! {
