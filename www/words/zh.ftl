@@ -264,6 +264,7 @@ ring-key-alone = { $key } 位于 { $at }，只存储在 { $first } 上。
 ring-key-lost = { $key } 位于 { $at }，但没有节点存储它。
 ring-share = { $percent }.{ $tenths }%
 ring-moved = 迁移了 { $n } 个键
+ring-count = { $node }：{ $n } 个键
 ring-owns = 份额
 ring-points = 点数
 ring-answers = 负责的键
@@ -669,6 +670,7 @@ task-after = 下一步
 task-inspect = 查看 { $node }
 task-no-words = 这一步还没有文字。
 task-finished = 你学完了“{ $title }”
+task-score = { $all } 道题中，你第一次就答对了 { $right } 道。
 task-what-next = 接下来
 task-next-lesson = 下一课：“{ $title }”
 task-sandbox = 搞垮你自己的集群
@@ -1203,9 +1205,9 @@ happened-fired = { $timer ->
     [resend] { $node } 的重发计时器到期了。
     [votes] { $node } 的投票计时器到期了。
     [inquire] { $node } 的询问计时器到期了。
-    [valid] { $node } 的有效期计时器到期了。
-    [work] { $node } 的工作计时器到期了。
-    [use] { $node } 的写入计时器到期了。
+    [valid] { $node } 持有锁的时间到了。
+    [work] { $node } 做完了工作。
+    [use] { $node } 发出写请求。
     [rejoin] { $node } 的重新加入计时器到期了。
     [failover] { $node } 的故障转移计时器到期了。
     [patience] { $node } 的等待计时器到期了。
@@ -1214,6 +1216,7 @@ happened-fired = { $timer ->
    *[other] { $node } 的 { $timer } 计时器到期了。
 }
 happened-fired-for = { $node } 等待 { $other } 的计时器到期了。
+happened-key-expired = { $node } 上有一个键到期了。
 happened-invoked = { $node } 有了新请求：“{ $request }”。
 happened-crashed = { $node } 崩溃了。
 happened-crashed-during = { $node } 在处理{ $kind ->
@@ -1335,6 +1338,8 @@ cause-healed = 链路已恢复：{ $link }。
 cause-closed = 连接 { $link } 已关闭。
 
 why-event = 有 { $n } 个事件导致了这一结果。
+why-message = 直接的触发是 { $from } 在 { MS($us) } 之前发出的 { $message }。下面是它的来龙去脉。
+why-timer = 直接的触发是 { $node } 在 { MS($us) } 之前启动的计时器。下面是它的来龙去脉。
 why-property = “{ $property }”从事件 { $event } 起不再成立，这是 { $n } 个事件导致的。
 why-nothing = 这一结果与之前的事件都没有因果关系。
 
@@ -2110,9 +2115,9 @@ locks-client-idle = 空闲的客户端
 locks-client-wrote = 已写入 { $value }
 locks-client-refused = 更新被拒绝
 locks-client-too-late = 时间已用完
-locks-client-unknown = 不再等待回复
+locks-client-unknown = 已发出写请求，但时间到了
 locks-client-waits = 等待重试
-locks-client-has = 已设置 { $granted } 个键（需 { $needed } 个）
+locks-client-has = { $granted } 台同意（需 { $needed } 台）
 locks-client-asks = 向 { $server } 请求锁
 locks-client-reads = 持有锁，正在读计数器
 locks-client-works = 持有锁，已读到 { $value }
@@ -2120,7 +2125,7 @@ locks-client-checked = 即将写入 { $value }
 locks-client-writes = 正在写入 { $value }
 locks-keeps-lock = 磁盘上：{ $owner } 已加锁
 locks-keeps-value = 磁盘上：计数器为 { $value }
-locks-keeps-lives = 磁盘上：启动次数 { $lives }
+locks-keeps-nothing = 内存已丢失
 locks-tally = 同意 { $client } 加锁的服务器
 
 # Rows on the stage.
@@ -2271,10 +2276,11 @@ hash-ring-takes-over = 正在拉取键：已收到 { $heard }/{ $needed } 个回
 hash-ring-has-all = 已收齐自己的键
 hash-ring-leaves = 正在离开
 hash-ring-no-member = 不是成员
+hash-ring-add = 添加 { $node }
+hash-ring-remove = 移除 { $node }
 hash-ring-client-idle = 空闲的客户端
 hash-ring-client-asks = 等待“{ $request }”的回复
 hash-ring-keeps-keys = 磁盘上：{ $keys } 个键
-hash-ring-keeps-lives = 磁盘上：启动次数 { $lives }
 hash-ring-tally-query = 已回复的所有者（{ $client }：{ $request }）
 hash-ring-tally-store = 已存下值的所有者（{ $client }：{ $request }）
 
@@ -2311,8 +2317,9 @@ hash-ring-note-takes-over = { $keys ->
    *[other] { $node } 从 { $from } 收到 { $keys } 个键
 }
 hash-ring-note-has-all = { $node } 已收齐自己的键
-hash-ring-note-begins = { $node } 开始成员变更：{ $change }
-hash-ring-note-settles = { $node } 完成成员变更（{ $view }）
+hash-ring-note-joins = { $server } 正在加入，有些键需要迁移
+hash-ring-note-leaves = { $server } 正在离开，它的键需要迁移
+hash-ring-note-settles = 变更完成：现在的成员是 { $members }
 hash-ring-era-begins = { $change }
 hash-ring-era-settles = 视图 { $epoch }
 
@@ -2364,6 +2371,8 @@ hash-ring-bar-leave = { $nodes } 离开
 
 # Goals.
 hash-ring-heard-so-far = 已向 { $node } 发送键的成员：{ $heard }（目标：{ $needed }）
+hash-ring-fullest = 服务器：{ $servers } 台；最满的一台有 { $keys } 个键
+hash-ring-too-full = { $node } 有 { $keys } 个键，太多了
 
 # A chat with ordered broadcast.
 causal-broadcast = 因果广播

@@ -182,9 +182,9 @@ pub trait Inspect: Protocol {
         message.look()
     }
 
-    /// A message's logical timestamp in a few characters, such as `[1,0,2]`. The stage and the space-time diagram show
-    /// it after the message's kind.
-    fn timestamp(_config: &Self::Config, _message: &Self::Message) -> Option<String> {
+    /// A few characters that tell a message from others of its kind, such as its logical timestamp `[1,0,2]`. The stage
+    /// and the space-time diagram show them after the message's kind.
+    fn tag(_config: &Self::Config, _message: &Self::Message) -> Option<String> {
         None
     }
 
@@ -265,6 +265,11 @@ pub trait Inspect: Protocol {
 
     /// The charts that [`LabProtocol::chart`] returns, in the order of their tabs.
     const CHARTS: &'static [ChartInfo] = &[];
+
+    /// A request about this node that's worth a button right now, such as `join n6`, with the button's text.
+    fn request_about(_world: &World<Self>, _id: NodeId) -> Option<(Text, Self::Request)> {
+        None
+    }
 
     /// Sample requests that the page offers as buttons, written as people type them: `put x 1`.
     fn sample_requests() -> &'static [&'static str];

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use quorum_checker::{Limits, search_job::SearchJob};
 use quorum_kernel::{Budget, LabProtocol, Method, Text, Timing};
-use quorum_sim::{History, LabeledAction, Micros, Recording};
+use quorum_sim::{History, LabeledAction, Micros, Origin, Recording};
 
 use crate::{
     attempt::Attempt,
@@ -16,6 +16,9 @@ use crate::{
     spend::{BudgetLine, budget_lines},
     trail::Trail,
 };
+
+/// How long a note stays, in microseconds of virtual time.
+const NOTE_SHOWN_US: u64 = 100_000;
 
 /// A learner in a lesson.
 #[derive(Debug)]
@@ -459,13 +462,25 @@ impl<P: LabProtocol> Player<P> {
         hints.filter(|(place, _)| self.trail.has_met(*place)).map(|(_, (id, _))| id).chain(failed).map(String::as_str)
     }
 
-    /// The notes to show at the cursor: those of the latest event, up to the cursor, that triggered any.
+    /// The notes to show at the cursor: those of the latest event, up to the cursor, that triggered any. They describe a
+    /// moment, so they disappear once the run has moved on.
     pub fn notes(&self, history: &History<P>) -> impl Iterator<Item = ShownNote<'_>> {
         let notes = &self.lesson.steps[self.step].notes;
-        self.trail.notes(history).iter().map(|fired| {
+        let fired = self.trail.notes(history);
+        let is_current = fired.first().is_some_and(|fired| !self.has_moved_on(history, fired.index));
+        fired.iter().filter(move |_| is_current).map(|fired| {
             let note = &notes[fired.note];
             ShownNote { id: &note.id, at: note.at, message: fired.message.as_deref(), pause: note.pause }
         })
+    }
+
+    /// Whether much time has passed since this event, or the learner has made their next move.
+    fn has_moved_on(&self, history: &History<P>, index: u32) -> bool {
+        let event = |index| history.event(history.branch(), index);
+        let since = event(index).map_or(0, |event| event.at);
+        let is_learners_turn = matches!(self.task(), Task::Reach { .. } | Task::Break { .. });
+        let mut later = (index + 1..=history.index()).rev().filter_map(event);
+        later.any(|event| event.at - since > NOTE_SHOWN_US || is_learners_turn && event.origin == Origin::Hand)
     }
 
     /// Whether the event at the cursor triggered a note that pauses the run.

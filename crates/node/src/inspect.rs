@@ -107,7 +107,7 @@ impl Inspect for Node {
     }
 
     /// What tells a message from others of its kind: a request's ID, or a ballot or term, and the value if there is one.
-    fn timestamp(_: &Config, message: &Message) -> Option<String> {
+    fn tag(_: &Config, message: &Message) -> Option<String> {
         let body = message.body.parse();
         let [number, content] = match message.purpose {
             Purpose::Reply(id) if is_refusal(&body) => return Some(format!("{id} ✕")),

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use quorum_kernel::{CompactSort, LabProtocol, NodeId, Text};
+use quorum_kernel::{CompactSort, LabProtocol, NodeId, Text, text};
 use quorum_sim::{CausalPast, Causes, Counterfactual, Event, History, LabeledAction};
 
 use crate::{
@@ -139,7 +139,7 @@ impl<P: LabProtocol> Explanations<P> {
         nodes.dedup();
         let words = match &property {
             _ if past.events.is_empty() => Text::new("why-nothing"),
-            None => Text::new("why-event").with("n", past.events.len()),
+            None => main_cause(effect, &rows).unwrap_or_else(|| Text::new("why-event").with("n", past.events.len())),
             Some(property) => Text::new("why-property").with("property", property.clone()).with("n", past.events.len()),
         };
         let words = words.with("event", past.effect);
@@ -157,6 +157,20 @@ impl<P: LabProtocol> Explanations<P> {
             nodes,
         }
     }
+}
+
+/// A sentence about the message or the timer that triggered an event. `None` for other events.
+fn main_cause<P: LabProtocol>(effect: &Event<P>, rows: &[CauseView]) -> Option<Text> {
+    let (cause, sentence) = match &effect.action {
+        LabeledAction::Deliver(name) => {
+            let message = P::kind_name(name.kind);
+            ("cause-sent", text!("why-message", from = name.from, message))
+        }
+        LabeledAction::Fire { node, .. } if !by_hand(effect) => ("cause-armed", text!("why-timer", node)),
+        _ => return None,
+    };
+    let row = rows.iter().rfind(|row| row.direct && row.because.iter().any(|because| because.id == cause))?;
+    Some(sentence.with("us", effect.at - row.time_us))
 }
 
 fn without_view<P: LabProtocol>(without: Counterfactual, question: u32) -> CounterfactualView {

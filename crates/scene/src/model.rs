@@ -154,6 +154,8 @@ pub struct NodeView {
     pub isolated: bool,
     /// How far its clock has recently jumped ahead, in milliseconds. Negative if it jumped back.
     pub clock_jump_ms: Option<i32>,
+    /// A client's request about this node: the text of its button, and the action's label.
+    pub request: Option<(Text, String)>,
 }
 
 /// Whether a node is running.
@@ -216,8 +218,8 @@ pub struct FlightView {
     pub title: Option<Text>,
     /// Its shape and color.
     pub look: Look,
-    /// Its logical timestamp, if it has one.
-    pub timestamp: Option<String>,
+    /// Its tag, such as a logical timestamp, if it has one.
+    pub tag: Option<String>,
     /// When it was sent, in microseconds.
     pub sent_us: u64,
     /// When it's scheduled to arrive, in microseconds.

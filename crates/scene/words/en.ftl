@@ -288,6 +288,10 @@ ring-moved = { $n ->
     [one] 1 key moved
    *[other] { $n } keys moved
 }
+ring-count = { $node }: { $n ->
+    [one] 1 key
+   *[other] { $n } keys
+}
 ring-owns = share
 ring-points = points
 ring-answers = keys owned
@@ -659,6 +663,7 @@ task-after = Next step
 task-inspect = Inspect { $node }
 task-no-words = This step has no text yet.
 task-finished = You finished “{ $title }”
+task-score = You got { $right } of { $all } questions right on the first try.
 task-what-next = What’s next
 task-next-lesson = Next lesson: “{ $title }”
 task-sandbox = Break your own cluster

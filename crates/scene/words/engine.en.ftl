@@ -259,8 +259,14 @@ happened-dropped = { $message } from { $from } to { $to } was dropped.
 happened-duplicated = { $message } from { $from } to { $to } was duplicated.
 happened-delayed = { $message } from { $from } to { $to } was delayed by { MS($by) }.
 happened-disconnected = { $to } noticed that its connection to { $from } was lost.
-happened-fired = { $node }’s { $timer } timer expired.
+happened-fired = { $timer ->
+    [valid] { $node }’s time with the lock is up.
+    [work] { $node } has finished its work.
+    [use] { $node } sends its write.
+   *[other] { $node }’s { $timer } timer expired.
+}
 happened-fired-for = { $node }’s timer for { $other } expired.
+happened-key-expired = A key’s time is up on { $node }.
 happened-invoked = { $node } has a new request: “{ $request }”.
 happened-crashed = { $node } crashed.
 happened-crashed-during = { $node } crashed while handling { $kind ->
@@ -369,6 +375,8 @@ why-event = { $n ->
     [one] One event
    *[other] { $n } events
 } led to this.
+why-message = The trigger was { $message }, which { $from } sent { MS($us) } earlier. Here’s what led up to it.
+why-timer = The trigger was a timer that { $node } set { MS($us) } earlier. Here’s what led up to it.
 why-property = “{ $property }” became false at event { $event }, as a result of { $n ->
     [one] one event
    *[other] { $n } events

@@ -121,8 +121,8 @@ impl<P: LabProtocol> Run<P> {
     }
 
     fn note_message(&mut self, name: FlightName, message: &P::Message, status: MessageStatus) {
-        let timestamp = (status == MessageStatus::Sent).then(|| P::timestamp(self.world.config(), message)).flatten();
-        self.message_changes.push(MessageChange { name, look: P::look(message), timestamp, status });
+        let tag = (status == MessageStatus::Sent).then(|| P::tag(self.world.config(), message)).flatten();
+        self.message_changes.push(MessageChange { name, look: P::look(message), tag, status });
     }
 
     /// Removes a message from its link, and its events from the schedule.

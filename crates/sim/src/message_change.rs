@@ -11,8 +11,8 @@ pub struct MessageChange {
     pub name: FlightName,
     /// Its shape and color.
     pub look: Look,
-    /// Its logical timestamp, if it has one and was just sent.
-    pub timestamp: Option<String>,
+    /// Its tag, such as a logical timestamp, if it has one and was just sent.
+    pub tag: Option<String>,
     /// Where the message is after the event.
     pub status: MessageStatus,
 }

@@ -1,7 +1,8 @@
 //! The actions that the learner can use in the open step of a lesson. The page hides the others, and the engine refuses
 //! them.
 
-use quorum_scene::Scene;
+use quorum_kernel::NodeId;
+use quorum_scene::{Scene, TaskView, ViewBody};
 
 use crate::t;
 
@@ -14,6 +15,25 @@ pub fn left(scene: &Scene) -> Option<&[String]> {
 pub fn leaves(left: Option<&[String]>, label: &str) -> bool {
     let verb = label.split(' ').next().unwrap_or_default();
     left.is_none_or(|left| left.iter().any(|other| other == verb))
+}
+
+/// The nodes that the learner can click to answer the open prediction, each with whether it's the chosen answer. That
+/// works for answers whose ID is a node's name.
+pub fn answer_nodes(scene: &Scene) -> Vec<(NodeId, bool)> {
+    let task = scene.lesson.as_ref().map(|lesson| &lesson.task);
+    let Some(TaskView::Predict { answers, chosen, verdict: None, running: false }) = task else { return Vec::new() };
+    answers.iter().filter_map(|answer| Some((answer.parse().ok()?, chosen.as_ref() == Some(answer)))).collect()
+}
+
+/// The CSS classes of a node that's among [`answer_nodes`].
+pub fn answer_class(answers: &[(NodeId, bool)], id: NodeId) -> Option<&'static str> {
+    answers.iter().find(|(node, _)| *node == id).map(|(_, chosen)| if *chosen { "answer chosen" } else { "answer" })
+}
+
+/// Whether the open step is about sending requests, and the ring has buttons for them.
+pub fn has_request_buttons(scene: &Scene) -> bool {
+    let is_ring = scene.view.as_ref().is_some_and(|view| matches!(view.body, ViewBody::Ring(_)));
+    is_ring && left(scene).is_some_and(|verbs| verbs == ["invoke"])
 }
 
 /// A sentence that lists the allowed actions.

@@ -334,12 +334,21 @@ fn modulo_vs_ring() {
     walk(
         "modulo-vs-ring",
         &[
-            ("nobody-is-asked", &[Go]),
+            ("nobody-is-asked", &[Click("[data-node=n3] .node-body"), Go]),
             ("one-more", &[Answer("most"), Go]),
             ("monotone", &[Answer("double")]),
-            ("the-circle", &[Go]),
+            ("the-circle", &[Click("[data-point=n4] text"), Go]),
             ("one-more-again", &[Answer("few"), Go]),
             ("leave", &[Answer("n4"), Go]),
+            (
+                "one-less",
+                &[
+                    Click("[data-request=n3]"),
+                    Read(".goal", "n4 has 7 keys"),
+                    Click("[data-request=n3]"),
+                    Click("[data-request=n5]"),
+                ],
+            ),
             ("when-it-is-fine", &[Answer("parts")]),
         ],
     );

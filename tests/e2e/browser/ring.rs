@@ -145,6 +145,7 @@ fn a_new_step_returns_to_the_cluster_and_marks_the_keys_that_move() {
         page.show("Inspector");
         page.click("[data-view=operations]");
         page.full_speed();
+        page.click("[data-answer=n3] input");
         page.click("[data-go]");
         page.click(".foot [data-next]");
         page.see(".drawing [data-key=p]");

@@ -1,6 +1,6 @@
 //! During playback, each event gets a caption that stays long enough to read.
 
-use quorum_e2e::{LAPTOP, PHONE, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
 #[test]
@@ -52,11 +52,11 @@ fn a_phone_scrolls_to_the_question_and_then_to_the_verdict() {
         page.play();
         page.click(".foot [data-next]");
         page.until("the question to be in view from the start", IN_VIEW, ".ask");
+        page.see(".expand[aria-expanded=true]");
+        page.until("the last answer to be in view", IN_VIEW, "[data-answer=never]");
+        page.click(".expand");
         page.click(".read-on button");
         page.see(".expand[aria-expanded=true]");
-        let is_uncovered = "one('.drawing').getBoundingClientRect().bottom <= one('.left').getBoundingClientRect().top";
-        page.until("the picture to stay in view", is_uncovered, Value::Null);
-        page.until("the first answer to be in view", IN_VIEW, "[data-answer]");
         page.click(".expand");
         page.click("[data-answer=never] input");
         page.see(".prose.then");
@@ -94,6 +94,8 @@ fn the_caption_leads_to_the_causes_of_its_event() {
             page.click(".story .why");
             page.see("[data-why]");
             page.read("[data-why]", "starts an election");
+            page.read("#asked-words", "RequestVote, which n3 sent");
+            page.see_no(".event-row");
             page.click("[data-why] h2 button");
             page.see(".lesson .foot");
             page.see_no(".inspector");
@@ -125,4 +127,73 @@ fn a_lesson_only_names_branches_in_its_details() {
         page.read(".clock", "event 0 of 1, branch A");
         page.see(".branches");
     });
+}
+
+/// Opens a lesson at a step. The steps before it count as done.
+fn open_step(page: &Page, lesson: &str, done: &[&str], step: &str) {
+    let progress = serde_json::json!({ "format": 2, "done": done, "open": step }).to_string();
+    page.value("localStorage.setItem(`quorum.progress.${arg[0]}`, arg[1])", serde_json::json!([lesson, progress]));
+    page.go(&format!("#/lesson/{lesson}"));
+    page.see(&format!("[data-step={step}]"));
+    page.see(".drawing [data-node]");
+}
+
+#[test]
+fn a_click_on_a_server_answers_a_prediction_until_it_is_submitted() {
+    visit("answer-by-click", PHONE.still(), |page| {
+        open_step(page, "raft-election", &["first-leader", "one-leader-a-term", "crash-the-leader"], "split-vote");
+        page.see(".expand[aria-expanded=true]");
+        let is_uncovered = "one('.drawing').getBoundingClientRect().bottom <= one('.left').getBoundingClientRect().top";
+        page.until("the picture to stay in view", is_uncovered, Value::Null);
+        assert_eq!(page.count(".node.answer"), 2, "only n2 and n5 are answers");
+        page.click("[data-node=n5] .node-body");
+        page.see("[data-answer=n5] input:checked");
+        page.see(".chosen[data-node=n5]");
+        page.see_no("[data-card]");
+        page.full_speed();
+        page.click("[data-go]");
+        page.see("[data-verdict=wrong]");
+        page.see(".expand[aria-expanded=false]");
+        // The note about the tie in term 2 is gone by the time n1 wins term 3.
+        page.see_no("[data-note-words]");
+        page.open_card("[data-node=n5]");
+    });
+}
+
+#[test]
+fn a_phones_card_leaves_its_server_in_view() {
+    const IS_UNCOVERED: &str = "((node, card) => node.bottom <= card.top || node.top >= card.bottom)
+        (one(`[data-node=${arg}] .node-body`).getBoundingClientRect(), one('[data-card]').getBoundingClientRect())";
+    visit("card-on-a-phone", PHONE.still(), |page| {
+        open_step(page, "raft-election", &[], "first-leader");
+        for server in ["n1", "n3"] {
+            page.open_card(&format!("[data-node={server}]"));
+            page.until(&format!("{server} to be uncovered"), IS_UNCOVERED, server);
+            page.click(".card-close");
+        }
+    });
+}
+
+#[test]
+fn shaded_areas_show_which_servers_each_client_reaches() {
+    const SERVERS_IN_AREA: &str = "all('.node[data-node^=n]').filter(node => {
+        const { e: x, f: y } = new DOMMatrix(getComputedStyle(node).transform);
+        return one(`[data-reach=${arg}]`).isPointInStroke(new DOMPoint(x, y));
+    }).map(node => node.dataset.node).join(' ')";
+    for screen in [LAPTOP, PHONE] {
+        visit("reach", screen.still(), |page| {
+            open_step(page, "redlock-and-the-pause", &["three-of-five"], "one-crash");
+            assert_eq!(page.value(SERVERS_IN_AREA, "c1"), "n1 n2 n3");
+            assert_eq!(page.value(SERVERS_IN_AREA, "c2"), "n3 n4 n5");
+            assert_eq!(page.count(".reach.tone-lead[data-reach=c1], .node.tone-lead"), 5, "c1, its area and its keys");
+            page.see_no(".story.violation");
+            for key in ['x', 'r'] {
+                page.open_card("[data-node=n3]");
+                page.press_action(key);
+            }
+            page.full_speed();
+            page.play();
+            page.read(".story.violation .lead", "c1 and c2");
+        });
+    }
 }

@@ -42,6 +42,10 @@ pub enum LearnerAction {
     NthRequest(&'static str, u8),
     /// Types a request into a client's card, and sends it.
     Type(&'static str, &'static str),
+    /// Clicks something on the stage.
+    Click(&'static str),
+    /// Waits until an element shows this text.
+    Read(&'static str, &'static str),
     /// Starts the step's search, and waits for this result: `found` or `complete`.
     Search(&'static str),
     /// Chooses an action from the list in manual mode.
@@ -71,6 +75,11 @@ pub fn walk_on(page: &Page, screen: Screen, lesson: &str, steps: &[(&str, &[Lear
         page.click(".foot [data-next]");
     }
     page.see("[data-ending]");
+    let answers =
+        steps.iter().flat_map(|(_, actions)| *actions).filter(|action| matches!(action, LearnerAction::Answer(_)));
+    if answers.count() > 1 {
+        page.see(".first-answers");
+    }
     if let Some(next) = next_lesson(page, lesson) {
         page.see(&format!("[data-next-lesson='{next}'][href$='/lessons/{next}/']"));
         page.must_fit("the end of a lesson");
@@ -109,6 +118,11 @@ impl LearnerAction {
                 page.show("Lesson");
                 page.click("[data-go]");
             }
+            LearnerAction::Click(css) => {
+                page.show("Stage");
+                page.click(css);
+            }
+            LearnerAction::Read(css, text) => page.read(css, text),
             LearnerAction::Play => {
                 page.show("Stage");
                 page.play();

@@ -1,10 +1,10 @@
 //! Tests the claims that only the text of `modulo-vs-ring` makes. The other lessons on hashing use its predicates.
 
 use quorum_kernel::{Choice, LabProtocol};
-use quorum_protocols::hash_ring::HashRing;
+use quorum_protocols::hash_ring::{HashRing, hash};
 use serde_json::{Value, json};
 
-use super::{StepText, check};
+use super::{StepText, act, check, run_for_ms};
 
 pub fn all(these: impl Into<Vec<Value>>) -> Value {
     json!({"all": these.into()})
@@ -36,14 +36,19 @@ pub fn member(node: &str) -> Value {
 #[test]
 fn text_of_modulo_vs_ring_matches_its_runs() {
     let four = || all([has_just("n2", "hjn"), has_just("n3", "d"), has_just("n4", "efiklm"), has_just("n5", "abcgop")]);
-    let steps: [StepText<HashRing>; 5] = [
+    let remove = |node: &str| [act(&format!("invoke c1 leave {node}")), run_for_ms(200)];
+    let steps: [StepText<HashRing>; 6] = [
         StepText::of(
             "nobody-is-asked",
             all([member("n2"), member("n5"), not(member("n6")), not(member("n1"))]),
             all([holds("n3", "x"), not(holds("n2", "x")), not(holds("n4", "x")), not(holds("n5", "x"))]),
         ),
-        StepText::of("one-more", not(member("n6")), all([member("n6"), moved(14)])),
-        StepText::of("the-circle", four(), json!({"told": {"client": "c1", "answer": "1"}})),
+        StepText::of(
+            "one-more",
+            all([not(member("n6")), holds("n5", "a"), holds("n2", "b"), holds("n2", "c"), holds("n5", "d")]),
+            all([member("n6"), moved(14), holds("n2", "a"), holds("n2", "b"), holds("n6", "c"), holds("n4", "d")]),
+        ),
+        StepText::of("the-circle", all([four(), not(holds("n4", "s"))]), holds("n4", "s")),
         StepText::of(
             "one-more-again",
             four(),
@@ -68,8 +73,28 @@ fn text_of_modulo_vs_ring_matches_its_runs() {
                 has_just("n5", "abcghnop"),
             ]),
         ),
+        // Only one choice reaches the goal.
+        StepText::of(
+            "one-less",
+            four(),
+            all([has_just("n2", "bhjn"), has_just("n3", "acdgop"), has_just("n4", "efiklm")]),
+        )
+        .or_else(remove("n2"), all([has_just("n4", "efijklm"), has_just("n5", "abcghnop")]))
+        .or_else(remove("n3"), all([has_just("n4", "defiklm"), not(json!({"fits": {"servers": 3, "keys-each": 6}}))]))
+        .or_else(remove("n4"), has_just("n2", "efhijkmn")),
     ];
     check("modulo-vs-ring", &steps);
+}
+
+#[test]
+fn the_hashes_in_the_text_are_the_real_ones() {
+    let text = include_str!("../../../lessons/modulo-vs-ring/en.md");
+    for key in ["a", "b", "c", "d"] {
+        let hash = hash(key);
+        let row = format!("{key}    …{:02}   {}    {}    ", hash % 100, hash % 4, hash % 5);
+        assert!(text.contains(&row), "{row}");
+    }
+    assert_eq!(hash("x") % 4, 1);
 }
 
 /// The answer to “How can you add servers so that keys only move to the new ones?”: add four to four.

@@ -47,7 +47,7 @@ fn text_of_raft_election_matches_its_runs() {
                 {"term-at-least": 3},
                 {"not": {"term-at-least": 4}},
             ]}),
-            json!({"all": [{"candidate": {}}, {"term-at-least": 4}]}),
+            json!({"leader": {"term-at-least": 4}}),
         )
         // The leader steps down while n5 and n4 are still in term 3: their replies depose it, not a new election.
         .passing_through([json!({"all": [{"no-leader": {}}, {"not": {"term-at-least": 4}}]})]),

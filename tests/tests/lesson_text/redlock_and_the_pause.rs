@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::{
     StepText, act, check,
-    redis_lock::{all, answered, holds, key, not, phase, value, writes},
+    redis_lock::{all, holds, key, not, phase, value, writes},
     run_for_ms, until,
 };
 
@@ -50,11 +50,11 @@ fn text_of_redlock_and_the_pause_matches_its_runs() {
         StepText::of("pause", all([phase("c1", "checked"), value(0), keys([c1; 5])]), all([writes(2), value(1)]))
             .passing_through([
                 all([json!({"paused": {"node": "c1"}}), holds("c2"), holds("c1"), value(0)]),
-                all([answered("c2", "written"), value(1)]),
+                all([json!({"paused": {"node": "c1"}}), writes(1), value(1)]),
             ])
             // Nothing is lost without the pause, or if it ends before the keys expire.
             .or_else([until(&value(2))], writes(2))
-            .or_else([act("pause c1"), run_for_ms(100), act("resume c1"), until(&value(2))], writes(2)),
+            .or_else([act("pause c1"), run_for_ms(30), act("resume c1"), until(&value(2))], writes(2)),
     ];
     check("redlock-and-the-pause", &steps);
 }

@@ -41,7 +41,7 @@ impl Inspect for CausalBroadcast {
         inspect::fields(disk)
     }
 
-    fn timestamp(config: &Config, message: &Message) -> Option<String> {
+    fn tag(config: &Config, message: &Message) -> Option<String> {
         match message {
             Message::Post(post) => Timestamp::visible(config, post.lamport, &post.vector).map(|time| time.to_string()),
             Message::Ack(ack) => (config.order == Order::Total).then(|| ack.lamport.to_string()),

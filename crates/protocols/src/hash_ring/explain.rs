@@ -7,7 +7,9 @@ use std::{
 
 use quorum_kernel::{Arg, NodeId, Status, Text, World, text};
 
-use super::{Config, Disk, Epoch, Ghost, HashRing, Nodes, VIEW_COORDINATOR, Version, View, view::majority};
+use super::{
+    Call, Config, Disk, Epoch, Ghost, HashRing, Nodes, State, VIEW_COORDINATOR, Version, View, view::majority,
+};
 
 /// The newest view that the coordinator has decided on.
 pub(super) fn newest(world: &World<HashRing>) -> View {
@@ -17,6 +19,14 @@ pub(super) fn newest(world: &World<HashRing>) -> View {
 /// All storage nodes with their disks.
 pub(super) fn stores(world: &World<HashRing>) -> impl Iterator<Item = (NodeId, &Disk)> {
     world.servers().filter(|node| node.id != VIEW_COORDINATOR).map(|node| (node.id, node.disk))
+}
+
+/// The requests that running clients are working on.
+pub(super) fn calls(world: &World<HashRing>) -> impl Iterator<Item = &Call> {
+    world.nodes().filter_map(|node| match node.state {
+        Some(State::Client(client)) => client.call.as_ref(),
+        _ => None,
+    })
 }
 
 /// The nodes that store this version of a key, or a newer one.

@@ -11,9 +11,12 @@ use quorum_kernel::{
 };
 
 use super::{
-    Call, Client, Config, Disk, HashRing, Message, Note, Phase, Predicate, Reply, Request, State, ViewCoordinator,
-    charts, compared, config, explain, lanes, mutants, request, ring, searches,
+    Call, Change, Client, Config, Disk, HashRing, Message, Note, Phase, Predicate, Reply, Request, State,
+    ViewCoordinator, charts, compared, config, explain, lanes, mutants, request, ring, searches,
 };
+
+/// The longest list of keys in a message's label, in bytes.
+const TAG_MAX: usize = 11;
 
 impl LabProtocol for HashRing {
     const ID: &'static str = "hash-ring";
@@ -97,10 +100,14 @@ impl Inspect for HashRing {
     }
 
     fn keeps(disk: &Disk) -> Text {
-        match (disk.lives, disk.items.len()) {
-            (0, keys) => text!("hash-ring-keeps-keys", keys),
-            (lives, _) => text!("hash-ring-keeps-lives", lives),
-        }
+        text!("hash-ring-keeps-keys", keys = disk.items.len())
+    }
+
+    /// The keys in a copy, if there's room for them.
+    fn tag(_: &Config, message: &Message) -> Option<String> {
+        let Message::Copy { items, .. } = message else { return None };
+        let keys = items.iter().map(|(key, _)| &**key).collect::<Vec<_>>().join(" ");
+        (1..=TAG_MAX).contains(&keys.len()).then_some(keys)
     }
 
     fn describe_note(note: &Note) -> Text {
@@ -115,8 +122,9 @@ impl Inspect for HashRing {
             Note::HandsOver { to, keys } => text!("hash-ring-note-hands-over", to, keys),
             Note::TakesOver { from, keys } => text!("hash-ring-note-takes-over", from, keys),
             Note::HasAll { .. } => text!("hash-ring-note-has-all"),
-            Note::Begins { change } => text!("hash-ring-note-begins", change),
-            Note::Settles { view } => text!("hash-ring-note-settles", view = explain::view(*view)),
+            Note::Begins { change: Change::Join(server) } => text!("hash-ring-note-joins", server),
+            Note::Begins { change: Change::Leave(server) } => text!("hash-ring-note-leaves", server),
+            Note::Settles { view } => text!("hash-ring-note-settles", members = explain::list(view.members)),
         }
     }
 
@@ -124,7 +132,11 @@ impl Inspect for HashRing {
     fn is_routine(note: &Note) -> bool {
         matches!(
             note,
-            Note::Began { .. } | Note::Adopted { .. } | Note::HandsOver { .. } | Note::TakesOver { keys: 0, .. }
+            Note::Began { .. }
+                | Note::Adopted { .. }
+                | Note::HandsOver { .. }
+                | Note::TakesOver { keys: 0, .. }
+                | Note::HasAll { .. }
         )
     }
 
@@ -142,6 +154,18 @@ impl Inspect for HashRing {
             Note::Settles { view } => Some(text!("hash-ring-era-settles", epoch = view.epoch)),
             _ => None,
         }
+    }
+
+    fn request_about(world: &World<Self>, node: NodeId) -> Option<(Text, Request)> {
+        let (config, view) = (world.config(), explain::newest(world));
+        let (id, change) = match view.members.has(node) {
+            true if view.members.len() > config.replicas => ("hash-ring-remove", Change::Leave(node)),
+            false if config.storage().has(node) => ("hash-ring-add", Change::Join(node)),
+            _ => return None,
+        };
+        // The coordinator makes one change at a time.
+        let is_busy = view.is_changing() || explain::calls(world).any(|call| call.request.key().is_none());
+        (!is_busy).then(|| (text!(id, node), Request::Change(change)))
     }
 
     fn sample_requests() -> &'static [&'static str] {

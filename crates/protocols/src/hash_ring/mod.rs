@@ -153,7 +153,7 @@ pub use disk::{Disk, Item, KeyCopy, Version, Write};
 pub use ghost::Ghost;
 pub use message::{Message, Note, Timer};
 pub use nodes::Nodes;
-pub use places::{Placement, Places};
+pub use places::{Placement, Places, hash};
 pub use predicate::Predicate;
 pub use request::{Change, Outcome, Reply, Request};
 pub use view::{Epoch, View};

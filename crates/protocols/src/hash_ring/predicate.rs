@@ -58,6 +58,13 @@ pub enum Predicate {
         /// The minimum share, in percent.
         percent: u32,
     },
+    /// All keys fit on a few servers, and no membership change is in progress.
+    Fits {
+        /// The maximum number of members.
+        servers: u32,
+        /// The maximum number of keys that one member owns.
+        keys_each: usize,
+    },
     /// A running client's last answer: `done`, `nothing`, a value or `settled`.
     Told {
         /// The client's ID. The client has to be running.
@@ -87,6 +94,9 @@ impl ProtocolCondition<HashRing> for Predicate {
                 let (share, of) = world.config().places.share(newest.members, member);
                 fits(node, member) && share * 100 >= of * percent
             }),
+            Predicate::Fits { servers, keys_each } => {
+                !newest.is_changing() && newest.members.len() <= *servers && fullest(world).0 <= *keys_each
+            }
             Predicate::Told { client, answer } => {
                 let told = self::client(world, *client).and_then(|client| client.told.as_ref());
                 told.is_some_and(|told| told.to_string() == *answer)
@@ -95,10 +105,28 @@ impl ProtocolCondition<HashRing> for Predicate {
     }
 
     fn progress(&self, world: &World<HashRing>, _: &Monitor<HashRing>) -> Option<Text> {
-        let Predicate::Heard { node, at_least } = self else { return None };
-        let heard = store(world, *node)?.heard.len();
-        Some(text!("hash-ring-heard-so-far", node, heard, needed = at_least))
+        match self {
+            Predicate::Heard { node, at_least } => {
+                let heard = store(world, *node)?.heard.len();
+                Some(text!("hash-ring-heard-so-far", node, heard, needed = at_least))
+            }
+            Predicate::Fits { keys_each, .. } => {
+                let (servers, (keys, node)) = (explain::newest(world).members.len(), fullest(world));
+                Some(match node.filter(|_| keys > *keys_each) {
+                    Some(node) => text!("hash-ring-too-full", node, keys),
+                    None => text!("hash-ring-fullest", servers, keys),
+                })
+            }
+            _ => None,
+        }
     }
+}
+
+/// The largest number of keys that one member owns, and that member.
+fn fullest(world: &World<HashRing>) -> (usize, Option<NodeId>) {
+    let (places, members, keys) = (&world.config().places, explain::newest(world).members, explain::keys(world));
+    let owned = |node| keys.iter().filter(|key| places.owners(members, key).contains(&node)).count();
+    members.iter().map(|node| (owned(node), Some(node))).max().unwrap_or_default()
 }
 
 /// A storage node's disk, or `None` for other nodes.

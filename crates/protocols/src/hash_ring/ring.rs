@@ -80,9 +80,11 @@ fn arcs(config: &Config, view: View) -> Vec<RingArc> {
         .collect()
 }
 
-/// All keys that some node stores.
+/// All keys that a node stores, or that a client is looking for.
 fn keys(world: &World<HashRing>, view: View) -> Vec<RingKey> {
-    let mut keys: Vec<RingKey> = explain::keys(world).iter().map(|key| ring_key(world, view, key)).collect();
+    let mut names = explain::keys(world);
+    names.extend(explain::calls(world).filter_map(|call| call.request.key().cloned()));
+    let mut keys: Vec<RingKey> = names.iter().map(|key| ring_key(world, view, key)).collect();
     keys.compact_sort_by_key(|key| key.at);
     keys
 }

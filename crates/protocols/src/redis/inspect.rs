@@ -80,7 +80,7 @@ impl<K: Deployment> Inspect for Lock<K> {
             (Some(owner), _) => text!("locks-keeps-lock", owner),
             // The resource is the only node that doesn't count its lives.
             (None, 0) => text!("locks-keeps-value", value = disk.resource.value),
-            (None, lives) => text!("locks-keeps-lives", lives),
+            (None, _) => text!("locks-keeps-nothing"),
         }
     }
 

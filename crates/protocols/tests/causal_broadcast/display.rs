@@ -14,7 +14,7 @@ fn every_text_exists_and_is_used() {
 fn the_order_decides_which_timestamp_a_message_shows() {
     for (order, expected) in [("fifo", "1"), ("causal", "[0,1,0]"), ("total", "1")] {
         let lab = run(order, "ask c2 post A");
-        let timestamp = CausalBroadcast::timestamp(lab.world.config(), &lab.in_flight("c2>c1", "Post")[0]);
+        let timestamp = CausalBroadcast::tag(lab.world.config(), &lab.in_flight("c2>c1", "Post")[0]);
         assert_eq!(timestamp.as_deref(), Some(expected));
     }
 }

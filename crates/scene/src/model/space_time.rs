@@ -127,8 +127,8 @@ pub struct DiagramMessage {
     pub to: NodeId,
     /// Its shape and color.
     pub look: Look,
-    /// Its logical timestamp, if it has one.
-    pub timestamp: Option<String>,
+    /// Its tag, such as a logical timestamp, if it has one.
+    pub tag: Option<String>,
     /// The number of the event that sent it. 0 if its sender sent it when the run started.
     pub sent: u32,
     /// The position of that event.

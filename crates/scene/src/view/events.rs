@@ -280,6 +280,7 @@ fn describe<P: LabProtocol>(event: &Event<P>, message_name: fn(&FlightName) -> S
             let timer = timer.to_string();
             match crate::awaited_node(&timer) {
                 Some(other) => node("happened-fired-for", *id).with("other", other),
+                None if timer.starts_with("expire ") => node("happened-key-expired", *id),
                 None => node("happened-fired", *id).with("timer", timer),
             }
         }

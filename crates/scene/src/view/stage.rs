@@ -53,9 +53,17 @@ fn view<P: LabProtocol>(history: &History<P>, node: &NodeRef<'_, P>) -> NodeView
         timers,
         slots: slots(world, node),
         clock_jump_ms: clock_jump_ms(history, node.id),
+        request: request_about(world, node.id),
         isolated: peers().next().is_some()
             && peers().all(|peer| world.is_cut(node.id, peer) && world.is_cut(peer, node.id)),
     }
+}
+
+/// The protocol's request about a node, for the first client that's running.
+fn request_about<P: LabProtocol>(world: &World<P>, id: NodeId) -> Option<(Text, String)> {
+    let (words, request) = P::request_about(world, id)?;
+    let client = world.nodes().find(|node| node.id.is_client() && node.status == Status::Up)?.id;
+    Some((words, LabeledAction::<P>::Invoke { client, request }.to_string()))
 }
 
 /// What a node has stored. Without clients, there's nothing worth showing.
@@ -152,7 +160,7 @@ fn message<P: LabProtocol>(
         kind: P::kind_name(name.kind),
         title: legend.iter().find(|(listed, _)| *listed == look).map(|(_, title)| title.clone()),
         look,
-        timestamp: P::timestamp(config, &flight.message),
+        tag: P::tag(config, &flight.message),
         sent_us: flight.sent,
         due_us: flight.due,
         fate,

@@ -280,6 +280,18 @@ impl Session {
         }
     }
 
+    /// Performs a manual action, and plays what follows from it.
+    pub fn act_and_play(&self, label: String) {
+        self.sync_cursor();
+        let session = self.clone();
+        self.queue.ask((Command::Act { label }, Recipient::PageThen(Box::new(move || session.play(true)))));
+    }
+
+    /// Chooses a node as the answer to the open prediction.
+    pub fn answer(&self, node: NodeId) {
+        self.lesson_command(Command::Choose { answer: node.to_string() });
+    }
+
     /// Selects something and pauses time, because it's hard to click on things that move. `None` clears the selection.
     pub fn select(&self, selected: Option<Selection>) {
         if selected.is_some() && self.state.playing {

@@ -90,7 +90,9 @@ fn step_button(footer: &Footer) -> Html {
         if !footer.can_play {
             return Html::default();
         }
-        let words = if footer.lesson.tried { t!("task-continue") } else { t!("play") };
+        // The text of a challenge says to press Play.
+        let is_challenge = matches!(footer.lesson.task, TaskView::Reach { .. } | TaskView::Break { .. });
+        let words = if footer.lesson.tried && !is_challenge { t!("task-continue") } else { t!("play") };
         html! { <button {class} onclick={footer.on_play.reform(|_| ())} data-play="">{ words }</button> }
     };
     let (words, ready) = match &footer.lesson.task {

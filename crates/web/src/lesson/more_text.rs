@@ -16,9 +16,10 @@ pub struct MoreText {
     pub onscroll: Callback<Event>,
 }
 
-/// `pane` scrolls the text, and `content` changes when the text does. The text slides back whenever `stage` changes.
+/// `pane` scrolls the text, and `content` changes when the text does. The text slides back whenever `stage` changes. It
+/// slides up by itself for a `question`, which is a step's number, because nothing moves until that's answered.
 #[hook]
-pub fn use_more_text<C, S>(pane: &NodeRef, content: C, stage: S) -> MoreText
+pub fn use_more_text<C, S>(pane: &NodeRef, content: C, stage: S, question: Option<u32>) -> MoreText
 where
     C: PartialEq + 'static,
     S: PartialEq + 'static,
@@ -26,6 +27,8 @@ where
     let (state, has_more, toggle) = (use_state_eq(|| false), use_state_eq(|| false), use_node_ref());
     let (expanded, setter) = (*state, state.setter());
     use_effect_with(stage, move |_| setter.set(false));
+    let setter = state.setter();
+    use_effect_with(question, move |question| setter.set(question.is_some()));
     let measure = {
         let (pane, setter) = (pane.clone(), has_more.setter());
         let is_cut_off = |pane: Element| pane.scroll_height() - pane.scroll_top() - pane.client_height() > PADDING;

@@ -16,6 +16,7 @@ use yew::{
 
 use crate::{
     components::draw_icon,
+    controls::has_request_buttons,
     query::{Layout, use_query},
     route::Route,
     t,
@@ -68,7 +69,7 @@ pub struct LessonPaneProps {
 #[component]
 pub fn LessonPane(props: &LessonPaneProps) -> Html {
     crate::hooks::use_words();
-    let LessonPaneProps { scene, prose, terms, lang, playing, on_command, on_play, notices, turn, search, .. } = props;
+    let LessonPaneProps { scene, prose, terms, lang, playing, on_command, on_play, notices, turn, .. } = props;
     let is_lecture = use_query().layout == Layout::Lecture;
     // The step whose hint is open, and whether the learner is at the lesson's end.
     let hinted = use_state_eq(|| None::<u32>);
@@ -84,7 +85,9 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
     use_start_on_change(open, scroll.clone(), title.clone());
     use_news_in_view(scene.lesson.as_ref().map(|lesson| (news(lesson), *hinted)), scroll.clone());
     let content = (open, *hinted, scene.lesson.as_ref().map(news));
-    let MoreText { toggle, read_on, onscroll } = use_more_text(&scroll, content, (open, *playing, scene.clock.event));
+    let question = scene.lesson.as_ref().filter(|lesson| asks(lesson)).map(|lesson| lesson.step);
+    let MoreText { toggle, read_on, onscroll } =
+        use_more_text(&scroll, content, (open, *playing, scene.clock.event), question);
     let Some(lesson) = &scene.lesson else { return Html::default() };
     let renderer = ProseRenderer {
         legend: scene.legend.clone(),
@@ -116,7 +119,13 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
     let progress = progress(lesson, *ended, is_lecture, &go_to, props);
     let is_open_task =
         matches!(lesson.task, TaskView::Break { violated: None, .. } | TaskView::Reach { reached: false, .. });
-    let is_stuck = is_open_task && lesson.tried && !*ended && scene.actions.is_none() && scene.clock.next_us.is_none();
+    // The ring's buttons already say what the learner can do.
+    let is_stuck = is_open_task
+        && !has_request_buttons(scene)
+        && lesson.tried
+        && !*ended
+        && scene.actions.is_none()
+        && scene.clock.next_us.is_none();
     let footer = Footer {
         lesson: lesson.clone(),
         playing: *playing,
@@ -142,7 +151,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
                 { notice_list(notices, &dismissed) }
                 { match (*ended, section) {
                     (true, _) => ending(lesson, prose, &renderer, &title, props),
-                    (false, Some(section)) => body(lesson, section, &renderer, hint_open, on_command, search, &title),
+                    (false, Some(section)) => body(lesson, section, &renderer, hint_open, props, &title),
                     (false, None) => html! { <p class="missing">{ t!("task-no-words") }</p> },
                 } }
             </div>
@@ -172,6 +181,11 @@ fn use_start_on_change(open: Option<(u32, bool, u32)>, scroll: NodeRef, title: N
             let _ = title.focus();
         }
     });
+}
+
+/// Whether the step is a quiz, or a prediction that hasn't been submitted.
+fn asks(lesson: &LessonView) -> bool {
+    matches!(lesson.task, TaskView::Quiz { .. } | TaskView::Predict { verdict: None, running: false, .. })
 }
 
 /// A value that changes when a verdict, a note or a closing text appears in the step.
@@ -277,8 +291,7 @@ fn body(
     section: &Section,
     renderer: &ProseRenderer,
     hint_open: bool,
-    on_command: &Callback<Command>,
-    search: &Html,
+    LessonPaneProps { scene, on_command, search, .. }: &LessonPaneProps,
     title: &NodeRef,
 ) -> Html {
     let on_choose = on_command.reform(|answer| Command::Choose { answer });
@@ -291,7 +304,7 @@ fn body(
             { task::breaking(lesson, on_command) }
             { task::draw_search(&lesson.task) }
             { search.clone() }
-            if !lesson.settled { { task::controls(lesson) } }
+            if !lesson.settled && !asks(lesson) && !has_request_buttons(scene) { { task::controls(lesson) } }
             { question::view(&lesson.task, section, renderer, &on_choose) }
             if hint_open && !section.hint.is_empty() {
                 <div class="hint" role="note"><b>{ t!("task-hint") }</b>{ renderer.blocks(&section.hint) }</div>
@@ -320,12 +333,15 @@ fn ending(
     props: &LessonPaneProps,
 ) -> Html {
     let words = prose.end.as_ref();
+    let answers = || lesson.steps.iter().filter_map(|step| step.right);
+    let (right, all) = (answers().filter(|right| *right).count(), answers().count());
     html! {
         <div class="ending" data-ending="">
             <p class="tag">{ draw_icon("check") }{ t!("task-finished", title = prose.title.clone()) }</p>
             <h1 ref={title} tabindex="-1">
                 { words.map_or_else(|| t!("task-what-next"), |end| end.title.clone()) }
             </h1>
+            if all > 1 { <p class="first-answers">{ t!("task-score", right = right, all = all) }</p> }
             if let Some(end) = words { <div class="prose">{ renderer.blocks(&end.body) }</div> }
             <nav class="next" aria-label={t!("task-what-next")}>
                 <LessonAfter id={lesson.id.clone()} />

@@ -1,5 +1,6 @@
 //! Questions with answers to choose from: predictions about the run, and quizzes.
 
+use quorum_kernel::NodeId;
 use quorum_lesson::prose::{Choice, Question, Section};
 use quorum_scene::TaskView;
 use yew::{Callback, Html, classes, html};
@@ -47,8 +48,10 @@ fn state(task: &TaskView) -> Option<QuestionState<'_>> {
 pub fn view(task: &TaskView, section: &Section, renderer: &ProseRenderer, on_choose: &Callback<String>) -> Html {
     let (Some(state), Some(question)) = (state(task), &section.question) else { return Html::default() };
     let tag = if state.predicts { t!("task-predict") } else { t!("task-quiz") };
+    // Names of nodes are short enough to be in one row.
+    let is_row = state.answers.iter().all(|id| id.parse::<NodeId>().is_ok());
     html! {
-        <form class="question" onsubmit={|event: yew::SubmitEvent| event.prevent_default()} data-task={if state.predicts { "predict" } else { "quiz" }}>
+        <form class={classes!("question", is_row.then_some("in-a-row"))} onsubmit={|event: yew::SubmitEvent| event.prevent_default()} data-task={if state.predicts { "predict" } else { "quiz" }}>
             <fieldset disabled={!state.open}>
                 <legend>
                     <span class="tag">{ draw_icon("question") }{ tag }</span>

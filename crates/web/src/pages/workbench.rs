@@ -1,7 +1,7 @@
 //! The layout of every page with a run: a pane for text on the left, the stage in the middle, and the inspector on the
 //! right.
 
-use quorum_kernel::Text;
+use quorum_kernel::{NodeId, Text};
 use quorum_scene::{Command, OpenView, Scenario, Scene, ViewBody, ViolationView, words};
 use std::rc::Rc;
 use yew::{Callback, ContextProvider, Html, Properties, UseStateHandle, component, html, use_state_eq};
@@ -222,7 +222,7 @@ fn stage(
     };
     let cluster = html! {
         <Cluster scene={scene.clone()} selected={state.selected.clone()} pointed={(**pointed).clone()} notes={notes.to_vec()} moved_keys={moved_keys.clone()}
-            {on_select} on_action={on_action(session)} />
+            {on_select} on_action={on_action(session)} on_answer={on_answer(session)} />
     };
     let has_own_caption = scene.view.as_ref().is_some_and(|view| matches!(view.body, ViewBody::SpaceTime(_)));
     let views = open_tabs(scene, state.shows_details());
@@ -287,7 +287,10 @@ fn open_view(session: &Session, scene: &Rc<Scene>, view: &OpenView, axis: &Axis,
                 ViewBody::SpaceTime(diagram) => html! { <SpaceTimeView session={session.clone()} scene={scene.clone()} diagram={diagram.clone()} /> },
                 ViewBody::Lanes(lanes) => html! { <Lanes scene={scene.clone()} lanes={lanes.clone()} axis={axis.clone()} /> },
                 ViewBody::Board(table) => board(scene, table),
-                ViewBody::Ring(ring) if !session.state.shows_details() && is_simple_ring(ring) => simple_ring(ring, moved_keys),
+                ViewBody::Ring(ring) if !session.state.shows_details() && is_simple_ring(ring) => {
+                    let session = session.clone();
+                    simple_ring(scene, ring, moved_keys, &on_answer(&session), &Callback::from(move |label| session.act_and_play(label)))
+                }
                 ViewBody::Ring(ring) => html! { <RingView ring={ring.clone()} /> },
                 ViewBody::Chart(bars) => chart(bars),
             } }
@@ -299,6 +302,11 @@ fn open_view(session: &Session, scene: &Rc<Scene>, view: &OpenView, axis: &Axis,
 fn on_action(session: &Session) -> Callback<String> {
     let session = session.clone();
     Callback::from(move |label| session.act(label))
+}
+
+fn on_answer(session: &Session) -> Callback<NodeId> {
+    let session = session.clone();
+    Callback::from(move |node| session.answer(node))
 }
 
 fn inspector_pane(session: &Session, scene: &Rc<Scene>) -> Html {
@@ -348,9 +356,12 @@ fn inspector_pane(session: &Session, scene: &Rc<Scene>) -> Html {
                 if scene.scenario.program.is_none() { { search_button(session) } }
             </div>
             <Explanations scene={scene.clone()} {on_jump} {on_close} />
-            <Events events={scene.events.clone()} {next} next_hidden={scene.next_hidden}
-                left={left(scene).map(<[String]>::to_vec)} {on_seek} on_action={on_action(session)} {on_ask} />
-            { meter_row(&scene.meters) }
+            // A learner who only asked why doesn't need the labels of all events.
+            if session.state.wants_details() || !session.state.shows_details() {
+                <Events events={scene.events.clone()} {next} next_hidden={scene.next_hidden}
+                    left={left(scene).map(<[String]>::to_vec)} {on_seek} on_action={on_action(session)} {on_ask} />
+                { meter_row(&scene.meters) }
+            }
         </>
     }
 }

@@ -46,8 +46,10 @@ const FRAME_MS_MAX: f64 = 100.0;
 /// The speed at which story mode takes the times below, in virtual microseconds per real millisecond. At other speeds,
 /// they are scaled.
 const STORY_US_PER_MS: f64 = 1000.0 * SPEED_START;
-/// The longest wait for an event in story mode, in real milliseconds.
-const WAIT_MS_MAX: f64 = 900.0;
+/// Story mode shortens waits to this many real milliseconds.
+const WAIT_MS: f64 = 900.0;
+/// The same for the first wait of a run, in which the reader watches the timers race.
+const FIRST_WAIT_MS: f64 = 2_500.0;
 
 impl ViewClock {
     /// View time in virtual microseconds.
@@ -149,7 +151,8 @@ impl ViewClock {
                 }
                 let next_us = self.next_us.into_iter().chain(compared).min();
                 let gap_us = next_us.map_or(0, |next| next.saturating_sub(self.scene_us)) as f64;
-                let shortest = if story { gap_us / WAIT_MS_MAX * us_per_ms / STORY_US_PER_MS } else { 0.0 };
+                let wait_ms = if self.scene_us == 0 { FIRST_WAIT_MS } else { WAIT_MS };
+                let shortest = if story { gap_us / wait_ms * us_per_ms / STORY_US_PER_MS } else { 0.0 };
                 let target = self.now_us + wall_ms * us_per_ms.max(shortest);
                 match next_us {
                     Some(next) if target < next as f64 => {
@@ -218,13 +221,13 @@ mod tests {
     fn story_mode_shortens_waits_and_rests_while_a_caption_is_read() {
         let mut clock = ViewClock::default();
         clock.run(SPEED_START);
-        clock.arrive(0, Some(300_000));
-        let mut frames = 0;
-        while clock.tick(10.0).is_none() {
-            frames += 1;
+        // The first wait of a run is shortened less.
+        for (from_us, expected) in [(0, 245..=255), (1, 85..=95)] {
+            clock.arrive(from_us, Some(300_000));
+            let frames = (0..).take_while(|_| clock.tick(10.0).is_none()).count();
+            assert!(expected.contains(&frames), "six seconds take {frames} frames");
+            clock.answered();
         }
-        assert!((85..=95).contains(&frames), "six seconds become one: {frames}");
-        clock.answered();
         clock.arrive(300_000, Some(301_000));
         clock.rest(50.0);
         let rested = (0..10).take_while(|_| clock.tick(10.0).is_none() && clock.now() == 300_000.0).count();

@@ -1,5 +1,6 @@
 //! Decides where Play rests so that the reader can keep up, and where it stops.
 
+use quorum_kernel::Text;
 use quorum_scene::{Caption, Command, Scene, TaskView, words::say};
 
 use crate::typography::word_count;
@@ -10,6 +11,8 @@ use crate::typography::word_count;
 const READING_MS_MAX: f64 = 3_000.0;
 /// The rest for an event that continues a beat or repeats a caption. The reader already knows its sentence.
 const GLANCE_MS: f64 = 550.0;
+/// How much of its rest a caption gets if only its names or numbers are new.
+const SIMILAR_SHARE: f64 = 0.6;
 /// How many captions the reader is assumed to remember.
 const REMEMBERED: usize = 16;
 /// The rest for each new note of a lesson.
@@ -27,7 +30,7 @@ pub enum Pace {
 pub struct Pacing {
     event: u32,
     /// The last captions that Play rested for, oldest first.
-    read: Vec<String>,
+    read: Vec<Vec<Text>>,
     /// The IDs of the notes on the stage.
     notes: Vec<String>,
     /// The open step of the lesson, and whether its task is complete.
@@ -82,7 +85,7 @@ impl Pacing {
         if step != self.step || scene.clock.event < self.event {
             self.read.clear();
         }
-        let reading = if reading > 0.0 && self.remember(&scene.caption) { GLANCE_MS } else { reading };
+        let reading = if reading > 0.0 { self.remember(&scene.caption, reading) } else { 0.0 };
         if step != self.step {
             self.completed_at = completes_step.then_some(scene.clock.event);
         }
@@ -95,13 +98,20 @@ impl Pacing {
         Pace::Rest { ms: reading + new_notes.len() as f64 * NOTE_MS }
     }
 
-    /// Remembers a caption, and returns whether the reader has just read the same one, as in a retry.
-    fn remember(&mut self, caption: &Caption) -> bool {
-        let lead: String = caption.lead.iter().map(say).collect();
-        let is_known = self.read.contains(&lead);
+    /// Remembers a caption that takes `ms` to read. Returns less if the reader has just read the same one, as in a retry,
+    /// or the same sentence about other nodes.
+    fn remember(&mut self, Caption { lead, .. }: &Caption, ms: f64) -> f64 {
+        let words = |lead: &[Text]| lead.iter().map(say).collect::<String>();
+        let is_similar = |read: &&Vec<Text>| read.iter().map(|text| &text.id).eq(lead.iter().map(|text| &text.id));
+        let is_same = self.read.iter().filter(is_similar).map(|read| words(read) == words(lead)).max();
+        let ms = match is_same {
+            Some(true) => GLANCE_MS,
+            Some(false) => (ms * SIMILAR_SHARE).max(GLANCE_MS),
+            None => ms,
+        };
         self.read.drain(..self.read.len().saturating_sub(REMEMBERED - 1));
-        self.read.push(lead);
-        is_known
+        self.read.push(lead.clone());
+        ms
     }
 }
 
@@ -164,6 +174,9 @@ mod tests {
             scene.clock.event = event;
             assert_eq!(pacing.after(&scene, true), Pace::Rest { ms });
         }
+        scene.clock.event = 2;
+        scene.caption.lead[0] = Text::new(scene.caption.lead[0].id.as_str()).with("node", "n1").with("term", 2_u32);
+        assert_eq!(pacing.after(&scene, true), Pace::Rest { ms: ms * SIMILAR_SHARE });
     }
 
     #[test]

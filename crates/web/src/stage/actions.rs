@@ -1,6 +1,6 @@
 //! The actions that a card offers for a node, a message or a link.
 
-use quorum_scene::{Fate, FlightView, LinkView, NodeStatus, NodeView};
+use quorum_scene::{Fate, FlightView, LinkView, NodeStatus, NodeView, words::say};
 
 use crate::t;
 
@@ -54,6 +54,7 @@ pub fn of_message(flight: &FlightView) -> Vec<StageAction> {
 pub fn of_node(node: &NodeView) -> Vec<StageAction> {
     let id = node.id;
     let mut actions = Vec::new();
+    actions.extend(node.request.iter().map(|(words, label)| action('a', "client", say(words), label.clone())));
     match node.status {
         NodeStatus::Down => actions.push(action('r', "power", t!("deed-restart"), format!("restart {id}"))),
         status => {

@@ -97,11 +97,18 @@ impl Subject {
     }
 }
 
+/// Where a card is. On a narrow stage, it's a sheet at the edge that's further from its subject.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum CardPlace {
+    Beside(Rect),
+    Top,
+    Bottom,
+}
+
 #[derive(Properties, PartialEq)]
 pub struct CardProps {
     pub subject: Subject,
-    /// Where it goes. `None` for a sheet at the bottom of a narrow stage.
-    pub at: Option<Rect>,
+    pub at: CardPlace,
     /// The verbs of the actions that the lesson's step allows. `None` if it allows all.
     pub allowed: Option<Vec<String>>,
     /// Performs the action with this label.
@@ -123,11 +130,17 @@ pub fn Card(props: &CardProps) -> Html {
         let (actions, on_action, on_close, card) = (actions.clone(), on_action.clone(), on_close.clone(), card.clone());
         Callback::from(move |event: KeyboardEvent| on_key(&event, &actions, &card, &on_action, &on_close))
     };
-    let style = at.map(|rect| format!("left:{:.0}px;top:{:.0}px;width:{:.0}px", rect.left, rect.top, rect.width));
+    let (class, style) = match at {
+        CardPlace::Beside(Rect { left, top, width, .. }) => {
+            ("card", Some(format!("left:{left:.0}px;top:{top:.0}px;width:{width:.0}px")))
+        }
+        CardPlace::Top => ("card sheet high", None),
+        CardPlace::Bottom => ("card sheet", None),
+    };
     let close = on_close.reform(|_| true);
     html! {
         <div
-            ref={card} class={classes!("card", at.is_none().then_some("sheet"))} {style} role="group" tabindex="-1"
+            ref={card} {class} {style} role="group" tabindex="-1"
             aria-label={title(subject)} {onkeydown} data-card=""
         >
             { head(subject) }

@@ -2,21 +2,26 @@
 
 use std::{cell::Cell, rc::Rc};
 
-use quorum_kernel::Text;
+use quorum_kernel::{NodeId, Text};
 use quorum_scene::{Fate, FlightView, LinkView, NodeView, Scene, words::say};
 use yew::{
     Callback, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, UseStateHandle, component, hook, html, use_context,
     use_memo, use_mut_ref, use_node_ref, use_state_eq,
 };
 
-use crate::{controls::left, playback::Frames, stage_props::Selection, t};
+use crate::{
+    controls::{answer_class, answer_nodes, leaves, left},
+    playback::Frames,
+    stage_props::Selection,
+    t,
+};
 
 use super::{
     bubble::Bubble,
     bubble_marks::use_bubbles,
     callout::SHEET_BELOW,
     caption::caption_mark,
-    card::{Card, Subject},
+    card::{Card, CardPlace, Subject},
     flight::{flight_mark, trail},
     focus::{self, KeyAction},
     geometry::{Point, Rect},
@@ -27,6 +32,7 @@ use super::{
     node::{node_accents, node_mark},
     painter::{Painters, set, use_painters},
     picture::Picture,
+    reach::{self, reach_mark},
     route::Route,
     size::use_size,
     tally,
@@ -55,13 +61,16 @@ pub struct ClusterProps {
     pub on_select: Callback<Option<Selection>>,
     /// Performs the action with this label.
     pub on_action: Callback<String>,
+    /// Chooses a node as the answer to the lesson's question.
+    #[prop_or_default]
+    pub on_answer: Callback<NodeId>,
 }
 
-/// An open card, and where it is. `at` is `None` for a sheet at the bottom.
+/// An open card, and where it is.
 #[derive(Clone, Debug, PartialEq)]
 struct OpenCard {
     selection: Selection,
-    at: Option<Rect>,
+    at: CardPlace,
 }
 
 /// The cluster view.
@@ -157,7 +166,7 @@ pub fn Cluster(props: &ClusterProps) -> Html {
     }
 }
 
-/// Opens an item's card, next to where the item is now.
+/// Opens an item's card, next to where the item is now. A node that answers the lesson's question is chosen instead.
 #[hook]
 fn use_open(
     props: &ClusterProps,
@@ -165,10 +174,16 @@ fn use_open(
     picture: Option<Rc<Picture>>,
 ) -> Callback<Selection> {
     let frames = use_context::<Frames>();
-    let (scene, on_select) = (props.scene.clone(), props.on_select.clone());
+    let ClusterProps { scene, on_select, on_answer, .. } = props.clone();
     Callback::from(move |selection: Selection| {
+        if let Some((node, _)) = answer_nodes(&scene).into_iter().find(|(id, _)| selection == Selection::Node(*id)) {
+            open_card.set(None);
+            on_select.emit(None);
+            return on_answer.emit(node);
+        }
         let now = frames.as_ref().map_or(scene.clock.now_us as f64, Frames::now);
         let at = picture.as_ref().and_then(|picture| place_card(&scene, picture, &selection, now));
+        let at = at.unwrap_or(CardPlace::Bottom);
         open_card.set(Some(OpenCard { selection: selection.clone(), at }));
         on_select.emit(Some(selection));
     })
@@ -236,6 +251,7 @@ fn draw(
         scene.flights.iter().partition(|flight| matches!(flight.fate, Fate::Flying | Fate::Held));
     let flights: Vec<(Rc<FlightView>, Route)> = finished
         .into_iter()
+        .filter(|flight| flight.fate != Fate::Delivered || !is_set_up(scene))
         .chain(active)
         .filter_map(|flight| Some((Rc::new(flight.clone()), *picture.paths.get(&flight.id)?)))
         .collect();
@@ -246,7 +262,7 @@ fn draw(
         .filter_map(|node| Some(caption_mark(node, picture.captions.get(&node.id)?, painters)))
         .collect();
     let tether = card.and_then(|card| {
-        let (rect, Selection::Message(id)) = (card.at?, &card.selection) else { return None };
+        let (CardPlace::Beside(rect), Selection::Message(id)) = (card.at, &card.selection) else { return None };
         let (flight, path) = flights.iter().find(|(flight, _)| flight.id == *id)?;
         Some(tether(flight.clone(), *path, rect, painters))
     });
@@ -274,7 +290,14 @@ fn links(scene: &Scene, picture: &Picture, selected: Option<&Selection>) -> Html
         Some(link_mark(link, &path, picture.cuts.get(&(link.a, link.b)), selected))
     };
     let in_reach = |link: &&LinkView| is_drawn(scene, link) && !picture.layout.partition.separates(link);
-    scene.links.iter().filter(in_reach).filter_map(mark).collect()
+    let areas = reach::areas(scene, &picture.layout);
+    // If the learner can't heal a client's links anyway, its area says enough.
+    let is_shaded = |link: &LinkView| {
+        let has_area = areas.iter().any(|area| [link.a, link.b].contains(&area.client));
+        has_area && link.cut_ab && link.cut_ba && !leaves(left(scene), "heal")
+    };
+    let links = scene.links.iter().filter(in_reach).filter(|link| !is_shaded(link));
+    html! { <><g>{ for areas.iter().map(reach_mark) }</g><g>{ for links.filter_map(mark) }</g></> }
 }
 
 fn link_focus_targets(scene: &Scene, picture: &Picture, card: Option<&OpenCard>) -> Html {
@@ -292,13 +315,14 @@ fn nodes(
     card: Option<&OpenCard>,
     painters: &mut Painters,
 ) -> Html {
-    let stage = picture.layout.bounds();
+    let (stage, answers) = (picture.layout.bounds(), answer_nodes(scene));
     let mark = |node: &NodeView| {
         let place = picture.layout.place(node.id)?;
         let selection = Selection::Node(node.id);
         let in_past = scene.why.as_ref().map(|why| why.nodes.contains(&node.id));
-        let in_caption = scene.caption.rests && scene.caption.node == Some(node.id);
-        let accents = node_accents(selected == Some(&selection), in_caption, in_past);
+        let in_caption = scene.caption.rests && !is_set_up(scene) && scene.caption.node == Some(node.id);
+        let mut accents = node_accents(selected == Some(&selection), in_caption, in_past);
+        accents.push(answer_class(&answers, node.id));
         let fenced = node.isolated && picture.layout.walls.is_empty();
         Some(node_mark(node, place, &stage, (accents, fenced), is_open(card, &selection), painters))
     };
@@ -320,6 +344,11 @@ fn messages(
     flights.iter().map(mark).collect()
 }
 
+/// Whether the last event only set up a lesson's step. The learner didn't see it, so it isn't marked.
+fn is_set_up(scene: &Scene) -> bool {
+    scene.lesson.as_ref().is_some_and(|lesson| !lesson.tried) && scene.clock.event == scene.clock.events
+}
+
 fn is_open(card: Option<&OpenCard>, selection: &Selection) -> bool {
     card.is_some_and(|card| card.selection == *selection)
 }
@@ -337,13 +366,13 @@ fn aria_label(scene: &Scene) -> String {
     t!("stage-cluster", nodes = nodes.join("; "))
 }
 
-fn place_card(scene: &Scene, picture: &Picture, selection: &Selection, now_us: f64) -> Option<Rect> {
+fn place_card(scene: &Scene, picture: &Picture, selection: &Selection, now_us: f64) -> Option<CardPlace> {
+    let anchor = picture.anchor(scene, selection, now_us)?;
     if picture.layout.size.x < SHEET_BELOW {
-        return None;
+        return Some(if anchor.y > picture.layout.size.y / 2.0 { CardPlace::Top } else { CardPlace::Bottom });
     }
     let subject = Subject::find(scene, selection)?;
-    let anchor = picture.anchor(scene, selection, now_us)?;
-    Some(subject.card_rect(anchor, &picture.keep_clear(scene, now_us), &picture.layout.bounds()))
+    Some(CardPlace::Beside(subject.card_rect(anchor, &picture.keep_clear(scene, now_us), &picture.layout.bounds())))
 }
 
 /// The thin line from a card to its message, which can be moving.

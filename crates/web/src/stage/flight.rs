@@ -128,7 +128,7 @@ pub fn flight_mark(
 fn name_line(flight: &FlightView, brief: bool) -> String {
     let title = flight.title.as_ref().map_or_else(|| flight.kind.clone(), say);
     let title = title.split([':', '：']).next().filter(|_| brief).unwrap_or(&title);
-    let title = flight.timestamp.as_ref().map_or_else(|| title.to_owned(), |timestamp| format!("{title} {timestamp}"));
+    let title = flight.tag.as_ref().map_or_else(|| title.to_owned(), |tag| format!("{title} {tag}"));
     match flight.fate {
         Fate::Lost { .. } => t!("stage-lost", name = title),
         _ => title,

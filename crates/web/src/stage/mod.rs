@@ -25,6 +25,7 @@ mod painter;
 mod partition;
 mod picture;
 mod place;
+mod reach;
 mod route;
 mod rows;
 mod size;

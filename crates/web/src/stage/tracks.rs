@@ -91,7 +91,7 @@ mod tests {
 
     fn flight(number: u32, sent_us: u64, due_us: u64) -> FlightView {
         FlightView {
-            timestamp: None,
+            tag: None,
             title: None,
             id: format!("n1>n2 Vote#{number}"),
             from: NodeId::server(1),

@@ -77,10 +77,11 @@ hash-ring-takes-over = fetching keys ({ $heard } of { $needed } replies)
 hash-ring-has-all = has all its keys
 hash-ring-leaves = leaving
 hash-ring-no-member = not a member
+hash-ring-add = Add { $node }
+hash-ring-remove = Remove { $node }
 hash-ring-client-idle = idle client
 hash-ring-client-asks = waiting for an answer to “{ $request }”
 hash-ring-keeps-keys = keys on disk: { $keys }
-hash-ring-keeps-lives = on disk: boot count { $lives }
 hash-ring-tally-query = Owners that answered ({ $client }: { $request })
 hash-ring-tally-store = Owners with the value ({ $client }: { $request })
 
@@ -120,8 +121,9 @@ hash-ring-note-takes-over = { $node } receives { $keys ->
    *[other] { $keys } keys
 } from { $from }
 hash-ring-note-has-all = { $node } has all its keys
-hash-ring-note-begins = { $node } starts a membership change: { $change }
-hash-ring-note-settles = { $node } finishes the membership change ({ $view })
+hash-ring-note-joins = { $server } is joining, so some keys have to move
+hash-ring-note-leaves = { $server } is leaving, so its keys have to move
+hash-ring-note-settles = The change is finished: the members are now { $members }
 hash-ring-era-begins = { $change }
 hash-ring-era-settles = view { $epoch }
 
@@ -175,3 +177,5 @@ hash-ring-bar-leave = { $nodes } leaves
 
 # Goals.
 hash-ring-heard-so-far = members that have sent keys to { $node }: { $heard } (goal: { $needed })
+hash-ring-fullest = servers: { $servers }; keys on the fullest one: { $keys }
+hash-ring-too-full = { $node } has { $keys } keys, which is too many

@@ -55,12 +55,9 @@ locks-client-idle = idle client
 locks-client-wrote = wrote { $value }
 locks-client-refused = update rejected
 locks-client-too-late = ran out of time
-locks-client-unknown = stopped waiting for a reply
+locks-client-unknown = sent its write, but time is up
 locks-client-waits = waiting to retry
-locks-client-has = { $granted ->
-    [one] one key
-   *[other] { $granted } keys
-} set (needs { $needed })
+locks-client-has = { $granted } said yes, needs { $needed }
 locks-client-asks = asks { $server } for the lock
 locks-client-reads = has the lock, reads the counter
 locks-client-works = has the lock, has read { $value }
@@ -68,7 +65,7 @@ locks-client-checked = about to write { $value }
 locks-client-writes = writes { $value }
 locks-keeps-lock = on disk: locked by { $owner }
 locks-keeps-value = on disk: the counter is { $value }
-locks-keeps-lives = on disk: boot count { $lives }
+locks-keeps-nothing = its memory is lost
 locks-tally = Said yes to { $client }
 
 # Rows on the stage.

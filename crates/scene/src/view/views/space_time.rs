@@ -349,7 +349,7 @@ impl<P: LabProtocol> Picture<'_, P> {
             from: name.from,
             to: name.to,
             look: journey.look,
-            timestamp: journey.timestamp.clone(),
+            tag: journey.tag.clone(),
             sent: journey.sent,
             sent_x: self.track.x(journey.sent),
             copy_of: (name.copy > 0).then(|| FlightName { copy: 0, ..name }.label::<P>()),

@@ -2,19 +2,25 @@
 
 use quorum_kernel::{
     NodeId,
-    inspect::{Ring, RingArc, RingKey, RingPoint},
+    inspect::{Arrangement, Ring, RingArc, RingKey, RingPoint},
 };
-use yew::{Html, classes, html};
+use quorum_scene::{NodeView, Scene, words::say};
+use yew::{Callback, Html, classes, html};
 
 use super::{
     descriptions::share,
     picture::color,
     places::{Angle, Drawing, angle, arc_len, nodes, point_at, span},
 };
-use crate::t;
+use crate::{
+    controls::{answer_class, answer_nodes, has_request_buttons},
+    t,
+};
 
 /// With more points or keys than this, there's no room for their names.
 const ITEMS_MAX: usize = 24;
+/// How many servers have room in the middle.
+const COUNTS_MAX: usize = 6;
 const RADIUS: f64 = 128.0;
 /// The distance between the centers of two neighboring labels.
 const PITCH: f64 = 25.0;
@@ -24,13 +30,22 @@ const KEY_MARGIN: Angle = 0.12;
 /// Whether this picture can show everything about a ring.
 pub fn fits(ring: &Ring) -> bool {
     // A key that's being handed over is briefly on two servers.
-    let is_replicated = !ring.keys.is_empty() && ring.keys.iter().all(|key| key.holders.len() > 1);
+    let mut stored = ring.keys.iter().filter(|key| !key.holders.is_empty()).peekable();
+    let is_replicated = stored.peek().is_some() && stored.all(|key| key.holders.len() > 1);
     let names_fit = ring.keys.len() <= ITEMS_MAX && ring.keys.iter().all(|key| key.key.chars().count() == 1);
     (1..=ITEMS_MAX).contains(&ring.points.len()) && names_fit && !is_replicated
 }
 
-/// Draws the ring, and a table with the same information. The keys in `moved` are highlighted.
-pub fn draw(ring: &Ring, moved: &[String]) -> Html {
+/// Draws the ring, and a table with the same information. The keys in `moved` are highlighted. `on_answer` gets the
+/// server that the learner chooses as an answer, and `on_request` the label of a request about a server.
+pub fn draw(
+    scene: &Scene,
+    ring: &Ring,
+    moved: &[String],
+    on_answer: &Callback<NodeId>,
+    on_request: &Callback<String>,
+) -> Html {
+    let answers = answer_nodes(scene);
     let arc = |arc: &RingArc| {
         let (from, to) = span(arc);
         let class = classes!("ring-strip", color(arc.moving_to.unwrap_or(arc.owner)), arc.moving_to.map(|_| "next"));
@@ -38,10 +53,13 @@ pub fn draw(ring: &Ring, moved: &[String]) -> Html {
     };
     let (inside, outside) = (RADIUS - 26.0, RADIUS + 24.0);
     let server = |(point, at): (&RingPoint, Angle)| {
-        html! { <g class={classes!("server", color(point.node))}>{ label(&point.node.to_string(), point.at, at, inside) }</g> }
+        let (node, name, answer) = (point.node, point.node.to_string(), answer_class(&answers, point.node));
+        let onclick = answer.map(|_| on_answer.reform(move |_| node));
+        html! { <g class={classes!("server", color(node), answer)} {onclick} data-point={name.clone()}>{ label(&name, point.at, at, inside) }</g> }
     };
     let key = |(key, at): (&RingKey, Angle)| {
-        let class = classes!(key.holders.first().copied().map(color), moved.contains(&key.key).then_some("moved"));
+        let owner = owner(scene, key).map_or_else(|| "unplaced".to_owned(), color);
+        let class = classes!(owner, moved.contains(&key.key).then_some("moved"));
         html! { <g {class} data-key={key.key.clone()}>{ label(&key.key, key.at, at, outside) }</g> }
     };
     let servers = spread(ring.points.iter().map(|point| angle(point.at)).collect(), PITCH / inside);
@@ -53,13 +71,15 @@ pub fn draw(ring: &Ring, moved: &[String]) -> Html {
     };
     let keys = spread(ring.keys.iter().map(between_servers).collect(), PITCH / outside);
     html! {
+        <>
         <div class="simple-ring">
             <svg viewBox="-168 -168 336 336" aria-hidden="true">
                 <g>{ for ring.arcs.iter().map(arc) }</g>
                 <g>{ for ring.points.iter().zip(servers).map(server) }</g>
                 <g>{ for ring.keys.iter().zip(keys).map(key) }</g>
                 <path class="clockwise" d="M-42-42A60 60 0 0 1 42-42m-9-1 9 1-1-9" />
-                if !moved.is_empty() { <text y="4">{ t!("ring-moved", n = moved.len()) }</text> }
+                if !moved.is_empty() { <text y="-22">{ t!("ring-moved", n = moved.len()) }</text> }
+                { key_counts(scene, ring) }
             </svg>
             <table class="board ring-owners">
                 <thead><tr>
@@ -67,10 +87,24 @@ pub fn draw(ring: &Ring, moved: &[String]) -> Html {
                     <th scope="col">{ t!("ring-owns") }</th>
                     <th scope="col">{ t!("ring-answers") }</th>
                 </tr></thead>
-                <tbody>{ for nodes(ring).into_iter().map(|node| row(ring, node)) }</tbody>
+                <tbody>{ for nodes(ring).into_iter().map(|node| row(scene, ring, node)) }</tbody>
             </table>
         </div>
+        { request_buttons(scene, on_request) }
+        </>
     }
+}
+
+/// Buttons that add and remove servers, if the lesson's step asks the learner to send requests.
+fn request_buttons(scene: &Scene, on_request: &Callback<String>) -> Html {
+    let button = |node: &NodeView| {
+        let (words, label) = node.request.clone()?;
+        let onclick = on_request.reform(move |_| label.clone());
+        Some(
+            html! { <button class={classes!("btn", "small", color(node.id))} {onclick} data-request={node.id.to_string()}><i />{ say(&words) }</button> },
+        )
+    };
+    html! { if has_request_buttons(scene) { <p class="ring-requests">{ for scene.nodes.iter().filter_map(button) }</p> } }
 }
 
 /// A name in a disc, with a line to its exact position on the ring.
@@ -84,9 +118,25 @@ fn label(name: &str, position: u32, at: Angle, radius: f64) -> Html {
     }
 }
 
-fn row(ring: &Ring, node: NodeId) -> Html {
+/// The server that a key is at. During a handover, that's the new owner as soon as it has a copy.
+fn owner(scene: &Scene, key: &RingKey) -> Option<NodeId> {
+    let (Arrangement::Ring(owners) | Arrangement::Buckets(owners)) = &scene.arrangement else { return None };
+    owners.iter().find(|owner| owner.keys.contains(&key.key)).map(|owner| owner.node)
+}
+
+/// How many keys each server has, in the middle of the ring. It replaces the table on a phone.
+fn key_counts(scene: &Scene, ring: &Ring) -> Html {
+    let nodes = nodes(ring);
+    let count = |(index, node): (usize, &NodeId)| {
+        let keys = ring.keys.iter().filter(|key| owner(scene, key) == Some(*node)).count();
+        html! { <text class={color(*node)} y={(index * 14).to_string()}>{ t!("ring-count", node = *node, n = keys) }</text> }
+    };
+    html! { if nodes.len() <= COUNTS_MAX { <g class="key-counts">{ for nodes.iter().enumerate().map(count) }</g> } }
+}
+
+fn row(scene: &Scene, ring: &Ring, node: NodeId) -> Html {
     let owned = ring.arcs.iter().filter(|arc| arc.owner == node).map(arc_len).sum();
-    let keys = ring.keys.iter().filter(|key| key.holders.first() == Some(&node));
+    let keys = ring.keys.iter().filter(|key| owner(scene, key) == Some(node));
     html! {
         <tr>
             <th scope="row"><i class={color(node)} />{ node.to_string() }</th>

@@ -128,7 +128,7 @@ mod tests {
 
     fn message(sent: u32, ended: Option<u32>) -> DiagramMessage {
         DiagramMessage {
-            timestamp: None,
+            tag: None,
             id: String::new(),
             from: NodeId::server(1),
             to: NodeId::server(2),

@@ -401,7 +401,7 @@ fn message_label(message: &DiagramMessage, way: Segment) -> LabelRequest {
     }
     let name = message.id.split_once(' ').map_or(message.id.as_str(), |(_, name)| name);
     let kind = name.split_once('#').map_or(name, |(kind, _)| kind);
-    let words = message.timestamp.as_ref().map_or_else(|| kind.to_owned(), |timestamp| format!("{kind} {timestamp}"));
+    let words = message.tag.as_ref().map_or_else(|| kind.to_owned(), |tag| format!("{kind} {tag}"));
     LabelRequest { words, spot: Spot::Way(way), class: tone_class(message.look.tone) }
 }
 

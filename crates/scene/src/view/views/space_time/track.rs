@@ -50,7 +50,7 @@ struct Spot {
 pub struct Journey {
     pub name: FlightName,
     pub look: Look,
-    pub timestamp: Option<String>,
+    pub tag: Option<String>,
     pub sent: u32,
     /// The event, and the reason if it was lost. `None` if it's still in transit.
     pub ended: Option<(u32, Option<LossReason>)>,
@@ -131,12 +131,12 @@ impl Track {
     }
 
     fn follow_messages(&mut self, index: u32, messages: &[MessageChange]) {
-        for MessageChange { name, look, timestamp, status } in messages {
+        for MessageChange { name, look, tag, status } in messages {
             let why = match status {
                 MessageStatus::Sent => {
                     self.in_transit.insert(*name, self.journeys.len());
-                    let timestamp = timestamp.clone();
-                    self.journeys.push(Journey { name: *name, look: *look, timestamp, sent: index, ended: None });
+                    let tag = tag.clone();
+                    self.journeys.push(Journey { name: *name, look: *look, tag, sent: index, ended: None });
                     continue;
                 }
                 MessageStatus::Delivered => None,
@@ -272,7 +272,7 @@ mod tests {
         MessageChange {
             name: FlightName { from, to, kind: quorum_kernel::Kind(0), copy: 0, ordinal },
             look,
-            timestamp: None,
+            tag: None,
             status,
         }
     }
