@@ -521,6 +521,7 @@ stage-timer = { $timer ->
    *[other] { $timer }：{ MS($us) } 后
 }
 stage-timer-for = 再等 { $node } { MS($us) }
+stage-timer-key = { MS($us) } 后过期
 stage-message = { $from } 发给 { $to } 的 { $name }，{ $fate }
 stage-flying = 传输中
 stage-reaches = { MS($us) } 后到达 { $node }
@@ -1338,8 +1339,8 @@ cause-healed = 链路已恢复：{ $link }。
 cause-closed = 连接 { $link } 已关闭。
 
 why-event = 有 { $n } 个事件导致了这一结果。
-why-message = 直接的触发是 { $from } 在 { MS($us) } 之前发出的 { $message }。下面是它的来龙去脉。
-why-timer = 直接的触发是 { $node } 在 { MS($us) } 之前启动的计时器。下面是它的来龙去脉。
+why-message = 直接原因是 { $from } 在 { MS($us) } 之前发出的 { $message }。下面是它的来龙去脉。
+why-timer = 直接原因是 { $node } 在 { MS($us) } 之前启动的计时器。下面是它的来龙去脉。
 why-property = “{ $property }”从事件 { $event } 起不再成立，这是 { $n } 个事件导致的。
 why-nothing = 这一结果与之前的事件都没有因果关系。
 
@@ -2115,9 +2116,9 @@ locks-client-idle = 空闲的客户端
 locks-client-wrote = 已写入 { $value }
 locks-client-refused = 更新被拒绝
 locks-client-too-late = 时间已用完
-locks-client-unknown = 已发出写请求，但时间到了
+locks-client-unknown = 已发出写请求
 locks-client-waits = 等待重试
-locks-client-has = { $granted } 台同意（需 { $needed } 台）
+locks-client-has = 已收到 { $granted } 个同意（需 { $needed } 个）
 locks-client-asks = 向 { $server } 请求锁
 locks-client-reads = 持有锁，正在读计数器
 locks-client-works = 持有锁，已读到 { $value }
@@ -2345,6 +2346,8 @@ hash-ring-percent = { $percent }%
 hash-ring-board-item = { $key } = { $value } ({ $version })
 hash-ring-circle = 哈希环
 hash-ring-circle-about = 从键所在的位置出发，沿顺时针方向遇到的第一台服务器，就是这个键的所有者。
+hash-ring-buckets = 键
+hash-ring-buckets-about = 每台服务器及其负责的键。
 hash-ring-key-held = 最新的值是 { $value }（版本 { $version }），保存在 { $holders } 上。
 hash-ring-view-load = 负载
 hash-ring-view-load-about = 图中显示各节点存储的键数（含副本）。参考线表示理想情况：所有成员存储的键一样多。

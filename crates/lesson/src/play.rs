@@ -17,7 +17,7 @@ use crate::{
     trail::Trail,
 };
 
-/// How long a note stays, in microseconds of virtual time.
+/// How long a note stays on the stage, in microseconds of virtual time.
 const NOTE_SHOWN_US: u64 = 100_000;
 
 /// A learner in a lesson.
@@ -92,6 +92,8 @@ pub struct ShownNote<'a> {
     pub message: Option<&'a str>,
     /// Whether the run pauses when it appears.
     pub pause: bool,
+    /// Whether the run has moved on, so that the stage no longer shows what the note describes.
+    pub is_old: bool,
 }
 
 /// The learner's progress in a `break` step, at the cursor.
@@ -462,15 +464,14 @@ impl<P: LabProtocol> Player<P> {
         hints.filter(|(place, _)| self.trail.has_met(*place)).map(|(_, (id, _))| id).chain(failed).map(String::as_str)
     }
 
-    /// The notes to show at the cursor: those of the latest event, up to the cursor, that triggered any. They describe a
-    /// moment, so they disappear once the run has moved on.
+    /// The notes to show at the cursor: those of the latest event, up to the cursor, that triggered any.
     pub fn notes(&self, history: &History<P>) -> impl Iterator<Item = ShownNote<'_>> {
         let notes = &self.lesson.steps[self.step].notes;
         let fired = self.trail.notes(history);
-        let is_current = fired.first().is_some_and(|fired| !self.has_moved_on(history, fired.index));
-        fired.iter().filter(move |_| is_current).map(|fired| {
+        let is_old = fired.first().is_some_and(|fired| self.has_moved_on(history, fired.index));
+        fired.iter().map(move |fired| {
             let note = &notes[fired.note];
-            ShownNote { id: &note.id, at: note.at, message: fired.message.as_deref(), pause: note.pause }
+            ShownNote { id: &note.id, at: note.at, message: fired.message.as_deref(), pause: note.pause, is_old }
         })
     }
 
@@ -510,7 +511,12 @@ impl<P: LabProtocol> Player<P> {
     /// Whether the learner has done anything since the step was opened, so that restarting it makes a difference.
     pub fn tried(&self, history: &History<P>) -> bool {
         let mark = &self.marks[self.step];
-        mark.started || mark.chosen.is_some() || self.opened != Some((history.branch(), history.index()))
+        mark.started || mark.chosen.is_some() || !self.is_at_start(history)
+    }
+
+    /// Whether the cursor is where the step started.
+    pub fn is_at_start(&self, history: &History<P>) -> bool {
+        self.opened == Some((history.branch(), history.index()))
     }
 
     /// How close the open step's goal is, if the protocol can tell.

@@ -18,7 +18,8 @@ pub fn page(text: &LessonText) -> Page {
         div.app data-details="false" data-pane="lesson" data-split="true" {
             (header("../../", Some((&prose.title, &t!("step-of", step = 1_u32, of = steps)))))
             main.panes {
-                div.left { div.lesson { div.scroll {
+                // On a phone, the live page starts with its text slid up.
+                div.left { div.lesson { span.expand aria-expanded="true" aria-hidden="true" {} div.scroll {
                     p.kicker {
                         span { (t!("task-step-of", number = 1_u32, all = steps)) }
                         span { (t!("task-minutes", minutes = lesson.minutes)) }

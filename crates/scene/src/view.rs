@@ -34,6 +34,11 @@ pub(crate) fn scene<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Scene {
     let properties = properties(run.monitor(), run.world());
     let tallies = P::tallies(run.world());
     let happened = events::happened(history);
+    let mut flights = stage::flights(run);
+    // The learner didn't see the last delivery that set up a step.
+    if open_run.player.as_ref().is_some_and(|player| player.is_at_start(history)) {
+        flights.retain(|flight| flight.fate != crate::Fate::Delivered);
+    }
     Scene {
         protocol: P::ID.to_owned(),
         title: Text::new(P::ID),
@@ -44,7 +49,7 @@ pub(crate) fn scene<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Scene {
         nodes: stage::nodes(&open_run.history),
         arrangement: P::arrangement(run.world()),
         links: stage::links(run.world()),
-        flights: stage::flights(run),
+        flights,
         caption: events::caption(history, happened.clone(), &tallies, stores(run.world(), open_run.before.as_ref())),
         happened,
         tallies,

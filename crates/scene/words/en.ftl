@@ -529,6 +529,7 @@ stage-timer = { $timer ->
    *[other] { $timer } in { MS($us) }
 }
 stage-timer-for = waits { MS($us) } for { $node }
+stage-timer-key = expires in { MS($us) }
 stage-message = { $name } from { $from } to { $to }, { $fate }
 stage-flying = in transit
 stage-reaches = reaches { $node } in { MS($us) }

@@ -260,13 +260,13 @@ happened-duplicated = { $message } from { $from } to { $to } was duplicated.
 happened-delayed = { $message } from { $from } to { $to } was delayed by { MS($by) }.
 happened-disconnected = { $to } noticed that its connection to { $from } was lost.
 happened-fired = { $timer ->
-    [valid] { $node }’s time with the lock is up.
+    [valid] { $node }’s lock expired.
     [work] { $node } has finished its work.
     [use] { $node } sends its write.
    *[other] { $node }’s { $timer } timer expired.
 }
 happened-fired-for = { $node }’s timer for { $other } expired.
-happened-key-expired = A key’s time is up on { $node }.
+happened-key-expired = A key expired on { $node }.
 happened-invoked = { $node } has a new request: “{ $request }”.
 happened-crashed = { $node } crashed.
 happened-crashed-during = { $node } crashed while handling { $kind ->

@@ -22,7 +22,10 @@ pub fn leaves(left: Option<&[String]>, label: &str) -> bool {
 pub fn answer_nodes(scene: &Scene) -> Vec<(NodeId, bool)> {
     let task = scene.lesson.as_ref().map(|lesson| &lesson.task);
     let Some(TaskView::Predict { answers, chosen, verdict: None, running: false }) = task else { return Vec::new() };
-    answers.iter().filter_map(|answer| Some((answer.parse().ok()?, chosen.as_ref() == Some(answer)))).collect()
+    let node = |answer: &String| Some((answer.parse().ok()?, chosen.as_ref() == Some(answer)));
+    let nodes: Vec<_> = answers.iter().filter_map(node).collect();
+    // A single marked node would look like a hint.
+    if nodes.len() > 1 { nodes } else { Vec::new() }
 }
 
 /// The CSS classes of a node that's among [`answer_nodes`].

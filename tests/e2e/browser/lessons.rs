@@ -334,7 +334,7 @@ fn modulo_vs_ring() {
     walk(
         "modulo-vs-ring",
         &[
-            ("nobody-is-asked", &[Click("[data-node=n3] .node-body"), Go]),
+            ("nobody-is-asked", &[Click("[data-point=n3] rect"), Go]),
             ("one-more", &[Answer("most"), Go]),
             ("monotone", &[Answer("double")]),
             ("the-circle", &[Click("[data-point=n4] text"), Go]),
@@ -346,6 +346,7 @@ fn modulo_vs_ring() {
                     Click("[data-request=n3]"),
                     Read(".goal", "n4 has 7 keys"),
                     Click("[data-request=n3]"),
+                    Read(".goal", "servers: 4"),
                     Click("[data-request=n5]"),
                 ],
             ),

@@ -139,7 +139,7 @@ fn check_bar_chart(page: &Page) {
 }
 
 #[test]
-fn a_new_step_returns_to_the_cluster_and_marks_the_keys_that_move() {
+fn a_new_step_returns_to_its_first_view_and_marks_the_keys_that_move() {
     visit("moved-keys", LAPTOP.still(), |page| {
         page.go("#/lesson/modulo-vs-ring");
         page.show("Inspector");
@@ -148,6 +148,8 @@ fn a_new_step_returns_to_the_cluster_and_marks_the_keys_that_move() {
         page.click("[data-answer=n3] input");
         page.click("[data-go]");
         page.click(".foot [data-next]");
+        page.see("[data-open-view=ring] [data-key=p]");
+        page.click("[data-view=cluster]");
         page.see(".drawing [data-key=p]");
         assert_eq!(page.count(".ring-key-mark.moved"), 0);
         page.click("[data-answer=most] input");
@@ -176,6 +178,7 @@ fn without_a_ring_every_key_is_right_below_its_servers_caption() {
             let progress = r#"{"format":2,"done":["nobody-is-asked"]}"#;
             page.value("localStorage.setItem('quorum.progress.modulo-vs-ring', arg)", progress);
             page.go("lessons/modulo-vs-ring/");
+            page.click("[data-view=cluster]");
             page.until("four groups of keys", &format!("{KEYS_BY_SERVER} === arg"), "bcjlp efhn gko adim");
         });
     }
@@ -196,4 +199,25 @@ fn a_lesson_draws_a_simple_ring_and_marks_the_keys_that_moved() {
         page.show("Inspector");
         page.see("[data-ring=keys]");
     });
+}
+
+#[test]
+fn with_key_mod_n_a_lesson_moves_the_keys_between_boxes() {
+    const KEYS_BY_BOX: &str = "all('.bucket rect').map(rect => rect.getBoundingClientRect()).map(box => all('.buckets .key')
+        .filter(key => (at => at.left > box.left && at.right < box.right && at.top > box.top)(key.getBoundingClientRect()))
+        .map(key => key.dataset.key).sort().join('')).join(' ') === arg";
+    for screen in [LAPTOP, PHONE.dark()] {
+        visit("buckets", screen.still(), |page| {
+            let progress = r#"{"format":2,"done":["nobody-is-asked"]}"#;
+            page.value("localStorage.setItem('quorum.progress.modulo-vs-ring', arg)", progress);
+            page.go("lessons/modulo-vs-ring/");
+            page.until("the keys on four servers", KEYS_BY_BOX, "bcjlp efhn gko adim ");
+            page.full_speed();
+            page.click("[data-answer=most] input");
+            page.click("[data-go]");
+            page.until("the keys on five servers", KEYS_BY_BOX, "abfhjmn glop d k cei");
+            assert_eq!(page.count(".buckets .moved"), 14);
+            page.must_be_accessible("keys in boxes");
+        });
+    }
 }

@@ -148,14 +148,13 @@ fn a_click_on_a_server_answers_a_prediction_until_it_is_submitted() {
         assert_eq!(page.count(".node.answer"), 2, "only n2 and n5 are answers");
         page.click("[data-node=n5] .node-body");
         page.see("[data-answer=n5] input:checked");
-        page.see(".chosen[data-node=n5]");
+        page.see(".chosen[data-node=n5][aria-pressed=true]");
+        page.see_no("[data-retry]");
         page.see_no("[data-card]");
         page.full_speed();
         page.click("[data-go]");
         page.see("[data-verdict=wrong]");
         page.see(".expand[aria-expanded=false]");
-        // The note about the tie in term 2 is gone by the time n1 wins term 3.
-        page.see_no("[data-note-words]");
         page.open_card("[data-node=n5]");
     });
 }
@@ -191,9 +190,24 @@ fn shaded_areas_show_which_servers_each_client_reaches() {
                 page.open_card("[data-node=n3]");
                 page.press_action(key);
             }
-            page.full_speed();
+            page.hurry();
             page.play();
             page.read(".story.violation .lead", "c1 and c2");
         });
     }
+}
+
+#[test]
+fn a_note_leaves_the_stage_when_the_run_has_moved_on() {
+    visit("old-note", LAPTOP.still(), |page| {
+        open_step(page, "raft-election", &["first-leader", "one-leader-a-term", "crash-the-leader"], "split-vote");
+        page.hurry();
+        page.click("[data-answer=nobody] input");
+        page.click("[data-go]");
+        page.see(".bubble[data-note=tie]");
+        page.full_speed();
+        page.see("[data-verdict=right]");
+        page.see_no(".bubble");
+        page.see("[data-note-words=tie]");
+    });
 }

@@ -104,8 +104,10 @@ fn a_step_starts_in_its_own_view_and_hides_the_others() {
         let file = "lessons/modulo-vs-ring/lesson.json";
         page.go("#/lesson/modulo-vs-ring");
         page.see("[data-step=nobody-is-asked]");
+        page.read("[data-view=ring]", "Keys");
+        page.click("[data-view=cluster]");
         page.see(".drawing [data-node]");
-        assert_eq!(page.count(".view-tabs, .key-ring"), 0, "key mod n has no ring");
+        assert_eq!(page.count(".key-ring"), 0, "key mod n has no ring");
         page.host_gives(file, &page.site_file(file).replace(r#"["ring"]"#, r#"["rnig"]"#));
         page.reload();
         page.read("[role=alert]", "no view called “rnig”. Choose from cluster");

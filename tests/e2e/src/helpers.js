@@ -37,6 +37,8 @@ window.clickTarget = element => {
     const point = [middle(left, right, innerWidth), middle(top, bottom, innerHeight)];
     return element.contains(document.elementFromPoint(...point)) && point;
   };
+  // On a phone, a lesson's text covers the controls until the reader slides it back.
+  if (!target() && element.closest(".transport, .story")) document.querySelector(".expand[aria-expanded=true]")?.click();
   if (!target()) {
     element.scrollIntoView({ block: "center", inline: "nearest", behavior: "instant" });
     // The page only hears of this in the next frame, and may then close what the click opened.

@@ -100,7 +100,8 @@ impl Inspect for HashRing {
     }
 
     fn keeps(disk: &Disk) -> Text {
-        text!("hash-ring-keeps-keys", keys = disk.items.len())
+        // Only clients count their lives.
+        if disk.lives > 0 { text!("keeps-disk") } else { text!("hash-ring-keeps-keys", keys = disk.items.len()) }
     }
 
     /// The keys in a copy, if there's room for them.
@@ -157,15 +158,13 @@ impl Inspect for HashRing {
     }
 
     fn request_about(world: &World<Self>, node: NodeId) -> Option<(Text, Request)> {
-        let (config, view) = (world.config(), explain::newest(world));
-        let (id, change) = match view.members.has(node) {
-            true if view.members.len() > config.replicas => ("hash-ring-remove", Change::Leave(node)),
+        let (config, members) = (world.config(), explain::newest(world).settled().members);
+        let (id, change) = match members.has(node) {
+            true if members.len() > config.replicas => ("hash-ring-remove", Change::Leave(node)),
             false if config.storage().has(node) => ("hash-ring-add", Change::Join(node)),
             _ => return None,
         };
-        // The coordinator makes one change at a time.
-        let is_busy = view.is_changing() || explain::calls(world).any(|call| call.request.key().is_none());
-        (!is_busy).then(|| (text!(id, node), Request::Change(change)))
+        Some((text!(id, node), Request::Change(change)))
     }
 
     fn sample_requests() -> &'static [&'static str] {

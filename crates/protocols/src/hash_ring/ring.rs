@@ -8,7 +8,7 @@ use quorum_kernel::{
     text,
 };
 
-use super::{Config, HashRing, Item, Nodes, View, explain, places};
+use super::{Config, HashRing, Item, Nodes, Placement, View, explain, places};
 
 /// The storage nodes in the order of their first points, each with the keys that it owns. During a membership change, a
 /// key is with its new owner as soon as it has arrived there.
@@ -44,9 +44,10 @@ pub fn arrangement(world: &World<HashRing>) -> Arrangement {
 /// The ring, according to the newest view.
 pub fn ring(world: &World<HashRing>) -> inspect::Ring {
     let (config, view) = (world.config(), explain::newest(world));
+    let id = if config.places.placement() == Placement::Ring { "hash-ring-circle" } else { "hash-ring-buckets" };
     inspect::Ring {
-        title: text!("hash-ring-circle"),
-        about: text!("hash-ring-circle-about"),
+        title: text!(id),
+        about: text!(format!("{id}-about")),
         points: points(config, view),
         arcs: arcs(config, view),
         keys: keys(world, view),

@@ -192,7 +192,7 @@ fn client_face(config: &Config, client: &Client) -> Face {
             Some(Reply::Written(value)) => (Tone::Client, text!("locks-client-wrote", value)),
             Some(Reply::Refused) => (Tone::Refuse, text!("locks-client-refused")),
             Some(Reply::TooLate) => (Tone::Refuse, text!("locks-client-too-late")),
-            Some(Reply::Unknown) => (Tone::Refuse, text!("locks-client-unknown")),
+            Some(Reply::Unknown) => (Tone::Client, text!("locks-client-unknown")),
         },
         Phase::Waiting => (Tone::Client, text!("locks-client-waits")),
         Phase::Trying(trying) if config.scheme == Scheme::Majority => {

@@ -26,6 +26,8 @@ pub struct LessonView {
     pub settled: bool,
     /// Whether the learner has done anything since the step was opened, so that restarting it makes a difference.
     pub tried: bool,
+    /// Whether the cursor is where the step started.
+    pub at_start: bool,
     /// The IDs of the hints whose condition has been true since the step was opened, in the lesson's order.
     pub hints: Vec<String>,
     /// The notes to show at the cursor: those of the latest event, up to the cursor, that triggered any.
@@ -52,6 +54,8 @@ pub struct NoteView {
     pub at: Option<NoteAnchor>,
     /// Whether the run pauses when it appears.
     pub pause: bool,
+    /// Whether the run has moved on, so that the stage no longer shows what the note describes.
+    pub is_old: bool,
 }
 
 /// Where on the stage a note appears.

@@ -19,6 +19,7 @@ pub fn lesson<P: LabProtocol>(player: &Player<P>, history: &History<P>) -> Lesso
         done: player.marks()[player.step()].done,
         settled: player.marks()[player.step()].settled,
         tried: player.tried(history),
+        at_start: player.is_at_start(history),
         hints: player.hints().map(str::to_owned).collect(),
         notes: player.notes(history).map(note).collect(),
         controls: step.controls.clone(),
@@ -36,7 +37,7 @@ fn note(shown: ShownNote<'_>) -> NoteView {
         (Some(Anchor::Message), Some(id)) => Some(NoteAnchor::Message(id.to_owned())),
         (Some(Anchor::Message), None) | (None, _) => None,
     };
-    NoteView { id: shown.id.to_owned(), at, pause: shown.pause }
+    NoteView { id: shown.id.to_owned(), at, pause: shown.pause, is_old: shown.is_old }
 }
 
 fn task<P: LabProtocol>(player: &Player<P>, history: &History<P>) -> TaskView {

@@ -31,8 +31,6 @@ struct Before {
     last_scene: (u32, bool),
     /// The open step, and the last event that set it up.
     setup: Option<(u32, u32)>,
-    /// The event at which the learner broke the step's property.
-    broke_at: Option<u32>,
 }
 
 /// The caption on the page, with the event that it describes.
@@ -51,8 +49,7 @@ pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
     crate::hooks::use_words();
     let before = use_mut_ref(Before::default);
     let Scene { clock, caption, .. } = &*props.scene;
-    let Before { shown, was_playing, passed, last_scene: (last_event, has_skipped), setup, broke_at } =
-        &mut *before.borrow_mut();
+    let Before { shown, was_playing, passed, last_scene: (last_event, has_skipped), setup } = &mut *before.borrow_mut();
     let plays = std::mem::replace(was_playing, props.playing) || props.playing;
     if plays {
         *passed = Some(clock.event);
@@ -84,11 +81,9 @@ pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
         (caption, later_us)
     };
     let violation = match props.scene.lesson.as_ref().map(|lesson| &lesson.task) {
-        Some(TaskView::Break { holds: false, detail, .. }) => Some(detail),
+        Some(TaskView::Break { holds: false, detail, .. }) if !props.playing => Some(detail),
         _ => None,
     };
-    *broke_at = violation.map(|_| broke_at.map_or(clock.event, |before| before.min(clock.event)));
-    let violation = violation.filter(|_| *broke_at == Some(clock.event));
     // The violation is what the learner was after, so the event's own headline moves to the second line.
     let (lead, detail) = match violation {
         Some(violation) => (headline(std::slice::from_ref(violation)), Some(headline(&caption.lead))),
@@ -106,7 +101,7 @@ pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
     html! {
         <div class={classes!("story", violation.map(|_| "violation"))} data-caption={event.to_string()}>
             <p class="lead" style={format!("--length:{}", crate::typography::columns(&lead))}>{ &lead }</p>
-            <p>{ for later.map(|later| html! { <span class="later">{ later }{ between }</span> }) }{ for detail }{ for why }</p>
+            <p><span class="detail">{ for later.map(|later| html! { <span class="later">{ later }{ between }</span> }) }{ for detail }</span>{ for why }</p>
         </div>
     }
 }

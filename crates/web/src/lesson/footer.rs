@@ -78,6 +78,11 @@ pub fn draw_footer(footer: &Footer) -> Html {
     }
 }
 
+/// Whether the step is a quiz, or a prediction that hasn't been submitted.
+pub fn asks(lesson: &LessonView) -> bool {
+    matches!(lesson.task, TaskView::Quiz { .. } | TaskView::Predict { verdict: None, running: false, .. })
+}
+
 /// Whether the learner can open a step. They can open the steps that are done, and the first one that isn't.
 pub fn reachable(lesson: &LessonView, index: usize) -> bool {
     lesson.steps.get(index).is_some_and(|step| step.done) || lesson.steps.iter().take(index).all(|step| step.done)
@@ -135,7 +140,9 @@ fn on_single_click(on_command: &Callback<Command>, command: Command) -> Callback
 
 /// The button that restarts the step, once the learner has tried something.
 fn retry(footer: &Footer) -> Html {
-    if !footer.lesson.tried || matches!(footer.lesson.task, TaskView::Quiz { .. }) {
+    // Choosing an answer isn't worth a restart, and the new button would move the one that submits it.
+    let has_only_chosen = asks(&footer.lesson) && footer.lesson.at_start;
+    if !footer.lesson.tried || has_only_chosen || matches!(footer.lesson.task, TaskView::Quiz { .. }) {
         return Html::default();
     }
     let onclick = on_single_click(&footer.on_command, Command::Retry);
@@ -164,6 +171,7 @@ mod tests {
             settled: true,
             manual_actions: Vec::new(),
             tried: true,
+            at_start: false,
             hints: Vec::new(),
             notes: Vec::new(),
             controls: None,

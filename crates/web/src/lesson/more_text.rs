@@ -17,9 +17,9 @@ pub struct MoreText {
 }
 
 /// `pane` scrolls the text, and `content` changes when the text does. The text slides back whenever `stage` changes. It
-/// slides up by itself for a `question`, which is a step's number, because nothing moves until that's answered.
+/// slides up by itself while the learner is `reading` the step with this number, because nothing moves yet.
 #[hook]
-pub fn use_more_text<C, S>(pane: &NodeRef, content: C, stage: S, question: Option<u32>) -> MoreText
+pub fn use_more_text<C, S>(pane: &NodeRef, content: C, stage: S, reading: Option<u32>) -> MoreText
 where
     C: PartialEq + 'static,
     S: PartialEq + 'static,
@@ -28,7 +28,7 @@ where
     let (expanded, setter) = (*state, state.setter());
     use_effect_with(stage, move |_| setter.set(false));
     let setter = state.setter();
-    use_effect_with(question, move |question| setter.set(question.is_some()));
+    use_effect_with(reading, move |reading| setter.set(reading.is_some()));
     let measure = {
         let (pane, setter) = (pane.clone(), has_more.setter());
         let is_cut_off = |pane: Element| pane.scroll_height() - pane.scroll_top() - pane.client_height() > PADDING;

@@ -62,6 +62,7 @@ pub fn hint_list(lesson: &LessonView, section: &Section, renderer: &ProseRendere
 pub fn bubbles(lesson: &LessonView, prose: &Prose, renderer: &ProseRenderer) -> Vec<Bubble> {
     let Some(section) = section(lesson, prose) else { return Vec::new() };
     notes(lesson, section)
+        .filter(|(note, _)| !note.is_old)
         .map(|(note, words)| Bubble {
             id: note.id.clone(),
             at: note.at.clone(),

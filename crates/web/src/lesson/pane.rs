@@ -23,7 +23,7 @@ use crate::{
 };
 
 use super::{
-    footer::{Footer, LessonPosition, draw_footer, reachable},
+    footer::{Footer, LessonPosition, asks, draw_footer, reachable},
     more_text::{MoreText, use_more_text},
     notes,
     prose::ProseRenderer,
@@ -85,9 +85,11 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
     use_start_on_change(open, scroll.clone(), title.clone());
     use_news_in_view(scene.lesson.as_ref().map(|lesson| (news(lesson), *hinted)), scroll.clone());
     let content = (open, *hinted, scene.lesson.as_ref().map(news));
-    let question = scene.lesson.as_ref().filter(|lesson| asks(lesson)).map(|lesson| lesson.step);
+    // In manual mode, the text would cover the list of actions.
+    let is_reading = |lesson: &&LessonView| asks(lesson) || !lesson.tried && scene.actions.is_none();
+    let reading = scene.lesson.as_ref().filter(is_reading).map(|lesson| lesson.step);
     let MoreText { toggle, read_on, onscroll } =
-        use_more_text(&scroll, content, (open, *playing, scene.clock.event), question);
+        use_more_text(&scroll, content, (open, *playing, scene.clock.event), reading);
     let Some(lesson) = &scene.lesson else { return Html::default() };
     let renderer = ProseRenderer {
         legend: scene.legend.clone(),
@@ -181,11 +183,6 @@ fn use_start_on_change(open: Option<(u32, bool, u32)>, scroll: NodeRef, title: N
             let _ = title.focus();
         }
     });
-}
-
-/// Whether the step is a quiz, or a prediction that hasn't been submitted.
-fn asks(lesson: &LessonView) -> bool {
-    matches!(lesson.task, TaskView::Quiz { .. } | TaskView::Predict { verdict: None, running: false, .. })
 }
 
 /// A value that changes when a verdict, a note or a closing text appears in the step.

@@ -25,8 +25,8 @@ use crate::{
     t,
     teach::{CaptureDialog, CheckDialog, TeachDialog},
     views::{
-        Axis, Lanes, RingView, SpaceTimeView, board, chart, consistency, is_simple_ring, open_tabs, simple_ring,
-        use_axis, view_tabs,
+        Axis, Lanes, RingView, SpaceTimeView, board, chart, consistency, is_simple_ring, open_tabs, request_buttons,
+        simple_ring, use_axis, view_tabs,
     },
 };
 
@@ -274,6 +274,10 @@ fn comparisons(scene: &Scene) -> &[Scenario] {
 
 /// The view that's open instead of the cluster: its description, its findings and its content.
 fn open_view(session: &Session, scene: &Rc<Scene>, view: &OpenView, axis: &Axis, moved_keys: &[String]) -> Html {
+    let on_request = {
+        let session = session.clone();
+        Callback::from(move |label| session.act_and_play(label))
+    };
     html! {
         <div class="view-panel" tabindex="0" data-open-view={view.id.clone()}>
             if !comparisons(scene).is_empty() { <p class="about"><b>{ t!("beside-view", protocol = words::say(&scene.title)) }</b></p> }
@@ -287,13 +291,11 @@ fn open_view(session: &Session, scene: &Rc<Scene>, view: &OpenView, axis: &Axis,
                 ViewBody::SpaceTime(diagram) => html! { <SpaceTimeView session={session.clone()} scene={scene.clone()} diagram={diagram.clone()} /> },
                 ViewBody::Lanes(lanes) => html! { <Lanes scene={scene.clone()} lanes={lanes.clone()} axis={axis.clone()} /> },
                 ViewBody::Board(table) => board(scene, table),
-                ViewBody::Ring(ring) if !session.state.shows_details() && is_simple_ring(ring) => {
-                    let session = session.clone();
-                    simple_ring(scene, ring, moved_keys, &on_answer(&session), &Callback::from(move |label| session.act_and_play(label)))
-                }
+                ViewBody::Ring(ring) if !session.state.shows_details() && is_simple_ring(ring) => simple_ring(scene, ring, moved_keys, &on_answer(session)),
                 ViewBody::Ring(ring) => html! { <RingView ring={ring.clone()} /> },
                 ViewBody::Chart(bars) => chart(bars),
             } }
+            { request_buttons(scene, &on_request) }
             { consistency(&view.models) }
         </div>
     }

@@ -29,7 +29,7 @@ use super::{
     last_tallies::use_last_tallies,
     legend::legend,
     link::{link_focus, link_mark},
-    node::{node_accents, node_mark},
+    node::{NodeButton, node_accents, node_mark},
     painter::{Painters, set, use_painters},
     picture::Picture,
     reach::{self, reach_mark},
@@ -251,7 +251,6 @@ fn draw(
         scene.flights.iter().partition(|flight| matches!(flight.fate, Fate::Flying | Fate::Held));
     let flights: Vec<(Rc<FlightView>, Route)> = finished
         .into_iter()
-        .filter(|flight| flight.fate != Fate::Delivered || !is_set_up(scene))
         .chain(active)
         .filter_map(|flight| Some((Rc::new(flight.clone()), *picture.paths.get(&flight.id)?)))
         .collect();
@@ -324,7 +323,11 @@ fn nodes(
         let mut accents = node_accents(selected == Some(&selection), in_caption, in_past);
         accents.push(answer_class(&answers, node.id));
         let fenced = node.isolated && picture.layout.walls.is_empty();
-        Some(node_mark(node, place, &stage, (accents, fenced), is_open(card, &selection), painters))
+        let role = match answers.iter().find(|(id, _)| *id == node.id) {
+            Some((_, chosen)) => NodeButton::Answer { chosen: *chosen },
+            None => NodeButton::Card { open: is_open(card, &selection) },
+        };
+        Some(node_mark(node, place, &stage, (accents, fenced), role, painters))
     };
     scene.nodes.iter().filter_map(mark).collect()
 }
@@ -346,7 +349,7 @@ fn messages(
 
 /// Whether the last event only set up a lesson's step. The learner didn't see it, so it isn't marked.
 fn is_set_up(scene: &Scene) -> bool {
-    scene.lesson.as_ref().is_some_and(|lesson| !lesson.tried) && scene.clock.event == scene.clock.events
+    scene.lesson.as_ref().is_some_and(|lesson| lesson.at_start)
 }
 
 fn is_open(card: Option<&OpenCard>, selection: &Selection) -> bool {

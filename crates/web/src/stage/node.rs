@@ -25,13 +25,20 @@ pub fn node_accents(selected: bool, in_caption: bool, in_past: Option<bool>) -> 
     classes!(selected.then_some("selected"), in_caption.then_some("told"), past_class(in_past))
 }
 
-/// Draws a node. `fenced` adds a ring around an isolated node, and `open` says whether its card is open.
+/// What a click on a node does: it opens the node's card, or answers the lesson's question.
+#[derive(Clone, Copy)]
+pub enum NodeButton {
+    Card { open: bool },
+    Answer { chosen: bool },
+}
+
+/// Draws a node. `fenced` adds a ring around an isolated node.
 pub fn node_mark(
     node: &NodeView,
     place: &Place,
     stage: &Rect,
     (accents, fenced): (Classes, bool),
-    open: bool,
+    button: NodeButton,
     painters: &mut Painters,
 ) -> Html {
     let status = match node.status {
@@ -40,6 +47,10 @@ pub fn node_mark(
         NodeStatus::Down => "down",
     };
     let class = classes!("node", status, tone_class(node.tone), accents);
+    let (open, chosen) = match button {
+        NodeButton::Card { open } => (Some(open.to_string()), None),
+        NodeButton::Answer { chosen } => (None, Some(chosen.to_string())),
+    };
     let (icon, name_y) = match place.body {
         body if body > 22.0 => (18.0, 15.0),
         body if body > 16.0 => (13.0, 12.0),
@@ -49,7 +60,7 @@ pub fn node_mark(
         <g
             {class} key={node.id.to_string()}
             style={translate_style(place.at)}
-            tabindex="0" role="button" aria-label={aria_label(node)} aria-expanded={open.to_string()}
+            tabindex="0" role="button" aria-label={aria_label(node)} aria-expanded={open} aria-pressed={chosen}
             data-node={node.id.to_string()} data-status={status} data-role={role_word(node)}
         >
             <circle class="node-halo" r={format!("{:.1}", place.rim + 4.0)} />

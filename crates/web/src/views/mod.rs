@@ -17,7 +17,7 @@ pub use board::board;
 pub use chart::chart;
 pub use consistency::consistency;
 pub use lanes::Lanes;
-pub use ring::{RingView, is_simple_ring, simple_ring};
+pub use ring::{RingView, is_simple_ring, request_buttons, simple_ring};
 pub use scale::Scale;
 pub use space_time::SpaceTimeView;
 pub use tabs::{open_tabs, view_tabs};

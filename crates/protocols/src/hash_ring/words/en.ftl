@@ -151,6 +151,8 @@ hash-ring-percent = { $percent }%
 hash-ring-board-item = { $key } = { $value } ({ $version })
 hash-ring-circle = Ring
 hash-ring-circle-about = Start at a key and go clockwise. The first server you reach owns the key.
+hash-ring-buckets = Keys
+hash-ring-buckets-about = Each server with the keys that it owns.
 hash-ring-key-held = The newest value is { $value } (version { $version }). It’s stored on { $holders }.
 hash-ring-view-load = Load
 hash-ring-view-load-about = How many keys each node stores, including replicas. The line shows the ideal: all members store the same number of keys.

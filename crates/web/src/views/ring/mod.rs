@@ -4,6 +4,7 @@
 //! be told apart without color, even for tiny ranges. A key is a dot in the lane of each node that stores it. Tables
 //! beside the picture contain the same information, and a sentence describes the item that the reader points at.
 
+mod buckets;
 mod descriptions;
 mod hit;
 mod picture;
@@ -17,7 +18,7 @@ use yew::{
     Callback, Html, KeyboardEvent, NodeRef, PointerEvent, Properties, component, html, use_node_ref, use_state_eq,
 };
 
-pub use self::simple::{draw as simple_ring, fits as is_simple_ring};
+pub use self::simple::{draw as simple_ring, fits as is_simple_ring, request_buttons};
 use self::{
     descriptions::{RingItem, items},
     hit::hit,

@@ -8,6 +8,7 @@ use quorum_scene::{NodeView, Scene, words::say};
 use yew::{Callback, Html, classes, html};
 
 use super::{
+    buckets,
     descriptions::share,
     picture::color,
     places::{Angle, Drawing, angle, arc_len, nodes, point_at, span},
@@ -33,18 +34,15 @@ pub fn fits(ring: &Ring) -> bool {
     let mut stored = ring.keys.iter().filter(|key| !key.holders.is_empty()).peekable();
     let is_replicated = stored.peek().is_some() && stored.all(|key| key.holders.len() > 1);
     let names_fit = ring.keys.len() <= ITEMS_MAX && ring.keys.iter().all(|key| key.key.chars().count() == 1);
-    (1..=ITEMS_MAX).contains(&ring.points.len()) && names_fit && !is_replicated
+    ring.points.len() <= ITEMS_MAX && names_fit && !is_replicated
 }
 
 /// Draws the ring, and a table with the same information. The keys in `moved` are highlighted. `on_answer` gets the
-/// server that the learner chooses as an answer, and `on_request` the label of a request about a server.
-pub fn draw(
-    scene: &Scene,
-    ring: &Ring,
-    moved: &[String],
-    on_answer: &Callback<NodeId>,
-    on_request: &Callback<String>,
-) -> Html {
+/// server that the learner chooses as an answer.
+pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<NodeId>) -> Html {
+    if ring.points.is_empty() {
+        return buckets::draw(scene, ring, moved, on_answer);
+    }
     let answers = answer_nodes(scene);
     let arc = |arc: &RingArc| {
         let (from, to) = span(arc);
@@ -71,7 +69,6 @@ pub fn draw(
     };
     let keys = spread(ring.keys.iter().map(between_servers).collect(), PITCH / outside);
     html! {
-        <>
         <div class="simple-ring">
             <svg viewBox="-168 -168 336 336" aria-hidden="true">
                 <g>{ for ring.arcs.iter().map(arc) }</g>
@@ -90,13 +87,11 @@ pub fn draw(
                 <tbody>{ for nodes(ring).into_iter().map(|node| row(scene, ring, node)) }</tbody>
             </table>
         </div>
-        { request_buttons(scene, on_request) }
-        </>
     }
 }
 
 /// Buttons that add and remove servers, if the lesson's step asks the learner to send requests.
-fn request_buttons(scene: &Scene, on_request: &Callback<String>) -> Html {
+pub fn request_buttons(scene: &Scene, on_request: &Callback<String>) -> Html {
     let button = |node: &NodeView| {
         let (words, label) = node.request.clone()?;
         let onclick = on_request.reform(move |_| label.clone());
