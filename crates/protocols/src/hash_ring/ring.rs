@@ -44,14 +44,11 @@ pub fn arrangement(world: &World<HashRing>) -> Arrangement {
 /// The ring, according to the newest view.
 pub fn ring(world: &World<HashRing>) -> inspect::Ring {
     let (config, view) = (world.config(), explain::newest(world));
-    let id = if config.places.placement() == Placement::Ring { "hash-ring-circle" } else { "hash-ring-buckets" };
-    inspect::Ring {
-        title: text!(id),
-        about: text!(format!("{id}-about")),
-        points: points(config, view),
-        arcs: arcs(config, view),
-        keys: keys(world, view),
-    }
+    let (title, about) = match config.places.placement() {
+        Placement::Ring => (text!("hash-ring-circle"), text!("hash-ring-circle-about")),
+        _ => (text!("hash-ring-buckets"), text!("hash-ring-buckets-about")),
+    };
+    inspect::Ring { title, about, points: points(config, view), arcs: arcs(config, view), keys: keys(world, view) }
 }
 
 /// The points of all members, including those that are joining.
