@@ -48,7 +48,7 @@ fn the_ring_shows_owners_and_handovers() {
         assert!((998..=1002).contains(&all), "the shares add up to the whole ring: {before:?}");
         // The picture and the table agree about a key.
         let dots = page.count(".ring [data-key=x] .ring-dot");
-        let row = "one('[data-ring=keys] tbody tr').cells[2].textContent.split(' ').length";
+        let row = "all('[data-ring=keys] tbody tr').find(row => row.cells[0].textContent.trim() === 'x').cells[2].textContent.split(' ').length";
         assert_eq!(page.value(row, Value::Null).as_u64(), Some(dots), "one dot per replica");
         page.see("[data-ring-node=n2] .ring-strip");
         page.must_fit("the ring");
