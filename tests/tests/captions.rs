@@ -34,7 +34,8 @@ fn captions_describe_an_election_vote_by_vote() {
     let leader = texts.iter().position(|text| text.contains("becomes leader")).expect("a server wins");
     assert!(texts[0].contains("starts an election in term 1 / "), "{texts:#?}");
     assert_eq!(texts[..leader].iter().filter(|text| text.contains(" votes for ")).count(), 4, "{texts:#?}");
-    assert!(texts[leader - 1].ends_with("in term 1: 2 (needed: 3)"), "the third vote decides: {texts:#?}");
+    assert!(texts[leader - 1].ends_with("in term 1: 2 of the 3 needed."), "{texts:#?}");
+    assert!(texts[leader].ends_with("in term 1: 3 of 5. That’s a majority."), "{texts:#?}");
     assert!(captions[leader..].iter().any(|caption| !caption.rests), "heartbeats don't interrupt");
 }
 
@@ -160,4 +161,31 @@ fn keys_move_on_the_stage_when_their_copies_arrive() {
         scene = next;
     }
     assert!(arrivals > 4, "{arrivals}");
+}
+
+#[test]
+fn a_caption_only_names_two_sides_if_exactly_the_links_between_them_are_cut() {
+    let mut lab = quorum_tests::lab();
+    lab.ask(Command::Open(Box::new(Scenario { servers: 3, ..Scenario::of::<Raft>(42) }))).expect("a good setup");
+    let mut caption =
+        |label: &str| caption_text(&lab.ask(Command::Act { label: label.to_owned() }).expect("it's possible").caption);
+    for label in ["cut n1|n2", "cut n1>n3"] {
+        assert!(!caption(label).contains("split"), "{label}");
+    }
+    assert!(caption("cut n3>n1").contains("n1 can’t reach n2 and n3"));
+    assert!(!caption("cut n2|n3").contains("split"), "there are three sides");
+    assert!(caption("heal n1|n3").contains("n1 and n3 can’t reach n2"));
+}
+
+#[test]
+fn why_says_that_the_last_vote_made_a_majority() {
+    let scenario = Scenario { clients: 0, ..Scenario::of::<Raft>(42) };
+    let wins =
+        captions(scenario.clone(), &[], 40).iter().position(|caption| caption_text(caption).contains("becomes leader"));
+    let mut lab = quorum_tests::lab();
+    lab.ask(Command::Open(Box::new(scenario))).expect("a good setup");
+    lab.ask(Command::Advance { to_us: 1_000_000 }).expect("time passes");
+    let event = u32::try_from(wins.expect("a server wins") + 1).expect("it's early");
+    let words = say(&lab.ask(Command::Why { event }).expect("it has happened").why.expect("an answer").words);
+    assert!(words.starts_with("The trigger was Vote") && words.ends_with("3 of 5. That’s a majority."), "{words}");
 }

@@ -558,6 +558,7 @@ deed-pause = 暂停
 deed-resume = 恢复
 deed-isolate = 隔离
 deed-rejoin = 重新连接
+deed-cross = 移到另一边
 deed-fire = { $timer ->
     [election] 触发选举计时器
     [period] 触发周期计时器
@@ -1180,7 +1181,10 @@ cost-since-act = 自“{ $act }”以来
 caption-same = { $nodes } 也是如此。
 caption-cut = { $links } 条链路已切断。
 caption-healed = { $links } 条链路已恢复。
-caption-count = { $title }：{ $given }（需要 { $needed }）
+caption-count = { $title }：已有 { $given }，需要 { $needed }。
+caption-majority = { $title }：{ $given }/{ $all }，构成多数派。
+caption-enough = { $title }：{ $given }/{ $all }，已经足够。
+caption-partition = 网络分成了两边：{ $one } 联系不上 { $other }。
 happened-start = 还没有发生任何事件。
 happened-delivered = { $from } 发出的 { $message } 到达了 { $to }。
 happened-refusal = { $from } 发出的“{ $message }”到达了 { $to }。
@@ -1339,8 +1343,9 @@ cause-healed = 链路已恢复：{ $link }。
 cause-closed = 连接 { $link } 已关闭。
 
 why-event = 有 { $n } 个事件导致了这一结果。
-why-message = 直接原因是 { $from } 在 { MS($us) } 之前发出的 { $message }。下面是它的来龙去脉。
-why-timer = 直接原因是 { $node } 在 { MS($us) } 之前启动的计时器。下面是它的来龙去脉。
+why-message = 直接原因是 { $from } 在 { MS($us) } 之前发出的 { $message }。
+why-timer = 直接原因是 { $node } 在 { MS($us) } 之前启动的计时器。
+why-count = { $trigger }{ $count }
 why-property = “{ $property }”从事件 { $event } 起不再成立，这是 { $n } 个事件导致的。
 why-nothing = 这一结果与之前的事件都没有因果关系。
 

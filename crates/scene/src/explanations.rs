@@ -10,7 +10,7 @@ use crate::{
     SideView,
     manual_action::by_hand,
     view::{
-        events::{headline, icon},
+        events::{self, headline, icon},
         timeline::{letter, mark_view},
     },
 };
@@ -143,6 +143,12 @@ impl<P: LabProtocol> Explanations<P> {
             Some(property) => Text::new("why-property").with("property", property.clone()).with("n", past.events.len()),
         };
         let words = words.with("event", past.effect);
+        let [before, after] = [past.effect - 1, past.effect].map(|event| history.world_at(event));
+        let votes = events::count(effect, &P::tallies(&after), &before);
+        let words = match votes.filter(|_| property.is_none()) {
+            Some(count) => text!("why-count", trigger = words, count),
+            None => words,
+        };
         CausalPastView {
             question: self.count,
             event: past.effect,

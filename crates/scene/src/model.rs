@@ -175,6 +175,11 @@ pub fn awaited_node(timer: &str) -> Option<NodeId> {
     timer.split_once(' ')?.1.parse().ok()
 }
 
+/// Whether a timer says when a key expires, such as `expire lock`.
+pub fn is_key_timer(timer: &str) -> bool {
+    timer.starts_with("expire ")
+}
+
 /// A running timer. The stage draws the remaining time as an arc: `(due_us - now) / (due_us - set_us)`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TimerView {

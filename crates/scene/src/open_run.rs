@@ -234,7 +234,12 @@ impl<P: LabProtocol> OpenRun<P> {
             let stop = self.deadline().map_or(to, |deadline| deadline.min(to));
             match self.next_at() {
                 Some(next) if next <= stop => {
-                    if !self.forward()? || self.player.as_ref().is_some_and(|player| player.pauses(&self.history)) {
+                    let was_broken = self.is_broken();
+                    // A violation can be over a moment later, so the run stops at it.
+                    if !self.forward()?
+                        || self.is_broken() != was_broken
+                        || self.player.as_ref().is_some_and(|player| player.pauses(&self.history))
+                    {
                         break;
                     }
                 }
@@ -249,6 +254,12 @@ impl<P: LabProtocol> OpenRun<P> {
             }
         }
         Ok(())
+    }
+
+    /// Whether the learner has broken the property that the lesson's open step is about.
+    fn is_broken(&self) -> bool {
+        let Some(player) = &self.player else { return false };
+        matches!(player.lesson().steps[player.step()].task, Task::Break { .. }) && player.marks()[player.step()].settled
     }
 
     /// Finds the earlier worlds to compare with, after the cursor has jumped.

@@ -33,6 +33,7 @@ pub(crate) fn scene<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Scene {
     let scenario = run.scenario();
     let properties = properties(run.monitor(), run.world());
     let tallies = P::tallies(run.world());
+    let before = open_run.before.as_ref();
     let happened = events::happened(history);
     let mut flights = stage::flights(run);
     // The learner didn't see the last delivery that set up a step.
@@ -50,7 +51,7 @@ pub(crate) fn scene<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Scene {
         arrangement: P::arrangement(run.world()),
         links: stage::links(run.world()),
         flights,
-        caption: events::caption(history, happened.clone(), &tallies, stores(run.world(), open_run.before.as_ref())),
+        caption: events::caption(history, happened.clone(), &tallies, before, stores(run.world(), before)),
         happened,
         tallies,
         legend: legend::<P>(run.world()),

@@ -566,6 +566,7 @@ deed-pause = Pause
 deed-resume = Resume
 deed-isolate = Isolate
 deed-rejoin = Reconnect
+deed-cross = Move to the other side
 deed-fire = Fire { $timer } timer
 deed-clock-back = Set clock back { $ms } ms
 deed-cut = Cut both directions

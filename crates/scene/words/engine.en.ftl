@@ -248,7 +248,10 @@ cost-since-act = since “{ $act }”
 caption-same = { $nodes } did the same.
 caption-cut = { $links } links were cut.
 caption-healed = { $links } links were healed.
-caption-count = { $title }: { $given } (needed: { $needed })
+caption-count = { $title }: { $given } of the { $needed } needed.
+caption-majority = { $title }: { $given } of { $all }. That’s a majority.
+caption-enough = { $title }: { $given } of { $all }. That’s enough.
+caption-partition = The network is split: { $one } can’t reach { $other }.
 happened-start = Nothing has happened yet.
 happened-delivered = { $message } from { $from } reached { $to }.
 happened-refusal = “{ $message }” from { $from } reached { $to }.
@@ -375,8 +378,9 @@ why-event = { $n ->
     [one] One event
    *[other] { $n } events
 } led to this.
-why-message = The trigger was { $message }, which { $from } sent { MS($us) } earlier. Here’s what led up to it.
-why-timer = The trigger was a timer that { $node } set { MS($us) } earlier. Here’s what led up to it.
+why-message = The trigger was { $message }, which { $from } sent { MS($us) } earlier.
+why-timer = The trigger was a timer that { $node } set { MS($us) } earlier.
+why-count = { $trigger } { $count }
 why-property = “{ $property }” became false at event { $event }, as a result of { $n ->
     [one] one event
    *[other] { $n } events

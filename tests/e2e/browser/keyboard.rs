@@ -191,12 +191,8 @@ fn the_whole_lesson_works_with_a_keyboard() {
         page.node_is("n3", "down");
         page.see("[data-goal=reached]");
 
-        for (step, answer) in [
-            ("split-vote", "nobody"),
-            ("cut-off-a-minority", "elect"),
-            ("minority-returns", "stays"),
-            ("cut-off-the-leader", "two-leaders"),
-        ] {
+        for (step, answer) in [("split-vote", "nobody"), ("cut-off-a-minority", "elect"), ("minority-returns", "stays")]
+        {
             next_step(step);
             choose(page, answer);
             page.focus_on(&format!("[data-answer={answer}] input"));
@@ -210,6 +206,15 @@ fn the_whole_lesson_works_with_a_keyboard() {
             page.see("[data-verdict]");
             page.focus_on(H1);
         }
+
+        next_step("cut-off-the-leader");
+        for (server, side) in [("n1", "n1, n5"), ("n2", "n1, n2, n5")] {
+            page.value("one(arg).focus()", format!("[data-node={server}]"));
+            page.press("m");
+            page.see(&format!("[data-wall][aria-label$='to {side}']"));
+        }
+        page.press("k");
+        page.see("[data-goal=reached]");
 
         next_step("heal");
         page.tab_to("[data-hint]");

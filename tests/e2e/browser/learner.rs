@@ -124,12 +124,9 @@ fn the_whole_lesson_works_with_a_mouse() {
         page.click("[data-answer=never] input");
         next(page, "crash-the-leader");
         page.click("[data-go]");
-        for (step, truth) in [
-            ("split-vote", "nobody"),
-            ("cut-off-a-minority", "in-vain"),
-            ("minority-returns", "steps-down"),
-            ("cut-off-the-leader", "two-leaders"),
-        ] {
+        for (step, truth) in
+            [("split-vote", "nobody"), ("cut-off-a-minority", "in-vain"), ("minority-returns", "steps-down")]
+        {
             next(page, step);
             page.click(&format!("[data-answer={truth}] input"));
             page.click("[data-go]");
@@ -140,6 +137,13 @@ fn the_whole_lesson_works_with_a_mouse() {
             }
             page.see("[data-verdict=right]");
         }
+        next(page, "cut-off-the-leader");
+        for (server, side) in [("n1", "n1 and n5 can’t"), ("n2", "n1, n2 and n5 can’t")] {
+            page.open_card(&format!("[data-node={server}]"));
+            page.press_action('m');
+            page.read(".story", side);
+        }
+        page.play();
         next(page, "heal");
         page.click("[data-hint]");
         page.see(".hint");

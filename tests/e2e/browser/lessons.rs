@@ -290,6 +290,7 @@ fn redlock_and_the_pause() {
         &[
             ("three-of-five", &[Go]),
             ("one-crash", &[Crash("n3"), Restart("n3"), Play]),
+            ("delayed-restart", &[Crash("n3"), Restart("n3"), Play]),
             ("clock", &[Answer("two"), Go]),
             ("late-answers", &[Answer("notices"), Go]),
             ("pause", &[Pause("c1"), Play, StopAt("c2-wrote"), Resume("c1"), Play]),
@@ -337,9 +338,9 @@ fn modulo_vs_ring() {
             ("nobody-is-asked", &[Click("[data-point=n3] rect"), Go]),
             ("one-more", &[Answer("most"), Go]),
             ("monotone", &[Answer("double")]),
-            ("the-circle", &[Click("[data-point=n4] text"), Go]),
+            ("the-circle", &[Click("[data-point=n3] text"), Go]),
+            ("leave", &[Answer("n2"), Go]),
             ("one-more-again", &[Answer("few"), Go]),
-            ("leave", &[Answer("n4"), Go]),
             (
                 "one-less",
                 &[

@@ -55,3 +55,45 @@ fn an_isolated_server_can_be_reconnected_by_keyboard() {
         page.see_no("[data-wall]");
     });
 }
+
+#[test]
+fn a_server_can_be_dragged_across_the_wall() {
+    const MIDDLE: &str = "(box => [box.x + box.width / 2, box.y + box.height / 2])(one(arg).getBoundingClientRect())";
+    const DONE: [&str; 6] = [
+        "first-leader",
+        "one-leader-a-term",
+        "crash-the-leader",
+        "split-vote",
+        "cut-off-a-minority",
+        "minority-returns",
+    ];
+    for screen in [LAPTOP, PHONE] {
+        visit("drag-across", screen.still(), |page| {
+            let middle = |server: &str| -> (f64, f64) {
+                serde_json::from_value(page.value(MIDDLE, format!("[data-node={server}] .node-body"))).expect("a point")
+            };
+            let drag = |server: &str, right: f64| {
+                let (x, y) = middle(server);
+                if screen.width == PHONE.width {
+                    page.swipe(&format!("[data-node={server}] .node-body"), right as i32);
+                } else {
+                    page.drag((x, y), (x + right, y));
+                }
+            };
+            page.open_step("raft-election", &DONE, "cut-off-the-leader");
+            let sides = |words: &str| page.see(&format!("[data-wall][aria-label$='{words}']"));
+            drag("n2", -20.0);
+            sides("n1, n2, n3, n4 to n5");
+            page.see_no("[data-card]");
+            drag("n1", middle("n5").0 - middle("n1").0);
+            sides("n2, n3, n4 to n1, n5");
+            page.read(".story", "n1 and n5 can’t reach n2, n3 and n4");
+            page.open_card("[data-node=n2]");
+            page.press_action('m');
+            sides("n3, n4 to n1, n2, n5");
+            page.hurry();
+            page.play();
+            page.see("[data-goal=reached]");
+        });
+    }
+}

@@ -187,7 +187,7 @@ fn without_a_ring_every_key_is_right_below_its_servers_caption() {
 #[test]
 fn a_lesson_draws_a_simple_ring_and_marks_the_keys_that_moved() {
     visit("simple-ring", LAPTOP.still(), |page| {
-        let progress = r#"{"format":2,"done":["nobody-is-asked","one-more","monotone","the-circle"]}"#;
+        let progress = r#"{"format":2,"done":["nobody-is-asked","one-more","monotone","the-circle","leave"]}"#;
         page.value("localStorage.setItem('quorum.progress.modulo-vs-ring', arg)", progress);
         page.go("lessons/modulo-vs-ring/");
         page.see(".simple-ring");
@@ -220,4 +220,27 @@ fn with_key_mod_n_a_lesson_moves_the_keys_between_boxes() {
             page.must_be_accessible("keys in boxes");
         });
     }
+}
+
+#[test]
+fn a_double_click_only_removes_a_server_once() {
+    const SECOND_CLICK: &str =
+        "one('[data-request=n4]').dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 2 }))";
+    visit("remove-once", LAPTOP.still(), |page| {
+        let done = ["nobody-is-asked", "one-more", "monotone", "the-circle", "leave", "one-more-again"];
+        page.open_step("modulo-vs-ring", &done, "one-less");
+        page.hurry();
+        page.click("[data-request=n4]");
+        page.read("[data-request=n4]", "Add n4");
+        page.see(".app[data-playing=false]");
+        page.value(SECOND_CLICK, Value::Null);
+        // A server's card has the same button.
+        page.click("[data-view=cluster]");
+        page.open_card("[data-node=n4]");
+        page.read("[data-deed=a]", "Add n4");
+        page.press_action('a');
+        page.show("Inspector");
+        page.just_did("invoke c1 join n4");
+        assert_eq!(page.events().iter().filter(|event| event.contains("invoke c1 join")).count(), 1);
+    });
 }

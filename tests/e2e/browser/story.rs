@@ -1,6 +1,6 @@
 //! During playback, each event gets a caption that stays long enough to read.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use quorum_e2e::{LAPTOP, PHONE, visit};
 use serde_json::Value;
 
 #[test]
@@ -17,7 +17,7 @@ fn playback_narrates_an_election() {
             page.read(".story", "starts an election in term 1");
             page.read(".story", "votes for");
             page.see(".node.told");
-            page.read(".story", "in term 1: 2 (needed: 3)");
+            page.read(".story", "in term 1: 2 of the 3 needed");
             page.read(".story", "becomes leader of term 1");
             // Play stops at the goal, and the caption stays.
             page.see(".app[data-playing=false]");
@@ -62,6 +62,32 @@ fn a_phone_scrolls_to_the_question_and_then_to_the_verdict() {
         page.see(".prose.then");
         page.until("the verdict to be in view", IN_VIEW, ".verdict-title");
     });
+}
+
+#[test]
+fn a_phone_shows_the_stage_its_caption_and_the_question_together() {
+    // Nothing covers the top, the middle or the bottom of any of these, and they're all on the screen.
+    const ARE_IN_VIEW: &str = "['.drawing', '.story .lead', arg].map(css => one(css)).every(element => {
+        const { left, width, top, height } = element.getBoundingClientRect();
+        const isAt = y => element.contains(document.elementFromPoint(left + width / 2, y));
+        return height > 12 && [top + 2, top + height / 2, top + height - 2].every(isAt);
+    })";
+    let steps = [
+        ("first-leader", ".goal"),
+        ("one-leader-a-term", ".ask"),
+        ("crash-the-leader", ".goal"),
+        ("split-vote", ".ask"),
+    ];
+    for (index, (step, task)) in steps.into_iter().enumerate() {
+        visit("together-on-a-phone", PHONE.still(), |page| {
+            page.open_step("raft-election", &steps.map(|(step, _)| step)[..index], step);
+            for has_more_text in [true, false] {
+                page.see(&format!(".expand[aria-expanded={has_more_text}]"));
+                page.until(&format!("everything to be in view in {step}"), ARE_IN_VIEW, task);
+                page.click(".expand");
+            }
+        });
+    }
 }
 
 #[test]
@@ -129,22 +155,11 @@ fn a_lesson_only_names_branches_in_its_details() {
     });
 }
 
-/// Opens a lesson at a step. The steps before it count as done.
-fn open_step(page: &Page, lesson: &str, done: &[&str], step: &str) {
-    let progress = serde_json::json!({ "format": 2, "done": done, "open": step }).to_string();
-    page.value("localStorage.setItem(`quorum.progress.${arg[0]}`, arg[1])", serde_json::json!([lesson, progress]));
-    page.go(&format!("#/lesson/{lesson}"));
-    page.see(&format!("[data-step={step}]"));
-    page.see(".drawing [data-node]");
-}
-
 #[test]
 fn a_click_on_a_server_answers_a_prediction_until_it_is_submitted() {
     visit("answer-by-click", PHONE.still(), |page| {
-        open_step(page, "raft-election", &["first-leader", "one-leader-a-term", "crash-the-leader"], "split-vote");
+        page.open_step("raft-election", &["first-leader", "one-leader-a-term", "crash-the-leader"], "split-vote");
         page.see(".expand[aria-expanded=true]");
-        let is_uncovered = "one('.drawing').getBoundingClientRect().bottom <= one('.left').getBoundingClientRect().top";
-        page.until("the picture to stay in view", is_uncovered, Value::Null);
         assert_eq!(page.count(".node.answer"), 2, "only n2 and n5 are answers");
         page.click("[data-node=n5] .node-body");
         page.see("[data-answer=n5] input:checked");
@@ -164,7 +179,7 @@ fn a_phones_card_leaves_its_server_in_view() {
     const IS_UNCOVERED: &str = "((node, card) => node.bottom <= card.top || node.top >= card.bottom)
         (one(`[data-node=${arg}] .node-body`).getBoundingClientRect(), one('[data-card]').getBoundingClientRect())";
     visit("card-on-a-phone", PHONE.still(), |page| {
-        open_step(page, "raft-election", &[], "first-leader");
+        page.open_step("raft-election", &[], "first-leader");
         for server in ["n1", "n3"] {
             page.open_card(&format!("[data-node={server}]"));
             page.until(&format!("{server} to be uncovered"), IS_UNCOVERED, server);
@@ -181,7 +196,7 @@ fn shaded_areas_show_which_servers_each_client_reaches() {
     }).map(node => node.dataset.node).join(' ')";
     for screen in [LAPTOP, PHONE] {
         visit("reach", screen.still(), |page| {
-            open_step(page, "redlock-and-the-pause", &["three-of-five"], "one-crash");
+            page.open_step("redlock-and-the-pause", &["three-of-five"], "one-crash");
             assert_eq!(page.value(SERVERS_IN_AREA, "c1"), "n1 n2 n3");
             assert_eq!(page.value(SERVERS_IN_AREA, "c2"), "n3 n4 n5");
             assert_eq!(page.count(".reach.tone-lead[data-reach=c1], .node.tone-lead"), 5, "c1, its area and its keys");
@@ -190,7 +205,9 @@ fn shaded_areas_show_which_servers_each_client_reaches() {
                 page.open_card("[data-node=n3]");
                 page.press_action(key);
             }
+            // The violation is over after a moment, so fast playback has to stop at it.
             page.hurry();
+            page.full_speed();
             page.play();
             page.read(".story.violation .lead", "c1 and c2");
         });
@@ -200,7 +217,7 @@ fn shaded_areas_show_which_servers_each_client_reaches() {
 #[test]
 fn a_note_leaves_the_stage_when_the_run_has_moved_on() {
     visit("old-note", LAPTOP.still(), |page| {
-        open_step(page, "raft-election", &["first-leader", "one-leader-a-term", "crash-the-leader"], "split-vote");
+        page.open_step("raft-election", &["first-leader", "one-leader-a-term", "crash-the-leader"], "split-vote");
         page.hurry();
         page.click("[data-answer=nobody] input");
         page.click("[data-go]");

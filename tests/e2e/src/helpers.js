@@ -27,6 +27,9 @@
   };
 })();
 
+// On a phone, a lesson's text has the room of the controls until the reader asks for less text.
+window.showControls = () => [...document.querySelectorAll(".expand[aria-expanded=true]")].find(toggle => toggle.checkVisibility())?.click();
+
 let isScrolling = false;
 
 // The middle of an element's visible part, after scrolling to it if necessary. Fails if something else is there.
@@ -37,8 +40,7 @@ window.clickTarget = element => {
     const point = [middle(left, right, innerWidth), middle(top, bottom, innerHeight)];
     return element.contains(document.elementFromPoint(...point)) && point;
   };
-  // On a phone, a lesson's text covers the controls until the reader slides it back.
-  if (!target() && element.closest(".transport, .story")) document.querySelector(".expand[aria-expanded=true]")?.click();
+  if (!element.checkVisibility() && element.closest(".transport, .story")) showControls();
   if (!target()) {
     element.scrollIntoView({ block: "center", inline: "nearest", behavior: "instant" });
     // The page only hears of this in the next frame, and may then close what the click opened.

@@ -45,11 +45,28 @@ impl Page {
         self.until("the inspector", "one('#state-title') != null", Value::Null);
     }
 
+    /// Opens a lesson at a step. The steps in `done` count as done.
+    #[track_caller]
+    pub fn open_step(&self, lesson: &str, done: &[&str], step: &str) {
+        let progress = serde_json::json!({ "format": 2, "done": done, "open": step }).to_string();
+        self.value("localStorage.setItem(`quorum.progress.${arg[0]}`, arg[1])", serde_json::json!([lesson, progress]));
+        self.go(&format!("#/lesson/{lesson}"));
+        self.see(&format!("[data-step={step}]"));
+        self.see(".drawing [data-node], [data-open-view]");
+    }
+
     /// Shows a pane, such as `Lesson`, `Stage` or `Inspector`. In a lesson, the inspector opens as the details: next to
     /// the stage on a wide screen, and in place of the text on a narrow one.
     #[track_caller]
     pub fn show(&self, pane: &str) {
         self.see(".app:not(:has([data-loading]))");
+        if pane == "Inspector" {
+            self.until(
+                "the controls",
+                "(showControls(), !one('.expand[aria-expanded=true]')?.checkVisibility())",
+                Value::Null,
+            );
+        }
         let toggle = |button: &str, wanted: bool| {
             let other = format!("[data-action={button}][aria-pressed={}]", !wanted);
             if self.value("one(arg)?.checkVisibility() ?? false", other.as_str()) == true {

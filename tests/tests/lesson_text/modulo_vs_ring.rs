@@ -36,6 +36,8 @@ pub fn member(node: &str) -> Value {
 #[test]
 fn text_of_modulo_vs_ring_matches_its_runs() {
     let four = || all([has_just("n2", "hjn"), has_just("n3", "d"), has_just("n4", "efiklm"), has_just("n5", "abcgop")]);
+    let one_point_each =
+        || all([has_just("n2", "defhiklm"), has_just("n3", "acgjo"), has_just("n4", ""), has_just("n5", "bnp")]);
     let remove = |node: &str| [act(&format!("invoke c1 leave {node}")), run_for_ms(200)];
     let steps: [StepText<HashRing>; 6] = [
         StepText::of(
@@ -48,7 +50,13 @@ fn text_of_modulo_vs_ring_matches_its_runs() {
             all([not(member("n6")), holds("n5", "a"), holds("n2", "b"), holds("n2", "c"), holds("n5", "d")]),
             all([member("n6"), moved(14), holds("n2", "a"), holds("n2", "b"), holds("n6", "c"), holds("n4", "d")]),
         ),
-        StepText::of("the-circle", all([four(), not(holds("n4", "s"))]), holds("n4", "s")),
+        StepText::of("the-circle", all([one_point_each(), not(holds("n3", "s"))]), holds("n3", "s")),
+        // Only n3's five keys move when it leaves.
+        StepText::of(
+            "leave",
+            one_point_each(),
+            all([not(member("n3")), moved(5), has_just("n2", "acdefghijklmo"), has_just("n5", "bnp")]),
+        ),
         StepText::of(
             "one-more-again",
             four(),
@@ -59,18 +67,6 @@ fn text_of_modulo_vs_ring_matches_its_runs() {
                 has_just("n3", ""),
                 has_just("n4", "fiklm"),
                 has_just("n5", "abcgop"),
-            ]),
-        ),
-        // Only n2's three keys move when it leaves.
-        StepText::of(
-            "leave",
-            all([four(), has_just("n2", "hjn")]),
-            all([
-                not(member("n2")),
-                moved(3),
-                has_just("n3", "d"),
-                has_just("n4", "efijklm"),
-                has_just("n5", "abcghnop"),
             ]),
         ),
         // Only one choice reaches the goal.

@@ -53,8 +53,19 @@ fn text_of_raft_election_matches_its_runs() {
         .passing_through([json!({"all": [{"no-leader": {}}, {"not": {"term-at-least": 4}}]})]),
         StepText::of(
             "cut-off-the-leader",
-            json!({"leader": {"node": "n3", "term": 1, "followed-by": 4}}),
-            json!({"leader": {"node": "n5", "term": 2}}),
+            json!({"all": [{"leader": {"node": "n3", "term": 1}}, {"isolated": {"node": "n5"}}]}),
+            json!({"all": [{"leader": {"node": "n5", "term": 2}}, {"stale-leader": {"node": "n3"}}]}),
+        )
+        // Two servers aren't enough, as the hint says.
+        .or_else(
+            [
+                act("heal n1|n5"),
+                act("cut n1|n2"),
+                act("cut n1|n3"),
+                act("cut n1|n4"),
+                until(&json!({"term-at-least": 3})),
+            ],
+            json!({"leader": {"node": "n3", "term": 1}}),
         ),
         StepText::of(
             "heal",

@@ -24,7 +24,7 @@ fn text_of_redlock_and_the_pause_matches_its_runs() {
     let two = || json!({"holders-at-least": 2});
     let (c1, c2) = (Some("c1"), Some("c2"));
     let by_three = || all([holds("c1"), keys([c1, c1, c1, None, None])]);
-    let steps: [StepText<Redlock>; 5] = [
+    let steps: [StepText<Redlock>; 6] = [
         StepText::of(
             "three-of-five",
             all([json!({"down": {"node": "n4"}}), json!({"down": {"node": "n5"}}), value(0)]),
@@ -37,6 +37,13 @@ fn text_of_redlock_and_the_pause_matches_its_runs() {
             .or_else([run_for_ms(100), act("crash n3"), act("restart n3"), until(&two())], value(0))
             .or_else([act("crash n1"), act("restart n1"), run_for_ms(200)], not(holds("c2")))
             .or_else([act("crash n3"), run_for_ms(200)], not(holds("c2"))),
+        StepText::of("delayed-restart", by_three(), all([not(holds("c2")), keys([c1, c1, None, c2, c2])]))
+            // c2 deletes its keys, and gets the lock later.
+            .or_else(
+                [act("crash n3"), act("restart n3"), until(&phase("c2", "waiting")), run_for_ms(20)],
+                keys([c1, c1, None, None, None]),
+            )
+            .or_else([act("crash n3"), act("restart n3"), until(&holds("c2"))], not(holds("c1"))),
         StepText::of("clock", by_three(), all([two(), keys([c1, c1, c2, c2, c2])])).passing_through([all([
             key("n3", None),
             key("n1", c1),

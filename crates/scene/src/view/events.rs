@@ -1,8 +1,9 @@
 //! The event list, the next scheduled events, and descriptions of the last event.
 
 use quorum_kernel::{
-    Arg, CompactSort, LabProtocol, LossReason, NodeId, Text, TraceEvent,
+    Arg, CompactSort, LabProtocol, LossReason, NodeId, Text, TraceEvent, World,
     inspect::{Tally, Tone, VoteState},
+    text,
 };
 use quorum_sim::{Event, FlightName, History, LabeledAction, MessageStatus, Origin};
 
@@ -132,12 +133,14 @@ pub fn caption<P: LabProtocol>(
     history: &History<P>,
     mut sentences: Vec<Text>,
     tallies: &[Tally],
+    before: Option<&World<P>>,
     stores: bool,
 ) -> Caption {
     let event = history.event(history.branch(), history.index());
     let first = sentences.remove(0);
-    let mut what = changed_links(history).or_else(|| event.map(short_sentence)).unwrap_or(first);
-    let count = event.and_then(|event| count(&event.action, tallies));
+    let mut what =
+        partition(history).or_else(|| changed_links(history)).or_else(|| event.map(short_sentence)).unwrap_or(first);
+    let count = event.zip(before).and_then(|(event, before)| count(event, tallies, before));
     let node = event.and_then(|event| event.action.happens_to());
     let refuses = event.and_then(|event| event.look).is_some_and(|look| look.tone == Tone::Refuse);
     let by_hand = event.is_some_and(|event| event.origin == Origin::Hand);
@@ -209,13 +212,32 @@ fn sorted_set(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
     nodes
 }
 
-/// Whether two events both cut links or both heal links, at the same moment.
+/// Whether two events both change links at the same moment.
 fn change_links_together<P: LabProtocol>(one: &Event<P>, other: &Event<P>) -> bool {
     use LabeledAction::{Cut, Heal};
-    one.at == other.at && matches!((&one.action, &other.action), (Cut(_), Cut(_)) | (Heal(_), Heal(_)))
+    one.at == other.at && matches!((&one.action, &other.action), (Cut(_) | Heal(_), Cut(_) | Heal(_)))
 }
 
-/// Describes a partition or its repair: several links that were cut or healed at the same moment.
+/// Names the two sides of the network, if the event at the cursor changed a link and the servers are now split in two.
+fn partition<P: LabProtocol>(history: &History<P>) -> Option<Text> {
+    let last = history.event(history.branch(), history.index())?;
+    let (LabeledAction::Cut(ends) | LabeledAction::Heal(ends)) = &last.action else { return None };
+    let world = history.run().world();
+    let servers: Vec<NodeId> = world.members().server_ids().collect();
+    let [one, other] = two_sides(&servers, &|from, to| world.is_cut(from, to))?;
+    (!ends.a.is_client() && !ends.b.is_client()).then(|| text!("caption-partition", one, other))
+}
+
+/// Splits the servers in two, if exactly the links between these two sides are cut.
+fn two_sides(servers: &[NodeId], is_cut: &dyn Fn(NodeId, NodeId) -> bool) -> Option<[Arg; 2]> {
+    let first = *servers.first()?;
+    let is_far = |id: NodeId| is_cut(first, id);
+    let is_clean = servers.iter().all(|a| servers.iter().all(|b| is_cut(*a, *b) == (is_far(*a) != is_far(*b))));
+    let side = |far: bool| servers.iter().copied().filter(|id| is_far(*id) == far).collect();
+    (is_clean && servers.iter().any(|id| is_far(*id))).then(|| [side(false), side(true)])
+}
+
+/// Describes several links that were cut or healed at the same moment.
 fn changed_links<P: LabProtocol>(history: &History<P>) -> Option<Text> {
     let last = history.event(history.branch(), history.index())?;
     let id = match last.action {
@@ -224,18 +246,38 @@ fn changed_links<P: LabProtocol>(history: &History<P>) -> Option<Text> {
         _ => return None,
     };
     let events = (1..=history.index()).rev().map_while(|index| history.event(history.branch(), index));
-    let links = events.take_while(|event| change_links_together(event, last)).count();
+    let links = events.take_while(|event| event.at == last.at && event.action.verb() == last.action.verb()).count();
     (links > 1).then(|| Text::new(id).with("links", links))
 }
 
-/// How many votes have been counted, if this action delivered one of them.
-fn count<P: LabProtocol>(action: &LabeledAction<P>, tallies: &[Tally]) -> Option<Text> {
-    let LabeledAction::Deliver(name) = action else { return None };
-    let tally = tallies.iter().find(|tally| tally.node == name.to)?;
-    let given = tally.votes.iter().filter(|vote| vote.state == VoteState::Given);
-    given.clone().find(|vote| vote.node == name.from)?;
-    let (given, needed) = (u32::try_from(given.count()).ok()?, tally.needed);
-    Some(Text::new("caption-count").with("title", tally.title.clone()).with("given", given).with("needed", needed))
+/// How many votes have been counted, if this event delivered one of them. `tallies` are the counts after the event, and
+/// `before` is the world before it.
+pub fn count<P: LabProtocol>(event: &Event<P>, tallies: &[Tally], before: &World<P>) -> Option<Text> {
+    let LabeledAction::Deliver(name) = &event.action else { return None };
+    let voters = |tally: &Tally| -> Vec<NodeId> {
+        tally.votes.iter().filter(|vote| vote.state == VoteState::Given).map(|vote| vote.node).collect()
+    };
+    if let Some(tally) = tallies.iter().find(|tally| tally.node == name.to) {
+        let voters = voters(tally);
+        return voters.contains(&name.from).then(|| count_words(tally, voters.len()));
+    }
+    // A node stops counting once it has enough votes, so the deciding vote is in no count.
+    event.look.filter(|look| look.tone == Tone::Grant)?;
+    let tally = P::tallies(before).into_iter().find(|tally| tally.node == name.to)?;
+    let voters = voters(&tally);
+    let decides = !voters.contains(&name.from) && voters.len() + 1 == tally.needed as usize;
+    decides.then(|| count_words(&tally, voters.len() + 1))
+}
+
+fn count_words(tally: &Tally, given: usize) -> Text {
+    let (title, needed, all) = (&tally.title, tally.needed as usize, tally.votes.len());
+    if given < needed {
+        text!("caption-count", title, given, needed)
+    } else if needed == all / 2 + 1 && needed < all {
+        text!("caption-majority", title, given, all)
+    } else {
+        text!("caption-enough", title, given, all)
+    }
 }
 
 /// Says what an event did.
@@ -280,7 +322,7 @@ fn describe<P: LabProtocol>(event: &Event<P>, message_name: fn(&FlightName) -> S
             let timer = timer.to_string();
             match crate::awaited_node(&timer) {
                 Some(other) => node("happened-fired-for", *id).with("other", other),
-                None if timer.starts_with("expire ") => node("happened-key-expired", *id),
+                None if crate::is_key_timer(&timer) => node("happened-key-expired", *id),
                 None => node("happened-fired", *id).with("timer", timer),
             }
         }

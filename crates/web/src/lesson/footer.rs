@@ -1,9 +1,12 @@
 //! The buttons below a lesson's text: the step's own button, its hint, and the way to other steps.
 
 use quorum_scene::{Command, LessonView, TaskView};
-use yew::{Callback, Html, MouseEvent, classes, html};
+use yew::{Callback, Html, classes, html};
 
-use crate::{components::draw_icon, t};
+use crate::{
+    components::{draw_icon, on_single_click},
+    t,
+};
 
 /// Whether a step or the lesson's end is open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -127,17 +130,6 @@ fn step_button(footer: &Footer) -> Html {
     html! { <button class="btn primary" {onclick} disabled={!ready} data-go="">{ words }</button> }
 }
 
-/// Sends a command on a click, but ignores the second half of a double click: it was meant for the button that was here
-/// before.
-fn on_single_click(on_command: &Callback<Command>, command: Command) -> Callback<MouseEvent> {
-    let on_command = on_command.clone();
-    Callback::from(move |event: MouseEvent| {
-        if event.detail() < 2 {
-            on_command.emit(command.clone());
-        }
-    })
-}
-
 /// The button that restarts the step, once the learner has tried something.
 fn retry(footer: &Footer) -> Html {
     // Choosing an answer isn't worth a restart, and the new button would move the one that submits it.
@@ -145,7 +137,7 @@ fn retry(footer: &Footer) -> Html {
     if !footer.lesson.tried || has_only_chosen || matches!(footer.lesson.task, TaskView::Quiz { .. }) {
         return Html::default();
     }
-    let onclick = on_single_click(&footer.on_command, Command::Retry);
+    let onclick = on_single_click(footer.on_command.reform(|()| Command::Retry));
     // The code stays.
     let words = if footer.lesson.task == TaskView::Write { t!("task-restart-run") } else { t!("task-restart") };
     html! { <button class="btn quiet" {onclick} data-retry="">{ words }</button> }

@@ -9,15 +9,15 @@ use crate::{components::draw_icon, t};
 const PADDING: i32 = 20;
 
 pub struct MoreText {
-    /// On a phone, this button slides the text over the stage's controls and back.
+    /// On a phone, this button gives the room of the stage's controls to the text, and back.
     pub toggle: Html,
     /// The button that shows the rest, as long as there's text below the visible part.
     pub read_on: Html,
     pub onscroll: Callback<Event>,
 }
 
-/// `pane` scrolls the text, and `content` changes when the text does. The text slides back whenever `stage` changes. It
-/// slides up by itself while the learner is `reading` the step with this number, because nothing moves yet.
+/// `pane` scrolls the text, and `content` changes when the text does. The text shrinks whenever `stage` changes. It
+/// grows by itself while the learner is `reading` the step with this number, because nothing moves yet.
 #[hook]
 pub fn use_more_text<C, S>(pane: &NodeRef, content: C, stage: S, reading: Option<u32>) -> MoreText
 where

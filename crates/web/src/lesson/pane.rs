@@ -85,7 +85,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
     use_start_on_change(open, scroll.clone(), title.clone());
     use_news_in_view(scene.lesson.as_ref().map(|lesson| (news(lesson), *hinted)), scroll.clone());
     let content = (open, *hinted, scene.lesson.as_ref().map(news));
-    // In manual mode, the text would cover the list of actions.
+    // In manual mode, the list of actions needs the room.
     let is_reading = |lesson: &&LessonView| asks(lesson) || !lesson.tried && scene.actions.is_none();
     let reading = scene.lesson.as_ref().filter(is_reading).map(|lesson| lesson.step);
     let MoreText { toggle, read_on, onscroll } =

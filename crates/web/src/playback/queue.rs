@@ -90,6 +90,7 @@ impl CommandQueue {
             let next = self.waiting.borrow_mut().pop_front();
             let Some((command, recipient)) = next else { break };
             let is_go = matches!(command, Command::Go | Command::Demonstrate);
+            let is_action = matches!(command, Command::Act { .. });
             let command = self.pacing.borrow_mut().limit(command, matches!(recipient, Recipient::Time));
             let answer = self.engine.ask(command).await;
             if let Ok(Reply::Scene(scene)) = &answer
@@ -102,6 +103,8 @@ impl CommandQueue {
             }
             match recipient {
                 Recipient::Caller(callback) => callback(answer),
+                // One click can change several links. The steps in between would only flicker.
+                Recipient::Page if is_action && answer.is_ok() && self.is_action_next() => {}
                 Recipient::Page => self.show(answer),
                 Recipient::PageThen(then) => {
                     let shown = answer.is_ok();
@@ -117,6 +120,10 @@ impl CommandQueue {
             }
         }
         self.busy.set(false);
+    }
+
+    fn is_action_next(&self) -> bool {
+        matches!(self.waiting.borrow().front(), Some((Command::Act { .. }, Recipient::Page)))
     }
 
     fn show(&self, answer: Answer) {

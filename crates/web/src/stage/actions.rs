@@ -13,8 +13,8 @@ pub struct StageAction {
     pub icon: &'static str,
     /// The button's text.
     pub words: String,
-    /// The action's label, such as `crash n1`.
-    pub label: String,
+    /// The labels of what it does, such as `crash n1`.
+    pub labels: Vec<String>,
     /// Whether it's a fault. Its button is styled as a warning.
     pub harms: bool,
 }
@@ -25,11 +25,11 @@ const DELAY_MS: u32 = 50;
 const CLOCK_MS: u32 = 300;
 
 fn action(key: char, icon: &'static str, words: String, label: String) -> StageAction {
-    StageAction { key, icon, words, label, harms: false }
+    StageAction { key, icon, words, labels: vec![label], harms: false }
 }
 
 fn harm(key: char, icon: &'static str, words: String, label: String) -> StageAction {
-    StageAction { key, icon, words, label, harms: true }
+    StageAction { key, icon, words, labels: vec![label], harms: true }
 }
 
 /// The actions on a message.
@@ -87,6 +87,11 @@ pub fn set_clock_back(node: &NodeView) -> StageAction {
     harm('b', "clock", t!("deed-clock-back", ms = CLOCK_MS), format!("clock {} -{CLOCK_MS}ms", node.id))
 }
 
+/// The action that moves a node to the other side of a partition, by cutting and healing these links.
+pub fn cross(labels: Vec<String>) -> StageAction {
+    StageAction { key: 'm', icon: "cut", words: t!("deed-cross"), labels, harms: false }
+}
+
 /// The actions on a link.
 pub fn of_link(link: &LinkView) -> Vec<StageAction> {
     let (a, b) = (link.a, link.b);
@@ -106,11 +111,11 @@ pub fn of_link(link: &LinkView) -> Vec<StageAction> {
     actions
 }
 
-/// The label of the action with this key.
-pub fn label_of_key(actions: &[StageAction], key: &str) -> Option<String> {
+/// The labels of the action with this key.
+pub fn labels_of_key(actions: &[StageAction], key: &str) -> Option<Vec<String>> {
     let mut chars = key.chars();
     let (Some(key), None) = (chars.next(), chars.next()) else { return None };
-    actions.iter().find(|action| action.key == key.to_ascii_lowercase()).map(|action| action.label.clone())
+    actions.iter().find(|action| action.key == key.to_ascii_lowercase()).map(|action| action.labels.clone())
 }
 
 #[cfg(test)]
@@ -135,8 +140,8 @@ mod tests {
     #[test]
     fn keys_work_in_upper_and_lower_case() {
         let actions = of_link(&LinkView { a: NodeId::server(1), b: NodeId::server(2), cut_ab: false, cut_ba: false });
-        assert_eq!(label_of_key(&actions, "X").as_deref(), Some("cut n1|n2"));
-        assert_eq!(label_of_key(&actions, "2").as_deref(), Some("cut n2>n1"));
-        assert_eq!(label_of_key(&actions, "Home"), None);
+        assert_eq!(labels_of_key(&actions, "X"), Some(vec!["cut n1|n2".to_owned()]));
+        assert_eq!(labels_of_key(&actions, "2"), Some(vec!["cut n2>n1".to_owned()]));
+        assert_eq!(labels_of_key(&actions, "Home"), None);
     }
 }

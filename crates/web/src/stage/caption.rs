@@ -311,7 +311,7 @@ fn timer_words(timer: &TimerView, x: String, y: String, painters: &mut Painters)
 fn timer_text(name: &str, us: u64) -> String {
     match quorum_scene::awaited_node(name) {
         Some(node) => t!("stage-timer-for", node = node, us = us),
-        None if name.starts_with("expire ") => t!("stage-timer-key", us = us),
+        None if quorum_scene::is_key_timer(name) => t!("stage-timer-key", us = us),
         None => t!("stage-timer", timer = name, us = us),
     }
 }

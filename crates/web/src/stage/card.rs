@@ -20,6 +20,7 @@ use crate::{
 use super::{
     actions::{self, StageAction},
     callout::place_callout,
+    crossing::crossing,
     flight::field_text,
     geometry::{Point, Rect},
     link,
@@ -41,6 +42,8 @@ pub enum Subject {
         samples: Vec<String>,
         /// Whether its clock can be changed. That's rarely useful, so a lesson's step has to ask for it.
         has_clock: bool,
+        /// The actions that move it to the other side of a partition, if it can go there.
+        crossing: Option<Vec<String>>,
     },
     Link(LinkView),
 }
@@ -55,7 +58,7 @@ impl Subject {
                 let samples = if id.is_client() { scene.sample_requests.clone() } else { Vec::new() };
                 let mut controls = scene.lesson.iter().flat_map(|lesson| lesson.controls.iter().flatten());
                 let has_clock = !id.is_client() && controls.any(|control| control == "clock");
-                Some(Self::Node { node: node.clone(), samples, has_clock })
+                Some(Self::Node { node: node.clone(), samples, has_clock, crossing: crossing(scene, *id) })
             }
             Selection::Link(a, b) => {
                 scene.links.iter().find(|link| (link.a, link.b) == (*a, *b)).cloned().map(Self::Link)
@@ -67,8 +70,11 @@ impl Subject {
     pub fn actions(&self) -> Vec<StageAction> {
         match self {
             Self::Message(flight) => actions::of_message(flight),
-            Self::Node { node, has_clock, .. } => {
-                actions::of_node(node).into_iter().chain(has_clock.then(|| actions::set_clock_back(node))).collect()
+            Self::Node { node, has_clock, crossing, .. } => {
+                let mut actions = actions::of_node(node);
+                actions.extend(crossing.clone().map(actions::cross));
+                actions.extend(has_clock.then(|| actions::set_clock_back(node)));
+                actions
             }
             Self::Link(link) => actions::of_link(link),
         }
@@ -161,7 +167,8 @@ pub fn Card(props: &CardProps) -> Html {
 /// The buttons for the allowed actions. If the lesson's step doesn't allow all of them, a note says so.
 fn action_buttons(actions: Vec<StageAction>, allowed: Option<&[String]>, on_action: &Callback<String>) -> Html {
     let all = actions.len();
-    let offered: Vec<_> = actions.into_iter().filter(|action| leaves(allowed, &action.label)).collect();
+    let offered: Vec<_> =
+        actions.into_iter().filter(|action| action.labels.iter().all(|label| leaves(allowed, label))).collect();
     let barred = allowed.filter(|_| offered.len() < all).map(left_words);
     html! {
         <>
@@ -172,7 +179,8 @@ fn action_buttons(actions: Vec<StageAction>, allowed: Option<&[String]>, on_acti
 }
 
 fn button(action: StageAction, on_action: &Callback<String>) -> Html {
-    let onclick = on_action.reform(move |_| action.label.clone());
+    let on_action = on_action.clone();
+    let onclick = move |_| action.labels.iter().for_each(|label| on_action.emit(label.clone()));
     html! {
         <button class={action.harms.then_some("harms")} {onclick} data-deed={action.key.to_string()} aria-keyshortcuts={action.key.to_string()}>
             { draw_icon(action.icon) }<span>{ action.words }</span><kbd>{ action.key.to_ascii_uppercase().to_string() }</kbd>
@@ -251,8 +259,8 @@ fn on_key(
         "ArrowUp" => -1,
         key => {
             let modified = event.ctrl_key() || event.alt_key() || event.meta_key();
-            if let Some(label) = actions::label_of_key(actions, key).filter(|_| !typing && !modified) {
-                on_action.emit(label);
+            if let Some(labels) = actions::labels_of_key(actions, key).filter(|_| !typing && !modified) {
+                labels.into_iter().for_each(|label| on_action.emit(label));
                 event.prevent_default();
             }
             return;

@@ -22,6 +22,7 @@ use super::{
     callout::SHEET_BELOW,
     caption::caption_mark,
     card::{Card, CardPlace, Subject},
+    crossing::{use_drag, wall_to_cross},
     flight::{flight_mark, trail},
     focus::{self, KeyAction},
     geometry::{Point, Rect},
@@ -114,6 +115,7 @@ pub fn Cluster(props: &ClusterProps) -> Html {
         })
     };
     let onkeydown = on_key(props, canvas.clone(), open, tabbing);
+    let drag = use_drag(scene.clone(), picture.clone(), drawing.clone(), props.on_action.clone());
     let card = (*open_card).clone().filter(|card| selected.as_ref() == Some(&card.selection));
     let subject = card.as_ref().and_then(|card| Subject::find(scene, &card.selection));
     let on_action = {
@@ -124,8 +126,9 @@ pub fn Cluster(props: &ClusterProps) -> Html {
         })
     };
     let allowed = left(scene).map(<[String]>::to_vec);
-    // Idle links are invisible, unless the learner is asked to cut some.
-    let shows_links = allowed.iter().flatten().any(|verb| verb == "cut");
+    // Idle links are invisible, unless the learner is asked to cut some and can't drag nodes across a wall instead.
+    let has_wall = picture.as_ref().is_some_and(|picture| !picture.layout.walls.is_empty());
+    let shows_links = !has_wall && allowed.iter().flatten().any(|verb| verb == "cut");
     let frames = use_context::<Frames>();
     let mut painters = Painters::at(frames.map_or(scene.clock.now_us as f64, |frames| frames.now()));
     let bubbles = use_bubbles(&props.scene, &props.notes, closed_notes, picture.as_ref(), &canvas, &mut painters);
@@ -148,6 +151,7 @@ pub fn Cluster(props: &ClusterProps) -> Html {
                     <svg
                         ref={drawing} class="drawing" viewBox={format!("0 0 {} {}", picture.layout.size.x, picture.layout.size.y)}
                         role="group" tabindex="-1" aria-label={aria_label(scene)} {onclick} {onkeydown}
+                        onpointerdown={drag.clone()} onpointermove={drag.clone()} onpointerup={drag.clone()} onpointercancel={drag}
                     >
                         { drawn }
                         <>{ for bubbles.iter().map(|(tether, _)| tether.clone()) }</>
@@ -202,7 +206,7 @@ fn on_key(
             KeyAction::Open => open.emit(selection),
             KeyAction::Deselect => on_select.emit(None),
             KeyAction::Focus(other) => focus::focus(&canvas, &other),
-            KeyAction::Perform(action) => on_action.emit(action),
+            KeyAction::Perform(labels) => labels.into_iter().for_each(|label| on_action.emit(label)),
             KeyAction::Ignore => return,
         }
         event.prevent_default();
@@ -322,6 +326,7 @@ fn nodes(
         let in_caption = scene.caption.rests && !is_set_up(scene) && scene.caption.node == Some(node.id);
         let mut accents = node_accents(selected == Some(&selection), in_caption, in_past);
         accents.push(answer_class(&answers, node.id));
+        accents.push(wall_to_cross(scene, picture, node.id).map(|_| "movable"));
         let fenced = node.isolated && picture.layout.walls.is_empty();
         let role = match answers.iter().find(|(id, _)| *id == node.id) {
             Some((_, chosen)) => NodeButton::Answer { chosen: *chosen },

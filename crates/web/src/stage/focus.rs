@@ -23,8 +23,8 @@ pub enum KeyAction {
     Deselect,
     /// Moves the focus to another item.
     Focus(Selection),
-    /// Performs the action with this label.
-    Perform(String),
+    /// Performs the actions with these labels.
+    Perform(Vec<String>),
     /// The stage doesn't use this key.
     Ignore,
 }
@@ -44,7 +44,7 @@ pub fn key_action(event: &KeyboardEvent, scene: &Scene, selection: &Selection, t
         "ArrowLeft" | "ArrowUp" if tabbing => neighbor(-1),
         key => {
             let actions = Subject::find(scene, selection).map(|subject| subject.actions()).unwrap_or_default();
-            actions::label_of_key(&actions, key).map_or(KeyAction::Ignore, KeyAction::Perform)
+            actions::labels_of_key(&actions, key).map_or(KeyAction::Ignore, KeyAction::Perform)
         }
     }
 }

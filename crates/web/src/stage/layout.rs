@@ -55,6 +55,15 @@ pub struct Wall {
     pub before: usize,
 }
 
+impl Wall {
+    /// Whether two points are on different sides of it.
+    pub fn is_between(&self, one: Point, other: Point) -> bool {
+        let Rect { left, top, width, height } = self.rect;
+        let is_before = |at: Point| if height > width { at.x < left + width / 2.0 } else { at.y < top + height / 2.0 };
+        is_before(one) != is_before(other)
+    }
+}
+
 /// The ring of keys in a protocol with consistent hashing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct KeyRing {

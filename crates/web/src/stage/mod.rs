@@ -10,6 +10,7 @@ mod caption;
 mod card;
 mod circle;
 mod cluster;
+mod crossing;
 mod flight;
 mod focus;
 mod geometry;

@@ -57,6 +57,32 @@ impl Partition {
         self.sides.iter().position(|side| side.contains(&id))
     }
 
+    /// The labels of the actions that move a node to the other side. `None` unless there are exactly two sides.
+    pub fn crossing(&self, id: NodeId, links: &[LinkView]) -> Option<Vec<String>> {
+        let own = self.side_of(id).filter(|_| self.sides.len() == 2)?;
+        let label = |link: &LinkView| {
+            let (_, other) = [(link.a, link.b), (link.b, link.a)].into_iter().find(|(end, _)| *end == id)?;
+            let verb = match self.side_of(other)? == own {
+                true if link.cut_ab && link.cut_ba => return None,
+                true => "cut",
+                false => "heal",
+            };
+            Some(format!("{verb} {}|{}", link.a, link.b))
+        };
+        Some(links.iter().filter_map(label).collect())
+    }
+
+    /// Swaps two sides if that leaves more nodes on the side where they were `before`.
+    pub fn aligned_with(mut self, before: &Self) -> Self {
+        if let ([first, second], [_, _]) = (&self.sides[..], &before.sides[..]) {
+            let were_on = |nodes: &[NodeId], side| nodes.iter().filter(|id| before.side_of(**id) == Some(side)).count();
+            if were_on(first, 1) + were_on(second, 0) > were_on(first, 0) + were_on(second, 1) {
+                self.sides.reverse();
+            }
+        }
+        self
+    }
+
     /// Whether the ends of a link are on different sides.
     pub fn separates(&self, link: &LinkView) -> bool {
         matches!((self.side_of(link.a), self.side_of(link.b)), (Some(a), Some(b)) if a != b)
@@ -67,9 +93,8 @@ impl Partition {
 mod tests {
     use super::*;
 
-    /// The sides of a cluster with five servers and a client, whose links in `cuts` (such as `n1|n2`) are cut both
-    /// ways.
-    fn partition(cuts: &[&str]) -> Vec<String> {
+    /// A cluster with five servers and a client. The links in `cuts`, such as `n1|n2`, are cut both ways.
+    fn cluster(cuts: &[&str]) -> (Partition, Vec<LinkView>) {
         let nodes: Vec<NodeId> = (1..=5).map(NodeId::server).chain([NodeId::client(1)]).collect();
         let pairs = nodes.iter().enumerate().flat_map(|(index, a)| nodes[index + 1..].iter().map(|b| (*a, *b)));
         let links: Vec<LinkView> = pairs
@@ -78,8 +103,34 @@ mod tests {
                 LinkView { a, b, cut_ab: cut, cut_ba: cut }
             })
             .collect();
+        (Partition::of(&nodes, &links), links)
+    }
+
+    fn names(partition: &Partition) -> Vec<String> {
         let names = |side: &Vec<NodeId>| side.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
-        Partition::of(&nodes, &links).sides.iter().map(names).collect()
+        partition.sides.iter().map(names).collect()
+    }
+
+    fn partition(cuts: &[&str]) -> Vec<String> {
+        names(&cluster(cuts).0)
+    }
+
+    const THREE_AND_TWO: [&str; 6] = ["n1|n4", "n1|n5", "n2|n4", "n2|n5", "n3|n4", "n3|n5"];
+
+    #[test]
+    fn crossing_only_changes_links_that_have_to_change() {
+        let (partition, links) = cluster(&[&THREE_AND_TWO[..], &["n1|n2"]].concat());
+        let labels = partition.crossing(NodeId::server(1), &links).expect("there are two sides");
+        assert_eq!(labels, ["cut n1|n3", "heal n1|n4", "heal n1|n5"]);
+        assert_eq!(partition.crossing(NodeId::client(1), &links), None, "it reaches both sides");
+        let (whole, links) = cluster(&[]);
+        assert_eq!(whole.crossing(NodeId::server(1), &links), None);
+    }
+
+    #[test]
+    fn the_other_servers_stay_on_their_sides_when_n1_crosses() {
+        let (after, _) = cluster(&["n1|n2", "n1|n3", "n2|n4", "n2|n5", "n3|n4", "n3|n5"]);
+        assert_eq!(names(&after.aligned_with(&cluster(&THREE_AND_TWO).0)), ["n2 n3", "n1 n4 n5"]);
     }
 
     #[test]

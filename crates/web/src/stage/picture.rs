@@ -79,7 +79,10 @@ impl Picture {
         before: Option<&Self>,
     ) -> Self {
         let ids: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();
-        let partition = Partition::of(&ids, &scene.links);
+        let mut partition = Partition::of(&ids, &scene.links);
+        if let Some(before) = before {
+            partition = partition.aligned_with(&before.layout.partition);
+        }
         let layout = Layout::new(&ids, &scene.arrangement, &partition, size);
         let bounds = layout.bounds();
         let mut texts = fixed_texts(scene, &layout);

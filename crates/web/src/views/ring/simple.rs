@@ -14,6 +14,7 @@ use super::{
     places::{Angle, Drawing, angle, arc_len, nodes, point_at, span},
 };
 use crate::{
+    components::on_single_click,
     controls::{answer_class, answer_nodes, has_request_buttons},
     t,
 };
@@ -94,7 +95,7 @@ pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<N
 pub fn request_buttons(scene: &Scene, on_request: &Callback<String>) -> Html {
     let button = |node: &NodeView| {
         let (words, label) = node.request.clone()?;
-        let onclick = on_request.reform(move |_| label.clone());
+        let onclick = on_single_click(on_request.reform(move |()| label.clone()));
         Some(
             html! { <button class={classes!("btn", "small", color(node.id))} {onclick} data-request={node.id.to_string()}><i />{ say(&words) }</button> },
         )
