@@ -210,7 +210,7 @@ fn the_whole_lesson_works_with_a_keyboard() {
         next_step("cut-off-the-leader");
         for (server, side) in [("n1", "n1, n5"), ("n2", "n1, n2, n5")] {
             page.value("one(arg).focus()", format!("[data-node={server}]"));
-            page.press("m");
+            page.press("s");
             page.see(&format!("[data-wall][aria-label$='to {side}']"));
         }
         page.press("k");

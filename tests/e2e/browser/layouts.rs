@@ -79,7 +79,7 @@ fn a_frame_and_a_zoomed_projector_have_the_stage_next_to_the_text() {
 #[test]
 fn only_the_answer_key_has_answers() {
     visit("print", LAPTOP.still(), |page| {
-        for (query, answers, solutions) in [("handout", 0, 0), ("answer-key", 6, 2)] {
+        for (query, answers, solutions) in [("handout", 0, 0), ("answer-key", 5, 3)] {
             page.go(&format!("#/lesson/raft-election?{query}"));
             page.read("h1", if answers > 0 { "Answer key" } else { "Raft" });
             page.until("all pictures", "all('figure .drawing').length === 8", Value::Null);

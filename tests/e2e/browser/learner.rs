@@ -140,7 +140,7 @@ fn the_whole_lesson_works_with_a_mouse() {
         next(page, "cut-off-the-leader");
         for (server, side) in [("n1", "n1 and n5 can’t"), ("n2", "n1, n2 and n5 can’t")] {
             page.open_card(&format!("[data-node={server}]"));
-            page.press_action('m');
+            page.press_action('s');
             page.read(".story", side);
         }
         page.play();

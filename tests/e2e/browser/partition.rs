@@ -89,7 +89,7 @@ fn a_server_can_be_dragged_across_the_wall() {
             sides("n2, n3, n4 to n1, n5");
             page.read(".story", "n1 and n5 can’t reach n2, n3 and n4");
             page.open_card("[data-node=n2]");
-            page.press_action('m');
+            page.press_action('s');
             sides("n3, n4 to n1, n2, n5");
             page.hurry();
             page.play();

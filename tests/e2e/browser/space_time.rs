@@ -44,6 +44,11 @@ fn pointing_at_an_event_shows_its_causes_and_a_click_goes_there() {
         page.at_event(end - 3);
         page.see(&format!("{}.here", mark(end - 3)));
         assert_eq!(page.count(".mark.ahead"), 3, "events after the cursor are still drawn");
+        let marks = json!([mark(end - 3), mark(end - 1)]);
+        let distance = "(([first, last]) => last.x - first.x)(arg.map(css => one(css).getBoundingClientRect()))";
+        let before = page.value(distance, marks.clone()).as_f64().expect("a distance");
+        page.click("[data-action=diagram-out]");
+        page.until("the marks to move closer", &format!("{distance} < {before} * 0.9"), marks);
     });
 }
 

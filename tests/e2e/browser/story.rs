@@ -1,6 +1,6 @@
 //! During playback, each event gets a caption that stays long enough to read.
 
-use quorum_e2e::{LAPTOP, PHONE, visit};
+use quorum_e2e::{LAPTOP, PHONE, Screen, visit};
 use serde_json::Value;
 
 #[test]
@@ -15,6 +15,7 @@ fn playback_narrates_an_election() {
             }
             page.play();
             page.read(".story", "starts an election in term 1");
+            page.read("[data-live]", "n3 starts an election in term 1");
             page.read(".story", "votes for");
             page.see(".node.told");
             page.read(".story", "in term 1: 2 of the 3 needed");
@@ -22,6 +23,7 @@ fn playback_narrates_an_election() {
             // Play stops at the goal, and the caption stays.
             page.see(".app[data-playing=false]");
             page.read(".story", "becomes leader of term 1");
+            page.read(".story", "3 of 5. That’s a majority");
             page.back();
             page.read(".story", "reached");
         });
@@ -226,5 +228,43 @@ fn a_note_leaves_the_stage_when_the_run_has_moved_on() {
         page.see("[data-verdict=right]");
         page.see_no(".bubble");
         page.see("[data-note-words=tie]");
+    });
+}
+
+#[test]
+fn a_caption_says_how_long_the_wait_before_it_was() {
+    visit("later", LAPTOP.still(), |page| {
+        page.open_step("raft-election", &[], "first-leader");
+        page.forward();
+        page.read(".story .later", " ms later");
+        page.forward();
+        page.see_no(".story .later");
+    });
+}
+
+#[test]
+fn each_protocol_places_its_nodes_by_their_roles() {
+    // The nodes from top to bottom, with a bar between two heights.
+    const ROWS: &str = "Object.values(Object.groupBy(all('.drawing [data-node]'), node => Math.round(new DOMMatrix(getComputedStyle(node).transform).f)))
+        .map(row => row.map(node => node.dataset.node).join(' ')).join(' | ')";
+    for (lesson, step, rows) in [
+        ("paxos-one-value", "two-phases", "c1 c2 | n1 n2 | n3 n4 n5"),
+        ("redlock-and-the-pause", "three-of-five", "n1 n2 n3 n4 n5 | c1 c2 | n6"),
+        ("two-phase-commit", "can-you", "n2 n3 | n1 | c1"),
+    ] {
+        visit("places", LAPTOP.still(), |page| {
+            page.open_step(lesson, &[], step);
+            assert_eq!(page.value(ROWS, Value::Null), rows, "{lesson}");
+        });
+    }
+}
+
+#[test]
+fn long_code_wraps_in_a_lessons_text() {
+    visit("long-code", Screen { width: 320, ..PHONE }.still(), |page| {
+        page.open_step("modulo-vs-ring", &[], "nobody-is-asked");
+        page.value("all('.prose code').forEach(code => code.append('_and_a_long_name'.repeat(8)))", Value::Null);
+        let too_wide = "all('.lesson .scroll, .prose pre').filter(box => box.scrollWidth > box.clientWidth).length";
+        assert_eq!(page.value(too_wide, Value::Null), 0);
     });
 }

@@ -99,7 +99,7 @@ fn a_solution_that_misses_its_goal_is_found() {
     }});
     assert_eq!(
         check_error(reach),
-        "steps[0].reach.until: the solution has to make the condition true, but it’s still false at the end (there are no candidates). The solution ends after event 7, “deliver n4>n3 Vote#1” at 0.183 s"
+        "steps[0].reach.until: the solution has to make the condition true, but it’s still false at the end (no election is running). The solution ends after event 7, “deliver n4>n3 Vote#1” at 0.183 s"
     );
 }
 

@@ -26,7 +26,7 @@ mod transport;
 mod tree;
 
 pub use actions::Actions;
-pub use caption::StoryCaption;
+pub use caption::{StoryCaption, headline};
 pub use comparison::{Comparison, column};
 pub use copy_field::{CopyField, link_field};
 pub use dialogs::{help_dialog, keys_dialog};

@@ -6,7 +6,7 @@ use yew::{Callback, Event, Html, NodeRef, hook, html, use_effect_with, use_node_
 use crate::{components::draw_icon, t};
 
 /// If fewer pixels than this are out of view, they're only padding.
-const PADDING: i32 = 20;
+const PADDING: f64 = 20.0;
 
 pub struct MoreText {
     /// On a phone, this button gives the room of the stage's controls to the text, and back.
@@ -31,7 +31,6 @@ where
     use_effect_with(reading, move |reading| setter.set(reading.is_some()));
     let measure = {
         let (pane, setter) = (pane.clone(), has_more.setter());
-        let is_cut_off = |pane: Element| pane.scroll_height() - pane.scroll_top() - pane.client_height() > PADDING;
         Callback::from(move |()| setter.set(pane.cast().is_some_and(is_cut_off)))
     };
     let onscroll = measure.reform(|_| ());
@@ -55,4 +54,14 @@ where
         if *has_more { <span class="narrow-only read-on"><button class="btn primary" {onclick}>{ t!("task-read-on") }</button></span> }
     };
     MoreText { toggle, read_on, onscroll }
+}
+
+/// Whether there's something to read below the visible part of the pane. An open question ends with its last answer.
+fn is_cut_off(pane: Element) -> bool {
+    let bottom = |element: &Element| element.get_bounding_client_rect().bottom();
+    let hidden = match pane.query_selector("fieldset:enabled .opt:last-of-type").ok().flatten() {
+        Some(last_answer) => bottom(&last_answer) - bottom(&pane) + PADDING / 2.0,
+        None => f64::from(pane.scroll_height() - pane.scroll_top() - pane.client_height()),
+    };
+    hidden > PADDING
 }

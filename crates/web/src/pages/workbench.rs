@@ -2,14 +2,14 @@
 //! right.
 
 use quorum_kernel::{NodeId, Text};
-use quorum_scene::{Command, OpenView, Scenario, Scene, ViewBody, ViolationView, words};
+use quorum_scene::{Caption, Command, OpenView, Scenario, Scene, ViewBody, ViolationView, words};
 use std::rc::Rc;
 use yew::{Callback, ContextProvider, Html, Properties, UseStateHandle, component, html, use_state_eq};
 
 use crate::{
     components::{
         Actions, Comparison, Crumb, Details, Events, Explanations, Header, Share, StoryCaption, TimelineView,
-        Transport, column, departed, draw_icon, fault_list, help_dialog, inspector, keys_dialog, meter_row,
+        Transport, column, departed, draw_icon, fault_list, headline, help_dialog, inspector, keys_dialog, meter_row,
         property_list, replaced_toast, toast,
     },
     controls::left,
@@ -21,7 +21,7 @@ use crate::{
     setup::Variant,
     stage::{Bubble, Cluster, use_moved_keys},
     stage_props::Selection,
-    state::{AppAction, Dialog, Pane},
+    state::{AppAction, AppState, Dialog, Pane, REAL_TIME},
     t,
     teach::{CaptureDialog, CheckDialog, TeachDialog},
     views::{
@@ -120,7 +120,7 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                 </aside>
                 </main>
                 if !props.split { { tab_bar(session, &props.left_words, props.workshop.is_some()) } }
-                if let Some(scene) = session.scene() { { live_region(&scene, state.playing) } }
+                if let Some(scene) = session.scene() { { live_region(&scene, state) } }
                 { dialog(props, layout == Layout::Lecture.name(), on_dialog).unwrap_or_default() }
             </div>
         </ContextProvider<Frames>>
@@ -398,8 +398,10 @@ fn tab_bar(session: &Session, left: &(String, &'static str), has_code: bool) -> 
     }
 }
 
-/// Describes each event for screen readers. Silent while time runs, because events come faster than speech.
-fn live_region(scene: &Scene, playing: bool) -> Html {
-    let said: Vec<String> = if playing { Vec::new() } else { scene.happened.iter().map(words::say).collect() };
-    html! { <p class="sr" role="status" aria-live="polite" data-live="">{ said.join(" ") }</p> }
+/// Tells screen readers the caption. While time runs, only the captions that Play rests for leave time to speak.
+fn live_region(scene: &Scene, state: &AppState) -> Html {
+    let Caption { lead, detail, rests, continues_beat, .. } = &scene.caption;
+    let is_said = !state.playing || state.speed < REAL_TIME && *rests && !continues_beat;
+    let said = [headline(lead)].into_iter().chain(detail.iter().map(words::say)).collect::<Vec<_>>().join(". ");
+    html! { <p class="sr" role="status" aria-live="polite" data-live="">{ if is_said { said.as_str() } else { "" } }</p> }
 }

@@ -86,11 +86,13 @@ impl CommandQueue {
     }
 
     async fn drain(self: Rc<Self>) {
+        // One click can change several links. The scenes in between would only flicker, so they're held back.
+        let mut held = None;
         loop {
             let next = self.waiting.borrow_mut().pop_front();
             let Some((command, recipient)) = next else { break };
             let is_go = matches!(command, Command::Go | Command::Demonstrate);
-            let is_action = matches!(command, Command::Act { .. });
+            let can_wait = matches!(command, Command::Act { .. } | Command::Advance { .. });
             let command = self.pacing.borrow_mut().limit(command, matches!(recipient, Recipient::Time));
             let answer = self.engine.ask(command).await;
             if let Ok(Reply::Scene(scene)) = &answer
@@ -101,10 +103,14 @@ impl CommandQueue {
             if is_go {
                 self.go_pending.set(false);
             }
+            // Only a newer scene replaces the one that's held back.
+            let is_replaced = matches!((&recipient, &answer), (Recipient::Page, Ok(Reply::Scene(_))));
+            if let Some(held) = held.take().filter(|_| !is_replaced) {
+                self.show(held);
+            }
             match recipient {
                 Recipient::Caller(callback) => callback(answer),
-                // One click can change several links. The steps in between would only flicker.
-                Recipient::Page if is_action && answer.is_ok() && self.is_action_next() => {}
+                Recipient::Page if can_wait && is_replaced && self.is_action_waiting() => held = Some(answer),
                 Recipient::Page => self.show(answer),
                 Recipient::PageThen(then) => {
                     let shown = answer.is_ok();
@@ -122,8 +128,8 @@ impl CommandQueue {
         self.busy.set(false);
     }
 
-    fn is_action_next(&self) -> bool {
-        matches!(self.waiting.borrow().front(), Some((Command::Act { .. }, Recipient::Page)))
+    fn is_action_waiting(&self) -> bool {
+        self.waiting.borrow().iter().any(|queued| matches!(queued, (Command::Act { .. }, Recipient::Page)))
     }
 
     fn show(&self, answer: Answer) {

@@ -89,7 +89,7 @@ pub fn set_clock_back(node: &NodeView) -> StageAction {
 
 /// The action that moves a node to the other side of a partition, by cutting and healing these links.
 pub fn cross(labels: Vec<String>) -> StageAction {
-    StageAction { key: 'm', icon: "cut", words: t!("deed-cross"), labels, harms: false }
+    StageAction { key: 's', icon: "cut", words: t!("deed-cross"), labels, harms: false }
 }
 
 /// The actions on a link.

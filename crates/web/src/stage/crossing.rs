@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_kernel::NodeId;
+use quorum_kernel::{NodeId, inspect::Arrangement};
 use quorum_scene::Scene;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgElement};
@@ -29,7 +29,13 @@ const DRAG_MIN: f64 = 8.0;
 pub fn crossing(scene: &Scene, id: NodeId) -> Option<Vec<String>> {
     let ids: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();
     let labels = Partition::of(&ids, &scene.links).crossing(id, &scene.links)?;
-    ["cut", "heal"].iter().all(|verb| leaves(left(scene), verb)).then_some(labels)
+    let has_walls = !matches!(scene.arrangement, Arrangement::Ring(_) | Arrangement::Buckets(_));
+    (has_walls && ["cut", "heal"].iter().all(|verb| leaves(left(scene), verb))).then_some(labels)
+}
+
+/// Whether any node can move to the other side of a partition.
+pub fn can_cross(scene: &Scene) -> bool {
+    scene.nodes.iter().any(|node| crossing(scene, node.id).is_some())
 }
 
 /// The wall that this node can be dragged across.

@@ -92,7 +92,7 @@ raft-leader-without-majority = { $leader } leads term { $term }, but too few ser
 raft-leader-stepped-down = { $leader } no longer leads term { $term }
 raft-stand = in the election for term { $term }, { $candidates }
 raft-has-votes = { $node } has { $votes } of the { $needed } votes it needs
-raft-nobody-stands = there are no candidates
+raft-nobody-stands = no election is running
 
 # Nodes.
 raft-term = term { $term }
