@@ -346,6 +346,12 @@ impl<P: LabProtocol> Player<P> {
         self.start_moves(moves, history)
     }
 
+    /// Whether this action is all that the button of the open `do` step would do, and the button hasn't been pressed.
+    pub fn is_button_action(&self, action: &LabeledAction<P>) -> bool {
+        let Task::Do { moves, .. } = self.task() else { return false };
+        matches!(&moves[..], [BoundMove::Act(own)] if own == action) && !self.marks[self.step].started
+    }
+
     /// Shows the answer in a lecture: reveals it in a quiz, and otherwise starts the step's moves or its solution.
     ///
     /// # Errors

@@ -324,6 +324,10 @@ impl<P: LabProtocol> OpenRun<P> {
         self.observe()
     }
 
+    pub(crate) fn is_button_action(&self, label: &str) -> bool {
+        self.player.as_ref().zip(label.parse().ok()).is_some_and(|(player, action)| player.is_button_action(&action))
+    }
+
     /// Why the lesson's open step doesn't allow an action, or `None` if it does. In manual mode, the next scheduled
     /// event is always allowed, because it would happen anyway.
     pub fn why_not_allowed(&self, action: &LabeledAction<P>) -> Option<Text> {

@@ -95,6 +95,8 @@ fn clippy(project: &Project) -> Result<()> {
 
 fn clippy_wasm(project: &Project) -> Result<()> {
     let mut command = project.cargo(&["clippy", "--target", "wasm32-unknown-unknown"]);
+    // QuickJS's build script compiles its C code, although nothing runs it here.
+    command.args(["--config", "profile.dev.package.rquickjs-sys.opt-level=0"]);
     for package in WASM_PACKAGES {
         command.args(["--package", package]);
     }

@@ -17,7 +17,7 @@ use tungstenite::{Message, WebSocket};
 
 /// Runs the browser headless, without background traffic, and without a sandbox (which doesn't work as root or in
 /// containers).
-const ARGS: [&str; 18] = [
+const ARGS: [&str; 17] = [
     "--headless=new",
     "--no-sandbox",
     "--disable-gpu",
@@ -35,11 +35,11 @@ const ARGS: [&str; 18] = [
     "--disable-ipc-flooding-protection",
     "--disable-background-timer-throttling",
     "--disable-backgrounding-occluded-windows",
-    // Most tests only run a small part of the page's code.
-    "--js-flags=--wasm-lazy-validation",
     // A new tab reuses the last one's process, so pages load a third faster.
     "--renderer-process-limit=1",
 ];
+/// Most tests only run a small part of the page's code.
+const JS_FLAGS: &str = "--js-flags=--wasm-lazy-validation";
 
 /// A running browser. It's closed when it's dropped.
 pub struct Browser {
@@ -62,6 +62,10 @@ impl Browser {
         if waits_for_frames {
             // CSS transitions on the compositor's thread would wait for pixels.
             command.args(["--run-all-compositor-stages-before-draw", "--disable-threaded-animation"]);
+            // A test's page is gone before optimizing its code pays off, so only long searches get there.
+            command.arg(format!("{JS_FLAGS} --wasm-tiering-budget=400000000"));
+        } else {
+            command.arg(JS_FLAGS);
         }
         command.args(ARGS).arg(format!("--user-data-dir={}", profile.display())).arg("about:blank");
         let started = command.stdout(Stdio::null()).stderr(Stdio::piped()).spawn();

@@ -340,3 +340,13 @@ fn repeating_the_first_action_of_an_old_attempt_does_not_replay_the_rest() {
     learner.act("crash n1");
     assert_eq!(learner.run_ms(20).nodes[0].status, quorum_scene::NodeStatus::Down);
 }
+
+#[test]
+fn doing_the_buttons_action_by_hand_counts_as_pressing_it() {
+    let step = json!({"do": {"id": "one", "start": [], "moves": [{"act": "crash n1"}], "until": {"leader": {}}}});
+    let (mut learner, _) = Learner::at(step);
+    assert!(matches!(lesson(&learner.act("pause n2")).task, TaskView::Do { started: false, .. }));
+    learner.act("resume n2");
+    assert!(matches!(lesson(&learner.act("crash n1")).task, TaskView::Do { started: true, .. }));
+    assert!(lesson(&learner.run_ms(3_000)).done);
+}

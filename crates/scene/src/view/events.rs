@@ -261,8 +261,9 @@ pub fn count<P: LabProtocol>(event: &Event<P>, tallies: &[Tally], before: &World
         let voters = voters(tally);
         return voters.contains(&name.from).then(|| count_words(tally, voters.len()));
     }
-    // A node stops counting once it has enough votes, so the deciding vote is in no count.
-    event.look.filter(|look| look.tone == Tone::Grant)?;
+    // A node stops counting once it has enough votes, so the deciding vote is in no count. A client can have enough
+    // answers and still give up, because they came too late.
+    event.look.filter(|look| look.tone == Tone::Grant && !name.to.is_client())?;
     let tally = P::tallies(before).into_iter().find(|tally| tally.node == name.to)?;
     let voters = voters(&tally);
     let decides = !voters.contains(&name.from) && voters.len() + 1 == tally.needed as usize;
