@@ -1540,7 +1540,7 @@ raft-leader-without-majority = { $leader } 是任期 { $term } 的领导者，�
 raft-leader-stepped-down = { $leader } 不再是任期 { $term } 的领导者
 raft-stand = 任期 { $term } 的候选人：{ $candidates }
 raft-has-votes = { $node }（已得 { $votes } 票，需要 { $needed } 票）
-raft-nobody-stands = 没有候选人
+raft-nobody-stands = 目前没有选举
 
 # Nodes.
 raft-term = 任期 { $term }

@@ -19,7 +19,7 @@ use crate::{
     controls::has_request_buttons,
     query::{Layout, use_query},
     route::Route,
-    stage::can_cross,
+    stage::all_can_cross,
     t,
 };
 
@@ -302,7 +302,7 @@ fn body(
             { task::breaking(lesson, on_command) }
             { task::draw_search(&lesson.task) }
             { search.clone() }
-            if !lesson.settled && !asks(lesson) && !has_request_buttons(scene) && !can_cross(scene) { { task::controls(lesson) } }
+            if !lesson.settled && !asks(lesson) && !has_request_buttons(scene) && !all_can_cross(scene) { { task::controls(lesson) } }
             { question::view(&lesson.task, section, renderer, &on_choose) }
             if hint_open && !section.hint.is_empty() {
                 <div class="hint" role="note"><b>{ t!("task-hint") }</b>{ renderer.blocks(&section.hint) }</div>

@@ -401,7 +401,8 @@ fn tab_bar(session: &Session, left: &(String, &'static str), has_code: bool) -> 
 /// Tells screen readers the caption. While time runs, only the captions that Play rests for leave time to speak.
 fn live_region(scene: &Scene, state: &AppState) -> Html {
     let Caption { lead, detail, rests, continues_beat, .. } = &scene.caption;
-    let is_said = !state.playing || state.speed < REAL_TIME && *rests && !continues_beat;
+    let is_setup = scene.lesson.as_ref().is_some_and(|lesson| lesson.at_start);
+    let is_said = !is_setup && (!state.playing || state.speed < REAL_TIME && *rests && !continues_beat);
     let said = [headline(lead)].into_iter().chain(detail.iter().map(words::say)).collect::<Vec<_>>().join(". ");
     html! { <p class="sr" role="status" aria-live="polite" data-live="">{ if is_said { said.as_str() } else { "" } }</p> }
 }

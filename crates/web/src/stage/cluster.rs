@@ -22,7 +22,7 @@ use super::{
     callout::SHEET_BELOW,
     caption::caption_mark,
     card::{Card, CardPlace, Subject},
-    crossing::{can_cross, use_drag, wall_to_cross},
+    crossing::{all_can_cross, use_drag, wall_to_cross},
     flight::{flight_mark, trail},
     focus::{self, KeyAction},
     geometry::{Point, Rect},
@@ -127,7 +127,7 @@ pub fn Cluster(props: &ClusterProps) -> Html {
     };
     let allowed = left(scene).map(<[String]>::to_vec);
     // Idle links are invisible, unless the learner is asked to cut some and can't drag nodes across a wall instead.
-    let shows_links = allowed.iter().flatten().any(|verb| verb == "cut") && !can_cross(scene);
+    let shows_links = allowed.iter().flatten().any(|verb| verb == "cut") && !all_can_cross(scene);
     let frames = use_context::<Frames>();
     let mut painters = Painters::at(frames.map_or(scene.clock.now_us as f64, |frames| frames.now()));
     let bubbles = use_bubbles(&props.scene, &props.notes, closed_notes, picture.as_ref(), &canvas, &mut painters);

@@ -33,9 +33,9 @@ pub fn crossing(scene: &Scene, id: NodeId) -> Option<Vec<String>> {
     (has_walls && ["cut", "heal"].iter().all(|verb| leaves(left(scene), verb))).then_some(labels)
 }
 
-/// Whether any node can move to the other side of a partition.
-pub fn can_cross(scene: &Scene) -> bool {
-    scene.nodes.iter().any(|node| crossing(scene, node.id).is_some())
+/// Whether every node can move to the other side of a partition, so that the reader doesn't need single links.
+pub fn all_can_cross(scene: &Scene) -> bool {
+    scene.nodes.iter().all(|node| crossing(scene, node.id).is_some())
 }
 
 /// The wall that this node can be dragged across.

@@ -38,7 +38,7 @@ mod wall;
 
 pub use bubble::Bubble;
 pub use cluster::Cluster;
-pub use crossing::can_cross;
+pub use crossing::all_can_cross;
 pub use geometry::{Point, Rect, Segment, point};
 pub use key_ring::use_moved_keys;
 pub use painter::{Painters, set, use_painters, write};
