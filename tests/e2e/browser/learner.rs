@@ -186,8 +186,8 @@ fn a_stuck_step_can_be_restarted() {
         next(page, "crash-the-leader");
         page.show("Inspector");
         page.click("[data-inspect=n3]");
-        page.click(".acts [data-act='crash n3']");
-        page.just_did("crash n3");
+        page.click(".acts [data-act='wipe n3']");
+        page.just_did("wipe n3");
         // The engine is slow, so the clock asks for the next event before the error has arrived.
         page.value("window.engineDelayMs = arg", 1_000);
         page.click("[data-go]");
