@@ -86,13 +86,14 @@ impl CommandQueue {
     }
 
     async fn drain(self: Rc<Self>) {
-        // One click can change several links. The scenes in between would only flicker, so they're held back.
+        // One click can change several links. The scenes in between would only flicker, so they're held back. So is
+        // a scene from before a step's button: if nothing is scheduled in it, it would stop Play.
         let mut held = None;
         loop {
             let next = self.waiting.borrow_mut().pop_front();
             let Some((command, recipient)) = next else { break };
             let is_go = matches!(command, Command::Go | Command::Demonstrate);
-            let can_wait = matches!(command, Command::Act { .. } | Command::Advance { .. });
+            let can_wait = matches!(command, Command::Act { .. } | Command::Advance { .. } | Command::Inspect { .. });
             let command = self.pacing.borrow_mut().limit(command, matches!(recipient, Recipient::Time));
             let answer = self.engine.ask(command).await;
             if let Ok(Reply::Scene(scene)) = &answer
@@ -129,7 +130,10 @@ impl CommandQueue {
     }
 
     fn is_action_waiting(&self) -> bool {
-        self.waiting.borrow().iter().any(|queued| matches!(queued, (Command::Act { .. }, Recipient::Page)))
+        self.waiting
+            .borrow()
+            .iter()
+            .any(|queued| matches!(queued, (Command::Act { .. } | Command::Go, Recipient::Page)))
     }
 
     fn show(&self, answer: Answer) {
