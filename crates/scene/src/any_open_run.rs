@@ -82,7 +82,7 @@ impl<P: LabProtocol> AnyOpenRun for OpenRun<P> {
                 self.seek(self.history.len());
                 self.observe()
             }
-            // The button's action would be impossible afterwards, so doing it by hand counts as pressing the button.
+            // The button's action would be impossible afterwards, so doing it manually counts as a press.
             Command::Act { label } if self.is_button_action(&label) => self.lesson(Command::Go),
             Command::Act { label } => self.act(&label),
             Command::Follow { manual_actions, to_us } => self.follow(manual_actions, to_us),
