@@ -12,6 +12,7 @@ use crate::{
     state_expander::StateExpander,
     store::{Changed, Store},
     table::Table,
+    threads::{self, Job},
 };
 
 /// How many states are expanded before the results are merged. It's large enough that starting threads costs next to
@@ -172,16 +173,12 @@ impl<P: Spec> BreadthFirst<P> {
             self.workers.push(Worker::new(&self.store));
         }
         let (store, seen) = (&self.store, &self.seen);
-        if let ([worker], 1) = (&mut self.workers[..parts], parts) {
-            worker.expand(store, seen, block, 0..rows);
-            return parts;
+        let mut jobs: Vec<Job<'_>> = Vec::new();
+        for (index, worker) in self.workers[..parts].iter_mut().enumerate() {
+            let rows = index * part..rows.min((index + 1) * part);
+            jobs.push(Box::new(move || worker.expand(store, seen, block, rows)));
         }
-        let parts_of_block = (0..rows).step_by(part).map(|at| at..rows.min(at + part));
-        std::thread::scope(|scope| {
-            for (worker, rows) in self.workers.iter_mut().zip(parts_of_block) {
-                scope.spawn(move || worker.expand(store, seen, block, rows));
-            }
-        });
+        threads::run_all(jobs);
         parts
     }
 

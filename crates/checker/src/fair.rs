@@ -27,7 +27,7 @@ impl FairSchedule {
     pub fn settles<P: Spec>(&mut self, state: &State<P>, at: usize, property: &Property<P>, steps: u32) -> Option<u32> {
         let mut driver = Driver::new(state.clone(), at, property, false);
         let mut visited = Vec::new();
-        let held = driver.run(steps, |driver, turn| {
+        let held = driver.run(steps, &mut |driver, turn| {
             let state = digest(&(at, turn, &driver.state.world, &driver.state.ghosts[at]));
             let known = self.remembered.get(&state).copied();
             visited.push((state, driver.taken));
@@ -45,7 +45,7 @@ impl FairSchedule {
 /// Returns the actions that the fair schedule takes until a property is true, but at most `steps`.
 pub fn fair_run<P: Spec>(state: State<P>, at: usize, property: &Property<P>, steps: u32) -> Vec<Action<P>> {
     let mut driver = Driver::new(state, at, property, true);
-    driver.run(steps, |_, _| None);
+    driver.run(steps, &mut |_, _| None);
     driver.taken_actions
 }
 
@@ -69,7 +69,7 @@ impl<'a, P: Spec> Driver<'a, P> {
 
     /// Drives the state until the property is true. Returns how many actions that took, or `None` if it's still false
     /// after `steps`. Whenever nothing is in flight, `known` can return how many more actions are needed.
-    fn run(&mut self, steps: u32, mut known: impl FnMut(&Self, usize) -> Option<u32>) -> Option<u32> {
+    fn run(&mut self, steps: u32, known: &mut dyn FnMut(&Self, usize) -> Option<u32>) -> Option<u32> {
         if self.holds() {
             return Some(0);
         }
@@ -88,7 +88,10 @@ impl<'a, P: Spec> Driver<'a, P> {
                     return Some(self.taken + more);
                 }
                 let advances_time = |kind| matches!(kind, ActionKind::Fire | ActionKind::Tick);
-                due = self.state.world.enabled_of(advances_time).into_iter().skip(turn).take(1).collect();
+                let mut timers = self.state.world.enabled_of(advances_time);
+                if turn < timers.len() {
+                    due.push(timers.swap_remove(turn));
+                }
                 turn += 1;
                 if due.is_empty() {
                     // Every timer had its turn, or there is nothing to wait for.

@@ -29,6 +29,7 @@ mod state;
 mod state_expander;
 mod store;
 mod table;
+mod threads;
 
 pub use breadth_first::BreadthFirst;
 pub use depth_first::DepthFirst;

@@ -1,9 +1,13 @@
 //! Random walks, for spaces that are too large to search. Each walk depends only on the seed and its own number, so
 //! neither threads nor slices change the result. The first violation is shortened and returned.
 
-use quorum_kernel::{Action, Property, Spec, Trace, digest};
+use quorum_kernel::{Action, ActionKind, Budget, Property, Spec, Trace, digest};
 
-use crate::{Limit, Limits, Outcome, Space, State, StateSearch, fair::FairSchedule};
+use crate::{
+    Limit, Limits, Outcome, Space, StateSearch,
+    fair::FairSchedule,
+    threads::{self, Job},
+};
 
 /// How many of four actions are drawn from those that cost no budget, if there are any. There are many kinds of faults
 /// and a small budget for them, so they would otherwise all happen in the first few steps.
@@ -31,6 +35,12 @@ struct WalkResult<P: Spec> {
     broken: Option<(&'static Property<P>, Vec<Action<P>>)>,
 }
 
+impl<P: Spec> WalkResult<P> {
+    fn new() -> Self {
+        Self { steps: 0, met: 0, broken: None }
+    }
+}
+
 impl<P: Spec> RandomWalks<P> {
     /// Creates a search with this many random walks, each from the start and with at most [`Limits::depth`] actions.
     /// Eventual properties are checked at the end of each walk.
@@ -42,12 +52,14 @@ impl<P: Spec> RandomWalks<P> {
 
     fn walk(&self, number: u32) -> WalkResult<P> {
         let (mut state, mut trace, mut run) = (self.space.start().clone(), Trace::default(), Vec::new());
-        let mut result = WalkResult { steps: 0, met: 0, broken: None };
+        let mut result = WalkResult::new();
         let mut actions = Vec::new();
         while result.steps < self.limits.depth {
             actions.clear();
             self.space.offer(&state, &mut actions);
-            let Some(action) = choose(&state, &mut actions, digest(&(self.seed, number, result.steps))) else { break };
+            let kinds: Vec<_> = actions.iter().map(Action::kind).collect();
+            let Some(index) = choose(&kinds, state.left, digest(&(self.seed, number, result.steps))) else { break };
+            let action = actions.swap_remove(index);
             let broken = self.space.take(&mut state, &action, &mut trace);
             result.steps += 1;
             run.push(action);
@@ -62,40 +74,40 @@ impl<P: Spec> RandomWalks<P> {
         result
     }
 
-    /// Does the walks with these numbers, and returns their results in the same order.
-    fn walk_all(&self, numbers: core::ops::Range<u32>, threads: usize) -> Vec<WalkResult<P>> {
-        let part = numbers.len().div_ceil(threads.max(1)).max(1);
-        let parts = numbers.clone().step_by(part).map(|at| {
-            let end = at.saturating_add(u32::try_from(part).unwrap_or(u32::MAX));
-            at..numbers.end.min(end)
-        });
-        let walk = |numbers: core::ops::Range<u32>| numbers.map(|number| self.walk(number)).collect::<Vec<_>>();
-        if threads <= 1 {
-            return walk(numbers);
+    /// Does the next `count` walks, and returns their results in order.
+    fn walk_all(&self, count: u32, threads: usize) -> Vec<WalkResult<P>> {
+        let mut results = Vec::new();
+        results.resize_with(count as usize, WalkResult::new);
+        let (mut jobs, mut first): (Vec<Job<'_>>, _) = (Vec::new(), self.ended);
+        for part in results.chunks_mut((count as usize).div_ceil(threads.max(1))) {
+            let numbers = first..;
+            first += u32::try_from(part.len()).expect("at most `count`");
+            jobs.push(Box::new(move || {
+                for (result, number) in part.iter_mut().zip(numbers) {
+                    *result = self.walk(number);
+                }
+            }));
         }
-        std::thread::scope(|scope| {
-            let threads: Vec<_> = parts.map(|numbers| scope.spawn(move || walk(numbers))).collect();
-            let results = threads.into_iter().map(|thread| thread.join());
-            results.flat_map(|result| result.unwrap_or_else(|panic| std::panic::resume_unwind(panic))).collect()
-        })
+        threads::run_all(jobs);
+        results
     }
 }
 
 /// Draws one of the actions, usually one that costs no budget if there is any. Each kind of action is equally likely,
-/// no matter how many actions of that kind there are.
-fn choose<P: Spec>(state: &State<P>, actions: &mut Vec<Action<P>>, draw: u64) -> Option<Action<P>> {
-    let free = |action: &Action<P>| state.left.after(action.kind()) == Some(state.left);
-    if draw % 4 < FREE_IN_FOUR && actions.iter().any(free) {
-        actions.retain(free);
-    }
-    let mut kinds: Vec<_> = actions.iter().map(Action::kind).collect();
+/// no matter how many actions of that kind there are. Returns the action's index.
+fn choose(actions: &[ActionKind], left: Budget, draw: u64) -> Option<usize> {
+    let mut kinds = actions.to_vec();
     kinds.sort();
     kinds.dedup();
+    let is_free = |kind: &ActionKind| left.after(*kind) == Some(left);
+    if draw % 4 < FREE_IN_FOUR && kinds.iter().any(is_free) {
+        kinds.retain(is_free);
+    }
     let (draw, count) = (draw / 4, kinds.len() as u64);
     let kind = *kinds.get(usize::try_from(draw.checked_rem(count)?).ok()?)?;
-    actions.retain(|action| action.kind() == kind);
-    let at = (draw / count).checked_rem(actions.len() as u64)?;
-    Some(actions.swap_remove(usize::try_from(at).ok()?))
+    let mut of_kind = (0..actions.len()).filter(|index| actions[*index] == kind);
+    let at = (draw / count).checked_rem(of_kind.clone().count() as u64)?;
+    of_kind.nth(usize::try_from(at).ok()?)
 }
 
 impl<P: Spec> StateSearch<P> for RandomWalks<P> {
@@ -110,7 +122,7 @@ impl<P: Spec> StateSearch<P> for RandomWalks<P> {
             }
             // Several walks for each thread, because starting a thread takes time.
             let batch = u32::try_from(threads.max(1) * 16).unwrap_or(u32::MAX).min(self.walks - self.ended);
-            for result in self.walk_all(self.ended..self.ended + batch, threads) {
+            for result in self.walk_all(batch, threads) {
                 self.ended += 1;
                 self.states += u64::from(result.steps);
                 self.deepest = self.deepest.max(result.steps);

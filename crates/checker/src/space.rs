@@ -134,12 +134,12 @@ impl<P: Spec> Space<P> {
 
     /// Appends the result of [`Space::actions`] to a list.
     pub(crate) fn offer(&self, state: &State<P>, actions: &mut Vec<Action<P>>) {
-        state.world.offer(|kind| state.left.after(kind).is_some(), actions);
+        state.world.offer(&|kind| state.left.after(kind).is_some(), actions);
         if state.left.left(Fault::Crash) > 0 && self.within_steps {
             for at in 0..actions.len() {
                 if let Action::Step(step) = &actions[at] {
                     let step = step.clone();
-                    actions.extend(crashes_during(state, &step));
+                    offer_crashes_during(state, &step, actions);
                 }
             }
         }
@@ -265,13 +265,15 @@ impl<P: Spec> Space<P> {
     }
 }
 
-/// The crashes within a step: after 0, 1, … of its effects, but not after all of them, because that's a crash after the
+/// Appends the crashes within a step: after 0, 1, … of its effects, but not after all of them, because that's a crash after the
 /// step. `keep` is the number of unforced writes that survive.
-fn crashes_during<P: Spec>(state: &State<P>, step: &Step<P>) -> impl Iterator<Item = Action<P>> {
+fn offer_crashes_during<P: Spec>(state: &State<P>, step: &Step<P>, actions: &mut Vec<Action<P>>) {
     let can_crash = P::CLIENTS_CRASH || !step.node().is_client();
-    let points = can_crash.then(|| state.world.crash_points(step, None)).flatten().unwrap_or_default();
-    let within = points.len().saturating_sub(1);
-    points.into_iter().take(within).enumerate().flat_map(move |(after, unforced)| {
-        (0..=unforced).map(move |keep| Action::CrashDuring { step: step.clone(), after, keep })
-    })
+    let mut points = can_crash.then(|| state.world.crash_points(step, None)).flatten().unwrap_or_default();
+    points.pop();
+    for (after, unforced) in points.into_iter().enumerate() {
+        for keep in 0..unforced + 1 {
+            actions.push(Action::CrashDuring { step: step.clone(), after, keep });
+        }
+    }
 }

@@ -9,7 +9,7 @@
 use std::sync::Arc;
 
 use quorum_kernel::{
-    Action, Channel, NodeId, Renaming, Shared, Spec, Symmetry, Trace,
+    Action, Channel, Members, NodeId, Renaming, Shared, Spec, Symmetry, Trace,
     parts::{LinkPart, NodePart},
 };
 
@@ -48,6 +48,18 @@ struct View {
     places: Vec<usize>,
 }
 
+fn views(renamings: Vec<Renaming>, members: Members, ghosts: usize) -> Vec<View> {
+    let count = members.count();
+    let view = |renaming: Renaming| {
+        let at = |id: NodeId| members.index(renaming.of(id)).expect("a member keeps being one");
+        let links = members.pairs().into_iter().map(|(from, to)| count + at(from) * count + at(to));
+        let rest = count + count * count;
+        let places = members.iter().map(at).chain(links).chain(rest..rest + ghosts + 2).collect();
+        View { renaming, places }
+    };
+    renamings.into_iter().map(view).collect()
+}
+
 /// The parts of all states found in a space.
 #[derive(Debug)]
 pub struct Store<P: Spec> {
@@ -69,20 +81,9 @@ impl<P: Spec> Store<P> {
     pub fn new(space: Space<P>) -> Self {
         let (symmetry, renamings) = space.symmetry();
         let world = &space.start().world;
-        let members: Vec<NodeId> = world.members().iter().collect();
-        let ends = || members.iter().flat_map(|from| members.iter().map(move |to| (*from, *to)));
-        let ordered: Vec<bool> =
-            ends().map(|(from, to)| from != to && world.channel(from, to) == Channel::Fifo).collect();
-        let at = |id: NodeId| world.members().index(id).expect("a member keeps being one");
-        let count = members.len();
-        let view = |renaming: Renaming| {
-            let nodes = members.iter().map(|id| at(renaming.of(*id)));
-            let links = ends().map(|(from, to)| count + at(renaming.of(from)) * count + at(renaming.of(to)));
-            let rest = count + count * count;
-            let places = nodes.chain(links).chain(rest..rest + space.start().ghosts.len() + 2).collect();
-            View { renaming, places }
-        };
-        let views: Vec<View> = renamings.into_iter().map(view).collect();
+        let is_fifo = |(from, to)| from != to && world.channel(from, to) == Channel::Fifo;
+        let ordered = world.members().pairs().into_iter().map(is_fifo).collect();
+        let views = views(renamings, world.members(), space.start().ghosts.len());
         let parts = views.len();
         let mut store = Self {
             symmetry,
@@ -100,14 +101,19 @@ impl<P: Spec> Store<P> {
 
     fn intern_start(&mut self) -> Vec<u32> {
         let start = self.space.start().clone();
-        let nodes = start.world.node_parts().iter().cloned().map(Part::Node);
-        let links = start.world.link_parts().iter().cloned().map(Part::Link);
-        let ghosts = start.ghosts.iter().map(|ghost| Part::Ghost(ghost.pointer().clone()));
-        let parts: Vec<Part<P>> = nodes.chain(links).chain(ghosts).collect();
         let mut row: Vec<u32> = Vec::with_capacity(self.width());
-        for (place, part) in parts.into_iter().enumerate() {
-            let changed = self.looked_up(place, part);
+        let mut add = |part| {
+            let changed = self.looked_up(row.len(), part);
             row.push(self.intern(&changed));
+        };
+        for node in start.world.node_parts() {
+            add(Part::Node(node.clone()));
+        }
+        for link in start.world.link_parts() {
+            add(Part::Link(link.clone()));
+        }
+        for ghost in &start.ghosts {
+            add(Part::Ghost(ghost.pointer().clone()));
         }
         row.extend(start.left.pack());
         row

@@ -1,17 +1,13 @@
 //! Picks a protocol by its ID, for searches, sweeps, the lesson check and grading.
 //!
-//! These are compiled once per protocol, which takes most of a build. They're in a crate of their own, so that the page and
+//! Searches and sweeps are compiled once per protocol, which takes much of a build. They're in a crate of their own, so that the page and
 //! its engines don't have to compile them.
 
-mod capture;
-mod check;
-mod grade;
+mod lessons;
 #[cfg(not(target_arch = "wasm32"))]
 mod sweep;
 
-pub use capture::capture;
-pub use check::{check, check_all, check_json};
-pub use grade::grade;
+pub use lessons::{capture, check, check_all, check_json, grade};
 #[cfg(not(target_arch = "wasm32"))]
 pub use sweep::Sweep;
 

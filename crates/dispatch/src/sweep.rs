@@ -22,18 +22,37 @@ pub struct Sweep {
     pub servers: Option<u8>,
 }
 
-impl Sweep {
-    /// Looks for the lowest seed with a violation. `None` if there's no such protocol.
-    pub fn run(self, protocol: &str) -> Option<Result<Option<Finding>, BadChoice>> {
-        visit(protocol, self)
+/// What a sweep needs from a protocol.
+struct SweptProtocol {
+    default: Choice,
+    other_options: &'static [&'static [(&'static str, u32)]],
+    check: fn(&Choice) -> Result<(), BadChoice>,
+    sweep_seed: fn(&Choice, u64) -> Option<Finding>,
+}
+
+struct Describe;
+
+impl Visitor for Describe {
+    type Output = SweptProtocol;
+
+    fn visit<P: LabProtocol>(self) -> SweptProtocol {
+        SweptProtocol {
+            default: P::default_choice(),
+            other_options: P::SWEPT_OPTIONS,
+            check: |choice| P::configure(choice).map(drop),
+            sweep_seed: sweep_seed::<P>,
+        }
     }
 }
 
-impl Visitor for Sweep {
-    type Output = Result<Option<Finding>, BadChoice>;
+impl Sweep {
+    /// Looks for the lowest seed with a violation. `None` if there's no such protocol.
+    pub fn run(self, protocol: &str) -> Option<Result<Option<Finding>, BadChoice>> {
+        Some(self.run_with(&visit(protocol, Describe)?))
+    }
 
-    fn visit<P: LabProtocol>(self) -> Self::Output {
-        let default = P::default_choice();
+    fn run_with(&self, protocol: &SweptProtocol) -> Result<Option<Finding>, BadChoice> {
+        let SweptProtocol { default, other_options, check, sweep_seed } = protocol;
         // With one client, requests would never be concurrent.
         let clients = default.clients.max(2);
         let sized = |servers| Choice {
@@ -44,16 +63,16 @@ impl Visitor for Sweep {
             program: None,
         };
         let choice = sized(self.servers.unwrap_or(default.servers));
-        P::configure(&choice)?;
+        check(&choice)?;
         // Unless a size is given, every other group of 16 seeds runs a cluster with three servers, the fewest that
         // tolerate a crash. In a small cluster, fewer things have to go wrong before a bug shows.
-        let small = Some(sized(3)).filter(|small| self.servers.is_none() && P::configure(small).is_ok());
+        let small = Some(sized(3)).filter(|small| self.servers.is_none() && check(small).is_ok());
         let mut choices = vec![choice.clone(), small.unwrap_or(choice)];
         // Unless something else is asked for, the protocol's other settings take turns with its defaults.
-        for options in P::SWEPT_OPTIONS.iter().filter(|_| self.mutant.is_none() && self.options.is_empty()) {
+        for options in other_options.iter().filter(|_| self.mutant.is_none() && self.options.is_empty()) {
             let options: Options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
             let both = [0, 1].map(|size| Choice { options: options.clone(), ..choices[size].clone() });
-            choices.extend(both.into_iter().filter(|choice| P::configure(choice).is_ok()));
+            choices.extend(both.into_iter().filter(|choice| check(choice).is_ok()));
         }
         let choice_of = |seed: u64| &choices[(seed / 16 % choices.len() as u64) as usize];
         // Each thread takes the next seed. If several threads find a violation, the one with the lowest seed counts, so
@@ -66,7 +85,7 @@ impl Visitor for Sweep {
                 if seed >= stop.load(Ordering::Relaxed) {
                     return found;
                 }
-                if let Some(finding) = sweep_seed::<P>(choice_of(seed), seed) {
+                if let Some(finding) = sweep_seed(choice_of(seed), seed) {
                     stop.fetch_min(seed, Ordering::Relaxed);
                     found = Some(found.filter(|other| other.seed < seed).unwrap_or(finding));
                 }

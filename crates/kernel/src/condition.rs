@@ -64,23 +64,23 @@ fn once() -> u32 {
 impl<P: LabProtocol> Condition<P> {
     /// Whether the condition is true in this world.
     pub fn holds(&self, world: &World<P>, monitor: &Monitor<P>) -> bool {
-        let has_status =
-            |id: NodeId, is: fn(Status) -> bool| world.nodes().any(|node| node.id == id && is(node.status));
+        let node_of = |id: NodeId| world.members().index(id).map(|_| world.node(id));
         let general = match self {
             Condition::Own(own) => return own.holds(world, monitor),
             Condition::General(general) => general,
         };
         match general {
-            CommonCondition::Down { node } => has_status(*node, |status| status == Status::Down),
+            CommonCondition::Down { node } => node_of(*node).is_some_and(|node| node.status == Status::Down),
             CommonCondition::DownAtLeast(count) => down(world) >= *count,
-            CommonCondition::Paused { node } => has_status(*node, |status| matches!(status, Status::Paused { .. })),
+            CommonCondition::Paused { node } => {
+                node_of(*node).is_some_and(|node| matches!(node.status, Status::Paused { .. }))
+            }
             CommonCondition::Isolated { node } => {
-                let mut others = world.members().server_ids().filter(|other| other != node);
-                let is_server = world.members().server_ids().any(|server| server == *node);
-                is_server && others.all(|other| world.is_cut(*node, other) && world.is_cut(other, *node))
+                let is_cut_from = |other| other == *node || world.is_cut(*node, other) && world.is_cut(other, *node);
+                !node.is_client() && node_of(*node).is_some() && world.members().server_ids().all(is_cut_from)
             }
             CommonCondition::Answered { client, times } => {
-                let up = world.nodes().find(|node| node.id == *client && node.status == Status::Up);
+                let up = node_of(*client).filter(|node| node.status == Status::Up);
                 up.and_then(|node| P::answers(node.state?)).is_some_and(|answers| answers >= *times)
             }
             CommonCondition::All(all) => all.iter().all(|condition| condition.holds(world, monitor)),
@@ -108,7 +108,7 @@ impl<P: LabProtocol> Condition<P> {
 
 /// How many servers are down.
 fn down<P: LabProtocol>(world: &World<P>) -> u32 {
-    world.servers().map(|server| u32::from(server.status == Status::Down)).sum()
+    world.members().server_ids().fold(0, |down, id| down + u32::from(world.node(id).status == Status::Down))
 }
 
 impl<'de, P: LabProtocol> Deserialize<'de> for Condition<P> {

@@ -17,15 +17,15 @@ impl<P: Protocol> World<P> {
     /// Like [`World::enabled`], but only lists the kinds of action for which `wanted` returns true.
     pub fn enabled_of(&self, wanted: impl Fn(ActionKind) -> bool) -> Vec<Action<P>> {
         let mut actions = Vec::new();
-        self.offer(wanted, &mut actions);
+        self.offer(&wanted, &mut actions);
         actions
     }
 
     /// Like [`World::enabled_of`], but appends to `actions`, so that searches can reuse one list for all states.
-    pub fn offer(&self, wanted: impl Fn(ActionKind) -> bool, actions: &mut Vec<Action<P>>) {
+    pub fn offer(&self, wanted: &dyn Fn(ActionKind) -> bool, actions: &mut Vec<Action<P>>) {
         let begin = actions.len();
-        self.offer_messages(&wanted, actions);
-        self.offer_nodes(&wanted, actions);
+        self.offer_messages(wanted, actions);
+        self.offer_nodes(wanted, actions);
         if wanted(ActionKind::Tick) && self.check_tick().is_ok() {
             actions.push(Action::Tick);
         }
@@ -42,10 +42,10 @@ impl<P: Protocol> World<P> {
         debug_assert!(actions[begin..].iter().all(|action| self.check(action).is_ok()), "{actions:?}");
     }
 
-    fn offer_messages(&self, wanted: &impl Fn(ActionKind) -> bool, actions: &mut Vec<Action<P>>) {
+    fn offer_messages(&self, wanted: &dyn Fn(ActionKind) -> bool, actions: &mut Vec<Action<P>>) {
         let members = self.members();
-        let [deliver, disconnect, drop, duplicate] =
-            [ActionKind::Deliver, ActionKind::Disconnect, ActionKind::Drop, ActionKind::Duplicate].map(wanted);
+        let (deliver, disconnect) = (wanted(ActionKind::Deliver), wanted(ActionKind::Disconnect));
+        let (drop, duplicate) = (wanted(ActionKind::Drop), wanted(ActionKind::Duplicate));
         for (from, to, link) in self.network.iter().filter(|(.., link)| !link.flights.is_empty()) {
             let up = self.nodes[to].status == Status::Up;
             let (from, to) = (members.at(from), members.at(to));
@@ -76,18 +76,21 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn offer_nodes(&self, wanted: &impl Fn(ActionKind) -> bool, actions: &mut Vec<Action<P>>) {
-        let [fire, crash, wipe, restart] =
-            [ActionKind::Fire, ActionKind::Crash, ActionKind::Wipe, ActionKind::Restart].map(wanted);
-        let [pause, resume, slip] = [ActionKind::Pause, ActionKind::Resume, ActionKind::Slip].map(wanted);
+    fn offer_nodes(&self, wanted: &dyn Fn(ActionKind) -> bool, actions: &mut Vec<Action<P>>) {
+        let (fire, slip) = (wanted(ActionKind::Fire), wanted(ActionKind::Slip));
+        let (crash, wipe, restart) = (wanted(ActionKind::Crash), wanted(ActionKind::Wipe), wanted(ActionKind::Restart));
+        let (pause, resume) = (wanted(ActionKind::Pause), wanted(ActionKind::Resume));
         for (node, id) in self.nodes.iter().zip(self.members().iter()) {
             let (up, down) = (node.status == Status::Up, node.status == Status::Down);
-            if fire && up {
-                let ready = node.timers.iter().filter(|(_, left)| left.as_ref().is_none_or(Countdown::may_fire));
-                actions.extend(ready.map(|(timer, _)| Action::Step(Step::Fire { node: id, timer: timer.clone() })));
+            for (timer, left) in &node.timers {
+                if fire && up && left.as_ref().is_none_or(Countdown::may_fire) {
+                    actions.push(Action::Step(Step::Fire { node: id, timer: timer.clone() }));
+                }
             }
             if crash && !down && Self::check_can_crash(id).is_ok() {
-                actions.extend((0..=node.unforced_writes()).map(|keep| Action::Crash { node: id, keep }));
+                for keep in 0..node.unforced_writes() + 1 {
+                    actions.push(Action::Crash { node: id, keep });
+                }
             }
             if wipe && Self::check_can_crash(id).is_ok() {
                 actions.push(Action::Wipe(id));
@@ -101,8 +104,11 @@ impl<P: Protocol> World<P> {
             if resume && !up && !down {
                 actions.push(Action::Resume(id));
             }
-            let slips = [ClockSlip::Gain, ClockSlip::Lose].into_iter().filter(|_| slip);
-            actions.extend(slips.filter(|slip| self.check_slip(id, *slip).is_ok()).map(|slip| Action::Slip(id, slip)));
+            for direction in [ClockSlip::Gain, ClockSlip::Lose] {
+                if slip && self.check_slip(id, direction).is_ok() {
+                    actions.push(Action::Slip(id, direction));
+                }
+            }
         }
     }
 

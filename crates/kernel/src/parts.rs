@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use crate::{
-    Protocol, Renaming, Spec, Symmetry, World,
+    CompactSort, Protocol, Renaming, Spec, Symmetry, World,
     network::{Flight, Packet},
     world::{Drive, Unforced},
 };
@@ -67,7 +67,7 @@ impl<P: Protocol> NodePart<P> {
         let timers =
             self.timers.iter().map(|(timer, countdown)| ((symmetry.timer)(timer, renaming), countdown.clone()));
         let mut timers: Vec<_> = timers.collect();
-        timers.sort();
+        timers.compact_sort();
         Self {
             status: self.status,
             state: self.state.as_ref().map(|state| Arc::new((symmetry.state)(state, renaming))),
@@ -91,7 +91,7 @@ impl<M: Clone + Ord> LinkPart<M> {
         };
         let mut flights: Vec<_> = self.flights.iter().map(renamed).collect();
         if !ordered {
-            flights.sort();
+            flights.compact_sort();
         }
         Self { flights, cut: self.cut }
     }

@@ -108,17 +108,17 @@ impl Members {
 
     /// All members, servers first.
     pub fn iter(self) -> impl Iterator<Item = NodeId> {
-        self.server_ids().chain(self.client_ids())
+        NodeIds { members: self, indexes: 0..self.count() }
     }
 
     /// The servers.
     pub fn server_ids(self) -> impl Iterator<Item = NodeId> {
-        (1..=self.servers).map(NodeId::server)
+        NodeIds { members: self, indexes: 0..usize::from(self.servers) }
     }
 
     /// The clients.
     pub fn client_ids(self) -> impl Iterator<Item = NodeId> {
-        (1..=self.clients).map(NodeId::client)
+        NodeIds { members: self, indexes: usize::from(self.servers)..self.count() }
     }
 
     /// Whether a member works together with the others: it's a server, or there are only clients.
@@ -128,7 +128,13 @@ impl Members {
 
     /// The members that work together, see [`Members::is_peer`].
     pub fn peers(self) -> impl Iterator<Item = NodeId> {
-        self.iter().filter(move |id| self.is_peer(*id))
+        let count = if self.servers == 0 { self.clients } else { self.servers };
+        NodeIds { members: self, indexes: 0..usize::from(count) }
+    }
+
+    /// All pairs of members, sorted by the first and then by the second. This includes each member with itself.
+    pub fn pairs(self) -> Vec<(NodeId, NodeId)> {
+        self.iter().flat_map(|from| self.iter().map(move |to| (from, to))).collect()
     }
 
     /// Whether two members have a link. Clients only have links to each other if they're peers.
@@ -147,10 +153,30 @@ impl Members {
     }
 
     /// The member at this index in [`Members::iter`].
+    #[inline]
     pub(crate) fn at(self, index: usize) -> NodeId {
         let servers = usize::from(self.servers);
         let number = |n: usize| u8::try_from(n + 1).expect("members are numbered within a byte");
         if index < servers { NodeId::server(number(index)) } else { NodeId::client(number(index - servers)) }
+    }
+}
+
+/// The members at some indexes. Loops over members are everywhere, and a chain of two ranges would add much more code to each.
+struct NodeIds {
+    members: Members,
+    indexes: core::ops::Range<usize>,
+}
+
+impl Iterator for NodeIds {
+    type Item = NodeId;
+
+    #[inline]
+    fn next(&mut self) -> Option<NodeId> {
+        Some(self.members.at(self.indexes.next()?))
+    }
+
+    fn size_hint(&self) -> (usize, Option<usize>) {
+        self.indexes.size_hint()
     }
 }
 

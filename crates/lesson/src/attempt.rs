@@ -1,13 +1,14 @@
 //! Decides whether a run solves a step. The learner's page and the grader use the same rules.
 
-use quorum_kernel::{LabProtocol, Text, Trace};
-use quorum_sim::{History, Origin, Recording};
+use quorum_kernel::Text;
+use quorum_sim::{AnyEvent, AnyHistory, Origin, Recording};
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    any_protocol::AnyProtocol,
     bound::{BoundStep, Task},
     format::Spend,
-    script::{is_so, play, verdict},
+    script::{play, verdict},
     spend::budget_lines,
 };
 
@@ -26,52 +27,57 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    pub(crate) fn of<P: LabProtocol>(step: &BoundStep<P>, history: &History<P>) -> Self {
-        let solved_at = judge(step, history).ok();
+    pub(crate) fn of(protocol: &AnyProtocol, step: &BoundStep, history: &dyn AnyHistory) -> Self {
+        let solved_at = judge(protocol, step, history).ok();
         let end = solved_at.unwrap_or(history.index().min(ATTEMPT_EVENTS_MAX));
         let events: Vec<_> = history.way(history.branch()).take(end as usize).collect();
-        let recording = Recording::from_events((**history.run().scenario()).clone(), events.into_iter());
+        let recording = Recording::from_events(history.version(), history.run().scenario().clone(), &events);
         let recording = serde_json::to_string(&recording).expect("a recording is plain data");
         Self { step: step.id.clone(), recording, solved: solved_at.is_some() }
     }
 }
 
 /// Returns the first event up to the cursor that solves the step, or why there is none.
-pub(crate) fn judge<P: LabProtocol>(step: &BoundStep<P>, history: &History<P>) -> Result<u32, Text> {
-    if **history.run().scenario() != step.scenario {
+pub(crate) fn judge(protocol: &AnyProtocol, step: &BoundStep, history: &dyn AnyHistory) -> Result<u32, Text> {
+    if *history.run().scenario() != step.scenario {
         return Err(Text::new("grade-other-cluster"));
     }
-    let start = start_in(step, history).ok_or_else(|| Text::new("grade-other-start"))?;
+    let start = start_in(protocol, step, history).ok_or_else(|| Text::new("grade-other-start"))?;
     let end = history.index().min(ATTEMPT_EVENTS_MAX);
-    let (mut run, mut trace, mut spent) = (history.run_at(start), Trace::default(), Vec::new());
-    for (index, event) in (1..=end).zip(history.way(history.branch())).skip(start as usize) {
-        if event.origin == Origin::Hand {
-            let refused = |text: Text| Err(text.with("event", index).with("label", event.action.to_string()));
-            if !step.allows(&event.action) {
-                return refused(Text::new("grade-not-allowed"));
-            }
-            spent.extend(Spend::of(&event.action));
-            if let Task::Break { budget, .. } = &step.task
-                && budget_lines(budget, spent.iter().copied()).iter().any(|line| line.used > line.of)
-            {
-                return refused(Text::new("grade-over-budget"));
-            }
-        }
-        run.perform(event.at, &event.action, event.origin, &mut trace).expect("the event has happened before");
-        match &step.task {
-            Task::Reach { until, .. } if is_so(until, &run) => return Ok(index),
-            Task::Break { property, .. } if !verdict(property, &run).0 => return Ok(index),
-            _ => {}
-        }
+    let (mut spent, mut result) = (Vec::new(), None);
+    history.replay(start, end, &mut |index, run| {
+        let event = history.event(history.branch(), index).expect("it lies before the cursor");
+        let is_solved = || match &step.task {
+            Task::Reach { until, .. } => until.holds(run),
+            Task::Break { property, .. } => !verdict(property, run).0,
+            _ => false,
+        };
+        result = match refusal(step, event, &mut spent) {
+            Some(why) => Some(Err(why.with("event", index).with("label", event.label().as_str()))),
+            None => is_solved().then_some(Ok(index)),
+        };
+        result.is_none()
+    });
+    result.unwrap_or_else(|| Err(Text::new("grade-not-reached").with("event", end)))
+}
+
+/// Why the step doesn't allow an event, or `None` if it does. Adds a manual action to `spent`.
+fn refusal(step: &BoundStep, event: AnyEvent<'_>, spent: &mut Vec<Spend>) -> Option<Text> {
+    let action = (event.origin == Origin::Hand).then(|| event.label())?;
+    if !step.allows(&action) {
+        return Some(Text::new("grade-not-allowed"));
     }
-    Err(Text::new("grade-not-reached").with("event", end))
+    spent.extend(Spend::of(&action));
+    let Task::Break { budget, .. } = &step.task else { return None };
+    let is_over = budget_lines(budget, spent.iter().copied()).iter().any(|line| line.used > line.of);
+    is_over.then(|| Text::new("grade-over-budget"))
 }
 
 /// The number of events in the step's start, if the run begins with exactly these events.
-fn start_in<P: LabProtocol>(step: &BoundStep<P>, history: &History<P>) -> Option<u32> {
-    let mut start = History::<P>::new(step.scenario.clone()).ok()?;
-    play(step.start.as_ref()?, &mut start).ok()?;
+fn start_in(protocol: &AnyProtocol, step: &BoundStep, history: &dyn AnyHistory) -> Option<u32> {
+    let mut start = protocol.start(&step.scenario).ok()?;
+    play(step.start.as_ref()?, &mut *start).ok()?;
     let mut pairs = start.way(0).zip(history.way(history.branch()));
-    let is_same = pairs.all(|(a, b)| (a.at, a.origin, &a.action) == (b.at, b.origin, &b.action));
+    let is_same = pairs.all(|(a, b)| (a.at, a.origin, a.label()) == (b.at, b.origin, b.label()));
     (is_same && start.index() <= history.index()).then_some(start.index())
 }

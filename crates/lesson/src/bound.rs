@@ -2,54 +2,57 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::{Arg, Condition, LabProtocol, Members, Text};
-use quorum_sim::{LabeledAction, Run, Scenario};
+use quorum_kernel::{Arg, Members, Text};
+use quorum_sim::{AnyHistory, Label, Scenario};
 
 use crate::{
+    any_protocol::{AnyCondition, AnyProtocol},
     format::{
         Lesson, LessonFault, Mode, Move, Note, Spend, Statement, Step, StepSearch, StepTask, json_message, quoted,
     },
     pattern::{Anchor, Pattern},
 };
 
-/// A lesson whose actions and conditions have been parsed for the protocol `P`.
+/// A lesson whose actions and conditions have been parsed for its protocol.
 #[derive(Clone, Debug)]
-pub struct BoundLesson<P: LabProtocol> {
+pub struct BoundLesson {
+    /// The protocol that it runs.
+    pub protocol: AnyProtocol,
     /// The lesson as its author wrote it.
     pub lesson: Lesson,
     /// The parsed steps, in order.
-    pub steps: Vec<BoundStep<P>>,
+    pub steps: Vec<BoundStep>,
 }
 
 /// A parsed [`Step`].
 #[derive(Clone, Debug)]
-pub struct BoundStep<P: LabProtocol> {
+pub struct BoundStep {
     /// The step's ID.
     pub id: String,
     /// The scenario of the run that the step uses: the lesson's own, with the changes from this step's `cluster`. A
     /// step without a `start` uses the scenario of the step before it.
     pub scenario: Scenario,
     /// The moves that lead to the start of the step. `None`: the learner's run continues.
-    pub start: Option<Vec<BoundMove<P>>>,
+    pub start: Option<Vec<BoundMove>>,
     /// The verbs of the actions that the learner can use. `None`: all of them.
     pub controls: Option<Vec<String>>,
     /// Manual or automatic, or `None` to keep the current mode.
     pub mode: Option<Mode>,
     /// The ID and the condition of each hint.
-    pub hints: Vec<(String, Condition<P>)>,
+    pub hints: Vec<(String, AnyCondition)>,
     /// Notes that appear on the stage.
-    pub notes: Vec<BoundNote<P>>,
+    pub notes: Vec<BoundNote>,
     /// What the learner has to do.
-    pub task: Task<P>,
+    pub task: Task,
 }
 
 /// A parsed [`Note`].
 #[derive(Clone, Debug)]
-pub struct BoundNote<P: LabProtocol> {
+pub struct BoundNote {
     /// The note's ID.
     pub id: String,
     /// What makes the note appear.
-    pub cue: Cue<P>,
+    pub cue: Cue,
     /// Where on the stage the note appears.
     pub at: Option<Anchor>,
     /// Whether the run pauses when the note appears.
@@ -58,41 +61,41 @@ pub struct BoundNote<P: LabProtocol> {
 
 /// What makes a note appear.
 #[derive(Clone, Debug)]
-pub enum Cue<P: LabProtocol> {
+pub enum Cue {
     /// An event that matches the pattern.
-    On(Pattern<P>),
+    On(Pattern),
     /// The condition becoming true.
-    When(Condition<P>),
+    When(AnyCondition),
 }
 
 /// A parsed [`StepTask`].
 #[derive(Clone, Debug)]
-pub enum Task<P: LabProtocol> {
+pub enum Task {
     /// See [`StepTask::Watch`].
     Watch {
         /// The condition that has to become true.
-        until: Condition<P>,
+        until: AnyCondition,
     },
     /// See [`StepTask::Do`].
     Do {
         /// What the button does.
-        moves: Vec<BoundMove<P>>,
+        moves: Vec<BoundMove>,
         /// The condition that has to become true after the moves, if any.
-        until: Option<Condition<P>>,
+        until: Option<AnyCondition>,
     },
     /// See [`StepTask::Predict`].
     Predict {
         /// The moves that run once the prediction is locked in.
-        moves: Vec<BoundMove<P>>,
+        moves: Vec<BoundMove>,
         /// The ID of each answer, and the condition that's true if it's correct.
-        answers: Vec<(String, Condition<P>)>,
+        answers: Vec<(String, AnyCondition)>,
     },
     /// See [`StepTask::Reach`].
     Reach {
         /// The condition that has to become true.
-        until: Condition<P>,
+        until: AnyCondition,
         /// One way to do it.
-        solution: Vec<BoundMove<P>>,
+        solution: Vec<BoundMove>,
     },
     /// See [`StepTask::Break`].
     Break {
@@ -101,7 +104,7 @@ pub enum Task<P: LabProtocol> {
         /// How many actions of each kind the learner can use.
         budget: BTreeMap<Spend, u32>,
         /// One way to do it.
-        solution: Vec<BoundMove<P>>,
+        solution: Vec<BoundMove>,
         /// The smallest number of actions known to do it.
         par: Option<u32>,
         /// The search for the shortest run.
@@ -130,20 +133,20 @@ pub enum Task<P: LabProtocol> {
 
 /// A parsed [`Move`].
 #[derive(Clone, Debug)]
-pub enum BoundMove<P: LabProtocol> {
+pub enum BoundMove {
     /// Performs an action.
-    Act(LabeledAction<P>),
+    Act(Label),
     /// Lets this many microseconds of virtual time pass.
     RunFor(u64),
     /// Lets this many events happen.
     RunEvents(u32),
     /// Lets the run continue until a condition is true.
-    RunUntil(Condition<P>),
+    RunUntil(AnyCondition),
 }
 
-impl<P: LabProtocol> Task<P> {
+impl Task {
     /// The moves that complete the task.
-    pub fn script(&self) -> Vec<BoundMove<P>> {
+    pub fn script(&self) -> Vec<BoundMove> {
         match self {
             Task::Watch { until } => vec![BoundMove::RunUntil(until.clone())],
             Task::Do { moves, until } => moves.iter().cloned().chain(until.clone().map(BoundMove::RunUntil)).collect(),
@@ -155,9 +158,9 @@ impl<P: LabProtocol> Task<P> {
     }
 }
 
-impl<P: LabProtocol> BoundMove<P> {
+impl BoundMove {
     /// The action, if the move performs one.
-    pub fn act(&self) -> Option<&LabeledAction<P>> {
+    pub fn act(&self) -> Option<&Label> {
         match self {
             BoundMove::Act(action) => Some(action),
             BoundMove::RunFor(_) | BoundMove::RunEvents(_) | BoundMove::RunUntil(_) => None,
@@ -165,19 +168,19 @@ impl<P: LabProtocol> BoundMove<P> {
     }
 }
 
-impl<P: LabProtocol> BoundStep<P> {
-    pub(crate) fn new(lesson: &Lesson, index: usize) -> Result<Self, LessonFault> {
+impl BoundStep {
+    pub(crate) fn new(protocol: &AnyProtocol, lesson: &Lesson, index: usize) -> Result<Self, LessonFault> {
         let place = lesson.place_of(index);
-        BoundCluster::new(&format!("{place}.cluster"), lesson.scenario_of(index))?
+        BoundCluster::new(protocol, &format!("{place}.cluster"), &lesson.scenario_of(index))?
             .bind_step(&place, &lesson.steps[index])
     }
 
     /// Whether the learner can use an action in this step.
-    pub fn allows(&self, action: &LabeledAction<P>) -> bool {
+    pub fn allows(&self, action: &Label) -> bool {
         // Requests and restarts never happen by themselves, so a crash in the middle of one must not smuggle it in.
-        if let LabeledAction::CrashDuring { step, .. } = action
-            && matches!(**step, LabeledAction::Invoke { .. } | LabeledAction::Restart(_))
-            && !self.allows(step)
+        if let Some(step) = action.interrupted_step()
+            && matches!(step.verb(), "invoke" | "restart")
+            && !self.allows(&step)
         {
             return false;
         }
@@ -190,7 +193,7 @@ impl<P: LabProtocol> BoundStep<P> {
     }
 }
 
-impl<P: LabProtocol> BoundLesson<P> {
+impl BoundLesson {
     /// Parses a lesson's actions and conditions for its protocol.
     ///
     /// # Errors
@@ -198,63 +201,63 @@ impl<P: LabProtocol> BoundLesson<P> {
     ///
     /// # Panics
     /// Panics if the lesson is for another protocol.
-    pub fn new(lesson: Lesson) -> Result<Self, LessonFault> {
-        assert_eq!(lesson.scenario.protocol, P::ID, "a lesson is bound to the protocol it names");
-        BoundCluster::<P>::new("scenario", lesson.scenario.clone())?;
-        let steps = (0..lesson.steps.len()).map(|index| BoundStep::new(&lesson, index)).collect::<Result<_, _>>()?;
-        Ok(Self { lesson, steps })
+    pub fn new(protocol: AnyProtocol, lesson: Lesson) -> Result<Self, LessonFault> {
+        assert_eq!(lesson.scenario.protocol, protocol.id, "a lesson is bound to the protocol it names");
+        BoundCluster::new(&protocol, "scenario", &lesson.scenario)?;
+        let steps = (0..lesson.steps.len()).map(|index| BoundStep::new(&protocol, &lesson, index));
+        Ok(Self { steps: steps.collect::<Result<_, _>>()?, protocol, lesson })
     }
 }
 
-/// A step's cluster. Its run is only used to check that the scenario is valid, and to look up nodes.
-struct BoundCluster<P: LabProtocol> {
-    scenario: Scenario,
-    run: Run<P>,
+/// A step's cluster. Its history is only used to check that the scenario is valid, and to look up nodes and actions.
+struct BoundCluster<'a> {
+    protocol: &'a AnyProtocol,
+    history: Box<dyn AnyHistory>,
 }
 
-impl<P: LabProtocol> BoundCluster<P> {
-    fn new(place: &str, scenario: Scenario) -> Result<Self, LessonFault> {
-        let run = Run::new(scenario.clone()).map_err(|error| LessonFault::new(place, error.text()))?;
-        Ok(Self { scenario, run })
+impl<'a> BoundCluster<'a> {
+    fn new(protocol: &'a AnyProtocol, place: &str, scenario: &Scenario) -> Result<Self, LessonFault> {
+        let history = protocol.start(scenario).map_err(|error| LessonFault::new(place, error.text()))?;
+        Ok(Self { protocol, history })
     }
 
     fn members(&self) -> Members {
-        self.run.world().members()
+        self.history.run().members()
     }
 
-    fn bind_step(&self, place: &str, step: &Step) -> Result<BoundStep<P>, LessonFault> {
+    fn bind_step(&self, place: &str, step: &Step) -> Result<BoundStep, LessonFault> {
         let at = |name: &str| format!("{place}.{name}");
         let frame = &step.frame;
-        let views = crate::views::ids(self.run.world());
+        let views = (self.protocol.views)(self.history.run());
         if let Some(unknown) = frame.views.iter().find(|id| !views.contains(id)) {
             let problem = Text::new("json-view").with("id", unknown.as_str()).with("known", views.join(", "));
             return Err(LessonFault::new(at("views"), problem));
         }
         let hints = frame.hints.iter().enumerate().map(|(index, hint)| {
-            Ok((hint.id.clone(), parse_condition::<P>(&at(&format!("hints[{index}].when")), &hint.when)?))
+            Ok((hint.id.clone(), self.parse_condition(&at(&format!("hints[{index}].when")), &hint.when)?))
         });
         let notes =
             frame.notes.iter().enumerate().map(|(index, note)| self.bind_note(&at(&format!("notes[{index}]")), note));
         Ok(BoundStep {
             id: frame.id.clone(),
-            scenario: self.scenario.clone(),
-            start: frame.start.as_ref().map(|moves| bind_moves(&at("start"), moves)).transpose()?,
+            scenario: self.history.run().scenario().clone(),
+            start: frame.start.as_ref().map(|moves| self.bind_moves(&at("start"), moves)).transpose()?,
             controls: frame.controls.clone(),
             mode: frame.mode,
             hints: hints.collect::<Result<_, LessonFault>>()?,
             notes: notes.collect::<Result<_, _>>()?,
-            task: bind_task(place, &step.ask)?,
+            task: self.bind_task(place, &step.ask)?,
         })
     }
 
-    fn bind_note(&self, place: &str, note: &Note) -> Result<BoundNote<P>, LessonFault> {
+    fn bind_note(&self, place: &str, note: &Note) -> Result<BoundNote, LessonFault> {
         let fault_at = |name: &str| {
             let place = format!("{place}.{name}");
             move |why: Text| LessonFault::new(place, why)
         };
         let cue = match (&note.on, &note.when) {
-            (Some(on), _) => Cue::On(Pattern::parse(on, self.members()).map_err(fault_at("on"))?),
-            (None, Some(when)) => Cue::When(parse_condition::<P>(&format!("{place}.when"), when)?),
+            (Some(on), _) => Cue::On(Pattern::parse(on, self.protocol, self.members()).map_err(fault_at("on"))?),
+            (None, Some(when)) => Cue::When(self.parse_condition(&format!("{place}.when"), when)?),
             (None, None) => unreachable!("the shape of notes was checked"),
         };
         let at = note.at.as_ref().map(|at| Anchor::parse(at, self.members())).transpose().map_err(fault_at("at"))?;
@@ -264,70 +267,69 @@ impl<P: LabProtocol> BoundCluster<P> {
         }
         Ok(BoundNote { id: note.id.clone(), cue, at, pause: note.pause })
     }
-}
 
-fn bind_task<P: LabProtocol>(place: &str, ask: &StepTask) -> Result<Task<P>, LessonFault> {
-    let at = |name: &str| format!("{place}.{name}");
-    Ok(match ask {
-        StepTask::Watch { until } => Task::Watch { until: parse_condition::<P>(&at("until"), until)? },
-        StepTask::Do { moves, until } => Task::Do {
-            moves: bind_moves(&at("moves"), moves)?,
-            until: until.as_ref().map(|until| parse_condition::<P>(&at("until"), until)).transpose()?,
-        },
-        StepTask::Predict { moves, answers } => {
-            let answer = |(index, answer): (usize, &crate::format::Outcome)| {
-                let place = at(&format!("answers[{index}].when"));
-                Ok((answer.id.clone(), parse_condition::<P>(&place, &answer.when)?))
-            };
-            let answers = answers.iter().enumerate().map(answer).collect::<Result<_, LessonFault>>()?;
-            Task::Predict { moves: bind_moves(&at("moves"), moves)?, answers }
-        }
-        StepTask::Reach { until, solution } => Task::Reach {
-            until: parse_condition::<P>(&at("until"), until)?,
-            solution: bind_moves(&at("solution"), solution)?,
-        },
-        StepTask::Hunt { property, search } => Task::Hunt {
-            property: property.as_ref().map(|id| bind_property::<P>(&at("property"), id)).transpose()?,
-            search: search.clone(),
-        },
-        StepTask::Break { property, budget, solution, par, search } => Task::Break {
-            property: bind_property::<P>(&at("property"), property)?,
-            budget: budget.clone(),
-            solution: bind_moves(&at("solution"), solution)?,
-            par: *par,
-            search: search.clone(),
-        },
-        StepTask::Write { test_hints, .. } => Task::Write { test_hints: test_hints.clone().unwrap_or_default() },
-        StepTask::Quiz { answers, right } => Task::Quiz { answers: answers.clone(), right: right.clone() },
-    })
-}
-
-/// Finds a safety property. Only these can be broken at a specific moment.
-fn bind_property<P: LabProtocol>(place: &str, id: &str) -> Result<&'static str, LessonFault> {
-    let mut always = P::properties().iter().filter(|property| property.mode == quorum_kernel::Mode::Always);
-    if let Some(property) = always.clone().find(|property| property.id == id) {
-        return Ok(property.id);
-    }
-    let known = always.by_ref().map(|property| property.id).collect::<Arg>();
-    Err(LessonFault::new(place, Text::new("json-property").with("id", quoted(id)).with("known", known)))
-}
-
-fn bind_moves<P: LabProtocol>(place: &str, moves: &[Move]) -> Result<Vec<BoundMove<P>>, LessonFault> {
-    let bind = |(index, one): (usize, &Move)| {
-        let at = |name: &str| format!("{place}[{index}].{name}");
-        Ok(match one {
-            Move::Act(label) => BoundMove::Act(
-                label.parse().map_err(|error: quorum_sim::NotALabel| LessonFault::new(at("act"), error.text()))?,
-            ),
-            Move::RunForMs(ms) => BoundMove::RunFor(ms * 1_000),
-            Move::RunForUs(us) => BoundMove::RunFor(*us),
-            Move::RunEvents(count) => BoundMove::RunEvents(*count),
-            Move::RunUntil(value) => BoundMove::RunUntil(parse_condition::<P>(&at("run-until"), value)?),
+    fn bind_task(&self, place: &str, ask: &StepTask) -> Result<Task, LessonFault> {
+        let at = |name: &str| format!("{place}.{name}");
+        Ok(match ask {
+            StepTask::Watch { until } => Task::Watch { until: self.parse_condition(&at("until"), until)? },
+            StepTask::Do { moves, until } => Task::Do {
+                moves: self.bind_moves(&at("moves"), moves)?,
+                until: until.as_ref().map(|until| self.parse_condition(&at("until"), until)).transpose()?,
+            },
+            StepTask::Predict { moves, answers } => {
+                let answer = |(index, answer): (usize, &crate::format::Outcome)| {
+                    let place = at(&format!("answers[{index}].when"));
+                    Ok((answer.id.clone(), self.parse_condition(&place, &answer.when)?))
+                };
+                let answers = answers.iter().enumerate().map(answer).collect::<Result<_, LessonFault>>()?;
+                Task::Predict { moves: self.bind_moves(&at("moves"), moves)?, answers }
+            }
+            StepTask::Reach { until, solution } => Task::Reach {
+                until: self.parse_condition(&at("until"), until)?,
+                solution: self.bind_moves(&at("solution"), solution)?,
+            },
+            StepTask::Hunt { property, search } => Task::Hunt {
+                property: property.as_ref().map(|id| self.bind_property(&at("property"), id)).transpose()?,
+                search: search.clone(),
+            },
+            StepTask::Break { property, budget, solution, par, search } => Task::Break {
+                property: self.bind_property(&at("property"), property)?,
+                budget: budget.clone(),
+                solution: self.bind_moves(&at("solution"), solution)?,
+                par: *par,
+                search: search.clone(),
+            },
+            StepTask::Write { test_hints, .. } => Task::Write { test_hints: test_hints.clone().unwrap_or_default() },
+            StepTask::Quiz { answers, right } => Task::Quiz { answers: answers.clone(), right: right.clone() },
         })
-    };
-    moves.iter().enumerate().map(bind).collect()
-}
+    }
 
-fn parse_condition<P: LabProtocol>(place: &str, Statement(value): &Statement) -> Result<Condition<P>, LessonFault> {
-    serde_json::from_value(value.clone()).map_err(|error| LessonFault::new(place, json_message(&error)))
+    fn bind_property(&self, place: &str, id: &str) -> Result<&'static str, LessonFault> {
+        let known = self.protocol.safety_properties.iter().copied();
+        if let Some(property) = known.clone().find(|property| *property == id) {
+            return Ok(property);
+        }
+        let known = known.collect::<Arg>();
+        Err(LessonFault::new(place, Text::new("json-property").with("id", quoted(id)).with("known", known)))
+    }
+
+    fn bind_moves(&self, place: &str, moves: &[Move]) -> Result<Vec<BoundMove>, LessonFault> {
+        let bind = |(index, one): (usize, &Move)| {
+            let at = |name: &str| format!("{place}[{index}].{name}");
+            Ok(match one {
+                Move::Act(label) => BoundMove::Act(
+                    self.history.parse(label).map_err(|error| LessonFault::new(at("act"), error.text()))?,
+                ),
+                Move::RunForMs(ms) => BoundMove::RunFor(ms * 1_000),
+                Move::RunForUs(us) => BoundMove::RunFor(*us),
+                Move::RunEvents(count) => BoundMove::RunEvents(*count),
+                Move::RunUntil(value) => BoundMove::RunUntil(self.parse_condition(&at("run-until"), value)?),
+            })
+        };
+        moves.iter().enumerate().map(bind).collect()
+    }
+
+    fn parse_condition(&self, place: &str, Statement(value): &Statement) -> Result<AnyCondition, LessonFault> {
+        self.protocol.condition(value).map_err(|error| LessonFault::new(place, json_message(&error)))
+    }
 }

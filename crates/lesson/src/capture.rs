@@ -1,11 +1,12 @@
 //! Turns a recording into a step that an author can copy into a lesson.
 
-use quorum_kernel::{LabProtocol, Mode, Text};
-use quorum_sim::{History, Micros, Network, Origin, Recording, Scenario};
+use quorum_kernel::Text;
+use quorum_sim::{AnyHistory, BadRecording, Micros, Network, Origin, Recording, Scenario};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::{
+    any_protocol::AnyProtocol,
     format::{Lesson, MOVES_MAX, Spend},
     script::verdict,
 };
@@ -29,8 +30,9 @@ const SECTION: &str =
 ///
 /// # Errors
 /// If the run can't be written as moves.
-pub fn capture<P: LabProtocol>(recording: &Recording) -> Result<CapturedStep, Text> {
-    let history = recording.replay::<P>().map_err(|bad| bad.text())?.history;
+pub fn capture(protocol: &AnyProtocol, recording: &Recording) -> Result<CapturedStep, Text> {
+    let mut history = protocol.start(&recording.scenario).map_err(|bad| BadRecording::Scenario(bad).text())?;
+    recording.replay_in(&mut *history).map_err(|bad| bad.text())?;
     let end = history.index();
     let manual: Vec<_> = (1..=end).zip(history.way(0)).filter(|(_, event)| event.origin == Origin::Hand).collect();
     if !recording.automatic {
@@ -42,14 +44,14 @@ pub fn capture<P: LabProtocol>(recording: &Recording) -> Result<CapturedStep, Te
     // In a lesson, the new step starts where the open one did. Otherwise, it starts right before the first action.
     let start = recording.step_from.or(manual.first().map(|(index, _)| index - 1)).unwrap_or(0).min(end);
     let (mut before, mut after, mut budget) = (Vec::new(), Vec::new(), json!({}));
-    let mut writer = MoveWriter { history: &history, index: 0, at: 0 };
+    let mut writer = MoveWriter { history: &*history, index: 0, at: 0 };
     for (index, _) in manual.iter().filter(|(index, _)| *index <= start) {
         writer.act(*index, &mut before);
     }
     writer.wait(start, history.run_at(start).now(), &mut before);
     for (index, event) in manual.iter().filter(|(index, _)| *index > start) {
         writer.act(*index, &mut after);
-        if let Some(fault) = Spend::of(&event.action).filter(|spend| spend.is_fault()) {
+        if let Some(fault) = Spend::of(&event.label()).filter(|spend| spend.is_fault()) {
             budget[fault.word()] = (budget[fault.word()].as_u64().unwrap_or(0) + 1).into();
         }
     }
@@ -57,31 +59,30 @@ pub fn capture<P: LabProtocol>(recording: &Recording) -> Result<CapturedStep, Te
     if after.is_empty() {
         return Err(Text::new("capture-nothing"));
     }
-    let mut safety =
-        P::properties().iter().filter(|property| property.mode == Mode::Always).map(|property| property.id);
-    let broken = safety.find(|id| verdict(id, &history.run_at(start)).0 && !verdict(id, history.run()).0);
+    let mut safety = protocol.safety_properties.iter().copied();
+    let broken = safety.find(|id| verdict(id, &*history.run_at(start)).0 && !verdict(id, history.run()).0);
     write(&recording.scenario, &before, &after, broken.map(|property| (property, budget)))
 }
 
 /// Writes the moves that lead from one point of a run to a later one.
-struct MoveWriter<'a, P: LabProtocol> {
-    history: &'a History<P>,
+struct MoveWriter<'a> {
+    history: &'a dyn AnyHistory,
     /// The event and the time that the moves have reached.
     index: u32,
     at: Micros,
 }
 
-impl<P: LabProtocol> MoveWriter<'_, P> {
+impl MoveWriter<'_> {
     fn act(&mut self, index: u32, moves: &mut Vec<Value>) {
         let event = self.history.event(0, index).expect("it's before the cursor");
         self.wait(index - 1, event.at, moves);
-        moves.push(json!({ "act": event.action.to_string() }));
+        moves.push(json!({ "act": event.label().as_str() }));
         self.index = index;
     }
 
     fn wait(&mut self, index: u32, mut at: Micros, moves: &mut Vec<Value>) {
         let run = self.history.run_at(index);
-        if run.next_due().is_some_and(|(due, ..)| due <= at) {
+        if run.due_at().is_some_and(|due| due <= at) {
             // Another event is due at that very moment, so waiting until then would go too far.
             if index > self.index {
                 moves.push(json!({ "run-events": index - self.index }));

@@ -1,20 +1,24 @@
 //! The lesson check, which replays every claim that a lesson makes.
 
-use quorum_checker::search_job::{BadSearchJob, SearchResult, begin};
-use quorum_kernel::{Condition, LabProtocol, Text, Trace};
-use quorum_sim::{History, Recording, Run};
+use quorum_checker::search_job::{BadSearchJob, RunningSearch, SearchJob, SearchResult};
+use quorum_kernel::Text;
+use quorum_sim::{AnyHistory, AnyRun, Recording};
 
 use crate::{
+    any_protocol::{AnyCondition, AnyProtocol},
     bound::{BoundMove, BoundStep, Task},
     format::{Lesson, LessonFault, StepSearch},
     hand_in::STUDENT_SEEDS,
-    script::{ScriptError, begin_in, is_so, play, so, verdict},
+    script::{ScriptError, begin_in, play, verdict},
     spend::budget_lines,
     trail::Trail,
 };
 
 /// How many states a search expands before it reports progress.
 const SLICE: usize = 65_536;
+
+/// Starts a search of the lesson's protocol. It isn't part of [`AnyProtocol`], because every engine would then contain it.
+pub type BeginSearch = fn(&SearchJob) -> Result<Box<dyn RunningSearch>, BadSearchJob>;
 
 /// Checks that a lesson works:
 ///
@@ -30,27 +34,32 @@ const SLICE: usize = 65_536;
 ///
 /// # Errors
 /// Returns a fault if the lesson can't be played with this protocol at all.
-pub fn check<P: LabProtocol>(lesson: &Lesson) -> Result<Vec<LessonFault>, LessonFault> {
+pub fn check(
+    protocol: &AnyProtocol,
+    begin_search: BeginSearch,
+    lesson: &Lesson,
+) -> Result<Vec<LessonFault>, LessonFault> {
     if lesson.student_copy {
         return Err(LessonFault::new("student-copy", Text::new("check-student-copy")));
     }
     let mut faults = vec![None; lesson.steps.len()];
-    check_steps::<P>(lesson, None, &mut faults)?;
+    check_steps(protocol, begin_search, lesson, None, &mut faults)?;
     for seed in (0..STUDENT_SEEDS).filter(|_| lesson.has_student_seeds()) {
-        check_steps::<P>(&lesson.clone().with_seed(seed), Some(seed), &mut faults)?;
+        check_steps(protocol, begin_search, &lesson.clone().with_seed(seed), Some(seed), &mut faults)?;
     }
     Ok(faults.into_iter().flatten().collect())
 }
 
 /// Checks the steps that have no fault yet. With a student's seed, it only checks those that use this seed.
-fn check_steps<P: LabProtocol>(
+fn check_steps(
+    protocol: &AnyProtocol,
+    begin_search: BeginSearch,
     lesson: &Lesson,
     seed: Option<u64>,
     faults: &mut [Option<LessonFault>],
 ) -> Result<(), LessonFault> {
     // One history for all steps, because a step without a `start` continues from the solution of the step before.
-    let mut history =
-        History::new(lesson.scenario.clone()).map_err(|error| LessonFault::new("scenario", error.text()))?;
+    let mut history = protocol.start(&lesson.scenario).map_err(|error| LessonFault::new("scenario", error.text()))?;
     let with_seed = |fault: LessonFault| match seed {
         Some(seed) => {
             LessonFault::new(fault.place, Text::new("check-with-seed").with("seed", seed).with("what", fault.problem))
@@ -63,8 +72,8 @@ fn check_steps<P: LabProtocol>(
         if fault.is_none() && (seed.is_none() || lesson.start_of(index).is_some_and(|frame| frame.any_seed)) {
             let place = lesson.place_of(index);
             let checked = source.check_shape(&place).and_then(|()| {
-                let step = &BoundStep::<P>::new(lesson, index)?;
-                if is_run_broken { Ok(()) } else { StepCheck { place, step }.check(&mut history) }
+                let step = &BoundStep::new(protocol, lesson, index)?;
+                if is_run_broken { Ok(()) } else { StepCheck { place, step, begin_search }.check(&mut *history) }
             });
             *fault = checked.err().map(with_seed);
         }
@@ -74,22 +83,20 @@ fn check_steps<P: LabProtocol>(
 }
 
 /// The last event up to the cursor after which `is_true` returned true. Skips the first `start` events.
-fn last_event<P: LabProtocol>(history: &History<P>, start: u32, is_true: impl Fn(&Run<P>) -> bool) -> Option<u32> {
-    let (mut run, mut trace, mut last) = (history.run_at(start), Trace::default(), None);
-    for index in start + 1..=history.index() {
-        let event = history.event(history.branch(), index).expect("it lies before the cursor");
-        run.perform(event.at, &event.action, event.origin, &mut trace).expect("the event has happened before");
-        if is_true(&run) {
+fn last_event(history: &dyn AnyHistory, start: u32, is_true: impl Fn(&dyn AnyRun) -> bool) -> Option<u32> {
+    let mut last = None;
+    history.replay(start, history.index(), &mut |index, run| {
+        if is_true(run) {
             last = Some(index);
         }
-    }
+        true
+    });
     last
 }
 
 /// Adds how close the condition is to being true, if the protocol can tell.
-fn with_progress<P: LabProtocol>(text: Text, condition: &Condition<P>, history: &History<P>) -> Text {
-    let run = history.run();
-    match condition.progress(run.world(), run.monitor()) {
+fn with_progress(text: Text, condition: &AnyCondition, history: &dyn AnyHistory) -> Text {
+    match condition.progress(history.run()) {
         Some(progress) => with_instead(text, progress),
         None => text,
     }
@@ -101,7 +108,7 @@ fn with_instead(text: Text, instead: Text) -> Text {
 }
 
 /// Adds the event with which the solution ends, if anything has happened.
-fn with_end<P: LabProtocol>(text: Text, history: &History<P>) -> Text {
+fn with_end(text: Text, history: &dyn AnyHistory) -> Text {
     match history.index() {
         0 => text,
         last => with_event(Text::new("check-ends").with("what", text), history, last),
@@ -109,23 +116,24 @@ fn with_end<P: LabProtocol>(text: Text, history: &History<P>) -> Text {
 }
 
 /// Adds an event's number, label and time.
-fn with_event<P: LabProtocol>(text: Text, history: &History<P>, index: u32) -> Text {
+fn with_event(text: Text, history: &dyn AnyHistory, index: u32) -> Text {
     let event = history.event(history.branch(), index).expect("it lies before the cursor");
-    text.with("event", index).with("label", event.action.to_string()).with("us", event.at)
+    text.with("event", index).with("label", event.label().as_str()).with("us", event.at)
 }
 
 /// Checks one step.
-struct StepCheck<'a, P: LabProtocol> {
+struct StepCheck<'a> {
     place: String,
-    step: &'a BoundStep<P>,
+    step: &'a BoundStep,
+    begin_search: BeginSearch,
 }
 
-impl<P: LabProtocol> StepCheck<'_, P> {
+impl StepCheck<'_> {
     fn fault(&self, name: &str, problem: Text) -> LessonFault {
         LessonFault::new(format!("{}.{name}", self.place), problem)
     }
 
-    fn play(&self, name: &str, moves: &[BoundMove<P>], history: &mut History<P>) -> Result<(), LessonFault> {
+    fn play(&self, name: &str, moves: &[BoundMove], history: &mut dyn AnyHistory) -> Result<(), LessonFault> {
         let Err(error) = play(moves, history) else { return Ok(()) };
         let waits = if let ScriptError::NeverSo { at } = error { moves.get(at) } else { None };
         let text = match waits {
@@ -135,7 +143,7 @@ impl<P: LabProtocol> StepCheck<'_, P> {
         Err(self.fault(name, text))
     }
 
-    fn check(&self, history: &mut History<P>) -> Result<(), LessonFault> {
+    fn check(&self, history: &mut dyn AnyHistory) -> Result<(), LessonFault> {
         let step = self.step;
         if let Some(start) = &step.start {
             begin_in(&step.scenario, history).map_err(|error| self.fault("cluster", error.text()))?;
@@ -153,7 +161,7 @@ impl<P: LabProtocol> StepCheck<'_, P> {
         }
     }
 
-    fn check_task(&self, trail: &mut Trail, history: &mut History<P>) -> Result<(), LessonFault> {
+    fn check_task(&self, trail: &mut Trail, history: &mut dyn AnyHistory) -> Result<(), LessonFault> {
         match &self.step.task {
             Task::Watch { until } => self.check_goal(until, &[], "until", history),
             Task::Do { moves, until: None } => self.play("moves", moves, history),
@@ -163,10 +171,10 @@ impl<P: LabProtocol> StepCheck<'_, P> {
                 self.check_not_reached(until, history)?;
                 let start = history.index();
                 self.play("solution", solution, history)?;
-                if so(until, history) {
+                if until.holds(history.run()) {
                     return Ok(());
                 }
-                let text = match last_event(history, start, |run| is_so(until, run)) {
+                let text = match last_event(history, start, |run| until.holds(run)) {
                     Some(event) => with_event(Text::new("check-solved-before"), history, event),
                     None => with_end(with_progress(Text::new("check-not-solved"), until, history), history),
                 };
@@ -174,7 +182,8 @@ impl<P: LabProtocol> StepCheck<'_, P> {
             }
             Task::Predict { moves, answers } => {
                 self.play("moves", moves, history)?;
-                let proved: Vec<_> = answers.iter().filter(|(_, when)| so(when, history)).map(|(id, _)| id).collect();
+                let proved: Vec<_> =
+                    answers.iter().filter(|(_, when)| when.holds(history.run())).map(|(id, _)| id).collect();
                 if proved.len() == 1 {
                     return Ok(());
                 }
@@ -195,10 +204,10 @@ impl<P: LabProtocol> StepCheck<'_, P> {
     /// Checks that the condition is false now, and becomes true some time after the moves.
     fn check_goal(
         &self,
-        until: &Condition<P>,
-        moves: &[BoundMove<P>],
+        until: &AnyCondition,
+        moves: &[BoundMove],
         name: &str,
-        history: &mut History<P>,
+        history: &mut dyn AnyHistory,
     ) -> Result<(), LessonFault> {
         self.check_not_reached(until, history)?;
         let mut moves = moves.to_vec();
@@ -206,14 +215,14 @@ impl<P: LabProtocol> StepCheck<'_, P> {
         self.play(name, &moves, history)
     }
 
-    fn check_not_reached(&self, until: &Condition<P>, history: &History<P>) -> Result<(), LessonFault> {
-        if so(until, history) {
+    fn check_not_reached(&self, until: &AnyCondition, history: &dyn AnyHistory) -> Result<(), LessonFault> {
+        if until.holds(history.run()) {
             return Err(self.fault("until", Text::new("check-already")));
         }
         Ok(())
     }
 
-    fn check_break(&self, trail: &mut Trail, history: &mut History<P>) -> Result<(), LessonFault> {
+    fn check_break(&self, trail: &mut Trail, history: &mut dyn AnyHistory) -> Result<(), LessonFault> {
         let Task::Break { property, budget, solution, par, .. } = &self.step.task else { return Ok(()) };
         self.check_controls(solution)?;
         if !verdict(property, history.run()).0 {
@@ -253,11 +262,11 @@ impl<P: LabProtocol> StepCheck<'_, P> {
         &self,
         property: Option<&str>,
         search: &StepSearch,
-        history: &History<P>,
+        history: &dyn AnyHistory,
     ) -> Result<(), LessonFault> {
         let start = Recording::upto(history, history.branch(), history.index());
         let search_fault = |bad: BadSearchJob| self.fault("search", bad.text());
-        let mut running = begin::<P>(&search.job(property, start)).map_err(search_fault)?;
+        let mut running = (self.begin_search)(&search.job(property, start)).map_err(search_fault)?;
         let threads = std::thread::available_parallelism().map_or(1, usize::from);
         let end = loop {
             if let Some(end) = running.advance(SLICE, threads).map_err(search_fault)? {
@@ -287,7 +296,7 @@ impl<P: LabProtocol> StepCheck<'_, P> {
     }
 
     /// Checks that the solution only uses actions that the learner can use too.
-    fn check_controls(&self, solution: &[BoundMove<P>]) -> Result<(), LessonFault> {
+    fn check_controls(&self, solution: &[BoundMove]) -> Result<(), LessonFault> {
         let actions = solution.iter().enumerate().filter_map(|(index, one)| Some((index, one.act()?)));
         match actions.into_iter().find(|(_, action)| !self.step.allows(action)) {
             None => Ok(()),

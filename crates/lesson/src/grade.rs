@@ -1,10 +1,11 @@
 //! Grades a hand-in by replaying its runs. Only those earn points, and everything else is self-reported.
 
-use quorum_kernel::{LabProtocol, Text};
-use quorum_sim::{Recording, Replay};
+use quorum_kernel::Text;
+use quorum_sim::Recording;
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    any_protocol::AnyProtocol,
     attempt::{ATTEMPT_EVENTS_MAX, judge},
     bound::BoundStep,
     format::{Lesson, LessonFault, StepTask},
@@ -62,7 +63,7 @@ impl Grade {
 ///
 /// # Errors
 /// Returns a fault in the lesson.
-pub fn grade<P: LabProtocol>(lesson: &Lesson, hand_in: &HandIn) -> Result<Grade, LessonFault> {
+pub fn grade(protocol: &AnyProtocol, lesson: &Lesson, hand_in: &HandIn) -> Result<Grade, LessonFault> {
     let lesson = lesson.clone().with_seed(hand_in.seed());
     let mut grade = Grade { name: hand_in.name.clone(), steps: Vec::new(), hints: Vec::new() };
     let nothing = StepWork::default();
@@ -70,9 +71,8 @@ pub fn grade<P: LabProtocol>(lesson: &Lesson, hand_in: &HandIn) -> Result<Grade,
         let work = hand_in.steps.get(step.id()).unwrap_or(&nothing);
         grade.hints.extend(work.hint.then(|| step.id().to_owned()));
         grade.steps.push(match (step.is_replayed(), &work.run) {
-            (true, Some(run)) => {
-                grade_run(&BoundStep::<P>::new(&lesson, index)?, &run.to_string()).unwrap_or_else(StepGrade::NoReplay)
-            }
+            (true, Some(run)) => grade_run(protocol, &BoundStep::new(protocol, &lesson, index)?, &run.to_string())
+                .unwrap_or_else(StepGrade::NoReplay),
             (true, None) => StepGrade::Missing,
             (false, _) => self_reported(&step.ask, work),
         });
@@ -81,7 +81,7 @@ pub fn grade<P: LabProtocol>(lesson: &Lesson, hand_in: &HandIn) -> Result<Grade,
 }
 
 /// Fails if the run doesn't replay.
-fn grade_run<P: LabProtocol>(step: &BoundStep<P>, json: &str) -> Result<StepGrade, Text> {
+fn grade_run(protocol: &AnyProtocol, step: &BoundStep, json: &str) -> Result<StepGrade, Text> {
     let recording = Recording::parse(json).map_err(|bad| bad.text())?;
     if recording.events > ATTEMPT_EVENTS_MAX {
         return Err(Text::new("grade-too-long").with("max", ATTEMPT_EVENTS_MAX));
@@ -92,11 +92,11 @@ fn grade_run<P: LabProtocol>(step: &BoundStep<P>, json: &str) -> Result<StepGrad
     }
     // With `"automatic": false`, a student could hold back messages and timers for free.
     let recording = Recording { automatic: true, cursor: None, ..recording };
-    let Replay { history, departure } = recording.replay::<P>().map_err(|bad| bad.text())?;
-    match departure {
-        Some(_) if recording.engine != P::VERSION => Err(Text::new("grade-other-version")),
+    let mut history = protocol.start(&step.scenario).map_err(|bad| bad.text())?;
+    match recording.replay_in(&mut *history).map_err(|bad| bad.text())? {
+        Some(_) if recording.engine != history.version() => Err(Text::new("grade-other-version")),
         Some(departure) => Err(Text::new("grade-differs").with("event", departure.departed)),
-        None => Ok(judge(step, &history).map_or_else(StepGrade::NotSolved, |_| StepGrade::Solved)),
+        None => Ok(judge(protocol, step, &*history).map_or_else(StepGrade::NotSolved, |_| StepGrade::Solved)),
     }
 }
 

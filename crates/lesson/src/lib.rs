@@ -1,5 +1,6 @@
 //! Reads, plays, checks and grades lessons.
 
+mod any_protocol;
 mod attempt;
 mod bound;
 mod bundle;
@@ -22,11 +23,12 @@ mod tool_request;
 mod trail;
 pub mod views;
 
+pub use any_protocol::{AnyCondition, AnyProtocol};
 pub use attempt::Attempt;
 pub use bound::{BoundLesson, BoundMove, BoundNote, BoundStep, Cue, Task};
 pub use bundle::{Bundle, student_copy};
 pub use capture::{CapturedStep, capture};
-pub use check::check;
+pub use check::{BeginSearch, check};
 pub use curriculum::{Curriculum, INDEX_BYTES_MAX, Requires, Unit};
 pub use format::{
     BYTES_MAX, Cluster, Comparison, FORMAT, Frame, Hint, Lesson, LessonFault, Mode, Move, Note, Outcome, Spend,
@@ -38,6 +40,6 @@ pub use hand_in::{HAND_IN_BYTES_MAX, HandIn, NAME_MAX, StepWork, clean_name, tas
 pub use pattern::{Anchor, Pattern};
 pub use play::{BreakProgress, Player, ShownNote, StepProgress, StepSearchResult};
 pub use saved_progress::{PROGRESS_BYTES_MAX, PROGRESS_FORMAT, SavedProgress};
-pub use script::{ScriptError, begin, begin_in, play, so};
+pub use script::{ScriptError, begin, begin_in, play};
 pub use spend::BudgetLine;
 pub use tool_request::ToolRequest;

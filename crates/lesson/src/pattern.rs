@@ -1,20 +1,17 @@
 //! The patterns that say which event triggers a note, and the places on the stage where notes appear.
 
-use core::marker::PhantomData;
+use quorum_kernel::{Arg, Members, NodeId, Text};
+use quorum_sim::{Label, MESSAGE_VERBS, VERBS};
 
-use quorum_kernel::{Arg, Members, NodeId, Protocol, Text};
-use quorum_sim::{LabeledAction, VERBS};
-
-use crate::format::quoted;
+use crate::{any_protocol::AnyProtocol, format::quoted};
 
 /// A pattern for event labels, such as `deliver n1>* RequestVote`. You can write `*` for a node, and leave out the end
 /// of the label or a message's number.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Pattern<P> {
+pub struct Pattern {
     verb: String,
     ends: Option<String>,
     rest: Option<String>,
-    protocol: PhantomData<P>,
 }
 
 /// Where on the stage a note appears.
@@ -28,18 +25,15 @@ pub enum Anchor {
     Message,
 }
 
-/// The verbs of events that have a message.
-const MESSAGE_VERBS: [&str; 5] = ["deliver", "lost", "drop", "duplicate", "delay"];
-
-impl<P: Protocol> Pattern<P> {
+impl Pattern {
     /// Parses a pattern.
     ///
     /// # Errors
     /// Returns the part that doesn't exist, such as an unknown verb or node, and lists what does.
-    pub(crate) fn parse(text: &str, members: Members) -> Result<Self, Text> {
+    pub(crate) fn parse(text: &str, protocol: &AnyProtocol, members: Members) -> Result<Self, Text> {
         let mut words = text.splitn(3, ' ').map(str::to_owned);
         let verb = words.next().unwrap_or_default();
-        let pattern = Self { verb, ends: words.next(), rest: words.next(), protocol: PhantomData };
+        let pattern = Self { verb, ends: words.next(), rest: words.next() };
         if pattern.verb != "lost" && !VERBS.contains(&pattern.verb.as_str()) {
             let events = VERBS.iter().copied().chain(["lost"]).collect::<Arg>();
             return Err(Text::new("json-no-event").with("text", quoted(text)).with("events", events));
@@ -52,15 +46,15 @@ impl<P: Protocol> Pattern<P> {
         match &pattern.rest {
             Some(rest) if pattern.has_message() => {
                 let kind = rest.split_once('#').map_or(rest.as_str(), |(kind, _)| kind);
-                if !P::KINDS.contains(&kind) {
-                    let kinds = P::KINDS.iter().copied().collect::<Arg>();
+                if !protocol.kinds.contains(&kind) {
+                    let kinds = protocol.kinds.iter().copied().collect::<Arg>();
                     return Err(Text::new("json-no-kind").with("kind", quoted(rest)).with("kinds", kinds));
                 }
             }
-            Some(rest) if pattern.verb == "fire" && rest.parse::<P::Timer>().is_err() => {
+            Some(rest) if pattern.verb == "fire" && !(protocol.is_timer)(rest) => {
                 return Err(Text::new("json-no-timer").with("timer", quoted(rest)));
             }
-            Some(rest) if pattern.verb == "invoke" && rest.parse::<P::Request>().is_err() => {
+            Some(rest) if pattern.verb == "invoke" && !(protocol.is_request)(rest) => {
                 return Err(Text::new("json-no-request").with("request", quoted(rest)));
             }
             _ => {}
@@ -74,12 +68,11 @@ impl<P: Protocol> Pattern<P> {
     }
 
     /// Whether an event matches the pattern.
-    pub fn matches(&self, action: &LabeledAction<P>) -> bool {
+    pub fn matches(&self, action: &Label) -> bool {
         if action.verb() != self.verb {
             return false;
         }
-        let label = action.to_string();
-        let mut words = label.splitn(3, ' ').skip(1);
+        let mut words = action.as_str().splitn(3, ' ').skip(1);
         let (ends, rest) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
         self.ends.as_ref().is_none_or(|expected| nodes_match(expected, ends))
             && self.rest.as_ref().is_none_or(|expected| {

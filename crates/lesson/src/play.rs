@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 
 use quorum_checker::{Limits, search_job::SearchJob};
-use quorum_kernel::{Budget, LabProtocol, Method, Text, Timing};
-use quorum_sim::{History, LabeledAction, Micros, Origin, Recording};
+use quorum_kernel::{Budget, Method, Text, Timing};
+use quorum_sim::{AnyHistory, Label, Micros, Origin, Recording};
 
 use crate::{
     attempt::Attempt,
@@ -12,7 +12,7 @@ use crate::{
     format::StepSearch,
     pattern::Anchor,
     saved_progress::SavedProgress,
-    script::{ScriptError, begin, play, so, verdict},
+    script::{ScriptError, begin, play, verdict},
     spend::{BudgetLine, budget_lines},
     trail::Trail,
 };
@@ -22,12 +22,12 @@ const NOTE_SHOWN_US: u64 = 100_000;
 
 /// A learner in a lesson.
 #[derive(Debug)]
-pub struct Player<P: LabProtocol> {
-    lesson: BoundLesson<P>,
+pub struct Player {
+    lesson: BoundLesson,
     step: usize,
     marks: Vec<StepProgress>,
     /// The moves that the step's button has started and that aren't finished yet.
-    pending: VecDeque<BoundMove<P>>,
+    pending: VecDeque<BoundMove>,
     /// The time and the event at which the first of them began.
     pending_since: (Micros, u32),
     /// The branch and event at which the open step began. `None` if the run was restarted since.
@@ -121,10 +121,10 @@ impl BreakProgress {
     }
 }
 
-impl<P: LabProtocol> Player<P> {
+impl Player {
     /// Starts a lesson with the progress from earlier visits. Call [`Player::open`] or [`Player::resume`] next.
-    pub fn new(lesson: BoundLesson<P>, saved: &SavedProgress) -> Self {
-        let mark = |step: &BoundStep<P>| StepProgress {
+    pub fn new(lesson: BoundLesson, saved: &SavedProgress) -> Self {
+        let mark = |step: &BoundStep| StepProgress {
             done: saved.has(&step.id),
             right: saved.first_answers.get(&step.id).copied(),
             ..StepProgress::default()
@@ -144,7 +144,7 @@ impl<P: LabProtocol> Player<P> {
     }
 
     /// The parsed lesson.
-    pub fn lesson(&self) -> &BoundLesson<P> {
+    pub fn lesson(&self) -> &BoundLesson {
         &self.lesson
     }
 
@@ -178,7 +178,7 @@ impl<P: LabProtocol> Player<P> {
 
     /// Continues at a step whose run is already open, without playing anything. `opened` is the branch and event at
     /// which the step began, if known.
-    pub fn resume(&mut self, step: usize, opened: Option<(usize, u32)>, history: &History<P>) {
+    pub fn resume(&mut self, step: usize, opened: Option<(usize, u32)>, history: &dyn AnyHistory) {
         self.step = step.min(self.lesson.steps.len() - 1);
         self.interrupt(history);
         self.opened = opened;
@@ -188,7 +188,7 @@ impl<P: LabProtocol> Player<P> {
     }
 
     /// Cancels the moves that a button started, because the run was restarted.
-    pub fn interrupt(&mut self, history: &History<P>) {
+    pub fn interrupt(&mut self, history: &dyn AnyHistory) {
         self.pending.clear();
         self.marks[self.step].started = false;
         self.opened = None;
@@ -197,14 +197,14 @@ impl<P: LabProtocol> Player<P> {
     }
 
     /// Call this after opening another run for the learner to look at. Nothing in it counts for the step.
-    pub fn show(&mut self, history: &History<P>) {
+    pub fn show(&mut self, history: &dyn AnyHistory) {
         self.interrupt(history);
         self.shown = true;
     }
 
     /// The search that belongs to the open step. `None` if the step has no search, or if the run was restarted since
     /// the step began.
-    pub fn search_job(&self, history: &History<P>) -> Option<SearchJob> {
+    pub fn search_job(&self, history: &dyn AnyHistory) -> Option<SearchJob> {
         let (property, search) = match self.task() {
             Task::Hunt { property, search } => (*property, search),
             Task::Break { property, search: Some(search), .. } => (Some(*property), search),
@@ -230,7 +230,7 @@ impl<P: LabProtocol> Player<P> {
 
     /// Stores the result of a `write` step's tests: the ID of the first one that failed, or `None` if all passed.
     pub fn tests_ended(&mut self, step: &str, failed: Option<String>) {
-        let is_tested = |other: &BoundStep<P>| other.id == step && matches!(other.task, Task::Write { .. });
+        let is_tested = |other: &BoundStep| other.id == step && matches!(other.task, Task::Write { .. });
         let Some(place) = self.lesson.steps.iter().position(is_tested) else { return };
         let mark = &mut self.marks[place];
         mark.settled = failed.is_none();
@@ -238,7 +238,7 @@ impl<P: LabProtocol> Player<P> {
         mark.failed_test = failed;
     }
 
-    fn task(&self) -> &Task<P> {
+    fn task(&self) -> &Task {
         &self.lesson.steps[self.step].task
     }
 
@@ -247,7 +247,7 @@ impl<P: LabProtocol> Player<P> {
     ///
     /// # Errors
     /// Returns an error if the step's start can't be played. The lesson check prevents this.
-    pub fn open(&mut self, step: usize, history: &mut History<P>) -> Result<(), ScriptError> {
+    pub fn open(&mut self, step: usize, history: &mut dyn AnyHistory) -> Result<(), ScriptError> {
         self.step = step.min(self.lesson.steps.len() - 1);
         self.forget_run();
         self.interrupt(history);
@@ -267,7 +267,7 @@ impl<P: LabProtocol> Player<P> {
     ///
     /// # Errors
     /// Returns an error if they can't be played.
-    pub fn catch_up(&self, step: usize, history: &mut History<P>) -> Result<(), ScriptError> {
+    pub fn catch_up(&self, step: usize, history: &mut dyn AnyHistory) -> Result<(), ScriptError> {
         let steps = &self.lesson.steps;
         let first = steps[..=step].iter().rposition(|step| step.start.is_some()).unwrap_or(0);
         for (earlier, mark) in steps[first..step].iter().zip(&self.marks[first..]) {
@@ -294,7 +294,7 @@ impl<P: LabProtocol> Player<P> {
     ///
     /// # Errors
     /// Same as [`Player::open`].
-    pub fn retry(&mut self, history: &mut History<P>) -> Result<(), ScriptError> {
+    pub fn retry(&mut self, history: &mut dyn AnyHistory) -> Result<(), ScriptError> {
         if let (None, Some((branch, index))) = (&self.lesson.steps[self.step].start, self.opened) {
             history.go(branch);
             history.seek(index);
@@ -337,7 +337,7 @@ impl<P: LabProtocol> Player<P> {
     ///
     /// # Errors
     /// Returns an error if the first actions aren't possible in the learner's run.
-    pub fn go(&mut self, history: &mut History<P>) -> Result<(), ScriptError> {
+    pub fn go(&mut self, history: &mut dyn AnyHistory) -> Result<(), ScriptError> {
         let moves = match self.task() {
             Task::Do { moves, .. } => moves.clone(),
             Task::Predict { moves, .. } if self.marks[self.step].chosen.is_some() => moves.clone(),
@@ -347,7 +347,7 @@ impl<P: LabProtocol> Player<P> {
     }
 
     /// Whether this action is all that the button of the open `do` step would do, and the button hasn't been pressed.
-    pub fn is_button_action(&self, action: &LabeledAction<P>) -> bool {
+    pub fn is_button_action(&self, action: &Label) -> bool {
         let Task::Do { moves, .. } = self.task() else { return false };
         matches!(&moves[..], [BoundMove::Act(own)] if own == action) && !self.marks[self.step].started
     }
@@ -356,14 +356,14 @@ impl<P: LabProtocol> Player<P> {
     ///
     /// # Errors
     /// Same as [`Player::go`].
-    pub fn demonstrate(&mut self, history: &mut History<P>) -> Result<(), ScriptError> {
+    pub fn demonstrate(&mut self, history: &mut dyn AnyHistory) -> Result<(), ScriptError> {
         if let Task::Quiz { right, .. } = self.task() {
             self.choose(&right.clone());
         }
         self.start_moves(self.task().script(), history)
     }
 
-    fn start_moves(&mut self, moves: Vec<BoundMove<P>>, history: &mut History<P>) -> Result<(), ScriptError> {
+    fn start_moves(&mut self, moves: Vec<BoundMove>, history: &mut dyn AnyHistory) -> Result<(), ScriptError> {
         self.marks[self.step].started = true;
         self.marks[self.step].truth = None;
         self.pending = moves.into();
@@ -375,28 +375,29 @@ impl<P: LabProtocol> Player<P> {
     ///
     /// # Errors
     /// Returns an error if they can't be played. The lesson check prevents this.
-    pub fn solve(&mut self, history: &mut History<P>) -> Result<(), ScriptError> {
+    pub fn solve(&mut self, history: &mut dyn AnyHistory) -> Result<(), ScriptError> {
         play(&self.task().script(), history)?;
         (self.shown, self.marks[self.step].started) = (true, true);
         self.observe(history)
     }
 
     /// The run up to the cursor, to hand in. `None` if the open step needs no run, or if the run isn't the learner's own.
-    pub fn attempt(&self, history: &History<P>) -> Option<Attempt> {
+    pub fn attempt(&self, history: &dyn AnyHistory) -> Option<Attempt> {
         let counts = self.lesson.lesson.steps[self.step].is_replayed() && !self.shown && !self.recorded;
-        (counts && self.tried(history)).then(|| Attempt::of(&self.lesson.steps[self.step], history))
+        (counts && self.tried(history))
+            .then(|| Attempt::of(&self.lesson.protocol, &self.lesson.steps[self.step], history))
     }
 
     /// Continues the pending moves and grades the step. Call this whenever the cursor has moved.
     ///
     /// # Errors
     /// Returns an error if a pending move isn't possible. The remaining moves are then canceled.
-    pub fn observe(&mut self, history: &mut History<P>) -> Result<(), ScriptError> {
+    pub fn observe(&mut self, history: &mut dyn AnyHistory) -> Result<(), ScriptError> {
         let was_running = self.running();
         while let Some(next) = self.pending.front() {
             match next {
                 BoundMove::Act(action) => {
-                    if let Err(why) = history.act(action.clone()) {
+                    if let Err(why) = history.act_at(history.at(), action) {
                         let action = action.to_string();
                         self.pending.clear();
                         self.marks[self.step].started = false;
@@ -410,7 +411,7 @@ impl<P: LabProtocol> Player<P> {
                         break;
                     }
                 }
-                BoundMove::RunUntil(predicate) if so(predicate, history) => {}
+                BoundMove::RunUntil(predicate) if predicate.holds(history.run()) => {}
                 BoundMove::RunEvents(count)
                     if history.index().saturating_sub(self.pending_since.1) >= *count || history.due_at().is_none() => {
                 }
@@ -424,16 +425,18 @@ impl<P: LabProtocol> Player<P> {
         Ok(())
     }
 
-    fn grade(&mut self, history: &History<P>, started: bool) {
+    fn grade(&mut self, history: &dyn AnyHistory, started: bool) {
         if self.running() {
             return;
         }
         let mut mark = self.marks[self.step].clone();
         match self.task() {
-            Task::Watch { until } | Task::Reach { until, .. } => mark.settled |= so(until, history),
-            Task::Do { until, .. } => mark.settled |= started && until.as_ref().is_none_or(|until| so(until, history)),
+            Task::Watch { until } | Task::Reach { until, .. } => mark.settled |= until.holds(history.run()),
+            Task::Do { until, .. } => {
+                mark.settled |= started && until.as_ref().is_none_or(|until| until.holds(history.run()))
+            }
             Task::Predict { answers, .. } if started && mark.truth.is_none() => {
-                mark.truth = answers.iter().find(|(_, when)| so(when, history)).map(|(id, _)| id.clone());
+                mark.truth = answers.iter().find(|(_, when)| when.holds(history.run())).map(|(id, _)| id.clone());
                 if mark.truth.is_some() {
                     // Right or wrong, the run has shown the answer, so there's nothing left to predict.
                     mark.settled = true;
@@ -457,7 +460,7 @@ impl<P: LabProtocol> Player<P> {
     ///
     /// # Errors
     /// Returns the verbs of the actions that the learner can use instead.
-    pub fn check_allowed(&self, action: &LabeledAction<P>) -> Result<(), &[String]> {
+    pub fn check_allowed(&self, action: &Label) -> Result<(), &[String]> {
         let step = &self.lesson.steps[self.step];
         if step.allows(action) { Ok(()) } else { Err(step.controls.as_deref().unwrap_or_default()) }
     }
@@ -471,7 +474,7 @@ impl<P: LabProtocol> Player<P> {
     }
 
     /// The notes to show at the cursor: those of the latest event, up to the cursor, that triggered any.
-    pub fn notes(&self, history: &History<P>) -> impl Iterator<Item = ShownNote<'_>> {
+    pub fn notes(&self, history: &dyn AnyHistory) -> impl Iterator<Item = ShownNote<'_>> {
         let notes = &self.lesson.steps[self.step].notes;
         let fired = self.trail.notes(history);
         let is_old = fired.first().is_some_and(|fired| self.has_moved_on(history, fired.index));
@@ -482,7 +485,7 @@ impl<P: LabProtocol> Player<P> {
     }
 
     /// Whether much time has passed since this event, or the learner has made their next move.
-    fn has_moved_on(&self, history: &History<P>, index: u32) -> bool {
+    fn has_moved_on(&self, history: &dyn AnyHistory, index: u32) -> bool {
         let event = |index| history.event(history.branch(), index);
         let since = event(index).map_or(0, |event| event.at);
         let is_learners_turn = matches!(self.task(), Task::Reach { .. } | Task::Break { .. });
@@ -491,14 +494,14 @@ impl<P: LabProtocol> Player<P> {
     }
 
     /// Whether the event at the cursor triggered a note that pauses the run.
-    pub fn pauses(&self, history: &History<P>) -> bool {
+    pub fn pauses(&self, history: &dyn AnyHistory) -> bool {
         let notes = &self.lesson.steps[self.step].notes;
         let fired = self.trail.notes(history).iter();
         fired.filter(|fired| fired.index == history.index()).any(|fired| notes[fired.note].pause)
     }
 
     /// The learner's progress in the open step, if it's a `break` step.
-    pub fn broken(&self, history: &History<P>) -> Option<BreakProgress> {
+    pub fn broken(&self, history: &dyn AnyHistory) -> Option<BreakProgress> {
         let Task::Break { property, budget, .. } = self.task() else { return None };
         let manual_actions = self.trail.manual_actions(history);
         let actions = u32::try_from(manual_actions.len()).unwrap_or(u32::MAX);
@@ -515,31 +518,31 @@ impl<P: LabProtocol> Player<P> {
     }
 
     /// Whether the learner has done anything since the step was opened, so that restarting it makes a difference.
-    pub fn tried(&self, history: &History<P>) -> bool {
+    pub fn tried(&self, history: &dyn AnyHistory) -> bool {
         let mark = &self.marks[self.step];
         mark.started || mark.chosen.is_some() || !self.is_at_start(history)
     }
 
     /// Whether the cursor is where the step started.
-    pub fn is_at_start(&self, history: &History<P>) -> bool {
+    pub fn is_at_start(&self, history: &dyn AnyHistory) -> bool {
         self.opened == Some((history.branch(), history.index()))
     }
 
     /// How close the open step's goal is, if the protocol can tell.
-    pub fn progress(&self, history: &History<P>) -> Option<Text> {
+    pub fn progress(&self, history: &dyn AnyHistory) -> Option<Text> {
         match self.task() {
             Task::Watch { until } | Task::Reach { until, .. } | Task::Do { until: Some(until), .. } => {
-                until.progress(history.run().world(), history.run().monitor())
+                until.progress(history.run())
             }
             _ => None,
         }
     }
 
     /// Whether the open step's goal is reached at the cursor.
-    pub fn reached(&self, history: &History<P>) -> bool {
+    pub fn reached(&self, history: &dyn AnyHistory) -> bool {
         match self.task() {
             Task::Watch { until } | Task::Reach { until, .. } | Task::Do { until: Some(until), .. } => {
-                so(until, history)
+                until.holds(history.run())
             }
             _ => false,
         }

@@ -1,7 +1,7 @@
-//! Plays scripts, and checks conditions and properties on the way.
+//! Plays scripts.
 
-use quorum_kernel::{Condition, LabProtocol, Text, Verdict};
-use quorum_sim::{ActionError, BadScenario, History, Run, Scenario};
+use quorum_kernel::{Text, Verdict};
+use quorum_sim::{ActionError, AnyHistory, AnyRun, BadScenario, Scenario};
 
 use crate::{bound::BoundMove, format::SPAN_MS_MAX};
 
@@ -49,30 +49,17 @@ impl core::fmt::Display for ScriptError {
     }
 }
 
-/// Whether a condition is true at the cursor.
-pub fn so<P: LabProtocol>(predicate: &Condition<P>, history: &History<P>) -> bool {
-    is_so(predicate, history.run())
-}
-
-/// Whether a condition is true in a run.
-pub(crate) fn is_so<P: LabProtocol>(predicate: &Condition<P>, run: &Run<P>) -> bool {
-    predicate.holds(run.world(), run.monitor())
-}
-
 /// Whether a property holds in a run, and why.
 ///
 /// # Panics
 /// Panics if the protocol doesn't have this property.
-pub(crate) fn verdict<P: LabProtocol>(property: &str, run: &Run<P>) -> (bool, Text) {
-    let ghost = run.monitor().ghost(property).expect("a lesson is bound to properties that there are");
-    let mut properties = P::properties().iter();
-    let property = properties.find(|other| other.id == property).expect("it has a ghost");
-    let Verdict { holds, detail } = property.verdict(ghost, run.world());
+pub(crate) fn verdict(property: &str, run: &dyn AnyRun) -> (bool, Text) {
+    let Verdict { holds, detail } = run.verdict(property).expect("a lesson only names properties that exist");
     (holds, detail)
 }
 
 /// Moves the cursor to the start of the first branch.
-pub fn begin<P: LabProtocol>(history: &mut History<P>) {
+pub fn begin(history: &mut dyn AnyHistory) {
     history.go(0);
     history.seek(0);
 }
@@ -81,9 +68,9 @@ pub fn begin<P: LabProtocol>(history: &mut History<P>) {
 ///
 /// # Errors
 /// Returns an error if the scenario is invalid.
-pub fn begin_in<P: LabProtocol>(scenario: &Scenario, history: &mut History<P>) -> Result<(), BadScenario> {
-    if **history.run().scenario() != *scenario {
-        *history = History::new(scenario.clone())?;
+pub fn begin_in(scenario: &Scenario, history: &mut dyn AnyHistory) -> Result<(), BadScenario> {
+    if *history.run().scenario() != *scenario {
+        history.restart(scenario.clone())?;
     }
     begin(history);
     Ok(())
@@ -93,10 +80,10 @@ pub fn begin_in<P: LabProtocol>(scenario: &Scenario, history: &mut History<P>) -
 ///
 /// # Errors
 /// Returns the move that isn't possible, whose condition never becomes true, or during which too many events happen.
-pub fn play<P: LabProtocol>(moves: &[BoundMove<P>], history: &mut History<P>) -> Result<(), ScriptError> {
+pub fn play(moves: &[BoundMove], history: &mut dyn AnyHistory) -> Result<(), ScriptError> {
     let refused = |why| ScriptError::Refused { action: "run".to_owned(), why };
     let mut events = 0;
-    let mut forward = |at: usize, history: &mut History<P>| {
+    let mut forward = |at: usize, history: &mut dyn AnyHistory| {
         events += 1;
         if events > EVENTS_MAX {
             return Err(ScriptError::TooMuch { at });
@@ -106,7 +93,9 @@ pub fn play<P: LabProtocol>(moves: &[BoundMove<P>], history: &mut History<P>) ->
     for (at, one) in moves.iter().enumerate() {
         match one {
             BoundMove::Act(action) => {
-                history.act(action.clone()).map_err(|why| ScriptError::Refused { action: action.to_string(), why })?;
+                history
+                    .act_at(history.at(), action)
+                    .map_err(|why| ScriptError::Refused { action: action.to_string(), why })?;
             }
             BoundMove::RunFor(span) => {
                 let to = history.at().saturating_add(*span);
@@ -126,7 +115,7 @@ pub fn play<P: LabProtocol>(moves: &[BoundMove<P>], history: &mut History<P>) ->
             }
             BoundMove::RunUntil(predicate) => {
                 let last = history.at().saturating_add(SPAN_MS_MAX * 1_000);
-                while !so(predicate, history) {
+                while !predicate.holds(history.run()) {
                     let late = history.due_at().is_none_or(|next| next > last);
                     if late || !forward(at, history)? {
                         return Err(ScriptError::NeverSo { at });

@@ -2,31 +2,27 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::Protocol;
-use quorum_sim::LabeledAction;
+use quorum_sim::Label;
 
 use crate::format::Spend;
 
 impl Spend {
     /// What an action counts as. `None` for repairs: restart, resume, heal and rejoin.
-    pub fn of<P: Protocol>(action: &LabeledAction<P>) -> Option<Self> {
-        Some(match action {
-            LabeledAction::Crash { .. } | LabeledAction::CrashDuring { .. } => Spend::Crashes,
-            LabeledAction::Wipe(_) => Spend::Wipes,
-            LabeledAction::Drop(_) | LabeledAction::Lose(_) => Spend::Drops,
-            LabeledAction::Duplicate(_) => Spend::Duplicates,
-            LabeledAction::Cut(_) | LabeledAction::Isolate(_) => Spend::Cuts,
-            LabeledAction::Pause(_) => Spend::Pauses,
-            LabeledAction::StepClock { .. } => Spend::Clocks,
-            LabeledAction::Deliver(_) => Spend::Deliveries,
-            LabeledAction::Delay(..) => Spend::Delays,
-            LabeledAction::Fire { .. } => Spend::Fires,
-            LabeledAction::Invoke { .. } => Spend::Requests,
-            LabeledAction::Disconnect { .. }
-            | LabeledAction::Restart(_)
-            | LabeledAction::Resume(_)
-            | LabeledAction::Heal(_)
-            | LabeledAction::Rejoin(_) => return None,
+    pub fn of(action: &Label) -> Option<Self> {
+        Some(match action.verb() {
+            "crash" => Spend::Crashes,
+            "wipe" => Spend::Wipes,
+            "drop" | "lost" => Spend::Drops,
+            "duplicate" => Spend::Duplicates,
+            "cut" | "isolate" => Spend::Cuts,
+            "pause" => Spend::Pauses,
+            "clock" => Spend::Clocks,
+            "deliver" => Spend::Deliveries,
+            "delay" => Spend::Delays,
+            "fire" => Spend::Fires,
+            "invoke" => Spend::Requests,
+            "disconnect" | "restart" | "resume" | "heal" | "rejoin" => return None,
+            verb => unreachable!("no action has the verb {verb}"),
         })
     }
 }
@@ -54,4 +50,23 @@ pub(crate) fn budget_lines(budget: &BTreeMap<Spend, u32>, spent: impl Iterator<I
         }
     }
     lines
+}
+
+#[cfg(test)]
+mod tests {
+    use quorum_protocols::raft::Raft;
+    use quorum_sim::{LabeledAction, VERBS};
+
+    use super::*;
+
+    #[test]
+    fn everything_but_a_repair_counts() {
+        let endings = ["n1", "n1>n2", "n1>n2 Vote#1", "n1>n2 Vote#1 5ms", "n1 election", "c1 get x", "n1 +5ms"];
+        let is_free = |verb: &&str| {
+            let action = endings.iter().find_map(|rest| format!("{verb} {rest}").parse::<LabeledAction<Raft>>().ok());
+            Spend::of(&action.expect("one of the endings fits").label()).is_none()
+        };
+        let free: Vec<&str> = VERBS.iter().copied().chain(["lost"]).filter(is_free).collect();
+        assert_eq!(free, ["disconnect", "restart", "resume", "heal", "rejoin"]);
+    }
 }

@@ -4,14 +4,12 @@
 //! The results are kept, so moving the cursor back and forth on one branch costs nothing. Events are only replayed if
 //! the cursor jumps to a part that hasn't been seen.
 
-use quorum_kernel::{LabProtocol, Trace};
-use quorum_sim::{Event, History, Origin, Run};
+use quorum_sim::{AnyEvent, AnyHistory, AnyRun, Origin};
 
 use crate::{
     bound::{BoundStep, Cue},
     format::Spend,
     pattern::Anchor,
-    script::is_so,
 };
 
 /// What happened on one branch, from the start of a step to the latest event that was seen.
@@ -42,23 +40,23 @@ pub(crate) struct FiredNote {
 
 impl Trail {
     /// Starts at the cursor.
-    pub fn begin<P: LabProtocol>(step: &BoundStep<P>, history: &History<P>) -> Self {
+    pub fn begin(step: &BoundStep, history: &dyn AnyHistory) -> Self {
         Self::of(step, history.branch(), history.index(), history.run())
     }
 
     /// Starts after the first `index` events of `branch`. The current branch has to begin with the same events.
-    pub fn begin_at<P: LabProtocol>(step: &BoundStep<P>, history: &History<P>, branch: usize, index: u32) -> Self {
+    pub fn begin_at(step: &BoundStep, history: &dyn AnyHistory, branch: usize, index: u32) -> Self {
         let index = index.min(history.len());
-        Self::of(step, branch, index, &history.run_at(index))
+        Self::of(step, branch, index, &*history.run_at(index))
     }
 
-    fn of<P: LabProtocol>(step: &BoundStep<P>, branch: usize, upto: u32, run: &Run<P>) -> Self {
-        let met = step.hints.iter().map(|(_, when)| is_so(when, run)).collect();
+    fn of(step: &BoundStep, branch: usize, upto: u32, run: &dyn AnyRun) -> Self {
+        let met = step.hints.iter().map(|(_, when)| when.holds(run)).collect();
         Self { branch, upto, was_true: note_conditions(step, run), met, ..Self::default() }
     }
 
     /// Catches up with the cursor.
-    pub fn follow<P: LabProtocol>(&mut self, step: &BoundStep<P>, history: &History<P>) {
+    pub fn follow(&mut self, step: &BoundStep, history: &dyn AnyHistory) {
         if !step.needs_events() {
             return;
         }
@@ -71,52 +69,51 @@ impl Trail {
             return self.add_event(step, event(index), history.run());
         }
         if index > self.upto {
-            let (mut run, mut trace) = (history.run_at(self.upto), Trace::default());
-            for event in (self.upto + 1..=index).map(event) {
-                run.perform(event.at, &event.action, event.origin, &mut trace).expect("the event has happened before");
-                self.add_event(step, event, &run);
-            }
+            history.replay(self.upto, index, &mut |index, run| {
+                self.add_event(step, event(index), run);
+                true
+            });
         }
     }
 
     /// Switches to the current branch, and forgets what happened after the two branches split.
-    fn switch_branch<P: LabProtocol>(&mut self, step: &BoundStep<P>, history: &History<P>) {
+    fn switch_branch(&mut self, step: &BoundStep, history: &dyn AnyHistory) {
         let shared = history.shared(self.branch, history.branch());
         self.branch = history.branch();
         if shared < self.upto {
             self.upto = shared;
             self.fired.retain(|fired| fired.index <= shared);
             self.manual_actions.retain(|(index, _)| *index <= shared);
-            self.was_true = note_conditions(step, &history.run_at(shared));
+            self.was_true = note_conditions(step, &*history.run_at(shared));
         }
     }
 
     /// Adds one event. `run` is the run after it.
-    fn add_event<P: LabProtocol>(&mut self, step: &BoundStep<P>, event: &Event<P>, run: &Run<P>) {
+    fn add_event(&mut self, step: &BoundStep, event: AnyEvent<'_>, run: &dyn AnyRun) {
         self.upto += 1;
+        let action = event.label();
         if event.origin == Origin::Hand {
-            self.manual_actions.push((self.upto, Spend::of(&event.action)));
+            self.manual_actions.push((self.upto, Spend::of(&action)));
         }
         let now = note_conditions(step, run);
         for (place, note) in step.notes.iter().enumerate() {
             let fires = match &note.cue {
-                Cue::On(pattern) => pattern.matches(&event.action),
+                Cue::On(pattern) => pattern.matches(&action),
                 Cue::When(_) => now[place] && !self.was_true[place],
             };
             if fires {
-                let about = note.at.is_some_and(|at| at == Anchor::Message).then(|| event.action.flight()).flatten();
-                let message = about.map(|name| name.label::<P>());
+                let message = action.message().filter(|_| note.at == Some(Anchor::Message));
                 self.fired.push(FiredNote { index: self.upto, note: place, message });
             }
         }
         self.was_true = now;
         for (met, (_, when)) in self.met.iter_mut().zip(&step.hints) {
-            *met = *met || is_so(when, run);
+            *met = *met || when.holds(run);
         }
     }
 
     /// The notes to show at the cursor: those of the latest event, up to the cursor, that triggered any.
-    pub fn notes<P: LabProtocol>(&self, history: &History<P>) -> &[FiredNote] {
+    pub fn notes(&self, history: &dyn AnyHistory) -> &[FiredNote] {
         let upto = &self.fired[..self.fired.partition_point(|fired| fired.index <= history.index())];
         let last = upto.last().map_or(0, |fired| fired.index);
         &upto[upto.partition_point(|fired| fired.index < last)..]
@@ -133,16 +130,13 @@ impl Trail {
     }
 
     /// What each manual action before the cursor counts as.
-    pub fn manual_actions<P: LabProtocol>(
-        &self,
-        history: &History<P>,
-    ) -> impl ExactSizeIterator<Item = Option<Spend>> + '_ {
+    pub fn manual_actions(&self, history: &dyn AnyHistory) -> impl ExactSizeIterator<Item = Option<Spend>> + '_ {
         let upto = self.manual_actions.partition_point(|(index, _)| *index <= history.index());
         self.manual_actions[..upto].iter().map(|(_, spend)| *spend)
     }
 }
 
-fn note_conditions<P: LabProtocol>(step: &BoundStep<P>, run: &Run<P>) -> Vec<bool> {
-    let so = |cue: &Cue<P>| matches!(cue, Cue::When(when) if is_so(when, run));
+fn note_conditions(step: &BoundStep, run: &dyn AnyRun) -> Vec<bool> {
+    let so = |cue: &Cue| matches!(cue, Cue::When(when) if when.holds(run));
     step.notes.iter().map(|note| so(&note.cue)).collect()
 }

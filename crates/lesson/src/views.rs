@@ -1,6 +1,9 @@
 //! The IDs of the views that a step can show.
 
-use quorum_kernel::{LabProtocol, NodeId, World};
+use quorum_kernel::{
+    LabProtocol, NodeId, World,
+    inspect::{Board, ChartInfo},
+};
 
 /// The nodes and their messages.
 pub const CLUSTER: &str = "cluster";
@@ -24,6 +27,10 @@ pub(crate) fn ids<P: LabProtocol>(world: &World<P>) -> Vec<String> {
     ids.extend(has_operations(world).then_some(OPERATIONS));
     ids.extend(P::RING.then_some(RING));
     ids.extend(P::LANES.map(|lanes| lanes.id));
-    ids.extend(P::CHARTS.iter().map(|chart| chart.id));
-    ids.into_iter().map(str::to_owned).chain(P::boards(world).into_iter().map(|board| board.id)).collect()
+    with_tables(ids, P::CHARTS, P::boards(world))
+}
+
+fn with_tables(mut ids: Vec<&str>, charts: &[ChartInfo], boards: Vec<Board>) -> Vec<String> {
+    ids.extend(charts.iter().map(|chart| chart.id));
+    ids.into_iter().map(str::to_owned).chain(boards.into_iter().map(|board| board.id)).collect()
 }

@@ -1,7 +1,8 @@
 //! Checks and grades lessons with `write` steps. `quorum-lesson` does everything that doesn't need to run code.
 
+use quorum_checker::search_job;
 use quorum_kernel::{Budget, Text, text};
-use quorum_lesson::{Grade, HandIn, Lesson, LessonFault, StepGrade, StepTask, WrongSolution};
+use quorum_lesson::{AnyProtocol, Grade, HandIn, Lesson, LessonFault, StepGrade, StepTask, WrongSolution};
 
 use crate::{Assignment, Failure, Judge, Node};
 
@@ -17,7 +18,7 @@ pub fn assignment(lesson: &Lesson, index: usize) -> Option<Assignment> {
 /// pass, and each wrong solution has to fail the test that it names. Returns everything that's wrong.
 pub fn check_json(json: &str) -> Vec<Text> {
     let faults = Lesson::parse_outline(json).and_then(|lesson| {
-        let mut faults = quorum_lesson::check::<Node>(&lesson)?;
+        let mut faults = quorum_lesson::check(&AnyProtocol::of::<Node>(), search_job::begin::<Node>, &lesson)?;
         if faults.is_empty() {
             faults.extend((0..lesson.steps.len()).filter_map(|index| check_step(&lesson, index).err()));
         }
@@ -79,7 +80,8 @@ fn explain(Failure { test, why, .. }: Failure) -> Text {
 /// If either can't be read, or if the hand-in is for another lesson.
 pub fn grade(lesson: &str, hand_in: &str) -> Result<Grade, Text> {
     let (lesson, hand_in) = HandIn::parse_for(lesson, hand_in)?;
-    let mut grade = quorum_lesson::grade::<Node>(&lesson, &hand_in).map_err(LessonFault::into_problem)?;
+    let mut grade =
+        quorum_lesson::grade(&AnyProtocol::of::<Node>(), &lesson, &hand_in).map_err(LessonFault::into_problem)?;
     for (index, (step, result)) in lesson.steps.iter().zip(&mut grade.steps).enumerate() {
         let Some(assignment) = assignment(&lesson, index) else { continue };
         *result = match hand_in.steps.get(step.id()).and_then(|work| work.code.as_ref()) {

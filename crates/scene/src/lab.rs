@@ -1,7 +1,7 @@
 //! The engine's entry point, which handles commands for any protocol.
 
 use quorum_kernel::{Arg, LabProtocol, Text};
-use quorum_lesson::{BoundLesson, Lesson, LessonFault, SavedProgress};
+use quorum_lesson::{AnyProtocol, BoundLesson, Lesson, LessonFault, SavedProgress};
 use quorum_protocols::{Family, IDS, Visitor, family_of};
 use quorum_sim::{Recording, Scenario};
 
@@ -134,14 +134,14 @@ impl Visitor for RunSource {
             }
             RunSource::Lesson(parsed) => {
                 let scenario = parsed.lesson.scenario.clone();
-                let (lesson, saved) = bind(parsed)?;
+                let (lesson, saved) = bind(AnyProtocol::of::<P>(), parsed)?;
                 OpenRun::<P>::new(scenario, Some(lesson), &saved)?
             }
             RunSource::Recording(recording, None) => {
                 OpenRun::<P>::of_recording(&recording, None, &SavedProgress::default())?
             }
             RunSource::Recording(recording, Some(parsed)) => {
-                let (lesson, saved) = bind(parsed)?;
+                let (lesson, saved) = bind(AnyProtocol::of::<P>(), parsed)?;
                 OpenRun::<P>::of_recording(&recording, Some(lesson), &saved)?
             }
         };
@@ -168,10 +168,12 @@ impl ParsedLesson {
 }
 
 /// Parses the lesson's actions and conditions for its protocol, and returns it with the learner's progress.
-fn bind<P: LabProtocol>(
+fn bind(
+    protocol: AnyProtocol,
     ParsedLesson { lesson, source }: ParsedLesson,
-) -> Result<(BoundLesson<P>, SavedProgress), Problem> {
-    let bound = BoundLesson::new(lesson).map_err(|fault| bad_lesson(&source.id, &fault.in_text(&source.json)))?;
+) -> Result<(BoundLesson, SavedProgress), Problem> {
+    let bound =
+        BoundLesson::new(protocol, lesson).map_err(|fault| bad_lesson(&source.id, &fault.in_text(&source.json)))?;
     Ok((bound, source.saved))
 }
 

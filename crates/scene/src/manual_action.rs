@@ -1,7 +1,7 @@
 //! Manual actions: what a person did in a run, or a lesson did for them.
 
 use quorum_kernel::LabProtocol;
-use quorum_sim::{Event, History, Origin};
+use quorum_sim::{AnyHistory, Event, Origin};
 use serde::{Deserialize, Serialize};
 
 /// A manual action and its time, so that it can be repeated in another run.
@@ -18,10 +18,10 @@ pub(crate) fn by_hand<P: LabProtocol>(event: &Event<P>) -> bool {
 }
 
 /// The manual actions before the cursor.
-pub(crate) fn manual_actions<P: LabProtocol>(history: &History<P>) -> Vec<ManualAction> {
+pub(crate) fn manual_actions(history: &dyn AnyHistory) -> Vec<ManualAction> {
     let events = history.way(history.branch()).take(history.index() as usize);
     events
-        .filter(|event| by_hand(event))
-        .map(|event| ManualAction { at_us: event.at, label: event.action.to_string() })
+        .filter(|event| event.origin == Origin::Hand)
+        .map(|event| ManualAction { at_us: event.at, label: event.label().to_string() })
         .collect()
 }

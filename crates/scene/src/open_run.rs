@@ -2,7 +2,7 @@
 
 use quorum_kernel::{Arg, LabProtocol, Mode, NodeId, Text, World};
 use quorum_lesson::{BoundLesson, Player, SavedProgress, ScriptError, Task};
-use quorum_sim::{History, LabeledAction, Micros, Scenario};
+use quorum_sim::{AnyHistory, History, LabeledAction, Micros, Scenario};
 
 use crate::{
     CallCost, Command, ManualAction, Problem,
@@ -33,7 +33,7 @@ pub(crate) type BlackBoxVersion = (usize, u32, Option<usize>);
 /// An open run of the protocol `P`.
 pub(crate) struct OpenRun<P: LabProtocol> {
     pub history: History<P>,
-    pub player: Option<Player<P>>,
+    pub player: Option<Player>,
     pub inspected: Option<NodeId>,
     /// The ID of the view that's open instead of the cluster. Ignored if the run doesn't have this view.
     pub view: Option<String>,
@@ -62,7 +62,7 @@ pub(crate) struct OpenRun<P: LabProtocol> {
 }
 
 impl<P: LabProtocol> OpenRun<P> {
-    pub fn new(scenario: Scenario, lesson: Option<BoundLesson<P>>, saved: &SavedProgress) -> Result<Self, Problem> {
+    pub fn new(scenario: Scenario, lesson: Option<BoundLesson>, saved: &SavedProgress) -> Result<Self, Problem> {
         let history = History::new(scenario).map_err(|error| Problem::because("problem-scenario", error.text()))?;
         let mut open_run = Self::of(history, lesson, saved);
         open_run.open_step(0)?;
@@ -70,7 +70,7 @@ impl<P: LabProtocol> OpenRun<P> {
     }
 
     /// Creates an open run. The lesson's first step isn't opened yet.
-    pub(crate) fn of(history: History<P>, lesson: Option<BoundLesson<P>>, saved: &SavedProgress) -> Self {
+    pub(crate) fn of(history: History<P>, lesson: Option<BoundLesson>, saved: &SavedProgress) -> Self {
         let since = (0, history.run().world().clone());
         Self {
             history,
@@ -325,13 +325,14 @@ impl<P: LabProtocol> OpenRun<P> {
     }
 
     pub(crate) fn is_button_action(&self, label: &str) -> bool {
-        self.player.as_ref().zip(label.parse().ok()).is_some_and(|(player, action)| player.is_button_action(&action))
+        let (Some(player), Ok(action)) = (&self.player, self.history.parse(label)) else { return false };
+        player.is_button_action(&action)
     }
 
     /// Why the lesson's open step doesn't allow an action, or `None` if it does. In manual mode, the next scheduled
     /// event is always allowed, because it would happen anyway.
     pub fn why_not_allowed(&self, action: &LabeledAction<P>) -> Option<Text> {
-        let allowed = self.player.as_ref()?.check_allowed(action).err()?;
+        let allowed = self.player.as_ref()?.check_allowed(&action.label()).err()?;
         let happens_anyway =
             self.manual && self.due_with(action).is_some() && !matches!(action, LabeledAction::CrashDuring { .. });
         let text = match allowed {

@@ -14,7 +14,7 @@ impl<P: LabProtocol> OpenRun<P> {
     /// Replays a recording. If it comes with a lesson, the step that was open is opened again.
     pub fn of_recording(
         recording: &Recording,
-        lesson: Option<BoundLesson<P>>,
+        lesson: Option<BoundLesson>,
         saved: &SavedProgress,
     ) -> Result<Self, Problem> {
         let Replay { history, departure } = recording.replay::<P>().map_err(|error| bad_recording(&error))?;

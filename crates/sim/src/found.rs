@@ -2,7 +2,9 @@
 
 use quorum_kernel::{Action, ClockSlip, LabProtocol, NodeId, Refusal, Step, Timing};
 
-use crate::{ActionError, BadScenario, FlightName, History, LabeledAction, LinkEnds, Micros, Run, Scenario, TICK_US};
+use crate::{
+    ActionError, BadScenario, Flight, FlightName, History, LabeledAction, LinkEnds, Micros, Run, Scenario, TICK_US,
+};
 
 /// How much time passes before an action that has no due time.
 const GAP_US: Micros = 1_000;
@@ -76,9 +78,14 @@ impl<P: LabProtocol> Run<P> {
     /// If there's no such message, or if the action has no label, such as a tick.
     pub fn labeled_action_for(&self, action: &Action<P>) -> Result<(LabeledAction<P>, Option<Micros>), ActionError> {
         let flight = |from: NodeId, to: NodeId, message: &P::Message| {
-            let same = self.flights().filter(|flight| (flight.name.from, flight.name.to) == (from, to));
-            let first =
-                same.filter(|flight| flight.message == *message).min_by_key(|flight| (flight.sent, flight.name));
+            let mut first: Option<&Flight<P::Message>> = None;
+            for flight in self.flights() {
+                if (flight.name.from, flight.name.to, &flight.message) == (from, to, message)
+                    && first.is_none_or(|first| (flight.sent, flight.name) < (first.sent, first.name))
+                {
+                    first = Some(flight);
+                }
+            }
             let found = first.map(|flight| (flight.name, flight.due));
             found.ok_or(ActionError::Kernel(Refusal::NotInFlight { from, to }))
         };
@@ -97,7 +104,8 @@ impl<P: LabProtocol> Run<P> {
             }
             Action::CrashDuring { step, after, keep } => {
                 let (step, due) = self.labeled_action_for(&Action::Step(step.clone()))?;
-                let [after, keep] = [after, keep].map(|count| u32::try_from(*count).unwrap_or(u32::MAX));
+                let count = |count: &usize| u32::try_from(*count).unwrap_or(u32::MAX);
+                let (after, keep) = (count(after), count(keep));
                 return Ok((LabeledAction::CrashDuring { step: Box::new(step), after, keep }, due));
             }
             Action::Drop { from, to, message } => return named(*from, *to, message, LabeledAction::Drop),

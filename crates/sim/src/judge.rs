@@ -1,7 +1,7 @@
 //! Decides which actions are possible in a run, and why others aren't. The kernel has the rules, and this module
 //! translates between its actions and labeled ones.
 
-use quorum_kernel::{Action, Clock, Effect, LabProtocol, NodeId, Refusal, Step, World};
+use quorum_kernel::{Action, Clock, Effect, LabProtocol, Members, NodeId, Refusal, Step, World};
 
 use crate::{ActionError, FlightName, LabeledAction, LinkEnds, Micros, Run};
 
@@ -83,8 +83,7 @@ impl<P: LabProtocol> Run<P> {
 
     fn links_around(&self, id: NodeId) -> Result<Vec<(NodeId, NodeId)>, ActionError> {
         self.find_member(id)?;
-        let peers = self.world.members().iter().filter(|peer| *peer != id);
-        Ok(peers.flat_map(|peer| [(id, peer), (peer, id)]).collect())
+        Ok(directions_around(self.world.members(), id))
     }
 
     /// The cuts or heals that an action on links consists of, without those that have already happened.
@@ -162,6 +161,11 @@ impl<P: LabProtocol> Run<P> {
             }
         })
     }
+}
+
+/// Both directions of a node's links.
+fn directions_around(members: Members, id: NodeId) -> Vec<(NodeId, NodeId)> {
+    members.iter().filter(|peer| *peer != id).flat_map(|peer| [(id, peer), (peer, id)]).collect()
 }
 
 impl LinkEnds {

@@ -3,6 +3,7 @@
 
 mod absorb;
 mod activity_log;
+mod any_history;
 mod causes;
 mod counterfactual;
 pub mod draw;
@@ -12,6 +13,7 @@ mod history;
 mod in_transit;
 mod json;
 mod judge;
+mod label;
 mod labeled_action;
 pub mod link;
 mod message_change;
@@ -27,12 +29,14 @@ mod sweep;
 mod timers;
 
 pub use activity_log::{ActivityLog, ClientCall, Outage};
+pub use any_history::{AnyEvent, AnyHistory, AnyRun};
 pub use causes::{CausalPast, Cause, Causes, ExplainedCause, Reason, WINDOW};
 pub use counterfactual::{Counterfactual, CounterfactualError, Difference, Moment, Side};
 pub use found::NotARun;
 pub use history::{BRANCHES_MAX, Branch, EVENTS_MAX, Event, History, TIME_MAX};
 pub use in_transit::{FinishedFlight, Flight};
 pub use json::json_words;
+pub use label::{Label, MESSAGE_VERBS};
 pub use labeled_action::{FlightName, LABEL_MAX, LabeledAction, LinkEnds, NotALabel, VERBS, parse_span};
 pub use message_change::{MessageChange, MessageStatus};
 pub use offers::{Availability, Offer};

@@ -3,12 +3,11 @@
 //! A recording has one branch, from the start of the run to the end of the branch, and the cursor's position. Format 1
 //! had no lesson step and no cursor, which was always at the end.
 
-use quorum_kernel::{LabProtocol, Text, hex, shorten};
+use quorum_kernel::{Text, hex, shorten};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    BadScenario, EVENTS_MAX, Event, History, LABEL_MAX, LabeledAction, Micros, NotALabel, Origin, Scenario, TIME_MAX,
-    json_words,
+    AnyEvent, AnyHistory, BadScenario, EVENTS_MAX, LABEL_MAX, Micros, NotALabel, Origin, Scenario, TIME_MAX, json_words,
 };
 
 /// The version of the format that's written.
@@ -165,47 +164,48 @@ impl BadRecording {
 
 impl Recording {
     /// Records the current branch of a history to its end, with the cursor.
-    pub fn of<P: LabProtocol>(history: &History<P>) -> Self {
-        Self { marks: marks(history.way(history.branch())), ..Self::brief(history) }
+    pub fn of(history: &dyn AnyHistory) -> Self {
+        Self { marks: marks(&mut history.way(history.branch())), ..Self::brief(history) }
     }
 
     /// Like [`Recording::of`], but without marks, which aren't needed for a replay.
-    pub fn brief<P: LabProtocol>(history: &History<P>) -> Self {
+    pub fn brief(history: &dyn AnyHistory) -> Self {
         Self {
-            automatic: history.timely(),
             cursor: Some(history.index()),
             at_us: history.at(),
-            ..Self::unmarked::<P>(Scenario::clone(history.run().scenario()), history.way(history.branch()))
+            ..Self::upto(history, history.branch(), history.len())
         }
     }
 
     /// Records the first `index` events of a branch, with the cursor after them.
-    pub fn upto<P: LabProtocol>(history: &History<P>, branch: usize, index: u32) -> Self {
-        let scenario = Scenario::clone(history.run().scenario());
-        let recording = Self::unmarked::<P>(scenario, history.way(branch).take(index as usize));
-        Self { automatic: history.timely(), ..recording }
+    pub fn upto(history: &dyn AnyHistory, branch: usize, index: u32) -> Self {
+        let events = &mut history.way(branch).take(index as usize);
+        Self {
+            automatic: history.timely(),
+            ..Self::unmarked(history.version(), history.run().scenario().clone(), events)
+        }
     }
 
-    /// Records a run from its events, with the cursor at the end.
-    pub fn from_events<'a, P: LabProtocol>(
-        scenario: Scenario,
-        events: impl Iterator<Item = &'a Event<P>> + Clone,
-    ) -> Self {
-        Self { marks: marks(events.clone()), ..Self::unmarked(scenario, events) }
+    /// Records a run from its events, with the cursor at the end. `engine` is the version of the protocol's engine.
+    pub fn from_events(engine: u32, scenario: Scenario, events: &[AnyEvent<'_>]) -> Self {
+        Self {
+            marks: marks(&mut events.iter().copied()),
+            ..Self::unmarked(engine, scenario, &mut events.iter().copied())
+        }
     }
 
-    fn unmarked<'a, P: LabProtocol>(scenario: Scenario, events: impl Iterator<Item = &'a Event<P>>) -> Self {
+    fn unmarked(engine: u32, scenario: Scenario, events: &mut dyn Iterator<Item = AnyEvent<'_>>) -> Self {
         let (mut actions, mut count, mut at_us) = (Vec::new(), 0, 0);
         for event in events {
             count += 1;
             at_us = event.at;
             if event.origin == Origin::Hand {
-                actions.push(RecordedAction { event: count, at_us, action: event.action.to_string() });
+                actions.push(RecordedAction { event: count, at_us, action: event.label().0 });
             }
         }
         Self {
             format: FORMAT,
-            engine: P::VERSION,
+            engine,
             lesson: None,
             step: None,
             step_from: None,
@@ -299,21 +299,11 @@ impl Recording {
         }
         Ok(())
     }
-
-    /// The manual actions, parsed for their protocol, each with its event number and time.
-    pub(crate) fn parsed_actions<P: LabProtocol>(&self) -> Result<Vec<(u32, Micros, LabeledAction<P>)>, BadRecording> {
-        let parse = |(index, recorded): (usize, &RecordedAction)| {
-            let action = recorded.action.parse();
-            let action = action.map_err(|why| BadRecording::Label { place: format!("acts[{index}].act"), why })?;
-            Ok((recorded.event, recorded.at_us, action))
-        };
-        self.actions.iter().enumerate().map(parse).collect()
-    }
 }
 
 /// Digests of the run at regular intervals, before each manual action, and at the end. If there are too many, some are
 /// left out.
-fn marks<'a, P: LabProtocol>(events: impl Iterator<Item = &'a Event<P>>) -> Vec<(u32, String)> {
+fn marks(events: &mut dyn Iterator<Item = AnyEvent<'_>>) -> Vec<(u32, String)> {
     let mut marks = Vec::new();
     let (mut count, mut before) = (0_u32, None);
     for event in events {

@@ -2,7 +2,7 @@
 
 use quorum_kernel::{LabProtocol, Text, hex};
 
-use crate::{ActionError, BadRecording, History, LabeledAction, Micros, Recording};
+use crate::{ActionError, AnyHistory, BadRecording, History, Label, Micros, Recording};
 
 /// A replayed recording.
 #[derive(Debug)]
@@ -75,22 +75,30 @@ impl Recording {
         if self.scenario.protocol != P::ID {
             return Err(BadRecording::Protocol(self.scenario.protocol.clone()));
         }
-        let actions = self.parsed_actions::<P>()?;
-        let started = History::new(self.scenario.clone());
-        let mut history = started.map_err(BadRecording::Scenario)?;
-        let departure = self.play(&mut history, actions).err();
+        let mut history = History::new(self.scenario.clone()).map_err(BadRecording::Scenario)?;
+        let departure = self.replay_in(&mut history)?;
+        Ok(Replay { history, departure })
+    }
+
+    /// Like [`Recording::replay`], in an empty history of the recording's scenario. Returns where the replay differs.
+    ///
+    /// # Errors
+    /// If one of the labels isn't valid.
+    pub fn replay_in(&self, history: &mut dyn AnyHistory) -> Result<Option<Departure>, BadRecording> {
+        let mut actions = Vec::new();
+        for (index, recorded) in self.actions.iter().enumerate() {
+            let wrong = |why| BadRecording::Label { place: format!("acts[{index}].act"), why };
+            actions.push((recorded.event, recorded.at_us, history.parse(&recorded.action).map_err(wrong)?));
+        }
+        let departure = self.play(history, actions).err();
         history.seek(departure.as_ref().map_or(self.cursor(), |departure| departure.agreed.min(self.cursor())));
         if departure.is_none() {
             history.look_at(self.at_us);
         }
-        Ok(Replay { history, departure })
+        Ok(departure)
     }
 
-    fn play<P: LabProtocol>(
-        &self,
-        history: &mut History<P>,
-        actions: Vec<(u32, Micros, LabeledAction<P>)>,
-    ) -> Result<(), Departure> {
+    fn play(&self, history: &mut dyn AnyHistory, actions: Vec<(u32, Micros, Label)>) -> Result<(), Departure> {
         let (mut agreed, mut actions) = (0, actions.into_iter().peekable());
         // Format 1 had another kind of digest, which can't be compared.
         let mut marks = if self.format == 1 { &[][..] } else { &self.marks[..] }.iter().peekable();
@@ -113,22 +121,16 @@ impl Recording {
         }
     }
 
-    fn act<P: LabProtocol>(
-        &self,
-        history: &mut History<P>,
-        at: Micros,
-        action: LabeledAction<P>,
-    ) -> Result<(), DepartureReason> {
-        let label = action.to_string();
+    fn act(&self, history: &mut dyn AnyHistory, at: Micros, action: Label) -> Result<(), DepartureReason> {
         let due = history.next_at().filter(|_| self.automatic);
         if at < history.run().now() || due.is_some_and(|due| at > due) {
-            return Err(DepartureReason::Moment { action: label, at });
+            return Err(DepartureReason::Moment { action: action.0, at });
         }
-        history.act_at(at, action).map_err(|why| DepartureReason::Refused { action: label, why })
+        history.act_at(at, &action).map_err(|why| DepartureReason::Refused { action: action.0, why })
     }
 }
 
-fn forward<P: LabProtocol>(history: &mut History<P>) -> Result<(), DepartureReason> {
+fn forward(history: &mut dyn AnyHistory) -> Result<(), DepartureReason> {
     match history.forward() {
         Ok(true) => Ok(()),
         Ok(false) => Err(DepartureReason::NothingDue),

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use quorum_kernel::{
-    Action, CompactSort, LabProtocol, Monitor, NodeId, NotANode, Refusal, SharedVec, Text, Timing, Trace, World,
-    digest, inspect::Look, shorten,
+    Action, CompactSort, LabProtocol, Members, Monitor, NodeId, NotANode, Refusal, SharedVec, Text, Timing, Trace,
+    World, digest, inspect::Look, shorten,
 };
 
 use crate::{
@@ -418,35 +418,40 @@ impl<P: LabProtocol> Run<P> {
 impl<P: LabProtocol> PreparedScenario<P> {
     fn new(scenario: Scenario) -> Result<Self, BadScenario> {
         let config = P::configure(&scenario.choice()).map_err(BadScenario::Choice)?;
-        let members = P::members(&config);
-        let width = members.count();
-        let mut links = vec![scenario.network.default; width * width];
-        for (name, link) in &scenario.network.links {
-            let index = |id: &str| members.index(id.parse().ok()?);
-            let ends = name.split_once('>').and_then(|(from, to)| Some((index(from)?, index(to)?)));
-            let (from, to) = ends.ok_or_else(|| BadScenario::Name(name.chars().take(40).collect()))?;
-            links[from * width + to] = *link;
+        let links = checked_links(&scenario, P::members(&config))?;
+        let mut script: Vec<(Micros, LabeledAction<P>)> = Vec::new();
+        for line in &scenario.script {
+            script.push((line.at_us, line.action.parse().map_err(BadScenario::Script)?));
         }
-        if links.iter().any(|link| link.latency_us > SPAN_MAX || link.jitter_us > SPAN_MAX) {
-            return Err(BadScenario::Latency);
-        }
-        for (id, clock) in &scenario.clocks {
-            members.index(*id).ok_or_else(|| BadScenario::Name(id.to_string()))?;
-            if !(-900_000..=1_000_000).contains(&clock.fast_ppm) {
-                return Err(BadScenario::Clock(*id));
-            }
-        }
-        if scenario.script.len() > SCRIPT_MAX {
-            return Err(BadScenario::ScriptLines);
-        }
-        if scenario.script.iter().any(|line| line.at_us > SPAN_MAX) {
-            return Err(BadScenario::ScriptSpan);
-        }
-        let parse = |line: &crate::ScriptedAction| {
-            Ok::<_, BadScenario>((line.at_us, line.action.parse().map_err(BadScenario::Script)?))
-        };
-        let mut script = scenario.script.iter().map(parse).collect::<Result<Vec<_>, _>>()?;
         script.compact_sort_by_key(|(at, _)| *at);
         Ok(Self { scenario: Arc::new(scenario), links, script })
     }
+}
+
+/// Checks everything in a scenario that doesn't depend on the protocol. Returns its links, sorted by sender and receiver.
+fn checked_links(scenario: &Scenario, members: Members) -> Result<Vec<Link>, BadScenario> {
+    let width = members.count();
+    let mut links = vec![scenario.network.default; width * width];
+    for (name, link) in &scenario.network.links {
+        let index = |id: &str| members.index(id.parse().ok()?);
+        let ends = name.split_once('>').and_then(|(from, to)| Some((index(from)?, index(to)?)));
+        let (from, to) = ends.ok_or_else(|| BadScenario::Name(name.chars().take(40).collect()))?;
+        links[from * width + to] = *link;
+    }
+    if links.iter().any(|link| link.latency_us > SPAN_MAX || link.jitter_us > SPAN_MAX) {
+        return Err(BadScenario::Latency);
+    }
+    for (id, clock) in &scenario.clocks {
+        members.index(*id).ok_or_else(|| BadScenario::Name(id.to_string()))?;
+        if !(-900_000..=1_000_000).contains(&clock.fast_ppm) {
+            return Err(BadScenario::Clock(*id));
+        }
+    }
+    if scenario.script.len() > SCRIPT_MAX {
+        return Err(BadScenario::ScriptLines);
+    }
+    if scenario.script.iter().any(|line| line.at_us > SPAN_MAX) {
+        return Err(BadScenario::ScriptSpan);
+    }
+    Ok(links)
 }

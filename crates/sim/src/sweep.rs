@@ -6,10 +6,10 @@ mod fault_mix;
 mod faults;
 mod turns;
 
-use quorum_kernel::{Choice, CompactSort, FaultModel, LabProtocol, Mode, Text, shrink};
+use quorum_kernel::{Choice, CompactSort, FaultModel, LabProtocol, Members, Mode, Text, shrink};
 
 use crate::{
-    ClockRate, Event, LabeledAction, Link, Micros, Network, Recording, Run, Scenario, ScriptedAction,
+    AnyEvent, ClockRate, Event, LabeledAction, Link, Micros, Network, Recording, Run, Scenario, ScriptedAction,
     draw::{Purpose, below, draw},
 };
 use fault_injector::{ActionSource, FaultInjector, Violation};
@@ -43,7 +43,8 @@ pub fn sweep_seed_within<P: LabProtocol>(choice: &Choice, seed: u64, fault_model
     let violation = injector.run()?;
     let actions = injector.manual_actions();
     let (events, violation) = minimise::<P>(&scenario, fault_model, actions, violation, injector.events);
-    let recording = Recording::from_events(scenario, events.iter());
+    let events: Vec<AnyEvent<'_>> = events.iter().map(AnyEvent::from).collect();
+    let recording = Recording::from_events(P::VERSION, scenario, &events);
     Some(Finding { seed, property: violation.0, detail: violation.1, recording })
 }
 
@@ -73,6 +74,15 @@ fn fault_model<P: LabProtocol>(choice: &Choice, seed: u64) -> FaultModel {
 
 /// A scenario with a faulty network, drawn from the seed.
 fn faulty_scenario<P: LabProtocol>(choice: &Choice, seed: u64, fault_model: FaultModel) -> Scenario {
+    let config = P::configure(choice).expect("a valid choice");
+    let network = faulty_network(seed, fault_model, P::sweep_percent(&config));
+    let mut scenario = Scenario { network, ..Scenario::with::<P>(choice, seed) };
+    add_drift(&mut scenario, P::members(&config), P::max_drift_ppm(&config), fault_model);
+    scenario
+}
+
+/// `percent` scales how long the faults last.
+fn faulty_network(seed: u64, fault_model: FaultModel, percent: u64) -> Network {
     let pick = |what: u64, bound: u64| below(draw(seed, Purpose::Fault, u64::MAX, what), bound);
     let ppm = |allowed: bool, what: u64, most: u64| {
         // Half of the runs don't have this kind of fault.
@@ -85,20 +95,16 @@ fn faulty_scenario<P: LabProtocol>(choice: &Choice, seed: u64, fault_model: Faul
         loss_ppm: ppm(fault_model.loss, 3, 200_000),
         duplication_ppm: ppm(fault_model.duplication, 4, 100_000),
     };
-    let config = P::configure(choice).expect("a valid choice");
-    let lasts_us = FaultMix::of(seed).lasts_us * P::sweep_percent(&config) / 100;
-    let network = Network { default: link, settles_at_us: Some(lasts_us), ..Network::default() };
-    let mut scenario = Scenario { network, ..Scenario::with::<P>(choice, seed) };
-    add_drift::<P>(&mut scenario, &config, fault_model);
-    scenario
+    let lasts_us = FaultMix::of(seed).lasts_us * percent / 100;
+    Network { default: link, settles_at_us: Some(lasts_us), ..Network::default() }
 }
 
 /// If the protocol declares a bound on drift, makes one server's clock as slow as it allows, and all others as fast.
 /// That's the worst case for a lease on the slow server.
-fn add_drift<P: LabProtocol>(scenario: &mut Scenario, config: &P::Config, fault_model: FaultModel) {
-    let bound = i32::try_from(P::max_drift_ppm(config)).expect("below a million");
+fn add_drift(scenario: &mut Scenario, members: Members, max_drift_ppm: u32, fault_model: FaultModel) {
+    let bound = i32::try_from(max_drift_ppm).expect("below a million");
     let slow = 1 + below(draw(scenario.seed, Purpose::Fault, u64::MAX, 51), scenario.servers.max(1).into());
-    for server in P::members(config).server_ids().filter(|_| bound > 0) {
+    for server in members.server_ids().filter(|_| bound > 0) {
         let is_slow = u64::from(server.number()) == slow;
         scenario.clocks.insert(server, ClockRate { fast_ppm: if is_slow { -bound } else { bound } });
         if !is_slow && fault_model.crash {

@@ -1,7 +1,7 @@
 //! Tests the claims that only the text of `hashing-compared` makes.
 
 use quorum_kernel::LabProtocol;
-use quorum_lesson::{BoundLesson, Lesson, play};
+use quorum_lesson::play;
 use quorum_protocols::hash_ring::HashRing;
 use quorum_sim::History;
 
@@ -39,9 +39,8 @@ fn text_of_hashing_compared_matches_its_runs() {
 /// The bars that the first step describes.
 #[test]
 fn the_charts_in_the_first_step_match_the_text() {
-    let json = include_str!("../../../lessons/hashing-compared/lesson.json");
-    let lesson = Lesson::parse(json).and_then(BoundLesson::<HashRing>::new).unwrap_or_else(|fault| panic!("{fault}"));
-    let mut history = History::new(lesson.lesson.scenario.clone()).expect("a good scenario");
+    let lesson = super::read_lesson::<HashRing>("hashing-compared");
+    let mut history = History::<HashRing>::new(lesson.lesson.scenario.clone()).expect("a good scenario");
     play(&lesson.steps[0].task.script(), &mut history).expect("it can be played");
     let chart = |id: &str| HashRing::chart(history.run().world(), history.run().monitor(), id).bars;
     let moved: Vec<(String, u64)> =

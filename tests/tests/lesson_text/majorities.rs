@@ -5,7 +5,7 @@ use quorum_protocols::raft::Raft;
 use quorum_sim::{History, Scenario};
 use serde_json::{Value, json};
 
-use super::{BoundMove, StepText, act, check, holds, play, run_for_ms, until};
+use super::{Move, StepText, act, check, holds, play, run_for_ms, until};
 
 /// Of the five servers, exactly these have `put x 1` on disk.
 fn is_on(nodes: &[&str]) -> Value {
@@ -116,7 +116,7 @@ fn survives(servers: u8, crashes: u8) -> bool {
     let scenario = json!({"protocol": "raft", "servers": servers, "clients": 1, "seed": "870"});
     let scenario: Scenario = serde_json::from_value(scenario).expect("a scenario");
     let mut history = History::<Raft>::new(scenario).expect("a good scenario");
-    let go = |moves: &[BoundMove<Raft>], history: &mut History<Raft>| {
+    let go = |moves: &[Move], history: &mut History<Raft>| {
         play(moves, history).unwrap_or_else(|error| panic!("{servers} servers, {crashes} crashes: {error}"));
     };
     go(&[until(&json!({"leader": {"followed-by": servers - 1}}))], &mut history);

@@ -1,15 +1,13 @@
 //! Checks the claims that only the text of `redlock-and-the-pause` makes.
 
-use std::{fs, path::PathBuf};
-
 use quorum_kernel::LabProtocol;
-use quorum_lesson::{BoundLesson, BoundMove, Lesson, Player, play};
+use quorum_lesson::Player;
 use quorum_protocols::redis::Redlock;
 use quorum_sim::History;
 use serde_json::{Value, json};
 
 use super::{
-    StepText, act, check,
+    Move, StepText, act, check, play,
     redis_lock::{all, holds, key, not, phase, value, writes},
     run_for_ms, until,
 };
@@ -68,12 +66,10 @@ fn text_of_redlock_and_the_pause_matches_its_runs() {
 
 /// Plays `moves` from the start of a `break` step. Then lets the run continue, and panics if a note stops it before the
 /// step's property is false.
-pub fn runs_until_broken<P: LabProtocol>(lesson: &str, step: &str, moves: &[BoundMove<P>]) {
-    let path = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../lessons")).join(lesson).join("lesson.json");
-    let json = fs::read_to_string(path).expect("the lesson exists");
-    let lesson = Lesson::parse(&json).and_then(BoundLesson::<P>::new).expect("the lesson is valid");
+pub fn runs_until_broken<P: LabProtocol>(lesson: &str, step: &str, moves: &[Move]) {
+    let lesson = super::read_lesson::<P>(lesson);
     let place = lesson.steps.iter().position(|other| other.id == step).expect("the step exists");
-    let mut history = History::new(lesson.steps[place].scenario.clone()).expect("the scenario is valid");
+    let mut history = History::<P>::new(lesson.steps[place].scenario.clone()).expect("the scenario is valid");
     let mut player = Player::new(lesson, &quorum_lesson::SavedProgress::default());
     player.open(place, &mut history).expect("the start can be played");
     play(moves, &mut history).expect("the moves can be played");

@@ -68,7 +68,7 @@ fn text_of_virtual_nodes_matches_its_runs() {
         )
         // If n3 crashes too, the key can't be read.
         .and_then(
-            [act("crash n3"), act("invoke c2 get y"), quorum_lesson::BoundMove::RunFor(5_000_000)],
+            [act("crash n3"), act("invoke c2 get y"), super::run_for_ms(5_000)],
             not(json!({"answered": {"client": "c2"}})),
         )
         // If n5 is up, it's on two servers.

@@ -1,6 +1,6 @@
 //! Searches described as plain data. The page, lessons and the command line all use them.
 
-use quorum_kernel::{Budget, CompactCollect, Fault, LabProtocol, Method, SearchPlan, Text, Timing};
+use quorum_kernel::{Budget, Choice, CompactCollect, Fault, LabProtocol, Method, SearchPlan, Text, Timing};
 use quorum_sim::{
     ActionError, BadRecording, BadScenario, History, LabeledAction, NotALabel, NotARun, Recording, Scenario,
 };
@@ -131,17 +131,12 @@ impl SearchJob {
     /// # Errors
     /// If the actions that lead to its start aren't possible. This is a bug in the protocol's declaration.
     pub fn declared<P: LabProtocol>(plan: &SearchPlan, mutant: Option<&str>, seed: u64) -> Result<Self, BadSearchJob> {
-        let client_numbers =
-            plan.requests.iter().filter_map(|request| request.split_once(' ')?.0.strip_prefix('c')?.parse().ok());
-        let choice = quorum_kernel::Choice {
-            servers: plan.servers,
-            clients: client_numbers.max().unwrap_or(0).max(plan.clients),
-            mutant: mutant.map(str::to_owned),
-            options: plan.options.iter().map(|(id, value)| ((*id).to_owned(), *value)).compact_collect(),
-            program: None,
-        };
-        let start = start::<P>(Scenario::with::<P>(&choice, seed), plan.start)?;
-        Ok(Self {
+        let start = start::<P>(Scenario::with::<P>(&cluster_of(plan, mutant), seed), plan.start)?;
+        Ok(Self::from_plan(plan, start))
+    }
+
+    fn from_plan(plan: &SearchPlan, start: Recording) -> Self {
+        Self {
             start,
             property: plan.property.map(str::to_owned),
             requests: plan.requests.iter().map(|request| (*request).to_owned()).collect(),
@@ -151,7 +146,7 @@ impl SearchJob {
             timing: plan.timing,
             method: plan.method,
             limits: Limits::default(),
-        })
+        }
     }
 
     /// The job for the main search that a protocol, or one of its buggy variants, declares.
@@ -166,6 +161,23 @@ impl SearchJob {
     }
 }
 
+fn cluster_of(plan: &SearchPlan, mutant: Option<&str>) -> Choice {
+    let client_numbers =
+        plan.requests.iter().filter_map(|request| request.split_once(' ')?.0.strip_prefix('c')?.parse().ok());
+    Choice {
+        servers: plan.servers,
+        clients: client_numbers.max().unwrap_or(0).max(plan.clients),
+        mutant: mutant.map(str::to_owned),
+        options: plan.options.iter().map(|(id, value)| ((*id).to_owned(), *value)).compact_collect(),
+        program: None,
+    }
+}
+
+fn actions_of(script: &str) -> Vec<&str> {
+    let lines = script.lines().map(str::trim).filter(|line| !line.starts_with('#'));
+    lines.flat_map(|line| line.split(';')).map(str::trim).filter(|action| !action.is_empty()).collect()
+}
+
 /// Records the run that leads to where a search starts. [`SearchPlan::start`] describes the script.
 fn start<P: LabProtocol>(scenario: Scenario, script: &str) -> Result<Recording, BadSearchJob> {
     let mut history = History::<P>::new(scenario).map_err(BadSearchJob::Scenario)?;
@@ -173,8 +185,7 @@ fn start<P: LabProtocol>(scenario: Scenario, script: &str) -> Result<Recording, 
         let label = action.to_string();
         history.act_in_turn(action).map_err(|why| BadSearchJob::Start(label, why))
     };
-    let lines = script.lines().map(str::trim).filter(|line| !line.starts_with('#'));
-    for action in lines.flat_map(|line| line.split(';')).map(str::trim).filter(|action| !action.is_empty()) {
+    for action in actions_of(script) {
         if action != "settle" {
             act(&mut history, action.parse().map_err(BadSearchJob::Label)?)?;
             continue;

@@ -1,12 +1,12 @@
 //! Turns the open lesson into plain data for the page.
 
-use quorum_kernel::{LabProtocol, Text};
+use quorum_kernel::Text;
 use quorum_lesson::{Anchor, BoundMove, BreakProgress, BudgetLine, Mode, Player, ShownNote, StepProgress, Task};
-use quorum_sim::History;
+use quorum_sim::AnyHistory;
 
 use crate::{BudgetView, LessonView, NoteAnchor, NoteView, StepMark, TaskView, Verdict, manual_action::manual_actions};
 
-pub fn lesson<P: LabProtocol>(player: &Player<P>, history: &History<P>) -> LessonView {
+pub fn lesson(player: &Player, history: &dyn AnyHistory) -> LessonView {
     let lesson = player.lesson();
     let steps = lesson.steps.iter().zip(player.marks());
     let step = &lesson.steps[player.step()];
@@ -40,8 +40,9 @@ fn note(shown: ShownNote<'_>) -> NoteView {
     NoteView { id: shown.id.to_owned(), at, pause: shown.pause, is_old: shown.is_old }
 }
 
-fn task<P: LabProtocol>(player: &Player<P>, history: &History<P>) -> TaskView {
+fn task(player: &Player, history: &dyn AnyHistory) -> TaskView {
     let mark = &player.marks()[player.step()];
+    let protocol = player.lesson().protocol.id;
     let reached = || mark.settled || player.reached(history);
     match &player.lesson().steps[player.step()].task {
         Task::Watch { .. } => TaskView::Watch { reached: reached() },
@@ -59,10 +60,10 @@ fn task<P: LabProtocol>(player: &Player<P>, history: &History<P>) -> TaskView {
         Task::Reach { .. } => TaskView::Reach { reached: reached(), detail: player.progress(history) },
         Task::Break { par, search, .. } => {
             let broken = player.broken(history).expect("the step is one to break something in");
-            breaking::<P>(broken, mark, *par, search.is_some())
+            breaking(protocol, broken, mark, *par, search.is_some())
         }
         Task::Hunt { property, search } => TaskView::Hunt {
-            property: property.map(|id| Text::new(format!("{}-{id}", P::ID))),
+            property: property.map(|id| Text::new(format!("{protocol}-{id}"))),
             budget: search.budget(),
             requests: search.requests.clone(),
             search_result: mark.search_result,
@@ -76,7 +77,8 @@ fn task<P: LabProtocol>(player: &Player<P>, history: &History<P>) -> TaskView {
     }
 }
 
-fn breaking<P: LabProtocol>(
+fn breaking(
+    protocol: &str,
     broken: BreakProgress,
     mark: &StepProgress,
     par: Option<u32>,
@@ -84,7 +86,7 @@ fn breaking<P: LabProtocol>(
 ) -> TaskView {
     let line = |line: &BudgetLine| BudgetView { kind: line.spend.word().to_owned(), used: line.used, of: line.of };
     TaskView::Break {
-        property: Text::new(format!("{}-{}", P::ID, broken.property)),
+        property: Text::new(format!("{protocol}-{}", broken.property)),
         holds: broken.holds,
         budget: broken.lines.iter().map(line).collect(),
         violated: (!broken.holds).then_some(broken.actions),

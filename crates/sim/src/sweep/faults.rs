@@ -94,19 +94,15 @@ impl<P: LabProtocol> FaultInjector<P> {
         let (world, fault_model, fault_mix) = (self.run.world(), self.fault_model, FaultMix::of(dice.seed));
         // Half of the time, this picks a server that has just sent something. That's usually the leader, which sends
         // the most.
-        let senders = || self.run.flights().map(|flight| flight.name.from).filter(|from| !from.is_client());
         let any = self.server(dice, 1)?;
-        let sender = (dice.roll(14, 2) == 0).then(|| senders().nth(usize::try_from(dice.roll(15, 8)).ok()?)).flatten();
+        let sender = if dice.roll(14, 2) == 0 { sender(&self.flight_names(), dice) } else { None };
         let server = sender.unwrap_or(any);
         let peer = self.server(dice, 2)?;
         // Crashes and pauses affect either servers or clients.
         let target = if fault_mix.clients { self.client(dice)? } else { server };
         let up = world.node(target).status == Status::Up;
         let ends = LinkEnds { a: server, b: peer, both: dice.roll(3, 2) == 0 };
-        let flight = || {
-            let flights: Vec<FlightName> = self.run.flights().map(|flight| flight.name).collect();
-            dice.one_of(4, &flights).copied()
-        };
+        let flight = || dice.one_of(4, &self.flight_names()).copied();
         match fault_mix.pick(dice.roll(5, 1 << 32)) {
             Fault::Request if self.open_requests() < OPEN_MAX => self.request(self.client(dice)?, dice),
             Fault::Crash if fault_model.crash && up => Some(LabeledAction::Crash { node: target, keep: 0 }),
@@ -120,8 +116,8 @@ impl<P: LabProtocol> FaultInjector<P> {
                 None
             }
             Fault::Restart => {
-                let down = world.nodes().filter(|node| node.status == Status::Down).map(|node| node.id);
-                let down: Vec<NodeId> = down.collect();
+                let down: Vec<NodeId> =
+                    world.members().iter().filter(|id| world.node(*id).status == Status::Down).collect();
                 dice.one_of(17, &down).map(|node| LabeledAction::Restart(*node))
             }
             Fault::Wipe if fault_model.wipe && up => Some(LabeledAction::Wipe(target)),
@@ -144,6 +140,10 @@ impl<P: LabProtocol> FaultInjector<P> {
             }
             _ => None,
         }
+    }
+
+    fn flight_names(&self) -> Vec<FlightName> {
+        self.run.flights().map(|flight| flight.name).collect()
     }
 
     /// Picks a server. In a cluster without servers, it picks a client, because only clients can fail there.
@@ -212,6 +212,11 @@ impl<P: LabProtocol> FaultInjector<P> {
         let LabeledAction::CrashDuring { step, .. } = action else { return None };
         self.run.upcoming().find(|(_, action, _)| action == step.as_ref()).map(|(due, ..)| due)
     }
+}
+
+/// Picks a server that has sent one of these messages.
+fn sender(flights: &[FlightName], dice: Dice) -> Option<NodeId> {
+    flights.iter().map(|name| name.from).filter(|from| !from.is_client()).nth(usize::try_from(dice.roll(15, 8)).ok()?)
 }
 
 /// The positions of the writes among these effects, from 1. A crash after that many effects comes right after the

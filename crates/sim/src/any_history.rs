@@ -1,0 +1,233 @@
+//! A history of any protocol.
+//!
+//! Generic code is compiled once per protocol. Lessons and recordings only need the traits here, so they're compiled once.
+
+use core::{any::Any, fmt};
+
+use quorum_kernel::{LabProtocol, Members, Trace, Verdict};
+
+use crate::{ActionError, BadScenario, Event, History, Label, LabeledAction, Micros, NotALabel, Origin, Run, Scenario};
+
+/// A [`Run`] of any protocol.
+pub trait AnyRun: Any {
+    /// See [`Run::scenario`].
+    fn scenario(&self) -> &Scenario;
+    /// See [`Run::now`].
+    fn now(&self) -> Micros;
+    /// See [`Run::chain`].
+    fn chain(&self) -> u64;
+    /// The cluster's servers and clients.
+    fn members(&self) -> Members;
+    /// When the next event happens by itself. `None` if nothing is due.
+    fn due_at(&self) -> Option<Micros>;
+    /// Whether a property holds, and why. `None` if the protocol has no property with this ID.
+    fn verdict(&self, property: &str) -> Option<Verdict>;
+}
+
+/// An [`Event`] of any protocol.
+#[derive(Clone, Copy)]
+pub struct AnyEvent<'a> {
+    /// When it happened.
+    pub at: Micros,
+    /// Whether it happened by itself, or the script or a person did it.
+    pub origin: Origin,
+    /// A digest of all events up to and including this one.
+    pub chain: u64,
+    action: &'a dyn fmt::Display,
+}
+
+impl AnyEvent<'_> {
+    /// The action that was performed.
+    pub fn label(&self) -> Label {
+        Label(self.action.to_string())
+    }
+}
+
+impl<'a, P: LabProtocol> From<&'a Event<P>> for AnyEvent<'a> {
+    fn from(event: &'a Event<P>) -> Self {
+        Self { at: event.at, origin: event.origin, chain: event.chain, action: &event.action }
+    }
+}
+
+/// A [`History`] of any protocol.
+#[expect(clippy::len_without_is_empty, reason = "no caller needs it")]
+pub trait AnyHistory {
+    /// The version of the protocol's engine.
+    fn version(&self) -> u32;
+    /// Checks that a text is one of the protocol's actions.
+    fn parse(&self, text: &str) -> Result<Label, NotALabel>;
+    /// Replaces this history with an empty one.
+    fn restart(&mut self, scenario: Scenario) -> Result<(), BadScenario>;
+    /// See [`History::run`].
+    fn run(&self) -> &dyn AnyRun;
+    /// See [`History::run_at`].
+    fn run_at(&self, index: u32) -> Box<dyn AnyRun>;
+    /// See [`History::event`].
+    fn event(&self, branch: usize, index: u32) -> Option<AnyEvent<'_>>;
+    /// See [`History::way`].
+    fn way(&self, branch: usize) -> Box<dyn Iterator<Item = AnyEvent<'_>> + '_>;
+    /// Replays the current branch after its first `start` events, up to event `end`. Calls `visit` with each event's number
+    /// and the run after it, and stops if that returns `false`. The cursor stays where it is.
+    fn replay(&self, start: u32, end: u32, visit: &mut dyn FnMut(u32, &dyn AnyRun) -> bool);
+    /// Like [`History::act`], but at a given time, even if something else is due earlier.
+    fn act_at(&mut self, at: Micros, action: &Label) -> Result<(), ActionError>;
+    /// See [`History::at`].
+    fn at(&self) -> Micros;
+    /// See [`History::index`].
+    fn index(&self) -> u32;
+    /// See [`History::branch`].
+    fn branch(&self) -> usize;
+    /// See [`History::len`].
+    fn len(&self) -> u32;
+    /// See [`History::timely`].
+    fn timely(&self) -> bool;
+    /// See [`History::shared`].
+    fn shared(&self, one: usize, other: usize) -> u32;
+    /// See [`History::next_at`].
+    fn next_at(&self) -> Option<Micros>;
+    /// See [`History::due_at`].
+    fn due_at(&self) -> Option<Micros>;
+    /// See [`History::forward`].
+    fn forward(&mut self) -> Result<bool, ActionError>;
+    /// See [`History::forward_due`].
+    fn forward_due(&mut self) -> Result<bool, ActionError>;
+    /// See [`History::leave_hands`].
+    fn leave_hands(&mut self) -> Result<(), ActionError>;
+    /// See [`History::seek`].
+    fn seek(&mut self, index: u32);
+    /// See [`History::look_at`].
+    fn look_at(&mut self, to: Micros);
+    /// See [`History::go`].
+    fn go(&mut self, branch: usize) -> bool;
+}
+
+impl<P: LabProtocol> AnyRun for Run<P> {
+    fn scenario(&self) -> &Scenario {
+        &self.prepared.scenario
+    }
+
+    fn now(&self) -> Micros {
+        self.now
+    }
+
+    fn chain(&self) -> u64 {
+        self.chain
+    }
+
+    fn members(&self) -> Members {
+        self.world.members()
+    }
+
+    fn due_at(&self) -> Option<Micros> {
+        Some(self.next_due()?.0)
+    }
+
+    fn verdict(&self, property: &str) -> Option<Verdict> {
+        let ghost = self.monitor.ghost(property)?;
+        Some(P::properties().iter().find(|other| other.id == property)?.verdict(ghost, &self.world))
+    }
+}
+
+impl<P: LabProtocol> AnyHistory for History<P> {
+    fn version(&self) -> u32 {
+        P::VERSION
+    }
+
+    fn parse(&self, text: &str) -> Result<Label, NotALabel> {
+        Ok(text.parse::<LabeledAction<P>>()?.label())
+    }
+
+    fn restart(&mut self, scenario: Scenario) -> Result<(), BadScenario> {
+        *self = Self::new(scenario)?;
+        Ok(())
+    }
+
+    fn run(&self) -> &dyn AnyRun {
+        Self::run(self)
+    }
+
+    fn run_at(&self, index: u32) -> Box<dyn AnyRun> {
+        Box::new(Self::run_at(self, index))
+    }
+
+    fn event(&self, branch: usize, index: u32) -> Option<AnyEvent<'_>> {
+        Some(Self::event(self, branch, index)?.into())
+    }
+
+    fn way(&self, branch: usize) -> Box<dyn Iterator<Item = AnyEvent<'_>> + '_> {
+        Box::new(Self::way(self, branch).map(AnyEvent::from))
+    }
+
+    fn replay(&self, start: u32, end: u32, visit: &mut dyn FnMut(u32, &dyn AnyRun) -> bool) {
+        let (mut run, mut trace) = (Self::run_at(self, start), Trace::default());
+        for index in start + 1..end + 1 {
+            let event = Self::event(self, self.branch(), index).expect("within the branch");
+            run.perform(event.at, &event.action, event.origin, &mut trace).expect("the event has happened before");
+            if !visit(index, &run) {
+                break;
+            }
+        }
+    }
+
+    fn act_at(&mut self, at: Micros, action: &Label) -> Result<(), ActionError> {
+        // The standard spelling can be longer than the text that it was parsed from, and too long for a label.
+        let Ok(parsed) = action.as_str().parse() else { return Err(ActionError::Nothing(action.to_string())) };
+        Self::act_at(self, at, parsed)
+    }
+
+    fn at(&self) -> Micros {
+        Self::at(self)
+    }
+
+    fn index(&self) -> u32 {
+        Self::index(self)
+    }
+
+    fn branch(&self) -> usize {
+        Self::branch(self)
+    }
+
+    fn len(&self) -> u32 {
+        Self::len(self)
+    }
+
+    fn timely(&self) -> bool {
+        Self::timely(self)
+    }
+
+    fn shared(&self, one: usize, other: usize) -> u32 {
+        Self::shared(self, one, other)
+    }
+
+    fn next_at(&self) -> Option<Micros> {
+        Self::next_at(self)
+    }
+
+    fn due_at(&self) -> Option<Micros> {
+        Self::due_at(self)
+    }
+
+    fn forward(&mut self) -> Result<bool, ActionError> {
+        Self::forward(self)
+    }
+
+    fn forward_due(&mut self) -> Result<bool, ActionError> {
+        Self::forward_due(self)
+    }
+
+    fn leave_hands(&mut self) -> Result<(), ActionError> {
+        Self::leave_hands(self)
+    }
+
+    fn seek(&mut self, index: u32) {
+        Self::seek(self, index);
+    }
+
+    fn look_at(&mut self, to: Micros) {
+        Self::look_at(self, to);
+    }
+
+    fn go(&mut self, branch: usize) -> bool {
+        Self::go(self, branch)
+    }
+}

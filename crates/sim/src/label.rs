@@ -1,0 +1,80 @@
+//! Actions as text, for code that doesn't know the protocol.
+
+use core::fmt;
+
+use quorum_kernel::Protocol;
+
+use crate::LabeledAction;
+
+/// The verbs of actions that are about a message.
+pub const MESSAGE_VERBS: [&str; 5] = ["deliver", "lost", "drop", "duplicate", "delay"];
+
+/// The label of a valid action, in its standard spelling: `deliver n1>n3 RequestVote#2`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Label(pub(crate) String);
+
+impl Label {
+    /// The label as text.
+    pub fn as_str(&self) -> &str {
+        &self.0
+    }
+
+    /// The first word. See [`LabeledAction::verb`].
+    pub fn verb(&self) -> &str {
+        self.0.split(' ').next().unwrap_or_default()
+    }
+
+    /// If this is a crash in the middle of a step, that step.
+    pub fn interrupted_step(&self) -> Option<Self> {
+        let (_, step) = self.0.strip_prefix("crash after ")?.split_once(" of ")?;
+        Some(Self(step.to_owned()))
+    }
+
+    /// The message that the action is about, if any: `n5>n3 Vote#18`.
+    pub fn message(&self) -> Option<String> {
+        if !MESSAGE_VERBS.contains(&self.verb()) {
+            return self.interrupted_step()?.message();
+        }
+        let mut words = self.0.split(' ').skip(1);
+        Some(format!("{} {}", words.next()?, words.next()?))
+    }
+}
+
+impl fmt::Display for Label {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl<P: Protocol> LabeledAction<P> {
+    /// The action as text.
+    pub fn label(&self) -> Label {
+        Label(self.to_string())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_label_has_the_same_parts_as_its_action() {
+        for (text, verb, step, message) in [
+            ("crash n1 keep 2", "crash", None, None),
+            ("delay n1>n2 Vote#3.1 50us", "delay", None, Some("n1>n2 Vote#3.1")),
+            ("invoke c1 post a cup of tea", "invoke", None, None),
+            ("crash after 1 of invoke c1 post a cup of tea", "crash", Some("invoke c1 post a cup of tea"), None),
+            (
+                "crash after 2 keep 1 of deliver n1>n2 Vote#1",
+                "crash",
+                Some("deliver n1>n2 Vote#1"),
+                Some("n1>n2 Vote#1"),
+            ),
+        ] {
+            let label = Label(text.to_owned());
+            assert_eq!(label.verb(), verb);
+            assert_eq!(label.interrupted_step().as_ref().map(Label::as_str), step, "{text}");
+            assert_eq!(label.message().as_deref(), message, "{text}");
+        }
+    }
+}
