@@ -347,7 +347,7 @@ fn inspector_pane(session: &Session, scene: &Rc<Scene>) -> Html {
     let next = if scene.actions.is_some() { Vec::new() } else { scene.next.clone() };
     html! {
         <>
-            <div class="inspector-state">
+            <div class="inspector-state" data-explaining={scene.why.is_some().to_string()}>
                 if scene.lesson.is_some() {
                     <section class="narrow-only"><button class="btn small" onclick={back}>{ draw_icon("chevron-left") }{ t!("details-back") }</button></section>
                 }
