@@ -2,7 +2,9 @@
 (page => {
   const text = document.getElementById("static");
   const root = new URL(page.root, location).href;
-  const site = window.quorumSite = { root, programs: root + page.programs, pages: page.pages, started: new Map() };
+  const site = window.quorumSite = {
+    root, programs: root + page.programs, pages: page.pages, summaries: ["en", ...page.languages], started: new Map(),
+  };
   // The address changes without a reload, which would break relative links.
   for (const link of document.querySelectorAll("link")) link.setAttribute("href", link.href);
 

@@ -19,6 +19,7 @@ mod saved_progress;
 pub mod schema;
 mod script;
 mod spend;
+mod summary;
 mod tool_request;
 mod trail;
 pub mod views;
@@ -42,4 +43,5 @@ pub use play::{BreakProgress, Player, ShownNote, StepProgress, StepSearchResult}
 pub use saved_progress::{PROGRESS_BYTES_MAX, PROGRESS_FORMAT, SavedProgress};
 pub use script::{ScriptError, begin, begin_in, play};
 pub use spend::BudgetLine;
+pub use summary::{Summary, summaries_file};
 pub use tool_request::ToolRequest;

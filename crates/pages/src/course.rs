@@ -1,13 +1,16 @@
-//! Reads the lessons and the glossary, in English.
+//! Reads the lessons and the glossary.
+
+use std::collections::BTreeMap;
 
 use anyhow::{Context, Result, anyhow, ensure};
-use quorum_lesson::{Bundle, Curriculum, Glossary, Lesson, is_id, prose::Prose};
+use quorum_lesson::{Bundle, Curriculum, Glossary, Lesson, Summary, is_id, prose::Prose, summaries_file};
 use quorum_scene::{
     read_lesson,
     words::{ENGLISH, say},
 };
 
 const INDEX: &str = "lessons/index.json";
+const TRANSLATIONS: &str = "www/words";
 pub const GLOSSARY: &str = "lessons/glossary/en.json";
 
 pub struct Course {
@@ -39,7 +42,20 @@ impl Course {
 
     /// The files that the live page needs to list the lessons.
     pub fn files(&self) -> Vec<String> {
-        [INDEX.to_owned()].into_iter().chain(self.lessons.iter().flat_map(LessonText::files)).collect()
+        vec![INDEX.to_owned(), summaries_file(ENGLISH)]
+    }
+
+    /// The path and the content of each file with summaries: one for English, and one for each translation of the site.
+    pub fn summaries(&self) -> Result<BTreeMap<String, String>> {
+        let mut languages = vec![ENGLISH.to_owned()];
+        for entry in std::fs::read_dir(TRANSLATIONS).with_context(|| format!("cannot read {TRANSLATIONS}"))? {
+            languages.extend(entry?.file_name().to_string_lossy().strip_suffix(".ftl").map(str::to_owned));
+        }
+        let file = |language: &String| {
+            let summaries: Vec<Summary> = self.lessons.iter().filter_map(|text| text.summary(language)).collect();
+            Ok((summaries_file(language), serde_json::to_string(&summaries)?))
+        };
+        languages.iter().map(file).collect()
     }
 }
 
@@ -51,6 +67,14 @@ impl LessonText {
         let (lesson, prose, _) = read_lesson(id, &json, ENGLISH, &prose).map_err(|why| anyhow!(say(&why)))?;
         ensure!(lesson.id == id, t!("problem-lesson-id", id = lesson.id.as_str(), folder = id));
         Ok(Self { json, lesson, prose })
+    }
+
+    /// `None` if the lesson has no complete text in this language.
+    fn summary(&self, language: &str) -> Option<Summary> {
+        let text = Bundle::new(self.json.clone()).texts.remove(language);
+        let text = text.or_else(|| read(&format!("{}{language}.md", self.path())).ok())?;
+        let (lesson, prose, fault) = read_lesson(&self.lesson.id, &self.json, language, &text).ok()?;
+        fault.is_none().then(|| Summary::of(&lesson, &prose))
     }
 
     /// The address of its page.

@@ -25,16 +25,7 @@ pub fn page(course: &Course) -> Page {
         }
     };
     let files = [vec![GLOSSARY.to_owned()], course.files()].concat();
-    Page {
-        path: "glossary/".to_owned(),
-        head: head(&title, &about),
-        body: body.into(),
-        lesson: None,
-        student_copy: None,
-        is_plain: false,
-        engine: None,
-        files,
-    }
+    Page { path: "glossary/".to_owned(), head: head(&title, &about), body: body.into(), files, ..Page::default() }
 }
 
 fn entry(course: &Course, term: &Term) -> Markup {

@@ -9,7 +9,7 @@ use crate::{
     page::{Page, head, header, icon},
 };
 
-pub fn page(course: &Course) -> Page {
+pub fn page(course: &Course) -> anyhow::Result<Page> {
     let minutes: u32 = course.lessons.iter().map(|text| text.lesson.minutes).sum();
     let body = html! {
         div.landing {
@@ -28,7 +28,7 @@ pub fn page(course: &Course) -> Page {
         }
     };
     let head = head(&t!("hero-title"), &t!("hero-lede"));
-    Page {
+    Ok(Page {
         path: String::new(),
         head,
         body: body.into(),
@@ -37,7 +37,8 @@ pub fn page(course: &Course) -> Page {
         is_plain: false,
         engine: Some(FAMILIES[0]),
         files: course.files(),
-    }
+        generated: course.summaries()?,
+    })
 }
 
 fn hero(course: &Course) -> Markup {

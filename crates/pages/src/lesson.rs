@@ -53,8 +53,8 @@ pub fn page(text: &LessonText) -> Page {
         body: body.into(),
         lesson: Some(lesson.id.clone()),
         student_copy: Some(quorum_lesson::student_copy(json)),
-        is_plain: false,
         engine: family_of(&lesson.scenario.protocol),
         files: text.files().into_iter().chain([GLOSSARY.to_owned()]).collect(),
+        ..Page::default()
     }
 }

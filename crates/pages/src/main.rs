@@ -21,7 +21,7 @@ mod prose;
 
 fn main() -> anyhow::Result<()> {
     let course = course::Course::read()?;
-    let mut pages = vec![home::page(&course)];
+    let mut pages = vec![home::page(&course)?];
     pages.extend(course.lessons.iter().map(lesson::page));
     pages.push(glossary::page(&course));
     pages.extend(guide::pages()?);

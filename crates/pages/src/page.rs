@@ -1,5 +1,7 @@
 //! The parts that all pages have.
 
+use std::collections::BTreeMap;
+
 use maud::{Markup, html};
 use serde::Serialize;
 
@@ -20,6 +22,8 @@ pub struct Page {
     pub engine: Option<&'static str>,
     /// The files that the live page will need.
     pub files: Vec<String>,
+    /// Other files that the build has to write for it, by path.
+    pub generated: BTreeMap<String, String>,
 }
 
 pub fn head(title: &str, description: &str) -> String {

@@ -1,7 +1,7 @@
 // Where the site's files are. A built site says so in `window.quorumSite` (`www/built/start.js`). On a development server,
 // everything is next to the page.
 const here = new URL(".", location).href;
-const site = window.quorumSite ?? { root: here, programs: here, pages: [], started: new Map() };
+const site = window.quorumSite ?? { root: here, programs: here, pages: [], summaries: [], started: new Map() };
 
 // Returns a download or a worker that was started while the page's program was still loading.
 function take(name) {
@@ -12,6 +12,7 @@ function take(name) {
 
 export const root = () => site.root;
 export const has_page = path => site.pages.includes(path);
+export const has_summaries = language => site.summaries.includes(language);
 export const fetch_file = path => take(path) ?? fetch(site.root + path);
 
 export function start_worker(script) {

@@ -10,6 +10,8 @@ extern "C" {
     pub fn root() -> String;
     /// Whether the build wrote an HTML page for this path, such as `glossary/`.
     pub fn has_page(path: &str) -> bool;
+    /// Whether the build wrote the lessons' summaries in this language.
+    pub fn has_summaries(language: &str) -> bool;
     pub fn fetch_file(path: &str) -> Promise;
     #[wasm_bindgen(catch)]
     pub fn start_worker(script: &str) -> Result<Worker, JsValue>;

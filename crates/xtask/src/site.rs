@@ -41,6 +41,9 @@ pub fn build(project: &Project, public_url: &str, dist: &Path, solutions: Soluti
     if solutions == Solutions::Removed {
         class::remove_solutions(&mut site, &contents);
     }
+    for (path, content) in contents.iter().filter_map(|page| page["generated"].as_object()).flatten() {
+        site.add(path, content.as_str().unwrap_or_default());
+    }
     // A page and its workers have to be the same version. With the hash in the name, they can also be cached forever.
     let programs = &format!("app-{}/", code.hash());
     site.0.extend(code.0.into_iter().map(|(path, content)| (format!("{programs}{path}"), content)));

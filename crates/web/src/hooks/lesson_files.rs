@@ -129,6 +129,11 @@ impl LessonFiles {
         }
     }
 
+    /// Whether [`LessonFiles::keep_in_tab`] has kept a lesson with this ID.
+    pub fn is_in_tab(id: &str) -> bool {
+        tab_storage().is_some_and(|storage| matches!(storage.get_item(&tab_key(id)), Ok(Some(_))))
+    }
+
     /// Whether these are an author's own files.
     pub fn is_draft(&self) -> bool {
         self.origin == LessonOrigin::File && !self.lesson.student_copy

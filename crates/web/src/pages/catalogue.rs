@@ -1,23 +1,22 @@
-//! The lessons, in the order of `lessons/index.json`. Each one is loaded separately. If one is broken, only its own
-//! card says so.
+//! The lessons, in the order of `lessons/index.json`. If one is broken, only its own card says so.
 
 use std::{cell::Cell, rc::Rc};
 
 use futures_channel::oneshot;
 use quorum_kernel::Text;
-use quorum_lesson::is_id;
+use quorum_lesson::{Summary, is_id, summaries_file};
 use quorum_scene::words::Language;
 use wasm_bindgen_futures::spawn_local;
 use yew::{hook, use_effect_with, use_state};
 
-use crate::hooks::{LessonFiles, Loaded, fetch_curriculum, use_words};
+use crate::hooks::{LessonFiles, Loaded, fetch_curriculum, fetch_text, use_words};
 
 /// A unit of the curriculum, with its lessons.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CatalogueUnit {
     pub id: String,
-    /// The IDs of its lessons, each with the lesson's files.
-    pub lessons: Vec<(String, Loaded<LessonFiles>)>,
+    /// The IDs of its lessons, each with the lesson's summary.
+    pub lessons: Vec<(String, Loaded<Summary>)>,
 }
 
 /// The curriculum with all its lessons.
@@ -29,7 +28,7 @@ impl Catalogue {
     pub fn title(&self, id: &str) -> Option<&str> {
         let Loaded::Ready(units) = &self.0 else { return None };
         let (_, loaded) = units.iter().flat_map(|unit| &unit.lessons).find(|(lesson, _)| lesson == id)?;
-        if let Loaded::Ready(files) = loaded { Some(&files.prose.title) } else { None }
+        if let Loaded::Ready(summary) = loaded { Some(&summary.title) } else { None }
     }
 }
 
@@ -55,7 +54,10 @@ pub fn use_catalogue() -> Catalogue {
 
 async fn fetch_units(language: &Language) -> Result<Vec<CatalogueUnit>, Text> {
     let curriculum = fetch_curriculum().await?;
-    let downloads: Vec<_> = curriculum.lessons().map(|id| start_download(id.to_owned(), language.clone())).collect();
+    let summaries = fetch_summaries(language).await.unwrap_or_default();
+    let known = |id: &str| summaries.iter().find(|summary| summary.id == id).cloned();
+    let start = |id: &str| start_download(id.to_owned(), language.clone(), known(id));
+    let downloads: Vec<_> = curriculum.lessons().map(start).collect();
     let mut downloads = downloads.into_iter();
     let mut units = Vec::new();
     for unit in curriculum.units {
@@ -68,15 +70,25 @@ async fn fetch_units(language: &Language) -> Result<Vec<CatalogueUnit>, Text> {
     Ok(units)
 }
 
-fn start_download(id: String, language: Language) -> oneshot::Receiver<Loaded<LessonFiles>> {
+/// Development servers have no summaries.
+async fn fetch_summaries(language: &Language) -> Option<Vec<Summary>> {
+    let file = crate::site::has_summaries(&language.code).then(|| summaries_file(&language.code))?;
+    serde_json::from_str(&fetch_text(&file).await.ok()?).ok()
+}
+
+/// Only downloads the lesson if the site has no summary of it, or if an author has opened their own version in this tab.
+fn start_download(id: String, language: Language, known: Option<Summary>) -> oneshot::Receiver<Loaded<Summary>> {
     let (sender, receiver) = oneshot::channel();
     spawn_local(async move {
-        let files = if is_id(&id) {
-            LessonFiles::fetch(&id, &language).await
-        } else {
-            Err(Text::new("index-no-id").with("id", id.as_str()))
+        let summary = match known {
+            Some(summary) if !LessonFiles::is_in_tab(&id) => Ok(summary),
+            _ if is_id(&id) => LessonFiles::fetch(&id, &language).await.map(|files| Summary {
+                in_english: files.in_english.is_some(),
+                ..Summary::of(&files.lesson, &files.prose)
+            }),
+            _ => Err(Text::new("index-no-id").with("id", id.as_str())),
         };
-        let _unwanted = sender.send(files.map_or_else(Loaded::Failed, Loaded::Ready));
+        let _unwanted = sender.send(summary.map_or_else(Loaded::Failed, Loaded::Ready));
     });
     receiver
 }

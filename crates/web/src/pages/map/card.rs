@@ -1,7 +1,7 @@
 //! A lesson's card on the map: its title, its duration, the learner's progress, and a button to delete the progress.
 
 use quorum_kernel::{Arg, Text};
-use quorum_lesson::SavedProgress;
+use quorum_lesson::{SavedProgress, Summary};
 use quorum_scene::words::{ENGLISH, say};
 use web_sys::HtmlElement;
 use yew::{
@@ -12,8 +12,7 @@ use yew::{
 use super::{LessonStatus, Stop};
 use crate::{
     components::draw_icon,
-    hooks::{DeletedProgress, LessonFiles, Loaded, forget_progress, restore_progress, use_words},
-    lesson::prose_blocks,
+    hooks::{DeletedProgress, Loaded, forget_progress, restore_progress, use_words},
     route::Route,
     t,
 };
@@ -43,8 +42,8 @@ pub fn LessonCard(props: &LessonCardProps) -> Html {
     let turns = use_state_eq(|| 0_u32);
     use_focus_on_turn(*turns, button_ref.clone());
     let style = format!("--column:{};--row:{}", stop.spot.column + 1, stop.spot.row + 1);
-    let files = match &stop.files {
-        Loaded::Ready(files) => files,
+    let summary = match &stop.summary {
+        Loaded::Ready(summary) => summary,
         Loaded::Loading => {
             return html! {
                 <li class="track waiting" {style} data-card={stop.id.clone()}>
@@ -55,7 +54,7 @@ pub fn LessonCard(props: &LessonCardProps) -> Html {
         }
         Loaded::Failed(why) => return broken(&stop.id, style, &say(why)),
     };
-    let foot = foot(props, &files.prose.title, &forgotten, &turns, &button_ref);
+    let foot = foot(props, &summary.title, &forgotten, &turns, &button_ref);
     let class = match stop.status {
         LessonStatus::Done => "done",
         LessonStatus::Begun(_) => "begun",
@@ -64,11 +63,11 @@ pub fn LessonCard(props: &LessonCardProps) -> Html {
     let point = |here: bool| props.on_point.reform(move |()| here);
     html! {
         <li class={classes!("track", class, props.tag.as_ref().map(|_| "next"))} {style} data-card={stop.id.clone()}
-            lang={files.in_english.as_ref().map(|_| ENGLISH)}
+            lang={summary.in_english.then_some(ENGLISH)}
             onmouseenter={point(true).reform(|_| ())} onmouseleave={point(false).reform(|_| ())}
             onfocusin={point(true).reform(|_| ())} onfocusout={point(false).reform(|_| ())}>
             if let Some(tag) = &props.tag { <span class="tag">{ tag }</span> }
-            { about(stop, files, props) }
+            { about(stop, summary, props) }
             if let Err(why) = &stop.saved {
                 <p class="note" role="note">{ t!("progress-damaged", why = say(why)) }</p>
             }
@@ -124,9 +123,9 @@ fn foot(
     }
 }
 
-fn about(stop: &Stop, files: &LessonFiles, props: &LessonCardProps) -> Html {
+fn about(stop: &Stop, summary: &Summary, props: &LessonCardProps) -> Html {
     let after = &props.after;
-    let steps = files.steps();
+    let steps = summary.step_ids();
     let status = match stop.status {
         LessonStatus::Begun(step) => t!("continue-at", step = step + 1, of = steps.len()),
         LessonStatus::Done => t!("lesson-finished"),
@@ -146,15 +145,15 @@ fn about(stop: &Stop, files: &LessonFiles, props: &LessonCardProps) -> Html {
     html! {
         <>
             <h4>
-                <a href={Route::Lesson(stop.id.clone()).href()} aria-describedby={["q", "after", "m"].map(id).join(" ")}>{ &files.prose.title }</a>
+                <a href={Route::Lesson(stop.id.clone()).href()} aria-describedby={["q", "after", "m"].map(id).join(" ")}>{ &summary.title }</a>
             </h4>
-            <div class="q" id={id("q")}>{ prose_blocks(&files.prose.summary) }</div>
+            <p class="q" id={id("q")}>{ &summary.text }</p>
             <p class={classes!("after", props.drawn.then_some("drawn"))} id={id("after")}>if !after.is_empty() { { t!("lesson-after", lessons = builds_on) } }</p>
             if matches!(stop.status, LessonStatus::Begun(_)) {
                 <div class="prog" aria-hidden="true">{ for steps.iter().enumerate().map(mark) }</div>
             }
             <p class="m" id={id("m")}>
-                <span>{ t!("minutes", n = files.lesson.minutes) }</span>
+                <span>{ t!("minutes", n = summary.minutes) }</span>
                 <b>if stop.status == LessonStatus::Done { { draw_icon("check") } }{ status }</b>
             </p>
         </>

@@ -77,7 +77,7 @@ fn heading(plan: &Plan, unit: usize, id: &str) -> Html {
     let about = known(&Text::new(format!("unit-{id}-about")));
     let stops: Vec<&Stop> = plan.of_unit(unit).map(|(_, stop)| stop).collect();
     let done = stops.iter().filter(|stop| stop.status == LessonStatus::Done).count();
-    let minutes: u32 = stops.iter().filter_map(|stop| Some(stop.ready()?.lesson.minutes)).sum();
+    let minutes: u32 = stops.iter().filter_map(|stop| Some(stop.ready()?.minutes)).sum();
     let mark = |stop: &&Stop| {
         let class = match stop.status {
             LessonStatus::Done => "d",

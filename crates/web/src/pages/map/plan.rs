@@ -1,11 +1,11 @@
 //! The data for the map: where each lesson is, how far the learner is in it, and which lesson comes next.
 
 use quorum_kernel::Text;
-use quorum_lesson::SavedProgress;
+use quorum_lesson::{SavedProgress, Summary};
 
 use super::layout::{Spot, place};
 use crate::{
-    hooks::{LessonFiles, Loaded, load_progress},
+    hooks::{Loaded, load_progress},
     pages::catalogue::CatalogueUnit,
 };
 
@@ -28,8 +28,8 @@ pub struct Stop {
     pub id: String,
     /// The index of its unit.
     pub unit: usize,
-    /// Its files, once they have loaded.
-    pub files: Loaded<LessonFiles>,
+    /// Its summary, once it has loaded.
+    pub summary: Loaded<Summary>,
     /// The saved progress, or the reason why it can't be read.
     pub saved: Result<SavedProgress, Text>,
     /// How far the learner is.
@@ -40,14 +40,14 @@ pub struct Stop {
 }
 
 impl Stop {
-    /// Its files, if they have loaded.
-    pub fn ready(&self) -> Option<&LessonFiles> {
-        if let Loaded::Ready(files) = &self.files { Some(files) } else { None }
+    /// Its summary, if it has loaded.
+    pub fn ready(&self) -> Option<&Summary> {
+        if let Loaded::Ready(summary) = &self.summary { Some(summary) } else { None }
     }
 
     /// Its title, or its ID until the title has loaded.
     pub fn title(&self) -> &str {
-        self.ready().map_or(&self.id, |files| &files.prose.title)
+        self.ready().map_or(&self.id, |summary| &summary.title)
     }
 }
 
@@ -66,9 +66,9 @@ impl Plan {
     pub fn of(listed: &[CatalogueUnit]) -> Self {
         let mut stops: Vec<Stop> = Vec::new();
         for (unit, listed) in listed.iter().enumerate() {
-            for (id, files) in &listed.lessons {
-                let mut stop = stop(unit, id, files);
-                let requires = stop.ready().map(|files| files.lesson.requires.clone()).unwrap_or_default();
+            for (id, summary) in &listed.lessons {
+                let mut stop = stop(unit, id, summary);
+                let requires = stop.ready().map(|summary| summary.requires.clone()).unwrap_or_default();
                 // The lesson check reports requirements that come later or don't exist. The map ignores them.
                 stop.requires =
                     requires.iter().filter_map(|id| stops.iter().position(|before| before.id == *id)).collect();
@@ -77,7 +77,7 @@ impl Plan {
         }
         let ways: Vec<(usize, &[usize])> = stops.iter().map(|stop| (stop.unit, stop.requires.as_slice())).collect();
         let spots = place(&ways);
-        let known = stops.iter().all(|stop| stop.files != Loaded::Loading);
+        let known = stops.iter().all(|stop| stop.summary != Loaded::Loading);
         let statuses: Vec<_> = stops.iter().map(|stop| (stop.status, stop.requires.as_slice())).collect();
         let next = known.then(|| next(&statuses)).flatten();
         for (stop, spot) in stops.iter_mut().zip(spots) {
@@ -112,20 +112,20 @@ impl Plan {
 
     /// The first lesson, which the start page links to once all lessons are done.
     pub fn finished(&self) -> Option<&Stop> {
-        let known = self.stops.iter().all(|stop| stop.files != Loaded::Loading);
+        let known = self.stops.iter().all(|stop| stop.summary != Loaded::Loading);
         self.stops.iter().find(|stop| stop.ready().is_some()).filter(|_| known)
     }
 
     /// The duration of all lessons, in minutes.
     pub fn minutes(&self) -> u32 {
-        self.stops.iter().filter_map(|stop| Some(stop.ready()?.lesson.minutes)).sum()
+        self.stops.iter().filter_map(|stop| Some(stop.ready()?.minutes)).sum()
     }
 }
 
-fn stop(unit: usize, id: &str, files: &Loaded<LessonFiles>) -> Stop {
-    let (saved, status) = match files {
-        Loaded::Ready(files) => {
-            let steps = files.steps();
+fn stop(unit: usize, id: &str, summary: &Loaded<Summary>) -> Stop {
+    let (saved, status) = match summary {
+        Loaded::Ready(summary) => {
+            let steps = summary.step_ids();
             let saved = load_progress(id, &steps);
             let status = saved.as_ref().map_or(LessonStatus::Open, |saved| status(saved, &steps));
             (saved, status)
@@ -133,7 +133,7 @@ fn stop(unit: usize, id: &str, files: &Loaded<LessonFiles>) -> Stop {
         Loaded::Loading | Loaded::Failed(_) => (Ok(SavedProgress::default()), LessonStatus::Unknown),
     };
     let (requires, spot) = (Vec::new(), Spot::default());
-    Stop { id: id.to_owned(), unit, files: files.clone(), saved, status, requires, spot }
+    Stop { id: id.to_owned(), unit, summary: summary.clone(), saved, status, requires, spot }
 }
 
 fn status(saved: &SavedProgress, steps: &[&str]) -> LessonStatus {
