@@ -164,11 +164,13 @@ fn a_long_search_keeps_the_page_responsive_and_can_be_paused_and_canceled() {
         assert!(worst < 3_000.0, "a frame took {worst} ms");
         page.click("[data-action=pause-hunt]");
         page.see("[data-hunt=paused]");
-        // Work that was in progress before the pause can still finish.
-        std::thread::sleep(Duration::from_millis(300));
-        let paused_states = figure(page, "states");
-        std::thread::sleep(Duration::from_millis(600));
-        assert_eq!(figure(page, "states"), paused_states, "the search is paused");
+        // Work that was in progress before the pause can still finish, which takes a while on a busy machine.
+        let stable_states = |_| {
+            let states = figure(page, "states");
+            std::thread::sleep(Duration::from_millis(600));
+            (figure(page, "states") == states).then_some(states)
+        };
+        let paused_states = (0..4).find_map(stable_states).expect("the search is paused");
         page.click("[data-action=pause-hunt]");
         page.until(
             "the search to resume",

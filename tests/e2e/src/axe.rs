@@ -6,11 +6,13 @@ use serde_json::Value;
 
 use crate::Page;
 
-/// Runs all of axe's rules. For each serious or critical violation, returns the rule, its help text and the elements
-/// that break it.
+/// Runs axe's serious and critical rules. For each violation, returns the rule, its help text and the elements that
+/// break it.
 const RUN: &str = "
     const done = arguments[arguments.length - 1];
-    axe.run(document, { resultTypes: ['violations'] }).then(result => done(result.violations
+    const mild = axe._audit.rules.filter(rule => ['minor', 'moderate'].includes(rule.impact));
+    const rules = Object.fromEntries(mild.map(rule => [rule.id, { enabled: false }]));
+    axe.run(document, { rules, resultTypes: ['violations'] }).then(result => done(result.violations
         .filter(one => ['serious', 'critical'].includes(one.impact))
         .map(one => `${one.impact} ${one.id}: ${one.help}\\n` + one.nodes.map(node =>
             `    ${node.target.join(' ')}: ${node.failureSummary.replaceAll('\\n', ' ')}`).join('\\n'))));";

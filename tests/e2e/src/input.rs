@@ -110,7 +110,8 @@ impl Page {
 
     #[track_caller]
     fn settle(&self) {
-        self.until("the engine's answer", "true", Value::Null);
+        // The page only hears in the next frame that a dialog was closed, and can't open it again before that.
+        self.until("the engine's answer", "!one('dialog:not([open])')", Value::Null);
     }
 }
 
