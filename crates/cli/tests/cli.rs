@@ -178,6 +178,7 @@ fn a_recorded_run_replays_from_its_file_and_from_its_link() {
     assert!(rejected.contains("n1 isn’t down"), "{rejected}");
 }
 
+/// This includes the labs: their starters and wrong solutions have to fail, and their solutions have to pass.
 #[test]
 fn the_claims_in_the_lessons_are_true_and_a_false_claim_is_found() {
     assert!(output_of(&["lesson", "check"], 0).contains("0 problems"));

@@ -40,13 +40,6 @@ fn problems(json: &str) -> String {
     check_json(json).iter().map(say).collect()
 }
 
-#[test]
-fn starters_and_wrong_solutions_fail_and_solutions_pass() {
-    for lab in LABS {
-        assert_eq!(problems(&json(lab)), "", "{lab}");
-    }
-}
-
 /// `cargo xtask test --full` tries 100,000 seeds.
 #[test]
 fn solutions_survive_the_search() {

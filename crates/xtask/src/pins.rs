@@ -17,6 +17,8 @@ pub struct Pin {
     pub why: &'static str,
     /// How many minutes two cores take to build it.
     pub minutes: u32,
+    /// More options for `cargo install`.
+    pub options: &'static [&'static str],
     /// The crates in which it spends its time. Only these are optimized.
     pub optimized: &'static [&'static str],
 }
@@ -28,6 +30,7 @@ pub const TRUNK: Pin = Pin {
     version: "0.21.14",
     why: "`trunk serve` is another way to serve the page",
     minutes: 4,
+    options: &[],
     optimized: &["sha2", "seahash"],
 };
 
@@ -38,6 +41,8 @@ pub const WASM_BINDGEN: Pin = Pin {
     version: "0.2.126",
     why: "it generates the JavaScript that connects the browser to the compiled Rust",
     minutes: 2,
+    // This leaves out TLS, which the test runner only needs for a browser on another machine.
+    options: &["--no-default-features"],
     optimized: &["walrus", "wasm-encoder", "wasmparser"],
 };
 
@@ -48,6 +53,7 @@ pub const FUZZ: Pin = Pin {
     version: "0.13.2",
     why: "it builds and runs the fuzz targets",
     minutes: 1,
+    options: &[],
     optimized: &[],
 };
 

@@ -9,7 +9,9 @@ use std::time::{Duration, Instant};
 
 /// The site's path in the tests. It isn't the root, so that links that wrongly start at the root break.
 const PUBLIC_URL: &str = "/lab/";
-/// The packages that run in the browser. Clippy also checks them for wasm.
+/// The packages with code that's only compiled for some targets. Clippy checks them and their dependencies for wasm too.
+pub const PACKAGES_WITH_CFG: [&str; 2] = ["quorum-sandbox", "quorum-dispatch"];
+/// The packages that run in the browser. `--full` checks all of them for wasm.
 const WASM_PACKAGES: [&str; 13] = [
     "quorum-kernel",
     "quorum-hashing",
@@ -32,7 +34,10 @@ type Stage = (&'static str, fn(&Project) -> Result<()>);
 type Phase = &'static [&'static [Stage]];
 
 const PHASES: [Phase; 3] = [
-    &[&[("format", format), ("clippy", clippy)], &[("tools", tools::for_site_tests), ("clippy for wasm", clippy_wasm)]],
+    &[
+        &[("format", format), ("clippy", clippy)],
+        &[("tools", tools::for_site_tests), ("clippy for wasm", |project| clippy_wasm(project, &PACKAGES_WITH_CFG))],
+    ],
     &[
         &[("unit tests, golden scripts, sweeps, replays, lessons", |project| native_tests(project, &[]))],
         &[("release build", build_site), ("documentation", documentation), ("wasm tests in a browser", wasm_tests)],
@@ -45,7 +50,10 @@ const PHASES: [Phase; 3] = [
 const FULL_PHASES: [Phase; 2] = [
     &[
         &[("long random walks", |project| native_tests(project, &["--ignored"])), ("build with trunk", full::trunk)],
-        &[("long sweeps", full::sweeps)],
+        &[
+            ("clippy for all of the wasm", |project| clippy_wasm(project, &WASM_PACKAGES)),
+            ("long sweeps", full::sweeps),
+        ],
     ],
     &[&[("slow browser tests", |project| browser_tests(project, &["--ignored"]))]],
 ];
@@ -93,11 +101,11 @@ fn clippy(project: &Project) -> Result<()> {
     ]))
 }
 
-fn clippy_wasm(project: &Project) -> Result<()> {
+fn clippy_wasm(project: &Project, packages: &[&str]) -> Result<()> {
     let mut command = project.cargo(&["clippy", "--target", "wasm32-unknown-unknown"]);
     // QuickJS's build script compiles its C code, although nothing runs it here.
     command.args(["--config", "profile.dev.package.rquickjs-sys.opt-level=0"]);
-    for package in WASM_PACKAGES {
+    for package in packages {
         command.args(["--package", package]);
     }
     shell::run(command.args(["--", "-D", "warnings"]))

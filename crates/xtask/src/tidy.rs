@@ -52,6 +52,19 @@ fn modules_say_what_they_are() {
 }
 
 #[test]
+fn clippy_sees_the_code_that_differs_in_wasm() {
+    let is_checked = |path: &Path| {
+        let mut folders = crate::test::PACKAGES_WITH_CFG.iter().map(|name| name.replace("quorum-", "crates/"));
+        !path.iter().any(|part| part == "src")
+            || path.starts_with("tests")
+            || folders.any(|folder| path.starts_with(folder))
+    };
+    let differs = |text: &str| text.lines().any(|line| line.trim_start().starts_with('#') && line.contains("\"wasm"));
+    let missed = sources(&[".rs"]).into_iter().filter(|(path, text)| differs(text) && !is_checked(path));
+    assert_none(missed.map(|(path, _)| name(&path)).collect(), "add the package to PACKAGES_WITH_CFG in test.rs");
+}
+
+#[test]
 fn the_page_loads_nothing_from_elsewhere() {
     let loads = ["src=\"http", "src=\"//", "@import url(http", "url(http", "rel=\"stylesheet\" href=\"http"];
     let foreign = sources(&[".html", ".css"]).into_iter().filter(|(_, text)| loads.iter().any(|l| text.contains(l)));

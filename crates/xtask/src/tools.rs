@@ -114,6 +114,7 @@ pub fn cargo_tool(project: &Project, pin: &Pin) -> Result<()> {
     installing(pin.program, pin.version, pin.why, &time, || {
         // `--force` replaces other versions. `--locked` is needed because the newest dependencies may not compile.
         let mut install = project.cargo(&["install", "--locked", "--force", &package]);
+        install.args(pin.options);
         // These tools only run for seconds a day, so fully optimizing them would take longer than it saves.
         install.env("CARGO_PROFILE_RELEASE_LTO", "off").env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16");
         install.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");

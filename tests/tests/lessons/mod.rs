@@ -50,7 +50,7 @@ fn every_claim_of_every_lesson_holds() {
     for id in curriculum().lessons() {
         let lesson = lesson(id);
         assert_eq!(lesson.id, id, "a lesson is named like its folder");
-        // `crates/node/tests/labs.rs` checks the labs.
+        // The command line's tests check the labs.
         if !lesson.runs_programs() {
             assert_eq!(check(&lesson), Ok(()), "{id}");
         }

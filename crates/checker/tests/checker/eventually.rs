@@ -87,10 +87,14 @@ const FAULTS: Budget =
     Budget::NONE.with(Fault::Crash, 2).with(Fault::Drop, 1).with(Fault::Cut, 1).with(Fault::Pause, 1);
 
 fn space(resend_after: Option<u32>, timing: Timing) -> Space<OneMessage> {
+    space_with(resend_after, timing, FAULTS)
+}
+
+fn space_with(resend_after: Option<u32>, timing: Timing, faults: Budget) -> Space<OneMessage> {
     let mut world = World::new(ResendAfter(resend_after), timing);
     world.start(&mut Trace::default());
     let fires = if timing == Timing::Asynchronous { 2 } else { UNLIMITED };
-    Space::new(world, FAULTS.with(Fault::Fire, fires)).checking(&OneMessage::properties()[0])
+    Space::new(world, faults.with(Fault::Fire, fires)).checking(&OneMessage::properties()[0])
 }
 
 const BOUNDED: Timing = Timing::Bounded(Bounds { drift: Some(4), delay: Some(2), pause: Some(2) });
@@ -134,7 +138,8 @@ fn the_limit_on_the_fair_schedule_counts_actions_and_ticks() {
     // n1 learns of the loss, waits, and sends the message again. With bounded time, waiting takes ticks.
     let smallest_limit = |after: u32| {
         let is_enough = |within: u32| {
-            matches!(search(space(Some(after), BOUNDED).within(within), Limits::default(), 1).1, Outcome::Complete)
+            let space = space_with(Some(after), BOUNDED, Budget::NONE.with(Fault::Drop, 1));
+            matches!(search(space.within(within), Limits::default(), 1).1, Outcome::Complete)
         };
         // If a limit is enough, so is every higher one.
         Vec::from_iter(0..80).partition_point(|within| !is_enough(*within))
