@@ -21,6 +21,12 @@ export function start_worker(script) {
   return worker;
 }
 
+// A worker can still report an error after it was stopped, when the page has already freed its handlers.
+export function stop_worker(worker) {
+  worker.onmessage = worker.onerror = event => event.preventDefault();
+  worker.terminate();
+}
+
 export function navigate(address) {
   if (address === location.href) return;
   history.pushState(null, "", address);

@@ -15,6 +15,8 @@ extern "C" {
     pub fn fetch_file(path: &str) -> Promise;
     #[wasm_bindgen(catch)]
     pub fn start_worker(script: &str) -> Result<Worker, JsValue>;
+    /// Stops a worker. Its handlers are never called again.
+    pub fn stop_worker(worker: &Worker);
     /// Goes to another URL of the site without loading the page again.
     pub fn navigate(address: &str);
     /// The URL that a click would open in this tab.

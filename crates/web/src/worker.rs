@@ -47,7 +47,7 @@ impl Worker {
 
     /// Stops the program and frees its memory.
     pub fn end(&self) {
-        self.worker.terminate();
+        crate::site::stop_worker(&self.worker);
     }
 
     /// Sends a message to the program.

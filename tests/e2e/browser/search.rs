@@ -179,6 +179,9 @@ fn a_long_search_keeps_the_page_responsive_and_can_be_paused_and_canceled() {
         );
         page.click("[data-action=cancel-hunt]");
         page.see_no("[data-hunt]");
+        // A late error from the stopped worker doesn't break the page.
+        let stopped = "workers.findLast(worker => worker.url.includes('hunter'))";
+        page.value(&format!("{stopped}.dispatchEvent(new Event('error'))"), Value::Null);
         page.forward();
     });
 }

@@ -8,7 +8,7 @@ use std::{
 use base64::{Engine, engine::general_purpose::STANDARD};
 use serde_json::{Value, json};
 
-use crate::{Screen, devtools::Browser, site::Site};
+use crate::{Screen, devtools::Browser};
 
 /// The timeout for one command. Waiting for a condition has its own, shorter timeout.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(40);
@@ -110,18 +110,6 @@ impl Driver {
         let old = connection.tab.target.clone();
         connection.open_tab()?;
         connection.call(None, "Target.closeTarget", json!({ "targetId": old })).map(|_| ())
-    }
-
-    /// Loads the site's programs in this tab, and continues in a new one. As long as a tab holds a program, Chromium uses the
-    /// same machine code for it in all other tabs of that process. Otherwise, every test would compile it again.
-    pub fn keep_programs(&self, site: &Site) -> Result<(), String> {
-        self.go(&format!("{}icon.svg", site.address()))?;
-        let compile = "path => WebAssembly.compileStreaming(fetch(path))";
-        self.evaluate(&format!(
-            "Promise.all({}.map({compile})).then(all => {{ window.kept = all; }})",
-            json!(site.programs())
-        ))?;
-        self.0.borrow_mut().open_tab()
     }
 
     /// The console's warnings and errors since the last call.

@@ -6,7 +6,7 @@ use std::{
     thread,
 };
 
-use crate::{driver::Driver, site::Site};
+use crate::driver::Driver;
 
 struct Pool {
     idle: Vec<Driver>,
@@ -28,11 +28,7 @@ impl PooledDriver {
             pool.in_use += 1;
             Self(pool.idle.pop())
         };
-        taken.0.get_or_insert_with(|| {
-            let driver = Driver::start();
-            driver.keep_programs(&Site::serve()).unwrap_or_else(|error| panic!("can't load the programs: {error}"));
-            driver
-        });
+        taken.0.get_or_insert_with(Driver::start);
         taken
     }
 }

@@ -109,16 +109,6 @@ impl Site {
         fs::read_to_string(&file).unwrap_or_else(|why| panic!("{}: {why}", file.display()))
     }
 
-    /// The paths of the WebAssembly programs, relative to the site's folder.
-    pub fn programs(&self) -> Vec<String> {
-        let names = |folder: &str| {
-            let entries = fs::read_dir(self.host.folder.join(folder)).into_iter().flatten().flatten();
-            entries.map(|entry| entry.file_name().to_string_lossy().into_owned()).collect::<Vec<_>>()
-        };
-        let folder = names("").into_iter().find(|name| name.starts_with("app-")).unwrap_or_default();
-        names(&folder).iter().filter(|name| name.ends_with(".wasm")).map(|name| format!("{folder}/{name}")).collect()
-    }
-
     /// Requested paths that don't exist, except for those passed to [`Site::lose`].
     pub fn missing(&self) -> Vec<String> {
         self.host.state().missing.clone()
