@@ -37,5 +37,7 @@ site.offline = {
   },
 };
 navigator.serviceWorker.addEventListener("controllerchange", storeLoaded);
+// The lessons of a language are stored once the reader has chosen it.
+new MutationObserver(storeLoaded).observe(document.documentElement, { attributeFilter: ["lang"] });
 document.addEventListener("visibilitychange", () => { if (!document.hidden) registration.update().catch(() => {}); });
 storeLoaded();

@@ -179,3 +179,15 @@ fn a_double_click_on_a_card_selects_nothing_in_the_lesson() {
         assert_eq!(page.value(second_click, Value::Null), json!(true));
     });
 }
+
+#[test]
+fn the_start_page_does_not_download_the_lessons() {
+    for (screen, title) in [(LAPTOP, "Raft: electing a leader"), (LAPTOP.chinese(), "领导者")] {
+        visit("map-summaries", screen.still(), |page| {
+            page.read(ELECTION, title);
+            let lessons =
+                "performance.getEntriesByType('resource').filter(file => /lesson.json|[.]md/.test(file.name)).length";
+            assert_eq!(page.value(lessons, Value::Null), 0);
+        });
+    }
+}

@@ -28,6 +28,20 @@ fn after_one_visit_a_whole_lesson_works_offline() {
 }
 
 #[test]
+fn a_language_works_offline_once_it_is_chosen() {
+    visit("offline-language", LAPTOP.still(), |page| {
+        first_visit(page, "");
+        crate::words::choose(page, "zh");
+        let look_up =
+            "(caches.match(quorumSite.root + arg).then(copy => { window.copy = copy; }), window.copy != null)";
+        page.until("the lesson's translation to be stored", look_up, "lessons/raft-election/zh.md");
+        page.host_is_down(true);
+        page.click("[data-card=raft-election] a");
+        page.read(".lesson", "领导者");
+    });
+}
+
+#[test]
 fn one_button_downloads_the_rest() {
     visit("offline-all", LAPTOP.still(), |page| {
         first_visit(page, "");

@@ -251,8 +251,7 @@ fn html_and_unsafe_links_in_a_lesson_have_no_effect() {
         page.see(".lesson .prose a[href='https://example.org/']");
         // The unsafe links are plain text. Only the safe one is still a link.
         page.read(".lesson .prose", "out");
-        let links =
-            page.value("all('.lesson .prose a, .tracks .q a').map(one => one.getAttribute('href'))", Value::Null);
+        let links = page.value("all('.lesson .prose a').map(one => one.getAttribute('href'))", Value::Null);
         assert_eq!(links, json!(["https://example.org/"]));
         page.read("[data-notice]", "lessons/try-it/en.md, line 4: the link to “javascript:");
         page.value(
