@@ -62,10 +62,10 @@ impl Browser {
         if waits_for_frames {
             // CSS transitions on the compositor's thread would wait for pixels.
             command.args(["--run-all-compositor-stages-before-draw", "--disable-threaded-animation"]);
-            // Messages between the browser's processes would take a seventh of the time.
+            // Messages between the browser's processes would take a tenth of the time.
             command.arg("--single-process");
-            // Optimizing code only pays off if many tests run it.
-            command.arg(format!("{JS_FLAGS} --wasm-tiering-budget=100000000"));
+            // A test's page is gone before optimizing its code pays off, so only long searches get there.
+            command.arg(format!("{JS_FLAGS} --wasm-tiering-budget=400000000"));
         } else {
             command.arg(JS_FLAGS);
         }

@@ -111,7 +111,7 @@ impl Page {
     #[track_caller]
     fn settle(&self) {
         // The page only hears in the next frame that a dialog was closed, and can't open it again before that.
-        self.until("the engine's answer", "!one('dialog:not([open])')", Value::Null);
+        self.until("the engine's answer, and closed dialogs to be gone", "!one('dialog:not([open])')", Value::Null);
     }
 }
 

@@ -162,7 +162,7 @@ impl Page {
         self.driver.devtools("Browser.setDownloadBehavior", json!({ "behavior": "allow", "downloadPath": folder }));
     }
 
-    /// Waits for a download and returns its text. The file has a different name until it's complete.
+    /// Waits for a download and returns its text. The file is missing or empty until it's complete.
     #[track_caller]
     pub fn downloaded(&self, file: &Path) -> String {
         String::from_utf8(self.downloaded_bytes(file)).unwrap_or_else(|why| self.fail("a text", &why.to_string()))
@@ -173,7 +173,7 @@ impl Page {
     pub fn downloaded_bytes(&self, file: &Path) -> Vec<u8> {
         let deadline = Instant::now() + TIMEOUT;
         while Instant::now() < deadline {
-            if let Ok(bytes) = fs::read(file) {
+            if let Some(bytes) = fs::read(file).ok().filter(|bytes| !bytes.is_empty()) {
                 return bytes;
             }
             thread::sleep(Duration::from_millis(20));
