@@ -11,9 +11,9 @@ use serde::Serialize;
 
 use crate::{
     Config, Node,
-    message::{Json, Purpose, Timer},
+    message::{Json, Purpose},
 };
-use interpreter::Call;
+use interpreter::{Call, Handler};
 pub use mistake::Mistake;
 pub use source::CODE_BYTES_MAX;
 
@@ -27,15 +27,6 @@ pub struct Server {
     pub(crate) memory: Json,
     /// Why it has stopped, if it has. Its memory and disk are as they were before that handler.
     pub(crate) mistake: Option<Arc<Mistake>>,
-}
-
-/// One of the learner's handlers, with its arguments.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum Handler {
-    Start,
-    Request(NodeId, Json),
-    Message(NodeId, Json),
-    Timer(Timer),
 }
 
 impl Server {

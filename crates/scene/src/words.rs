@@ -20,24 +20,23 @@ mod style;
 pub use audit::{BYTES_MAX, Broken, Entry, entries};
 pub use catalogue::Catalogue;
 pub use language::{Direction, ENGLISH, Language, languages, pick};
-use style::Style;
+use style::{STYLE, Style};
 
 thread_local! {
     static TRANSLATOR: RefCell<Translator> = RefCell::new(Translator::default());
 }
 
-/// The catalogs in use, and the number format of the chosen language.
+/// The catalogs in use.
 struct Translator {
     english: Catalogue,
     chosen: Option<Catalogue>,
-    style: Style,
 }
 
 impl Default for Translator {
     fn default() -> Self {
-        let english = Catalogue::english();
-        let style = Style::of(&english, &Style::default());
-        Self { english, chosen: None, style }
+        let mut translator = Self { english: Catalogue::english(&english()), chosen: None };
+        translator.choose(None);
+        translator
     }
 }
 
@@ -59,11 +58,7 @@ pub fn extend(source: &str) {
 
 /// Sets the language for this thread. `None` is English.
 pub fn speak(chosen: Option<Catalogue>) {
-    TRANSLATOR.with_borrow_mut(|translator| {
-        let english = Style::of(&translator.english, &Style::default());
-        translator.style = chosen.as_ref().map_or_else(|| english.clone(), |catalogue| Style::of(catalogue, &english));
-        translator.chosen = chosen;
-    });
+    TRANSLATOR.with_borrow_mut(|translator| translator.choose(chosen));
 }
 
 /// Turns a text into a sentence in the chosen language, or in English if the message is missing there. If English
@@ -88,22 +83,29 @@ pub fn say_in_english(text: &Text) -> String {
 
 /// Writes microseconds as seconds with three digits: `1.425 s`.
 pub fn time(us: i64) -> String {
-    with_style(|style| style.time(us))
-}
-
-fn with_style<T>(of: impl FnOnce(&Style) -> T) -> T {
-    TRANSLATOR.with_borrow(|translator| of(&translator.style))
+    // The translator sets the style when it's first used.
+    TRANSLATOR.with(|_| STYLE.with_borrow(|style| style.time(us)))
 }
 
 impl Translator {
+    fn choose(&mut self, chosen: Option<Catalogue>) {
+        self.chosen = chosen;
+        STYLE.set(Style::of(|id, args| self.format(id, args)));
+    }
+
+    /// Formats a message in the chosen language, or else in English.
+    fn format(&self, id: &str, args: &FluentArgs) -> Result<String, String> {
+        let chosen = self.chosen.as_ref().and_then(|catalogue| catalogue.say(id, args).ok());
+        chosen.map_or_else(|| self.english.say(id, args), Ok)
+    }
+
     fn say(&self, text: &Text) -> String {
         self.try_say(text).unwrap_or_else(|visible| visible)
     }
 
     fn try_say(&self, text: &Text) -> Result<String, String> {
         let args: FluentArgs = text.args.iter().map(|(name, arg)| (name.as_str(), self.value(arg))).collect();
-        let chosen = self.chosen.as_ref().and_then(|catalogue| catalogue.say(&text.id, &args).ok());
-        chosen.map_or_else(|| self.english.say(&text.id, &args), Ok)
+        self.format(&text.id, &args)
     }
 
     fn value<'a>(&self, arg: &'a Arg) -> FluentValue<'a> {
@@ -123,7 +125,7 @@ impl Translator {
                 out.push_str(&self.say(&Text::new(join)));
             }
             match item {
-                Arg::Number(n) => out.push_str(&self.style.whole(*n)),
+                Arg::Number(n) => out.push_str(&STYLE.with_borrow(|style| style.whole(*n))),
                 Arg::Data(data) => out.push_str(data),
                 Arg::Text(text) => out.push_str(&self.say(text)),
                 Arg::List(inner) => out.push_str(&self.list(inner)),

@@ -13,7 +13,7 @@ use quorum_protocols::{
     raft::{Config, Message, Raft, Timer},
 };
 
-use crate::rates::{Counts, SERVERS, WINDOW};
+use crate::workload::{Counts, SERVERS, WINDOW};
 
 /// A running cluster with a leader.
 pub struct Cluster {

@@ -11,6 +11,7 @@ pub mod peer;
 pub mod programmed;
 pub mod rates;
 pub mod recorded;
+pub mod workload;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod linear;

@@ -7,11 +7,12 @@ use anyhow::{Context, Result};
 use crate::{
     linear::{self, Flaw, Shape},
     placed,
-    rates::{self, Counts, Rates},
+    rates::{self, Rates},
     recorded::HistoryStats,
     searched::{self, SearchStats, Searcher},
     table::{self, Relation, Row, Section},
     web,
+    workload::Counts,
 };
 
 /// The throughput of the best-known JavaScript model of Raft. The number comes from the project's first issue and isn't

@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 use raft::{Config, RawNode, prelude::Message, storage::MemStorage};
 use slog::{Discard, Logger, o};
 
-use crate::rates::{Counts, SERVERS, WINDOW};
+use crate::workload::{Counts, SERVERS, WINDOW};
 
 /// Five nodes with a leader, and the messages in flight between them.
 pub struct Peer {

@@ -1,58 +1,13 @@
 //! Measures the throughput of our Raft and of raft-rs. They take turns, so that noise affects both equally.
 
-use core::ops::Sub;
-
 use serde::{Deserialize, Serialize};
 
-use crate::{clock, cluster::Cluster, programmed, recorded};
+use crate::{clock, cluster::Cluster, programmed, recorded, workload::Counts};
 
-/// The number of servers.
-pub const SERVERS: u8 = 5;
-/// How many entries are pending at a time.
-pub const WINDOW: u8 = 16;
 /// How many entries a round commits.
 const ROUND: u64 = 40_000;
 /// The number of rounds. The fastest round counts, because it had the least interference.
 const ROUNDS: usize = 9;
-
-/// The work that a benchmark did, and how long it took.
-#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
-pub struct Counts {
-    /// Entries committed.
-    pub entries: u64,
-    /// Messages delivered.
-    pub messages: u64,
-    /// The elapsed time.
-    pub seconds: f64,
-}
-
-impl Counts {
-    /// Committed entries per second.
-    pub fn entries_per_second(&self) -> f64 {
-        self.entries as f64 / self.seconds
-    }
-
-    /// Delivered messages per second.
-    pub fn messages_per_second(&self) -> f64 {
-        self.messages as f64 / self.seconds
-    }
-
-    /// Delivered messages per committed entry.
-    pub fn messages_per_entry(&self) -> f64 {
-        self.messages as f64 / self.entries as f64
-    }
-}
-
-impl Sub for Counts {
-    type Output = Self;
-    fn sub(self, other: Self) -> Self {
-        Self {
-            entries: self.entries - other.entries,
-            messages: self.messages - other.messages,
-            seconds: self.seconds - other.seconds,
-        }
-    }
-}
 
 /// The results for one platform: native, or wasm in a browser.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     clock,
-    rates::{Counts, SERVERS},
+    workload::{Counts, SERVERS},
 };
 
 /// The number of events in a measured history.

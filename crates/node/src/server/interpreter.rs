@@ -6,14 +6,22 @@ use quorum_kernel::{Effect, Members, NodeId, digest, text};
 use quorum_sandbox::{Cause, Sandbox};
 
 use super::{
-    Handler,
     mistake::{Problem, explain, printable},
     source::as_function,
 };
 use crate::{
     Disk, Node, Write,
-    message::{Json, Message, Purpose, is_name},
+    message::{Json, Message, Purpose, Timer, is_name},
 };
+
+/// One of the learner's handlers, with its arguments.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Handler {
+    Start,
+    Request(NodeId, Json),
+    Message(NodeId, Json),
+    Timer(Timer),
+}
 
 /// How many results are remembered. A search makes the same few calls in very many states.
 const RESULTS: usize = 1 << 13;

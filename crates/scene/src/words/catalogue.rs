@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource, FluentValue};
 use quorum_kernel::Text;
 
-use super::{Broken, Direction, audit, with_style};
+use super::{Broken, Direction, ENGLISH, audit, style::STYLE};
 
 /// The text of one language.
 pub struct Catalogue {
@@ -24,21 +24,24 @@ impl Catalogue {
         // aren't.
         bundle.set_use_isolating(dir == Direction::Rtl);
         bundle.set_formatter(Some(|value, _| match value {
-            FluentValue::Number(n) if n.value.fract() == 0.0 => Some(with_style(|style| style.whole(n.value as i64))),
+            FluentValue::Number(n) if n.value.fract() == 0.0 => {
+                Some(STYLE.with_borrow(|style| style.whole(n.value as i64)))
+            }
             _ => None,
         }));
         // A new bundle has no functions yet, so adding these can't fail.
-        let _new = bundle.add_function("TIME", |args, _| format_time(args, |us| with_style(|style| style.time(us))));
-        let _new = bundle.add_function("MS", |args, _| format_time(args, |us| with_style(|style| style.ms(us))));
+        let _new =
+            bundle.add_function("TIME", |args, _| format_time(args, |us| STYLE.with_borrow(|style| style.time(us))));
+        let _new = bundle.add_function("MS", |args, _| format_time(args, |us| STYLE.with_borrow(|style| style.ms(us))));
         let mut catalogue = Self { bundle, refused: BTreeSet::new() };
         let broken = sources.iter().flat_map(|source| catalogue.add(source)).collect();
         (catalogue, broken)
     }
 
     /// Reads the built-in text. It skips the checks, which are slow, because the tests run them.
-    pub(super) fn english() -> Self {
-        let (mut catalogue, _) = Self::read(super::ENGLISH, Direction::Ltr, &[]);
-        super::english().into_iter().for_each(|source| catalogue.add_unchecked(source));
+    pub(super) fn english(sources: &[&str]) -> Self {
+        let (mut catalogue, _) = Self::read(ENGLISH, Direction::Ltr, &[]);
+        sources.iter().for_each(|source| catalogue.add_unchecked(source));
         catalogue
     }
 

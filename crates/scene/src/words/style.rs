@@ -1,9 +1,16 @@
 //! How a language writes numbers and times.
 
-use super::Catalogue;
+use std::cell::RefCell;
+
+use fluent_bundle::FluentArgs;
 
 /// Takes the place of the number in a unit such as `… s`. It's the object replacement character, which no catalog uses.
 const GAP: &str = "\u{fffc}";
+
+thread_local! {
+    /// The style of the chosen language. Fluent's functions can't borrow it, because they have to be `'static`.
+    pub(super) static STYLE: RefCell<Style> = RefCell::default();
+}
 
 /// The separators and units of a language.
 #[derive(Clone, Default)]
@@ -21,18 +28,16 @@ pub(super) struct Style {
 }
 
 impl Style {
-    /// Reads the style from a catalog. Whatever is missing there comes from `other`.
-    pub fn of(catalogue: &Catalogue, other: &Self) -> Self {
-        let mark = |id: &str, other: &String| {
-            let args = [("n", GAP)].into_iter().collect();
-            catalogue.say(id, &args).unwrap_or_else(|_| other.clone())
-        };
+    /// Reads the style from a language's messages.
+    pub fn of(say: impl Fn(&str, &FluentArgs) -> Result<String, String>) -> Self {
+        let args = [("n", GAP)].into_iter().collect();
+        let mark = |id| say(id, &args).unwrap_or_default();
         Self {
-            group: mark("number-group", &other.group),
-            point: mark("number-point", &other.point),
-            minus: mark("number-minus", &other.minus),
-            seconds: mark("unit-seconds", &other.seconds),
-            milliseconds: mark("unit-milliseconds", &other.milliseconds),
+            group: mark("number-group"),
+            point: mark("number-point"),
+            minus: mark("number-minus"),
+            seconds: mark("unit-seconds"),
+            milliseconds: mark("unit-milliseconds"),
         }
     }
 

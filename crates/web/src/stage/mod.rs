@@ -11,6 +11,7 @@ mod card;
 mod circle;
 mod cluster;
 mod crossing;
+mod drag;
 mod flight;
 mod focus;
 mod geometry;

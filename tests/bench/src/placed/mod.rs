@@ -1,50 +1,26 @@
 //! Benchmarks for key placement: lookups per second, load balance, and how many keys move when a member joins. The
 //! `placements` feature adds other crates for comparison.
 
+mod measure;
 #[cfg(feature = "placements")]
 mod peers;
 mod theory;
 
-use core::{hint::black_box, num::NonZero};
+use core::num::NonZero;
 
-use quorum_hashing::{Bounded, Jump, Maglev, Member, Members, Modulo, Placement, Rendezvous, Ring, key};
+use quorum_hashing::{Bounded, Jump, Maglev, Member, Members, Modulo, Placement, Rendezvous, Ring};
 
-use crate::{
-    clock,
-    table::{self, Relation, Row, Section, number},
-};
+use crate::table::{self, Relation, Row, Section, number};
+use measure::{JUMP, MAGLEV, MODULO, PlacementStats, RING, VIRTUAL_NODES, hash, measure, table_size};
 
 /// How many keys are looked up.
 const KEYS: u64 = 1_000_000;
-const VIRTUAL_NODES: u16 = 160;
 /// The cluster sizes to measure.
 const SIZES: [u16; 3] = [10, 100, 1_000];
 /// The target for the ring's lookups per second, in the largest cluster and on one thread.
 const RING_PER_SECOND: f64 = 18_000_000.0;
 /// How far a load can exceed the mean on the bounded ring, in percent.
 const BOUND: u16 = 10;
-/// How many times each placement is timed. The fastest round counts, because it had the least interference.
-const ROUNDS: usize = 5;
-
-/// The names of the placements that are used in comparisons.
-const RING: &str = "ring, 160 virtual nodes";
-const JUMP: &str = "jump";
-const MAGLEV: &str = "Maglev";
-const MODULO: &str = "key mod n";
-
-/// The results for one placement.
-struct PlacementStats {
-    name: &'static str,
-    /// Lookups per second, including the time to hash the key.
-    per_second: f64,
-    /// The standard deviation of the loads, divided by their mean.
-    deviation: f64,
-    /// The largest load, divided by the mean.
-    max_load: f64,
-    /// The fraction of keys that moved when one member joined.
-    moved: f64,
-}
-
 /// Runs the placement benchmarks and prints the results.
 pub fn print() {
     let numbers: Vec<u64> = (0..KEYS).collect();
@@ -91,52 +67,8 @@ fn peers(_: u16, _: &[u64]) -> Vec<(&'static str, PlacementStats)> {
 #[cfg(feature = "placements")]
 use peers::peers;
 
-fn hash(number: u64) -> u64 {
-    key(&number.to_le_bytes())
-}
-
 fn owner(placement: &impl Placement, number: u64) -> Member {
     placement.owner(hash(number))
-}
-
-/// The size of a Maglev table for `members + 1` members. It's the size from the paper, if that's large enough. (The
-/// `maglev` crate keeps a preference list of this length for every member, so the size can't be much larger.)
-fn table_size(members: u16) -> u32 {
-    if members < 500 { Maglev::PLACES } else { 100_003 }
-}
-
-fn measure<P>(
-    name: &'static str,
-    members: u16,
-    numbers: &[u64],
-    make: impl Fn(u16) -> P,
-    owner: impl Fn(&P, u64) -> Member,
-) -> PlacementStats {
-    let (placement, larger) = (make(members), make(members + 1));
-    let round = |_| {
-        let start = clock::now();
-        let sum: u64 = numbers.iter().map(|number| u64::from(owner(&placement, *number))).sum();
-        black_box(sum);
-        clock::now() - start
-    };
-    let seconds = (0..ROUNDS).map(round).fold(f64::INFINITY, f64::min);
-    let mut loads = vec![0_u32; usize::from(members)];
-    let mut moved = 0_u32;
-    for number in numbers {
-        let before = owner(&placement, *number);
-        loads[usize::from(before)] += 1;
-        moved += u32::from(owner(&larger, *number) != before);
-    }
-    let keys = numbers.len() as f64;
-    let relative: Vec<f64> = loads.iter().map(|load| f64::from(*load) * f64::from(members) / keys).collect();
-    let variance = relative.iter().map(|load| (load - 1.0).powi(2)).sum::<f64>() / f64::from(members);
-    PlacementStats {
-        name,
-        per_second: keys / seconds,
-        deviation: variance.sqrt(),
-        max_load: relative.into_iter().fold(0.0, f64::max),
-        moved: f64::from(moved) / keys,
-    }
 }
 
 fn named<'a>(all: &'a [PlacementStats], name: &str) -> &'a PlacementStats {

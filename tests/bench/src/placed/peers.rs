@@ -6,7 +6,7 @@ use hashring::HashRing;
 use maglev::{ConsistentHasher, Maglev};
 use quorum_hashing::Member;
 
-use super::{JUMP, MAGLEV, PlacementStats, RING, VIRTUAL_NODES, hash, measure, table_size};
+use super::measure::{JUMP, MAGLEV, PlacementStats, RING, VIRTUAL_NODES, hash, measure, table_size};
 
 /// Measures each crate with this many members. Each result comes with the name of our corresponding placement.
 pub fn peers(members: u16, numbers: &[u64]) -> Vec<(&'static str, PlacementStats)> {
