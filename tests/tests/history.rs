@@ -357,3 +357,21 @@ fn every_verb_is_the_first_word_of_a_label() {
     verbs.dedup();
     assert_eq!(verbs, quorum_sim::VERBS);
 }
+
+#[test]
+fn a_label_has_the_same_parts_as_its_action() {
+    for text in [
+        "crash n1 keep 2",
+        "lost n1>n2 Vote#3",
+        "delay n1>n2 Vote#3.1 50ms",
+        "invoke c1 put x 1",
+        "crash after 1 of invoke c1 put x 1",
+        "crash after 2 keep 1 of deliver n1>n2 Vote#1",
+    ] {
+        let action: LabeledAction<Raft> = text.parse().expect("a label");
+        let label = action.label();
+        let step = if let LabeledAction::CrashDuring { step, .. } = &action { Some(step.label()) } else { None };
+        assert_eq!((label.verb(), label.interrupted_step()), (action.verb(), step), "{text}");
+        assert_eq!(label.message(), action.flight().map(|name| name.label::<Raft>()), "{text}");
+    }
+}

@@ -1,7 +1,7 @@
 //! Picks a protocol by its ID, for searches, sweeps, the lesson check and grading.
 //!
-//! Searches and sweeps are compiled once per protocol, which takes much of a build. They're in a crate of their own, so that the page and
-//! its engines don't have to compile them.
+//! Searches and sweeps are compiled once per protocol. They're in a crate of their own, so that the page and its engines don't
+//! have to compile them.
 
 mod lessons;
 #[cfg(not(target_arch = "wasm32"))]

@@ -22,8 +22,8 @@ pub struct Sweep {
     pub servers: Option<u8>,
 }
 
-/// What a sweep needs from a protocol.
-struct SweptProtocol {
+/// A protocol's settings and functions, for a sweep.
+struct SweepTarget {
     default: Choice,
     other_options: &'static [&'static [(&'static str, u32)]],
     check: fn(&Choice) -> Result<(), BadChoice>,
@@ -33,10 +33,10 @@ struct SweptProtocol {
 struct Describe;
 
 impl Visitor for Describe {
-    type Output = SweptProtocol;
+    type Output = SweepTarget;
 
-    fn visit<P: LabProtocol>(self) -> SweptProtocol {
-        SweptProtocol {
+    fn visit<P: LabProtocol>(self) -> SweepTarget {
+        SweepTarget {
             default: P::default_choice(),
             other_options: P::SWEPT_OPTIONS,
             check: |choice| P::configure(choice).map(drop),
@@ -51,8 +51,8 @@ impl Sweep {
         Some(self.run_with(&visit(protocol, Describe)?))
     }
 
-    fn run_with(&self, protocol: &SweptProtocol) -> Result<Option<Finding>, BadChoice> {
-        let SweptProtocol { default, other_options, check, sweep_seed } = protocol;
+    fn run_with(&self, protocol: &SweepTarget) -> Result<Option<Finding>, BadChoice> {
+        let SweepTarget { default, other_options, check, sweep_seed } = protocol;
         // With one client, requests would never be concurrent.
         let clients = default.clients.max(2);
         let sized = |servers| Choice {

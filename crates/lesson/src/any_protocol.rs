@@ -1,4 +1,4 @@
-//! What lessons need from a protocol. Apart from the schema and the list of views, nothing else in this crate is generic.
+//! Protocols and conditions without their types. Apart from the schema and the list of views, nothing else in this crate is generic.
 
 use core::{any::Any, fmt};
 use std::rc::Rc;

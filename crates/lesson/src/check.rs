@@ -17,7 +17,7 @@ use crate::{
 /// How many states a search expands before it reports progress.
 const SLICE: usize = 65_536;
 
-/// Starts a search of the lesson's protocol. It isn't part of [`AnyProtocol`], because every engine would then contain it.
+/// Starts a search of the lesson's protocol. If [`AnyProtocol`] had this function, every engine would contain the search.
 pub type BeginSearch = fn(&SearchJob) -> Result<Box<dyn RunningSearch>, BadSearchJob>;
 
 /// Checks that a lesson works:

@@ -1,5 +1,5 @@
-//! What the start page shows of a lesson. A built site has these summaries in one file per language, so that the start page
-//! doesn't have to download every lesson.
+//! Summaries of lessons, for their cards on the start page. A built site has one file of them per language, so that the start
+//! page doesn't have to download every lesson.
 
 use serde::{Deserialize, Serialize};
 
@@ -10,7 +10,7 @@ pub fn summaries_file(language: &str) -> String {
     format!("lessons/summaries/{language}.json")
 }
 
-/// What the start page shows of a lesson.
+/// The content of a lesson's card.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Summary {
     /// The lesson's ID.

@@ -27,10 +27,10 @@ pub(crate) fn ids<P: LabProtocol>(world: &World<P>) -> Vec<String> {
     ids.extend(has_operations(world).then_some(OPERATIONS));
     ids.extend(P::RING.then_some(RING));
     ids.extend(P::LANES.map(|lanes| lanes.id));
-    with_tables(ids, P::CHARTS, P::boards(world))
+    with_charts_and_boards(ids, P::CHARTS, P::boards(world))
 }
 
-fn with_tables(mut ids: Vec<&str>, charts: &[ChartInfo], boards: Vec<Board>) -> Vec<String> {
+fn with_charts_and_boards(mut ids: Vec<&str>, charts: &[ChartInfo], boards: Vec<Board>) -> Vec<String> {
     ids.extend(charts.iter().map(|chart| chart.id));
     ids.into_iter().map(str::to_owned).chain(boards.into_iter().map(|board| board.id)).collect()
 }

@@ -1,4 +1,4 @@
-//! The labs: their claims are true, their solutions survive attacks, and the check and the grader notice what's wrong.
+//! The labs: their solutions survive attacks, and the check and the grader notice what's wrong.
 
 use std::{fs, path::Path};
 

@@ -170,7 +170,7 @@ impl<P: LabProtocol> AnyHistory for History<P> {
     }
 
     fn act_at(&mut self, at: Micros, action: &Label) -> Result<(), ActionError> {
-        // The standard spelling can be longer than the text that it was parsed from, and too long for a label.
+        // This only fails for a label of another protocol.
         let Ok(parsed) = action.as_str().parse() else { return Err(ActionError::Nothing(action.to_string())) };
         Self::act_at(self, at, parsed)
     }

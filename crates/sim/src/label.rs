@@ -52,29 +52,3 @@ impl<P: Protocol> LabeledAction<P> {
         Label(self.to_string())
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_label_has_the_same_parts_as_its_action() {
-        for (text, verb, step, message) in [
-            ("crash n1 keep 2", "crash", None, None),
-            ("delay n1>n2 Vote#3.1 50us", "delay", None, Some("n1>n2 Vote#3.1")),
-            ("invoke c1 post a cup of tea", "invoke", None, None),
-            ("crash after 1 of invoke c1 post a cup of tea", "crash", Some("invoke c1 post a cup of tea"), None),
-            (
-                "crash after 2 keep 1 of deliver n1>n2 Vote#1",
-                "crash",
-                Some("deliver n1>n2 Vote#1"),
-                Some("n1>n2 Vote#1"),
-            ),
-        ] {
-            let label = Label(text.to_owned());
-            assert_eq!(label.verb(), verb);
-            assert_eq!(label.interrupted_step().as_ref().map(Label::as_str), step, "{text}");
-            assert_eq!(label.message().as_deref(), message, "{text}");
-        }
-    }
-}
