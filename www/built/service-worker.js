@@ -12,6 +12,8 @@ const TIMEOUT = 3000;
 let slowUntil = 0;
 
 const pathOf = url => url.slice(root.length).replace(/[?#].*/, "");
+// One version can have a program in parts, and another as a whole.
+const coreOf = path => path.replace(/_(home|lesson|rest)\.wasm$/, "_bg.wasm");
 const languageOf = path => languages.find(code => path.split(/[/.]/).at(-2) === code);
 // Other sites on the same host have caches too.
 const olderCaches = async () => (await caches.keys())
@@ -31,7 +33,7 @@ self.addEventListener("install", event => event.waitUntil((async () => {
   const isNew = !await caches.has(cacheName);
   try {
     const isOptional = path => PROGRAMS.test(path) ? /engine-|hunter|workshop/.test(path) : languageOf(path);
-    await store(path => !isOptional(path) || before.includes(path));
+    await store(path => !isOptional(path) || before.includes(coreOf(path)));
     if (!(await (await copyOf("")).text()).includes(programs)) throw new Error("The start page is from another version.");
   } catch (why) {
     if (isNew) await caches.delete(cacheName);

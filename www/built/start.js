@@ -28,6 +28,10 @@
   if (isElsewhere() || language !== "en" || isStarted() || /[?&](step|lecture|embed|handout|answer-key)\b/.test(location.search)) text.remove();
   addEventListener("hashchange", () => { if (isElsewhere()) text.remove(); });
 
+  // The build has recorded which code this page starts with, so it doesn't have to wait for the rest. With a service
+  // worker, there's usually nothing to wait for.
+  site.entry = text.isConnected && !navigator.serviceWorker?.controller ? page.entry : "";
+
   // Downloads wait for the first paint, so that they can't delay it. A tab in the background is never painted.
   site.painted = new Promise(done => {
     new PerformanceObserver(done).observe({ type: "paint", buffered: true });
@@ -38,11 +42,11 @@
   site.startDownloads = () => {
     if (isElsewhere()) return;
     if (page.engine) {
-      const script = `engine.js?${page.engine}`, worker = new Worker(site.programs + script);
+      const script = `engine.js?${page.engine}`, worker = new Worker(site.programs + script, { name: site.entry });
       worker.onmessage = worker.onerror = event => { event.preventDefault(); worker.missed = event; };
       site.started.set(script, worker);
     }
-    for (const file of page.files) {
+    for (const file of ["words/languages.json", ...page.files]) {
       const download = fetch(root + file, { priority: "low" });
       download.catch(() => site.started.delete(file));
       site.started.set(file, download);
@@ -53,15 +57,16 @@
   let scrolled = 0;
   text.addEventListener("scroll", event => { scrolled = event.target.scrollTop; }, true);
 
-  addEventListener("DOMContentLoaded", () => {
+  site.live = new Promise(done => addEventListener("DOMContentLoaded", () => {
     const app = document.getElementById("app");
     new MutationObserver((_, observer) => {
       if (!app.firstElementChild || app.querySelector("[data-loading]")) return;
       observer.disconnect();
       text.remove();
       if (scrolled) app.querySelector(".scroll")?.scrollTo({ top: scrolled });
-      // The site also works without a service worker.
-      import(`${site.programs}offline.js`).catch(() => {});
+      done();
     }).observe(app, { childList: true, subtree: true, attributeFilter: ["data-loading"] });
-  });
+  }));
+  // The site also works without a service worker.
+  site.live.then(() => quorumParts.complete).catch(() => {}).then(() => import(`${site.programs}offline.js`)).catch(() => {});
 })(PAGE);

@@ -875,6 +875,7 @@ print-until = 播放到以下条件成立：
 # The text of www/index.html, for loading and failures. Each message has to be one line without arguments.
 broken-title = 页面出错了
 broken-sorry = 抱歉，这是 Quorum Lab 自身的缺陷。你的课程进度不受影响。
+broken-network = 无法下载 Quorum Lab 的部分内容，请检查网络连接。你的课程进度不受影响。
 broken-run = 你可以把当前运行保存为文件，之后再通过“分享”按钮打开。
 broken-save = 保存运行
 broken-again = 重新开始

@@ -26,4 +26,4 @@ pub mod two_phase_commit;
 pub mod vector_clock;
 pub mod zab;
 
-pub use registry::{FAMILIES, Family, IDS, Visitor, families, family_of, visit, words};
+pub use registry::{FAMILIES, Family, IDS, Visitor, families, family_of, visit};

@@ -75,15 +75,6 @@ macro_rules! register {
             $($(if id == <$protocol>::ID { return Some(visitor.visit::<$protocol>()); })+)*
             None
         }
-
-        /// Returns the texts of all protocols in one language, in Fluent syntax.
-        pub fn words(language: &str) -> Vec<&'static str> {
-            let mut texts = Vec::new();
-            $($(
-                texts.extend(<$protocol>::WORDS.iter().filter(|(other, _)| *other == language).map(|(_, text)| *text));
-            )+)*
-            texts
-        }
     };
 }
 

@@ -35,6 +35,6 @@ pub use quorum_checker::{Limit, Limits};
 pub use quorum_kernel::Text;
 pub use quorum_protocols::{FAMILIES, Family, families, family_of};
 pub use quorum_sim::{ClockRate, Link, Network, RECORDING_BYTES_MAX, Recording, Scenario, ScriptedAction, link};
-pub use register::{ProtocolView, SettingView, check_choice, protocols};
+pub use register::{ProtocolView, SettingView, check_choice, protocol, protocols};
 pub use text_check::check_texts;
 pub use wire::WorkerMessage;

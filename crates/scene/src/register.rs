@@ -83,7 +83,12 @@ impl Visitor for Describe {
 
 /// All protocols, in the order of the registry.
 pub fn protocols() -> Vec<ProtocolView> {
-    IDS.iter().filter_map(|id| visit(id, Describe)).collect()
+    IDS.iter().filter_map(|id| protocol(id)).collect()
+}
+
+/// The protocol with this ID.
+pub fn protocol(id: &str) -> Option<ProtocolView> {
+    visit(id, Describe)
 }
 
 /// Checks a cluster and its settings.

@@ -7,10 +7,11 @@
 //! (`1.425 s`), and `MS($us)` writes them as milliseconds (`23 ms`). The catalog also says how a language writes
 //! numbers, units and lists: `number-*`, `unit-*`, `list-*`.
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 
 use fluent_bundle::{FluentArgs, FluentValue};
-use quorum_kernel::{Arg, Text};
+use quorum_kernel::{Arg, LabProtocol, Text};
+use quorum_protocols::{Family, IDS, Visitor, families, family_of};
 
 mod audit;
 mod catalogue;
@@ -29,12 +30,15 @@ thread_local! {
 /// The catalogs in use.
 struct Translator {
     english: Catalogue,
+    /// The English text that a first visit doesn't need. It's read when a message is missing in `english`.
+    more_english: OnceCell<Catalogue>,
     chosen: Option<Catalogue>,
 }
 
 impl Default for Translator {
     fn default() -> Self {
-        let mut translator = Self { english: Catalogue::english(&english()), chosen: None };
+        let mut translator =
+            Self { english: Catalogue::english(&first_english()), more_english: OnceCell::new(), chosen: None };
         translator.choose(None);
         translator
     }
@@ -42,10 +46,35 @@ impl Default for Translator {
 
 /// The English text in Fluent syntax: for the page, the engine and every protocol.
 pub fn english() -> Vec<&'static str> {
+    [first_english(), more_english()].concat()
+}
+
+fn first_english() -> Vec<&'static str> {
     let page = include_str!("../words/en.ftl");
     let own = [page, include_str!("../words/units.en.ftl"), include_str!("../words/engine.en.ftl")];
+    [&own[..], &english_of::<families::Raft>(|_| true)].concat()
+}
+
+/// A built site downloads this text later, together with the only function that refers to it.
+#[inline(never)]
+fn more_english() -> Vec<&'static str> {
+    let protocols = english_of::<families::All>(|family| family != families::Raft::ID);
     let for_programs = cfg!(not(target_arch = "wasm32")).then_some(FOR_PROGRAMS);
-    own.into_iter().chain(quorum_protocols::words("en")).chain(for_programs).collect()
+    [include_str!("../words/errors.en.ftl")].into_iter().chain(protocols).chain(for_programs).collect()
+}
+
+fn english_of<F: Family>(is_wanted: fn(&str) -> bool) -> Vec<&'static str> {
+    struct Words;
+    impl Visitor for Words {
+        type Output = &'static [(&'static str, &'static str)];
+
+        fn visit<P: LabProtocol>(self) -> Self::Output {
+            P::WORDS
+        }
+    }
+    let wanted = IDS.iter().filter(|id| family_of(id).is_some_and(is_wanted));
+    let all = wanted.filter_map(|id| F::visit(id, Words)).flatten();
+    all.filter(|(language, _)| *language == ENGLISH).map(|(_, text)| *text).collect()
 }
 
 /// The English text about nodes that learners write. The page gets it from their engine, see [`extend`].
@@ -96,7 +125,14 @@ impl Translator {
     /// Formats a message in the chosen language, or else in English.
     fn format(&self, id: &str, args: &FluentArgs) -> Result<String, String> {
         let chosen = self.chosen.as_ref().and_then(|catalogue| catalogue.say(id, args).ok());
-        chosen.map_or_else(|| self.english.say(id, args), Ok)
+        let english = || {
+            if self.english.has(id) {
+                &self.english
+            } else {
+                self.more_english.get_or_init(|| Catalogue::english(&more_english()))
+            }
+        };
+        chosen.map_or_else(|| english().say(id, args), Ok)
     }
 
     fn say(&self, text: &Text) -> String {

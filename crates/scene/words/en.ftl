@@ -906,6 +906,7 @@ print-until = Play until this is true:
 # The text of www/index.html, for loading and failures. Each message has to be one line without arguments.
 broken-title = Something in this page broke
 broken-sorry = Sorry, this is a bug in Quorum Lab. Your progress in the lessons is safe.
+broken-network = A part of Quorum Lab couldn’t be downloaded. Check your connection. Your progress in the lessons is safe.
 broken-run = You can save the current run as a file and open it later with Share.
 broken-save = Save the run
 broken-again = Start again

@@ -102,12 +102,12 @@ impl Replies {
         }
     }
 
-    fn fail(&self) {
+    fn fail(&self, why: &str) {
         // Dropping the sender tells the caller that no answer will come.
         self.waiting.take();
         if self.ready.get() {
-            // The program had loaded before it broke. That's a bug of ours, and its run can't continue.
-            browser::broke("RuntimeError");
+            // The program had loaded before it broke, so its run can't continue.
+            browser::broke(why);
         }
     }
 }
@@ -138,7 +138,8 @@ impl Program {
         let ready = self.replies.next();
         let (replies, failing) = (self.replies.clone(), self.replies.clone());
         let loader = format!("engine.js?{}", self.family);
-        let worker = Worker::load(&loader, read, move |message| replies.deliver(message), move || failing.fail())?;
+        let worker =
+            Worker::load(&loader, read, move |message| replies.deliver(message), move |why| failing.fail(why))?;
         self.worker.replace(Some(worker));
         let WorkerMessage::Ready(text) = ready.await.ok()? else { return None };
         words::extend(&text);

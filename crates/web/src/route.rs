@@ -130,6 +130,8 @@ pub fn use_route() -> (Route, Query) {
     {
         let route = route.clone();
         use_effect_with((), move |()| {
+            // The reader may have gone back between the first render and this effect.
+            route.set(current());
             let window = gloo::utils::window();
             let listener = EventListener::new(&window, "popstate", move |_| {
                 route.set(current());

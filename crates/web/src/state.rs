@@ -90,6 +90,11 @@ impl AppState {
         self.wants_details() || self.scene.as_ref().is_some_and(|scene| scene.why.is_some() || scene.without.is_some())
     }
 
+    /// Whether the inspector can be seen on a wide or a narrow screen.
+    pub fn shows_inspector(&self) -> bool {
+        self.shows_details() || self.pane == Pane::Inspector
+    }
+
     /// Whether the details would be shown without an open answer.
     pub fn wants_details(&self) -> bool {
         let Some(scene) = &self.scene else { return false };

@@ -18,27 +18,28 @@ impl Drop for Worker {
 
 impl Worker {
     /// Loads a program. `loader` is the name of its start script. `read` decodes the program's messages, and
-    /// `receive` gets them. `fail` is called if the program can't be loaded, if it breaks, or if a message can't be
+    /// `receive` gets them. `fail` gets the reason if the program can't be loaded, if it breaks, or if a message can't be
     /// decoded because the program is from another version of the site.
     pub fn load<T: 'static>(
         loader: &str,
         read: impl Fn(JsValue) -> Option<T> + 'static,
         receive: impl Fn(T) + 'static,
-        fail: impl Fn() + Clone + 'static,
+        fail: impl Fn(&str) + Clone + 'static,
     ) -> Option<Self> {
         let worker = crate::site::start_worker(loader).ok()?;
         let on_message = {
             let fail = fail.clone();
             Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| match read(event.data()) {
                 Some(message) => receive(message),
-                None => fail(),
+                None => fail("A message can't be decoded."),
             })
         };
         let on_error = Closure::<dyn FnMut(Event)>::new(move |event: Event| {
             // The page itself still works, so it mustn't show its error screen.
             event.prevent_default();
             event.stop_propagation();
-            fail();
+            let message = js_sys::Reflect::get(&event, &"message".into()).ok().and_then(|message| message.as_string());
+            fail(&message.unwrap_or_default());
         });
         worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));

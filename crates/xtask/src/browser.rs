@@ -6,7 +6,7 @@ use crate::shell;
 use crate::version::Version;
 use anyhow::{Context, Result, bail};
 use serde_json::json;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The headless shell comes first, because it's faster. Debian's script for it would leave the browser running when
@@ -46,9 +46,9 @@ impl Browser {
         have("ChromeDriver", &self.driver.1);
     }
 
-    /// Whether tests can start the browser's frames themselves, and save the time for drawing them.
-    pub fn can_skip_drawing(&self) -> bool {
-        cfg!(target_os = "linux") && self.chromium.0.to_string_lossy().contains("headless-shell")
+    /// The browser's program.
+    pub fn chromium(&self) -> &Path {
+        &self.chromium.0
     }
 
     /// Tells `command` where the browser is, with the variables `CHROME` and `CHROMEDRIVER` and a file of capabilities
@@ -92,13 +92,25 @@ pub fn find_or_install(project: &Project) -> Result<Browser> {
     check_versions(browser)
 }
 
+/// Returns this machine's browser, which doesn't need a driver.
+pub fn chromium(project: &Project) -> Option<PathBuf> {
+    locate(project, "CHROME", &CHROMIUM_NAMES).map(|(file, _)| file)
+}
+
+/// Whether we can start this browser's frames ourselves, and save the time for drawing them.
+pub fn can_skip_drawing(chromium: &Path) -> bool {
+    cfg!(target_os = "linux") && chromium.to_string_lossy().contains("headless-shell")
+}
+
 fn find(project: &Project) -> Option<Browser> {
-    let located = |variable: &str, names: &[&str]| {
-        let file = std::env::var_os(variable).map(PathBuf::from).or_else(|| shell::find(names))?;
-        let version = installed_version(project, file.to_str()?)?;
-        Some((file, version))
-    };
-    Some(Browser { chromium: located("CHROME", &CHROMIUM_NAMES)?, driver: located("CHROMEDRIVER", &["chromedriver"])? })
+    let chromium = locate(project, "CHROME", &CHROMIUM_NAMES)?;
+    Some(Browser { chromium, driver: locate(project, "CHROMEDRIVER", &["chromedriver"])? })
+}
+
+fn locate(project: &Project, variable: &str, names: &[&str]) -> Option<(PathBuf, Version)> {
+    let file = std::env::var_os(variable).map(PathBuf::from).or_else(|| shell::find(names))?;
+    let version = installed_version(project, file.to_str()?)?;
+    Some((file, version))
 }
 
 fn check_versions(browser: Browser) -> Result<Browser> {

@@ -43,6 +43,13 @@ impl Project {
         self.packages.iter().any(|package| package.name == name)
     }
 
+    /// Builds one of our programs, and returns its path. Building its test builds it with the same features as
+    /// `cargo test`, so nothing is compiled twice.
+    pub fn build_with_test(&self, program: &str, test: &str) -> Result<PathBuf> {
+        shell::run(&mut self.cargo(&["build", "--workspace", "--test", test]))?;
+        Ok(self.target.join("debug").join(program))
+    }
+
     /// The folder for npm packages and for settings of tools.
     pub fn tools(&self) -> PathBuf {
         self.target.join("tools")

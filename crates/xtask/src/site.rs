@@ -5,12 +5,13 @@ mod class;
 mod files;
 mod html;
 mod page;
+mod parts;
 mod programs;
 
-use crate::{clang, project::Project};
+use crate::{browser, clang, project::Project};
 use anyhow::{Context, Result, bail};
 use files::{Files, read_text};
-use serde_json::json;
+use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
 
@@ -36,10 +37,53 @@ pub fn build(project: &Project, public_url: &str, dist: &Path, solutions: Soluti
     let (compiled, sources) = (&project.target.join("programs"), &project.root.join("www/built"));
     release(project, &page.programs(), compiled)?;
     let contents = html::contents(project)?;
+    let first_lesson = contents.get(1).context("the site has no lesson")?;
+    let assemble = || assemble(page, &contents, public_url, compiled, sources, &solutions);
 
+    let (mut site, mut programs) = assemble()?;
+    let chromium = browser::chromium(project);
+    if let Some(chromium) = &chromium {
+        parts::split(project, chromium, &site, &programs, first_lesson, compiled)?;
+        (site, programs) = assemble()?;
+    }
+    site.compress()?;
+    empty(dist)?;
+    site.write(dist)?;
+    println!("\nWrote {}\n", dist.display());
+    if chromium.is_none() {
+        println!(
+            "A first visit would start twice as fast if this build had Chromium. Install it, or name it in CHROME.\n"
+        );
+    }
+
+    let size = |files: &[String]| budget::kilobytes(&site, files);
+    let scripts = ["snippets/", "boot.js", "engine.js", "offline.js"].map(|path| format!("{programs}{path}"));
+    let mut first_visit: Vec<String> = scripts.into_iter().chain([html::file(first_lesson)]).collect();
+    let mut sizes = vec![("html-css-js", size(&first_visit)), ("workshop", size(&[format!("{programs}workshop")]))];
+    for program in page.programs() {
+        let name = &program.name;
+        sizes.push((name, size(&[format!("{programs}{name}")])));
+        if parts::PROGRAMS.contains(&name.as_str()) {
+            first_visit.extend([".js", "_bg", "_lesson"].map(|end| format!("{programs}{name}{end}")));
+        }
+    }
+    first_visit.extend(html::loaded_files(first_lesson));
+    sizes.extend(chromium.map(|_| ("first-visit", size(&first_visit))));
+    budget::check(&sizes, &read_text(&sources.join("budget.json"))?)
+}
+
+/// Returns the site's files, and the name of its folder of programs.
+fn assemble(
+    page: &Page,
+    contents: &[Value],
+    public_url: &str,
+    compiled: &Path,
+    sources: &Path,
+    solutions: &Solutions,
+) -> Result<(Files, String)> {
     let (mut site, code) = collect(page, compiled, sources)?;
-    if solutions == Solutions::Removed {
-        class::remove_solutions(&mut site, &contents);
+    if *solutions == Solutions::Removed {
+        class::remove_solutions(&mut site, contents);
     }
     for (path, content) in contents.iter().filter_map(|page| page["generated"].as_object()).flatten() {
         site.add(path, content.as_str().unwrap_or_default());
@@ -54,22 +98,10 @@ pub fn build(project: &Project, public_url: &str, dist: &Path, solutions: Soluti
     let settings = json!({ "programs": programs, "files": offline, "languages": languages }).to_string();
     site.add("service-worker.js", read_text(&sources.join("service-worker.js"))?.replace("SITE", &settings));
     let template = html::Template { page, public_url, programs, languages, compiled, sources };
-    for content in &contents {
-        site.add(html::file(content), template.fill(content, &contents)?);
+    for content in contents {
+        site.add(html::file(content), template.fill(content, contents)?);
     }
-    site.compress()?;
-    empty(dist)?;
-    site.write(dist)?;
-    println!("\nWrote {}\n", dist.display());
-
-    let scripts = ["snippets/", "boot.js", "engine.js", "offline.js"].map(|path| format!("{programs}{path}"));
-    let first_lesson: Vec<String> = contents.get(1).map(html::file).into_iter().chain(scripts).collect();
-    let mut sizes = vec![("html-css-js", budget::kilobytes(&site, &first_lesson))];
-    sizes.push(("workshop", budget::kilobytes(&site, &[format!("{programs}workshop")])));
-    for program in page.programs() {
-        sizes.push((&program.name, budget::kilobytes(&site, &program.files().map(|file| format!("{programs}{file}")))));
-    }
-    budget::check(&sizes, &read_text(&sources.join("budget.json"))?)
+    Ok((site, programs.clone()))
 }
 
 /// Returns the files for the site's root, and those for its folder of programs.
@@ -83,7 +115,12 @@ fn collect(page: &Page, compiled: &Path, sources: &Path) -> Result<(Files, Files
             Part::File(script) => code.copy(script)?,
             Part::Program(program) => {
                 let files = program.files().map(|file| compiled.join(file));
-                files.iter().chain(&program.initializer).try_for_each(|file| code.copy(file))?;
+                let parts = parts::files(&program.name).map(|file| compiled.join(file));
+                files
+                    .iter()
+                    .chain(parts.iter().filter(|file| file.is_file()))
+                    .chain(&program.initializer)
+                    .try_for_each(|file| code.copy(file))?;
             }
         }
     }

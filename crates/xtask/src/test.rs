@@ -164,6 +164,6 @@ fn browser_tests(project: &Project, options: &[&str]) -> Result<()> {
     command.env("QUORUM_AXE", tools::axe(project)?);
     let browser = browser::find_or_install(project)?;
     browser.configure(&mut command, project)?;
-    command.envs(browser.can_skip_drawing().then_some(("QUORUM_SKIP_DRAWING", "1")));
+    command.envs(browser::can_skip_drawing(browser.chromium()).then_some(("QUORUM_SKIP_DRAWING", "1")));
     shell::run(&mut command)
 }

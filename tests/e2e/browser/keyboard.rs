@@ -370,3 +370,14 @@ fn the_list_of_shortcuts_opens_and_closes() {
         page.focus_on("[data-action=play]");
     });
 }
+
+#[test]
+fn a_number_opens_a_lessons_details_with_that_node() {
+    visit("number-in-lesson", LAPTOP.still(), |page| {
+        page.go("lessons/raft-election/");
+        page.see("[data-node=n3]");
+        page.press("3");
+        page.forward();
+        page.see("[data-inspect=n3][aria-pressed=true]");
+    });
+}

@@ -8,6 +8,7 @@ mod class;
 mod comparison;
 mod engines;
 mod failures;
+mod first_visit;
 mod focus;
 mod glossary;
 mod hostile;

@@ -3,10 +3,11 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
 
-const ENGLISH: [&str; 4] = [
+const ENGLISH: [&str; 5] = [
     include_str!("../../../crates/scene/words/en.ftl"),
     include_str!("../../../crates/scene/words/units.en.ftl"),
     include_str!("../../../crates/scene/words/engine.en.ftl"),
+    include_str!("../../../crates/scene/words/errors.en.ftl"),
     include_str!("../../../crates/protocols/src/raft/words/en.ftl"),
 ];
 

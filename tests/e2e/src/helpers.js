@@ -4,8 +4,8 @@
   const busy = new Map();
   window.workers = [];
   window.Worker = class extends Worker {
-    constructor(url) {
-      super(url);
+    constructor(url, options) {
+      super(url, options);
       this.url = url;
       workers.push(this);
       for (const kind of ["message", "error"]) this.addEventListener(kind, () => this.answered());

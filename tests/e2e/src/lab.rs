@@ -264,14 +264,14 @@ impl Page {
     #[track_caller]
     pub fn just_did(&self, label: &str) {
         let what = format!("“{label}” to be the last event and a manual action");
-        self.until(&what, "one('.event.at .hand') && one('.event.at .label').textContent === arg", label);
+        self.until(&what, "one('.clock[data-manual=true]')?.dataset.label === arg", label);
     }
 
     /// Waits until the last event before the cursor has this label, whether it's manual or not.
     #[track_caller]
     pub fn at_cursor(&self, label: &str) {
         let what = format!("“{label}” to be the last event");
-        self.until(&what, "one('.event.at .label')?.textContent === arg", label);
+        self.until(&what, "one('.clock')?.dataset.label === arg", label);
     }
 
     /// The branches, oldest first.

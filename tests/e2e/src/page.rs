@@ -134,6 +134,11 @@ impl Page {
         self.site.give(suffix, text);
     }
 
+    /// Makes the host wait before it answers requests for paths with this suffix.
+    pub fn host_delays(&self, suffix: &str, delay: Duration) {
+        self.site.delay(suffix, delay);
+    }
+
     /// Reads a file from the built site. `path` is relative to the site's folder.
     pub fn site_file(&self, path: &str) -> String {
         self.site.file(path)
@@ -401,7 +406,8 @@ impl Page {
 
 /// The folder for screenshots of failures: `e2e` in cargo's target folder.
 fn screenshot_folder() -> Option<PathBuf> {
-    let folder = std::env::current_exe().ok()?.ancestors().nth(3)?.join("e2e");
+    let folder =
+        std::env::current_exe().ok()?.ancestors().find(|folder| folder.ends_with("debug"))?.with_file_name("e2e");
     fs::create_dir_all(&folder).ok()?;
     Some(folder)
 }

@@ -7,6 +7,7 @@ use std::{
     path::{Path, PathBuf},
     sync::{Arc, Mutex, MutexGuard, PoisonError},
     thread,
+    time::Duration,
 };
 
 /// Serves a folder until it's dropped, with one thread per connection. Browsers open several
@@ -31,6 +32,8 @@ struct HostState {
     missing_suffix: Option<String>,
     /// Path suffixes, and the content to serve for them instead of a file.
     overrides: Vec<(String, Vec<u8>)>,
+    /// Path suffixes, and how long their answers wait.
+    delays: Vec<(String, Duration)>,
     /// Requested paths that don't exist.
     missing: Vec<String>,
     /// Whether connections are closed without an answer.
@@ -95,6 +98,10 @@ impl Site {
         self.host.state().overrides.retain(|(suffix, _)| suffix != end);
     }
 
+    pub fn delay(&self, end: &str, delay: Duration) {
+        self.host.state().delays.push((end.to_owned(), delay));
+    }
+
     pub fn set_down(&self, down: bool) {
         self.host.state().down = down;
     }
@@ -146,6 +153,8 @@ impl Host {
     }
 
     fn answer(&self, path: &str, mut stream: &TcpStream) -> io::Result<()> {
+        let delay = self.state().delays.iter().rfind(|(end, _)| path.ends_with(end.as_str())).map(|(_, delay)| *delay);
+        thread::sleep(delay.unwrap_or_default());
         let updated = self.state().updated;
         let found = if updated { self.find_updated(path) } else { self.find(path) };
         let (status, kind, content) = match found {

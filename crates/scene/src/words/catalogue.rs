@@ -78,6 +78,10 @@ impl Catalogue {
         broken
     }
 
+    pub(super) fn has(&self, id: &str) -> bool {
+        self.bundle.has_message(id)
+    }
+
     /// Formats the message with this ID.
     ///
     /// # Errors

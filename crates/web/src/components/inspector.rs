@@ -30,7 +30,7 @@ pub fn inspector(scene: &Scene, on_inspect: &Callback<NodeId>, on_action: &Callb
                         <span class="note key"><i />{ t!("this-step") }</span>
                         <span class="note key"><i class="thin" />{ since(inspector.since_event) }</span>
                     </h2>
-                    if inspector.memory.is_empty() { <p class="cap">{ t!("no-memory") }</p> }
+                    if node.is_some_and(|node| node.status == NodeStatus::Down) { <p class="cap">{ t!("no-memory") }</p> }
                     { state_tree(&t!("in-memory"), &inspector.memory) }
                     { state_tree(&t!("on-disk"), &inspector.durable) }
                 </section>

@@ -178,8 +178,7 @@ fn run(session: &Session, shortcut: Shortcut) {
         Shortcut::Inspect(number) => {
             let scene = session.scene();
             if let Some(node) = scene.as_ref().and_then(|scene| scene.nodes.get(usize::from(number) - 1)) {
-                session.inspect(node.id);
-                state.dispatch(AppAction::Details(true));
+                session.show_node(node.id);
             }
         }
     }

@@ -31,7 +31,7 @@ pub use progress::{
     use_storage_changes,
 };
 pub use search::{SearchHandle, SearchState, use_search};
-pub use session::{Session, reduced_motion, use_session};
+pub use session::{Session, reduced_motion, use_inspected_node, use_session};
 pub use task::use_task;
 pub use theme::use_theme;
 pub use title::use_title;

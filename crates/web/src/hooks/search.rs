@@ -108,7 +108,7 @@ impl SearchHandle {
         dispatch.dispatch(SearchAction::Begin(job.clone()));
         let worker = Worker::load(SEARCH_PROGRAM, read, reply_handler(dispatch.clone(), &self.worker, job), {
             let dispatch = dispatch.clone();
-            move || dispatch.dispatch(SearchAction::Failed)
+            move |_: &str| dispatch.dispatch(SearchAction::Failed)
         });
         if worker.is_none() {
             dispatch.dispatch(SearchAction::Failed);

@@ -309,6 +309,14 @@ impl Session {
         self.ask(Command::Inspect { node: Some(node) });
     }
 
+    /// Opens the details with this node's state. They wait for the answer, or they would ask for the first node instead.
+    pub fn show_node(&self, node: NodeId) {
+        self.sync_cursor();
+        let dispatch = self.state.dispatcher();
+        let show = Box::new(move || dispatch.dispatch(AppAction::Details(true)));
+        self.queue.ask((Command::Inspect { node: Some(node) }, Recipient::PageThen(show)));
+    }
+
     /// Opens the view with this ID, or the cluster if it's `None`.
     pub fn view(&self, id: Option<String>) {
         self.sync_cursor();
@@ -391,7 +399,6 @@ pub fn use_session(opening: Option<Rc<Command>>) -> Session {
             }
         });
     }
-    use_inspected_node(&session);
     use_search_of_step(&session);
     use_requested_mode(&session);
     let frames = session.frames.clone();
@@ -399,11 +406,13 @@ pub fn use_session(opening: Option<Rc<Command>>) -> Session {
     session
 }
 
-/// Inspects the first node of a new run, so that the inspector isn't empty.
+/// Inspects the first node once the inspector is shown, so that it isn't empty.
 #[hook]
-fn use_inspected_node(session: &Session) {
-    let first =
-        session.scene().filter(|scene| scene.inspector.is_none()).and_then(|scene| Some(scene.nodes.first()?.id));
+pub fn use_inspected_node(session: &Session) {
+    let first = session
+        .scene()
+        .filter(|scene| scene.inspector.is_none() && session.state.shows_inspector())
+        .and_then(|scene| Some(scene.nodes.first()?.id));
     let session = session.clone();
     use_effect_with(first, move |first| {
         if let Some(node) = *first {

@@ -24,7 +24,7 @@ where
     C: PartialEq + 'static,
     S: PartialEq + 'static,
 {
-    let (state, has_more, toggle) = (use_state_eq(|| false), use_state_eq(|| false), use_node_ref());
+    let (state, has_more, toggle) = (use_state_eq(|| reading.is_some()), use_state_eq(|| false), use_node_ref());
     let (expanded, setter) = (*state, state.setter());
     use_effect_with(stage, move |_| setter.set(false));
     let setter = state.setter();

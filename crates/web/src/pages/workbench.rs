@@ -13,7 +13,7 @@ use crate::{
         property_list, replaced_toast, toast,
     },
     controls::left,
-    hooks::{LessonFiles, Session, use_keys},
+    hooks::{LessonFiles, Session, use_inspected_node, use_keys},
     playback::Frames,
     query::{Layout, Query, use_query},
     route::Route,
@@ -80,6 +80,7 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
     // The stage would forget these while another view is open.
     let moved_keys = use_moved_keys(session.scene());
     use_keys(session);
+    use_inspected_node(session);
     let layout = use_query().layout.name().filter(|_| props.lesson.is_some());
     let exit = layout
         .and(props.lesson.as_ref())
@@ -116,7 +117,7 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                     }
                 </section>
                 <aside class="inspector" aria-label={t!("inspector")}>
-                    if let Some(scene) = session.scene() { { inspector_pane(session, &scene) } }
+                    if let Some(scene) = session.scene().filter(|_| state.shows_inspector()) { { inspector_pane(session, &scene) } }
                 </aside>
                 </main>
                 if !props.split { { tab_bar(session, &props.left_words, props.workshop.is_some()) } }

@@ -3,7 +3,7 @@
 mod form;
 
 use quorum_kernel::{Setting, Text};
-use quorum_scene::{Link, Scenario, SettingView, protocols, words::say};
+use quorum_scene::{FAMILIES, Link, Scenario, SettingView, protocols, words::say};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::{
@@ -19,9 +19,8 @@ use form::{Field, Form, PRESETS};
 
 /// The cluster to start with: the default one of this protocol, or of the first protocol if there's none with this ID.
 pub fn default_scenario(protocol: Option<&str>) -> Scenario {
-    let register = protocols();
-    let named = register.iter().find(|view| protocol == Some(view.id.as_str()));
-    named.or(register.first()).unwrap_or_else(|| panic!("the register of protocols is empty")).scenario(SEED)
+    let view = protocol.and_then(quorum_scene::protocol).or_else(|| quorum_scene::protocol(FAMILIES[0]));
+    view.expect("the first family has the ID of its first protocol").scenario(SEED)
 }
 
 /// The seed of the first run.

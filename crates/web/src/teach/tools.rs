@@ -51,7 +51,7 @@ impl Tools {
         let script = if has_code(request) { "engine.js?node" } else { "hunter.js" };
         let (waiting, failing) = (self.waiting.clone(), self.waiting.clone());
         let receive = move |message| drop(waiting.take().map(|waiting| waiting.send(message)));
-        let worker = Worker::load(script, read, receive, move || drop(failing.take()))?;
+        let worker = Worker::load(script, read, receive, move |_| drop(failing.take()))?;
         // Its first message says that it's ready.
         self.next_message().await.and(Some(worker))
     }

@@ -2,7 +2,7 @@
 
 use super::files::{name, read_text};
 use super::page::{Page, Part};
-use super::programs::loader;
+use super::{parts, programs::loader};
 use crate::{csp, project::Project};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -28,9 +28,8 @@ pub struct Template<'a> {
 
 /// Returns the content of each page: first the start page, then the lessons in their order.
 pub fn contents(project: &Project) -> Result<Vec<Value>> {
-    // Building its test builds the program too, with the same features as `cargo test`. So nothing is compiled twice.
-    crate::shell::run(&mut project.cargo(&["build", "--workspace", "--test", "pages"]))?;
-    let output = project.command(project.target.join("debug/quorum-pages")).stderr(Stdio::inherit()).output()?;
+    let output =
+        project.command(project.build_with_test("quorum-pages", "pages")?).stderr(Stdio::inherit()).output()?;
     ensure!(output.status.success(), "the lessons can't be turned into pages");
     Ok(serde_json::from_slice(&output.stdout)?)
 }
@@ -38,6 +37,11 @@ pub fn contents(project: &Project) -> Result<Vec<Value>> {
 /// The path of a page's file in the site.
 pub fn file(content: &Value) -> String {
     format!("{}index.html", content["path"].as_str().unwrap_or_default())
+}
+
+/// The files that a page's program loads when it starts.
+pub fn loaded_files(content: &Value) -> impl Iterator<Item = String> {
+    content["files"].as_array().into_iter().flatten().filter_map(Value::as_str).map(String::from)
 }
 
 impl Template<'_> {
@@ -52,15 +56,18 @@ impl Template<'_> {
         // One style sheet needs only one hash in the policy.
         let frame = frame.replace("\r\n", "\n").replace("</style>\n<style>", "");
         ensure!(frame.contains(TITLE) && frame.contains(APP), "www/index.html has to contain {TITLE} and {APP}");
+        let entry = ["home", "lesson"].into_iter().zip(all).find(|(_, page)| page["path"] == content["path"]);
+        let entry = entry.map(|(part, _)| part);
         let settings = json!({
             "root": root, "programs": self.programs, "pages": all.iter().map(|page| &page["path"]).collect::<Vec<_>>(),
             "path": content["path"], "lesson": content["lesson"], "engine": content["engine"], "files": content["files"],
-            "languages": self.languages,
+            "languages": self.languages, "entry": entry.unwrap_or_default(),
         });
         let start =
             read_text(&self.sources.join("start.js"))?.replace("\r\n", "\n").replace("PAGE", &settings.to_string());
+        let head_start = if is_plain { String::new() } else { self.head_start(&root, entry.unwrap_or("lesson")) };
         let head = format!(
-            "{}\n<meta property=\"og:image\" content=\"{}\">\n<link rel=\"manifest\" href=\"{root}manifest.json\">\n\
+            "{head_start}{}\n<meta property=\"og:image\" content=\"{}\">\n<link rel=\"manifest\" href=\"{root}manifest.json\">\n\
              <link rel=\"apple-touch-icon\" href=\"{root}icon.png\">",
             text("head"),
             self.preview(text("lesson"), &root),
@@ -72,6 +79,15 @@ impl Template<'_> {
         };
         csp::insert(&frame.replacen(APP, &body, 1).replacen(TITLE, &head, 1))
             .context("the page cannot get its content security policy")
+    }
+
+    /// The network would be idle while the browser lays out the text, so this script already asks for one part of the program.
+    fn head_start(&self, root: &str, part: &str) -> String {
+        let file = format!("{}_{part}.wasm", parts::PROGRAMS[0]);
+        if !self.compiled.join(&file).is_file() {
+            return String::new();
+        }
+        format!("<script>window.quorumHeadStart = {{ {part}: fetch(\"{root}{}{file}\") }};</script>\n", self.programs)
     }
 
     /// Styles are part of the page, so that its text needs no second request.

@@ -1,9 +1,10 @@
 //! The site's WebAssembly programs: compiled by cargo, connected to JavaScript by wasm-bindgen, shrunk by wasm-opt.
 
-use super::page::Program;
+use super::{page::Program, parts};
 use crate::project::{Project, cargo_home};
 use crate::shell;
 use anyhow::{Context, Result};
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -12,8 +13,6 @@ const TARGET: &str = "wasm32-unknown-unknown";
 const RELEASE: &str = "wasm-release";
 /// The profile of `cargo xtask serve`.
 const DEVELOP: &str = "wasm-dev";
-/// The engine that every visitor downloads, together with the page.
-const FIRST_ENGINE: &str = "engine-raft";
 /// These passes of wasm-opt make a program 1% smaller after gzip, and take ten seconds.
 const SLOW_PASSES: [&str; 6] = [
     "--dae",
@@ -44,15 +43,55 @@ pub fn release(project: &Project, programs: &[&Program], out: &Path) -> Result<(
     shell::run(cargo_build(project, programs, RELEASE).env("CARGO_ENCODED_RUSTFLAGS", &flags))?;
     shell::side_by_side(programs, |program| {
         shell::run(&mut bind(project, program, RELEASE, out))?;
-        let wasm = out.join(format!("{}_bg.wasm", program.name));
+        // An earlier build may have split the program.
+        let _removed = parts::files(&program.name).map(|file| fs::remove_file(out.join(file)));
+        let [wasm, named] = ["bg", "named"].map(|end| out.join(format!("{}_{end}.wasm", program.name)));
+        // wasm-opt can't handle relocations.
+        copy_without_sections(&wasm, &named, |name| name == b"linking" || name.starts_with(b"reloc."))?;
         let mut shrink = project.command("wasm-opt");
-        // This removes the names, and puts similar functions next to each other for gzip. `-Oz` takes eight times as
-        // long, and its result is 3% larger after gzip.
-        if program.is_page || program.name == FIRST_ENGINE {
+        let is_split = parts::PROGRAMS.contains(&program.name.as_str());
+        if is_split {
             shrink.args(SLOW_PASSES);
         }
-        shell::run(shrink.arg("--reorder-functions-by-name").arg(&wasm).arg("--output").arg(&wasm))
+        // This puts similar functions next to each other for gzip. `-Oz` takes eight times as long, and its result is 3%
+        // larger after gzip.
+        shell::run(
+            shrink.args(["--reorder-functions-by-name", "--debuginfo"]).arg(&named).arg("--output").arg(&named),
+        )?;
+        copy_without_sections(&named, &wasm, |_| true)?;
+        if is_split { Ok(()) } else { Ok(fs::remove_file(named)?) }
     })
+}
+
+/// Copies a program without the custom sections whose names are unwanted.
+fn copy_without_sections(from: &Path, to: &Path, is_unwanted: fn(&[u8]) -> bool) -> Result<()> {
+    let kept =
+        without_sections(&fs::read(from)?, is_unwanted).with_context(|| format!("{} is broken", from.display()))?;
+    fs::write(to, kept).with_context(|| format!("cannot write {}", to.display()))
+}
+
+fn without_sections(wasm: &[u8], is_unwanted: fn(&[u8]) -> bool) -> Option<Vec<u8>> {
+    let (header, mut sections) = wasm.split_at_checked(8)?;
+    let mut kept = header.to_vec();
+    while let [id, rest @ ..] = sections {
+        let (content, later) = split_counted(rest)?;
+        if *id != 0 || !is_unwanted(split_counted(content)?.0) {
+            kept.extend(&sections[..sections.len() - later.len()]);
+        }
+        sections = later;
+    }
+    Some(kept)
+}
+
+/// Reads a length in LEB128, which has seven bits per byte. Returns that many bytes, and those after them.
+fn split_counted(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
+    let (digits, rest) = bytes.split_at(bytes.iter().position(|byte| *byte < 0x80)? + 1);
+    rest.split_at_checked(digits.iter().rfold(0, |high, byte| high << 7 | usize::from(byte & 0x7f)))
+}
+
+/// The folder with a release's programs as the linker wrote them.
+pub fn linked(project: &Project) -> PathBuf {
+    project.target.join(TARGET).join(RELEASE)
 }
 
 fn cargo_build(project: &Project, programs: &[&Program], profile: &str) -> Command {
@@ -76,26 +115,29 @@ fn bind(project: &Project, program: &Program, folder: &str, out: &Path) -> Comma
     command
 }
 
-/// Returns the caller's compiler flags, and one that keeps the names of the builder's folders out of the site, where
-/// panics name their source files. The result is encoded for `CARGO_ENCODED_RUSTFLAGS`, so that flags can contain
-/// spaces.
+/// Returns the caller's compiler flags and ours, encoded for `CARGO_ENCODED_RUSTFLAGS` so that they can contain spaces.
 fn compiler_flags(given: Option<String>, cargo_home: Option<PathBuf>) -> String {
     let mut flags: Vec<String> = given.iter().flat_map(|flags| flags.split_whitespace()).map(str::to_string).collect();
+    // Panics name their source files, and the site shouldn't contain the names of the builder's folders.
     flags.extend(cargo_home.map(|home| format!("--remap-path-prefix={}=cargo", home.display())));
+    // `crates/split` has to know which numbers are addresses.
+    flags.push("-Clink-arg=--emit-relocs".to_owned());
     flags.join("\x1f")
 }
 
 /// Returns the script that loads the page's program from the folder at `url`, and shows the progress.
 pub fn loader(url: &str, out: &Path, program: &Program) -> Result<String> {
     let file = out.join(format!("{}_bg.wasm", program.name));
-    let size = std::fs::metadata(&file).with_context(|| format!("cannot read {}", file.display()))?.len();
+    let size = fs::metadata(&file).with_context(|| format!("cannot read {}", file.display()))?.len();
+    let [home, lesson, rest] =
+        parts::files(&program.name).map(|file| fs::metadata(out.join(file)).map_or(0, |part| part.len()));
     let boot = program.initializer.as_deref().and_then(Path::file_name);
     let boot = boot.context("the page's program has no data-initializer")?;
     let code = include_str!("loader.js")
         .replace("SCRIPT", &format!("{url}{}.js", program.name))
         .replace("WASM", &format!("{url}{}_bg.wasm", program.name))
         .replace("BOOT", &format!("{url}{}", boot.display()))
-        .replace("SIZE", &size.to_string());
+        .replace("SIZES", &format!("{{ core: {size}, home: {home}, lesson: {lesson}, rest: {rest} }}"));
     Ok(format!("<script type=\"module\">{code}</script>"))
 }
 
@@ -106,7 +148,10 @@ mod tests {
     #[test]
     fn build_paths_are_remapped_and_existing_flags_are_kept() {
         let flags = compiler_flags(Some(" -C  debuginfo=0".to_string()), Some("/home/a b/.cargo".into()));
-        assert_eq!(flags, "-C\x1fdebuginfo=0\x1f--remap-path-prefix=/home/a b/.cargo=cargo");
-        assert_eq!(compiler_flags(None, None), "");
+        assert_eq!(
+            flags,
+            "-C\x1fdebuginfo=0\x1f--remap-path-prefix=/home/a b/.cargo=cargo\x1f-Clink-arg=--emit-relocs"
+        );
+        assert_eq!(compiler_flags(None, None), "-Clink-arg=--emit-relocs");
     }
 }

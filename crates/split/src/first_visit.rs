@@ -1,0 +1,98 @@
+//! What visitors do in their first seconds. The code that this runs doesn't have to wait for the rest.
+
+use std::{collections::BTreeSet, sync::Mutex, thread, time::Duration};
+
+use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
+use serde_json::Value;
+
+/// Each visitor's screen and language, and the file that arrives last. They decide which code runs.
+const VISITORS: [(Screen, &str); 4] = [
+    (LAPTOP, "engine.js"),
+    (PHONE, "languages.json"),
+    (Screen { width: 1024, height: 768, language: "de-DE", ..LAPTOP.still() }, "en.json"),
+    (Screen { width: 844, height: 390, ..PHONE }, "en.md"),
+];
+/// The stage is laid out for these sizes too.
+const OTHER_SIZES: [(u32, u32); 4] = [(320, 568), (667, 375), (768, 1024), (1920, 1080)];
+const DELAY: Duration = Duration::from_millis(1500);
+
+/// The probes of one program that were hit on the start page, and those that were hit in the first lesson.
+pub type Hits = [BTreeSet<usize>; 2];
+
+/// Visits the site that `QUORUM_SITE` names, and returns each program's hits.
+pub fn record(lesson: &str, programs: &[&str; 2]) -> [Hits; 2] {
+    let all = Mutex::new(<[Hits; 2]>::default());
+    let note = |page: &Page, entry: usize| {
+        let found = probes(page, programs);
+        all.lock()
+            .expect("nothing panics here")
+            .iter_mut()
+            .zip(found)
+            .for_each(|(hits, found)| hits[entry].extend(found));
+    };
+    thread::scope(|scope| {
+        for (screen, late_file) in VISITORS {
+            scope.spawn(move || {
+                visit("first-visit", screen, |page| {
+                    page.host_delays(late_file, DELAY);
+                    watch_demo(page, screen);
+                    note(page, 0);
+                    play_first_step(page, screen, lesson);
+                    note(page, 1);
+                });
+            });
+        }
+    });
+    all.into_inner().expect("nothing panics here")
+}
+
+fn watch_demo(page: &Page, screen: Screen) {
+    page.go("");
+    page.hurry();
+    look_around(page, screen);
+    if !screen.still {
+        page.see("[data-action=demo-crash]:not([aria-disabled])");
+    }
+    resize(page, screen);
+}
+
+fn play_first_step(page: &Page, screen: Screen, lesson: &str) {
+    page.go(&format!("lessons/{lesson}/"));
+    look_around(page, screen);
+    page.hurry();
+    if screen.width < 600 {
+        page.tap("[data-go]")
+    } else {
+        page.click("[data-go]")
+    }
+    page.see("[data-next].primary");
+    resize(page, screen);
+}
+
+/// Things that people do without meaning anything by them.
+fn look_around(page: &Page, screen: Screen) {
+    ["[data-node]", "header a", "main .btn.primary"].into_iter().for_each(|css| page.point_at(css));
+    page.press("Tab");
+    page.press("Tab");
+    let margin = (2.0, f64::from(screen.height) / 2.0);
+    page.drag(margin, margin);
+    page.value("[window, ...all('.scroll')].forEach(pane => pane.scrollTo(0, 200))", Value::Null);
+    resize(page, screen);
+}
+
+fn resize(page: &Page, screen: Screen) {
+    for (width, height) in OTHER_SIZES.into_iter().chain([(screen.width, screen.height)]) {
+        page.look_on(Screen { width, height, ..screen });
+        page.run("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
+    }
+}
+
+/// The probes that were hit in each program since the page was loaded. `probes.js` answers.
+fn probes(page: &Page, programs: &[&str]) -> Vec<Vec<usize>> {
+    const ASK: &str = "Promise.all(arg.map(name => new Promise(done => {
+        const channel = new BroadcastChannel(name);
+        channel.onmessage = ({ data }) => done(data);
+        channel.postMessage(null);
+    })))";
+    serde_json::from_value(page.value(ASK, Value::from(programs))).expect("lists of probes")
+}

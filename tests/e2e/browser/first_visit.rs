@@ -1,0 +1,89 @@
+//! The page and the first engine come in parts (`crates/split`), and a first visit only waits for the parts that it needs.
+
+use std::time::Duration;
+
+use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
+use serde_json::Value;
+
+const FIRST_LESSON: &str = "lessons/what-can-go-wrong/";
+/// None of these was recorded.
+const SCREENS: [Screen; 2] =
+    [Screen { width: 412, height: 823, ..PHONE.dark() }, Screen { width: 1366, height: 768, language: "fr", ..LAPTOP }];
+
+/// Makes these parts of both programs missing.
+fn lose_parts(page: &Page, parts: [&str; 2]) {
+    parts.iter().for_each(|part| page.host_gives(&format!("_{part}.wasm"), "not a program"));
+}
+
+#[test]
+fn the_demo_elects_a_leader_without_the_other_parts() {
+    for screen in SCREENS {
+        visit("first-visit-demo", screen, |page| {
+            lose_parts(page, ["lesson", "rest"]);
+            page.hurry();
+            page.see("[data-action=demo-crash]:not([aria-disabled])");
+            page.see_no("#broken");
+        });
+    }
+}
+
+#[test]
+fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
+    const SHIFTS: &str = "(() => {
+        const observer = new PerformanceObserver(() => {});
+        observer.observe({ type: 'layout-shift', buffered: true });
+        return observer.takeRecords().reduce((sum, shift) => sum + shift.value, 0);
+    })()";
+    for screen in SCREENS {
+        visit("first-visit-lesson", screen, |page| {
+            lose_parts(page, ["home", "rest"]);
+            page.go(FIRST_LESSON);
+            page.see("[data-node=n1]");
+            page.run("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
+            let shift = page.value(SHIFTS, Value::Null);
+            assert!(shift.as_f64() < Some(0.01), "the layout has shifted by {shift}");
+            page.click("[data-go]");
+            page.see("[data-message][data-status=flying]");
+            page.hurry();
+            page.see("[data-next].primary");
+            page.see_no("#broken");
+        });
+    }
+}
+
+#[test]
+fn the_page_and_the_engine_wait_for_a_part_that_is_still_on_its_way() {
+    visit("first-visit-early", LAPTOP.still(), |page| {
+        page.host_delays("_rest.wasm", Duration::from_secs(3));
+        page.go(FIRST_LESSON);
+        page.show("Inspector");
+        page.click("[data-node=n1]");
+        assert!(!page.text(".inspector").contains("is down"), "n1 is running, although it has nothing in its memory");
+        page.press_action('x');
+        page.just_did("crash n1");
+        page.read(".inspector", "This node is down");
+        let blocking = "performance.getEntriesByType('resource').filter(entry => entry.initiatorType === 'xmlhttprequest' && entry.name.endsWith(arg)).length";
+        assert_eq!(page.value(blocking, "_rest.wasm"), 1);
+        // The download in the background ends too, and changes nothing.
+        page.value("quorumParts.complete", Value::Null);
+        page.back();
+        page.node_is("n1", "up");
+    });
+}
+
+#[test]
+fn a_part_that_cannot_be_downloaded_is_blamed_on_the_connection() {
+    for program in ["quorum-web", "engine-raft"] {
+        visit("first-visit-lost", LAPTOP.still(), |page| {
+            page.host_loses(Some(&format!("{program}_rest.wasm")));
+            page.expect_in_console("couldn’t be downloaded");
+            page.go(FIRST_LESSON);
+            page.click("[data-action=details]");
+            page.read("dialog#broken[open]", "Check your connection");
+            page.host_loses(None);
+            page.click("#broken-again");
+            page.see_no("#broken");
+            page.see("[data-go]");
+        });
+    }
+}
