@@ -69,9 +69,9 @@ async function play(page) {
   isSlow = true;
   await page.goto(site + firstLesson);
   await page.waitForSelector("[data-go], [data-play]");
-  const bytes = sentBytes;
   await page.$eval("[data-go], [data-play]", button => button.click());
   await page.waitForSelector("[data-message][data-status=flying]");
+  const bytes = sentBytes;
   console.log("\nThe first lesson, with the same network and CPU");
   row("time until a message moves, ms", await page.evaluate(() => performance.now()), 4000);
   row("downloaded by then, KB", bytes / 1000, 600);
@@ -91,13 +91,14 @@ async function frames(page, fields, messages) {
   }
   await page.click("[data-action=run-cluster]");
   await page.waitForFunction(count => document.querySelectorAll("[data-message]").length >= count, { timeout: 180_000, polling: 500 }, messages);
-  await page.tracing.start({ categories: ["devtools.timeline", "v8.execute"] });
+  await page.tracing.start({ categories: ["devtools.timeline", "disabled-by-default-devtools.timeline", "v8.execute"] });
   await sleep(8000);
   const events = JSON.parse(Buffer.from(await page.tracing.stop())).traceEvents.sort((a, b) => a.ts - b.ts);
   const { pid, tid } = events.find(event => event.name === "FireAnimationFrame");
   const times = [0];
-  let end = 0;
+  let end = 0, longestTask = 0;
   for (const { name, ts, dur = 0 } of events.filter(event => event.pid === pid && event.tid === tid)) {
+    if (name === "RunTask") longestTask = Math.max(longestTask, dur / 1000);
     if (name === "FireAnimationFrame") times.push(0);
     if (!["FunctionCall", "RunMicrotasks"].includes(name) || ts < end) continue;
     times[times.length - 1] += dur / 1000;
@@ -106,6 +107,7 @@ async function frames(page, fields, messages) {
   console.log(`\nScript time per frame: ${fields.servers} servers, ${messages} or more messages, ${times.length} frames`);
   row("95th percentile, ms", quantile(times, 0.95), 4);
   row("longest, ms", quantile(times, 1), 16);
+  row("longest task with layout, ms", longestTask, 50);
 }
 
 await load("");

@@ -57,6 +57,16 @@ export function select_text(field) {
   field?.select();
 }
 
+// Reading positions now would force a layout. A new `ResizeObserver` is called right after the next one.
+export function keep_in_view(list, selector) {
+  if (!list) return;
+  new ResizeObserver((_, observer) => {
+    observer.disconnect();
+    const outer = list.getBoundingClientRect(), inner = list.querySelector(selector)?.getBoundingClientRect();
+    if (inner && (inner.top < outer.top || inner.bottom > outer.bottom)) list.scrollTop += inner.top - outer.top - outer.height / 3;
+  }).observe(list);
+}
+
 export const has_files = transfer => Boolean(transfer?.types?.includes("Files"));
 
 export const copy = async text => navigator.clipboard.writeText(text);

@@ -5,7 +5,7 @@ use wasm_bindgen::{JsCast, JsValue, prelude::wasm_bindgen};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, Element, FileList};
 
-pub use script::{char_width, select_text};
+pub use script::{char_width, keep_in_view, select_text};
 
 mod script {
     use js_sys::Promise;
@@ -25,6 +25,8 @@ mod script {
         pub fn keep(json: &str);
         /// Focuses a text field and selects its content.
         pub fn select_text(field: Option<web_sys::Node>);
+        /// Scrolls a list to its row that matches `selector`, before the next frame is painted. The page itself doesn't move.
+        pub fn keep_in_view(list: Option<web_sys::Node>, selector: &str);
         pub fn save_text(name: &str, text: &str);
         pub fn save_diagram(area: &Element, name: &str, as_picture: bool);
     }

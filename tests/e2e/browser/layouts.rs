@@ -104,3 +104,23 @@ fn the_guides_links_work() {
         page.must_be_accessible("the guide");
     });
 }
+
+#[test]
+fn a_crowd_of_messages_moves_behind_the_nodes_without_most_of_its_trails() {
+    visit("crowd", LAPTOP.still(), |page| {
+        page.open_sandbox();
+        page.fill("servers", "9");
+        page.fill("latency", "1000");
+        page.run_cluster();
+        while page.count("[data-message]") <= 40 {
+            assert_eq!(page.count(".trail"), page.count("[data-message]"));
+            page.forward();
+        }
+        assert!(page.count(".trail") <= 6);
+        assert_eq!(page.value("one(arg).matches('[data-message]')", "[data-message], [data-node]"), true);
+        // An event doesn't draw these messages again, but they still move.
+        let place = page.value("one('.flight').getAttribute('transform')", serde_json::Value::Null);
+        page.forward();
+        page.until("the message to move", "one('.flight').getAttribute('transform') !== arg", place);
+    });
+}

@@ -111,14 +111,7 @@ pub fn headline(sentences: &[Text]) -> String {
     sentences.iter().map(|text| say(text).trim_end_matches(['.', '。']).to_owned()).collect::<Vec<_>>().join(" · ")
 }
 
-#[derive(Properties, PartialEq)]
-pub struct HeadlineProps {
-    pub sentences: Vec<Text>,
-}
-
-/// An event's headline in a list. It's a component, so that old rows aren't translated again after every event.
-#[component]
-pub fn Headline(props: &HeadlineProps) -> Html {
-    crate::hooks::use_words();
-    html! { <span class="headline">{ headline(&props.sentences) }</span> }
+/// An event's headline in a list.
+pub fn draw_headline(sentences: &[Text]) -> Html {
+    html! { <span class="headline">{ headline(sentences) }</span> }
 }

@@ -2,14 +2,14 @@
 
 use quorum_scene::{CausalRole, Command, EventView, NextView};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, EventTarget, FocusEvent, HtmlElement, HtmlInputElement, KeyboardEvent, MouseEvent};
+use web_sys::{Element, EventTarget, FocusEvent, HtmlInputElement, KeyboardEvent, MouseEvent};
 use yew::{
     AttrValue, Callback, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_effect_with,
     use_node_ref, use_state_eq,
 };
 
 use super::{
-    caption::{Headline, headline},
+    caption::{draw_headline, headline},
     draw_event, draw_icon,
 };
 use crate::{
@@ -48,8 +48,10 @@ pub fn Events(props: &EventsProps) -> Html {
     let at = props.events.iter().rfind(|event| event.at_cursor).map_or(0, |event| event.index);
     {
         let list = list.clone();
-        use_effect_with((at, props.next.len()), move |_| keep_in_view(list.cast()));
+        use_effect_with((at, props.next.len()), move |_| crate::browser::keep_in_view(list.get(), ".at"));
     }
+    // Most rows stay the same after an event, and are then not rendered again.
+    let (on_seek, on_ask) = (use_stable(&props.on_seek), use_stable(&props.on_ask));
     let needle = filter.to_lowercase();
     let passes = |label: &str| needle.is_empty() || label.to_lowercase().contains(&needle);
     let on_filter = {
@@ -95,7 +97,10 @@ pub fn Events(props: &EventsProps) -> Html {
                 { for next.iter().rev().map(|next| next_row(next, soonest.as_ref() == Some(&next.label), props.left.as_deref(), &props.on_action)) }
                 { for events.iter().rev().map(|event| {
                     let is = |other: Option<u32>| other == Some(event.index);
-                    event_row(event, (is(entry), is(*pointed), is(*focused)), &props.on_seek, &props.on_ask)
+                    html! {
+                        <EventRow key={event.index} event={(*event).clone()} entry={is(entry)} pointed={is(*pointed)} focused={is(*focused)}
+                            on_seek={on_seek.clone()} on_ask={on_ask.clone()} />
+                    }
                 }) }
                 if nothing { <p class="cap">{ if needle.is_empty() { t!("no-events") } else { t!("no-match") } }</p> }
             </div>
@@ -129,14 +134,22 @@ fn next_row(next: &NextView, entry: bool, left: Option<&[String]>, on_action: &C
     }
 }
 
-/// Draws the row of an event. `entry` says whether Tab enters the list here. The buttons for questions are shown if the
-/// row has the pointer, the focus or the cursor.
-fn event_row(
-    event: &EventView,
-    (entry, pointed, focused): (bool, bool, bool),
-    on_seek: &Callback<u32>,
-    on_ask: &Callback<Command>,
-) -> Html {
+#[derive(Properties, PartialEq)]
+struct EventRowProps {
+    event: EventView,
+    /// Whether Tab enters the list here.
+    entry: bool,
+    pointed: bool,
+    focused: bool,
+    on_seek: Callback<u32>,
+    on_ask: Callback<Command>,
+}
+
+/// The row of an event. It shows the buttons for questions if it has the pointer, the focus or the cursor.
+#[component]
+fn EventRow(props: &EventRowProps) -> Html {
+    crate::hooks::use_words();
+    let &EventRowProps { ref event, entry, pointed, focused, ref on_seek, ref on_ask } = props;
     let index = event.index;
     let kin = match event.kin {
         Some(CausalRole::Effect) => " effect",
@@ -150,12 +163,12 @@ fn event_row(
         (false, false) => "event",
     };
     html! {
-        <div key={index} class={format!("event-row{kin}")} data-row={index.to_string()}>
+        <div class={format!("event-row{kin}")} data-row={index.to_string()}>
             <button {class} tabindex={tab_index(entry)}
                 data-event={index.to_string()} aria-current={event.at_cursor.then_some("step")} onclick={on_seek.reform(move |_| index)}>
                 <time>{ seconds(event.time_us) }</time>
                 { draw_event(event.icon, event.look) }
-                <span class="said"><Headline sentences={event.headline.clone()} /><span class="label">{ &event.label }</span></span>
+                <span class="said">{ draw_headline(&event.headline) }<span class="label">{ &event.label }</span></span>
                 if event.by_hand { <span class="hand" title={t!("by-hand")}>{ draw_icon("hand") }<span class="sr">{ t!("by-hand") }</span></span> }
                 if event.kin.is_some() { <span class="sr">{ kin_words(event.kin) }</span> }
             </button>
@@ -197,14 +210,14 @@ fn question_buttons(event: &EventView, in_focus: bool, on_ask: &Callback<Command
         </span>
     }
 }
-
-/// Scrolls to the event at the cursor. Only the list moves, not the page.
-fn keep_in_view(list: Option<HtmlElement>) {
-    let Some(list) = list else { return };
-    let Some(row) = list.query_selector(".at").ok().flatten() else { return };
-    let (outer, inner) = (list.get_bounding_client_rect(), row.get_bounding_client_rect());
-    let above = inner.top() - outer.top();
-    if above < 0.0 || above + inner.height() > outer.height() {
-        list.set_scroll_top(list.scroll_top() + (above - outer.height() / 3.0) as i32);
-    }
+/// Returns a callback that's the same in every render, and calls the latest `callback`.
+#[yew::hook]
+fn use_stable<T: 'static>(callback: &Callback<T>) -> Callback<T> {
+    let latest = yew::use_mut_ref(Callback::noop);
+    latest.replace(callback.clone());
+    yew::use_callback((), move |value, ()| {
+        // The call can cause a render, which replaces it.
+        let callback = latest.borrow().clone();
+        callback.emit(value);
+    })
 }

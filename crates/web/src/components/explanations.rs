@@ -5,7 +5,7 @@ use std::rc::Rc;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::{Callback, Html, NodeRef, Properties, classes, component, html, use_effect_with, use_mut_ref, use_node_ref};
 
-use super::{caption::Headline, draw_event, draw_icon, events::seconds};
+use super::{caption::draw_headline, draw_event, draw_icon, events::seconds};
 use crate::{hooks::move_focus, t};
 
 #[derive(Properties, PartialEq)]
@@ -75,7 +75,7 @@ fn why_panel(
             <button class={if cursor == why.event { "event cause at" } else { "event cause" }} data-effect="" onclick={seek(why.event, on_jump)}>
                 <time>{ seconds(why.time_us) }</time>
                 <span class="effect-dot" aria-hidden="true" />
-                <Headline sentences={why.headline.clone()} />
+                { draw_headline(&why.headline) }
             </button>
             <p id="asked-words">{ say(&why.words) }</p>
             if !why.rows.is_empty() { { stepper(why, cursor, on_jump) } }
@@ -121,7 +121,7 @@ fn cause(row: &CauseView, entry: bool, cursor: u32, on_jump: &Callback<Command>)
             aria-current={(row.event == cursor).then_some("step")} onclick={seek(row.event, on_jump)}>
             <time>{ seconds(row.time_us) }</time>
             { draw_event(row.icon, row.look) }
-            <Headline sentences={row.headline.clone()} />
+            { draw_headline(&row.headline) }
             if row.by_hand { <span class="hand" title={t!("by-hand")}>{ draw_icon("hand") }<span class="sr">{ t!("by-hand") }</span></span> }
             <small>{ because.join(" ") }</small>
         </button>

@@ -24,7 +24,7 @@ use super::{
     card::{Card, CardPlace, Subject},
     crossing::{all_can_cross, wall_to_cross},
     drag::use_drag,
-    flight::{flight_mark, trail},
+    flight::{FlightMark, trail},
     focus::{self, KeyAction},
     geometry::{Point, Rect},
     key_ring::{key_marks, ring_mark},
@@ -33,7 +33,7 @@ use super::{
     link::{link_focus, link_mark},
     node::{NodeButton, node_accents, node_mark},
     painter::{Painters, set, use_painters},
-    picture::Picture,
+    picture::{Picture, is_crowded},
     reach::{self, reach_mark},
     route::Route,
     size::use_size,
@@ -130,6 +130,7 @@ pub fn Cluster(props: &ClusterProps) -> Html {
     // Idle links are invisible, unless the learner is asked to cut some and can't drag nodes across a wall instead.
     let shows_links = allowed.iter().flatten().any(|verb| verb == "cut") && !all_can_cross(scene);
     let frames = use_context::<Frames>();
+    let still_at_us = frames.is_none().then_some(scene.clock.now_us as f64);
     let mut painters = Painters::at(frames.map_or(scene.clock.now_us as f64, |frames| frames.now()));
     let bubbles = use_bubbles(&props.scene, &props.notes, closed_notes, picture.as_ref(), &canvas, &mut painters);
     // Pointing at something highlights it like a selection, for as long as it lasts.
@@ -138,7 +139,7 @@ pub fn Cluster(props: &ClusterProps) -> Html {
         html! {
             <>
                 { draw_background(picture, &props.moved_keys) }
-                { draw(scene, picture, highlighted, card.as_ref(), &mut painters) }
+                { draw(scene, picture, highlighted, card.as_ref(), still_at_us, &mut painters) }
                 { wall_marks(&picture.layout, &scene.links, &props.on_action) }
             </>
         }
@@ -248,6 +249,7 @@ fn draw(
     picture: &Picture,
     selected: Option<&Selection>,
     card: Option<&OpenCard>,
+    still_at_us: Option<f64>,
     painters: &mut Painters,
 ) -> Html {
     // A reply starts where its request ended. Messages that can still be acted on are drawn on top.
@@ -258,7 +260,9 @@ fn draw(
         .chain(active)
         .filter_map(|flight| Some((Rc::new(flight.clone()), *picture.paths.get(&flight.id)?)))
         .collect();
-    let trails: Html = flights.iter().map(|(flight, path)| trail(flight, *path, painters)).collect();
+    let has_trail =
+        |(flight, _): &&(Rc<FlightView>, Route)| !is_crowded(scene) || picture.spots.contains_key(&flight.id);
+    let trails: Html = flights.iter().filter(has_trail).map(|(flight, path)| trail(flight, *path, painters)).collect();
     let captions: Html = scene
         .nodes
         .iter()
@@ -269,15 +273,19 @@ fn draw(
         let (flight, path) = flights.iter().find(|(flight, _)| flight.id == *id)?;
         Some(tether(flight.clone(), *path, rect, painters))
     });
+    let messages = messages(&flights, picture, selected, card, still_at_us);
+    // A crowd doesn't avoid any text, so it passes behind it.
+    let (behind, in_front) = if is_crowded(scene) { (messages, Html::default()) } else { (Html::default(), messages) };
     // In painting order from back to front. This is also the order of the Tab key: nodes, messages, links.
     html! {
         <>
             <g>{ links(scene, picture, selected) }</g>
             <g>{ trails }</g>
+            <g>{ behind }</g>
             <g>{ captions }</g>
             <g>{ nodes(scene, picture, selected, card, painters) }</g>
             <g>{ for tether }</g>
-            <g>{ messages(&flights, picture, selected, card, painters) }</g>
+            <g>{ in_front }</g>
             <g>{ link_focus_targets(scene, picture, card) }</g>
             if let Some(room) = picture.tally {
                 { tally::tally_marks(&scene.tallies, &picture.layout, &room) }
@@ -342,12 +350,14 @@ fn messages(
     picture: &Picture,
     selected: Option<&Selection>,
     card: Option<&OpenCard>,
-    painters: &mut Painters,
+    still_at_us: Option<f64>,
 ) -> Html {
     let mark = |(flight, path): &(Rc<FlightView>, Route)| {
         let selection = Selection::Message(flight.id.clone());
-        let state = (selected == Some(&selection), is_open(card, &selection));
-        flight_mark(flight, *path, picture.spots.get(&flight.id), picture.layout.is_narrow(), state, painters)
+        html! {
+            <FlightMark key={flight.id.clone()} flight={flight.clone()} path={*path} spot={picture.spots.get(&flight.id).copied()}
+                brief={picture.layout.is_narrow()} selected={selected == Some(&selection)} open={is_open(card, &selection)} {still_at_us} />
+        }
     };
     flights.iter().map(mark).collect()
 }

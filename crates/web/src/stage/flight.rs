@@ -4,9 +4,9 @@ use std::{cell::Cell, rc::Rc};
 
 use quorum_kernel::inspect::{Field, FieldValue};
 use quorum_scene::{Fate, FlightView, words::say};
-use yew::{Html, NodeRef, classes, html};
+use yew::{Html, NodeRef, Properties, classes, component, html, use_context};
 
-use crate::{components::tone_class, t};
+use crate::{components::tone_class, playback::Frames, t};
 
 use super::{
     geometry::Point,
@@ -14,7 +14,7 @@ use super::{
     labels::Spot,
     layout::START_GAP,
     node::whole_ms,
-    painter::{Painters, move_to, set, translate, write},
+    painter::{Painters, move_to, set, translate, use_painters, write},
     route::Route,
     text::text_width,
     tracks::progress,
@@ -53,16 +53,28 @@ pub fn trail(flight: &Rc<FlightView>, path: Route, painters: &mut Painters) -> H
     }
 }
 
-/// A message's glyph and label. The last pair says whether it's selected and whether its card is open. If `spot` is
-/// `None`, the label only appears when the reader points at the glyph.
-pub fn flight_mark(
-    flight: &Rc<FlightView>,
-    path: Route,
-    spot: Option<&Spot>,
-    brief: bool,
-    (selected, open): (bool, bool),
-    painters: &mut Painters,
-) -> Html {
+#[derive(Properties, PartialEq)]
+pub struct FlightMarkProps {
+    pub flight: Rc<FlightView>,
+    pub path: Route,
+    /// Without a spot, the label only appears when the reader points at the glyph.
+    pub spot: Option<Spot>,
+    pub brief: bool,
+    pub selected: bool,
+    /// Whether its card is open.
+    pub open: bool,
+    /// The time to draw it at, if no clock is running for this drawing.
+    pub still_at_us: Option<f64>,
+}
+
+/// A message's glyph and label. It's a component, so that an event doesn't draw all messages of a crowd again.
+#[component]
+pub fn FlightMark(props: &FlightMarkProps) -> Html {
+    crate::hooks::use_words();
+    let &FlightMarkProps { ref flight, path, ref spot, brief, selected, open, still_at_us } = props;
+    let spot = spot.as_ref();
+    let now = use_context::<Frames>().map(|frames| frames.now()).or(still_at_us).unwrap_or_default();
+    let mut painters = Painters::at(now);
     let (mark, second) = (NodeRef::default(), NodeRef::default());
     let painted = (mark.clone(), second.clone());
     let shown = Cell::new(None);
@@ -76,7 +88,7 @@ pub fn flight_mark(
             write(&painted.1, &second_line(&flying, left_us));
         }
     });
-    let now = painters.now();
+    use_painters(painters);
     let at = translate(path.at(progress(flight, now)));
     let words = second_line(flight, whole_ms(flight.due_us as f64 - now));
     let fate = fate_word(&flight.fate);
@@ -101,7 +113,7 @@ pub fn flight_mark(
     });
     let y2 = format!("{:.1}", offset.y + if spot.is_some() { 15.0 } else { -15.0 });
     html! {
-        <g {class} key={flight.id.clone()} ref={mark} transform={at}>
+        <g {class} ref={mark} transform={at}>
             // The label is outside the click target, so that the target's center is the glyph.
             <g
                 class="flight-target" tabindex="0" role="button" aria-label={aria_label(flight)} aria-expanded={open.to_string()}

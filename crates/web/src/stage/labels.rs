@@ -26,6 +26,8 @@ const PATH_COST: f64 = 1400.0;
 const EXTRA_DISTANCES: [f64; 3] = [0.0, 12.0, 26.0];
 /// If none of them works, the whole stage is searched in steps of this many pixels.
 const GRID_STEP: usize = 6;
+/// With more obstacles than this, that search takes too long for one frame.
+const GRID_OBSTACLES_MAX: usize = 150;
 
 /// A label's place beside its glyph.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -130,9 +132,11 @@ pub fn place(requests: &[LabelRequest<'_>], obstacles: &[Rect], bounds: &Rect, b
                 grid.into_iter().filter(is_clear).find(|spot| covered(spot, 0) < 1.0)
             };
             let spot = spot.or_else(|| {
-                (EXTRA_DISTANCES.last() == Some(&extra_distance) && searched_kinds.insert(request.kind))
-                    .then(anywhere)
-                    .flatten()
+                (EXTRA_DISTANCES.last() == Some(&extra_distance)
+                    && obstacles.len() <= GRID_OBSTACLES_MAX
+                    && searched_kinds.insert(request.kind))
+                .then(anywhere)
+                .flatten()
             });
             let Some(spot) = spot.or_else(|| least().filter(|_| request.rule == LabelRule::Always)) else { continue };
             taken.push(request.at.map(|at| spot.rect_at(at, request.widths)));

@@ -1,5 +1,7 @@
 //! Draws a node: disc, role icon, timer arc, pill and caption.
 
+use std::cell::Cell;
+
 use quorum_kernel::inspect::Tone;
 use quorum_scene::{NodeStatus, NodeView, TimerView, words::say};
 use yew::{Classes, Html, NodeRef, classes, html};
@@ -138,13 +140,20 @@ fn timer_arc(timer: &TimerView, radius: f64, warns: bool, painters: &mut Painter
     let arc = NodeRef::default();
     let painted = arc.clone();
     let (set_us, due_us) = (timer.set_us, timer.due_us);
+    let drawn = Cell::new(None::<f64>);
     painters.add(move |now| {
         let left = time_left(set_us, due_us, now);
-        // With no time left, the arc is hidden: its round ends would still draw a dot.
-        let dashes = if left > 0.0 { format!("{left:.4} 2") } else { "0 2".to_owned() };
-        set(&painted, "stroke-dasharray", &dashes);
-        set(&painted, "class", if warns && left < WARNING_SHARE { "arc soon" } else { "arc" });
-        set(&painted, "visibility", if left > 0.0 { "visible" } else { "hidden" });
+        let before = drawn.replace(Some(left));
+        if before != Some(left) {
+            set(&painted, "stroke-dasharray", &format!("{left:.4} 2"));
+        }
+        let look = |left: f64| (warns && left < WARNING_SHARE, left > 0.0);
+        if before.map(look) != Some(look(left)) {
+            let (is_soon, is_running) = look(left);
+            set(&painted, "class", if is_soon { "arc soon" } else { "arc" });
+            // With no time left, the arc is hidden: its round ends would still draw a dot.
+            set(&painted, "visibility", if is_running { "visible" } else { "hidden" });
+        }
     });
     let radius = format!("{radius:.1}");
     html! {

@@ -28,9 +28,9 @@ use super::{
     wall::side_counts,
 };
 
-/// With more messages than this, only the next few to arrive have labels.
-const LABELS_MAX: usize = 40;
-/// How many messages have labels in that case.
+/// More messages than this are a crowd. They fly straight, and only the next few to arrive have labels and trails.
+const CROWD_ABOVE: usize = 40;
+/// How many messages of a crowd can have labels.
 const LABELS_WHEN_CROWDED: usize = 6;
 /// How many lost messages have labels. The latest ones do, the others are only in the event list.
 const LOST_LABELS_MAX: usize = 3;
@@ -106,7 +106,12 @@ impl Picture {
             .iter()
             .filter_map(|flight| {
                 let path = layout.path(flight.from, flight.to, tracks.of(&flight.id))?;
-                Some((flight.id.clone(), Route::new(path, stops(scene, flight), &texts, &bounds)))
+                let route = if is_crowded(scene) {
+                    Route::straight(path)
+                } else {
+                    Route::new(path, stops(scene, flight), &texts, &bounds)
+                };
+                Some((flight.id.clone(), route))
             })
             .compact_collect();
         let mut picture = Self {
@@ -171,7 +176,9 @@ impl Picture {
                 })
             })
             .collect();
-        let obstacles: Vec<Rect> = self.obstacles().collect();
+        let unlabeled = scene.flights.iter().filter(|flight| requests.iter().all(|request| request.id != flight.id));
+        let glyphs = unlabeled.filter_map(|flight| Some(self.paths.get(&flight.id)?.at(progress(flight, now))));
+        let obstacles: Vec<Rect> = self.obstacles().chain(glyphs.map(|at| Rect::around(at, 24.0, 24.0))).collect();
         labels::place(&requests, &obstacles, &self.layout.bounds(), old.unwrap_or(&Spots::new()))
     }
 
@@ -203,6 +210,10 @@ impl Picture {
             }
         }
     }
+}
+
+pub fn is_crowded(scene: &Scene) -> bool {
+    scene.flights.len() > CROWD_ABOVE
 }
 
 /// How far a message has come now and at the next event.
@@ -267,7 +278,7 @@ fn cut_marks(scene: &Scene, layout: &Layout, texts: &mut Vec<Rect>) -> BTreeMap<
 }
 
 /// The messages in the order in which their labels are placed: the selected one, then the next ones to arrive, then the
-/// lost ones, latest first. If there are many messages, only the first few have labels.
+/// lost ones, latest first. A crowd only has its first few here.
 fn label_order<'a>(scene: &'a Scene, selected: Option<&Selection>) -> Vec<(&'a FlightView, LabelRule)> {
     let chosen = |flight: &FlightView| matches!(selected, Some(Selection::Message(id)) if *id == flight.id);
     let mut flights: Vec<&FlightView> = scene.flights.iter().collect();
@@ -276,16 +287,18 @@ fn label_order<'a>(scene: &'a Scene, selected: Option<&Selection>) -> Vec<(&'a F
         Fate::Lost { at_us, .. } => (2, u64::MAX - at_us),
         _ => (1, flight.due_us),
     });
-    let most = if flights.len() > LABELS_MAX { LABELS_WHEN_CROWDED } else { LABELS_MAX };
+    if is_crowded(scene) {
+        flights.truncate(LABELS_WHEN_CROWDED);
+    }
     let mut lost = 0;
-    let with_rule = |(index, flight): (usize, &'a FlightView)| {
+    let with_rule = |flight: &'a FlightView| {
         lost += usize::from(matches!(flight.fate, Fate::Lost { .. }));
-        let rule = match index {
+        let rule = match lost {
             _ if chosen(flight) => LabelRule::Always,
-            index if index < most && lost <= LOST_LABELS_MAX => LabelRule::IfItFits,
+            0..=LOST_LABELS_MAX => LabelRule::IfItFits,
             _ => LabelRule::IfKindUnlabeled,
         };
         (flight, rule)
     };
-    flights.into_iter().enumerate().map(with_rule).collect()
+    flights.into_iter().map(with_rule).collect()
 }

@@ -24,6 +24,11 @@ impl Route {
         Self { line, detours: stops.map(|stop| (stop, detour(line.at(stop), texts, stage))) }
     }
 
+    /// The way along a line, whatever is in the way.
+    pub fn straight(line: Segment) -> Self {
+        Self { line, detours: Default::default() }
+    }
+
     /// A point between the start (`fraction` 0) and the end (1).
     pub fn at(&self, fraction: f64) -> Point {
         let [(from, first), (to, last)] = self.detours;

@@ -5,8 +5,14 @@ use std::{cell::RefCell, collections::BTreeMap};
 use crate::typography::phrases;
 
 thread_local! {
-    /// Widths by character, font size and boldness.
-    static WIDTHS: RefCell<BTreeMap<(char, u8, bool), f64>> = const { RefCell::new(BTreeMap::new()) };
+    /// The widths that were measured, by font size and boldness.
+    static WIDTHS: RefCell<BTreeMap<(u8, bool), Widths>> = const { RefCell::new(BTreeMap::new()) };
+}
+
+/// The widths of characters. Most are ASCII, which is faster to look up in a list.
+struct Widths {
+    ascii: Vec<Option<f64>>,
+    others: BTreeMap<char, f64>,
 }
 
 /// The width of a text in the reader's font.
@@ -14,8 +20,15 @@ pub fn text_width(text: &str, size: f64, bold: bool) -> f64 {
     // Native tests have no fonts.
     let measure =
         |c| if cfg!(target_arch = "wasm32") { crate::browser::char_width(c, size, bold) } else { 0.55 * size };
-    WIDTHS.with_borrow_mut(|widths| {
-        text.chars().map(|c| *widths.entry((c, size as u8, bold)).or_insert_with(|| measure(c))).sum()
+    WIDTHS.with_borrow_mut(|fonts| {
+        let Widths { ascii, others } = fonts
+            .entry((size as u8, bold))
+            .or_insert_with(|| Widths { ascii: vec![None; 128], others: BTreeMap::new() });
+        let width = |c| match ascii.get_mut(c as usize) {
+            Some(known) => *known.get_or_insert_with(|| measure(c)),
+            None => *others.entry(c).or_insert_with(|| measure(c)),
+        };
+        text.chars().map(width).sum()
     })
 }
 
