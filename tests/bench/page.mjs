@@ -10,6 +10,7 @@ const entry = join(tools, "core/index.js");
 const { default: lighthouse } = await import(pathToFileURL(entry));
 const puppeteer = createRequire(entry)("puppeteer-core");
 
+const RUNS = 5;
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".wasm": "application/wasm", ".svg": "image/svg+xml" };
 let sentBytes = 0;
 const server = createServer((request, response) => {
@@ -17,6 +18,8 @@ const server = createServer((request, response) => {
   if (!existsSync(`${file}.gz`)) return response.writeHead(404).end();
   const content = readFileSync(`${file}.gz`);
   response.writeHead(200, { "Content-Type": TYPES[extname(file)] ?? "text/plain", "Content-Encoding": "gzip", "Cache-Control": "max-age=600" });
+  // The first lesson downloads these parts in the background. A browser test checks that it plays without them.
+  if (!/_(home|rest)\.wasm$/.test(file)) sentBytes += content.length;
   send(response, content);
 });
 await new Promise(done => server.listen(0, "127.0.0.1", done));
@@ -35,7 +38,6 @@ async function send(response, content) {
     const part = content.subarray(at, at + 8192);
     freeAt = Math.max(freeAt, performance.now()) + part.length / 204.8;
     await sleep(freeAt - performance.now());
-    sentBytes += part.length;
     response.write(part);
   }
   response.end();
@@ -52,7 +54,7 @@ const quantile = (values, share) => values.toSorted((a, b) => a - b)[Math.round(
 
 async function load(path) {
   const runs = [], options = { onlyCategories: ["performance", "accessibility"] };
-  while (runs.length < 3) runs.push((await inBrowser(page => lighthouse(site + path, options, undefined, page))).lhr);
+  while (runs.length < RUNS) runs.push((await inBrowser(page => lighthouse(site + path, options, undefined, page))).lhr);
   const median = read => quantile(runs.map(read), 0.5), audit = id => median(run => run.audits[id].numericValue);
   console.log(`\nLighthouse, mobile preset, /${path}, median of ${runs.length}`);
   row("performance", median(run => 100 * run.categories.performance.score), 95);
@@ -60,6 +62,8 @@ async function load(path) {
   row("first contentful paint, ms", audit("first-contentful-paint"), 1200);
   row("largest contentful paint, ms", audit("largest-contentful-paint"));
   row("blocking time, ms", audit("total-blocking-time"));
+  // The preset slows the CPU down four times, which assumes an index of 1,500 to 2,000.
+  row("speed index of this machine's CPU", median(run => run.environment.benchmarkIndex));
   row("layout shift × 100", 100 * audit("cumulative-layout-shift"));
 }
 
@@ -67,15 +71,36 @@ async function play(page) {
   await page.setViewport({ width: 412, height: 823, isMobile: true });
   await page.emulateCPUThrottling(4);
   isSlow = true;
+  // This runs in the page, because the delays of remote control aren't the page's.
+  await page.evaluateOnNewDocument(() => {
+    const appears = css => new Promise(done => new MutationObserver((_, observer) => {
+      if (!document.querySelector(css)) return;
+      observer.disconnect();
+      setTimeout(() => done(document.querySelector(css)));
+    }).observe(document, { childList: true, subtree: true }));
+    const painted = () => new Promise(done => requestAnimationFrame(() => setTimeout(done)));
+    window.moves = (async () => {
+      const button = await appears("body:not(:has(#static)) [data-go]");
+      await painted();
+      button.click();
+      await appears("[data-message][data-status=flying]");
+      await painted();
+      return performance.now();
+    })();
+  });
+  sentBytes = 0;
   await page.goto(site + firstLesson);
-  await page.waitForSelector("[data-go], [data-play]");
-  await page.$eval("[data-go], [data-play]", button => button.click());
-  await page.waitForSelector("[data-message][data-status=flying]");
-  const bytes = sentBytes;
-  console.log("\nThe first lesson, with the same network and CPU");
-  row("time until a message moves, ms", await page.evaluate(() => performance.now()), 4000);
-  row("downloaded by then, KB", bytes / 1000, 600);
+  const result = [await page.evaluate(() => window.moves), sentBytes];
   isSlow = false;
+  return result;
+}
+
+async function firstPlay() {
+  const runs = [];
+  while (runs.length < RUNS) runs.push(await inBrowser(play));
+  console.log(`\nThe first lesson, with the same network and CPU, median of ${RUNS}`);
+  row("time until a message moves, ms", quantile(runs.map(([ms]) => ms), 0.5), 4000);
+  row("downloaded for that, KB", quantile(runs.map(([, bytes]) => bytes), 0.5) / 1000, 600);
 }
 
 // Plays Raft in the sandbox until enough messages are in flight. Then records an 8-second trace at the default speed.
@@ -112,7 +137,7 @@ async function frames(page, fields, messages) {
 
 await load("");
 await load(firstLesson);
-await inBrowser(play);
+await firstPlay();
 await inBrowser(page => frames(page, { servers: 5 }, 1));
 await inBrowser(page => frames(page, { servers: 9, latency: 1000 }, 200));
 server.close();

@@ -38,6 +38,9 @@
     setTimeout(done, text.isConnected ? 1000 : 0);
   });
 
+  // The loader calls this shortly before the page's program has arrived.
+  const almostLoaded = new Promise(done => { site.almostLoaded = done; });
+
   // The loader calls this once the page's program is on its way.
   site.startDownloads = () => {
     if (isElsewhere()) return;
@@ -45,6 +48,8 @@
       const script = `engine.js?${page.engine}`, worker = new Worker(site.programs + script, { name: site.entry });
       worker.onmessage = worker.onerror = event => { event.preventDefault(); worker.missed = event; };
       site.started.set(script, worker);
+      // The engine's last part arrives after the page's program, which can start in the meantime.
+      if (site.entry) almostLoaded.then(() => worker.missed || worker.postMessage("download"));
     }
     for (const file of ["words/languages.json", ...page.files]) {
       const download = fetch(root + file, { priority: "low" });
@@ -57,7 +62,7 @@
   let scrolled = 0;
   text.addEventListener("scroll", event => { scrolled = event.target.scrollTop; }, true);
 
-  site.live = new Promise(done => addEventListener("DOMContentLoaded", () => {
+  const live = new Promise(done => addEventListener("DOMContentLoaded", () => {
     const app = document.getElementById("app");
     new MutationObserver((_, observer) => {
       if (!app.firstElementChild || app.querySelector("[data-loading]")) return;
@@ -67,6 +72,8 @@
       done();
     }).observe(app, { childList: true, subtree: true, attributeFilter: ["data-loading"] });
   }));
+  // Other downloads wait until the live page is drawn.
+  site.settled = live.then(() => new Promise(done => setTimeout(done, site.entry ? 300 : 0)));
   // The site also works without a service worker.
-  site.live.then(() => quorumParts.complete).catch(() => {}).then(() => import(`${site.programs}offline.js`)).catch(() => {});
+  site.settled.then(() => quorumParts.complete).then(() => import(`${site.programs}offline.js`)).catch(() => {});
 })(PAGE);

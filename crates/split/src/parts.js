@@ -1,11 +1,11 @@
 // Loads a program that's split into parts (crates/split). `quorumParts` says how:
 // - `folder` is the URL of the programs.
-// - `entry` can be "home" or "lesson". The program then starts with the core and that part, and downloads the others
-//   after the promise `later`.
+// - `entry` can be "home" or "lesson". The program then starts with the core and that part. It downloads that part after
+//   the promise `soon`, and the others after the promise `later`.
 // - `started` has the downloads that have already begun, by part.
 // - `progress` returns a stream for a download to pass through.
 async function loadProgram(name, imports, loadCore) {
-  const { folder, entry, later, started, progress = () => new TransformStream() } = quorumParts;
+  const { folder, entry, soon, later, started, progress = () => new TransformStream() } = quorumParts;
   const PARTS = ["bg", "home", "lesson", "rest"], url = part => `${folder}${name}_${part}.wasm`;
   // Each part imports from the exports of those before it.
   const linked = {};
@@ -32,11 +32,13 @@ async function loadProgram(name, imports, loadCore) {
   const load = slot => PARTS.forEach(part => linked[part] || linked.bg.Table0.get(slot) || loadNow(part));
 
   const needed = entry ? [entry] : PARTS.slice(1);
-  const [core, ...modules] = await Promise.all([loadCore({ ...imports, parts: { load } }), ...needed.map(download)]);
+  const [core, ...modules] = await Promise.all([loadCore({ ...imports, parts: { load } }), ...needed.map(async part => { await soon; return download(part); })]);
   linked.bg = core.instance.exports;
   needed.forEach((part, at) => link(part, modules[at]));
   const downloadOthers = async () => { for (const part of PARTS) if (!linked[part]) link(part, await download(part)); };
   const tryOthers = () => downloadOthers().catch(() => addEventListener("online", tryOthers, { once: true }));
   quorumParts.complete = Promise.resolve(later).then(tryOthers);
+  // Starting the program in the same task would block the page for longer.
+  await globalThis.scheduler?.yield?.();
   return core;
 }

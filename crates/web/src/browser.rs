@@ -44,6 +44,11 @@ extern "C" {
     pub fn broke(why: &str);
 }
 
+/// Whether a CSS media query is true.
+pub fn matches_media(query: &str) -> bool {
+    gloo::utils::window().match_media(query).ok().flatten().is_some_and(|query| query.matches())
+}
+
 /// Why bytes couldn't be compressed or decompressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StreamFault {

@@ -25,6 +25,16 @@ mod worker;
 
 fn main() {
     hooks::keep_focus();
+    if gloo::utils::document().get_element_by_id("static").is_some() {
+        // The reader already has the text, and may be scrolling it. Two short tasks disturb that less than a long one.
+        quorum_scene::words::speak(None);
+        gloo::timers::callback::Timeout::new(0, render).forget();
+    } else {
+        render();
+    }
+}
+
+fn render() {
     match gloo::utils::document().get_element_by_id("app") {
         Some(root) => drop(yew::Renderer::<app::App>::with_root(root).render()),
         None => drop(yew::Renderer::<app::App>::new().render()),

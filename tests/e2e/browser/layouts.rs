@@ -119,7 +119,7 @@ fn a_crowd_of_messages_moves_behind_the_nodes_without_most_of_its_trails() {
         assert!(page.count(".trail") <= 6);
         assert_eq!(page.value("one(arg).matches('[data-message]')", "[data-message], [data-node]"), true);
         // An event doesn't draw these messages again, but they still move.
-        let place = page.value("one('.flight').getAttribute('transform')", serde_json::Value::Null);
+        let place = page.value("one('.flight').getAttribute('transform')", Value::Null);
         page.forward();
         page.until("the message to move", "one('.flight').getAttribute('transform') !== arg", place);
     });

@@ -457,9 +457,5 @@ fn use_requested_mode(session: &Session) {
 
 /// Whether the reader's system asks for reduced motion.
 pub fn reduced_motion() -> bool {
-    gloo::utils::window()
-        .match_media("(prefers-reduced-motion: reduce)")
-        .ok()
-        .flatten()
-        .is_some_and(|query| query.matches())
+    crate::browser::matches_media("(prefers-reduced-motion: reduce)")
 }

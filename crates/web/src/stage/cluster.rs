@@ -30,7 +30,7 @@ use super::{
     key_ring::{key_marks, ring_mark},
     last_tallies::use_last_tallies,
     legend::legend,
-    link::{link_focus, link_mark},
+    link::{Layer, Links, PlacedLink},
     node::{NodeButton, node_accents, node_mark},
     painter::{Painters, set, use_painters},
     picture::{Picture, is_crowded},
@@ -286,7 +286,7 @@ fn draw(
             <g>{ nodes(scene, picture, selected, card, painters) }</g>
             <g>{ for tether }</g>
             <g>{ in_front }</g>
-            <g>{ link_focus_targets(scene, picture, card) }</g>
+            { link_focus_targets(scene, picture, card) }
             if let Some(room) = picture.tally {
                 { tally::tally_marks(&scene.tallies, &picture.layout, &room) }
             }
@@ -295,11 +295,6 @@ fn draw(
 }
 
 fn links(scene: &Scene, picture: &Picture, selected: Option<&Selection>) -> Html {
-    let mark = |link: &LinkView| {
-        let path = picture.layout.link(link.a, link.b)?;
-        let selected = selected == Some(&Selection::Link(link.a, link.b));
-        Some(link_mark(link, &path, picture.cuts.get(&(link.a, link.b)), selected))
-    };
     let in_reach = |link: &&LinkView| is_drawn(scene, link) && !picture.layout.partition.separates(link);
     let areas = reach::areas(scene, &picture.layout);
     // If the learner can't heal a client's links anyway, its area says enough.
@@ -308,15 +303,29 @@ fn links(scene: &Scene, picture: &Picture, selected: Option<&Selection>) -> Html
         has_area && link.cut_ab && link.cut_ba && !leaves(left(scene), "heal")
     };
     let links = scene.links.iter().filter(in_reach).filter(|link| !is_shaded(link));
-    html! { <><g>{ for areas.iter().map(reach_mark) }</g><g>{ for links.filter_map(mark) }</g></> }
+    html! { <><g>{ for areas.iter().map(reach_mark) }</g><Links links={place_links(links, picture, selected)} layer={Layer::Lines} /></> }
 }
 
 fn link_focus_targets(scene: &Scene, picture: &Picture, card: Option<&OpenCard>) -> Html {
-    let mark = |link: &LinkView| {
-        let path = picture.layout.link(link.a, link.b)?;
-        Some(link_focus(link, &path, is_open(card, &Selection::Link(link.a, link.b))))
+    let links = scene.links.iter().filter(|link| is_drawn(scene, link));
+    html! { <Links links={place_links(links, picture, card.map(|card| &card.selection))} layer={Layer::FocusTargets} /> }
+}
+
+fn place_links<'a>(
+    links: impl Iterator<Item = &'a LinkView>,
+    picture: &Picture,
+    chosen: Option<&Selection>,
+) -> Vec<PlacedLink> {
+    let place = |link: &LinkView| {
+        let (segment, cut) = (picture.layout.link(link.a, link.b)?, picture.cuts.get(&(link.a, link.b)).cloned());
+        Some(PlacedLink {
+            link: link.clone(),
+            segment,
+            cut,
+            is_chosen: chosen == Some(&Selection::Link(link.a, link.b)),
+        })
     };
-    scene.links.iter().filter(|link| is_drawn(scene, link)).filter_map(mark).collect()
+    links.filter_map(place).collect()
 }
 
 fn nodes(

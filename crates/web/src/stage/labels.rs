@@ -103,6 +103,13 @@ pub fn place(requests: &[LabelRequest<'_>], obstacles: &[Rect], bounds: &Rect, b
                     glyphs.iter().filter(|(id, _)| *id != request.id).map(|(_, glyph)| rect.overlap(&glyph[when]));
                 fixed + labels + others.sum::<f64>() + rect.outside(bounds)
             };
+            // Most places are taken, and the first obstacle in the way is enough to know that.
+            let is_free = |spot: &Spot| {
+                let rect = spot.rect_at(request.at[0], request.widths);
+                rect.outside(bounds) < 1.0
+                    && obstacles.iter().all(|other| rect.overlap(other) < 1.0)
+                    && covered(spot, 0) < 1.0
+            };
             let cost = |spot: &Spot| {
                 let moves = before.get(request.id).is_some_and(|old| old.side != spot.side);
                 let on_path = spot.rect_at(request.at[0], request.widths).crossed_by(&request.path);
@@ -112,7 +119,7 @@ pub fn place(requests: &[LabelRequest<'_>], obstacles: &[Rect], bounds: &Rect, b
             let all =
                 |lines: bool| (0..).zip(SIDES).map(move |(side, step)| Spot::new(side, step, lines, extra_distance));
             let free = |lines: bool| {
-                let free = all(lines).filter(|spot| covered(spot, 0) < 1.0);
+                let free = all(lines).filter(is_free);
                 free.min_by(|a, b| cost(a).total_cmp(&cost(b)))
             };
             let least = || all(false).min_by(|a, b| covered(a, 0).total_cmp(&covered(b, 0)));
@@ -123,13 +130,10 @@ pub fn place(requests: &[LabelRequest<'_>], obstacles: &[Rect], bounds: &Rect, b
             let anywhere = || {
                 let mut grid: Vec<Spot> = Spot::grid(request.at[0], bounds).collect();
                 grid.sort_by_cached_key(|spot| spot.offset.length() as u32);
-                let is_clear = |spot: &Spot| {
-                    let rect = spot.rect_at(request.at[0], request.widths);
-                    let glyph = Rect::around(request.at[0], 24.0, 24.0);
-                    rect.outside(bounds) < 1.0
-                        && obstacles.iter().chain([&glyph]).all(|other| rect.overlap(other) < 1.0)
-                };
-                grid.into_iter().filter(is_clear).find(|spot| covered(spot, 0) < 1.0)
+                let glyph = Rect::around(request.at[0], 24.0, 24.0);
+                grid.into_iter()
+                    .filter(|spot| spot.rect_at(request.at[0], request.widths).overlap(&glyph) < 1.0)
+                    .find(is_free)
             };
             let spot = spot.or_else(|| {
                 (EXTRA_DISTANCES.last() == Some(&extra_distance)

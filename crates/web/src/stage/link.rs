@@ -2,7 +2,7 @@
 //! trails.
 
 use quorum_scene::{LinkView, NodeView};
-use yew::{Html, classes, html};
+use yew::{Html, Properties, classes, component, html};
 
 use crate::t;
 
@@ -98,8 +98,41 @@ impl CutMark {
     }
 }
 
+/// A link at its place.
+#[derive(PartialEq)]
+pub struct PlacedLink {
+    pub link: LinkView,
+    pub segment: Segment,
+    pub cut: Option<CutMark>,
+    /// Whether it's selected. For its focus target, whether its card is open.
+    pub is_chosen: bool,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct LinksProps {
+    pub links: Vec<PlacedLink>,
+    pub layer: Layer,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Layer {
+    Lines,
+    FocusTargets,
+}
+
+/// One layer of the links. Few events change a link, so this is rarely rendered again.
+#[component]
+pub fn Links(props: &LinksProps) -> Html {
+    crate::hooks::use_words();
+    let draw = |PlacedLink { link, segment, cut, is_chosen }: &PlacedLink| match props.layer {
+        Layer::Lines => link_mark(link, segment, cut.as_ref(), *is_chosen),
+        Layer::FocusTargets => link_focus(link, segment, *is_chosen),
+    };
+    html! { <g>{ for props.links.iter().map(draw) }</g> }
+}
+
 /// Draws a link, behind everything else. It can be pointed at and clicked.
-pub fn link_mark(link: &LinkView, segment: &Segment, cut: Option<&CutMark>, selected: bool) -> Html {
+fn link_mark(link: &LinkView, segment: &Segment, cut: Option<&CutMark>, selected: bool) -> Html {
     let name = format!("{}|{}", link.a, link.b);
     let class = classes!("link", cut.is_some().then_some("cut"), selected.then_some("selected"));
     let path = line(segment);
@@ -151,7 +184,7 @@ fn walls(segment: &Segment, mark: &CutMark) -> Html {
 }
 
 /// The element that Tab reaches for a link, after nodes and messages. It's only visible while it has the focus.
-pub fn link_focus(link: &LinkView, segment: &Segment, open: bool) -> Html {
+fn link_focus(link: &LinkView, segment: &Segment, open: bool) -> Html {
     let name = format!("{}|{}", link.a, link.b);
     html! {
         <path

@@ -57,7 +57,8 @@ impl Template<'_> {
         let frame = frame.replace("\r\n", "\n").replace("</style>\n<style>", "");
         ensure!(frame.contains(TITLE) && frame.contains(APP), "www/index.html has to contain {TITLE} and {APP}");
         let entry = ["home", "lesson"].into_iter().zip(all).find(|(_, page)| page["path"] == content["path"]);
-        let entry = entry.map(|(part, _)| part);
+        let is_split = parts::files(parts::PROGRAMS[0]).iter().all(|file| self.compiled.join(file).is_file());
+        let entry = entry.map(|(part, _)| part).filter(|_| is_split);
         let settings = json!({
             "root": root, "programs": self.programs, "pages": all.iter().map(|page| &page["path"]).collect::<Vec<_>>(),
             "path": content["path"], "lesson": content["lesson"], "engine": content["engine"], "files": content["files"],
@@ -65,7 +66,8 @@ impl Template<'_> {
         });
         let start =
             read_text(&self.sources.join("start.js"))?.replace("\r\n", "\n").replace("PAGE", &settings.to_string());
-        let head_start = if is_plain { String::new() } else { self.head_start(&root, entry.unwrap_or("lesson")) };
+        let head_start =
+            if is_plain || !is_split { String::new() } else { self.head_start(&root, entry.unwrap_or("lesson")) };
         let head = format!(
             "{head_start}{}\n<meta property=\"og:image\" content=\"{}\">\n<link rel=\"manifest\" href=\"{root}manifest.json\">\n\
              <link rel=\"apple-touch-icon\" href=\"{root}icon.png\">",
@@ -84,9 +86,6 @@ impl Template<'_> {
     /// The network would be idle while the browser lays out the text, so this script already asks for one part of the program.
     fn head_start(&self, root: &str, part: &str) -> String {
         let file = format!("{}_{part}.wasm", parts::PROGRAMS[0]);
-        if !self.compiled.join(&file).is_file() {
-            return String::new();
-        }
         format!("<script>window.quorumHeadStart = {{ {part}: fetch(\"{root}{}{file}\") }};</script>\n", self.programs)
     }
 

@@ -10,12 +10,21 @@ try {
   const sizes = SIZES, entry = site?.entry, total = sizes.core + (sizes[entry] ?? sizes.home + sizes.lesson + sizes.rest);
   let current = 0;
   const progress = () => new TransformStream({
-    transform(bytes, next) { current += bytes.length; steps.onProgress({ current, total }); next.enqueue(bytes); },
+    async transform(bytes, next) {
+      // On a fast network, everything arrives at once. Taking it in would then block the page.
+      for (let at = 0; at < bytes.length; at += 100_000) {
+        next.enqueue(bytes.subarray(at, at + 100_000));
+        await window.scheduler?.yield?.();
+      }
+      current += bytes.length;
+      steps.onProgress({ current, total });
+      if (current > 0.8 * total) site?.almostLoaded();
+    },
   });
   const counted = new Response(response.body.pipeThrough(progress()), { headers: { "Content-Type": "application/wasm" } });
   window.wasmBindings = bindings;
   // If the program is split, `crates/split/src/parts.js` reads this.
-  window.quorumParts = { folder: site?.programs, entry, later: site?.live, started: window.quorumHeadStart, progress };
+  window.quorumParts = { folder: site?.programs, entry, later: site?.settled, started: window.quorumHeadStart, progress };
   await bindings.default({ module_or_path: counted });
   steps.onComplete();
   steps.onSuccess();

@@ -28,8 +28,10 @@ pub struct LessonCardProps {
     pub tag: Option<String>,
     /// Called when the lesson's progress is deleted or restored.
     pub on_change: Callback<()>,
-    /// Called with whether the card has the pointer or the focus.
-    pub on_point: Callback<bool>,
+    /// The lesson's position in the plan.
+    pub at: usize,
+    /// Called with that position when the card gets the pointer or the focus, and with `None` when it loses them.
+    pub on_point: Callback<Option<usize>>,
 }
 
 #[component]
@@ -60,7 +62,10 @@ pub fn LessonCard(props: &LessonCardProps) -> Html {
         LessonStatus::Begun(_) => "begun",
         LessonStatus::Open | LessonStatus::Unknown => "",
     };
-    let point = |here: bool| props.on_point.reform(move |()| here);
+    let point = |here: bool| {
+        let at = here.then_some(props.at);
+        props.on_point.reform(move |()| at)
+    };
     html! {
         <li class={classes!("track", class, props.tag.as_ref().map(|_| "next"))} {style} data-card={stop.id.clone()}
             lang={summary.in_english.then_some(ENGLISH)}

@@ -11,7 +11,9 @@ mod ways;
 use quorum_kernel::{CompactSort, Text};
 use quorum_scene::words::known;
 use web_sys::Element;
-use yew::{Callback, Html, NodeRef, Properties, component, hook, html, use_effect, use_node_ref, use_state_eq};
+use yew::{
+    Callback, Html, NodeRef, Properties, component, hook, html, use_callback, use_effect, use_node_ref, use_state_eq,
+};
 
 pub use plan::{LessonStatus, Plan, Stop};
 
@@ -20,6 +22,7 @@ use self::{
     ways::{Area, ways},
 };
 use crate::{
+    browser::matches_media,
     hooks::{use_width, use_words},
     t,
 };
@@ -39,10 +42,7 @@ pub fn LessonMap(props: &LessonMapProps) -> Html {
     // The lesson with the pointer or the focus.
     let pointed = use_state_eq(|| None::<usize>);
     let areas = use_areas(&map);
-    let on_point = {
-        let pointed = pointed.clone();
-        Callback::from(move |at| pointed.set(at))
-    };
+    let on_point = use_callback(pointed.setter(), |at, pointed| pointed.set(at));
     let pointed = pointed.filter(|at| *at < plan.stops.len());
     html! {
         <div class="tracks" ref={map} style={format!("--columns:{}", plan.columns())}>
@@ -67,7 +67,7 @@ fn card(plan: &Plan, at: usize, stop: &Stop, on_point: &Callback<Option<usize>>,
     });
     html! {
         <LessonCard key={stop.id.clone()} stop={stop.clone()} {after} drawn={plan.is_drawn(stop)} {tag} on_change={on_change.clone()}
-            on_point={on_point.reform(move |here: bool| here.then_some(at))} />
+            {at} on_point={on_point.clone()} />
     }
 }
 
@@ -125,14 +125,17 @@ fn lines(plan: &Plan, areas: &[Area], pointed: Option<usize>) -> Html {
     html! { <svg class="ways" aria-hidden="true">{ for links.iter().zip(drawn).map(line) }</svg> }
 }
 
-/// The positions of the cards, in order. They're measured after each render and when the width changes.
+/// The positions of the cards, in order. They're measured after each render and when the width changes, but only if
+/// the screen is wide enough for lines. `landing.css` has the same limit.
 #[hook]
 fn use_areas(map: &NodeRef) -> Vec<Area> {
     let areas = use_state_eq(Vec::new);
-    let _drawn_again = use_width(map, 0.0);
+    let has_lines = use_width(map, 0.0) > 0.0 && matches_media("(min-width: 1001px)");
     {
         let (areas, map) = (areas.clone(), map.clone());
-        use_effect(move || areas.set(map.cast::<Element>().map(|map| measure(&map)).unwrap_or_default()));
+        use_effect(move || {
+            areas.set(map.cast::<Element>().filter(|_| has_lines).map(|map| measure(&map)).unwrap_or_default())
+        });
     }
     (*areas).clone()
 }
