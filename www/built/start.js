@@ -72,8 +72,9 @@
       done();
     }).observe(app, { childList: true, subtree: true, attributeFilter: ["data-loading"] });
   }));
-  // Other downloads wait until the live page is drawn.
-  site.settled = live.then(() => new Promise(done => setTimeout(done, site.entry ? 300 : 0)));
+  // A first visit draws and plays before it downloads the other parts, and stores the site after that.
+  const pause = ms => () => new Promise(done => setTimeout(done, site.entry ? ms : 0));
+  site.settled = live.then(pause(300));
   // The site also works without a service worker.
-  site.settled.then(() => quorumParts.complete).then(() => import(`${site.programs}offline.js`)).catch(() => {});
+  site.settled.then(() => quorumParts.complete).then(pause(2000)).then(() => import(`${site.programs}offline.js`)).catch(() => {});
 })(PAGE);
