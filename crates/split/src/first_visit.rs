@@ -60,12 +60,13 @@ fn play_first_step(page: &Page, screen: Screen, lesson: &str) {
     page.go(&format!("lessons/{lesson}/"));
     look_around(page, screen);
     page.hurry();
-    if screen.width < 600 {
-        page.tap("[data-go]")
-    } else {
-        page.click("[data-go]")
+    // On an instructor's site, the first step can be any kind of step, and can take long.
+    if page.count("[data-go]:enabled") > 0 {
+        let press = if screen.width < 600 { Page::tap } else { Page::click };
+        press(page, "[data-go]");
+        let end = page.value("performance.now() + 20000", Value::Null);
+        page.until("the step to end", "one('[data-next].primary') != null || performance.now() > arg", end);
     }
-    page.see("[data-next].primary");
     resize(page, screen);
 }
 
@@ -90,6 +91,7 @@ fn resize(page: &Page, screen: Screen) {
 /// The probes that were hit in each program since the page was loaded. `probes.js` answers.
 fn probes(page: &Page, programs: &[&str]) -> Vec<Vec<usize>> {
     const ASK: &str = "Promise.all(arg.map(name => new Promise(done => {
+        if (name.startsWith('engine-') && !workers.some(({ url }) => url.endsWith(name.replace('engine-', '?')))) return done([]);
         const channel = new BroadcastChannel(name);
         channel.onmessage = ({ data }) => done(data);
         channel.postMessage(null);

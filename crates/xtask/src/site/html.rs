@@ -58,7 +58,9 @@ impl Template<'_> {
         ensure!(frame.contains(TITLE) && frame.contains(APP), "www/index.html has to contain {TITLE} and {APP}");
         let entry = ["home", "lesson"].into_iter().zip(all).find(|(_, page)| page["path"] == content["path"]);
         let is_split = parts::files(parts::PROGRAMS[0]).iter().all(|file| self.compiled.join(file).is_file());
-        let entry = entry.map(|(part, _)| part).filter(|_| is_split);
+        // An instructor's site can start with a lesson whose engine isn't split.
+        let has_split_engine = parts::PROGRAMS[1].strip_prefix("engine-") == Some(text("engine"));
+        let entry = entry.map(|(part, _)| part).filter(|_| is_split && has_split_engine);
         let settings = json!({
             "root": root, "programs": self.programs, "pages": all.iter().map(|page| &page["path"]).collect::<Vec<_>>(),
             "path": content["path"], "lesson": content["lesson"], "engine": content["engine"], "files": content["files"],
