@@ -7,6 +7,7 @@ mod html;
 mod page;
 mod parts;
 mod programs;
+mod split;
 
 use crate::{browser, clang, project::Project};
 use anyhow::{Context, Result, bail};
@@ -43,7 +44,7 @@ pub fn build(project: &Project, public_url: &str, dist: &Path, solutions: Soluti
     let (mut site, mut programs) = assemble()?;
     let chromium = browser::chromium(project);
     if let Some(chromium) = &chromium {
-        parts::split(project, chromium, &site, &programs, first_lesson, compiled)?;
+        split::split(project, chromium, &site, &programs, first_lesson, compiled)?;
         (site, programs) = assemble()?;
     }
     site.compress()?;

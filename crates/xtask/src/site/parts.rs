@@ -1,11 +1,4 @@
-//! Splits the page and the first engine into parts, with `crates/split`.
-
-use super::files::Files;
-use super::{html, programs::linked};
-use crate::{browser, project::Project, shell};
-use anyhow::{Context, Result};
-use serde_json::Value;
-use std::{fs, path::Path};
+//! Which programs of a built site are in parts, and the names of their files.
 
 /// The programs that a first visit waits for.
 pub const PROGRAMS: [&str; 2] = ["quorum-web", "engine-raft"];
@@ -13,35 +6,4 @@ pub const PROGRAMS: [&str; 2] = ["quorum-web", "engine-raft"];
 /// The files with a program's parts. Its core is the usual `NAME_bg.wasm`.
 pub fn files(program: &str) -> [String; 3] {
     ["home", "lesson", "rest"].map(|part| format!("{program}_{part}.wasm"))
-}
-
-/// Replaces the programs in `compiled` with their parts. `site` has the whole programs in its folder `programs`.
-pub fn split(
-    project: &Project,
-    chromium: &Path,
-    site: &Files,
-    programs: &str,
-    first_lesson: &Value,
-    compiled: &Path,
-) -> Result<()> {
-    let splitter = project.build_with_test("quorum-split", "split")?;
-    let copy = project.target.join("first-visit");
-    // It's missing in the first build.
-    let _removed = fs::remove_dir_all(&copy);
-    site.write(&copy)?;
-    // Recordings differ a little. Reusing one saves time, and gives the same programs as the build that was tested.
-    let mut inputs = Files::default();
-    inputs.add(programs, format!("{:?}", fs::metadata(&splitter)?.modified()?));
-    inputs
-        .0
-        .extend(html::loaded_files(first_lesson).filter_map(|file| Some((file.clone(), site.0.get(&file)?.clone()))));
-    let hits = compiled.join(format!("hits-{}.json", inputs.hash()));
-
-    let mut command = project.command(splitter);
-    command.arg(linked(project)).arg(compiled).arg(copy.join(programs)).arg(hits);
-    command.arg(first_lesson["lesson"].as_str().unwrap_or_default()).args(PROGRAMS);
-    command.env("QUORUM_SITE", &copy).env("CHROME", chromium);
-    command.envs(browser::can_skip_drawing(chromium).then_some(("QUORUM_SKIP_DRAWING", "1")));
-    shell::run(&mut command)
-        .context("a first visit couldn't be recorded. To build a site without that, set CHROME=none")
 }
