@@ -44,7 +44,7 @@ async function send(response, content) {
 }
 
 async function inBrowser(measure) {
-  const args = ["--disable-gpu", ...(process.getuid?.() === 0 ? ["--no-sandbox"] : [])];
+  const args = ["--disable-gpu", "--accept-lang=en-US,en", ...(process.getuid?.() === 0 ? ["--no-sandbox"] : [])];
   const browser = await puppeteer.launch({ executablePath: process.env.CHROME, args });
   try { return await measure(await browser.newPage()); } finally { await browser.close(); }
 }
@@ -71,7 +71,7 @@ async function play(page) {
   await page.setViewport({ width: 412, height: 823, isMobile: true });
   await page.emulateCPUThrottling(4);
   isSlow = true;
-  // This runs in the page, because the delays of remote control aren't the page's.
+  // This runs in the page, so that Puppeteer's own delays aren't measured.
   await page.evaluateOnNewDocument(() => {
     const appears = css => new Promise(done => new MutationObserver((_, observer) => {
       if (!document.querySelector(css)) return;

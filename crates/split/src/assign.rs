@@ -19,10 +19,10 @@ const REGION_BYTES_MIN: usize = 60;
 /// Gives each function a part. Each instruction has to say which part needs it.
 pub fn assign_code(module: &mut Module, symbols: &Symbols) {
     for function in &mut module.functions {
-        let has_needs =
+        let refers_to_others =
             function.callees().next().is_some() || function.constants().any(|number| symbols.is_constant(number));
         function.part =
-            if has_needs || bytes(&function.code) > TINY_BYTES { function.code[0].part } else { Part::CORE };
+            if refers_to_others || bytes(&function.code) > TINY_BYTES { function.code[0].part } else { Part::CORE };
     }
     // This adds functions, which can have regions of their own.
     let mut index = 0;

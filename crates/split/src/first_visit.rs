@@ -5,12 +5,12 @@ use std::{collections::BTreeSet, sync::Mutex, thread, time::Duration};
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::Value;
 
-/// Each visitor's screen and language, and the file that arrives last. They decide which code runs.
+/// Each visitor's screen and languages, and the file that arrives last. They decide which code runs.
 const VISITORS: [(Screen, &str); 4] = [
-    (LAPTOP, "engine.js"),
+    (Screen { language: "en-US,en", ..LAPTOP }, "engine.js"),
     (PHONE, "languages.json"),
-    (Screen { width: 1024, height: 768, language: "de-DE", ..LAPTOP.still() }, "en.json"),
-    (Screen { width: 844, height: 390, ..PHONE }, "en.md"),
+    (Screen { width: 1024, height: 768, language: "de-DE,de,nl,en-US,en", ..LAPTOP.still() }, "en.json"),
+    (Screen { width: 844, height: 390, language: "it", ..PHONE }, "en.md"),
 ];
 /// The stage is laid out for these sizes too.
 const OTHER_SIZES: [(u32, u32); 4] = [(320, 568), (667, 375), (768, 1024), (1920, 1080)];
@@ -70,7 +70,7 @@ fn play_first_step(page: &Page, screen: Screen, lesson: &str) {
     resize(page, screen);
 }
 
-/// Things that people do without meaning anything by them.
+/// Points, scrolls and resizes, as people do while they read.
 fn look_around(page: &Page, screen: Screen) {
     ["[data-node]", "header a", "main .btn.primary"].into_iter().for_each(|css| page.point_at(css));
     page.press("Tab");

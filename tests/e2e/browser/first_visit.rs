@@ -5,10 +5,12 @@ use std::time::Duration;
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::Value;
 
-const FIRST_LESSON: &str = "lessons/what-can-go-wrong/";
-/// None of these was recorded.
-const SCREENS: [Screen; 2] =
-    [Screen { width: 412, height: 823, ..PHONE.dark() }, Screen { width: 1366, height: 768, language: "fr", ..LAPTOP }];
+const LESSON_PAGE: &str = "lessons/what-can-go-wrong/";
+/// None of these was recorded. Like most real browsers, they have several languages.
+const SCREENS: [Screen; 2] = [
+    Screen { width: 412, height: 823, language: "en-GB,en", ..PHONE.dark() },
+    Screen { width: 1366, height: 768, language: "fr-FR,fr,es,en-US,en", ..LAPTOP },
+];
 
 /// Makes these parts of both programs missing.
 fn lose_parts(page: &Page, parts: [&str; 2]) {
@@ -37,7 +39,7 @@ fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
     for screen in SCREENS {
         visit("first-visit-lesson", screen, |page| {
             lose_parts(page, ["home", "rest"]);
-            page.go(FIRST_LESSON);
+            page.go(LESSON_PAGE);
             page.see("[data-node=n1]");
             page.run("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
             let shift = page.value(SHIFTS, Value::Null);
@@ -54,13 +56,15 @@ fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
 #[test]
 fn the_page_and_the_engine_wait_for_a_part_that_is_still_on_its_way() {
     visit("first-visit-early", LAPTOP.still(), |page| {
-        page.host_delays("_rest.wasm", Duration::from_secs(3));
-        page.go(FIRST_LESSON);
+        // This has to last until the first click, also on a busy machine.
+        page.host_delays("_rest.wasm", Duration::from_secs(6));
+        page.go(LESSON_PAGE);
         page.show("Inspector");
         page.click("[data-node=n1]");
         assert!(!page.text(".inspector").contains("is down"), "n1 is running, although it has nothing in its memory");
         page.press_action('x');
         page.just_did("crash n1");
+        page.read(".event.at:has(.hand) .label", "crash n1");
         page.read(".inspector", "This node is down");
         let blocking = "performance.getEntriesByType('resource').filter(entry => entry.initiatorType === 'xmlhttprequest' && entry.name.endsWith(arg)).length";
         assert_eq!(page.value(blocking, "_rest.wasm"), 1);
@@ -77,7 +81,7 @@ fn a_part_that_cannot_be_downloaded_is_blamed_on_the_connection() {
         visit("first-visit-lost", LAPTOP.still(), |page| {
             page.host_loses(Some(&format!("{program}_rest.wasm")));
             page.expect_in_console("couldn’t be downloaded");
-            page.go(FIRST_LESSON);
+            page.go(LESSON_PAGE);
             page.click("[data-action=details]");
             page.read("dialog#broken[open]", "Check your connection");
             page.host_loses(None);

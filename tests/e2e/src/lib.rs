@@ -32,7 +32,7 @@ pub struct Screen {
     pub dark: bool,
     /// Whether the user prefers reduced motion.
     pub still: bool,
-    /// The language in the browser's settings.
+    /// The languages in the browser's settings, separated by commas.
     pub language: &'static str,
 }
 

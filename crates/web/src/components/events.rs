@@ -210,6 +210,7 @@ fn question_buttons(event: &EventView, in_focus: bool, on_ask: &Callback<Command
         </span>
     }
 }
+
 /// Returns a callback that's the same in every render, and calls the latest `callback`.
 #[yew::hook]
 fn use_stable<T: 'static>(callback: &Callback<T>) -> Callback<T> {

@@ -2,7 +2,7 @@
 //!
 //! A label stays on the same side of its glyph while the glyph moves, so a place has to work now and at the next event.
 //! If a label doesn't fit, it loses its second line, then it's hidden until the reader points at the message. But at
-//! least one message of each kind has a label, if necessary farther away, with a line to it.
+//! least one message of each kind has a label, if necessary farther away, with a line to it. A crowd is the exception.
 
 use std::collections::{BTreeMap, BTreeSet};
 

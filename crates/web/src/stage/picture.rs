@@ -278,7 +278,7 @@ fn cut_marks(scene: &Scene, layout: &Layout, texts: &mut Vec<Rect>) -> BTreeMap<
 }
 
 /// The messages in the order in which their labels are placed: the selected one, then the next ones to arrive, then the
-/// lost ones, latest first. A crowd only has its first few here.
+/// lost ones, latest first. For a crowd, only the first few are returned.
 fn label_order<'a>(scene: &'a Scene, selected: Option<&Selection>) -> Vec<(&'a FlightView, LabelRule)> {
     let chosen = |flight: &FlightView| matches!(selected, Some(Selection::Message(id)) if *id == flight.id);
     let mut flights: Vec<&FlightView> = scene.flights.iter().collect();

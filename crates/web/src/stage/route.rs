@@ -24,7 +24,7 @@ impl Route {
         Self { line, detours: stops.map(|stop| (stop, detour(line.at(stop), texts, stage))) }
     }
 
-    /// The way along a line, whatever is in the way.
+    /// A route that follows the line and doesn't avoid any text.
     pub fn straight(line: Segment) -> Self {
         Self { line, detours: Default::default() }
     }
