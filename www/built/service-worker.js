@@ -63,7 +63,7 @@ self.addEventListener("fetch", event => {
   const { url, method, mode } = event.request, path = pathOf(url);
   if (method !== "GET" || !url.startsWith(root)) return;
   if (PROGRAMS.test(path)) event.respondWith(program(event, path));
-  else event.respondWith(networkFirst(event, path, mode === "navigate" ? copyOfPage(path, new URL(url)) : copyOf(path)));
+  else event.respondWith(networkFirst(event, path, () => mode === "navigate" ? copyOfPage(path, new URL(url)) : copyOf(path)));
 });
 
 const copyOf = path => caches.match(root + path, { cacheName, ignoreVary: true });
@@ -82,12 +82,13 @@ async function program(event, path) {
   return new Response(response.body, response);
 }
 
-async function networkFirst(event, path, copy) {
+// Looks for the copy last, because it can have been stored in the meantime.
+async function networkFirst(event, path, findCopy) {
   const fresh = download(event, path), isSlow = Date.now() < slowUntil;
   const late = new Promise(done => setTimeout(done, isSlow ? 0 : TIMEOUT, "late"));
   const first = await Promise.race([fresh.catch(() => "failed"), late]);
   if (first === "late" && !isSlow) slowUntil = Date.now() + 10 * TIMEOUT;
-  return first.status < 500 ? first : await copy ?? fresh;
+  return first.status < 500 ? first : await findCopy() ?? fresh;
 }
 
 async function download(event, path) {

@@ -32,9 +32,14 @@ fn a_language_works_offline_once_it_is_chosen() {
     visit("offline-language", LAPTOP.still(), |page| {
         first_visit(page, "");
         crate::words::choose(page, "zh");
-        let look_up =
-            "(caches.match(quorumSite.root + arg).then(copy => { window.copy = copy; }), window.copy != null)";
-        page.until("the lesson's translation to be stored", look_up, "lessons/raft-election/zh.md");
+        // The service worker stores a language's files in any order.
+        for file in
+            ["words/zh.ftl", "lessons/summaries/zh.json", "lessons/glossary/zh.json", "lessons/raft-election/zh.md"]
+        {
+            let is_stored = "(caches.match(quorumSite.root + arg).then(copy => { if (copy) window.stored = arg; }), window.stored === arg)";
+            page.until(&format!("{file} to be stored"), is_stored, file);
+        }
+        page.read("[data-card=raft-election]", "领导者");
         page.host_is_down(true);
         page.click("[data-card=raft-election] a");
         page.read(".lesson", "领导者");
