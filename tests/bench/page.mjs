@@ -121,9 +121,10 @@ async function frames(page, fields, messages) {
   const events = JSON.parse(Buffer.from(await page.tracing.stop())).traceEvents.sort((a, b) => a.ts - b.ts);
   const { pid, tid } = events.find(event => event.name === "FireAnimationFrame");
   const times = [0];
-  let end = 0, longestTask = 0;
-  for (const { name, ts, dur = 0 } of events.filter(event => event.pid === pid && event.tid === tid)) {
+  let end = 0, longestTask = 0, restyled = 0;
+  for (const { name, ts, dur = 0, args } of events.filter(event => event.pid === pid && event.tid === tid)) {
     if (name === "RunTask") longestTask = Math.max(longestTask, dur / 1000);
+    if (name === "UpdateLayoutTree") restyled = Math.max(restyled, args.elementCount ?? 0);
     if (name === "FireAnimationFrame") times.push(0);
     if (!["FunctionCall", "RunMicrotasks"].includes(name) || ts < end) continue;
     times[times.length - 1] += dur / 1000;
@@ -133,6 +134,8 @@ async function frames(page, fields, messages) {
   row("95th percentile, ms", quantile(times, 0.95), 4);
   row("longest, ms", quantile(times, 1), 16);
   row("longest task with layout, ms", longestTask, 50);
+  // One selector with `:has()` and `*` is enough to restyle the whole stage after each event.
+  row("most elements restyled at once", restyled, 1000);
 }
 
 await load("");

@@ -136,7 +136,7 @@ fn a_crashed_client_leaves_its_call_open_and_drops_queued_requests() {
     // Run until the write is applied and the reply is in transit.
     let answered = |scene: &Scene| {
         let answer = |flight: &quorum_scene::FlightView| flight.fields.iter().any(|field| field.name == "answer");
-        scene.flights.iter().any(answer)
+        scene.flights.iter().any(|flight| answer(flight))
     };
     while !answered(&lab.ask(Command::Forward).expect("something is due")) {}
     let crashed = act(&mut lab, "crash c1");

@@ -44,7 +44,7 @@ pub struct Scene {
     /// One link for each pair of nodes that can exchange messages.
     pub links: Vec<LinkView>,
     /// Messages that are on their way, and those that were just delivered or lost.
-    pub flights: Vec<FlightView>,
+    pub flights: Vec<Arc<FlightView>>,
     /// Votes that are being counted right now.
     pub tallies: Vec<Tally>,
     /// The message kinds, for the legend.

@@ -9,6 +9,8 @@ mod state;
 pub(crate) mod timeline;
 pub(crate) mod views;
 
+use std::sync::Arc;
+
 use quorum_kernel::{LabProtocol, Mode, Monitor, NodeRef, Text, World, hex, inspect::Tone};
 use quorum_sim::{History, Price};
 
@@ -50,7 +52,7 @@ pub(crate) fn scene<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Scene {
         nodes: stage::nodes(&open_run.history),
         arrangement: P::arrangement(run.world()),
         links: stage::links(run.world()),
-        flights,
+        flights: flights.into_iter().map(Arc::new).collect(),
         caption: events::caption(history, happened.clone(), &tallies, before, stores(run.world(), before)),
         happened,
         tallies,

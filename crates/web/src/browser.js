@@ -166,6 +166,10 @@ export async function save_diagram(area, name, as_picture) {
   canvas.toBlob(picture => save(`${name}.png`, picture), "image/png");
 }
 
+export function translate(element, x, y) {
+  element.setAttribute("transform", `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
+}
+
 let ruler;
 
 export function char_width(character, size, bold) {

@@ -5,7 +5,7 @@ use wasm_bindgen::{JsCast, JsValue, prelude::wasm_bindgen};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, Element, FileList};
 
-pub use script::{char_width, keep_in_view, select_text};
+pub use script::{char_width, keep_in_view, select_text, translate};
 
 mod script {
     use js_sys::Promise;
@@ -22,6 +22,8 @@ mod script {
         pub fn copy(text: &str) -> Promise;
         /// The width of a character in the page's font, in pixels.
         pub fn char_width(character: char, size: f64, bold: bool) -> f64;
+        /// Moves an SVG element. Numbers reach JavaScript much faster than a text.
+        pub fn translate(element: &web_sys::Node, x: f64, y: f64);
         pub fn keep(json: &str);
         /// Focuses a text field and selects its content.
         pub fn select_text(field: Option<web_sys::Node>);

@@ -91,3 +91,16 @@ fn a_part_that_cannot_be_downloaded_is_blamed_on_the_connection() {
         });
     }
 }
+
+#[test]
+fn the_other_parts_are_downloaded_once_the_network_is_back() {
+    visit("first-visit-online", LAPTOP.still(), |page| {
+        page.host_loses(Some("quorum-web_rest.wasm"));
+        page.go(LESSON_PAGE);
+        page.value("quorumParts.complete", Value::Null);
+        page.host_loses(None);
+        page.value("dispatchEvent(new Event('online'))", Value::Null);
+        let is_loaded = "performance.getEntriesByType('resource').some(entry => entry.name.endsWith(arg) && entry.responseStatus === 200)";
+        page.until("the last part", is_loaded, "quorum-web_rest.wasm");
+    });
+}

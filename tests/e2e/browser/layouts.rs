@@ -122,5 +122,14 @@ fn a_crowd_of_messages_moves_behind_the_nodes_without_most_of_its_trails() {
         let place = page.value("one('.flight').getAttribute('transform')", Value::Null);
         page.forward();
         page.until("the message to move", "one('.flight').getAttribute('transform') !== arg", place);
+
+        // While time runs, new messages and events are drawn a few frames late.
+        let (messages, event) = (page.count("[data-message]"), page.clock().event);
+        page.hurry();
+        page.play();
+        page.until("more messages", "all('[data-message]').length > arg", messages);
+        page.until("more events", "one('.event.at').dataset.event > arg", event);
+        page.pause();
+        assert_eq!(page.value("Number(one('.event.at').dataset.event)", Value::Null), page.clock().event);
     });
 }

@@ -8,7 +8,7 @@ use yew::{Callback, ContextProvider, Html, Properties, UseStateHandle, component
 
 use crate::{
     components::{
-        Actions, Comparison, Crumb, Details, Events, Explanations, Header, Share, StoryCaption, TimelineView,
+        Actions, Comparison, Crumb, Deferred, Details, Events, Explanations, Header, Share, StoryCaption, TimelineView,
         Transport, column, departed, draw_icon, fault_list, headline, help_dialog, inspector, keys_dialog, meter_row,
         property_list, replaced_toast, toast,
     },
@@ -117,7 +117,7 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                     }
                 </section>
                 <aside class="inspector" aria-label={t!("inspector")}>
-                    if let Some(scene) = session.scene().filter(|_| state.shows_inspector()) { { inspector_pane(session, &scene) } }
+                    if let Some(scene) = session.scene().filter(|_| state.shows_inspector()) { { deferred_inspector(session, scene) } }
                 </aside>
                 </main>
                 if !props.split { { tab_bar(session, &props.left_words, props.workshop.is_some()) } }
@@ -310,6 +310,11 @@ fn on_action(session: &Session) -> Callback<String> {
 fn on_answer(session: &Session) -> Callback<NodeId> {
     let session = session.clone();
     Callback::from(move |node| session.answer(node))
+}
+
+fn deferred_inspector(session: &Session, scene: Rc<Scene>) -> Html {
+    let session = session.clone();
+    html! { <Deferred draw={Callback::from(move |()| inspector_pane(&session, &scene))} /> }
 }
 
 fn inspector_pane(session: &Session, scene: &Rc<Scene>) -> Html {

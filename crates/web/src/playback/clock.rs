@@ -62,6 +62,11 @@ impl ViewClock {
         self.mode != Mode::Still
     }
 
+    /// Whether time moves on as soon as the engine has answered a [`Due`].
+    pub fn expects_scene(&self) -> bool {
+        self.waiting && self.is_moving()
+    }
+
     /// Call this when a [`Due`] was answered or can no longer be.
     pub fn answered(&mut self) {
         self.waiting = false;

@@ -2,7 +2,7 @@
 
 use std::{
     cell::{Cell, RefCell},
-    collections::BTreeMap,
+    collections::{BTreeMap, VecDeque},
     rc::Rc,
 };
 
@@ -11,6 +11,9 @@ use gloo::render::{AnimationFrame, request_animation_frame};
 use super::{Due, ViewClock};
 
 type Painter = Rc<dyn Fn(f64)>;
+
+/// How many frames a task waits for an idle one. At high speeds, every frame has an event.
+const BUSY_FRAMES_MAX: u8 = 2;
 
 /// The loop and its clock, provided as a Yew context. Cheap to clone. Two are equal if they are the same loop.
 #[derive(Clone)]
@@ -25,6 +28,9 @@ struct Inner {
     frame: RefCell<Option<AnimationFrame>>,
     /// The timestamp of the previous frame, if time was moving then.
     last_ms: Cell<Option<f64>>,
+    idle_tasks: RefCell<VecDeque<Box<dyn FnOnce()>>>,
+    /// For how many frames the first of those tasks has waited.
+    busy_frames: Cell<u8>,
 }
 
 impl PartialEq for Frames {
@@ -54,6 +60,8 @@ impl Default for Frames {
             on_due: RefCell::new(Rc::new(|_| {})),
             frame: RefCell::new(None),
             last_ms: Cell::new(None),
+            idle_tasks: RefCell::default(),
+            busy_frames: Cell::new(0),
         }))
     }
 }
@@ -73,9 +81,19 @@ impl Frames {
         self.0.clock.borrow().now()
     }
 
+    pub fn is_moving(&self) -> bool {
+        self.0.clock.borrow().is_moving()
+    }
+
     /// Sets the function to call when the engine has to be asked for something. Replaces the previous one.
     pub fn on_due(&self, tell: impl Fn(Due) + 'static) {
         *self.0.on_due.borrow_mut() = Rc::new(tell);
+    }
+
+    /// Runs a task in the next frame that has neither a new scene nor another task.
+    pub fn when_idle(&self, task: impl FnOnce() + 'static) {
+        self.0.idle_tasks.borrow_mut().push_back(Box::new(task));
+        self.request();
     }
 
     /// Changes the clock, and requests a frame.
@@ -101,11 +119,28 @@ impl Frames {
             let tell = self.0.on_due.borrow().clone();
             tell(due);
         }
-        if self.0.clock.borrow().is_moving() {
+        self.run_idle_task();
+        if self.is_moving() {
             self.0.last_ms.set(Some(ms));
             self.request();
         } else {
             self.0.last_ms.set(None);
+        }
+    }
+
+    fn run_idle_task(&self) {
+        if self.0.idle_tasks.borrow().is_empty() {
+            return;
+        }
+        if self.0.clock.borrow().expects_scene() && self.0.busy_frames.get() < BUSY_FRAMES_MAX {
+            return self.0.busy_frames.update(|frames| frames + 1);
+        }
+        self.0.busy_frames.set(0);
+        let task = self.0.idle_tasks.borrow_mut().pop_front();
+        if let Some(task) = task {
+            task();
+            // Other tasks can be waiting, even if time has stopped.
+            self.request();
         }
     }
 

@@ -52,7 +52,11 @@ impl Subject {
     /// Looks up the selected item. `None` if it's no longer there.
     pub fn find(scene: &Scene, selection: &Selection) -> Option<Self> {
         match selection {
-            Selection::Message(id) => scene.flights.iter().find(|flight| flight.id == *id).cloned().map(Self::Message),
+            Selection::Message(id) => scene
+                .flights
+                .iter()
+                .find(|flight| flight.id == *id)
+                .map(|flight| Self::Message(FlightView::clone(flight))),
             Selection::Node(id) => {
                 let node = scene.nodes.iter().find(|node| node.id == *id)?;
                 let samples = if id.is_client() { scene.sample_requests.clone() } else { Vec::new() };

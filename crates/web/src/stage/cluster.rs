@@ -1,6 +1,6 @@
 //! The stage as one component: places everything in a scene, draws it, and handles pointer and keyboard.
 
-use std::{cell::Cell, rc::Rc};
+use std::{cell::Cell, rc::Rc, sync::Arc};
 
 use quorum_kernel::{NodeId, Text};
 use quorum_scene::{Fate, FlightView, LinkView, NodeView, Scene, words::say};
@@ -10,6 +10,7 @@ use yew::{
 };
 
 use crate::{
+    components::Deferred,
     controls::{answer_class, answer_nodes, leaves, left},
     playback::Frames,
     stage_props::Selection,
@@ -246,7 +247,7 @@ fn draw_background(picture: &Picture, moved_keys: &[String]) -> Html {
 /// Draws the scene, and adds painters for everything that moves.
 fn draw(
     scene: &Scene,
-    picture: &Picture,
+    picture: &Rc<Picture>,
     selected: Option<&Selection>,
     card: Option<&OpenCard>,
     still_at_us: Option<f64>,
@@ -255,13 +256,13 @@ fn draw(
     // A reply starts where its request ended. Messages that can still be acted on are drawn on top.
     let (active, finished): (Vec<_>, Vec<_>) =
         scene.flights.iter().partition(|flight| matches!(flight.fate, Fate::Flying | Fate::Held));
-    let flights: Vec<(Rc<FlightView>, Route)> = finished
+    let flights: Vec<(Arc<FlightView>, Route)> = finished
         .into_iter()
         .chain(active)
-        .filter_map(|flight| Some((Rc::new(flight.clone()), *picture.paths.get(&flight.id)?)))
+        .filter_map(|flight| Some((flight.clone(), *picture.paths.get(&flight.id)?)))
         .collect();
     let has_trail =
-        |(flight, _): &&(Rc<FlightView>, Route)| !is_crowded(scene) || picture.spots.contains_key(&flight.id);
+        |(flight, _): &&(Arc<FlightView>, Route)| !is_crowded(scene) || picture.spots.contains_key(&flight.id);
     let trails: Html = flights.iter().filter(has_trail).map(|(flight, path)| trail(flight, *path, painters)).collect();
     let captions: Html = scene
         .nodes
@@ -273,9 +274,13 @@ fn draw(
         let (flight, path) = flights.iter().find(|(flight, _)| flight.id == *id)?;
         Some(tether(flight.clone(), *path, rect, painters))
     });
-    let messages = messages(&flights, picture, selected, card, still_at_us);
+    let draw = {
+        let (picture, selected, card) = (picture.clone(), selected.cloned(), card.cloned());
+        move |()| messages(&flights, &picture, selected.as_ref(), card.as_ref(), still_at_us)
+    };
     // A crowd doesn't avoid any text, so it passes behind it.
-    let (behind, in_front) = if is_crowded(scene) { (messages, Html::default()) } else { (Html::default(), messages) };
+    let (behind, in_front) =
+        if is_crowded(scene) { (html! { <Deferred {draw} /> }, Html::default()) } else { (Html::default(), draw(())) };
     // In painting order from back to front. This is also the order of the Tab key: nodes, messages, links.
     html! {
         <>
@@ -355,13 +360,13 @@ fn nodes(
 }
 
 fn messages(
-    flights: &[(Rc<FlightView>, Route)],
+    flights: &[(Arc<FlightView>, Route)],
     picture: &Picture,
     selected: Option<&Selection>,
     card: Option<&OpenCard>,
     still_at_us: Option<f64>,
 ) -> Html {
-    let mark = |(flight, path): &(Rc<FlightView>, Route)| {
+    let mark = |(flight, path): &(Arc<FlightView>, Route)| {
         let selection = Selection::Message(flight.id.clone());
         html! {
             <FlightMark key={flight.id.clone()} flight={flight.clone()} path={*path} spot={picture.spots.get(&flight.id).copied()}
@@ -403,7 +408,7 @@ fn place_card(scene: &Scene, picture: &Picture, selection: &Selection, now_us: f
 }
 
 /// The thin line from a card to its message, which can be moving.
-fn tether(flight: Rc<FlightView>, path: Route, rect: Rect, painters: &mut Painters) -> Html {
+fn tether(flight: Arc<FlightView>, path: Route, rect: Rect, painters: &mut Painters) -> Html {
     let line = NodeRef::default();
     let painted = line.clone();
     painters.add(move |now| {

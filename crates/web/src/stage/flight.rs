@@ -1,6 +1,6 @@
 //! Messages: a trail behind the nodes, a glyph and a label in front of them.
 
-use std::{cell::Cell, rc::Rc};
+use std::{cell::Cell, sync::Arc};
 
 use quorum_kernel::inspect::{Field, FieldValue};
 use quorum_scene::{Fate, FlightView, words::say};
@@ -20,13 +20,13 @@ use super::{
     tracks::progress,
 };
 
-fn position(flight: &Rc<FlightView>, path: Route) -> impl Fn(f64) -> Point + use<> {
+fn position(flight: &Arc<FlightView>, path: Route) -> impl Fn(f64) -> Point + use<> {
     let flight = flight.clone();
     move |now| path.at(progress(&flight, now))
 }
 
 /// A message's trail: solid up to the message and dotted ahead of it, or dashed red up to where it was lost.
-pub fn trail(flight: &Rc<FlightView>, path: Route, painters: &mut Painters) -> Html {
+pub fn trail(flight: &Arc<FlightView>, path: Route, painters: &mut Painters) -> Html {
     let (behind, ahead) = (NodeRef::default(), NodeRef::default());
     let painted = (behind.clone(), ahead.clone());
     painters.follow(position(flight, path), move |at| {
@@ -55,7 +55,7 @@ pub fn trail(flight: &Rc<FlightView>, path: Route, painters: &mut Painters) -> H
 
 #[derive(Properties, PartialEq)]
 pub struct FlightMarkProps {
-    pub flight: Rc<FlightView>,
+    pub flight: Arc<FlightView>,
     pub path: Route,
     /// Without a spot, the label only appears when the reader points at the glyph.
     pub spot: Option<Spot>,

@@ -86,9 +86,13 @@ impl Rect {
 
     /// The area that two boxes share.
     pub fn overlap(&self, other: &Self) -> f64 {
-        let width = (self.left + self.width).min(other.left + other.width) - self.left.max(other.left);
-        let height = (self.top + self.height).min(other.top + other.height) - self.top.max(other.top);
-        if width > 0.0 && height > 0.0 { width * height } else { 0.0 }
+        let (right, bottom) = (self.left + self.width, self.top + self.height);
+        let (other_right, other_bottom) = (other.left + other.width, other.top + other.height);
+        // Most boxes are apart, and WebAssembly compares much faster than it computes `min` and `max`.
+        if right <= other.left || other_right <= self.left || bottom <= other.top || other_bottom <= self.top {
+            return 0.0;
+        }
+        (right.min(other_right) - self.left.max(other.left)) * (bottom.min(other_bottom) - self.top.max(other.top))
     }
 
     /// The sum of the areas that this box shares with others.

@@ -82,7 +82,9 @@ pub fn write(target: &NodeRef, words: &str) {
 }
 
 pub fn move_to(target: &NodeRef, at: Point) {
-    set(target, "transform", &translate(at));
+    if let Some(node) = target.get() {
+        crate::browser::translate(&node, at.x, at.y);
+    }
 }
 
 /// The value of the SVG attribute `transform` that moves an element to `at`.

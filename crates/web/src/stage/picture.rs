@@ -281,7 +281,7 @@ fn cut_marks(scene: &Scene, layout: &Layout, texts: &mut Vec<Rect>) -> BTreeMap<
 /// lost ones, latest first. For a crowd, only the first few are returned.
 fn label_order<'a>(scene: &'a Scene, selected: Option<&Selection>) -> Vec<(&'a FlightView, LabelRule)> {
     let chosen = |flight: &FlightView| matches!(selected, Some(Selection::Message(id)) if *id == flight.id);
-    let mut flights: Vec<&FlightView> = scene.flights.iter().collect();
+    let mut flights: Vec<&FlightView> = scene.flights.iter().map(AsRef::as_ref).collect();
     flights.compact_sort_by_key(|flight| match flight.fate {
         _ if chosen(flight) => (0, 0),
         Fate::Lost { at_us, .. } => (2, u64::MAX - at_us),

@@ -64,15 +64,20 @@ pub fn room(tallies: &[Tally], layout: &Layout, texts: &[Rect]) -> Option<Rect> 
     let size = Style::of(layout).size(tallies)?;
     let free = point(layout.size.x - size.x - 2.0 * MARGIN, layout.size.y - size.y - 2.0 * MARGIN);
     let fixed = layout.fixed();
-    let cost =
-        |rect: &Rect, from_corner: f64| rect.covers(&fixed) + 100.0 * rect.covers(texts) + CORNER_COST * from_corner;
-    let places = (0..STEPS * STEPS).map(|index| {
+    let (mut lowest, mut best) = (f64::INFINITY, None);
+    for index in 0..STEPS * STEPS {
         let [right, down] = [index % STEPS, index / STEPS].map(|step| f64::from(step) / f64::from(STEPS - 1));
-        let from_corner = right.min(1.0 - right) + down.min(1.0 - down);
+        let corner_cost = CORNER_COST * (right.min(1.0 - right) + down.min(1.0 - down));
+        if corner_cost >= lowest {
+            continue;
+        }
         let rect = Rect { left: MARGIN + right * free.x, top: MARGIN + down * free.y, width: size.x, height: size.y };
-        (cost(&rect, from_corner), rect)
-    });
-    places.min_by(|(a, _), (b, _)| a.total_cmp(b)).map(|(_, rect)| rect)
+        let cost = rect.covers(&fixed) + 100.0 * rect.covers(texts) + corner_cost;
+        if cost < lowest {
+            (lowest, best) = (cost, Some(rect));
+        }
+    }
+    best
 }
 
 /// Draws the counts in their area, `room`.
@@ -88,7 +93,7 @@ pub fn tally_marks(tallies: &[Tally], layout: &Layout, room: &Rect) -> Html {
         } else {
             (ROW_HEIGHT * row as f64, full_row(tally, style))
         };
-        html! { <g key={tally.node.to_string()} transform={format!("translate(0 {y:.0})")}>{ marks }</g> }
+        html! { <g transform={format!("translate(0 {y:.0})")}>{ marks }</g> }
     });
     let at = format!("translate({:.0} {:.0})", room.left + 8.0, room.top + 2.0);
     html! {
@@ -96,7 +101,7 @@ pub fn tally_marks(tallies: &[Tally], layout: &Layout, room: &Rect) -> Html {
             if !style.tight {
                 <text class="small strong" y={format!("{:.0}", room.height - 7.0)}>{ threshold }</text>
             }
-            { for rows }
+            <>{ for rows }</>
         </g>
     }
 }
@@ -127,7 +132,7 @@ fn full_row(tally: &Tally, style: Style) -> Html {
         <>
             <text class="tally-title" y="11">{ say(&tally.title) }</text>
             { for tally.votes.iter().enumerate().map(|(index, vote)| html! {
-                <g key={vote.node.to_string()} transform={format!("translate({:.1} 33)", place(index))}>
+                <g transform={format!("translate({:.1} 33)", place(index))}>
                     { vote_mark(vote.state) }
                     if vote.state != VoteState::Open { <text class="small" text-anchor="middle" y="26">{ vote.node.to_string() }</text> }
                 </g>
@@ -144,7 +149,7 @@ fn tight_row(tally: &Tally, style: Style) -> Html {
         <>
             <text class="small strong" y="13">{ tally.node.to_string() }</text>
             { for tally.votes.iter().enumerate().map(|(index, vote)| html! {
-                <g key={vote.node.to_string()} transform={format!("translate({:.1} 9) scale(0.8)", place(index))}>
+                <g transform={format!("translate({:.1} 9) scale(0.8)", place(index))}>
                     { vote_mark(vote.state) }
                 </g>
             }) }

@@ -1,6 +1,6 @@
 //! Assigns messages on the same link to parallel tracks, so that they don't cover each other.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, sync::Arc};
 
 use quorum_scene::{Fate, FlightView};
 
@@ -21,7 +21,7 @@ impl Tracks {
 
     /// The tracks for these messages. Messages that already have a track keep it. `length` returns the approximate
     /// length of a message's path in pixels.
-    pub fn next(&self, flights: &[FlightView], length: impl Fn(&FlightView) -> f64) -> Self {
+    pub fn next(&self, flights: &[Arc<FlightView>], length: impl Fn(&FlightView) -> f64) -> Self {
         let mut tracks = BTreeMap::new();
         for flight in flights {
             if let Some(track) = self.0.get(&flight.id) {
@@ -33,7 +33,7 @@ impl Tracks {
                 continue;
             }
             let length = length(flight);
-            let near = |other: &&FlightView| {
+            let near = |other: &&Arc<FlightView>| {
                 other.id != flight.id
                     && (other.from, other.to) == (flight.from, flight.to)
                     && min_distance(flight, other) * length < MIN_DISTANCE
@@ -89,8 +89,8 @@ mod tests {
 
     use super::*;
 
-    fn flight(number: u32, sent_us: u64, due_us: u64) -> FlightView {
-        FlightView {
+    fn flight(number: u32, sent_us: u64, due_us: u64) -> Arc<FlightView> {
+        Arc::new(FlightView {
             tag: None,
             title: None,
             id: format!("n1>n2 Vote#{number}"),
@@ -104,10 +104,10 @@ mod tests {
             fate: Fate::Flying,
             doom: None,
             fields: Vec::new(),
-        }
+        })
     }
 
-    fn tracks(flights: &[FlightView]) -> Vec<u8> {
+    fn tracks(flights: &[Arc<FlightView>]) -> Vec<u8> {
         let tracks = Tracks::default().next(flights, |_| 200.0);
         flights.iter().map(|flight| tracks.of(&flight.id)).collect()
     }
@@ -136,7 +136,7 @@ mod tests {
         let mut message = flight(1, 100, 200);
         assert_eq!(progress(&message, 150.0), 0.5);
         assert_eq!(progress(&message, 500.0), 1.0);
-        message.fate = Fate::Lost { at_us: 125, why: quorum_kernel::Text::new("x") };
+        Arc::make_mut(&mut message).fate = Fate::Lost { at_us: 125, why: quorum_kernel::Text::new("x") };
         assert_eq!(progress(&message, 500.0), 0.25);
     }
 }
