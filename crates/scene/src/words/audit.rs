@@ -64,12 +64,19 @@ pub(super) fn entries_of(resource: &FluentResource) -> Vec<Entry> {
         AstEntry::Message(message) => Some(message),
         _ => None,
     });
-    messages.map(|message| entry(resource.source(), message)).collect()
+    let source = resource.source();
+    let (mut counted, mut line) = (0, 1);
+    let with_line = |message: &Message<&str>| {
+        // The name is a slice of the source, so its position is the difference between the two pointers.
+        let at = (message.id.name.as_ptr() as usize).saturating_sub(source.as_ptr() as usize);
+        line += line_breaks(source.get(counted..at).unwrap_or_default());
+        counted = at;
+        entry(message, line)
+    };
+    messages.map(with_line).collect()
 }
 
-fn entry(source: &str, message: &Message<&str>) -> Entry {
-    // The name is a slice of the source, so its position is the difference between the two pointers.
-    let at = (message.id.name.as_ptr() as usize).saturating_sub(source.as_ptr() as usize);
+fn entry(message: &Message<&str>, line: u32) -> Entry {
     let mut found = Found::default();
     match &message.value {
         Some(pattern) if message.attributes.is_empty() => found.pattern(pattern),
@@ -78,7 +85,7 @@ fn entry(source: &str, message: &Message<&str>) -> Entry {
     if found.gaps > GAPS_MAX {
         found.wrong = Some(Text::new("words-many-gaps").with("max", GAPS_MAX));
     }
-    Entry { id: message.id.name.to_owned(), line: line_of(source, at), args: found.args, wrong: found.wrong }
+    Entry { id: message.id.name.to_owned(), line, args: found.args, wrong: found.wrong }
 }
 
 /// Rejects a file that is too long or too deeply nested to be parsed.
@@ -114,12 +121,11 @@ pub(super) fn syntax_error(source: &str, error: &ParserError) -> Broken {
     let junk = error.slice.clone().and_then(|slice| source.get(slice)).unwrap_or_default();
     let begins =
         error.slice.as_ref().map_or(error.pos.start, |slice| slice.start + junk.len() - junk.trim_start().len());
-    Broken { line: line_of(source, begins), why }
+    Broken { line: 1 + line_breaks(&source[..source.floor_char_boundary(begins)]), why }
 }
 
-fn line_of(source: &str, at: usize) -> u32 {
-    let before = source.as_bytes().iter().take(at);
-    number(1 + before.filter(|byte| **byte == b'\n').count())
+fn line_breaks(text: &str) -> u32 {
+    number(text.bytes().filter(|byte| *byte == b'\n').count())
 }
 
 fn number(n: usize) -> u32 {
