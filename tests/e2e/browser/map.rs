@@ -191,3 +191,15 @@ fn the_start_page_does_not_download_the_lessons() {
         });
     }
 }
+
+#[test]
+fn each_card_links_to_a_page_with_a_preview_of_its_own() {
+    const PREVIEW: &str = "fetch(one(`[data-card='${arg}'] a[href$='/lessons/${arg}/']`).href).then(got => got.text())
+        .then(html => html.match(/og:image.*?previews.(.*?)[.]png/)[1])";
+    visit("map-links", LAPTOP.still(), |page| {
+        page.see(FIRST);
+        for lesson in curriculum(page).as_array().expect("a list") {
+            assert_eq!(&page.value(PREVIEW, lesson.clone()), lesson, "run `cargo xtask screenshots`");
+        }
+    });
+}
