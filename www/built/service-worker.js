@@ -14,6 +14,7 @@ let slowUntil = 0;
 const pathOf = url => url.slice(root.length).replace(/[?#].*/, "");
 // One version can have a program in parts, and another as a whole.
 const coreOf = path => path.replace(/_(home|lesson|rest)\.wasm$/, "_bg.wasm");
+const isGuide = path => path.endsWith("/") && files.includes(path);
 const languageOf = path => languages.find(code => path.split(/[/.]/).at(-2) === code);
 // Other sites on the same host have caches too.
 const olderCaches = async () => (await caches.keys())
@@ -26,13 +27,13 @@ async function store(isWanted) {
   await Promise.all(missing.map(path => cache.add(new Request(root + path, { cache: PROGRAMS.test(path) ? "default" : "no-cache" }))));
 }
 
-// Stores everything except translations, the workshop and the workers' programs. Those are only stored if an older
-// version had them.
+// Stores everything except translations, the guides, the workshop and the workers' programs. Those are only stored if
+// an older version had them.
 self.addEventListener("install", event => event.waitUntil((async () => {
   const before = (await Promise.all((await olderCaches()).map(storedIn))).flat().map(path => path.replace(PROGRAMS, programs));
   const isNew = !await caches.has(cacheName);
   try {
-    const isOptional = path => PROGRAMS.test(path) ? /engine-|hunter|workshop/.test(path) : languageOf(path);
+    const isOptional = path => PROGRAMS.test(path) ? /engine-|hunter|workshop/.test(path) : languageOf(path) || isGuide(path);
     await store(path => !isOptional(path) || before.includes(coreOf(path)));
     if (!(await (await copyOf("")).text()).includes(programs)) throw new Error("The start page is from another version.");
   } catch (why) {
@@ -68,7 +69,7 @@ self.addEventListener("fetch", event => {
 
 const copyOf = path => caches.match(root + path, { cacheName, ignoreVary: true });
 
-// Only the start page is stored. It can show all the others.
+// The start page can show the glossary and the lessons, so their own pages aren't stored.
 async function copyOfPage(path, { hash, search }) {
   const page = path.replace(/index\.html$/, "");
   if (!/^(glossary|lessons\/[a-z0-9-]+)\/$/.test(page)) return copyOf(page);
@@ -94,7 +95,7 @@ async function networkFirst(event, path, findCopy) {
 async function download(event, path) {
   const response = await fetch(event.request);
   // A newer start page would need programs that aren't stored yet.
-  if (response.status === 200 && (path.startsWith(programs) || /^(lessons|words)\/.*\.(json|md|ftl|js)$/.test(path))) {
+  if (response.status === 200 && (path.startsWith(programs) || isGuide(path) || /^(lessons|words)\/.*\.(json|md|ftl|js)$/.test(path))) {
     const copy = response.clone();
     event.waitUntil(caches.open(cacheName).then(cache => cache.put(root + path, copy)).catch(() => {}));
   }

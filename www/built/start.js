@@ -75,6 +75,8 @@
   // A first visit draws and plays before it downloads the other parts, and stores the site after that.
   const pause = ms => () => new Promise(done => setTimeout(done, site.entry ? ms : 0));
   site.settled = live.then(pause(300));
-  // The site also works without a service worker.
-  site.settled.then(() => quorumParts.complete).then(pause(2000)).then(() => import(`${site.programs}offline.js`)).catch(() => {});
+  // The site also works without a service worker. Browsers remember a failed import, so a retry needs another address.
+  const connect = (query = "") => import(`${site.programs}offline.js${query}`)
+    .catch(() => addEventListener("online", () => connect(`?${Date.now()}`), { once: true }));
+  site.settled.then(() => quorumParts.complete).then(pause(2000)).then(() => connect(), () => {});
 })(PAGE);

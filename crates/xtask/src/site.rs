@@ -92,9 +92,10 @@ fn assemble(
     // A page and its workers have to be the same version. With the hash in the name, they can also be cached forever.
     let programs = &format!("app-{}/", code.hash());
     site.0.extend(code.0.into_iter().map(|(path, content)| (format!("{programs}{path}"), content)));
+    let guides = contents.iter().filter(|page| page["is_plain"] == true).filter_map(|page| page["path"].as_str());
     // The empty path is the start page.
     let offline: Vec<&str> =
-        site.0.keys().map(String::as_str).filter(|path| is_needed_offline(path)).chain([""]).collect();
+        site.0.keys().map(String::as_str).filter(|path| is_needed_offline(path)).chain([""]).chain(guides).collect();
     let languages = &site.translations();
     let settings = json!({ "programs": programs, "files": offline, "languages": languages }).to_string();
     site.add("service-worker.js", read_text(&sources.join("service-worker.js"))?.replace("SITE", &settings));

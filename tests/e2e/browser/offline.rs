@@ -5,6 +5,9 @@ use serde_json::Value;
 
 use crate::{lessons::FIRST_LESSON, walk::walk_on};
 
+const IS_STORED: &str =
+    "(caches.match(`/lab/${arg}`).then(copy => { if (copy) window.stored = arg; }), window.stored === arg)";
+
 pub fn first_visit(page: &Page, path: &str) {
     page.allow_service_worker();
     page.go(path);
@@ -36,8 +39,7 @@ fn a_language_works_offline_once_it_is_chosen() {
         for file in
             ["words/zh.ftl", "lessons/summaries/zh.json", "lessons/glossary/zh.json", "lessons/raft-election/zh.md"]
         {
-            let is_stored = "(caches.match(quorumSite.root + arg).then(copy => { if (copy) window.stored = arg; }), window.stored === arg)";
-            page.until(&format!("{file} to be stored"), is_stored, file);
+            page.until(&format!("{file} to be stored"), IS_STORED, file);
         }
         page.read("[data-card=raft-election]", "领导者");
         page.host_is_down(true);
@@ -64,6 +66,8 @@ fn one_button_downloads_the_rest() {
         }
         page.in_new_tab("glossary/#quorum");
         page.see(".chosen[data-entry=quorum]");
+        page.in_new_tab("reference/");
+        page.see("main.guide");
     });
 }
 
@@ -87,5 +91,37 @@ fn an_update_waits_until_the_lesson_is_closed_and_keeps_the_offline_copy() {
         page.see(".live [data-node]");
         page.see("[data-offline]");
         page.see_no("[data-action=update]");
+    });
+}
+
+#[test]
+fn the_site_is_stored_once_the_network_is_back_and_a_guide_once_it_is_opened() {
+    visit("offline-late", LAPTOP.still(), |page| {
+        page.allow_service_worker();
+        page.host_loses(Some("/offline.js"));
+        page.go("#/nowhere");
+        page.until(
+            "the failed download",
+            "performance.getEntriesByName(quorumSite.programs + 'offline.js').length",
+            "",
+        );
+        page.host_loses(None);
+        page.until("the offline copy", "(dispatchEvent(new Event('online')), quorumSite.offline?.state)", "");
+        page.go("guide/");
+        page.until("the guide to be stored", IS_STORED, "guide/");
+        page.host_is_down(true);
+        page.reload();
+        page.see("main.guide");
+    });
+}
+
+#[test]
+fn the_site_can_be_installed() {
+    visit("manifest", LAPTOP.still(), |page| {
+        page.go("glossary/");
+        let manifest = page.value("fetch(one('link[rel=manifest]').href).then(got => got.json())", "");
+        assert_eq!((&manifest["start_url"], &manifest["display"]), (&"./".into(), &"standalone".into()));
+        let size = "fetch(quorumSite.root + arg).then(got => got.blob()).then(createImageBitmap).then(it => `${it.width}x${it.height}`)";
+        assert_eq!(page.value(size, manifest["icons"][0]["src"].clone()), manifest["icons"][0]["sizes"]);
     });
 }
