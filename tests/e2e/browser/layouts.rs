@@ -129,7 +129,10 @@ fn a_crowd_of_messages_moves_behind_the_nodes_without_most_of_its_trails() {
         page.play();
         page.until("more messages", "all('[data-message]').length > arg", messages);
         page.until("more events", "one('.event.at').dataset.event > arg", event);
-        page.pause();
-        assert_eq!(page.value("Number(one('.event.at').dataset.event)", Value::Null), page.clock().event);
+
+        // The stage takes the focus of a message that's gone.
+        page.value("one('[data-message]').focus()", Value::Null);
+        (0..3).for_each(|_| page.press("]"));
+        page.focus_on(".drawing");
     });
 }

@@ -7,6 +7,9 @@ use crate::playback::Frames;
 #[derive(Properties, PartialEq)]
 pub struct DeferredProps {
     pub draw: Callback<(), Html>,
+    /// Whether this change has to be drawn at once.
+    #[prop_or_default]
+    pub is_urgent: bool,
 }
 
 /// While time moves, this draws its changes in a later frame of its own. It isn't a function component, because
@@ -24,8 +27,8 @@ impl Component for Deferred {
     }
 
     fn changed(&mut self, context: &Context<Self>, _: &DeferredProps) -> bool {
-        let frames =
-            context.link().context::<Frames>(Callback::noop()).map(|(frames, _)| frames).filter(Frames::is_moving);
+        let frames = context.link().context::<Frames>(Callback::noop()).map(|(frames, _)| frames);
+        let frames = frames.filter(|frames| frames.is_moving() && !context.props().is_urgent);
         if let Some(frames) = frames.as_ref().filter(|_| !self.is_outdated) {
             let link = context.link().clone();
             frames.when_idle(move || link.send_message(()));

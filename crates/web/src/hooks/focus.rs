@@ -82,7 +82,8 @@ fn fallback(around: &Element) -> Option<HtmlElement> {
 
 /// Makes an element focusable. Returns `None` if it isn't visible.
 fn make_focusable(element: &Element) -> Option<HtmlElement> {
-    let element = element.dyn_ref::<HtmlElement>()?;
+    // SVG elements, such as the stage, have the same methods for the focus.
+    let element = element.unchecked_ref::<HtmlElement>();
     if !element.has_attribute("tabindex") {
         element.set_tab_index(-1);
     }

@@ -90,7 +90,7 @@ impl Frames {
         *self.0.on_due.borrow_mut() = Rc::new(tell);
     }
 
-    /// Runs a task in the next frame that has neither a new scene nor another task.
+    /// Runs a task in the next frame that has neither a new scene nor another task, or after a few busy ones.
     pub fn when_idle(&self, task: impl FnOnce() + 'static) {
         self.0.idle_tasks.borrow_mut().push_back(Box::new(task));
         self.request();

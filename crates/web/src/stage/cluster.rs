@@ -279,8 +279,11 @@ fn draw(
         move |()| messages(&flights, &picture, selected.as_ref(), card.as_ref(), still_at_us)
     };
     // A crowd doesn't avoid any text, so it passes behind it.
-    let (behind, in_front) =
-        if is_crowded(scene) { (html! { <Deferred {draw} /> }, Html::default()) } else { (Html::default(), draw(())) };
+    let (behind, in_front) = if is_crowded(scene) {
+        (html! { <Deferred {draw} is_urgent={focus::is_on_message()} /> }, Html::default())
+    } else {
+        (Html::default(), draw(()))
+    };
     // In painting order from back to front. This is also the order of the Tab key: nodes, messages, links.
     html! {
         <>
