@@ -1,7 +1,7 @@
 //! The Chinese lessons use the same terms and spelled-out numbers as the English ones, and follow Chinese typography. The
 //! lesson check compares everything else, for any language.
 
-use std::{collections::BTreeSet, fs, path::Path};
+use std::{collections::BTreeSet, fs, path::Path, sync::LazyLock};
 
 use quorum_lesson::{Curriculum, Glossary, prose::Prose};
 use regex::Regex;
@@ -48,8 +48,8 @@ fn terms_follow_the_glossary_and_are_introduced_with_their_english_name() {
 
 /// Whether a word is in the text that learners see, and not just in an ID.
 fn has_word(markdown: &str, word: &str) -> bool {
-    let ids = Regex::new(r"(?m)^## .*|^#### .*|\([^)]*\)").expect("it's valid");
-    ids.replace_all(markdown, "").to_lowercase().contains(word)
+    static IDS: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"(?m)^## .*|^#### .*|\([^)]*\)").expect("it's valid"));
+    IDS.replace_all(markdown, "").to_lowercase().contains(word)
 }
 
 #[test]

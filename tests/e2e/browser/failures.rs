@@ -5,7 +5,7 @@ use serde_json::Value;
 
 #[test]
 fn missing_webassembly_shows_an_error_and_a_retry_button() {
-    visit("no-wasm", LAPTOP, |page| {
+    visit("no-wasm", LAPTOP.still(), |page| {
         page.see("[data-action=theme]");
         page.host_loses(Some(".wasm"));
         page.reload();
@@ -20,7 +20,7 @@ fn missing_webassembly_shows_an_error_and_a_retry_button() {
 
 #[test]
 fn a_missing_lesson_shows_an_error() {
-    visit("no-lesson", LAPTOP, |page| {
+    visit("no-lesson", LAPTOP.still(), |page| {
         page.see(".hero");
         page.host_loses(Some("/lesson.json"));
         page.go("#/lesson/raft-elections");
@@ -46,7 +46,7 @@ fn the_start_page_runs_without_the_lesson_index() {
 
 #[test]
 fn an_unknown_address_shows_page_not_found() {
-    visit("no-page", LAPTOP, |page| {
+    visit("no-page", LAPTOP.still(), |page| {
         page.see(".hero");
         page.go("#/nowhere/at/all");
         page.read(".notice h1", "Page not found");
@@ -59,7 +59,7 @@ fn an_unknown_address_shows_page_not_found() {
 #[test]
 #[should_panic(expected = "the console is not empty")]
 fn a_console_warning_fails_the_test() {
-    visit("noticed-warning", LAPTOP, |page| {
+    visit("noticed-warning", LAPTOP.still(), |page| {
         page.see(".hero");
         page.value("console.warn('a warning')", Value::Null);
     });
@@ -68,7 +68,7 @@ fn a_console_warning_fails_the_test() {
 #[test]
 #[should_panic(expected = "these files are not there: /lab/no-such-file")]
 fn a_missing_file_fails_the_test() {
-    visit("noticed-file", LAPTOP, |page| {
+    visit("noticed-file", LAPTOP.still(), |page| {
         page.see(".hero");
         page.until(
             "an answer",
@@ -81,7 +81,7 @@ fn a_missing_file_fails_the_test() {
 #[test]
 #[should_panic(expected = "critical image-alt")]
 fn an_image_without_alt_text_fails_the_test() {
-    visit("noticed-picture", LAPTOP, |page| {
+    visit("noticed-picture", LAPTOP.still(), |page| {
         page.see(".hero");
         page.value("one('.hero').append(document.createElement('img'))", Value::Null);
         page.must_be_accessible("a picture");

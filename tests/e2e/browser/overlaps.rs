@@ -79,7 +79,7 @@ fn check_lessons(name: &str, screen: Screen, count: usize) {
 
 fn check_step(page: &Page, lesson: &str, done: &[String], step: &str) -> Vec<String> {
     let progress = json!({ "format": 2, "done": done, "open": step }).to_string();
-    page.value("localStorage.setItem(`quorum.progress.${arg[0]}`, arg[1])", json!([lesson, progress]));
+    page.store(&format!("quorum.progress.{lesson}"), &progress);
     page.go(&format!("#/lesson/{lesson}"));
     page.until(&format!("the step {step}"), "one(`[data-step='${arg}']`)", step);
     page.show("Stage");

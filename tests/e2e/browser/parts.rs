@@ -9,11 +9,10 @@ const TEXT: &str = include_str!("../../fixtures/lessons/try-it/en.md");
 
 /// Opens the lesson at one of its steps.
 fn open_at(page: &Page, step: &str, done: &[&str]) {
-    page.see(".hero");
     page.host_gives("/try-it/lesson.json", JSON);
     page.host_gives("/try-it/en.md", TEXT);
     let progress = json!({ "format": 2, "done": done, "open": step }).to_string();
-    page.value("localStorage.setItem('quorum.progress.try-it', arg)", progress);
+    page.store("quorum.progress.try-it", &progress);
     page.go("#/lesson/try-it");
     page.see(&format!("[data-step={step}]"));
 }
@@ -220,9 +219,12 @@ fn every_part_is_accessible() {
             {
                 open_at(page, step, done);
                 page.must_be_accessible(&format!("the step {step}"));
-                page.show("Stage");
-                page.must_be_accessible(&format!("the stage of {step}"));
-                page.go("#/");
+                if screen.width < LAPTOP.width {
+                    page.show("Stage");
+                    page.must_be_accessible(&format!("the stage of {step}"));
+                }
+                page.go("#/nowhere");
+                page.see_no(".lesson");
             }
         });
     }

@@ -82,7 +82,7 @@ fn the_event_list_seeks_filters_and_runs_events() {
 
 #[test]
 fn the_theme_survives_a_reload() {
-    visit("theme", LAPTOP, |page| {
+    visit("theme", LAPTOP.still(), |page| {
         let background = "getComputedStyle(document.body).backgroundColor";
         page.see("[data-action=theme]");
         let light = page.value(background, Value::Null);

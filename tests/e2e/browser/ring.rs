@@ -176,7 +176,7 @@ fn without_a_ring_every_key_is_right_below_its_servers_caption() {
     for screen in [LAPTOP, PHONE] {
         visit("key-trays", screen.still(), |page| {
             let progress = r#"{"format":2,"done":["nobody-is-asked"]}"#;
-            page.value("localStorage.setItem('quorum.progress.modulo-vs-ring', arg)", progress);
+            page.store("quorum.progress.modulo-vs-ring", progress);
             page.go("lessons/modulo-vs-ring/");
             page.click("[data-view=cluster]");
             page.until("four groups of keys", &format!("{KEYS_BY_SERVER} === arg"), "bcjlp efhn gko adim");
@@ -188,7 +188,7 @@ fn without_a_ring_every_key_is_right_below_its_servers_caption() {
 fn a_lesson_draws_a_simple_ring_and_marks_the_keys_that_moved() {
     visit("simple-ring", LAPTOP.still(), |page| {
         let progress = r#"{"format":2,"done":["nobody-is-asked","one-more","monotone","the-circle","leave"]}"#;
-        page.value("localStorage.setItem('quorum.progress.modulo-vs-ring', arg)", progress);
+        page.store("quorum.progress.modulo-vs-ring", progress);
         page.go("lessons/modulo-vs-ring/");
         page.see(".simple-ring");
         page.full_speed();
@@ -209,7 +209,7 @@ fn with_key_mod_n_a_lesson_moves_the_keys_between_boxes() {
     for screen in [LAPTOP, PHONE.dark()] {
         visit("buckets", screen.still(), |page| {
             let progress = r#"{"format":2,"done":["nobody-is-asked"]}"#;
-            page.value("localStorage.setItem('quorum.progress.modulo-vs-ring', arg)", progress);
+            page.store("quorum.progress.modulo-vs-ring", progress);
             page.go("lessons/modulo-vs-ring/");
             page.until("the keys on four servers", KEYS_BY_BOX, "bcjlp efhn gko adim ");
             page.full_speed();

@@ -11,6 +11,7 @@ fn elect_leader(page: &Page) {
     page.show("Setup");
     page.set_up(3, 1, "");
     (0..2).for_each(|_| page.press("]"));
+    page.hurry();
     page.play();
     page.leader_after(0);
     page.pause();

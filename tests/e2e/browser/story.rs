@@ -95,10 +95,7 @@ fn a_phone_shows_the_stage_its_caption_and_the_question_together() {
 #[test]
 fn a_run_that_ends_before_its_goal_says_what_to_do() {
     visit("stuck", LAPTOP.still(), |page| {
-        page.value(
-            "localStorage.setItem('quorum.progress.redlock-and-the-pause', arg)",
-            r#"{"format":2,"done":["three-of-five"]}"#,
-        );
+        page.store("quorum.progress.redlock-and-the-pause", r#"{"format":2,"done":["three-of-five"]}"#);
         page.go("lessons/redlock-and-the-pause/");
         page.see("[data-step=one-crash]");
         page.full_speed();

@@ -80,6 +80,7 @@ fn dragging_on_the_timeline_moves_the_cursor() {
         page.open_sandbox();
         page.press("]");
         page.press("]");
+        page.hurry();
         page.play();
         page.leader_after(0);
         page.pause();

@@ -55,13 +55,22 @@ pub enum LearnerAction {
 /// Walks through a lesson at both widths. `steps` has each step's ID and the actions to take in it.
 pub fn walk(lesson: &str, steps: &[(&str, &[LearnerAction])]) {
     for (screen, width) in [(LAPTOP, "wide"), (PHONE, "narrow")] {
-        visit(&format!("{lesson}-{width}"), screen.still(), |page| walk_on(page, screen, lesson, steps));
+        visit(&format!("{lesson}-{width}"), screen.still(), |page| {
+            page.go(&format!("lessons/{lesson}/"));
+            walk_steps(page, screen, lesson, steps);
+        });
     }
 }
 
-/// Walks through a lesson, beginning at the start page.
+/// Walks through a lesson, from the start page and back to it.
 pub fn walk_on(page: &Page, screen: Screen, lesson: &str, steps: &[(&str, &[LearnerAction])]) {
     page.click(&format!(".tracks a[href$='/lessons/{lesson}/']"));
+    walk_steps(page, screen, lesson, steps);
+    page.go("#/");
+    page.read(&format!("[data-card='{lesson}']"), if screen.language == "en-US" { "finished" } else { "已完成" });
+}
+
+fn walk_steps(page: &Page, screen: Screen, lesson: &str, steps: &[(&str, &[LearnerAction])]) {
     page.see(".lesson");
     page.full_speed();
     for (step, actions) in steps {
@@ -95,8 +104,6 @@ pub fn walk_on(page: &Page, screen: Screen, lesson: &str, steps: &[(&str, &[Lear
         page.count(".ending a[data-sandbox][href*='#/sandbox/']") > 0,
         "{lesson} should link to a protocol's sandbox"
     );
-    page.go("#/");
-    page.read(&format!("[data-card='{lesson}']"), if screen.language == "en-US" { "finished" } else { "已完成" });
 }
 
 /// The lesson that comes after this one.

@@ -60,7 +60,7 @@ pub fn choose(page: &Page, code: &str) {
 
 #[test]
 fn there_is_no_language_menu_if_english_is_the_only_language() {
-    visit("words-alone", LAPTOP, |page| {
+    visit("words-alone", LAPTOP.still(), |page| {
         page.host_gives("/words/languages.json", r#"[{ "code": "en", "name": "English" }]"#);
         page.see(".tracks");
         assert_eq!(page.count("[data-action=language]"), 0);
@@ -156,7 +156,7 @@ fn an_untranslated_lesson_says_that_it_is_in_english() {
 
 #[test]
 fn a_broken_translation_is_reported_and_falls_back_to_english() {
-    visit("words-damaged", PHONE, |page| {
+    visit("words-damaged", PHONE.still(), |page| {
         serve_languages(page);
         page.reload();
         choose(page, "fr");
@@ -182,7 +182,7 @@ fn a_broken_translation_is_reported_and_falls_back_to_english() {
 
 #[test]
 fn a_broken_language_list_is_reported_and_falls_back_to_english() {
-    visit("words-list", LAPTOP, |page| {
+    visit("words-list", LAPTOP.still(), |page| {
         page.host_gives("/words/languages.json", r#"[{ "code": "../secret", "name": "x" }]"#);
         page.reload();
         page.read(".words-trouble [role=alert]", "Language 1 in words/languages.json (“../secret”) isn’t valid");

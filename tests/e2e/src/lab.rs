@@ -49,7 +49,7 @@ impl Page {
     #[track_caller]
     pub fn open_step(&self, lesson: &str, done: &[&str], step: &str) {
         let progress = serde_json::json!({ "format": 2, "done": done, "open": step }).to_string();
-        self.value("localStorage.setItem(`quorum.progress.${arg[0]}`, arg[1])", serde_json::json!([lesson, progress]));
+        self.store(&format!("quorum.progress.{lesson}"), &progress);
         self.go(&format!("#/lesson/{lesson}"));
         self.see(&format!("[data-step={step}]"));
         self.see(".drawing [data-node], [data-open-view]");

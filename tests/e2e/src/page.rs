@@ -74,7 +74,19 @@ impl Page {
     }
 
     fn wait_for_live_page(&self) {
-        self.until("the live page", "!one('#static, #boot') || one('#boot[data-state=failed]') != null", Value::Null);
+        self.until(
+            "the live page",
+            "!one('#static, #boot') || one('#plain, #boot[data-state=failed]') != null",
+            Value::Null,
+        );
+    }
+
+    /// Writes to the browser's storage. If the site isn't open yet, this opens its cheapest page.
+    pub fn store(&self, key: &str, value: &str) {
+        if !self.is_open.get() {
+            self.go("#/nowhere");
+        }
+        self.value("localStorage.setItem(...arg)", json!([key, value]));
     }
 
     /// Lets the site install its service worker, from the next load on.

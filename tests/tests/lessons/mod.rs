@@ -1,4 +1,4 @@
-//! Every lesson on the site passes the lesson check, and the check finds mistakes in lessons.
+//! The lessons have all their text, and the lesson check finds mistakes. The command line's tests run it on all lessons.
 
 mod capture;
 mod claims;
@@ -43,18 +43,6 @@ fn text_problems(lesson: &Lesson, markdown: &str) -> Vec<String> {
         Err(problems) => return problems.iter().map(|problem| say(&problem.text())).collect(),
     };
     prose.check(&lesson.words()).iter().map(|problem| say(&problem.text())).collect()
-}
-
-#[test]
-fn every_claim_of_every_lesson_holds() {
-    for id in curriculum().lessons() {
-        let lesson = lesson(id);
-        assert_eq!(lesson.id, id, "a lesson is named like its folder");
-        // The command line's tests check the labs.
-        if !lesson.runs_programs() {
-            assert_eq!(check(&lesson), Ok(()), "{id}");
-        }
-    }
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The JSON schema that editors use to complete and validate lessons matches the code.
 
-use std::fs;
+use std::{fs, sync::LazyLock};
 
 use jsonschema::Validator;
 use quorum_lesson::schema::{predicates, schema};
@@ -8,14 +8,13 @@ use serde_json::{Value, json};
 
 use super::{blocks, curriculum, file, folder, one_step_lesson, two_leaders, with};
 
-fn validator() -> Validator {
-    jsonschema::validator_for(&schema()).unwrap_or_else(|error| panic!("{error}"))
-}
+static VALIDATOR: LazyLock<Validator> =
+    LazyLock::new(|| jsonschema::validator_for(&schema()).unwrap_or_else(|error| panic!("{error}")));
 
 /// The schema errors in a lesson, one message each.
 fn faults(lesson: &str) -> Vec<String> {
     let lesson: Value = serde_json::from_str(lesson).unwrap_or_else(|error| panic!("{error}"));
-    validator().iter_errors(&lesson).map(|error| format!("{}: {error}", error.instance_path())).collect()
+    VALIDATOR.iter_errors(&lesson).map(|error| format!("{}: {error}", error.instance_path())).collect()
 }
 
 /// To regenerate the file, set `UPDATE_GOLDENFILES=1` or run `quorum lesson schema`.

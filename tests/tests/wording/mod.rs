@@ -7,6 +7,7 @@ mod rules;
 use std::{
     fs,
     path::{Path, PathBuf},
+    sync::LazyLock,
 };
 
 use rules::{Finding, Rules};
@@ -30,9 +31,12 @@ fn project() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
 }
 
-fn rules() -> Rules {
-    let list = fs::read_to_string(project().join("tests/wording.json")).expect("the list can be read");
-    Rules::parse(&list).unwrap_or_else(|why| panic!("tests/wording.json: {why}"))
+fn rules() -> &'static Rules {
+    static RULES: LazyLock<Rules> = LazyLock::new(|| {
+        let list = fs::read_to_string(project().join("tests/wording.json")).expect("the list can be read");
+        Rules::parse(&list).unwrap_or_else(|why| panic!("tests/wording.json: {why}"))
+    });
+    &RULES
 }
 
 /// The files that match a path with `*`, in order.

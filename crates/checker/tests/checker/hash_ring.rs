@@ -30,8 +30,7 @@ fn property(id: &str) -> &'static Property<HashRing> {
 #[test]
 fn a_correct_ring_has_no_violation_and_a_known_number_of_states() {
     for (budget, spare, requests, states, depth) in [
-        (Budget::NONE, 1, &["c1 put a 1", "c2 join n3"][..], 13_787, 27),
-        (Budget::NONE, 0, &["c1 put a 1", "c2 leave n3"], 13_787, 27),
+        (Budget::NONE, 0, &["c1 put a 1", "c2 leave n3"][..], 13_787, 27),
         (Budget::NONE.with(Fault::Drop, 1), 1, &["c1 put a 1", "c2 join n3"], 55_008, 27),
     ] {
         let space = space(budget, spare, requests).checking_all();

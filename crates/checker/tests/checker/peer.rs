@@ -73,13 +73,14 @@ pub fn space<P: LabProtocol>(plan: &SearchPlan, mutant: Option<&str>) -> Space<P
     if plan.within_steps { space } else { space.crashing_between_steps() }
 }
 
-/// Checks that both searches are complete, find no violation, and count this many states.
-fn pin<P: LabProtocol>(plan: SearchPlan, states: usize) {
+/// Checks that both searches are complete, find no violation, and count this many states. Returns the depth.
+fn pin<P: LabProtocol>(plan: SearchPlan, states: usize) -> u32 {
     let (ours, outcome) = search(space::<P>(&plan, None), Limits::default(), 1);
     assert!(matches!(outcome, Outcome::Complete), "{}, {plan:?}: {outcome:?}", P::ID);
     let theirs = Peer(space::<P>(&plan, None)).checker().spawn_bfs().join();
     theirs.assert_properties();
     assert_eq!((ours.states() as usize, theirs.unique_state_count()), (states, states), "{}, {plan:?}", P::ID);
+    ours.depth()
 }
 
 /// A search with this many servers, in which timers can expire this many times.
@@ -103,7 +104,7 @@ fn both_find_the_same_states() {
     pin::<Raft>(SearchPlan { clients: 1, requests: &["c1 put x 1"], ..with(fires(1, 2), [Crash]) }, 571);
     pin::<Raft>(with(fires(2, 1), [Crash, Duplicate, Drop]), 762);
     pin::<Raft>(with(fires(2, 1), [Crash, Cut, Pause, Wipe]), 7_928);
-    pin::<Raft>(fires(3, 2), 108_097);
+    assert_eq!(pin::<Raft>(fires(3, 2), 108_097), 20);
     let bounded = Timing::Bounded(Bounds { drift: None, delay: Some(1), pause: None });
     pin::<Raft>(SearchPlan { timing: bounded, ..fires(2, 1) }, 1_129);
     let reads = SearchPlan { clients: 2, requests: &["c1 put x 1", "c2 get x"], ..fires(2, 1) };
@@ -135,7 +136,7 @@ fn both_find_the_same_states() {
     pin::<RedisLock>(with(locks, [Crash]), 2_195);
     pin::<Redlock>(SearchPlan { budget: fires(3, 4).budget, servers: 3, ..locks }, 30_314);
     pin::<HashRing>(SearchPlan { requests: &["c2 join n3"], ..HashRing::SEARCH }, 3_447);
-    pin::<HashRing>(SearchPlan { budget: Budget::NONE, ..HashRing::SEARCH }, 13_787);
+    assert_eq!(pin::<HashRing>(SearchPlan { budget: Budget::NONE, ..HashRing::SEARCH }, 13_787), 27);
     pin::<QuorumStore>(SearchPlan { requests: &["c1 put x 1", "c2 get x"], ..QuorumStore::SEARCH }, 800);
     let sloppy =
         SearchPlan { clients: 2, options: &[("n", 2), ("sloppy", 1)], requests: &["c1 put x 1"], ..fires(3, 2) };

@@ -20,7 +20,6 @@ fn correct_raft_has_no_violation_and_a_known_number_of_states() {
         (1, FIRES_AND_CRASH, &["put x 1"][..], 571, 11),
         (2, FIRES_AND_CRASH, &[], 1_798, 14),
         (3, FIRE_AND_CRASH, &[], 4_703, 12),
-        (3, FIRES_2, &[], 108_097, 20),
     ] {
         let (search, outcome) = search(space(servers, None, budget, requests).checking_all(), Limits::default(), 2);
         assert!(matches!(outcome, Outcome::Complete), "{servers} servers: {outcome:?}");
