@@ -115,7 +115,7 @@ async function frames(page, fields, messages) {
     }, value);
   }
   await page.click("[data-action=run-cluster]");
-  await page.waitForFunction(count => document.querySelectorAll("[data-message]").length >= count, { timeout: 180_000, polling: 500 }, messages);
+  await page.waitForFunction(count => document.querySelectorAll("[data-status=flying]").length >= count, { timeout: 180_000, polling: 500 }, messages);
   await page.tracing.start({ categories: ["devtools.timeline", "disabled-by-default-devtools.timeline", "v8.execute"] });
   await sleep(8000);
   const events = JSON.parse(Buffer.from(await page.tracing.stop())).traceEvents.sort((a, b) => a.ts - b.ts);
