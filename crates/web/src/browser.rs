@@ -22,7 +22,7 @@ mod script {
         pub fn copy(text: &str) -> Promise;
         /// The width of a character in the page's font, in pixels.
         pub fn char_width(character: char, size: f64, bold: bool) -> f64;
-        /// Moves an SVG element. Numbers reach JavaScript much faster than a text.
+        /// Moves an SVG element. Passing numbers to JavaScript is faster than passing a string.
         pub fn translate(element: &web_sys::Node, x: f64, y: f64);
         pub fn keep(json: &str);
         /// Focuses a text field and selects its content.

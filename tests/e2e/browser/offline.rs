@@ -5,8 +5,9 @@ use serde_json::Value;
 
 use crate::{lessons::FIRST_LESSON, walk::walk_on};
 
-const IS_STORED: &str =
-    "(caches.match(`/lab/${arg}`).then(copy => { if (copy) window.stored = arg; }), window.stored === arg)";
+/// The manifest is in the site's root, and every page links to it.
+const IS_STORED: &str = "(caches.match(new URL(arg, one('link[rel=manifest]').href))
+    .then(copy => { if (copy) window.stored = arg; }), window.stored === arg)";
 
 pub fn first_visit(page: &Page, path: &str) {
     page.allow_service_worker();

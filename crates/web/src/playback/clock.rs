@@ -62,7 +62,7 @@ impl ViewClock {
         self.mode != Mode::Still
     }
 
-    /// Whether time moves on as soon as the engine has answered a [`Due`].
+    /// Whether time is running and the engine hasn't answered the last [`Due`] yet.
     pub fn expects_scene(&self) -> bool {
         self.waiting && self.is_moving()
     }

@@ -87,7 +87,7 @@ pub fn use_kept_focus(canvas: NodeRef, drawing: NodeRef) -> Rc<RefCell<Option<Se
     last
 }
 
-/// Whether a message has the focus. [`use_kept_focus`] only works if it's drawn together with the stage.
+/// Whether a message has the focus. [`use_kept_focus`] can only restore it if the message is drawn with the stage.
 pub fn is_on_message() -> bool {
     let selection = gloo::utils::document().active_element().and_then(|active| selection_at(&active));
     matches!(selection, Some(Selection::Message(_)))
