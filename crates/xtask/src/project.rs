@@ -7,6 +7,10 @@ use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+/// These make jemalloc and glibc ask Linux for huge pages. With them, rustc takes an eighth less time in a virtual machine.
+const HUGE_PAGES: [(&str, &str); 2] =
+    [("MALLOC_CONF", "thp:always,metadata_thp:always"), ("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1")];
+
 /// The workspace as cargo describes it.
 pub struct Project {
     /// The folder of the workspace's `Cargo.toml`.
@@ -64,6 +68,9 @@ impl Project {
         // This only fails if a folder's name contains PATH's separator.
         if let Ok(path) = std::env::join_paths(folders) {
             command.env("PATH", path);
+        }
+        if Path::new("/sys/kernel/mm/transparent_hugepage").exists() {
+            command.envs(HUGE_PAGES.into_iter().filter(|(name, _)| std::env::var_os(name).is_none()));
         }
         command.current_dir(&self.root);
         command

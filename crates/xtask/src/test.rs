@@ -116,7 +116,9 @@ fn native_tests(project: &Project, options: &[&str]) -> Result<()> {
 }
 
 fn documentation(project: &Project) -> Result<()> {
-    shell::run(project.cargo(&["doc", "--workspace", "--no-deps"]).env("RUSTDOCFLAGS", "-D warnings"))
+    // With `--examples`, cargo chooses the same features as for clippy, so it doesn't check the dependencies again.
+    let mut command = project.cargo(&["doc", "--workspace", "--no-deps", "--lib", "--bins", "--examples"]);
+    shell::run(command.env("RUSTDOCFLAGS", "-D warnings"))
 }
 
 /// Runs every integration test whose name starts with `wasm_` in Chromium, compiled to wasm.

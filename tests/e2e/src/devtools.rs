@@ -38,8 +38,10 @@ const ARGS: [&str; 17] = [
     // A new tab reuses the last one's process, so pages load a third faster.
     "--renderer-process-limit=1",
 ];
-/// Most tests only run a small part of the page's code.
-const JS_FLAGS: &str = "--js-flags=--wasm-lazy-validation";
+/// A test's page is gone before optimizing its code or collecting its garbage pays off. Only long searches use up this budget.
+/// V8 ignores all flags after one that it doesn't know, so the most useful ones come first.
+const SHORT_LIVED_PAGES: &str = "--js-flags=--wasm-tiering-budget=2000000000 --min-semi-space-size=32 \
+                                 --single-threaded-gc --no-opt --no-maglev --no-wasm-inlining";
 
 /// A running browser. It's closed when it's dropped.
 pub struct Browser {
@@ -64,10 +66,7 @@ impl Browser {
             command.args(["--run-all-compositor-stages-before-draw", "--disable-threaded-animation"]);
             // Messages between the browser's processes would take a tenth of the time.
             command.arg("--single-process");
-            // A test's page is gone before optimizing its code pays off, so only long searches get there.
-            command.arg(format!("{JS_FLAGS} --wasm-tiering-budget=400000000"));
-        } else {
-            command.arg(JS_FLAGS);
+            command.arg(SHORT_LIVED_PAGES);
         }
         command.args(ARGS).arg(format!("--user-data-dir={}", profile.display())).arg("about:blank");
         let started = command.stdout(Stdio::null()).stderr(Stdio::piped()).spawn();
