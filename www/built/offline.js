@@ -17,7 +17,8 @@ const store = urls => new Promise(done => {
 
 // On a first visit, some files were loaded before there was a service worker.
 async function storeLoaded() {
-  const { complete, programs } = await store(performance.getEntriesByType("resource").map(entry => entry.name));
+  const loaded = performance.getEntriesByType("resource").map(entry => entry.name);
+  const { complete, programs } = await store(loaded.concat(site.guide ?? []));
   if (complete || !["downloading", "failed"].includes(site.offline.state)) report({ state: complete ? "complete" : "partial" });
   report({ outdated: await isOutdated(programs) });
 }

@@ -127,7 +127,7 @@ fn collect(page: &Page, compiled: &Path, sources: &Path) -> Result<(Files, Files
         }
     }
     // A change to what the pages contain is a new version too.
-    ["start.js", "../index.html"].iter().try_for_each(|file| inlined.copy(&sources.join(file)))?;
+    ["start.js", "guide.js", "../index.html"].iter().try_for_each(|file| inlined.copy(&sources.join(file)))?;
     code.add("pages.hash", inlined.hash());
     code.copy(&compiled.join("snippets"))?;
     code.copy(&sources.join("offline.js"))?;

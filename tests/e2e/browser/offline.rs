@@ -117,6 +117,16 @@ fn the_site_is_stored_once_the_network_is_back_and_a_guide_once_it_is_opened() {
 }
 
 #[test]
+fn a_guide_works_offline_if_it_was_the_only_page() {
+    visit("offline-guide", LAPTOP.still(), |page| {
+        first_visit(page, "guide/");
+        page.host_is_down(true);
+        page.reload();
+        page.see("main.guide");
+    });
+}
+
+#[test]
 fn the_site_can_be_installed() {
     visit("manifest", LAPTOP.still(), |page| {
         page.go("glossary/");

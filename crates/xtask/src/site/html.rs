@@ -66,8 +66,8 @@ impl Template<'_> {
             "path": content["path"], "lesson": content["lesson"], "engine": content["engine"], "files": content["files"],
             "languages": self.languages, "entry": entry.unwrap_or_default(),
         });
-        let start =
-            read_text(&self.sources.join("start.js"))?.replace("\r\n", "\n").replace("PAGE", &settings.to_string());
+        let start = read_text(&self.sources.join(if is_plain { "guide.js" } else { "start.js" }))?;
+        let start = start.replace("\r\n", "\n").replace("PAGE", &settings.to_string());
         let head_start =
             if is_plain || !is_split { String::new() } else { self.head_start(&root, entry.unwrap_or("lesson")) };
         let head = format!(
@@ -77,7 +77,7 @@ impl Template<'_> {
             self.preview(text("lesson"), &root),
         );
         let body = if is_plain {
-            format!("<div id=\"plain\">{}</div>{APP}", text("body"))
+            format!("<div id=\"plain\">{}</div><script type=\"module\">{start}</script>{APP}", text("body"))
         } else {
             format!("<div id=\"static\"><script>{start}</script>{}</div>{APP}", text("body"))
         };
