@@ -103,8 +103,12 @@ async function firstPlay() {
   row("downloaded for that, KB", quantile(runs.map(([, bytes]) => bytes), 0.5) / 1000, 600);
 }
 
-// Plays Raft in the sandbox until enough messages are in flight. Then records an 8-second trace at the default speed.
-async function frames(page, fields, messages) {
+const countMessages = () => document.querySelectorAll("[data-status=flying]").length + Number(document.querySelector(".swarm")?.dataset.count ?? 0);
+
+const setSpeed = (page, speed) => page.select("[data-action=speed]", speed);
+
+// Plays Raft in the sandbox for two seconds in real time. Then records an 8-second trace at this speed.
+async function frames(page, fields, speed) {
   await page.setViewport({ width: 1440, height: 900 });
   await page.goto(`${site}#/sandbox`);
   await page.waitForSelector(".transport");
@@ -114,10 +118,14 @@ async function frames(page, fields, messages) {
       for (const kind of ["input", "change"]) field.dispatchEvent(new Event(kind, { bubbles: true }));
     }, value);
   }
+  await setSpeed(page, "Real time");
   await page.click("[data-action=run-cluster]");
-  await page.waitForFunction(count => document.querySelectorAll("[data-status=flying]").length >= count, { timeout: 180_000, polling: 500 }, messages);
+  await page.waitForFunction(() => document.querySelector(".clock").dataset.us > 2e6, { polling: 100 });
+  await setSpeed(page, speed);
+  await sleep(200);
   await page.tracing.start({ categories: ["devtools.timeline", "disabled-by-default-devtools.timeline", "v8.execute"] });
-  await sleep(8000);
+  const messages = [];
+  while (messages.length < 8) messages.push(await sleep(1000).then(() => page.evaluate(countMessages)));
   const events = JSON.parse(Buffer.from(await page.tracing.stop())).traceEvents.sort((a, b) => a.ts - b.ts);
   const { pid, tid } = events.find(event => event.name === "FireAnimationFrame");
   const times = [0];
@@ -130,7 +138,7 @@ async function frames(page, fields, messages) {
     times[times.length - 1] += dur / 1000;
     end = ts + dur;
   }
-  console.log(`\nScript time per frame: ${fields.servers} servers, ${messages} or more messages, ${times.length} frames`);
+  console.log(`\nScript time per frame: ${fields.servers} servers, about ${quantile(messages, 0.5)} messages, ${speed}, ${times.length} frames`);
   row("95th percentile, ms", quantile(times, 0.95), 4);
   row("longest, ms", quantile(times, 1), 16);
   row("longest task with layout, ms", longestTask, 50);
@@ -141,6 +149,7 @@ async function frames(page, fields, messages) {
 await load("");
 await load(firstLesson);
 await firstPlay();
-await inBrowser(page => frames(page, { servers: 5 }, 1));
-await inBrowser(page => frames(page, { servers: 9, latency: 1000 }, 200));
+await inBrowser(page => frames(page, { servers: 5 }, "1×"));
+// With this latency, no election ever ends.
+for (const speed of ["1×", "4×", "Real time", "4× real time"]) await inBrowser(page => frames(page, { servers: 9, latency: 380 }, speed));
 server.close();

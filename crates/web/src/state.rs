@@ -27,6 +27,17 @@ pub fn slower(speed: f64) -> f64 {
 /// The page offers to go back to the previous run until the new one has had this many events.
 const UNDO_EVENTS: u32 = 100;
 
+/// How fast the picture changes. That decides how much of it is worth drawing.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Motion {
+    #[default]
+    Paused,
+    /// Play shows one event at a time.
+    Story,
+    /// Play runs in real time or faster, which is too fast to read.
+    Fast,
+}
+
 /// Which pane a narrow screen shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pane {
@@ -84,6 +95,14 @@ pub struct AppState {
 }
 
 impl AppState {
+    pub fn motion(&self) -> Motion {
+        match self.playing {
+            false => Motion::Paused,
+            true if self.speed < REAL_TIME => Motion::Story,
+            true => Motion::Fast,
+        }
+    }
+
     /// Whether a wide screen shows the run's details: state, faults, properties, events and cost. A lesson shows them when
     /// its step asks the reader to start a search, or when the reader asked why something happened.
     pub fn shows_details(&self) -> bool {

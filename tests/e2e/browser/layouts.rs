@@ -104,35 +104,3 @@ fn the_guides_links_work() {
         page.must_be_accessible("the guide");
     });
 }
-
-#[test]
-fn a_crowd_of_messages_moves_behind_the_nodes_without_most_of_its_trails() {
-    visit("crowd", LAPTOP.still(), |page| {
-        page.open_sandbox();
-        page.fill("servers", "9");
-        page.fill("latency", "1000");
-        page.run_cluster();
-        while page.count("[data-message]") <= 40 {
-            assert_eq!(page.count(".trail"), page.count("[data-message]"));
-            page.forward();
-        }
-        assert!(page.count(".trail") <= 6);
-        assert_eq!(page.value("one(arg).matches('[data-message]')", "[data-message], [data-node]"), true);
-        // An event doesn't draw these messages again, but they still move.
-        let place = page.value("one('.flight').getAttribute('transform')", Value::Null);
-        page.forward();
-        page.until("the message to move", "one('.flight').getAttribute('transform') !== arg", place);
-
-        // While time runs, new messages and events are drawn a few frames late.
-        let (messages, event) = (page.count("[data-message]"), page.clock().event);
-        page.hurry();
-        page.play();
-        page.until("more messages", "all('[data-message]').length > arg", messages);
-        page.until("more events", "one('.event.at').dataset.event > arg", event);
-
-        // The stage takes the focus of a message that's gone.
-        page.value("one('[data-message]').focus()", Value::Null);
-        (0..3).for_each(|_| page.press("]"));
-        page.focus_on(".drawing");
-    });
-}

@@ -6,6 +6,7 @@ mod cards;
 mod chinese;
 mod class;
 mod comparison;
+mod crowd;
 mod engines;
 mod failures;
 mod first_visit;

@@ -101,7 +101,6 @@ pub fn Comparison(props: &ComparisonProps) -> Html {
         let session = session.clone();
         Callback::from(move |label| session.act(label))
     };
-    let cluster =
-        html! { <Cluster scene={scene.clone()} selected={session.state.selected.clone()} {on_select} {on_action} /> };
+    let cluster = html! { <Cluster scene={scene.clone()} motion={props.leader.state.motion()} selected={session.state.selected.clone()} {on_select} {on_action} /> };
     column(&scene, props.leader.state.playing, cluster)
 }

@@ -2,14 +2,14 @@
 
 use yew::{Callback, Component, Context, Html, Properties};
 
-use crate::playback::Frames;
+use crate::playback::{Frames, Turn};
 
 #[derive(Properties, PartialEq)]
 pub struct DeferredProps {
     pub draw: Callback<(), Html>,
-    /// Whether this change has to be drawn at once.
-    #[prop_or_default]
-    pub is_urgent: bool,
+    /// `None` draws this change at once.
+    #[prop_or(Some(Turn::Idle))]
+    pub turn: Option<Turn>,
 }
 
 /// While time moves, this draws its changes in a later frame of its own. It isn't a function component, because
@@ -28,12 +28,12 @@ impl Component for Deferred {
 
     fn changed(&mut self, context: &Context<Self>, _: &DeferredProps) -> bool {
         let frames = context.link().context::<Frames>(Callback::noop()).map(|(frames, _)| frames);
-        let frames = frames.filter(|frames| frames.is_moving() && !context.props().is_urgent);
-        if let Some(frames) = frames.as_ref().filter(|_| !self.is_outdated) {
+        let later = frames.filter(Frames::is_moving).zip(context.props().turn);
+        if let Some((frames, turn)) = later.as_ref().filter(|_| !self.is_outdated) {
             let link = context.link().clone();
-            frames.when_idle(move || link.send_message(()));
+            frames.defer(*turn, move || link.send_message(()));
         }
-        self.is_outdated = frames.is_some();
+        self.is_outdated = later.is_some();
         !self.is_outdated
     }
 

@@ -1,6 +1,8 @@
 //! The event list: what has happened, and what can happen next.
 
-use quorum_scene::{CausalRole, Command, EventView, NextView};
+use std::rc::Rc;
+
+use quorum_scene::{CausalRole, Command, EventView, NextView, Scene};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, FocusEvent, HtmlInputElement, KeyboardEvent, MouseEvent};
 use yew::{
@@ -13,21 +15,20 @@ use super::{
     draw_event, draw_icon,
 };
 use crate::{
-    controls::{leaves, left_words},
-    hooks::move_focus,
+    controls::{leaves, left, left_words},
+    hooks::{move_focus, use_stable},
+    state::Motion,
     t,
 };
 
+/// While Play runs, the list keeps scrolling to the cursor, so only the latest events can be seen.
+const ROWS_IN_STORY: usize = 30;
+const ROWS_WHEN_FAST: usize = 12;
+
 #[derive(Properties, PartialEq)]
 pub struct EventsProps {
-    /// Events around the cursor, oldest first.
-    pub events: Vec<EventView>,
-    /// Events that are due, soonest first.
-    pub next: Vec<NextView>,
-    /// How many more events are due.
-    pub next_hidden: u32,
-    /// The verbs of the actions that the learner can use in this step, or `None` if all are allowed.
-    pub left: Option<Vec<String>>,
+    pub scene: Rc<Scene>,
+    pub motion: Motion,
     /// Moves the cursor to right after an event.
     pub on_seek: Callback<u32>,
     /// Performs the action with this label now.
@@ -40,27 +41,35 @@ pub struct EventsProps {
 #[component]
 pub fn Events(props: &EventsProps) -> Html {
     crate::hooks::use_words();
+    let (scene, is_fast) = (&props.scene, props.motion == Motion::Fast);
+    // In manual mode, the list of actions already shows the events that are due. At high speeds, they can't be clicked.
+    let due = if scene.actions.is_some() || is_fast { &[] } else { &scene.next[..] };
     let filter = use_state_eq(String::new);
     // The rows with the pointer and with the focus. They show the buttons for questions, and so does the row at the
     // cursor.
     let (pointed, focused) = (use_state_eq(|| None::<u32>), use_state_eq(|| None::<u32>));
     let list = use_node_ref();
-    let at = props.events.iter().rfind(|event| event.at_cursor).map_or(0, |event| event.index);
+    let at = scene.events.iter().rfind(|event| event.at_cursor).map_or(0, |event| event.index);
     {
         let list = list.clone();
-        use_effect_with((at, props.next.len()), move |_| crate::browser::keep_in_view(list.get(), ".at"));
+        use_effect_with((at, due.len()), move |_| crate::browser::keep_in_view(list.get(), ".at"));
     }
     // Most rows stay the same after an event, and are then not rendered again.
-    let (on_seek, on_ask) = (use_stable(&props.on_seek), use_stable(&props.on_ask));
+    let (on_seek, on_ask) = (use_stable(props.on_seek.clone()), use_stable(props.on_ask.clone()));
     let needle = filter.to_lowercase();
     let passes = |label: &str| needle.is_empty() || label.to_lowercase().contains(&needle);
     let on_filter = {
         let filter = filter.clone();
         move |event: InputEvent| filter.set(event.target_unchecked_into::<HtmlInputElement>().value())
     };
-    let next: Vec<_> = props.next.iter().filter(|next| passes(&next.label)).collect();
-    let events: Vec<_> =
-        props.events.iter().filter(|event| passes(&event.label) || passes(&headline(&event.headline))).collect();
+    let next: Vec<_> = due.iter().filter(|next| passes(&next.label)).collect();
+    let events = scene.events.iter().filter(|event| !(is_fast && event.ahead));
+    let events: Vec<_> = events.filter(|event| passes(&event.label) || passes(&headline(&event.headline))).collect();
+    let rows = match props.motion {
+        Motion::Paused => events.len(),
+        Motion::Story => ROWS_IN_STORY,
+        Motion::Fast => ROWS_WHEN_FAST,
+    };
     let nothing = next.is_empty() && events.is_empty();
     // Tab enters the list at the cursor. If the filter hides that row, it enters at the nearest one.
     let at_cursor = events.iter().find(|event| event.at_cursor).map(|event| event.index);
@@ -91,17 +100,19 @@ pub fn Events(props: &EventsProps) -> Html {
                 onmouseover={note_row(&pointed).reform(|event: MouseEvent| event.target())}
                 onfocusin={note_row(&focused).reform(|event: FocusEvent| event.target())}>
                 if !next.is_empty() {
-                    <p class="cap">{ t!("can-happen-next", shown = props.next.len(),
-                        all = props.next.len() + props.next_hidden as usize) }</p>
+                    <p class="cap">{ t!("can-happen-next", shown = due.len(),
+                        all = due.len() + scene.next_hidden as usize) }</p>
                 }
-                { for next.iter().rev().map(|next| next_row(next, soonest.as_ref() == Some(&next.label), props.left.as_deref(), &props.on_action)) }
-                { for events.iter().rev().map(|event| {
+                <>{ for next.iter().rev().map(|next| next_row(next, soonest.as_ref() == Some(&next.label), left(scene), &props.on_action)) }</>
+                <>{ for events.iter().rev().take(rows).zip(0..).map(|(event, row)| {
+                    // If all rows change anyway, reusing their elements is cheaper than replacing them.
+                    let key = if is_fast { row } else { event.index };
                     let is = |other: Option<u32>| other == Some(event.index);
                     html! {
-                        <EventRow key={event.index} event={(*event).clone()} entry={is(entry)} pointed={is(*pointed)} focused={is(*focused)}
+                        <EventRow {key} event={(*event).clone()} entry={is(entry)} pointed={is(*pointed)} focused={is(*focused)}
                             on_seek={on_seek.clone()} on_ask={on_ask.clone()} />
                     }
-                }) }
+                }) }</>
                 if nothing { <p class="cap">{ if needle.is_empty() { t!("no-events") } else { t!("no-match") } }</p> }
             </div>
         </section>
@@ -209,16 +220,4 @@ fn question_buttons(event: &EventView, in_focus: bool, on_ask: &Callback<Command
             { ask("why", t!("ask-why"), t!("ask-why-of", label = event.label.as_str()), Command::Why { event: index }) }
         </span>
     }
-}
-
-/// Returns a callback that's the same in every render, and calls the latest `callback`.
-#[yew::hook]
-fn use_stable<T: 'static>(callback: &Callback<T>) -> Callback<T> {
-    let latest = yew::use_mut_ref(Callback::noop);
-    latest.replace(callback.clone());
-    yew::use_callback((), move |value, ()| {
-        // The call can cause a render, which replaces it.
-        let callback = latest.borrow().clone();
-        callback.emit(value);
-    })
 }

@@ -12,6 +12,7 @@ mod packing;
 mod progress;
 mod search;
 mod session;
+mod stable;
 mod task;
 mod theme;
 mod title;
@@ -32,6 +33,7 @@ pub use progress::{
 };
 pub use search::{SearchHandle, SearchState, use_search};
 pub use session::{Session, reduced_motion, use_inspected_node, use_session};
+pub use stable::use_stable;
 pub use task::use_task;
 pub use theme::use_theme;
 pub use title::use_title;

@@ -72,7 +72,7 @@ pub fn Demo() -> Html {
         <ContextProvider<Frames> context={session.frames.clone()}>
             <div class="live">
                 <div class="canvas">
-                    <Cluster scene={scene.clone()} selected={session.state.selected.clone()} {on_select} {on_action} />
+                    <Cluster scene={scene.clone()} motion={session.state.motion()} selected={session.state.selected.clone()} {on_select} {on_action} />
                 </div>
                 <StoryCaption scene={scene.clone()} {playing} />
                 <div class="livebar">

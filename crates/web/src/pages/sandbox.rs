@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     components::Crumb,
-    hooks::{use_session, use_title},
+    hooks::{use_session, use_stable, use_title},
     setup::{SetupPanel, Variant, default_scenario},
     t,
 };
@@ -39,19 +39,19 @@ pub fn SandboxPage(props: &SandboxPageProps) -> Html {
     let session = use_session(review.is_none().then_some(opening));
     let title = t!("sandbox");
     use_title(&title);
+    let on_open = use_stable({
+        let session = session.clone();
+        Callback::from(move |scenario: Scenario| session.run_cluster(scenario))
+    });
+    let on_variant = use_stable({
+        let variant = variant.clone();
+        Callback::from(move |chosen: Variant| variant.set(Some(chosen)))
+    });
     if let Some(review) = review {
         return review;
     }
     let scene = session.scene();
     let detail = scene.as_ref().map_or_else(String::new, |scene| say(&scene.title));
-    let on_open = {
-        let session = session.clone();
-        Callback::from(move |scenario: Scenario| session.run_cluster(scenario))
-    };
-    let on_variant = {
-        let variant = variant.clone();
-        Callback::from(move |chosen: Variant| variant.set(Some(chosen)))
-    };
     // The form shows the current cluster, or the default one if there is none. While a recording loads, there's no
     // form.
     let shown = match (&props.run, &scene, &session.state.problem) {

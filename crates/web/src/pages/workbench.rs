@@ -12,16 +12,15 @@ use crate::{
         Transport, column, departed, draw_icon, fault_list, headline, help_dialog, inspector, keys_dialog, meter_row,
         property_list, replaced_toast, toast,
     },
-    controls::left,
-    hooks::{LessonFiles, Session, use_inspected_node, use_keys},
-    playback::Frames,
+    hooks::{LessonFiles, Session, use_inspected_node, use_keys, use_stable},
+    playback::{Frames, Turn},
     query::{Layout, Query, use_query},
     route::Route,
     search::{SearchDialog, search_status},
     setup::Variant,
-    stage::{Bubble, Cluster, use_moved_keys},
+    stage::{Bubble, Cluster, is_crowded, use_moved_keys},
     stage_props::Selection,
-    state::{AppAction, AppState, Dialog, Pane, REAL_TIME},
+    state::{AppAction, AppState, Dialog, Motion, Pane},
     t,
     teach::{CaptureDialog, CheckDialog, TeachDialog},
     views::{
@@ -85,10 +84,8 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
     let exit = layout
         .and(props.lesson.as_ref())
         .map(|files| files.route().href() + &Query { step: session.step_id(), ..Query::default() }.suffix());
-    let on_dialog = {
-        let state = state.clone();
-        Callback::from(move |dialog: Dialog| state.dispatch(AppAction::Open(Some(dialog))))
-    };
+    let dispatch = state.dispatcher();
+    let on_dialog = use_stable(Callback::from(move |dialog| dispatch.dispatch(AppAction::Open(Some(dialog)))));
     let pane = match state.pane {
         Pane::Lesson => "lesson",
         Pane::Code => "code",
@@ -117,7 +114,10 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                     }
                 </section>
                 <aside class="inspector" aria-label={t!("inspector")}>
-                    if let Some(scene) = session.scene().filter(|_| state.shows_inspector()) { { deferred_inspector(session, scene) } }
+                    if let Some(scene) = session.scene().filter(|_| state.shows_inspector()) {
+                        { deferred(session, &scene, state_pane) }
+                        { deferred(session, &scene, events_pane) }
+                    }
                 </aside>
                 </main>
                 if !props.split { { tab_bar(session, &props.left_words, props.workshop.is_some()) } }
@@ -223,8 +223,11 @@ fn stage(
     };
     let cluster = html! {
         <Cluster scene={scene.clone()} selected={state.selected.clone()} pointed={(**pointed).clone()} notes={notes.to_vec()} moved_keys={moved_keys.clone()}
-            {on_select} on_action={on_action(session)} on_answer={on_answer(session)} />
+            motion={state.motion()} {on_select} on_action={on_action(session)} on_answer={on_answer(session)} />
     };
+    let turn = (state.playing && is_crowded(scene)).then_some(Turn::Next);
+    let cluster = html! { <Deferred {turn} draw={move |()| cluster.clone()} /> };
+    let timeline = html! { <TimelineView scene={scene.clone()} axis={axis.clone()} on_jump={on_jump.clone()} /> };
     let has_own_caption = scene.view.as_ref().is_some_and(|view| matches!(view.body, ViewBody::SpaceTime(_)));
     let views = open_tabs(scene, state.shows_details());
     let tab = (!views.is_empty()).then(|| format!("tab-{}", scene.view.as_ref().map_or("cluster", |view| &view.id)));
@@ -251,8 +254,8 @@ fn stage(
             }
             <div class="transport">
                 <Transport scene={scene.clone()} playing={state.playing} speed={state.speed} {on_play}
-                    on_forward={with(Session::forward)} on_jump={on_jump.clone()} {on_speed} {on_manual} {details} {on_details} />
-                <TimelineView scene={scene.clone()} axis={axis.clone()} {on_jump} />
+                    on_forward={with(Session::forward)} {on_jump} {on_speed} {on_manual} {details} {on_details} />
+                <Deferred draw={move |()| timeline.clone()} />
             </div>
         </>
     }
@@ -312,16 +315,43 @@ fn on_answer(session: &Session) -> Callback<NodeId> {
     Callback::from(move |node| session.answer(node))
 }
 
-fn deferred_inspector(session: &Session, scene: Rc<Scene>) -> Html {
+fn on_ask(session: &Session) -> Callback<Command> {
     let session = session.clone();
-    html! { <Deferred draw={Callback::from(move |()| inspector_pane(&session, &scene))} /> }
+    Callback::from(move |command| session.ask_about(command))
 }
 
-fn inspector_pane(session: &Session, scene: &Rc<Scene>) -> Html {
+fn deferred(session: &Session, scene: &Rc<Scene>, draw: fn(&Session, &Rc<Scene>) -> Html) -> Html {
+    let (session, scene) = (session.clone(), scene.clone());
+    html! { <Deferred draw={Callback::from(move |()| draw(&session, &scene))} /> }
+}
+
+/// The inspector's upper half: a node's state, the faults and the properties.
+fn state_pane(session: &Session, scene: &Rc<Scene>) -> Html {
     let on_inspect = {
         let session = session.clone();
         Callback::from(move |node| session.inspect(node))
     };
+    let on_why_false = on_ask(session).reform(|property| Command::WhyFalse { property });
+    let back = {
+        let session = session.clone();
+        move |_| session.show_details(false)
+    };
+    html! {
+        <div class="inspector-state" data-explaining={scene.why.is_some().to_string()}>
+            if scene.lesson.is_some() {
+                <section class="narrow-only"><button class="btn small" onclick={back}>{ draw_icon("chevron-left") }{ t!("details-back") }</button></section>
+            }
+            if session.search.step().is_none() { { search_status(session, scene) } }
+            { inspector(scene, &on_inspect, &on_action(session)) }
+            { fault_list(scene, &on_action(session)) }
+            { property_list(&scene.properties, &on_why_false) }
+            if scene.scenario.program.is_none() { { search_button(session) } }
+        </div>
+    }
+}
+
+/// The inspector's lower half: answers to questions, the events and their cost.
+fn events_pane(session: &Session, scene: &Rc<Scene>) -> Html {
     let on_seek = {
         let session = session.clone();
         Callback::from(move |event| session.jump(Command::Seek { event }))
@@ -330,11 +360,6 @@ fn inspector_pane(session: &Session, scene: &Rc<Scene>) -> Html {
         let session = session.clone();
         Callback::from(move |command| session.jump(command))
     };
-    let on_ask = {
-        let session = session.clone();
-        Callback::from(move |command| session.ask_about(command))
-    };
-    let on_why_false = on_ask.reform(|property| Command::WhyFalse { property });
     let on_close = {
         let session = session.clone();
         Callback::from(move |()| {
@@ -345,29 +370,12 @@ fn inspector_pane(session: &Session, scene: &Rc<Scene>) -> Html {
             }
         })
     };
-    let back = {
-        let session = session.clone();
-        move |_| session.show_details(false)
-    };
-    // In manual mode, the list of actions already shows the events that are due.
-    let next = if scene.actions.is_some() { Vec::new() } else { scene.next.clone() };
     html! {
         <>
-            <div class="inspector-state" data-explaining={scene.why.is_some().to_string()}>
-                if scene.lesson.is_some() {
-                    <section class="narrow-only"><button class="btn small" onclick={back}>{ draw_icon("chevron-left") }{ t!("details-back") }</button></section>
-                }
-                if session.search.step().is_none() { { search_status(session, scene) } }
-                { inspector(scene, &on_inspect, &on_action(session)) }
-                { fault_list(scene, &on_action(session)) }
-                { property_list(&scene.properties, &on_why_false) }
-                if scene.scenario.program.is_none() { { search_button(session) } }
-            </div>
             <Explanations scene={scene.clone()} {on_jump} {on_close} />
             // A learner who only asked why doesn't need the labels of all events.
             if session.state.wants_details() || !session.state.shows_details() {
-                <Events events={scene.events.clone()} {next} next_hidden={scene.next_hidden}
-                    left={left(scene).map(<[String]>::to_vec)} {on_seek} on_action={on_action(session)} {on_ask} />
+                <Events scene={scene.clone()} motion={session.state.motion()} {on_seek} on_action={on_action(session)} on_ask={on_ask(session)} />
                 { meter_row(&scene.meters) }
             }
         </>
@@ -408,7 +416,7 @@ fn tab_bar(session: &Session, left: &(String, &'static str), has_code: bool) -> 
 fn live_region(scene: &Scene, state: &AppState) -> Html {
     let Caption { lead, detail, rests, continues_beat, .. } = &scene.caption;
     let is_setup = scene.lesson.as_ref().is_some_and(|lesson| lesson.at_start);
-    let is_said = !is_setup && (!state.playing || state.speed < REAL_TIME && *rests && !continues_beat);
+    let is_said = !is_setup && (!state.playing || state.motion() == Motion::Story && *rests && !continues_beat);
     let said = [headline(lead)].into_iter().chain(detail.iter().map(words::say)).collect::<Vec<_>>().join(". ");
     html! { <p class="sr" role="status" aria-live="polite" data-live="">{ if is_said { said.as_str() } else { "" } }</p> }
 }

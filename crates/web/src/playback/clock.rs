@@ -1,4 +1,4 @@
-//! The clock of the animation. Between two scenes, view time runs ahead of the cursor, but never past the next event.
+//! The clock of the animation. Between two scenes, view time runs ahead of the cursor, up to the next event.
 //! In story mode, it pauses after each event until the reader has read its caption, and shortens long waits.
 
 use crate::state::{REAL_TIME, SPEED_START};
@@ -136,6 +136,14 @@ impl ViewClock {
         }
     }
 
+    /// Lets a frame pass without asking for a scene. From real time on, messages would stutter if view time waited for
+    /// that, so it can pass events here. The next [`Self::tick`] catches up with them.
+    pub fn coast(&mut self, wall_ms: f64) {
+        if let (Mode::Running { us_per_ms, story: false }, false) = (self.mode, self.waiting) {
+            self.now_us += wall_ms.clamp(0.0, FRAME_MS_MAX) * us_per_ms;
+        }
+    }
+
     /// Lets `wall_ms` real milliseconds pass. A [`Due`] is returned only once, and time then stands still until
     /// [`Self::answered`] is called.
     pub fn tick(&mut self, wall_ms: f64) -> Option<Due> {
@@ -220,6 +228,17 @@ mod tests {
         clock.arrive(2_000, Some(9_000));
         clock.tick(1.0);
         assert_eq!(clock.now(), 3_000.0);
+    }
+
+    #[test]
+    fn a_frame_without_a_scene_loses_no_real_time_and_skips_nothing_in_a_story() {
+        for (speed, now_us, due) in [(REAL_TIME, 16_000.0, Due::Advance(32_000)), (SPEED_START, 0.0, Due::Arrived)] {
+            let mut clock = ViewClock::default();
+            clock.arrive(0, Some(100));
+            clock.run(speed);
+            clock.coast(16.0);
+            assert_eq!((clock.now(), clock.tick(16.0)), (now_us, Some(due)));
+        }
     }
 
     #[test]

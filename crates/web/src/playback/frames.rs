@@ -11,9 +11,19 @@ use gloo::render::{AnimationFrame, request_animation_frame};
 use super::{Due, ViewClock};
 
 type Painter = Rc<dyn Fn(f64)>;
+type Task = Box<dyn FnOnce()>;
 
-/// How many frames a task waits for an idle one. At high speeds, every frame has an event.
+/// How many frames with a new scene a task waits for. At high speeds, no frame is idle unless we keep it free.
 const BUSY_FRAMES_MAX: u8 = 2;
+
+/// When a task gets a frame of its own.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Turn {
+    /// Before the next scene.
+    Next,
+    /// When there's no new scene, or after a few of them.
+    Idle,
+}
 
 /// The loop and its clock, provided as a Yew context. Cheap to clone. Two are equal if they are the same loop.
 #[derive(Clone)]
@@ -28,8 +38,10 @@ struct Inner {
     frame: RefCell<Option<AnimationFrame>>,
     /// The timestamp of the previous frame, if time was moving then.
     last_ms: Cell<Option<f64>>,
-    idle_tasks: RefCell<VecDeque<Box<dyn FnOnce()>>>,
-    /// For how many frames the first of those tasks has waited.
+    /// The view time that all painters have painted.
+    painted_us: Cell<Option<f64>>,
+    tasks: RefCell<VecDeque<(Turn, Task)>>,
+    /// For how many frames the first idle task has waited.
     busy_frames: Cell<u8>,
 }
 
@@ -60,17 +72,18 @@ impl Default for Frames {
             on_due: RefCell::new(Rc::new(|_| {})),
             frame: RefCell::new(None),
             last_ms: Cell::new(None),
-            idle_tasks: RefCell::default(),
+            painted_us: Cell::new(None),
+            tasks: RefCell::default(),
             busy_frames: Cell::new(0),
         }))
     }
 }
 
 impl Frames {
-    /// Calls `paint` with the view time in virtual microseconds: now, in every frame in which time moves, and after
-    /// each change of the clock.
+    /// Calls `paint` with the view time in virtual microseconds: now, and in every frame in which it has changed.
     pub fn subscribe(&self, paint: impl Fn(f64) + 'static) -> Subscription {
         paint(self.now());
+        self.0.painted_us.update(|painted| painted.filter(|us| *us == self.now()));
         let key = self.0.next_key.replace(self.0.next_key.get() + 1);
         self.0.painters.borrow_mut().insert(key, Rc::new(paint));
         Subscription { frames: self.clone(), key }
@@ -90,9 +103,13 @@ impl Frames {
         *self.0.on_due.borrow_mut() = Rc::new(tell);
     }
 
-    /// Runs a task in the next frame that has neither a new scene nor another task, or after a few busy ones.
-    pub fn when_idle(&self, task: impl FnOnce() + 'static) {
-        self.0.idle_tasks.borrow_mut().push_back(Box::new(task));
+    /// Runs a task in a later frame that has neither a new scene nor another task.
+    pub fn defer(&self, turn: Turn, task: impl FnOnce() + 'static) {
+        let mut tasks = self.0.tasks.borrow_mut();
+        match turn {
+            Turn::Next => tasks.push_front((turn, Box::new(task))),
+            Turn::Idle => tasks.push_back((turn, Box::new(task))),
+        }
         self.request();
     }
 
@@ -113,13 +130,27 @@ impl Frames {
     fn frame(&self, ms: f64) {
         self.0.frame.borrow_mut().take();
         let wall_ms = self.0.last_ms.get().map_or(0.0, |last| ms - last);
-        let due = self.0.clock.borrow_mut().tick(wall_ms);
-        self.paint();
+        let turn = self.0.tasks.borrow().front().map(|(turn, _)| *turn);
+        let is_reserved = turn == Some(Turn::Next) || self.0.busy_frames.get() >= BUSY_FRAMES_MAX;
+        let due = if is_reserved {
+            self.0.clock.borrow_mut().coast(wall_ms);
+            None
+        } else {
+            self.0.clock.borrow_mut().tick(wall_ms)
+        };
+        // This task replaces most of the painters, and the new ones paint at once.
+        if turn != Some(Turn::Next) {
+            self.paint();
+        }
         if let Some(due) = due {
             let tell = self.0.on_due.borrow().clone();
             tell(due);
         }
-        self.run_idle_task();
+        if is_reserved || !self.0.clock.borrow().expects_scene() {
+            self.run_task();
+        } else if turn.is_some() {
+            self.0.busy_frames.update(|frames| frames + 1);
+        }
         if self.is_moving() {
             self.0.last_ms.set(Some(ms));
             self.request();
@@ -128,24 +159,22 @@ impl Frames {
         }
     }
 
-    fn run_idle_task(&self) {
-        if self.0.idle_tasks.borrow().is_empty() {
-            return;
+    fn run_task(&self) {
+        let Some((turn, task)) = self.0.tasks.borrow_mut().pop_front() else { return };
+        if turn == Turn::Idle {
+            self.0.busy_frames.set(0);
         }
-        if self.0.clock.borrow().expects_scene() && self.0.busy_frames.get() < BUSY_FRAMES_MAX {
-            return self.0.busy_frames.update(|frames| frames + 1);
-        }
-        self.0.busy_frames.set(0);
-        let task = self.0.idle_tasks.borrow_mut().pop_front();
-        if let Some(task) = task {
-            task();
-            // Other tasks can be waiting, even if time has stopped.
-            self.request();
-        }
+        task();
+        // Other tasks can be waiting, even if time has stopped.
+        self.request();
     }
 
     fn paint(&self) {
         let now = self.now();
+        // Most of a story's frames are rests.
+        if self.0.painted_us.replace(Some(now)) == Some(now) {
+            return;
+        }
         // A painter can subscribe or drop others, so the list must not be borrowed while they paint.
         let painters: Vec<Painter> = self.0.painters.borrow().values().cloned().collect();
         for paint in painters {

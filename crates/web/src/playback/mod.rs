@@ -6,6 +6,6 @@ mod pacing;
 mod queue;
 
 pub use clock::{Due, ViewClock};
-pub use frames::Frames;
+pub use frames::{Frames, Turn};
 pub use pacing::reading_ms;
 pub use queue::{CommandQueue, Recipient};

@@ -9,10 +9,9 @@ use crate::{components::draw_icon, stage_props::Selection, t};
 use super::{
     bubble::Bubble,
     focus::focus,
-    geometry::{Point, Rect},
+    geometry::Rect,
     painter::{Painters, set},
     picture::Picture,
-    tracks::progress,
 };
 
 /// The notes on the stage. Each is a pair of a connecting line, which belongs in the SVG drawing, and a bubble, which
@@ -52,7 +51,7 @@ pub fn use_bubbles(
                 closed.set(closed.iter().cloned().chain([id.clone()]).collect());
             })
         };
-        let tether = target.map(|target| tether(scene, picture, &target, *rect, painters));
+        let tether = target.map(|target| tether(picture, &target, *rect, painters));
         (tether.unwrap_or_default(), draw_bubble(note, rect, &on_close))
     })
     .collect()
@@ -68,8 +67,8 @@ fn draw_bubble(bubble: &Bubble, Rect { left, top, width, .. }: &Rect, on_close: 
     }
 }
 
-/// The thin line from a bubble to its target, which can be moving.
-fn tether(scene: &Scene, picture: &Picture, target: &Selection, rect: Rect, painters: &mut Painters) -> Html {
+/// The thin line from a bubble or a card to its target, which can be moving.
+pub fn tether(picture: &Rc<Picture>, target: &Selection, rect: Rect, painters: &mut Painters) -> Html {
     let line = NodeRef::default();
     // The line ends at the edge of a node, and just before a message.
     let rim = match target {
@@ -77,24 +76,14 @@ fn tether(scene: &Scene, picture: &Picture, target: &Selection, rect: Rect, pain
         Selection::Message(_) => 16.0,
         Selection::Link(..) => 0.0,
     };
-    let draw = move |line: &NodeRef, anchor: Point| {
+    let (painted, picture, target) = (line.clone(), picture.clone(), target.clone());
+    painters.add(move |now| {
+        let Some(anchor) = picture.anchor(&target, now) else { return };
         let start = rect.nearest(anchor);
         let end = anchor - (anchor - start).unit() * rim;
         for (name, value) in [("x1", start.x), ("y1", start.y), ("x2", end.x), ("y2", end.y)] {
-            set(line, name, &format!("{value:.1}"));
+            set(&painted, name, &format!("{value:.1}"));
         }
-    };
-    let painted = line.clone();
-    match target {
-        Selection::Message(id) => {
-            let flight = scene.flights.iter().find(|flight| flight.id == *id).cloned();
-            let Some((flight, path)) = flight.zip(picture.paths.get(id).copied()) else { return Html::default() };
-            painters.add(move |now| draw(&painted, path.at(progress(&flight, now))));
-        }
-        target => {
-            let Some(anchor) = picture.anchor(scene, target, 0.0) else { return Html::default() };
-            painters.add(move |_| draw(&painted, anchor));
-        }
-    }
+    });
     html! { <line class="tether" ref={line} /> }
 }

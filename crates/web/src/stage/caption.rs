@@ -7,7 +7,7 @@ use std::{cell::Cell, collections::BTreeMap};
 
 use quorum_kernel::{CompactCollect, NodeId, inspect::Slot};
 use quorum_scene::{NodeStatus, NodeView, TimerView, words::say};
-use yew::{Html, NodeRef, classes, html};
+use yew::{Html, NodeRef, Properties, classes, component, html};
 
 use crate::{components::tone_class, t};
 
@@ -15,7 +15,7 @@ use super::{
     geometry::{Point, Rect, point},
     layout::Layout,
     node::whole_ms,
-    painter::{Painters, translate_style, write},
+    painter::{Painters, translate_style, use_painters, write},
     place::{CAPTION_LINES, Place, Side},
     text::{text_width, wrap},
     tray,
@@ -30,6 +30,7 @@ const ROUNDS: usize = 4;
 const REWRAP_COST: f64 = 0.1;
 const SLIDE_COST: f64 = 0.1;
 const OTHER_SIDE_COST: f64 = 0.5;
+const INWARD_COST: f64 = 0.05;
 const OMIT_COST: f64 = 0.4;
 
 /// A node's caption at its place.
@@ -75,7 +76,8 @@ pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect]) -
     let has_room = |place: &&Place| place.caption_width > 0.0;
     let nodes: Vec<_> = nodes.iter().filter_map(|node| Some((node, layout.place(node.id).filter(has_room)?))).collect();
     let suggested = |&(node, place): &(&NodeView, &Place)| {
-        let text = Lines::new(node, place, layout.bucket(node.id).len(), place.caption_width, Detail::All);
+        let text =
+            Lines::new(node, say(&node.caption), place, layout.bucket(node.id).len(), place.caption_width, Detail::All);
         let rect = rect_beside(node, place, text.size, place.side, 0.0).pushed_into(&stage);
         (node.id, Caption::new(text, place, place.side, rect))
     };
@@ -106,19 +108,23 @@ pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect]) -
 
 fn best_compromise(node: &NodeView, place: &Place, layout: &Layout, taken: &[Rect]) -> Option<Caption> {
     let (stage, keys) = (&layout.bounds(), layout.bucket(node.id).len());
-    let (mut lowest, mut best) = (f64::MAX, None);
+    let (mut lowest, mut best, caption) = (f64::MAX, None, say(&node.caption));
     for (detail, omitted) in [(Detail::All, 0.0), (Detail::Main, 0.5), (Detail::Role, 2.0)] {
         for width in [place.caption_width, 180.0, 120.0, 90.0, 64.0] {
             let text_cost = omitted * OMIT_COST + if width == place.caption_width { 0.0 } else { REWRAP_COST };
             if text_cost >= lowest {
                 continue;
             }
-            let text = Lines::new(node, place, keys, width, detail);
+            let text = Lines::new(node, caption.clone(), place, keys, width, detail);
             let text_cost = text_cost + text.lines().saturating_sub(CAPTION_LINES) as f64 * OMIT_COST;
             for side in [Side::Below, Side::Above, Side::Right, Side::Left] {
                 for slide in [0.0_f64, -0.3, 0.3, -0.6, 0.6, -1.0, 1.0] {
-                    let rect = rect_beside(node, place, text.size, side, slide).pushed_into(stage);
                     let moved = slide.abs() * SLIDE_COST + if side == place.side { 0.0 } else { OTHER_SIDE_COST };
+                    let moved = moved + if faces_middle(place, side, stage) { INWARD_COST } else { 0.0 };
+                    if text_cost + moved >= lowest {
+                        continue;
+                    }
+                    let rect = rect_beside(node, place, text.size, side, slide).pushed_into(stage);
                     let cost = text_cost + moved + rect.covers(taken);
                     if cost < lowest {
                         (lowest, best) = (cost, Some(Caption::new(text.clone(), place, side, rect)));
@@ -128,6 +134,16 @@ fn best_compromise(node: &NodeView, place: &Place, layout: &Layout, taken: &[Rec
         }
     }
     best
+}
+
+/// Whether this side of a node faces the middle of the stage, where most messages fly.
+fn faces_middle(place: &Place, side: Side, stage: &Rect) -> bool {
+    match side {
+        Side::Right => place.at.x < stage.width / 2.0,
+        Side::Left => place.at.x > stage.width / 2.0,
+        Side::Below => place.at.y < stage.height / 2.0,
+        Side::Above => place.at.y > stage.height / 2.0,
+    }
 }
 
 /// A box on one side of a node. `slide` moves it along that side: from -1 to 1, and 0 is the middle.
@@ -182,8 +198,7 @@ const fn line_height(compact: bool) -> f64 {
 }
 
 impl Lines {
-    fn new(node: &NodeView, place: &Place, keys: usize, width: f64, detail: Detail) -> Self {
-        let caption = say(&node.caption);
+    fn new(node: &NodeView, caption: String, place: &Place, keys: usize, width: f64, detail: Detail) -> Self {
         let (strong, small) = match node.status {
             NodeStatus::Up => {
                 let jump = node.clock_jump_ms.filter(|_| detail != Detail::Role);
@@ -261,13 +276,22 @@ fn slot_marks(slots: &[Slot], anchor: &str, x: f64, y: f64) -> Html {
     html! {
         <>
             if has_earlier(slots) { <text class="small" text-anchor="start" x={format!("{start:.1}")} y={format!("{y:.1}")}>{ "…" }</text> }
-            { for boxes }
+            <>{ for boxes }</>
         </>
     }
 }
 
-/// Draws a node's caption.
-pub fn caption_mark(node: &NodeView, caption: &Caption, painters: &mut Painters) -> Html {
+#[derive(Properties, PartialEq)]
+pub struct CaptionMarkProps {
+    pub node: NodeView,
+    pub caption: Caption,
+    /// The view time, or `None` while Play runs. Then only the node's ring shows its timer.
+    pub paused_at_us: Option<f64>,
+}
+
+#[component]
+pub fn CaptionMark(CaptionMarkProps { node, caption, paused_at_us }: &CaptionMarkProps) -> Html {
+    crate::hooks::use_words();
     let class = classes!("caption", tone_class(node.tone), caption.text.compact.then_some("compact"));
     // Relative to the node, so that both move together.
     let at = caption.baseline() - caption.node_at;
@@ -275,15 +299,17 @@ pub fn caption_mark(node: &NodeView, caption: &Caption, painters: &mut Painters)
     let x = format!("{:.1}", at.x);
     let strong = caption.text.strong.iter().map(|line| ("caption-role", line));
     let lines = strong.chain(caption.text.small.iter().map(|line| ("small", line)));
+    let mut painters = Painters::at(paused_at_us.unwrap_or_default());
+    let timer = node.timers.first().filter(|_| caption.text.has_timer && paused_at_us.is_some());
+    let timer = timer.map(|timer| timer_words(timer, x.clone(), line_at(caption.text.lines() - 1), &mut painters));
+    use_painters(painters);
     html! {
-        <g {class} key={node.id.to_string()} style={translate_style(caption.node_at)} text-anchor={caption.anchor} aria-hidden="true"
+        <g {class} style={translate_style(caption.node_at)} text-anchor={caption.anchor} aria-hidden="true"
             data-caption-of={node.id.to_string()}>
             { for lines.enumerate().map(|(index, (class, line))| html! {
                 <text {class} x={x.clone()} y={line_at(index)}>{ line }</text>
             }) }
-            if let Some(timer) = node.timers.first().filter(|_| caption.text.has_timer) {
-                { timer_words(timer, x, line_at(caption.text.strong.len() + caption.text.small.len()), painters) }
-            }
+            { timer.unwrap_or_default() }
             if !node.slots.is_empty() {
                 { slot_marks(&node.slots, caption.anchor, at.x, at.y + (caption.text.lines()) as f64 * line_height(caption.text.compact)) }
             }
@@ -304,7 +330,7 @@ fn timer_words(timer: &TimerView, x: String, y: String, painters: &mut Painters)
         }
     });
     let first = timer_text(&timer.name, whole_ms(due_us as f64 - painters.now()));
-    html! { <text class="small ticking" ref={words} {x} {y}>{ first }</text> }
+    html! { <text class="small" ref={words} {x} {y}>{ first }</text> }
 }
 
 /// Says when a timer expires.

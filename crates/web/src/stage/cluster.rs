@@ -1,45 +1,45 @@
 //! The stage as one component: places everything in a scene, draws it, and handles pointer and keyboard.
 
-use std::{cell::Cell, rc::Rc, sync::Arc};
+use std::{cell::Cell, rc::Rc};
 
 use quorum_kernel::{NodeId, Text};
-use quorum_scene::{Fate, FlightView, LinkView, NodeView, Scene, words::say};
+use quorum_scene::{Fate, LinkView, NodeView, Scene, words::say};
 use yew::{
     Callback, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, UseStateHandle, component, hook, html, use_context,
     use_memo, use_mut_ref, use_node_ref, use_state_eq,
 };
 
 use crate::{
-    components::Deferred,
     controls::{answer_class, answer_nodes, leaves, left},
     playback::Frames,
     stage_props::Selection,
+    state::Motion,
     t,
 };
 
 use super::{
     bubble::Bubble,
-    bubble_marks::use_bubbles,
+    bubble_marks::{tether, use_bubbles},
     callout::SHEET_BELOW,
-    caption::caption_mark,
+    caption::CaptionMark,
     card::{Card, CardPlace, Subject},
     crossing::{all_can_cross, wall_to_cross},
-    drag::use_drag,
+    drag::{pointer_position, use_drag},
     flight::{FlightMark, trail},
     focus::{self, KeyAction},
-    geometry::{Point, Rect},
+    geometry::Point,
     key_ring::{key_marks, ring_mark},
     last_tallies::use_last_tallies,
-    legend::legend,
+    legend::Legend,
     link::{Layer, Links, PlacedLink},
-    node::{NodeButton, node_accents, node_mark},
-    painter::{Painters, set, use_painters},
+    node::{NodeButton, NodeMark, node_accents},
+    painter::{Painters, use_painters},
     picture::{Picture, is_crowded},
     reach::{self, reach_mark},
-    route::Route,
+    route::RoutedFlight,
     size::use_size,
+    swarm::{self, swarm_canvas},
     tally,
-    tracks::progress,
     wall::wall_marks,
 };
 
@@ -51,6 +51,8 @@ pub struct ClusterProps {
     /// The state at the cursor.
     pub scene: Rc<Scene>,
     pub selected: Option<Selection>,
+    #[prop_or_default]
+    pub motion: Motion,
     /// Notes to show on the stage.
     #[prop_or_default]
     pub notes: Vec<Bubble>,
@@ -86,7 +88,7 @@ pub fn Cluster(props: &ClusterProps) -> Html {
     let size = use_size(canvas.clone());
     let closed_notes = use_state_eq(Vec::<String>::new);
     let notes: Vec<Bubble> = props.notes.iter().filter(|note| !closed_notes.contains(&note.id)).cloned().collect();
-    let picture = use_picture(scene.clone(), &notes, size, selected.clone());
+    let picture = use_picture(scene.clone(), &notes, size, selected.clone(), props.motion);
     let tabbing = focus::use_tabbing();
     let focused = focus::use_kept_focus(canvas.clone(), drawing.clone());
     let open_card = use_state_eq(|| None::<OpenCard>);
@@ -106,9 +108,21 @@ pub fn Cluster(props: &ClusterProps) -> Html {
             open_card.set(None);
         })
     };
+    let frames = use_context::<Frames>();
     let onclick = {
         let (open, close, on_select) = (open.clone(), close.clone(), props.on_select.clone());
-        Callback::from(move |event: MouseEvent| match focus::selection_of(&event) {
+        let (picture, drawing, frames) = (picture.clone(), drawing.clone(), frames.clone());
+        let in_swarm = move |event: &MouseEvent| {
+            let picture = picture.as_ref()?;
+            let at = pointer_position(event, &drawing.cast()?, picture);
+            Some(Selection::Message(swarm::hit(picture, at, frames.as_ref()?.now())?.id.clone()))
+        };
+        // Most links are invisible, so a message in the swarm comes before them.
+        let clicked = move |event: &MouseEvent| match focus::selection_of(event) {
+            link @ (None | Some(Selection::Link(..))) => in_swarm(event).or(link),
+            other => other,
+        };
+        Callback::from(move |event: MouseEvent| match clicked(&event) {
             Some(selection) => open.emit(selection),
             None => {
                 close.emit(false);
@@ -130,7 +144,6 @@ pub fn Cluster(props: &ClusterProps) -> Html {
     let allowed = left(scene).map(<[String]>::to_vec);
     // Idle links are invisible, unless the learner is asked to cut some and can't drag nodes across a wall instead.
     let shows_links = allowed.iter().flatten().any(|verb| verb == "cut") && !all_can_cross(scene);
-    let frames = use_context::<Frames>();
     let still_at_us = frames.is_none().then_some(scene.clock.now_us as f64);
     let mut painters = Painters::at(frames.map_or(scene.clock.now_us as f64, |frames| frames.now()));
     let bubbles = use_bubbles(&props.scene, &props.notes, closed_notes, picture.as_ref(), &canvas, &mut painters);
@@ -145,10 +158,14 @@ pub fn Cluster(props: &ClusterProps) -> Html {
             </>
         }
     });
+    // At high speeds, the canvas also stays while it's empty, because it would come and go all the time.
+    let has_swarm = |picture: &&Rc<Picture>| !picture.swarm.is_empty() || picture.motion == Motion::Fast;
+    let swarm = picture.as_ref().filter(has_swarm).map(|picture| swarm_canvas(picture, &mut painters));
     use_painters(painters);
     html! {
         <div class={yew::classes!("cluster", shows_links.then_some("shows-links"))}>
             <div class="canvas" ref={canvas}>
+                { swarm.unwrap_or_default() }
                 if let Some(picture) = &picture {
                     <svg
                         ref={drawing} class="drawing" viewBox={format!("0 0 {} {}", picture.layout.size.x, picture.layout.size.y)}
@@ -167,7 +184,7 @@ pub fn Cluster(props: &ClusterProps) -> Html {
             if let (Some(card), Some(subject)) = (card, subject) {
                 <Card key={format!("{:?}", card.selection)} {subject} at={card.at} {allowed} {on_action} on_close={close} />
             }
-            { legend(&scene.legend) }
+            <Legend items={scene.legend.clone()} />
         </div>
     }
 }
@@ -222,14 +239,16 @@ fn use_picture(
     notes: &[Bubble],
     size: Option<Point>,
     selected: Option<Selection>,
+    motion: Motion,
 ) -> Option<Rc<Picture>> {
     let before = use_mut_ref(|| None::<Rc<Picture>>);
     // The layout depends on the length of the text, and so on the language.
     let language = crate::hooks::use_words().languages.spoken;
     let note_ids: Vec<String> = notes.iter().map(|note| note.id.clone()).collect();
-    let picture = use_memo((scene, size, selected, language, note_ids), move |(scene, size, selected, ..)| {
+    let picture = use_memo((scene, size, selected, motion, language, note_ids), move |(scene, size, selected, ..)| {
         let mut before = before.borrow_mut();
-        let picture = size.map(|size| Rc::new(Picture::new(scene, notes, size, selected.as_ref(), before.as_deref())));
+        let picture =
+            size.map(|size| Rc::new(Picture::new(scene, notes, size, selected.as_ref(), motion, before.as_deref())));
         (*before).clone_from(&picture);
         picture
     });
@@ -255,43 +274,30 @@ fn draw(
 ) -> Html {
     // A reply starts where its request ended. Messages that can still be acted on are drawn on top.
     let (active, finished): (Vec<_>, Vec<_>) =
-        scene.flights.iter().partition(|flight| matches!(flight.fate, Fate::Flying | Fate::Held));
-    let flights: Vec<(Arc<FlightView>, Route)> = finished
-        .into_iter()
-        .chain(active)
-        .filter_map(|flight| Some((flight.clone(), *picture.paths.get(&flight.id)?)))
-        .collect();
-    let has_trail =
-        |(flight, _): &&(Arc<FlightView>, Route)| !is_crowded(scene) || picture.spots.contains_key(&flight.id);
+        picture.flights.iter().cloned().partition(|(flight, _)| matches!(flight.fate, Fate::Flying | Fate::Held));
+    let flights = [finished, active].concat();
+    let has_trail = |(flight, _): &&RoutedFlight| !is_crowded(scene) || picture.spots.contains_key(&flight.id);
     let trails: Html = flights.iter().filter(has_trail).map(|(flight, path)| trail(flight, *path, painters)).collect();
-    let captions: Html = scene
-        .nodes
-        .iter()
-        .filter_map(|node| Some(caption_mark(node, picture.captions.get(&node.id)?, painters)))
-        .collect();
-    let tether = card.and_then(|card| {
-        let (CardPlace::Beside(rect), Selection::Message(id)) = (card.at, &card.selection) else { return None };
-        let (flight, path) = flights.iter().find(|(flight, _)| flight.id == *id)?;
-        Some(tether(flight.clone(), *path, rect, painters))
+    let paused_at_us = (picture.motion == Motion::Paused).then_some(painters.now());
+    let captions = scene.nodes.iter().filter_map(|node| {
+        let caption = picture.captions.get(&node.id)?.clone();
+        Some(html! { <CaptionMark key={node.id.to_string()} node={node.clone()} {caption} {paused_at_us} /> })
     });
-    let draw = {
-        let (picture, selected, card) = (picture.clone(), selected.cloned(), card.cloned());
-        move |()| messages(&flights, &picture, selected.as_ref(), card.as_ref(), still_at_us)
-    };
+    let tether = card.and_then(|card| {
+        let (CardPlace::Beside(rect), Selection::Message(_)) = (card.at, &card.selection) else { return None };
+        Some(tether(picture, &card.selection, rect, painters))
+    });
+    let marks = messages(&flights, picture, selected, card, still_at_us);
     // A crowd doesn't avoid any text, so it passes behind it.
-    let (behind, in_front) = if is_crowded(scene) {
-        (html! { <Deferred {draw} is_urgent={focus::is_on_message()} /> }, Html::default())
-    } else {
-        (Html::default(), draw(()))
-    };
+    let (behind, in_front) = if is_crowded(scene) { (marks, Html::default()) } else { (Html::default(), marks) };
     // In painting order from back to front. This is also the order of the Tab key: nodes, messages, links.
     html! {
         <>
             <g>{ links(scene, picture, selected) }</g>
             <g>{ trails }</g>
             <g>{ behind }</g>
-            <g>{ captions }</g>
-            <g>{ nodes(scene, picture, selected, card, painters) }</g>
+            <g>{ for captions }</g>
+            <g>{ nodes(scene, picture, selected, card) }</g>
             <g>{ for tether }</g>
             <g>{ in_front }</g>
             { link_focus_targets(scene, picture, card) }
@@ -336,13 +342,7 @@ fn place_links<'a>(
     links.filter_map(place).collect()
 }
 
-fn nodes(
-    scene: &Scene,
-    picture: &Picture,
-    selected: Option<&Selection>,
-    card: Option<&OpenCard>,
-    painters: &mut Painters,
-) -> Html {
+fn nodes(scene: &Scene, picture: &Picture, selected: Option<&Selection>, card: Option<&OpenCard>) -> Html {
     let (stage, answers) = (picture.layout.bounds(), answer_nodes(scene));
     let mark = |node: &NodeView| {
         let place = picture.layout.place(node.id)?;
@@ -353,23 +353,25 @@ fn nodes(
         accents.push(answer_class(&answers, node.id));
         accents.push(wall_to_cross(scene, picture, node.id).map(|_| "movable"));
         let fenced = node.isolated && picture.layout.walls.is_empty();
-        let role = match answers.iter().find(|(id, _)| *id == node.id) {
+        let button = match answers.iter().find(|(id, _)| *id == node.id) {
             Some((_, chosen)) => NodeButton::Answer { chosen: *chosen },
             None => NodeButton::Card { open: is_open(card, &selection) },
         };
-        Some(node_mark(node, place, &stage, (accents, fenced), role, painters))
+        Some(
+            html! { <NodeMark key={node.id.to_string()} node={node.clone()} place={*place} {stage} {accents} {fenced} {button} /> },
+        )
     };
     scene.nodes.iter().filter_map(mark).collect()
 }
 
 fn messages(
-    flights: &[(Arc<FlightView>, Route)],
+    flights: &[RoutedFlight],
     picture: &Picture,
     selected: Option<&Selection>,
     card: Option<&OpenCard>,
     still_at_us: Option<f64>,
 ) -> Html {
-    let mark = |(flight, path): &(Arc<FlightView>, Route)| {
+    let mark = |(flight, path): &RoutedFlight| {
         let selection = Selection::Message(flight.id.clone());
         html! {
             <FlightMark key={flight.id.clone()} flight={flight.clone()} path={*path} spot={picture.spots.get(&flight.id).copied()}
@@ -402,25 +404,10 @@ fn aria_label(scene: &Scene) -> String {
 }
 
 fn place_card(scene: &Scene, picture: &Picture, selection: &Selection, now_us: f64) -> Option<CardPlace> {
-    let anchor = picture.anchor(scene, selection, now_us)?;
+    let anchor = picture.anchor(selection, now_us)?;
     if picture.layout.size.x < SHEET_BELOW {
         return Some(if anchor.y > picture.layout.size.y / 2.0 { CardPlace::Top } else { CardPlace::Bottom });
     }
     let subject = Subject::find(scene, selection)?;
-    Some(CardPlace::Beside(subject.card_rect(anchor, &picture.keep_clear(scene, now_us), &picture.layout.bounds())))
-}
-
-/// The thin line from a card to its message, which can be moving.
-fn tether(flight: Arc<FlightView>, path: Route, rect: Rect, painters: &mut Painters) -> Html {
-    let line = NodeRef::default();
-    let painted = line.clone();
-    painters.add(move |now| {
-        let glyph = path.at(progress(&flight, now));
-        let start = rect.nearest(glyph);
-        let end = glyph - (glyph - start).unit() * 16.0;
-        for (name, value) in [("x1", start.x), ("y1", start.y), ("x2", end.x), ("y2", end.y)] {
-            set(&painted, name, &format!("{value:.1}"));
-        }
-    });
-    html! { <line class="tether" ref={line} /> }
+    Some(CardPlace::Beside(subject.card_rect(anchor, &picture.keep_clear(now_us), &picture.layout.bounds())))
 }

@@ -6,7 +6,7 @@ use quorum_kernel::NodeId;
 use quorum_scene::Scene;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgElement};
-use yew::{Callback, NodeRef, PointerEvent, hook, use_mut_ref};
+use yew::{Callback, MouseEvent, NodeRef, PointerEvent, hook, use_mut_ref};
 
 use crate::stage_props::Selection;
 
@@ -41,9 +41,7 @@ pub fn use_drag(
         let (Some(picture), Some(drawing), true) = (&picture, drawing.cast::<Element>(), event.is_primary()) else {
             return;
         };
-        let bounds = drawing.get_bounding_client_rect();
-        let on_page = point(f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top());
-        let at = on_page * (picture.layout.size.x / bounds.width());
+        let at = pointer_position(&event, &drawing, picture);
         let Some(mut held) = drag.take().or_else(|| grab(&event, &scene, picture, at)) else { return };
         let (style, offset) = (held.element.style(), at - held.start);
         if event.buttons() == 1 {
@@ -62,6 +60,13 @@ pub fn use_drag(
             crossing(&scene, held.node).into_iter().flatten().for_each(|label| on_action.emit(label));
         }
     })
+}
+
+/// Where the pointer is in the picture.
+pub fn pointer_position(event: &MouseEvent, drawing: &Element, picture: &Picture) -> Point {
+    let bounds = drawing.get_bounding_client_rect();
+    let on_page = point(f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top());
+    on_page * (picture.layout.size.x / bounds.width())
 }
 
 /// Starts a drag if the pointer was pressed on a node that can cross.

@@ -14,7 +14,7 @@ use super::{
     labels::Spot,
     layout::START_GAP,
     node::whole_ms,
-    painter::{Painters, move_to, set, translate, use_painters, write},
+    painter::{Painters, set, translate, use_painters, write},
     route::Route,
     text::text_width,
     tracks::progress,
@@ -79,7 +79,7 @@ pub fn FlightMark(props: &FlightMarkProps) -> Html {
     let painted = (mark.clone(), second.clone());
     let shown = Cell::new(None);
     let flying = flight.clone();
-    painters.follow(position(flight, path), move |at| move_to(&painted.0, at));
+    painters.follow(position(flight, path), move |at| set(&painted.0, "transform", &translate(at)));
     let is_shown = spot.is_some_and(|spot| spot.second_line);
     painters.add(move |now| {
         let left_us = whole_ms(flying.due_us as f64 - now);

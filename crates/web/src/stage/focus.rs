@@ -63,9 +63,12 @@ fn neighbor(scene: &Scene, selection: &Selection, step: isize) -> Option<Selecti
 #[hook]
 pub fn use_kept_focus(canvas: NodeRef, drawing: NodeRef) -> Rc<RefCell<Option<Selection>>> {
     let last = use_mut_ref(|| None::<Selection>);
+    // The focus may have moved since the last redraw.
+    if let Some(selection) = active().and_then(|active| selection_at(&active)) {
+        last.replace(Some(selection));
+    }
     let kept = last.clone();
     use_effect(move || {
-        let active = || gloo::utils::document().active_element().filter(|active| active.tag_name() != "BODY");
         if active().is_none()
             && let Some(selection) = &*kept.borrow()
         {
@@ -87,10 +90,9 @@ pub fn use_kept_focus(canvas: NodeRef, drawing: NodeRef) -> Rc<RefCell<Option<Se
     last
 }
 
-/// Whether a message has the focus. [`use_kept_focus`] can only restore it if the message is drawn with the stage.
-pub fn is_on_message() -> bool {
-    let selection = gloo::utils::document().active_element().and_then(|active| selection_at(&active));
-    matches!(selection, Some(Selection::Message(_)))
+/// The element that has the focus.
+fn active() -> Option<Element> {
+    gloo::utils::document().active_element().filter(|active| active.tag_name() != "BODY")
 }
 
 /// Whether the reader navigates with Tab. After a click, arrow keys and Space control time again.

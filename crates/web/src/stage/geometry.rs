@@ -38,7 +38,8 @@ impl Mul<f64> for Point {
 
 impl Point {
     pub fn length(self) -> f64 {
-        self.x.hypot(self.y)
+        // WebAssembly has an instruction for `sqrt`, but not for `hypot`.
+        (self.x * self.x + self.y * self.y).sqrt()
     }
 
     /// The same direction with length 1. Points right if the length is 0.

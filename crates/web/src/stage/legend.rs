@@ -1,11 +1,18 @@
 //! The legend below the stage: one item per kind of message.
 
 use quorum_scene::{LegendItem, words::say};
-use yew::{Html, html};
+use yew::{Html, Properties, component, html};
 
 use crate::{components::draw_glyph, t};
 
-pub fn legend(items: &[LegendItem]) -> Html {
+#[derive(Properties, PartialEq)]
+pub struct LegendProps {
+    pub items: Vec<LegendItem>,
+}
+
+#[component]
+pub fn Legend(LegendProps { items }: &LegendProps) -> Html {
+    crate::hooks::use_words();
     html! {
         <ul class="legend" aria-label={t!("stage-legend")}>
             { for items.iter().map(|item| html! { <li>{ draw_glyph(item.look) }{ say(&item.words) }</li> }) }

@@ -4,7 +4,7 @@ use std::cell::Cell;
 
 use quorum_kernel::inspect::Tone;
 use quorum_scene::{NodeStatus, NodeView, TimerView, words::say};
-use yew::{Classes, Html, NodeRef, classes, html};
+use yew::{Classes, Html, NodeRef, Properties, classes, component, html};
 
 use crate::{
     components::{role_icon, tone_class},
@@ -13,13 +13,15 @@ use crate::{
 
 use super::{
     geometry::{Rect, point},
-    painter::{Painters, set, translate_style},
+    painter::{Painters, set, translate_style, use_painters},
     place::Place,
     text::text_width,
 };
 
 /// If less than this share of its time is left, a calm node's timer arc becomes a warning: it's about to expire.
 const WARNING_SHARE: f64 = 0.15;
+/// A timer arc shrinks in this many steps. Each is about half a pixel.
+const ARC_STEPS: f64 = 500.0;
 
 /// The CSS classes that highlight or dim a node. `in_caption` means that the event's caption is about it. `in_past` says
 /// whether it's part of the causal past that's shown, and is `None` if none is shown.
@@ -28,27 +30,38 @@ pub fn node_accents(selected: bool, in_caption: bool, in_past: Option<bool>) -> 
 }
 
 /// What a click on a node does: it opens the node's card, or answers the lesson's question.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq)]
 pub enum NodeButton {
     Card { open: bool },
     Answer { chosen: bool },
 }
 
-/// Draws a node. `fenced` adds a ring around an isolated node.
-pub fn node_mark(
-    node: &NodeView,
-    place: &Place,
-    stage: &Rect,
-    (accents, fenced): (Classes, bool),
-    button: NodeButton,
-    painters: &mut Painters,
-) -> Html {
+#[derive(Properties, PartialEq)]
+pub struct NodeMarkProps {
+    pub node: NodeView,
+    pub place: Place,
+    pub stage: Rect,
+    pub accents: Classes,
+    /// Whether it has a ring around it, because it's isolated.
+    pub fenced: bool,
+    pub button: NodeButton,
+}
+
+/// A node. It's a component, because an event leaves most nodes as they are.
+#[component]
+pub fn NodeMark(props: &NodeMarkProps) -> Html {
+    crate::hooks::use_words();
+    let &NodeMarkProps { ref node, ref place, ref stage, ref accents, fenced, button } = props;
+    let mut painters = Painters::default();
+    let timer = node.timers.first().filter(|_| node.status != NodeStatus::Down);
+    let arc = timer.map(|timer| timer_arc(timer, place.rim, node.tone == Tone::Calm, &mut painters));
+    use_painters(painters);
     let status = match node.status {
         NodeStatus::Up => "up",
         NodeStatus::Paused => "paused",
         NodeStatus::Down => "down",
     };
-    let class = classes!("node", status, tone_class(node.tone), accents);
+    let class = classes!("node", status, tone_class(node.tone), accents.clone());
     let (open, chosen) = match button {
         NodeButton::Card { open } => (Some(open.to_string()), None),
         NodeButton::Answer { chosen } => (None, Some(chosen.to_string())),
@@ -60,16 +73,13 @@ pub fn node_mark(
     };
     html! {
         <g
-            {class} key={node.id.to_string()}
-            style={translate_style(place.at)}
+            {class} style={translate_style(place.at)}
             tabindex="0" role="button" aria-label={aria_label(node)} aria-expanded={open} aria-pressed={chosen}
             data-node={node.id.to_string()} data-status={status} data-role={role_word(node)}
         >
             <circle class="node-halo" r={format!("{:.1}", place.rim + 4.0)} />
             if fenced { <circle class="node-fence" r={format!("{:.1}", place.rim + 11.0)} /> }
-            if let Some(timer) = node.timers.first().filter(|_| node.status != NodeStatus::Down) {
-                { timer_arc(timer, place.rim, node.tone == Tone::Calm, painters) }
-            }
+            { arc.unwrap_or_default() }
             <circle class="node-body" r={format!("{:.1}", place.body)} />
             if node.status == NodeStatus::Down { <circle class="node-hatch" r={format!("{:.1}", place.body)} /> }
             if icon > 0.0 {
@@ -142,10 +152,10 @@ fn timer_arc(timer: &TimerView, radius: f64, warns: bool, painters: &mut Painter
     let (set_us, due_us) = (timer.set_us, timer.due_us);
     let drawn = Cell::new(None::<f64>);
     painters.add(move |now| {
-        let left = time_left(set_us, due_us, now);
+        let left = (time_left(set_us, due_us, now) * ARC_STEPS).ceil() / ARC_STEPS;
         let before = drawn.replace(Some(left));
         if before != Some(left) {
-            set(&painted, "stroke-dasharray", &format!("{left:.4} 2"));
+            set(&painted, "stroke-dasharray", &format!("{left:.3} 2"));
         }
         let look = |left: f64| (warns && left < WARNING_SHARE, left > 0.0);
         if before.map(look) != Some(look(left)) {

@@ -81,12 +81,6 @@ pub fn write(target: &NodeRef, words: &str) {
     }
 }
 
-pub fn move_to(target: &NodeRef, at: Point) {
-    if let Some(node) = target.get() {
-        crate::browser::translate(&node, at.x, at.y);
-    }
-}
-
 /// The value of the SVG attribute `transform` that moves an element to `at`.
 pub fn translate(at: Point) -> String {
     format!("translate({:.1} {:.1})", at.x, at.y)

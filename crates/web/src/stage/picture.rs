@@ -4,10 +4,10 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::{CompactCollect, CompactSort, NodeId, Text};
+use quorum_kernel::{CompactSort, NodeId, Text};
 use quorum_scene::{Fate, FlightView, LinkView, Scene, words::say};
 
-use crate::stage_props::Selection;
+use crate::{stage_props::Selection, state::Motion};
 
 use super::{
     bubble::Bubble,
@@ -20,7 +20,7 @@ use super::{
     link::CutMark,
     node::pill_rect,
     partition::Partition,
-    route::Route,
+    route::{Route, RoutedFlight, position},
     tally,
     text::text_width,
     tracks::{Tracks, progress},
@@ -40,12 +40,15 @@ const CUT_WORDS_MAX: usize = 4;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
     pub layout: Layout,
+    pub motion: Motion,
     /// The captions, by node.
     pub captions: BTreeMap<NodeId, Caption>,
     /// The marks of cut links, by their ends.
     pub cuts: BTreeMap<(NodeId, NodeId), CutMark>,
-    /// The paths of the messages, by message ID.
-    pub paths: BTreeMap<String, Route>,
+    /// The messages that have elements of their own.
+    pub flights: Vec<RoutedFlight>,
+    /// The other messages. While Play runs, they're too many or too fast to read.
+    pub swarm: Vec<RoutedFlight>,
     /// The places of the messages' labels, by message ID.
     pub spots: Spots,
     /// The track of each message.
@@ -76,6 +79,7 @@ impl Picture {
         notes: &[Bubble],
         size: Point,
         selected: Option<&Selection>,
+        motion: Motion,
         before: Option<&Self>,
     ) -> Self {
         let ids: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();
@@ -101,24 +105,24 @@ impl Picture {
         };
         let none = Tracks::default();
         let tracks = before.map_or(&none, |before| &before.tracks).next(&scene.flights, path_length);
-        let paths: BTreeMap<_, _> = scene
-            .flights
-            .iter()
-            .filter_map(|flight| {
-                let path = layout.path(flight.from, flight.to, tracks.of(&flight.id))?;
-                let route = if is_crowded(scene) {
-                    Route::straight(path)
-                } else {
-                    Route::new(path, stops(scene, flight), &texts, &bounds)
-                };
-                Some((flight.id.clone(), route))
-            })
-            .compact_collect();
+        let (mut flights, mut swarm) = (Vec::new(), Vec::new());
+        for (flight, track) in tracks.iter() {
+            let Some(path) = layout.path(flight.from, flight.to, *track) else { continue };
+            if !is_readable(flight, scene, motion) && !is_selected(flight, selected) {
+                swarm.push((flight.clone(), Route::straight(path)));
+            } else if is_crowded(scene) {
+                flights.push((flight.clone(), Route::straight(path)));
+            } else {
+                flights.push((flight.clone(), Route::new(path, stops(scene, flight), &texts, &bounds)));
+            }
+        }
         let mut picture = Self {
             layout,
+            motion,
             captions,
             cuts,
-            paths,
+            flights,
+            swarm,
             spots: Spots::new(),
             tracks,
             tally,
@@ -144,8 +148,8 @@ impl Picture {
             return None;
         }
         let now = scene.clock.now_us as f64;
-        let (stage, size, clear) = (self.layout.bounds(), note.size(), self.keep_clear(scene, now));
-        let anchor = note.target(scene).and_then(|target| self.anchor(scene, &target, now));
+        let (stage, size, clear) = (self.layout.bounds(), note.size(), self.keep_clear(now));
+        let anchor = note.target(scene).and_then(|target| self.anchor(&target, now));
         let is_free = |rect: &Rect| rect.covers(&self.texts) < 1.0;
         let anywhere = || {
             let near = anchor.unwrap_or(point(0.0, stage.height));
@@ -161,23 +165,23 @@ impl Picture {
 
     fn place_labels(&self, scene: &Scene, selected: Option<&Selection>, old: Option<&Spots>) -> Spots {
         let now = scene.clock.now_us as f64;
-        let requests: Vec<LabelRequest<'_>> = label_order(scene, selected)
+        let requests: Vec<LabelRequest<'_>> = label_order(&self.flights, is_crowded(scene), selected)
             .into_iter()
-            .filter_map(|(flight, rule)| {
-                let path = *self.paths.get(&flight.id)?;
+            .map(|((flight, path), rule)| {
                 let at = stops(scene, flight).map(|stop| path.at(stop));
-                Some(LabelRequest {
+                LabelRequest {
                     id: &flight.id,
                     kind: &flight.kind,
                     widths: label_widths(flight, now, self.layout.is_narrow()),
                     at,
                     path: path.line,
                     rule,
-                })
+                }
             })
             .collect();
-        let unlabeled = scene.flights.iter().filter(|flight| requests.iter().all(|request| request.id != flight.id));
-        let glyphs = unlabeled.filter_map(|flight| Some(self.paths.get(&flight.id)?.at(progress(flight, now))));
+        let unlabeled =
+            self.flights.iter().filter(|(flight, _)| requests.iter().all(|request| request.id != flight.id));
+        let glyphs = unlabeled.map(|flight| position(flight, now));
         let obstacles: Vec<Rect> = self.obstacles().chain(glyphs.map(|at| Rect::around(at, 24.0, 24.0))).collect();
         labels::place(&requests, &obstacles, &self.layout.bounds(), old.unwrap_or(&Spots::new()))
     }
@@ -188,27 +192,39 @@ impl Picture {
     }
 
     /// The boxes that a card or a note shouldn't cover.
-    pub fn keep_clear(&self, scene: &Scene, now_us: f64) -> Vec<Rect> {
-        let at = |flight: &FlightView| Some(self.paths.get(&flight.id)?.at(progress(flight, now_us)));
-        let glyphs = scene.flights.iter().filter_map(|flight| Some(Rect::around(at(flight)?, 40.0, 40.0)));
-        let labels = scene.flights.iter().filter_map(|flight| {
-            Some(
-                self.spots.get(&flight.id)?.rect_at(at(flight)?, label_widths(flight, now_us, self.layout.is_narrow())),
-            )
+    pub fn keep_clear(&self, now_us: f64) -> Vec<Rect> {
+        let glyphs = self.flights.iter().map(|flight| Rect::around(position(flight, now_us), 40.0, 40.0));
+        let labels = self.flights.iter().filter_map(|routed @ (flight, _)| {
+            let spot = self.spots.get(&flight.id)?;
+            Some(spot.rect_at(position(routed, now_us), label_widths(flight, now_us, self.layout.is_narrow())))
         });
         self.obstacles().chain(glyphs).chain(labels).collect()
     }
 
     /// Where an item is on the stage. `None` if it's no longer there.
-    pub fn anchor(&self, scene: &Scene, selection: &Selection, now_us: f64) -> Option<Point> {
+    pub fn anchor(&self, selection: &Selection, now_us: f64) -> Option<Point> {
         match selection {
             Selection::Node(id) => Some(self.layout.place(*id)?.at),
             Selection::Link(a, b) => Some(self.layout.link(*a, *b)?.at(0.5)),
             Selection::Message(id) => {
-                let flight = scene.flights.iter().find(|flight| flight.id == *id)?;
-                Some(self.paths.get(id)?.at(progress(flight, now_us)))
+                let flight = self.flights.iter().chain(&self.swarm).find(|(flight, _)| flight.id == *id)?;
+                Some(position(flight, now_us))
             }
         }
+    }
+}
+
+fn is_selected(flight: &FlightView, selected: Option<&Selection>) -> bool {
+    matches!(selected, Some(Selection::Message(id)) if *id == flight.id)
+}
+
+/// Whether the reader could follow this message, and read its label.
+fn is_readable(flight: &FlightView, scene: &Scene, motion: Motion) -> bool {
+    match motion {
+        Motion::Paused => true,
+        // The caption is about the message that was just delivered.
+        Motion::Story => !is_crowded(scene) || flight.fate == Fate::Delivered,
+        Motion::Fast => false,
     }
 }
 
@@ -279,26 +295,30 @@ fn cut_marks(scene: &Scene, layout: &Layout, texts: &mut Vec<Rect>) -> BTreeMap<
 
 /// The messages in the order in which their labels are placed: the selected one, then the next ones to arrive, then the
 /// lost ones, latest first. For a crowd, only the first few are returned.
-fn label_order<'a>(scene: &'a Scene, selected: Option<&Selection>) -> Vec<(&'a FlightView, LabelRule)> {
-    let chosen = |flight: &FlightView| matches!(selected, Some(Selection::Message(id)) if *id == flight.id);
-    let mut flights: Vec<&FlightView> = scene.flights.iter().map(AsRef::as_ref).collect();
-    flights.compact_sort_by_key(|flight| match flight.fate {
+fn label_order<'a>(
+    flights: &'a [RoutedFlight],
+    is_crowded: bool,
+    selected: Option<&Selection>,
+) -> Vec<(&'a RoutedFlight, LabelRule)> {
+    let chosen = |flight: &FlightView| is_selected(flight, selected);
+    let mut flights: Vec<&RoutedFlight> = flights.iter().collect();
+    flights.compact_sort_by_key(|(flight, _)| match flight.fate {
         _ if chosen(flight) => (0, 0),
         Fate::Lost { at_us, .. } => (2, u64::MAX - at_us),
         _ => (1, flight.due_us),
     });
-    if is_crowded(scene) {
+    if is_crowded {
         flights.truncate(LABELS_WHEN_CROWDED);
     }
     let mut lost = 0;
-    let with_rule = |flight: &'a FlightView| {
+    let with_rule = |routed @ (flight, _): &'a RoutedFlight| {
         lost += usize::from(matches!(flight.fate, Fate::Lost { .. }));
         let rule = match lost {
             _ if chosen(flight) => LabelRule::Always,
             0..=LOST_LABELS_MAX => LabelRule::IfItFits,
             _ => LabelRule::IfKindUnlabeled,
         };
-        (flight, rule)
+        (routed, rule)
     };
     flights.into_iter().map(with_rule).collect()
 }

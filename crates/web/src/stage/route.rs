@@ -1,8 +1,13 @@
 //! Where a message is drawn. It follows a straight line, but moves aside where it would come to rest on a text.
 
-use std::f64::consts::TAU;
+use std::{f64::consts::TAU, sync::Arc};
 
-use super::geometry::{Point, Rect, Segment, point};
+use quorum_scene::FlightView;
+
+use super::{
+    geometry::{Point, Rect, Segment, point},
+    tracks::progress,
+};
 
 /// The width and height of a message.
 const GLYPH_SIZE: f64 = 20.0;
@@ -35,6 +40,13 @@ impl Route {
         let share = if to > from { ((fraction - from) / (to - from)).clamp(0.0, 1.0) } else { 0.0 };
         self.line.at(fraction) + first.toward(last, share)
     }
+}
+
+/// A message and its route.
+pub type RoutedFlight = (Arc<FlightView>, Route);
+
+pub fn position((flight, route): &RoutedFlight, now_us: f64) -> Point {
+    route.at(progress(flight, now_us))
 }
 
 /// The shortest move to a place where a message doesn't cover any text.

@@ -17,6 +17,8 @@ use super::{
 const NARROW: f64 = 640.0;
 /// The same goes for a stage lower than this.
 const LOW: f64 = 360.0;
+/// And for more voters than this, because their count wouldn't fit into a corner.
+const NAMED_VOTERS_MAX: usize = 7;
 /// The height of a count.
 const ROW_HEIGHT: f64 = 66.0;
 /// The height of a count on a narrow stage.
@@ -38,8 +40,9 @@ struct Style {
 }
 
 impl Style {
-    fn of(layout: &Layout) -> Self {
-        if layout.size.x < NARROW || layout.size.y < LOW {
+    fn of(tallies: &[Tally], layout: &Layout) -> Self {
+        let is_long = tallies.iter().any(|tally| tally.votes.len() > NAMED_VOTERS_MAX);
+        if layout.size.x < NARROW || layout.size.y < LOW || is_long {
             Self { pitch: 18.0, tight: true }
         } else {
             Self { pitch: 32.0, tight: false }
@@ -61,7 +64,7 @@ impl Style {
 /// The area for the counts. It covers as little as possible of what doesn't move, and is in a corner if possible. It
 /// stays the same as long as the layout does. `None` if there are no counts.
 pub fn room(tallies: &[Tally], layout: &Layout, texts: &[Rect]) -> Option<Rect> {
-    let size = Style::of(layout).size(tallies)?;
+    let size = Style::of(tallies, layout).size(tallies)?;
     let free = point(layout.size.x - size.x - 2.0 * MARGIN, layout.size.y - size.y - 2.0 * MARGIN);
     let fixed = layout.fixed();
     let (mut lowest, mut best) = (f64::INFINITY, None);
@@ -82,7 +85,7 @@ pub fn room(tallies: &[Tally], layout: &Layout, texts: &[Rect]) -> Option<Rect> 
 
 /// Draws the counts in their area, `room`.
 pub fn tally_marks(tallies: &[Tally], layout: &Layout, room: &Rect) -> Html {
-    let style = Style::of(layout);
+    let style = Style::of(tallies, layout);
     let Some(last) = tallies.last() else { return Html::default() };
     let threshold = threshold(last);
     let descriptions = tallies.iter().map(|tally| format!("{}: {threshold}. {}", say(&tally.title), describe(tally)));

@@ -35,31 +35,37 @@ pub fn text_width(text: &str, size: f64, bold: bool) -> f64 {
 /// Breaks a text between words into lines of at most `width` pixels. The lines have about the same length, so that no
 /// single word is left at the end. A word that's too long gets its own line.
 pub fn wrap(text: &str, width: f64, size: f64, bold: bool) -> Vec<String> {
-    let mut lines = fill(text, width, size, bold);
-    let mut width = width;
-    while lines.len() > 1 && width > size {
+    let measure = |text| Phrase {
+        text,
+        width: text_width(text, size, bold),
+        trimmed_width: text_width(text.trim_end(), size, bold),
+    };
+    let phrases: Vec<Phrase<'_>> = phrases(text).map(measure).collect();
+    let (count, mut width) = (fill(&phrases, width).count(), width);
+    let fits =
+        |width| fill(&phrases, width).count() <= count && phrases.iter().all(|phrase| phrase.trimmed_width <= width);
+    while count > 1 && width > size && fits(width - size / 2.0) {
         width -= size / 2.0;
-        let narrower = fill(text, width, size, bold);
-        if narrower.len() > lines.len() || narrower.iter().any(|line| text_width(line, size, bold) > width) {
-            break;
-        }
-        lines = narrower;
     }
-    lines
+    let join = |line: &[Phrase<'_>]| line.iter().map(|phrase| phrase.text).collect::<String>().trim_end().to_owned();
+    fill(&phrases, width).map(join).collect()
 }
 
-/// Breaks a text into as few lines as possible.
-fn fill(text: &str, width: f64, size: f64, bold: bool) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for phrase in phrases(text) {
-        match lines.last_mut() {
-            Some(line) if text_width(line, size, bold) + text_width(phrase.trim_end(), size, bold) <= width => {
-                line.push_str(phrase);
-            }
-            _ => lines.push(phrase.to_owned()),
-        }
-    }
-    lines.iter().map(|line| line.trim_end().to_owned()).collect()
+/// A part of a text that has to stay on one line, with the space after it.
+struct Phrase<'a> {
+    text: &'a str,
+    width: f64,
+    trimmed_width: f64,
+}
+
+/// Puts phrases on as few lines as possible.
+fn fill<'a>(phrases: &'a [Phrase<'a>], width: f64) -> impl Iterator<Item = &'a [Phrase<'a>]> {
+    let mut used = 0.0;
+    phrases.chunk_by(move |last, next| {
+        let fits = used + last.width + next.trimmed_width <= width;
+        used = if fits { used + last.width } else { 0.0 };
+        fits
+    })
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! Assigns messages on the same link to parallel tracks, so that they don't cover each other.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 use quorum_scene::{Fate, FlightView};
 
@@ -9,41 +9,45 @@ const MIN_DISTANCE: f64 = 21.0;
 /// The last track, which is still within the width of a node. Messages share it if all tracks are taken.
 const LAST_TRACK: u8 = 1;
 
-/// The track of each message, by message ID. A message keeps its track as long as it's on the stage.
+/// Each message with its track, counted from 0. A message keeps its track as long as it's on the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Tracks(BTreeMap<String, u8>);
+pub struct Tracks(Vec<(Arc<FlightView>, u8)>);
 
 impl Tracks {
-    /// The track of a message. 0 is the first.
-    pub fn of(&self, id: &str) -> u8 {
-        self.0.get(id).copied().unwrap_or(0)
+    pub fn iter(&self) -> impl Iterator<Item = &(Arc<FlightView>, u8)> {
+        self.0.iter()
     }
 
     /// The tracks for these messages. Messages that already have a track keep it. `length` returns the approximate
     /// length of a message's path in pixels.
     pub fn next(&self, flights: &[Arc<FlightView>], length: impl Fn(&FlightView) -> f64) -> Self {
-        let mut tracks = BTreeMap::new();
-        for flight in flights {
-            if let Some(track) = self.0.get(&flight.id) {
-                tracks.insert(flight.id.clone(), *track);
-            }
-        }
-        for flight in flights {
-            if tracks.contains_key(&flight.id) {
+        let mut tracks = self.known(flights);
+        for (index, flight) in flights.iter().enumerate() {
+            if tracks[index].is_some() {
                 continue;
             }
             let length = length(flight);
-            let near = |other: &&Arc<FlightView>| {
-                other.id != flight.id
-                    && (other.from, other.to) == (flight.from, flight.to)
+            let is_near = |other: &FlightView| {
+                (other.from, other.to) == (flight.from, flight.to)
                     && min_distance(flight, other) * length < MIN_DISTANCE
             };
-            let taken: Vec<u8> =
-                flights.iter().filter(near).filter_map(|other| tracks.get(&other.id).copied()).collect();
-            let track = (0..LAST_TRACK).find(|track| !taken.contains(track)).unwrap_or(LAST_TRACK);
-            tracks.insert(flight.id.clone(), track);
+            let is_taken =
+                |track| flights.iter().zip(&tracks).any(|(other, taken)| *taken == Some(track) && is_near(other));
+            tracks[index] = Some((0..LAST_TRACK).find(|track| !is_taken(*track)).unwrap_or(LAST_TRACK));
         }
-        Self(tracks)
+        Self(flights.iter().cloned().zip(tracks.into_iter().flatten()).collect())
+    }
+
+    /// The track that each of these messages already has.
+    fn known(&self, flights: &[Arc<FlightView>]) -> Vec<Option<u8>> {
+        // Most messages keep their order, so each search starts where the last one ended.
+        let mut start = 0;
+        let find = |flight: &Arc<FlightView>| {
+            let is_same = |old: &FlightView| old.sent_us == flight.sent_us && old.id == flight.id;
+            start = (start..self.0.len()).chain(0..start).find(|index| is_same(&self.0[*index].0))?;
+            Some(self.0[start].1)
+        };
+        flights.iter().map(find).collect()
     }
 }
 
@@ -109,7 +113,7 @@ mod tests {
 
     fn tracks(flights: &[Arc<FlightView>]) -> Vec<u8> {
         let tracks = Tracks::default().next(flights, |_| 200.0);
-        flights.iter().map(|flight| tracks.of(&flight.id)).collect()
+        tracks.iter().map(|(_, track)| *track).collect()
     }
 
     #[test]
@@ -128,7 +132,7 @@ mod tests {
         let (first, second) = (flight(1, 0, 100), flight(2, 0, 100));
         let before = Tracks::default().next(&[first, second.clone()], |_| 200.0);
         let after = before.next(std::slice::from_ref(&second), |_| 200.0);
-        assert_eq!(after.of(&second.id), 1);
+        assert_eq!(after.0, [(second, 1)]);
     }
 
     #[test]

@@ -87,13 +87,13 @@ impl<'a> BranchRows<'a> {
 /// Draws the marks that `pick` selects as a single SVG path. A run has hundreds of marks, and the page redraws them
 /// after every event.
 pub fn marks(scale: &Scale, row: usize, marks: &[MarkView], pick: impl Fn(&MarkView) -> bool) -> String {
-    let y = BranchRows::y(row) - 5.0;
+    let stroke = format!(" {:.1}v10", BranchRows::y(row) - 5.0);
     let mut path = String::new();
     let mut last = f64::NEG_INFINITY;
     for mark in marks.iter().filter(|mark| pick(mark)) {
         let x = scale.x(mark.time_us as f64);
         if x >= 0.0 && x <= scale.width && x - last >= MARK_PX_MIN {
-            path.push_str(&format!("M{x:.1} {y:.1}v10"));
+            path.extend(["M", &format!("{x:.1}"), &stroke]);
             last = x;
         }
     }

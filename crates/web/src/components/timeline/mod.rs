@@ -71,7 +71,7 @@ pub fn TimelineView(props: &TimelineViewProps) -> Html {
                 <div class="lanes" ref={place} onpointerdown={scrub.clone()} onpointermove={scrub}>
                     <svg width={width.to_string()} height={height.to_string()} aria-hidden="true">
                         { for (0..timeline.branches.len()).map(|row| draw_row(scene, &rows, &scale, row)) }
-                        { for draw_eras(scene, &rows, &scale) }
+                        <>{ for draw_eras(scene, &rows, &scale) }</>
                         if let Some(why) = &scene.why { { draw_past(why, &rows, &scale) } }
                         <g ref={cursor} class="cursor"><path d={format!("M0 {:.1}v22", BranchRows::y(cursor_row) - 11.0)} />
                             <circle cy={BranchRows::y(cursor_row).to_string()} r="5.5" /></g>
@@ -214,7 +214,7 @@ fn draw_marks(branch: &BranchView, scale: &Scale, row: usize, shared: Option<u64
                 let d = marks(scale, row, all, |mark| mark.time_us <= until && mark.tone == Some(*tone) && !mark.by_hand);
                 html! { if !d.is_empty() { <path class={format!("marks {}", tone_class(*tone))} {d} /> } }
             }) }
-            { for by_hand }
+            <>{ for by_hand }</>
         </>
     }
 }
