@@ -32,7 +32,7 @@ fn two_leaders() -> (Lab, Scene) {
 }
 
 fn causal_roles(scene: &Scene) -> Vec<Option<CausalRole>> {
-    scene.events.iter().map(|event| event.kin).collect()
+    scene.events.iter().map(|event| event.causal_role).collect()
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn why_false_jumps_to_the_violation_and_lists_its_causes() {
     // The explanation stays while the cursor moves, until it's dismissed.
     let moved = lab.ask(Command::Seek { event: 5 }).expect("it is there");
     assert_eq!(moved.why, explained.why);
-    let dismissed = lab.ask(Command::PutAway).expect("it can be dismissed");
+    let dismissed = lab.ask(Command::DismissExplanation).expect("it can be dismissed");
     assert!(dismissed.why.is_none() && causal_roles(&dismissed).iter().all(Option::is_none));
     assert_eq!(dismissed.clock, moved.clock);
 }
@@ -104,7 +104,7 @@ fn leaving_out_a_fault_creates_a_branch_that_can_be_opened() {
     let there = lab.ask(Command::Branch { id: without.branch }).expect("it can be visited");
     assert!(there.properties.iter().all(|property| property.id != "election-safety" || property.holds));
     assert_eq!(there.without, Some(without), "the answer stays visible");
-    assert_eq!(lab.ask(Command::PutAway).expect("it can be dismissed").without, None);
+    assert_eq!(lab.ask(Command::DismissExplanation).expect("it can be dismissed").without, None);
 }
 
 #[test]

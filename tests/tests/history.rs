@@ -62,13 +62,13 @@ fn the_same_action_at_another_time_forks() {
     let mut history = fresh(42);
     run(&mut history, 1_000_000);
     history.seek(0);
-    history.look_at(50_000);
+    history.set_time(50_000);
     history.act(act("crash n1")).expect("n1 is up");
     let early = position(&history);
     for (at, branch, branches) in [(60_000, 2, 3), (50_000, 1, 3), (60_000, 2, 3)] {
         history.go(0);
         history.seek(0);
-        history.look_at(at);
+        history.set_time(at);
         history.act(act("crash n1")).expect("n1 is up");
         assert_eq!((history.branch(), history.branches().len()), (branch, branches));
         assert_eq!(history.run().now(), at, "the action happens at the cursor's time");
@@ -99,7 +99,7 @@ fn an_impossible_scripted_action_is_skipped() {
 
     // If a manual action makes the scripted one possible, it runs.
     history.seek(1);
-    history.look_at(105_000);
+    history.set_time(105_000);
     history.act(act("crash n1")).expect("n1 is up");
     run(&mut history, 110_000);
     assert_eq!(label(&history, 3), Some("restart n1".to_owned()));
@@ -108,7 +108,7 @@ fn an_impossible_scripted_action_is_skipped() {
     for node in ["n1", "n3", "n4", "n5"] {
         history.act(act(&format!("crash {node}"))).expect(node);
     }
-    history.look_at(5_000_000);
+    history.set_time(5_000_000);
     assert!(!history.forward().expect("room for more"), "n3 cannot crash again, so nothing is due");
     history.act(act("restart n3")).expect("n3 is down");
     run(&mut history, 9_500_000);
@@ -134,7 +134,7 @@ fn time_is_capped_long_before_it_overflows() {
     for node in 1..=5 {
         history.act(act(&format!("crash n{node}"))).expect("it is up");
     }
-    history.look_at(u64::MAX);
+    history.set_time(u64::MAX);
     assert_eq!(history.at(), quorum_sim::TIME_MAX);
     history.act(act("restart n1")).expect("n1 is down");
     for _ in 0..50 {
@@ -194,14 +194,14 @@ fn skipping_manual_actions_twice_reuses_the_branch() {
     for _ in 0..2 {
         history.go(0);
         history.seek(here);
-        history.leave_hands().expect("room for a branch");
+        history.avoid_manual_action().expect("room for a branch");
         assert_eq!((history.branch(), history.branches().len(), history.len()), (1, 2, here));
     }
     run(&mut history, 400_000);
     assert!(history.run().world().servers().all(|node| node.status == quorum_kernel::Status::Up));
     history.go(0);
     history.seek(here);
-    history.leave_hands().expect("room for a branch");
+    history.avoid_manual_action().expect("room for a branch");
     assert_eq!((history.branch(), history.branches().len()), (1, 2));
     assert!(history.len() > here, "the branch keeps its events");
 }
@@ -287,8 +287,8 @@ proptest! {
         let due: Vec<LabeledAction<Raft>> = history.run().upcoming().map(|(_, act, _)| act).collect();
         let during = due.clone().into_iter().filter(LabeledAction::is_step).map(|step| LabeledAction::CrashDuring { step: Box::new(step), after: 1, keep: 0 });
         let flights = history.run().flights().map(|flight| flight.name);
-        let by_hand = flights.flat_map(|name| [LabeledAction::Drop(name), LabeledAction::Duplicate(name), LabeledAction::Delay(name, 7)]);
-        for one in due.into_iter().chain(during).chain(by_hand) {
+        let manual_actions = flights.flat_map(|name| [LabeledAction::Drop(name), LabeledAction::Duplicate(name), LabeledAction::Delay(name, 7)]);
+        for one in due.into_iter().chain(during).chain(manual_actions) {
             prop_assert_eq!(one.to_string().parse::<LabeledAction<Raft>>(), Ok(one.clone()), "{}", one);
         }
     }

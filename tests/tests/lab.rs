@@ -83,15 +83,15 @@ fn a_message_that_cannot_arrive_shows_why_before_it_is_lost() {
     let (mut lab, _) = open(7);
     let sent = until(&mut lab, |scene| scene.flights.iter().any(|flight| flight.fate == Fate::Flying));
     let flight = sent.flights.iter().find(|flight| flight.fate == Fate::Flying).expect("a message is in transit");
-    assert_eq!(flight.doom, None);
-    let doom = |scene: &Scene| {
+    assert_eq!(flight.expected_loss, None);
+    let expected_loss = |scene: &Scene| {
         let same = scene.flights.iter().find(|other| other.id == flight.id).expect("it is still in transit");
-        same.doom.as_ref().map(say)
+        same.expected_loss.as_ref().map(say)
     };
     let cut = lab.ask(act(&format!("cut {}>{}", flight.from, flight.to))).expect("not cut yet");
-    assert_eq!(doom(&cut), Some(format!("the link {}>{} is cut", flight.from, flight.to)));
+    assert_eq!(expected_loss(&cut), Some(format!("the link {}>{} is cut", flight.from, flight.to)));
     let down = lab.ask(act(&format!("crash {}", flight.to))).expect("it is up");
-    assert_eq!(doom(&down), Some(format!("{} is down", flight.to)));
+    assert_eq!(expected_loss(&down), Some(format!("{} is down", flight.to)));
 }
 
 #[test]

@@ -17,7 +17,7 @@ mod lab;
 mod lesson_text;
 mod lessons;
 mod malformed;
-mod price;
+mod request_cost;
 mod saving;
 mod sizes;
 mod space_time;

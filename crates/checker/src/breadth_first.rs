@@ -10,7 +10,7 @@ use quorum_kernel::{Property, Spec};
 use crate::{
     Limit, Limits, Outcome, Space, StateSearch,
     state_expander::StateExpander,
-    store::{Changed, Store},
+    store::{ChangedPart, Store},
     table::Table,
     threads::{self, Job},
 };
@@ -60,7 +60,7 @@ struct Worker<P: Spec> {
     /// New states, up to the first violation.
     found: Vec<NewState>,
     /// What changed in the new states, one state after the other.
-    changes: Vec<Changed<P>>,
+    changes: Vec<ChangedPart<P>>,
     /// As in [`BreadthFirst::met`].
     met: u64,
     broken: Option<(Transition, &'static Property<P>)>,

@@ -5,7 +5,7 @@ use quorum_kernel::{Action, Property, Spec, Trace};
 use crate::{
     State,
     fair::FairSchedule,
-    store::{Changed, Store},
+    store::{ChangedPart, Store},
 };
 
 /// Finds the states that a state's actions lead to. It reuses its memory from one state to the next.
@@ -21,7 +21,7 @@ pub struct StateExpander<P: Spec> {
     trace: Trace<P>,
     fair: FairSchedule,
     /// The parts that the last action changed.
-    pub changes: Vec<Changed<P>>,
+    pub changes: Vec<ChangedPart<P>>,
     /// What the last action left of the budget, packed.
     pub left: [u32; 2],
 }

@@ -28,7 +28,7 @@ pub enum Part<P: Spec> {
 
 /// A part that differs from the state before.
 #[derive(Debug)]
-pub struct Changed<P: Spec> {
+pub struct ChangedPart<P: Spec> {
     /// Its index in the row.
     pub place: usize,
     pub part: Part<P>,
@@ -161,7 +161,7 @@ impl<P: Spec> Store<P> {
 
     /// Returns the fingerprint of a state that differs from `row` in `changes` and in what is left of the budget.
     /// `sums` are the sums of `row`.
-    pub fn fingerprint(&self, row: &[u32], sums: &[u64], changes: &[Changed<P>], left: [u32; 2]) -> u64 {
+    pub fn fingerprint(&self, row: &[u32], sums: &[u64], changes: &[ChangedPart<P>], left: [u32; 2]) -> u64 {
         let [.., end] = self.bounds();
         // The budget contains no names, so it adds the same to every sum.
         let budget_change =
@@ -181,7 +181,7 @@ impl<P: Spec> Store<P> {
         (0..self.views.len()).map(new_sum).min().expect("there is a view that changes nothing")
     }
 
-    fn digest_in(&self, changed: &Changed<P>, view: usize) -> u64 {
+    fn digest_in(&self, changed: &ChangedPart<P>, view: usize) -> u64 {
         match (view, changed.number) {
             (0, _) => changed.digest,
             (_, Some(number)) => self.digests(changed.place, number)[view],
@@ -190,23 +190,23 @@ impl<P: Spec> Store<P> {
     }
 
     /// Describes a changed part. Returns `None` if it's equal to `before`, the number of the part it replaces.
-    pub fn changed(&self, place: usize, part: Part<P>, before: u32) -> Option<Changed<P>> {
+    pub fn changed(&self, place: usize, part: Part<P>, before: u32) -> Option<ChangedPart<P>> {
         let digest = self.digest(place, &part);
         if digest == self.digests(place, before)[0] {
             return None;
         }
-        let changed = Changed { place, part, digest, number: None, renamed: Vec::new() };
+        let changed = ChangedPart { place, part, digest, number: None, renamed: Vec::new() };
         Some(if self.views.len() > 1 { self.look_up(changed) } else { changed })
     }
 
     /// Describes a part, and looks up its number.
-    fn looked_up(&self, place: usize, part: Part<P>) -> Changed<P> {
+    fn looked_up(&self, place: usize, part: Part<P>) -> ChangedPart<P> {
         let digest = self.digest(place, &part);
-        self.look_up(Changed { place, part, digest, number: None, renamed: Vec::new() })
+        self.look_up(ChangedPart { place, part, digest, number: None, renamed: Vec::new() })
     }
 
     /// Looks up a part's number. If the part is new, computes its digests for all ways to rename nodes.
-    pub fn look_up(&self, mut changed: Changed<P>) -> Changed<P> {
+    pub fn look_up(&self, mut changed: ChangedPart<P>) -> ChangedPart<P> {
         if changed.number.is_some() || !changed.renamed.is_empty() {
             return changed;
         }
@@ -222,7 +222,7 @@ impl<P: Spec> Store<P> {
         changed
     }
 
-    fn renamed(&self, changed: &Changed<P>, symmetry: &Symmetry<P>, renaming: &Renaming) -> Part<P> {
+    fn renamed(&self, changed: &ChangedPart<P>, symmetry: &Symmetry<P>, renaming: &Renaming) -> Part<P> {
         match &changed.part {
             Part::Node(part) => Part::Node(Arc::new(part.renamed(symmetry, renaming))),
             Part::Link(part) => {
@@ -248,7 +248,7 @@ impl<P: Spec> Store<P> {
     }
 
     /// Returns a part's number, and stores the part if it's new.
-    fn intern(&mut self, changed: &Changed<P>) -> u32 {
+    fn intern(&mut self, changed: &ChangedPart<P>) -> u32 {
         let digests = || [&[changed.digest], &changed.renamed[..]].concat();
         match (changed.number, &changed.part) {
             (Some(number), _) => number,
@@ -263,7 +263,7 @@ impl<P: Spec> Store<P> {
         &mut self,
         rows: &mut Vec<u32>,
         before: &[u32],
-        changes: impl Iterator<Item = Changed<P>>,
+        changes: impl Iterator<Item = ChangedPart<P>>,
         left: [u32; 2],
     ) {
         let begin = rows.len();
@@ -292,7 +292,7 @@ impl<P: Spec> Store<P> {
     }
 
     /// Resets `next` to `before`, whose row is `row`, and appends the parts that were different to `changes`.
-    pub fn put_back(&self, next: &mut State<P>, before: &State<P>, row: &[u32], changes: &mut Vec<Changed<P>>) {
+    pub fn put_back(&self, next: &mut State<P>, before: &State<P>, row: &[u32], changes: &mut Vec<ChangedPart<P>>) {
         let [at_links, at_ghosts, _] = self.bounds();
         let (nodes, links) = next.world.parts_mut();
         for (place, (part, old)) in nodes.iter_mut().zip(before.world.node_parts()).enumerate() {
@@ -317,10 +317,10 @@ impl<P: Spec> Store<P> {
     }
 
     /// Applies changes to a state.
-    pub fn put(&self, state: &mut State<P>, changes: &[Changed<P>]) {
+    pub fn put(&self, state: &mut State<P>, changes: &[ChangedPart<P>]) {
         let [at_links, at_ghosts, _] = self.bounds();
         let (nodes, links) = state.world.parts_mut();
-        for Changed { place, part, .. } in changes {
+        for ChangedPart { place, part, .. } in changes {
             match part {
                 Part::Node(part) => nodes[*place] = part.clone(),
                 Part::Link(part) => links[*place - at_links] = part.clone(),

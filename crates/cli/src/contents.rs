@@ -9,13 +9,13 @@ use serde_json::Value;
 #[derive(Default, Serialize)]
 pub struct Contents {
     /// The messages that nodes sent, in order.
-    sent: Vec<Sent>,
+    sent: Vec<SentMessage>,
     /// The changes to disks, in order.
-    written: Vec<Written>,
+    written: Vec<DiskWrite>,
 }
 
 #[derive(Serialize)]
-struct Sent {
+struct SentMessage {
     /// The message's name, as in the labels of later events: `n1>n3 RequestVote#2`.
     message: String,
     /// Its content, as the protocol's code has it.
@@ -23,7 +23,7 @@ struct Sent {
 }
 
 #[derive(Serialize)]
-struct Written {
+struct DiskWrite {
     node: String,
     /// Whether the node waited until the write was on disk. If not, a crash can undo it.
     forced: bool,
@@ -38,7 +38,7 @@ pub fn contents<P: LabProtocol>(history: &History<P>) -> Vec<Contents> {
     // The run has already started, so its nodes are started once more to see what they do.
     World::<P>::new(run.world().config().clone(), Timing::Asynchronous).start(&mut trace);
     let mut all = vec![Contents::of(&trace, history.sent_at_start())];
-    for event in history.way(history.branch()).take(history.index() as usize) {
+    for event in history.events_of(history.branch()).take(history.index() as usize) {
         run.perform(event.at, &event.action, event.origin, &mut trace).expect("the event has happened before");
         all.push(Contents::of(&trace, &event.messages));
     }
@@ -55,10 +55,10 @@ impl Contents {
             match trace_event {
                 TraceEvent::Sent { message, .. } => {
                     let name = names.next().expect("each message that's sent has a name");
-                    contents.sent.push(Sent { message: name, content: json(message) });
+                    contents.sent.push(SentMessage { message: name, content: json(message) });
                 }
                 TraceEvent::Wrote { node, write, forced } => {
-                    contents.written.push(Written { node: node.to_string(), forced: *forced, change: json(write) });
+                    contents.written.push(DiskWrite { node: node.to_string(), forced: *forced, change: json(write) });
                 }
                 _ => {}
             }

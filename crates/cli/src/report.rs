@@ -111,7 +111,7 @@ fn line<P: LabProtocol>(index: u32, event: &Event<P>) -> EventLine {
         index,
         time_us: event.at,
         label: event.action.to_string(),
-        by_hand: event.origin == Origin::Hand,
+        by_hand: event.origin == Origin::Manual,
         contents: None,
     }
 }

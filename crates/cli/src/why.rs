@@ -21,17 +21,17 @@ pub enum Target {
     Violation,
 }
 
-struct Why {
+struct WhyQuestion {
     recording: Recording,
     target: Target,
 }
 
 /// Prints the causal past of an event, or of the event at which a property became false.
 pub fn why(source: &str, target: Target) -> Result<Outcome> {
-    replay::visit_recording(source, |recording| Why { recording, target })
+    replay::visit_recording(source, |recording| WhyQuestion { recording, target })
 }
 
-impl Visitor for Why {
+impl Visitor for WhyQuestion {
     type Output = Result<Outcome>;
 
     fn visit<P: LabProtocol>(self) -> Self::Output {
@@ -68,17 +68,17 @@ impl Visitor for Why {
     }
 }
 
-struct Without {
+struct WithoutQuestion {
     recording: Recording,
     event: u32,
 }
 
 /// Prints what changes, and what doesn't, without a manual action.
 pub fn without(source: &str, event: u32) -> Result<Outcome> {
-    replay::visit_recording(source, |recording| Without { recording, event })
+    replay::visit_recording(source, |recording| WithoutQuestion { recording, event })
 }
 
-impl Visitor for Without {
+impl Visitor for WithoutQuestion {
     type Output = Result<Outcome>;
 
     fn visit<P: LabProtocol>(self) -> Self::Output {
@@ -155,7 +155,7 @@ fn violation<P: LabProtocol>(history: &History<P>) -> Result<(u32, Option<String
 }
 
 fn print_event<P: LabProtocol>(index: u32, event: &Event<P>, mark: &str) {
-    let manual = if event.origin == Origin::Hand { " (manual)" } else { "" };
+    let manual = if event.origin == Origin::Manual { " (manual)" } else { "" };
     println!("{mark:>1}{index:>6}  {:>10.6}  {}{manual}", seconds(event.at), event.action);
 }
 

@@ -34,9 +34,9 @@ pub fn begin(job: &SearchJob) -> Result<Box<dyn RunningSearch>, BadSearchJob> {
     visit(id, Begin(job)).unwrap_or_else(|| Err(BadSearchJob::Protocol(id.clone())))
 }
 
-struct Declared<'a>(Option<&'a str>, u64);
+struct DeclaredSearch<'a>(Option<&'a str>, u64);
 
-impl Visitor for Declared<'_> {
+impl Visitor for DeclaredSearch<'_> {
     type Output = Result<SearchJob, BadSearchJob>;
 
     fn visit<P: LabProtocol>(self) -> Self::Output {
@@ -49,5 +49,5 @@ impl Visitor for Declared<'_> {
 /// # Errors
 /// If there's no such protocol or variant.
 pub fn declared(protocol: &str, mutant: Option<&str>, seed: u64) -> Result<SearchJob, BadSearchJob> {
-    visit(protocol, Declared(mutant, seed)).unwrap_or_else(|| Err(BadSearchJob::Protocol(protocol.to_owned())))
+    visit(protocol, DeclaredSearch(mutant, seed)).unwrap_or_else(|| Err(BadSearchJob::Protocol(protocol.to_owned())))
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use crate::{
     CompactSort, Protocol, Renaming, Spec, Symmetry, World,
     network::{Flight, Packet},
-    world::{Drive, Unforced},
+    world::{Drive, UnforcedWrites},
 };
 
 pub use crate::{network::Link as LinkPart, world::Node as NodePart};
@@ -60,7 +60,7 @@ impl<P: Protocol> NodePart<P> {
         P: Spec,
     {
         let disk = |disk: &Arc<P::Disk>| Arc::new((symmetry.disk)(disk, renaming));
-        let unforced = self.drive.unforced.as_ref().map(|unforced| Unforced {
+        let unforced = self.drive.unforced.as_ref().map(|unforced| UnforcedWrites {
             durable: disk(&unforced.durable),
             writes: unforced.writes.iter().map(|write| (symmetry.write)(write, renaming)).collect(),
         });

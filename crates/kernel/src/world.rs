@@ -123,11 +123,11 @@ pub(crate) struct Drive<P: Protocol> {
     /// The disk as the process sees it, with all writes.
     pub disk: Arc<P::Disk>,
     /// `None` if all writes have been forced.
-    pub unforced: Option<Unforced<P>>,
+    pub unforced: Option<UnforcedWrites<P>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct Unforced<P: Protocol> {
+pub(crate) struct UnforcedWrites<P: Protocol> {
     /// The disk without the unforced writes.
     pub durable: Arc<P::Disk>,
     /// The unforced writes, in order.
@@ -142,7 +142,7 @@ impl<P: Protocol> Drive<P> {
             self.unforced = None;
         } else {
             let unforced =
-                self.unforced.get_or_insert_with(|| Unforced { durable: self.disk.clone(), writes: Vec::new() });
+                self.unforced.get_or_insert_with(|| UnforcedWrites { durable: self.disk.clone(), writes: Vec::new() });
             unforced.writes.push(write.clone());
         }
         P::write(Arc::make_mut(&mut self.disk), write);

@@ -30,7 +30,7 @@ impl Attempt {
     pub(crate) fn of(protocol: &AnyProtocol, step: &BoundStep, history: &dyn AnyHistory) -> Self {
         let solved_at = judge(protocol, step, history).ok();
         let end = solved_at.unwrap_or(history.index().min(ATTEMPT_EVENTS_MAX));
-        let events: Vec<_> = history.way(history.branch()).take(end as usize).collect();
+        let events: Vec<_> = history.events_of(history.branch()).take(end as usize).collect();
         let recording = Recording::from_events(history.version(), history.run().scenario().clone(), &events);
         let recording = serde_json::to_string(&recording).expect("a recording is plain data");
         Self { step: step.id.clone(), recording, solved: solved_at.is_some() }
@@ -63,7 +63,7 @@ pub(crate) fn judge(protocol: &AnyProtocol, step: &BoundStep, history: &dyn AnyH
 
 /// Why the step doesn't allow an event, or `None` if it does. Adds a manual action to `spent`.
 fn refusal(step: &BoundStep, event: AnyEvent<'_>, spent: &mut Vec<Spend>) -> Option<Text> {
-    let action = (event.origin == Origin::Hand).then(|| event.label())?;
+    let action = (event.origin == Origin::Manual).then(|| event.label())?;
     if !step.allows(&action) {
         return Some(Text::new("grade-not-allowed"));
     }
@@ -77,7 +77,7 @@ fn refusal(step: &BoundStep, event: AnyEvent<'_>, spent: &mut Vec<Spend>) -> Opt
 fn start_in(protocol: &AnyProtocol, step: &BoundStep, history: &dyn AnyHistory) -> Option<u32> {
     let mut start = protocol.start(&step.scenario).ok()?;
     play(step.start.as_ref()?, &mut *start).ok()?;
-    let mut pairs = start.way(0).zip(history.way(history.branch()));
+    let mut pairs = start.events_of(0).zip(history.events_of(history.branch()));
     let is_same = pairs.all(|(a, b)| (a.at, a.origin, a.label()) == (b.at, b.origin, b.label()));
     (is_same && start.index() <= history.index()).then_some(start.index())
 }

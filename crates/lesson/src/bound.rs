@@ -52,7 +52,7 @@ pub struct BoundNote {
     /// The note's ID.
     pub id: String,
     /// What makes the note appear.
-    pub cue: Cue,
+    pub cue: NoteTrigger,
     /// Where on the stage the note appears.
     pub at: Option<Anchor>,
     /// Whether the run pauses when the note appears.
@@ -61,7 +61,7 @@ pub struct BoundNote {
 
 /// What makes a note appear.
 #[derive(Clone, Debug)]
-pub enum Cue {
+pub enum NoteTrigger {
     /// An event that matches the pattern.
     On(Pattern),
     /// The condition becoming true.
@@ -256,12 +256,14 @@ impl<'a> BoundCluster<'a> {
             move |why: Text| LessonFault::new(place, why)
         };
         let cue = match (&note.on, &note.when) {
-            (Some(on), _) => Cue::On(Pattern::parse(on, self.protocol, self.members()).map_err(fault_at("on"))?),
-            (None, Some(when)) => Cue::When(self.parse_condition(&format!("{place}.when"), when)?),
+            (Some(on), _) => {
+                NoteTrigger::On(Pattern::parse(on, self.protocol, self.members()).map_err(fault_at("on"))?)
+            }
+            (None, Some(when)) => NoteTrigger::When(self.parse_condition(&format!("{place}.when"), when)?),
             (None, None) => unreachable!("the shape of notes was checked"),
         };
         let at = note.at.as_ref().map(|at| Anchor::parse(at, self.members())).transpose().map_err(fault_at("at"))?;
-        let about_message = matches!(&cue, Cue::On(pattern) if pattern.has_message());
+        let about_message = matches!(&cue, NoteTrigger::On(pattern) if pattern.has_message());
         if at == Some(Anchor::Message) && !about_message {
             return Err(fault_at("at")(Text::new("json-note-no-message")));
         }

@@ -34,7 +34,8 @@ pub fn capture(protocol: &AnyProtocol, recording: &Recording) -> Result<Captured
     let mut history = protocol.start(&recording.scenario).map_err(|bad| BadRecording::Scenario(bad).text())?;
     recording.replay_in(&mut *history).map_err(|bad| bad.text())?;
     let end = history.index();
-    let manual: Vec<_> = (1..=end).zip(history.way(0)).filter(|(_, event)| event.origin == Origin::Hand).collect();
+    let manual: Vec<_> =
+        (1..=end).zip(history.events_of(0)).filter(|(_, event)| event.origin == Origin::Manual).collect();
     if !recording.automatic {
         return Err(Text::new("capture-from-search"));
     }

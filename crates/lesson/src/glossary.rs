@@ -206,7 +206,7 @@ struct Marker<'a> {
     marked: BTreeSet<usize>,
 }
 
-type Seen = BTreeSet<usize>;
+type SeenTerms = BTreeSet<usize>;
 
 impl<'a> Marker<'a> {
     fn new(glossary: &'a Glossary, lesson: &str) -> Self {
@@ -222,7 +222,7 @@ impl<'a> Marker<'a> {
         Self { forms, terms: &glossary.terms, marked: BTreeSet::new() }
     }
 
-    fn section(&mut self, section: &mut Section, seen: &mut Seen) {
+    fn section(&mut self, section: &mut Section, seen: &mut SeenTerms) {
         self.blocks(&mut section.body, seen);
         self.blocks(&mut section.goal, seen);
         if let Some(question) = &mut section.question {
@@ -238,7 +238,7 @@ impl<'a> Marker<'a> {
         self.blocks(&mut section.then, seen);
     }
 
-    fn blocks(&mut self, blocks: &mut [Block], seen: &mut Seen) {
+    fn blocks(&mut self, blocks: &mut [Block], seen: &mut SeenTerms) {
         for block in blocks {
             match block {
                 Block::Paragraph(text) => self.inlines(text, seen),
@@ -249,7 +249,7 @@ impl<'a> Marker<'a> {
         }
     }
 
-    fn inlines(&mut self, inlines: &mut Vec<Inline>, seen: &mut Seen) {
+    fn inlines(&mut self, inlines: &mut Vec<Inline>, seen: &mut SeenTerms) {
         let mut marked = Vec::with_capacity(inlines.len());
         // A term can continue on the next line of the file, which is another piece of text.
         let mut text = String::new();
@@ -272,7 +272,7 @@ impl<'a> Marker<'a> {
     }
 
     /// Splits a text into terms that weren't seen before and the text around them.
-    fn text(&mut self, text: &str, seen: &mut Seen, marked: &mut Vec<Inline>) {
+    fn text(&mut self, text: &str, seen: &mut SeenTerms, marked: &mut Vec<Inline>) {
         // `done`: the text before this index is already in `marked`. `at`: the index to look at next.
         let (mut done, mut at) = (0, 0);
         while let Some(next) = text[at..].chars().next() {

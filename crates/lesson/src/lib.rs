@@ -26,7 +26,7 @@ pub mod views;
 
 pub use any_protocol::{AnyCondition, AnyProtocol};
 pub use attempt::Attempt;
-pub use bound::{BoundLesson, BoundMove, BoundNote, BoundStep, Cue, Task};
+pub use bound::{BoundLesson, BoundMove, BoundNote, BoundStep, NoteTrigger, Task};
 pub use bundle::{Bundle, student_copy};
 pub use capture::{CapturedStep, capture};
 pub use check::{BeginSearch, check};

@@ -255,7 +255,7 @@ impl Player {
             begin(history);
             play(start, history)?;
             // Otherwise the run would continue with what the learner did last time.
-            history.leave_hands().map_err(|why| ScriptError::Refused { action: "run".to_owned(), why })?;
+            history.avoid_manual_action().map_err(|why| ScriptError::Refused { action: "run".to_owned(), why })?;
         }
         self.opened = Some((history.branch(), history.index()));
         self.trail = Trail::begin(&self.lesson.steps[self.step], history);
@@ -490,7 +490,7 @@ impl Player {
         let since = event(index).map_or(0, |event| event.at);
         let is_learners_turn = matches!(self.task(), Task::Reach { .. } | Task::Break { .. });
         let mut later = (index + 1..=history.index()).rev().filter_map(event);
-        later.any(|event| event.at - since > NOTE_SHOWN_US || is_learners_turn && event.origin == Origin::Hand)
+        later.any(|event| event.at - since > NOTE_SHOWN_US || is_learners_turn && event.origin == Origin::Manual)
     }
 
     /// Whether the event at the cursor triggered a note that pauses the run.

@@ -102,9 +102,9 @@ pub fn play(moves: &[BoundMove], history: &mut dyn AnyHistory) -> Result<(), Scr
                 while history.due_at().is_some_and(|next| next <= to) && forward(at, history)? {}
                 if history.next_at().is_some_and(|next| next < to) {
                     // A manual action from an earlier attempt would stop the time too soon.
-                    history.leave_hands().map_err(refused)?;
+                    history.avoid_manual_action().map_err(refused)?;
                 }
-                history.look_at(to);
+                history.set_time(to);
             }
             BoundMove::RunEvents(count) => {
                 for _ in 0..*count {

@@ -7,7 +7,7 @@
 use quorum_sim::{AnyEvent, AnyHistory, AnyRun, Origin};
 
 use crate::{
-    bound::{BoundStep, Cue},
+    bound::{BoundStep, NoteTrigger},
     format::Spend,
     pattern::Anchor,
 };
@@ -92,14 +92,14 @@ impl Trail {
     fn add_event(&mut self, step: &BoundStep, event: AnyEvent<'_>, run: &dyn AnyRun) {
         self.upto += 1;
         let action = event.label();
-        if event.origin == Origin::Hand {
+        if event.origin == Origin::Manual {
             self.manual_actions.push((self.upto, Spend::of(&action)));
         }
         let now = note_conditions(step, run);
         for (place, note) in step.notes.iter().enumerate() {
             let fires = match &note.cue {
-                Cue::On(pattern) => pattern.matches(&action),
-                Cue::When(_) => now[place] && !self.was_true[place],
+                NoteTrigger::On(pattern) => pattern.matches(&action),
+                NoteTrigger::When(_) => now[place] && !self.was_true[place],
             };
             if fires {
                 let message = action.message().filter(|_| note.at == Some(Anchor::Message));
@@ -137,6 +137,6 @@ impl Trail {
 }
 
 fn note_conditions(step: &BoundStep, run: &dyn AnyRun) -> Vec<bool> {
-    let so = |cue: &Cue| matches!(cue, Cue::When(when) if when.holds(run));
+    let so = |cue: &NoteTrigger| matches!(cue, NoteTrigger::When(when) if when.holds(run));
     step.notes.iter().map(|note| so(&note.cue)).collect()
 }

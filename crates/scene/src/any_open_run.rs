@@ -89,8 +89,8 @@ impl<P: LabProtocol> AnyOpenRun for OpenRun<P> {
             Command::Why { event } => self.explanations.ask_why(&self.history, event, None),
             Command::WhyFalse { property } => self.ask_why_false(&property),
             Command::Without { event } => self.ask_without(event),
-            Command::PutAway => {
-                self.explanations.put_away();
+            Command::DismissExplanation => {
+                self.explanations.dismiss();
                 Ok(())
             }
             Command::Inspect { node } => {

@@ -134,7 +134,7 @@ pub enum Command {
         event: u32,
     },
     /// Closes the answers to [`Command::Why`], [`Command::WhyFalse`] and [`Command::Without`].
-    PutAway,
+    DismissExplanation,
     /// Selects the node to inspect.
     Inspect {
         /// The node, or `None` to close the inspector.
@@ -193,7 +193,7 @@ impl Command {
         match self {
             Command::Open(scenario) | Command::OpenComparison(scenario) => Some(scenario.protocol.clone()),
             Command::OpenLesson(LessonSource { json, .. }) | Command::OpenRecording { json, .. } => {
-                Some(serde_json::from_str::<Named>(json).ok()?.scenario.protocol)
+                Some(serde_json::from_str::<FileWithScenario>(json).ok()?.scenario.protocol)
             }
             _ => None,
         }
@@ -202,12 +202,12 @@ impl Command {
 
 /// The part of a lesson or a recording that names its protocol.
 #[derive(Deserialize)]
-struct Named {
-    scenario: NamedIn,
+struct FileWithScenario {
+    scenario: ProtocolName,
 }
 
 #[derive(Deserialize)]
-struct NamedIn {
+struct ProtocolName {
     protocol: String,
 }
 

@@ -40,8 +40,8 @@ impl<P: LabProtocol> OpenRun<P> {
             return Ok(());
         }
         while self.history.due_at().is_some_and(|due| due <= at) && self.history.forward_due().map_err(refused)? {}
-        self.history.leave_hands().map_err(refused)?;
-        self.history.look_at(at);
+        self.history.avoid_manual_action().map_err(refused)?;
+        self.history.set_time(at);
         Ok(())
     }
 }

@@ -8,7 +8,7 @@ use quorum_sim::{CausalPast, Causes, Counterfactual, Event, History, LabeledActi
 use crate::{
     CausalPastView, CausalRole, CauseView, CounterfactualView, DifferenceView, MomentView, Problem, PropertyDifference,
     SideView,
-    manual_action::by_hand,
+    manual_action::is_manual,
     view::{
         events::{self, headline, icon},
         timeline::{letter, mark_view},
@@ -74,7 +74,7 @@ impl<P: LabProtocol> Explanations<P> {
     }
 
     /// Closes all answers.
-    pub fn put_away(&mut self) {
+    pub fn dismiss(&mut self) {
         (self.why, self.without) = (None, None);
     }
 
@@ -123,7 +123,7 @@ impl<P: LabProtocol> Explanations<P> {
                 headline: headline(cause),
                 icon: icon(&cause.action),
                 look: cause.look,
-                by_hand: by_hand(cause),
+                is_manual: is_manual(cause),
                 direct: explained.direct,
                 because: explained.because,
             }
@@ -131,7 +131,7 @@ impl<P: LabProtocol> Explanations<P> {
         let rows: Vec<CauseView> = self.causes.explain(history, past, ROWS).into_iter().rev().map(row).collect();
         let stride = past.events.len().div_ceil(MARKS).max(1);
         let shown = past.events.iter().enumerate();
-        let shown = shown.filter(|(at, index)| at % stride == 0 || by_hand(event(**index))).map(|(_, index)| *index);
+        let shown = shown.filter(|(at, index)| at % stride == 0 || is_manual(event(**index))).map(|(_, index)| *index);
         let marks = shown.chain([past.effect]).map(|index| mark_view(index, event(index))).collect();
         let actions = past.events.iter().map(|index| &event(*index).action).chain([&effect.action]);
         let mut nodes: Vec<NodeId> = actions.filter_map(LabeledAction::happens_to).collect();
@@ -172,7 +172,7 @@ fn main_cause<P: LabProtocol>(effect: &Event<P>, rows: &[CauseView]) -> Option<T
             let message = P::kind_name(name.kind);
             ("cause-sent", text!("why-message", from = name.from, message))
         }
-        LabeledAction::Fire { node, .. } if !by_hand(effect) => ("cause-armed", text!("why-timer", node)),
+        LabeledAction::Fire { node, .. } if !is_manual(effect) => ("cause-armed", text!("why-timer", node)),
         _ => return None,
     };
     let row = rows.iter().rfind(|row| row.direct && row.because.iter().any(|because| because.id == cause))?;

@@ -13,15 +13,15 @@ pub struct ManualAction {
     pub label: String,
 }
 
-pub(crate) fn by_hand<P: LabProtocol>(event: &Event<P>) -> bool {
-    event.origin == Origin::Hand
+pub(crate) fn is_manual<P: LabProtocol>(event: &Event<P>) -> bool {
+    event.origin == Origin::Manual
 }
 
 /// The manual actions before the cursor.
 pub(crate) fn manual_actions(history: &dyn AnyHistory) -> Vec<ManualAction> {
-    let events = history.way(history.branch()).take(history.index() as usize);
+    let events = history.events_of(history.branch()).take(history.index() as usize);
     events
-        .filter(|event| event.origin == Origin::Hand)
+        .filter(|event| event.origin == Origin::Manual)
         .map(|event| ManualAction { at_us: event.at, label: event.label().to_string() })
         .collect()
 }

@@ -232,7 +232,7 @@ pub struct FlightView {
     /// Whether it's on its way, delivered or lost.
     pub fate: Fate,
     /// Why the message will be lost if nothing changes: its link is cut, or its receiver is down.
-    pub doom: Option<Text>,
+    pub expected_loss: Option<Text>,
     /// The content of the message.
     pub fields: Vec<Field>,
 }
@@ -381,11 +381,11 @@ pub struct EventView {
     /// The shape and color of its message, if it has one.
     pub look: Option<Look>,
     /// Whether it was a manual action.
-    pub by_hand: bool,
+    pub is_manual: bool,
     /// Whether it was a manual fault, so the page can offer to replay the run without it.
     pub fault: bool,
     /// Its role in the causal past that is shown, or `None` if it isn't part of it.
-    pub kin: Option<CausalRole>,
+    pub causal_role: Option<CausalRole>,
     /// Whether it's the last event at or before the cursor.
     pub at_cursor: bool,
     /// Whether it's after the cursor, because the learner went back.
@@ -515,7 +515,7 @@ pub struct MarkView {
     /// The color of its message. `None` for faults and timers.
     pub tone: Option<Tone>,
     /// Whether it was a manual action.
-    pub by_hand: bool,
+    pub is_manual: bool,
 }
 
 /// A named period on the timeline.

@@ -16,7 +16,7 @@ impl<P: LabProtocol> OpenRun<P> {
         let new = old.rerun(Scenario { program, ..Scenario::clone(old.run().scenario()) });
         let new = new.map_err(|error| Problem::because("problem-scenario", error.text()))?;
         // Until a message is delivered, there's nothing that the learner could compare.
-        let has_begun = old.way(old.branch()).any(|event| matches!(event.action, LabeledAction::Deliver(_)));
+        let has_begun = old.events_of(old.branch()).any(|event| matches!(event.action, LabeledAction::Deliver(_)));
         let (cursor, message) = match new.first_difference_to(old) {
             _ if !has_begun => (old.index(), None),
             None => (old.index(), Some(Text::new("node-rerun-same"))),

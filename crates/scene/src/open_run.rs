@@ -7,7 +7,7 @@ use quorum_sim::{AnyHistory, History, LabeledAction, Micros, Scenario};
 use crate::{
     CallCost, Command, ManualAction, Problem,
     explanations::Explanations,
-    manual_action::by_hand,
+    manual_action::is_manual,
     operations::Operations,
     problem::{refused, script},
     view::{timeline::Marks, views::space_time::Diagram},
@@ -103,7 +103,7 @@ impl<P: LabProtocol> OpenRun<P> {
             }
             result.map_err(|why| self.start_failed(step, &why))?;
         }
-        self.explanations.put_away();
+        self.explanations.dismiss();
         self.after_jump();
         Ok(())
     }
@@ -172,7 +172,7 @@ impl<P: LabProtocol> OpenRun<P> {
         if let Some(deadline) = self.deadline()
             && self.next_at().is_none_or(|next| next > deadline)
         {
-            self.history.look_at(deadline);
+            self.history.set_time(deadline);
             self.observe()?;
             return Ok(true);
         }
@@ -209,7 +209,7 @@ impl<P: LabProtocol> OpenRun<P> {
     /// If the event at the cursor is a manual action, [`Change::Since`](crate::Change::Since) counts from it.
     fn after_event(&mut self) {
         let index = self.history.index();
-        let is_manual = self.history.event(self.history.branch(), index).is_some_and(by_hand);
+        let is_manual = self.history.event(self.history.branch(), index).is_some_and(is_manual);
         if is_manual && let Some(before) = &self.before {
             self.since = (index, before.clone());
         }
@@ -244,11 +244,11 @@ impl<P: LabProtocol> OpenRun<P> {
                     }
                 }
                 _ if stop < to => {
-                    self.history.look_at(stop);
+                    self.history.set_time(stop);
                     self.observe()?;
                 }
                 _ => {
-                    self.history.look_at(to);
+                    self.history.set_time(to);
                     return self.observe();
                 }
             }
@@ -266,7 +266,7 @@ impl<P: LabProtocol> OpenRun<P> {
     fn after_jump(&mut self) {
         let (branch, index) = (self.history.branch(), self.history.index());
         self.before = index.checked_sub(1).map(|before| self.history.world_at(before));
-        let event = |index: &u32| self.history.event(branch, *index).is_some_and(by_hand);
+        let event = |index: &u32| self.history.event(branch, *index).is_some_and(is_manual);
         let last = (1..=index).rev().find(event).unwrap_or(0);
         if self.since.0 != last || last == 0 {
             self.since = (last, self.history.world_at(last.saturating_sub(1)));
@@ -296,7 +296,7 @@ impl<P: LabProtocol> OpenRun<P> {
     pub(crate) fn replay_last_event(&mut self) {
         let at = self.history.at();
         self.seek(self.history.index());
-        self.history.look_at(at);
+        self.history.set_time(at);
     }
 
     pub(crate) fn act(&mut self, label: &str) -> Result<(), Problem> {
@@ -351,8 +351,8 @@ impl<P: LabProtocol> OpenRun<P> {
         if let Some(why) = self.history.run().refusal(due, &action) {
             return Err(refused(why));
         }
-        self.history.leave_hands().map_err(refused)?;
-        self.history.look_at(due);
+        self.history.avoid_manual_action().map_err(refused)?;
+        self.history.set_time(due);
         self.history.act(action).map_err(refused)
     }
 

@@ -86,8 +86,11 @@ impl<P: LabProtocol> OpenRun<P> {
     /// A recording with which the page can save the run if the engine breaks. `None` if nothing has changed since the
     /// last one.
     pub fn black_box(&mut self) -> Option<String> {
-        let now: BlackBoxVersion =
-            (self.history.branch(), self.history.hands(), self.player.as_ref().map(quorum_lesson::Player::step));
+        let now: BlackBoxVersion = (
+            self.history.branch(),
+            self.history.manual_actions(),
+            self.player.as_ref().map(quorum_lesson::Player::step),
+        );
         if self.last_black_box.replace(now) == Some(now) {
             return None;
         }

@@ -28,7 +28,7 @@ pub fn log<P: LabProtocol>(history: &History<P>) -> Result<String, Problem> {
         log.write(host, None, &format!("start {node}"));
     }
     log.follow_messages(None, history.sent_at_start());
-    for event in history.way(history.branch()) {
+    for event in history.events_of(history.branch()) {
         log.add(event);
     }
     Ok(log.text)

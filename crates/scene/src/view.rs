@@ -12,7 +12,7 @@ pub(crate) mod views;
 use std::sync::Arc;
 
 use quorum_kernel::{LabProtocol, Mode, Monitor, NodeRef, Text, World, hex, inspect::Tone};
-use quorum_sim::{History, Price};
+use quorum_sim::{History, RequestCost};
 
 use crate::{CallCost, Clock, LegendItem, Meters, PropertyMode, PropertyView, Scene, ViolationView, open_run::OpenRun};
 
@@ -156,13 +156,13 @@ fn call_cost<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Option<CallCost> {
     let history = &open_run.history;
     let key = (history.branch(), history.run().activity_log().at_clients());
     if open_run.call_cost.0 != Some(key) {
-        open_run.call_cost = (Some(key), history.price().map(cost));
+        open_run.call_cost = (Some(key), history.request_cost().map(cost));
     }
     open_run.call_cost.1.clone()
 }
 
-fn cost<P: LabProtocol>(price: Price<P>) -> CallCost {
-    let Price { call, messages, bytes, hops, forced_writes } = price;
+fn cost<P: LabProtocol>(request_cost: RequestCost<P>) -> CallCost {
+    let RequestCost { call, messages, bytes, hops, forced_writes } = request_cost;
     let kind = |(kind, count)| (P::kind_name(kind), count);
     CallCost {
         client: call.client,

@@ -18,7 +18,7 @@ mod catalogue;
 mod language;
 mod style;
 
-pub use audit::{BYTES_MAX, Broken, Entry, entries};
+pub use audit::{BYTES_MAX, CatalogueError, Entry, entries};
 pub use catalogue::Catalogue;
 pub use language::{Direction, ENGLISH, Language, languages, pick};
 use style::{STYLE, Style};

@@ -53,7 +53,7 @@ fn every_message_used_in_code_is_in_the_catalog() {
         ("checker", &["Text::new("]),
         ("pages", &["t!("]),
         ("node", &["Text::new(", "text!("]),
-        ("hunter", &["Text::new("]),
+        ("search-worker", &["Text::new("]),
         ("sim", &["Text::new(", "at("]),
         ("kernel", &["Text::new(", "node(", "link("]),
     ] {

@@ -64,8 +64,8 @@ pub trait AnyHistory {
     fn run_at(&self, index: u32) -> Box<dyn AnyRun>;
     /// See [`History::event`].
     fn event(&self, branch: usize, index: u32) -> Option<AnyEvent<'_>>;
-    /// See [`History::way`].
-    fn way(&self, branch: usize) -> Box<dyn Iterator<Item = AnyEvent<'_>> + '_>;
+    /// See [`History::events_of`].
+    fn events_of(&self, branch: usize) -> Box<dyn Iterator<Item = AnyEvent<'_>> + '_>;
     /// Replays the current branch after its first `start` events, up to event `end`. Calls `visit` with each event's number
     /// and the run after it, and stops if that returns `false`. The cursor stays where it is.
     fn replay(&self, start: u32, end: u32, visit: &mut dyn FnMut(u32, &dyn AnyRun) -> bool);
@@ -91,12 +91,12 @@ pub trait AnyHistory {
     fn forward(&mut self) -> Result<bool, ActionError>;
     /// See [`History::forward_due`].
     fn forward_due(&mut self) -> Result<bool, ActionError>;
-    /// See [`History::leave_hands`].
-    fn leave_hands(&mut self) -> Result<(), ActionError>;
+    /// See [`History::avoid_manual_action`].
+    fn avoid_manual_action(&mut self) -> Result<(), ActionError>;
     /// See [`History::seek`].
     fn seek(&mut self, index: u32);
-    /// See [`History::look_at`].
-    fn look_at(&mut self, to: Micros);
+    /// See [`History::set_time`].
+    fn set_time(&mut self, to: Micros);
     /// See [`History::go`].
     fn go(&mut self, branch: usize) -> bool;
 }
@@ -154,8 +154,8 @@ impl<P: LabProtocol> AnyHistory for History<P> {
         Some(Self::event(self, branch, index)?.into())
     }
 
-    fn way(&self, branch: usize) -> Box<dyn Iterator<Item = AnyEvent<'_>> + '_> {
-        Box::new(Self::way(self, branch).map(AnyEvent::from))
+    fn events_of(&self, branch: usize) -> Box<dyn Iterator<Item = AnyEvent<'_>> + '_> {
+        Box::new(Self::events_of(self, branch).map(AnyEvent::from))
     }
 
     fn replay(&self, start: u32, end: u32, visit: &mut dyn FnMut(u32, &dyn AnyRun) -> bool) {
@@ -215,16 +215,16 @@ impl<P: LabProtocol> AnyHistory for History<P> {
         Self::forward_due(self)
     }
 
-    fn leave_hands(&mut self) -> Result<(), ActionError> {
-        Self::leave_hands(self)
+    fn avoid_manual_action(&mut self) -> Result<(), ActionError> {
+        Self::avoid_manual_action(self)
     }
 
     fn seek(&mut self, index: u32) {
         Self::seek(self, index);
     }
 
-    fn look_at(&mut self, to: Micros) {
-        Self::look_at(self, to);
+    fn set_time(&mut self, to: Micros) {
+        Self::set_time(self, to);
     }
 
     fn go(&mut self, branch: usize) -> bool {

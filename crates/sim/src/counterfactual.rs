@@ -114,7 +114,7 @@ impl<P: LabProtocol> History<P> {
         let home = (self.branch(), self.index(), self.at());
         let omitted = self.event(home.0, event).ok_or(CounterfactualError::NoEvent(event))?;
         let label = omitted.action.to_string();
-        if omitted.origin != Origin::Hand {
+        if omitted.origin != Origin::Manual {
             return Err(CounterfactualError::NotByHand(label));
         }
         let last = if home.1 >= event { home.1 } else { self.len() };
@@ -161,17 +161,17 @@ impl<P: LabProtocol> History<P> {
         }
         for index in event + 1..=last {
             let Event { at, origin, action, .. } = self.event(home, index).expect("within the branch").clone();
-            let (by_hand, label) = (origin == Origin::Hand, action.to_string());
-            if timely && !by_hand {
+            let (is_manual, label) = (origin == Origin::Manual, action.to_string());
+            if timely && !is_manual {
                 continue;
             }
             if timely && !self.run_until(at, Some((home, index)), event + EVENTS_REPLAYED_MAX)? {
                 break;
             }
             // In a run that isn't timely, automatic events are repeated in their recorded order, as far as possible.
-            let is_due = !by_hand && self.run().next_due().is_some_and(|(_, due, _)| due == action);
+            let is_due = !is_manual && self.run().next_due().is_some_and(|(_, due, _)| due == action);
             let done = if is_due { self.forward_due()? } else { self.repeat(at, action)? };
-            if by_hand && !done {
+            if is_manual && !done {
                 extent.passed_over.push((index, label));
             }
         }
@@ -180,7 +180,7 @@ impl<P: LabProtocol> History<P> {
         }
         if self.branch() == home && self.index() + 1 == event {
             // Nothing has happened since the action, so start an empty branch.
-            self.leave_hands()?;
+            self.avoid_manual_action()?;
         }
         Ok(extent)
     }
@@ -217,7 +217,7 @@ impl<P: LabProtocol> History<P> {
     /// The next event that happens by itself, whether it's recorded or not.
     fn next_automatic(&self) -> Option<(Micros, LabeledAction<P>, Origin)> {
         match self.event(self.branch(), self.index() + 1) {
-            Some(event) if event.origin != Origin::Hand => Some((event.at, event.action.clone(), event.origin)),
+            Some(event) if event.origin != Origin::Manual => Some((event.at, event.action.clone(), event.origin)),
             _ => self.run().next_due(),
         }
     }

@@ -76,7 +76,7 @@ impl<P: LabProtocol> Run<P> {
     pub(crate) fn advance_script(&mut self, at: Micros, action: &LabeledAction<P>, origin: Origin) {
         while let Some((due, line)) = self.prepared.script.get(self.script_position as usize) {
             let is_this_event = origin == Origin::Script && (*due, line) == (at, action);
-            let passed = *due < at || (*due == at && origin != Origin::Hand);
+            let passed = *due < at || (*due == at && origin != Origin::Manual);
             if !passed {
                 break;
             }

@@ -55,7 +55,7 @@ impl<P: LabProtocol> History<P> {
             }
             self.act_at(now, action).map_err(refused)?;
         }
-        self.look_at(now);
+        self.set_time(now);
         Ok(())
     }
 

@@ -82,7 +82,7 @@ pub struct History<P: LabProtocol> {
     trace: Trace<P>,
     events: u32,
     /// The number of manual actions, over all branches.
-    hands: u32,
+    manual_actions: u32,
     /// Whether no action was ever performed while something earlier was still due.
     timely: bool,
 }
@@ -104,7 +104,7 @@ impl<P: LabProtocol> History<P> {
             at: 0,
             trace: Trace::default(),
             events: 0,
-            hands: 0,
+            manual_actions: 0,
             timely: true,
         })
     }
@@ -150,8 +150,8 @@ impl<P: LabProtocol> History<P> {
     }
 
     /// The number of manual actions, over all branches. It never decreases.
-    pub fn hands(&self) -> u32 {
-        self.hands
+    pub fn manual_actions(&self) -> u32 {
+        self.manual_actions
     }
 
     /// Whether no action was ever performed while something earlier was still due.
@@ -182,7 +182,7 @@ impl<P: LabProtocol> History<P> {
     }
 
     /// Returns all events up to the end of a branch, from the start of the run.
-    pub fn way(&self, branch: usize) -> impl Iterator<Item = &Event<P>> {
+    pub fn events_of(&self, branch: usize) -> impl Iterator<Item = &Event<P>> {
         let mut parts = Vec::new();
         let (mut at, mut end) = (branch, self.branches[branch].len());
         loop {
@@ -233,19 +233,19 @@ impl<P: LabProtocol> History<P> {
     /// Like [`History::forward`], but never performs a manual action. If one comes next on this branch, the cursor
     /// moves to another branch first.
     pub fn forward_due(&mut self) -> Result<bool, ActionError> {
-        self.leave_hands()?;
+        self.avoid_manual_action()?;
         self.forward()
     }
 
     /// If a manual action comes next on this branch, moves the cursor to a branch on which it doesn't, or creates one.
-    pub fn leave_hands(&mut self) -> Result<(), ActionError> {
-        let by_hand = |event: &Event<P>| event.origin == Origin::Hand;
-        if !self.event(self.branch, self.index + 1).is_some_and(by_hand) {
+    pub fn avoid_manual_action(&mut self) -> Result<(), ActionError> {
+        let is_manual = |event: &Event<P>| event.origin == Origin::Manual;
+        if !self.event(self.branch, self.index + 1).is_some_and(is_manual) {
             return Ok(());
         }
         let here = (self.owning_branch(self.branch, self.index), self.index);
         let automatic = (0..self.branches.len()).find(|branch| match self.event(*branch, self.index + 1) {
-            Some(event) => self.owning_branch(*branch, self.index) == here.0 && !by_hand(event),
+            Some(event) => self.owning_branch(*branch, self.index) == here.0 && !is_manual(event),
             None => self.branches[*branch].parent == Some(here),
         });
         if let Some(branch) = automatic {
@@ -290,7 +290,7 @@ impl<P: LabProtocol> History<P> {
     fn record(&mut self, at: Micros, origin: Origin, action: LabeledAction<P>) {
         self.index += 1;
         self.events += 1;
-        self.hands += u32::from(origin == Origin::Hand);
+        self.manual_actions += u32::from(origin == Origin::Manual);
         self.at = at;
         let (look, chain) = (self.run.look_of(&action), self.run.chain());
         let notes = self.trace.happened.iter().filter_map(|event| match event {
@@ -383,7 +383,7 @@ impl<P: LabProtocol> History<P> {
             if at <= to { low = middle } else { high = middle - 1 }
         }
         self.seek(low);
-        self.look_at(to);
+        self.set_time(to);
     }
 
     /// Lets time pass until `to`. Every event that's due by then happens, but no more than `budget` events. The cursor
@@ -397,7 +397,7 @@ impl<P: LabProtocol> History<P> {
                     }
                 }
                 _ => {
-                    self.look_at(to);
+                    self.set_time(to);
                     break;
                 }
             }
@@ -409,13 +409,13 @@ impl<P: LabProtocol> History<P> {
     /// nothing is due.
     pub fn due_at(&self) -> Option<Micros> {
         match self.event(self.branch, self.index + 1) {
-            Some(event) if event.origin != Origin::Hand => Some(event.at),
+            Some(event) if event.origin != Origin::Manual => Some(event.at),
             _ => self.run.next_due().map(|(at, ..)| at),
         }
     }
 
     /// Moves the cursor's time, but not before the last event or past the next one.
-    pub fn look_at(&mut self, to: Micros) {
+    pub fn set_time(&mut self, to: Micros) {
         let to = to.min(TIME_MAX);
         let next = self.next_at().unwrap_or(to);
         self.at = to.clamp(self.run.now(), next.max(self.run.now()));
@@ -439,7 +439,7 @@ impl<P: LabProtocol> History<P> {
         self.branch = branch;
         (self.index, self.run) = self.keyframe(index);
         self.seek(index);
-        self.look_at(at);
+        self.set_time(at);
     }
 
     /// Stores which action was left out to create the current branch. Does nothing if the branch began before that
@@ -460,8 +460,9 @@ impl<P: LabProtocol> History<P> {
     /// Like [`History::act`], but never follows a branch that has more manual actions later. Use this for a new attempt,
     /// which must not repeat the rest of an old one.
     pub fn act_without_replay(&mut self, action: LabeledAction<P>) -> Result<(), ActionError> {
-        let is_automatic =
-            |branch: &usize| self.way(*branch).skip(self.index as usize + 1).all(|event| event.origin != Origin::Hand);
+        let is_automatic = |branch: &usize| {
+            self.events_of(*branch).skip(self.index as usize + 1).all(|event| event.origin != Origin::Manual)
+        };
         self.follow_or_perform(self.branches_with(&action).into_iter().find(is_automatic), action)
     }
 
@@ -474,20 +475,20 @@ impl<P: LabProtocol> History<P> {
         if self.events >= EVENTS_MAX || self.branches.len() >= BRANCHES_MAX {
             return Err(ActionError::Full);
         }
-        if self.run.exceeds_message_limit(&action, Origin::Hand) {
+        if self.run.exceeds_message_limit(&action, Origin::Manual) {
             return Err(ActionError::Crowded);
         }
         // Try the action on a copy first, because a refused action must not leave a branch behind.
         let mut attempt = self.run.clone();
         let mut trace = Trace::default();
-        attempt.perform(self.at, &action, Origin::Hand, &mut trace)?;
+        attempt.perform(self.at, &action, Origin::Manual, &mut trace)?;
         if self.index < self.len() {
             self.fork();
         }
         self.timely &= self.run.next_due().is_none_or(|(due, ..)| due >= self.at);
         (self.run, self.trace) = (attempt, trace);
         let at = self.at;
-        self.record(at, Origin::Hand, action);
+        self.record(at, Origin::Manual, action);
         Ok(())
     }
 
@@ -500,7 +501,7 @@ impl<P: LabProtocol> History<P> {
     /// The branches that continue with this action at the cursor's time. The current one comes first.
     fn branches_with(&self, action: &LabeledAction<P>) -> Vec<usize> {
         let same = |event: Option<&Event<P>>| {
-            event.is_some_and(|event| event.origin == Origin::Hand && event.at == self.at && event.action == *action)
+            event.is_some_and(|event| event.origin == Origin::Manual && event.at == self.at && event.action == *action)
         };
         let branches = core::iter::once(self.branch).chain(self.branches_here());
         branches.filter(|branch| same(self.event(*branch, self.index + 1))).collect()

@@ -40,7 +40,7 @@ pub enum Availability {
 /// Whether to list an action that isn't possible. Of two opposites, such as crash and restart, only the possible one
 /// makes sense.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Listed {
+enum Listing {
     Always,
     IfPossible,
 }
@@ -69,13 +69,13 @@ impl<P: LabProtocol> Run<P> {
         self.offer_nodes(&mut actions);
         self.offer_links(&mut actions);
         let more = due.keys().filter(|action| actions.iter().all(|(_, other)| other != *action));
-        let more: Vec<_> = more.map(|action| (Listed::Always, action.clone())).collect();
+        let more: Vec<_> = more.map(|action| (Listing::Always, action.clone())).collect();
         actions.extend(more);
         self.offer_crashes_during(&moment, &mut actions);
         let judged = actions.into_iter().filter_map(|(listed, action)| {
             let when = moment(&action);
             let may = match self.refusal(when, &action) {
-                Some(_) if listed == Listed::IfPossible => return None,
+                Some(_) if listed == Listing::IfPossible => return None,
                 Some(refused) => Availability::No(refused),
                 None if self.clock_fault(when, &action) => Availability::ClockFault,
                 None => Availability::Yes,
@@ -87,39 +87,40 @@ impl<P: LabProtocol> Run<P> {
         offers
     }
 
-    fn offer_messages(&self, actions: &mut Vec<(Listed, LabeledAction<P>)>) {
+    fn offer_messages(&self, actions: &mut Vec<(Listing, LabeledAction<P>)>) {
         let mut flights: Vec<_> = self.flights().collect();
         flights.compact_sort_by_key(|flight| flight.due);
         for flight in flights {
             let name = flight.name;
             actions.extend([
-                (Listed::Always, LabeledAction::Deliver(name)),
-                (Listed::Always, LabeledAction::Drop(name)),
-                (Listed::Always, LabeledAction::Duplicate(name)),
-                (Listed::Always, LabeledAction::Delay(name, DELAY_US)),
+                (Listing::Always, LabeledAction::Deliver(name)),
+                (Listing::Always, LabeledAction::Drop(name)),
+                (Listing::Always, LabeledAction::Duplicate(name)),
+                (Listing::Always, LabeledAction::Delay(name, DELAY_US)),
             ]);
         }
         // A connection can close more than once, but the node learns about one close at a time.
         let closing: BTreeSet<_> = self.closing().compact_collect();
-        actions.extend(closing.into_iter().map(|(from, to)| (Listed::Always, LabeledAction::Disconnect { from, to })));
+        actions.extend(closing.into_iter().map(|(from, to)| (Listing::Always, LabeledAction::Disconnect { from, to })));
     }
 
-    fn offer_nodes(&self, actions: &mut Vec<(Listed, LabeledAction<P>)>) {
+    fn offer_nodes(&self, actions: &mut Vec<(Listing, LabeledAction<P>)>) {
         for node in self.world().nodes() {
             let id = node.id;
-            let mut offer = |action| actions.push((Listed::IfPossible, action));
+            let mut offer = |action| actions.push((Listing::IfPossible, action));
             offer(LabeledAction::Restart(id));
             offer(LabeledAction::Resume(id));
             for (timer, ..) in self.timers(id) {
-                actions.push((Listed::Always, LabeledAction::Fire { node: id, timer }));
+                actions.push((Listing::Always, LabeledAction::Fire { node: id, timer }));
             }
             if id.is_client() {
                 let requests =
                     P::sample_requests_in(self.world().config()).iter().filter_map(|request| request.parse().ok());
-                actions.extend(requests.map(|request| (Listed::Always, LabeledAction::Invoke { client: id, request })));
+                actions
+                    .extend(requests.map(|request| (Listing::Always, LabeledAction::Invoke { client: id, request })));
             }
             let unforced = u32::try_from(node.unforced_writes).unwrap_or(u32::MAX).min(CRASH_VARIANTS_MAX);
-            let mut offer = |action| actions.push((Listed::IfPossible, action));
+            let mut offer = |action| actions.push((Listing::IfPossible, action));
             (0..=unforced).for_each(|keep| offer(LabeledAction::Crash { node: id, keep }));
             offer(LabeledAction::Wipe(id));
             offer(LabeledAction::Pause(id));
@@ -133,7 +134,7 @@ impl<P: LabProtocol> Run<P> {
     }
 
     /// Offers cuts and heals for all links.
-    fn offer_links(&self, actions: &mut Vec<(Listed, LabeledAction<P>)>) {
+    fn offer_links(&self, actions: &mut Vec<(Listing, LabeledAction<P>)>) {
         let ids: Vec<NodeId> = self.world().members().iter().collect();
         for (at, a) in ids.iter().enumerate() {
             for b in ids[at + 1..].iter().filter(|b| self.world().members().are_linked(*a, **b)) {
@@ -143,8 +144,8 @@ impl<P: LabProtocol> Run<P> {
                     LinkEnds { a, b, both: false },
                     LinkEnds { a: b, b: a, both: false },
                 ] {
-                    actions.push((Listed::IfPossible, LabeledAction::Heal(ends)));
-                    actions.push((Listed::IfPossible, LabeledAction::Cut(ends)));
+                    actions.push((Listing::IfPossible, LabeledAction::Heal(ends)));
+                    actions.push((Listing::IfPossible, LabeledAction::Cut(ends)));
                 }
             }
         }
@@ -154,7 +155,7 @@ impl<P: LabProtocol> Run<P> {
     fn offer_crashes_during(
         &self,
         moment: &impl Fn(&LabeledAction<P>) -> Micros,
-        actions: &mut Vec<(Listed, LabeledAction<P>)>,
+        actions: &mut Vec<(Listing, LabeledAction<P>)>,
     ) {
         let mut seen = Vec::new();
         for (_, step, origin) in self.upcoming() {
@@ -167,7 +168,7 @@ impl<P: LabProtocol> Run<P> {
             seen.push(node);
             let effects = self.effects_of(moment(&step), &step).unwrap_or(0).min(CRASH_VARIANTS_MAX);
             let crash = |after| LabeledAction::CrashDuring { step: Box::new(step.clone()), after, keep: 0 };
-            actions.extend((0..=effects).map(|after| (Listed::IfPossible, crash(after))));
+            actions.extend((0..=effects).map(|after| (Listing::IfPossible, crash(after))));
         }
     }
 }

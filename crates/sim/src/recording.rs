@@ -165,7 +165,7 @@ impl BadRecording {
 impl Recording {
     /// Records the current branch of a history to its end, with the cursor.
     pub fn of(history: &dyn AnyHistory) -> Self {
-        Self { marks: marks(&mut history.way(history.branch())), ..Self::brief(history) }
+        Self { marks: marks(&mut history.events_of(history.branch())), ..Self::brief(history) }
     }
 
     /// Like [`Recording::of`], but without marks, which aren't needed for a replay.
@@ -179,7 +179,7 @@ impl Recording {
 
     /// Records the first `index` events of a branch, with the cursor after them.
     pub fn upto(history: &dyn AnyHistory, branch: usize, index: u32) -> Self {
-        let events = &mut history.way(branch).take(index as usize);
+        let events = &mut history.events_of(branch).take(index as usize);
         Self {
             automatic: history.timely(),
             ..Self::unmarked(history.version(), history.run().scenario().clone(), events)
@@ -199,7 +199,7 @@ impl Recording {
         for event in events {
             count += 1;
             at_us = event.at;
-            if event.origin == Origin::Hand {
+            if event.origin == Origin::Manual {
                 actions.push(RecordedAction { event: count, at_us, action: event.label().0 });
             }
         }
@@ -308,7 +308,7 @@ fn marks(events: &mut dyn Iterator<Item = AnyEvent<'_>>) -> Vec<(u32, String)> {
     let (mut count, mut before) = (0_u32, None);
     for event in events {
         if let Some(chain) = before
-            && (event.origin == Origin::Hand || count.is_multiple_of(MARK_EVERY))
+            && (event.origin == Origin::Manual || count.is_multiple_of(MARK_EVERY))
         {
             marks.push((count, chain));
         }

@@ -93,7 +93,7 @@ impl Recording {
         let departure = self.play(history, actions).err();
         history.seek(departure.as_ref().map_or(self.cursor(), |departure| departure.agreed.min(self.cursor())));
         if departure.is_none() {
-            history.look_at(self.at_us);
+            history.set_time(self.at_us);
         }
         Ok(departure)
     }

@@ -14,11 +14,11 @@ impl<P: LabProtocol> History<P> {
     /// If the scenario isn't valid.
     pub fn rerun(&self, scenario: Scenario) -> Result<Self, BadScenario> {
         let mut again = Self::new(scenario)?;
-        for event in self.way(self.branch()).take(EVENTS_MAX as usize) {
+        for event in self.events_of(self.branch()).take(EVENTS_MAX as usize) {
             if self.timely() {
-                again.run_before(event.at + Micros::from(event.origin != Origin::Hand));
+                again.run_before(event.at + Micros::from(event.origin != Origin::Manual));
             }
-            if event.origin == Origin::Hand || !self.timely() && !again.forward_if_due(event) {
+            if event.origin == Origin::Manual || !self.timely() && !again.forward_if_due(event) {
                 let _no_longer_possible = again.act_at(event.at, event.action.clone());
             }
         }
@@ -36,7 +36,7 @@ impl<P: LabProtocol> History<P> {
     /// The number of the first event after which the two current branches differ in anything. 0 if they start differently.
     pub fn first_difference_to(&self, other: &Self) -> Option<u32> {
         let (mut ours, mut theirs) = (self.run_at(0), other.run_at(0));
-        let mut events = self.way(self.branch()).zip(other.way(other.branch()));
+        let mut events = self.events_of(self.branch()).zip(other.events_of(other.branch()));
         let perform = |run: &mut Run<P>, event: &Event<P>| {
             let done = run.perform(event.at, &event.action, event.origin, &mut Trace::default());
             done.expect("the event has happened before");

@@ -80,7 +80,7 @@ pub enum Origin {
     /// It's in the scenario's script.
     Script,
     /// A person did it, or a lesson did it for them.
-    Hand,
+    Manual,
 }
 
 /// Why a scenario isn't valid.
@@ -332,7 +332,7 @@ impl<P: LabProtocol> Run<P> {
         }
         self.advance_script(at, action, origin);
         self.chain = digest(&(self.chain, at, action));
-        if origin == Origin::Hand {
+        if origin == Origin::Manual {
             // Everything that happens from now on counts as this action's cost.
             self.mark = Mark { costs, at, action: Some(action.to_string().into()) };
         }

@@ -22,12 +22,12 @@ struct Slot<T> {
     key: u64,
     /// How often the timer was armed.
     ordinal: u64,
-    armed: Option<Armed>,
+    armed: Option<ArmedTimer>,
 }
 
 /// The times of an armed timer.
 #[derive(Clone, Copy, Debug)]
-struct Armed {
+struct ArmedTimer {
     set: Micros,
     /// When it fires by itself: a time drawn from its range.
     due: Micros,
@@ -37,7 +37,7 @@ struct Armed {
     window: Micros,
 }
 
-impl Armed {
+impl ArmedTimer {
     /// Moves the timer when the clock jumps. Times in the future come closer, but not into the past, or move away.
     /// Times that have passed stay as they are, like in a world with bounded time.
     fn step(&mut self, now: Micros, ahead: bool, by: Micros) {
@@ -73,7 +73,7 @@ impl<T: LabelText> Timers<T> {
         let own = min + draw(slot.key, slot.ordinal, max - min + 1);
         let real_end = |own| now.saturating_add(real_time(own, fast_ppm));
         let (due, latest) = (real_end(own), real_end(max));
-        let armed = Armed { set: now, due, latest, window: latest - real_end(min) };
+        let armed = ArmedTimer { set: now, due, latest, window: latest - real_end(min) };
         let before = slot.armed.replace(armed).map(|armed| armed.due);
         (before, due)
     }
@@ -93,7 +93,7 @@ impl<T: LabelText> Timers<T> {
         self.slots.iter().filter_map(|slot| slot.armed.map(|armed| (slot.timer.clone(), armed.set, armed.due)))
     }
 
-    fn find(&self, timer: &T) -> Option<&Armed> {
+    fn find(&self, timer: &T) -> Option<&ArmedTimer> {
         self.slots.iter().find(|slot| slot.timer == *timer)?.armed.as_ref()
     }
 

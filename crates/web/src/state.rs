@@ -61,7 +61,7 @@ pub enum Dialog {
     /// The run as a link or a file.
     Share,
     /// The search for violations.
-    Hunt,
+    Search,
     /// The tools for instructors.
     Teach,
     /// The lesson check.

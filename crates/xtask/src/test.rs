@@ -21,7 +21,7 @@ const WASM_PACKAGES: [&str; 13] = [
     "quorum-lesson",
     "quorum-scene",
     "quorum-engine",
-    "quorum-hunter",
+    "quorum-search-worker",
     "quorum-sandbox",
     "quorum-node",
     "quorum-node-engine",

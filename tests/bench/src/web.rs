@@ -24,7 +24,7 @@ const ROUNDS: usize = 3;
 
 /// Sends a request to a new search worker, and returns its final reply.
 const SEARCH_SCRIPT: &str = "const done = arguments[arguments.length - 1];
-    const worker = new Worker(quorumSite.programs + 'hunter.js');
+    const worker = new Worker(quorumSite.programs + 'search-worker.js');
     worker.onerror = why => done(String(why.message));
     worker.onmessage = ({ data }) => {
         if (data === '\"ready\"') worker.postMessage(REQUEST);

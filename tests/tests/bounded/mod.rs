@@ -107,7 +107,7 @@ fn ticks_are_virtual_time_and_slips_are_jumps_of_the_clock() {
         Action::Slip(node, slip) => Some((*node, if *slip == ClockSlip::Gain { 1 } else { -1 })),
         _ => None,
     });
-    let jumps = history.way(0).filter_map(|event| match event.action {
+    let jumps = history.events_of(0).filter_map(|event| match event.action {
         LabeledAction::StepClock { node, by_ms } => Some((node, by_ms)),
         _ => None,
     });

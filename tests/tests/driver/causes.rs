@@ -77,7 +77,7 @@ fn a_counterfactual_run_keeps_the_order_of_simultaneous_events() {
     for due_first in [true, false] {
         let mut history = history_with(fixed_latency(15_000));
         run(&mut history, if due_first { 40_000 } else { 39_000 });
-        history.look_at(40_000);
+        history.set_time(40_000);
         perform(&mut history, "cut n1>n2");
         let cut = history.index();
         perform(&mut history, "crash n3");

@@ -34,7 +34,7 @@ fn check_offer<P: LabProtocol>(run: &Run<P>, at: Micros, offer: &Offer<P>) {
     let mut copy = run.clone();
     let before = (copy.chain(), copy.world_digest(), copy.clock_faults(), copy.now());
     let when = moment(run, at, &offer.action);
-    let result = copy.perform(when, &offer.action, Origin::Hand, &mut Trace::default());
+    let result = copy.perform(when, &offer.action, Origin::Manual, &mut Trace::default());
     let faults = copy.clock_faults() - before.2;
     match &offer.may {
         Availability::Yes => assert_eq!((result, faults), (Ok(()), 0), "{}", offer.action),
@@ -105,7 +105,7 @@ fn check<P: LabProtocol>(history: &History<P>) {
     }
     if let Some((due, step, _)) = run.next_due().filter(|(_, act, _)| act.is_step()) {
         let crash = |after| LabeledAction::CrashDuring { step: Box::new(step.clone()), after, keep: 0 };
-        let can = |after| run.clone().perform(due, &crash(after), Origin::Hand, &mut Trace::default()).is_ok();
+        let can = |after| run.clone().perform(due, &crash(after), Origin::Manual, &mut Trace::default()).is_ok();
         for after in (0..=8).filter(|after| can(*after)) {
             assert!(offers.iter().any(|offer| offer.action == crash(after)), "not offered: {}", crash(after));
         }

@@ -91,7 +91,8 @@ fn branch(lab: &mut Lab) -> Vec<(u32, u64, String, bool)> {
     while at > 0 {
         let scene = lab.ask(Command::Seek { event: at }).expect("it is there");
         let known = scene.events.into_iter().filter(|event| event.index <= at);
-        let mut window: Vec<_> = known.map(|event| (event.index, event.time_us, event.label, event.by_hand)).collect();
+        let mut window: Vec<_> =
+            known.map(|event| (event.index, event.time_us, event.label, event.is_manual)).collect();
         at = window.first().expect("the event at the cursor").0 - 1;
         window.append(&mut events);
         events = window;

@@ -106,8 +106,8 @@ proptest! {
             .flat_map(|event| causes.direct(&history, event))
             .map(|cause| cause.event)
             .collect();
-        let by_hand = |event: &u32| history.event(0, *event).is_some_and(|event| event.origin == Origin::Hand);
-        let idle: Vec<u32> = (1..=history.len()).filter(by_hand).filter(|event| !needed.contains(event)).collect();
+        let is_manual = |event: &u32| history.event(0, *event).is_some_and(|event| event.origin == Origin::Manual);
+        let idle: Vec<u32> = (1..=history.len()).filter(is_manual).filter(|event| !needed.contains(event)).collect();
         for event in idle {
             let what = history.event(0, event).expect("within the run").action.clone();
             let without = history.without(event).expect("there is room");
@@ -131,8 +131,8 @@ proptest! {
         for cursor in [history.len(), middle] {
             history.seek(cursor);
             let here = (history.branch(), history.index(), history.at(), history.run().chain());
-            let by_hand = |event: &u32| history.event(0, *event).is_some_and(|event| event.origin == Origin::Hand);
-            let manual_events: Vec<u32> = (1..=history.len()).filter(by_hand).collect();
+            let is_manual = |event: &u32| history.event(0, *event).is_some_and(|event| event.origin == Origin::Manual);
+            let manual_events: Vec<u32> = (1..=history.len()).filter(is_manual).collect();
             for event in manual_events {
                 let first = history.without(event).expect("there is room");
                 let branches = history.branches().len();

@@ -167,7 +167,7 @@ struct Entry {
 }
 
 /// A call that has been placed in the order.
-struct Placed {
+struct PlacedCall {
     call: usize,
     /// The state before it.
     state: u32,
@@ -198,7 +198,7 @@ struct Search<M: Model> {
     /// The next entry to try, or the head if the search hasn't started.
     at: usize,
     state: u32,
-    placed: Vec<Placed>,
+    placed: Vec<PlacedCall>,
     set: Set,
     tried: Memory,
     /// The latest return at which the search couldn't continue.
@@ -315,7 +315,7 @@ impl<M: Model> Search<M> {
 
     fn place(&mut self, call: usize, next: u32) {
         let Entry { operation, pair, .. } = self.entries[call];
-        self.placed.push(Placed { call, state: core::mem::replace(&mut self.state, next) });
+        self.placed.push(PlacedCall { call, state: core::mem::replace(&mut self.state, next) });
         self.set.insert(operation);
         self.to_place -= usize::from(pair != END);
         self.unlink(call);
@@ -323,7 +323,7 @@ impl<M: Model> Search<M> {
 
     /// Removes the operation that was placed last, and returns its call. Returns `None` if nothing is placed.
     fn unplace(&mut self) -> Option<usize> {
-        let Placed { call, state } = self.placed.pop()?;
+        let PlacedCall { call, state } = self.placed.pop()?;
         let Entry { operation, pair, .. } = self.entries[call];
         self.state = state;
         self.set.remove(operation);

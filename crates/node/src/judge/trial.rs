@@ -130,7 +130,7 @@ impl Trial {
     pub fn sleep(&mut self, ms: u64) -> Outcome {
         let end = self.history.at() + ms * 1_000;
         self.run_until(ms, |_, _| false)?;
-        self.history.look_at(end);
+        self.history.set_time(end);
         Ok(())
     }
 
@@ -211,7 +211,7 @@ impl Trial {
 
     /// Lets time pass until the next event is due, so that a fault happens where people expect it.
     fn approach(&mut self) {
-        self.history.look_at(self.history.due_at().unwrap_or(0));
+        self.history.set_time(self.history.due_at().unwrap_or(0));
     }
 
     fn keep_copy(&mut self, next: &Action) -> Outcome {

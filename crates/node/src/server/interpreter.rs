@@ -30,7 +30,7 @@ const REMEMBERED_BYTES_MAX: usize = 4 << 10;
 
 thread_local! {
     /// The code that this thread ran last, newest first. Comparing a run with its repetition needs two.
-    static LOADED: RefCell<[Option<Loaded>; 2]> = const { RefCell::new([None, None]) };
+    static LOADED: RefCell<[Option<LoadedProgram>; 2]> = const { RefCell::new([None, None]) };
 }
 
 /// Everything that a handler can depend on, besides its code.
@@ -51,7 +51,7 @@ pub struct Outcome {
 
 type CallResult = Result<Arc<Outcome>, Problem>;
 
-struct Loaded {
+struct LoadedProgram {
     code: Arc<str>,
     /// `None` before the first call, and after a call has failed.
     sandbox: Option<Sandbox>,
@@ -65,17 +65,17 @@ pub fn run(code: &Arc<str>, call: &Call) -> CallResult {
         return Ok(Arc::new(Outcome { memory: call.memory.clone(), effects: Vec::new() }));
     }
     LOADED.with_borrow_mut(|loaded| {
-        let has_code = |loaded: &Loaded| Arc::ptr_eq(&loaded.code, code) || loaded.code == *code;
+        let has_code = |loaded: &LoadedProgram| Arc::ptr_eq(&loaded.code, code) || loaded.code == *code;
         if !loaded[0].as_ref().is_some_and(has_code) {
             loaded.swap(0, 1);
             loaded[0].take_if(|loaded| !has_code(loaded));
         }
-        let load = || Loaded { code: code.clone(), sandbox: None, results: vec![None; RESULTS] };
+        let load = || LoadedProgram { code: code.clone(), sandbox: None, results: vec![None; RESULTS] };
         loaded[0].get_or_insert_with(load).run(call)
     })
 }
 
-impl Loaded {
+impl LoadedProgram {
     fn run(&mut self, call: &Call) -> CallResult {
         let position = (digest(&(call.id, &call.handler, &call.memory, &call.disk)) % RESULTS as u64) as usize;
         if let Some((_, result)) = self.results[position].as_deref().filter(|(earlier, _)| earlier == call) {

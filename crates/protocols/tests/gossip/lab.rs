@@ -86,7 +86,7 @@ impl Timed {
     pub fn act_at(&mut self, us: u64, label: &str) {
         self.run_to(us);
         let action = label.parse().unwrap_or_else(|error| panic!("{error}"));
-        self.0.perform(us, &action, Origin::Hand, &mut Trace::default()).expect("a possible action");
+        self.0.perform(us, &action, Origin::Manual, &mut Trace::default()).expect("a possible action");
     }
 
     pub fn measured(&self) -> &Measurements {

@@ -99,7 +99,7 @@ pub struct DiagramEvent {
     /// Its time on the node's logical clock, if the protocol has one.
     pub logical_time: Option<String>,
     /// Whether it was a manual action.
-    pub by_hand: bool,
+    pub is_manual: bool,
     /// The time since the event before, in microseconds, if the diagram folds it.
     pub folded_us: Option<u64>,
 }

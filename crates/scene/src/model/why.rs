@@ -46,7 +46,7 @@ pub struct CauseView {
     /// The shape and color of its message, if it has one.
     pub look: Option<Look>,
     /// Whether it was a manual action.
-    pub by_hand: bool,
+    pub is_manual: bool,
     /// Whether the event in question depends on it directly.
     pub direct: bool,
     /// Why it matters.

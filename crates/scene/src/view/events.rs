@@ -21,7 +21,7 @@ const BEAT_US_MAX: u64 = 50_000;
 /// How many events back a beat can begin.
 const BEAT_EVENTS_MAX: usize = 64;
 
-pub fn window<P: LabProtocol>(history: &History<P>, kin: impl Fn(u32) -> Option<CausalRole>) -> Vec<EventView> {
+pub fn window<P: LabProtocol>(history: &History<P>, causal_role: impl Fn(u32) -> Option<CausalRole>) -> Vec<EventView> {
     let cursor = history.index();
     let first = cursor.saturating_sub(BEFORE) + 1;
     let last = cursor.saturating_add(AFTER).min(history.len());
@@ -35,9 +35,9 @@ pub fn window<P: LabProtocol>(history: &History<P>, kin: impl Fn(u32) -> Option<
                 headline: headline(event),
                 icon: icon(&event.action),
                 look: event.look,
-                by_hand: event.origin == Origin::Hand,
-                fault: event.origin == Origin::Hand && is_fault(&event.action),
-                kin: kin(index),
+                is_manual: event.origin == Origin::Manual,
+                fault: event.origin == Origin::Manual && is_fault(&event.action),
+                causal_role: causal_role(index),
                 at_cursor: index == cursor,
                 ahead: index > cursor,
             })
@@ -143,11 +143,11 @@ pub fn caption<P: LabProtocol>(
     let count = event.zip(before).and_then(|(event, before)| count(event, tallies, before));
     let node = event.and_then(|event| event.action.happens_to());
     let refuses = event.and_then(|event| event.look).is_some_and(|look| look.tone == Tone::Refuse);
-    let by_hand = event.is_some_and(|event| event.origin == Origin::Hand);
+    let is_manual = event.is_some_and(|event| event.origin == Origin::Manual);
     let notes = event.map_or(&[][..], |event| &event.notes[..]);
     let is_routine = !notes.is_empty() && notes.iter().all(|(_, note)| P::is_routine(note));
     let is_news = !is_routine && (!sentences.is_empty() || stores);
-    let rests = is_news || count.is_some() || refuses || by_hand;
+    let rests = is_news || count.is_some() || refuses || is_manual;
     // A partition is told once, after its last link.
     let next = history.event(history.branch(), history.index() + 1);
     let rests = rests && !event.zip(next).is_some_and(|(event, next)| change_links_together(event, next));

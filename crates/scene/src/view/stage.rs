@@ -95,7 +95,7 @@ pub fn flights<P: LabProtocol>(run: &Run<P>) -> Vec<FlightView> {
     };
     let flying = run.flights().map(|flight| {
         let fate = if held(flight) { Fate::Held } else { Fate::Flying };
-        FlightView { doom: doom(run.world(), flight), ..message(flight, fate) }
+        FlightView { expected_loss: expected_loss(run.world(), flight), ..message(flight, fate) }
     });
     // Lost heartbeats would pile up at a wall, so only the latest of each kind on a link is shown.
     let is_latest = |finished: &&FinishedFlight<P::Message>| {
@@ -117,7 +117,7 @@ pub fn flights<P: LabProtocol>(run: &Run<P>) -> Vec<FlightView> {
     flying.chain(lost).chain(delivered).collect()
 }
 
-fn doom<P: LabProtocol>(world: &World<P>, flight: &Flight<P::Message>) -> Option<Text> {
+fn expected_loss<P: LabProtocol>(world: &World<P>, flight: &Flight<P::Message>) -> Option<Text> {
     let (from, to) = (flight.name.from, flight.name.to);
     let why = if world.node(to).status == Status::Down {
         "lost-down"
@@ -164,7 +164,7 @@ fn message<P: LabProtocol>(
         sent_us: flight.sent,
         due_us: flight.due,
         fate,
-        doom: None,
+        expected_loss: None,
         fields: P::fields(&flight.message),
     }
 }

@@ -3,7 +3,7 @@
 use quorum_kernel::LabProtocol;
 use quorum_sim::{Branch, Event, History};
 
-use crate::{BranchView, Era, MarkView, Timeline, manual_action::by_hand};
+use crate::{BranchView, Era, MarkView, Timeline, manual_action::is_manual};
 
 /// The maximum number of marks on a branch. If there are more events, only every second, fourth, eighth… has a mark.
 const MARKS_MAX: usize = 400;
@@ -24,7 +24,7 @@ struct BranchMarks {
 impl BranchMarks {
     fn update<P: LabProtocol>(&mut self, branch: &Branch<P>) {
         for (at, event) in branch.events.iter().enumerate().skip(self.seen) {
-            if at.is_multiple_of(self.stride) || by_hand(event) {
+            if at.is_multiple_of(self.stride) || is_manual(event) {
                 let index = branch.base() + 1 + u32::try_from(at).unwrap_or(u32::MAX);
                 self.marks.push(mark_view(index, event));
             }
@@ -33,14 +33,14 @@ impl BranchMarks {
         while self.marks.len() > MARKS_MAX && self.stride < self.seen {
             self.stride *= 2;
             let (base, stride) = (branch.base(), self.stride);
-            self.marks.retain(|mark| mark.by_hand || ((mark.event - base - 1) as usize).is_multiple_of(stride));
+            self.marks.retain(|mark| mark.is_manual || ((mark.event - base - 1) as usize).is_multiple_of(stride));
         }
     }
 }
 
 /// The mark for an event. `index` is the event's number.
 pub fn mark_view<P: LabProtocol>(index: u32, event: &Event<P>) -> MarkView {
-    MarkView { time_us: event.at, event: index, tone: event.look.map(|look| look.tone), by_hand: by_hand(event) }
+    MarkView { time_us: event.at, event: index, tone: event.look.map(|look| look.tone), is_manual: is_manual(event) }
 }
 
 pub fn timeline<P: LabProtocol>(history: &History<P>, marks: &mut Marks) -> Timeline {
@@ -51,7 +51,7 @@ pub fn timeline<P: LabProtocol>(history: &History<P>, marks: &mut Marks) -> Time
     for (index, (branch, marks)) in branches.iter().zip(&mut marks.0).enumerate() {
         marks.update(branch);
         let id = |index: usize| u32::try_from(index).unwrap_or(u32::MAX);
-        let first = branch.events.iter().find(|event| by_hand(event));
+        let first = branch.events.iter().find(|event| is_manual(event));
         views.push(BranchView {
             id: id(index),
             letter: letter(index),

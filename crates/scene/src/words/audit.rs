@@ -39,7 +39,7 @@ pub struct Entry {
 
 /// An error in a catalog.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Broken {
+pub struct CatalogueError {
     /// The line of the error, from 1.
     pub line: u32,
     /// What is wrong.
@@ -47,7 +47,7 @@ pub struct Broken {
 }
 
 /// The messages of a catalog in the order of the file, including duplicates, and the syntax errors.
-pub fn entries(source: &str) -> (Vec<Entry>, Vec<Broken>) {
+pub fn entries(source: &str) -> (Vec<Entry>, Vec<CatalogueError>) {
     if let Err(broken) = check_limits(source) {
         return (Vec::new(), vec![broken]);
     }
@@ -77,7 +77,7 @@ pub(super) fn entries_of(resource: &FluentResource) -> Vec<Entry> {
 }
 
 fn entry(message: &Message<&str>, line: u32) -> Entry {
-    let mut found = Found::default();
+    let mut found = PatternFacts::default();
     match &message.value {
         Some(pattern) if message.attributes.is_empty() => found.pattern(pattern),
         _ => found.wrong = Some(Text::new("words-no-value")),
@@ -89,10 +89,10 @@ fn entry(message: &Message<&str>, line: u32) -> Entry {
 }
 
 /// Rejects a file that is too long or too deeply nested to be parsed.
-pub(super) fn check_limits(source: &str) -> Result<(), Broken> {
+pub(super) fn check_limits(source: &str) -> Result<(), CatalogueError> {
     if source.len() > BYTES_MAX {
         let why = Text::new("words-long").with("bytes", source.len()).with("max", BYTES_MAX);
-        return Err(Broken { line: 1, why });
+        return Err(CatalogueError { line: 1, why });
     }
     let mut depth = 0_usize;
     for (i, line) in source.lines().enumerate() {
@@ -107,7 +107,10 @@ pub(super) fn check_limits(source: &str) -> Result<(), Broken> {
                 _ => {}
             }
             if depth > DEPTH_MAX {
-                return Err(Broken { line: number(i + 1), why: Text::new("words-deep").with("max", DEPTH_MAX) });
+                return Err(CatalogueError {
+                    line: number(i + 1),
+                    why: Text::new("words-deep").with("max", DEPTH_MAX),
+                });
             }
         }
     }
@@ -115,13 +118,13 @@ pub(super) fn check_limits(source: &str) -> Result<(), Broken> {
 }
 
 /// Describes an error that the parser found.
-pub(super) fn syntax_error(source: &str, error: &ParserError) -> Broken {
+pub(super) fn syntax_error(source: &str, error: &ParserError) -> CatalogueError {
     let why = Text::new("words-syntax").with("why", error.kind.to_string());
     // The parser often reports the line after an open brace, so the start of the message is more helpful.
     let junk = error.slice.clone().and_then(|slice| source.get(slice)).unwrap_or_default();
     let begins =
         error.slice.as_ref().map_or(error.pos.start, |slice| slice.start + junk.len() - junk.trim_start().len());
-    Broken { line: 1 + line_breaks(&source[..source.floor_char_boundary(begins)]), why }
+    CatalogueError { line: 1 + line_breaks(&source[..source.floor_char_boundary(begins)]), why }
 }
 
 fn line_breaks(text: &str) -> u32 {
@@ -133,13 +136,13 @@ fn number(n: usize) -> u32 {
 }
 
 #[derive(Default)]
-struct Found {
+struct PatternFacts {
     args: BTreeSet<String>,
     gaps: usize,
     wrong: Option<Text>,
 }
 
-impl Found {
+impl PatternFacts {
     fn pattern(&mut self, pattern: &Pattern<&str>) {
         for element in &pattern.elements {
             if let PatternElement::Placeable { expression } = element {

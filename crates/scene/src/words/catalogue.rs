@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource, FluentValue};
 use quorum_kernel::Text;
 
-use super::{Broken, Direction, ENGLISH, audit, style::STYLE};
+use super::{CatalogueError, Direction, ENGLISH, audit, style::STYLE};
 
 /// The text of one language.
 pub struct Catalogue {
@@ -17,7 +17,7 @@ pub struct Catalogue {
 impl Catalogue {
     /// Reads the catalog of a language. Returns the valid messages, and the errors in the others. `code` is the
     /// language's tag, such as `de`.
-    pub fn read(code: &str, dir: Direction, sources: &[&str]) -> (Self, Vec<Broken>) {
+    pub fn read(code: &str, dir: Direction, sources: &[&str]) -> (Self, Vec<CatalogueError>) {
         // An unknown code gets the plural rules of English.
         let mut bundle = FluentBundle::new(vec![code.parse().unwrap_or_default()]);
         // Adds invisible marks around arguments if the language is written from right to left, because node names
@@ -50,7 +50,7 @@ impl Catalogue {
         self.bundle.add_resource_overriding(resource);
     }
 
-    fn add(&mut self, source: &str) -> Vec<Broken> {
+    fn add(&mut self, source: &str) -> Vec<CatalogueError> {
         if let Err(broken) = audit::check_limits(source) {
             return vec![broken];
         }
@@ -64,11 +64,11 @@ impl Catalogue {
         let mut seen = BTreeSet::new();
         for entry in audit::entries_of(&resource) {
             if seen.contains(&entry.id) || self.bundle.has_message(&entry.id) {
-                broken.push(Broken { line: entry.line, why: Text::new("words-twice").with("id", entry.id) });
+                broken.push(CatalogueError { line: entry.line, why: Text::new("words-twice").with("id", entry.id) });
                 continue;
             }
             if let Some(why) = entry.wrong {
-                broken.push(Broken { line: entry.line, why });
+                broken.push(CatalogueError { line: entry.line, why });
                 self.refused.insert(entry.id.clone());
             }
             seen.insert(entry.id);

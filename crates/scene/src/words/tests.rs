@@ -30,7 +30,7 @@ fn the_combined_english_catalogs_have_no_errors() {
 #[test]
 fn duplicate_messages_are_reported() {
     let (catalogue, broken) = Catalogue::read("en", Direction::Ltr, &["a = x", "b = y\na = z"]);
-    assert_eq!(broken, [Broken { line: 2, why: Text::new("words-twice").with("id", "a") }]);
+    assert_eq!(broken, [CatalogueError { line: 2, why: Text::new("words-twice").with("id", "a") }]);
     assert_eq!(catalogue.say("a", &FluentArgs::new()), Ok("x".to_owned()), "the first definition wins");
     assert_eq!(faults("a = x\nb = y\na = z"), [(3, "words-twice".to_owned())]);
 }

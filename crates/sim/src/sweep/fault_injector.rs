@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use quorum_kernel::{FaultModel, LabProtocol, Mode, NodeId, Property, Status, Text, Trace, TraceEvent};
 
-use super::fault_mix::Dice;
+use super::fault_mix::FaultDraws;
 use crate::{Event, LabeledAction, Micros, Origin, Run, Scenario};
 
 /// How long a healed cluster can take to make progress.
@@ -34,9 +34,9 @@ pub(super) struct FaultInjector<P: LabProtocol> {
     /// Actions that follow earlier faults, such as restarts, soonest first.
     pub(super) follow_ups: Vec<(Micros, LabeledAction<P>)>,
     /// If set, the next server that writes twice in one step crashes between the writes.
-    pub(super) crash_between_writes: Option<Dice>,
+    pub(super) crash_between_writes: Option<FaultDraws>,
     /// If set, the next server that passes on a client's request to other servers goes away right then.
-    pub(super) interrupt_request: Option<Dice>,
+    pub(super) interrupt_request: Option<FaultDraws>,
     /// If set, the next message between servers is delayed by this much.
     pub(super) delay_next: Option<Micros>,
     /// If set, the next message to this client is dropped.
@@ -73,8 +73,8 @@ impl<P: LabProtocol> FaultInjector<P> {
     /// The manual actions that injected faults, without the repairs at the end, which are the same in every run.
     pub fn manual_actions(&self) -> Vec<(Micros, LabeledAction<P>)> {
         let during_faults = self.events.iter().take_while(|event| event.at < self.ends_at);
-        let by_hand = during_faults.filter(|event| event.origin == Origin::Hand);
-        by_hand.map(|event| (event.at, event.action.clone())).collect()
+        let manual_events = during_faults.filter(|event| event.origin == Origin::Manual);
+        manual_events.map(|event| (event.at, event.action.clone())).collect()
     }
 
     /// Injects faults, then lets the cluster recover. Returns the first violation, and leaves the run at that point.
@@ -83,7 +83,7 @@ impl<P: LabProtocol> FaultInjector<P> {
             let due = self.run.next_due().filter(|(at, ..)| *at < self.ends_at);
             let horizon = due.as_ref().map_or(self.ends_at - 1, |(at, ..)| *at);
             let violation = match (self.next_action(horizon), due) {
-                (Some((at, action)), _) => self.perform(at, action, Origin::Hand),
+                (Some((at, action)), _) => self.perform(at, action, Origin::Manual),
                 (None, Some((at, action, origin))) => self.perform_due(at, action, origin),
                 (None, None) => break,
             };
@@ -92,7 +92,7 @@ impl<P: LabProtocol> FaultInjector<P> {
             }
         }
         for action in self.repairs() {
-            if let Some(violation) = self.perform(self.run.now().max(self.ends_at), action, Origin::Hand) {
+            if let Some(violation) = self.perform(self.run.now().max(self.ends_at), action, Origin::Manual) {
                 return Some(violation);
             }
         }
@@ -102,7 +102,7 @@ impl<P: LabProtocol> FaultInjector<P> {
     /// Performs an event that's due, or a fault that was waiting for it.
     fn perform_due(&mut self, at: Micros, action: LabeledAction<P>, origin: Origin) -> Option<Violation> {
         match self.waiting_fault(at, &action) {
-            Some(fault) => self.perform(at, fault, Origin::Hand),
+            Some(fault) => self.perform(at, fault, Origin::Manual),
             None => self.perform(at, action, origin),
         }
     }

@@ -119,12 +119,12 @@ impl FaultMix {
 
 /// The random numbers for one fault.
 #[derive(Clone, Copy)]
-pub(super) struct Dice {
+pub(super) struct FaultDraws {
     pub seed: u64,
     pub ordinal: u64,
 }
 
-impl Dice {
+impl FaultDraws {
     pub fn roll(self, which: u64, bound: u64) -> u64 {
         below(draw(self.seed, Purpose::Fault, which, self.ordinal), bound)
     }

@@ -7,7 +7,7 @@ use quorum_kernel::{
 
 use super::{
     fault_injector::{ActionSource, FaultInjector},
-    fault_mix::{Dice, Fault, FaultMix},
+    fault_mix::{Fault, FaultDraws, FaultMix},
 };
 use crate::{FlightName, LabeledAction, LinkEnds, Micros};
 
@@ -30,9 +30,9 @@ impl<P: LabProtocol> FaultInjector<P> {
                 return None;
             }
             let at = self.next_fault.max(self.run.now());
-            let dice = self.next_dice(seed);
-            self.next_fault += 2_000 + dice.roll(0, pace);
-            let Some(action) = self.choose(at, dice) else { continue };
+            let draws = self.next_dice(seed);
+            self.next_fault += 2_000 + draws.roll(0, pace);
+            let Some(action) = self.choose(at, draws) else { continue };
             if !self.fault_model.timing && self.run.clock_fault(at, &action) {
                 // Clocks are correct, so the timer can't fire yet. Crash the node when the timer is due.
                 if let Some(due) = self.due_of(&action) {
@@ -40,16 +40,16 @@ impl<P: LabProtocol> FaultInjector<P> {
                 }
                 continue;
             }
-            self.maybe_back_soon(at, &action, dice);
+            self.maybe_back_soon(at, &action, draws);
             self.keep_clients_connected(at, &action);
             return Some((at, action));
         }
     }
 
     /// The random numbers for the next fault.
-    pub fn next_dice(&mut self, seed: u64) -> Dice {
+    pub fn next_dice(&mut self, seed: u64) -> FaultDraws {
         self.ordinal += 1;
-        Dice { seed, ordinal: self.ordinal }
+        FaultDraws { seed, ordinal: self.ordinal }
     }
 
     /// Plans an action for later.
@@ -60,15 +60,15 @@ impl<P: LabProtocol> FaultInjector<P> {
 
     /// Restarts half of the crashed nodes soon after the crash. A client then also gets a new request while its old one
     /// is still in progress, because a message between servers is late. It misses a reply, so it has to retry.
-    pub fn maybe_back_soon(&mut self, at: Micros, action: &LabeledAction<P>, dice: Dice) {
-        let Some(node) = crashed_node(action).filter(|_| dice.roll(12, 2) == 0) else { return };
-        let back = at + 1_000 + dice.roll(13, 30_000);
+    pub fn maybe_back_soon(&mut self, at: Micros, action: &LabeledAction<P>, draws: FaultDraws) {
+        let Some(node) = crashed_node(action).filter(|_| draws.roll(12, 2) == 0) else { return };
+        let back = at + 1_000 + draws.roll(13, 30_000);
         self.follow_up(back, LabeledAction::Restart(node));
         if node.is_client() {
-            let request = self.request(node, dice);
-            request.into_iter().for_each(|request| self.follow_up(back + dice.roll(30, 10_000), request));
+            let request = self.request(node, draws);
+            request.into_iter().for_each(|request| self.follow_up(back + draws.roll(30, 10_000), request));
             if self.fault_model.loss {
-                (self.delay_next, self.drop_next_to) = (Some(100_000 + dice.roll(31, 100_000)), Some(node));
+                (self.delay_next, self.drop_next_to) = (Some(100_000 + draws.roll(31, 100_000)), Some(node));
             }
         }
     }
@@ -90,35 +90,35 @@ impl<P: LabProtocol> FaultInjector<P> {
         Some(((*at).max(self.run.now()), action.clone()))
     }
 
-    fn choose(&mut self, at: Micros, dice: Dice) -> Option<LabeledAction<P>> {
-        let (world, fault_model, fault_mix) = (self.run.world(), self.fault_model, FaultMix::of(dice.seed));
+    fn choose(&mut self, at: Micros, draws: FaultDraws) -> Option<LabeledAction<P>> {
+        let (world, fault_model, fault_mix) = (self.run.world(), self.fault_model, FaultMix::of(draws.seed));
         // Half of the time, this picks a server that has just sent something. That's usually the leader, which sends
         // the most.
-        let any = self.server(dice, 1)?;
-        let sender = if dice.roll(14, 2) == 0 { sender(&self.flight_names(), dice) } else { None };
+        let any = self.server(draws, 1)?;
+        let sender = if draws.roll(14, 2) == 0 { sender(&self.flight_names(), draws) } else { None };
         let server = sender.unwrap_or(any);
-        let peer = self.server(dice, 2)?;
+        let peer = self.server(draws, 2)?;
         // Crashes and pauses affect either servers or clients.
-        let target = if fault_mix.clients { self.client(dice)? } else { server };
+        let target = if fault_mix.clients { self.client(draws)? } else { server };
         let up = world.node(target).status == Status::Up;
-        let ends = LinkEnds { a: server, b: peer, both: dice.roll(3, 2) == 0 };
-        let flight = || dice.one_of(4, &self.flight_names()).copied();
-        match fault_mix.pick(dice.roll(5, 1 << 32)) {
-            Fault::Request if self.open_requests() < OPEN_MAX => self.request(self.client(dice)?, dice),
+        let ends = LinkEnds { a: server, b: peer, both: draws.roll(3, 2) == 0 };
+        let flight = || draws.one_of(4, &self.flight_names()).copied();
+        match fault_mix.pick(draws.roll(5, 1 << 32)) {
+            Fault::Request if self.open_requests() < OPEN_MAX => self.request(self.client(draws)?, draws),
             Fault::Crash if fault_model.crash && up => Some(LabeledAction::Crash { node: target, keep: 0 }),
-            Fault::CrashDuring if fault_model.crash => self.crash_during(dice, fault_mix.clients),
+            Fault::CrashDuring if fault_model.crash => self.crash_during(draws, fault_mix.clients),
             Fault::CrashBetweenWrites if fault_model.crash => {
-                self.crash_between_writes = Some(dice);
+                self.crash_between_writes = Some(draws);
                 None
             }
             Fault::TakeTurns if fault_model.crash || fault_model.loss => {
-                self.take_turns(at, server, dice);
+                self.take_turns(at, server, draws);
                 None
             }
             Fault::Restart => {
                 let down: Vec<NodeId> =
                     world.members().iter().filter(|id| world.node(*id).status == Status::Down).collect();
-                dice.one_of(17, &down).map(|node| LabeledAction::Restart(*node))
+                draws.one_of(17, &down).map(|node| LabeledAction::Restart(*node))
             }
             Fault::Wipe if fault_model.wipe && up => Some(LabeledAction::Wipe(target)),
             Fault::Isolate if fault_model.loss => Some(LabeledAction::Isolate(target)),
@@ -130,13 +130,13 @@ impl<P: LabProtocol> FaultInjector<P> {
                 Some(LabeledAction::Resume(target))
             }
             Fault::Clock if fault_model.timing => {
-                let by_ms = i32::try_from(dice.roll(6, 400)).expect("small") - 100;
+                let by_ms = i32::try_from(draws.roll(6, 400)).expect("small") - 100;
                 Some(LabeledAction::StepClock { node: target, by_ms })
             }
             Fault::Drop if fault_model.loss => flight().map(LabeledAction::Drop),
             Fault::Duplicate if fault_model.duplication => flight().map(LabeledAction::Duplicate),
             Fault::Delay if fault_model.loss => {
-                flight().map(|name| LabeledAction::Delay(name, 1_000 * (1 + dice.roll(7, 300))))
+                flight().map(|name| LabeledAction::Delay(name, 1_000 * (1 + draws.roll(7, 300))))
             }
             _ => None,
         }
@@ -147,9 +147,9 @@ impl<P: LabProtocol> FaultInjector<P> {
     }
 
     /// Picks a server. In a cluster without servers, it picks a client, because only clients can fail there.
-    fn server(&self, dice: Dice, which: u64) -> Option<NodeId> {
+    fn server(&self, draws: FaultDraws, which: u64) -> Option<NodeId> {
         let members = self.run.world().members();
-        let any = |count: u8| 1 + u8::try_from(dice.roll(which, count.into())).expect("a byte");
+        let any = |count: u8| 1 + u8::try_from(draws.roll(which, count.into())).expect("a byte");
         match (members.servers, members.clients) {
             (0, 0) => None,
             (0, clients) => Some(NodeId::client(any(clients))),
@@ -158,17 +158,17 @@ impl<P: LabProtocol> FaultInjector<P> {
     }
 
     /// Picks a client.
-    fn client(&self, dice: Dice) -> Option<NodeId> {
+    fn client(&self, draws: FaultDraws) -> Option<NodeId> {
         let clients = self.run.world().members().clients;
         let number = |roll| 1 + u8::try_from(roll).expect("a byte");
-        (clients > 0).then(|| NodeId::client(number(dice.roll(9, clients.into()))))
+        (clients > 0).then(|| NodeId::client(number(draws.roll(9, clients.into()))))
     }
 
     /// Picks a request. If the protocol has local reads, c1 prefers reads in some runs, because a client that writes
     /// soon leaves a server whose data is stale.
-    fn request(&self, client: NodeId, dice: Dice) -> Option<LabeledAction<P>> {
+    fn request(&self, client: NodeId, draws: FaultDraws) -> Option<LabeledAction<P>> {
         let samples = <P as Inspect>::sample_requests_in(self.run.world().config());
-        if P::has_local_reads(self.run.world().config()) && client.number() == 1 && dice.biased_coin(32) {
+        if P::has_local_reads(self.run.world().config()) && client.number() == 1 && draws.biased_coin(32) {
             let is_read = |request: &P::Request| match P::meaning(client, request, None) {
                 Some(Meaning::KeyValue(call, _)) => call.verb == KeyValueVerb::Get,
                 _ => false,
@@ -176,7 +176,7 @@ impl<P: LabProtocol> FaultInjector<P> {
             let request = samples.iter().filter_map(|sample| sample.parse().ok()).find(is_read)?;
             return Some(LabeledAction::Invoke { client, request });
         }
-        let sample = dice.one_of(8, samples)?;
+        let sample = draws.one_of(8, samples)?;
         Some(LabeledAction::Invoke { client, request: sample.parse().ok()? })
     }
 
@@ -185,25 +185,25 @@ impl<P: LabProtocol> FaultInjector<P> {
     /// Half of the time, it's a step that a client's message triggers, because recovery is about requests that were
     /// begun and not finished. And half of the time, the crash comes right before or after a write, because a restart
     /// begins with what was written.
-    fn crash_during(&self, dice: Dice, clients: bool) -> Option<LabeledAction<P>> {
+    fn crash_during(&self, draws: FaultDraws, clients: bool) -> Option<LabeledAction<P>> {
         let members = self.run.world().members();
         let is_target = |node: NodeId| if clients { node.is_client() } else { members.is_peer(node) };
         let steps =
             self.run.upcoming().map(|(_, action, _)| action).filter(|action| actor(action).is_some_and(is_target));
         let mut soon: Vec<LabeledAction<P>> = steps.take(12).collect();
-        let at_a_write = dice.roll(26, 2) == 0;
+        let at_a_write = draws.roll(26, 2) == 0;
         let writes =
             |step: &LabeledAction<P>| self.run.foreseen(self.run.now(), step).map_or(Vec::new(), |all| writes(&all));
         if at_a_write && soon.iter().any(|step| !writes(step).is_empty()) {
             soon.retain(|step| !writes(step).is_empty());
         }
         let from_client = |action: &&LabeledAction<P>| action.flight().is_some_and(|name| name.from.is_client());
-        let chosen = soon.iter().find(from_client).filter(|_| dice.roll(16, 2) == 0);
-        let step = chosen.or_else(|| dice.one_of(10, &soon))?;
+        let chosen = soon.iter().find(from_client).filter(|_| draws.roll(16, 2) == 0);
+        let step = chosen.or_else(|| draws.one_of(10, &soon))?;
         let effects = self.run.effects_of(self.run.now(), step)?;
-        let anywhere = u32::try_from(dice.roll(11, u64::from(effects) + 1)).ok()?;
-        let write = dice.one_of(27, &writes(step)).copied().filter(|_| at_a_write);
-        let after = write.map_or(anywhere, |nth| if dice.roll(28, 2) == 0 { nth } else { nth - 1 });
+        let anywhere = u32::try_from(draws.roll(11, u64::from(effects) + 1)).ok()?;
+        let write = draws.one_of(27, &writes(step)).copied().filter(|_| at_a_write);
+        let after = write.map_or(anywhere, |nth| if draws.roll(28, 2) == 0 { nth } else { nth - 1 });
         Some(LabeledAction::CrashDuring { step: Box::new(step.clone()), after, keep: 0 })
     }
 
@@ -215,8 +215,8 @@ impl<P: LabProtocol> FaultInjector<P> {
 }
 
 /// Picks a server that has sent one of these messages.
-fn sender(flights: &[FlightName], dice: Dice) -> Option<NodeId> {
-    flights.iter().map(|name| name.from).filter(|from| !from.is_client()).nth(usize::try_from(dice.roll(15, 8)).ok()?)
+fn sender(flights: &[FlightName], draws: FaultDraws) -> Option<NodeId> {
+    flights.iter().map(|name| name.from).filter(|from| !from.is_client()).nth(usize::try_from(draws.roll(15, 8)).ok()?)
 }
 
 /// The positions of the writes among these effects, from 1. A crash after that many effects comes right after the

@@ -11,7 +11,7 @@ use quorum_kernel::{Effect, LabProtocol, NodeId, Status};
 
 use super::{
     fault_injector::FaultInjector,
-    fault_mix::Dice,
+    fault_mix::FaultDraws,
     faults::{actor, writes},
 };
 use crate::{LabeledAction, Micros};
@@ -19,17 +19,17 @@ use crate::{LabeledAction, Micros};
 impl<P: LabProtocol> FaultInjector<P> {
     /// Makes one server go away, and brings back all servers that were away. In some runs, this waits for the next
     /// server that gets a client's request, and interrupts its work.
-    pub fn take_turns(&mut self, at: Micros, server: NodeId, dice: Dice) {
+    pub fn take_turns(&mut self, at: Micros, server: NodeId, draws: FaultDraws) {
         // Without servers, no request is passed on.
-        if dice.biased_coin(18) && !server.is_client() {
-            self.interrupt_request = Some(dice);
+        if draws.biased_coin(18) && !server.is_client() {
+            self.interrupt_request = Some(draws);
             return;
         }
         let servers = self.run.world().members().peers();
         let present: Vec<NodeId> = servers.filter(|id| !self.is_away(*id)).collect();
-        let leaving = if present.contains(&server) { Some(server) } else { dice.one_of(19, &present).copied() };
-        if let Some(removal) = leaving.and_then(|leaving| self.removal(leaving, dice)) {
-            self.bring_back(at, dice);
+        let leaving = if present.contains(&server) { Some(server) } else { draws.one_of(19, &present).copied() };
+        if let Some(removal) = leaving.and_then(|leaving| self.removal(leaving, draws)) {
+            self.bring_back(at, draws);
             self.follow_up(at, removal);
         }
     }
@@ -43,8 +43,8 @@ impl<P: LabProtocol> FaultInjector<P> {
 
     /// Brings back all servers that are away. This has to happen before the next one is cut off, because rejoining a
     /// server heals its links to all others. Only restarts can be late.
-    fn bring_back(&mut self, at: Micros, dice: Dice) {
-        let late = dice.roll(20, 2) * dice.roll(21, 100_000);
+    fn bring_back(&mut self, at: Micros, draws: FaultDraws) {
+        let late = draws.roll(20, 2) * draws.roll(21, 100_000);
         let away: Vec<NodeId> = self.run.world().members().peers().filter(|id| self.is_away(*id)).collect();
         for id in away {
             match self.run.world().node(id).status {
@@ -55,8 +55,8 @@ impl<P: LabProtocol> FaultInjector<P> {
     }
 
     /// How a server goes away: it crashes, or it's cut off.
-    fn removal(&self, server: NodeId, dice: Dice) -> Option<LabeledAction<P>> {
-        let (fault_model, cut_off) = (self.fault_model, dice.biased_coin(22));
+    fn removal(&self, server: NodeId, draws: FaultDraws) -> Option<LabeledAction<P>> {
+        let (fault_model, cut_off) = (self.fault_model, draws.biased_coin(22));
         if fault_model.loss && (cut_off || !fault_model.crash) {
             return Some(LabeledAction::Isolate(server));
         }
@@ -93,13 +93,13 @@ impl<P: LabProtocol> FaultInjector<P> {
         step: &LabeledAction<P>,
         effects: &[Effect<P>],
     ) -> Option<LabeledAction<P>> {
-        let dice = self.crash_between_writes?;
+        let draws = self.crash_between_writes?;
         let writes = writes(effects);
         let (_, between) = writes.split_last()?;
-        let after = *dice.one_of(23, between)?;
+        let after = *draws.one_of(23, between)?;
         self.crash_between_writes = None;
         let crash = LabeledAction::CrashDuring { step: Box::new(step.clone()), after, keep: 0 };
-        self.maybe_back_soon(at, &crash, dice);
+        self.maybe_back_soon(at, &crash, draws);
         Some(crash)
     }
 
@@ -114,21 +114,21 @@ impl<P: LabProtocol> FaultInjector<P> {
         step: &LabeledAction<P>,
         effects: &[Effect<P>],
     ) -> Option<LabeledAction<P>> {
-        let (dice, fault_model) = (self.interrupt_request?, self.fault_model);
+        let (draws, fault_model) = (self.interrupt_request?, self.fault_model);
         let server = step.flight().filter(|name| name.from.is_client())?.to;
         if !effects.iter().any(|effect| matches!(effect, Effect::Send { to, .. } if !to.is_client())) {
             return None;
         }
-        let new_dice = self.next_dice(dice.seed);
+        let new_dice = self.next_dice(draws.seed);
         self.interrupt_request = new_dice.biased_coin(18).then_some(new_dice);
-        if fault_model.crash && (!fault_model.loss || dice.roll(22, 3) == 0) {
-            self.bring_back(at + 1, dice);
-            let after = u32::try_from(dice.roll(29, effects.len() as u64 + 1)).ok()?;
+        if fault_model.crash && (!fault_model.loss || draws.roll(22, 3) == 0) {
+            self.bring_back(at + 1, draws);
+            let after = u32::try_from(draws.roll(29, effects.len() as u64 + 1)).ok()?;
             return Some(LabeledAction::CrashDuring { step: Box::new(step.clone()), after, keep: 0 });
         }
-        let heard_by_some = dice.roll(24, 3) == 0;
-        let goes_at = at + 1 + if heard_by_some { dice.roll(25, 20_000) } else { 0 };
-        self.bring_back(goes_at, dice);
+        let heard_by_some = draws.roll(24, 3) == 0;
+        let goes_at = at + 1 + if heard_by_some { draws.roll(25, 20_000) } else { 0 };
+        self.bring_back(goes_at, draws);
         self.follow_up(goes_at, LabeledAction::Isolate(server));
         None
     }

@@ -81,7 +81,7 @@ pub fn Events(props: &EventsProps) -> Html {
         let rows = rows.clone();
         Callback::from(move |target: Option<EventTarget>| rows.set(row_of(target)))
     };
-    let shows_past = events.iter().any(|event| event.kin.is_some());
+    let shows_past = events.iter().any(|event| event.causal_role.is_some());
     let on_arrow_key = {
         let list = list.clone();
         move |event: KeyboardEvent| move_focus(&event, list.cast(), ".event")
@@ -162,7 +162,7 @@ fn EventRow(props: &EventRowProps) -> Html {
     crate::hooks::use_words();
     let &EventRowProps { ref event, entry, pointed, focused, ref on_seek, ref on_ask } = props;
     let index = event.index;
-    let kin = match event.kin {
+    let causal_role = match event.causal_role {
         Some(CausalRole::Effect) => " effect",
         Some(CausalRole::Direct) => " kin direct",
         Some(CausalRole::Past) => " kin",
@@ -174,14 +174,14 @@ fn EventRow(props: &EventRowProps) -> Html {
         (false, false) => "event",
     };
     html! {
-        <div class={format!("event-row{kin}")} data-row={index.to_string()}>
+        <div class={format!("event-row{causal_role}")} data-row={index.to_string()}>
             <button {class} tabindex={tab_index(entry)}
                 data-event={index.to_string()} aria-current={event.at_cursor.then_some("step")} onclick={on_seek.reform(move |_| index)}>
                 <time>{ seconds(event.time_us) }</time>
                 { draw_event(event.icon, event.look) }
                 <span class="said">{ draw_headline(&event.headline) }<span class="label">{ &event.label }</span></span>
-                if event.by_hand { <span class="hand" title={t!("by-hand")}>{ draw_icon("hand") }<span class="sr">{ t!("by-hand") }</span></span> }
-                if event.kin.is_some() { <span class="sr">{ kin_words(event.kin) }</span> }
+                if event.is_manual { <span class="hand" title={t!("by-hand")}>{ draw_icon("hand") }<span class="sr">{ t!("by-hand") }</span></span> }
+                if event.causal_role.is_some() { <span class="sr">{ causal_role_words(event.causal_role) }</span> }
             </button>
             if pointed || focused || event.at_cursor { { question_buttons(event, focused, on_ask) } }
         </div>
@@ -194,8 +194,8 @@ fn row_of(target: Option<EventTarget>) -> Option<u32> {
     row.get_attribute("data-row")?.parse().ok()
 }
 
-fn kin_words(kin: Option<CausalRole>) -> String {
-    match kin {
+fn causal_role_words(causal_role: Option<CausalRole>) -> String {
+    match causal_role {
         Some(CausalRole::Effect) => t!("kin-effect"),
         Some(CausalRole::Direct) => t!("kin-direct"),
         _ => t!("kin-past"),

@@ -122,7 +122,7 @@ fn cause(row: &CauseView, entry: bool, cursor: u32, on_jump: &Callback<Command>)
             <time>{ seconds(row.time_us) }</time>
             { draw_event(row.icon, row.look) }
             { draw_headline(&row.headline) }
-            if row.by_hand { <span class="hand" title={t!("by-hand")}>{ draw_icon("hand") }<span class="sr">{ t!("by-hand") }</span></span> }
+            if row.is_manual { <span class="hand" title={t!("by-hand")}>{ draw_icon("hand") }<span class="sr">{ t!("by-hand") }</span></span> }
             <small>{ because.join(" ") }</small>
         </button>
     }

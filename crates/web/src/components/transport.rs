@@ -147,7 +147,7 @@ fn clock_face(scene: &Scene, names_branch: bool, painters: &mut Painters) -> Htm
     let last = scene.events.iter().find(|event| event.at_cursor);
     html! {
         <div class="clock" data-event={clock.event.to_string()} data-events={clock.events.to_string()} data-us={clock.now_us.to_string()}
-            data-digest={scene.digest.clone()} data-label={last.map(|event| event.label.clone())} data-manual={last.map(|event| event.by_hand.to_string())}>
+            data-digest={scene.digest.clone()} data-label={last.map(|event| event.label.clone())} data-manual={last.map(|event| event.is_manual.to_string())}>
             <span ref={face} />
             <small>{ where_words }</small>
         </div>

@@ -25,7 +25,7 @@ pub use glossary::{fetch_glossary, use_glossary};
 pub use keys::use_keys;
 pub use language::{CurrentLanguage, LanguageAction, choose, use_languages, use_words};
 pub use lesson_files::{LessonFiles, LessonOrigin, Loaded, fetch_curriculum, use_lesson_after, use_lesson_files};
-pub use opened::{Files, OpenFiles, Opened, Outcome, use_files};
+pub use opened::{Files, OpenFiles, OpenedFiles, Outcome, use_files};
 pub use packing::{pack, unpack};
 pub use progress::{
     DeletedProgress, forget_progress, is_first_warning, load_progress, restore_progress, save_progress,

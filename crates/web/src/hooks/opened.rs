@@ -25,7 +25,7 @@ pub type OpenFiles = Callback<FileList>;
 
 /// What was opened from files.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Opened {
+pub struct OpenedFiles {
     /// How often something was opened. It's part of the page's key, so that opening the same file again restarts the
     /// page.
     pub count: u32,
@@ -37,7 +37,7 @@ pub struct Opened {
     pub hand_ins: Rc<Vec<HandInFile>>,
 }
 
-impl Opened {
+impl OpenedFiles {
     /// The recording to show at this address, if there is one.
     pub fn run_at(&self, route: &Route) -> Option<Rc<str>> {
         self.run.as_ref().filter(|(place, _)| place == route).map(|(_, json)| json.clone())
@@ -96,7 +96,7 @@ pub enum Outcome {
 
 /// The files that were opened, and a way to open more.
 pub struct Files {
-    pub opened: UseStateHandle<Opened>,
+    pub opened: UseStateHandle<OpenedFiles>,
     /// Whether the last files could be opened, until the reader dismisses the message.
     pub outcome: UseStateHandle<Option<Outcome>>,
     /// Whether files are being dragged over the page.
@@ -109,11 +109,11 @@ pub struct Files {
 /// Opens files that are dropped on the page or picked. `route` is the current address.
 #[hook]
 pub fn use_files(route: &Route) -> Files {
-    let opened = use_state(Opened::default);
+    let opened = use_state(OpenedFiles::default);
     let outcome = use_state_eq(|| None::<Outcome>);
     let dragging = use_state_eq(|| false);
     // Reading a file takes time. Its content is added to the latest state, which may have changed in the meantime.
-    let latest = use_mut_ref(Opened::default);
+    let latest = use_mut_ref(OpenedFiles::default);
     let current = use_mut_ref(|| Route::Home);
     let on_files = {
         let (opened, outcome, latest, current) = (opened.clone(), outcome.clone(), latest.clone(), current.clone());

@@ -10,7 +10,7 @@ use yew::{Reducible, UseReducerDispatcher, UseReducerHandle, hook, use_effect_wi
 use crate::worker::Worker;
 
 /// The start script of the search program. Each search loads it into a new worker.
-const SEARCH_PROGRAM: &str = "hunter.js";
+const SEARCH_PROGRAM: &str = "search-worker.js";
 
 /// The state of the page's search.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -133,7 +133,7 @@ impl SearchHandle {
     }
 
     /// Ends the search, or closes its result.
-    pub fn put_away(&self) {
+    pub fn dismiss(&self) {
         self.worker.replace(None);
         self.state.dispatch(SearchAction::Close);
     }

@@ -47,7 +47,7 @@ impl Session {
         let session = self.clone();
         let then = move || {
             // The result of a search in the old cluster says nothing about the new one.
-            session.search.put_away();
+            session.search.dismiss();
             session.state.dispatch(AppAction::Replaced(replaces));
             session.state.dispatch(AppAction::Show(Pane::Stage));
             session.run(true);
@@ -247,16 +247,16 @@ impl Session {
     }
 
     /// Closes the answer to a question about the run, if one is open.
-    pub fn put_away(&self) {
+    pub fn dismiss(&self) {
         if self.scene().is_some_and(|scene| scene.why.is_some() || scene.without.is_some()) {
-            self.ask(Command::PutAway);
+            self.ask(Command::DismissExplanation);
         }
     }
 
     /// Shows or hides the run's details. Hiding them also closes an open answer, which is part of them.
     pub fn show_details(&self, shown: bool) {
         if !shown {
-            self.put_away();
+            self.dismiss();
         }
         self.state.dispatch(AppAction::Details(shown));
     }

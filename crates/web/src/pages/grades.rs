@@ -9,14 +9,14 @@ use yew::{Callback, Html, Properties, component, html};
 
 use crate::{
     components::{Crumb, FilePicker, Header, when_loaded},
-    hooks::{LessonFiles, Opened, use_task, use_title, use_words},
+    hooks::{LessonFiles, OpenedFiles, use_task, use_title, use_words},
     t,
     teach::{Tools, download_button},
 };
 
 #[derive(Properties, PartialEq)]
 pub struct GradesPageProps {
-    pub opened: Opened,
+    pub opened: OpenedFiles,
     /// Removes all hand-ins.
     pub on_clear: Callback<()>,
 }
@@ -43,7 +43,7 @@ pub fn GradesPage(props: &GradesPageProps) -> Html {
     }
 }
 
-async fn grade_all(opened: Opened, language: Language) -> Result<Rc<(LessonFiles, Vec<GradedFile>)>, Text> {
+async fn grade_all(opened: OpenedFiles, language: Language) -> Result<Rc<(LessonFiles, Vec<GradedFile>)>, Text> {
     let Some(id) = most_common_lesson(opened.hand_ins.iter().flat_map(|(_, json)| json)) else {
         let first = opened.hand_ins.first().and_then(|(file, json)| {
             let why = json.clone().and_then(|json| quorum_lesson::HandIn::parse(&json)).err()?;

@@ -136,7 +136,7 @@ fn dialog(props: &WorkbenchProps, is_lecture: bool, on_dialog: Callback<Dialog>)
     Some(match open {
         Dialog::Keys => keys_dialog(is_lecture, &on_close),
         Dialog::Help => help_dialog(&on_close),
-        Dialog::Hunt => {
+        Dialog::Search => {
             html! { <SearchDialog scene={props.session.scene()?} {session} variant={props.variant.clone()} {on_close} /> }
         }
         Dialog::Share => html! { <Share {session} {lesson} {on_close} /> },
@@ -363,7 +363,7 @@ fn events_pane(session: &Session, scene: &Rc<Scene>) -> Html {
     let on_close = {
         let session = session.clone();
         Callback::from(move |()| {
-            session.ask_about(Command::PutAway);
+            session.ask_about(Command::DismissExplanation);
             // If only the question opened the details, they close with its answer.
             if !session.state.wants_details() {
                 session.state.dispatch(AppAction::Show(Pane::Stage));
@@ -385,7 +385,7 @@ fn events_pane(session: &Session, scene: &Rc<Scene>) -> Html {
 /// The button that opens the search for violations.
 fn search_button(session: &Session) -> Html {
     let state = session.state.clone();
-    let onclick = move |_| state.dispatch(AppAction::Open(Some(Dialog::Hunt)));
+    let onclick = move |_| state.dispatch(AppAction::Open(Some(Dialog::Search)));
     html! {
         <section>
             <button class="btn small" data-action="hunt" {onclick}>{ draw_icon("search") }{ t!("hunt-open") }</button>

@@ -20,7 +20,7 @@ pub fn search_status(session: &Session, scene: &Scene) -> Html {
     let search = &session.search;
     let dismiss = {
         let search = search.clone();
-        Callback::from(move |_| search.put_away())
+        Callback::from(move |_| search.dismiss())
     };
     let (body, state) = match &*search.state {
         SearchState::None => return Html::default(),
@@ -99,7 +99,7 @@ fn under_way(
         let search = search.clone();
         move |_| search.pause(!paused)
     };
-    let cancel = move |_| search.put_away();
+    let cancel = move |_| search.dismiss();
     let words = if paused {
         t!("hunt-paused")
     } else if progress.is_none() {

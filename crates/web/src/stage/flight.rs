@@ -150,7 +150,7 @@ fn name_line(flight: &FlightView, brief: bool) -> String {
 /// The second line of a message's label: when it arrives, or what happened to it.
 fn second_line(flight: &FlightView, left_us: u64) -> String {
     match &flight.fate {
-        Fate::Flying => match &flight.doom {
+        Fate::Flying => match &flight.expected_loss {
             Some(why) => t!("stage-doomed", why = say(why)),
             None => t!("stage-reaches", node = flight.to, us = left_us),
         },

@@ -106,7 +106,7 @@ mod tests {
             sent_us,
             due_us,
             fate: Fate::Flying,
-            doom: None,
+            expected_loss: None,
             fields: Vec::new(),
         })
     }

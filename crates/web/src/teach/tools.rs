@@ -1,4 +1,4 @@
-//! The connection to the worker that checks lessons and grades hand-ins (`crates/hunter`). For lessons with
+//! The connection to the worker that checks lessons and grades hand-ins (`crates/search-worker`). For lessons with
 //! code, that's `crates/node-engine`.
 
 use std::{
@@ -48,7 +48,7 @@ impl Tools {
     }
 
     async fn load(&self, request: &ToolRequest) -> Option<Worker> {
-        let script = if has_code(request) { "engine.js?node" } else { "hunter.js" };
+        let script = if has_code(request) { "engine.js?node" } else { "search-worker.js" };
         let (waiting, failing) = (self.waiting.clone(), self.waiting.clone());
         let receive = move |message| drop(waiting.take().map(|waiting| waiting.send(message)));
         let worker = Worker::load(script, read, receive, move |_| drop(failing.take()))?;

@@ -24,7 +24,7 @@ const SLOW_PASSES: [&str; 6] = [
 ];
 /// Every package that has programs and doesn't need clang. Cargo chooses features for all of them together, so shared crates are only compiled
 /// once, whichever program is built.
-const PACKAGES: [&str; 3] = ["quorum-web", "quorum-engine", "quorum-hunter"];
+const PACKAGES: [&str; 3] = ["quorum-web", "quorum-engine", "quorum-search-worker"];
 
 /// Compiles programs for `cargo xtask serve`, with little optimization.
 pub fn compile(project: &Project, programs: &[&Program]) -> Result<()> {

@@ -12,7 +12,7 @@ use super::lanes;
 use crate::{
     ComparedBranch, DiagramBar, DiagramBranch, DiagramCursor, DiagramEvent, DiagramFate, DiagramMessage,
     DiagramOptions, DiagramPlace, SpaceTime,
-    manual_action::by_hand,
+    manual_action::is_manual,
     view::{events, stage, timeline::letter},
 };
 use track::{EventFacts, EventKind, Journey, Track};
@@ -291,7 +291,7 @@ impl<P: LabProtocol> Picture<'_, P> {
             label: event.action.to_string(),
             words,
             logical_time: event.notes.iter().rev().find_map(|(_, note)| P::logical_time(config, note)),
-            by_hand: by_hand(event),
+            is_manual: is_manual(event),
             folded_us: self.track.folds(waited).then_some(waited),
         })
     }
@@ -327,7 +327,7 @@ impl<P: LabProtocol> Picture<'_, P> {
                 words: Text::new("diagram-scheduled").with("label", label.as_str()),
                 label,
                 logical_time: None,
-                by_hand: false,
+                is_manual: false,
                 folded_us: self.track.folds(waited).then_some(waited),
             });
         }

@@ -157,7 +157,7 @@ mod tests {
     fn crowded_marks_are_thinned_out() {
         let scale = Scale { from_us: 0, span_us: 1_000_000, width: 116.0 };
         let crowd: Vec<MarkView> =
-            (0..1000).map(|i| MarkView { time_us: i * 1000, event: 0, tone: None, by_hand: false }).collect();
+            (0..1000).map(|i| MarkView { time_us: i * 1000, event: 0, tone: None, is_manual: false }).collect();
         let drawn = marks(&scale, 0, &crowd, |_| true).matches('M').count();
         assert!((20..=50).contains(&drawn), "{drawn} marks on 100 px");
     }

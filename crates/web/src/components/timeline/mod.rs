@@ -198,10 +198,10 @@ fn made_by(branch: &BranchView) -> Option<String> {
 fn draw_marks(branch: &BranchView, scale: &Scale, row: usize, shared: Option<u64>) -> Html {
     let until = shared.unwrap_or(0);
     let all = &branch.marks;
-    let grey = marks(scale, row, all, |mark| mark.time_us > until && !mark.by_hand);
-    let plain = marks(scale, row, all, |mark| mark.time_us <= until && mark.tone.is_none() && !mark.by_hand);
+    let grey = marks(scale, row, all, |mark| mark.time_us > until && !mark.is_manual);
+    let plain = marks(scale, row, all, |mark| mark.time_us <= until && mark.tone.is_none() && !mark.is_manual);
     let y = BranchRows::y(row);
-    let by_hand = all.iter().filter(|mark| mark.by_hand).map(|mark| {
+    let manual_marks = all.iter().filter(|mark| mark.is_manual).map(|mark| {
         let x = scale.x(mark.time_us as f64);
         let class = if mark.time_us <= until { "by-hand" } else { "by-hand off" };
         html! { <path key={mark.event} {class} d={format!("M{x:.1} {:.1}l4.5 4.5-4.5 4.5-4.5-4.5z", y - 4.5)} /> }
@@ -211,10 +211,10 @@ fn draw_marks(branch: &BranchView, scale: &Scale, row: usize, shared: Option<u64
             <path class="marks grey" d={grey} />
             <path class="marks plain" d={plain} />
             { for TONES.iter().map(|tone| {
-                let d = marks(scale, row, all, |mark| mark.time_us <= until && mark.tone == Some(*tone) && !mark.by_hand);
+                let d = marks(scale, row, all, |mark| mark.time_us <= until && mark.tone == Some(*tone) && !mark.is_manual);
                 html! { if !d.is_empty() { <path class={format!("marks {}", tone_class(*tone))} {d} /> } }
             }) }
-            <>{ for by_hand }</>
+            <>{ for manual_marks }</>
         </>
     }
 }

@@ -121,7 +121,7 @@ mod tests {
             look: None,
             label: String::new(),
             words: Text::new("x"),
-            by_hand: false,
+            is_manual: false,
             folded_us: None,
         }
     }

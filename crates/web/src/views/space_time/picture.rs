@@ -148,7 +148,7 @@ impl Picture<'_> {
             Some(_) => "",
         };
         let relation = self.pointed.filter(|(at, _)| *at == side).map(|(_, relations)| relations.of(index));
-        let kin = match relation {
+        let related = match relation {
             None | Some(Relation::None) => "",
             Some(Relation::Same) => " kin pointed",
             Some(Relation::Cause | Relation::Effect) => " kin",
@@ -158,7 +158,7 @@ impl Picture<'_> {
         let number = event.event.map(|number| number.to_string());
         let key = number.clone().unwrap_or_else(|| format!("{} {}", event.label, event.time_us));
         html! {
-            <g {key} class={format!("mark{when}{kin}")} data-mark={number.filter(|_| side == Side::Current)}
+            <g {key} class={format!("mark{when}{related}")} data-mark={number.filter(|_| side == Side::Current)}
                 transform={format!("translate({:.1} {:.1})", at.x, at.y)}>
                 if let Some((top, bottom)) = span { <path class="cut-line" d={format!("M0 {:.1}V{:.1}", top - at.y, bottom - at.y)} /> }
                 if has_ring { <circle class="ring" r="11" /> }
@@ -198,9 +198,9 @@ impl Picture<'_> {
                     set(&glyph, "transform", &transform);
                 });
             }
-            let kin = if self.is_related(Side::Current, message) { " kin" } else { "" };
+            let related = if self.is_related(Side::Current, message) { " kin" } else { "" };
             html! {
-                <g key={key(message)} class={format!("moving {}{kin}", tone_class(message.look.tone))}>
+                <g key={key(message)} class={format!("moving {}{related}", tone_class(message.look.tone))}>
                     <path ref={trail} d={line} />
                     <g ref={glyph} {transform}><circle class="ground" r="8" />{ glyph_of(message.look) }</g>
                 </g>
@@ -348,7 +348,7 @@ fn mark(event: &DiagramEvent) -> Html {
             let fault = matches!(icon, EventIcon::Crash | EventIcon::Cut);
             let class = if fault {
                 "icon fault"
-            } else if event.by_hand {
+            } else if event.is_manual {
                 "icon by-hand"
             } else {
                 "icon"

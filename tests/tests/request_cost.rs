@@ -2,7 +2,7 @@
 
 use quorum_kernel::{LabProtocol, Protocol};
 use quorum_protocols::raft::Raft;
-use quorum_sim::{History, Price, Scenario};
+use quorum_sim::{History, RequestCost, Scenario};
 
 /// A five-server Raft cluster after two requests. The first one makes sure that the client knows the leader.
 fn after_request(request: &str) -> History<Raft> {
@@ -15,42 +15,45 @@ fn after_request(request: &str) -> History<Raft> {
     history
 }
 
-fn price(history: &History<Raft>) -> Price<Raft> {
-    history.price().expect("it was answered")
+fn request_cost(history: &History<Raft>) -> RequestCost<Raft> {
+    history.request_cost().expect("it was answered")
 }
 
-fn sent(price: &Price<Raft>, kind: &str) -> u32 {
+fn sent(request_cost: &RequestCost<Raft>, kind: &str) -> u32 {
     let place = Raft::kind_named(kind).expect("a kind");
-    price.messages.get(&place).copied().unwrap_or(0)
+    request_cost.messages.get(&place).copied().unwrap_or(0)
 }
 
 #[test]
 fn a_write_costs_two_round_trips_and_a_forced_write_at_a_majority() {
-    let price = price(&after_request("put x 1"));
-    assert_eq!(price.call.request.to_string(), "put x 1");
+    let request_cost = request_cost(&after_request("put x 1"));
+    assert_eq!(request_cost.call.request.to_string(), "put x 1");
     // Client to leader, leader to followers, and both back.
-    assert_eq!(price.hops, 4);
-    assert_eq!((sent(&price, "Request"), sent(&price, "Reply")), (1, 1));
-    assert!(sent(&price, "AppendEntries") >= 4 && sent(&price, "AppendResponse") >= 2, "{price:?}");
+    assert_eq!(request_cost.hops, 4);
+    assert_eq!((sent(&request_cost, "Request"), sent(&request_cost, "Reply")), (1, 1));
+    assert!(
+        sent(&request_cost, "AppendEntries") >= 4 && sent(&request_cost, "AppendResponse") >= 2,
+        "{request_cost:?}"
+    );
     // The leader and at least two followers, each at most once.
-    assert!((3..=5).contains(&price.forced_writes), "{price:?}");
-    assert!(price.bytes > 200, "{price:?}");
-    let votes = sent(&price, "RequestVote") + sent(&price, "Vote");
+    assert!((3..=5).contains(&request_cost.forced_writes), "{request_cost:?}");
+    assert!(request_cost.bytes > 200, "{request_cost:?}");
+    let votes = sent(&request_cost, "RequestVote") + sent(&request_cost, "Vote");
     assert_eq!(votes, 0, "there was no election");
 }
 
 #[test]
 fn the_cost_is_for_the_last_call_before_the_cursor() {
     let mut history = after_request("put x 1");
-    let whole = price(&history);
+    let whole = request_cost(&history);
     let answered = (1..=history.len()).rev().find(|index| {
         let event = history.event(history.branch(), *index).expect("within");
         event.at == whole.call.reply.as_ref().expect("answered").0
     });
     history.seek(answered.expect("an event") - 1);
-    assert_eq!(price(&history).call.request.to_string(), "put y 1");
+    assert_eq!(request_cost(&history).call.request.to_string(), "put y 1");
     history.seek(0);
-    assert_eq!(history.price(), None);
+    assert_eq!(history.request_cost(), None);
 }
 
 #[test]
@@ -64,10 +67,10 @@ fn every_protocol_counts_its_calls() {
             let request = P::sample_requests().first().expect("a sample request");
             history.act(format!("invoke c1 {request}").parse().expect("an action")).expect("the client is up");
             history.advance(6_000_000, 50_000).expect("room");
-            let price = history.price().unwrap_or_else(|| panic!("{}: {request} is not answered", P::ID));
+            let request_cost = history.request_cost().unwrap_or_else(|| panic!("{}: {request} is not answered", P::ID));
             // Without servers, a client can answer without waiting for a message.
             let hops_min = if P::default_choice().servers == 0 { 0 } else { 2 };
-            assert!(price.hops >= hops_min && price.bytes > 0, "{}: {price:?}", P::ID);
+            assert!(request_cost.hops >= hops_min && request_cost.bytes > 0, "{}: {request_cost:?}", P::ID);
         }
     }
     for id in quorum_protocols::IDS {

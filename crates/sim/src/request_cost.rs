@@ -13,7 +13,7 @@ const EVENTS_MAX: u32 = 5_000;
 /// What a call cost, from the request to the reply. Messages that the client didn't wait for count too, if they were
 /// sent before the reply.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Price<P: LabProtocol> {
+pub struct RequestCost<P: LabProtocol> {
     /// The call, with its reply.
     pub call: ClientCall<P>,
     /// How many messages of each kind were sent. Only counts messages from nodes that the call had already reached.
@@ -29,7 +29,7 @@ pub struct Price<P: LabProtocol> {
 impl<P: LabProtocol> History<P> {
     /// Returns what the last answered call cost. `None` if no call has been answered yet, or if it took too many
     /// events.
-    pub fn price(&self) -> Option<Price<P>> {
+    pub fn request_cost(&self) -> Option<RequestCost<P>> {
         let calls = self.run().activity_log().calls();
         let answered = calls.into_iter().filter_map(|call| Some((call.reply.as_ref()?.0, call)));
         let (until, call) = answered.max_by_key(|(at, _)| *at)?;
@@ -42,7 +42,7 @@ impl<P: LabProtocol> History<P> {
             for trace_event in &trace.happened {
                 if let Some(hops) = counter.count(trace_event, event.at == until) {
                     let CostCounter { messages, bytes, forced_writes, .. } = counter;
-                    return Some(Price { call, messages, bytes, hops, forced_writes });
+                    return Some(RequestCost { call, messages, bytes, hops, forced_writes });
                 }
             }
         }
