@@ -197,6 +197,7 @@ export function clear_canvas(canvas, ...size) {
   const [width, height] = size.map(length => Math.round(length * devicePixelRatio));
   if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
   canvas.getContext("2d").clearRect(0, 0, width, height);
+  canvas.stamped = [];
 }
 
 export function stamp_glyph(canvas, glyph, tone, is_faded, coordinates) {
@@ -207,7 +208,19 @@ export function stamp_glyph(canvas, glyph, tone, is_faded, coordinates) {
   // Copying to whole pixels is faster, and keeps the glyphs sharp.
   const corner = at => Math.round(coordinates[at] * ratio - half);
   for (let at = 0; at < coordinates.length; at += 2) pen.drawImage(stamp, corner(at), corner(at + 1));
+  canvas.stamped.push([glyph, tone, is_faded, coordinates.slice()]);
 }
+
+// Nothing is painted while Play rests, so a new theme has to paint the same glyphs again.
+function stamp_again() {
+  for (const canvas of document.querySelectorAll(".swarm")) {
+    const { stamped = [], width, height } = canvas;
+    clear_canvas(canvas, width / devicePixelRatio, height / devicePixelRatio);
+    for (const group of stamped) stamp_glyph(canvas, ...group);
+  }
+}
+dark.onchange = stamp_again;
+new MutationObserver(stamp_again).observe(document.documentElement, { attributeFilter: ["data-theme"] });
 
 let ruler;
 

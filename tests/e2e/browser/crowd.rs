@@ -55,13 +55,14 @@ fn while_play_runs_a_crowd_is_on_a_canvas_and_can_still_be_clicked() {
         page.until("the messages to move", &format!("![arg, ''].includes({REQUEST_PIXELS}.join())"), place);
         page.until("more messages", "one('.swarm').dataset.count > arg", messages);
         page.until("more events", "one('.event.at').dataset.event > arg", event);
-        page.click("[data-action=theme]");
-        page.see("[data-theme=dark]");
+        let in_new_colors =
+            format!("(one('html').dataset.theme = 'dark', Promise.resolve().then(() => {REQUEST_PIXELS}.length))");
+        assert_ne!(page.value(&in_new_colors, Value::Null), 0, "a new theme doesn't wait until time moves");
 
         // At the lowest speed, the message is still there when the click arrives.
         page.type_in("[[");
         let is_free = "([x, y]) => !document.elementFromPoint(x, y).closest('[data-node]')";
-        let at = page.until("the dark theme's colors", &format!("{REQUEST_PIXELS}.find({is_free})"), Value::Null);
+        let at = page.until("a message to click", &format!("{REQUEST_PIXELS}.find({is_free})"), Value::Null);
         let at = (at[0].as_f64().expect("x"), at[1].as_f64().expect("y"));
         page.drag(at, at);
         page.read(".card", "RequestVote");

@@ -172,7 +172,7 @@ fn run(session: &Session, shortcut: Shortcut) {
         Shortcut::Why => ask(session, |event| Command::Why { event }),
         Shortcut::Without => ask(session, |event| Command::Without { event }),
         Shortcut::Escape => {
-            session.dismiss();
+            session.dismiss_explanation();
             session.select(None);
         }
         Shortcut::Inspect(number) => {

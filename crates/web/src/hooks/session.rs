@@ -200,7 +200,7 @@ impl Session {
 
     /// Moves the engine's cursor to the moment that the page shows, so that the next action happens there.
     fn sync_cursor(&self) {
-        let view_us = self.frames.now() as u64;
+        let view_us = self.frames.with_clock(|clock| clock.cursor_us());
         if self.state.scene.as_ref().is_some_and(|scene| view_us > scene.clock.now_us) {
             self.ask(Command::Advance { to_us: view_us });
         }
@@ -247,7 +247,7 @@ impl Session {
     }
 
     /// Closes the answer to a question about the run, if one is open.
-    pub fn dismiss(&self) {
+    pub fn dismiss_explanation(&self) {
         if self.scene().is_some_and(|scene| scene.why.is_some() || scene.without.is_some()) {
             self.ask(Command::DismissExplanation);
         }
@@ -256,7 +256,7 @@ impl Session {
     /// Shows or hides the run's details. Hiding them also closes an open answer, which is part of them.
     pub fn show_details(&self, shown: bool) {
         if !shown {
-            self.dismiss();
+            self.dismiss_explanation();
         }
         self.state.dispatch(AppAction::Details(shown));
     }

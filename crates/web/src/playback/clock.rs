@@ -28,6 +28,10 @@ enum Mode {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ViewClock {
     now_us: f64,
+    /// How far the picture is ahead of `now_us`. See [`Self::coast`].
+    coasted_us: f64,
+    /// The time that the engine was last asked to run to, outside of story mode.
+    requested_us: u64,
     /// The time of the last scene.
     scene_us: u64,
     next_us: Option<u64>,
@@ -54,7 +58,12 @@ const FIRST_WAIT_MS: f64 = 2_500.0;
 impl ViewClock {
     /// View time in virtual microseconds.
     pub fn now(&self) -> f64 {
-        self.now_us
+        self.now_us + self.coasted_us
+    }
+
+    /// The moment at which the reader's actions happen. Unlike view time, it's never past the next event.
+    pub fn cursor_us(&self) -> u64 {
+        self.now_us as u64
     }
 
     /// Whether time moves, so that the page needs animation frames.
@@ -76,7 +85,7 @@ impl ViewClock {
     /// one.
     pub fn arrive(&mut self, now_us: u64, next_us: Option<u64>) {
         self.scene_us = now_us;
-        self.now_us = now_us as f64;
+        (self.now_us, self.coasted_us) = (now_us as f64, 0.0);
         self.next_us = next_us;
         // Without another event, there's nothing to wait for.
         if matches!(self.mode, Mode::Gliding { .. }) || next_us.is_none() {
@@ -93,7 +102,7 @@ impl ViewClock {
 
     /// The engine refused a request, so time stops.
     pub fn refuse(&mut self) {
-        self.mode = Mode::Still;
+        self.stop();
     }
 
     /// Whether it's moving to the next event, as started by [`Self::glide`].
@@ -105,7 +114,7 @@ impl ViewClock {
     /// shortened, and the clock rests when [`Self::rest`] is called. From real time on, story mode is off.
     pub fn run(&mut self, speed: f64) {
         self.mode = Mode::Running { us_per_ms: speed * 1000.0, story: speed < REAL_TIME };
-        self.rest_ms = 0.0;
+        (self.rest_ms, self.coasted_us) = (0.0, 0.0);
     }
 
     /// Whether it runs in story mode.
@@ -122,13 +131,14 @@ impl ViewClock {
     }
 
     pub fn stop(&mut self) {
-        self.mode = Mode::Still;
+        (self.mode, self.coasted_us) = (Mode::Still, 0.0);
     }
 
     /// Moves to the next event within `ms` real milliseconds. Returns false if there's no event ahead or `ms` is 0.
     pub fn glide(&mut self, ms: f64) -> bool {
         match self.next_us {
             Some(next) if ms > 0.0 && next as f64 > self.now_us => {
+                self.stop();
                 self.mode = Mode::Gliding { to_us: next as f64, left_ms: ms };
                 true
             }
@@ -139,8 +149,10 @@ impl ViewClock {
     /// Lets a frame pass without asking for a scene. From real time on, messages would stutter if view time waited for
     /// that, so it can pass events here. The next [`Self::tick`] catches up with them.
     pub fn coast(&mut self, wall_ms: f64) {
-        if let (Mode::Running { us_per_ms, story: false }, false) = (self.mode, self.waiting) {
-            self.now_us += wall_ms.clamp(0.0, FRAME_MS_MAX) * us_per_ms;
+        // If the engine stays behind, for example because it goes one event at a time, the picture would jump back.
+        let keeps_up = !self.waiting && self.scene_us >= self.requested_us;
+        if let (Mode::Running { us_per_ms, story: false }, true) = (self.mode, keeps_up) {
+            self.coasted_us += wall_ms.clamp(0.0, FRAME_MS_MAX) * us_per_ms;
         }
     }
 
@@ -166,10 +178,10 @@ impl ViewClock {
                 let gap_us = next_us.map_or(0, |next| next.saturating_sub(self.scene_us)) as f64;
                 let wait_ms = if self.scene_us == 0 { FIRST_WAIT_MS } else { WAIT_MS };
                 let shortest = if story { gap_us / wait_ms * us_per_ms / STORY_US_PER_MS } else { 0.0 };
-                let target = self.now_us + wall_ms * us_per_ms.max(shortest);
+                let target = self.now() + wall_ms * us_per_ms.max(shortest);
                 match next_us {
                     Some(next) if target < next as f64 => {
-                        self.now_us = target;
+                        (self.now_us, self.coasted_us) = (target, 0.0);
                         None
                     }
                     // In story mode, this run's events happen one at a time, even if they have the same time.
@@ -179,8 +191,8 @@ impl ViewClock {
                     }
                     // Time also passes without events, so the engine is asked for a scene at the new time.
                     _ => {
-                        self.waiting = true;
-                        Some(Due::Advance(target as u64))
+                        (self.waiting, self.requested_us) = (true, target as u64);
+                        Some(Due::Advance(self.requested_us))
                     }
                 }
             }
@@ -239,6 +251,24 @@ mod tests {
             clock.coast(16.0);
             assert_eq!((clock.now(), clock.tick(16.0)), (now_us, Some(due)));
         }
+    }
+
+    #[test]
+    fn coasting_never_takes_the_run_past_an_event() {
+        let mut clock = ViewClock::default();
+        clock.arrive(0, Some(100));
+        clock.run(REAL_TIME);
+        clock.coast(16.0);
+        assert_eq!(clock.cursor_us(), 0);
+        clock.stop();
+        assert_eq!(clock.now(), 0.0);
+
+        clock.run(REAL_TIME);
+        assert_eq!(clock.tick(16.0), Some(Due::Advance(16_000)));
+        clock.answered();
+        clock.arrive(100, Some(200));
+        clock.coast(16.0);
+        assert_eq!(clock.now(), 100.0, "the engine only went to the next event");
     }
 
     #[test]
