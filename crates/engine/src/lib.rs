@@ -3,10 +3,26 @@
 //! It receives [`Command`]s and answers each with a [`WorkerMessage`]. `bin/` has one program per family, which the
 //! page loads when it's needed.
 
-use js_sys::Uint8Array;
 use quorum_scene::{Command, Family, Lab, Problem, Text, WorkerMessage};
-use wasm_bindgen::{JsCast, closure::Closure};
-use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
+use wasm_bindgen::{JsValue, closure::Closure, prelude::wasm_bindgen};
+
+// With js-sys or web-sys, each engine would have to compile 2,000 functions that wasm-bindgen then removes.
+#[wasm_bindgen]
+extern "C" {
+    type MessageEvent;
+    #[wasm_bindgen(method, getter)]
+    fn data(event: &MessageEvent) -> JsValue;
+    #[wasm_bindgen(js_name = addEventListener)]
+    fn listen(kind: &str, listener: JsValue);
+    #[wasm_bindgen(js_name = postMessage)]
+    fn send_bytes(bytes: Vec<u8>);
+    /// Sends the result of another job to the page.
+    #[wasm_bindgen(js_name = postMessage)]
+    pub fn send_json(json: &str);
+    /// The real time, in milliseconds.
+    #[wasm_bindgen(js_namespace = Date, js_name = now)]
+    pub fn now_ms() -> f64;
+}
 
 /// Handles commands for as long as the worker lives.
 pub fn serve<F: Family>() {
@@ -25,25 +41,10 @@ pub fn serve_with<F: Family>(words: &str, other_job: fn(&str) -> bool) {
             // The page is another version, so it's told to reload.
             None => Err(Problem { text: Text::new("problem-engine") }),
         };
-        send(&WorkerMessage::Answer(answer));
+        send_bytes(WorkerMessage::Answer(answer).to_bytes());
     });
-    scope().set_onmessage(Some(on_message.into_js_value().unchecked_ref()));
-    send(&WorkerMessage::Ready(words.to_owned()));
-}
-
-/// Sends the result of another job to the page.
-pub fn send_json(json: &str) {
-    let _ignored = scope().post_message(&json.into());
-}
-
-fn scope() -> DedicatedWorkerGlobalScope {
-    js_sys::global().unchecked_into()
-}
-
-fn send(message: &WorkerMessage) {
-    let bytes = Uint8Array::from(message.to_bytes().as_slice());
-    // Posting only fails if the page is gone, so there's nothing left to do.
-    let _ignored = scope().post_message(&bytes);
+    listen("message", on_message.into_js_value());
+    send_bytes(WorkerMessage::Ready(words.to_owned()).to_bytes());
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 //! The page starts it in one worker for the stage, and in another one to test code, check a lesson or grade. That way,
 //! QuickJS is only downloaded once.
 
-use js_sys::Date;
+use quorum_engine::now_ms;
 use quorum_kernel::Text;
 use quorum_lesson::{Lesson, LessonFault, ToolRequest};
 use quorum_node::{Judge, Node};
@@ -49,8 +49,8 @@ fn judge(JudgeRequest { lesson, step, code, attack }: &JudgeRequest) -> Result<(
         if judge.report().is_finished {
             return Ok(());
         }
-        let end = Date::now() + REPORT_EVERY_MS;
-        while Date::now() < end && !judge.report().is_finished {
+        let end = now_ms() + REPORT_EVERY_MS;
+        while now_ms() < end && !judge.report().is_finished {
             judge.advance();
         }
     }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 /// A chart to draw, with the same data as a table.
 ///
-/// Lengths are in units of the drawing, in which the font size is [`Plot::LETTER`]. y grows downwards.
+/// Lengths are in units of the drawing, in which the font size is 12. y grows downwards.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Plot {
     /// The width of the drawing. The page scales it to the available space.
@@ -20,11 +20,6 @@ pub struct Plot {
     pub table: Vec<PlotRow>,
     /// The text to show instead if the chart has no bars yet.
     pub nothing: Option<Text>,
-}
-
-impl Plot {
-    /// The font size, in units of the drawing.
-    pub const LETTER: u32 = 12;
 }
 
 /// The data of one bar.

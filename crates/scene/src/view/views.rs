@@ -62,7 +62,7 @@ pub fn open<P: LabProtocol>(open_run: &OpenRun<P>, tabs: &[ViewTab]) -> Option<O
     if let Some(info) = P::LANES.filter(|info| info.id == id) {
         return without_findings(view_about(P::TEXTS, &id), ViewBody::Lanes(lanes::draw(run, info.who)));
     }
-    // This is known at compile time, so protocols without charts don't contain the plot library.
+    // This is known at compile time, so protocols without charts don't contain the code for them.
     if const { !P::CHARTS.is_empty() }
         && let Some(of) = P::CHARTS.iter().find(|of| of.id == id)
     {

@@ -42,9 +42,9 @@ fn words(plot: &Plot, of: Ink) -> Vec<String> {
 #[test]
 fn bars_are_as_long_as_their_values_and_marks_are_where_theory_expects_them() {
     let plot = of(vec![bar(100, Some(50)), bar(50, None), bar(25, Some(100)), bar(0, Some(0))]);
-    let full = WIDTH - EDGE - RIGHT - 1;
+    let full = BAR_WIDTH;
     assert_eq!(widths(&plot), [full, full / 2, full / 4, 0]);
-    let left = EDGE.cast_signed();
+    let left = EDGE;
     let of_half = left + (full / 2).cast_signed();
     assert_eq!(lines(&plot, Ink::Expected), [of_half, left + full.cast_signed(), left]);
 }
