@@ -54,7 +54,7 @@ fn the_event_list_repeats_the_captions() {
     lab.ask(Command::Open(Box::new(Scenario::of::<Raft>(42)))).expect("a good setup");
     let leads: Vec<_> = (0..30).map(|_| lab.ask(Command::Forward).expect("an event").caption.lead).collect();
     let listed = lab.ask(Command::Seek { event: 25 }).expect("it has happened").events;
-    assert_eq!(listed.into_iter().map(|event| event.headline).collect::<Vec<_>>(), leads);
+    assert_eq!(listed.into_iter().map(|event| event.headline.to_vec()).collect::<Vec<_>>(), leads);
 }
 
 /// Checks that a protocol's captions are complete, and that playback pauses for some events but not all.

@@ -65,7 +65,7 @@ fn explaining_an_event_does_not_move_the_cursor() {
     let explained = lab.ask(Command::Why { event: 3 }).expect("it is there");
     assert_eq!(explained.clock, scene.clock);
     let why = explained.why.expect("an answer");
-    assert_eq!((why.event, &why.headline), (3, &scene.events[2].headline));
+    assert_eq!((why.event, &why.headline), (3, &*scene.events[2].headline));
     assert_eq!(why.rows.iter().map(|row| (row.event, row.direct)).collect::<Vec<_>>(), [(1, true)]);
     let first = lab.ask(Command::Why { event: 1 }).expect("it is there").why.expect("an answer");
     assert!(first.rows.is_empty() && first.question > why.question);

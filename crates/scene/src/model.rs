@@ -9,6 +9,8 @@ use quorum_kernel::{
 use quorum_sim::Scenario;
 use serde::{Deserialize, Serialize};
 
+use crate::Lazy;
+
 mod lesson;
 mod plot;
 mod space_time;
@@ -234,7 +236,7 @@ pub struct FlightView {
     /// Why the message will be lost if nothing changes: its link is cut, or its receiver is down.
     pub expected_loss: Option<Text>,
     /// The content of the message.
-    pub fields: Vec<Field>,
+    pub fields: Lazy<Vec<Field>>,
 }
 
 /// What has happened to a message.
@@ -375,7 +377,7 @@ pub struct EventView {
     /// The label, such as `deliver n4>n3 Vote#17`.
     pub label: String,
     /// What it meant, as in its caption.
-    pub headline: Vec<Text>,
+    pub headline: Lazy<Vec<Text>>,
     /// The event's icon.
     pub icon: EventIcon,
     /// The shape and color of its message, if it has one.
@@ -477,7 +479,8 @@ pub struct Timeline {
     pub branches: Vec<BranchView>,
     /// The end of the longest branch, in microseconds.
     pub end_us: u64,
-    /// Named periods of the current branch: “term 2: n1 leads”.
+    /// Named periods of the current branch: “term 2: n1 leads”. If there are many, only the long ones and those near
+    /// the cursor.
     pub eras: Vec<Era>,
 }
 
@@ -523,6 +526,8 @@ pub struct MarkView {
 pub struct Era {
     /// When it begins, in microseconds.
     pub from_us: u64,
+    /// When the next one begins, if there is one.
+    pub to_us: Option<u64>,
     /// The name of the period.
     pub words: Text,
 }

@@ -78,7 +78,7 @@ fn the_event_list_keeps_up_in_real_time_and_then_reuses_its_rows() {
         page.full_speed();
         page.play();
         page.until("a full list", "one('.event.at').dataset.event > 200", Value::Null);
-        assert_eq!(page.count(".event-row"), 12);
+        assert_eq!(page.count(".event-row"), 8);
         page.pause();
         page.until("all rows", "all('.event-row').length === 120", Value::Null);
         page.see(&format!(".event.at[data-event='{}']", page.clock().event));

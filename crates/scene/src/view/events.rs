@@ -32,7 +32,7 @@ pub fn window<P: LabProtocol>(history: &History<P>, causal_role: impl Fn(u32) ->
                 index,
                 time_us: event.at,
                 label: event.action.to_string(),
-                headline: headline(event),
+                headline: headline(event).into(),
                 icon: icon(&event.action),
                 look: event.look,
                 is_manual: event.origin == Origin::Manual,

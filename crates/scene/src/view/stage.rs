@@ -165,6 +165,6 @@ fn message<P: LabProtocol>(
         due_us: flight.due,
         fate,
         expected_loss: None,
-        fields: P::fields(&flight.message),
+        fields: P::fields(&flight.message).into(),
     }
 }

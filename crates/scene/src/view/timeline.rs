@@ -1,12 +1,14 @@
 //! The branches of the history, with marks for their events.
 
-use quorum_kernel::LabProtocol;
+use quorum_kernel::{LabProtocol, Text};
 use quorum_sim::{Branch, Event, History};
 
 use crate::{BranchView, Era, MarkView, Timeline, manual_action::is_manual};
 
 /// The maximum number of marks on a branch. If there are more events, only every second, fourth, eighth… has a mark.
 const MARKS_MAX: usize = 400;
+/// How many names of eras fit on a wide timeline.
+const NAMES_MAX: usize = 16;
 
 /// The marks of each branch, kept from scene to scene because a branch only grows.
 #[derive(Debug, Default)]
@@ -65,9 +67,21 @@ pub fn timeline<P: LabProtocol>(history: &History<P>, marks: &mut Marks) -> Time
         });
     }
     let end_us = views.iter().map(|branch| branch.to_us).max().unwrap_or(0);
-    let eras = branches[history.branch()].eras.iter();
-    let eras = eras.map(|(from_us, words)| Era { from_us: *from_us, words: words.clone() }).collect();
-    Timeline { branches: views, end_us, eras }
+    let eras: Vec<_> = branches[history.branch()].eras.iter().collect();
+    Timeline { branches: views, end_us, eras: visible_eras(&eras, history.at(), end_us) }
+}
+
+/// The eras that could have room for their names. A cluster that can't elect a leader has dozens per second.
+fn visible_eras(eras: &[&(u64, Text)], cursor_us: u64, end_us: u64) -> Vec<Era> {
+    let cursor = eras.partition_point(|(from_us, _)| *from_us <= cursor_us);
+    let view = |(index, (from_us, words)): (usize, &&(u64, Text))| {
+        let to_us = eras.get(index + 1).map(|(next_us, _)| *next_us);
+        // The timeline always shows the cursor, so it has to zoom out to show an era that's far from it.
+        let distance_us = cursor_us.abs_diff(*from_us);
+        let is_long = to_us.unwrap_or(end_us).saturating_sub(*from_us) > distance_us / NAMES_MAX as u64;
+        (is_long || index.abs_diff(cursor) < NAMES_MAX).then(|| Era { from_us: *from_us, to_us, words: words.clone() })
+    };
+    eras.iter().enumerate().filter_map(view).collect()
 }
 
 /// The letter of a branch: A, B, … Z, AA, AB, …
@@ -78,8 +92,20 @@ pub fn letter(index: usize) -> String {
 
 #[cfg(test)]
 mod tests {
+    use super::*;
+
+    #[test]
+    fn short_eras_are_only_listed_near_the_cursor() {
+        let eras: Vec<_> = [0].into_iter().chain(5_000..10_000).map(|us| (us, Text::new("era"))).collect();
+        let visible = visible_eras(&eras.iter().collect::<Vec<_>>(), 7_000, 10_000);
+        assert!(visible.len() < 40, "{}", visible.len());
+        for span in [(0, Some(5_000)), (7_000, Some(7_001))] {
+            assert!(visible.iter().any(|era| (era.from_us, era.to_us) == span), "{span:?}");
+        }
+    }
+
     #[test]
     fn branch_letters_continue_after_z() {
-        assert_eq!([0, 25, 26, 27, 701, 702].map(super::letter), ["A", "Z", "AA", "AB", "ZZ", "AAA"]);
+        assert_eq!([0, 25, 26, 27, 701, 702].map(letter), ["A", "Z", "AA", "AB", "ZZ", "AAA"]);
     }
 }

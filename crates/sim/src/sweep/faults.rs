@@ -30,7 +30,7 @@ impl<P: LabProtocol> FaultInjector<P> {
                 return None;
             }
             let at = self.next_fault.max(self.run.now());
-            let draws = self.next_dice(seed);
+            let draws = self.next_draws(seed);
             self.next_fault += 2_000 + draws.roll(0, pace);
             let Some(action) = self.choose(at, draws) else { continue };
             if !self.fault_model.timing && self.run.clock_fault(at, &action) {
@@ -47,7 +47,7 @@ impl<P: LabProtocol> FaultInjector<P> {
     }
 
     /// The random numbers for the next fault.
-    pub fn next_dice(&mut self, seed: u64) -> FaultDraws {
+    pub fn next_draws(&mut self, seed: u64) -> FaultDraws {
         self.ordinal += 1;
         FaultDraws { seed, ordinal: self.ordinal }
     }

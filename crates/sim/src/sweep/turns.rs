@@ -119,7 +119,7 @@ impl<P: LabProtocol> FaultInjector<P> {
         if !effects.iter().any(|effect| matches!(effect, Effect::Send { to, .. } if !to.is_client())) {
             return None;
         }
-        let new_dice = self.next_dice(draws.seed);
+        let new_dice = self.next_draws(draws.seed);
         self.interrupt_request = new_dice.biased_coin(18).then_some(new_dice);
         if fault_model.crash && (!fault_model.loss || draws.roll(22, 3) == 0) {
             self.bring_back(at + 1, draws);

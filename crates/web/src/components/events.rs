@@ -23,7 +23,7 @@ use crate::{
 
 /// While Play runs, the list keeps scrolling to the cursor, so only the latest events can be seen.
 const ROWS_IN_STORY: usize = 30;
-const ROWS_WHEN_FAST: usize = 12;
+const ROWS_WHEN_FAST: usize = 8;
 
 #[derive(Properties, PartialEq)]
 pub struct EventsProps {

@@ -225,7 +225,8 @@ fn stage(
         <Cluster scene={scene.clone()} selected={state.selected.clone()} pointed={(**pointed).clone()} notes={notes.to_vec()} moved_keys={moved_keys.clone()}
             motion={state.motion()} {on_select} on_action={on_action(session)} on_answer={on_answer(session)} />
     };
-    let turn = (state.playing && is_crowded(scene)).then_some(Turn::Next);
+    // At high speeds, a small cluster's messages would have arrived by the next frame.
+    let turn = (state.motion() == Motion::Story || state.playing && is_crowded(scene)).then_some(Turn::Next);
     let cluster = html! { <Deferred {turn} draw={move |()| cluster.clone()} /> };
     let timeline = html! { <TimelineView scene={scene.clone()} axis={axis.clone()} on_jump={on_jump.clone()} /> };
     let has_own_caption = scene.view.as_ref().is_some_and(|view| matches!(view.body, ViewBody::SpaceTime(_)));

@@ -185,7 +185,7 @@ fn aria_label(flight: &FlightView) -> String {
         Fate::Lost { why, .. } => t!("stage-lost-why", why = say(why)),
     };
     let mut label = t!("stage-message", name = flight.name.clone(), from = flight.from, to = flight.to, fate = fate);
-    for field in &flight.fields {
+    for field in flight.fields.iter() {
         label.push_str(&format!("; {} {}", field.name, field_text(field)));
     }
     label

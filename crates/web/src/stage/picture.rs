@@ -104,10 +104,13 @@ impl Picture {
             layout.path(flight.from, flight.to, 0).map_or(0.0, |path| (path.end - path.start).length())
         };
         let none = Tracks::default();
-        let tracks = before.map_or(&none, |before| &before.tracks).next(&scene.flights, path_length);
+        let tracks = match motion {
+            Motion::Fast => none,
+            _ => before.map_or(&none, |before| &before.tracks).next(&scene.flights, path_length),
+        };
         let (mut flights, mut swarm) = (Vec::new(), Vec::new());
-        for (flight, track) in tracks.iter() {
-            let Some(path) = layout.path(flight.from, flight.to, *track) else { continue };
+        for (index, flight) in scene.flights.iter().enumerate() {
+            let Some(path) = layout.path(flight.from, flight.to, tracks.of(index)) else { continue };
             if !is_readable(flight, scene, motion) && !is_selected(flight, selected) {
                 swarm.push((flight.clone(), Route::straight(path)));
             } else if is_crowded(scene) {

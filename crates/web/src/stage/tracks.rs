@@ -14,8 +14,9 @@ const LAST_TRACK: u8 = 1;
 pub struct Tracks(Vec<(Arc<FlightView>, u8)>);
 
 impl Tracks {
-    pub fn iter(&self) -> impl Iterator<Item = &(Arc<FlightView>, u8)> {
-        self.0.iter()
+    /// The track of the message with this index. Without tracks, all messages share the first one.
+    pub fn of(&self, index: usize) -> u8 {
+        self.0.get(index).map_or(0, |(_, track)| *track)
     }
 
     /// The tracks for these messages. Messages that already have a track keep it. `length` returns the approximate
@@ -107,13 +108,13 @@ mod tests {
             due_us,
             fate: Fate::Flying,
             expected_loss: None,
-            fields: Vec::new(),
+            fields: Vec::new().into(),
         })
     }
 
     fn tracks(flights: &[Arc<FlightView>]) -> Vec<u8> {
         let tracks = Tracks::default().next(flights, |_| 200.0);
-        tracks.iter().map(|(_, track)| *track).collect()
+        (0..flights.len()).map(|index| tracks.of(index)).collect()
     }
 
     #[test]

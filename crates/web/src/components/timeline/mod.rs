@@ -221,18 +221,17 @@ fn draw_marks(branch: &BranchView, scale: &Scale, row: usize, shared: Option<u64
 
 /// Draws the names of eras above the current run, where there's enough room.
 fn draw_eras(scene: &Scene, rows: &BranchRows<'_>, scale: &Scale) -> Vec<Html> {
-    let eras = &scene.timeline.eras;
     let mut drawn = Vec::new();
     // Where the last name on each row ends, so that the next one doesn't overlap it.
     let mut taken: BTreeMap<usize, f64> = BTreeMap::new();
-    for (i, era) in eras.iter().enumerate() {
-        let ends = eras.get(i + 1).map_or(f64::INFINITY, |next| scale.x(next.from_us as f64));
+    for era in &scene.timeline.eras {
+        let ends = era.to_us.map_or(f64::INFINITY, |to_us| scale.x(to_us as f64));
         let start = scale.x(era.from_us as f64);
         let said = words::say(&era.words);
         let long = crate::typography::columns(&said) as f64 * CHAR_PX;
         // If an era began before the visible part, its name is at the left edge.
         let x = start.max(2.0);
-        let other_row = eras.get(i + 1).is_some_and(|next| rows.row_at(next.from_us) != rows.row_at(era.from_us));
+        let other_row = era.to_us.is_some_and(|to_us| rows.row_at(to_us) != rows.row_at(era.from_us));
         if start > scale.width - 20.0 || ends < 0.0 || (x + long + 8.0 > ends && !other_row) {
             continue;
         }
