@@ -5,6 +5,7 @@
 //! 2. `margin` adds code that could have run too.
 //! 3. `assign` gives each function and constant a [`Part`]. `outline` turns pieces of functions into functions for that.
 //! 4. `link` makes one module per part, and `parts.js` loads them.
+//! 5. `warm_up` lets a worker compile the first parts.
 //!
 //! The probes only decide how soon code is downloaded. The program does the same, whatever they say.
 
@@ -18,6 +19,7 @@ mod outline;
 mod part;
 mod read;
 mod symbols;
+mod warm_up;
 mod write;
 
 use anyhow::{Context, Result};
@@ -61,12 +63,16 @@ impl<'a> Program<'a> {
         }
     }
 
-    /// Returns the parts' files, in the order of [`Part::ALL`].
-    pub fn split(self, symbols: &Symbols) -> Result<[Vec<u8>; 4]> {
+    /// Returns the parts' files, in the order of [`Part::ALL`]. If `warms_up`, all but the last export `warm_up`.
+    pub fn split(self, symbols: &Symbols, warms_up: bool) -> Result<[Vec<u8>; 4]> {
         let mut module = self.0;
         assign::assign_code(&mut module, symbols);
+        let flag = warms_up.then(|| warm_up::add_flag(&mut module));
         let mut modules = link::link(module);
         assign::move_constants(&mut modules, symbols);
+        if let Some(flag) = flag {
+            modules[..Part::REST.position()].iter_mut().for_each(|part| warm_up::add_export(part, flag));
+        }
         let files = modules.each_ref().map(write::write);
         files.iter().try_for_each(|file| wasmparser::validate(file).map(drop)).context("a part isn't valid")?;
         Ok(files)

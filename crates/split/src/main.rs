@@ -44,8 +44,9 @@ fn main() -> Result<()> {
         program.shorten_imports(&mut script);
         fs::write(compiled.join(format!("{name}.js")), script)?;
         let symbols = Symbols::read(&load(&linked.join(format!("{name}.wasm")))?);
-        let files =
-            symbols.and_then(|symbols| program.split(&symbols)).with_context(|| format!("can't split {name}"))?;
+        let files = symbols
+            .and_then(|symbols| program.split(&symbols, name == page))
+            .with_context(|| format!("can't split {name}"))?;
         for (part, file) in Part::ALL.into_iter().zip(files) {
             fs::write(compiled.join(format!("{name}_{}.wasm", part.name())), file)?;
         }

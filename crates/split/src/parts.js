@@ -35,10 +35,27 @@ async function loadProgram(name, imports, loadCore) {
   const [core, ...modules] = await Promise.all([loadCore({ ...imports, parts: { load } }), ...needed.map(async part => { await soon; return download(part); })]);
   linked.bg = core.instance.exports;
   needed.forEach((part, at) => link(part, modules[at]));
+  if (entry && linked.bg.warm_up) await warmUp([core.module, ...modules]);
   const downloadOthers = async () => { for (const part of PARTS) if (!linked[part]) link(part, await download(part)); };
   const tryOthers = () => downloadOthers().catch(() => addEventListener("online", tryOthers, { once: true }));
   quorumParts.complete = Promise.resolve(later).then(tryOthers);
   // Starting the program in the same task would block the page for longer.
   await globalThis.scheduler?.yield?.();
   return core;
+}
+
+// Compiles the core and one part in a worker (`warm_up.rs`). If that fails or takes too long, the page compiles them as usual.
+function warmUp(modules) {
+  const inWorker = ({ data: [core, part] }) => {
+    const always = value => new Proxy({}, { get: () => value });
+    const bg = new WebAssembly.Instance(core, always(always(() => {}))).exports;
+    for (const { warm_up } of [bg, new WebAssembly.Instance(part, { bg }).exports]) warm_up();
+    postMessage("done");
+  };
+  return new Promise(done => {
+    const worker = new Worker(URL.createObjectURL(new Blob([`onmessage = ${inWorker}`], { type: "text/javascript" })));
+    worker.onmessage = worker.onerror = event => { event.preventDefault(); worker.terminate(); done(); };
+    worker.postMessage(modules);
+    setTimeout(done, 1000);
+  }).catch(() => {});
 }

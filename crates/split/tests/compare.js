@@ -13,6 +13,9 @@ for (let seed = 0; seed < programs; seed += 1) {
       try { return `${run(input, 7 * input + seed)} ${trace.value}`; } catch (trap) { return `${trap.message} ${trace.value}`; }
     });
     if (found !== expected) throw new Error(`program ${seed} with input ${input}: expected ${expected}, found ${found}`);
+    const trace = linked.bg.trace.value;
+    linked[PARTS[input % 3]].warm_up();
+    if (linked.bg.trace.value !== trace) throw new Error(`program ${seed}: warming up has run its code`);
   }
 }
 console.log(loads);

@@ -27,7 +27,7 @@ fn a_split_program_does_the_same_as_the_whole() {
         let whole = program(&mut random);
         let mut program = Program::read(&whole).expect("a valid program");
         program.set_hits(|_| Part::ALL[random.random_range(0..7_usize).saturating_sub(3)]);
-        let parts = program.split(&Symbols::default()).unwrap_or_else(|why| panic!("program {seed}: {why:#}"));
+        let parts = program.split(&Symbols::default(), true).unwrap_or_else(|why| panic!("program {seed}: {why:#}"));
         for (name, file) in Part::ALL.map(Part::name).into_iter().zip(parts).chain([("whole", whole)]) {
             fs::write(folder.join(format!("{seed}_{name}.wasm")), file).expect("a file");
         }

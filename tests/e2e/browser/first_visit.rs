@@ -54,6 +54,20 @@ fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
 }
 
 #[test]
+fn a_worker_compiles_the_page_and_the_page_also_starts_if_that_fails() {
+    visit("first-visit-warm-up", LAPTOP.still(), |page| {
+        page.go(LESSON_PAGE);
+        page.until("the worker's answer", "window.isWarmedUp", Value::Null);
+        let script = page.value("fetch(quorumSite.programs + 'quorum-web.js').then(got => got.text())", Value::Null);
+        page.host_gives("quorum-web.js", &script.as_str().expect("a text").replace("warm_up()", "missing()"));
+        page.reload();
+        page.see("[data-node=n1]");
+        page.see_no("#broken");
+        assert_eq!(page.value("window.isWarmedUp", Value::Null), Value::Null);
+    });
+}
+
+#[test]
 fn the_page_and_the_engine_wait_for_a_part_that_is_still_on_its_way() {
     visit("first-visit-early", LAPTOP.still(), |page| {
         // This has to last until the first click, also on a busy machine.

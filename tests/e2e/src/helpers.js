@@ -7,7 +7,8 @@
     constructor(url, options) {
       super(url, options);
       this.url = url;
-      workers.push(this);
+      if (url.startsWith("blob:")) this.addEventListener("message", () => { window.isWarmedUp = true; });
+      else workers.push(this);
       for (const kind of ["message", "error"]) this.addEventListener(kind, () => this.answered());
     }
     postMessage(message) {
