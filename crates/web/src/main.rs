@@ -25,7 +25,7 @@ mod worker;
 
 fn main() {
     hooks::keep_focus();
-    if gloo::utils::document().get_element_by_id("static").is_some() {
+    if site::shows_static_text() {
         // The reader already has the text, and may be scrolling it. Two short tasks disturb that less than a long one.
         quorum_scene::words::speak(None);
         gloo::timers::callback::Timeout::new(0, render).forget();

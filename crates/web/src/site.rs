@@ -38,3 +38,8 @@ extern "C" {
     /// Passes a Fluent file to `www/index.html`, which has to show its messages even if this program breaks.
     pub fn share_translation(text: &str);
 }
+
+/// Whether the reader sees a built page's text, while the live page is drawn out of sight.
+pub fn shows_static_text() -> bool {
+    gloo::utils::document().get_element_by_id("static").is_some()
+}

@@ -56,6 +56,7 @@ pub fn Events(props: &EventsProps) -> Html {
     }
     // Most rows stay the same after an event, and are then not rendered again.
     let (on_seek, on_ask) = (use_stable(props.on_seek.clone()), use_stable(props.on_ask.clone()));
+    let on_action = use_stable(props.on_action.clone());
     let needle = filter.to_lowercase();
     let passes = |label: &str| needle.is_empty() || label.to_lowercase().contains(&needle);
     let on_filter = {
@@ -103,7 +104,10 @@ pub fn Events(props: &EventsProps) -> Html {
                     <p class="cap">{ t!("can-happen-next", shown = due.len(),
                         all = due.len() + scene.next_hidden as usize) }</p>
                 }
-                <>{ for next.iter().rev().map(|next| next_row(next, soonest.as_ref() == Some(&next.label), left(scene), &props.on_action)) }</>
+                <>{ for next.iter().rev().map(|next| html! {
+                    <NextRow key={next.label.clone()} next={(*next).clone()} entry={soonest.as_ref() == Some(&next.label)}
+                        barred={left(scene).filter(|left| !leaves(Some(left), &next.label)).map(left_words)} on_action={on_action.clone()} />
+                }) }</>
                 <>{ for events.iter().rev().take(rows).zip(0..).map(|(event, row)| {
                     // If all rows change anyway, reusing their elements is cheaper than replacing them.
                     let key = if is_fast { row } else { event.index };
@@ -128,14 +132,24 @@ fn tab_index(entry: bool) -> &'static str {
     if entry { "0" } else { "-1" }
 }
 
-fn next_row(next: &NextView, entry: bool, left: Option<&[String]>, on_action: &Callback<String>) -> Html {
-    let barred = left.filter(|_| !leaves(left, &next.label)).map(left_words);
+#[derive(Properties, PartialEq)]
+struct NextRowProps {
+    next: NextView,
+    entry: bool,
+    /// Why the lesson's step doesn't allow it.
+    barred: Option<String>,
+    on_action: Callback<String>,
+}
+
+#[component]
+fn NextRow(NextRowProps { next, entry, barred, on_action }: &NextRowProps) -> Html {
+    crate::hooks::use_words();
     let action = {
         let label = next.label.clone();
         on_action.reform(move |_| label.clone())
     };
     html! {
-        <button key={format!("next {}", next.label)} class="event next" tabindex={tab_index(entry)} data-next={next.label.clone()}
+        <button class="event next" tabindex={tab_index(*entry)} data-next={next.label.clone()}
             aria-disabled={barred.is_some().then_some("true")} title={barred.clone().unwrap_or_else(|| t!("happen-now"))} onclick={action}>
             <time>{ seconds(next.time_us) }</time>
             { draw_event(next.icon, next.look) }

@@ -377,7 +377,7 @@ fn events_pane(session: &Session, scene: &Rc<Scene>) -> Html {
             // A learner who only asked why doesn't need the labels of all events.
             if session.state.wants_details() || !session.state.shows_details() {
                 <Events scene={scene.clone()} motion={session.state.motion()} {on_seek} on_action={on_action(session)} on_ask={on_ask(session)} />
-                { meter_row(&scene.meters) }
+                { deferred(session, scene, |_, scene| meter_row(&scene.meters)) }
             }
         </>
     }

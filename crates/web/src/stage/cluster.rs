@@ -10,8 +10,9 @@ use yew::{
 };
 
 use crate::{
+    components::Deferred,
     controls::{answer_class, answer_nodes, leaves, left},
-    playback::Frames,
+    playback::{Frames, Turn},
     stage_props::Selection,
     state::Motion,
     t,
@@ -265,7 +266,7 @@ fn draw_background(picture: &Picture, moved_keys: &[String]) -> Html {
 
 /// Draws the scene, and adds painters for everything that moves.
 fn draw(
-    scene: &Scene,
+    scene: &Rc<Scene>,
     picture: &Rc<Picture>,
     selected: Option<&Selection>,
     card: Option<&OpenCard>,
@@ -279,10 +280,12 @@ fn draw(
     let has_trail = |(flight, _): &&RoutedFlight| !is_crowded(scene) || picture.spots.contains_key(&flight.id);
     let trails: Html = flights.iter().filter(has_trail).map(|(flight, path)| trail(flight, *path, painters)).collect();
     let paused_at_us = (picture.motion == Motion::Paused).then_some(painters.now());
-    let captions = scene.nodes.iter().filter_map(|node| {
-        let caption = picture.captions.get(&node.id)?.clone();
-        Some(html! { <CaptionMark key={node.id.to_string()} node={node.clone()} {caption} {paused_at_us} /> })
-    });
+    // A moving crowd leaves no time for the text, so that follows a few frames later.
+    let turn = (picture.motion != Motion::Paused && is_crowded(scene)).then_some(Turn::Idle);
+    let texts = {
+        let (scene, picture) = (scene.clone(), picture.clone());
+        move |()| texts(&scene, &picture, paused_at_us)
+    };
     let tether = card.and_then(|card| {
         let (CardPlace::Beside(rect), Selection::Message(_)) = (card.at, &card.selection) else { return None };
         Some(tether(picture, &card.selection, rect, painters))
@@ -296,16 +299,23 @@ fn draw(
             <g>{ links(scene, picture, selected) }</g>
             <g>{ trails }</g>
             <g>{ behind }</g>
-            <g>{ for captions }</g>
+            <Deferred {turn} draw={texts} />
             <g>{ nodes(scene, picture, selected, card) }</g>
             <g>{ for tether }</g>
             <g>{ in_front }</g>
             { link_focus_targets(scene, picture, card) }
-            if let Some(room) = picture.tally {
-                { tally::tally_marks(&scene.tallies, &picture.layout, &room) }
-            }
         </>
     }
+}
+
+/// The nodes' captions and the vote counts.
+fn texts(scene: &Scene, picture: &Picture, paused_at_us: Option<f64>) -> Html {
+    let captions = scene.nodes.iter().filter_map(|node| {
+        let caption = picture.captions.get(&node.id)?.clone();
+        Some(html! { <CaptionMark key={node.id.to_string()} node={node.clone()} {caption} {paused_at_us} /> })
+    });
+    let tallies = picture.tally.map(|room| tally::tally_marks(&scene.tallies, &picture.layout, &room));
+    html! { <><g>{ for captions }</g>{ tallies.unwrap_or_default() }</> }
 }
 
 fn links(scene: &Scene, picture: &Picture, selected: Option<&Selection>) -> Html {

@@ -108,10 +108,11 @@ impl Picture {
             Motion::Fast => none,
             _ => before.map_or(&none, |before| &before.tracks).next(&scene.flights, path_length),
         };
+        let swarms = motion == Motion::Fast || motion == Motion::Story && is_crowded(scene);
         let (mut flights, mut swarm) = (Vec::new(), Vec::new());
         for (index, flight) in scene.flights.iter().enumerate() {
             let Some(path) = layout.path(flight.from, flight.to, tracks.of(index)) else { continue };
-            if !is_readable(flight, scene, motion) && !is_selected(flight, selected) {
+            if swarms && !is_selected(flight, selected) {
                 swarm.push((flight.clone(), Route::straight(path)));
             } else if is_crowded(scene) {
                 flights.push((flight.clone(), Route::straight(path)));
@@ -219,16 +220,6 @@ impl Picture {
 
 fn is_selected(flight: &FlightView, selected: Option<&Selection>) -> bool {
     matches!(selected, Some(Selection::Message(id)) if *id == flight.id)
-}
-
-/// Whether the reader could follow this message, and read its label.
-fn is_readable(flight: &FlightView, scene: &Scene, motion: Motion) -> bool {
-    match motion {
-        Motion::Paused => true,
-        // The caption is about the message that was just delivered.
-        Motion::Story => !is_crowded(scene) || flight.fate == Fate::Delivered,
-        Motion::Fast => false,
-    }
 }
 
 pub fn is_crowded(scene: &Scene) -> bool {

@@ -8,11 +8,13 @@ mod layout;
 mod plan;
 mod ways;
 
+use gloo::timers::callback::Timeout;
 use quorum_kernel::{CompactSort, Text};
 use quorum_scene::words::known;
 use web_sys::Element;
 use yew::{
-    Callback, Html, NodeRef, Properties, component, hook, html, use_callback, use_effect, use_node_ref, use_state_eq,
+    Callback, Html, NodeRef, Properties, component, hook, html, use_callback, use_effect, use_effect_with,
+    use_node_ref, use_state_eq,
 };
 
 pub use plan::{LessonStatus, Plan, Stop};
@@ -41,20 +43,35 @@ pub fn LessonMap(props: &LessonMapProps) -> Html {
     let map = use_node_ref();
     // The lesson with the pointer or the focus.
     let pointed = use_state_eq(|| None::<usize>);
-    let areas = use_areas(&map);
+    let units = use_units_drawn(plan.units.len());
+    let is_complete = units >= plan.units.len();
+    let areas = use_areas(&map, is_complete);
     let on_point = use_callback(pointed.setter(), |at, pointed| pointed.set(at));
     let pointed = pointed.filter(|at| *at < plan.stops.len());
     html! {
-        <div class="tracks" ref={map} style={format!("--columns:{}", plan.columns())}>
+        <div class="tracks" ref={map} style={format!("--columns:{}", plan.columns())} data-loading={(!is_complete).then_some("")}>
             { lines(plan, &areas, pointed) }
-            { for plan.units.iter().enumerate().map(|(unit, id)| html! {
+            <>{ for plan.units.iter().take(units).enumerate().map(|(unit, id)| html! {
                 <section key={id.clone()} class="unit" data-unit={id.clone()} aria-labelledby={format!("unit-{id}")}>
                     { heading(plan, unit, id) }
                     <ol>{ for plan.of_unit(unit).map(|(at, stop)| card(plan, at, stop, &on_point, on_change)) }</ol>
                 </section>
-            }) }
+            }) }</>
         </div>
     }
+}
+
+/// How many units are drawn so far. While the reader still has a built page's text, each unit gets a task of its own, so
+/// that the page keeps responding.
+#[hook]
+fn use_units_drawn(all: usize) -> usize {
+    let drawn = use_state_eq(|| if crate::site::shows_static_text() { 0 } else { usize::MAX });
+    let setter = drawn.setter();
+    use_effect_with((*drawn, all), move |&(drawn, all)| {
+        let timer = (drawn < all).then(|| Timeout::new(0, move || setter.set(drawn + 1)));
+        move || drop(timer)
+    });
+    *drawn
 }
 
 fn card(plan: &Plan, at: usize, stop: &Stop, on_point: &Callback<Option<usize>>, on_change: &Callback<()>) -> Html {
@@ -128,9 +145,9 @@ fn lines(plan: &Plan, areas: &[Area], pointed: Option<usize>) -> Html {
 /// The positions of the cards, in order. They're measured after each render and when the width changes, but only if
 /// the screen is wide enough for lines. `landing.css` has the same limit.
 #[hook]
-fn use_areas(map: &NodeRef) -> Vec<Area> {
+fn use_areas(map: &NodeRef, is_complete: bool) -> Vec<Area> {
     let areas = use_state_eq(Vec::new);
-    let has_lines = use_width(map, 0.0) > 0.0 && matches_media("(min-width: 1001px)");
+    let has_lines = use_width(map, 0.0) > 0.0 && is_complete && matches_media("(min-width: 1001px)");
     {
         let (areas, map) = (areas.clone(), map.clone());
         use_effect(move || {
