@@ -128,28 +128,39 @@ async function frames(page, fields, speed) {
   while (messages.length < 8) messages.push(await sleep(1000).then(() => page.evaluate(countMessages)));
   const events = JSON.parse(Buffer.from(await page.tracing.stop())).traceEvents.sort((a, b) => a.ts - b.ts);
   const { pid, tid } = events.find(event => event.name === "FireAnimationFrame");
-  const times = [0];
+  const times = [0], cpuTimes = [0];
   let end = 0, longestTask = 0, restyled = 0;
-  for (const { name, ts, dur = 0, args } of events.filter(event => event.pid === pid && event.tid === tid)) {
+  for (const { name, ts, dur = 0, tdur = 0, args } of events.filter(event => event.pid === pid && event.tid === tid)) {
     if (name === "RunTask") longestTask = Math.max(longestTask, dur / 1000);
     if (name === "UpdateLayoutTree") restyled = Math.max(restyled, args.elementCount ?? 0);
-    if (name === "FireAnimationFrame") times.push(0);
+    if (name === "FireAnimationFrame") [times, cpuTimes].forEach(list => list.push(0));
     if (!["FunctionCall", "RunMicrotasks"].includes(name) || ts < end) continue;
     times[times.length - 1] += dur / 1000;
+    cpuTimes[times.length - 1] += tdur / 1000;
     end = ts + dur;
   }
-  console.log(`\nScript time per frame: ${fields.servers} servers, about ${quantile(messages, 0.5)} messages, ${speed}, ${times.length} frames`);
-  row("95th percentile, ms", quantile(times, 0.95), 4);
-  row("longest, ms", quantile(times, 1), 16);
-  row("longest task with layout, ms", longestTask, 50);
+  return { messages: quantile(messages, 0.5), times, cpuTimes, longestTask, restyled };
+}
+
+async function smoothness(fields, speed) {
+  const runs = [], median = read => quantile(runs.map(read), 0.5);
+  while (runs.length < 3) runs.push(await inBrowser(page => frames(page, fields, speed)));
+  console.log(`\nScript time per frame: ${fields.servers} servers, about ${median(run => run.messages)} messages, ${speed}, median of ${runs.length}`);
+  row("frames per second", median(run => run.times.length / 8));
+  row("95th percentile, ms", median(run => quantile(run.times, 0.95)), 4);
+  row("longest, ms", median(run => quantile(run.times, 1)), 16);
+  // With few cores, a script also has to wait for the engine, the tracing, and drawing without a GPU.
+  row("95th percentile of CPU time, ms", median(run => quantile(run.cpuTimes, 0.95)), 4);
+  row("longest CPU time, ms", median(run => quantile(run.cpuTimes, 1)), 16);
+  row("longest task with layout, ms", median(run => run.longestTask), 50);
   // One selector with `:has()` and `*` is enough to restyle the whole stage after each event.
-  row("most elements restyled at once", restyled, 1000);
+  row("most elements restyled at once", median(run => run.restyled), 1000);
 }
 
 await load("");
 await load(firstLesson);
 await firstPlay();
-await inBrowser(page => frames(page, { servers: 5 }, "1×"));
+await smoothness({ servers: 5 }, "1×");
 // With this latency, no election ever ends.
-for (const speed of ["1×", "4×", "Real time", "4× real time"]) await inBrowser(page => frames(page, { servers: 9, latency: 380 }, speed));
+for (const speed of ["1×", "4×", "Real time", "4× real time"]) await smoothness({ servers: 9, latency: 380 }, speed);
 server.close();

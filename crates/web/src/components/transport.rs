@@ -52,6 +52,7 @@ pub struct Details {
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
     crate::hooks::use_words();
+    let on_speed = crate::hooks::use_stable(props.on_speed.clone());
     let clock = &props.scene.clock;
     let (at_start, at_end) = (clock.event == 0 && clock.now_us == 0, clock.event >= clock.events);
     let button = |action: &'static str, icon: &'static str, words: String, disabled: bool, then: Callback<()>| {
@@ -94,7 +95,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             if all_controls || manual { { mode_switch(manual, &props.on_manual) } }
             <span class="push" />
             // In manual mode, there is no speed to choose.
-            if !manual || props.playing { { speed_menu(props.speed, &props.on_speed) } }
+            if !manual || props.playing { <SpeedMenu speed={props.speed} {on_speed} /> }
             if all_controls {
                 <SeedButton seed={props.scene.seed.clone()} on_reset={props.on_jump.reform(|seed| Command::Reset { seed })} />
             }
@@ -154,7 +155,15 @@ fn clock_face(scene: &Scene, names_branch: bool, painters: &mut Painters) -> Htm
     }
 }
 
-fn speed_menu(speed: f64, on_speed: &Callback<f64>) -> Html {
+#[derive(Properties, PartialEq)]
+struct SpeedMenuProps {
+    speed: f64,
+    on_speed: Callback<f64>,
+}
+
+#[component]
+fn SpeedMenu(SpeedMenuProps { speed, on_speed }: &SpeedMenuProps) -> Html {
+    crate::hooks::use_words();
     let choose = on_speed.reform(|event: Event| {
         let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
         usize::try_from(chosen).ok().and_then(|place| SPEEDS.get(place)).copied().unwrap_or(SPEED_START)
@@ -163,7 +172,7 @@ fn speed_menu(speed: f64, on_speed: &Callback<f64>) -> Html {
         <label class="speed">
             <span class="word">{ t!("speed") }</span>
             <select data-action="speed" onchange={choose}>
-                { for SPEEDS.into_iter().map(|other| html! { <option selected={other == speed}>{ speed_words(other) }</option> }) }
+                { for SPEEDS.into_iter().map(|other| html! { <option selected={other == *speed}>{ speed_words(other) }</option> }) }
             </select>
         </label>
     }

@@ -30,7 +30,6 @@ const ROUNDS: usize = 4;
 const REWRAP_COST: f64 = 0.1;
 const SLIDE_COST: f64 = 0.1;
 const OTHER_SIDE_COST: f64 = 0.5;
-const INWARD_COST: f64 = 0.05;
 const OMIT_COST: f64 = 0.4;
 
 /// A node's caption at its place.
@@ -120,7 +119,6 @@ fn best_compromise(node: &NodeView, place: &Place, layout: &Layout, taken: &[Rec
             for side in [Side::Below, Side::Above, Side::Right, Side::Left] {
                 for slide in [0.0_f64, -0.3, 0.3, -0.6, 0.6, -1.0, 1.0] {
                     let moved = slide.abs() * SLIDE_COST + if side == place.side { 0.0 } else { OTHER_SIDE_COST };
-                    let moved = moved + if faces_middle(place, side, stage) { INWARD_COST } else { 0.0 };
                     if text_cost + moved >= lowest {
                         continue;
                     }
@@ -134,16 +132,6 @@ fn best_compromise(node: &NodeView, place: &Place, layout: &Layout, taken: &[Rec
         }
     }
     best
-}
-
-/// Whether this side of a node faces the middle of the stage, where most messages fly.
-fn faces_middle(place: &Place, side: Side, stage: &Rect) -> bool {
-    match side {
-        Side::Right => place.at.x < stage.width / 2.0,
-        Side::Left => place.at.x > stage.width / 2.0,
-        Side::Below => place.at.y < stage.height / 2.0,
-        Side::Above => place.at.y > stage.height / 2.0,
-    }
 }
 
 /// A box on one side of a node. `slide` moves it along that side: from -1 to 1, and 0 is the middle.

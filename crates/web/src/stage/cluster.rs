@@ -310,11 +310,12 @@ fn draw(
 
 /// The nodes' captions and the vote counts.
 fn texts(scene: &Scene, picture: &Picture, paused_at_us: Option<f64>) -> Html {
+    let mut placed = picture.node_texts(scene);
     let captions = scene.nodes.iter().filter_map(|node| {
-        let caption = picture.captions.get(&node.id)?.clone();
+        let caption = placed.captions.remove(&node.id)?;
         Some(html! { <CaptionMark key={node.id.to_string()} node={node.clone()} {caption} {paused_at_us} /> })
     });
-    let tallies = picture.tally.map(|room| tally::tally_marks(&scene.tallies, &picture.layout, &room));
+    let tallies = placed.tally.map(|room| tally::tally_marks(&scene.tallies, &picture.layout, &room));
     html! { <><g>{ for captions }</g>{ tallies.unwrap_or_default() }</> }
 }
 

@@ -41,8 +41,7 @@ const CUT_WORDS_MAX: usize = 4;
 pub struct Picture {
     pub layout: Layout,
     pub motion: Motion,
-    /// The captions, by node.
-    pub captions: BTreeMap<NodeId, Caption>,
+    node_texts: Option<NodeTexts>,
     /// The marks of cut links, by their ends.
     pub cuts: BTreeMap<(NodeId, NodeId), CutMark>,
     /// The messages that have elements of their own.
@@ -53,14 +52,32 @@ pub struct Picture {
     pub spots: Spots,
     /// The track of each message.
     pub tracks: Tracks,
-    /// The area of the vote counts.
-    pub tally: Option<Rect>,
     /// The keys, on a ring or below the captions.
     pub keys: Vec<KeyMark>,
     /// The places of the notes that fit on the stage, by ID.
     pub notes: BTreeMap<String, Rect>,
     /// The boxes of all text that doesn't move.
     pub texts: Vec<Rect>,
+}
+
+/// The text that says what the nodes are doing, at its places.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodeTexts {
+    pub captions: BTreeMap<NodeId, Caption>,
+    /// The area of the vote counts.
+    pub tally: Option<Rect>,
+}
+
+impl NodeTexts {
+    /// Avoids the boxes in `texts`, and adds its own.
+    fn new(scene: &Scene, layout: &Layout, texts: &mut Vec<Rect>) -> Self {
+        let tally = tally::room(&scene.tallies, layout, texts);
+        texts.extend(tally);
+        let obstacles: Vec<Rect> = shapes(layout).chain(texts.iter().copied()).collect();
+        let captions = place_captions(&scene.nodes, layout, &obstacles);
+        texts.extend(captions.values().map(|caption| caption.rect));
+        Self { captions, tally }
+    }
 }
 
 /// A key at its place.
@@ -91,12 +108,12 @@ impl Picture {
         let bounds = layout.bounds();
         let mut texts = fixed_texts(scene, &layout);
         let mut keys = keys_on_ring(&layout, &mut texts);
-        let tally = tally::room(&scene.tallies, &layout, &texts);
-        texts.extend(tally);
-        let obstacles: Vec<Rect> = shapes(&layout).chain(texts.iter().copied()).collect();
-        let captions = place_captions(&scene.nodes, &layout, &obstacles);
-        texts.extend(captions.values().map(|caption| caption.rect));
-        keys.extend(keys_in_trays(&layout, &captions));
+        let swarms = motion == Motion::Fast || motion == Motion::Story && is_crowded(scene);
+        // A swarm doesn't avoid any text. If nothing else has to, the text can be placed when it's drawn.
+        let has_trays = ids.iter().any(|id| !layout.bucket(*id).is_empty());
+        let is_needed = has_trays || !(swarms && is_crowded(scene) && notes.is_empty());
+        let node_texts = is_needed.then(|| NodeTexts::new(scene, &layout, &mut texts));
+        keys.extend(node_texts.iter().flat_map(|placed| keys_in_trays(&layout, &placed.captions)));
         // In this order, a key's element stays where it is, so that it can glide to another server.
         keys.compact_sort_by_key(|key| key.name.clone());
         let cuts = cut_marks(scene, &layout, &mut texts);
@@ -108,10 +125,15 @@ impl Picture {
             Motion::Fast => none,
             _ => before.map_or(&none, |before| &before.tracks).next(&scene.flights, path_length),
         };
-        let swarms = motion == Motion::Fast || motion == Motion::Story && is_crowded(scene);
+        // Messages are sorted by link, so neighbors often have the same path.
+        let (mut last_way, mut path) = (None, None);
         let (mut flights, mut swarm) = (Vec::new(), Vec::new());
         for (index, flight) in scene.flights.iter().enumerate() {
-            let Some(path) = layout.path(flight.from, flight.to, tracks.of(index)) else { continue };
+            let way = (flight.from, flight.to, tracks.of(index));
+            if last_way.replace(way) != Some(way) {
+                path = layout.path(way.0, way.1, way.2);
+            }
+            let Some(path) = path else { continue };
             if swarms && !is_selected(flight, selected) {
                 swarm.push((flight.clone(), Route::straight(path)));
             } else if is_crowded(scene) {
@@ -123,13 +145,12 @@ impl Picture {
         let mut picture = Self {
             layout,
             motion,
-            captions,
+            node_texts,
             cuts,
             flights,
             swarm,
             spots: Spots::new(),
             tracks,
-            tally,
             keys,
             notes: BTreeMap::new(),
             texts,
@@ -144,6 +165,10 @@ impl Picture {
         }
         picture.spots = picture.place_labels(scene, selected, before.map(|before| &before.spots));
         picture
+    }
+
+    pub fn node_texts(&self, scene: &Scene) -> NodeTexts {
+        self.node_texts.clone().unwrap_or_else(|| NodeTexts::new(scene, &self.layout, &mut self.texts.clone()))
     }
 
     /// A place near the note's target that doesn't cover any text. Without one, the note is only in the lesson pane.
