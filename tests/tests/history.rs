@@ -232,7 +232,7 @@ fn a_diverging_replay_reports_where_and_keeps_the_matching_part() {
     other.actions[0].action = "crash n3".to_owned();
     let replay = other.replay::<Raft>().expect("some of it replays");
     let (at, crash) = (replay.departure.expect("the replay must diverge"), recording.actions[0].event);
-    assert_eq!(at.why, DepartureReason::OtherWay);
+    assert_eq!(at.why, DepartureReason::DifferentEvents);
     assert!(at.agreed < crash && crash <= at.departed, "{} {} {crash}", at.agreed, at.departed);
     assert_eq!(replay.history.index(), at.agreed, "the cursor is at the last event known to match");
 

@@ -70,7 +70,7 @@ fn acting_in_the_past_draws_a_branch_and_both_can_be_revisited() {
     let dropped = lab.ask(act(&format!("drop {flight}"))).expect("it is in transit");
     assert_eq!(dropped.timeline.branches.len(), 2);
     assert_eq!(dropped.timeline.branches[1].parent, Some((0, index - 1)));
-    assert_eq!(dropped.timeline.branches[1].made_by, Some(format!("drop {flight}")));
+    assert_eq!(dropped.timeline.branches[1].first_action, Some(format!("drop {flight}")));
     assert!(dropped.flights.iter().any(|gone| gone.id == flight && matches!(gone.fate, Fate::Lost { .. })));
     let back = lab.ask(Command::Branch { id: 0 }).expect("the trunk");
     assert_eq!((back.clock.branch, back.digest), (0, elected.digest));
@@ -270,7 +270,11 @@ fn a_lesson_is_watched_predicted_wrong_then_right_and_finished() {
         panic!("the run does not end")
     };
     let wrong = go(&mut lab, "one");
-    assert_eq!((wrong.truth.as_str(), wrong.right), ("none", false), "one of three servers can't elect a leader");
+    assert_eq!(
+        (wrong.correct_answer.as_str(), wrong.right),
+        ("none", false),
+        "one of three servers can't elect a leader"
+    );
     let again = lab.ask(Command::Retry).expect("it starts again");
     assert!(matches!(again.lesson.expect("open").task, TaskView::Predict { chosen: None, verdict: None, .. }));
     assert!(go(&mut lab, "none").right);

@@ -65,7 +65,7 @@ fn judgments(calls: &[MachineCall], steps: u64) -> Result<Vec<(&'static str, Jud
         "these models only apply to registers and key-value stores. For a lock or a counter, use `quorum linearizable`",
     )?;
     let misfits = parts.iter().filter_map(|part| match &part.found {
-        PartVerdict::Misfit(misfit) => Some(misfit.breaks),
+        PartVerdict::OrderConflict(order_conflict) => Some(order_conflict.breaks),
         _ => None,
     });
     let linearizable = match misfits.min_by_key(|at| calls[*at].returned) {

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
-use quorum_checker::linear::{MachineCall, Misfit, Part, PartVerdict, Verdict, check_calls, verdict};
+use quorum_checker::linear::{MachineCall, OrderConflict, Part, PartVerdict, Verdict, check_calls, verdict};
 use quorum_kernel::operation::{AnswerValue, KeyValueVerb, LockVerb, Meaning};
 use quorum_kernel::shorten;
 use serde_json::{Value, json};
@@ -62,7 +62,7 @@ fn file_name(file: &Path) -> String {
 fn as_json(model: ModelName, calls: &[MachineCall], parts: &[Part], verdict: Verdict) -> Value {
     let part = |Part { name, found }: &Part| match found {
         PartVerdict::Order(order) => json!({ "part": name, "found": "order", "order": order }),
-        PartVerdict::Misfit(Misfit { breaks, longest, stuck }) => {
+        PartVerdict::OrderConflict(OrderConflict { breaks, longest, stuck }) => {
             json!({ "part": name, "found": "misfit", "breaks": breaks, "stuck": stuck, "longest": longest })
         }
         PartVerdict::Undecided => json!({ "part": name, "found": "undecided" }),
@@ -92,13 +92,13 @@ fn print_result(calls: &[MachineCall], parts: &[Part], verdict: Verdict, steps: 
                 println!("\n{part}in this order:");
                 print_operations(calls, order);
             }
-            PartVerdict::Misfit(misfit) => print_misfit(calls, &part, misfit),
+            PartVerdict::OrderConflict(order_conflict) => print_order_conflict(calls, &part, order_conflict),
             PartVerdict::Undecided => println!("\n{part}undecided"),
         }
     }
 }
 
-fn print_misfit(calls: &[MachineCall], part: &str, Misfit { breaks, longest, stuck }: &Misfit) {
+fn print_order_conflict(calls: &[MachineCall], part: &str, OrderConflict { breaks, longest, stuck }: &OrderConflict) {
     println!("\n{part}this operation breaks it; without it, there was a valid order:");
     print_operations(calls, &[*breaks]);
     println!("the longest valid order, {} operations:", longest.len());

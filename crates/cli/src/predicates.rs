@@ -32,7 +32,7 @@ fn print_predicate(predicate: &PredicateDoc) {
     println!("    {about}");
     let width = arguments.iter().map(|argument| argument.name.len()).max().unwrap_or(0);
     for argument in arguments {
-        let must = if argument.must { ", required" } else { "" };
-        println!("    {:width$}  {}{must}. {}", argument.name, argument.takes, argument.about);
+        let required = if argument.is_required { ", required" } else { "" };
+        println!("    {:width$}  {}{required}. {}", argument.name, argument.takes, argument.about);
     }
 }

@@ -368,9 +368,9 @@ pub enum Refusal {
     /// Something has to happen before time can go on: a message, a timer or the end of a pause is due.
     Overdue,
     /// The clock slipped too recently for the bound on drift.
-    SlippedLately(NodeId),
+    SlippedRecently(NodeId),
     /// Pauses are bounded and the node has just resumed, so it has to run until the next tick.
-    PausedLately(NodeId),
+    PausedRecently(NodeId),
     /// The step has fewer effects than the action says, or the node has fewer unforced writes.
     BeyondEnd(NodeId),
 }
@@ -398,8 +398,8 @@ impl Refusal {
             Refusal::TooEarly(id) => node("refusal-too-early", id),
             Refusal::NoTime => Text::new("refusal-no-time"),
             Refusal::Overdue => Text::new("refusal-overdue"),
-            Refusal::SlippedLately(id) => node("refusal-slipped-lately", id),
-            Refusal::PausedLately(id) => node("refusal-paused-lately", id),
+            Refusal::SlippedRecently(id) => node("refusal-slipped-lately", id),
+            Refusal::PausedRecently(id) => node("refusal-paused-lately", id),
             Refusal::BeyondEnd(id) => node("refusal-beyond-end", id),
         }
     }

@@ -179,13 +179,13 @@ impl<P: Protocol> World<P> {
     /// How many unforced writes there would be after 0, 1, … all effects of a step. A crash at that point can lose up
     /// to that many. `None` if the step isn't possible.
     pub fn crash_points(&self, step: &Step<P>, clock: Option<Clock<'_, P>>) -> Option<Vec<usize>> {
-        let effects = self.foreseen(step, clock)?;
+        let effects = self.preview_effects(step, clock)?;
         let unforced = self.nodes[self.index(step.node())].unforced_writes();
         Some(crash_points(unforced, &effects).collect())
     }
 
     /// The effects that a step would have here. `None` if the step isn't possible.
-    pub fn foreseen(&self, step: &Step<P>, clock: Option<Clock<'_, P>>) -> Option<Vec<Effect<P>>> {
+    pub fn preview_effects(&self, step: &Step<P>, clock: Option<Clock<'_, P>>) -> Option<Vec<Effect<P>>> {
         self.check_step(step).ok()?;
         let id = step.node();
         let mut node = (*self.nodes[self.index(id)]).clone();

@@ -83,7 +83,7 @@ impl<P: Protocol> World<P> {
         for (node, id) in self.nodes.iter().zip(self.members().iter()) {
             let (up, down) = (node.status == Status::Up, node.status == Status::Down);
             for (timer, left) in &node.timers {
-                if fire && up && left.as_ref().is_none_or(Countdown::may_fire) {
+                if fire && up && left.as_ref().is_none_or(Countdown::can_fire) {
                     actions.push(Action::Step(Step::Fire { node: id, timer: timer.clone() }));
                 }
             }
@@ -149,7 +149,7 @@ impl<P: Protocol> World<P> {
             Action::Pause(node) => {
                 self.check_up(*node)?;
                 // Two pauses in the same tick would be one long pause, which could exceed the bound.
-                if self.nodes[self.index(*node)].just_resumed { Err(Refusal::PausedLately(*node)) } else { Ok(()) }
+                if self.nodes[self.index(*node)].just_resumed { Err(Refusal::PausedRecently(*node)) } else { Ok(()) }
             }
             Action::Resume(node) => match self.status(*node)? {
                 Status::Paused { .. } => Ok(()),
@@ -191,7 +191,7 @@ impl<P: Protocol> World<P> {
                 let timers = &self.nodes[self.index(*node)].timers;
                 let (_, countdown) = timers.iter().find(|(other, _)| other == timer).ok_or(Refusal::NotArmed(*node))?;
                 match countdown {
-                    Some(countdown) if !countdown.may_fire() => Err(Refusal::TooEarly(*node)),
+                    Some(countdown) if !countdown.can_fire() => Err(Refusal::TooEarly(*node)),
                     _ => Ok(()),
                 }
             }
@@ -272,7 +272,7 @@ impl<P: Protocol> World<P> {
         let Some(drift) = self.bounds().drift else { return Err(Refusal::NoTime) };
         let node = &self.nodes[self.index(id)];
         if node.ticks_since_slip < drift {
-            return Err(Refusal::SlippedLately(id));
+            return Err(Refusal::SlippedRecently(id));
         }
         if slip == ClockSlip::Gain && node.timer_due() && node.status == Status::Up {
             Err(Refusal::Overdue)

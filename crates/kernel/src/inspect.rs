@@ -207,7 +207,7 @@ pub enum VoteState {
     /// Given, and counted.
     Given,
     /// Given, but still in flight.
-    OnItsWay,
+    InFlight,
     /// Not requested, not answered, or lost.
     Open,
     /// Answered with a no.

@@ -47,7 +47,7 @@ impl Countdown {
     }
 
     /// Whether the timer's minimum time has passed.
-    pub fn may_fire(&self) -> bool {
+    pub fn can_fire(&self) -> bool {
         self.left <= self.window
     }
 }

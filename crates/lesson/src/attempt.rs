@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 use crate::{
     any_protocol::AnyProtocol,
     bound::{BoundStep, Task},
-    format::Spend,
+    budget::budget_lines,
+    format::BudgetItem,
     script::{play, verdict},
-    spend::budget_lines,
 };
 
 /// The maximum number of events in a run that's handed in. This limits how long grading takes.
@@ -62,12 +62,12 @@ pub(crate) fn judge(protocol: &AnyProtocol, step: &BoundStep, history: &dyn AnyH
 }
 
 /// Why the step doesn't allow an event, or `None` if it does. Adds a manual action to `spent`.
-fn refusal(step: &BoundStep, event: AnyEvent<'_>, spent: &mut Vec<Spend>) -> Option<Text> {
+fn refusal(step: &BoundStep, event: AnyEvent<'_>, spent: &mut Vec<BudgetItem>) -> Option<Text> {
     let action = (event.origin == Origin::Manual).then(|| event.label())?;
     if !step.allows(&action) {
         return Some(Text::new("grade-not-allowed"));
     }
-    spent.extend(Spend::of(&action));
+    spent.extend(BudgetItem::of(&action));
     let Task::Break { budget, .. } = &step.task else { return None };
     let is_over = budget_lines(budget, spent.iter().copied()).iter().any(|line| line.used > line.of);
     is_over.then(|| Text::new("grade-over-budget"))

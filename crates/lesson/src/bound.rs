@@ -8,7 +8,7 @@ use quorum_sim::{AnyHistory, Label, Scenario};
 use crate::{
     any_protocol::{AnyCondition, AnyProtocol},
     format::{
-        Lesson, LessonFault, Mode, Move, Note, Spend, Statement, Step, StepSearch, StepTask, json_message, quoted,
+        BudgetItem, Lesson, LessonFault, Mode, Move, Note, Statement, Step, StepSearch, StepTask, json_message, quoted,
     },
     pattern::{Anchor, Pattern},
 };
@@ -102,7 +102,7 @@ pub enum Task {
         /// The ID of the property to violate.
         property: &'static str,
         /// How many actions of each kind the learner can use.
-        budget: BTreeMap<Spend, u32>,
+        budget: BTreeMap<BudgetItem, u32>,
         /// One way to do it.
         solution: Vec<BoundMove>,
         /// The smallest number of actions known to do it.

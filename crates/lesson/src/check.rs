@@ -7,10 +7,10 @@ use quorum_sim::{AnyHistory, AnyRun, Recording};
 use crate::{
     any_protocol::{AnyCondition, AnyProtocol},
     bound::{BoundMove, BoundStep, Task},
+    budget::budget_lines,
     format::{Lesson, LessonFault, StepSearch},
     hand_in::STUDENT_SEEDS,
     script::{ScriptError, begin_in, play, verdict},
-    spend::budget_lines,
     trail::Trail,
 };
 
@@ -135,7 +135,7 @@ impl StepCheck<'_> {
 
     fn play(&self, name: &str, moves: &[BoundMove], history: &mut dyn AnyHistory) -> Result<(), LessonFault> {
         let Err(error) = play(moves, history) else { return Ok(()) };
-        let waits = if let ScriptError::NeverSo { at } = error { moves.get(at) } else { None };
+        let waits = if let ScriptError::NeverTrue { at } = error { moves.get(at) } else { None };
         let text = match waits {
             Some(BoundMove::RunUntil(condition)) => with_progress(error.text(), condition, history),
             _ => error.text(),

@@ -19,7 +19,7 @@ pub use comparison::Comparison;
 pub use shape::is_id;
 pub(crate) use shape::{MOVES_MAX, STEPS_MAX, check_id, quoted};
 pub use step::{
-    Cluster, Frame, Hint, Mode, Move, Note, Outcome, Spend, Statement, Step, StepSearch, StepTask, WrongSolution,
+    BudgetItem, Cluster, Frame, Hint, Mode, Move, Note, Outcome, Statement, Step, StepSearch, StepTask, WrongSolution,
 };
 
 /// The version of the format that this code reads.

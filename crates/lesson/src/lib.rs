@@ -3,6 +3,7 @@
 mod any_protocol;
 mod attempt;
 mod bound;
+mod budget;
 mod bundle;
 mod capture;
 mod check;
@@ -18,7 +19,6 @@ mod saved_progress;
 #[cfg(feature = "schema")]
 pub mod schema;
 mod script;
-mod spend;
 mod summary;
 mod tool_request;
 mod trail;
@@ -27,12 +27,13 @@ pub mod views;
 pub use any_protocol::{AnyCondition, AnyProtocol};
 pub use attempt::Attempt;
 pub use bound::{BoundLesson, BoundMove, BoundNote, BoundStep, NoteTrigger, Task};
+pub use budget::BudgetLine;
 pub use bundle::{Bundle, student_copy};
 pub use capture::{CapturedStep, capture};
 pub use check::{BeginSearch, check};
 pub use curriculum::{Curriculum, INDEX_BYTES_MAX, Requires, Unit};
 pub use format::{
-    BYTES_MAX, Cluster, Comparison, FORMAT, Frame, Hint, Lesson, LessonFault, Mode, Move, Note, Outcome, Spend,
+    BYTES_MAX, BudgetItem, Cluster, Comparison, FORMAT, Frame, Hint, Lesson, LessonFault, Mode, Move, Note, Outcome,
     Statement, Step, StepSearch, StepTask, WrongSolution, is_id,
 };
 pub use glossary::{GLOSSARY_BYTES_MAX, Glossary, Source, Term};
@@ -42,6 +43,5 @@ pub use pattern::{Anchor, Pattern};
 pub use play::{BreakProgress, Player, ShownNote, StepProgress, StepSearchResult};
 pub use saved_progress::{PROGRESS_BYTES_MAX, PROGRESS_FORMAT, SavedProgress};
 pub use script::{ScriptError, begin, begin_in, play};
-pub use spend::BudgetLine;
 pub use summary::{Summary, summaries_file};
 pub use tool_request::ToolRequest;

@@ -9,11 +9,11 @@ use quorum_sim::{AnyHistory, Label, Micros, Origin, Recording};
 use crate::{
     attempt::Attempt,
     bound::{BoundLesson, BoundMove, BoundStep, Task},
+    budget::{BudgetLine, budget_lines},
     format::StepSearch,
     pattern::Anchor,
     saved_progress::SavedProgress,
     script::{ScriptError, begin, play, verdict},
-    spend::{BudgetLine, budget_lines},
     trail::Trail,
 };
 
@@ -69,7 +69,7 @@ pub struct StepProgress {
     /// The ID of the chosen answer.
     pub chosen: Option<String>,
     /// The ID of the correct answer, once it's known.
-    pub truth: Option<String>,
+    pub correct_answer: Option<String>,
     /// Whether the first graded answer was right. Later answers don't count, because the learner knows the solution by
     /// then.
     pub right: Option<bool>,
@@ -328,7 +328,7 @@ impl Player {
             mark.settled |= right == answer;
             mark.done |= mark.settled;
             mark.right.get_or_insert(right == answer);
-            mark.truth = Some(right);
+            mark.correct_answer = Some(right);
         }
     }
 
@@ -365,7 +365,7 @@ impl Player {
 
     fn start_moves(&mut self, moves: Vec<BoundMove>, history: &mut dyn AnyHistory) -> Result<(), ScriptError> {
         self.marks[self.step].started = true;
-        self.marks[self.step].truth = None;
+        self.marks[self.step].correct_answer = None;
         self.pending = moves.into();
         self.pending_since = (history.at(), history.index());
         self.observe(history)
@@ -435,12 +435,13 @@ impl Player {
             Task::Do { until, .. } => {
                 mark.settled |= started && until.as_ref().is_none_or(|until| until.holds(history.run()))
             }
-            Task::Predict { answers, .. } if started && mark.truth.is_none() => {
-                mark.truth = answers.iter().find(|(_, when)| when.holds(history.run())).map(|(id, _)| id.clone());
-                if mark.truth.is_some() {
+            Task::Predict { answers, .. } if started && mark.correct_answer.is_none() => {
+                mark.correct_answer =
+                    answers.iter().find(|(_, when)| when.holds(history.run())).map(|(id, _)| id.clone());
+                if mark.correct_answer.is_some() {
                     // Right or wrong, the run has shown the answer, so there's nothing left to predict.
                     mark.settled = true;
-                    mark.right.get_or_insert(mark.truth == mark.chosen);
+                    mark.right.get_or_insert(mark.correct_answer == mark.chosen);
                 }
             }
             Task::Break { .. } if !self.shown => {

@@ -10,7 +10,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, generate::SchemaSettings, js
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
-use crate::format::{Lesson, Spend, Statement};
+use crate::format::{BudgetItem, Lesson, Statement};
 
 /// The key under which draft 7 keeps the schemas of named types. Editors support this draft best.
 const DEFINITIONS: &str = "definitions";
@@ -45,7 +45,7 @@ fn generator() -> SchemaGenerator {
 /// The JSON Schema of `lesson.json`.
 pub fn schema() -> Value {
     let mut generator = generator();
-    let spends = generator.subschema_for::<Spend>().to_value();
+    let budget_items = generator.subschema_for::<BudgetItem>().to_value();
     let definitions = generator.definitions().clone();
     let mut schema = generator.into_root_schema_for::<Lesson>();
     schema.insert("title".to_owned(), json!("A lesson of Quorum Lab"));
@@ -66,7 +66,7 @@ pub fn schema() -> Value {
         set(place, "properties", faults());
         set(place, "additionalProperties", json!(false));
     }
-    set("Break/properties/budget", "properties", budget(Definitions(definitions).follow(&spends)));
+    set("Break/properties/budget", "properties", budget(Definitions(definitions).follow(&budget_items)));
     set("Break/properties/budget", "additionalProperties", json!(false));
     for kind in ["Watch", "Do", "Predict", "Reach", "Break", "Hunt", "Write", "Quiz"] {
         set(&format!("{kind}/properties/controls/items"), "enum", json!(VERBS));
@@ -99,8 +99,8 @@ fn ids(of: fn(KnownIds) -> Vec<&'static str>) -> Vec<&'static str> {
 }
 
 /// The schema of each entry that a budget can have, with its description.
-fn budget(spends: &Value) -> Value {
-    let kinds = spends.get("oneOf").and_then(Value::as_array).into_iter().flatten();
+fn budget(budget_items: &Value) -> Value {
+    let kinds = budget_items.get("oneOf").and_then(Value::as_array).into_iter().flatten();
     let line = |kind: &Value| {
         let word = kind.get("const")?.as_str()?.to_owned();
         Some((word, json!({ "description": description(kind), "type": "integer", "minimum": 0 })))
@@ -139,7 +139,8 @@ pub struct ArgumentDoc {
     /// The type of its value, such as “a whole number”.
     pub takes: String,
     /// Whether it's required.
-    pub must: bool,
+    #[serde(rename = "must")]
+    pub is_required: bool,
 }
 
 /// The predicates that lessons can use with a protocol. `None` if the protocol doesn't exist.
@@ -166,7 +167,7 @@ impl Definitions {
         let (name, content) = kind.get("properties")?.as_object()?.iter().next()?;
         let content = self.follow(content);
         let fields = content.get("properties").and_then(Value::as_object);
-        let must = |name: &str| {
+        let is_required = |name: &str| {
             let required = content.get("required").and_then(Value::as_array);
             required.is_some_and(|required| required.iter().any(|field| field == name))
         };
@@ -174,7 +175,7 @@ impl Definitions {
             name: name.clone(),
             about: description(schema),
             takes: self.describe_value(schema),
-            must: must(name),
+            is_required: is_required(name),
         };
         let is_object = content.get("type").is_some_and(|kind| kind == "object");
         Some(PredicateDoc {

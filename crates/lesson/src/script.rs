@@ -19,12 +19,12 @@ pub enum ScriptError {
         why: ActionError,
     },
     /// The condition of a `run-until` doesn't become true within a minute of virtual time.
-    NeverSo {
+    NeverTrue {
         /// The index of the move in its script.
         at: usize,
     },
     /// Too many events happen.
-    TooMuch {
+    TooManyEvents {
         /// The index of the move during which the limit was reached.
         at: usize,
     },
@@ -37,8 +37,8 @@ impl ScriptError {
             ScriptError::Refused { action, why } => {
                 Text::new("script-refused").with("act", action.as_str()).with("why", why.text())
             }
-            ScriptError::NeverSo { at } => Text::new("script-never-so").with("at", *at),
-            ScriptError::TooMuch { at } => Text::new("script-too-much").with("max", EVENTS_MAX).with("at", *at),
+            ScriptError::NeverTrue { at } => Text::new("script-never-so").with("at", *at),
+            ScriptError::TooManyEvents { at } => Text::new("script-too-much").with("max", EVENTS_MAX).with("at", *at),
         }
     }
 }
@@ -86,7 +86,7 @@ pub fn play(moves: &[BoundMove], history: &mut dyn AnyHistory) -> Result<(), Scr
     let mut forward = |at: usize, history: &mut dyn AnyHistory| {
         events += 1;
         if events > EVENTS_MAX {
-            return Err(ScriptError::TooMuch { at });
+            return Err(ScriptError::TooManyEvents { at });
         }
         history.forward_due().map_err(refused)
     };
@@ -118,7 +118,7 @@ pub fn play(moves: &[BoundMove], history: &mut dyn AnyHistory) -> Result<(), Scr
                 while !predicate.holds(history.run()) {
                     let late = history.due_at().is_none_or(|next| next > last);
                     if late || !forward(at, history)? {
-                        return Err(ScriptError::NeverSo { at });
+                        return Err(ScriptError::NeverTrue { at });
                     }
                 }
             }

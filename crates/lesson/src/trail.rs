@@ -8,7 +8,7 @@ use quorum_sim::{AnyEvent, AnyHistory, AnyRun, Origin};
 
 use crate::{
     bound::{BoundStep, NoteTrigger},
-    format::Spend,
+    format::BudgetItem,
     pattern::Anchor,
 };
 
@@ -22,7 +22,7 @@ pub(crate) struct Trail {
     was_true: Vec<bool>,
     fired: Vec<FiredNote>,
     /// The manual actions: the number of each event, and what it counts as.
-    manual_actions: Vec<(u32, Option<Spend>)>,
+    manual_actions: Vec<(u32, Option<BudgetItem>)>,
     /// Whether the condition of each hint has ever been true. Doesn't change if the cursor goes back.
     met: Vec<bool>,
 }
@@ -93,7 +93,7 @@ impl Trail {
         self.upto += 1;
         let action = event.label();
         if event.origin == Origin::Manual {
-            self.manual_actions.push((self.upto, Spend::of(&action)));
+            self.manual_actions.push((self.upto, BudgetItem::of(&action)));
         }
         let now = note_conditions(step, run);
         for (place, note) in step.notes.iter().enumerate() {
@@ -130,7 +130,7 @@ impl Trail {
     }
 
     /// What each manual action before the cursor counts as.
-    pub fn manual_actions(&self, history: &dyn AnyHistory) -> impl ExactSizeIterator<Item = Option<Spend>> + '_ {
+    pub fn manual_actions(&self, history: &dyn AnyHistory) -> impl ExactSizeIterator<Item = Option<BudgetItem>> + '_ {
         let upto = self.manual_actions.partition_point(|(index, _)| *index <= history.index());
         self.manual_actions[..upto].iter().map(|(_, spend)| *spend)
     }

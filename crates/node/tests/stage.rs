@@ -25,7 +25,7 @@ fn act(history: &mut History<Node>, label: &str) {
 }
 
 fn effects(handler: &str) -> Vec<String> {
-    let effects = run(handler).run().foreseen(0, &"deliver c1>n1 Request#1".parse().expect("a valid label"));
+    let effects = run(handler).run().preview_effects(0, &"deliver c1>n1 Request#1".parse().expect("a valid label"));
     let describe = |effect| match effect {
         Effect::<Node>::Write { write, .. } => {
             serde_json::to_value(write).map(|it| format!("{} {}", it["field"], it["value"])).expect("JSON")

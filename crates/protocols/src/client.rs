@@ -32,7 +32,7 @@ pub trait Replicated: Protocol {
     fn reply(message: Self::Message) -> Option<Reply<Self::Reply>>;
 
     /// The number of servers that accept requests from clients. These are always the first ones, starting with n1.
-    fn askable(config: &Self::Config) -> u8 {
+    fn entry_servers(config: &Self::Config) -> u8 {
         Self::members(config).servers
     }
 }
@@ -212,7 +212,7 @@ impl<P: Replicated> Node<'_, '_, P, Client<P::Request>> {
     fn redirect(&mut self, leader: Option<NodeId>) {
         // Servers with outdated information could redirect the client in circles. So after as many redirects as there
         // are servers, it waits.
-        let Some(leader) = leader.filter(|_| self.state.hops < P::askable(self.config)) else { return };
+        let Some(leader) = leader.filter(|_| self.state.hops < P::entry_servers(self.config)) else { return };
         self.state.hops += 1;
         self.state.server = leader;
         self.send();
@@ -220,7 +220,7 @@ impl<P: Replicated> Node<'_, '_, P, Client<P::Request>> {
 
     /// Asks the next server, because no answer came in time.
     fn ask_next_server(&mut self) {
-        self.state.server = NodeId::server(self.state.server.number() % P::askable(self.config) + 1);
+        self.state.server = NodeId::server(self.state.server.number() % P::entry_servers(self.config) + 1);
         self.state.hops = 0;
         self.send();
     }

@@ -23,7 +23,7 @@ pub fn tally<P: Protocol>(
         let on_their_way: Vec<bool> = flights.filter_map(|flight| answer(flight.message)).collect();
         match counted(member) {
             Some(true) => VoteState::Given,
-            _ if on_their_way.contains(&true) => VoteState::OnItsWay,
+            _ if on_their_way.contains(&true) => VoteState::InFlight,
             Some(false) => VoteState::Refused,
             None if on_their_way.contains(&false) => VoteState::Refused,
             None if world.node(member).status == Status::Down => VoteState::Down,

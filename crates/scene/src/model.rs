@@ -455,7 +455,7 @@ pub struct ActionView {
     /// When it will happen by itself, in microseconds. `None` if it won't.
     pub due_us: Option<u64>,
     /// Whether it's possible now.
-    pub may: Availability,
+    pub availability: Availability,
     /// Whether it's rarely needed, so that the list can hide it at first.
     pub rare: bool,
 }
@@ -501,7 +501,7 @@ pub struct BranchView {
     pub events: u32,
     /// The branch's first manual action, which usually created it: `crash n1`. `None` for the original run, and for
     /// branches without manual actions.
-    pub made_by: Option<String>,
+    pub first_action: Option<String>,
     /// The manual action that this branch leaves out, if it was created for that: `crash n1`.
     pub without: Option<String>,
     /// The branch's events as marks. If there are many, only some of them.

@@ -79,8 +79,8 @@ pub trait AnyHistory {
     fn branch(&self) -> usize;
     /// See [`History::len`].
     fn len(&self) -> u32;
-    /// See [`History::timely`].
-    fn timely(&self) -> bool;
+    /// See [`History::is_in_time_order`].
+    fn is_in_time_order(&self) -> bool;
     /// See [`History::shared`].
     fn shared(&self, one: usize, other: usize) -> u32;
     /// See [`History::next_at`].
@@ -191,8 +191,8 @@ impl<P: LabProtocol> AnyHistory for History<P> {
         Self::len(self)
     }
 
-    fn timely(&self) -> bool {
-        Self::timely(self)
+    fn is_in_time_order(&self) -> bool {
+        Self::is_in_time_order(self)
     }
 
     fn shared(&self, one: usize, other: usize) -> u32 {

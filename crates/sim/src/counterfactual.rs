@@ -85,7 +85,7 @@ pub enum CounterfactualError {
     /// The branch has no such event.
     NoEvent(u32),
     /// The event wasn't a manual action, so only its cause could be left out. Contains the event's label.
-    NotByHand(String),
+    NotManual(String),
     /// The history has no room for another branch, or there are too many messages in flight.
     Refused(ActionError),
 }
@@ -95,7 +95,7 @@ impl CounterfactualError {
     pub fn text(&self) -> Text {
         match self {
             CounterfactualError::NoEvent(event) => Text::new("without-no-event").with("event", *event),
-            CounterfactualError::NotByHand(label) => Text::new("without-not-by-hand").with("label", label.as_str()),
+            CounterfactualError::NotManual(label) => Text::new("without-not-by-hand").with("label", label.as_str()),
             CounterfactualError::Refused(refused) => refused.text(),
         }
     }
@@ -115,7 +115,7 @@ impl<P: LabProtocol> History<P> {
         let omitted = self.event(home.0, event).ok_or(CounterfactualError::NoEvent(event))?;
         let label = omitted.action.to_string();
         if omitted.origin != Origin::Manual {
-            return Err(CounterfactualError::NotByHand(label));
+            return Err(CounterfactualError::NotManual(label));
         }
         let last = if home.1 >= event { home.1 } else { self.len() };
         let last_at = self.event(home.0, last).map_or(0, |event| event.at);
@@ -150,11 +150,11 @@ impl<P: LabProtocol> History<P> {
 
     /// Replays the run without an event until a given time, and leaves the cursor there.
     fn replay_without(&mut self, event: u32, last: u32, until: Micros) -> Result<ReplayExtent, ActionError> {
-        let (home, timely) = (self.branch(), self.timely());
+        let (home, is_in_time_order) = (self.branch(), self.is_in_time_order());
         let omitted = self.event(home, event).expect("asked for by its number").clone();
         self.seek(event - 1);
         let mut extent = ReplayExtent { passed_over: Vec::new(), until, cut_short: false };
-        if let (LabeledAction::CrashDuring { step, .. }, false) = (omitted.action, timely) {
+        if let (LabeledAction::CrashDuring { step, .. }, false) = (omitted.action, is_in_time_order) {
             // Only the crash is left out. The step that it interrupted is repeated here, because nothing else would
             // trigger it.
             self.repeat(omitted.at, *step)?;
@@ -162,20 +162,20 @@ impl<P: LabProtocol> History<P> {
         for index in event + 1..=last {
             let Event { at, origin, action, .. } = self.event(home, index).expect("within the branch").clone();
             let (is_manual, label) = (origin == Origin::Manual, action.to_string());
-            if timely && !is_manual {
+            if is_in_time_order && !is_manual {
                 continue;
             }
-            if timely && !self.run_until(at, Some((home, index)), event + EVENTS_REPLAYED_MAX)? {
+            if is_in_time_order && !self.run_until(at, Some((home, index)), event + EVENTS_REPLAYED_MAX)? {
                 break;
             }
-            // In a run that isn't timely, automatic events are repeated in their recorded order, as far as possible.
+            // If a run isn't in time order, automatic events are repeated in their recorded order, as far as possible.
             let is_due = !is_manual && self.run().next_due().is_some_and(|(_, due, _)| due == action);
             let done = if is_due { self.forward_due()? } else { self.repeat(at, action)? };
             if is_manual && !done {
                 extent.passed_over.push((index, label));
             }
         }
-        if timely && !self.run_until(until, None, event + EVENTS_REPLAYED_MAX)? {
+        if is_in_time_order && !self.run_until(until, None, event + EVENTS_REPLAYED_MAX)? {
             (extent.until, extent.cut_short) = (self.run().now(), true);
         }
         if self.branch() == home && self.index() + 1 == event {

@@ -26,7 +26,7 @@ pub enum Purpose {
 /// This is xoshiro256++ (Blackman and Vigna 2021), seeded with SplitMix64 as its authors recommend. The parts of the
 /// key are mixed into the seed one by one, with the finalizer of SplitMix64 (Steele, Lea and Flood 2014).
 pub fn draw(seed: u64, purpose: Purpose, owner: u64, ordinal: u64) -> u64 {
-    let key = [purpose as u64, owner, ordinal].iter().fold(seed, |key, part| finalise(key ^ finalise(*part)));
+    let key = [purpose as u64, owner, ordinal].iter().fold(seed, |key, part| finalize(key ^ finalize(*part)));
     Xoshiro256PlusPlus::seed_from_u64(key).next_u64()
 }
 
@@ -36,7 +36,7 @@ pub fn below(draw: u64, bound: u64) -> u64 {
     u64::try_from((u128::from(draw) * u128::from(bound)) >> 64).expect("below 2^64")
 }
 
-fn finalise(x: u64) -> u64 {
+fn finalize(x: u64) -> u64 {
     let x = x.wrapping_add(0x9E37_79B9_7F4A_7C15);
     let x = (x ^ (x >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
     let x = (x ^ (x >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);

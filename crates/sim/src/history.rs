@@ -84,7 +84,7 @@ pub struct History<P: LabProtocol> {
     /// The number of manual actions, over all branches.
     manual_actions: u32,
     /// Whether no action was ever performed while something earlier was still due.
-    timely: bool,
+    is_in_time_order: bool,
 }
 
 impl<P: LabProtocol> History<P> {
@@ -105,7 +105,7 @@ impl<P: LabProtocol> History<P> {
             trace: Trace::default(),
             events: 0,
             manual_actions: 0,
-            timely: true,
+            is_in_time_order: true,
         })
     }
 
@@ -155,8 +155,8 @@ impl<P: LabProtocol> History<P> {
     }
 
     /// Whether no action was ever performed while something earlier was still due.
-    pub fn timely(&self) -> bool {
-        self.timely
+    pub fn is_in_time_order(&self) -> bool {
+        self.is_in_time_order
     }
 
     /// Whether the current branch has no events, not even in its ancestors.
@@ -485,7 +485,7 @@ impl<P: LabProtocol> History<P> {
         if self.index < self.len() {
             self.fork();
         }
-        self.timely &= self.run.next_due().is_none_or(|(due, ..)| due >= self.at);
+        self.is_in_time_order &= self.run.next_due().is_none_or(|(due, ..)| due >= self.at);
         (self.run, self.trace) = (attempt, trace);
         let at = self.at;
         self.record(at, Origin::Manual, action);

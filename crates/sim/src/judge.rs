@@ -55,8 +55,8 @@ impl<P: LabProtocol> Run<P> {
     }
 
     /// Returns the effects that a step would have at this time. `None` if the action isn't possible or isn't a step.
-    pub fn foreseen(&self, at: Micros, action: &LabeledAction<P>) -> Option<Vec<Effect<P>>> {
-        self.ask_about_step(at, action, |world, step, clock| world.foreseen(step, Some(clock)))
+    pub fn preview_effects(&self, at: Micros, action: &LabeledAction<P>) -> Option<Vec<Effect<P>>> {
+        self.ask_about_step(at, action, |world, step, clock| world.preview_effects(step, Some(clock)))
     }
 
     /// How many writes a crash could lose after 0, 1, … all effects of a step at this time.

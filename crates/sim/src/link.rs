@@ -46,7 +46,7 @@ pub enum BadLink {
     /// The compressed data is incomplete or was changed.
     Damaged,
     /// The unpacked text is longer than a recording can be.
-    Bomb,
+    UnpacksTooLarge,
 }
 
 impl BadLink {
@@ -63,7 +63,7 @@ impl BadLink {
             }
             BadLink::Cut => Text::new("link-cut"),
             BadLink::Damaged => Text::new("link-damaged"),
-            BadLink::Bomb => Text::new("link-bomb").with("max", crate::RECORDING_BYTES_MAX),
+            BadLink::UnpacksTooLarge => Text::new("link-bomb").with("max", crate::RECORDING_BYTES_MAX),
         }
     }
 }
@@ -153,7 +153,7 @@ pub fn unpack(payload: &str) -> Result<String, BadLink> {
     let inflater = flate2::read::DeflateDecoder::new(&deflated[..]);
     inflater.take(bound).read_to_end(&mut json).map_err(|_| BadLink::Damaged)?;
     if json.len() > crate::RECORDING_BYTES_MAX {
-        return Err(BadLink::Bomb);
+        return Err(BadLink::UnpacksTooLarge);
     }
     String::from_utf8(json).map_err(|_| BadLink::Damaged)
 }

@@ -23,7 +23,7 @@ pub struct Offer<P: LabProtocol> {
     /// When the action will happen by itself, or `None` if it won't.
     pub due: Option<Micros>,
     /// Whether the action is possible.
-    pub may: Availability,
+    pub availability: Availability,
 }
 
 /// Whether an action is possible.
@@ -74,13 +74,13 @@ impl<P: LabProtocol> Run<P> {
         self.offer_crashes_during(&moment, &mut actions);
         let judged = actions.into_iter().filter_map(|(listed, action)| {
             let when = moment(&action);
-            let may = match self.refusal(when, &action) {
+            let availability = match self.refusal(when, &action) {
                 Some(_) if listed == Listing::IfPossible => return None,
                 Some(refused) => Availability::No(refused),
                 None if self.clock_fault(when, &action) => Availability::ClockFault,
                 None => Availability::Yes,
             };
-            Some(Offer { node: affected_node(&action), due: due.get(&action).copied(), action, may })
+            Some(Offer { node: affected_node(&action), due: due.get(&action).copied(), action, availability })
         });
         let mut offers: Vec<_> = judged.collect();
         offers.compact_sort_by_key(|offer| (offer.node.is_none(), offer.node, offer.due.is_none(), offer.due));

@@ -181,7 +181,7 @@ impl Recording {
     pub fn upto(history: &dyn AnyHistory, branch: usize, index: u32) -> Self {
         let events = &mut history.events_of(branch).take(index as usize);
         Self {
-            automatic: history.timely(),
+            automatic: history.is_in_time_order(),
             ..Self::unmarked(history.version(), history.run().scenario().clone(), events)
         }
     }

@@ -29,7 +29,7 @@ pub struct Departure {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DepartureReason {
     /// The events up to here were different.
-    OtherWay,
+    DifferentEvents,
     /// The recording continues, but nothing more is due.
     NothingDue,
     /// An action's recorded time is before the last event, or after something else that's due.
@@ -52,7 +52,7 @@ impl Departure {
     /// Says where and why the replay differs, for people.
     pub fn text(&self) -> Text {
         let why = match &self.why {
-            DepartureReason::OtherWay => Text::new("departure-other-way"),
+            DepartureReason::DifferentEvents => Text::new("departure-other-way"),
             DepartureReason::NothingDue => Text::new("departure-nothing-due"),
             DepartureReason::Moment { action, at } => {
                 Text::new("departure-moment").with("act", action.as_str()).with("us", *at)
@@ -106,7 +106,7 @@ impl Recording {
             let here = history.index();
             while let Some((_, mark)) = marks.next_if(|(at, _)| *at <= here) {
                 if !hex(history.run().chain()).starts_with(mark.as_str()) {
-                    return Err(Departure { agreed, departed: here, why: DepartureReason::OtherWay });
+                    return Err(Departure { agreed, departed: here, why: DepartureReason::DifferentEvents });
                 }
                 agreed = here;
             }

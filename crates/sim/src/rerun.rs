@@ -15,10 +15,10 @@ impl<P: LabProtocol> History<P> {
     pub fn rerun(&self, scenario: Scenario) -> Result<Self, BadScenario> {
         let mut again = Self::new(scenario)?;
         for event in self.events_of(self.branch()).take(EVENTS_MAX as usize) {
-            if self.timely() {
+            if self.is_in_time_order() {
                 again.run_before(event.at + Micros::from(event.origin != Origin::Manual));
             }
-            if event.origin == Origin::Manual || !self.timely() && !again.forward_if_due(event) {
+            if event.origin == Origin::Manual || !self.is_in_time_order() && !again.forward_if_due(event) {
                 let _no_longer_possible = again.act_at(event.at, event.action.clone());
             }
         }

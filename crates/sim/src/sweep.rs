@@ -42,7 +42,7 @@ pub fn sweep_seed_within<P: LabProtocol>(choice: &Choice, seed: u64, fault_model
     let mut injector = FaultInjector::<P>::new(scenario.clone(), fault_model, ActionSource::Drawn { seed });
     let violation = injector.run()?;
     let actions = injector.manual_actions();
-    let (events, violation) = minimise::<P>(&scenario, fault_model, actions, violation, injector.events);
+    let (events, violation) = minimize::<P>(&scenario, fault_model, actions, violation, injector.events);
     let events: Vec<AnyEvent<'_>> = events.iter().map(AnyEvent::from).collect();
     let recording = Recording::from_events(P::VERSION, scenario, &events);
     Some(Finding { seed, property: violation.0, detail: violation.1, recording })
@@ -116,7 +116,7 @@ fn add_drift(scenario: &mut Scenario, members: Members, max_drift_ppm: u32, faul
 }
 
 /// Removes as many actions as possible while the run still violates the same property.
-fn minimise<P: LabProtocol>(
+fn minimize<P: LabProtocol>(
     scenario: &Scenario,
     fault_model: FaultModel,
     actions: Vec<(Micros, LabeledAction<P>)>,

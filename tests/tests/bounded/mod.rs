@@ -69,21 +69,21 @@ fn exceeding_any_bound_gives_a_violation_that_replays() {
     ] {
         let broken = broken(bounds);
         // It doesn't matter when the driver would deliver messages: long after the run ends, or immediately.
-        for (latency_us, timely) in [(1_000_000, true), (0, false)] {
+        for (latency_us, is_in_time_order) in [(1_000_000, true), (0, false)] {
             let mut scenario = Scenario::of::<Lease>(1);
             scenario.network.default = Link { latency_us, jitter_us: 0, ..Link::default() };
             let mut history = History::new(scenario).expect("a scenario");
             history.follow(Timing::Bounded(bounds), &broken.run).expect(bound);
-            assert_replays(&history, &broken, timely);
+            assert_replays(&history, &broken, is_in_time_order);
         }
     }
 }
 
 /// Checks that the recording replays to the same state, and that the property is only violated at the last event.
-fn assert_replays(history: &History<Lease>, broken: &Violation<Lease>, timely: bool) {
+fn assert_replays(history: &History<Lease>, broken: &Violation<Lease>, is_in_time_order: bool) {
     let text = serde_json::to_string(&Recording::of(history)).expect("plain data");
     let recording = Recording::parse(&text).expect("a valid recording");
-    assert_eq!(recording.automatic, timely, "{text}");
+    assert_eq!(recording.automatic, is_in_time_order, "{text}");
     let replay = recording.replay::<Lease>().expect("the same protocol");
     assert_eq!(replay.departure, None, "{text}");
     let mut replayed = replay.history;

@@ -32,11 +32,11 @@ fn a_queued_message_depends_on_the_delivery_of_the_one_ahead() {
         head_causes.contains(&cause(sent, Sent)) && head_causes.contains(&cause(delay, Delayed)),
         "{head_causes:?}"
     );
-    assert!(!head_causes.iter().any(|cause| cause.why == MadeWay));
+    assert!(!head_causes.iter().any(|cause| cause.why == ClearedChannel));
     let behind = causes(&history, "deliver c1>c2 Beat#2");
-    assert!(behind.contains(&cause(ahead, MadeWay)), "{behind:?}");
+    assert!(behind.contains(&cause(ahead, ClearedChannel)), "{behind:?}");
     assert!(
-        causes(&history, "deliver n1>n2 Beat#2").iter().all(|cause| cause.why != MadeWay),
+        causes(&history, "deliver n1>n2 Beat#2").iter().all(|cause| cause.why != ClearedChannel),
         "messages on unordered channels don't wait"
     );
 }

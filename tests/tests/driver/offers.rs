@@ -36,7 +36,7 @@ fn check_offer<P: LabProtocol>(run: &Run<P>, at: Micros, offer: &Offer<P>) {
     let when = moment(run, at, &offer.action);
     let result = copy.perform(when, &offer.action, Origin::Manual, &mut Trace::default());
     let faults = copy.clock_faults() - before.2;
-    match &offer.may {
+    match &offer.availability {
         Availability::Yes => assert_eq!((result, faults), (Ok(()), 0), "{}", offer.action),
         Availability::ClockFault => assert_eq!((result, faults), (Ok(()), 1), "{}", offer.action),
         Availability::No(why) => {
@@ -94,14 +94,18 @@ fn check<P: LabProtocol>(history: &History<P>) {
     }
     for action in run.world().enabled() {
         let among_clients = matches!(&action, Action::Cut { from, to } | Action::Heal { from, to } if from.is_client() && to.is_client());
-        let offered = offers
-            .iter()
-            .any(|offer| !matches!(offer.may, Availability::No(_)) && is_same_action(run, &offer.action, &action));
+        let offered = offers.iter().any(|offer| {
+            !matches!(offer.availability, Availability::No(_)) && is_same_action(run, &offer.action, &action)
+        });
         assert!(offered || among_clients, "not offered: {action:?}");
     }
     if let Some((due, next, _)) = run.next_due() {
         let offer = offers.iter().find(|offer| offer.action == next).unwrap_or_else(|| panic!("not offered: {next}"));
-        assert_eq!((&offer.may, offer.due), (&Availability::Yes, Some(due)), "the next scheduled event is available");
+        assert_eq!(
+            (&offer.availability, offer.due),
+            (&Availability::Yes, Some(due)),
+            "the next scheduled event is available"
+        );
     }
     if let Some((due, step, _)) = run.next_due().filter(|(_, act, _)| act.is_step()) {
         let crash = |after| LabeledAction::CrashDuring { step: Box::new(step.clone()), after, keep: 0 };
@@ -126,7 +130,8 @@ fn walk<P: LabProtocol>(seed: u64, steps: &[(u16, u64)]) {
         history.advance(to, 40).expect("room for more");
         check(&history);
         let offers = history.run().offers(history.at());
-        let available: Vec<_> = offers.into_iter().filter(|offer| !matches!(offer.may, Availability::No(_))).collect();
+        let available: Vec<_> =
+            offers.into_iter().filter(|offer| !matches!(offer.availability, Availability::No(_))).collect();
         let offer = &available[usize::from(*pick) % available.len()];
         // A crash during the next event can be rejected: that event can have fewer effects now than when it's due.
         let _may_be_refused = history.act(offer.action.clone());
@@ -162,9 +167,9 @@ fn unavailable_actions_are_listed_with_a_reason() {
     let offers = history.run().offers(history.at());
     let why = |label: &str| {
         let offer = offers.iter().find(|offer| offer.action.to_string() == label);
-        match &offer.unwrap_or_else(|| panic!("`{label}` is not listed")).may {
+        match &offer.unwrap_or_else(|| panic!("`{label}` is not listed")).availability {
             Availability::No(why) => say(&why.text()),
-            may => format!("{may:?}"),
+            availability => format!("{availability:?}"),
         }
     };
     assert_eq!(

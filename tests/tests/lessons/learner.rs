@@ -152,9 +152,10 @@ fn the_next_scheduled_event_is_always_allowed() {
     let scene = learner.ask(Command::Manual { on: true });
     let next = scene.next[0].label.clone();
     let actions = scene.actions.expect("manual mode lists them");
-    let may = |label: &str| actions.iter().find(|action| action.label == label).map(|action| action.may.clone());
-    assert_eq!(may(&next), Some(quorum_scene::Availability::Yes));
-    assert!(matches!(may("crash n1"), Some(quorum_scene::Availability::No(_))));
+    let availability =
+        |label: &str| actions.iter().find(|action| action.label == label).map(|action| action.availability.clone());
+    assert_eq!(availability(&next), Some(quorum_scene::Availability::Yes));
+    assert!(matches!(availability("crash n1"), Some(quorum_scene::Availability::No(_))));
     assert_eq!(learner.act(&next).clock.event, 1);
 }
 

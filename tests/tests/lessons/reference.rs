@@ -64,7 +64,7 @@ fn condition_table<'a>(conditions: impl Iterator<Item = &'a PredicateDoc>) -> St
         let mut text = doc.about.clone();
         text.extend(doc.takes.iter().map(|takes| format!(" Takes {takes}.")));
         for argument in &doc.arguments {
-            let required = if argument.must { ", required" } else { "" };
+            let required = if argument.is_required { ", required" } else { "" };
             text += &format!("<br>`{}` ({}{required}): {}", argument.name, argument.takes, argument.about);
         }
         (doc.name.as_str(), text)

@@ -85,7 +85,7 @@ fn arguments_describe_their_allowed_values() {
     let argument = |predicate_name: &str, name: &str| {
         let arguments = &predicate(predicate_name).arguments;
         let argument = arguments.iter().find(|argument| argument.name == name).expect("it has such an argument");
-        (argument.takes.clone(), argument.must)
+        (argument.takes.clone(), argument.is_required)
     };
     assert_eq!(argument("leader", "node"), ("a node".to_owned(), false));
     assert_eq!(argument("leader", "term-at-least"), ("a whole number".to_owned(), false));

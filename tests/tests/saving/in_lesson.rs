@@ -152,5 +152,8 @@ fn a_reopened_prediction_can_be_restarted_or_answered() {
     let TaskView::Predict { chosen, verdict: again, .. } = ended.lesson.expect("open").task else {
         panic!("a prediction")
     };
-    assert_eq!((chosen.as_deref(), again.map(|again| again.truth)), (Some("no"), Some(verdict.truth)));
+    assert_eq!(
+        (chosen.as_deref(), again.map(|again| again.correct_answer)),
+        (Some("no"), Some(verdict.correct_answer))
+    );
 }

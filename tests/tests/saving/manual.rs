@@ -15,16 +15,16 @@ fn in_manual_mode_the_next_event_happens_at_its_due_time() {
     let actions = manual.actions.expect("manual mode lists them");
     let next = &manual.next[0];
     let due = actions.iter().find(|action| action.label == next.label).expect("the next event is listed");
-    assert_eq!((&due.may, due.due_us), (&Availability::Yes, Some(next.time_us)));
+    assert_eq!((&due.availability, due.due_us), (&Availability::Yes, Some(next.time_us)));
     let early = actions
         .iter()
-        .filter(|action| action.may == Availability::ClockFault && action.label.starts_with("fire"))
+        .filter(|action| action.availability == Availability::ClockFault && action.label.starts_with("fire"))
         .count();
     assert_eq!(early, 4, "the other servers' timers");
     let fired = lab.ask(act(&next.label)).expect("it is due");
     assert_eq!((fired.clock.now_us, fired.clock.clock_faults), (next.time_us, 0));
     for action in fired.actions.expect("still manual") {
-        if let Availability::No(why) = action.may {
+        if let Availability::No(why) = action.availability {
             assert!(!say(&why).contains('⟦'));
         }
     }

@@ -67,7 +67,7 @@ fn session(seed: u64, steps: &[(u8, u16, u32)]) -> (Lab, Scene) {
             0..4 => {
                 let listed = lab.ask(Command::Manual { on: true }).expect("a mode").actions.expect("listed");
                 let available: Vec<_> =
-                    listed.into_iter().filter(|action| !matches!(action.may, Availability::No(_))).collect();
+                    listed.into_iter().filter(|action| !matches!(action.availability, Availability::No(_))).collect();
                 lab.ask(Command::Manual { on: pick.is_multiple_of(2) }).expect("a mode");
                 act(&available[pick % available.len()].label)
             }

@@ -144,7 +144,7 @@ fn only_manual_actions_can_be_left_out() {
     let mut history = raft(3, 0, None, 42);
     run(&mut history, 600_000);
     let scheduled = label(&history, 1);
-    assert_eq!(history.without(1), Err(CounterfactualError::NotByHand(scheduled)));
+    assert_eq!(history.without(1), Err(CounterfactualError::NotManual(scheduled)));
     assert_eq!(history.without(90_000), Err(CounterfactualError::NoEvent(90_000)));
     assert_eq!(history.without(0), Err(CounterfactualError::NoEvent(0)));
     assert_eq!(history.branches().len(), 1);
@@ -161,7 +161,7 @@ fn an_untimed_run_repeats_the_same_actions_in_the_same_order() {
     }
     let replay = recording.replay::<quorum_protocols::raft::Raft>().expect("a good recording");
     let mut history = replay.history;
-    assert_eq!((replay.departure, history.timely(), history.len()), (None, false, 8));
+    assert_eq!((replay.departure, history.is_in_time_order(), history.len()), (None, false, 8));
     history.seek(8);
     let without = history.without(5).expect("a manual action");
     assert_eq!((without.first.clone(), skipped_events(&without)), (None, vec![6]));

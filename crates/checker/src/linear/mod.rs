@@ -25,4 +25,4 @@ mod texts;
 pub use history::{BadHistory, History, Operation};
 pub use meanings::{MachineCall, check_calls};
 pub use models::{Counter, KeyValue, KeyValueStep, Lock, Model};
-pub use search::{Misfit, Part, PartVerdict, Verdict, check, verdict};
+pub use search::{OrderConflict, Part, PartVerdict, Verdict, check, verdict};

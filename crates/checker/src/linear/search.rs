@@ -28,7 +28,7 @@ pub enum PartVerdict {
     /// others need them.
     Order(Vec<usize>),
     /// There's no valid order.
-    Misfit(Misfit),
+    OrderConflict(OrderConflict),
     /// The search took too many steps or too much memory, or another part already settled the verdict.
     Undecided,
 }
@@ -39,7 +39,7 @@ impl PartVerdict {
         let rename = |order: &mut Vec<usize>| order.iter_mut().for_each(|at| *at = places[*at]);
         match self {
             PartVerdict::Order(order) => rename(order),
-            PartVerdict::Misfit(Misfit { breaks, longest, stuck }) => {
+            PartVerdict::OrderConflict(OrderConflict { breaks, longest, stuck }) => {
                 *breaks = places[*breaks];
                 rename(longest);
                 rename(stuck);
@@ -51,7 +51,7 @@ impl PartVerdict {
 
 /// Why there's no valid order.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Misfit {
+pub struct OrderConflict {
     /// The operation whose return left no valid order. It's the first such operation, unless
     /// that would take much longer to find than the verdict.
     pub breaks: usize,
@@ -77,7 +77,7 @@ pub enum Verdict {
 /// (Herlihy and Wing 1990, theorem 1).
 pub fn verdict(parts: &[Part]) -> Verdict {
     let any = |is: fn(&PartVerdict) -> bool| parts.iter().any(|part| is(&part.found));
-    if any(|found| matches!(found, PartVerdict::Misfit(_))) {
+    if any(|found| matches!(found, PartVerdict::OrderConflict(_))) {
         Verdict::Not
     } else if any(|found| matches!(found, PartVerdict::Undecided)) {
         Verdict::Undecided
@@ -122,8 +122,8 @@ pub fn check<M: Model>(history: &History<M::Call, M::Answer>, steps_max: u64) ->
     }
     drop(searches);
     for (part, members) in parts.iter_mut().zip(members.values()) {
-        if let PartVerdict::Misfit(misfit) = &mut part.found {
-            misfit.breaks = first_break::<M>(operations, members, misfit.breaks, steps);
+        if let PartVerdict::OrderConflict(order_conflict) = &mut part.found {
+            order_conflict.breaks = first_break::<M>(operations, members, order_conflict.breaks, steps);
         }
     }
     parts
@@ -144,8 +144,9 @@ fn first_break<M: Model>(
     let mut returns: Vec<(u64, usize)> = members.iter().filter_map(returned).collect();
     returns.compact_sort();
     let given = returns.partition_point(|other| Some(*other) < returned(&breaks));
-    let has_order =
-        |moment| !matches!(Search::<M>::new(operations, members, moment).run(steps, BYTES_MAX), PartVerdict::Misfit(_));
+    let has_order = |moment| {
+        !matches!(Search::<M>::new(operations, members, moment).run(steps, BYTES_MAX), PartVerdict::OrderConflict(_))
+    };
     // Usually it's the given one.
     if !has_order(returns[given].0) {
         return breaks;
@@ -266,7 +267,7 @@ impl<M: Model> Search<M> {
             self.dead_end(self.at);
             match self.go_back() {
                 Some(next) => self.at = next,
-                None => return self.misfit(),
+                None => return self.order_conflict(),
             }
         }
         PartVerdict::Order(self.order())
@@ -350,9 +351,13 @@ impl<M: Model> Search<M> {
         }
     }
 
-    fn misfit(&mut self) -> PartVerdict {
+    fn order_conflict(&mut self) -> PartVerdict {
         let DeadEnd { order, stuck, .. } = self.longest.take().expect("a search goes back from a dead end only");
-        PartVerdict::Misfit(Misfit { breaks: self.members[self.entries[self.breaks].operation], longest: order, stuck })
+        PartVerdict::OrderConflict(OrderConflict {
+            breaks: self.members[self.entries[self.breaks].operation],
+            longest: order,
+            stuck,
+        })
     }
 
     /// The placed operations, in order.

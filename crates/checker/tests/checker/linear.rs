@@ -1,7 +1,8 @@
 //! Linearizability: well-known examples, and 100,000 random histories compared with stateright's tester.
 
 use quorum_checker::linear::{
-    BadHistory, Counter, History, KeyValue, Lock, Misfit, Model, Operation, Part, PartVerdict, Verdict, check, verdict,
+    BadHistory, Counter, History, KeyValue, Lock, Model, Operation, OrderConflict, Part, PartVerdict, Verdict, check,
+    verdict,
 };
 use quorum_kernel::operation::{CounterCall, KeyValueAnswer, KeyValueCall, KeyValueVerb, LockCall, LockVerb};
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, register};
@@ -51,9 +52,9 @@ fn order(operations: Vec<Op>) -> Vec<usize> {
     }
 }
 
-fn misfit(operations: Vec<Op>) -> Misfit {
+fn order_conflict(operations: Vec<Op>) -> OrderConflict {
     match check_one(operations) {
-        PartVerdict::Misfit(misfit) => misfit,
+        PartVerdict::OrderConflict(order_conflict) => order_conflict,
         other => panic!("{other:?}"),
     }
 }
@@ -68,13 +69,13 @@ fn a_read_during_a_write_can_see_the_old_or_the_new_value() {
 #[test]
 fn a_stale_read_is_not_linearizable() {
     let stale = vec![write("a", 0, "1", Some(1)), write("a", 2, "2", Some(3)), read("b", 4, 5, Some("1"))];
-    assert_eq!(misfit(stale), Misfit { breaks: 2, longest: vec![0, 1], stuck: vec![2] });
+    assert_eq!(order_conflict(stale), OrderConflict { breaks: 2, longest: vec![0, 1], stuck: vec![2] });
 }
 
 #[test]
 fn a_read_cannot_see_an_older_value_than_an_earlier_read() {
     let back = vec![write("a", 0, "1", Some(20)), read("b", 1, 2, Some("1")), read("c", 3, 4, None)];
-    assert_eq!(misfit(back).breaks, 2);
+    assert_eq!(order_conflict(back).breaks, 2);
 }
 
 #[test]
@@ -87,7 +88,7 @@ fn a_split_brain_is_found() {
         read("d", 4, 5, Some("2")),
         read("c", 6, 7, Some("1")),
     ];
-    assert_eq!(misfit(split).breaks, 3, "no write can have happened between the reads");
+    assert_eq!(order_conflict(split).breaks, 3, "no write can have happened between the reads");
 }
 
 #[test]
@@ -96,7 +97,7 @@ fn a_call_that_never_returned_may_have_happened_or_not() {
     assert_eq!(order(open(Some("1"))), [0, 1]);
     assert_eq!(order(open(None)), [1], "nothing needs the write");
     let twice = vec![write("a", 0, "1", None), read("b", 5, 6, Some("1")), read("b", 7, 8, None)];
-    assert_eq!(misfit(twice), Misfit { breaks: 2, longest: vec![0, 1], stuck: vec![2] });
+    assert_eq!(order_conflict(twice), OrderConflict { breaks: 2, longest: vec![0, 1], stuck: vec![2] });
     // It can take effect after all others have returned, but only once.
     let late = vec![cas("a", 0, ("1", "2"), None), write("b", 1, "1", Some(2)), read("b", 3, 4, Some("2"))];
     assert_eq!(order(late), [1, 0, 2]);
@@ -107,7 +108,7 @@ fn a_call_that_never_returned_may_have_happened_or_not() {
         write("b", 5, "1", Some(6)),
         read("b", 7, 8, Some("2")),
     ];
-    assert_eq!(misfit(again).breaks, 4);
+    assert_eq!(order_conflict(again).breaks, 4);
     // If no call returned, there's nothing to explain.
     assert!(order(vec![write("a", 0, "1", None), cas("b", 0, ("1", "2"), None)]).is_empty());
 }
@@ -123,7 +124,7 @@ fn the_first_operation_that_breaks_the_order_is_found() {
         read("b", 3, 4, Some("7")),
         read("b", 200, 201, Some("7")),
     ];
-    let Misfit { breaks, longest, stuck } = misfit(history);
+    let OrderConflict { breaks, longest, stuck } = order_conflict(history);
     assert_eq!((breaks, longest.len(), stuck), (4, 4, vec![4]));
 }
 
@@ -134,10 +135,10 @@ fn appends_show_their_order() {
     };
     assert_eq!(order(split("bcda")), [1, 2, 0, 3]);
     assert_eq!(order(split("abcd")), [0, 1, 2, 3]);
-    assert_eq!(misfit(split("bcad ")).breaks, 3);
+    assert_eq!(order_conflict(split("bcad ")).breaks, 3);
     // These appends don't overlap.
     let later = vec![append("a", 0, "a", 1), append("b", 2, "b", 3), read("c", 4, 5, Some("ba"))];
-    assert_eq!(misfit(later), Misfit { breaks: 2, longest: vec![0, 1], stuck: vec![2] });
+    assert_eq!(order_conflict(later), OrderConflict { breaks: 2, longest: vec![0, 1], stuck: vec![2] });
 }
 
 #[test]
@@ -154,18 +155,18 @@ fn compare_and_swap_and_delete_are_checked() {
         cas("a", 2, ("1", "2"), Some((9, true))),
         cas("b", 3, ("1", "3"), Some((8, true))),
     ];
-    assert_eq!(misfit(both), Misfit { breaks: 1, longest: vec![0, 2], stuck: vec![1] });
+    assert_eq!(order_conflict(both), OrderConflict { breaks: 1, longest: vec![0, 2], stuck: vec![1] });
     let deleted = |seen| {
         let delete = operation("b", 2, "", KeyValueVerb::Delete, Some((3, KeyValueAnswer::Done)));
         vec![write("a", 0, "1", Some(1)), delete, read("a", 4, 5, seen)]
     };
     assert_eq!(order(deleted(None)), [0, 1, 2]);
-    assert_eq!(misfit(deleted(Some("1"))).breaks, 2);
+    assert_eq!(order_conflict(deleted(Some("1"))).breaks, 2);
     // An empty string is a value too.
-    assert_eq!(misfit(deleted(Some(""))).breaks, 2);
+    assert_eq!(order_conflict(deleted(Some(""))).breaks, 2);
     // An answer of the wrong kind isn't linearizable.
     let nonsense = vec![operation("a", 0, "", KeyValueVerb::Get, Some((1, KeyValueAnswer::Swapped(true))))];
-    assert_eq!(misfit(nonsense), Misfit { breaks: 0, longest: vec![], stuck: vec![0] });
+    assert_eq!(order_conflict(nonsense), OrderConflict { breaks: 0, longest: vec![], stuck: vec![0] });
 }
 
 #[test]
@@ -180,8 +181,8 @@ fn a_lost_update_is_found_and_other_keys_do_not_matter() {
     let parts = check_all::<KeyValue>(lost);
     assert_eq!(verdict(&parts), Verdict::Not);
     assert_eq!((parts[0].name.as_str(), parts[1].name.as_str()), ("x", "y"));
-    let PartVerdict::Misfit(misfit) = &parts[0].found else { panic!("an update was lost") };
-    assert_eq!((misfit.longest.len(), &*misfit.stuck, misfit.breaks), (2, &[3][..], 3));
+    let PartVerdict::OrderConflict(order_conflict) = &parts[0].found else { panic!("an update was lost") };
+    assert_eq!((order_conflict.longest.len(), &*order_conflict.stuck, order_conflict.breaks), (2, &[3][..], 3));
     assert_eq!(parts[1].found, PartVerdict::Order(vec![2]));
 }
 
@@ -196,7 +197,10 @@ fn one_key_without_an_order_is_enough() {
     operations.push(operation("reader", 13, "stale", KeyValueVerb::Get, Some((14, value(Some("1"))))));
     let parts = check::<KeyValue>(&History::new(operations).expect("a history"), u64::MAX);
     assert_eq!((verdict(&parts), &parts[0].found), (Verdict::Not, &PartVerdict::Undecided));
-    assert!(matches!(&parts[1].found, PartVerdict::Misfit(misfit) if misfit.breaks == 15), "{parts:?}");
+    assert!(
+        matches!(&parts[1].found, PartVerdict::OrderConflict(order_conflict) if order_conflict.breaks == 15),
+        "{parts:?}"
+    );
 }
 
 #[test]
@@ -409,14 +413,19 @@ fn results_match_a_brute_force_search() {
                 every_order(&history, None, &mut Vec::new(), &mut |other| is_valid_order |= other == order);
                 assert!(is_valid_order, "seed {seed}: {order:?} isn't a valid order of {history:#?}");
             }
-            PartVerdict::Misfit(misfit) => {
+            PartVerdict::OrderConflict(order_conflict) => {
                 assert!(!whole, "seed {seed}: {history:#?}");
-                assert_eq!(misfit.longest.len(), longest, "seed {seed}: {history:#?}");
+                assert_eq!(order_conflict.longest.len(), longest, "seed {seed}: {history:#?}");
                 let mut is_valid_order = false;
-                every_order(&history, None, &mut Vec::new(), &mut |other| is_valid_order |= other == misfit.longest);
-                assert!(is_valid_order && !misfit.stuck.is_empty(), "seed {seed}: {misfit:?} of {history:#?}");
+                every_order(&history, None, &mut Vec::new(), &mut |other| {
+                    is_valid_order |= other == order_conflict.longest
+                });
+                assert!(
+                    is_valid_order && !order_conflict.stuck.is_empty(),
+                    "seed {seed}: {order_conflict:?} of {history:#?}"
+                );
                 // There's no order up to that return, but there's one up to just before it.
-                let broke = history[misfit.breaks].reply.as_ref().expect("it returned").0;
+                let broke = history[order_conflict.breaks].reply.as_ref().expect("it returned").0;
                 assert!(!brute_force(&until(&history, broke)).0, "seed {seed}: {history:#?}");
                 assert!(brute_force(&until(&history, broke - 1)).0, "seed {seed}: {history:#?}");
                 misfits += 1;

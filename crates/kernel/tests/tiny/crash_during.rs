@@ -167,10 +167,10 @@ fn a_steps_effects_are_predicted_in_order() {
     let ask = |from| Step::Deliver { from, to: VOTER, message: Message::Ask };
     let vote = Effect::Send { to: n(2), message: Message::Vote };
     let write = Effect::Write { write: Voted(n(2)), forced: true };
-    let foreseen = |order, from| bench(order).world.foreseen(&ask(from), None);
-    assert_eq!(foreseen(Order::WriteThenSend, n(2)), Some(vec![write.clone(), vote.clone()]));
-    assert_eq!(foreseen(Order::SendThenWrite, n(2)), Some(vec![vote, write]));
-    assert_eq!(foreseen(Order::WriteThenSend, VOTER), None, "not in flight");
+    let preview_effects = |order, from| bench(order).world.preview_effects(&ask(from), None);
+    assert_eq!(preview_effects(Order::WriteThenSend, n(2)), Some(vec![write.clone(), vote.clone()]));
+    assert_eq!(preview_effects(Order::SendThenWrite, n(2)), Some(vec![vote, write]));
+    assert_eq!(preview_effects(Order::WriteThenSend, VOTER), None, "not in flight");
 }
 
 #[test]

@@ -174,7 +174,7 @@ steps! {
         /// The ID of a safety property.
         property: String,
         /// How many actions of each kind the learner can use. Faults that aren't listed can't be used.
-        budget: BTreeMap<Spend, u32>,
+        budget: BTreeMap<BudgetItem, u32>,
         /// One way to do it. The lesson check replays it.
         solution: Vec<Move>,
         /// The smallest number of actions known to do it.
@@ -347,7 +347,7 @@ pub struct Note {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
-pub enum Spend {
+pub enum BudgetItem {
     /// Crashing a node. A fault.
     Crashes,
     /// Wiping a node's disk. A fault.
@@ -453,26 +453,26 @@ impl Step {
     }
 }
 
-impl Spend {
+impl BudgetItem {
     /// Whether this is a fault. Faults that aren't in a budget can't be used.
     pub fn is_fault(self) -> bool {
-        !matches!(self, Spend::Deliveries | Spend::Delays | Spend::Fires | Spend::Requests)
+        !matches!(self, BudgetItem::Deliveries | BudgetItem::Delays | BudgetItem::Fires | BudgetItem::Requests)
     }
 
     /// The name in `lesson.json`.
     pub fn word(self) -> &'static str {
         match self {
-            Spend::Crashes => "crashes",
-            Spend::Wipes => "wipes",
-            Spend::Drops => "drops",
-            Spend::Duplicates => "duplicates",
-            Spend::Cuts => "cuts",
-            Spend::Pauses => "pauses",
-            Spend::Clocks => "clocks",
-            Spend::Deliveries => "deliveries",
-            Spend::Delays => "delays",
-            Spend::Fires => "fires",
-            Spend::Requests => "requests",
+            BudgetItem::Crashes => "crashes",
+            BudgetItem::Wipes => "wipes",
+            BudgetItem::Drops => "drops",
+            BudgetItem::Duplicates => "duplicates",
+            BudgetItem::Cuts => "cuts",
+            BudgetItem::Pauses => "pauses",
+            BudgetItem::Clocks => "clocks",
+            BudgetItem::Deliveries => "deliveries",
+            BudgetItem::Delays => "delays",
+            BudgetItem::Fires => "fires",
+            BudgetItem::Requests => "requests",
         }
     }
 }

@@ -41,7 +41,7 @@ pub enum ProseFault {
     /// Two answers, or two explanations, have the same ID.
     SecondAnswer(String),
     /// There is an explanation for an answer that doesn't exist.
-    LonelyExplanation(String),
+    ExplanationWithoutAnswer(String),
     /// A question has no answers.
     NoAnswers,
     /// Lists, quotes or emphasis are nested too deeply.
@@ -116,7 +116,7 @@ impl ProseFault {
             Self::SecondPart(name) => with_name(Text::new("prose-second-part"), name),
             Self::EmptyPart(name) => with_name(Text::new("prose-empty-part"), name),
             Self::SecondAnswer(id) => with_name(Text::new("prose-second-answer"), id),
-            Self::LonelyExplanation(id) => with_name(Text::new("prose-lonely"), id),
+            Self::ExplanationWithoutAnswer(id) => with_name(Text::new("prose-lonely"), id),
             Self::NoAnswers => Text::new("prose-no-answers"),
             Self::TooDeep => Text::new("prose-deep"),
             Self::BadLink(href) => with_name(Text::new("prose-link"), href),

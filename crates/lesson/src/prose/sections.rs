@@ -247,7 +247,7 @@ fn question(chunk: &Chunk, heading_line: u32, findings: &mut Findings) -> Questi
                 choice.why = text;
                 continue;
             }
-            (Entry::Why, None) => ProseFault::LonelyExplanation(id),
+            (Entry::Why, None) => ProseFault::ExplanationWithoutAnswer(id),
             _ => ProseFault::SecondAnswer(id),
         };
         findings.push(fault.at(chunk.line));

@@ -147,7 +147,7 @@ impl Trial {
     pub fn crash_midway(&mut self, skipped: u64, after: u32) -> Outcome {
         let effects = |trial: &Self, step: &Action| {
             let run = trial.history.run();
-            run.foreseen(trial.history.due_at().unwrap_or(run.now()), step).unwrap_or_default()
+            run.preview_effects(trial.history.due_at().unwrap_or(run.now()), step).unwrap_or_default()
         };
         let matters = |effect: &Effect<Node>| match effect {
             Effect::Send { to, .. } => to.is_client(),

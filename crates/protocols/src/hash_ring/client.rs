@@ -27,7 +27,7 @@ pub struct Client {
     /// Requests to start after the current one, oldest first.
     pub queue: VecDeque<Request>,
     /// The latest answer.
-    pub told: Option<Reply>,
+    pub last_answer: Option<Reply>,
 }
 
 /// A request in progress.
@@ -62,7 +62,7 @@ impl Client {
     /// A client that has just started its life number `life`. It knows the view from the start of the run.
     pub fn new(config: &Config, life: u32) -> Self {
         let serial = Serial { life, number: 0 };
-        Self { serial, view: config.first_view(), call: None, queue: VecDeque::new(), told: None }
+        Self { serial, view: config.first_view(), call: None, queue: VecDeque::new(), last_answer: None }
     }
 
     /// How many of its requests have been answered in this life.
@@ -207,7 +207,7 @@ impl Node<'_, '_, HashRing, Client> {
     }
 
     fn answer(&mut self, reply: Reply) {
-        self.state.told = Some(reply.clone());
+        self.state.last_answer = Some(reply.clone());
         self.fx.reply(reply);
         self.fx.cancel_timer(Timer::Retry);
         if let Some(request) = self.state.queue.pop_front() {

@@ -83,7 +83,7 @@ pub(super) enum Move {
     /// The key goes to a server that joins, or had an owner that leaves.
     Needed,
     /// The key goes to a server that was there before, although no owner leaves.
-    Needless,
+    Unnecessary,
 }
 
 /// Whether a view's membership change copies a key to new owners, and whether it has to.
@@ -94,7 +94,7 @@ pub(super) fn move_of(config: &Config, view: View, key: &str) -> Option<Move> {
     let gains = owners(next).minus(had);
     let (joining, leaving) = (next.minus(view.members), view.members.minus(next));
     let needed = gains.minus(joining).is_empty() || !had.and(leaving).is_empty();
-    (!gains.is_empty()).then_some(if needed { Move::Needed } else { Move::Needless })
+    (!gains.is_empty()).then_some(if needed { Move::Needed } else { Move::Unnecessary })
 }
 
 /// Every key that some server stores.

@@ -119,7 +119,7 @@ impl Inspect for HashRing {
             Note::Finished { key, version: Some(version), wrote: false } => text!("hash-ring-note-read", version, key),
             Note::Corrected { by, view } => text!("hash-ring-note-corrected", by, view = explain::view(*view)),
             Note::Adopted { view, drops } => text!("hash-ring-note-adopted", view = explain::view(*view), drops),
-            Note::TurnedAway { client, epoch } => text!("hash-ring-note-turned-away", client, epoch),
+            Note::Rejected { client, epoch } => text!("hash-ring-note-turned-away", client, epoch),
             Note::HandsOver { to, keys } => text!("hash-ring-note-hands-over", to, keys),
             Note::TakesOver { from, keys } => text!("hash-ring-note-takes-over", from, keys),
             Note::HasAll { .. } => text!("hash-ring-note-has-all"),

@@ -25,7 +25,7 @@ pub fn strokes(event: &TraceEvent<HashRing>) -> Vec<Stroke> {
         TraceEvent::Noted { node, note: Note::TakesOver { from, keys } } => {
             (node, StrokeKind::mark(text!("hash-ring-lane-takes-over", node = from, keys), Tone::Grant))
         }
-        TraceEvent::Noted { node, note: Note::TurnedAway { client, epoch } } => {
+        TraceEvent::Noted { node, note: Note::Rejected { client, epoch } } => {
             (node, StrokeKind::mark(text!("hash-ring-lane-turned-away", client, epoch), Tone::Refuse))
         }
         _ => return Vec::new(),

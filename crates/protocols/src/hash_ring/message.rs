@@ -76,7 +76,7 @@ pub enum Note {
         drops: u32,
     },
     /// A storage node rejects a request because the client's view is old.
-    TurnedAway { client: NodeId, epoch: Epoch },
+    Rejected { client: NodeId, epoch: Epoch },
     /// A member sends keys to a node that takes them over.
     HandsOver { to: NodeId, keys: u32 },
     /// A node receives keys from a member.

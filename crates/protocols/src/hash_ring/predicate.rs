@@ -98,7 +98,7 @@ impl ProtocolCondition<HashRing> for Predicate {
                 !newest.is_changing() && newest.members.len() <= *servers && fullest(world).0 <= *keys_each
             }
             Predicate::Told { client, answer } => {
-                let told = self::client(world, *client).and_then(|client| client.told.as_ref());
+                let told = self::client(world, *client).and_then(|client| client.last_answer.as_ref());
                 told.is_some_and(|told| told.to_string() == *answer)
             }
         }

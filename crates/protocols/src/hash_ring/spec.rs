@@ -103,7 +103,7 @@ fn fold_moves(ghost: &mut Shared<Ghost>, world: &World<HashRing>, happened: &[Tr
         for (key, _) in items {
             if !view.gains(&config.places, *node, key) {
                 ghost.break_with(text!("hash-ring-moved-for-nothing", key, node, from));
-            } else if explain::move_of(config, view, key) == Some(Move::Needless) {
+            } else if explain::move_of(config, view, key) == Some(Move::Unnecessary) {
                 ghost.break_with(explain::moved_too_many(world, view));
             }
         }

@@ -42,7 +42,7 @@ impl Node<'_, '_, HashRing, ()> {
         let ours = self.view();
         let serves = self.config.serves(theirs.epoch, ours.epoch);
         if !serves {
-            self.fx.note(Note::TurnedAway { client, epoch: theirs.epoch });
+            self.fx.note(Note::Rejected { client, epoch: theirs.epoch });
             self.fx.send(client, Message::Stale { view: ours });
         }
         serves

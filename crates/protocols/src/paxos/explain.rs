@@ -21,8 +21,8 @@ pub(super) fn waiting(world: &World<Paxos>) -> impl Iterator<Item = NodeId> {
     })
 }
 
-pub(super) fn value_learnt(ghost: &Ghost, _: &World<Paxos>) -> Text {
-    match &ghost.learnt {
+pub(super) fn value_learned(ghost: &Ghost, _: &World<Paxos>) -> Text {
+    match &ghost.learned {
         None => text!("paxos-nobody-learnt"),
         Some((first, value)) => text!("paxos-first-learnt", node = first, value),
     }
@@ -31,9 +31,9 @@ pub(super) fn value_learnt(ghost: &Ghost, _: &World<Paxos>) -> Text {
 pub(super) fn agreement(ghost: &Ghost, world: &World<Paxos>) -> Text {
     let informed = running(world).filter(|(.., server)| server.chosen.is_some());
     let informed: Vec<_> = informed.map(|(id, ..)| Arg::from(id)).collect();
-    match &ghost.learnt {
+    match &ghost.learned {
         Some((_, value)) if !informed.is_empty() => text!("paxos-know", nodes = informed, value),
-        _ => value_learnt(ghost, world),
+        _ => value_learned(ghost, world),
     }
 }
 
@@ -94,7 +94,7 @@ pub(super) fn one_value(ghost: &Ghost, _: &World<Paxos>) -> Text {
 pub(super) fn decided(ghost: &Ghost, world: &World<Paxos>) -> Text {
     let waiting: Vec<Arg> = waiting(world).map(Arg::from).collect();
     if waiting.is_empty() {
-        return value_learnt(ghost, world);
+        return value_learned(ghost, world);
     }
     match ballots(world).map(|(ballot, ..)| ballot).max() {
         Some(ballot) => text!("paxos-want-in-ballot", nodes = waiting, ballot),

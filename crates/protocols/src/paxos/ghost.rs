@@ -27,7 +27,7 @@ pub struct Facts {
     /// The ballots that were started.
     pub begun: BTreeSet<Ballot>,
     /// The first server that learned a value, and this value.
-    pub learnt: Option<(NodeId, Value)>,
+    pub learned: Option<(NodeId, Value)>,
     /// The first proposal that adopted its value, and the ballot that the value came from.
     pub adopted: Option<(Proposal, Ballot)>,
 }

@@ -117,14 +117,14 @@ impl Inspect for Paxos {
             Note::Accepted { proposal: Proposal { ballot, value } } => text!("paxos-note-accepted", value, ballot),
             Note::GaveUp { ballot, promised: Some(promised) } => text!("paxos-note-outdone", ballot, promised),
             Note::GaveUp { ballot, promised: None } => text!("paxos-note-gave-up", ballot),
-            Note::Learnt { value } => text!("paxos-note-learnt", value),
+            Note::Learned { value } => text!("paxos-note-learnt", value),
         }
     }
 
     fn era(node: NodeId, note: &Note) -> Option<Text> {
         match note {
             Note::Began { ballot } => Some(text!("paxos-era-begins", ballot, node)),
-            Note::Learnt { value } => Some(text!("paxos-era-learnt", value, node)),
+            Note::Learned { value } => Some(text!("paxos-era-learnt", value, node)),
             _ => None,
         }
     }
@@ -141,7 +141,7 @@ impl Inspect for Paxos {
             Note::Accepted { proposal: Proposal { ballot, value } } => {
                 vec![StrokeKind::mark(text!("paxos-lane-accepts", value, ballot), Tone::Lead)]
             }
-            Note::Learnt { value } => {
+            Note::Learned { value } => {
                 vec![StrokeKind::end(), StrokeKind::mark(text!("paxos-lane-learns", value), Tone::Grant)]
             }
         }

@@ -8,7 +8,7 @@ impl Node<'_, '_> {
         if self.state.chosen.is_some() {
             return;
         }
-        self.fx.note(Note::Learnt { value: value.clone() });
+        self.fx.note(Note::Learned { value: value.clone() });
         match core::mem::take(&mut self.state.phase) {
             Phase::Idle => {}
             Phase::Preparing(_) | Phase::Accepting(_) => self.fx.cancel_timer(Timer::Patience),

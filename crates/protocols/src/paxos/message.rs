@@ -102,5 +102,5 @@ pub enum Note {
         promised: Option<Ballot>,
     },
     /// A server learned the chosen value (§2.3).
-    Learnt { value: Value },
+    Learned { value: Value },
 }

@@ -206,7 +206,7 @@ impl Replicated for Paxos {
         Some(client::Reply::done(serial, value))
     }
 
-    fn askable(config: &Config) -> u8 {
+    fn entry_servers(config: &Config) -> u8 {
         config.proposers
     }
 }

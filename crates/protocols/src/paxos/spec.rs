@@ -31,7 +31,13 @@ static PROPERTIES: &[Property<Paxos>] = &[
         |_, world| explain::waiting(world).next().is_none(),
         explain::decided,
     ),
-    property(Mode::Sometimes, "value-learnt", fold_agreement, |ghost, _| ghost.learnt.is_some(), explain::value_learnt),
+    property(
+        Mode::Sometimes,
+        "value-learnt",
+        fold_agreement,
+        |ghost, _| ghost.learned.is_some(),
+        explain::value_learned,
+    ),
     property(
         Mode::Sometimes,
         "value-adopted",
@@ -44,9 +50,9 @@ static PROPERTIES: &[Property<Paxos>] = &[
 /// "Only a single value is chosen" (§2.1), so no two servers learn different values.
 fn fold_agreement(ghost: GhostMut<'_>, _: &World<Paxos>, happened: &[TraceEvent<Paxos>]) {
     for (node, note) in notes(happened) {
-        let Note::Learnt { value } = note else { continue };
-        match &ghost.learnt {
-            None => ghost.learnt = Some((node, value.clone())),
+        let Note::Learned { value } = note else { continue };
+        match &ghost.learned {
+            None => ghost.learned = Some((node, value.clone())),
             Some((_, first)) if first == value => {}
             Some((first, other)) => {
                 let text = text!("paxos-learnt-differently", a = first, first = other, b = node, second = value);
@@ -97,7 +103,7 @@ fn fold_learnt_is_chosen(ghost: GhostMut<'_>, world: &World<Paxos>, happened: &[
             TraceEvent::Wrote { node, write: Write::Accepted { proposal, .. }, .. } => {
                 vote(ghost, world, *node, proposal);
             }
-            TraceEvent::Noted { node, note: Note::Learnt { value } }
+            TraceEvent::Noted { node, note: Note::Learned { value } }
                 if ghost.chosen.as_ref().is_none_or(|chosen| chosen.value != *value) =>
             {
                 ghost.break_with(text!("paxos-learnt-unchosen", node, value));

@@ -21,7 +21,7 @@ impl Node<'_, '_> {
         // "It increments its current term […] votes for itself and issues RequestVote RPCs" (§5.2). The vote has to be
         // on disk first, so that the server doesn't vote again in this term after a crash.
         self.fx.force(Write::Ballot { term, voted_for: Some(self.id) });
-        self.fx.note(Note::Stood { term });
+        self.fx.note(Note::StartedElection { term });
         self.reset_election_timer();
         let request = Message::RequestVote(RequestVote { term, last: self.disk().log.end() });
         for peer in self.peers() {

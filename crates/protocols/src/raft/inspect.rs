@@ -108,7 +108,7 @@ impl Inspect for Raft {
 
     fn describe_note(note: &Note) -> Text {
         match note {
-            Note::Stood { term } => text!("raft-note-stood", term),
+            Note::StartedElection { term } => text!("raft-note-stood", term),
             Note::Voted { term, candidate } => text!("raft-note-voted", term, candidate),
             Note::BecameLeader { term, .. } => text!("raft-note-leads", term),
             Note::SteppedDown { term } => text!("raft-note-stepped-down", term),
@@ -145,7 +145,7 @@ impl Inspect for Raft {
 
     fn era(node: NodeId, note: &Note) -> Option<Text> {
         match note {
-            Note::Stood { term } => Some(text!("raft-era-stands", term, node)),
+            Note::StartedElection { term } => Some(text!("raft-era-stands", term, node)),
             Note::BecameLeader { term, .. } => Some(text!("raft-era-leads", term, node)),
             _ => None,
         }
@@ -154,7 +154,7 @@ impl Inspect for Raft {
     /// A bar while a server is a candidate or leader, and a mark for each vote.
     fn draw(note: &Note) -> Vec<StrokeKind> {
         match note {
-            Note::Stood { term } => vec![StrokeKind::begin(text!("raft-lane-stands", term), Tone::Ask)],
+            Note::StartedElection { term } => vec![StrokeKind::begin(text!("raft-lane-stands", term), Tone::Ask)],
             Note::BecameLeader { term, .. } => vec![StrokeKind::begin(text!("raft-lane-leads", term), Tone::Lead)],
             Note::SteppedDown { .. } => vec![StrokeKind::end()],
             Note::Voted { term, candidate } => {

@@ -142,7 +142,7 @@ pub enum Timer {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Note {
     /// The server started an election (§5.2).
-    Stood { term: Term },
+    StartedElection { term: Term },
     /// The server voted for another one (§5.2).
     Voted { term: Term, candidate: NodeId },
     /// The server won an election (§5.2).

@@ -24,7 +24,7 @@ impl Account {
     }
 
     /// The participant that stores this account.
-    pub fn keeper(self) -> NodeId {
+    pub fn participant(self) -> NodeId {
         NodeId::server(self.0 + FIRST)
     }
 }
@@ -83,7 +83,7 @@ impl Transfer {
     /// Both participants, each with the amount to add to its account. The payer comes first.
     pub fn legs(self) -> [(NodeId, i64); 2] {
         let amount = i64::from(self.amount);
-        [(self.from.keeper(), -amount), (self.to.keeper(), amount)]
+        [(self.from.participant(), -amount), (self.to.participant(), amount)]
     }
 
     /// The payer's participant, then the receiver's.

@@ -24,13 +24,13 @@ pub struct Client {
     /// Requests to send after the current one, oldest first.
     pub queue: VecDeque<Request>,
     /// The latest answer.
-    pub told: Option<Outcome>,
+    pub last_answer: Option<Outcome>,
 }
 
 impl Client {
     /// A client that has just started its life number `life`.
     pub fn new(life: u32) -> Self {
-        Self { serial: Serial { life, number: 0 }, call: None, queue: VecDeque::new(), told: None }
+        Self { serial: Serial { life, number: 0 }, call: None, queue: VecDeque::new(), last_answer: None }
     }
 
     /// How many of its requests have been answered in this life.
@@ -72,8 +72,8 @@ impl Node<'_, '_, TwoPhaseCommit, Client> {
             return;
         }
         self.state.call = None;
-        self.state.told = Some(outcome);
-        self.fx.note(Note::Told { serial, outcome });
+        self.state.last_answer = Some(outcome);
+        self.fx.note(Note::Answered { serial, outcome });
         self.fx.reply(outcome);
         self.fx.cancel_timer(Timer::Retry);
         if let Some(request) = self.state.queue.pop_front() {

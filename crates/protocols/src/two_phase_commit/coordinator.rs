@@ -35,7 +35,7 @@ pub struct Collecting {
     /// Whether it started, or made progress, after the vote timer was set. It then gets another round before it times
     /// out.
     #[serde(skip)]
-    pub young: bool,
+    pub is_new: bool,
 }
 
 impl Node<'_, '_, TwoPhaseCommit, Coordinator> {
@@ -83,7 +83,7 @@ impl Node<'_, '_, TwoPhaseCommit, Coordinator> {
     /// and the request isn't in progress, all earlier attempts were aborted and can never commit (R* §3), so it's safe
     /// to try again.
     fn request(&mut self, client: NodeId, serial: Serial, request: Request) {
-        let known = |account: Account| self.config.members.index(account.keeper()).is_some();
+        let known = |account: Account| self.config.members.index(account.participant()).is_some();
         let possible = match request {
             Request::Transfer(transfer) => known(transfer.from) && known(transfer.to),
             Request::Audit => true,
@@ -117,12 +117,12 @@ impl Node<'_, '_, TwoPhaseCommit, Coordinator> {
     fn begin(&mut self, call: Call<Request>) {
         self.state.begun += 1;
         let tx = TxId { life: self.disk().lives, number: self.state.begun };
-        let young = !self.state.collecting.is_empty();
-        if !young {
+        let is_new = !self.state.collecting.is_empty();
+        if !is_new {
             self.fx.set_timer(Timer::Votes, self.config.votes.clone());
         }
         let Call { client, serial, command } = call;
-        self.state.collecting.insert(tx, Collecting { call, yes: BTreeSet::new(), read: BTreeMap::new(), young });
+        self.state.collecting.insert(tx, Collecting { call, yes: BTreeSet::new(), read: BTreeMap::new(), is_new });
         let Request::Transfer(transfer) = command else {
             self.fx.note(Note::Audits { tx, client });
             return self.audit(tx);
@@ -150,7 +150,7 @@ impl Node<'_, '_, TwoPhaseCommit, Coordinator> {
         let Some(audit) = self.state.collecting.get_mut(&tx) else { return };
         audit.read.insert(from, balance);
         // The audit is making progress, so it gets another round before it times out.
-        audit.young = true;
+        audit.is_new = true;
         self.audit(tx);
     }
 
@@ -225,11 +225,11 @@ impl Node<'_, '_, TwoPhaseCommit, Coordinator> {
 
     /// Votes didn't arrive in time. A coordinator that hasn't decided can abort on its own (BHG §7.4, timeout actions).
     fn votes_timed_out(&mut self) {
-        let old = self.state.collecting.iter().filter(|(_, collecting)| !collecting.young).map(|(tx, _)| *tx);
+        let old = self.state.collecting.iter().filter(|(_, collecting)| !collecting.is_new).map(|(tx, _)| *tx);
         for tx in old.collect::<Vec<_>>() {
             self.abort(tx, None);
         }
-        self.state.collecting.values_mut().for_each(|collecting| collecting.young = false);
+        self.state.collecting.values_mut().for_each(|collecting| collecting.is_new = false);
         if !self.state.collecting.is_empty() {
             self.fx.set_timer(Timer::Votes, self.config.votes.clone());
         }

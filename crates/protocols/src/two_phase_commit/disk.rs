@@ -30,7 +30,7 @@ pub struct Disk {
     #[serde(skip)]
     pub ended: BTreeMap<TxId, Decision>,
     /// On a participant: the sum of all committed changes to its account.
-    pub booked: i64,
+    pub committed_change: i64,
     /// On the coordinator: commits without an end record.
     pub committing: BTreeMap<TxId, Transfer>,
 }
@@ -75,7 +75,7 @@ impl Disk {
             }
             Record::Prepared { tx, prepared } => drop(self.in_doubt.insert(*tx, *prepared)),
             Record::Committed(tx) => {
-                self.booked += self.in_doubt.remove(tx).map_or(0, |prepared| prepared.delta);
+                self.committed_change += self.in_doubt.remove(tx).map_or(0, |prepared| prepared.delta);
                 self.ended.insert(*tx, Decision::Commit);
             }
             Record::Aborted(tx) => {
@@ -98,7 +98,7 @@ impl Disk {
 
     /// The balance of a participant's account.
     pub fn balance(&self) -> i64 {
-        OPENING + self.booked
+        OPENING + self.committed_change
     }
 
     /// The state of a transaction according to a participant's log, or `None` if the log doesn't mention it.

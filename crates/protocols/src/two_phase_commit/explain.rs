@@ -18,7 +18,7 @@ pub(super) fn decision(decision: Decision) -> Text {
 pub(super) fn vote(vote: Vote) -> Text {
     match vote {
         Vote::Yes => text!("tpc-vote-yes"),
-        Vote::TooLittle => text!("tpc-vote-too-little"),
+        Vote::InsufficientFunds => text!("tpc-vote-too-little"),
         Vote::Locked { by } => text!("tpc-vote-locked", by),
         Vote::Late => text!("tpc-vote-late"),
     }
@@ -65,9 +65,9 @@ fn is_committed(world: &World<TwoPhaseCommit>, tx: TxId) -> bool {
 
 /// The sum of all balances, including committed changes that haven't been applied yet.
 pub(super) fn money(world: &World<TwoPhaseCommit>) -> i64 {
-    let booked: i64 = participants(world).map(|node| node.disk.balance()).sum();
+    let committed_change: i64 = participants(world).map(|node| node.disk.balance()).sum();
     let due: i64 = in_doubt(world).filter(|(_, tx, _)| is_committed(world, *tx)).map(|(_, _, delta)| delta).sum();
-    booked + due
+    committed_change + due
 }
 
 /// The sum of all balances at the start.
@@ -144,7 +144,7 @@ pub(super) fn transfer_commits(ghost: &Ghost, _: &World<TwoPhaseCommit>) -> Text
     text!(if ghost.commits == 0 { "tpc-none-committed" } else { "tpc-some-committed" })
 }
 
-pub(super) fn somebody_blocks(_: &Ghost, world: &World<TwoPhaseCommit>) -> Text {
+pub(super) fn participant_blocks(_: &Ghost, world: &World<TwoPhaseCommit>) -> Text {
     match blocked(world).next() {
         None => text!("tpc-none-blocked"),
         Some((node, tx, _)) => text!("tpc-blocked", node, tx),

@@ -85,7 +85,7 @@ impl Inspect for TwoPhaseCommit {
             Note::Decided { tx, decision } => text!("tpc-note-decided", tx, decision = explain::decision(*decision)),
             Note::Asks { tx } => text!("tpc-note-asks", tx),
             Note::Forgot { tx } => text!("tpc-note-forgot", tx),
-            Note::Told { serial, outcome } => text!("tpc-note-told", serial, outcome),
+            Note::Answered { serial, outcome } => text!("tpc-note-told", serial, outcome),
         }
     }
 

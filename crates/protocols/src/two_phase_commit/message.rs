@@ -151,7 +151,7 @@ pub enum Note {
     /// The coordinator no longer needs to remember a transaction.
     Forgot { tx: TxId },
     /// A client got the answer to its request.
-    Told { serial: Serial, outcome: Outcome },
+    Answered { serial: Serial, outcome: Outcome },
 }
 
 /// A participant's vote, with the reason for a no.
@@ -160,7 +160,7 @@ pub enum Vote {
     /// It can commit.
     Yes,
     /// No: the balance is too low.
-    TooLittle,
+    InsufficientFunds,
     /// No: the account is locked by a transaction that isn't finished here.
     Locked { by: TxId },
     /// No: the participant aborted the transaction before it was asked to vote.

@@ -95,7 +95,7 @@ impl Node<'_, '_, TwoPhaseCommit, Participant> {
         let reader = self.state.readers.first().filter(|_| delta != 0);
         match disk.in_doubt.keys().next().or(reader) {
             Some(by) if !self.config.bugs.no_locks => Vote::Locked { by: *by },
-            _ if disk.balance() + delta < 0 => Vote::TooLittle,
+            _ if disk.balance() + delta < 0 => Vote::InsufficientFunds,
             _ => Vote::Yes,
         }
     }

@@ -119,13 +119,13 @@ impl ProtocolCondition<TwoPhaseCommit> for Predicate {
             Predicate::Balance { node, is } => {
                 explain::participants(world).any(|server| server.id == *node && server.disk.balance() == *is)
             }
-            Predicate::Told { client, outcome } => match told(world, *client) {
+            Predicate::Told { client, outcome } => match last_answer(world, *client) {
                 Some(Outcome::Committed) => *outcome == OutcomeName::Committed,
                 Some(Outcome::Aborted) => *outcome == OutcomeName::Aborted,
                 _ => false,
             },
             Predicate::Audited { client, total } => {
-                matches!(told(world, *client), Some(Outcome::Total(found)) if fits(total, found))
+                matches!(last_answer(world, *client), Some(Outcome::Total(found)) if fits(total, found))
             }
         }
     }
@@ -158,9 +158,9 @@ fn coordinator(world: &World<TwoPhaseCommit>) -> Option<&Coordinator> {
 }
 
 /// A client's last answer.
-fn told(world: &World<TwoPhaseCommit>, id: NodeId) -> Option<Outcome> {
+fn last_answer(world: &World<TwoPhaseCommit>, id: NodeId) -> Option<Outcome> {
     match world.nodes().find(|node| node.id == id)?.state {
-        Some(State::Client(client)) => client.told,
+        Some(State::Client(client)) => client.last_answer,
         _ => None,
     }
 }

@@ -61,7 +61,7 @@ static PROPERTIES: &[Property<TwoPhaseCommit>] = &[
         Mode::Sometimes,
         "somebody-blocks",
         |_, world| explain::blocked(world).next().is_some(),
-        explain::somebody_blocks,
+        explain::participant_blocks,
     )),
 ];
 
@@ -187,7 +187,7 @@ fn fold_answers_true(ghost: &mut Shared<Ghost>, _: &World<TwoPhaseCommit>, happe
                     ghost.break_with(text!("tpc-told-aborted", client, tx));
                 }
             }
-            Note::Told { serial, outcome } => {
+            Note::Answered { serial, outcome } => {
                 let attempt = ghost.attempts.get(&node).copied().filter(|attempt| attempt.serial == *serial);
                 let committed = attempt.is_some_and(|attempt| attempt.committed);
                 if committed == (*outcome == Outcome::Committed) {
@@ -207,7 +207,7 @@ fn fold_answers_true(ghost: &mut Shared<Ghost>, _: &World<TwoPhaseCommit>, happe
 /// Transfers only move money, so every audit finds the same total as at the start.
 fn fold_audits(ghost: &mut Shared<Ghost>, world: &World<TwoPhaseCommit>, happened: &[TraceEvent<TwoPhaseCommit>]) {
     for (client, note) in notes(happened) {
-        let Note::Told { outcome: Outcome::Total(total), .. } = note else { continue };
+        let Note::Answered { outcome: Outcome::Total(total), .. } = note else { continue };
         let opening = explain::opening(world);
         if *total != opening {
             ghost.break_with(text!("tpc-audit-wrong", client, total, opening));

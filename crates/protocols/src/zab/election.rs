@@ -40,7 +40,7 @@ impl Node<'_, '_> {
         let vote = self.state.vote;
         if let Role::Looking(looking) = &mut self.state.role {
             looking.votes.insert(self.id, vote);
-            looking.untold.clear();
+            looking.missed_vote.clear();
         }
         let notification = self.own_notification();
         for peer in self.peers() {
@@ -87,7 +87,7 @@ impl Node<'_, '_> {
             Ordering::Equal => {
                 let Role::Looking(looking) = &mut self.state.role else { unreachable!("still looks") };
                 // It may have missed our last notification, because the connection was lost. So send it again.
-                if looking.untold.remove(&from) {
+                if looking.missed_vote.remove(&from) {
                     let notification = self.own_notification();
                     self.fx.send(from, notification);
                 }
@@ -131,16 +131,16 @@ impl Node<'_, '_> {
     pub fn decide(&mut self) {
         let leader = self.state.vote.leader;
         let Role::Looking(looking) = &mut self.state.role else { return };
-        let knocking = mem::take(&mut looking.knocking);
+        let waiting_followers = mem::take(&mut looking.waiting_followers);
         self.fx.cancel_timer(Timer::Decide);
         self.fx.set_timer(Timer::Patience, self.config.init.clone());
         if leader == self.id {
             self.fx.note(Note::Elected);
-            self.state.role = Role::Leading(Leading::new(knocking));
+            self.state.role = Role::Leading(Leading::new(waiting_followers));
             self.maybe_propose_epoch();
         } else {
             // Other servers that wanted to follow this one have to look for another leader.
-            knocking.keys().filter(|id| **id != leader).for_each(|id| self.fx.close(*id));
+            waiting_followers.keys().filter(|id| **id != leader).for_each(|id| self.fx.close(*id));
             self.follow(leader);
         }
     }

@@ -30,7 +30,7 @@ impl Node<'_, '_> {
     pub fn follower_info(&mut self, from: NodeId, accepted_epoch: Epoch) {
         match &mut self.state.role {
             // It may have decided earlier than this server.
-            Role::Looking(looking) => drop(looking.knocking.insert(from, accepted_epoch)),
+            Role::Looking(looking) => drop(looking.waiting_followers.insert(from, accepted_epoch)),
             Role::Following(following) if following.leader == from => self.abandon(AbandonReason::LeaderFollows),
             Role::Following(_) => self.fx.close(from),
             Role::Leading(leading) => {
@@ -57,7 +57,7 @@ impl Node<'_, '_> {
         });
         let epoch = informed.fold(ours, Epoch::max) + 1;
         leading.phase = LeaderPhase::NewEpoch;
-        let present = leading.those(|_| true);
+        let present = leading.followers_where(|_| true);
         // The leader accepts the epoch itself before it announces it. That way, it can't propose the same epoch again
         // after a crash.
         self.write_epoch(Write::AcceptedEpoch(epoch));
@@ -119,7 +119,7 @@ impl Node<'_, '_> {
             return;
         }
         leading.phase = LeaderPhase::Synchronization;
-        let promised = leading.those(|learner| matches!(learner, Learner::Promised { .. }));
+        let promised = leading.followers_where(|learner| matches!(learner, Learner::Promised { .. }));
         let epoch = self.disk().accepted_epoch;
         self.fx.note(Note::Synchronizes { epoch });
         self.write_epoch(Write::CurrentEpoch(epoch));
@@ -188,7 +188,7 @@ impl Node<'_, '_> {
         }
         leading.phase = LeaderPhase::Broadcast;
         leading.heard.clear();
-        let synchronized = leading.those(Learner::is_synchronized);
+        let synchronized = leading.followers_where(Learner::is_synchronized);
         let disk = self.fx.disk();
         let (epoch, committed) = (disk.current_epoch, disk.history.last());
         self.fx.note(Note::Established { epoch });
@@ -225,7 +225,7 @@ impl Node<'_, '_> {
         let zxid = disk.history.last().next_in(disk.current_epoch);
         let (keep, txn) = (disk.history.length(), Txn { zxid, call });
         let Some(leading) = self.leading() else { return };
-        let receivers = leading.those(Learner::is_sent_proposals);
+        let receivers = leading.followers_where(Learner::is_sent_proposals);
         self.fx.note(Note::Broadcast { txn: txn.clone(), delivered: self.state.delivered });
         for learner in receivers {
             self.fx.send(learner, Message::Proposal(txn.clone()));
@@ -244,7 +244,7 @@ impl Node<'_, '_> {
             if leading.phase != LeaderPhase::Broadcast || leading.count(has) < quorum {
                 return;
             }
-            let synchronized = leading.those(Learner::is_synchronized);
+            let synchronized = leading.followers_where(Learner::is_synchronized);
             self.deliver_upto(zxid);
             for learner in synchronized {
                 self.fx.send(learner, Message::Commit { zxid });
@@ -256,7 +256,7 @@ impl Node<'_, '_> {
     pub fn ping(&mut self) {
         self.fx.set_timer(Timer::Ping, self.config.ping..=self.config.ping);
         let Some(leading) = self.leading() else { return };
-        for learner in leading.those(Learner::is_synchronized) {
+        for learner in leading.followers_where(Learner::is_synchronized) {
             self.fx.send(learner, Message::Ping);
         }
     }

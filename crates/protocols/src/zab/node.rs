@@ -82,7 +82,7 @@ impl Looking {
     /// vote.
     fn lost(&mut self, peer: NodeId) {
         self.settled.remove(&peer);
-        self.knocking.remove(&peer);
-        self.untold.insert(peer);
+        self.waiting_followers.remove(&peer);
+        self.missed_vote.insert(peer);
     }
 }

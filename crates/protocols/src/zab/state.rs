@@ -92,9 +92,9 @@ pub struct Looking {
     /// The votes of servers that already follow or lead.
     pub settled: BTreeMap<NodeId, SettledVote>,
     /// The servers that already want to follow this one, each with the latest epoch that it has accepted.
-    pub knocking: BTreeMap<NodeId, Epoch>,
+    pub waiting_followers: BTreeMap<NodeId, Epoch>,
     /// The servers that may have missed its vote, because the connection was lost.
-    pub untold: BTreeSet<NodeId>,
+    pub missed_vote: BTreeSet<NodeId>,
 }
 
 /// The vote of a server that already follows or leads.
@@ -175,11 +175,11 @@ pub enum Learner {
 
 impl Leading {
     /// A leader that has just been elected. Some servers may already want to follow it.
-    pub fn new(knocking: BTreeMap<NodeId, Epoch>) -> Self {
+    pub fn new(waiting_followers: BTreeMap<NodeId, Epoch>) -> Self {
         let informed = |(id, accepted_epoch)| (id, Learner::Informed { accepted_epoch });
         Self {
             phase: LeaderPhase::Discovery,
-            learners: knocking.into_iter().map(informed).collect(),
+            learners: waiting_followers.into_iter().map(informed).collect(),
             heard: BTreeSet::new(),
         }
     }
@@ -190,7 +190,7 @@ impl Leading {
     }
 
     /// The followers that match.
-    pub fn those(&self, is: impl Fn(&Learner) -> bool) -> Vec<NodeId> {
+    pub fn followers_where(&self, is: impl Fn(&Learner) -> bool) -> Vec<NodeId> {
         self.learners.iter().filter(|(_, learner)| is(learner)).map(|(id, _)| *id).collect()
     }
 }

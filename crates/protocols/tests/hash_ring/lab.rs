@@ -35,7 +35,7 @@ impl Tested for HashRing {
             }
             Note::Corrected { by, view } => format!("{node} is corrected by {by}: {view}"),
             Note::Adopted { view, drops } => format!("{node} goes over to {view}, dropping {drops}"),
-            Note::TurnedAway { client, epoch } => format!("{node} turns away {client}, of view {epoch}"),
+            Note::Rejected { client, epoch } => format!("{node} turns away {client}, of view {epoch}"),
             Note::HandsOver { to, keys } => format!("{node} hands over {keys} to {to}"),
             Note::TakesOver { from, keys } => format!("{node} takes over {keys} from {from}"),
             Note::HasAll { epoch } => format!("{node} has all of view {epoch}"),

@@ -104,7 +104,7 @@ fn a_tally_counts_the_owners_replies() {
     let tallies = HashRing::tallies(&lab.world);
     let [tally] = tallies.as_slice() else { panic!("expected exactly one request in progress") };
     let states: Vec<_> = tally.votes.iter().map(|vote| (vote.node.number(), vote.state)).collect();
-    assert_eq!(states, [(2, VoteState::Given), (3, VoteState::OnItsWay), (4, VoteState::Down)]);
+    assert_eq!(states, [(2, VoteState::Given), (3, VoteState::InFlight), (4, VoteState::Down)]);
     assert_eq!(tally.needed, 2);
     lab.run("settle");
     assert_eq!(HashRing::tallies(&lab.world), []);

@@ -35,7 +35,7 @@ impl Tested for Paxos {
             }
             Note::Accepted { proposal } => format!("{node} accepts {proposal}"),
             Note::GaveUp { ballot, promised } => format!("{node} gives up {ballot}, outdone by {}", or_none(*promised)),
-            Note::Learnt { value } => format!("{node} learns {value}"),
+            Note::Learned { value } => format!("{node} learns {value}"),
         }
     }
 

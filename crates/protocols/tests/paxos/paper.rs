@@ -361,7 +361,7 @@ fn a_tally_counts_promises_and_then_acceptances() {
         tallies.iter().map(|tally| (tally.node.to_string(), of(tally), tally.needed)).collect::<Vec<_>>()
     };
     let row = |three: [(&str, VoteState); 3]| three.map(|(node, state)| (node.to_owned(), state)).to_vec();
-    let (given, in_flight) = (VoteState::Given, VoteState::OnItsWay);
+    let (given, in_flight) = (VoteState::Given, VoteState::InFlight);
     let promised = row([("n3", given), ("n4", in_flight), ("n5", VoteState::Down)]);
     assert_eq!(states(&lab), [("n1".to_owned(), promised, 2)]);
     lab.run(
@@ -405,6 +405,6 @@ fn bars_follow_a_ballot_through_its_phases() {
     assert!(matches!(began.as_slice(), [StrokeKind::Begin { tone: Tone::Ask, .. }]), "{began:?}");
     let proposed = strokes_for(&lab, Note::Proposed { proposal, adopted: None });
     assert!(matches!(proposed.as_slice(), [StrokeKind::Begin { tone: Tone::Lead, .. }]), "{proposed:?}");
-    let learned = strokes_for(&lab, Note::Learnt { value: Value("A".into()) });
+    let learned = strokes_for(&lab, Note::Learned { value: Value("A".into()) });
     assert!(matches!(learned.as_slice(), [StrokeKind::End { .. }, StrokeKind::Mark { .. }]), "{learned:?}");
 }

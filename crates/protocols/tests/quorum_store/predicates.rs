@@ -38,7 +38,7 @@ fn a_tally_counts_answers_until_there_is_a_quorum() {
     let mut store = run("w=3", "ask c1 put x 1; deliver c1>n1 Request; deliver n1>n2 Write");
     let [tally] = &QuorumStore::tallies(&store.world)[..] else { panic!("expected one tally") };
     let states: Vec<_> = tally.votes.iter().map(|vote| vote.state).collect();
-    assert_eq!((tally.needed, states), (3, vec![VoteState::Given, VoteState::OnItsWay, VoteState::Open]));
+    assert_eq!((tally.needed, states), (3, vec![VoteState::Given, VoteState::InFlight, VoteState::Open]));
     store.run("settle");
     assert!(QuorumStore::tallies(&store.world).is_empty());
 }

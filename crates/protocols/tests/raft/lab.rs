@@ -30,7 +30,7 @@ impl Tested for Raft {
 
     fn noted(node: NodeId, note: &Note) -> String {
         match note {
-            Note::Stood { term } => format!("{node} stands in term {term}"),
+            Note::StartedElection { term } => format!("{node} stands in term {term}"),
             Note::Voted { term, candidate } => format!("{node} votes for {candidate} in term {term}"),
             Note::BecameLeader { term, .. } => format!("{node} leads term {term}"),
             Note::SteppedDown { term } => format!("{node} steps down in term {term}"),

@@ -156,7 +156,7 @@ fn a_tally_distinguishes_given_in_flight_open_and_down_votes() {
     let expected = [
         ("n3", VoteState::Given),
         ("n4", VoteState::Given),
-        ("n5", VoteState::OnItsWay),
+        ("n5", VoteState::InFlight),
         ("n2", VoteState::Open),
         ("n1", VoteState::Down),
     ];

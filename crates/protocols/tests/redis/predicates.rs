@@ -109,7 +109,7 @@ fn a_tally_shows_which_masters_have_set_the_key() {
     let votes: Vec<_> = tally.votes.iter().map(|vote| (vote.node.to_string(), vote.state)).collect();
     let expected = [
         ("n1", VoteState::Given),
-        ("n2", VoteState::OnItsWay),
+        ("n2", VoteState::InFlight),
         ("n3", VoteState::Open),
         ("n4", VoteState::Open),
         ("n5", VoteState::Down),

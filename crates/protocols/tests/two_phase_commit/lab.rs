@@ -30,7 +30,7 @@ impl Tested for TwoPhaseCommit {
             Note::Voted { tx, vote } => {
                 let vote = match vote {
                     Vote::Yes => "yes".to_owned(),
-                    Vote::TooLittle => "no, too little".to_owned(),
+                    Vote::InsufficientFunds => "no, too little".to_owned(),
                     Vote::Locked { by } => format!("no, locked by {by}"),
                     Vote::Late => "no, aborted already".to_owned(),
                 };
@@ -40,7 +40,7 @@ impl Tested for TwoPhaseCommit {
             Note::Decided { tx, decision: Decision::Abort } => format!("{node} decides {tx}: abort"),
             Note::Asks { tx } => format!("{node} asks about {tx}"),
             Note::Forgot { tx } => format!("{node} forgets {tx}"),
-            Note::Told { serial, outcome } => format!("{node} is told of {serial}: {outcome}"),
+            Note::Answered { serial, outcome } => format!("{node} is told of {serial}: {outcome}"),
         }
     }
 

@@ -113,7 +113,7 @@ fn a_tally_counts_both_participants_votes() {
     let tallies = TwoPhaseCommit::tallies(&lab.world);
     let [tally] = tallies.as_slice() else { panic!("expected exactly one transaction in progress") };
     let votes: Vec<_> = tally.votes.iter().map(|vote| (vote.node.to_string(), vote.state)).collect();
-    assert_eq!(votes, [("n2".to_owned(), VoteState::Given), ("n3".to_owned(), VoteState::OnItsWay)]);
+    assert_eq!(votes, [("n2".to_owned(), VoteState::Given), ("n3".to_owned(), VoteState::InFlight)]);
     assert_eq!(tally.needed, 2);
     lab.run("settle");
     assert_eq!(TwoPhaseCommit::tallies(&lab.world), []);

@@ -184,7 +184,7 @@ pub struct BudgetView {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Verdict {
     /// The ID of the correct answer, which the run has shown.
-    pub truth: String,
+    pub correct_answer: String,
     /// Whether the learner chose this answer.
     pub right: bool,
 }

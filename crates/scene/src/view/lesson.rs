@@ -54,7 +54,10 @@ fn task(player: &Player, history: &dyn AnyHistory) -> TaskView {
         Task::Predict { answers, .. } => TaskView::Predict {
             answers: answers.iter().map(|(id, _)| id.clone()).collect(),
             chosen: mark.chosen.clone(),
-            verdict: mark.truth.clone().map(|truth| Verdict { right: mark.chosen.as_ref() == Some(&truth), truth }),
+            verdict: mark
+                .correct_answer
+                .clone()
+                .map(|correct_answer| Verdict { right: mark.chosen.as_ref() == Some(&correct_answer), correct_answer }),
             running: player.running(),
         },
         Task::Reach { .. } => TaskView::Reach { reached: reached(), detail: player.progress(history) },

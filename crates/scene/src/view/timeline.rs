@@ -62,7 +62,7 @@ pub fn timeline<P: LabProtocol>(history: &History<P>, marks: &mut Marks) -> Time
             to_us: branch.events.last().map_or(branch.from, |event| event.at),
             events: branch.len(),
             without: branch.without.clone(),
-            made_by: branch.parent.and(first).map(|event| event.action.to_string()),
+            first_action: branch.parent.and(first).map(|event| event.action.to_string()),
             marks: marks.marks.clone(),
         });
     }

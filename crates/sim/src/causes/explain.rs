@@ -94,7 +94,7 @@ fn reason_text<P: LabProtocol>(why: Reason, effect: &LabeledAction<P>) -> Option
         Reason::Sent => message("cause-sent"),
         Reason::Copied => message("cause-copied"),
         Reason::Delayed => message("cause-delayed"),
-        Reason::MadeWay => message("cause-made-way"),
+        Reason::ClearedChannel => message("cause-made-way"),
         Reason::Armed => Some(Text::new("cause-armed").with("node", subject(effect)?).with("timer", timer(effect)?)),
         Reason::MovedClock => node("cause-moved-clock"),
         Reason::Started => node("cause-started"),

@@ -121,7 +121,7 @@ impl<P: LabProtocol> Ledger<P> {
                 let launched = self.messages.get(name).map(|message| message.launched);
                 if run.world().channel(name.from, name.to) == Channel::Fifo {
                     let ahead = link.and_then(|link| link.delivered).filter(|ahead| Some(*ahead) > launched);
-                    causes.add(ahead, Reason::MadeWay);
+                    causes.add(ahead, Reason::ClearedChannel);
                 }
                 self.add_node_state(name.to, &mut causes);
             }

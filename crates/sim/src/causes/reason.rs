@@ -19,7 +19,7 @@ pub enum Reason {
     /// It delayed the message.
     Delayed,
     /// It delivered the message ahead of this one, on a FIFO channel.
-    MadeWay,
+    ClearedChannel,
     /// It started the timer.
     Armed,
     /// It moved the clock that the timer uses.

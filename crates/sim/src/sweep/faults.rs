@@ -192,8 +192,9 @@ impl<P: LabProtocol> FaultInjector<P> {
             self.run.upcoming().map(|(_, action, _)| action).filter(|action| actor(action).is_some_and(is_target));
         let mut soon: Vec<LabeledAction<P>> = steps.take(12).collect();
         let at_a_write = draws.roll(26, 2) == 0;
-        let writes =
-            |step: &LabeledAction<P>| self.run.foreseen(self.run.now(), step).map_or(Vec::new(), |all| writes(&all));
+        let writes = |step: &LabeledAction<P>| {
+            self.run.preview_effects(self.run.now(), step).map_or(Vec::new(), |all| writes(&all))
+        };
         if at_a_write && soon.iter().any(|step| !writes(step).is_empty()) {
             soon.retain(|step| !writes(step).is_empty());
         }

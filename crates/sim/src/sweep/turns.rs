@@ -82,7 +82,7 @@ impl<P: LabProtocol> FaultInjector<P> {
         {
             return None;
         }
-        let effects = self.run.foreseen(at, step)?;
+        let effects = self.run.preview_effects(at, step)?;
         self.try_crash_between_writes(at, step, &effects).or_else(|| self.try_interrupt_request(at, step, &effects))
     }
 

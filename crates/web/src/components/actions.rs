@@ -64,7 +64,7 @@ pub fn Actions(props: &ActionsProps) -> Html {
         let list = list.clone();
         move |event: KeyboardEvent| move_focus(&event, list.cast(), "button")
     };
-    let possible = shown.iter().filter(|action| !matches!(action.may, Availability::No(_))).count();
+    let possible = shown.iter().filter(|action| !matches!(action.availability, Availability::No(_))).count();
     html! {
         <section class="actions" aria-labelledby="actions-title">
             <h2>
@@ -161,12 +161,12 @@ fn row(
     on_action: Callback<String>,
     on_point: &Callback<Option<Selection>>,
 ) -> Html {
-    let (class, why) = match &action.may {
+    let (class, why) = match &action.availability {
         Availability::Yes => ("action", None),
         Availability::ClockFault => ("action early", Some(t!("action-early"))),
         Availability::No(why) => ("action no", Some(say(why))),
     };
-    let forbidden = matches!(action.may, Availability::No(_));
+    let forbidden = matches!(action.availability, Availability::No(_));
     let label = action.label.clone();
     let onclick = move |_| {
         if !forbidden {
@@ -230,7 +230,7 @@ mod tests {
             icon: EventIcon::Deliver,
             look: None,
             due_us: None,
-            may: Availability::Yes,
+            availability: Availability::Yes,
             rare: false,
         }
     }

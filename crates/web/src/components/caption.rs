@@ -22,7 +22,7 @@ pub struct StoryCaptionProps {
 
 /// The state after the last render.
 #[derive(Default)]
-struct Before {
+struct LastRender {
     shown: Option<ShownCaption>,
     was_playing: bool,
     /// The last event that Play reached, until the reader moves the cursor.
@@ -47,9 +47,10 @@ struct ShownCaption {
 #[component]
 pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
     crate::hooks::use_words();
-    let before = use_mut_ref(Before::default);
+    let before = use_mut_ref(LastRender::default);
     let Scene { clock, caption, .. } = &*props.scene;
-    let Before { shown, was_playing, passed, last_scene: (last_event, has_skipped), setup } = &mut *before.borrow_mut();
+    let LastRender { shown, was_playing, passed, last_scene: (last_event, has_skipped), setup } =
+        &mut *before.borrow_mut();
     let plays = std::mem::replace(was_playing, props.playing) || props.playing;
     if plays {
         *passed = Some(clock.event);

@@ -27,7 +27,7 @@ pub async fn unpack(payload: &str) -> Result<String, Text> {
     let json = inflate(&packed, RECORDING_BYTES_MAX).await.map_err(|fault| match fault {
         StreamFault::Missing => Text::new("link-old-browser"),
         StreamFault::Damaged => problem(link::BadLink::Damaged),
-        StreamFault::TooLong => problem(link::BadLink::Bomb),
+        StreamFault::TooLong => problem(link::BadLink::UnpacksTooLarge),
     })?;
     String::from_utf8(json).map_err(|_| problem(link::BadLink::Damaged))
 }

@@ -18,7 +18,7 @@ pub enum SearchState {
     /// No search.
     #[default]
     None,
-    UnderWay {
+    Running {
         job: Rc<SearchJob>,
         /// `None` while the worker loads.
         progress: Option<SearchProgress>,
@@ -57,22 +57,22 @@ impl Reducible for SearchState {
 
     fn reduce(self: Rc<Self>, change: SearchAction) -> Rc<Self> {
         let under_way = match &*self {
-            SearchState::UnderWay { job, paused, .. } => Some((job.clone(), *paused)),
+            SearchState::Running { job, paused, .. } => Some((job.clone(), *paused)),
             _ => None,
         };
         Rc::new(match (change, under_way) {
-            (SearchAction::Begin(job), _) => SearchState::UnderWay { job, progress: None, spent_ms: 0, paused: false },
+            (SearchAction::Begin(job), _) => SearchState::Running { job, progress: None, spent_ms: 0, paused: false },
             (SearchAction::Close, _) => SearchState::None,
             (SearchAction::Failed, Some(_)) => SearchState::Failed(Text::new("hunt-no-worker")),
             (SearchAction::Pause(wanted), Some(_)) => {
                 let mut next = (*self).clone();
-                if let SearchState::UnderWay { paused, .. } = &mut next {
+                if let SearchState::Running { paused, .. } = &mut next {
                     *paused = wanted;
                 }
                 next
             }
             (SearchAction::Reply(SearchReply::Progress(progress, spent_ms)), Some((job, paused))) => {
-                SearchState::UnderWay { job, progress: Some(progress), spent_ms, paused }
+                SearchState::Running { job, progress: Some(progress), spent_ms, paused }
             }
             (SearchAction::Reply(SearchReply::Ended(progress, spent_ms, end)), Some((job, _))) => {
                 SearchState::Ended { job, progress, spent_ms, end: Rc::new(end) }
@@ -119,7 +119,7 @@ impl SearchHandle {
     /// The ID of the lesson step that asked for the search. `None` if the reader started it in the dialog.
     pub fn step(&self) -> Option<String> {
         match &*self.state {
-            SearchState::UnderWay { job, .. } | SearchState::Ended { job, .. } => job.start.step.clone(),
+            SearchState::Running { job, .. } | SearchState::Ended { job, .. } => job.start.step.clone(),
             SearchState::None | SearchState::Failed(_) => None,
         }
     }

@@ -14,7 +14,7 @@ struct QuestionState<'a> {
     answers: &'a [String],
     chosen: Option<&'a str>,
     /// The right answer, once it is known.
-    truth: Option<&'a str>,
+    correct_answer: Option<&'a str>,
     /// Whether the learner was right, once it is known.
     right: Option<bool>,
     /// Whether the learner can choose another answer.
@@ -27,7 +27,7 @@ fn state(task: &TaskView) -> Option<QuestionState<'_>> {
         TaskView::Predict { answers, chosen, verdict, running } => Some(QuestionState {
             answers,
             chosen: chosen.as_deref(),
-            truth: verdict.as_ref().map(|verdict| verdict.truth.as_str()),
+            correct_answer: verdict.as_ref().map(|verdict| verdict.correct_answer.as_str()),
             right: verdict.as_ref().map(|verdict| verdict.right),
             open: verdict.is_none() && !running,
             predicts: true,
@@ -35,7 +35,7 @@ fn state(task: &TaskView) -> Option<QuestionState<'_>> {
         TaskView::Quiz { answers, chosen, right } => Some(QuestionState {
             answers,
             chosen: chosen.as_deref(),
-            truth: chosen.as_deref().filter(|_| *right == Some(true)),
+            correct_answer: chosen.as_deref().filter(|_| *right == Some(true)),
             right: *right,
             open: *right != Some(true),
             predicts: false,
@@ -72,7 +72,7 @@ fn option(
     on_choose: &Callback<String>,
 ) -> Html {
     let chosen = state.chosen == Some(id);
-    let truth = state.truth == Some(id);
+    let correct_answer = state.correct_answer == Some(id);
     let wrong = chosen && state.right == Some(false);
     let onchange = {
         let id = id.to_owned();
@@ -80,10 +80,10 @@ fn option(
     };
     let text = question.choice(id).map_or_else(|| html! { id.to_owned() }, |choice| renderer.line(&choice.text));
     html! {
-        <label key={id.to_owned()} class={classes!("opt", truth.then_some("truth"), wrong.then_some("wrong"))} data-answer={id.to_owned()}>
+        <label key={id.to_owned()} class={classes!("opt", correct_answer.then_some("truth"), wrong.then_some("wrong"))} data-answer={id.to_owned()}>
             <input type="radio" name="answer" value={id.to_owned()} checked={chosen} {onchange} />
             <span>{ text }</span>
-            if truth { { draw_icon("check") } } else if wrong { { draw_icon("drop") } }
+            if correct_answer { { draw_icon("check") } } else if wrong { { draw_icon("drop") } }
         </label>
     }
 }
@@ -98,14 +98,17 @@ fn verdict(state: &QuestionState<'_>, question: &Question, renderer: &ProseRende
         (false, false) => t!("task-wrong"),
     };
     let why = |choice: &Choice| html! { <div class="why">{ renderer.blocks(&choice.why) }</div> };
-    let truth = state.truth.filter(|truth| *truth != chosen).and_then(|truth| question.choice(truth));
+    let correct_answer = state
+        .correct_answer
+        .filter(|correct_answer| *correct_answer != chosen)
+        .and_then(|correct_answer| question.choice(correct_answer));
     html! {
         <div class={classes!("verdict", if right { "right" } else { "wrong" })} data-verdict={if right { "right" } else { "wrong" }}>
             <p class="verdict-title">{ draw_icon(if right { "check" } else { "drop" }) }{ title }</p>
             { for question.choice(chosen).map(why) }
-            if let Some(truth) = truth {
-                <p class="truth-was">{ t!("task-truth") }{ " " }{ renderer.line(&truth.text) }</p>
-                { why(truth) }
+            if let Some(correct_answer) = correct_answer {
+                <p class="truth-was">{ t!("task-truth") }{ " " }{ renderer.line(&correct_answer.text) }</p>
+                { why(correct_answer) }
             }
         </div>
     }

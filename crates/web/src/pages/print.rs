@@ -133,7 +133,7 @@ fn figure(scene: &Rc<Scene>, caption: String) -> Html {
 fn question(question: &Question, step: &Step, after: &Scene, with_answers: bool, renderer: &ProseRenderer) -> Html {
     let right = match (&step.ask, after.lesson.as_ref().map(|lesson| &lesson.task)) {
         (StepTask::Quiz { right, .. }, _) => Some(right),
-        (_, Some(TaskView::Predict { verdict: Some(verdict), .. })) => Some(&verdict.truth),
+        (_, Some(TaskView::Predict { verdict: Some(verdict), .. })) => Some(&verdict.correct_answer),
         _ => None,
     };
     let answers = step.words().answers.into_iter().filter_map(|id| question.choice(&id)).map(|choice| {

@@ -24,8 +24,8 @@ pub fn search_status(session: &Session, scene: &Scene) -> Html {
     };
     let (body, state) = match &*search.state {
         SearchState::None => return Html::default(),
-        SearchState::UnderWay { job, progress, spent_ms, paused } => (
-            under_way(session, job, progress.as_ref(), *spent_ms, *paused),
+        SearchState::Running { job, progress, spent_ms, paused } => (
+            running_status(session, job, progress.as_ref(), *spent_ms, *paused),
             if *paused { "paused" } else { "under-way" },
         ),
         SearchState::Ended { job, progress, spent_ms, end } => {
@@ -33,7 +33,7 @@ pub fn search_status(session: &Session, scene: &Scene) -> Html {
         }
         SearchState::Failed(why) => (html! { <p class="lost-ink" role="alert">{ say(why) }</p> }, "failed"),
     };
-    let has_ended = !matches!(&*search.state, SearchState::UnderWay { .. });
+    let has_ended = !matches!(&*search.state, SearchState::Running { .. });
     html! {
         <SearchStatus {state} {has_ended}>
             <h2>
@@ -87,7 +87,7 @@ fn state_name(end: &SearchResult) -> &'static str {
     }
 }
 
-fn under_way(
+fn running_status(
     session: &Session,
     job: &SearchJob,
     progress: Option<&SearchProgress>,

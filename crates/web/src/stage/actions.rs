@@ -16,7 +16,7 @@ pub struct StageAction {
     /// The labels of what it does, such as `crash n1`.
     pub labels: Vec<String>,
     /// Whether it's a fault. Its button is styled as a warning.
-    pub harms: bool,
+    pub is_fault: bool,
 }
 
 /// How much one press of the button delays a message.
@@ -25,17 +25,17 @@ const DELAY_MS: u32 = 50;
 const CLOCK_MS: u32 = 300;
 
 fn action(key: char, icon: &'static str, words: String, label: String) -> StageAction {
-    StageAction { key, icon, words, labels: vec![label], harms: false }
+    StageAction { key, icon, words, labels: vec![label], is_fault: false }
 }
 
-fn harm(key: char, icon: &'static str, words: String, label: String) -> StageAction {
-    StageAction { key, icon, words, labels: vec![label], harms: true }
+fn fault(key: char, icon: &'static str, words: String, label: String) -> StageAction {
+    StageAction { key, icon, words, labels: vec![label], is_fault: true }
 }
 
 /// The actions on a message.
 pub fn of_message(flight: &FlightView) -> Vec<StageAction> {
     let id = &flight.id;
-    let drop = harm('x', "drop", t!("deed-drop"), format!("drop {id}"));
+    let drop = fault('x', "drop", t!("deed-drop"), format!("drop {id}"));
     let duplicate = action('c', "duplicate", t!("deed-duplicate"), format!("duplicate {id}"));
     match flight.fate {
         Fate::Flying => vec![
@@ -58,8 +58,8 @@ pub fn of_node(node: &NodeView) -> Vec<StageAction> {
     match node.status {
         NodeStatus::Down => actions.push(action('r', "power", t!("deed-restart"), format!("restart {id}"))),
         status => {
-            actions.push(harm('x', "power", t!("deed-crash"), format!("crash {id}")));
-            actions.push(harm('w', "wipe", t!("deed-wipe"), format!("wipe {id}")));
+            actions.push(fault('x', "power", t!("deed-crash"), format!("crash {id}")));
+            actions.push(fault('w', "wipe", t!("deed-wipe"), format!("wipe {id}")));
             actions.push(if status == NodeStatus::Paused {
                 action('p', "play", t!("deed-resume"), format!("resume {id}"))
             } else {
@@ -70,7 +70,7 @@ pub fn of_node(node: &NodeView) -> Vec<StageAction> {
     actions.push(if node.isolated {
         action('i', "heal", t!("deed-rejoin"), format!("rejoin {id}"))
     } else {
-        harm('i', "cut", t!("deed-isolate"), format!("isolate {id}"))
+        fault('i', "cut", t!("deed-isolate"), format!("isolate {id}"))
     });
     if node.status == NodeStatus::Up {
         for (key, timer) in ('1'..='9').zip(&node.timers) {
@@ -84,12 +84,12 @@ pub fn of_node(node: &NodeView) -> Vec<StageAction> {
 
 /// The action that sets a node's clock back.
 pub fn set_clock_back(node: &NodeView) -> StageAction {
-    harm('b', "clock", t!("deed-clock-back", ms = CLOCK_MS), format!("clock {} -{CLOCK_MS}ms", node.id))
+    fault('b', "clock", t!("deed-clock-back", ms = CLOCK_MS), format!("clock {} -{CLOCK_MS}ms", node.id))
 }
 
 /// The action that moves a node to the other side of a partition, by cutting and healing these links.
 pub fn cross(labels: Vec<String>) -> StageAction {
-    StageAction { key: 's', icon: "cut", words: t!("deed-cross"), labels, harms: false }
+    StageAction { key: 's', icon: "cut", words: t!("deed-cross"), labels, is_fault: false }
 }
 
 /// The actions on a link.
@@ -97,13 +97,13 @@ pub fn of_link(link: &LinkView) -> Vec<StageAction> {
     let (a, b) = (link.a, link.b);
     let mut actions = Vec::new();
     if !(link.cut_ab && link.cut_ba) {
-        actions.push(harm('x', "cut", t!("deed-cut"), format!("cut {a}|{b}")));
+        actions.push(fault('x', "cut", t!("deed-cut"), format!("cut {a}|{b}")));
     }
     if !link.cut_ab {
-        actions.push(harm('1', "cut", t!("deed-cut-from", from = a, to = b), format!("cut {a}>{b}")));
+        actions.push(fault('1', "cut", t!("deed-cut-from", from = a, to = b), format!("cut {a}>{b}")));
     }
     if !link.cut_ba {
-        actions.push(harm('2', "cut", t!("deed-cut-from", from = b, to = a), format!("cut {b}>{a}")));
+        actions.push(fault('2', "cut", t!("deed-cut-from", from = b, to = a), format!("cut {b}>{a}")));
     }
     if link.cut_ab || link.cut_ba {
         actions.push(action('h', "heal", t!("deed-heal"), format!("heal {a}|{b}")));

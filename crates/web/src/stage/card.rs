@@ -186,7 +186,7 @@ fn button(action: StageAction, on_action: &Callback<String>) -> Html {
     let on_action = on_action.clone();
     let onclick = move |_| action.labels.iter().for_each(|label| on_action.emit(label.clone()));
     html! {
-        <button class={action.harms.then_some("harms")} {onclick} data-deed={action.key.to_string()} aria-keyshortcuts={action.key.to_string()}>
+        <button class={action.is_fault.then_some("harms")} {onclick} data-deed={action.key.to_string()} aria-keyshortcuts={action.key.to_string()}>
             { draw_icon(action.icon) }<span>{ action.words }</span><kbd>{ action.key.to_ascii_uppercase().to_string() }</kbd>
         </button>
     }

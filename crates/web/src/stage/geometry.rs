@@ -49,7 +49,7 @@ impl Point {
     }
 
     /// Turned by 90 degrees to the right, as seen when moving in this direction.
-    pub const fn right_hand(self) -> Self {
+    pub const fn turned_right(self) -> Self {
         point(-self.y, self.x)
     }
 
@@ -153,6 +153,6 @@ mod tests {
 
     #[test]
     fn the_right_hand_side_points_down_when_moving_right() {
-        assert_eq!(point(1.0, 0.0).right_hand(), point(0.0, 1.0));
+        assert_eq!(point(1.0, 0.0).turned_right(), point(0.0, 1.0));
     }
 }

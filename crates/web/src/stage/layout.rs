@@ -312,7 +312,7 @@ impl Layout {
         let (a, b) = (self.place(from)?, self.place(to)?);
         let direction = (b.at - a.at).unit();
         let offset = TRACK_OFFSET + f64::from(track) * TRACK_STEP;
-        let side = direction.right_hand() * offset;
+        let side = direction.turned_right() * offset;
         // The path is beside the link, so it meets the round rim earlier.
         let to_rim = |rim: f64| (rim * rim - offset * offset).max(0.0).sqrt();
         // Moves an end of the path away from the node's pill.

@@ -166,7 +166,7 @@ fn vote_mark(state: VoteState) -> Html {
         VoteState::Given => html! {
             <g class="ballot given"><circle r="9.5" /><path d="M-4 .2-1.2 3.2 4.2-2.9" /></g>
         },
-        VoteState::OnItsWay => html! { <g class="ballot coming"><circle r="9" /><circle class="dot" r="3.5" /></g> },
+        VoteState::InFlight => html! { <g class="ballot coming"><circle r="9" /><circle class="dot" r="3.5" /></g> },
         VoteState::Open => html! { <g class="ballot"><circle r="9" /></g> },
         VoteState::Refused => html! { <g class="ballot refused"><circle r="9" /><path d="M-4 0H4" /></g> },
         VoteState::Down => html! { <g class="ballot down"><circle r="9" /></g> },
@@ -176,7 +176,7 @@ fn vote_mark(state: VoteState) -> Html {
 fn describe(tally: &Tally) -> String {
     let word = |vote: &TallyVote| match vote.state {
         VoteState::Given => t!("ballot-given", node = vote.node),
-        VoteState::OnItsWay => t!("ballot-coming", node = vote.node),
+        VoteState::InFlight => t!("ballot-coming", node = vote.node),
         VoteState::Open => t!("ballot-open", node = vote.node),
         VoteState::Refused => t!("ballot-refused", node = vote.node),
         VoteState::Down => t!("ballot-down", node = vote.node),

@@ -133,7 +133,7 @@ fn clocks_keep_running_during_a_pause_but_timers_wait() {
     bench.act(Action::Resume(c(1)));
     assert_eq!(
         bench.refused(Action::Pause(c(1))),
-        Refusal::PausedLately(c(1)),
+        Refusal::PausedRecently(c(1)),
         "two pauses in a row can't exceed it either"
     );
     let mut crashed = bench.clone();
@@ -154,7 +154,7 @@ fn a_clock_slips_no_more_often_than_its_bound_allows() {
     bench.act(Action::Slip(c(1), ClockSlip::Lose));
     assert_eq!(bench.world.ticks_left(c(1), &Timer::Lease), Some(3));
     for _ in 0..2 {
-        assert_eq!(bench.refused(Action::Slip(c(1), ClockSlip::Gain)), Refusal::SlippedLately(c(1)));
+        assert_eq!(bench.refused(Action::Slip(c(1), ClockSlip::Gain)), Refusal::SlippedRecently(c(1)));
         bench.act(Action::Tick);
     }
     bench.act(Action::Slip(c(1), ClockSlip::Gain));

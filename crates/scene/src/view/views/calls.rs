@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_checker::linear::{Misfit, PartVerdict, Verdict, verdict};
+use quorum_checker::linear::{OrderConflict, PartVerdict, Verdict, verdict};
 use quorum_kernel::{
     Arg, LabProtocol, Text,
     inspect::{LaneOwners, Tone},
@@ -40,7 +40,9 @@ pub fn findings<P: LabProtocol>(operations: &Operations<P>) -> Vec<Finding> {
         Verdict::Undecided => fine(Text::new("operations-undecided").with("n", calls)),
         Verdict::Not => {
             let misfits = parts.iter().filter_map(|part| match &part.found {
-                PartVerdict::Misfit(misfit) => Some(explain_misfit(operations, &part.name, misfit)),
+                PartVerdict::OrderConflict(order_conflict) => {
+                    Some(explain_order_conflict(operations, &part.name, order_conflict))
+                }
                 _ => None,
             });
             misfits.flatten().collect()
@@ -49,14 +51,18 @@ pub fn findings<P: LabProtocol>(operations: &Operations<P>) -> Vec<Finding> {
 }
 
 /// Says which reply no valid order explains, and which requests don't fit.
-fn explain_misfit<P: LabProtocol>(operations: &Operations<P>, part: &str, misfit: &Misfit) -> Vec<Finding> {
+fn explain_order_conflict<P: LabProtocol>(
+    operations: &Operations<P>,
+    part: &str,
+    order_conflict: &OrderConflict,
+) -> Vec<Finding> {
     let faulty = |words| Finding { words, faulty: true };
     let named = |place: &usize| name(operations, *place);
-    let broken = Text::new("operations-broken").with("call", named(&misfit.breaks)).with("part", part);
+    let broken = Text::new("operations-broken").with("call", named(&order_conflict.breaks)).with("part", part);
     let mut findings = vec![faulty(broken)];
-    if misfit.stuck != [misfit.breaks] {
-        let stuck = misfit.stuck.iter().take(NAMED).map(named).collect::<Arg>();
-        let text = Text::new("operations-stuck").with("n", misfit.longest.len()).with("part", part);
+    if order_conflict.stuck != [order_conflict.breaks] {
+        let stuck = order_conflict.stuck.iter().take(NAMED).map(named).collect::<Arg>();
+        let text = Text::new("operations-stuck").with("n", order_conflict.longest.len()).with("part", part);
         findings.push(faulty(text.with("calls", stuck)));
     }
     findings
@@ -104,9 +110,9 @@ fn ticks_and_faults<P: LabProtocol>(
     for part in operations.parts.iter().flatten() {
         let order = match &part.found {
             PartVerdict::Order(order) => order,
-            PartVerdict::Misfit(misfit) => {
-                faulty.extend(misfit.stuck.iter().chain([&misfit.breaks]));
-                &misfit.longest
+            PartVerdict::OrderConflict(order_conflict) => {
+                faulty.extend(order_conflict.stuck.iter().chain([&order_conflict.breaks]));
+                &order_conflict.longest
             }
             PartVerdict::Undecided => continue,
         };

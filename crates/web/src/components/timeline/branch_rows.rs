@@ -115,7 +115,7 @@ mod tests {
             from_us,
             to_us,
             events: 0,
-            made_by: None,
+            first_action: None,
             without: None,
             marks: vec![],
         }

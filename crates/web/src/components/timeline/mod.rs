@@ -144,8 +144,8 @@ fn branch_button(branch: &BranchView, current: u32, on_jump: &Callback<Command>)
     let id = branch.id;
     let here = id == current;
     let default_words = if branch.parent.is_none() { t!("trunk") } else { t!("left-alone") };
-    let words = made_by(branch).unwrap_or_else(|| default_words.clone());
-    let said = match (&branch.without, branch.made_by.as_deref()) {
+    let words = first_action(branch).unwrap_or_else(|| default_words.clone());
+    let said = match (&branch.without, branch.first_action.as_deref()) {
         (Some(_), _) => t!("trunk-words", letter = branch.letter.as_str(), words = words.as_str()),
         (None, Some(action)) => t!("branch-words", letter = branch.letter.as_str(), act = action, us = branch.from_us),
         (None, None) => t!("trunk-words", letter = branch.letter.as_str(), words = default_words),
@@ -180,7 +180,7 @@ fn draw_row(scene: &Scene, rows: &BranchRows<'_>, scale: &Scale, row: usize) -> 
             }
             if let Some((x, above)) = fork {
                 <circle class="fork" cx={format!("{x:.1}")} cy={format!("{above:.1}")} r="4.5" />
-                if let Some(action) = made_by(branch).filter(|action| x > action.chars().count() as f64 * CHAR_PX + 12.0) {
+                if let Some(action) = first_action(branch).filter(|action| x > action.chars().count() as f64 * CHAR_PX + 12.0) {
                     <text class="made-by" x={format!("{:.1}", x - 6.0)} y={format!("{:.1}", y + 4.0)} text-anchor="end">{ action }</text>
                 }
             }
@@ -189,9 +189,9 @@ fn draw_row(scene: &Scene, rows: &BranchRows<'_>, scale: &Scale, row: usize) -> 
 }
 
 /// The action that created a branch, or the one that was left out.
-fn made_by(branch: &BranchView) -> Option<String> {
+fn first_action(branch: &BranchView) -> Option<String> {
     let left_out = branch.without.as_ref().map(|action| t!("branch-without", act = action.as_str()));
-    left_out.or_else(|| branch.made_by.clone())
+    left_out.or_else(|| branch.first_action.clone())
 }
 
 /// Draws the marks of a branch. Those on the current run have the color of their message, and the others are gray.

@@ -4,23 +4,23 @@ use std::collections::BTreeMap;
 
 use quorum_sim::Label;
 
-use crate::format::Spend;
+use crate::format::BudgetItem;
 
-impl Spend {
+impl BudgetItem {
     /// What an action counts as. `None` for repairs: restart, resume, heal and rejoin.
     pub fn of(action: &Label) -> Option<Self> {
         Some(match action.verb() {
-            "crash" => Spend::Crashes,
-            "wipe" => Spend::Wipes,
-            "drop" | "lost" => Spend::Drops,
-            "duplicate" => Spend::Duplicates,
-            "cut" | "isolate" => Spend::Cuts,
-            "pause" => Spend::Pauses,
-            "clock" => Spend::Clocks,
-            "deliver" => Spend::Deliveries,
-            "delay" => Spend::Delays,
-            "fire" => Spend::Fires,
-            "invoke" => Spend::Requests,
+            "crash" => BudgetItem::Crashes,
+            "wipe" => BudgetItem::Wipes,
+            "drop" | "lost" => BudgetItem::Drops,
+            "duplicate" => BudgetItem::Duplicates,
+            "cut" | "isolate" => BudgetItem::Cuts,
+            "pause" => BudgetItem::Pauses,
+            "clock" => BudgetItem::Clocks,
+            "deliver" => BudgetItem::Deliveries,
+            "delay" => BudgetItem::Delays,
+            "fire" => BudgetItem::Fires,
+            "invoke" => BudgetItem::Requests,
             "disconnect" | "restart" | "resume" | "heal" | "rejoin" => return None,
             verb => unreachable!("no action has the verb {verb}"),
         })
@@ -31,7 +31,7 @@ impl Spend {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BudgetLine {
     /// The kind of action.
-    pub spend: Spend,
+    pub spend: BudgetItem,
     /// How many were used.
     pub used: u32,
     /// How many are allowed.
@@ -40,7 +40,10 @@ pub struct BudgetLine {
 
 /// The lines of a budget, with the number of actions used. Faults that were used but aren't in the budget get a line
 /// that allows none.
-pub(crate) fn budget_lines(budget: &BTreeMap<Spend, u32>, spent: impl Iterator<Item = Spend>) -> Vec<BudgetLine> {
+pub(crate) fn budget_lines(
+    budget: &BTreeMap<BudgetItem, u32>,
+    spent: impl Iterator<Item = BudgetItem>,
+) -> Vec<BudgetLine> {
     let mut lines = budget.clone().into_iter().map(|(spend, of)| BudgetLine { spend, used: 0, of }).collect::<Vec<_>>();
     for spend in spent {
         match lines.iter_mut().find(|line| line.spend == spend) {
@@ -64,7 +67,7 @@ mod tests {
         let endings = ["n1", "n1>n2", "n1>n2 Vote#1", "n1>n2 Vote#1 5ms", "n1 election", "c1 get x", "n1 +5ms"];
         let is_free = |verb: &&str| {
             let action = endings.iter().find_map(|rest| format!("{verb} {rest}").parse::<LabeledAction<Raft>>().ok());
-            Spend::of(&action.expect("one of the endings fits").label()).is_none()
+            BudgetItem::of(&action.expect("one of the endings fits").label()).is_none()
         };
         let free: Vec<&str> = VERBS.iter().copied().chain(["lost"]).filter(is_free).collect();
         assert_eq!(free, ["disconnect", "restart", "resume", "heal", "rejoin"]);
