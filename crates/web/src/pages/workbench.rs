@@ -332,7 +332,6 @@ fn state_pane(session: &Session, scene: &Rc<Scene>) -> Html {
         let session = session.clone();
         Callback::from(move |node| session.inspect(node))
     };
-    let on_why_false = on_ask(session).reform(|property| Command::WhyFalse { property });
     let back = {
         let session = session.clone();
         move |_| session.show_details(false)
@@ -345,10 +344,14 @@ fn state_pane(session: &Session, scene: &Rc<Scene>) -> Html {
             if session.search.step().is_none() { { search_status(session, scene) } }
             { inspector(scene, &on_inspect, &on_action(session)) }
             { fault_list(scene, &on_action(session)) }
-            { property_list(&scene.properties, &on_why_false) }
+            { deferred(session, scene, properties) }
             if scene.scenario.program.is_none() { { search_button(session) } }
         </div>
     }
+}
+
+fn properties(session: &Session, scene: &Rc<Scene>) -> Html {
+    property_list(&scene.properties, &on_ask(session).reform(|property| Command::WhyFalse { property }))
 }
 
 /// The inspector's lower half: answers to questions, the events and their cost.

@@ -100,11 +100,6 @@ impl ViewClock {
         self.compared_next_us[column] = next_us;
     }
 
-    /// The engine refused a request, so time stops.
-    pub fn refuse(&mut self) {
-        self.stop();
-    }
-
     /// Whether it's moving to the next event, as started by [`Self::glide`].
     pub fn is_gliding(&self) -> bool {
         matches!(self.mode, Mode::Gliding { .. })

@@ -144,7 +144,7 @@ impl CommandQueue {
             Err(problem) => {
                 // Otherwise, the clock's next scene would replace the error before anyone has read it.
                 self.drop_clock_commands();
-                self.frames.with_clock(|clock| clock.refuse());
+                self.frames.with_clock(|clock| clock.stop());
                 self.dispatch.dispatch(AppAction::Failed(problem));
             }
         }

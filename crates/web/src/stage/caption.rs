@@ -136,8 +136,8 @@ fn best_compromise(node: &NodeView, place: &Place, layout: &Layout, taken: &[Rec
 
 /// A box on one side of a node. `slide` moves it along that side: from -1 to 1, and 0 is the middle.
 fn rect_beside(node: &NodeView, place: &Place, size: Point, side: Side, slide: f64) -> Rect {
-    // An isolated node has a ring around it.
-    let beside = place.rim * 1.25 + if node.isolated { 8.0 } else { 0.0 } + size.x / 2.0;
+    // Leave room for the halo, and for the ring around an isolated node.
+    let beside = (place.rim * 1.25 + if node.isolated { 8.0 } else { 0.0 }).max(place.rim + 8.0) + size.x / 2.0;
     let pill = if node.badge.is_some() { place.body + 18.0 } else { 0.0 };
     let (right, down) = (slide * size.x / 2.0, slide * (size.y + place.rim) / 2.0);
     let center = match side {

@@ -420,5 +420,5 @@ fn place_card(scene: &Scene, picture: &Picture, selection: &Selection, now_us: f
         return Some(if anchor.y > picture.layout.size.y / 2.0 { CardPlace::Top } else { CardPlace::Bottom });
     }
     let subject = Subject::find(scene, selection)?;
-    Some(CardPlace::Beside(subject.card_rect(anchor, &picture.keep_clear(now_us), &picture.layout.bounds())))
+    Some(CardPlace::Beside(subject.card_rect(anchor, &picture.keep_clear(scene, now_us), &picture.layout.bounds())))
 }

@@ -177,7 +177,7 @@ impl Picture {
             return None;
         }
         let now = scene.clock.now_us as f64;
-        let (stage, size, clear) = (self.layout.bounds(), note.size(), self.keep_clear(now));
+        let (stage, size, clear) = (self.layout.bounds(), note.size(), self.keep_clear(scene, now));
         let anchor = note.target(scene).and_then(|target| self.anchor(&target, now));
         let is_free = |rect: &Rect| rect.covers(&self.texts) < 1.0;
         let anywhere = || {
@@ -221,13 +221,15 @@ impl Picture {
     }
 
     /// The boxes that a card or a note shouldn't cover.
-    pub fn keep_clear(&self, now_us: f64) -> Vec<Rect> {
+    pub fn keep_clear(&self, scene: &Scene, now_us: f64) -> Vec<Rect> {
         let glyphs = self.flights.iter().map(|flight| Rect::around(position(flight, now_us), 40.0, 40.0));
         let labels = self.flights.iter().filter_map(|routed @ (flight, _)| {
             let spot = self.spots.get(&flight.id)?;
             Some(spot.rect_at(position(routed, now_us), label_widths(flight, now_us, self.layout.is_narrow())))
         });
-        self.obstacles().chain(glyphs).chain(labels).collect()
+        let late = self.node_texts.is_none().then(|| self.node_texts(scene)).into_iter();
+        let late = late.flat_map(|texts| texts.captions.into_values().map(|caption| caption.rect).chain(texts.tally));
+        self.obstacles().chain(late).chain(glyphs).chain(labels).collect()
     }
 
     /// Where an item is on the stage. `None` if it's no longer there.
