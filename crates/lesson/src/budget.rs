@@ -31,7 +31,7 @@ impl BudgetItem {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BudgetLine {
     /// The kind of action.
-    pub spend: BudgetItem,
+    pub item: BudgetItem,
     /// How many were used.
     pub used: u32,
     /// How many are allowed.
@@ -44,11 +44,11 @@ pub(crate) fn budget_lines(
     budget: &BTreeMap<BudgetItem, u32>,
     spent: impl Iterator<Item = BudgetItem>,
 ) -> Vec<BudgetLine> {
-    let mut lines = budget.clone().into_iter().map(|(spend, of)| BudgetLine { spend, used: 0, of }).collect::<Vec<_>>();
-    for spend in spent {
-        match lines.iter_mut().find(|line| line.spend == spend) {
+    let mut lines = budget.clone().into_iter().map(|(item, of)| BudgetLine { item, used: 0, of }).collect::<Vec<_>>();
+    for item in spent {
+        match lines.iter_mut().find(|line| line.item == item) {
             Some(line) => line.used += 1,
-            None if spend.is_fault() => lines.push(BudgetLine { spend, used: 1, of: 0 }),
+            None if item.is_fault() => lines.push(BudgetLine { item, used: 1, of: 0 }),
             None => {}
         }
     }

@@ -52,7 +52,7 @@ pub fn capture(protocol: &AnyProtocol, recording: &Recording) -> Result<Captured
     writer.wait(start, history.run_at(start).now(), &mut before);
     for (index, event) in manual.iter().filter(|(index, _)| *index > start) {
         writer.act(*index, &mut after);
-        if let Some(fault) = BudgetItem::of(&event.label()).filter(|spend| spend.is_fault()) {
+        if let Some(fault) = BudgetItem::of(&event.label()).filter(|item| item.is_fault()) {
             budget[fault.word()] = (budget[fault.word()].as_u64().unwrap_or(0) + 1).into();
         }
     }

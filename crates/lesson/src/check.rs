@@ -244,7 +244,7 @@ impl StepCheck<'_> {
         if let Some(line) =
             budget_lines(budget, trail.manual_actions(history).flatten()).iter().find(|line| line.used > line.of)
         {
-            let word = line.spend.word();
+            let word = line.item.word();
             let problem = Text::new("check-budget").with("used", line.used).with("what", word).with("of", line.of);
             return Err(self.fault("solution", problem));
         }

@@ -132,7 +132,7 @@ impl Trail {
     /// What each manual action before the cursor counts as.
     pub fn manual_actions(&self, history: &dyn AnyHistory) -> impl ExactSizeIterator<Item = Option<BudgetItem>> + '_ {
         let upto = self.manual_actions.partition_point(|(index, _)| *index <= history.index());
-        self.manual_actions[..upto].iter().map(|(_, spend)| *spend)
+        self.manual_actions[..upto].iter().map(|(_, item)| *item)
     }
 }
 

@@ -87,7 +87,7 @@ fn breaking(
     par: Option<u32>,
     searchable: bool,
 ) -> TaskView {
-    let line = |line: &BudgetLine| BudgetView { kind: line.spend.word().to_owned(), used: line.used, of: line.of };
+    let line = |line: &BudgetLine| BudgetView { kind: line.item.word().to_owned(), used: line.used, of: line.of };
     TaskView::Break {
         property: Text::new(format!("{protocol}-{}", broken.property)),
         holds: broken.holds,
