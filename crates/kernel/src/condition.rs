@@ -213,11 +213,30 @@ impl<P: LabProtocol> schemars::JsonSchema for Condition<P> {
         let general = CommonCondition::<P>::json_schema(generator);
         let general = general.get("oneOf").and_then(|kinds| kinds.as_array()).into_iter().flatten();
         if let Some(kinds) = schema.get_mut("oneOf").and_then(|kinds| kinds.as_array_mut()) {
+            kinds.iter_mut().for_each(describe_arguments);
             // Leave out general conditions that the protocol replaces with its own.
             let shown = general.filter(|kind| own_names.iter().all(|name| kind["properties"][name].is_null()));
             kinds.extend(shown.cloned());
         }
         schema.insert("description".to_owned(), "A condition that a lesson can check.".into());
         schema
+    }
+}
+
+/// Describes the arguments that have no doc comment, because their name says enough: “The term, or any if left out.”
+#[cfg(feature = "schema")]
+fn describe_arguments(condition: &mut serde_json::Value) {
+    fn properties(schema: &mut serde_json::Value) -> impl Iterator<Item = (&String, &mut serde_json::Value)> {
+        schema.get_mut("properties").and_then(|properties| properties.as_object_mut()).into_iter().flatten()
+    }
+
+    for (_, arguments) in properties(condition) {
+        let required = arguments["required"].as_array().cloned().unwrap_or_default();
+        for (name, argument) in properties(arguments).filter(|(_, argument)| argument["description"].is_null()) {
+            let id = if ["node", "client"].contains(&name.as_str()) { "'s ID" } else { "" };
+            let matches_any = !required.iter().any(|other| other == name) && argument["default"].is_null();
+            let or_any = if matches_any { ", or any if left out" } else { "" };
+            argument["description"] = format!("The {}{id}{or_any}.", name.replace('-', " ")).into();
+        }
     }
 }

@@ -3,7 +3,7 @@
 
 use std::borrow::Cow;
 
-use quorum_kernel::{Condition, Fault, LabProtocol, Mode, Program};
+use quorum_kernel::{Condition, Fault, LabProtocol, Mode, NodeId, Program};
 use quorum_protocols::{IDS, Visitor, visit};
 use quorum_sim::VERBS;
 use schemars::{JsonSchema, Schema, SchemaGenerator, generate::SchemaSettings, json_schema};
@@ -212,7 +212,9 @@ impl Definitions {
         match kind {
             "integer" => "a whole number".to_owned(),
             "boolean" => "true | false".to_owned(),
-            "string" if schema.get("pattern").is_some() => "a node".to_owned(),
+            "string" if schema.get("pattern") == NodeId::json_schema(&mut generator()).get("pattern") => {
+                "a node".to_owned()
+            }
             "string" => "a text".to_owned(),
             "array" => {
                 let items = schema.get("items").map_or_else(String::new, |items| self.describe_value(items));

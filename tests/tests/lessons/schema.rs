@@ -78,6 +78,27 @@ fn every_predicate_and_argument_is_documented() {
     assert_eq!(predicates("paxo"), None);
 }
 
+/// The type and the description of a condition's argument.
+fn argument_doc(protocol: &str, condition: &str, name: &str) -> [String; 2] {
+    let conditions = predicates(protocol).expect("the protocol is known");
+    let condition = conditions.into_iter().find(|other| other.name == condition).expect("the protocol has it");
+    let argument = condition.arguments.into_iter().find(|other| other.name == name).expect("the condition has it");
+    [argument.takes, argument.about]
+}
+
+#[test]
+fn an_argument_without_a_doc_comment_is_described_by_its_name() {
+    assert_eq!(argument_doc("raft", "entry", "node"), ["a node", "The node's ID."]);
+    assert_eq!(argument_doc("raft", "entry", "term"), ["a whole number", "The term, or any if left out."]);
+    assert_eq!(argument_doc("raft", "value", "value")[1], "The key's value, or `null` if it has none.");
+}
+
+#[test]
+fn ballots_and_zxids_are_not_called_nodes() {
+    assert_eq!(argument_doc("paxos", "chosen", "ballot")[0], "a text");
+    assert_eq!(argument_doc("zab", "has", "zxid")[0], "a text");
+}
+
 #[test]
 fn arguments_describe_their_allowed_values() {
     let all = predicates("raft").expect("the protocol is known");

@@ -16,29 +16,17 @@ pub enum Predicate {
     /// A membership change is in progress, and keys are being handed over.
     Changing {},
     /// A node is a member in the newest view, and no membership change is in progress.
-    Member {
-        /// The node's ID, such as `n1`.
-        node: NodeId,
-    },
+    Member { node: NodeId },
     /// A server has this view or a newer one on disk, or a running client uses it.
     View {
-        /// The node's ID.
         node: NodeId,
         /// The view's minimum number.
         epoch: u32,
     },
     /// A storage node has a key on disk.
-    Holds {
-        /// The node's ID.
-        node: NodeId,
-        /// The key.
-        key: Arc<str>,
-        /// The key's value, or any if left out.
-        value: Option<Arc<str>>,
-    },
+    Holds { node: NodeId, key: Arc<str>, value: Option<Arc<str>> },
     /// A node that takes over keys has heard from at least this many members.
     Heard {
-        /// The node's ID.
         node: NodeId,
         /// The minimum number of members.
         at_least: u32,
@@ -53,7 +41,6 @@ pub enum Predicate {
     },
     /// A member is the first owner of at least this much of the key space, in the newest view.
     Owns {
-        /// The member's ID, or any member if left out.
         node: Option<NodeId>,
         /// The minimum share, in percent.
         percent: u32,
@@ -66,12 +53,7 @@ pub enum Predicate {
         keys_each: usize,
     },
     /// A running client's last answer: `done`, `nothing`, a value or `settled`.
-    Told {
-        /// The client's ID. The client has to be running.
-        client: NodeId,
-        /// The answer.
-        answer: String,
-    },
+    Told { client: NodeId, answer: String },
 }
 
 impl ProtocolCondition<HashRing> for Predicate {

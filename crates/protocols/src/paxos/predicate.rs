@@ -14,23 +14,16 @@ pub enum Predicate {
     /// A majority of the acceptors has accepted a value in one ballot, even if no server knows it yet. Empty braces
     /// match any value.
     Chosen {
-        /// The value, or any value if left out.
         value: Option<String>,
         /// The ballot in which it was first chosen, or any ballot if left out.
         ballot: Option<Ballot>,
     },
     /// A running server has learned the chosen value.
-    Knows {
-        /// The server's ID, or any server if left out.
-        node: Option<NodeId>,
-        /// The value, or any value if left out.
-        value: Option<String>,
-    },
+    Knows { node: Option<NodeId>, value: Option<String> },
     /// At least this many running servers have learned the chosen value.
     KnownBy(usize),
     /// A running proposer is in phase 1, collecting promises.
     Preparing {
-        /// The proposer's ID, or any proposer if left out.
         node: Option<NodeId>,
         /// The ballot, such as `2.n1`, or any ballot if left out.
         ballot: Option<Ballot>,
@@ -39,32 +32,24 @@ pub enum Predicate {
     },
     /// A running proposer is in phase 2, waiting for acceptors to accept its value.
     Accepting {
-        /// The proposer's ID, or any proposer if left out.
         node: Option<NodeId>,
         /// The ballot, such as `2.n1`, or any ballot if left out.
         ballot: Option<Ballot>,
-        /// The value, or any value if left out.
         value: Option<String>,
     },
     /// A running proposer is backing off before its next ballot.
-    BackingOff {
-        /// The proposer's ID, or any proposer if left out.
-        node: Option<NodeId>,
-    },
+    BackingOff { node: Option<NodeId> },
     /// An acceptor has promised this ballot, according to its disk (running or not).
     Bound {
-        /// The acceptor's ID.
         node: NodeId,
         /// The exact ballot, or `null` if it hasn't promised any.
         ballot: Option<Ballot>,
     },
     /// An acceptor accepted this most recently, according to its disk (running or not).
     Accepted {
-        /// The acceptor's ID.
         node: NodeId,
         /// The ballot in which it accepted the value, or any ballot if left out.
         ballot: Option<Ballot>,
-        /// The value, or any value if left out.
         value: Option<String>,
     },
     /// An acceptor has promised a ballot from this round or a later one.

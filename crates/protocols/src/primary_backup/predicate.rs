@@ -20,16 +20,13 @@ pub enum Predicate {
     View(Vec<NodeId>),
     /// A server has this value on its disk.
     Value {
-        /// The server's ID.
         node: NodeId,
-        /// The key, such as `x`.
         key: String,
         /// The value, or `null` if the key has none.
         value: Option<String>,
     },
     /// A running client's last answered request was a read that returned this value.
     Read {
-        /// The client's ID.
         client: NodeId,
         /// The value, or `null` if the key had none.
         value: Option<String>,

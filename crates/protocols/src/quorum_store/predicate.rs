@@ -13,16 +13,13 @@ use crate::condition::fits;
 pub enum Predicate {
     /// A server has this value on its disk, even if the server is down. Hinted writes count too.
     Value {
-        /// The server's ID.
         node: NodeId,
-        /// The key, such as `x`.
         key: String,
         /// The value, or no value if `null` or left out. Siblings are sorted and joined by vertical bars.
         value: Option<String>,
     },
     /// A running client's last read succeeded, and returned this value.
     Read {
-        /// The client's ID.
         client: NodeId,
         /// The key that it read, or any key if left out.
         key: Option<String>,
@@ -30,10 +27,7 @@ pub enum Predicate {
         value: Option<String>,
     },
     /// A running client's last finished request failed. A failure also counts for `answered`.
-    Failed {
-        /// The client's ID.
-        client: NodeId,
-    },
+    Failed { client: NodeId },
     /// A server keeps a hinted write for a replica.
     Hint {
         /// The server that keeps it, or any server if left out.

@@ -15,80 +15,55 @@ pub enum Predicate {
     /// match any leader.
     Leader(LeaderIs),
     /// A running server still thinks it's the leader, but another running server knows a newer term.
-    StaleLeader {
-        /// The server's ID, or any server if left out.
-        node: Option<NodeId>,
-    },
+    StaleLeader { node: Option<NodeId> },
     /// No running server is the leader.
     NoLeader {
         /// The servers that are checked, or all if left out.
         among: Option<Vec<NodeId>>,
     },
     /// A running server is a candidate.
-    Candidate {
-        /// The server's ID, or any server if left out.
-        node: Option<NodeId>,
-    },
+    Candidate { node: Option<NodeId> },
     /// Two running candidates in the same term split the votes, and neither has a majority.
-    SplitVote {
-        /// The term, or any term if left out.
-        term: Option<Term>,
-    },
+    SplitVote { term: Option<Term> },
     /// A running server has reached this term.
     TermAtLeast(Term),
     /// A running server has this role.
-    Role {
-        /// The server's ID.
-        node: NodeId,
-        /// The server's role.
-        role: RoleName,
-    },
+    Role { node: NodeId, role: RoleName },
     /// A running server knows that the log is committed up to this index.
     Committed {
         /// The minimum commit index.
         index: Index,
-        /// The server's ID, or any server if left out.
         node: Option<NodeId>,
     },
     /// A running server's store has this value.
     Value {
-        /// The server whose store is checked.
         node: NodeId,
-        /// The key.
         key: String,
         /// The key's value, or `null` if it has none.
         value: Option<String>,
     },
     /// A server's log has at least this many entries.
     LogLength {
-        /// The server whose log is checked.
         node: NodeId,
         /// The minimum number of entries.
         at_least: Index,
     },
     /// A server's log has this entry.
     Entry {
-        /// The server whose log is checked.
         node: NodeId,
-        /// The entry's index.
         index: Index,
-        /// The entry's term, or any term if left out.
         term: Option<Term>,
         /// The entry's command, such as `put x 1`, or any command if left out.
         command: Option<String>,
     },
     /// A client's last read returned this value. This is only tracked if reads bypass the log (the setting `reads`).
     Read {
-        /// The client's ID.
         client: NodeId,
         /// The value, or `null` if the key had none.
         value: Option<String>,
     },
     /// A running leader holds a lease.
-    Lease {
-        /// The server's ID, or any server if left out.
-        node: Option<NodeId>,
-    },
+    Lease { node: Option<NodeId> },
 }
 
 /// What the leader has to match. Fields you leave out match anything.

@@ -12,10 +12,7 @@ use crate::condition::fits;
 #[serde(rename_all = "kebab-case", rename_all_fields = "kebab-case", deny_unknown_fields)]
 pub enum Predicate {
     /// A client thinks it holds the lock. Empty braces match any client.
-    Holds {
-        /// The client's ID, or any client if left out.
-        client: Option<NodeId>,
-    },
+    Holds { client: Option<NodeId> },
     /// At least this many clients think they hold the lock.
     HoldersAtLeast(u32),
     /// A client is in this state.
@@ -34,7 +31,6 @@ pub enum Predicate {
     },
     /// A running Redis server holds a client's key.
     Key {
-        /// The Redis server's ID, or any server if left out.
         node: Option<NodeId>,
         /// The client that owns the key, or `null` if there's no key.
         owner: Option<NodeId>,
@@ -47,12 +43,7 @@ pub enum Predicate {
         count: usize,
     },
     /// A running Redis server has this role.
-    Role {
-        /// The Redis server's ID.
-        node: NodeId,
-        /// The server's role.
-        role: Role,
-    },
+    Role { node: NodeId, role: Role },
     /// The counter at the resource has this value.
     Value(u32),
     /// The resource has accepted at least this many writes.

@@ -20,23 +20,13 @@ pub enum Predicate {
     /// The coordinator is running, and isn't waiting for votes or acknowledgements.
     Idle {},
     /// A participant has voted yes and doesn't know the outcome, according to its disk (running or not).
-    InDoubt {
-        /// The participant's ID, or any participant if left out.
-        node: Option<NodeId>,
-    },
+    InDoubt { node: Option<NodeId> },
     /// A running participant is in doubt, and has asked for the outcome without learning it.
-    Blocked {
-        /// The participant's ID, or any participant if left out.
-        node: Option<NodeId>,
-    },
+    Blocked { node: Option<NodeId> },
     /// A running participant is in doubt, and the other participant has told it that it's in doubt too.
-    Uncertain {
-        /// The participant's ID.
-        node: NodeId,
-    },
+    Uncertain { node: NodeId },
     /// A server's log has this kind of record. Records that aren't on disk yet count while the server is running.
     Record {
-        /// The server's ID.
         node: NodeId,
         /// The kind of record.
         kind: RecordKind,
@@ -53,18 +43,12 @@ pub enum Predicate {
     },
     /// A running client's last answer.
     Told {
-        /// The client's ID. The client has to be running.
         client: NodeId,
         /// The answer.
         outcome: OutcomeName,
     },
     /// A running client's last answer is the total of an audit.
-    Audited {
-        /// The client's ID.
-        client: NodeId,
-        /// The total, or any total if left out.
-        total: Option<i64>,
-    },
+    Audited { client: NodeId, total: Option<i64> },
 }
 
 /// A kind of log record.

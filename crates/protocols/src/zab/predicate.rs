@@ -15,17 +15,9 @@ pub enum Predicate {
     /// epoch counts. Empty braces match any primary.
     Primary(PrimaryIs),
     /// A running server was elected, but its epoch isn't established yet.
-    Elected {
-        /// The server's ID, or any server if left out.
-        node: Option<NodeId>,
-    },
+    Elected { node: Option<NodeId> },
     /// A running server is in this phase.
-    Phase {
-        /// The server's ID.
-        node: NodeId,
-        /// The phase.
-        phase: PhaseName,
-    },
+    Phase { node: NodeId, phase: PhaseName },
     /// At least this many running servers are looking for a leader.
     LookingAtLeast(usize),
     /// A running server that's looking for a leader votes for this server.
@@ -36,22 +28,11 @@ pub enum Predicate {
         leader: NodeId,
     },
     /// A server has accepted this epoch or a later one, according to its disk (running or not).
-    AcceptedEpochAtLeast {
-        /// The server's ID.
-        node: NodeId,
-        /// The epoch.
-        epoch: Epoch,
-    },
+    AcceptedEpochAtLeast { node: NodeId, epoch: Epoch },
     /// A server has synced with the history of this epoch or a later one, according to its disk (running or not).
-    CurrentEpochAtLeast {
-        /// The server's ID.
-        node: NodeId,
-        /// The epoch.
-        epoch: Epoch,
-    },
+    CurrentEpochAtLeast { node: NodeId, epoch: Epoch },
     /// A server's history contains this transaction, running or not.
     Has {
-        /// The server whose history is checked.
         node: NodeId,
         /// The transaction's ID, such as `1.3`.
         zxid: Zxid,
@@ -60,23 +41,19 @@ pub enum Predicate {
     },
     /// A server's history ends with this transaction, running or not.
     Last {
-        /// The server whose history is checked.
         node: NodeId,
         /// The ID of its last transaction, or `0.0` if the history is empty.
         zxid: Zxid,
     },
     /// A running server has delivered every transaction up to this one.
     Delivered {
-        /// The server that delivered it, or any server if left out.
         node: Option<NodeId>,
         /// The transaction's ID.
         zxid: Zxid,
     },
     /// A running server's store has this value.
     Value {
-        /// The server whose store is checked.
         node: NodeId,
-        /// The key.
         key: String,
         /// The key's value, or `null` if it has none.
         value: Option<String>,
