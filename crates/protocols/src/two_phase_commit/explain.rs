@@ -65,9 +65,9 @@ fn is_committed(world: &World<TwoPhaseCommit>, tx: TxId) -> bool {
 
 /// The sum of all balances, including committed changes that haven't been applied yet.
 pub(super) fn money(world: &World<TwoPhaseCommit>) -> i64 {
-    let committed_change: i64 = participants(world).map(|node| node.disk.balance()).sum();
+    let balances: i64 = participants(world).map(|node| node.disk.balance()).sum();
     let due: i64 = in_doubt(world).filter(|(_, tx, _)| is_committed(world, *tx)).map(|(_, _, delta)| delta).sum();
-    committed_change + due
+    balances + due
 }
 
 /// The sum of all balances at the start.
