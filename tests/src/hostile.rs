@@ -5,8 +5,8 @@
 use quorum_kernel::Text;
 use quorum_lesson::{Bundle, Lesson, SavedProgress, prose::Prose, student_copy};
 use quorum_scene::{
-    Command, DiagramOptions, Gradebook, GradedFile, Lab, LessonSource, Problem, Reply, Scene, ViewBody, link,
-    recorded_lesson, words::say,
+    Command, DiagramOptions, Gradebook, GradedFile, Lab, LessonSource, Problem, Reply, Scene, ViewBody, i18n::say,
+    link, recorded_lesson,
 };
 
 /// The lesson that's loaded for recordings that were made in it.

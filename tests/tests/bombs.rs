@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use quorum_lesson::prose::Prose;
-use quorum_scene::{Command, Lab, LessonSource, Problem, Reply, Scene, words::say};
+use quorum_scene::{Command, Lab, LessonSource, Problem, Reply, Scene, i18n::say};
 
 /// Anything slower than this counts as a hang, even in a debug build on a busy machine.
 const TIME_LIMIT: Duration = Duration::from_secs(120);

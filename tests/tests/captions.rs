@@ -2,7 +2,7 @@
 
 use quorum_kernel::LabProtocol;
 use quorum_protocols::{IDS, Visitor, raft::Raft, redis::Redlock, visit};
-use quorum_scene::{Caption, Command, Lab, LessonSource, Scenario, words::say};
+use quorum_scene::{Caption, Command, Lab, LessonSource, Scenario, i18n::say};
 use quorum_tests::Ask;
 
 /// Sends `requests` from the first client, runs up to `events` events, and returns the captions.

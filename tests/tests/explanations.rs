@@ -2,7 +2,7 @@
 
 use quorum_kernel::Text;
 use quorum_protocols::raft::Raft;
-use quorum_scene::{CausalRole, Command, Lab, Reply, Scenario, Scene, words::say};
+use quorum_scene::{CausalRole, Command, Lab, Reply, Scenario, Scene, i18n::say};
 use quorum_tests::Ask;
 
 fn act(label: &str) -> Command {

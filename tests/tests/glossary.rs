@@ -7,7 +7,7 @@ use std::{
 };
 
 use quorum_lesson::{Curriculum, Glossary, prose::Prose};
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 
 /// A definition is one sentence with fewer words than this.
 const WORDS: usize = 25;

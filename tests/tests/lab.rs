@@ -2,7 +2,7 @@
 
 use quorum_lesson::SavedProgress;
 use quorum_protocols::raft::Raft;
-use quorum_scene::{Change, Command, Fate, Lab, LessonSource, NodeStatus, Scenario, Scene, TaskView, words::say};
+use quorum_scene::{Change, Command, Fate, Lab, LessonSource, NodeStatus, Scenario, Scene, TaskView, i18n::say};
 use quorum_tests::Ask;
 
 fn setup(seed: u64) -> Scenario {

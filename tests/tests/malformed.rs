@@ -12,7 +12,7 @@ use quorum_lesson::{
     BYTES_MAX, GLOSSARY_BYTES_MAX, Glossary, PROGRESS_BYTES_MAX, SavedProgress, prose::PROSE_BYTES_MAX,
 };
 use quorum_scene::{
-    Command, LessonSource, RECORDING_BYTES_MAX, Reply, link, link::PAYLOAD_MAX, read_lesson, words::say,
+    Command, LessonSource, RECORDING_BYTES_MAX, Reply, i18n::say, link, link::PAYLOAD_MAX, read_lesson,
 };
 
 /// A valid lesson and its text.
@@ -81,7 +81,7 @@ fn golden(kind: &str, error_for: fn(&str) -> Option<String>, generated: &[(&str,
         let message = error_for(text);
         assert_eq!(message.is_none(), harmless.contains(&name.as_str()), "{kind}/{name}: {message:?}");
         let message = message.map_or_else(|| "(nothing is wrong with it)\n".to_owned(), |message| message + "\n");
-        assert!(!message.contains('⟦'), "{kind}/{name} is not in the catalogue: {message}");
+        assert!(!message.contains('⟦'), "{kind}/{name} is not in the catalog: {message}");
         let file = folder(kind).join(format!("{name}.says"));
         if update {
             fs::write(&file, &message).expect("the golden file can be written");

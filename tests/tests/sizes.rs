@@ -71,7 +71,7 @@ impl LabProtocol for Peers {
     const ID: &'static str = "peers";
     const VERSION: u32 = 1;
     const SERVERS: RangeInclusive<u8> = 0..=9;
-    const WORDS: &'static [(&'static str, &'static str)] = &[];
+    const ENGLISH: &'static str = "";
     const SEARCH: SearchPlan = SearchPlan::NEW;
 
     const DEFAULT_SIZE: Members = Members { servers: 1, clients: 3 };

@@ -6,7 +6,7 @@ use quorum_kernel::{LabProtocol, NodeId, inspect::Look};
 use quorum_protocols::{Visitor, raft::Raft};
 use quorum_scene::{
     Command, DiagramEvent, DiagramFate, DiagramMessage, DiagramOptions, DiagramPlace, Lab, Reply, Scenario, Scene,
-    SpaceTime, ViewBody, words::say,
+    SpaceTime, ViewBody, i18n::say,
 };
 use quorum_sim::{FlightName, History, MessageStatus};
 use quorum_tests::Ask;

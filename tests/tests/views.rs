@@ -3,7 +3,7 @@
 use quorum_kernel::{NodeId, inspect::Tone};
 use quorum_protocols::{hash_ring::HashRing, raft::Raft};
 use quorum_scene::{
-    BarView, Command, Ink, Lab, LaneView, LanesView, OpenView, Scenario, Scene, Shape, ViewBody, words::say,
+    BarView, Command, Ink, Lab, LaneView, LanesView, OpenView, Scenario, Scene, Shape, ViewBody, i18n::say,
 };
 use quorum_tests::Ask;
 
@@ -255,7 +255,7 @@ fn a_chart_shows_measured_and_expected_values() {
     // The drawing matches the table: one bar per row, with its label and value.
     let rectangles = chart.shapes.iter().filter(|shape| matches!(shape, Shape::Rect { ink: Ink::Bar(_), .. })).count();
     let words = chart.shapes.iter().filter_map(|shape| match shape {
-        Shape::Words { words, ink: Ink::Label, .. } => Some(say(words)),
+        Shape::Text { words, ink: Ink::Label, .. } => Some(say(words)),
         _ => None,
     });
     let expected = bars.iter().flat_map(|(label, keys)| [label.clone(), keys.to_string()]);

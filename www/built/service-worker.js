@@ -53,7 +53,7 @@ self.addEventListener("message", event => event.waitUntil((async () => {
   // The page only knows a worker's start script. `engine.js?zab` stands for `engine-zab.js` and `engine-zab_bg.wasm`.
   const isLoaded = path => event.data.some(url =>
     url.endsWith("/search-worker.js") ? path.includes("search-worker") : (root + path).startsWith(url.replace("engine.js?", "engine-")));
-  const isInLanguage = path => event.data.includes(`${root}words/${languageOf(path)}.ftl`);
+  const isInLanguage = path => event.data.includes(`${root}locales/${languageOf(path)}.ftl`);
   // If this fails, the answer says that the copy isn't complete.
   await store(path => event.data === "all" || isLoaded(path) || isInLanguage(path)).catch(() => {});
   const stored = await storedIn(cacheName);

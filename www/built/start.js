@@ -8,12 +8,12 @@
   // The address changes without a reload, which would break relative links.
   for (const link of document.querySelectorAll("link")) link.setAttribute("href", link.href);
 
-  // The same choice as `pick` in `crates/scene/src/words/language.rs`.
+  // The same choice as `pick` in `crates/scene/src/i18n/language.rs`.
   const wanted = navigator.languages.flatMap(tag => [tag, tag.split("-")[0]]);
   try { wanted.unshift(localStorage.getItem("quorum.language")); } catch {}
   const language = wanted.find(code => code === "en" || page.languages.includes(code)) ?? "en";
   if (language !== "en") {
-    const file = `words/${language}.ftl`, download = fetch(root + file);
+    const file = `locales/${language}.ftl`, download = fetch(root + file);
     site.started.set(file, download);
     download.then(response => response.clone().text()).then(quorumTranslate, () => site.started.delete(file));
   }
@@ -51,7 +51,7 @@
       // The engine's last part arrives after the page's program, which can start in the meantime.
       if (site.entry) almostLoaded.then(() => worker.missed || worker.postMessage("download"));
     }
-    for (const file of ["words/languages.json", ...page.files]) {
+    for (const file of ["locales/languages.json", ...page.files]) {
       const download = fetch(root + file, { priority: "low" });
       download.catch(() => site.started.delete(file));
       site.started.set(file, download);

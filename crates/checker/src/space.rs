@@ -10,7 +10,7 @@ use crate::{
 };
 
 /// The default for [`Space::within`].
-const PATIENCE: u32 = 400;
+const FAIR_ACTIONS_MAX: u32 = 400;
 /// The maximum number of ways to rename nodes: enough for six interchangeable ones.
 const RENAMINGS: usize = 720;
 
@@ -26,7 +26,7 @@ pub struct Space<P: Spec> {
     within_steps: bool,
     checked: Vec<&'static Property<P>>,
     /// See [`Space::within`].
-    patience: u32,
+    fair_actions_max: u32,
     /// Whether states that only differ in the names of interchangeable nodes count as one.
     up_to_names: bool,
 }
@@ -44,7 +44,7 @@ impl<P: Spec> Space<P> {
             requests: Vec::new(),
             within_steps: true,
             checked: Vec::new(),
-            patience: PATIENCE,
+            fair_actions_max: FAIR_ACTIONS_MAX,
             up_to_names: false,
         }
     }
@@ -101,7 +101,7 @@ impl<P: Spec> Space<P> {
     /// Sets how many actions of the fair schedule an `Eventually` property can take to become true. The default is 400.
     #[must_use]
     pub fn within(mut self, actions: u32) -> Self {
-        self.patience = actions;
+        self.fair_actions_max = actions;
         self
     }
 
@@ -196,13 +196,14 @@ impl<P: Spec> Space<P> {
     /// The first `Eventually` property that doesn't become true from a state.
     pub(crate) fn never_settles(&self, state: &State<P>, fair: &mut FairSchedule) -> Option<&'static Property<P>> {
         let eventual = self.checked.iter().enumerate().filter(|(_, property)| property.mode == Mode::Eventually);
-        let mut broken = eventual.filter(|(at, property)| fair.settles(state, *at, property, self.patience).is_none());
+        let mut broken =
+            eventual.filter(|(at, property)| fair.settles(state, *at, property, self.fair_actions_max).is_none());
         broken.next().map(|(_, property)| *property)
     }
 
     /// Whether a checked property becomes true from a state.
     pub(crate) fn settles(&self, state: &State<P>, property: &Property<P>, fair: &mut FairSchedule) -> bool {
-        fair.settles(state, self.index_of(property), property, self.patience).is_some()
+        fair.settles(state, self.index_of(property), property, self.fair_actions_max).is_some()
     }
 
     /// A property's index among the checked ones.
@@ -223,7 +224,7 @@ impl<P: Spec> Space<P> {
             for action in &run {
                 self.take(&mut state, action, &mut trace);
             }
-            fair = fair_run(state, self.index_of(property), property, self.patience);
+            fair = fair_run(state, self.index_of(property), property, self.fair_actions_max);
         }
         Violation { property, run, fair }
     }

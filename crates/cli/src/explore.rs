@@ -11,7 +11,7 @@ use quorum_checker::{
 use quorum_dispatch::{begin, declared};
 use quorum_kernel::{Bounds, Budget, Fault, Method, Timing};
 use quorum_protocols::IDS;
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 use quorum_sim::Recording;
 
 use crate::{Outcome, run::parse_setting, sources};

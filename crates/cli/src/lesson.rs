@@ -8,7 +8,7 @@ use std::{
 use anyhow::{Result, anyhow, bail, ensure};
 use quorum_kernel::Text;
 use quorum_lesson::{Curriculum, Glossary, Lesson, LessonFault, Requires, Unit, is_id, student_copy};
-use quorum_scene::words::{english, entries, say};
+use quorum_scene::i18n::{english, entries, say};
 
 use crate::{Outcome, sources};
 

@@ -20,15 +20,15 @@ mod report;
 mod run;
 mod sources;
 mod sweep;
+mod translation;
 mod why;
-mod words;
 
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::{Parser, Subcommand};
 use quorum_kernel::BadChoice;
 use quorum_lesson::LessonFault;
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 use quorum_sim::{ActionError, BadScenario, NotALabel};
 
 /// Run real distributed protocols under faults, search them for bugs, and check lessons.
@@ -150,7 +150,7 @@ enum Command {
     },
     /// Check a translation against the English text. Without FILE, print the English text to start from.
     Words {
-        /// A translation (`www/words/de.ftl`) or the list of languages (`www/words/languages.json`).
+        /// A translation (`www/locales/de.ftl`) or the list of languages (`www/locales/languages.json`).
         file: Option<PathBuf>,
     },
     /// List the predicates that lessons can use with a protocol.
@@ -232,8 +232,8 @@ fn main() -> ExitCode {
         Command::Why { source, .. } => why::why(&source, why::Target::Violation),
         Command::Without { source, event } => why::without(&source, event),
         Command::Link { file, site, alone } => replay::link(&file, &site, alone),
-        Command::Words { file: None } => Ok(words::print()),
-        Command::Words { file: Some(file) } => words::check(&file),
+        Command::Words { file: None } => Ok(translation::print()),
+        Command::Words { file: Some(file) } => translation::check(&file),
         Command::Predicates { protocol, json } => predicates::list(&protocol, json),
         Command::Node(command) => node::run(&command),
         Command::Lesson { command: LessonCommand::Check { path } } => lesson::check(&path),

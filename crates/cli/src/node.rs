@@ -7,7 +7,7 @@ use indicatif::ProgressBar;
 use quorum_kernel::Contract;
 use quorum_lesson::Lesson;
 use quorum_node::{Assignment, Failure, Judge, TestReport, TestStatus};
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 
 use crate::{Outcome, sources};
 

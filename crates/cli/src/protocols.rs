@@ -3,7 +3,7 @@
 use anyhow::Result;
 use quorum_kernel::{LabProtocol, Text};
 use quorum_protocols::{IDS, Visitor, visit};
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 use serde::Serialize;
 
 use crate::Outcome;

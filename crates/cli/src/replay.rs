@@ -5,7 +5,7 @@ use std::path::Path;
 use anyhow::{Result, anyhow};
 use quorum_kernel::LabProtocol;
 use quorum_protocols::{IDS, Visitor};
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 use quorum_sim::{
     Recording,
     link::{ADDRESS_SAFE, linked, pack, route, unpack},

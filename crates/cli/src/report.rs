@@ -1,7 +1,7 @@
 //! Reports on runs, as text and as JSON.
 
 use quorum_kernel::{LabProtocol, Mode, hex, inspect};
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 use quorum_sim::{Event, History, Origin, Run};
 use serde::Serialize;
 

@@ -5,7 +5,7 @@ use std::path::Path;
 use anyhow::{Context, Result, anyhow};
 use quorum_dispatch::Sweep;
 use quorum_protocols::IDS;
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 
 use crate::Outcome;
 

@@ -3,7 +3,7 @@
 use anyhow::{Result, anyhow, bail};
 use quorum_kernel::{LabProtocol, Mode, Text};
 use quorum_protocols::Visitor;
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 use quorum_sim::{Causes, Event, History, Moment, Origin, Recording, Side};
 
 use crate::{Outcome, replay};

@@ -398,8 +398,8 @@ impl Refusal {
             Refusal::TooEarly(id) => node("refusal-too-early", id),
             Refusal::NoTime => Text::new("refusal-no-time"),
             Refusal::Overdue => Text::new("refusal-overdue"),
-            Refusal::SlippedRecently(id) => node("refusal-slipped-lately", id),
-            Refusal::PausedRecently(id) => node("refusal-paused-lately", id),
+            Refusal::SlippedRecently(id) => node("refusal-just-adjusted", id),
+            Refusal::PausedRecently(id) => node("refusal-just-resumed", id),
             Refusal::BeyondEnd(id) => node("refusal-beyond-end", id),
         }
     }

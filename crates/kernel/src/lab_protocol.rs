@@ -60,8 +60,8 @@ pub trait LabProtocol: Spec + Inspect {
     /// A search of the correct protocol just outside its fault model, which finds a violation.
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = None;
 
-    /// Its text by language, in Fluent syntax: `[("en", include_str!("words/en.ftl"))]`.
-    const WORDS: &'static [(&'static str, &'static str)];
+    /// Its English text in Fluent syntax: `include_str!("locales/en.ftl")`. Translations are in `www/locales`.
+    const ENGLISH: &'static str;
 
     /// The protocol's own conditions for lessons, besides the general ones ([`crate::Condition`]).
     type Predicate: ProtocolCondition<Self>;

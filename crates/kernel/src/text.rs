@@ -1,7 +1,7 @@
 //! Text for people, as a message ID with arguments, so that it can be shown in any language.
 //!
-//! Protocols don't contain sentences, only message IDs. The sentences are in the text catalog: `crates/scene/words/`,
-//! and `words/` in each protocol's folder.
+//! Protocols don't contain sentences, only message IDs. The sentences are in the text catalog: `crates/scene/locales/`,
+//! and `locales/` in each protocol's folder.
 
 use core::fmt;
 

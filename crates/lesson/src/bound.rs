@@ -110,8 +110,8 @@ pub enum Task {
         /// The search for the shortest run.
         search: Option<StepSearch>,
     },
-    /// See [`StepTask::Hunt`].
-    Hunt {
+    /// See [`StepTask::Search`].
+    Search {
         /// The ID of the property to check. `None`: every safety property.
         property: Option<&'static str>,
         /// The search that the step runs.
@@ -153,7 +153,7 @@ impl Task {
             Task::Predict { moves, .. } | Task::Reach { solution: moves, .. } | Task::Break { solution: moves, .. } => {
                 moves.clone()
             }
-            Task::Quiz { .. } | Task::Hunt { .. } | Task::Write { .. } => Vec::new(),
+            Task::Quiz { .. } | Task::Search { .. } | Task::Write { .. } => Vec::new(),
         }
     }
 }
@@ -290,7 +290,7 @@ impl<'a> BoundCluster<'a> {
                 until: self.parse_condition(&at("until"), until)?,
                 solution: self.bind_moves(&at("solution"), solution)?,
             },
-            StepTask::Hunt { property, search } => Task::Hunt {
+            StepTask::Search { property, search } => Task::Search {
                 property: property.as_ref().map(|id| self.bind_property(&at("property"), id)).transpose()?,
                 search: search.clone(),
             },

@@ -196,7 +196,7 @@ impl StepCheck<'_> {
                 }
                 self.check_break(trail, history)
             }
-            Task::Hunt { property, search } => self.check_search(*property, search, history),
+            Task::Search { property, search } => self.check_search(*property, search, history),
             Task::Quiz { .. } | Task::Write { .. } => Ok(()),
         }
     }

@@ -206,7 +206,7 @@ impl Player {
     /// the step began.
     pub fn search_job(&self, history: &dyn AnyHistory) -> Option<SearchJob> {
         let (property, search) = match self.task() {
-            Task::Hunt { property, search } => (*property, search),
+            Task::Search { property, search } => (*property, search),
             Task::Break { property, search: Some(search), .. } => (Some(*property), search),
             _ => return None,
         };
@@ -221,7 +221,7 @@ impl Player {
     pub fn search_ended(&mut self, step: &str, search_result: StepSearchResult) {
         let Some(place) = self.lesson.steps.iter().position(|other| other.id == step) else { return };
         let mark = &mut self.marks[place];
-        if let Task::Hunt { search, .. } = &self.lesson.steps[place].task {
+        if let Task::Search { search, .. } = &self.lesson.steps[place].task {
             mark.settled |= if search.finds.is_some() { search_result.found.is_some() } else { search_result.complete };
             mark.done |= mark.settled;
         }
@@ -282,7 +282,7 @@ impl Player {
 
     /// Resets the progress of a task that depends on the run. Answers to a quiz and the results of searches and tests stay.
     fn forget_run(&mut self) {
-        let depends_on_run = !matches!(self.task(), Task::Quiz { .. } | Task::Hunt { .. } | Task::Write { .. });
+        let depends_on_run = !matches!(self.task(), Task::Quiz { .. } | Task::Search { .. } | Task::Write { .. });
         let mark = &mut self.marks[self.step];
         if depends_on_run {
             let StepProgress { done, right, best, search_result, .. } = *mark;
@@ -451,7 +451,11 @@ impl Player {
                     mark.best = Some(mark.best.map_or(actions, |best| best.min(actions)));
                 }
             }
-            Task::Predict { .. } | Task::Quiz { .. } | Task::Break { .. } | Task::Hunt { .. } | Task::Write { .. } => {}
+            Task::Predict { .. }
+            | Task::Quiz { .. }
+            | Task::Break { .. }
+            | Task::Search { .. }
+            | Task::Write { .. } => {}
         }
         mark.done |= mark.settled;
         self.marks[self.step] = mark;

@@ -59,16 +59,16 @@ pub fn schema() -> Value {
     for place in ["Scenario/properties/mutant", "Cluster/properties/mutant"] {
         set(place, "examples", json!(ids(|known| known.mutants)));
     }
-    for kind in ["Break", "Hunt"] {
+    for kind in ["Break", "Search"] {
         set(&format!("{kind}/properties/property"), "examples", json!(ids(|known| known.properties)));
     }
-    for place in ["Searched/properties/budget", "Write/properties/budget"] {
+    for place in ["StepSearch/properties/budget", "Write/properties/budget"] {
         set(place, "properties", faults());
         set(place, "additionalProperties", json!(false));
     }
     set("Break/properties/budget", "properties", budget(Definitions(definitions).follow(&budget_items)));
     set("Break/properties/budget", "additionalProperties", json!(false));
-    for kind in ["Watch", "Do", "Predict", "Reach", "Break", "Hunt", "Write", "Quiz"] {
+    for kind in ["Watch", "Do", "Predict", "Reach", "Break", "Search", "Write", "Quiz"] {
         set(&format!("{kind}/properties/controls/items"), "enum", json!(VERBS));
     }
     schema

@@ -25,7 +25,7 @@ struct JudgeRequest {
 }
 
 fn main() {
-    quorum_engine::serve_with::<Node>(quorum_scene::words::FOR_PROGRAMS, |json| {
+    quorum_engine::serve_with::<Node>(quorum_scene::i18n::FOR_PROGRAMS, |json| {
         match (serde_json::from_str(json), serde_json::from_str(json)) {
             (Ok(request), _) => judge(&request).unwrap_or_else(|why| send(&Err::<(), _>(why))),
             (_, Ok(ToolRequest::Check(lesson))) => send(&Ok::<_, Text>(quorum_node::check_json(&lesson))),

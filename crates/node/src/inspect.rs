@@ -28,8 +28,8 @@ impl LabProtocol for Node {
     const ID: &'static str = Program::PROTOCOL;
     const RUNS_PROGRAMS: bool = true;
     const CLIENTS: RangeInclusive<u8> = 1..=9;
-    /// The page gets the text from `quorum_scene::words::FOR_PROGRAMS`.
-    const WORDS: &'static [(&'static str, &'static str)] = &[];
+    /// The page gets the text from `quorum_scene::i18n::FOR_PROGRAMS`.
+    const ENGLISH: &'static str = "";
     /// The search depends on the contract, see `judge/attack.rs`.
     const SEARCH: SearchPlan = SearchPlan { clients: 1, ..SearchPlan::NEW };
 
@@ -154,7 +154,7 @@ impl Client {
             }
             (Stage::Releasing, _) => waiting("release".to_owned()),
             (_, Some(Request::Lock)) => waiting("acquire".to_owned()),
-            (_, Some(Request::FindLeader)) => Face { caption: text!("node-seeks"), ..client_face(None) },
+            (_, Some(Request::FindLeader)) => Face { caption: text!("node-looking"), ..client_face(None) },
             (_, Some(request)) => waiting(request.to_string()),
             (_, None) => client_face(None),
         }

@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 use quorum_kernel::Contract;
 use quorum_node::{Assignment, Failure, Judge};
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 
 /// Tests a register with two servers.
 fn failure(code: &str) -> Option<Failure> {

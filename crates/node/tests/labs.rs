@@ -5,7 +5,7 @@ use std::{fs, path::Path};
 use quorum_kernel::Contract;
 use quorum_lesson::{Bundle, HandIn, Lesson, StepGrade, StepTask, StepWork, student_copy};
 use quorum_node::{Assignment, Judge, Report, assignment, check_json, grade};
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 
 const LABS: [&str; 4] = ["lab-at-most-once", "lab-lock", "lab-paxos", "lab-raft"];
 

@@ -2,7 +2,7 @@
 
 use quorum_kernel::{Choice, Contract, Effect, LabProtocol, NodeId, Program, Protocol};
 use quorum_node::Node;
-use quorum_scene::{Command, Lab, LessonSource, Scene, words::say};
+use quorum_scene::{Command, Lab, LessonSource, Scene, i18n::say};
 use quorum_sim::{History, Scenario};
 
 fn code(handler: &str) -> String {

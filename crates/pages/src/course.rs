@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use anyhow::{Context, Result, anyhow, ensure};
 use quorum_lesson::{Bundle, Curriculum, Glossary, Lesson, Summary, is_id, prose::Prose, summaries_file};
 use quorum_scene::{
+    i18n::{ENGLISH, say},
     read_lesson,
-    words::{ENGLISH, say},
 };
 
 const INDEX: &str = "lessons/index.json";
-const TRANSLATIONS: &str = "www/words";
+const TRANSLATIONS: &str = "www/locales";
 pub const GLOSSARY: &str = "lessons/glossary/en.json";
 
 pub struct Course {

@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 use quorum_lesson::{Unit, prose::plain};
-use quorum_scene::{FAMILIES, Text, words::known};
+use quorum_scene::{FAMILIES, Text, i18n::known};
 
 use crate::{
     course::Course,

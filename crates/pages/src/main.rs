@@ -7,7 +7,7 @@
 /// Returns a message in English: `t!("tab-title", title = name)`.
 macro_rules! t {
     ($id:literal $(, $name:ident = $value:expr)*) => {
-        quorum_scene::words::say(&quorum_scene::Text::new($id)$(.with(stringify!($name), $value))*)
+        quorum_scene::i18n::say(&quorum_scene::Text::new($id)$(.with(stringify!($name), $value))*)
     };
 }
 

@@ -143,10 +143,10 @@ pub struct Client<C: LabelText> {
 }
 
 impl<C: LabelText> Client<C> {
-    /// Creates an idle client, which asks `server` first. `life` counts how often the client has started, see
+    /// Creates an idle client, which asks `server` first. `boot` counts how often the client has started, see
     /// `Serial`.
-    pub fn new(id: NodeId, life: u32, server: NodeId) -> Self {
-        Self { id, serial: Serial { life, number: 0 }, server, hops: 0, call: None, queue: VecDeque::new() }
+    pub fn new(id: NodeId, boot: u32, server: NodeId) -> Self {
+        Self { id, serial: Serial { boot, number: 0 }, server, hops: 0, call: None, queue: VecDeque::new() }
     }
 
     /// The call that it's waiting for.

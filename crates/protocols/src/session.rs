@@ -18,14 +18,14 @@ use crate::machine::StateMachine;
 pub struct Serial {
     /// How often the client has started, according to its disk. A crash erases `number`, so this keeps the client from
     /// using a serial number twice.
-    pub life: u32,
+    pub boot: u32,
     /// The command's number since that start, from 1.
     pub number: u32,
 }
 
 impl fmt::Display for Serial {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}.{}", self.life, self.number)
+        write!(f, "{}.{}", self.boot, self.number)
     }
 }
 
@@ -109,9 +109,9 @@ mod tests {
     use super::*;
     use crate::machine::{Answer, Command, KeyValue};
 
-    fn call(life: u32, number: u32, command: &str) -> Call<Command> {
+    fn call(boot: u32, number: u32, command: &str) -> Call<Command> {
         let command = command.parse().expect("a valid command");
-        Call { client: NodeId::client(1), serial: Serial { life, number }, command }
+        Call { client: NodeId::client(1), serial: Serial { boot, number }, command }
     }
 
     #[test]

@@ -4,7 +4,7 @@ use quorum_kernel::Text;
 use quorum_lesson::{Grade, HandIn, Lesson, Step, StepGrade, StepTask};
 use serde_json::json;
 
-use crate::words::say;
+use crate::i18n::say;
 
 /// A file that was handed in.
 #[derive(Clone, Debug, PartialEq, Eq)]

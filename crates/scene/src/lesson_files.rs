@@ -15,7 +15,7 @@ use quorum_lesson::{
 /// Returns an error if `lesson.json` has a fault, or if the text is too long or has no title.
 pub fn read_lesson(id: &str, json: &str, language: &str, words: &str) -> Result<(Lesson, Prose, Option<Text>), Text> {
     let lesson = Lesson::parse(json).map_err(|fault| broken_structure(id, &fault))?;
-    let broken = |problems: &[ProseProblem]| problems.first().map(|first| broken_words(id, language, first));
+    let broken = |problems: &[ProseProblem]| problems.first().map(|first| broken_text(id, language, first));
     let (prose, problems) =
         Prose::read(words).map_err(|problems| broken(&problems).expect("a refusal has a reason"))?;
     let fault = broken(&problems).or_else(|| broken(&prose.check(&lesson.words())));
@@ -27,7 +27,7 @@ pub(crate) fn broken_structure(id: &str, fault: &LessonFault) -> Text {
     Text::new("lesson-broken-json").with("lesson", id).with("why", fault.text())
 }
 
-fn broken_words(id: &str, language: &str, problem: &ProseProblem) -> Text {
+fn broken_text(id: &str, language: &str, problem: &ProseProblem) -> Text {
     let at = Text::new("lesson-broken-at").with("lesson", id).with("file", format!("{language}.md"));
     at.with("line", problem.line).with("why", problem.fault.text())
 }

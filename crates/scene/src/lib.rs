@@ -6,6 +6,7 @@ mod command;
 mod comparison;
 mod explanations;
 mod gradebook;
+pub mod i18n;
 mod lab;
 mod lazy;
 mod lesson_files;
@@ -22,7 +23,6 @@ mod shiviz;
 mod text_check;
 mod view;
 mod wire;
-pub mod words;
 
 pub use command::{Answer, Command, LessonSource, Reply};
 pub use gradebook::{Gradebook, GradedFile, most_common_lesson};

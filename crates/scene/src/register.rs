@@ -116,7 +116,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
-    use crate::words::{english, entries};
+    use crate::i18n::{english, entries};
 
     #[test]
     fn every_text_about_a_protocol_is_in_the_catalog() {

@@ -4,7 +4,7 @@ use quorum_kernel::{CompactSort, LabProtocol, Text};
 use quorum_lesson::{Bundle, Glossary, Lesson, prose::Prose};
 use quorum_protocols::{Visitor, visit};
 
-use crate::words::{ENGLISH, say, say_in_english};
+use crate::i18n::{ENGLISH, say, say_in_english};
 
 /// Returns the problems in a lesson's text, in every language, as `FILE: line N: PROBLEM`.
 pub fn check_texts(bundle: &Bundle, glossary: &Glossary) -> Vec<String> {

@@ -82,7 +82,7 @@ fn handle(worker: &Rc<RefCell<SearchWorker>>, event: &MessageEvent) {
             schedule_slice(worker);
         }
         // The page is another version, so it's told to reload.
-        None => send(&SearchReply::Refused(Text::new("hunt-other-version"))),
+        None => send(&SearchReply::Refused(Text::new("search-other-version"))),
     }
 }
 

@@ -33,7 +33,7 @@ pub fn App() -> Html {
         <ContextProvider<CurrentLanguage> context={CurrentLanguage { languages, choose }}>
             <ContextProvider<OpenFiles> context={files.open.clone()}>
                 <ContextProvider<Query> context={query.clone()}>{ page(&route, &query, &files) }</ContextProvider<Query>>
-                <div class="words-trouble">{ toast(problem.as_ref(), &dismiss) }</div>
+                <div class="translation-error">{ toast(problem.as_ref(), &dismiss) }</div>
                 { file_messages(&files) }
             </ContextProvider<OpenFiles>>
         </ContextProvider<CurrentLanguage>>

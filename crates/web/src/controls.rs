@@ -7,14 +7,14 @@ use quorum_scene::{Scene, TaskView, ViewBody};
 use crate::t;
 
 /// The verbs of the actions that the learner can use, or `None` if all are allowed.
-pub fn left(scene: &Scene) -> Option<&[String]> {
+pub fn allowed_verbs(scene: &Scene) -> Option<&[String]> {
     scene.lesson.as_ref()?.controls.as_deref()
 }
 
 /// Whether an action is allowed. Only its verb counts, which is the first word of its label.
-pub fn leaves(left: Option<&[String]>, label: &str) -> bool {
+pub fn allows(allowed: Option<&[String]>, label: &str) -> bool {
     let verb = label.split(' ').next().unwrap_or_default();
-    left.is_none_or(|left| left.iter().any(|other| other == verb))
+    allowed.is_none_or(|allowed| allowed.iter().any(|other| other == verb))
 }
 
 /// The nodes that the learner can click to answer the open prediction, each with whether it's the chosen answer. That
@@ -36,24 +36,24 @@ pub fn answer_class(answers: &[(NodeId, bool)], id: NodeId) -> Option<&'static s
 /// Whether the open step is about sending requests, and the ring has buttons for them.
 pub fn has_request_buttons(scene: &Scene) -> bool {
     let is_ring = scene.view.as_ref().is_some_and(|view| matches!(view.body, ViewBody::Ring(_)));
-    is_ring && left(scene).is_some_and(|verbs| verbs == ["invoke"])
+    is_ring && allowed_verbs(scene).is_some_and(|verbs| verbs == ["invoke"])
 }
 
 /// A sentence that lists the allowed actions.
-pub fn left_words(left: &[String]) -> String {
-    if left.is_empty() {
+pub fn allowed_actions_text(allowed: &[String]) -> String {
+    if allowed.is_empty() {
         return t!("controls-none");
     }
-    let words: Vec<_> = left.iter().map(|verb| verb_label(verb)).collect();
+    let words: Vec<_> = allowed.iter().map(|verb| verb_label(verb)).collect();
     t!("controls-some", verbs = words.join(&t!("list-between")))
 }
 
 /// The text of the button for a verb.
 fn verb_label(verb: &str) -> String {
     match verb {
-        "deliver" => t!("deed-deliver"),
-        "drop" => t!("deed-drop"),
-        "duplicate" => t!("deed-duplicate"),
+        "deliver" => t!("button-deliver"),
+        "drop" => t!("button-drop"),
+        "duplicate" => t!("button-duplicate"),
         "delay" => t!("card-delay-do"),
         "fire" => t!("act-fire"),
         "invoke" => t!("act-request"),
@@ -62,8 +62,8 @@ fn verb_label(verb: &str) -> String {
         "restart" => t!("act-restart"),
         "pause" => t!("act-pause"),
         "resume" => t!("act-resume"),
-        "cut" => t!("deed-cut"),
-        "heal" => t!("deed-heal"),
+        "cut" => t!("button-cut"),
+        "heal" => t!("button-heal"),
         "isolate" => t!("act-isolate"),
         "clock" => t!("act-clock"),
         "rejoin" => t!("act-rejoin"),
@@ -78,10 +78,10 @@ mod tests {
 
     #[test]
     fn only_the_verb_decides_whether_an_action_is_allowed() {
-        let left = ["drop".to_owned(), "crash".to_owned()];
-        assert!(leaves(None, "wipe n1"));
-        assert!(leaves(Some(&left), "crash n1"));
-        assert!(!leaves(Some(&left), "crashes n1"));
-        assert!(!leaves(Some(&[]), "crash n1"));
+        let allowed = ["drop".to_owned(), "crash".to_owned()];
+        assert!(allows(None, "wipe n1"));
+        assert!(allows(Some(&allowed), "crash n1"));
+        assert!(!allows(Some(&allowed), "crashes n1"));
+        assert!(!allows(Some(&[]), "crash n1"));
     }
 }

@@ -11,7 +11,7 @@ use std::{
 use futures_channel::oneshot;
 use js_sys::Uint8Array;
 use quorum_kernel::Text;
-use quorum_scene::{Answer, Command, FAMILIES, Problem, WorkerMessage, family_of, words};
+use quorum_scene::{Answer, Command, FAMILIES, Problem, WorkerMessage, family_of, i18n};
 use wasm_bindgen::{JsCast, JsValue};
 
 use crate::{browser, worker::Worker};
@@ -142,7 +142,7 @@ impl Program {
             Worker::load(&loader, read, move |message| replies.deliver(message), move |why| failing.fail(why))?;
         self.worker.replace(Some(worker));
         let WorkerMessage::Ready(text) = ready.await.ok()? else { return None };
-        words::extend(&text);
+        i18n::extend(&text);
         self.replies.ready.set(true);
         Some(())
     }

@@ -6,6 +6,7 @@ mod components;
 mod controls;
 mod engine;
 mod hooks;
+mod i18n;
 mod lesson;
 mod pages;
 mod playback;
@@ -20,14 +21,13 @@ mod state;
 mod teach;
 mod typography;
 mod views;
-mod words;
 mod worker;
 
 fn main() {
     hooks::keep_focus();
     if site::shows_static_text() {
         // The reader already has the text, and may be scrolling it. Two short tasks disturb that less than a long one.
-        quorum_scene::words::speak(None);
+        quorum_scene::i18n::set_language(None);
         gloo::timers::callback::Timeout::new(0, render).forget();
     } else {
         render();

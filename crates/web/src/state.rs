@@ -118,7 +118,7 @@ impl AppState {
     pub fn wants_details(&self) -> bool {
         let Some(scene) = &self.scene else { return false };
         let Some(lesson) = &scene.lesson else { return true };
-        self.details.unwrap_or(matches!(lesson.task, TaskView::Hunt { .. }))
+        self.details.unwrap_or(matches!(lesson.task, TaskView::Search { .. }))
     }
 }
 

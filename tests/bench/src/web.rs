@@ -38,7 +38,7 @@ pub fn search() -> f64 {
     let request = serde_json::to_string(&SearchRequest::Begin(Box::new(job))).expect("plain data");
     let script = SEARCH_SCRIPT.replace("REQUEST", &serde_json::to_string(&request).expect("a string"));
     let mut best = 0.0_f64;
-    visit("bench-hunt", LAPTOP, |page| {
+    visit("bench-search", LAPTOP, |page| {
         page.open_sandbox();
         for _ in 0..ROUNDS {
             let reply = page.run(&script);

@@ -43,7 +43,7 @@ fn check_all_screens(name: &str, screen: Screen) {
         page.click("[data-node=n2]");
         page.see(".card");
         page.must_be_accessible("a card");
-        page.click(".card [data-deed=x]");
+        page.click(".card [data-shortcut=x]");
         page.node_is("n2", "down");
         page.click("[data-action=seed]");
         page.see(".popover");

@@ -3,7 +3,7 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
 
-use crate::{lessons::FIRST_LESSON, walk::walk_on, words::choose};
+use crate::{i18n::choose, lessons::FIRST_LESSON, walk::walk_on};
 
 /// Fails if the page has text that looks like an English sentence, or an accessibility problem.
 #[track_caller]
@@ -72,7 +72,7 @@ fn the_sandbox_the_diagram_and_the_search_are_translated() {
         crate::search::open_dialog(page, "forgets-vote");
         must_be_chinese(page, "the search dialog");
         crate::search::begin(page);
-        page.see("[data-hunt=found]");
+        page.see("[data-search=found]");
         must_be_chinese(page, "the search's result");
     });
 }
@@ -127,7 +127,7 @@ fn only_chinese_readers_store_the_chinese_text_for_offline_use() {
     for (screen, is_stored) in [(LAPTOP, false), (LAPTOP.chinese(), true)] {
         visit("chinese-offline", screen.still(), |page| {
             crate::offline::first_visit(page, "lessons/what-can-go-wrong/");
-            for file in ["lessons/majorities/zh.md", "lessons/glossary/zh.json", "words/zh.ftl"] {
+            for file in ["lessons/majorities/zh.md", "lessons/glossary/zh.json", "locales/zh.ftl"] {
                 assert_eq!(page.value(STORED, file), is_stored, "{file}");
             }
         });

@@ -42,9 +42,9 @@ fn a_learner_crashes_the_leader_forks_and_predicts_by_keyboard() {
         let vote = page.reachable_message("Vote").unwrap_or_else(|| page.fail("a vote", "it was there a moment ago"));
         page.tab_back_to(&format!("[data-message='{vote}']"));
         page.press("Enter");
-        page.focus_on(".card [data-deed=d]");
+        page.focus_on(".card [data-shortcut=d]");
         page.press("ArrowDown");
-        page.focus_on(".card [data-deed=x]");
+        page.focus_on(".card [data-shortcut=x]");
         page.press("Enter");
         page.see_no(".card");
         page.just_did(&format!("drop {vote}"));

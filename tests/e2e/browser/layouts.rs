@@ -50,7 +50,7 @@ fn one_key_gets_through_a_prediction_a_task_and_a_quiz() {
         page.go("lessons/paxos-one-value/?step=only-n3-is-up&lecture");
         page.see("[data-step=only-n3-is-up]");
         page.full_speed();
-        for result in ["[data-answer=promised].truth", "[data-goal=reached]", "[data-answer=ballot].truth"] {
+        for result in ["[data-answer=promised].correct", "[data-goal=reached]", "[data-answer=ballot].correct"] {
             for _ in (0..60).take_while(|_| page.count(result) == 0) {
                 page.press("ArrowRight");
                 page.see(".app[data-playing=false]");

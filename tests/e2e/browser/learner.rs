@@ -95,7 +95,7 @@ fn predict(page: &Page) {
     page.click("[data-go]");
     page.see("[data-verdict=wrong]");
     page.see("[data-answer=n2].wrong");
-    page.see("[data-answer=nobody].truth");
+    page.see("[data-answer=nobody].correct");
     // The run has revealed the answer, so the step is done. The wrong prediction is still recorded.
     page.see("[data-step=split-vote][data-done=true]");
     page.see(".foot [data-next]");

@@ -35,10 +35,10 @@ fn after_one_visit_a_whole_lesson_works_offline() {
 fn a_language_works_offline_once_it_is_chosen() {
     visit("offline-language", LAPTOP.still(), |page| {
         first_visit(page, "");
-        crate::words::choose(page, "zh");
+        crate::i18n::choose(page, "zh");
         // The service worker stores a language's files in any order.
         for file in
-            ["words/zh.ftl", "lessons/summaries/zh.json", "lessons/glossary/zh.json", "lessons/raft-election/zh.md"]
+            ["locales/zh.ftl", "lessons/summaries/zh.json", "lessons/glossary/zh.json", "lessons/raft-election/zh.md"]
         {
             page.until(&format!("{file} to be stored"), IS_STORED, file);
         }

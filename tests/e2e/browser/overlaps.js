@@ -72,7 +72,7 @@ const until = async test => {
   await look();
   one('[data-answer] input')?.click();
   await until(() => !one('[data-go]:disabled'));
-  if (one('[data-go]') && !one('[data-task=hunt]')) {
+  if (one('[data-go]') && !one('[data-task=search]')) {
     one('[data-go]').click();
     await until(() => one('[data-action=play] use[href$=pause], .lesson[data-done=true]'));
   }

@@ -39,7 +39,7 @@ fn notes_appear_next_to_their_subject() {
         page.see("line.tether[x1]");
         // The note also appears in the lesson pane, and is announced to screen readers.
         page.read("[data-note-words=stands]", "At n3");
-        page.read("[data-said]", "At n3: The ring of n3 ran out, so it stands for election.");
+        page.read("[data-announcement]", "At n3: The ring of n3 ran out, so it stands for election.");
 
         page.forward();
         page.see("[data-note=asked]");
@@ -52,7 +52,7 @@ fn notes_appear_next_to_their_subject() {
         page.back();
         page.see_no("[data-note]");
         page.see_no("[data-note-words]");
-        page.until("the announcement to be cleared", "one('[data-said]').textContent === ''", Value::Null);
+        page.until("the announcement to be cleared", "one('[data-announcement]').textContent === ''", Value::Null);
     });
 }
 
@@ -85,7 +85,7 @@ fn a_hint_is_offered_when_its_condition_is_true() {
         }
         page.see("[data-hint-words=leader] summary");
         page.see_no("[data-hint-words=leader] p");
-        page.read("[data-said]", "There’s a new hint.");
+        page.read("[data-announcement]", "There’s a new hint.");
         page.focus_on("[data-action=forward]");
         page.press("ArrowLeft");
         page.click("[data-hint-words=leader] summary");
@@ -180,8 +180,8 @@ fn a_step_only_offers_the_controls_it_allows() {
         page.see(".acts [data-act='fire n1 election']");
         page.see_no(".acts [data-act='crash n1']");
         page.open_card("[data-node=n2]");
-        page.see(".card [data-deed=t]");
-        page.see_no(".card [data-deed=x]");
+        page.see(".card [data-shortcut=t]");
+        page.see_no(".card [data-shortcut=x]");
         page.read(".card [data-barred]", "Fire timer, Deliver now, Drop");
         page.must_be_accessible("a card with restricted controls");
         page.press("x");

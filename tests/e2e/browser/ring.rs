@@ -83,18 +83,18 @@ fn arrow_keys_move_around_the_ring_and_describe_each_item() {
         page.tab_to(".ring-picture");
         let event = page.clock().event;
         page.press("Home");
-        let first = page.text(".ring-said");
+        let first = page.text(".ring-description");
         assert!(first.contains("owns the range after") || first.contains("is at position"), "{first}");
         let value_text = page.value("one('.ring-picture').getAttribute('aria-valuetext')", Value::Null);
         assert_eq!(value_text.as_str().map(str::trim), Some(first.as_str()), "screen readers get the same text");
         page.press("ArrowLeft");
         page.press("ArrowRight");
-        assert_eq!(page.text(".ring-said"), first, "the selection wraps around");
+        assert_eq!(page.text(".ring-description"), first, "the selection wraps around");
         assert_eq!(page.clock().event, event, "the keys moved around the ring, not through the run");
         while page.count("[data-ring-at=x]") == 0 {
             page.press("ArrowRight");
         }
-        page.read(".ring-said", "stored on");
+        page.read(".ring-description", "stored on");
         page.see(".ring-key.at[data-key=x]");
         page.press("Escape");
         page.see_no(".ring-key.at");
@@ -237,7 +237,7 @@ fn a_double_click_only_removes_a_server_once() {
         // A server's card has the same button.
         page.click("[data-view=cluster]");
         page.open_card("[data-node=n4]");
-        page.read("[data-deed=a]", "Add n4");
+        page.read("[data-shortcut=a]", "Add n4");
         page.press_action('a');
         page.show("Inspector");
         page.just_did("invoke c1 join n4");

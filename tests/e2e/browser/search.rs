@@ -8,9 +8,9 @@ use serde_json::{Value, json};
 /// Opens the search dialog and selects a variant of the current protocol.
 pub fn open_dialog(page: &Page, variant: &str) {
     page.show("Inspector");
-    page.click("[data-action=hunt]");
-    page.see("form.hunt-form");
-    choose(page, "hunt-variant", variant);
+    page.click("[data-action=search]");
+    page.see("form.search-form");
+    choose(page, "search-variant", variant);
 }
 
 /// Sets a field in the dialog.
@@ -18,15 +18,15 @@ fn choose(page: &Page, name: &str, value: &str) {
     page.value(
         "(field => { field.value = arg[1]; for (const kind of ['input', 'change'])
             field.dispatchEvent(new Event(kind, { bubbles: true })); })(one(arg[0]))",
-        json!([format!("form.hunt-form [name={name}]"), value]),
+        json!([format!("form.search-form [name={name}]"), value]),
     );
 }
 
 pub fn begin(page: &Page) {
-    page.click("[data-action=begin-hunt]");
+    page.click("[data-action=begin-search]");
     page.see_no("dialog[open]");
-    page.see("[data-hunt]");
-    page.focus_on(".hunt, .hunt *");
+    page.see("[data-search]");
+    page.focus_on(".search, .search *");
 }
 
 /// Waits until the middle of an element is neither covered nor scrolled out of view.
@@ -53,15 +53,15 @@ fn skip_to_violation(page: &Page) {
 #[test]
 fn a_violation_is_found_stepped_through_and_shared() {
     let (mut link, mut digest) = (String::new(), String::new());
-    visit("hunt", LAPTOP.still(), |page| {
+    visit("search", LAPTOP.still(), |page| {
         page.open_sandbox();
         open_dialog(page, "forgets-vote");
         page.must_be_accessible("the search dialog");
         page.must_fit("the search dialog");
         begin(page);
-        page.see("[data-hunt=found]");
-        page.read(".hunt .end", "“Election safety” is false: ");
-        page.read(".hunt", "The shortest run that breaks this property has 7 actions.");
+        page.see("[data-search=found]");
+        page.read(".search .end", "“Election safety” is false: ");
+        page.read(".search", "The shortest run that breaks this property has 7 actions.");
         assert!(figure(page, "states") > 1_000, "{} states", figure(page, "states"));
         page.must_be_accessible("the search result");
         page.must_fit("the search result");
@@ -82,7 +82,7 @@ fn a_violation_is_found_stepped_through_and_shared() {
         link = page.link();
     });
     let path = link.split_once('#').map(|(_, path)| format!("#{path}")).unwrap_or_default();
-    visit("hunt-shared", LAPTOP.still(), |page| {
+    visit("search-shared", LAPTOP.still(), |page| {
         page.go(&path);
         page.see("[data-property=election-safety][data-status=no]");
         page.at_event(7);
@@ -92,12 +92,12 @@ fn a_violation_is_found_stepped_through_and_shared() {
 
 #[test]
 fn the_search_works_on_a_phone() {
-    visit("hunt-phone", PHONE.still(), |page| {
+    visit("search-phone", PHONE.still(), |page| {
         page.open_sandbox();
         open_dialog(page, "counts-half");
         page.must_fit("the search dialog on a phone");
         begin(page);
-        page.see("[data-hunt=found]");
+        page.see("[data-search=found]");
         page.must_fit("the search result on a phone");
         skip_to_violation(page);
         page.show("Inspector");
@@ -108,14 +108,14 @@ fn the_search_works_on_a_phone() {
 /// In a protocol with many properties, the search button is far below the place where the result appears.
 #[test]
 fn the_result_is_in_view_and_the_form_shows_its_variant() {
-    for (name, screen) in [("hunt-told", LAPTOP.still()), ("hunt-told-phone", PHONE.still())] {
+    for (name, screen) in [("search-told", LAPTOP.still()), ("search-told-phone", PHONE.still())] {
         visit(name, screen, |page| {
             page.go("#/sandbox/zab");
             page.see(".app");
             open_dialog(page, "delivers-proposals");
             begin(page);
-            page.see("[data-hunt=found]");
-            see_uncovered(page, ".hunt .end");
+            page.see("[data-search=found]");
+            see_uncovered(page, ".search .end");
             see_uncovered(page, "[data-action=show-found]");
             skip_to_violation(page);
             page.show("Setup");
@@ -130,18 +130,18 @@ fn the_result_is_in_view_and_the_form_shows_its_variant() {
 
 #[test]
 fn a_search_without_a_violation_reports_its_size_and_fault_model() {
-    visit("hunt-clean", LAPTOP.still(), |page| {
+    visit("search-clean", LAPTOP.still(), |page| {
         page.open_sandbox();
         open_dialog(page, "");
         choose(page, "fires", "1");
         begin(page);
-        page.see("[data-hunt=complete]");
+        page.see("[data-search=complete]");
         // The native search's tests expect the same number.
-        page.read(".hunt .end", "Searched all 4,703 reachable states");
-        page.read(".hunt", "Allowed: one crash and one timeout.");
-        page.read(".hunt", "guaranteed even with lost messages");
+        page.read(".search .end", "Searched all 4,703 reachable states");
+        page.read(".search", "Allowed: one crash and one timeout.");
+        page.read(".search", "guaranteed even with lost messages");
         page.click("[data-action=put-away]");
-        page.see_no("[data-hunt]");
+        page.see_no("[data-search]");
     });
 }
 
@@ -153,7 +153,7 @@ fn a_long_search_keeps_the_page_responsive_and_can_be_paused_and_canceled() {
         const tick = () => { const now = performance.now(); worst = Math.max(worst, now - last); last = now;
             if (--left) requestAnimationFrame(tick); else done(worst); };
         requestAnimationFrame(tick);";
-    visit("hunt-long", LAPTOP, |page| {
+    visit("search-long", LAPTOP, |page| {
         page.open_sandbox();
         open_dialog(page, "");
         choose(page, "fires", "3");
@@ -162,8 +162,8 @@ fn a_long_search_keeps_the_page_responsive_and_can_be_paused_and_canceled() {
         // Frames continue during the search. If the search blocked the page, it would freeze for many seconds.
         let worst = page.run(LAG).as_f64().unwrap_or(f64::MAX);
         assert!(worst < 3_000.0, "a frame took {worst} ms");
-        page.click("[data-action=pause-hunt]");
-        page.see("[data-hunt=paused]");
+        page.click("[data-action=pause-search]");
+        page.see("[data-search=paused]");
         // Work that was in progress before the pause can still finish, which takes a while on a busy machine.
         let stable_states = |_| {
             let states = figure(page, "states");
@@ -171,14 +171,14 @@ fn a_long_search_keeps_the_page_responsive_and_can_be_paused_and_canceled() {
             (figure(page, "states") == states).then_some(states)
         };
         let paused_states = (0..4).find_map(stable_states).expect("the search is paused");
-        page.click("[data-action=pause-hunt]");
+        page.click("[data-action=pause-search]");
         page.until(
             "the search to resume",
             "Number(one('[data-figure=states] dd')?.textContent.replace(/[^0-9]/g, '')) > arg",
             paused_states,
         );
-        page.click("[data-action=cancel-hunt]");
-        page.see_no("[data-hunt]");
+        page.click("[data-action=cancel-search]");
+        page.see_no("[data-search]");
         // A late error from the stopped worker doesn't break the page.
         let stopped = "workers.findLast(worker => worker.url.includes('search-worker'))";
         page.value(&format!("{stopped}.dispatchEvent(new Event('error'))"), Value::Null);
@@ -188,19 +188,19 @@ fn a_long_search_keeps_the_page_responsive_and_can_be_paused_and_canceled() {
 
 #[test]
 fn a_search_reports_that_it_reached_its_limit() {
-    visit("hunt-limit", LAPTOP.still(), |page| {
+    visit("search-limit", LAPTOP.still(), |page| {
         page.open_sandbox();
         open_dialog(page, "");
-        choose(page, "hunt-states", "100000");
+        choose(page, "search-states", "100000");
         begin(page);
-        page.see("[data-hunt=stopped]");
-        page.read(".hunt .end", "Stopped after 100,000 states (state limit reached).");
+        page.see("[data-search=stopped]");
+        page.read(".search .end", "Stopped after 100,000 states (state limit reached).");
     });
 }
 
 #[test]
 fn a_search_can_start_at_the_cursor() {
-    visit("hunt-here", LAPTOP.still(), |page| {
+    visit("search-here", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.set_up(3, 0, "forgets-vote");
         // One server is already a candidate, so the search needs one fewer timeout.
@@ -210,10 +210,10 @@ fn a_search_can_start_at_the_cursor() {
         let event = page.clock().event;
         open_dialog(page, "forgets-vote");
         choose(page, "fires", "1");
-        page.click("form.hunt-form [value=here]");
+        page.click("form.search-form [value=here]");
         begin(page);
-        page.see("[data-hunt=found]");
-        page.read(".hunt", "The shortest run that breaks this property has 6 actions.");
+        page.see("[data-search=found]");
+        page.read(".search", "The shortest run that breaks this property has 6 actions.");
         skip_to_violation(page);
         page.at_event(event + 6);
         page.see("[data-property=election-safety][data-status=no]");
@@ -222,14 +222,14 @@ fn a_search_can_start_at_the_cursor() {
 
 #[test]
 fn a_worker_that_fails_to_load_shows_an_error_and_the_page_keeps_working() {
-    visit("hunt-lost", LAPTOP.still(), |page| {
+    visit("search-lost", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.host_loses(Some("search-worker.js"));
         page.expect_in_console("search-worker.js");
         open_dialog(page, "");
-        page.click("[data-action=begin-hunt]");
-        page.see("[data-hunt=failed]");
-        page.read(".hunt [role=alert]", "The search couldn’t be loaded.");
+        page.click("[data-action=begin-search]");
+        page.see("[data-search=failed]");
+        page.read(".search [role=alert]", "The search couldn’t be loaded.");
         page.host_loses(None);
         page.forward();
     });
@@ -237,7 +237,7 @@ fn a_worker_that_fails_to_load_shows_an_error_and_the_page_keeps_working() {
 
 #[test]
 fn an_invalid_request_shows_an_error() {
-    assert_rejected("hunt-request", LAPTOP.still(), "c1 jump", "“c1 jump” isn’t a valid client request");
+    assert_rejected("search-request", LAPTOP.still(), "c1 jump", "“c1 jump” isn’t a valid client request");
 }
 
 fn assert_rejected(name: &str, screen: Screen, request: &str, message: &str) {
@@ -246,21 +246,21 @@ fn assert_rejected(name: &str, screen: Screen, request: &str, message: &str) {
         open_dialog(page, "");
         choose(page, "requests", request);
         begin(page);
-        page.see("[data-hunt=failed]");
-        page.read(".hunt [role=alert]", message);
+        page.see("[data-search=failed]");
+        page.read(".search [role=alert]", message);
     });
 }
 
 #[test]
 fn a_search_uses_the_forms_variant_and_is_cleared_with_its_cluster() {
-    visit("hunt-variant", LAPTOP.still(), |page| {
+    visit("search-variant", LAPTOP.still(), |page| {
         page.open_sandbox();
         // Select the variant, but don't run it.
         page.fill("variant", "forgets-vote");
-        page.click("[data-action=hunt]");
-        page.until("the chosen variant", "one('[name=hunt-variant]')?.value === arg", "forgets-vote");
+        page.click("[data-action=search]");
+        page.until("the chosen variant", "one('[name=search-variant]')?.value === arg", "forgets-vote");
         begin(page);
-        page.see("[data-hunt=found]");
+        page.see("[data-search=found]");
         skip_to_violation(page);
         // One of the two leaders has stepped down by now, so the message has to say what happened.
         page.read(".broke-line", "both won the election in term 1");
@@ -270,6 +270,6 @@ fn a_search_uses_the_forms_variant_and_is_cleared_with_its_cluster() {
         page.see_no(".broke-line");
         page.fill("variant", "");
         page.run_cluster();
-        page.see_no("[data-hunt]");
+        page.see_no("[data-search]");
     });
 }

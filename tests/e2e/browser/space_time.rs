@@ -34,9 +34,9 @@ fn pointing_at_an_event_shows_its_causes_and_a_click_goes_there() {
         page.must_fit("the diagram");
         page.point_at(&mark(end));
         page.see(".mark.pointed");
-        page.read(".diagram-said", &format!("Event {end}, "));
-        page.see(".way.kin");
-        let related = page.count(".mark.kin");
+        page.read(".diagram-description", &format!("Event {end}, "));
+        page.see(".way.related");
+        let related = page.count(".mark.related");
         assert!(
             related > 1 && related < page.count(".mark"),
             "{related} events are related to the last one, and some aren't"
@@ -103,7 +103,7 @@ fn arrow_keys_move_between_events() {
         at(end - 1);
         assert_eq!(page.clock().event, end, "the keys moved in the diagram, not in the run");
         let value_text = page.value("one('.diagram-scroll').getAttribute('aria-valuetext')", Value::Null);
-        let description = page.text(".diagram-said");
+        let description = page.text(".diagram-description");
         assert_eq!(value_text.as_str().map(str::trim), Some(description.as_str()), "screen readers hear the same");
         let lane = "one('.mark.pointed').getBoundingClientRect().top";
         let before = page.value(lane, Value::Null);
@@ -139,7 +139,7 @@ fn touch_scrolls_and_selects() {
             page.see(".diagram-names .name");
             page.tap(&mark(end - 1));
             page.at_event(end - 1);
-            page.read(".diagram-said", &format!("Event {}, ", end - 1));
+            page.read(".diagram-description", &format!("Event {}, ", end - 1));
         });
     }
 }

@@ -17,7 +17,7 @@ fn playback_narrates_an_election() {
             page.read(".story", "starts an election in term 1");
             page.read("[data-live]", "n3 starts an election in term 1");
             page.read(".story", "votes for");
-            page.see(".node.told");
+            page.see(".node.in-caption");
             page.read(".story", "in term 1: 2 of the 3 needed");
             page.read(".story", "becomes leader of term 1");
             // Play stops at the goal, and the caption stays.

@@ -196,7 +196,7 @@ impl LearnerAction {
             LearnerAction::Search(end) => {
                 page.show("Lesson");
                 page.click("[data-go]");
-                page.see(&format!(".lesson [data-hunt={end}]"));
+                page.see(&format!(".lesson [data-search={end}]"));
             }
             LearnerAction::Choose(label) => {
                 page.show("Stage");

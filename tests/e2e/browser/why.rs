@@ -45,11 +45,11 @@ fn a_false_property_links_to_the_event_that_broke_it_and_its_causes() {
         assert_eq!(causes(page), [4, 5]);
         page.read("[data-cause='5']", "n4 sent Vote#1 to n3.");
         page.read("[data-cause='5'].direct", "n4 votes for n3");
-        page.see("[data-row='5'].kin.direct");
-        page.see("[data-row='2']:not(.kin)");
+        page.see("[data-row='5'].related.direct");
+        page.see("[data-row='2']:not(.related)");
         page.see(".timeline.asking [data-past='3']");
         page.see("[data-node=n1].aside");
-        page.see("[data-node=n3].kin");
+        page.see("[data-node=n3].related");
         page.must_fit("the causes");
         page.must_be_accessible("the causes");
         for (button, event) in [("next", 4), ("next", 5), ("next", 6), ("back", 5)] {
@@ -68,7 +68,7 @@ fn a_false_property_links_to_the_event_that_broke_it_and_its_causes() {
         page.click("[data-asked-close]");
         page.see_no("[data-why]");
         page.see_no(".timeline.asking");
-        page.see_no(".kin");
+        page.see_no(".related");
         page.press("End");
         page.at_event(late.events);
     });

@@ -250,7 +250,7 @@ impl Page {
     /// Clicks the button on the open card that has this shortcut key.
     #[track_caller]
     pub fn press_action(&self, key: char) {
-        self.click(&format!(".card [data-deed='{key}']"));
+        self.click(&format!(".card [data-shortcut='{key}']"));
         self.see_no(".card");
     }
 

@@ -53,7 +53,7 @@ impl Spec for Lease {
 impl LabProtocol for Lease {
     const ID: &'static str = "lease";
     const VERSION: u32 = 1;
-    const WORDS: &'static [(&'static str, &'static str)] = &[];
+    const ENGLISH: &'static str = "";
     const SEARCH: SearchPlan = SearchPlan::NEW;
 
     const DEFAULT_SIZE: Members = Members { servers: 1, clients: 1 };

@@ -84,7 +84,7 @@ impl Spec for Beat {
 impl LabProtocol for Beat {
     const ID: &'static str = "beat";
     const VERSION: u32 = 1;
-    const WORDS: &'static [(&'static str, &'static str)] = &[];
+    const ENGLISH: &'static str = "";
     const SEARCH: SearchPlan = SearchPlan::NEW;
 
     const DEFAULT_SIZE: Members = Members { servers: 3, clients: 2 };

@@ -2,7 +2,7 @@
 
 use quorum_dispatch::{check_json, grade};
 use quorum_lesson::{Attempt, Bundle, Glossary, HandIn, Lesson, StepGrade, StepWork, student_copy};
-use quorum_scene::{Command, Gradebook, GradedFile, Lab, LessonSource, Reply, check_texts, words::say};
+use quorum_scene::{Command, Gradebook, GradedFile, Lab, LessonSource, Reply, check_texts, i18n::say};
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 

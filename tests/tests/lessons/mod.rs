@@ -15,7 +15,7 @@ use quorum_dispatch::check;
 use quorum_kernel::{Condition, LabProtocol, Text};
 use quorum_lesson::{Curriculum, Lesson, prose::Prose};
 use quorum_protocols::{Family, Visitor, families, family_of, raft::Raft, visit};
-use quorum_scene::words::{known, say};
+use quorum_scene::i18n::{known, say};
 use quorum_sim::{History, Scenario};
 use serde_json::{Value, json};
 
@@ -73,7 +73,7 @@ fn prerequisites_come_before_the_lessons_that_need_them() {
     assert_eq!(family, Some(families::Raft::ID), "the page contains the protocol of the first lesson");
     for unit in &curriculum.units {
         for id in [format!("unit-{}", unit.id), format!("unit-{}-about", unit.id)] {
-            assert!(known(&Text::new(&id)).is_some(), "{id} is not in the catalogue");
+            assert!(known(&Text::new(&id)).is_some(), "{id} is not in the catalog");
         }
     }
 }

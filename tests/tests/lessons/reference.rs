@@ -3,7 +3,7 @@
 use quorum_kernel::{LabProtocol, Mode, Text};
 use quorum_lesson::schema::{PredicateDoc, predicates};
 use quorum_protocols::{Visitor, visit};
-use quorum_scene::{ProtocolView, SettingView, protocols, words::say};
+use quorum_scene::{ProtocolView, SettingView, i18n::say, protocols};
 
 use super::{file, folder};
 

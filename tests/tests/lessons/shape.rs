@@ -1,7 +1,7 @@
 //! Structural mistakes in a lesson are found before anything runs. Each error says where it is and how to fix it.
 
 use quorum_lesson::Lesson;
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 use serde_json::{Value, json};
 
 use super::{check_error, one_step_lesson, two_leaders, with};

@@ -1,6 +1,6 @@
 //! Saving a run in a lesson and reopening it there.
 
-use quorum_scene::{Command, Lab, LessonSource, Scene, TaskView, recorded_lesson, words::say};
+use quorum_scene::{Command, Lab, LessonSource, Scene, TaskView, i18n::say, recorded_lesson};
 use quorum_tests::Ask;
 
 use super::{act, reopen, save};

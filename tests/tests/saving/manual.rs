@@ -1,7 +1,7 @@
 //! Manual mode: which actions are listed, and what happens when you choose one.
 
 use quorum_protocols::raft::Raft;
-use quorum_scene::{Availability, Command, Scenario, Scene, words::say};
+use quorum_scene::{Availability, Command, Scenario, Scene, i18n::say};
 use quorum_tests::Ask;
 
 use super::{act, open};

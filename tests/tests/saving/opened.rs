@@ -1,6 +1,6 @@
 //! Opening all kinds of recordings: old formats, other engine versions, untimed runs and damaged files.
 
-use quorum_scene::{Command, words::say};
+use quorum_scene::{Command, i18n::say};
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 

@@ -1,6 +1,6 @@
 //! Tests the causes of events in runs where they are known.
 
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 use quorum_sim::{Causes, Reason::*};
 
 use super::{cause, direct, find, forgotten_vote, label, perform, raft, run};

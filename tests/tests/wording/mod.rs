@@ -19,8 +19,8 @@ const TEXTS: [&str; 11] = [
     "lessons/README.md",
     "lessons/*/en.md",
     "lessons/glossary/en.json",
-    "crates/*/words/*en.ftl",
-    "crates/protocols/src/*/words/*en.ftl",
+    "crates/*/locales/*en.ftl",
+    "crates/protocols/src/*/locales/*en.ftl",
     "crates/cli/src/*.rs",
     "crates/xtask/src/*.rs",
     "docs/*.md",
@@ -63,7 +63,9 @@ fn matching(pattern: &str) -> Vec<String> {
 fn texts_use_standard_terms_and_plain_english() {
     let rules = rules();
     let texts: Vec<String> = TEXTS.iter().flat_map(|pattern| matching(pattern)).collect();
-    for file in ["lessons/raft-election/en.md", "crates/scene/words/en.ftl", "crates/protocols/src/raft/words/en.ftl"] {
+    for file in
+        ["lessons/raft-election/en.md", "crates/scene/locales/en.ftl", "crates/protocols/src/raft/locales/en.ftl"]
+    {
         assert!(texts.iter().any(|text| text == file), "{file} isn't checked, only {texts:?}");
     }
     let check = |file: &String| {

@@ -96,23 +96,25 @@ impl BadSearchJob {
         };
         match self {
             BadSearchJob::Protocol(id) => {
-                known(Text::new("hunt-protocol").with("id", quoted(id)), quorum_protocols::IDS)
+                known(Text::new("search-protocol").with("id", quoted(id)), quorum_protocols::IDS)
             }
             BadSearchJob::Scenario(why) => why.text(),
             BadSearchJob::Recording(why) => why.text(),
-            BadSearchJob::Departs => Text::new("hunt-departs"),
+            BadSearchJob::Departs => Text::new("search-departs"),
             BadSearchJob::Start(label, why) => {
-                Text::new("hunt-start").with("act", quoted(label)).with("why", why.text())
+                Text::new("search-start").with("act", quoted(label)).with("why", why.text())
             }
             BadSearchJob::Label(why) => why.text(),
-            BadSearchJob::Timed => Text::new("hunt-timed"),
-            BadSearchJob::Property { id, known: all } => known(Text::new("hunt-property").with("id", quoted(id)), all),
-            BadSearchJob::Request { request, sample } => {
-                Text::new("hunt-request").with("request", quoted(request)).with("sample", *sample)
+            BadSearchJob::Timed => Text::new("search-timed"),
+            BadSearchJob::Property { id, known: all } => {
+                known(Text::new("search-property").with("id", quoted(id)), all)
             }
-            BadSearchJob::Requests => Text::new("hunt-requests").with("max", REQUESTS_MAX),
-            BadSearchJob::Broken(id) => Text::new("hunt-broken").with("property", *id),
-            BadSearchJob::NotARun(_) => Text::new("hunt-shown"),
+            BadSearchJob::Request { request, sample } => {
+                Text::new("search-request").with("request", quoted(request)).with("sample", *sample)
+            }
+            BadSearchJob::Requests => Text::new("search-requests").with("max", REQUESTS_MAX),
+            BadSearchJob::Broken(id) => Text::new("search-broken").with("property", *id),
+            BadSearchJob::NotARun(_) => Text::new("search-shown"),
         }
     }
 }

@@ -15,7 +15,7 @@ const REQUESTS_MAX: usize = 20;
 
 /// Another protocol that runs side by side with the lesson's own.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Beside"))]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Comparison {
     /// Its ID.
@@ -84,8 +84,11 @@ impl Lesson {
             let has_actions = |moves: &[Move]| moves.iter().any(|one| matches!(one, Move::Act(_)));
             let own = step.frame.start.as_deref().is_some_and(has_actions)
                 || step.script().is_some_and(|(_, moves)| has_actions(moves));
-            if own || matches!(step.ask, StepTask::Break { .. } | StepTask::Hunt { .. }) {
-                return Err(LessonFault::new(format!("steps[{index}].{}", step.kind()), Text::new("json-beside-acts")));
+            if own || matches!(step.ask, StepTask::Break { .. } | StepTask::Search { .. }) {
+                return Err(LessonFault::new(
+                    format!("steps[{index}].{}", step.kind()),
+                    Text::new("json-comparison-actions"),
+                ));
             }
         }
         Ok(())

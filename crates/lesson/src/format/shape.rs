@@ -98,7 +98,7 @@ impl Step {
         if frame.cluster.is_some() && frame.start.is_none() {
             return Err(fault(&at("cluster"), Text::new("json-cluster-start")));
         }
-        let searches = matches!(self.ask, StepTask::Hunt { .. } | StepTask::Break { search: Some(_), .. });
+        let searches = matches!(self.ask, StepTask::Search { .. } | StepTask::Break { search: Some(_), .. });
         if frame.any_seed && (frame.start.is_none() || searches) {
             return Err(fault(&at("any-seed"), Text::new("json-any-seed")));
         }
@@ -109,7 +109,7 @@ impl Step {
                 return Err(fault(&at(&format!("controls[{index}]")), problem));
             }
         }
-        if matches!(self.ask, StepTask::Break { .. } | StepTask::Hunt { .. }) && frame.start.is_none() {
+        if matches!(self.ask, StepTask::Break { .. } | StepTask::Search { .. }) && frame.start.is_none() {
             return Err(fault(&at("start"), Text::new("json-break-start")));
         }
         if matches!(self.ask, StepTask::Write { .. }) && frame.start.is_none() {
@@ -160,7 +160,7 @@ impl StepTask {
                     None => Ok(()),
                 }
             }
-            StepTask::Do { .. } | StepTask::Break { .. } | StepTask::Hunt { .. } => Ok(()),
+            StepTask::Do { .. } | StepTask::Break { .. } | StepTask::Search { .. } => Ok(()),
         }
     }
 }

@@ -39,9 +39,8 @@ macro_rules! steps {
 
             #[derive(Deserialize)]
             #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-            #[serde(rename_all = "kebab-case")]
             pub enum Step {
-                $($(#[doc = $kind_doc])* $kind(Object<$kind>),)*
+                $($(#[doc = $kind_doc])* #[serde(rename = $name)] $kind(Object<$kind>),)*
             }
 
             impl From<Step> for super::Step {
@@ -184,7 +183,7 @@ steps! {
     }
 
     /// Let the checker search for a run that breaks a property.
-    Hunt "hunt" {
+    Search "hunt" {
         /// The ID of a safety property. If left out, every safety property is checked.
         property: Option<String>,
         /// What is searched, and the expected result. The lesson check runs the same search.
@@ -234,7 +233,7 @@ pub struct WrongSolution {
 
 /// A search through every order of events, from the start of the step.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Searched"))]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct StepSearch {
     /// The faults allowed, and how often: `{"crashes": 1, "fires": 2}`.
@@ -431,7 +430,7 @@ impl Step {
         match &self.ask {
             StepTask::Do { moves, .. } | StepTask::Predict { moves, .. } => Some(("moves", moves)),
             StepTask::Reach { solution, .. } | StepTask::Break { solution, .. } => Some(("solution", solution)),
-            StepTask::Watch { .. } | StepTask::Quiz { .. } | StepTask::Hunt { .. } | StepTask::Write { .. } => None,
+            StepTask::Watch { .. } | StepTask::Quiz { .. } | StepTask::Search { .. } | StepTask::Write { .. } => None,
         }
     }
 

@@ -116,7 +116,7 @@ impl ProseFault {
             Self::SecondPart(name) => with_name(Text::new("prose-second-part"), name),
             Self::EmptyPart(name) => with_name(Text::new("prose-empty-part"), name),
             Self::SecondAnswer(id) => with_name(Text::new("prose-second-answer"), id),
-            Self::ExplanationWithoutAnswer(id) => with_name(Text::new("prose-lonely"), id),
+            Self::ExplanationWithoutAnswer(id) => with_name(Text::new("prose-explanation-without-answer"), id),
             Self::NoAnswers => Text::new("prose-no-answers"),
             Self::TooDeep => Text::new("prose-deep"),
             Self::BadLink(href) => with_name(Text::new("prose-link"), href),

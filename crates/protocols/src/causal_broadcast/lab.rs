@@ -29,7 +29,7 @@ impl LabProtocol for CausalBroadcast {
     const SETTINGS: &'static [Setting] = config::SETTINGS;
     const NAMED: &'static [(&'static str, &'static [&'static str])] = config::NAMED;
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[FIFO, TOTAL];
-    const WORDS: &'static [(&'static str, &'static str)] = &[("en", include_str!("words/en.ftl"))];
+    const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const MUTANTS: &'static [Mutant<Config>] = &[
         Mutant::new("shows-duplicates", "no-duplicates", Self::SEARCH, |config| {
             config.order = config.order.min(Order::Causal);

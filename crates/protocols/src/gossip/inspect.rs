@@ -19,7 +19,7 @@ impl LabProtocol for Gossip {
     const SETTINGS: &'static [Setting] = config::SETTINGS;
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] =
         &[&[("indirect", 0), ("suspicion", 0)], &[("indirect", 1), ("suspicion", 1)], &[("suspicion", 0)]];
-    const WORDS: &'static [(&'static str, &'static str)] = &[("en", include_str!("words/en.ftl"))];
+    const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);

@@ -59,13 +59,13 @@ pub enum Phase {
 const QUERYING: Phase = Phase::Querying { heard: Nodes::NONE, holding: Nodes::NONE, found: None };
 
 impl Client {
-    /// A client that has just started its life number `life`. It knows the view from the start of the run.
-    pub fn new(config: &Config, life: u32) -> Self {
-        let serial = Serial { life, number: 0 };
+    /// A client that has just booted. `boot` counts its boots, from 1. It knows the view from the start of the run.
+    pub fn new(config: &Config, boot: u32) -> Self {
+        let serial = Serial { boot, number: 0 };
         Self { serial, view: config.first_view(), call: None, queue: VecDeque::new(), last_answer: None }
     }
 
-    /// How many of its requests have been answered in this life.
+    /// How many of its requests have been answered since it booted.
     pub fn answered(&self) -> u32 {
         self.serial.number - u32::from(self.call.is_some())
     }
@@ -162,7 +162,7 @@ impl Node<'_, '_, HashRing, Client> {
         match (&request, found) {
             (Request::Put { value, .. }, found) => {
                 let number = found.map_or(0, |item| item.version.number) + 1;
-                let version = Version { number, client: self.id, life: self.state.serial.life };
+                let version = Version { number, client: self.id, boot: self.state.serial.boot };
                 self.store(Item { version, value: value.clone() }, Nodes::NONE);
             }
             (_, None) => self.finish(None),

@@ -9,22 +9,22 @@ use super::{Config, Nodes, Outcome, View};
 use crate::session::{Serial, is_zero};
 
 /// The version of a value. The larger of two versions is the newer one. Versions are unique, because a client writes
-/// one value at a time and counts its lives on disk.
+/// one value at a time and counts its boots on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
     /// One more than the largest number that the writer found.
     pub number: u32,
     /// The client that wrote it.
     pub client: NodeId,
-    /// The client's life at that time.
-    pub life: u32,
+    /// The client's boot count at that time.
+    pub boot: u32,
 }
 
-/// Prints `3/c1`, or `3/c1.2` if the client wrote it in its second life.
+/// Prints `3/c1`, or `3/c1.2` if the client wrote it after its second boot.
 impl fmt::Display for Version {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}/{}", self.number, self.client)?;
-        if self.life > 1 { write!(f, ".{}", self.life) } else { Ok(()) }
+        if self.boot > 1 { write!(f, ".{}", self.boot) } else { Ok(()) }
     }
 }
 
@@ -45,7 +45,7 @@ pub type KeyCopy = (Arc<str>, Item);
 pub struct Disk {
     /// On a client: how many times it has started.
     #[serde(skip_serializing_if = "is_zero")]
-    pub lives: u32,
+    pub boots: u32,
     /// On a server: the newest view that it knows, or `None` for the first view.
     pub view: Option<View>,
     /// On a storage node: its keys and values.
@@ -64,7 +64,7 @@ pub struct Disk {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Write {
     /// A client has started once more.
-    Life,
+    Boot,
     /// A storage node switches to a view.
     View { view: View, drops: Vec<Arc<str>> },
     /// A storage node stores a value for a client.
@@ -83,7 +83,7 @@ impl Disk {
     /// Applies a write.
     pub fn write(&mut self, write: &Write) {
         match write {
-            Write::Life => self.lives += 1,
+            Write::Boot => self.boots += 1,
             Write::View { view, drops } => {
                 self.view = Some(*view);
                 self.heard = Nodes::NONE;

@@ -23,7 +23,7 @@ impl LabProtocol for HashRing {
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
     const SETTINGS: &'static [Setting] = config::SETTINGS;
     const NAMED: &'static [(&'static str, &'static [&'static str])] = config::NAMED;
-    const WORDS: &'static [(&'static str, &'static str)] = &[("en", include_str!("words/en.ftl"))];
+    const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
     // The smallest cluster has the coordinator, a member, and a server that can join.
@@ -100,8 +100,8 @@ impl Inspect for HashRing {
     }
 
     fn keeps(disk: &Disk) -> Text {
-        // Only clients count their lives.
-        if disk.lives > 0 { text!("keeps-disk") } else { text!("hash-ring-keeps-keys", keys = disk.items.len()) }
+        // Only clients count their boots.
+        if disk.boots > 0 { text!("keeps-disk") } else { text!("hash-ring-keeps-keys", keys = disk.items.len()) }
     }
 
     /// The keys in a copy, if there's room for them.
@@ -119,7 +119,7 @@ impl Inspect for HashRing {
             Note::Finished { key, version: Some(version), wrote: false } => text!("hash-ring-note-read", version, key),
             Note::Corrected { by, view } => text!("hash-ring-note-corrected", by, view = explain::view(*view)),
             Note::Adopted { view, drops } => text!("hash-ring-note-adopted", view = explain::view(*view), drops),
-            Note::Rejected { client, epoch } => text!("hash-ring-note-turned-away", client, epoch),
+            Note::Rejected { client, epoch } => text!("hash-ring-note-rejected", client, epoch),
             Note::HandsOver { to, keys } => text!("hash-ring-note-hands-over", to, keys),
             Note::TakesOver { from, keys } => text!("hash-ring-note-takes-over", from, keys),
             Note::HasAll { .. } => text!("hash-ring-note-has-all"),
@@ -196,9 +196,9 @@ fn coordinator_face(config: &Config, coordinator: &ViewCoordinator, disk: &Disk)
     let (tone, caption) = if view.is_changing() {
         let gainers = view.gainers(&config.places);
         let ready = gainers.and(coordinator.ready).len();
-        (Tone::Ask, text!("hash-ring-keeper-changing", ready, needed = gainers.len()))
+        (Tone::Ask, text!("hash-ring-coordinator-changing", ready, needed = gainers.len()))
     } else {
-        (Tone::Lead, text!("hash-ring-keeper"))
+        (Tone::Lead, text!("hash-ring-coordinator"))
     };
     Face { icon: Icon::Leader, tone, caption, badge: Some(badge(view.epoch)) }
 }

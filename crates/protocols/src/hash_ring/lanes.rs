@@ -26,7 +26,7 @@ pub fn strokes(event: &TraceEvent<HashRing>) -> Vec<Stroke> {
             (node, StrokeKind::mark(text!("hash-ring-lane-takes-over", node = from, keys), Tone::Grant))
         }
         TraceEvent::Noted { node, note: Note::Rejected { client, epoch } } => {
-            (node, StrokeKind::mark(text!("hash-ring-lane-turned-away", client, epoch), Tone::Refuse))
+            (node, StrokeKind::mark(text!("hash-ring-lane-rejected", client, epoch), Tone::Refuse))
         }
         _ => return Vec::new(),
     };

@@ -200,8 +200,8 @@ impl Protocol for HashRing {
 
     fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
         if id.is_client() {
-            fx.force(Write::Life);
-            State::Client(Client::new(config, fx.disk().lives))
+            fx.force(Write::Boot);
+            State::Client(Client::new(config, fx.disk().boots))
         } else if id == VIEW_COORDINATOR {
             let mut coordinator = ViewCoordinator::default();
             Node { config, id, state: &mut coordinator, fx }.boot();

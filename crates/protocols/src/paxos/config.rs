@@ -11,7 +11,7 @@ pub struct Config {
     /// How many servers accept. These are the last ones.
     pub acceptors: u8,
     /// How long a proposer waits for a majority to answer, in each phase.
-    pub patience: u32,
+    pub phase_timeout: u32,
     /// How long a proposer waits after its ballot failed. The range's end doubles with each failure in a row. `None`
     /// means that the proposer tries again immediately.
     pub backoff: Option<After>,
@@ -62,7 +62,7 @@ impl Config {
             members: Members { servers, clients },
             proposers: servers,
             acceptors: servers,
-            patience: 200,
+            phase_timeout: 200,
             backoff: Some(10..=50),
             retry: 400..=800,
             bugs: Bugs::default(),

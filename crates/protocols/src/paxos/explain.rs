@@ -23,8 +23,8 @@ pub(super) fn waiting(world: &World<Paxos>) -> impl Iterator<Item = NodeId> {
 
 pub(super) fn value_learned(ghost: &Ghost, _: &World<Paxos>) -> Text {
     match &ghost.learned {
-        None => text!("paxos-nobody-learnt"),
-        Some((first, value)) => text!("paxos-first-learnt", node = first, value),
+        None => text!("paxos-nothing-learned"),
+        Some((first, value)) => text!("paxos-first-learned", node = first, value),
     }
 }
 

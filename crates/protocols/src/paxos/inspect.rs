@@ -17,7 +17,7 @@ impl LabProtocol for Paxos {
     const ID: &'static str = "paxos";
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
     const SETTINGS: &'static [Setting] = config::SETTINGS;
-    const WORDS: &'static [(&'static str, &'static str)] = &[("en", include_str!("words/en.ftl"))];
+    const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const SEARCH: SearchPlan = searches::TWO;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
     const DEFAULT_SIZE: Members = Members { servers: 3, clients: 3 };
@@ -115,16 +115,16 @@ impl Inspect for Paxos {
                 text!("paxos-note-adopted", value, ballot, from)
             }
             Note::Accepted { proposal: Proposal { ballot, value } } => text!("paxos-note-accepted", value, ballot),
-            Note::GaveUp { ballot, promised: Some(promised) } => text!("paxos-note-outdone", ballot, promised),
+            Note::GaveUp { ballot, promised: Some(promised) } => text!("paxos-note-preempted", ballot, promised),
             Note::GaveUp { ballot, promised: None } => text!("paxos-note-gave-up", ballot),
-            Note::Learned { value } => text!("paxos-note-learnt", value),
+            Note::Learned { value } => text!("paxos-note-learned", value),
         }
     }
 
     fn era(node: NodeId, note: &Note) -> Option<Text> {
         match note {
             Note::Began { ballot } => Some(text!("paxos-era-begins", ballot, node)),
-            Note::Learned { value } => Some(text!("paxos-era-learnt", value, node)),
+            Note::Learned { value } => Some(text!("paxos-era-learned", value, node)),
             _ => None,
         }
     }

@@ -121,6 +121,6 @@ impl Node<'_, '_> {
 
     /// Starts the timer for the current phase, or restarts it.
     fn reset_patience_timer(&mut self) {
-        self.fx.set_timer(Timer::Patience, self.config.patience..=self.config.patience);
+        self.fx.set_timer(Timer::Patience, self.config.phase_timeout..=self.config.phase_timeout);
     }
 }

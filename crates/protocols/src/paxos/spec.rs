@@ -55,7 +55,7 @@ fn fold_agreement(ghost: GhostMut<'_>, _: &World<Paxos>, happened: &[TraceEvent<
             None => ghost.learned = Some((node, value.clone())),
             Some((_, first)) if first == value => {}
             Some((first, other)) => {
-                let text = text!("paxos-learnt-differently", a = first, first = other, b = node, second = value);
+                let text = text!("paxos-learned-differently", a = first, first = other, b = node, second = value);
                 ghost.break_with(text);
             }
         }
@@ -73,7 +73,7 @@ fn fold_validity(ghost: GhostMut<'_>, _: &World<Paxos>, happened: &[TraceEvent<P
             TraceEvent::Wrote { node, write: Write::Accepted { proposal, .. }, .. }
                 if !ghost.asked.contains(&proposal.value) =>
             {
-                ghost.break_with(text!("paxos-accepted-unasked", node, value = proposal.value));
+                ghost.break_with(text!("paxos-accepted-unproposed", node, value = proposal.value));
             }
             _ => {}
         }
@@ -106,7 +106,7 @@ fn fold_learnt_is_chosen(ghost: GhostMut<'_>, world: &World<Paxos>, happened: &[
             TraceEvent::Noted { node, note: Note::Learned { value } }
                 if ghost.chosen.as_ref().is_none_or(|chosen| chosen.value != *value) =>
             {
-                ghost.break_with(text!("paxos-learnt-unchosen", node, value));
+                ghost.break_with(text!("paxos-learned-unchosen", node, value));
             }
             _ => {}
         }

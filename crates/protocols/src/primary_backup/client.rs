@@ -28,8 +28,8 @@ pub struct Client {
 }
 
 impl Client {
-    pub(super) fn new(config: &Config, life: u32) -> Self {
-        let serial = Serial { life, number: 0 };
+    pub(super) fn new(config: &Config, boot: u32) -> Self {
+        let serial = Serial { boot, number: 0 };
         Self { view: View::first(config), serial, waits_for: None, queue: VecDeque::new(), last: None }
     }
 

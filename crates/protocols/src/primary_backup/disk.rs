@@ -12,7 +12,7 @@ use crate::{
     session::{Sessions, is_zero},
 };
 
-/// A node's disk. The view service only uses `view`, and clients only use `lives`.
+/// A node's disk. The view service only uses `view`, and clients only use `boots`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Disk {
     /// The newest view that the node knows.
@@ -26,7 +26,7 @@ pub struct Disk {
     pub store: Sessions<KeyValue>,
     /// How often a client has started.
     #[serde(skip_serializing_if = "is_zero")]
-    pub lives: u32,
+    pub boots: u32,
 }
 
 /// A change to a disk.
@@ -43,7 +43,7 @@ pub enum Write {
 impl Disk {
     pub(super) fn apply(&mut self, write: &Write) {
         match write {
-            Write::Start => self.lives += 1,
+            Write::Start => self.boots += 1,
             Write::View(view) => (self.view, self.synced) = (view.clone(), false),
             Write::Log { keep, entries } => {
                 let mut executed = *keep;

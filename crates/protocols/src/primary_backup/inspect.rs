@@ -41,7 +41,7 @@ impl LabProtocol for PrimaryBackup {
     const MUTANTS: &'static [Mutant<Config>] = mutants::ALL;
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
-    const WORDS: &'static [(&'static str, &'static str)] = &[("en", include_str!("words/en.ftl"))];
+    const ENGLISH: &'static str = include_str!("locales/en.ftl");
 
     type Predicate = Predicate;
 
@@ -100,13 +100,13 @@ impl Inspect for PrimaryBackup {
     fn keeps(disk: &Disk) -> Text {
         match (last_value(disk), Self::badge_down(disk)) {
             (Some(data), _) | (None, Some(data)) => text!("primary-backup-keeps", data),
-            (None, None) => text!(if disk.lives == 0 { "keeps-nothing" } else { "keeps-disk" }),
+            (None, None) => text!(if disk.boots == 0 { "keeps-nothing" } else { "keeps-disk" }),
         }
     }
 
     fn durable(config: &Config, id: NodeId, disk: &Disk) -> Vec<Field> {
         match id {
-            id if id.is_client() => vec![Field::one("lives", disk.lives)],
+            id if id.is_client() => vec![Field::one("boots", disk.boots)],
             id if config.service() == Some(id) => inspect::fields(&disk.view),
             _ => inspect::fields(disk),
         }

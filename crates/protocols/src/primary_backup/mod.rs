@@ -106,7 +106,7 @@ impl Protocol for PrimaryBackup {
     fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
         if id.is_client() {
             fx.force(Write::Start);
-            State::Client(client::Client::new(config, fx.disk().lives))
+            State::Client(client::Client::new(config, fx.disk().boots))
         } else if config.service() == Some(id) {
             let mut service = service::Service::default();
             Node { config, id, state: &mut service, fx }.boot();

@@ -32,7 +32,7 @@ impl LabProtocol for QuorumStore {
     const MUTANTS: &'static [Mutant<Config>] = searches::MUTANTS;
     const SEARCH: SearchPlan = searches::WRITE_AND_TWO_READS;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::NOT_LINEARIZABLE);
-    const WORDS: &'static [(&'static str, &'static str)] = &[("en", include_str!("words/en.ftl"))];
+    const ENGLISH: &'static str = include_str!("locales/en.ftl");
 
     type Predicate = Predicate;
 

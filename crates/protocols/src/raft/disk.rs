@@ -17,7 +17,7 @@ pub struct Disk {
     pub log: Log,
     /// On a client: how often it has started, so that its serial numbers never repeat.
     #[serde(skip_serializing_if = "is_zero")]
-    pub lives: u32,
+    pub boots: u32,
 }
 
 /// A change to the disk. Raft forces every write, because its messages only promise what's already on disk.
@@ -32,7 +32,7 @@ pub enum Write {
     /// Replaces the end of the log.
     Log { keep: Index, entries: Entries },
     /// Counts another start of a client.
-    Life,
+    Boot,
 }
 
 impl Disk {
@@ -41,7 +41,7 @@ impl Disk {
         match write {
             Write::Ballot { term, voted_for } => (self.term, self.voted_for) = (*term, *voted_for),
             Write::Log { keep, entries } => self.log.replace(*keep, entries),
-            Write::Life => self.lives += 1,
+            Write::Boot => self.boots += 1,
         }
     }
 }

@@ -94,7 +94,7 @@ pub(super) fn state_machine(ghost: &Ghost, world: &World<Raft>) -> Text {
         return text!("raft-applied-none-up");
     }
     let nodes = running(world).map(|(node, _, server)| text!("raft-applied-upto", node, index = server.last_applied));
-    text!("raft-applied-alike", nodes = nodes.collect::<Arg>())
+    text!("raft-applied-same", nodes = nodes.collect::<Arg>())
 }
 
 pub(super) fn entry_committed(ghost: &Ghost, _: &World<Raft>) -> Text {
@@ -131,13 +131,13 @@ pub(super) fn live_leader(ghost: &Ghost, world: &World<Raft>) -> Text {
         }
     };
     let present = match candidates(world).map(|(term, ..)| term).max() {
-        None => text!("raft-nobody-stands"),
+        None => text!("raft-no-candidate"),
         Some(newest) => {
             let newest_candidates = candidates(world).filter(|(term, ..)| *term == newest);
             let votes = newest_candidates.map(|(_, node, candidate)| {
                 text!("raft-has-votes", node, votes = candidate.votes.len(), needed = world.config().majority())
             });
-            text!("raft-stand", term = newest, candidates = votes.collect::<Arg>())
+            text!("raft-election-running", term = newest, candidates = votes.collect::<Arg>())
         }
     };
     text!("raft-no-live-leader", past, present)

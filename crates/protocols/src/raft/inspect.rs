@@ -21,7 +21,7 @@ use crate::{
 impl LabProtocol for Raft {
     const ID: &'static str = "raft";
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
-    const WORDS: &'static [(&'static str, &'static str)] = &[("en", include_str!("words/en.ftl"))];
+    const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const SEARCH: SearchPlan = searches::FIRES_AND_CRASH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
     const DEFAULT_SIZE: Members = Members { servers: 5, clients: 1 };
@@ -95,20 +95,20 @@ impl Inspect for Raft {
 
     fn badge_down(disk: &Disk) -> Option<Text> {
         // Clients have no term. Their disk only counts how often they started.
-        (disk.lives == 0).then(|| text!("raft-term", term = disk.term))
+        (disk.boots == 0).then(|| text!("raft-term", term = disk.term))
     }
 
-    fn keeps(Disk { term, log, lives, .. }: &Disk) -> Text {
-        match (lives, log.last_index()) {
+    fn keeps(Disk { term, log, boots, .. }: &Disk) -> Text {
+        match (boots, log.last_index()) {
             (0, 0) => text!("raft-keeps-term", term),
             (0, last) => text!("raft-keeps-log", term, last),
-            (lives, _) => text!("raft-keeps-lives", lives),
+            (boots, _) => text!("raft-keeps-boot-count", boots),
         }
     }
 
     fn describe_note(note: &Note) -> Text {
         match note {
-            Note::StartedElection { term } => text!("raft-note-stood", term),
+            Note::StartedElection { term } => text!("raft-note-started-election", term),
             Note::Voted { term, candidate } => text!("raft-note-voted", term, candidate),
             Note::BecameLeader { term, .. } => text!("raft-note-leads", term),
             Note::SteppedDown { term } => text!("raft-note-stepped-down", term),
@@ -145,7 +145,7 @@ impl Inspect for Raft {
 
     fn era(node: NodeId, note: &Note) -> Option<Text> {
         match note {
-            Note::StartedElection { term } => Some(text!("raft-era-stands", term, node)),
+            Note::StartedElection { term } => Some(text!("raft-era-candidate", term, node)),
             Note::BecameLeader { term, .. } => Some(text!("raft-era-leads", term, node)),
             _ => None,
         }
@@ -154,7 +154,7 @@ impl Inspect for Raft {
     /// A bar while a server is a candidate or leader, and a mark for each vote.
     fn draw(note: &Note) -> Vec<StrokeKind> {
         match note {
-            Note::StartedElection { term } => vec![StrokeKind::begin(text!("raft-lane-stands", term), Tone::Ask)],
+            Note::StartedElection { term } => vec![StrokeKind::begin(text!("raft-lane-candidate", term), Tone::Ask)],
             Note::BecameLeader { term, .. } => vec![StrokeKind::begin(text!("raft-lane-leads", term), Tone::Lead)],
             Note::SteppedDown { .. } => vec![StrokeKind::end()],
             Note::Voted { term, candidate } => {

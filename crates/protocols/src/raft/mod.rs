@@ -193,8 +193,8 @@ impl Protocol for Raft {
 
     fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
         if id.is_client() {
-            fx.force(Write::Life);
-            return State::Client(Client::new(id, fx.disk().lives, NodeId::server(1)));
+            fx.force(Write::Boot);
+            return State::Client(Client::new(id, fx.disk().boots, NodeId::server(1)));
         }
         if config.bugs.forgets_vote {
             fx.force(Write::Ballot { term: fx.disk().term, voted_for: None });

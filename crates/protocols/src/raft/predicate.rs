@@ -156,7 +156,7 @@ impl ProtocolCondition<Raft> for Predicate {
                 }
                 let candidates = explain::candidates(world).filter(|(_, id, _)| fits(&expected.node, *id));
                 let closest = candidates.max_by_key(|(term, _, candidate)| (*term, candidate.votes.len()));
-                let Some((_, node, candidate)) = closest else { return Some(text!("raft-nobody-stands")) };
+                let Some((_, node, candidate)) = closest else { return Some(text!("raft-no-candidate")) };
                 let (votes, needed) = (candidate.votes.len(), world.config().majority());
                 Some(text!("raft-votes-so-far", node, votes, needed))
             }

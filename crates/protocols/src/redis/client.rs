@@ -60,7 +60,7 @@ impl<K: Deployment> Node<'_, '_, Lock<K>, Client> {
     /// at the same time" (Retry on Failure).
     fn attempt(&mut self) {
         self.state.number += 1;
-        let token = Token { client: self.id, life: self.disk().lives, number: self.state.number };
+        let token = Token { client: self.id, boot: self.disk().boots, number: self.state.number };
         let trying = Trying { token, granted: BTreeSet::new(), refused: BTreeSet::new(), fence: 0 };
         self.state.phase = Phase::Trying(trying);
         // Step 1, “gets the current time”: the lock's time starts to run before the first request is sent.

@@ -18,7 +18,7 @@ impl<K: Deployment> LabProtocol for Lock<K> {
     const ID: &'static str = K::ID;
     const MUTANTS: &'static [Mutant<Config>] = K::MUTANTS;
     const SETTINGS: &'static [Setting] = K::SETTINGS;
-    const WORDS: &'static [(&'static str, &'static str)] = K::WORDS;
+    const ENGLISH: &'static str = K::ENGLISH;
     const SEARCH: SearchPlan = K::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(K::OUTSIDE_FAULT_MODEL);
     const SERVERS: RangeInclusive<u8> = K::SERVERS;
@@ -76,9 +76,9 @@ impl<K: Deployment> Inspect for Lock<K> {
     }
 
     fn keeps(disk: &Disk) -> Text {
-        match (disk.redis.store.owner(), disk.lives) {
+        match (disk.redis.store.owner(), disk.boots) {
             (Some(owner), _) => text!("locks-keeps-lock", owner),
-            // The resource is the only node that doesn't count its lives.
+            // The resource is the only node that doesn't count its boots.
             (None, 0) => text!("locks-keeps-value", value = disk.resource.value),
             (None, _) => text!("locks-keeps-nothing"),
         }
@@ -87,7 +87,7 @@ impl<K: Deployment> Inspect for Lock<K> {
     fn durable(config: &Config, id: NodeId, disk: &Disk) -> Vec<Field> {
         match id {
             id if id == config.resource() => inspect::fields(&disk.resource),
-            id if id.is_client() => vec![Field::one("lives", disk.lives)],
+            id if id.is_client() => vec![Field::one("boots", disk.boots)],
             _ => inspect::fields(&disk.redis),
         }
     }
@@ -104,7 +104,7 @@ impl<K: Deployment> Inspect for Lock<K> {
             Note::Locked(pass) => of_pass("locks-note-locked", "locks-note-locked-numbered", pass),
             Note::Unlocked { held, by } => text!("locks-note-unlocked", token = held.client, by = by.client),
             Note::Expired { held } => text!("locks-note-expired", token = held.client),
-            Note::Rests => text!("locks-note-rests"),
+            Note::Rests => text!("locks-note-silent"),
             Note::Rejoined => text!("locks-note-rejoined"),
             Note::Promoted { epoch } => text!("locks-note-promoted", epoch),
             Note::Demoted { epoch } => text!("locks-note-demoted", epoch),
@@ -144,12 +144,12 @@ impl<K: Deployment> Inspect for Lock<K> {
         vec![match note {
             Note::Acquired(Pass { token, .. }) => StrokeKind::begin(text!("locks-lane-holds", token), Tone::Lead),
             Note::Ended { reply: Reply::Written(_), .. } => StrokeKind::end(),
-            Note::Ended { token, .. } => StrokeKind::end_as(text!("locks-lane-in-vain", token), Tone::Refuse),
+            Note::Ended { token, .. } => StrokeKind::end_as(text!("locks-lane-no-write", token), Tone::Refuse),
             Note::Failed { token } => StrokeKind::mark(text!("locks-lane-failed", token), Tone::Refuse),
             Note::Locked(Pass { token, .. }) => StrokeKind::begin(text!("locks-lane-locked", token), Tone::Grant),
             Note::Unlocked { .. } | Note::Rejoined | Note::Demoted { .. } => StrokeKind::end(),
             Note::Expired { held } => StrokeKind::end_as(text!("locks-lane-expired", token = held), Tone::Calm),
-            Note::Rests => StrokeKind::begin(text!("locks-lane-rests"), Tone::Calm),
+            Note::Rests => StrokeKind::begin(text!("locks-lane-silent"), Tone::Calm),
             Note::Promoted { epoch } => StrokeKind::mark(text!("locks-lane-promoted", epoch), Tone::Lead),
             Note::Read(Pass { token, .. }) => StrokeKind::mark(text!("locks-lane-read", token), Tone::Client),
             Note::Accepted { pass: Pass { token, .. }, value } => {
@@ -175,7 +175,7 @@ fn holder_tone(client: NodeId) -> Tone {
 fn redis_face(config: &Config, redis: &Redis, disk: &Disk) -> Face {
     let owner = redis.store.owner();
     let (tone, caption) = match (redis.role, owner) {
-        (Role::Resting, _) => (Tone::Calm, text!("locks-rests")),
+        (Role::Resting, _) => (Tone::Calm, text!("locks-silent")),
         (Role::Replica, None) => (Tone::Calm, text!("locks-replica")),
         (Role::Replica, Some(owner)) => (Tone::Calm, text!("locks-replica-of", owner)),
         (Role::Master, None) => (Tone::Calm, text!("locks-free")),

@@ -90,11 +90,11 @@ pub struct Snapshot {
     pub store: Store,
 }
 
-/// A position in a master's history of changes. A restarted master may have lost its keys, so each life starts a new
-/// history, and every position in it counts as newer than those of earlier lives.
+/// A position in a master's history of changes. A restarted master may have lost its keys, so each boot starts a new
+/// history, and every position in it counts as newer than those of earlier boots.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Offset {
-    pub life: u32,
+    pub boot: u32,
     pub changes: u32,
 }
 

@@ -147,7 +147,7 @@ pub trait Deployment: Copy + Eq + Ord + Hash + Debug + Send + Sync + 'static {
     /// The protocol's id.
     const ID: &'static str;
     /// Its texts, as pairs of a language code and a Fluent file.
-    const WORDS: &'static [(&'static str, &'static str)];
+    const ENGLISH: &'static str;
     /// How many servers have to grant the lock.
     const SCHEME: Scheme;
     /// How many servers there can be, including the resource.
@@ -171,7 +171,7 @@ pub enum Single {}
 impl Deployment for Single {
     const ID: &'static str = "redis-lock";
     // This file also has the texts that both kinds of lock share.
-    const WORDS: &'static [(&'static str, &'static str)] = &[("en", include_str!("words/redis-lock.en.ftl"))];
+    const ENGLISH: &'static str = include_str!("locales/redis-lock.en.ftl");
     const SCHEME: Scheme = Scheme::Single;
     const SERVERS: RangeInclusive<u8> = 2..=3;
     const SERVERS_DEFAULT: u8 = 2;
@@ -193,7 +193,7 @@ pub enum Majority {}
 
 impl Deployment for Majority {
     const ID: &'static str = "redlock";
-    const WORDS: &'static [(&'static str, &'static str)] = &[("en", include_str!("words/redlock.en.ftl"))];
+    const ENGLISH: &'static str = include_str!("locales/redlock.en.ftl");
     const SCHEME: Scheme = Scheme::Majority;
     const SERVERS: RangeInclusive<u8> = 2..=10;
     // "In our examples we set N=5, which is a reasonable value." The sixth server is the resource.
@@ -231,8 +231,8 @@ impl<K: Deployment> Protocol for Lock<K> {
 
     fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
         if id.is_client() {
-            // A client counts its lives, so that it never uses a token twice.
-            fx.force(Write::Life);
+            // A client counts its boots, so that it never uses a token twice.
+            fx.force(Write::Boot);
             State::Client(Client { number: 0, master: NodeId::server(1), phase: Phase::Idle, waiting: 0, last: None })
         } else if config.is_store(id) {
             State::Redis(server::boot(config, id, fx))

@@ -18,13 +18,13 @@ fn master_of(epoch: u32) -> NodeId {
 /// Starts a server, with the keys that are on its disk.
 pub fn boot<K: Deployment>(config: &Config, id: NodeId, fx: &mut Effects<'_, Lock<K>>) -> Redis {
     let RedisDisk { epoch, offset, store } = fx.disk().redis.clone();
-    fx.force(Write::Life);
-    let lives = fx.disk().lives;
+    fx.force(Write::Boot);
+    let boots = fx.disk().boots;
     let mut redis = Redis { role: Role::Master, offset, store };
     let mut server = Node { config, id, state: &mut redis, fx };
     if config.has_replica() {
         server.join_epoch(epoch.max(1));
-    } else if config.delayed_restart && lives > 1 && !config.bugs.restarts_at_once {
+    } else if config.delayed_restart && boots > 1 && !config.bugs.restarts_at_once {
         // "We just need to make an instance, after a crash, unavailable for at least a bit more than the max TTL we
         // use" (Performance, Crash Recovery and fsync).
         server.state.role = Role::Resting;
@@ -33,7 +33,7 @@ pub fn boot<K: Deployment>(config: &Config, id: NodeId, fx: &mut Effects<'_, Loc
     }
     server.start_expiry_timers();
     if redis.role == Role::Master {
-        redis.offset.life = lives;
+        redis.offset.boot = boots;
     }
     redis
 }
@@ -211,7 +211,7 @@ impl<K: Deployment> Node<'_, '_, Lock<K>, Redis> {
     /// "The replica gets promoted to master."
     fn promote(&mut self) {
         let epoch = self.disk().redis.epoch + 1;
-        self.state.offset.life = self.disk().lives;
+        self.state.offset.boot = self.disk().boots;
         self.join_epoch(epoch);
         self.fx.note(Note::Promoted { epoch });
         self.start_expiry_timers();

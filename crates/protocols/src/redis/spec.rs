@@ -91,7 +91,7 @@ fn fold_releases<K: Deployment>(ghost: &mut Shared<Ghost>, _: &World<Lock<K>>, h
         if let Note::Unlocked { held, by } = note
             && held != by
         {
-            ghost.break_with(text!("locks-released-anothers", node, by = by.client, owner = held.client));
+            ghost.break_with(text!("locks-released-wrong-key", node, by = by.client, owner = held.client));
         }
     }
 }

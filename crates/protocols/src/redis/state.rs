@@ -123,7 +123,7 @@ impl Client {
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Disk {
     /// How many times a client or Redis server has started.
-    pub lives: u32,
+    pub boots: u32,
     pub redis: RedisDisk,
     pub resource: Resource,
 }
@@ -156,7 +156,7 @@ pub struct Resource {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Write {
     /// The node has started once more.
-    Life,
+    Boot,
     /// Replaces a Redis server's epoch and keys.
     Redis(RedisDisk),
     /// Replaces the resource's data.
@@ -167,7 +167,7 @@ impl Disk {
     /// Applies a change.
     pub fn write(&mut self, write: &Write) {
         match write {
-            Write::Life => self.lives += 1,
+            Write::Boot => self.boots += 1,
             Write::Redis(kept) => self.redis = kept.clone(),
             Write::Resource(resource) => self.resource = *resource,
         }

@@ -27,21 +27,21 @@ pub enum Value {
 /// The value that identifies an attempt to get the lock. "This value must be unique across all clients and all lock
 /// requests."
 ///
-/// The document uses 20 random bytes. Here the token is made of the client, its life and the number of the attempt.
-/// These tokens are unique as long as clients keep their disks, where they count their lives. Unlike random bytes, they
+/// The document uses 20 random bytes. Here the token is made of the client, its boot count and the number of the attempt.
+/// These tokens are unique as long as clients keep their disks, where they count their boots. Unlike random bytes, they
 /// can be guessed, but no client here is malicious.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Token {
     pub client: NodeId,
-    /// The client's life, from 1.
-    pub life: u32,
-    /// The number of the attempt in that life, from 1.
+    /// The client's boot count, from 1.
+    pub boot: u32,
+    /// The number of the attempt since that boot, from 1.
     pub number: u32,
 }
 
 impl fmt::Display for Token {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}.{}.{}", self.client, self.life, self.number)
+        write!(f, "{}.{}.{}", self.client, self.boot, self.number)
     }
 }
 
@@ -121,7 +121,7 @@ mod tests {
     use super::*;
 
     fn token(number: u32) -> Value {
-        Value::Token(Token { client: NodeId::client(1), life: 1, number })
+        Value::Token(Token { client: NodeId::client(1), boot: 1, number })
     }
 
     #[test]

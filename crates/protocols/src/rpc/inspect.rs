@@ -29,7 +29,7 @@ impl ProtocolCondition<Rpc> for Predicate {
 impl LabProtocol for Rpc {
     const ID: &'static str = "rpc";
     const SERVERS: core::ops::RangeInclusive<u8> = 1..=1;
-    const WORDS: &'static [(&'static str, &'static str)] = &[("en", include_str!("words/en.ftl"))];
+    const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const MUTANTS: &'static [Mutant<Config>] =
         &[Mutant::new("forgets-calls", "at-most-once", Self::SEARCH, |config| config.remembers_calls = false)];
     /// Two clients buy a ticket each. One message arrives twice, two calls are repeated, and a node crashes.

@@ -28,12 +28,12 @@ pub struct Client {
 }
 
 impl Client {
-    /// A client that has just started its life number `life`.
-    pub fn new(life: u32) -> Self {
-        Self { serial: Serial { life, number: 0 }, call: None, queue: VecDeque::new(), last_answer: None }
+    /// A client that has just booted. `boot` counts its boots, from 1.
+    pub fn new(boot: u32) -> Self {
+        Self { serial: Serial { boot, number: 0 }, call: None, queue: VecDeque::new(), last_answer: None }
     }
 
-    /// How many of its requests have been answered in this life.
+    /// How many of its requests have been answered since it booted.
     pub fn answered(&self) -> u32 {
         self.serial.number - u32::from(self.call.is_some())
     }

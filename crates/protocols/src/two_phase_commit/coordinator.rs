@@ -14,7 +14,7 @@ use crate::{
 /// The coordinator's memory. Whatever must survive a crash is in the log.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Coordinator {
-    /// How many transactions it has started in this life.
+    /// How many transactions it has started since it booted.
     pub begun: u32,
     /// Transactions in their first phase: it's still collecting votes.
     pub collecting: BTreeMap<TxId, Collecting>,
@@ -43,7 +43,7 @@ impl Node<'_, '_, TwoPhaseCommit, Coordinator> {
     /// it (R* §2.2). A transaction without any record needs no work: if a participant asks about it, the answer is that
     /// it was aborted (§3).
     pub fn boot(&mut self) {
-        self.fx.force(Record::Life);
+        self.fx.force(Record::Boot);
         for (client, serial) in self.disk().commits().collect::<Vec<_>>() {
             self.remember(client, serial, Outcome::Committed);
         }
@@ -116,7 +116,7 @@ impl Node<'_, '_, TwoPhaseCommit, Coordinator> {
     /// “aborted”.
     fn begin(&mut self, call: Call<Request>) {
         self.state.begun += 1;
-        let tx = TxId { life: self.disk().lives, number: self.state.begun };
+        let tx = TxId { boot: self.disk().boots, number: self.state.begun };
         let is_new = !self.state.collecting.is_empty();
         if !is_new {
             self.fx.set_timer(Timer::Votes, self.config.votes.clone());

@@ -19,8 +19,8 @@ use crate::session::{Call, Serial, is_zero};
 pub struct Disk {
     /// How many times a coordinator or client has started.
     #[serde(skip_serializing_if = "is_zero")]
-    pub lives: u32,
-    /// Every record except [`Record::Life`], in order. The log is never truncated.
+    pub boots: u32,
+    /// Every record except [`Record::Boot`], in order. The log is never truncated.
     #[serde(serialize_with = "newest")]
     pub log: SharedVec<Record>,
     /// On a participant: transactions that it voted yes on, and whose outcome it doesn't know.
@@ -39,7 +39,7 @@ pub struct Disk {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Record {
     /// Coordinator and clients: the node has started once more.
-    Life,
+    Boot,
     /// Participant: ready to commit, and waiting for the decision. Forced before it votes yes.
     Prepared { tx: TxId, prepared: Prepared },
     /// Participant: committed. This changes the balance. Forced before it acknowledges the commit.
@@ -69,8 +69,8 @@ impl Disk {
     /// Appends a record and applies it.
     pub fn write(&mut self, record: &Record) {
         match record {
-            Record::Life => {
-                self.lives += 1;
+            Record::Boot => {
+                self.boots += 1;
                 return;
             }
             Record::Prepared { tx, prepared } => drop(self.in_doubt.insert(*tx, *prepared)),

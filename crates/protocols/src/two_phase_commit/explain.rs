@@ -27,7 +27,7 @@ pub(super) fn vote(vote: Vote) -> Text {
 /// A record, with its transaction.
 pub(super) fn record(record: &Record) -> Text {
     match record {
-        Record::Life => text!("tpc-record-life"),
+        Record::Boot => text!("tpc-record-boot"),
         Record::Prepared { tx, prepared } => {
             text!("tpc-record-prepared", tx, delta = format!("{:+}", prepared.delta))
         }
@@ -90,7 +90,7 @@ pub(super) fn blocked(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (No
 pub(super) fn one_decision(ghost: &Ghost, _: &World<TwoPhaseCommit>) -> Text {
     match ghost.first.last_key_value() {
         None => text!("tpc-nothing-decided"),
-        Some((tx, (_, what))) => text!("tpc-decided-alike", count = ghost.first.len(), tx, decision = decision(*what)),
+        Some((tx, (_, what))) => text!("tpc-decided-same", count = ghost.first.len(), tx, decision = decision(*what)),
     }
 }
 
@@ -111,10 +111,10 @@ pub(super) fn needs_every_yes(ghost: &Ghost, _: &World<TwoPhaseCommit>) -> Text 
     }
 }
 
-pub(super) fn all_well(ghost: &Ghost, _: &World<TwoPhaseCommit>) -> Text {
+pub(super) fn no_needless_abort(ghost: &Ghost, _: &World<TwoPhaseCommit>) -> Text {
     match ghost.open.len() {
         0 => text!("tpc-none-without-failure"),
-        count => text!("tpc-so-far-well", count),
+        count => text!("tpc-no-needless-abort", count),
     }
 }
 

@@ -19,7 +19,7 @@ impl LabProtocol for TwoPhaseCommit {
     const VERSION: u32 = 2;
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
     const SETTINGS: &'static [Setting] = config::SETTINGS;
-    const WORDS: &'static [(&'static str, &'static str)] = &[("en", include_str!("words/en.ftl"))];
+    const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
     // The smallest cluster has a coordinator and the two participants of a transfer.
@@ -62,16 +62,16 @@ impl Inspect for TwoPhaseCommit {
     }
 
     fn badge_down(disk: &Disk) -> Option<Text> {
-        // Only participants have an account, and only the other nodes count their lives.
-        (disk.lives == 0).then(|| text!("tpc-balance", balance = disk.balance()))
+        // Only participants have an account, and only the other nodes count their boots.
+        (disk.boots == 0).then(|| text!("tpc-balance", balance = disk.balance()))
     }
 
     fn keeps(disk: &Disk) -> Text {
-        match (disk.lives, disk.in_doubt.first_key_value(), disk.committing.first_key_value()) {
+        match (disk.boots, disk.in_doubt.first_key_value(), disk.committing.first_key_value()) {
             (0, Some((tx, _)), _) => text!("tpc-keeps-doubt", balance = disk.balance(), tx),
             (0, None, _) => text!("tpc-keeps-balance", balance = disk.balance()),
             (_, _, Some((tx, _))) => text!("tpc-keeps-commit", tx),
-            (lives, ..) => text!("tpc-keeps-lives", lives),
+            (boots, ..) => text!("tpc-keeps-boot-count", boots),
         }
     }
 
@@ -85,7 +85,7 @@ impl Inspect for TwoPhaseCommit {
             Note::Decided { tx, decision } => text!("tpc-note-decided", tx, decision = explain::decision(*decision)),
             Note::Asks { tx } => text!("tpc-note-asks", tx),
             Note::Forgot { tx } => text!("tpc-note-forgot", tx),
-            Note::Answered { serial, outcome } => text!("tpc-note-told", serial, outcome),
+            Note::Answered { serial, outcome } => text!("tpc-note-answered", serial, outcome),
         }
     }
 

@@ -34,7 +34,7 @@ fn in_doubt(tx: &TxId) -> StrokeKind {
 /// A mark for the record, and the bar that it starts or ends.
 fn record(record: &Record, forced: bool) -> Vec<StrokeKind> {
     let (id, tx, tone) = match record {
-        Record::Life => return Vec::new(),
+        Record::Boot => return Vec::new(),
         Record::Prepared { tx, .. } => ("tpc-lane-prepared", tx, Tone::Grant),
         Record::Committed(tx) => ("tpc-lane-committed", tx, Tone::Lead),
         Record::Aborted(tx) => ("tpc-lane-aborted", tx, Tone::Refuse),

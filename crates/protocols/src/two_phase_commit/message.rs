@@ -8,19 +8,19 @@ use serde::Serialize;
 use super::bank::{Request, Transfer};
 use crate::session::{Call, Serial};
 
-/// A transaction's ID. `T1.2` is the second transaction of the coordinator's first life. No ID is used twice, because
+/// A transaction's ID. `T1.2` is the second transaction after the coordinator's first boot. No ID is used twice, because
 /// participants could take a new transaction for one that the coordinator has forgotten.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TxId {
-    /// The coordinator's life, from 1. It counts its starts on disk.
-    pub life: u32,
-    /// The number of the transaction in that life, from 1.
+    /// The coordinator's boot count, from 1. It counts its starts on disk.
+    pub boot: u32,
+    /// The number of the transaction since that boot, from 1.
     pub number: u32,
 }
 
 impl fmt::Display for TxId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "T{}.{}", self.life, self.number)
+        write!(f, "T{}.{}", self.boot, self.number)
     }
 }
 

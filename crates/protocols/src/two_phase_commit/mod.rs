@@ -207,8 +207,8 @@ impl Protocol for TwoPhaseCommit {
 
     fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
         if id.is_client() {
-            fx.force(Record::Life);
-            State::Client(Client::new(fx.disk().lives))
+            fx.force(Record::Boot);
+            State::Client(Client::new(fx.disk().boots))
         } else if id == COORDINATOR {
             let mut coordinator = Coordinator::default();
             Node { config, id, state: &mut coordinator, fx }.boot();

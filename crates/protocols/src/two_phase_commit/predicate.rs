@@ -124,7 +124,7 @@ impl ProtocolCondition<TwoPhaseCommit> for Predicate {
 impl Record {
     fn kind(&self) -> Option<RecordKind> {
         match self {
-            Record::Life => None,
+            Record::Boot => None,
             Record::Prepared { .. } => Some(RecordKind::Prepared),
             Record::Committed(_) => Some(RecordKind::Committed),
             Record::Aborted(_) => Some(RecordKind::Aborted),

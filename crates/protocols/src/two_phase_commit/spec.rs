@@ -25,7 +25,7 @@ static PROPERTIES: &[Property<TwoPhaseCommit>] = &[
     promised(always("one-decision", fold_one_decision, explain::one_decision)),
     promised(always("no-reversal", fold_no_reversal, explain::no_reversal)),
     promised(always("commit-needs-every-yes", fold_needs_every_yes, explain::needs_every_yes)),
-    promised(always("all-well-commits", fold_all_well, explain::all_well)),
+    promised(always("all-well-commits", fold_no_needless_abort, explain::no_needless_abort)),
     promised(of_state(
         Mode::Eventually,
         "all-decide",
@@ -44,7 +44,7 @@ static PROPERTIES: &[Property<TwoPhaseCommit>] = &[
         |_, world| explain::participants(world).all(|node| node.disk.balance() >= 0),
         explain::no_overdraft,
     )),
-    promised(always("answers-true", fold_answers_true, |_, _| text!("tpc-told-true"))),
+    promised(always("answers-true", fold_answers_true, |_, _| text!("tpc-answers-correct"))),
     Property {
         // A read that is delivered twice could take its lock again after a crash.
         fault_model: |_| Some(FaultModel { duplication: false, ..FaultModel::ALL_BUT_WIPE }),
@@ -124,7 +124,11 @@ fn fold_needs_every_yes(ghost: &mut Shared<Ghost>, _: &World<TwoPhaseCommit>, ha
 /// AC4: if there are no failures and all processes voted yes, then the decision is to commit. A timeout counts as a
 /// failure, because it treats a silent server as failed. So as long as nothing fails, only a no vote can lead to an
 /// abort.
-fn fold_all_well(ghost: &mut Shared<Ghost>, world: &World<TwoPhaseCommit>, happened: &[TraceEvent<TwoPhaseCommit>]) {
+fn fold_no_needless_abort(
+    ghost: &mut Shared<Ghost>,
+    world: &World<TwoPhaseCommit>,
+    happened: &[TraceEvent<TwoPhaseCommit>],
+) {
     for event in happened {
         match event {
             TraceEvent::Noted { note: Note::Began { tx, call }, .. } if all_connected(world) => {

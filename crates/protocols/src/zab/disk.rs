@@ -21,7 +21,7 @@ pub struct Disk {
     pub history: History,
     /// On a client: how many times it has started, so that it never uses a serial number twice.
     #[serde(skip_serializing_if = "is_zero")]
-    pub lives: u32,
+    pub boots: u32,
 }
 
 /// A change to a node's disk.
@@ -36,7 +36,7 @@ pub enum Write {
     /// Replaces the whole history.
     Snapshot { snapshot: Arc<Snapshot>, txns: Txns },
     /// A client has started once more.
-    Life,
+    Boot,
 }
 
 impl Disk {
@@ -47,7 +47,7 @@ impl Disk {
             Write::CurrentEpoch(epoch) => self.current_epoch = *epoch,
             Write::History { keep, txns } => self.history.replace(*keep, txns),
             Write::Snapshot { snapshot, txns } => self.history.restore(snapshot, txns),
-            Write::Life => self.lives += 1,
+            Write::Boot => self.boots += 1,
         }
     }
 }

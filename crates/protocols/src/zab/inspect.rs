@@ -17,7 +17,7 @@ impl LabProtocol for Zab {
     const ID: &'static str = "zab";
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
     const SETTINGS: &'static [Setting] = config::SETTINGS;
-    const WORDS: &'static [(&'static str, &'static str)] = &[("en", include_str!("words/en.ftl"))];
+    const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
 
@@ -72,16 +72,16 @@ impl Inspect for Zab {
     }
 
     fn badge_down(disk: &Disk) -> Option<Text> {
-        // Only clients count their lives, and they have no epoch.
-        (disk.lives == 0).then(|| text!("zab-epoch", epoch = disk.current_epoch))
+        // Only clients count their boots, and they have no epoch.
+        (disk.boots == 0).then(|| text!("zab-epoch", epoch = disk.current_epoch))
     }
 
     fn keeps(disk: &Disk) -> Text {
-        let Disk { accepted_epoch: accepted, current_epoch: current, history, lives } = disk;
-        match (lives, history.length()) {
+        let Disk { accepted_epoch: accepted, current_epoch: current, history, boots } = disk;
+        match (boots, history.length()) {
             (0, 0) => text!("zab-keeps-epoch", accepted, current),
             (0, _) => text!("zab-keeps-history", last = history.last(), accepted, current),
-            _ => text!("zab-keeps-lives", lives),
+            _ => text!("zab-keeps-boot-count", boots),
         }
     }
 

@@ -208,8 +208,8 @@ impl Protocol for Zab {
 
     fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
         if id.is_client() {
-            fx.force(Write::Life);
-            return State::Client(Client::new(id, fx.disk().lives, NodeId::server(1)));
+            fx.force(Write::Boot);
+            return State::Client(Client::new(id, fx.disk().boots, NodeId::server(1)));
         }
         let mut server = Server::new(id, fx.disk());
         Node { config, id, state: &mut server, fx }.start_election();

@@ -3,11 +3,11 @@
 use quorum_kernel::{Inspect, NodeId};
 use quorum_protocols::causal_broadcast::CausalBroadcast;
 
-use crate::{ANSWER_FIRST, common::words, run};
+use crate::{ANSWER_FIRST, common::texts, run};
 
 #[test]
 fn every_text_exists_and_is_used() {
-    words::check::<CausalBroadcast>("causal_broadcast", "causal-broadcast-");
+    texts::check::<CausalBroadcast>("causal_broadcast", "causal-broadcast-");
 }
 
 #[test]

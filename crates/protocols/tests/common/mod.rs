@@ -5,7 +5,7 @@
 pub mod golden;
 pub mod lab;
 pub mod random;
+pub mod texts;
 pub mod transcript;
-pub mod words;
 
 use quorum_dispatch as _;

@@ -1,5 +1,5 @@
 //! Tests of SWIM: scripts with their transcripts (`golden`), the paper's rules (`paper`), its claims about scale
-//! (`scaling`), the buggy variants (`mutants`), conditions and views (`shown`), and the protocol's text (`words`).
+//! (`scaling`), the buggy variants (`mutants`), conditions and views (`shown`), and the protocol's text (`texts`).
 
 #[path = "../common/mod.rs"]
 mod common;
@@ -10,4 +10,4 @@ mod mutants;
 mod paper;
 mod scaling;
 mod shown;
-mod words;
+mod texts;

@@ -12,7 +12,7 @@ pub type Lab = lab::Lab<HashRing>;
 impl Tested for HashRing {
     fn written(write: &Write) -> String {
         match write {
-            Write::Life => "another life".to_owned(),
+            Write::Boot => "the boot count".to_owned(),
             Write::View { view, drops } => format!("view {view}, drops [{}]", drops.join(" ")),
             Write::Item { key, item } => format!("{key} = {} ({})", item.value, item.version),
             Write::Copied { from, items } => {

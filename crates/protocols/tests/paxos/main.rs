@@ -1,5 +1,5 @@
 //! Paxos tests: scripts with saved transcripts (`golden`), the paper's claims (`paper`), buggy variants (`mutants`),
-//! random walks (`walk`), conditions for lessons (`predicates`), and the protocol's text (`words`).
+//! random walks (`walk`), conditions for lessons (`predicates`), and the protocol's text (`texts`).
 
 #[path = "../common/mod.rs"]
 mod common;
@@ -8,5 +8,5 @@ mod lab;
 mod mutants;
 mod paper;
 mod predicates;
+mod texts;
 mod walk;
-mod words;

@@ -4,13 +4,13 @@ use quorum_kernel::{Inspect, NodeId, inspect::Arrangement};
 use quorum_protocols::primary_backup::PrimaryBackup;
 
 use crate::{
-    common::words,
+    common::texts,
     lab::{holds, run},
 };
 
 #[test]
 fn every_text_exists_and_is_used() {
-    words::check::<PrimaryBackup>("primary_backup", "primary-backup-");
+    texts::check::<PrimaryBackup>("primary_backup", "primary-backup-");
 }
 
 #[test]

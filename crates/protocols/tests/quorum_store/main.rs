@@ -1,5 +1,5 @@
 //! Tests of the quorum store: scripts with their transcripts (`golden`), the paper's claims and their limits (`paper`),
-//! the buggy variants (`mutants`), what lessons and the stage see (`predicates`), and the text (`words`).
+//! the buggy variants (`mutants`), what lessons and the stage see (`predicates`), and the text (`texts`).
 
 #[path = "../common/mod.rs"]
 mod common;
@@ -9,4 +9,4 @@ mod lab;
 mod mutants;
 mod paper;
 mod predicates;
-mod words;
+mod texts;

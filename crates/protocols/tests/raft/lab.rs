@@ -24,7 +24,7 @@ impl Tested for Raft {
                 let terms: Vec<_> = entries.iter().map(|entry| entry.term.to_string()).collect();
                 format!("log: keeps {keep}, adds terms [{}]", terms.join(" "))
             }
-            Write::Life => "another life".to_owned(),
+            Write::Boot => "the boot count".to_owned(),
         }
     }
 

@@ -140,7 +140,7 @@ fn progress_counts_followers_only_for_a_matching_leader() {
     let followers = Text::new("raft-followers-so-far").with("leader", "n2").with("term", 1_u32);
     let followers = followers.with("followers", 3_u32).with("needed", 4_u32);
     assert_eq!(progress(r#"{"leader": {"followed-by": 4}}"#), Some(followers));
-    let no_candidate = Some(Text::new("raft-nobody-stands"));
+    let no_candidate = Some(Text::new("raft-no-candidate"));
     assert_eq!(progress(r#"{"leader": {"node": "n3", "followed-by": 4}}"#), no_candidate, "n3 isn't the leader");
 }
 
@@ -188,7 +188,7 @@ fn the_verdict_explains_why_there_is_no_leader() {
     let past = Text::new("raft-leader-down").with("leader", "n1").with("term", 1_u32);
     let candidate = Text::new("raft-has-votes").with("node", "n3").with("votes", 2_u32).with("needed", 3_u32);
     let candidates = quorum_kernel::Arg::List(vec![candidate.into()]);
-    let present = Text::new("raft-stand").with("term", 2_u32).with("candidates", candidates);
+    let present = Text::new("raft-election-running").with("term", 2_u32).with("candidates", candidates);
     assert!(!verdict.holds);
     assert_eq!(verdict.detail, Text::new("raft-no-live-leader").with("past", past).with("present", present));
 }
@@ -211,6 +211,6 @@ fn a_leader_is_live_while_a_majority_can_follow_it() {
     let mut lab = Lab::of(3, 0);
     lab.run("elect n1\nsettle\ncrash n2\ncrash n3");
     let past = Text::new("raft-leader-without-majority").with("leader", "n1").with("term", 1_u32);
-    let detail = Text::new("raft-no-live-leader").with("past", past).with("present", Text::new("raft-nobody-stands"));
+    let detail = Text::new("raft-no-live-leader").with("past", past).with("present", Text::new("raft-no-candidate"));
     assert_eq!(live(&lab), Verdict { holds: false, detail });
 }

@@ -12,7 +12,7 @@ pub type Lab<P> = lab::Lab<P>;
 impl<K: Deployment> Tested for Lock<K> {
     fn written(write: &Write) -> String {
         match write {
-            Write::Life => "another life".to_owned(),
+            Write::Boot => "the boot count".to_owned(),
             Write::Redis(disk) => {
                 let keys: Vec<_> = disk.store.iter().map(|(key, entry)| format!("{key:?}={}", entry.value)).collect();
                 format!("epoch {} keys [{}]", disk.epoch, keys.join(" ").to_lowercase())

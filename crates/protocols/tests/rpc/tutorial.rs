@@ -4,7 +4,7 @@ use std::{fs, path::Path};
 
 /// The files that the tutorial quotes.
 const QUOTED: [&str; 5] =
-    ["src/rpc/mod.rs", "src/rpc/spec.rs", "src/rpc/inspect.rs", "src/rpc/words/en.ftl", "src/registry.rs"];
+    ["src/rpc/mod.rs", "src/rpc/spec.rs", "src/rpc/inspect.rs", "src/rpc/locales/en.ftl", "src/registry.rs"];
 
 fn read(file: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);

@@ -9,7 +9,7 @@ use quorum_protocols::two_phase_commit::{COORDINATOR, Decision, TransactionState
 
 use crate::lab::Lab;
 
-const TX: TxId = TxId { life: 1, number: 1 };
+const TX: TxId = TxId { boot: 1, number: 1 };
 
 /// A transfer without a crash: the request, and every server step in order.
 struct Run {

@@ -14,7 +14,7 @@ pub type Lab = lab::Lab<TwoPhaseCommit>;
 impl Tested for TwoPhaseCommit {
     fn written(record: &Record) -> String {
         match record {
-            Record::Life => "another life".to_owned(),
+            Record::Boot => "the boot count".to_owned(),
             Record::Prepared { tx, prepared } => format!("prepared {tx} {:+}, with {}", prepared.delta, prepared.peer),
             Record::Committed(tx) => format!("committed {tx}"),
             Record::Aborted(tx) => format!("aborted {tx}"),

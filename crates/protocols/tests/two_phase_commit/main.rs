@@ -1,6 +1,6 @@
 //! Tests for two-phase commit: scripts with saved transcripts (`golden`), the claims in the sources (`paper`), a crash
 //! after every effect (`crashes`), a script for each mutant (`mutants`), random walks (`walk`), lesson predicates
-//! (`predicates`), and interface text (`words`).
+//! (`predicates`), and interface text (`texts`).
 
 #[path = "../common/mod.rs"]
 mod common;
@@ -10,5 +10,5 @@ mod lab;
 mod mutants;
 mod paper;
 mod predicates;
+mod texts;
 mod walk;
-mod words;

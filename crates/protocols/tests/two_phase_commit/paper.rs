@@ -105,7 +105,7 @@ fn a_participant_that_crashed_in_doubt_has_to_ask() {
     let mut lab = Lab::of(3, 1);
     lab.run(BOTH_READY);
     lab.run("crash n3\nrestart n3");
-    assert_eq!(lab.in_flight("n3>n1", "Inquiry"), [Message::Inquiry(TxId { life: 1, number: 1 })]);
+    assert_eq!(lab.in_flight("n3>n1", "Inquiry"), [Message::Inquiry(TxId { boot: 1, number: 1 })]);
     assert!(lab.in_doubt(3));
 }
 
@@ -281,7 +281,7 @@ fn a_transfer_writes_the_records_listed_in_the_essay() {
 
 fn record(record: &Record) -> &'static str {
     match record {
-        Record::Life => "life",
+        Record::Boot => "boot",
         Record::Prepared { .. } => "prepared",
         Record::Committed(_) => "committed",
         Record::Aborted(_) => "aborted",

@@ -28,7 +28,7 @@ impl Tested for Zab {
             Write::Snapshot { snapshot, txns } => {
                 format!("history: a snapshot up to {}, adds [{}]", snapshot.upto, zxids(txns.iter()))
             }
-            Write::Life => "another life".to_owned(),
+            Write::Boot => "the boot count".to_owned(),
         }
     }
 

@@ -145,7 +145,7 @@ pub enum TaskView {
         search_result: Option<StepSearchResult>,
     },
     /// Let the checker search for a run that breaks a property.
-    Hunt {
+    Search {
         /// The name of the property to check. `None`: every safety property.
         property: Option<Text>,
         /// The faults that the search allows, and how often.

@@ -54,7 +54,7 @@ pub enum Shape {
         ink: Ink,
     },
     /// Some text.
-    Words {
+    Text {
         /// The position: the x of the anchor and the y of the baseline.
         at: (i32, i32),
         /// Which part of the text is at that x.

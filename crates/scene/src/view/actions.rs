@@ -15,7 +15,7 @@ const FIRST_RARE_RANK: u8 = 2;
 /// The actions at the cursor, and how many were left out. If there are too many, the least important are left out.
 pub fn list<P: LabProtocol>(open_run: &OpenRun<P>) -> (Option<Vec<ActionView>>, u32) {
     let (run, at) = (open_run.history.run(), open_run.history.at());
-    let mut crashes = Crashes { run, at, preview_effects: None };
+    let mut crashes = Crashes { run, at, cached_effects: None };
     let offers = run.offers(at).into_iter().filter_map(|offer| {
         let words = match &offer.action {
             LabeledAction::CrashDuring { step, after, .. } => Some(crashes.words(offer.node?, step, *after)?),
@@ -55,7 +55,7 @@ struct Crashes<'a, P: LabProtocol> {
     run: &'a Run<P>,
     at: Micros,
     /// The last step that was described, and its effects.
-    preview_effects: Option<(LabeledAction<P>, Vec<Effect<P>>)>,
+    cached_effects: Option<(LabeledAction<P>, Vec<Effect<P>>)>,
 }
 
 impl<P: LabProtocol> Crashes<'_, P> {
@@ -84,13 +84,13 @@ impl<P: LabProtocol> Crashes<'_, P> {
     }
 
     fn effects(&mut self, step: &LabeledAction<P>) -> &[Effect<P>] {
-        if self.preview_effects.as_ref().is_none_or(|(known, _)| known != step) {
+        if self.cached_effects.as_ref().is_none_or(|(known, _)| known != step) {
             // The next scheduled event happens at its time, and everything else now.
             let due = self.run.next_due().filter(|(_, next, _)| next == step).map_or(0, |(due, ..)| due);
             let effects = self.run.preview_effects(self.at.max(due), step).unwrap_or_default();
-            self.preview_effects = Some((step.clone(), effects));
+            self.cached_effects = Some((step.clone(), effects));
         }
-        self.preview_effects.as_ref().map_or(&[], |(_, effects)| effects)
+        self.cached_effects.as_ref().map_or(&[], |(_, effects)| effects)
     }
 }
 

@@ -259,7 +259,7 @@ pub fn count<P: LabProtocol>(event: &Event<P>, tallies: &[Tally], before: &World
     };
     if let Some(tally) = tallies.iter().find(|tally| tally.node == name.to) {
         let voters = voters(tally);
-        return voters.contains(&name.from).then(|| count_words(tally, voters.len()));
+        return voters.contains(&name.from).then(|| count_text(tally, voters.len()));
     }
     // A node stops counting once it has enough votes, so the deciding vote is in no count. A client can have enough
     // answers and still give up, because they came too late.
@@ -267,10 +267,10 @@ pub fn count<P: LabProtocol>(event: &Event<P>, tallies: &[Tally], before: &World
     let tally = P::tallies(before).into_iter().find(|tally| tally.node == name.to)?;
     let voters = voters(&tally);
     let decides = !voters.contains(&name.from) && voters.len() + 1 == tally.needed as usize;
-    decides.then(|| count_words(&tally, voters.len() + 1))
+    decides.then(|| count_text(&tally, voters.len() + 1))
 }
 
-fn count_words(tally: &Tally, given: usize) -> Text {
+fn count_text(tally: &Tally, given: usize) -> Text {
     let (title, needed, all) = (&tally.title, tally.needed as usize, tally.votes.len());
     if given < needed {
         text!("caption-count", title, given, needed)

@@ -65,7 +65,7 @@ fn task(player: &Player, history: &dyn AnyHistory) -> TaskView {
             let broken = player.broken(history).expect("the step is one to break something in");
             breaking(protocol, broken, mark, *par, search.is_some())
         }
-        Task::Hunt { property, search } => TaskView::Hunt {
+        Task::Search { property, search } => TaskView::Search {
             property: property.map(|id| Text::new(format!("{protocol}-{id}"))),
             budget: search.budget(),
             requests: search.requests.clone(),

@@ -30,14 +30,14 @@ pub fn plot(chart: Chart, nothing: Text) -> Plot {
     let longest = chart.bars.iter().map(length).max().unwrap_or(0).max(1);
     let x = |value: u64| EDGE + (u128::from(value) * u128::from(BAR_WIDTH) / u128::from(longest)) as i32;
     let line = |from, to, ink| Shape::Line { points: vec![from, to], ink };
-    let label = |at, words| Shape::Words { at, anchor: Anchor::Start, words, ink: Ink::Label };
+    let label = |at, words| Shape::Text { at, anchor: Anchor::Start, words, ink: Ink::Label };
     let number = |value: u64| Text::new("plain-number").with("n", value);
 
     let mut shapes = Vec::new();
     for value in round_values(longest) {
         shapes.push(line((x(value), EDGE), (x(value), bottom + 4), Ink::Grid));
         let at = (x(value), bottom + BELOW - 3);
-        shapes.push(Shape::Words { at, anchor: Anchor::Middle, words: number(value), ink: Ink::Tick });
+        shapes.push(Shape::Text { at, anchor: Anchor::Middle, words: number(value), ink: Ink::Tick });
     }
     shapes.push(line((EDGE, bottom), (x(longest), bottom), Ink::Axis));
     for (row, bar) in (0..).zip(&chart.bars) {

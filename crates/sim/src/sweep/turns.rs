@@ -119,8 +119,8 @@ impl<P: LabProtocol> FaultInjector<P> {
         if !effects.iter().any(|effect| matches!(effect, Effect::Send { to, .. } if !to.is_client())) {
             return None;
         }
-        let new_dice = self.next_draws(draws.seed);
-        self.interrupt_request = new_dice.biased_coin(18).then_some(new_dice);
+        let request_draws = self.next_draws(draws.seed);
+        self.interrupt_request = request_draws.biased_coin(18).then_some(request_draws);
         if fault_model.crash && (!fault_model.loss || draws.roll(22, 3) == 0) {
             self.bring_back(at + 1, draws);
             let after = u32::try_from(draws.roll(29, effects.len() as u64 + 1)).ok()?;

@@ -2,7 +2,7 @@
 //! Below them are the other possible actions, grouped by node. Rare ones are hidden until the reader asks for them.
 
 use quorum_kernel::{CompactSort, NodeId};
-use quorum_scene::{ActionView, Availability, words::say};
+use quorum_scene::{ActionView, Availability, i18n::say};
 use web_sys::{HtmlInputElement, KeyboardEvent};
 use yew::{AttrValue, Callback, Html, InputEvent, Properties, TargetCast, component, html, use_node_ref, use_state_eq};
 
@@ -28,7 +28,7 @@ pub struct ActionsProps {
 
 #[component]
 pub fn Actions(props: &ActionsProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let filter = use_state_eq(String::new);
     let entry = use_state_eq(|| (String::new(), 0));
     let list = use_node_ref();

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorum_kernel::Text;
-use quorum_scene::{Caption, LessonView, Scene, TaskView, words::say};
+use quorum_scene::{Caption, LessonView, Scene, TaskView, i18n::say};
 use yew::{Callback, Html, Properties, classes, component, html, use_mut_ref};
 
 use crate::t;
@@ -46,7 +46,7 @@ struct ShownCaption {
 /// The caption of the event at the cursor. While time runs, it stays until there is something new to read.
 #[component]
 pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let before = use_mut_ref(LastRender::default);
     let Scene { clock, caption, .. } = &*props.scene;
     let LastRender { shown, was_playing, passed, last_scene: (last_event, has_skipped), setup } =

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_scene::{Command, Scenario, Scene, words::say};
+use quorum_scene::{Command, Scenario, Scene, i18n::say};
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo};
 
 use super::{StoryCaption, meters::call_cost};
@@ -30,7 +30,7 @@ pub fn column(scene: &Rc<Scene>, playing: bool, cluster: Html) -> Html {
                 { figure("lost", t!("meter-lost"), meters.lost) }
                 { figure("writes", t!("meter-writes", n = meters.forced_writes), meters.forced_writes) }
             </dl>
-            if let Some(call) = &meters.call { { call_cost(call) } } else { <p class="note">{ t!("beside-no-call") }</p> }
+            if let Some(call) = &meters.call { { call_cost(call) } } else { <p class="note">{ t!("comparison-no-call") }</p> }
         </section>
     }
 }
@@ -50,7 +50,7 @@ pub struct ComparisonProps {
 /// A run that follows the lesson's own run. It repeats that run's manual actions and shares its clock.
 #[component]
 pub fn Comparison(props: &ComparisonProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let opening = use_memo(props.scenario.clone(), |scenario| Command::OpenComparison(Box::new(scenario.clone())));
     let session = use_session(Some(opening));
     let manual_actions = props.scene.lesson.as_ref().map(|lesson| lesson.manual_actions.clone()).unwrap_or_default();

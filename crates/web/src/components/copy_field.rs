@@ -19,7 +19,7 @@ pub struct CopyFieldProps {
 
 #[component]
 pub fn CopyField(props: &CopyFieldProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let CopyFieldProps { name, label, text } = props;
     let (field, status) = (use_node_ref(), use_state(String::new));
     let onfocus = {
@@ -44,7 +44,7 @@ pub fn CopyField(props: &CopyFieldProps) -> Html {
     html! {
         <div class="copy-field">
             <label for={id.clone()}>{ label }</label>
-            <span class="told" role="status">{ &*status }</span>
+            <span class="copy-status" role="status">{ &*status }</span>
             if rows > 1 {
                 <textarea {id} ref={field} class="mono" readonly=true name={*name} rows={rows.to_string()} value={text.clone()} />
             } else {

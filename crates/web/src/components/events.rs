@@ -15,7 +15,7 @@ use super::{
     draw_event, draw_icon,
 };
 use crate::{
-    controls::{leaves, left, left_words},
+    controls::{allowed_actions_text, allowed_verbs, allows},
     hooks::{move_focus, use_stable},
     state::Motion,
     t,
@@ -40,7 +40,7 @@ pub struct EventsProps {
 /// The event list, latest first, with a filter.
 #[component]
 pub fn Events(props: &EventsProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let (scene, is_fast) = (&props.scene, props.motion == Motion::Fast);
     // In manual mode, the list of actions already shows the events that are due. At high speeds, they can't be clicked.
     let due = if scene.actions.is_some() || is_fast { &[] } else { &scene.next[..] };
@@ -106,7 +106,7 @@ pub fn Events(props: &EventsProps) -> Html {
                 }
                 <>{ for next.iter().rev().map(|next| html! {
                     <NextRow key={next.label.clone()} next={(*next).clone()} entry={soonest.as_ref() == Some(&next.label)}
-                        barred={left(scene).filter(|left| !leaves(Some(left), &next.label)).map(left_words)} on_action={on_action.clone()} />
+                        barred={allowed_verbs(scene).filter(|allowed| !allows(Some(allowed), &next.label)).map(allowed_actions_text)} on_action={on_action.clone()} />
                 }) }</>
                 <>{ for events.iter().rev().take(rows).zip(0..).map(|(event, row)| {
                     // If all rows change anyway, reusing their elements is cheaper than replacing them.
@@ -143,7 +143,7 @@ struct NextRowProps {
 
 #[component]
 fn NextRow(NextRowProps { next, entry, barred, on_action }: &NextRowProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let action = {
         let label = next.label.clone();
         on_action.reform(move |_| label.clone())
@@ -173,13 +173,13 @@ struct EventRowProps {
 /// The row of an event. It shows the buttons for questions if it has the pointer, the focus or the cursor.
 #[component]
 fn EventRow(props: &EventRowProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let &EventRowProps { ref event, entry, pointed, focused, ref on_seek, ref on_ask } = props;
     let index = event.index;
     let causal_role = match event.causal_role {
         Some(CausalRole::Effect) => " effect",
-        Some(CausalRole::Direct) => " kin direct",
-        Some(CausalRole::Past) => " kin",
+        Some(CausalRole::Direct) => " related direct",
+        Some(CausalRole::Past) => " related",
         None => "",
     };
     let class = match (event.at_cursor, event.ahead) {
@@ -193,9 +193,9 @@ fn EventRow(props: &EventRowProps) -> Html {
                 data-event={index.to_string()} aria-current={event.at_cursor.then_some("step")} onclick={on_seek.reform(move |_| index)}>
                 <time>{ seconds(event.time_us) }</time>
                 { draw_event(event.icon, event.look) }
-                <span class="said">{ draw_headline(&event.headline) }<span class="label">{ &event.label }</span></span>
+                <span class="event-text">{ draw_headline(&event.headline) }<span class="label">{ &event.label }</span></span>
                 if event.is_manual { <span class="hand" title={t!("by-hand")}>{ draw_icon("hand") }<span class="sr">{ t!("by-hand") }</span></span> }
-                if event.causal_role.is_some() { <span class="sr">{ causal_role_words(event.causal_role) }</span> }
+                if event.causal_role.is_some() { <span class="sr">{ causal_role_text(event.causal_role) }</span> }
             </button>
             if pointed || focused || event.at_cursor { { question_buttons(event, focused, on_ask) } }
         </div>
@@ -208,20 +208,20 @@ fn row_of(target: Option<EventTarget>) -> Option<u32> {
     row.get_attribute("data-row")?.parse().ok()
 }
 
-fn causal_role_words(causal_role: Option<CausalRole>) -> String {
+fn causal_role_text(causal_role: Option<CausalRole>) -> String {
     match causal_role {
-        Some(CausalRole::Effect) => t!("kin-effect"),
-        Some(CausalRole::Direct) => t!("kin-direct"),
-        _ => t!("kin-past"),
+        Some(CausalRole::Effect) => t!("cause-role-effect"),
+        Some(CausalRole::Direct) => t!("cause-role-direct"),
+        _ => t!("cause-role-past"),
     }
 }
 
 /// The buttons for questions about an event. Tab only stops at them if their row has the focus.
 fn question_buttons(event: &EventView, in_focus: bool, on_ask: &Callback<Command>) -> Html {
     let index = event.index;
-    let ask = |name: &'static str, words: String, said: String, command: Command| {
+    let ask = |name: &'static str, words: String, description: String, command: Command| {
         html! {
-            <button key={name} class="ask-btn" tabindex={tab_index(in_focus)} data-ask={name} aria-label={said.clone()} title={said}
+            <button key={name} class="ask-btn" tabindex={tab_index(in_focus)} data-ask={name} aria-label={description.clone()} title={description}
                 onclick={on_ask.reform(move |_| command.clone())}>{ words }</button>
         }
     };

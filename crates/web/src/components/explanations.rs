@@ -1,6 +1,6 @@
 //! Answers to questions about the run: why something happened, or whether a fault mattered.
 
-use quorum_scene::{CausalPastView, CauseView, Command, CounterfactualView, MomentView, Scene, words::say};
+use quorum_scene::{CausalPastView, CauseView, Command, CounterfactualView, MomentView, Scene, i18n::say};
 use std::rc::Rc;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::{Callback, Html, NodeRef, Properties, classes, component, html, use_effect_with, use_mut_ref, use_node_ref};
@@ -22,7 +22,7 @@ pub struct ExplanationsProps {
 /// for it.
 #[component]
 pub fn Explanations(props: &ExplanationsProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let ExplanationsProps { scene, on_jump, on_close } = props;
     let (title, list) = (use_node_ref(), use_node_ref());
     let seen = use_mut_ref(|| 0_u32);

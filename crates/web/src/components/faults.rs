@@ -6,7 +6,7 @@ use yew::{Callback, Html, html};
 
 use super::draw_icon;
 use crate::{
-    controls::{leaves, left},
+    controls::{allowed_verbs, allows},
     t,
 };
 
@@ -20,7 +20,7 @@ struct Fault {
 /// Draws the current faults, each with a button that fixes it. Draws nothing if there are none.
 pub fn fault_list(scene: &Scene, on_action: &Callback<String>) -> Html {
     let clock_faults = scene.clock.clock_faults;
-    let left = left(scene);
+    let allowed = allowed_verbs(scene);
     let is_isolated = |id: NodeId| scene.nodes.iter().any(|node| node.id == id && node.isolated);
     // An isolated node counts as one fault, not as one per link.
     let links = scene.links.iter().filter(|link| !is_isolated(link.a) && !is_isolated(link.b)).filter_map(link_fault);
@@ -38,7 +38,7 @@ pub fn fault_list(scene: &Scene, on_action: &Callback<String>) -> Html {
         <section aria-labelledby="faults-title">
             <h2>
                 <span id="faults-title">{ t!("faults-title") }</span>
-                if faults.len() > 1 && faults.iter().all(|fault| leaves(left, &fault.label)) { <button class="btn quiet small push" onclick={all}>{ t!("mend-all") }</button> }
+                if faults.len() > 1 && faults.iter().all(|fault| allows(allowed, &fault.label)) { <button class="btn quiet small push" onclick={all}>{ t!("fix-all") }</button> }
             </h2>
             <ul class="faults">
                 { for faults.iter().map(|fault| {
@@ -47,7 +47,7 @@ pub fn fault_list(scene: &Scene, on_action: &Callback<String>) -> Html {
                         <li key={label.clone()}>
                             <span class="lost-ink">{ draw_icon(fault.icon) }</span>
                             <span>{ &fault.words }</span>
-                            if leaves(left, &label) {
+                            if allows(allowed, &label) {
                                 <button class="btn small" data-act={label.clone()} onclick={on_action.reform(move |_| label.clone())}>
                                     { &fault.fix }
                                 </button>

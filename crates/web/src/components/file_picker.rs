@@ -15,7 +15,7 @@ pub struct FilePickerProps {
 
 #[component]
 pub fn FilePicker(props: &FilePickerProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let (open, on_pick) = (use_context::<OpenFiles>().unwrap_or_default(), props.on_pick.clone());
     let onchange = move |event: Event| {
         let input = event.target_unchecked_into::<HtmlInputElement>();

@@ -1,12 +1,12 @@
 //! The bar at the top: the name of the page, and the buttons for the whole page.
 
-use quorum_scene::words::Language;
+use quorum_scene::i18n::Language;
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
 
 use super::draw_icon;
 use crate::{
-    hooks::{CurrentLanguage, use_theme, use_words},
+    hooks::{CurrentLanguage, use_theme, use_translation},
     query::{Layout, use_query},
     route::Route,
     state::Dialog,
@@ -35,10 +35,10 @@ pub struct HeaderProps {
 
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
-    let spoken = use_words();
+    let spoken = use_translation();
     let layout = use_query().layout;
     let (dark, flip) = use_theme();
-    let theme_words = if dark { t!("theme-to-light") } else { t!("theme-to-dark") };
+    let theme_text = if dark { t!("theme-to-light") } else { t!("theme-to-dark") };
     let dialog = |which: Dialog, icon: &'static str, words: String| {
         props.on_dialog.clone().map(|open| {
             html! {
@@ -77,7 +77,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                 <button class="btn small share-btn" data-action="share" title={t!("share-title")}
                     onclick={open.reform(|_| Dialog::Share)}>{ draw_icon("share") }<span class="word">{ t!("share") }</span></button>
             }
-            <button class="icon-btn" data-action="theme" aria-label={theme_words.clone()} title={theme_words}
+            <button class="icon-btn" data-action="theme" aria-label={theme_text.clone()} title={theme_text}
                 onclick={move |_| flip.emit(())}>
                 { draw_icon("theme") }
             </button>

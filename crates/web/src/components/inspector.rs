@@ -7,7 +7,7 @@ use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 
 use super::{draw_icon, role_icon, tone_class, tree::state_tree};
 use crate::{
-    controls::{leaves, left, left_words},
+    controls::{allowed_actions_text, allowed_verbs, allows},
     t,
 };
 
@@ -21,7 +21,7 @@ pub fn inspector(scene: &Scene, on_inspect: &Callback<NodeId>, on_action: &Callb
                 <div class="who" role="group" aria-label={t!("node-to-inspect")}>
                     { for scene.nodes.iter().map(|node| node_button(node, chosen, on_inspect)) }
                 </div>
-                if let Some(node) = node { { action_buttons(node, &scene.sample_requests, left(scene), on_action) } }
+                if let Some(node) = node { { action_buttons(node, &scene.sample_requests, allowed_verbs(scene), on_action) } }
             </section>
             if let Some(inspector) = &scene.inspector {
                 <section aria-labelledby="state-title">
@@ -45,22 +45,27 @@ fn since(event: u32) -> String {
 
 fn node_button(node: &NodeView, chosen: Option<NodeId>, on_inspect: &Callback<NodeId>) -> Html {
     let id = node.id;
-    let said = t!("node-summary", node = id, caption = node.caption.clone());
+    let description = t!("node-summary", node = id, caption = node.caption.clone());
     let tone = if node.status == NodeStatus::Down { "tone-down" } else { tone_class(node.tone) };
     html! {
         <button key={id.to_string()} data-inspect={id.to_string()} aria-pressed={(chosen == Some(id)).to_string()}
-            aria-label={said.clone()} title={said} onclick={on_inspect.reform(move |_| id)}>
+            aria-label={description.clone()} title={description} onclick={on_inspect.reform(move |_| id)}>
             <span class={tone}>{ draw_icon(role_icon(node)) }</span>{ id.to_string() }
         </button>
     }
 }
 
-fn action_buttons(node: &NodeView, samples: &[String], left: Option<&[String]>, on_action: &Callback<String>) -> Html {
+fn action_buttons(
+    node: &NodeView,
+    samples: &[String],
+    allowed: Option<&[String]>,
+    on_action: &Callback<String>,
+) -> Html {
     let id = node.id;
     // The key is the button's place, not its action. That way, the focus stays on the button when Crash becomes
     // Restart.
     let act = |place: &str, icon: &'static str, words: String, label: String| {
-        if !leaves(left, &label) {
+        if !allows(allowed, &label) {
             return Html::default();
         }
         html! {
@@ -94,8 +99,8 @@ fn action_buttons(node: &NodeView, samples: &[String], left: Option<&[String]>, 
                     act(&timer.fire, "timer", words, timer.fire.clone())
                 }) }
             </div>
-            if let Some(left) = left { <p class="cap">{ left_words(left) }</p> }
-            if id.is_client() && node.status == NodeStatus::Up && leaves(left, "invoke") {
+            if let Some(allowed) = allowed { <p class="cap">{ allowed_actions_text(allowed) }</p> }
+            if id.is_client() && node.status == NodeStatus::Up && allows(allowed, "invoke") {
                 { request_form(id, samples, on_action) }
             }
         </>

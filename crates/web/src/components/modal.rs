@@ -17,7 +17,7 @@ pub struct ModalProps {
 /// A modal dialog, open for as long as it is rendered.
 #[component]
 pub fn Modal(props: &ModalProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let place: NodeRef = use_node_ref();
     {
         let place = place.clone();

@@ -9,7 +9,7 @@ use crate::{site, t};
 
 #[component]
 pub fn Offline() -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let redraw = use_force_update();
     use_effect_with((), move |()| {
         // The state can have changed since the first render.

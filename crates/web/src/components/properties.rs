@@ -1,6 +1,6 @@
 //! The protocol's properties, and whether they hold at the cursor.
 
-use quorum_scene::{PropertyMode, PropertyView, words::say};
+use quorum_scene::{PropertyMode, PropertyView, i18n::say};
 use yew::{Callback, Html, html};
 
 use super::draw_icon;
@@ -47,9 +47,9 @@ fn property(property: &PropertyView, on_why: &Callback<String>) -> Html {
 /// The button that explains why a property is false.
 fn why(property: &PropertyView, on_why: &Callback<String>) -> Html {
     let id = property.id.clone();
-    let said = t!("ask-why-false", property = property.title.clone());
+    let description = t!("ask-why-false", property = property.title.clone());
     html! {
-        <button class="ask-btn" data-why-false={id.clone()} aria-label={said.clone()} title={said}
+        <button class="ask-btn" data-why-false={id.clone()} aria-label={description.clone()} title={description}
             onclick={on_why.reform(move |_| id.clone())}>{ t!("ask-why") }</button>
     }
 }

@@ -17,7 +17,7 @@ pub struct SeedButtonProps {
 /// A button with the seed, and a small panel to change it.
 #[component]
 pub fn SeedButton(props: &SeedButtonProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let open = use_state_eq(|| false);
     let wrong = use_state_eq(|| false);
     let button = use_node_ref();

@@ -1,7 +1,7 @@
 //! The dialog that shares a run as a link or a file, and opens files.
 
 use quorum_kernel::Text;
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 use yew::{Callback, Html, Properties, component, html};
 
 use super::{FilePicker, Modal, draw_icon, link_field, when_loaded};
@@ -30,7 +30,7 @@ struct Links {
 
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let (session, lesson) = (props.session.clone(), props.lesson.clone());
     let shared = use_task((), async move {
         let json = session.save().await?;

@@ -1,7 +1,7 @@
 //! Play, pause, step, speed, seed, and the clock.
 
 use quorum_kernel::Text;
-use quorum_scene::{Command, Scene, words};
+use quorum_scene::{Command, Scene, i18n};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, NodeRef, Properties, TargetCast, component, html};
@@ -51,7 +51,7 @@ pub struct Details {
 /// The controls below the stage.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let on_speed = crate::hooks::use_stable(props.on_speed.clone());
     let clock = &props.scene.clock;
     let (at_start, at_end) = (clock.event == 0 && clock.now_us == 0, clock.event >= clock.events);
@@ -65,7 +65,7 @@ pub fn Transport(props: &TransportProps) -> Html {
     };
     let jump = |command: Command| props.on_jump.reform(move |()| command.clone());
     let manual = props.scene.actions.is_some();
-    let (play_icon, play_words) = match (props.playing, manual) {
+    let (play_icon, play_text) = match (props.playing, manual) {
         (true, _) => ("pause", t!("pause")),
         (false, false) => ("play", t!("play")),
         (false, true) => ("play", t!("play-manual")),
@@ -84,7 +84,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             <div class="keys">
                 { button("start", "first", t!("to-start"), at_start, jump(Command::Seek { event: 0 })) }
                 { button("back", "back", t!("one-back"), at_start, jump(Command::Back)) }
-                <button class="icon-btn play" data-action="play" aria-label={play_words.clone()} title={play_words}
+                <button class="icon-btn play" data-action="play" aria-label={play_text.clone()} title={play_text}
                     aria-disabled={(manual && !props.playing).then_some("true")} onclick={play}>
                     { draw_icon(play_icon) }
                 </button>
@@ -134,7 +134,7 @@ fn mode_switch(manual: bool, on_manual: &Callback<bool>) -> Html {
 fn clock_face(scene: &Scene, names_branch: bool, painters: &mut Painters) -> Html {
     let face = NodeRef::default();
     let painted = face.clone();
-    painters.add(move |now_us| write(&painted, &words::time(now_us as i64)));
+    painters.add(move |now_us| write(&painted, &i18n::time(now_us as i64)));
     let clock = &scene.clock;
     let letter = scene
         .timeline
@@ -143,14 +143,14 @@ fn clock_face(scene: &Scene, names_branch: bool, painters: &mut Painters) -> Htm
         .find(|branch| branch.id == clock.branch)
         .map_or_else(String::new, |branch| branch.letter.clone());
     let place = if clock.event == clock.events { "clock-at-head" } else { "clock-within" };
-    let place = words::say(&Text::new(place).with("event", clock.event).with("events", clock.events));
-    let where_words = if names_branch { t!("clock-on-branch", place = place, branch = letter) } else { place };
+    let place = i18n::say(&Text::new(place).with("event", clock.event).with("events", clock.events));
+    let where_text = if names_branch { t!("clock-on-branch", place = place, branch = letter) } else { place };
     let last = scene.events.iter().find(|event| event.at_cursor);
     html! {
         <div class="clock" data-event={clock.event.to_string()} data-events={clock.events.to_string()} data-us={clock.now_us.to_string()}
             data-digest={scene.digest.clone()} data-label={last.map(|event| event.label.clone())} data-manual={last.map(|event| event.is_manual.to_string())}>
             <span ref={face} />
-            <small>{ where_words }</small>
+            <small>{ where_text }</small>
         </div>
     }
 }
@@ -163,7 +163,7 @@ struct SpeedMenuProps {
 
 #[component]
 fn SpeedMenu(SpeedMenuProps { speed, on_speed }: &SpeedMenuProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let choose = on_speed.reform(|event: Event| {
         let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
         usize::try_from(chosen).ok().and_then(|place| SPEEDS.get(place)).copied().unwrap_or(SPEED_START)
@@ -172,14 +172,14 @@ fn SpeedMenu(SpeedMenuProps { speed, on_speed }: &SpeedMenuProps) -> Html {
         <label class="speed">
             <span class="word">{ t!("speed") }</span>
             <select data-action="speed" onchange={choose}>
-                { for SPEEDS.into_iter().map(|other| html! { <option selected={other == *speed}>{ speed_words(other) }</option> }) }
+                { for SPEEDS.into_iter().map(|other| html! { <option selected={other == *speed}>{ speed_text(other) }</option> }) }
             </select>
         </label>
     }
 }
 
 /// The name of a speed. “2×” is relative to Play's normal speed, which is much slower than real time.
-fn speed_words(speed: f64) -> String {
+fn speed_text(speed: f64) -> String {
     if speed < REAL_TIME {
         t!("speed-times", times = (speed / SPEED_START).to_string())
     } else if speed == REAL_TIME {
@@ -195,7 +195,7 @@ mod tests {
 
     #[test]
     fn each_speed_has_a_label() {
-        let words = SPEEDS.map(speed_words);
+        let words = SPEEDS.map(speed_text);
         assert_eq!(words, ["0.25×", "0.5×", "1×", "2×", "4×", "Real time", "4× real time"]);
     }
 }

@@ -22,7 +22,7 @@ fn has_children(rows: &[Row], index: usize) -> bool {
 }
 
 fn row(index: usize, row: &Row, has_children: bool) -> Html {
-    let (class, said) = match row.change {
+    let (class, description) = match row.change {
         Change::None => ("row", None),
         Change::Step => ("row step", Some(crate::t!("changed-step"))),
         Change::Since => ("row since", Some(crate::t!("changed-since"))),
@@ -33,7 +33,7 @@ fn row(index: usize, row: &Row, has_children: bool) -> Html {
             <dt>{ &row.name }</dt>
             <dd>
                 if row.value.is_empty() && !row.many && !has_children { { "–" } } else { { value(row) } }
-                if let Some(said) = said { <span class="sr">{ said }</span> }
+                if let Some(description) = description { <span class="sr">{ description }</span> }
             </dd>
         </div>
     }

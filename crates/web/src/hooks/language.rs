@@ -3,7 +3,7 @@
 use std::{cell::Cell, rc::Rc};
 
 use quorum_kernel::Text;
-use quorum_scene::words::{Catalogue, ENGLISH, Language, languages, pick, speak};
+use quorum_scene::i18n::{Catalog, ENGLISH, Language, languages, pick, set_language};
 use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Reducible, UseReducerDispatcher, hook, use_context, use_effect_with, use_reducer_eq};
 
@@ -67,7 +67,7 @@ fn stored() -> Option<String> {
     storage()?.get_item(LANGUAGE).ok().flatten()
 }
 
-/// The languages, and the dispatcher that changes them. Only for the root component. All others call [`use_words`].
+/// The languages, and the dispatcher that changes them. Only for the root component. All others call [`use_translation`].
 #[hook]
 pub fn use_languages() -> (Languages, UseReducerDispatcher<Languages>) {
     let state = use_reducer_eq(Languages::default);
@@ -78,8 +78,8 @@ pub fn use_languages() -> (Languages, UseReducerDispatcher<Languages>) {
             spawn_local(async move {
                 // Without the list, the page stays in English, which is built in. That's only a problem if the reader
                 // chose another language.
-                let text = match fetch_text("words/languages.json").await {
-                    Err(_) if stored().is_none() => return set_language(Language::english(), None, &dispatch),
+                let text = match fetch_text("locales/languages.json").await {
+                    Err(_) if stored().is_none() => return finish_switch(Language::english(), None, &dispatch),
                     text => text,
                 };
                 match text.and_then(|text| languages(&text)) {
@@ -116,30 +116,30 @@ async fn load_language(language: Language, dispatch: &UseReducerDispatcher<Langu
     let turn = CHOICES.get() + 1;
     CHOICES.set(turn);
     if language.code == ENGLISH {
-        speak(None);
+        set_language(None);
         crate::site::share_translation("");
-        set_language(language, None, dispatch);
+        finish_switch(language, None, dispatch);
         return;
     }
-    let file = format!("words/{}.ftl", language.code);
+    let file = format!("locales/{}.ftl", language.code);
     let text = fetch_text(&file).await;
     match text {
         _ if CHOICES.get() != turn => {}
         Ok(text) => {
-            let (catalogue, broken) = Catalogue::read(&language.code, language.dir, &[&text]);
+            let (catalog, broken) = Catalog::read(&language.code, language.dir, &[&text]);
             let problem = broken.first().map(|first| {
                 let text = Text::new("words-broken").with("file", file).with("line", first.line);
                 text.with("why", first.why.clone()).with("n", broken.len())
             });
-            speak(Some(catalogue));
+            set_language(Some(catalog));
             crate::site::share_translation(&text);
-            set_language(language, problem, dispatch);
+            finish_switch(language, problem, dispatch);
         }
         Err(why) => dispatch.dispatch(LanguageAction::Failed(why)),
     }
 }
 
-fn set_language(language: Language, problem: Option<Text>, dispatch: &UseReducerDispatcher<Languages>) {
+fn finish_switch(language: Language, problem: Option<Text>, dispatch: &UseReducerDispatcher<Languages>) {
     let root = gloo::utils::document_element();
     for (name, value) in [("lang", language.code.as_str()), ("dir", language.dir.name())] {
         let _unchanged = root.set_attribute(name, value);
@@ -155,7 +155,7 @@ fn preferred() -> Vec<String> {
 /// The page's languages. Every component with text has to call this, so that it's redrawn when the language changes. A
 /// test checks it.
 #[hook]
-pub fn use_words() -> CurrentLanguage {
+pub fn use_translation() -> CurrentLanguage {
     use_context::<CurrentLanguage>().unwrap_or_default()
 }
 

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use quorum_kernel::Text;
 use quorum_lesson::{Bundle, Curriculum, Lesson, prose::Prose, student_copy};
-use quorum_scene::words::{ENGLISH, Language};
+use quorum_scene::i18n::{ENGLISH, Language};
 use wasm_bindgen_futures::spawn_local;
 use yew::{hook, use_effect_with, use_mut_ref, use_state};
 
-use super::{fetch::fetch_text, pack, use_words};
+use super::{fetch::fetch_text, pack, use_translation};
 use crate::route::Route;
 
 /// Fetches the site's curriculum.
@@ -185,7 +185,7 @@ pub fn use_lesson_files(id: &str) -> Loaded<LessonFiles> {
     let files = use_state(|| Loaded::Loading);
     // The last request, and whether the page already shows that lesson.
     let last_request = use_mut_ref(|| (None, false));
-    let language = use_words().languages.spoken;
+    let language = use_translation().languages.spoken;
     {
         let files = files.clone();
         use_effect_with((id.to_owned(), language), move |(id, language)| {
@@ -215,7 +215,7 @@ pub fn use_lesson_files(id: &str) -> Loaded<LessonFiles> {
 #[hook]
 pub fn use_lesson_after(id: &str) -> Option<LessonFiles> {
     let after = use_state(|| None);
-    let language = use_words().languages.spoken;
+    let language = use_translation().languages.spoken;
     {
         let after = after.clone();
         use_effect_with((id.to_owned(), language), move |(id, language)| {

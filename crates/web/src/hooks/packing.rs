@@ -2,7 +2,7 @@
 //! The browser does the compression.
 
 use quorum_kernel::Text;
-use quorum_scene::{RECORDING_BYTES_MAX, link, words::say};
+use quorum_scene::{RECORDING_BYTES_MAX, i18n::say, link};
 
 use crate::browser::{StreamFault, deflate, inflate};
 

@@ -63,7 +63,7 @@ impl Reducible for SearchState {
         Rc::new(match (change, under_way) {
             (SearchAction::Begin(job), _) => SearchState::Running { job, progress: None, spent_ms: 0, paused: false },
             (SearchAction::Close, _) => SearchState::None,
-            (SearchAction::Failed, Some(_)) => SearchState::Failed(Text::new("hunt-no-worker")),
+            (SearchAction::Failed, Some(_)) => SearchState::Failed(Text::new("search-no-worker")),
             (SearchAction::Pause(wanted), Some(_)) => {
                 let mut next = (*self).clone();
                 if let SearchState::Running { paused, .. } = &mut next {

@@ -112,7 +112,7 @@ impl Session {
             _ if lesson.settled && self.queue.is_before_result() => self.run(true),
             _ if lesson.settled => return self.skip_steps(1),
             TaskView::Quiz { .. } => return self.ask(Command::Demonstrate),
-            TaskView::Hunt { .. } => return self.search_for_step(),
+            TaskView::Search { .. } => return self.search_for_step(),
             _ if is_waiting => {
                 self.ask(Command::Demonstrate);
                 self.run(true);

@@ -106,9 +106,9 @@ fn step_button(footer: &Footer) -> Html {
     let (words, ready) = match &footer.lesson.task {
         TaskView::Do { started: false, .. } => (own(t!("task-do")), true),
         TaskView::Predict { verdict: Some(_), .. } => return Html::default(),
-        TaskView::Hunt { search_result: None, .. } => {
+        TaskView::Search { search_result: None, .. } => {
             let onclick = footer.on_command.reform(|_| Command::StepSearch);
-            return html! { <button class="btn primary" {onclick} data-go="">{ own(t!("task-hunt")) }</button> };
+            return html! { <button class="btn primary" {onclick} data-go="">{ own(t!("task-search")) }</button> };
         }
         TaskView::Watch { reached: false }
         | TaskView::Do { reached: false, .. }

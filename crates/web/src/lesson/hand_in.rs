@@ -25,7 +25,7 @@ pub struct HandInDialogProps {
 
 #[component]
 pub fn HandInDialog(props: &HandInDialogProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let HandInDialogProps { files, work, marks, on_close } = props;
     let typed = use_state(|| work.get().name);
     let mut hand_in = HandIn { name: clean_name(&typed), ..work.get() };
@@ -115,7 +115,7 @@ pub struct NameFormProps {
 /// Asks for the student's name before a lesson in which the name decides the seed.
 #[component]
 pub fn NameForm(props: &NameFormProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let typed = use_state(String::new);
     let (work, name) = (props.work.clone(), clean_name(&typed));
     let disabled = name.is_empty();

@@ -23,7 +23,7 @@ pub fn note_list(lesson: &LessonView, section: &Section, renderer: &ProseRendere
     let rows = notes(lesson, section).map(|(note, words)| {
         html! {
             <li key={note.id.clone()} data-note-words={note.id.clone()}>
-                <p class="where">{ draw_icon("cluster") }{ place_words(note.at.as_ref()) }</p>
+                <p class="where">{ draw_icon("cluster") }{ place_text(note.at.as_ref()) }</p>
                 { renderer.blocks(&words.text) }
             </li>
         }
@@ -31,7 +31,7 @@ pub fn note_list(lesson: &LessonView, section: &Section, renderer: &ProseRendere
     html! { <ul class="notes" aria-label={t!("notes")}>{ for rows }</ul> }
 }
 
-fn place_words(at: Option<&NoteAnchor>) -> String {
+fn place_text(at: Option<&NoteAnchor>) -> String {
     match at {
         None => t!("note-here"),
         Some(NoteAnchor::Node(node)) => t!("note-at-node", node = *node),
@@ -75,8 +75,8 @@ pub fn bubbles(lesson: &LessonView, prose: &Prose, renderer: &ProseRenderer) -> 
 /// The plain text of the current notes, and of the offers of hints, for screen readers.
 pub fn spoken(lesson: &LessonView, prose: &Prose) -> String {
     let Some(section) = section(lesson, prose) else { return String::new() };
-    let notes = notes(lesson, section)
-        .map(|(note, words)| format!("{}: {}", place_words(note.at.as_ref()), plain(&words.text)));
+    let notes =
+        notes(lesson, section).map(|(note, words)| format!("{}: {}", place_text(note.at.as_ref()), plain(&words.text)));
     // Once the step is complete, its hints no longer matter.
     let hints = lesson.hints.iter().filter(|_| !lesson.settled).filter_map(|id| section.hint(id));
     let hints = hints.map(|_| t!("task-hint-new"));

@@ -69,7 +69,7 @@ pub struct LessonPaneProps {
 
 #[component]
 pub fn LessonPane(props: &LessonPaneProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let LessonPaneProps { scene, prose, terms, lang, playing, on_command, on_play, notices, turn, .. } = props;
     let is_lecture = use_query().layout == Layout::Lecture;
     // The step whose hint is open, and whether the learner is at the lesson's end.
@@ -362,7 +362,7 @@ struct LessonAfterProps {
 /// The link to the next lesson, once that has loaded.
 #[component]
 fn LessonAfter(props: &LessonAfterProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let words = crate::hooks::use_lesson_after(&props.id).map(|next| (next.id, next.prose.title.clone()));
     html! {
         if let Some((id, title)) = words {

@@ -4,7 +4,7 @@ use quorum_kernel::NodeId;
 use quorum_lesson::prose::{Block, Inline, names_kind};
 use quorum_scene::{
     LegendItem,
-    words::{say, say_in_english},
+    i18n::{say, say_in_english},
 };
 use yew::{Callback, Html, classes, html};
 

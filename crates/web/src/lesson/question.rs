@@ -80,7 +80,7 @@ fn option(
     };
     let text = question.choice(id).map_or_else(|| html! { id.to_owned() }, |choice| renderer.line(&choice.text));
     html! {
-        <label key={id.to_owned()} class={classes!("opt", correct_answer.then_some("truth"), wrong.then_some("wrong"))} data-answer={id.to_owned()}>
+        <label key={id.to_owned()} class={classes!("opt", correct_answer.then_some("correct"), wrong.then_some("wrong"))} data-answer={id.to_owned()}>
             <input type="radio" name="answer" value={id.to_owned()} checked={chosen} {onchange} />
             <span>{ text }</span>
             if correct_answer { { draw_icon("check") } } else if wrong { { draw_icon("drop") } }
@@ -93,7 +93,7 @@ fn verdict(state: &QuestionState<'_>, question: &Question, renderer: &ProseRende
     let (Some(right), Some(chosen)) = (state.right, state.chosen) else { return Html::default() };
     let title = match (right, state.predicts) {
         (true, true) => t!("task-predicted"),
-        (false, true) => t!("task-surprised"),
+        (false, true) => t!("task-wrong-prediction"),
         (true, false) => t!("task-right"),
         (false, false) => t!("task-wrong"),
     };
@@ -107,7 +107,7 @@ fn verdict(state: &QuestionState<'_>, question: &Question, renderer: &ProseRende
             <p class="verdict-title">{ draw_icon(if right { "check" } else { "drop" }) }{ title }</p>
             { for question.choice(chosen).map(why) }
             if let Some(correct_answer) = correct_answer {
-                <p class="truth-was">{ t!("task-truth") }{ " " }{ renderer.line(&correct_answer.text) }</p>
+                <p class="correct-answer">{ t!("task-outcome") }{ " " }{ renderer.line(&correct_answer.text) }</p>
                 { why(correct_answer) }
             }
         </div>

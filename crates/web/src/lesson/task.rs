@@ -2,10 +2,10 @@
 
 use quorum_lesson::StepSearchResult;
 use quorum_lesson::prose::Section;
-use quorum_scene::{BudgetView, Command, LessonView, TaskView, words::say};
+use quorum_scene::{BudgetView, Command, LessonView, TaskView, i18n::say};
 use yew::{Callback, Html, classes, html};
 
-use crate::{components::draw_icon, controls::left_words, search::allowed, t};
+use crate::{components::draw_icon, controls::allowed_actions_text, search::allowed, t};
 
 use super::prose::ProseRenderer;
 
@@ -17,7 +17,7 @@ pub fn goal(lesson: &LessonView, section: &Section, renderer: &ProseRenderer) ->
         TaskView::Predict { .. }
         | TaskView::Quiz { .. }
         | TaskView::Break { .. }
-        | TaskView::Hunt { .. }
+        | TaskView::Search { .. }
         | TaskView::Write => (lesson.settled, None),
     };
     if section.goal.is_empty() {
@@ -50,7 +50,7 @@ pub fn acts(task: &TaskView) -> Html {
 
 /// Says which actions the learner can use in this step, if not all.
 pub fn controls(lesson: &LessonView) -> Html {
-    let words = lesson.controls.as_deref().map(left_words);
+    let words = lesson.controls.as_deref().map(allowed_actions_text);
     html! { if let Some(words) = words { <p class="left-over" data-controls="">{ words }</p> } }
 }
 
@@ -98,7 +98,7 @@ fn score(search_result: Option<&StepSearchResult>, events: Option<u32>, on_comma
     let Some(StepSearchResult { found: Some(shortest), .. }) = search_result.copied() else {
         return html! {
             <p class="line">
-                <button class="btn small" data-action="hunt-step" onclick={on_command.reform(|_| Command::StepSearch)}>
+                <button class="btn small" data-action="search-step" onclick={on_command.reform(|_| Command::StepSearch)}>
                     { draw_icon("search") }{ t!("score-search") }
                 </button>
             </p>
@@ -117,13 +117,13 @@ fn score(search_result: Option<&StepSearchResult>, events: Option<u32>, on_comma
 
 /// The search that the learner is asked to run: its property, faults and requests.
 pub fn draw_search(task: &TaskView) -> Html {
-    let TaskView::Hunt { property, budget, requests, .. } = task else { return Html::default() };
+    let TaskView::Search { property, budget, requests, .. } = task else { return Html::default() };
     html! {
-        <section class="breaking" data-task="hunt" aria-label={t!("hunt-task")}>
-            <p class="tag">{ draw_icon("search") }{ t!("hunt-task") }</p>
-            <p class="property"><b>{ property.as_ref().map_or_else(|| t!("hunt-any-property"), say) }</b></p>
-            <p class="detail">{ t!("hunt-allowed", faults = allowed(*budget)) }</p>
-            if !requests.is_empty() { <p class="detail">{ t!("hunt-asked", requests = requests.join(&t!("list-between"))) }</p> }
+        <section class="breaking" data-task="search" aria-label={t!("search-task")}>
+            <p class="tag">{ draw_icon("search") }{ t!("search-task") }</p>
+            <p class="property"><b>{ property.as_ref().map_or_else(|| t!("search-any-property"), say) }</b></p>
+            <p class="detail">{ t!("search-allowed", faults = allowed(*budget)) }</p>
+            if !requests.is_empty() { <p class="detail">{ t!("search-asked", requests = requests.join(&t!("list-between"))) }</p> }
         </section>
     }
 }
@@ -173,7 +173,7 @@ fn kind(kind: &str) -> (&'static str, String) {
 fn outcome(violated: Option<u32>, within: bool, best: Option<u32>, par: Option<u32>) -> Html {
     let (right, title) = match (violated, within) {
         (Some(actions), true) => (true, t!("break-done", n = actions)),
-        (Some(_), false) => (false, t!("break-beyond")),
+        (Some(_), false) => (false, t!("break-over-budget")),
         (None, false) => (false, t!("break-overspent")),
         (None, true) => match best {
             Some(best) => return html! { <p class="detail">{ t!("break-best", n = best) }</p> },

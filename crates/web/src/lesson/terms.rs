@@ -8,7 +8,7 @@ use gloo::{
     timers::callback::Timeout,
 };
 use quorum_lesson::Term;
-use quorum_scene::words::ENGLISH;
+use quorum_scene::i18n::ENGLISH;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement};
 use yew::{Html, Properties, component, html, use_effect_with};
@@ -41,7 +41,7 @@ pub struct DefinitionsProps {
 /// The definitions, all closed at first.
 #[component]
 pub fn Definitions(props: &DefinitionsProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     use_effect_with((), |()| {
         let open = Rc::new(OpenTerm::default());
         let document = gloo::utils::document();

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorum_lesson::StepWork;
-use quorum_scene::{Command, words::say};
+use quorum_scene::{Command, i18n::say};
 use wasm_bindgen::{JsValue, closure::Closure};
 use yew::{Html, Properties, component, html, use_effect_with, use_mut_ref, use_node_ref};
 
@@ -28,7 +28,7 @@ pub struct WorkshopProps {
 /// Give it a key that changes with the step and the language, because it's only drawn once.
 #[component]
 pub fn Workshop(props: &WorkshopProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let root = use_node_ref();
     let latest = use_mut_ref(|| props.clone());
     latest.replace(props.clone());

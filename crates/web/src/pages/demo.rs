@@ -17,7 +17,7 @@ use crate::{
 /// A Raft cluster that starts running at once.
 #[component]
 pub fn Demo() -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let opening = use_memo((), |()| Command::Open(Box::new(Scenario { clients: 0, ..default_scenario(None) })));
     let session = use_session(Some(opening));
     let is_open = session.state.scene.is_some();
@@ -31,7 +31,7 @@ pub fn Demo() -> Html {
         });
     }
     let Some(scene) = session.scene() else {
-        let problem = session.state.problem.as_ref().map(|problem| quorum_scene::words::say(&problem.text));
+        let problem = session.state.problem.as_ref().map(|problem| quorum_scene::i18n::say(&problem.text));
         let status = problem.unwrap_or_else(|| t!("engine-starting"));
         return html! { <div class="live waiting"><p role="status">{ status }</p></div> };
     };
@@ -78,7 +78,7 @@ pub fn Demo() -> Html {
                 <div class="livebar">
                     <p>
                         if let Some(problem) = &state.problem {
-                            <span class="lost-ink" role="alert">{ quorum_scene::words::say(&problem.text) }</span>
+                            <span class="lost-ink" role="alert">{ quorum_scene::i18n::say(&problem.text) }</span>
                             <button class="btn quiet small" onclick={move |_| state.dispatch(AppAction::Dismiss)}>{ t!("dismiss") }</button>
                         } else { { caption(&scene) } }
                     </p>

@@ -2,7 +2,7 @@
 
 use quorum_kernel::CompactSort;
 use quorum_lesson::{Glossary, Term};
-use quorum_scene::words::{ENGLISH, say};
+use quorum_scene::i18n::{ENGLISH, say};
 use wasm_bindgen::JsCast;
 use web_sys::{FocusOptions, HtmlElement, HtmlInputElement, InputEvent};
 use yew::{
@@ -10,10 +10,10 @@ use yew::{
     use_state_eq,
 };
 
-use super::catalogue::{Catalogue, use_catalogue};
+use super::catalog::{Catalog, use_catalog};
 use crate::{
     components::{Crumb, Header},
-    hooks::{Loaded, use_glossary, use_title, use_words},
+    hooks::{Loaded, use_glossary, use_title, use_translation},
     lesson::english_name,
     route::Route,
     t,
@@ -28,10 +28,10 @@ pub struct GlossaryPageProps {
 /// The glossary.
 #[component]
 pub fn GlossaryPage(props: &GlossaryPageProps) -> Html {
-    let language = use_words().languages.spoken;
+    let language = use_translation().languages.spoken;
     let loaded = use_glossary(&language.code);
     // The lessons' titles.
-    let catalogue = use_catalogue();
+    let catalog = use_catalog();
     let search = use_state_eq(String::new);
     use_title(&t!("glossary"));
     {
@@ -40,7 +40,7 @@ pub fn GlossaryPage(props: &GlossaryPageProps) -> Html {
         use_effect_with(props.term.clone(), move |_| search.set(String::new()));
     }
     // The lessons' titles change the height of the entries.
-    use_scroll(props.term.clone().filter(|_| catalogue.0 != Loaded::Loading));
+    use_scroll(props.term.clone().filter(|_| catalog.0 != Loaded::Loading));
     let oninput = {
         let search = search.clone();
         move |event: InputEvent| search.set(event.target_unchecked_into::<HtmlInputElement>().value())
@@ -60,7 +60,7 @@ pub fn GlossaryPage(props: &GlossaryPageProps) -> Html {
                 <>
                     if let Some(fault) = &loaded.fault { <p role="alert" class="lost-ink">{ say(fault) }</p> }
                     <p class="count" role="status">{ count }</p>
-                    <dl>{ for terms.iter().map(|term| entry(term, &loaded.glossary, &catalogue, props.term.as_ref())) }</dl>
+                    <dl>{ for terms.iter().map(|term| entry(term, &loaded.glossary, &catalog, props.term.as_ref())) }</dl>
                 </>
             }
         }
@@ -68,7 +68,7 @@ pub fn GlossaryPage(props: &GlossaryPageProps) -> Html {
     html! {
         <div class="landing">
             <Header crumb={Some(Crumb { words: t!("glossary"), detail: String::new() })} />
-            <main class="glossary" data-loading={(loaded == Loaded::Loading || catalogue.0 == Loaded::Loading).then_some("")}>
+            <main class="glossary" data-loading={(loaded == Loaded::Loading || catalog.0 == Loaded::Loading).then_some("")}>
                 <h1>{ t!("glossary") }</h1>
                 <p class="sub">{ t!("glossary-about") }</p>
                 <input type="search" value={(*search).clone()} aria-label={t!("glossary-search")} placeholder={t!("glossary-search")}
@@ -80,9 +80,9 @@ pub fn GlossaryPage(props: &GlossaryPageProps) -> Html {
 }
 
 /// A term with its definition, its source and the lessons that teach it.
-fn entry(term: &Term, glossary: &Glossary, catalogue: &Catalogue, chosen: Option<&String>) -> Html {
+fn entry(term: &Term, glossary: &Glossary, catalog: &Catalog, chosen: Option<&String>) -> Html {
     let lesson = |id: &String| {
-        let title = catalogue.title(id).unwrap_or(id).to_owned();
+        let title = catalog.title(id).unwrap_or(id).to_owned();
         html! { <a key={id.clone()} href={Route::Lesson(id.clone()).href()}>{ title }</a> }
     };
     let source = glossary.sources.get(&term.source).map(|source| {

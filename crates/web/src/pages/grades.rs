@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use quorum_kernel::Text;
 use quorum_lesson::{StepGrade, ToolRequest};
-use quorum_scene::{Gradebook, GradedFile, most_common_lesson, words::Language};
+use quorum_scene::{Gradebook, GradedFile, i18n::Language, most_common_lesson};
 use yew::{Callback, Html, Properties, component, html};
 
 use crate::{
     components::{Crumb, FilePicker, Header, when_loaded},
-    hooks::{LessonFiles, OpenedFiles, use_task, use_title, use_words},
+    hooks::{LessonFiles, OpenedFiles, use_task, use_title, use_translation},
     t,
     teach::{Tools, download_button},
 };
@@ -23,7 +23,7 @@ pub struct GradesPageProps {
 
 #[component]
 pub fn GradesPage(props: &GradesPageProps) -> Html {
-    let language = use_words().languages.spoken;
+    let language = use_translation().languages.spoken;
     use_title(&t!("grades-title"));
     let count = props.opened.hand_ins.len();
     let grades = use_task((props.opened.count, count), grade_all(props.opened.clone(), language));

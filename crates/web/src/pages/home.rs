@@ -1,10 +1,10 @@
 //! The start page.
 
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 use yew::{Callback, Html, component, html, use_state_eq};
 
 use super::{
-    catalogue::{Catalogue, use_catalogue},
+    catalog::{Catalog, use_catalog},
     demo::Demo,
     map::{LessonMap, LessonStatus, Plan},
 };
@@ -18,13 +18,13 @@ use crate::{
 /// The start page: an introduction, a live cluster, and the map of the lessons.
 #[component]
 pub fn HomePage() -> Html {
-    let language = crate::hooks::use_words().languages.spoken;
-    let catalogue = use_catalogue();
+    let language = crate::hooks::use_translation().languages.spoken;
+    let catalog = use_catalog();
     // The map shows progress, which can change in another tab, or here when the reader deletes it.
     let _drawn_again = use_storage_changes();
     let forgotten = use_state_eq(|| 0_u32);
     let on_change = Callback::from(move |()| forgotten.set(*forgotten + 1));
-    let plan = if let Loaded::Ready(listed) = &catalogue.0 { Some(Plan::of(listed)) } else { None };
+    let plan = if let Loaded::Ready(listed) = &catalog.0 { Some(Plan::of(listed)) } else { None };
     use_title(&t!("lessons"));
     html! {
         <div class="landing">
@@ -47,7 +47,7 @@ pub fn HomePage() -> Html {
                         <h2 id="lessons-title">{ t!("lessons") }</h2>
                         <a href={Route::Glossary(None).href()} class="more">{ t!("glossary") }{ draw_icon("send") }</a>
                     </div>
-                    { lessons(&catalogue, plan.as_ref(), &on_change) }
+                    { lessons(&catalog, plan.as_ref(), &on_change) }
                 </section>
                 <section class="sec two">
                     <div>
@@ -71,8 +71,8 @@ pub fn HomePage() -> Html {
 }
 
 /// The map of the lessons, or why it couldn't be loaded.
-fn lessons(catalogue: &Catalogue, plan: Option<&Plan>, on_change: &Callback<()>) -> Html {
-    match (&catalogue.0, plan) {
+fn lessons(catalog: &Catalog, plan: Option<&Plan>, on_change: &Callback<()>) -> Html {
+    match (&catalog.0, plan) {
         (Loaded::Failed(why), _) => html! { <p class="sub lost-ink" role="alert">{ say(why) }</p> },
         (_, Some(plan)) => html! {
             <>

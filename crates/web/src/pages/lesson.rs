@@ -5,7 +5,7 @@ use std::rc::Rc;
 use quorum_lesson::{SavedProgress, StepWork, Term, prose::Prose};
 use quorum_scene::{
     Command, LessonSource, Scene, TaskView, Text,
-    words::{ENGLISH, say},
+    i18n::{ENGLISH, say},
 };
 use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
 
@@ -19,7 +19,7 @@ use crate::{
     components::{Crumb, Header, Modal},
     hooks::{
         LessonFiles, Loaded, Session, Work, forget_progress, use_glossary, use_lesson_files, use_session, use_title,
-        use_words, use_work, use_work_tracking,
+        use_translation, use_work, use_work_tracking,
     },
     lesson::{HandInDialog, LessonPane, NameForm, ProseRenderer, Workshop, bubbles, spoken},
     query::{Layout, use_query},
@@ -42,7 +42,7 @@ pub struct LessonPageProps {
 /// The page of a lesson. It loads the lesson's files first, and then opens the run.
 #[component]
 pub fn LessonPage(props: &LessonPageProps) -> Html {
-    let language = use_words().languages.spoken;
+    let language = use_translation().languages.spoken;
     let files =
         use_memo((props.files.clone(), language), |(files, language)| Some(files.clone()?.in_language(language)));
     match &*files {
@@ -53,7 +53,7 @@ pub fn LessonPage(props: &LessonPageProps) -> Html {
 
 #[component]
 fn FetchedLesson(props: &LessonPageProps) -> Html {
-    use_words();
+    use_translation();
     match use_lesson_files(&props.id) {
         Loaded::Ready(files) => html! { <LoadedLesson {files} run={props.run.clone()} /> },
         Loaded::Loading => lesson_loading(),
@@ -84,7 +84,7 @@ struct LoadedLessonProps {
 /// Shows a lesson in the layout that the address asks for.
 #[component]
 fn LoadedLesson(props: &LoadedLessonProps) -> Html {
-    use_words();
+    use_translation();
     let (files, layout) = (props.files.clone(), use_query().layout);
     let work = use_work(&files.id);
     use_title(&files.prose.title);
@@ -116,7 +116,7 @@ struct OpenLessonProps {
 
 #[component]
 fn OpenLesson(props: &OpenLessonProps) -> Html {
-    let language = use_words().languages.spoken;
+    let language = use_translation().languages.spoken;
     let OpenLessonProps { files, work, seed, .. } = props;
     let query = use_query();
     let text = use_terms(files);
@@ -191,7 +191,7 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
     let renderer =
         ProseRenderer { legend: scene.as_ref().map(|scene| scene.legend.clone()).unwrap_or_default(), on_node: None };
     let notes = lesson.as_ref().map_or_else(Vec::new, |lesson| bubbles(lesson, &files.prose, &renderer));
-    let said = lesson.as_ref().map(|lesson| spoken(lesson, &files.prose));
+    let announcement = lesson.as_ref().map(|lesson| spoken(lesson, &files.prose));
     let no_step = query
         .step
         .filter(|id| !files.steps().contains(&id.as_str()))
@@ -219,14 +219,14 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
     });
     html! {
         <>
-            <Workbench session={session.clone()} lesson={files.clone()} crumb={Crumb { words: files.prose.title.clone(), detail }} left_words={(t!("lesson"), "book")} split={workshop.is_none()} {workshop} {notes}
+            <Workbench session={session.clone()} lesson={files.clone()} crumb={Crumb { words: files.prose.title.clone(), detail }} left_tab={(t!("lesson"), "book")} split={workshop.is_none()} {workshop} {notes}
                 fallback={fallback_link(Some(files.route()))}>
                 if let Some(scene) = scene {
                     <LessonPane {scene} prose={text.0.clone()} terms={text.1.clone()} {lang} {playing} {on_command} {on_play} {notices} on_forget={set_confirming(true)} turn={*turn} {search}
                         unlocked={files.lesson.student_copy || query.layout == Layout::Lecture} {banner} {uncounted} {on_hint} on_hand_in={open(Some(Dialog::HandIn))} />
                 }
             </Workbench>
-            <p class="sr" role="status" aria-live="polite" data-said="">{ said }</p>
+            <p class="sr" role="status" aria-live="polite" data-announcement="">{ announcement }</p>
             if let Some(lesson) = lesson.filter(|_| session.state.dialog == Some(Dialog::HandIn)) {
                 <HandInDialog files={files.clone()} work={work.clone()} marks={lesson.steps} on_close={open(None)} />
             }
@@ -247,7 +247,7 @@ fn draft_banner(on_check: &Callback<()>) -> Html {
 /// The lesson's text with glossary terms marked, and these terms. Nothing is marked until the glossary has loaded.
 #[yew::hook]
 fn use_terms(files: &LessonFiles) -> Rc<(Rc<Prose>, Rc<[Term]>)> {
-    let language = use_words().languages.spoken;
+    let language = use_translation().languages.spoken;
     let glossary = use_glossary(if files.in_english.is_some() { ENGLISH } else { &language.code });
     use_memo((files.id.clone(), files.prose.clone(), glossary), |(id, prose, glossary)| {
         let Loaded::Ready(loaded) = glossary else { return (prose.clone(), Rc::new([]) as Rc<[Term]>) };

@@ -4,13 +4,13 @@ use yew::{Html, component, html};
 
 use crate::{
     components::{Crumb, Header},
-    hooks::use_words,
+    hooks::use_translation,
     t,
 };
 
 #[component]
 pub fn MissingPage() -> Html {
-    use_words();
+    use_translation();
     html! {
         <div class="notice">
             <Header crumb={None::<Crumb>} />

@@ -1,6 +1,6 @@
 //! The pages, one per route.
 
-mod catalogue;
+mod catalog;
 mod demo;
 mod glossary;
 mod grades;

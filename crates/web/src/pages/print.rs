@@ -7,7 +7,7 @@ use quorum_lesson::{
     Move, Step, StepTask,
     prose::{Question, Section},
 };
-use quorum_scene::{Command, LessonSource, Scene, TaskView, words::time};
+use quorum_scene::{Command, LessonSource, Scene, TaskView, i18n::time};
 use yew::{Callback, ContextProvider, Html, Properties, component, html};
 
 use crate::{
@@ -36,7 +36,7 @@ struct PlayedStep {
 
 #[component]
 pub fn PrintPage(props: &PrintPageProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let PrintPageProps { files, with_answers } = props;
     let played = use_task((), play_all(files.clone()));
     let steps = when_loaded(&played, t!("lesson-loading"), |played| {
@@ -90,7 +90,7 @@ async fn play_all(files: LessonFiles) -> Result<Vec<PlayedStep>, Text> {
 fn draw_step(number: u32, step: &Step, section: &Section, played: &PlayedStep, with_answers: bool) -> Html {
     let renderer = ProseRenderer { legend: played.before.legend.clone(), on_node: None };
     let shows_result = with_answers || matches!(step.ask, StepTask::Watch { .. } | StepTask::Do { .. });
-    let has_run = !matches!(step.ask, StepTask::Quiz { .. } | StepTask::Hunt { .. } | StepTask::Write { .. });
+    let has_run = !matches!(step.ask, StepTask::Quiz { .. } | StepTask::Search { .. } | StepTask::Write { .. });
     html! {
         <section data-printed={section.id.clone()}>
             <h2>{ format!("{number}. {}", section.title) }</h2>

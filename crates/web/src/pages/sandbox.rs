@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorum_scene::{Command, Scenario, words::say};
+use quorum_scene::{Command, Scenario, i18n::say};
 use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
 
 use super::{
@@ -28,7 +28,7 @@ pub struct SandboxPageProps {
 
 #[component]
 pub fn SandboxPage(props: &SandboxPageProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let variant = use_state_eq(|| None::<Variant>);
     let first = || default_scenario(props.protocol.as_deref());
     let opening = use_memo(props.run.clone(), |run| match run {
@@ -60,7 +60,7 @@ pub fn SandboxPage(props: &SandboxPageProps) -> Html {
         (_, None, _) => Some(first()),
     };
     html! {
-        <Workbench {session} crumb={Crumb { words: title, detail }} left_words={(t!("setup"), "bench")} variant={(*variant).clone()} fallback={fallback_link(None)}>
+        <Workbench {session} crumb={Crumb { words: title, detail }} left_tab={(t!("setup"), "bench")} variant={(*variant).clone()} fallback={fallback_link(None)}>
             if let Some(code) = code { { draw_code(&code) } } else if let Some(scenario) = shown { <SetupPanel {scenario} {on_open} {on_variant} /> }
         </Workbench>
     }

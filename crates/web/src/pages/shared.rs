@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorum_kernel::Text;
 use quorum_lesson::Bundle;
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 use yew::{Html, Properties, component, html};
 
 use super::{
@@ -32,7 +32,7 @@ pub struct SharedPageProps {
 /// Unpacks a shared run, and then opens it in its lesson or in the sandbox.
 #[component]
 pub fn SharedPage(props: &SharedPageProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let run = props.run.clone();
     let unpacked = use_task((), async move { unpack(&run).await.map(Rc::<str>::from) });
     use_title(&t!("shared-title"));
@@ -68,7 +68,7 @@ pub struct PackedPageProps {
 /// Unpacks a lesson that travels in its link.
 #[component]
 pub fn PackedPage(props: &PackedPageProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let payload = props.lesson.clone();
     let files = use_task((), async move {
         let json = unpack(&payload).await.map_err(|_| Text::new("lesson-bad-link"))?;

@@ -2,7 +2,7 @@
 //! right.
 
 use quorum_kernel::{NodeId, Text};
-use quorum_scene::{Caption, Command, OpenView, Scenario, Scene, ViewBody, ViolationView, words};
+use quorum_scene::{Caption, Command, OpenView, Scenario, Scene, ViewBody, ViolationView, i18n};
 use std::rc::Rc;
 use yew::{Callback, ContextProvider, Html, Properties, UseStateHandle, component, html, use_state_eq};
 
@@ -38,7 +38,7 @@ pub struct WorkbenchProps {
     /// The name of the page.
     pub crumb: Crumb,
     /// The name and the icon of the left pane.
-    pub left_words: (String, &'static str),
+    pub left_tab: (String, &'static str),
     /// Whether a narrow screen shows the stage and the left pane together, instead of one at a time.
     #[prop_or_default]
     pub split: bool,
@@ -70,7 +70,7 @@ pub fn fallback_link(lesson: Option<Route>) -> Html {
 /// The three panes. A narrow screen shows one at a time, or the stage with one of the others below it.
 #[component]
 pub fn Workbench(props: &WorkbenchProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let session = &props.session;
     let state = &session.state;
     let pointed = use_state_eq(|| None::<Selection>);
@@ -98,17 +98,17 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
             <div class="app" data-layout={layout} data-compared={compared} data-details={state.shows_details().to_string()} data-pane={pane} data-split={props.split.to_string()} data-playing={state.playing.to_string()}>
                 <Header crumb={Some(props.crumb.clone())} on_dialog={on_dialog.clone()} {exit} />
                 <main class="panes">
-                <aside class="left" aria-label={props.left_words.0.clone()}>{ props.children.clone() }</aside>
+                <aside class="left" aria-label={props.left_tab.0.clone()}>{ props.children.clone() }</aside>
                 { for props.workshop.clone() }
                 <section class="middle" aria-label={t!("stage")}>
                     if let Some(scene) = session.scene() {
                         if let Some(departure) = scene.departure.as_ref().filter(|departure| dismissed.as_ref() != Some(departure)) {
                             { departed(departure, dismiss_departure(&dismissed, departure)) }
                         }
-                        <p class="broke-line">{ for broke(&scene, state.playing).map(broke_words) }</p>
+                        <p class="broke-line">{ for broke(&scene, state.playing).map(violation_text) }</p>
                         { stage(session, &scene, &axis, &props.notes, moved_keys, &pointed) }
                     } else if let Some(problem) = &state.problem {
-                        <div class="canvas waiting" role="alert"><p>{ words::say(&problem.text) }</p>{ for props.fallback.clone() }</div>
+                        <div class="canvas waiting" role="alert"><p>{ i18n::say(&problem.text) }</p>{ for props.fallback.clone() }</div>
                     } else {
                         <div class="canvas waiting" role="status" data-loading=""><p>{ t!("engine-starting") }</p></div>
                     }
@@ -120,7 +120,7 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                     }
                 </aside>
                 </main>
-                if !props.split { { tab_bar(session, &props.left_words, props.workshop.is_some()) } }
+                if !props.split { { tab_bar(session, &props.left_tab, props.workshop.is_some()) } }
                 if let Some(scene) = session.scene() { { live_region(&scene, state) } }
                 { dialog(props, layout == Layout::Lecture.name(), on_dialog).unwrap_or_default() }
             </div>
@@ -268,7 +268,7 @@ fn broke(scene: &Scene, playing: bool) -> Option<&ViolationView> {
     scene.broke.as_ref().filter(|_| !playing)
 }
 
-fn broke_words(broke: &ViolationView) -> String {
+fn violation_text(broke: &ViolationView) -> String {
     t!("broke-here", property = broke.property.clone(), detail = broke.detail.clone())
 }
 
@@ -285,11 +285,11 @@ fn open_view(session: &Session, scene: &Rc<Scene>, view: &OpenView, axis: &Axis,
     };
     html! {
         <div class="view-panel" tabindex="0" data-open-view={view.id.clone()}>
-            if !comparisons(scene).is_empty() { <p class="about"><b>{ t!("beside-view", protocol = words::say(&scene.title)) }</b></p> }
-            <p class="about">{ words::say(&view.about) }</p>
+            if !comparisons(scene).is_empty() { <p class="about"><b>{ t!("comparison-view", protocol = i18n::say(&scene.title)) }</b></p> }
+            <p class="about">{ i18n::say(&view.about) }</p>
             { for view.findings.iter().map(|finding| html! {
                 <p class={if finding.faulty { "finding faulty" } else { "finding" }}>
-                    { draw_icon(if finding.faulty { "drop" } else { "check" }) }<span>{ words::say(&finding.words) }</span>
+                    { draw_icon(if finding.faulty { "drop" } else { "check" }) }<span>{ i18n::say(&finding.words) }</span>
                 </p>
             }) }
             { match &view.body {
@@ -392,7 +392,7 @@ fn search_button(session: &Session) -> Html {
     let onclick = move |_| state.dispatch(AppAction::Open(Some(Dialog::Search)));
     html! {
         <section>
-            <button class="btn small" data-action="hunt" {onclick}>{ draw_icon("search") }{ t!("hunt-open") }</button>
+            <button class="btn small" data-action="search" {onclick}>{ draw_icon("search") }{ t!("search-open") }</button>
         </section>
     }
 }
@@ -420,7 +420,7 @@ fn tab_bar(session: &Session, left: &(String, &'static str), has_code: bool) -> 
 fn live_region(scene: &Scene, state: &AppState) -> Html {
     let Caption { lead, detail, rests, continues_beat, .. } = &scene.caption;
     let is_setup = scene.lesson.as_ref().is_some_and(|lesson| lesson.at_start);
-    let is_said = !is_setup && (!state.playing || state.motion() == Motion::Story && *rests && !continues_beat);
-    let said = [headline(lead)].into_iter().chain(detail.iter().map(words::say)).collect::<Vec<_>>().join(". ");
-    html! { <p class="sr" role="status" aria-live="polite" data-live="">{ if is_said { said.as_str() } else { "" } }</p> }
+    let is_announced = !is_setup && (!state.playing || state.motion() == Motion::Story && *rests && !continues_beat);
+    let announcement = [headline(lead)].into_iter().chain(detail.iter().map(i18n::say)).collect::<Vec<_>>().join(". ");
+    html! { <p class="sr" role="status" aria-live="polite" data-live="">{ if is_announced { announcement.as_str() } else { "" } }</p> }
 }

@@ -1,7 +1,7 @@
 //! Decides where Play rests so that the reader can keep up, and where it stops.
 
 use quorum_kernel::Text;
-use quorum_scene::{Caption, Command, Scene, TaskView, words::say};
+use quorum_scene::{Caption, Command, Scene, TaskView, i18n::say};
 
 use crate::typography::word_count;
 
@@ -132,7 +132,7 @@ fn is_complete(task: &TaskView) -> bool {
         TaskView::Watch { reached } | TaskView::Do { reached, .. } | TaskView::Reach { reached, .. } => *reached,
         TaskView::Predict { verdict, .. } => verdict.is_some(),
         TaskView::Break { violated, .. } => violated.is_some(),
-        TaskView::Quiz { .. } | TaskView::Hunt { .. } | TaskView::Write => false,
+        TaskView::Quiz { .. } | TaskView::Search { .. } | TaskView::Write => false,
     }
 }
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorum_kernel::{Fault, Text};
-use quorum_scene::{Command, Limits, PropertyMode, Recording, Scene, protocols, search_job::SearchJob, words::say};
+use quorum_scene::{Command, Limits, PropertyMode, Recording, Scene, i18n::say, protocols, search_job::SearchJob};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, Properties, SubmitEvent, TargetCast, UseStateHandle, component, html,
@@ -25,13 +25,13 @@ const BYTES_MAX: u64 = 1 << 30;
 
 /// The faults that the reader limits by a number, and the IDs of their labels. Requests are listed instead.
 const COUNTED_FAULTS: [(Fault, &str); 7] = [
-    (Fault::Fire, "hunt-count-fires"),
-    (Fault::Crash, "hunt-count-crashes"),
-    (Fault::Wipe, "hunt-count-wipes"),
-    (Fault::Drop, "hunt-count-drops"),
-    (Fault::Duplicate, "hunt-count-duplicates"),
-    (Fault::Cut, "hunt-count-cuts"),
-    (Fault::Pause, "hunt-count-pauses"),
+    (Fault::Fire, "search-count-fires"),
+    (Fault::Crash, "search-count-crashes"),
+    (Fault::Wipe, "search-count-wipes"),
+    (Fault::Drop, "search-count-drops"),
+    (Fault::Duplicate, "search-count-duplicates"),
+    (Fault::Cut, "search-count-cuts"),
+    (Fault::Pause, "search-count-pauses"),
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -123,7 +123,7 @@ fn proposed_variant(scene: &Scene, chosen: Option<&Variant>) -> Option<String> {
 /// The dialog. It opens with the search that the [`proposed_variant`] declares, once the engine has returned it.
 #[component]
 pub fn SearchDialog(props: &SearchDialogProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let declared = use_state(|| None::<Result<Rc<SearchJob>, Text>>);
     let ask = {
         let (declared, session) = (declared.clone(), props.session.clone());
@@ -139,7 +139,7 @@ pub fn SearchDialog(props: &SearchDialogProps) -> Html {
         use_effect_with((), move |()| ask.emit(mutant));
     }
     html! {
-        <Modal title={t!("hunt-ask")} on_close={props.on_close.clone()}>
+        <Modal title={t!("search-ask")} on_close={props.on_close.clone()}>
             { match &*declared {
                 None => Html::default(),
                 Some(Err(why)) => html! { <p class="lost-ink" role="alert">{ say(why) }</p> },
@@ -165,7 +165,7 @@ struct SearchFormProps {
 
 #[component]
 fn SearchForm(props: &SearchFormProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let scene = &props.scene;
     let form = use_state(|| Form::of(&props.declared));
     let error = use_state(|| None::<Text>);
@@ -184,20 +184,20 @@ fn SearchForm(props: &SearchFormProps) -> Html {
         }
     };
     html! {
-        <form class="hunt-form" onsubmit={submit} novalidate=true>
-            <p>{ t!("hunt-words") }</p>
+        <form class="search-form" onsubmit={submit} novalidate=true>
+            <p>{ t!("search-words") }</p>
             { variant(&form, scene, &props.on_variant) }
             { property(&form, scene) }
             <fieldset>
-                <legend>{ t!("hunt-budget") }</legend>
+                <legend>{ t!("search-budget") }</legend>
                 <div class="counts">{ for COUNTED_FAULTS.iter().map(|(fault, words)| count(&form, *fault, words)) }</div>
                 <label class="check">
                     <input type="checkbox" name="within-steps" checked={form.within_steps} onchange={change(&form, |form, event: Event| {
                         form.within_steps = event.target_unchecked_into::<HtmlInputElement>().checked();
-                    })} />{ " " }{ t!("hunt-within-steps") }
+                    })} />{ " " }{ t!("search-within-steps") }
                 </label>
             </fieldset>
-            <label class="field">{ t!("hunt-requests-asked") }
+            <label class="field">{ t!("search-requests-asked") }
                 <textarea class="mono" name="requests" rows="2" placeholder={sample_request(scene)} value={form.requests.clone()}
                     oninput={change(&form, |form, event: InputEvent| {
                         form.requests = event.target_unchecked_into::<HtmlTextAreaElement>().value();
@@ -206,7 +206,7 @@ fn SearchForm(props: &SearchFormProps) -> Html {
             { start_field(&form) }
             { states(&form) }
             <p class="lost-ink" role="alert">{ for error.iter().map(say) }</p>
-            <p class="line"><button class="btn primary" data-action="begin-hunt" disabled={!form.is_valid()}>{ draw_icon("search") }{ t!("hunt-begin") }</button></p>
+            <p class="line"><button class="btn primary" data-action="begin-search" disabled={!form.is_valid()}>{ draw_icon("search") }{ t!("search-begin") }</button></p>
         </form>
     }
 }
@@ -259,7 +259,7 @@ fn variant(form: &UseStateHandle<Form>, scene: &Scene, on_variant: &Callback<Opt
     let mutant = if form.start == SearchStart::Here { &scene.mutant } else { &form.mutant };
     html! {
         <label class="field">{ t!("variant") }
-            <select name="hunt-variant" onchange={choose} disabled={form.start == SearchStart::Here}>
+            <select name="search-variant" onchange={choose} disabled={form.start == SearchStart::Here}>
                 <option value="" selected={mutant.is_none()}>{ t!("variant-correct") }</option>
                 { for mutants.iter().flatten().map(|(id, words)| html! {
                     <option value={id.clone()} selected={mutant.as_ref() == Some(id)}>{ say(words) }</option>
@@ -277,9 +277,9 @@ fn property(form: &UseStateHandle<Form>, scene: &Scene) -> Html {
         PropertyMode::Sometimes => t!("mode-sometimes"),
     };
     html! {
-        <label class="field">{ t!("hunt-property-asked") }
-            <select name="hunt-property" onchange={choose}>
-                <option value="" selected={form.property.is_none()}>{ t!("hunt-any-property") }</option>
+        <label class="field">{ t!("search-property-asked") }
+            <select name="search-property" onchange={choose}>
+                <option value="" selected={form.property.is_none()}>{ t!("search-any-property") }</option>
                 { for scene.properties.iter().map(|property| html! {
                     <option value={property.id.clone()} selected={form.property.as_ref() == Some(&property.id)}>
                         { say(&property.title) }{ " (" }{ mode(property.mode) }{ ")" }
@@ -308,16 +308,16 @@ fn count(form: &UseStateHandle<Form>, fault: Fault, words: &'static str) -> Html
 fn start_field(form: &UseStateHandle<Form>) -> Html {
     let radio = |start: SearchStart, value: &'static str, words: String| {
         html! {
-            <label class="check"><input type="radio" name="hunt-from" {value} checked={form.start == start}
+            <label class="check"><input type="radio" name="search-from" {value} checked={form.start == start}
                 onchange={change(form, move |form, _: Event| form.start = start)} />{ " " }{ words }</label>
         }
     };
     html! {
         <fieldset>
-            <legend>{ t!("hunt-from") }</legend>
-            { radio(SearchStart::Declared, "declared", t!("hunt-from-declared")) }
-            { radio(SearchStart::Start, "start", t!("hunt-from-start")) }
-            { radio(SearchStart::Here, "here", t!("hunt-from-here")) }
+            <legend>{ t!("search-from") }</legend>
+            { radio(SearchStart::Declared, "declared", t!("search-from-declared")) }
+            { radio(SearchStart::Start, "start", t!("search-from-start")) }
+            { radio(SearchStart::Here, "here", t!("search-from-here")) }
         </fieldset>
     }
 }
@@ -327,10 +327,10 @@ fn states(form: &UseStateHandle<Form>) -> Html {
         form.states = chosen(&event).and_then(|value| value.parse().ok()).unwrap_or(form.states);
     });
     html! {
-        <label class="field">{ t!("hunt-states-max") }
-            <select name="hunt-states" onchange={choose}>
+        <label class="field">{ t!("search-states-max") }
+            <select name="search-states" onchange={choose}>
                 { for STATES.iter().map(|states| html! {
-                    <option value={states.to_string()} selected={form.states == *states}>{ t!("hunt-number", n = *states) }</option>
+                    <option value={states.to_string()} selected={form.states == *states}>{ t!("search-number", n = *states) }</option>
                 }) }
             </select>
         </label>

@@ -3,8 +3,8 @@
 use quorum_kernel::{Arg, Budget, Fault, Method, Text};
 use quorum_scene::{
     Limit, PropertyView, Scene,
+    i18n::say,
     search_job::{FoundViolation, SearchJob, SearchProgress, SearchResult},
-    words::say,
 };
 use web_sys::{HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::{Callback, Html, Properties, classes, component, html, use_effect_with, use_node_ref};
@@ -37,9 +37,9 @@ pub fn search_status(session: &Session, scene: &Scene) -> Html {
     html! {
         <SearchStatus {state} {has_ended}>
             <h2>
-                <span id="hunt-title">{ t!("hunt-title") }</span>
+                <span id="search-title">{ t!("search-title") }</span>
                 if has_ended {
-                    <button class="icon-btn push" aria-label={t!("hunt-put-away")} title={t!("hunt-put-away")} data-action="put-away" onclick={dismiss}>{ draw_icon("close") }</button>
+                    <button class="icon-btn push" aria-label={t!("search-close")} title={t!("search-close")} data-action="put-away" onclick={dismiss}>{ draw_icon("close") }</button>
                 }
             </h2>
             { body }
@@ -58,7 +58,7 @@ struct SearchStatusProps {
 /// The panel. It takes the focus when a search starts, and scrolls into view when a search starts or ends.
 #[component]
 fn SearchStatus(props: &SearchStatusProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let place = use_node_ref();
     {
         let place = place.clone();
@@ -73,7 +73,7 @@ fn SearchStatus(props: &SearchStatusProps) -> Html {
         });
     }
     html! {
-        <section class="hunt" ref={place} tabindex="-1" aria-labelledby="hunt-title" data-hunt={props.state}>
+        <section class="search" ref={place} tabindex="-1" aria-labelledby="search-title" data-search={props.state}>
             { props.children.clone() }
         </section>
     }
@@ -101,22 +101,22 @@ fn running_status(
     };
     let cancel = move |_| search.dismiss();
     let words = if paused {
-        t!("hunt-paused")
+        t!("search-paused")
     } else if progress.is_none() {
-        t!("hunt-loading")
+        t!("search-loading")
     } else {
-        t!("hunt-under-way")
+        t!("search-running")
     };
     html! {
         <>
             <p role="status">{ words }</p>
-            if !paused { <progress aria-label={t!("hunt-under-way")} /> }
+            if !paused { <progress aria-label={t!("search-running")} /> }
             { for progress.map(|progress| figures(job, progress, spent_ms)) }
             <p class="line">
-                <button class="btn small" data-action="pause-hunt" aria-pressed={paused.to_string()} disabled={progress.is_none()} onclick={toggle}>
-                    { draw_icon(if paused { "play" } else { "pause" }) }{ if paused { t!("hunt-resume") } else { t!("hunt-pause") } }
+                <button class="btn small" data-action="pause-search" aria-pressed={paused.to_string()} disabled={progress.is_none()} onclick={toggle}>
+                    { draw_icon(if paused { "play" } else { "pause" }) }{ if paused { t!("search-resume") } else { t!("search-pause") } }
                 </button>
-                <button class="btn small quiet" data-action="cancel-hunt" onclick={cancel}>{ t!("hunt-cancel") }</button>
+                <button class="btn small quiet" data-action="cancel-search" onclick={cancel}>{ t!("search-cancel") }</button>
             </p>
         </>
     }
@@ -126,16 +126,16 @@ fn running_status(
 fn figures(job: &SearchJob, progress: &SearchProgress, spent_ms: u32) -> Html {
     let rate = progress.states * 1_000 / u64::from(spent_ms.max(1));
     let row = |id: &'static str, words: String, value: u64| {
-        html! { <div data-figure={id}><dt>{ words }</dt><dd>{ t!("hunt-number", n = value) }</dd></div> }
+        html! { <div data-figure={id}><dt>{ words }</dt><dd>{ t!("search-number", n = value) }</dd></div> }
     };
     let sweep = matches!(job.method, Method::Sweep { .. });
     html! {
         <dl class="figures">
-            { row("states", if sweep { t!("hunt-seeds") } else { t!("hunt-states") }, progress.states) }
-            { row("rate", t!("hunt-rate"), rate) }
+            { row("states", if sweep { t!("search-seeds") } else { t!("search-states") }, progress.states) }
+            { row("rate", t!("search-rate"), rate) }
             if !sweep {
-                { row("depth", t!("hunt-depth"), progress.depth.into()) }
-                { row("waiting", t!("hunt-waiting"), progress.waiting) }
+                { row("depth", t!("search-depth"), progress.depth.into()) }
+                { row("waiting", t!("search-waiting"), progress.waiting) }
             }
         </dl>
     }
@@ -150,10 +150,10 @@ fn ended(
     end: &SearchResult,
 ) -> Html {
     let (class, icon, words) = match end {
-        SearchResult::Found(found) => ("broken", "close", found_words(scene, found)),
-        SearchResult::Complete { .. } => ("clean", "check", t!("hunt-complete", n = progress.states)),
+        SearchResult::Found(found) => ("broken", "close", found_text(scene, found)),
+        SearchResult::Complete { .. } => ("clean", "check", t!("search-complete", n = progress.states)),
         SearchResult::Stopped(limit) => {
-            ("stopped", "timer", t!("hunt-stopped", n = progress.states, limit = Text::new(limit_id(*limit))))
+            ("stopped", "timer", t!("search-stopped", n = progress.states, limit = Text::new(limit_id(*limit))))
         }
     };
     html! {
@@ -167,16 +167,16 @@ fn ended(
 
 fn limit_id(limit: Limit) -> &'static str {
     match limit {
-        Limit::Depth => "hunt-limit-depth",
-        Limit::States => "hunt-limit-states",
-        Limit::Bytes => "hunt-limit-bytes",
-        Limit::Walks => "hunt-limit-walks",
+        Limit::Depth => "search-limit-depth",
+        Limit::States => "search-limit-states",
+        Limit::Bytes => "search-limit-bytes",
+        Limit::Walks => "search-limit-walks",
     }
 }
 
-fn found_words(scene: &Scene, found: &FoundViolation) -> String {
+fn found_text(scene: &Scene, found: &FoundViolation) -> String {
     let title = Text::new(format!("{}-{}", scene.protocol, found.property));
-    t!("hunt-found", property = title, detail = found.detail.clone())
+    t!("search-found", property = title, detail = found.detail.clone())
 }
 
 fn found_run(session: &Session, found: &FoundViolation) -> Html {
@@ -186,11 +186,11 @@ fn found_run(session: &Session, found: &FoundViolation) -> Html {
         move |_| session.play_found(json.clone(), property.clone())
     };
     let words =
-        if found.shortest { t!("hunt-shortest", n = found.actions) } else { t!("hunt-short", n = found.actions) };
+        if found.shortest { t!("search-shortest", n = found.actions) } else { t!("search-short", n = found.actions) };
     html! {
         <>
             <p>{ words }</p>
-            <p class="line"><button class="btn primary small" data-action="show-found" onclick={show}>{ draw_icon("play") }{ t!("hunt-show") }</button></p>
+            <p class="line"><button class="btn primary small" data-action="show-found" onclick={show}>{ draw_icon("play") }{ t!("search-show") }</button></p>
         </>
     }
 }
@@ -205,7 +205,7 @@ fn fault_model_of(scene: &Scene, job: &SearchJob) -> Html {
         .collect();
     html! {
         <>
-            <p class="d">{ t!("hunt-allowed", faults = allowed(job.budget)) }</p>
+            <p class="d">{ t!("search-allowed", faults = allowed(job.budget)) }</p>
             { for fault_models.iter().map(|property| html! { <p class="d">{ t!("promised-under", promise = property.fault_model.clone()) }</p> }) }
         </>
     }
@@ -217,21 +217,21 @@ pub fn allowed(budget: Budget) -> Text {
     let words = some.map(|fault| Text::new(fault_text_id(fault)).with("n", budget.left(fault)));
     let words: Vec<Text> = words.collect();
     if words.is_empty() {
-        Text::new("hunt-nothing")
+        Text::new("search-nothing")
     } else {
-        Text::new("hunt-list").with("list", words.into_iter().collect::<Arg>())
+        Text::new("search-list").with("list", words.into_iter().collect::<Arg>())
     }
 }
 
 const fn fault_text_id(fault: Fault) -> &'static str {
     match fault {
-        Fault::Crash => "hunt-some-crashes",
-        Fault::Wipe => "hunt-some-wipes",
-        Fault::Drop => "hunt-some-drops",
-        Fault::Duplicate => "hunt-some-duplicates",
-        Fault::Cut => "hunt-some-cuts",
-        Fault::Pause => "hunt-some-pauses",
-        Fault::Fire => "hunt-some-fires",
-        Fault::Request => "hunt-some-requests",
+        Fault::Crash => "search-some-crashes",
+        Fault::Wipe => "search-some-wipes",
+        Fault::Drop => "search-some-drops",
+        Fault::Duplicate => "search-some-duplicates",
+        Fault::Cut => "search-some-cuts",
+        Fault::Pause => "search-some-pauses",
+        Fault::Fire => "search-some-fires",
+        Fault::Request => "search-some-requests",
     }
 }

@@ -3,7 +3,7 @@
 mod form;
 
 use quorum_kernel::{Setting, Text};
-use quorum_scene::{FAMILIES, Link, Scenario, SettingView, protocols, words::say};
+use quorum_scene::{FAMILIES, Link, Scenario, SettingView, i18n::say, protocols};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::{
@@ -48,7 +48,7 @@ pub struct Variant {
 /// The sandbox's form.
 #[component]
 pub fn SetupPanel(props: &SetupPanelProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let register = use_memo((), |()| protocols());
     let form = use_form(&props.scenario);
     // Empty fields only count as errors once the reader has tried to run the cluster.

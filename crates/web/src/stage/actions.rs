@@ -1,6 +1,6 @@
 //! The actions that a card offers for a node, a message or a link.
 
-use quorum_scene::{Fate, FlightView, LinkView, NodeStatus, NodeView, words::say};
+use quorum_scene::{Fate, FlightView, LinkView, NodeStatus, NodeView, i18n::say};
 
 use crate::t;
 
@@ -35,14 +35,14 @@ fn fault(key: char, icon: &'static str, words: String, label: String) -> StageAc
 /// The actions on a message.
 pub fn of_message(flight: &FlightView) -> Vec<StageAction> {
     let id = &flight.id;
-    let drop = fault('x', "drop", t!("deed-drop"), format!("drop {id}"));
-    let duplicate = action('c', "duplicate", t!("deed-duplicate"), format!("duplicate {id}"));
+    let drop = fault('x', "drop", t!("button-drop"), format!("drop {id}"));
+    let duplicate = action('c', "duplicate", t!("button-duplicate"), format!("duplicate {id}"));
     match flight.fate {
         Fate::Flying => vec![
-            action('d', "send", t!("deed-deliver"), format!("deliver {id}")),
+            action('d', "send", t!("button-deliver"), format!("deliver {id}")),
             drop,
             duplicate,
-            action('l', "timer", t!("deed-delay", ms = DELAY_MS), format!("delay {id} {DELAY_MS}ms")),
+            action('l', "timer", t!("button-delay", ms = DELAY_MS), format!("delay {id} {DELAY_MS}ms")),
         ],
         // The receiver is paused, so the message can't be delivered now.
         Fate::Held => vec![drop, duplicate],
@@ -56,27 +56,27 @@ pub fn of_node(node: &NodeView) -> Vec<StageAction> {
     let mut actions = Vec::new();
     actions.extend(node.request.iter().map(|(words, label)| action('a', "client", say(words), label.clone())));
     match node.status {
-        NodeStatus::Down => actions.push(action('r', "power", t!("deed-restart"), format!("restart {id}"))),
+        NodeStatus::Down => actions.push(action('r', "power", t!("button-restart"), format!("restart {id}"))),
         status => {
-            actions.push(fault('x', "power", t!("deed-crash"), format!("crash {id}")));
-            actions.push(fault('w', "wipe", t!("deed-wipe"), format!("wipe {id}")));
+            actions.push(fault('x', "power", t!("button-crash"), format!("crash {id}")));
+            actions.push(fault('w', "wipe", t!("button-wipe"), format!("wipe {id}")));
             actions.push(if status == NodeStatus::Paused {
-                action('p', "play", t!("deed-resume"), format!("resume {id}"))
+                action('p', "play", t!("button-resume"), format!("resume {id}"))
             } else {
-                action('p', "pause", t!("deed-pause"), format!("pause {id}"))
+                action('p', "pause", t!("button-pause"), format!("pause {id}"))
             });
         }
     }
     actions.push(if node.isolated {
-        action('i', "heal", t!("deed-rejoin"), format!("rejoin {id}"))
+        action('i', "heal", t!("button-rejoin"), format!("rejoin {id}"))
     } else {
-        fault('i', "cut", t!("deed-isolate"), format!("isolate {id}"))
+        fault('i', "cut", t!("button-isolate"), format!("isolate {id}"))
     });
     if node.status == NodeStatus::Up {
         for (key, timer) in ('1'..='9').zip(&node.timers) {
             // A single timer has the key T, several timers have the keys 1 to 9.
             let key = if node.timers.len() == 1 { 't' } else { key };
-            actions.push(action(key, "timer", t!("deed-fire", timer = timer.name.clone()), timer.fire.clone()));
+            actions.push(action(key, "timer", t!("button-fire", timer = timer.name.clone()), timer.fire.clone()));
         }
     }
     actions
@@ -84,12 +84,12 @@ pub fn of_node(node: &NodeView) -> Vec<StageAction> {
 
 /// The action that sets a node's clock back.
 pub fn set_clock_back(node: &NodeView) -> StageAction {
-    fault('b', "clock", t!("deed-clock-back", ms = CLOCK_MS), format!("clock {} -{CLOCK_MS}ms", node.id))
+    fault('b', "clock", t!("button-clock-back", ms = CLOCK_MS), format!("clock {} -{CLOCK_MS}ms", node.id))
 }
 
 /// The action that moves a node to the other side of a partition, by cutting and healing these links.
 pub fn cross(labels: Vec<String>) -> StageAction {
-    StageAction { key: 's', icon: "cut", words: t!("deed-cross"), labels, is_fault: false }
+    StageAction { key: 's', icon: "cut", words: t!("button-cross"), labels, is_fault: false }
 }
 
 /// The actions on a link.
@@ -97,16 +97,16 @@ pub fn of_link(link: &LinkView) -> Vec<StageAction> {
     let (a, b) = (link.a, link.b);
     let mut actions = Vec::new();
     if !(link.cut_ab && link.cut_ba) {
-        actions.push(fault('x', "cut", t!("deed-cut"), format!("cut {a}|{b}")));
+        actions.push(fault('x', "cut", t!("button-cut"), format!("cut {a}|{b}")));
     }
     if !link.cut_ab {
-        actions.push(fault('1', "cut", t!("deed-cut-from", from = a, to = b), format!("cut {a}>{b}")));
+        actions.push(fault('1', "cut", t!("button-cut-from", from = a, to = b), format!("cut {a}>{b}")));
     }
     if !link.cut_ba {
-        actions.push(fault('2', "cut", t!("deed-cut-from", from = b, to = a), format!("cut {b}>{a}")));
+        actions.push(fault('2', "cut", t!("button-cut-from", from = b, to = a), format!("cut {b}>{a}")));
     }
     if link.cut_ab || link.cut_ba {
-        actions.push(action('h', "heal", t!("deed-heal"), format!("heal {a}|{b}")));
+        actions.push(action('h', "heal", t!("button-heal"), format!("heal {a}|{b}")));
     }
     actions
 }

@@ -6,7 +6,7 @@
 use std::{cell::Cell, collections::BTreeMap};
 
 use quorum_kernel::{CompactCollect, NodeId, inspect::Slot};
-use quorum_scene::{NodeStatus, NodeView, TimerView, words::say};
+use quorum_scene::{NodeStatus, NodeView, TimerView, i18n::say};
 use yew::{Html, NodeRef, Properties, classes, component, html};
 
 use crate::{components::tone_class, t};
@@ -279,7 +279,7 @@ pub struct CaptionMarkProps {
 
 #[component]
 pub fn CaptionMark(CaptionMarkProps { node, caption, paused_at_us }: &CaptionMarkProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let class = classes!("caption", tone_class(node.tone), caption.text.compact.then_some("compact"));
     // Relative to the node, so that both move together.
     let at = caption.baseline() - caption.node_at;
@@ -289,7 +289,7 @@ pub fn CaptionMark(CaptionMarkProps { node, caption, paused_at_us }: &CaptionMar
     let lines = strong.chain(caption.text.small.iter().map(|line| ("small", line)));
     let mut painters = Painters::at(paused_at_us.unwrap_or_default());
     let timer = node.timers.first().filter(|_| caption.text.has_timer && paused_at_us.is_some());
-    let timer = timer.map(|timer| timer_words(timer, x.clone(), line_at(caption.text.lines() - 1), &mut painters));
+    let timer = timer.map(|timer| timer_label(timer, x.clone(), line_at(caption.text.lines() - 1), &mut painters));
     use_painters(painters);
     html! {
         <g {class} style={translate_style(caption.node_at)} text-anchor={caption.anchor} aria-hidden="true"
@@ -306,7 +306,7 @@ pub fn CaptionMark(CaptionMarkProps { node, caption, paused_at_us }: &CaptionMar
 }
 
 /// A timer's remaining time, such as “election in 23 ms”. A painter keeps it up to date.
-fn timer_words(timer: &TimerView, x: String, y: String, painters: &mut Painters) -> Html {
+fn timer_label(timer: &TimerView, x: String, y: String, painters: &mut Painters) -> Html {
     let words = NodeRef::default();
     let painted = words.clone();
     let shown = Cell::new(None);

@@ -2,7 +2,7 @@
 
 use gloo::events::EventListener;
 use quorum_kernel::{NodeId, inspect::Field};
-use quorum_scene::{Fate, FlightView, LinkView, NodeView, Scene, words::say};
+use quorum_scene::{Fate, FlightView, LinkView, NodeView, Scene, i18n::say};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement, Node};
 use yew::{
@@ -12,7 +12,7 @@ use yew::{
 
 use crate::{
     components::{draw_icon, tone_class},
-    controls::{leaves, left_words},
+    controls::{allowed_actions_text, allows},
     stage_props::Selection,
     t,
 };
@@ -129,7 +129,7 @@ pub struct CardProps {
 
 #[component]
 pub fn Card(props: &CardProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let CardProps { subject, at, allowed, on_action, on_close } = props;
     let allowed = allowed.as_deref();
     let card = use_node_ref();
@@ -156,10 +156,10 @@ pub fn Card(props: &CardProps) -> Html {
             { head(subject) }
             if !actions.is_empty() { { action_buttons(actions, allowed, on_action) } }
             if let Subject::Message(flight) = subject {
-                if flight.fate == Fate::Flying && leaves(allowed, "delay") { { delay_form(&flight.id, on_action) } }
+                if flight.fate == Fate::Flying && allows(allowed, "delay") { { delay_form(&flight.id, on_action) } }
             }
             if let Subject::Node { node, samples, .. } = subject {
-                if !samples.is_empty() && leaves(allowed, "invoke") {
+                if !samples.is_empty() && allows(allowed, "invoke") {
                     { request_form(node.id, samples, on_action) }
                 }
             }
@@ -172,11 +172,11 @@ pub fn Card(props: &CardProps) -> Html {
 fn action_buttons(actions: Vec<StageAction>, allowed: Option<&[String]>, on_action: &Callback<String>) -> Html {
     let all = actions.len();
     let offered: Vec<_> =
-        actions.into_iter().filter(|action| action.labels.iter().all(|label| leaves(allowed, label))).collect();
-    let barred = allowed.filter(|_| offered.len() < all).map(left_words);
+        actions.into_iter().filter(|action| action.labels.iter().all(|label| allows(allowed, label))).collect();
+    let barred = allowed.filter(|_| offered.len() < all).map(allowed_actions_text);
     html! {
         <>
-            <div class="deeds">{ for offered.into_iter().map(|action| button(action, on_action)) }</div>
+            <div class="card-actions">{ for offered.into_iter().map(|action| button(action, on_action)) }</div>
             if let Some(words) = barred { <p class="card-note" data-barred="">{ words }</p> }
         </>
     }
@@ -186,7 +186,7 @@ fn button(action: StageAction, on_action: &Callback<String>) -> Html {
     let on_action = on_action.clone();
     let onclick = move |_| action.labels.iter().for_each(|label| on_action.emit(label.clone()));
     html! {
-        <button class={action.is_fault.then_some("harms")} {onclick} data-deed={action.key.to_string()} aria-keyshortcuts={action.key.to_string()}>
+        <button class={action.is_fault.then_some("destructive")} {onclick} data-shortcut={action.key.to_string()} aria-keyshortcuts={action.key.to_string()}>
             { draw_icon(action.icon) }<span>{ action.words }</span><kbd>{ action.key.to_ascii_uppercase().to_string() }</kbd>
         </button>
     }
@@ -296,7 +296,7 @@ fn move_focus(card: &NodeRef, step: i32) {
 #[yew::hook]
 fn use_focus_inside(card: NodeRef) {
     use_effect_with(card, |card| {
-        let first = card.cast::<Element>().and_then(|card| card.query_selector(".deeds button").ok().flatten());
+        let first = card.cast::<Element>().and_then(|card| card.query_selector(".card-actions button").ok().flatten());
         if let Some(target) = first.and_then(|first| first.dyn_into().ok()).or_else(|| card.cast::<HtmlElement>()) {
             let _ = target.focus();
         }

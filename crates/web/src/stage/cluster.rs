@@ -3,7 +3,7 @@
 use std::{cell::Cell, rc::Rc};
 
 use quorum_kernel::{NodeId, Text};
-use quorum_scene::{Fate, LinkView, NodeView, Scene, words::say};
+use quorum_scene::{Fate, LinkView, NodeView, Scene, i18n::say};
 use yew::{
     Callback, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, UseStateHandle, component, hook, html, use_context,
     use_memo, use_mut_ref, use_node_ref, use_state_eq,
@@ -11,7 +11,7 @@ use yew::{
 
 use crate::{
     components::Deferred,
-    controls::{answer_class, answer_nodes, leaves, left},
+    controls::{allowed_verbs, allows, answer_class, answer_nodes},
     playback::{Frames, Turn},
     stage_props::Selection,
     state::Motion,
@@ -82,7 +82,7 @@ struct OpenCard {
 /// The cluster view.
 #[component]
 pub fn Cluster(props: &ClusterProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let ClusterProps { selected, .. } = props;
     let scene = &use_last_tallies(&props.scene);
     let (canvas, drawing) = (use_node_ref(), use_node_ref());
@@ -142,7 +142,7 @@ pub fn Cluster(props: &ClusterProps) -> Html {
             close.emit(true);
         })
     };
-    let allowed = left(scene).map(<[String]>::to_vec);
+    let allowed = allowed_verbs(scene).map(<[String]>::to_vec);
     // Idle links are invisible, unless the learner is asked to cut some and can't drag nodes across a wall instead.
     let shows_links = allowed.iter().flatten().any(|verb| verb == "cut") && !all_can_cross(scene);
     let still_at_us = frames.is_none().then_some(scene.clock.now_us as f64);
@@ -244,7 +244,7 @@ fn use_picture(
 ) -> Option<Rc<Picture>> {
     let before = use_mut_ref(|| None::<Rc<Picture>>);
     // The layout depends on the length of the text, and so on the language.
-    let language = crate::hooks::use_words().languages.spoken;
+    let language = crate::hooks::use_translation().languages.spoken;
     let note_ids: Vec<String> = notes.iter().map(|note| note.id.clone()).collect();
     let picture = use_memo((scene, size, selected, motion, language, note_ids), move |(scene, size, selected, ..)| {
         let mut before = before.borrow_mut();
@@ -325,7 +325,7 @@ fn links(scene: &Scene, picture: &Picture, selected: Option<&Selection>) -> Html
     // If the learner can't heal a client's links anyway, its area says enough.
     let is_shaded = |link: &LinkView| {
         let has_area = areas.iter().any(|area| [link.a, link.b].contains(&area.client));
-        has_area && link.cut_ab && link.cut_ba && !leaves(left(scene), "heal")
+        has_area && link.cut_ab && link.cut_ba && !allows(allowed_verbs(scene), "heal")
     };
     let links = scene.links.iter().filter(in_reach).filter(|link| !is_shaded(link));
     html! { <><g>{ for areas.iter().map(reach_mark) }</g><Links links={place_links(links, picture, selected)} layer={Layer::Lines} /></> }

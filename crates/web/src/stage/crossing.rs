@@ -3,7 +3,7 @@
 use quorum_kernel::{NodeId, inspect::Arrangement};
 use quorum_scene::Scene;
 
-use crate::controls::{answer_nodes, leaves, left};
+use crate::controls::{allowed_verbs, allows, answer_nodes};
 
 use super::{layout::Wall, partition::Partition, picture::Picture};
 
@@ -13,7 +13,7 @@ pub fn crossing(scene: &Scene, id: NodeId) -> Option<Vec<String>> {
     let ids: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();
     let labels = Partition::of(&ids, &scene.links).crossing(id, &scene.links)?;
     let has_walls = !matches!(scene.arrangement, Arrangement::Ring(_) | Arrangement::Buckets(_));
-    (has_walls && ["cut", "heal"].iter().all(|verb| leaves(left(scene), verb))).then_some(labels)
+    (has_walls && ["cut", "heal"].iter().all(|verb| allows(allowed_verbs(scene), verb))).then_some(labels)
 }
 
 /// Whether every node can move to the other side of a partition, so that the reader doesn't need single links.

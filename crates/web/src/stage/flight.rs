@@ -3,7 +3,7 @@
 use std::{cell::Cell, sync::Arc};
 
 use quorum_kernel::inspect::{Field, FieldValue};
-use quorum_scene::{Fate, FlightView, words::say};
+use quorum_scene::{Fate, FlightView, i18n::say};
 use yew::{Html, NodeRef, Properties, classes, component, html, use_context};
 
 use crate::{components::tone_class, playback::Frames, t};
@@ -70,7 +70,7 @@ pub struct FlightMarkProps {
 /// A message's glyph and label. It's a component, so that an event doesn't draw all messages of a crowd again.
 #[component]
 pub fn FlightMark(props: &FlightMarkProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let &FlightMarkProps { ref flight, path, ref spot, brief, selected, open, still_at_us } = props;
     let spot = spot.as_ref();
     let now = use_context::<Frames>().map(|frames| frames.now()).or(still_at_us).unwrap_or_default();
@@ -151,7 +151,7 @@ fn name_line(flight: &FlightView, brief: bool) -> String {
 fn second_line(flight: &FlightView, left_us: u64) -> String {
     match &flight.fate {
         Fate::Flying => match &flight.expected_loss {
-            Some(why) => t!("stage-doomed", why = say(why)),
+            Some(why) => t!("stage-will-be-lost", why = say(why)),
             None => t!("stage-reaches", node = flight.to, us = left_us),
         },
         Fate::Held => t!("stage-held", node = flight.to),

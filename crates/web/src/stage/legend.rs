@@ -1,6 +1,6 @@
 //! The legend below the stage: one item per kind of message.
 
-use quorum_scene::{LegendItem, words::say};
+use quorum_scene::{LegendItem, i18n::say};
 use yew::{Html, Properties, component, html};
 
 use crate::{components::draw_glyph, t};
@@ -12,7 +12,7 @@ pub struct LegendProps {
 
 #[component]
 pub fn Legend(LegendProps { items }: &LegendProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     html! {
         <ul class="legend" aria-label={t!("stage-legend")}>
             { for items.iter().map(|item| html! { <li>{ draw_glyph(item.look) }{ say(&item.words) }</li> }) }

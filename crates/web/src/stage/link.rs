@@ -123,7 +123,7 @@ pub enum Layer {
 /// One layer of the links. Few events change a link, so this is rarely rendered again.
 #[component]
 pub fn Links(props: &LinksProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let draw = |PlacedLink { link, segment, cut, is_chosen }: &PlacedLink| match props.layer {
         Layer::Lines => link_mark(link, segment, cut.as_ref(), *is_chosen),
         Layer::FocusTargets => link_focus(link, segment, *is_chosen),

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use quorum_kernel::inspect::Tone;
-use quorum_scene::{NodeStatus, NodeView, TimerView, words::say};
+use quorum_scene::{NodeStatus, NodeView, TimerView, i18n::say};
 use yew::{Classes, Html, NodeRef, Properties, classes, component, html};
 
 use crate::{
@@ -26,7 +26,7 @@ const ARC_STEPS: f64 = 500.0;
 /// The CSS classes that highlight or dim a node. `in_caption` means that the event's caption is about it. `in_past` says
 /// whether it's part of the causal past that's shown, and is `None` if none is shown.
 pub fn node_accents(selected: bool, in_caption: bool, in_past: Option<bool>) -> Classes {
-    classes!(selected.then_some("selected"), in_caption.then_some("told"), past_class(in_past))
+    classes!(selected.then_some("selected"), in_caption.then_some("in-caption"), past_class(in_past))
 }
 
 /// What a click on a node does: it opens the node's card, or answers the lesson's question.
@@ -50,7 +50,7 @@ pub struct NodeMarkProps {
 /// A node. It's a component, because an event leaves most nodes as they are.
 #[component]
 pub fn NodeMark(props: &NodeMarkProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let &NodeMarkProps { ref node, ref place, ref stage, ref accents, fenced, button } = props;
     let mut painters = Painters::default();
     let timer = node.timers.first().filter(|_| node.status != NodeStatus::Down);
@@ -101,7 +101,7 @@ pub fn NodeMark(props: &NodeMarkProps) -> Html {
 
 /// While a causal past is shown, nodes outside of it are dimmed.
 fn past_class(in_past: Option<bool>) -> Option<&'static str> {
-    in_past.map(|in_past| if in_past { "kin" } else { "aside" })
+    in_past.map(|in_past| if in_past { "related" } else { "aside" })
 }
 
 /// The box of the pill below a node's center. It's moved sideways if it would leave the stage.

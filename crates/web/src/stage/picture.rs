@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use quorum_kernel::{CompactSort, NodeId, Text};
-use quorum_scene::{Fate, FlightView, LinkView, Scene, words::say};
+use quorum_scene::{Fate, FlightView, LinkView, Scene, i18n::say};
 
 use crate::{stage_props::Selection, state::Motion};
 

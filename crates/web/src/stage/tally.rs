@@ -2,7 +2,7 @@
 //! many votes as are needed.
 
 use quorum_kernel::inspect::{Tally, TallyVote, VoteState};
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 use yew::{Html, html};
 
 use crate::t;

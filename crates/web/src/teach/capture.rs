@@ -18,7 +18,7 @@ pub struct CaptureDialogProps {
 
 #[component]
 pub fn CaptureDialog(props: &CaptureDialogProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let session = props.session.clone();
     let step = use_task((), async move { Tools::default().ask(&ToolRequest::Capture(session.save().await?)).await });
     let body = when_loaded(&step, t!("capture-running"), |step: &CapturedStep| {

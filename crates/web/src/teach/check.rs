@@ -6,7 +6,7 @@ use quorum_kernel::Text;
 use quorum_lesson::{Bundle, Lesson, ToolRequest};
 use quorum_scene::{
     check_texts,
-    words::{ENGLISH, say},
+    i18n::{ENGLISH, say},
 };
 use yew::{Callback, Html, Properties, component, html};
 
@@ -25,7 +25,7 @@ pub struct CheckDialogProps {
 
 #[component]
 pub fn CheckDialog(props: &CheckDialogProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let problems = use_task((), check(props.bundle.clone()));
     let result = when_loaded(&problems, t!("check-running"), |problems| {
         html! {

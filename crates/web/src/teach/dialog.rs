@@ -34,7 +34,7 @@ pub fn guide_href(language: &str) -> String {
 
 #[component]
 pub fn TeachDialog(props: &TeachDialogProps) -> Html {
-    let language = crate::hooks::use_words().languages.spoken;
+    let language = crate::hooks::use_translation().languages.spoken;
     let lesson = props.lesson.clone();
     let link = use_task((), async move {
         let Some(lesson) = lesson else { return Ok(String::new()) };

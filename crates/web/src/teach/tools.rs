@@ -10,7 +10,7 @@ use futures_channel::oneshot;
 use gloo::timers::callback::Timeout;
 use quorum_kernel::Text;
 use quorum_lesson::{GRADING_MS_MAX, Lesson, ToolRequest};
-use quorum_scene::{WorkerMessage, words};
+use quorum_scene::{WorkerMessage, i18n};
 use serde::de::DeserializeOwned;
 use wasm_bindgen::JsValue;
 
@@ -71,7 +71,7 @@ fn has_code(request: &ToolRequest) -> bool {
 fn read(data: JsValue) -> Option<String> {
     data.as_string().or_else(|| {
         let WorkerMessage::Ready(text) = crate::engine::read(data)? else { return None };
-        words::extend(&text);
+        i18n::extend(&text);
         Some(text)
     })
 }

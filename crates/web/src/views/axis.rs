@@ -47,7 +47,7 @@ pub fn draw_axis(scale: &Scale) -> Html {
         { for ticks.iter().map(|us| {
             let x = scale.x(*us as f64);
             let (anchor, x) = if x < 16.0 { ("start", 2.0) } else if x > scale.width - 20.0 { ("end", scale.width) } else { ("middle", x) };
-            html! { <text key={*us} x={format!("{x:.1}")} y="12" text-anchor={anchor}>{ scale.tick_words(*us, step) }</text> }
+            html! { <text key={*us} x={format!("{x:.1}")} y="12" text-anchor={anchor}>{ scale.tick_text(*us, step) }</text> }
         }) }
     }
 }

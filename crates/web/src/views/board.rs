@@ -1,7 +1,7 @@
 //! A table with one row per node, which shows what the node knows.
 
 use quorum_kernel::inspect::{Board, BoardRow, Cell};
-use quorum_scene::{NodeStatus, Scene, words::say};
+use quorum_scene::{NodeStatus, Scene, i18n::say};
 use yew::{Html, html};
 
 use crate::{

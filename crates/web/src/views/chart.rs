@@ -1,6 +1,6 @@
 //! Bar charts. The engine computes the shapes, and the same numbers are also shown as a table.
 
-use quorum_scene::{Anchor, Ink, Plot, PlotRow, Shape, words::say};
+use quorum_scene::{Anchor, Ink, Plot, PlotRow, Shape, i18n::say};
 use yew::{Html, html};
 
 use crate::{components::tone_class, t};
@@ -49,7 +49,7 @@ fn shape(shape: &Shape) -> Html {
             let points: Vec<String> = points.iter().map(|(x, y)| format!("{x},{y}")).collect();
             html! { <polyline class={class(*ink)} points={points.join(" ")} /> }
         }
-        Shape::Words { at: (x, y), anchor, words, ink } => {
+        Shape::Text { at: (x, y), anchor, words, ink } => {
             let anchor = match anchor {
                 Anchor::Start => "start",
                 Anchor::Middle => "middle",

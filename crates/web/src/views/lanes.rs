@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorum_kernel::CompactSort;
-use quorum_scene::{BarView, LaneView, LanesView, PointView, Scene, words::say};
+use quorum_scene::{BarView, LaneView, LanesView, PointView, Scene, i18n::say};
 use yew::{Html, NodeRef, Properties, component, html, use_node_ref};
 
 use super::{
@@ -32,7 +32,7 @@ pub struct LanesProps {
 
 #[component]
 pub fn Lanes(props: &LanesProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let LanesProps { scene, lanes, axis } = props;
     let track = use_node_ref();
     let width = use_width(&track, 560.0);
@@ -82,7 +82,7 @@ fn draw_down((from, to): (u64, Option<u64>), scale: &Scale, now_us: u64) -> Opti
     let (left, right) = (scale.x(from as f64).max(0.0), scale.x(to.unwrap_or(now_us) as f64).min(scale.width));
     let style = format!("left:{left:.1}px;width:{:.1}px", right - left);
     (right >= left)
-        .then(|| html! { <i key={format!("down {from}")} class="lane-down" {style} title={down_words((from, to))} /> })
+        .then(|| html! { <i key={format!("down {from}")} class="lane-down" {style} title={down_text((from, to))} /> })
 }
 
 fn draw_bar(bar: &BarView, placed: &PlacedBar, scale: &Scale, painters: &mut Painters) -> Html {
@@ -107,7 +107,7 @@ fn draw_bar(bar: &BarView, placed: &PlacedBar, scale: &Scale, painters: &mut Pai
     let tick = tick.filter(|(x, _)| (0.0..=scale.width).contains(x));
     html! {
         <div key={format!("{} {row}", bar.from_us)} class={format!("{class} {}", tone_class(bar.tone))}
-            style={format!("top:{:.1}px", row as f64 * ROW)} title={bar_words(bar)}>
+            style={format!("top:{:.1}px", row as f64 * ROW)} title={bar_text(bar)}>
             if let Some(room) = words {
                 <span style={format!("left:{left:.1}px;max-width:{room:.1}px")}>{ if bar.faulty { "✕ " } else { "" } }{ say(&bar.label) }</span>
             }
@@ -120,7 +120,7 @@ fn draw_bar(bar: &BarView, placed: &PlacedBar, scale: &Scale, painters: &mut Pai
 fn draw_point(point: &PointView, scale: &Scale) -> Option<Html> {
     let x = scale.x(point.at_us as f64);
     let class = format!("point {}", tone_class(point.tone));
-    let words = point_words(point);
+    let words = point_text(point);
     (0.0..=scale.width).contains(&x).then(|| {
         html! { <i key={format!("{} {words}", point.at_us)} {class} style={format!("left:{x:.1}px")} title={words.clone()} /> }
     })
@@ -128,9 +128,9 @@ fn draw_point(point: &PointView, scale: &Scale) -> Option<Html> {
 
 /// The lane for screen readers: a list of sentences, sorted by time.
 fn screen_reader_list(lane: &LaneView) -> Html {
-    let bars = lane.bars.iter().map(|bar| (bar.from_us, bar_words(bar)));
-    let points = lane.points.iter().map(|point| (point.at_us, point_words(point)));
-    let down = lane.down.iter().map(|down| (down.0, down_words(*down)));
+    let bars = lane.bars.iter().map(|bar| (bar.from_us, bar_text(bar)));
+    let points = lane.points.iter().map(|point| (point.at_us, point_text(point)));
+    let down = lane.down.iter().map(|down| (down.0, down_text(*down)));
     let mut all: Vec<(u64, String)> = bars.chain(points).chain(down).collect();
     all.compact_sort_by_key(|(at, _)| *at);
     if all.is_empty() {
@@ -139,11 +139,11 @@ fn screen_reader_list(lane: &LaneView) -> Html {
     html! { <ol class="sr">{ for all.into_iter().map(|(_, words)| html! { <li>{ words }</li> }) }</ol> }
 }
 
-fn bar_words(bar: &BarView) -> String {
+fn bar_text(bar: &BarView) -> String {
     let label = bar.label.clone();
     let mut words = match bar.to_us {
-        Some(to) => t!("bar-said", label = label, from = bar.from_us, to = to),
-        None => t!("bar-said-open", label = label, from = bar.from_us),
+        Some(to) => t!("bar-description", label = label, from = bar.from_us, to = to),
+        None => t!("bar-description-open", label = label, from = bar.from_us),
     };
     if let Some((us, number)) = bar.tick {
         words = format!("{words}; {}", t!("bar-tick", n = number, us = us));
@@ -151,13 +151,13 @@ fn bar_words(bar: &BarView) -> String {
     if bar.faulty { format!("{words}; {}", t!("bar-faulty")) } else { words }
 }
 
-fn point_words(point: &PointView) -> String {
-    t!("point-said", label = point.label.clone(), us = point.at_us)
+fn point_text(point: &PointView) -> String {
+    t!("point-description", label = point.label.clone(), us = point.at_us)
 }
 
-fn down_words((from, to): (u64, Option<u64>)) -> String {
+fn down_text((from, to): (u64, Option<u64>)) -> String {
     match to {
-        Some(to) => t!("down-said", from = from, to = to),
-        None => t!("down-said-open", from = from),
+        Some(to) => t!("down-description", from = from, to = to),
+        None => t!("down-description-open", from = from),
     }
 }

@@ -59,7 +59,7 @@ impl Scale {
     }
 
     /// A tick's label in seconds, with as many digits as the distance between ticks requires.
-    pub fn tick_words(&self, us: u64, step_us: u64) -> String {
+    pub fn tick_text(&self, us: u64, step_us: u64) -> String {
         let digits = if step_us >= 1_000_000 {
             0
         } else if step_us >= 100_000 {

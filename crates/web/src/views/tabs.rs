@@ -1,7 +1,7 @@
 //! The tabs above the stage: the cluster, and the run's other views.
 
 use quorum_kernel::Text;
-use quorum_scene::{Scene, ViewTab, words::say};
+use quorum_scene::{Scene, ViewTab, i18n::say};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::{Callback, Html, NodeRef, html};

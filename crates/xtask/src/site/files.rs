@@ -12,7 +12,7 @@ pub struct Files(pub BTreeMap<String, Vec<u8>>);
 impl Files {
     /// The codes of the site's languages other than English.
     pub fn translations(&self) -> Vec<String> {
-        self.0.keys().filter_map(|path| Some(path.strip_prefix("words/")?.strip_suffix(".ftl")?.to_owned())).collect()
+        self.0.keys().filter_map(|path| Some(path.strip_prefix("locales/")?.strip_suffix(".ftl")?.to_owned())).collect()
     }
 
     pub fn add(&mut self, path: impl Into<String>, content: impl Into<Vec<u8>>) {

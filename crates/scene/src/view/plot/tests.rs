@@ -33,7 +33,7 @@ fn lines(plot: &Plot, of: Ink) -> Vec<i32> {
 /// The text written with this ink.
 fn words(plot: &Plot, of: Ink) -> Vec<String> {
     let words = |shape: &Shape| match shape {
-        Shape::Words { words, ink, .. } if *ink == of => Some(words.to_string()),
+        Shape::Text { words, ink, .. } if *ink == of => Some(words.to_string()),
         _ => None,
     };
     plot.shapes.iter().filter_map(words).collect()
@@ -81,7 +81,7 @@ fn all_shapes_lie_within_the_drawing_whatever_the_values() {
                     inside(*at) && inside((at.0 + size.0.cast_signed(), at.1 + size.1.cast_signed()))
                 }
                 Shape::Line { points, .. } => points.len() > 1 && points.iter().all(|point| inside(*point)),
-                Shape::Words { at, .. } => inside(*at),
+                Shape::Text { at, .. } => inside(*at),
             };
             assert!(within, "{shape:?} in {} × {}", plot.width, plot.height);
         }

@@ -7,7 +7,7 @@ use std::{collections::BTreeMap, rc::Rc};
 
 use branch_rows::{BranchRows, LINE, ROW, TONES, marks};
 use past::draw_past;
-use quorum_scene::{BranchView, Command, Scene, words};
+use quorum_scene::{BranchView, Command, Scene, i18n};
 use web_sys::{Element, PointerEvent};
 use yew::{Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_node_ref};
 
@@ -35,7 +35,7 @@ const CHAR_PX: f64 = 6.2;
 /// The timeline below the controls.
 #[component]
 pub fn TimelineView(props: &TimelineViewProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let scene = &props.scene;
     let (timeline, clock) = (&scene.timeline, &scene.clock);
     let place = use_node_ref();
@@ -143,15 +143,15 @@ fn use_scrub(scene: &Rc<Scene>, scale: Scale, place: &NodeRef, on_jump: Callback
 fn branch_button(branch: &BranchView, current: u32, on_jump: &Callback<Command>) -> Html {
     let id = branch.id;
     let here = id == current;
-    let default_words = if branch.parent.is_none() { t!("trunk") } else { t!("left-alone") };
-    let words = first_action(branch).unwrap_or_else(|| default_words.clone());
-    let said = match (&branch.without, branch.first_action.as_deref()) {
+    let default_text = if branch.parent.is_none() { t!("trunk") } else { t!("left-alone") };
+    let words = first_action(branch).unwrap_or_else(|| default_text.clone());
+    let description = match (&branch.without, branch.first_action.as_deref()) {
         (Some(_), _) => t!("trunk-words", letter = branch.letter.as_str(), words = words.as_str()),
         (None, Some(action)) => t!("branch-words", letter = branch.letter.as_str(), act = action, us = branch.from_us),
-        (None, None) => t!("trunk-words", letter = branch.letter.as_str(), words = default_words),
+        (None, None) => t!("trunk-words", letter = branch.letter.as_str(), words = default_text),
     };
     html! {
-        <button key={id} data-branch={id.to_string()} aria-pressed={here.to_string()} title={said}
+        <button key={id} data-branch={id.to_string()} aria-pressed={here.to_string()} title={description}
             onclick={on_jump.reform(move |_| Command::Branch { id })}>
             <b>{ &branch.letter }</b><span>{ words }</span>
         </button>
@@ -227,8 +227,8 @@ fn draw_eras(scene: &Scene, rows: &BranchRows<'_>, scale: &Scale) -> Vec<Html> {
     for era in &scene.timeline.eras {
         let ends = era.to_us.map_or(f64::INFINITY, |to_us| scale.x(to_us as f64));
         let start = scale.x(era.from_us as f64);
-        let said = words::say(&era.words);
-        let long = crate::typography::columns(&said) as f64 * CHAR_PX;
+        let description = i18n::say(&era.words);
+        let long = crate::typography::columns(&description) as f64 * CHAR_PX;
         // If an era began before the visible part, its name is at the left edge.
         let x = start.max(2.0);
         let other_row = era.to_us.is_some_and(|to_us| rows.row_at(to_us) != rows.row_at(era.from_us));
@@ -245,7 +245,7 @@ fn draw_eras(scene: &Scene, rows: &BranchRows<'_>, scale: &Scale) -> Vec<Html> {
         drawn.push(html! {
             <g key={format!("era {}", era.from_us)} class="era">
                 if era.from_us > 0 && start > 0.0 { <path d={format!("M{start:.1} {tick:.1}v16")} /> }
-                <text x={format!("{:.1}", x + 5.0)} y={format!("{baseline:.1}")}>{ said }</text>
+                <text x={format!("{:.1}", x + 5.0)} y={format!("{baseline:.1}")}>{ description }</text>
             </g>
         });
     }

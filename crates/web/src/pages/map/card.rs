@@ -2,7 +2,7 @@
 
 use quorum_kernel::{Arg, Text};
 use quorum_lesson::{SavedProgress, Summary};
-use quorum_scene::words::{ENGLISH, say};
+use quorum_scene::i18n::{ENGLISH, say};
 use web_sys::HtmlElement;
 use yew::{
     Callback, Html, NodeRef, Properties, UseStateHandle, classes, component, html, use_effect_with, use_node_ref,
@@ -12,7 +12,7 @@ use yew::{
 use super::{LessonStatus, Stop};
 use crate::{
     components::draw_icon,
-    hooks::{DeletedProgress, Loaded, forget_progress, restore_progress, use_words},
+    hooks::{DeletedProgress, Loaded, forget_progress, restore_progress, use_translation},
     route::Route,
     t,
 };
@@ -36,7 +36,7 @@ pub struct LessonCardProps {
 
 #[component]
 pub fn LessonCard(props: &LessonCardProps) -> Html {
-    use_words();
+    use_translation();
     let stop = &props.stop;
     // The deleted progress, so that it can be restored. `turns` counts how often it was deleted and restored.
     let forgotten = use_state_eq(|| None::<DeletedProgress>);

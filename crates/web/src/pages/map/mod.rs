@@ -10,7 +10,7 @@ mod ways;
 
 use gloo::timers::callback::Timeout;
 use quorum_kernel::{CompactSort, Text};
-use quorum_scene::words::known;
+use quorum_scene::i18n::known;
 use web_sys::Element;
 use yew::{
     Callback, Html, NodeRef, Properties, component, hook, html, use_callback, use_effect, use_effect_with,
@@ -25,7 +25,7 @@ use self::{
 };
 use crate::{
     browser::matches_media,
-    hooks::{use_width, use_words},
+    hooks::{use_translation, use_width},
     t,
 };
 
@@ -38,7 +38,7 @@ pub struct LessonMapProps {
 
 #[component]
 pub fn LessonMap(props: &LessonMapProps) -> Html {
-    use_words();
+    use_translation();
     let LessonMapProps { plan, on_change } = props;
     let map = use_node_ref();
     // The lesson with the pointer or the focus.

@@ -6,7 +6,7 @@ use quorum_lesson::{SavedProgress, Summary};
 use super::layout::{Spot, place};
 use crate::{
     hooks::{Loaded, load_progress},
-    pages::catalogue::CatalogueUnit,
+    pages::catalog::CatalogUnit,
 };
 
 /// How far the learner is in a lesson.
@@ -63,7 +63,7 @@ pub struct Plan {
 
 impl Plan {
     /// Creates the map from the units and the progress that's stored in the browser now.
-    pub fn of(listed: &[CatalogueUnit]) -> Self {
+    pub fn of(listed: &[CatalogUnit]) -> Self {
         let mut stops: Vec<Stop> = Vec::new();
         for (unit, listed) in listed.iter().enumerate() {
             for (id, summary) in &listed.lessons {

@@ -4,7 +4,7 @@ use quorum_kernel::{
     Arg, CompactSort,
     inspect::{Ring, RingArc, RingKey},
 };
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 
 use super::places::{arc_len, per_mille};
 use crate::t;
@@ -60,7 +60,8 @@ pub fn share(positions: u64) -> String {
 fn describe_arc(ring: &Ring, arc: &RingArc) -> String {
     let point = ring.points.iter().find(|point| point.at == arc.to && point.node == arc.owner);
     let owner = point.map_or_else(|| arc.owner.to_string(), |point| point.tag.clone());
-    let owns = t!("ring-arc-said", owner = owner, from = hex(arc.from), to = hex(arc.to), share = share(arc_len(arc)));
+    let owns =
+        t!("ring-arc-description", owner = owner, from = hex(arc.from), to = hex(arc.to), share = share(arc_len(arc)));
     match arc.moving_to {
         Some(to) => format!("{owns} {}", t!("ring-arc-moves", to = to)),
         None => owns,
@@ -74,7 +75,7 @@ fn describe_key(key: &RingKey) -> String {
         Some((first, [])) => t!("ring-key-alone", key = key.key.as_str(), at = at, first = *first),
         Some((first, copies)) => {
             let copies: Vec<Arg> = copies.iter().map(|node| Arg::from(*node)).collect();
-            t!("ring-key-said", key = key.key.as_str(), at = at, first = *first, copies = copies)
+            t!("ring-key-description", key = key.key.as_str(), at = at, first = *first, copies = copies)
         }
     };
     key.note.as_ref().map_or_else(|| description.clone(), |note| format!("{description} {}", say(note)))

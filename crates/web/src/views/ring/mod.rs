@@ -43,7 +43,7 @@ pub struct RingViewProps {
 /// The ring and its tables.
 #[component]
 pub fn RingView(props: &RingViewProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let ring = &props.ring;
     let place = use_node_ref();
     let width = use_width(&place, SIZE_MAX);
@@ -93,8 +93,8 @@ pub fn RingView(props: &RingViewProps) -> Html {
                 </div>
             </div>
             <div class="ring-words">
-                <p class="ring-said" aria-hidden="true">{ description.unwrap_or_else(|| t!("ring-hint")) }</p>
-                if ring.arcs.is_empty() { <p class="ring-said">{ t!("ring-no-places") }</p> }
+                <p class="ring-description" aria-hidden="true">{ description.unwrap_or_else(|| t!("ring-hint")) }</p>
+                if ring.arcs.is_empty() { <p class="ring-description">{ t!("ring-no-places") }</p> }
                 { tables::owners(ring, &nodes) }
                 { tables::keys(ring) }
                 { tables::arcs(ring) }

@@ -4,7 +4,7 @@ use quorum_kernel::{
     NodeId,
     inspect::{Arrangement, Ring, RingArc, RingKey, RingPoint},
 };
-use quorum_scene::{NodeView, Scene, words::say};
+use quorum_scene::{NodeView, Scene, i18n::say};
 use yew::{Callback, Html, classes, html};
 
 use super::{

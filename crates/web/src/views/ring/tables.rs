@@ -4,7 +4,7 @@ use quorum_kernel::{
     NodeId,
     inspect::{Ring, RingArc, RingKey},
 };
-use quorum_scene::words::say;
+use quorum_scene::i18n::say;
 use yew::{Html, html};
 
 use super::{

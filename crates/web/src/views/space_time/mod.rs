@@ -15,7 +15,7 @@ mod tools;
 
 use std::{rc::Rc, sync::Arc};
 
-use quorum_scene::{DiagramEvent, Scene, SpaceTime, words::say};
+use quorum_scene::{DiagramEvent, Scene, SpaceTime, i18n::say};
 use web_sys::{Element, MouseEvent};
 use yew::{Callback, Html, NodeRef, Properties, component, hook, html, use_context, use_node_ref, use_state_eq};
 
@@ -47,7 +47,7 @@ pub struct SpaceTimeProps {
 /// The diagram with its tools.
 #[component]
 pub fn SpaceTimeView(props: &SpaceTimeProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let SpaceTimeProps { session, scene, diagram } = props;
     let (area, frame, sheet) = (use_node_ref(), use_node_ref(), use_node_ref());
     let height = use_size(area.clone()).map_or(420.0, |size| size.y);
@@ -87,8 +87,8 @@ pub fn SpaceTimeView(props: &SpaceTimeProps) -> Html {
     let led = related.as_ref().map(|(_, relations, _)| {
         t!("diagram-related", causes = relations.count(Relation::Cause), effects = relations.count(Relation::Effect))
     });
-    let said = related.map(|(.., said)| said);
-    let value = said.iter().chain(&led).cloned().collect::<Vec<_>>().join(" ");
+    let description = related.map(|(.., description)| description);
+    let value = description.iter().chain(&led).cloned().collect::<Vec<_>>().join(" ");
     let (width, height) = (format!("{:.0}", paper.width()), format!("{:.0}", paper.height()));
     html! {
         <div class="diagram">
@@ -105,15 +105,15 @@ pub fn SpaceTimeView(props: &SpaceTimeProps) -> Html {
                     // A click doesn't move the focus, so that the arrow keys still control the run.
                     <div class="diagram-paper" onmousedown={|event: MouseEvent| event.prevent_default()}
                         style={format!("width:{:.0}px;height:{height}px", paper.width_of_all())}>
-                        <svg ref={sheet} class={if said.is_some() || past.is_some() { "sheet asking" } else { "sheet" }} aria-hidden="true"
+                        <svg ref={sheet} class={if description.is_some() || past.is_some() { "sheet asking" } else { "sheet" }} aria-hidden="true"
                             {width} {height} style={format!("left:{:.1}px", paper.left())}>
                             { drawn }
                         </svg>
                     </div>
                 </div>
             </div>
-            <p class="diagram-said" aria-hidden="true">
-                if let Some(said) = said { <b>{ said }</b>{ " " }{ led } } else {
+            <p class="diagram-description" aria-hidden="true">
+                if let Some(description) = description { <b>{ description }</b>{ " " }{ led } } else {
                     { scene.happened.iter().map(say).collect::<Vec<_>>().join(" ") }
                 }
             </p>

@@ -1,6 +1,6 @@
 //! The names of the nodes, to the left of their lanes. They stay there while the diagram scrolls.
 
-use quorum_scene::{Scene, words::say};
+use quorum_scene::{Scene, i18n::say};
 use yew::{Html, html};
 
 use super::paper::{Paper, Side};

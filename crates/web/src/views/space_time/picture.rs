@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_kernel::{CompactCollect, NodeId, inspect::Look};
 use quorum_scene::{
-    DiagramBar, DiagramBranch, DiagramEvent, DiagramFate, DiagramMessage, DiagramPlace, EventIcon, Scene, words::say,
+    DiagramBar, DiagramBranch, DiagramEvent, DiagramFate, DiagramMessage, DiagramPlace, EventIcon, Scene, i18n::say,
 };
 use yew::{Html, NodeRef, html};
 
@@ -110,7 +110,7 @@ impl Picture<'_> {
         let lines = spans.into_iter().map(|((node, _), (from, to))| {
             format!("M{:.1} {:.1}H{:.1}", self.paper.x(from), self.paper.y(side, node), self.paper.x(to))
         });
-        html! { <path class="lane-kin" d={lines.collect::<String>()} /> }
+        html! { <path class="lane-related" d={lines.collect::<String>()} /> }
     }
 
     fn draw_message(&self, side: Side, branch: &DiagramBranch, message: &DiagramMessage) -> Html {
@@ -126,7 +126,7 @@ impl Picture<'_> {
             class += " open";
         }
         if self.is_related(side, message) {
-            class += " kin";
+            class += " related";
         }
         let Segment { start, end } = way;
         let cross = if lost { format!("M{:.1} {:.1}l8 8m0-8l-8 8", end.x - 4.0, end.y - 4.0) } else { String::new() };
@@ -150,8 +150,8 @@ impl Picture<'_> {
         let relation = self.pointed.filter(|(at, _)| *at == side).map(|(_, relations)| relations.of(index));
         let related = match relation {
             None | Some(Relation::None) => "",
-            Some(Relation::Same) => " kin pointed",
-            Some(Relation::Cause | Relation::Effect) => " kin",
+            Some(Relation::Same) => " related pointed",
+            Some(Relation::Cause | Relation::Effect) => " related",
         };
         let has_ring = when == " here" || relation == Some(Relation::Same);
         let span = matches!(event.place, DiagramPlace::Links(_)).then(|| self.paper.span(side, event));
@@ -198,7 +198,7 @@ impl Picture<'_> {
                     set(&glyph, "transform", &transform);
                 });
             }
-            let related = if self.is_related(Side::Current, message) { " kin" } else { "" };
+            let related = if self.is_related(Side::Current, message) { " related" } else { "" };
             html! {
                 <g key={key(message)} class={format!("moving {}{related}", tone_class(message.look.tone))}>
                     <path ref={trail} d={line} />

@@ -1,7 +1,7 @@
 //! The tools above the diagram: which messages are shown, the branch to compare with, the zoom, and exports.
 
 use quorum_kernel::inspect::Look;
-use quorum_scene::{DiagramOptions, Scene, words::say};
+use quorum_scene::{DiagramOptions, Scene, i18n::say};
 use web_sys::{Event, HtmlElement, HtmlSelectElement, KeyboardEvent};
 use yew::{Callback, Html, Properties, TargetCast, component, html, use_node_ref, use_state_eq};
 
@@ -40,7 +40,7 @@ pub fn tools(
     };
     html! {
         <div class="diagram-tools">
-            <Panel name="kinds" icon="inspect" words={t!("diagram-messages")} note={hidden_words(options)}>
+            <Panel name="kinds" icon="inspect" words={t!("diagram-messages")} note={hidden_text(options)}>
                 <p>{ t!("diagram-messages-words") }</p>
                 <div class="diagram-kinds" role="group" aria-label={t!("diagram-messages")}>
                     { for scene.legend.iter().map(|item| kind_toggle(item.look, say(&item.words), options, on_options)) }
@@ -63,7 +63,7 @@ pub fn tools(
     }
 }
 
-fn hidden_words(options: &DiagramOptions) -> Option<String> {
+fn hidden_text(options: &DiagramOptions) -> Option<String> {
     (!options.hidden.is_empty()).then(|| t!("diagram-hidden", n = options.hidden.len()))
 }
 
@@ -133,7 +133,7 @@ struct PanelProps {
 /// A button that opens a small panel below it.
 #[component]
 fn Panel(props: &PanelProps) -> Html {
-    crate::hooks::use_words();
+    crate::hooks::use_translation();
     let open = use_state_eq(|| false);
     let button = use_node_ref();
     let close = {

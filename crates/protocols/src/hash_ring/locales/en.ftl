@@ -1,0 +1,183 @@
+# Consistent hashing.
+hash-ring = Consistent hashing
+hash-ring-mutant-drops-boundary = a node doesn’t hand over a key that’s exactly at the end of a range, so the key can be lost
+hash-ring-mutant-switches-early = a key changes owners before the new owner has received it
+hash-ring-mutant-same-node = several replicas of a key can end up on the same node
+hash-ring-mutant-serves-stale = a node answers clients that use an old view, even if the key has moved to another node
+hash-ring-mutant-writes-to-old = during a handover, writes only go to the old owners, so these writes can be lost
+hash-ring-mutant-copy-overwrites = during a handover, a node can overwrite a newer value with an older one
+hash-ring-setting-placement = Hashing scheme
+hash-ring-setting-virtual-nodes = Virtual nodes per server
+hash-ring-setting-replicas = Replicas per key
+hash-ring-setting-spare = Spare servers (not members at the start)
+
+# Things to try.
+hash-ring-try-1 = Tell c1 to store a few keys, for example with “put x 1”, and then to send “join n6”. The “Moved keys” tab shows how many copies had to be made. Does the “key mod n” hashing scheme need more copies?
+hash-ring-try-2 = Tell c1 to send “join n6”, and crash n6 before it has all its keys. Can you still read every key?
+hash-ring-try-3 = Crash one of a key’s three owners, then a second one. Can clients still read the key after the first crash? And after the second?
+
+# Properties, and why they are true or false.
+hash-ring-linearizable = No stale reads
+hash-ring-acknowledged-kept = Acknowledged writes have enough copies
+hash-ring-one-owner = Old and new owners never accept writes independently
+hash-ring-only-what-must-move = No key moves unnecessarily
+hash-ring-even-load = No server owns too much of the key space
+hash-ring-changes-end = Every membership change finishes
+hash-ring-keys-move = A key is handed over
+
+hash-ring-nothing-acknowledged = nothing has been acknowledged yet
+hash-ring-none-too-old = { $keys ->
+    [one] one key has an acknowledged value
+   *[other] { $keys } keys have acknowledged values
+}, and no read has returned an outdated value
+hash-ring-found-nothing = { $client } found no value for { $key }, although version { $floor } was acknowledged before { $client } sent its request
+hash-ring-found-too-old = { $client } read or wrote version { $version } of { $key }, although version { $floor } was acknowledged before { $client } sent its request
+hash-ring-held-by-none = version { $version } of { $key } was acknowledged, but no node stores this version or a newer one; it should be on at least { $needed ->
+    [one] one node
+   *[other] { $needed } nodes
+}
+hash-ring-held-by-few = version { $version } of { $key } was acknowledged, so at least { $needed } nodes need this version or a newer one, but no node other than { $nodes } has one
+hash-ring-all-held = { $keys ->
+    [one] one key has an acknowledged value, and this value is
+   *[other] { $keys } keys have acknowledged values, and each value is
+} stored on at least { $needed ->
+    [one] one node
+   *[other] { $needed } nodes
+}
+hash-ring-accepted-once = for every key, the old owners and the new owners can’t accept writes independently of each other
+hash-ring-accepted-twice = { $key }’s owners in view { $older } and its owners in view { $newer } would accept writes independently of each other
+hash-ring-moved-least = { $moved ->
+    [0] no key has been handed over yet
+    [one] one key has been handed over so far, and it had to move
+   *[other] { $moved } keys have been handed over so far, and all of them had to move
+}
+hash-ring-moved-too-many = this membership change moves { $moved } of { $keys } keys, although moving { $needed } would be enough
+hash-ring-moved-for-nothing = { $from } handed { $key } over to { $node } unnecessarily
+hash-ring-nobody-owns = there are no members
+hash-ring-owns-most = { $node } owns the largest part of the key space ({ $percent }%); a fair share is { $fair }%
+hash-ring-owns-too-much = { $node } owns { $percent }% of the key space, far more than its fair share of { $fair }%
+hash-ring-change-under-way = a membership change is in progress in view { $epoch }
+hash-ring-all-in-view = every running storage node uses view { $epoch }
+hash-ring-some-behind = nodes that don’t use view { $epoch } yet: { $nodes }
+hash-ring-none-moved = no key has been handed over yet
+hash-ring-some-moved = { $moved ->
+    [one] one key has
+   *[other] { $moved } keys have
+} been handed over so far
+
+# Nodes.
+hash-ring-badge = view { $epoch }
+hash-ring-view-settled = view { $epoch }: { $members }
+hash-ring-view-joining = view { $epoch }: { $members }; { $nodes } joining
+hash-ring-view-leaving = view { $epoch }: { $members }; { $nodes } leaving
+hash-ring-coordinator = manages membership
+hash-ring-coordinator-changing = new owners ready: { $ready } of { $needed }
+hash-ring-holds = keys stored: { $keys }
+hash-ring-takes-over = fetching keys ({ $heard } of { $needed } replies)
+hash-ring-has-all = has all its keys
+hash-ring-leaves = leaving
+hash-ring-no-member = not a member
+hash-ring-add = Add { $node }
+hash-ring-remove = Remove { $node }
+hash-ring-client-idle = idle client
+hash-ring-client-asks = waiting for an answer to “{ $request }”
+hash-ring-keeps-keys = keys on disk: { $keys }
+hash-ring-tally-query = Owners that answered ({ $client }: { $request })
+hash-ring-tally-store = Owners with the value ({ $client }: { $request })
+
+# Messages.
+hash-ring-look-query = Query
+hash-ring-look-value = Value
+hash-ring-look-store = Store
+hash-ring-look-stored = Stored
+hash-ring-look-stale = Stale
+hash-ring-look-change = Change
+hash-ring-look-changed = Changed
+hash-ring-look-announce = Announce
+hash-ring-look-ready = Ready
+hash-ring-look-pull = Pull
+hash-ring-look-copy = Copy
+
+# Notes.
+hash-ring-note-began = { $node } starts “{ $request }”
+hash-ring-note-read-nothing = { $node } finds no value for { $key }
+hash-ring-note-read = { $node } has read { $key } (version { $version })
+hash-ring-note-wrote = { $node } has stored { $key }
+hash-ring-note-corrected = { $node } gets a newer view from { $by } ({ $view })
+hash-ring-note-adopted = { $drops ->
+    [0] { $node } switches to { $view }
+    [one] { $node } deletes one key and switches to { $view }
+   *[other] { $node } deletes { $drops } keys and switches to { $view }
+}
+hash-ring-note-rejected = { $node } rejects { $client }’s request, because { $client } still uses view { $epoch }
+hash-ring-note-hands-over = { $node } sends { $keys ->
+    [0] no keys
+    [one] one key
+   *[other] { $keys } keys
+} to { $to }
+hash-ring-note-takes-over = { $node } receives { $keys ->
+    [0] nothing new
+    [one] one key
+   *[other] { $keys } keys
+} from { $from }
+hash-ring-note-has-all = { $node } has all its keys
+hash-ring-note-joins = { $server } is joining, so some keys have to move
+hash-ring-note-leaves = { $server } is leaving, so its keys have to move
+hash-ring-note-settles = The change is finished: the members are now { $members }
+hash-ring-era-begins = { $change }
+hash-ring-era-settles = view { $epoch }
+
+# Views.
+hash-ring-view-views = Membership
+hash-ring-view-views-about = The bars show which view each server uses. Each view has a number and a list of members. The bars have a different color while keys are being handed over. The dots show when a server sends keys, receives keys or rejects a request.
+hash-ring-lane-view = view { $epoch }
+hash-ring-lane-hands-over = sends { $keys ->
+    [0] no keys
+    [one] one key
+   *[other] { $keys } keys
+} to { $node }
+hash-ring-lane-takes-over = receives { $keys ->
+    [0] nothing new
+    [one] one new value
+   *[other] { $keys } new values
+} from { $node }
+hash-ring-lane-rejected = rejects { $client }’s request, because { $client } still uses view { $epoch }
+hash-ring-view-holdings = Stored keys
+hash-ring-view-holdings-about = Each server’s view, share of the key space, and stored keys. The share only counts each key’s first replica. In the list of keys, “x = 5 (2/c1)” means that x has the value 5 (version 2, written by c1).
+hash-ring-board-view = view
+hash-ring-board-share = share
+hash-ring-board-holds = keys
+hash-ring-percent = { $percent }%
+hash-ring-board-item = { $key } = { $value } ({ $version })
+hash-ring-circle = Ring
+hash-ring-circle-about = Start at a key and go clockwise. The first server you reach owns the key.
+hash-ring-buckets = Keys
+hash-ring-buckets-about = Each server with the keys that it owns.
+hash-ring-key-held = The newest value is { $value } (version { $version }). It’s stored on { $holders }.
+hash-ring-view-load = Load
+hash-ring-view-load-about = How many keys each node stores, including replicas. The line shows the ideal: all members store the same number of keys.
+hash-ring-view-moved = Moved keys
+hash-ring-view-moved-about = How many copies each membership change requires, calculated for the keys that exist now. The line shows the ideal: when a node joins or leaves, only its fair share of the keys is copied.
+hash-ring-chart-moved-nothing = Nothing has moved yet, because no node has joined or left. Tell a client to send “join n6”, for example.
+hash-ring-chart-no-nodes = There are no nodes to show.
+hash-ring-view-placements = Moved keys by scheme
+hash-ring-view-placements-about = How many keys each scheme would have moved so far, tested with 1,000 sample keys. The line shows the ideal: when a node joins or leaves, only its fair share of the keys moves.
+hash-ring-view-fullest = Load by scheme
+hash-ring-view-fullest-about = How many of 1,000 sample keys the fullest server gets under each scheme. The line shows the ideal: every server gets the same number.
+hash-ring-unit-keys = keys
+hash-ring-unit-drawn = sample keys
+hash-ring-bar-modulo = key mod n
+hash-ring-bar-ring = ring
+hash-ring-bar-rendezvous = rendezvous
+hash-ring-bar-jump = jump
+hash-ring-bar-maglev = Maglev
+hash-ring-bar-bounded = ring, at most 1.1 × fair share
+hash-ring-unit-copies = copies
+hash-ring-bar-node = { $node }
+hash-ring-bar-join = { $nodes } joins
+hash-ring-bar-leave = { $nodes } leaves
+
+# Goals.
+hash-ring-heard-so-far = members that have sent keys to { $node }: { $heard } (goal: { $needed })
+hash-ring-fullest = servers: { $servers }; keys on the fullest one: { $keys }
+hash-ring-too-full = { $node } has { $keys } keys, which is too many

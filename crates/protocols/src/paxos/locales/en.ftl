@@ -1,0 +1,144 @@
+# Paxos.
+paxos = Single-decree Paxos
+paxos-setting-proposers = Number of proposers (0 = all servers)
+paxos-setting-acceptors = Number of acceptors (0 = all servers)
+paxos-setting-backoff = Proposers back off after a failed ballot
+paxos-mutant-forgets-promise = an acceptor forgets its promise when it restarts, so it can accept lower ballots again
+paxos-mutant-ignores-accepted = a proposer always proposes its own value, even if another value might already be chosen
+paxos-mutant-counts-half = half of the acceptors count as a majority, so servers can learn different values
+paxos-mutant-shares-ballots = two proposers can use the same ballot number, so a ballot can have two values
+paxos-mutant-prefers-larger-value = an acceptor says it has accepted a new value, but keeps its old value if the old one comes later in the alphabet
+paxos-mutant-sends-before-write = an acceptor replies before writing to disk, so a crash can erase data that was already confirmed
+paxos-mutant-reuses-ballots = a proposer reuses its ballot numbers after a restart, so a ballot can have two values
+
+# Things to try.
+paxos-try-1 = Tell c1 to propose A and c2 to propose B at the same time. Which value is chosen, and what answer does each client get?
+paxos-try-2 = Crash a proposer as soon as one acceptor has accepted its value. Then let another client propose a different value. Is the first value lost?
+paxos-try-3 = Turn off “Proposers back off after a failed ballot”, and let two clients propose different values at the same time. How long does it take to choose a value?
+
+# Properties, and why they are true or false.
+paxos-agreement = Agreement
+paxos-validity = Validity
+paxos-learnt-is-chosen = Only chosen values are learned
+paxos-chosen-stays = A chosen value stays chosen
+paxos-promise-kept = Promises are kept
+paxos-one-value-a-ballot = One value per ballot
+paxos-ballot-once = No ballot starts twice
+paxos-decided = Every client gets an answer
+paxos-value-learnt = A value is learned
+paxos-value-adopted = A value is adopted
+
+paxos-nothing-learned = no server has learned a value yet
+paxos-first-learned = { $node } learned { $value }
+paxos-know = { $nodes } learned { $value }
+paxos-learned-differently = { $a } learned { $first }, but { $b } learned { $second }
+
+paxos-nothing-asked = nothing has been proposed yet
+paxos-asked = every accepted value came from a client; so far, clients have proposed { $values }
+paxos-accepted-unproposed = { $node } accepted { $value }, which no client proposed
+
+paxos-nothing-chosen = nothing has been chosen yet
+paxos-chosen = { $value } is chosen: a majority accepted it in ballot { $ballot }
+paxos-chosen-kept = { $value } was chosen in ballot { $ballot }, and only { $value } was accepted in later ballots, up to ballot { $last }
+paxos-learned-unchosen = { $node } learned { $value }, which hadn’t been chosen
+paxos-accepted-against-chosen = { $node } accepted { $value } in ballot { $ballot }, but { $chosen } was already chosen in ballot { $chosen-in }
+paxos-chosen-twice = a majority accepted { $value } in ballot { $ballot }, but { $chosen } was already chosen in ballot { $chosen-in }
+
+paxos-nothing-promised = no acceptor has promised anything yet
+paxos-promised = no acceptor has broken its promise; { $acceptors }
+paxos-has-promised = { $node } promised ballot { $ballot }
+paxos-promise-broken = { $node } accepted a value in ballot { $ballot }, although it had promised a higher ballot ({ $promised })
+
+paxos-nothing-begun = no ballot has started yet
+paxos-begun = { $count ->
+    [one] one ballot has started: { $ballot }
+   *[other] { $count } ballots have started, all with different numbers; the highest is { $ballot }
+}
+paxos-begun-twice = { $node } started ballot { $ballot }, which had already been started
+
+paxos-nothing-proposed = no ballot has a value yet
+paxos-proposed = latest proposals: { $ballots }
+paxos-ballot-proposes = { $value } in ballot { $ballot }
+paxos-two-values = { $first } and { $second } were both proposed in ballot { $ballot }
+
+paxos-want = nodes waiting to learn which value is chosen: { $nodes }
+paxos-want-in-ballot = nodes waiting to learn which value is chosen: { $nodes }; highest active ballot: { $ballot }
+
+paxos-nothing-adopted = no proposer has adopted a value yet
+paxos-adopted = { $value } was adopted from ballot { $from } and proposed in ballot { $ballot }
+
+# Nodes.
+paxos-bound = promised { $ballot }
+paxos-role-all = proposer, acceptor, learner
+paxos-role-proposer = proposer, learner
+paxos-role-acceptor = acceptor, learner
+paxos-role-learner = learner
+paxos-accepted = accepted { $value } in ballot { $ballot }
+paxos-knows = knows that { $value } is chosen
+paxos-prepares = prepares ballot { $ballot }: { $count ->
+    [one] one promise
+   *[other] { $count } promises
+} (needs { $needed })
+paxos-proposes = proposes { $value } in ballot { $ballot }: { $count ->
+    [one] one acceptance
+   *[other] { $count } acceptances
+} (needs { $needed })
+paxos-backs-off = backing off
+paxos-keeps-accepted = on disk: accepted { $value } in ballot { $ballot }
+paxos-keeps-promise = on disk: promised ballot { $ballot }
+paxos-keeps-round = on disk: the last round it used ({ $round })
+paxos-keeps-nothing = nothing on disk
+paxos-tally-promised = Promises for ballot { $ballot }
+paxos-tally-accepted = Accepted { $value } in ballot { $ballot }
+
+# Rows on the stage.
+paxos-row-clients = Clients
+paxos-row-proposers = Proposers
+paxos-row-acceptors = Acceptors
+paxos-row-learners = Learners
+
+# Messages.
+paxos-look-prepare = Prepare
+paxos-look-promise = Promise
+paxos-look-accept = Accept
+paxos-look-accepted = Accepted
+paxos-look-nack = Nack
+paxos-look-chosen = Chosen
+paxos-look-request = Request
+paxos-look-reply = Reply
+
+# Notes.
+paxos-note-began = { $node } starts ballot { $ballot }
+paxos-note-promised = { $node } promises ballot { $ballot }
+paxos-note-proposed = { $node } proposes its own value, { $value }, in ballot { $ballot }
+paxos-note-adopted = { $node } adopts { $value } from ballot { $from } and proposes it in ballot { $ballot }
+paxos-note-accepted = { $node } accepts { $value } in ballot { $ballot }
+paxos-note-preempted = { $node } gives up ballot { $ballot }, because an acceptor has promised a higher one ({ $promised })
+paxos-note-gave-up = { $node } gives up ballot { $ballot }, because too few acceptors answered
+paxos-note-learned = { $node } learns that { $value } is chosen
+paxos-era-begins = ballot { $ballot }: { $node } prepares
+paxos-era-learned = { $node } learns { $value }
+
+# Views.
+paxos-view-ballots = Ballots
+paxos-view-ballots-about = The bars show when each proposer’s ballots were active. The dots show when a server made a promise, accepted a value or learned the chosen value.
+paxos-lane-prepares = prepares ballot { $ballot }
+paxos-lane-proposes = proposes { $value } in ballot { $ballot }
+paxos-lane-promises = promises ballot { $ballot }
+paxos-lane-accepts = accepts { $value } in ballot { $ballot }
+paxos-lane-learns = learns { $value }
+paxos-view-acceptors = Acceptors
+paxos-view-acceptors-about = What each acceptor has promised, accepted and learned. Green means that the value is chosen: a majority accepted it in the same ballot.
+paxos-board-promised = promised
+paxos-board-accepted = accepted
+paxos-board-knows = learned
+paxos-board-ballot = { $ballot }
+paxos-board-proposal = { $value } in ballot { $ballot }
+paxos-board-value = { $value }
+
+# Goals.
+paxos-no-ballot = no ballot is active
+paxos-promised-so-far = promises for { $node }’s ballot { $ballot }: { $count } (needed: { $needed })
+paxos-accepted-so-far = acceptors that have accepted { $node }’s value in ballot { $ballot }: { $count } (needed: { $needed })
+paxos-known-so-far = servers that have learned the chosen value: { $count } (goal: { $needed })
+paxos-round-so-far = highest round: { $reached } (goal: { $round })

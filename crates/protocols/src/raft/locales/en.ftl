@@ -1,0 +1,172 @@
+# Raft.
+raft = Raft
+raft-mutant-forgets-vote = a server forgets its vote when it restarts, so it can vote twice in the same term
+raft-mutant-no-log-check = servers also vote for candidates with outdated logs, so committed entries can be lost
+raft-mutant-commits-old-term = a leader commits entries from older terms as soon as a majority has them, although they can still be lost
+raft-mutant-leader-overwrites = a new leader deletes entries from its log, even though they might be committed
+raft-mutant-sends-before-write = a server replies before writing to disk, so a crash can erase data that was already confirmed
+raft-mutant-counts-half = half of the servers count as a majority, so one term can have two leaders
+raft-mutant-skips-confirmation = a leader answers reads without checking that it’s still the leader, so its answers can be stale
+raft-mutant-reads-before-commit = a new leader answers reads before it has committed an entry from its term, so it can miss the latest writes
+raft-mutant-lease-ignores-drift = a lease isn’t shortened to allow for clock drift, so a leader with a slow clock can still hold it after a new election
+
+# Settings.
+raft-setting-reads = Reads
+raft-reads-log = through the log
+raft-reads-any-server = from any server
+raft-reads-read-index = by ReadIndex
+raft-reads-lease = by lease
+raft-setting-election-timeout = Shortest election timeout (ms)
+
+# Things to try.
+raft-try-1 = Press Play, wait for a leader and crash it. How long is the cluster without a leader?
+raft-try-2 = Isolate two of the five servers, and tell c1 to send “put x 1”. Does c1 get a reply? Isolate a third server, and try again.
+raft-try-3 = Go back to the first election and drop one vote. This starts a new branch, and the original run stays on the timeline.
+
+# Properties, and why they are true or false.
+raft-election-safety = Election safety
+raft-leader-append-only = Leader append-only
+raft-log-matching = Log matching
+raft-leader-completeness = Leader completeness
+raft-state-machine-safety = State machine safety
+raft-live-leader = The cluster has a leader
+raft-entry-committed = An entry is committed
+raft-linearizable = No stale reads
+raft-exclusive-lease = Only the newest leader holds a lease
+
+raft-no-election-yet = no election yet
+raft-terms = { $terms }
+raft-term-led = term { $term }: leader { $leader }
+raft-term-lost = term { $term }: no leader
+raft-term-open = term { $term }: no leader yet
+raft-two-leaders = { $a } and { $b } both won the election in term { $term }
+
+raft-no-leader-appends = there’s no leader
+raft-leaders-append = { $leaders }
+raft-leader-length = { $length ->
+    [0] { $leader } hasn’t deleted or replaced any entries since it became leader (its log is empty)
+    [one] { $leader } hasn’t deleted or replaced any entries since it became leader (its log has one entry)
+   *[other] { $leader } hasn’t deleted or replaced any entries since it became leader (its log has { $length } entries)
+}
+raft-leader-overwrote = while it was leader, { $leader } deleted its entries from index { $from } onward (the last one was at index { $upto })
+
+raft-logs-agree = { $servers ->
+    [one] there’s only one log
+    [2] both logs agree up to index { $index }
+   *[other] all { $servers } logs agree up to index { $index }
+}
+raft-logs-agree-nowhere = { $servers ->
+    [one] there’s only one log
+    [2] no entry is in both logs
+   *[other] no entry is in all { $servers } logs
+}
+raft-logs-differ = { $a } and { $b } both have an entry from term { $term } at index { $index }, but their logs aren’t identical up to that point
+
+raft-nothing-committed = nothing has been committed yet
+raft-committed-upto = the log is committed up to index { $index }
+raft-leader-complete = when { $leader } became leader of term { $term }, its log had every entry that was committed in earlier terms; the log is now committed up to index { $index }
+raft-leader-lacks = { $leader } became leader of term { $term } even though its log was missing the entry at index { $index }, which was committed in term { $committed-in }
+raft-committed-twice = in term { $term }, { $leader } committed { $entry } at index { $index }, but { $first } was already committed there
+
+raft-nothing-applied = nothing has been applied yet
+raft-applied-upto = { $index ->
+    [0] none on { $node }
+   *[other] { $index } on { $node }
+}
+raft-applied-none-up = the servers agreed on every entry they applied; no server is running now
+raft-applied-same = the servers agree on every entry they’ve applied; the last applied index is { $nodes }
+raft-applied-differently = { $node } applied { $entry } at index { $index }, but another server applied { $first } there
+
+raft-answers-fit = a single copy of the data could have given every answer so far, so the answers are linearizable
+raft-no-lease = no server holds a lease
+raft-lease-held = { $holder } holds a lease, and there’s no newer leader
+raft-lease-outlived = { $holder } still held a lease while { $leader } was already the leader of term { $term }
+
+raft-leads = { $leader } leads term { $term }
+raft-no-live-leader = { $past }; { $present }
+raft-nobody-led = there has been no leader yet
+raft-leader-down = { $leader }, leader of term { $term }, is down
+raft-leader-paused = { $leader }, leader of term { $term }, is paused
+raft-leader-outdated = { $leader }, leader of term { $term }, doesn’t know yet that a newer term has started
+raft-leader-without-majority = { $leader } leads term { $term }, but too few servers are running to form a majority
+raft-leader-stepped-down = { $leader } no longer leads term { $term }
+raft-election-running = in the election for term { $term }, { $candidates }
+raft-has-votes = { $node } has { $votes } of the { $needed } votes it needs
+raft-no-candidate = no election is running
+
+# Nodes.
+raft-term = term { $term }
+raft-follower = follower
+raft-follower-of = follower of { $leader }
+raft-follower-voted = follower, voted for { $candidate }
+raft-candidate = candidate, { $votes ->
+    [one] one vote
+   *[other] { $votes } votes
+} (needs { $needed })
+raft-leader = leads term { $term }
+raft-with-value = { $role }, { $key }={ $value }
+raft-leader-with-lease = leads with a lease
+raft-keeps-term = on disk: term { $term }, empty log
+raft-keeps-log = on disk: term { $term }, log up to index { $last }
+raft-keeps-boot-count = on disk: boot count { $boots }
+raft-tally = Votes for { $node } in term { $term }
+
+# Messages.
+raft-look-request-vote = RequestVote
+raft-look-vote-granted = Vote, granted
+raft-look-vote-refused = Vote, refused
+raft-look-append-entries = AppendEntries
+raft-look-heartbeat = heartbeat
+raft-look-append-response = AppendResponse
+raft-look-append-refused = AppendResponse, refused
+raft-look-request = Request
+raft-look-reply = Reply
+
+# Notes.
+raft-entry = “{ $command }” from term { $term }
+raft-entry-noop = the no-op from term { $term }
+raft-note-started-election = { $node } starts an election in term { $term }
+raft-note-voted = { $node } votes for { $candidate } in term { $term }
+raft-note-leads = { $node } becomes leader of term { $term }
+raft-note-stepped-down = { $node } becomes a follower in term { $term }
+raft-note-removed = { $node } deletes its entries from index { $from } onward
+raft-note-committed = { $node } advances its commit index to { $index }
+raft-note-applied = { $node } applies entry { $index }: { $entry }
+raft-note-confirming = { $node } sends heartbeats to check that it’s still the leader before it answers { $client }
+raft-note-read-waits = { $node } can’t answer { $client } until it has committed an entry from its own term
+raft-note-read-unchecked = { $node } answers { $client } with “{ $answer }” without asking any other server
+raft-note-read-confirmed = { $node } answers { $client } with “{ $answer }”, because a majority has confirmed that it’s the leader
+raft-note-read-leased = { $node } answers { $client } with “{ $answer }” without a round of heartbeats, because it holds a lease
+raft-note-lease-started = { $node } gets a lease, because a majority has promised not to vote for a while
+raft-note-lease-expired = { $node }’s lease expires, so it can no longer answer reads on its own
+raft-note-ignored = { $node } ignores { $candidate }’s request for a vote, because a leader could still hold a lease
+raft-era-candidate = term { $term }: { $node } is a candidate
+raft-era-leads = term { $term }: { $node } leads
+
+# Views.
+raft-view-roles = Terms
+raft-view-roles-about = The bars show when each server was a candidate or the leader. The dots show when it voted for another server.
+raft-lane-candidate = candidate in term { $term }
+raft-lane-leads = leads term { $term }
+raft-lane-votes = votes for { $candidate } in term { $term }
+raft-view-logs = Logs
+raft-view-logs-about = Each server’s log on disk. Each entry has an index, a term (t1, t2, …) and a command. The commit index isn’t on disk, so after a crash, a server no longer knows which entries are committed.
+raft-board-term = term
+raft-board-vote = vote
+raft-board-committed = known to be committed
+raft-board-open = not known to be committed
+raft-board-number = { $n }
+raft-board-vote-for = { $candidate }
+raft-board-entry = { $index } t{ $term } { $command }
+raft-board-noop = { $index } t{ $term } no-op
+raft-board-more = … { $n } earlier
+
+# Goals.
+raft-votes-so-far = { $node } has { $votes } of the { $needed } votes it needs
+raft-followers-so-far = { $followers ->
+    [0] { $leader } leads term { $term } and has no followers (goal: { $needed })
+    [one] { $leader } leads term { $term } and has one follower (goal: { $needed })
+   *[other] { $leader } leads term { $term } and has { $followers } followers (goal: { $needed })
+}
+raft-committed-so-far = commit index: { $reached } (goal: { $index })
+raft-term-so-far = highest term: { $reached } (goal: { $term })

@@ -1,0 +1,133 @@
+# The lock on one Redis server.
+redis-lock = Redis lock
+redis-lock-mutant-deletes-anyones = a client that’s done deletes the key, even if the key now belongs to another client
+redis-lock-mutant-check-then-set = a client checks for the key and sets it in two separate steps, so two clients can get the lock
+redis-lock-mutant-no-expiry = the key never expires, so a client that crashes keeps the lock forever
+redis-lock-mutant-fence-stands-still = every client gets the same fencing token, so late writes aren’t rejected
+redis-lock-mutant-ignores-elapsed = a client doesn’t start its lock timer until the answer arrives, so it might keep using a lock that has expired
+redis-lock-setting-fencing = Fencing tokens
+redis-lock-setting-ttl = Key expires after (ms)
+redis-lock-setting-margin = Safety margin before expiry (ms)
+redis-lock-setting-work = How long a client works before it writes (ms)
+redis-lock-setting-persist = Keys are stored on disk
+redis-lock-exclusion = No update is lost
+redis-lock-one-holder = At most one client thinks it holds the lock
+redis-lock-owner-releases = Clients only delete their own keys
+redis-lock-lock-frees = Abandoned locks expire
+redis-lock-incremented = A write succeeds
+
+# Things to try.
+redis-lock-try-1 = Tell both clients to send “increment”. Step forward until one of them is about to write, and pause that client. Resume it after the other client has written. Which server rejects the late write?
+redis-lock-try-2 = Turn off “Fencing tokens”. Pause one client right before it writes, and resume it after the other client has written. Is an update lost?
+redis-lock-try-3 = Crash and restart the Redis server while a client holds the lock. Can the other client get the lock too? Turn off “Keys are stored on disk”, and try again.
+
+# What both kinds of lock share: properties, and why they are true or false.
+locks-nothing-written = nothing has been written yet
+locks-written = the counter is { $value } after { $writes ->
+    [one] one accepted write, which
+   *[other] { $writes } accepted writes; the last one
+} came from { $node }
+locks-write-lost = { $node } wrote { $value } based on an old value, and overwrote { $other }’s update
+locks-held-by-nobody = no client thinks it holds the lock
+locks-held-by = { $node } thinks it holds the lock
+locks-held-by-several = { $nodes } each think they hold the lock
+locks-released-by-owners = no client has deleted another client’s key
+locks-released-wrong-key = { $node } deleted { $owner }’s key at { $by }’s request
+locks-no-orphan = there are no abandoned keys
+locks-orphan = { $node } still has { $owner }’s key, but { $owner } no longer needs it
+locks-orphan-of-crashed = { $node } still has { $owner }’s key, but { $owner } has crashed
+locks-writes = { $writes ->
+    [one] one write has
+   *[other] { $writes } writes have
+} been accepted
+
+# Nodes.
+locks-free = not locked
+locks-locked = locked by { $owner }
+locks-replica = replica without a key
+locks-replica-of = replica with { $owner }’s key
+locks-silent = silent until old keys expire
+locks-epoch = epoch { $epoch }
+locks-resource = the counter is { $value }
+locks-highest = highest token: { $fence }
+locks-fence = token { $fence }
+locks-client-idle = idle client
+locks-client-wrote = wrote { $value }
+locks-client-refused = update rejected
+locks-client-too-late = ran out of time
+locks-client-unknown = sent its write
+locks-client-waits = waiting to retry
+locks-client-has = keys so far: { $granted } (needs { $needed })
+locks-client-asks = asks { $server } for the lock
+locks-client-reads = has the lock, reads the counter
+locks-client-works = has the lock, has read { $value }
+locks-client-checked = about to write { $value }
+locks-client-writes = writes { $value }
+locks-keeps-lock = on disk: locked by { $owner }
+locks-keeps-value = on disk: the counter is { $value }
+locks-keeps-nothing = its memory is lost
+locks-tally = Said yes to { $client }
+
+# Rows on the stage.
+locks-row-stores = Redis
+locks-row-clients = Clients
+locks-row-resource = Protected resource
+
+# Messages.
+locks-look-set = Set
+locks-look-get = Get
+locks-look-granted = Answer: lock granted
+locks-look-taken = Answer: lock refused
+locks-look-delete = Delete
+locks-look-replicate = Replicate
+locks-look-read = Read
+locks-look-value = Value
+locks-look-value-refused = Read rejected
+locks-look-write = Write
+locks-look-written = Written
+locks-look-write-refused = Write rejected
+
+# Notes.
+locks-note-acquired = { $node } gets the lock
+locks-note-acquired-numbered = { $node } gets the lock with fencing token { $fence }
+locks-note-failed = { $node } doesn’t get the lock
+locks-note-ended = { $node } is done with the lock after { $reply }
+locks-note-locked = { $node } sets the key for { $token }
+locks-note-locked-numbered = { $node } sets the key for { $token }, with fencing token { $fence }
+locks-note-unlocked = { $node } deletes { $token }’s key at { $by }’s request
+locks-note-expired = { $token }’s key expires on { $node }
+locks-note-silent = { $node } stays silent until any keys it lost in the crash would have expired
+locks-note-rejoined = { $node } starts answering requests again
+locks-note-promoted = { $node } becomes master in epoch { $epoch }
+locks-note-demoted = { $node } is no longer master, because another server became master in epoch { $epoch }
+locks-note-read = { $token } reads the counter on { $node }
+locks-note-read-numbered = { $token } reads the counter on { $node }, with fencing token { $fence }
+locks-note-accepted = { $node } accepts the value { $value } from { $token }
+locks-note-accepted-numbered = { $node } accepts the value { $value } from { $token }, with fencing token { $fence }
+locks-note-rejected = { $node } rejects the write from { $token }, because { $token } wasn’t the last to read the counter
+locks-note-rejected-numbered = { $node } rejects the request from { $token }, because fencing token { $fence } is too low
+locks-reply-written = writing { $value }
+locks-reply-refused = its update was rejected
+locks-reply-too-late = running out of time
+locks-reply-unknown = waiting too long for a reply
+locks-era-holds = { $node } has the lock
+locks-era-master = { $node } is master
+
+# The view of leases.
+locks-view-leases = Leases
+locks-view-leases-about = The bars show when each client thinks it holds the lock, and when each Redis server has the key. Two clients’ bars should never overlap. For the server that stores the counter, the dots show reads and writes. A label like “c1.1.2” identifies one of c1’s attempts to get the lock.
+locks-lane-holds = { $token } holds the lock
+locks-lane-no-write = { $token } held the lock, but no write was confirmed
+locks-lane-failed = { $token } doesn’t get the lock
+locks-lane-locked = locked by { $token }
+locks-lane-expired = locked by { $token } until the key expired
+locks-lane-silent = silent until old keys expire
+locks-lane-promoted = master in epoch { $epoch }
+locks-lane-read = { $token } reads
+locks-lane-accepted = { $token } writes { $value }
+locks-lane-rejected = rejects the request from { $token }
+
+# Goals.
+locks-holders-so-far = clients that think they hold the lock: { $reached } (goal: { $needed })
+locks-keys-so-far = servers with { $owner }’s key: { $reached } (goal: { $needed })
+locks-writes-so-far = accepted writes: { $reached } (goal: { $needed })

@@ -1,0 +1,164 @@
+# Two-phase commit.
+two-phase-commit = Two-phase commit
+two-phase-commit-mutant-commit-before-record = the coordinator announces a commit before writing it to disk
+two-phase-commit-mutant-forgets-yes = a participant votes yes before its vote is safely on disk
+two-phase-commit-mutant-aborts-in-doubt = a participant that voted yes aborts without knowing the decision
+two-phase-commit-mutant-commits-without-record = when asked about a transaction it has forgotten, the coordinator always answers “committed”
+two-phase-commit-mutant-forgets-early = the coordinator forgets a commit before every participant has acknowledged it
+two-phase-commit-mutant-no-locks = a participant votes yes without locking the account, so two transfers can spend the same money
+two-phase-commit-mutant-releases-read-locks = an audit unlocks accounts before it has read all of them, so its total can be wrong
+two-phase-commit-mutant-forgets-answer = if a client’s older request finishes after a newer one, the coordinator can execute the newer request twice
+two-phase-commit-setting-cooperative = Participants in doubt ask each other
+two-phase-commit-setting-forces-no = “No” votes are force-written to disk
+
+# Things to try.
+two-phase-commit-try-1 = Tell c1 to send “transfer A B 30”, and crash the coordinator as soon as both participants have voted yes. Which servers are in doubt, and for how long?
+two-phase-commit-try-2 = Account A has a balance of only 100. Tell c1 to send “transfer A B 150”. Which server votes no, and which server does the coordinator tell to abort?
+two-phase-commit-try-3 = Crash the coordinator during a transfer, first with “Participants in doubt ask each other” turned on, and then with it turned off. When does the setting make a difference?
+
+# Properties, and why they are true or false.
+two-phase-commit-one-decision = No transaction commits on one server and aborts on another
+two-phase-commit-no-reversal = No decision is reversed
+two-phase-commit-commit-needs-every-yes = A commit needs a yes vote from every participant
+two-phase-commit-all-well-commits = Without failures or “no” votes, transactions commit
+two-phase-commit-all-decide = Every transaction eventually commits or aborts
+two-phase-commit-money-conserved = No money is lost or created
+two-phase-commit-no-overdraft = No account is overdrawn
+two-phase-commit-answers-true = Clients get correct answers
+two-phase-commit-audit-adds-up = Every audit finds the correct total
+two-phase-commit-transfer-commits = A transfer is committed
+two-phase-commit-somebody-blocks = A participant is blocked
+
+tpc-nothing-begun = no transfer has started yet
+tpc-nothing-decided = nothing has been decided yet
+tpc-decided-same = no two servers disagree; { $count ->
+    [one] the only decision so far
+   *[other] { $count } transactions have been decided, and the newest decision
+} is to { $decision } { $tx }
+tpc-two-decisions = { $a } committed { $tx }, but { $b } aborted it
+tpc-none-reversed = { $count ->
+    [one] one decision has been made, and it hasn’t been reversed
+   *[other] the servers have made { $count } decisions and haven’t reversed any
+}
+tpc-reversed-to-commit = { $node } aborted { $tx } and later committed it
+tpc-reversed-to-abort = { $node } committed { $tx } and later aborted it
+tpc-voted-yes = { $count ->
+    [0] no participant has voted yes on { $tx }
+   *[other] { $nodes } voted yes on { $tx }
+}
+tpc-committed-without = { $node } committed { $tx } without { $voter }’s yes vote
+tpc-no-needless-abort = no transaction was aborted without a “no” vote or a failure; { $count ->
+    [one] one transaction is
+   *[other] { $count } transactions are
+} expected to commit
+tpc-none-without-failure = no transaction was aborted without a “no” vote or a failure
+tpc-aborted-for-nothing = { $node } aborted { $tx }, although there was neither a “no” vote nor a failure
+tpc-none-in-doubt = no participant is in doubt
+tpc-votes-open = { $count ->
+    [one] one transaction is
+   *[other] { $count } transactions are
+} waiting for votes
+tpc-in-doubt = { $nodes }
+tpc-doubts = { $node } is in doubt about { $tx }
+tpc-money-kept = the balances still add up to { $money }, including committed changes that haven’t been applied yet
+tpc-money-changed = the balances added up to { $opening } at the start, but now they add up to { $money }, including committed changes that haven’t been applied yet
+tpc-lowest = the lowest balance is { $balance }, in { $node }’s account
+tpc-overdrawn = { $node }’s account is overdrawn: its balance is { $balance }
+tpc-answers-correct = no client got a wrong answer
+tpc-told-aborted = { $client } was told that its transfer was aborted, but the transfer was committed as { $tx }
+tpc-begun-again = { $client }’s transfer was already committed, but it was started again as { $tx }
+tpc-told-committed = { $client } was told that its transfer ({ $tx }) was committed, but it wasn’t
+tpc-audits-right = no audit has found a wrong total
+tpc-audit-wrong = { $client }’s audit found a total of { $total } instead of { $opening }
+tpc-none-committed = no transfer has been committed yet
+tpc-some-committed = a transfer was committed
+tpc-none-blocked = no participant is blocked
+tpc-blocked = { $node } is in doubt about { $tx }, has asked for the decision, and is still waiting
+
+# Nodes.
+tpc-balance = balance { $balance }
+tpc-coordinator = coordinator
+tpc-collects = { $tx }: { $votes } of { $needed } voted yes
+tpc-audits = audit { $tx }: { $read ->
+    [one] one account
+   *[other] { $read } accounts
+} read
+tpc-commits = { $tx } committed, { $missing ->
+    [one] one acknowledgement
+   *[other] { $missing } acknowledgements
+} missing
+tpc-participant = stores account { $account }
+tpc-read-locked = read-locked by { $tx }
+tpc-in-doubt-waits = voted yes on { $tx }
+tpc-in-doubt-asks = in doubt about { $tx }
+tpc-keeps-balance = on disk: balance { $balance }
+tpc-keeps-doubt = on disk: balance { $balance }, voted yes on { $tx }
+tpc-keeps-commit = on disk: { $tx } is committed
+tpc-keeps-boot-count = on disk: boot count { $boots }
+tpc-tally = Votes on { $tx }
+
+# Messages.
+tpc-look-request = Request
+tpc-look-reply = Reply
+tpc-look-prepare = Prepare
+tpc-look-yes = Yes
+tpc-look-no = No
+tpc-look-commit = Commit
+tpc-look-abort = Abort
+tpc-look-ack = Ack
+tpc-look-inquiry = Inquiry
+tpc-look-uncertain = Uncertain
+tpc-look-read = Read
+tpc-look-balance = Balance
+tpc-look-release = Release
+
+# Notes.
+tpc-commit = commit
+tpc-abort = abort
+tpc-vote-yes = yes
+tpc-vote-too-little = no, the balance is too low
+tpc-vote-locked = no, the account is locked by { $by }
+tpc-vote-late = no, the transaction was already aborted
+tpc-note-began = { $node } starts { $tx } for { $client }: { $transfer }
+tpc-note-voted = { $node } votes on { $tx }: { $vote }
+tpc-note-decided = { $node } { $decision }s { $tx }
+tpc-note-asks = { $node } is in doubt and asks for the decision on { $tx }
+tpc-note-forgot = { $node } forgets { $tx }
+tpc-note-answered = { $node } gets the answer to request { $serial }: { $outcome }
+tpc-era-began = { $tx }: { $transfer }
+tpc-era-decided = { $tx }: { $decision }
+
+# Views.
+tpc-view-transactions = Transactions
+tpc-view-transactions-about = Each bar shows how long a server has to remember a transaction. A participant’s bar starts with its yes vote and ends when the decision arrives. The coordinator’s bar starts when it decides to commit, and ends when every participant has acknowledged the commit. The dots show new transactions, log records and requests for a decision.
+tpc-lane-in-doubt = in doubt about { $tx }
+tpc-lane-tells = { $tx } committed
+tpc-lane-prepares = asks for votes on { $tx }
+tpc-lane-audits = starts audit { $tx }
+tpc-lane-inquires = asks for the decision on { $tx }
+tpc-lane-prepared = log record: prepared { $tx }, { $how }
+tpc-lane-committed = log record: committed { $tx }, { $how }
+tpc-lane-aborted = log record: aborted { $tx }, { $how }
+tpc-lane-commit = log record: commit { $tx }, { $how }
+tpc-lane-end = log record: end { $tx }, { $how }
+tpc-lane-forced = force-written
+tpc-lane-unforced = not force-written
+tpc-view-logs = Logs
+tpc-view-logs-about = Each participant’s balance, and each server’s unfinished transfers and latest log records. A crash can erase records that are marked “not on disk yet”.
+tpc-board-holds = balance
+tpc-board-open = unfinished transfers
+tpc-board-log = log
+tpc-board-number = { $n }
+tpc-board-telling = { $tx } is committed
+tpc-board-in-doubt = voted yes on { $tx }
+tpc-board-record = { $record }
+tpc-board-unforced = { $record } (not on disk yet)
+tpc-record-boot = server started
+tpc-record-prepared = prepared { $tx } ({ $delta })
+tpc-record-committed = committed { $tx }
+tpc-record-aborted = aborted { $tx }
+tpc-record-commit = commit { $tx }
+tpc-record-end = end { $tx }
+
+# Goals.
+tpc-balance-so-far = account { $account } has a balance of { $held } (goal: { $wanted })

@@ -1,0 +1,187 @@
+# Zab.
+zab = Zab
+zab-setting-window = Send a snapshot if a follower is missing more than this many transactions
+zab-setting-local-reads = Followers answer reads
+zab-mutant-id-first = the server with the highest ID always wins the election, even if its history is outdated
+zab-mutant-ignores-epoch = servers ignore the current epoch when they compare histories, so an outdated history can win
+zab-mutant-active-too-early = the leader starts serving clients before a quorum has its history, so delivered transactions can be lost
+zab-mutant-skips-synchronization = a follower that comes back doesn’t get the transactions it missed
+zab-mutant-epoch-not-forced = servers don’t flush epochs to disk, so a crash can erase them
+zab-mutant-epoch-before-history = a follower saves the new epoch before the new history, so a crash can make its old history look new
+zab-mutant-delivers-proposals = followers deliver transactions that aren’t committed yet and can still be lost
+
+# Things to try.
+zab-try-1 = Press Play, wait for a primary and crash it. Which server becomes the next primary, and in which epoch?
+zab-try-2 = Tell c1 to send “put x 1”, and crash the primary before its first Commit reaches a follower. Does the next primary have the transaction?
+zab-try-3 = Choose 2 clients, and turn on “Followers answer reads”. Cut n1’s links to the other servers, tell c1 to send “put x 1”, and then tell c2 to send “get x”. What does c2 read?
+
+# Properties, and why they are true or false.
+zab-integrity = Integrity
+zab-total-order = Total order
+zab-agreement = Agreement
+zab-local-primary-order = Local primary order
+zab-global-primary-order = Global primary order
+zab-primary-integrity = Primary integrity
+zab-one-primary = One primary per epoch
+zab-active-leader = A primary has a quorum
+zab-transaction-delivered = A transaction is delivered
+
+zab-txn = { $zxid } ({ $command })
+zab-nothing = a transaction
+zab-nothing-broadcast = nothing has been broadcast yet
+zab-nothing-delivered = no running server has delivered a transaction
+zab-all-was-broadcast = { $count ->
+    [0] nothing has been broadcast yet
+    [one] one transaction has been broadcast, and no server has delivered any other
+   *[other] { $count } transactions have been broadcast, and no server has delivered any others
+}
+zab-delivered-from-nowhere = { $node } delivered { $txn }, which was never broadcast
+zab-delivered-again = { $node } delivered { $txn } twice or out of order
+
+zab-one-order = all servers deliver transactions in the same order; the last delivered transaction is { $nodes } (0.0 means none)
+zab-delivered-upto = { $zxid } on { $node }
+zab-other-order = { $node } delivered { $txn } at position { $index }, although this transaction had already been delivered at a different position
+
+zab-agree = the servers agree on { $count ->
+    [one] the only transaction
+    [2] both transactions
+   *[other] all { $count } transactions
+} delivered so far
+zab-disagree = { $node } delivered { $txn } at position { $index }, but another server had already delivered { $first } at that position
+
+zab-nothing-skipped = each primary’s transactions were delivered in the order they were broadcast
+zab-skipped = { $node } delivered { $txn } but skipped { $before }, which the same primary broadcast earlier
+
+zab-epochs-rise = every server delivered transactions in the order of their epochs
+zab-older-primary = { $node } delivered { $txn } after { $after }, which comes from a newer primary
+
+zab-primary-began = { $count ->
+    [0] { $primary } started broadcasting in epoch { $epoch }; no server has delivered a transaction from an earlier epoch
+   *[other] { $primary } caught up before it started broadcasting in epoch { $epoch }: it had already delivered every older transaction that any server has delivered
+}
+zab-primary-lacks = when { $node } started broadcasting in epoch { $epoch }, it hadn’t delivered { $txn }, although another server had
+zab-primary-lacked = { $node } delivered { $txn }, which { $primary } hadn’t delivered before its first broadcast in epoch { $epoch }
+
+zab-no-primary-yet = there has been no primary yet
+zab-primaries = latest primaries: { $epochs }
+zab-epoch-of = { $primary } in epoch { $epoch }
+zab-two-primaries = { $b } became primary of epoch { $epoch }, but { $a } had already been primary of that epoch
+
+zab-primary-serves = { $leader } is primary of epoch { $epoch }, and { $count ->
+    [one] one server is
+   *[other] { $count } servers are
+} ready (a quorum needs { $needed })
+zab-being-established = { $leader } was elected and is in the { $phase } phase
+zab-nobody-leads = there’s no leader
+
+# Nodes.
+zab-epoch = epoch { $epoch }
+zab-looking = sees { $votes ->
+    [one] 1 vote
+   *[other] { $votes } votes
+} for { $leader } (needs { $needed })
+zab-follower-discovers = follows { $leader } (no new epoch yet)
+zab-follower-promised = follows { $leader } (epoch accepted)
+zab-follower-took-over = follows { $leader } (synced)
+zab-follower-serves = follows { $leader }
+zab-leader-discovers = elected, { $count ->
+    [one] 1 server
+   *[other] { $count } servers
+} connected (needs { $needed })
+zab-leader-proposes = elected, epoch accepted by { $count ->
+    [one] 1 server
+   *[other] { $count } servers
+} (needs { $needed })
+zab-leader-synchronizes = elected, { $count ->
+    [one] 1 server
+   *[other] { $count } servers
+} synced (needs { $needed })
+zab-primary = primary of epoch { $epoch }
+zab-keeps-epoch = on disk: accepted epoch { $accepted }, current epoch { $current }, no history
+zab-keeps-history = on disk: accepted epoch { $accepted }, current epoch { $current }, history up to { $last }
+zab-keeps-boot-count = on disk: boot count { $boots }
+zab-tally-votes = Votes for { $node }
+zab-tally-present = { $node } and its connected followers
+zab-tally-promises = Servers that accepted epoch { $epoch }
+zab-tally-taken-over = Servers synced for epoch { $epoch }
+zab-tally-acks = Acknowledgements for { $txn }
+
+# Messages.
+zab-look-notification = Notification: looking for a leader
+zab-look-settled = Notification: following or leading
+zab-look-follower-info = FollowerInfo
+zab-look-leader-info = LeaderInfo: the new epoch
+zab-look-ack-epoch = AckEpoch: epoch accepted
+zab-look-diff = Diff: missing transactions
+zab-look-trunc = Trunc: last transaction to keep
+zab-look-snap = Snap: a full snapshot
+zab-look-new-leader = NewLeader
+zab-look-up-to-date = UpToDate
+zab-look-proposal = Proposal
+zab-look-ack = Ack
+zab-look-commit = Commit
+zab-look-ping = Ping
+zab-look-pong = Pong
+zab-look-request = Request
+zab-look-reply = Reply
+
+# Notes.
+zab-note-looks = { $node } looks for a leader (round { $round })
+zab-note-votes = { $node } votes for { $leader }
+zab-note-elected = { $node } is elected
+zab-note-follows = { $node } follows { $leader }
+zab-note-new-epoch = { $node } proposes epoch { $epoch }
+zab-note-synchronizes = { $node } starts synchronization for epoch { $epoch }
+zab-note-took-over = { $node } is synced for epoch { $epoch }
+zab-note-established = { $node } becomes primary of epoch { $epoch }
+zab-note-serves = { $node } starts serving clients in epoch { $epoch }
+zab-note-truncated = { $node } truncates its { $keep ->
+    [0] entire history
+    [one] history to one transaction
+   *[other] history to { $keep } transactions
+}
+zab-note-broadcast = { $node } broadcasts { $txn }
+zab-note-delivered = { $node } delivers { $txn }
+zab-note-abandons-silence = { $node } gives up its role, because it has waited too long for other servers
+zab-note-abandons-no-quorum = { $node } steps down, because it no longer has a quorum
+zab-note-abandons-behind = { $node } steps down, because a follower has a newer history
+zab-note-abandons-disconnected = { $node } stops following, because it lost the connection to its leader
+zab-note-abandons-leader-follows = { $node } stops following, because its chosen leader is trying to follow { $node }
+zab-note-abandons-old-epoch = { $node } stops following, because the leader’s epoch is outdated
+zab-era = epoch { $epoch }: { $node } is primary
+
+# Views.
+zab-view-epochs = Epochs
+zab-view-epochs-about = The bars show which phase and epoch each server was in. The dots show when a server voted, synced, truncated its history or gave up its role.
+zab-lane-looks = looking for a leader
+zab-lane-votes = votes for { $leader }
+zab-lane-elected = discovery
+zab-lane-follows = follows { $leader }
+zab-lane-new-epoch = discovery, epoch { $epoch }
+zab-lane-synchronizes = synchronization, epoch { $epoch }
+zab-lane-took-over = synced for epoch { $epoch }
+zab-lane-primary = primary, epoch { $epoch }
+zab-lane-serves = serving, epoch { $epoch }
+zab-lane-truncated = truncates its { $keep ->
+    [0] entire history
+    [one] history to one transaction
+   *[other] history to { $keep } transactions
+}
+zab-lane-abandons = gives up its role
+zab-view-histories = Histories
+zab-view-histories-about = Each server’s epochs and transactions on disk, and which transactions it has delivered. Deliveries aren’t saved on disk, so after a crash, transactions can move back to “not delivered yet”.
+zab-board-accepted = accepted epoch
+zab-board-current = current epoch
+zab-board-delivered = delivered
+zab-board-open = not delivered yet
+zab-board-number = epoch { $n }
+zab-board-more = … { $n } earlier
+
+# Goals.
+zab-followers-so-far = { $leader } is primary of epoch { $epoch } and has { $followers ->
+    [0] no followers
+    [one] one follower
+   *[other] { $followers } followers
+} (goal: { $needed })
+zab-nobody-elected = no new leader has been elected yet
+zab-delivered-so-far = last delivered transaction: { $reached } (goal: { $zxid })

@@ -1,0 +1,192 @@
+//! Translations: adding a language with files, selecting it, and switching while a run is open.
+
+use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use serde_json::{Value, json};
+
+const ENGLISH: [&str; 5] = [
+    include_str!("../../../crates/scene/locales/en.ftl"),
+    include_str!("../../../crates/scene/locales/units.en.ftl"),
+    include_str!("../../../crates/scene/locales/engine.en.ftl"),
+    include_str!("../../../crates/scene/locales/errors.en.ftl"),
+    include_str!("../../../crates/protocols/src/raft/locales/en.ftl"),
+];
+
+/// A pseudo-translation: English in ‹brackets›. Any text that appears without brackets can't be translated.
+fn pseudo_translation() -> String {
+    let bracket = |line: &str| {
+        let (head, text) = if line.starts_with(' ') { line.split_once("] ")? } else { line.split_once(" = ")? };
+        let between = if line.starts_with(' ') { "] " } else { " = " };
+        let whole = !text.ends_with("->") && !head.starts_with(['#']) && !head.starts_with("number-");
+        whole.then(|| format!("{head}{between}‹{text}›"))
+    };
+    let words = ENGLISH.join("\n");
+    words.lines().map(|line| bracket(line).unwrap_or_else(|| line.to_owned()) + "\n").collect()
+}
+
+const LANGUAGES: &str = r#"[
+    { "code": "en", "name": "English" },
+    { "code": "eo", "name": "Esperanto" },
+    { "code": "he", "name": "עברית", "dir": "rtl" },
+    { "code": "fr", "name": "Damaged" }
+]"#;
+
+fn serve_languages(page: &Page) {
+    page.host_gives("/locales/languages.json", LANGUAGES);
+    page.host_gives("/locales/eo.ftl", &pseudo_translation());
+    page.host_gives("/locales/he.ftl", "hero-title = שלום\n");
+    // The browser logs missing files to the console, so serve some text for every lesson.
+    let prose = page.site_file("lessons/raft-election/en.md");
+    for file in ["/eo.md", "/he.md", "/fr.md"] {
+        page.host_gives(file, &prose);
+    }
+    let terms = r#"{"format":1,"terms":[{"id":"leader","term":"‹leader›","definition":"‹It leads.›"}]}"#;
+    for file in ["/glossary/eo.json", "/glossary/he.json", "/glossary/fr.json"] {
+        page.host_gives(file, terms);
+    }
+    page.host_gives("/locales/fr.ftl", "open-sandbox = { $x\nhero-title = Damaged but there\n");
+}
+
+/// Selects a language, as if with the keyboard.
+#[track_caller]
+pub fn choose(page: &Page, code: &str) {
+    page.see("[data-action=language]");
+    page.value(
+        "(list => { list.focus(); list.value = arg; list.dispatchEvent(new Event('change', { bubbles: true })); })
+         (one('[data-action=language]'))",
+        code,
+    );
+    page.until("the language", "document.documentElement.lang === arg", code);
+}
+
+#[test]
+fn there_is_no_language_menu_if_english_is_the_only_language() {
+    visit("words-alone", LAPTOP.still(), |page| {
+        page.host_gives("/locales/languages.json", r#"[{ "code": "en", "name": "English" }]"#);
+        page.see(".tracks");
+        assert_eq!(page.count("[data-action=language]"), 0);
+        assert_eq!(page.value("document.documentElement.lang", Value::Null), "en");
+    });
+}
+
+#[test]
+fn switching_to_an_added_language_keeps_the_run() {
+    visit("words-run", LAPTOP.still(), |page| {
+        serve_languages(page);
+        page.reload();
+        page.open_sandbox();
+        for _ in 0..4 {
+            page.forward();
+        }
+        page.open_card("[data-node=n2]");
+        page.press_action('x');
+        page.node_is("n2", "down");
+        page.back();
+        page.back();
+        page.forward();
+        let (clock, branches) = (page.clock(), page.count(".branches button"));
+        choose(page, "eo");
+        page.see("[data-action=play][aria-label^='‹']");
+        page.read(".inspector", "‹Properties›");
+        page.read("[data-event]", "‹");
+        assert_eq!(page.clock(), clock);
+        assert_eq!(page.count(".branches button"), branches);
+        page.focus_on("[data-action=language]");
+        page.until("the tab's title", "document.title.includes('‹Sandbox›')", Value::Null);
+        page.must_be_accessible("the sandbox in another language");
+        // The choice survives a reload, and switching back to English doesn't need one.
+        page.reload();
+        page.see("[data-action=play][aria-label='‹Play›']");
+        choose(page, "en");
+        page.see("[data-action=play][aria-label=Play]");
+    });
+}
+
+#[test]
+fn all_text_on_the_start_page_is_translatable() {
+    visit("words-reach", LAPTOP.still(), |page| {
+        serve_languages(page);
+        page.reload();
+        choose(page, "eo");
+        page.read(".hero h1", "‹");
+        // Skips data: node names, language names and numbers.
+        const UNTRANSLATED: &str = "(() => {
+            const walk = document.createTreeWalker(one('#app') ?? document.body, NodeFilter.SHOW_TEXT), bare = [];
+            while (walk.nextNode()) {
+                const text = walk.currentNode, at = text.parentElement;
+                const data = /^[nc]?[\\d., s]*$/.test(text.data.trim()), seen = at.checkVisibility({ visibilityProperty: true });
+                if (data || !seen || at.closest('select, .track, [data-node], script, style')) continue;
+                if (!at.closest('p, h1, h2, h3, a, button, b, span, small, text')?.textContent.includes('‹')) bare.push(text.data);
+            }
+            return bare;
+        })()";
+        assert_eq!(page.value(UNTRANSLATED, Value::Null), json!([]), "untranslated text");
+    });
+}
+
+#[test]
+fn an_untranslated_lesson_says_that_it_is_in_english() {
+    visit("words-lesson", LAPTOP.still(), |page| {
+        serve_languages(page);
+        let prose = page.site_file("lessons/raft-election/en.md");
+        page.host_loses(Some("/eo.md"));
+        page.go("#/lesson/raft-election");
+        page.reload();
+        page.see("[data-step=first-leader]");
+        page.forward();
+        page.forward();
+        let clock = page.clock();
+        choose(page, "eo");
+        page.read(".lesson", "‹This lesson hasn’t been translated into Esperanto yet, so it’s shown in English.›");
+        page.see(".lesson [lang=en] h2, .lesson [lang=en] h3, .lesson [lang=en]");
+        page.host_loses(None);
+        choose(page, "en");
+        page.until("no note", "!one('.lesson').textContent.includes('translated into')", Value::Null);
+        page.host_gives("/raft-election/eo.md", &prose.replacen("# Raft: electing a leader", "# Terminoj", 1));
+        choose(page, "eo");
+        page.read(".crumbs", "Terminoj");
+        assert_eq!(page.clock(), clock, "the run is unchanged");
+        // The lesson stays open even if its translation has an error.
+        choose(page, "en");
+        page.host_gives("/raft-election/eo.md", "# Terminoj\n\n## Bad Id\n");
+        choose(page, "eo");
+        page.read(".lesson", "‹This lesson is shown in English, because its translation has an error. ‹lessons/raft-election/eo.md, line 3:");
+        assert_eq!(page.clock(), clock);
+    });
+}
+
+#[test]
+fn a_broken_translation_is_reported_and_falls_back_to_english() {
+    visit("words-damaged", PHONE.still(), |page| {
+        serve_languages(page);
+        page.reload();
+        choose(page, "fr");
+        page.read(".hero h1", "Damaged but there");
+        page.read(
+            ".translation-error [role=alert]",
+            "One translation in locales/fr.ftl has an error, so you see the English text instead. Line 1:",
+        );
+        page.read(".hero", "Open the sandbox");
+        page.must_fit("the start page with a notice");
+        page.click(".translation-error button");
+        page.see_no(".translation-error .toast");
+        choose(page, "he");
+        page.read(".hero h1", "שלום");
+        assert_eq!(page.value("document.documentElement.dir", Value::Null), "rtl");
+        // If the selected language's file is missing, the page reports it and falls back to English.
+        page.host_loses(Some("/he.ftl"));
+        page.reload();
+        page.read(".translation-error [role=alert]", "locales/he.ftl couldn’t be loaded (error 404)");
+        page.read(".hero h1", "Learn distributed systems");
+    });
+}
+
+#[test]
+fn a_broken_language_list_is_reported_and_falls_back_to_english() {
+    visit("words-list", LAPTOP.still(), |page| {
+        page.host_gives("/locales/languages.json", r#"[{ "code": "../secret", "name": "x" }]"#);
+        page.reload();
+        page.read(".translation-error [role=alert]", "Language 1 in locales/languages.json (“../secret”) isn’t valid");
+        page.read(".hero h1", "Learn distributed systems");
+        assert_eq!(page.count("[data-action=language]"), 0);
+    });
+}
