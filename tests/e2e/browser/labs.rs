@@ -40,6 +40,16 @@ fn test(page: &Page, code: &str, result: &str) {
     page.read(".workshop .results", result);
 }
 
+/// On a busy machine, an attack takes longer than one wait. So this only fails if the attack stops making progress.
+fn wait_for_attack(page: &Page) {
+    const RUNNING: &str = ".workshop h2[data-status=running]";
+    page.see(RUNNING);
+    while page.count(RUNNING) > 0 {
+        let goes_on = "!one(arg[0]) || one('.workshop .results').textContent.trim() !== arg[1]";
+        page.until("the attack to make progress", goes_on, json!([RUNNING, page.text(".workshop .results")]));
+    }
+}
+
 fn choose(page: &Page, action: &str) {
     page.click("[data-action=more]");
     page.click(&format!("[data-action={action}]"));
@@ -62,6 +72,7 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
         page.read(".middle", "With your new code, the run on the stage differs");
         page.see("[data-goal=reached]");
         page.click("[data-action=attack]");
+        wait_for_attack(page);
         page.read(".workshop h2", "survived the attack");
 
         page.reload();
