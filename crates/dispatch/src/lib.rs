@@ -4,11 +4,9 @@
 //! have to compile them.
 
 mod lessons;
-#[cfg(not(target_arch = "wasm32"))]
 mod sweep;
 
 pub use lessons::{capture, check, check_all, check_json, grade};
-#[cfg(not(target_arch = "wasm32"))]
 pub use sweep::Sweep;
 
 use quorum_checker::search_job::{self, BadSearchJob, RunningSearch, SearchJob};

@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 /// The site's path in the tests. It isn't the root, so that links that wrongly start at the root break.
 const PUBLIC_URL: &str = "/lab/";
 /// The packages with code that's only compiled for some targets. Clippy checks them and their dependencies for wasm too.
-pub const PACKAGES_WITH_CFG: [&str; 2] = ["quorum-sandbox", "quorum-dispatch"];
+pub const PACKAGES_WITH_CFG: [&str; 1] = ["quorum-sandbox"];
 /// The packages that run in the browser. `--full` checks all of them for wasm.
 const WASM_PACKAGES: [&str; 13] = [
     "quorum-kernel",

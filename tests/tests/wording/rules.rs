@@ -73,6 +73,7 @@ impl Rules {
 /// Matches whole words, ignoring case. A space also matches a line break.
 fn phrase(pattern: &str) -> Result<Regex, String> {
     let words = pattern.replace(" ?", r"\s*").replace(' ', r"\s+");
-    let whole = format!(r"\b{{start-half}}(?:{words})\b{{end-half}}");
+    // Unicode's word boundaries would need a much slower search in every text with curly quotes.
+    let whole = format!(r"(?-u:\b{{start-half}})(?:{words})(?-u:\b{{end-half}})");
     RegexBuilder::new(&whole).case_insensitive(true).build().map_err(|why| format!("“{pattern}”: {why}"))
 }

@@ -48,7 +48,7 @@ pub fn release(project: &Project, programs: &[&Program], out: &Path) -> Result<(
         let [wasm, named] = ["bg", "named"].map(|end| out.join(format!("{}_{end}.wasm", program.name)));
         // wasm-opt can't handle relocations.
         copy_without_sections(&wasm, &named, |name| name == b"linking" || name.starts_with(b"reloc."))?;
-        let mut shrink = project.command("wasm-opt");
+        let mut shrink = wasm_opt(project);
         let is_split = parts::PROGRAMS.contains(&program.name.as_str());
         if is_split {
             shrink.args(SLOW_PASSES);
@@ -61,6 +61,17 @@ pub fn release(project: &Project, programs: &[&Program], out: &Path) -> Result<(
         copy_without_sections(&named, &wasm, |_| true)?;
         if is_split { Ok(()) } else { Ok(fs::remove_file(named)?) }
     })
+}
+
+/// npm's wasm-opt is WebAssembly itself. It needs 40% less CPU time if Node.js doesn't optimize it while it runs.
+fn wasm_opt(project: &Project) -> Command {
+    let script = project.tools().join("node_modules/binaryen/bin/wasm-opt");
+    if !script.is_file() {
+        return project.command("wasm-opt");
+    }
+    let mut node = project.command("node");
+    node.arg("--liftoff-only").arg(script);
+    node
 }
 
 /// Copies a program without the custom sections whose names are unwanted.
