@@ -88,17 +88,10 @@ fn format(project: &Project) -> Result<()> {
 }
 
 fn clippy(project: &Project) -> Result<()> {
-    // `--all-targets` doesn't include tests that only run when they're named.
-    shell::run(&mut project.cargo(&[
-        "clippy",
-        "--workspace",
-        "--all-targets",
-        "--test",
-        "browser",
-        "--",
-        "-D",
-        "warnings",
-    ]))
+    let check = |targets| shell::run(&mut project.cargo(&["clippy", "--workspace", targets, "--", "-D", "warnings"]));
+    // `--all-targets` leaves out tests that only run when they're named, even if the same command names them.
+    check("--all-targets")?;
+    check("--test=browser")
 }
 
 fn clippy_wasm(project: &Project, packages: &[&str]) -> Result<()> {

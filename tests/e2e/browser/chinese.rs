@@ -3,7 +3,7 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
 
-use crate::{i18n::choose, lessons::FIRST_LESSON, walk::walk_on};
+use crate::{languages::choose, lessons::FIRST_LESSON, walk::walk_on};
 
 /// Fails if the page has text that looks like an English sentence, or an accessibility problem.
 #[track_caller]

@@ -35,7 +35,7 @@ fn after_one_visit_a_whole_lesson_works_offline() {
 fn a_language_works_offline_once_it_is_chosen() {
     visit("offline-language", LAPTOP.still(), |page| {
         first_visit(page, "");
-        crate::i18n::choose(page, "zh");
+        crate::languages::choose(page, "zh");
         // The service worker stores a language's files in any order.
         for file in
             ["locales/zh.ftl", "lessons/summaries/zh.json", "lessons/glossary/zh.json", "lessons/raft-election/zh.md"]
