@@ -32,6 +32,9 @@ struct EventLine {
     time_us: u64,
     label: String,
     by_hand: bool,
+    /// What the event meant, in the protocol's own sentences.
+    #[serde(skip)]
+    notes: Vec<String>,
     #[serde(flatten)]
     contents: Option<Contents>,
 }
@@ -81,6 +84,9 @@ impl Report {
         for event in &self.events {
             let manual = if event.by_hand { " (manual)" } else { "" };
             println!("{:>6}  {:>10.6}  {}{manual}", event.index, seconds(event.time_us), event.label);
+            for note in &event.notes {
+                println!("{:22}{note}", "");
+            }
         }
         println!();
         for node in &self.nodes {
@@ -112,6 +118,7 @@ fn line<P: LabProtocol>(index: u32, event: &Event<P>) -> EventLine {
         time_us: event.at,
         label: event.action.to_string(),
         by_hand: event.origin == Origin::Manual,
+        notes: event.notes.iter().map(|(node, note)| say(&P::describe_note(note).with("node", *node))).collect(),
         contents: None,
     }
 }

@@ -392,6 +392,13 @@ fn a_closed_pipe_ends_the_output_quietly() {
 }
 
 #[test]
+fn a_run_prints_each_note_below_its_event() {
+    let printed = output_of(&["run", "rpc"], 0);
+    let below = printed.lines().skip_while(|line| !line.contains("deliver c1>n1 Call")).nth(1);
+    assert_eq!(below.map(str::trim), Some("n1 sells ticket 1 to c1"), "{printed}");
+}
+
+#[test]
 fn an_idle_cluster_gets_a_request() {
     assert!(output_of(&["run", "two-phase-commit"], 0).contains("invoke c1 transfer"));
     assert!(!output_of(&["run", "raft", "--until", "300ms"], 0).contains("invoke"));
