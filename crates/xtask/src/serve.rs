@@ -172,3 +172,30 @@ impl Site {
         })
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A service worker would keep serving old programs after a change. Trunk publishes the same parts.
+    #[test]
+    fn a_development_server_installs_no_service_worker() {
+        let root = Project::read().expect("the workspace can be read").root;
+        let page = Page::read(&root).expect("the page is valid");
+        let out = std::env::temp_dir().join(format!("xtask-serve-{}", std::process::id()));
+        std::fs::create_dir_all(&out).expect("a temporary folder");
+        std::fs::write(out.join("quorum-web_bg.wasm"), "").expect("a temporary file");
+        let site = Site { root, out, progress: Progress::default() };
+        let html = site.html(&page);
+        std::fs::remove_dir_all(&site.out).expect("it was just made");
+
+        let scripts = page.parts.iter().filter_map(|part| match part {
+            Part::File(file) => Some(file),
+            Part::Program(program) => program.initializer.as_ref(),
+            Part::Linked { .. } | Part::Folder(_) => None,
+        });
+        let scripts = scripts.map(|file| std::fs::read_to_string(file).expect("a script"));
+        assert!(scripts.chain([html.expect("the page's HTML")]).all(|code| !code.contains("serviceWorker")));
+        assert!(site.find("/engine.js").is_some() && site.find("/service-worker.js").is_none());
+    }
+}
