@@ -123,7 +123,7 @@ fn assert_scene_displayable(scene: &Scene) {
     let found =
         scene.view.iter().flat_map(|view| view.findings.iter().map(|finding| &finding.words).chain([&view.about]));
     let diagram = scene.view.iter().filter_map(|view| match &view.body {
-        ViewBody::SpaceTime(diagram) => Some(diagram.branch.events.iter().map(|event| &event.words)),
+        ViewBody::SpaceTime(diagram) => Some(diagram.branch.events.iter().map(|event| &*event.words)),
         _ => None,
     });
     let tabs = scene.views.iter().flat_map(|tab| tab.alarm.iter().chain([&tab.title]));

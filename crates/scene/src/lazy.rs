@@ -4,7 +4,7 @@ use std::{fmt, ops::Deref, sync::OnceLock};
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::DeserializeOwned};
 
-/// A value that stays encoded until it's read. A scene can have hundreds of messages and events, and the page shows the
+/// A value that stays encoded until it's read. A scene can have hundreds of messages, events and bars, and the page shows the
 /// details of only a few.
 #[derive(Clone)]
 pub struct Lazy<T> {
@@ -18,12 +18,11 @@ impl<T: Serialize> From<T> for Lazy<T> {
     }
 }
 
-impl<T: DeserializeOwned + Default> Deref for Lazy<T> {
+impl<T: DeserializeOwned> Deref for Lazy<T> {
     type Target = T;
 
     fn deref(&self) -> &T {
-        // This only fails if another version of the engine sent the bytes.
-        self.value.get_or_init(|| postcard::from_bytes(&self.bytes).unwrap_or_default())
+        self.value.get_or_init(|| postcard::from_bytes(&self.bytes).expect("a page and its engines are built together"))
     }
 }
 
@@ -35,7 +34,7 @@ impl<T> PartialEq for Lazy<T> {
 
 impl<T> Eq for Lazy<T> {}
 
-impl<T: DeserializeOwned + Default + fmt::Debug> fmt::Debug for Lazy<T> {
+impl<T: DeserializeOwned + fmt::Debug> fmt::Debug for Lazy<T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         T::fmt(self, f)
     }

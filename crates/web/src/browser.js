@@ -58,14 +58,19 @@ export function select_text(field) {
 }
 
 // Reading positions now would force a layout. A new `ResizeObserver` is called right after the next one.
-export function keep_in_view(list, selector) {
-  if (!list) return;
-  new ResizeObserver((_, observer) => {
+export function after_layout(element, run) {
+  new ResizeObserver(([{ contentRect }], observer) => {
+    // The element is hidden, so wait until it's shown.
+    if (!contentRect.width) return;
     observer.disconnect();
-    const outer = list.getBoundingClientRect(), inner = list.querySelector(selector)?.getBoundingClientRect();
-    if (inner && (inner.top < outer.top || inner.bottom > outer.bottom)) list.scrollTop += inner.top - outer.top - outer.height / 3;
-  }).observe(list);
+    run();
+  }).observe(element);
 }
+
+export const keep_in_view = (list, selector) => list && after_layout(list, () => {
+  const outer = list.getBoundingClientRect(), inner = list.querySelector(selector)?.getBoundingClientRect();
+  if (inner && (inner.top < outer.top || inner.bottom > outer.bottom)) list.scrollTop += inner.top - outer.top - outer.height / 3;
+});
 
 export const has_files = transfer => Boolean(transfer?.types?.includes("Files"));
 
@@ -85,7 +90,7 @@ function save(name, file) {
 export const save_text = (name, text) => save(name, new Blob([text], { type: "application/octet-stream" }));
 
 // The styles that a drawing needs outside of the page. A child inherits all of them but the last two.
-const INHERITED = ["color", "fill", "stroke", "stroke-width", "stroke-dasharray", "stroke-linecap", "stroke-linejoin",
+const INHERITED = ["color", "fill", "stroke", "stroke-width", "stroke-opacity", "stroke-dasharray", "stroke-linecap", "stroke-linejoin",
   "font-family", "font-size", "font-weight", "letter-spacing", "text-anchor", "paint-order", "visibility"];
 const OWN = { opacity: "1", display: "inline" };
 

@@ -1,7 +1,7 @@
 //! Browser features that are called through `browser.js`: compression, files and the clipboard.
 
 use js_sys::{Array, Uint8Array};
-use wasm_bindgen::{JsCast, JsValue, prelude::wasm_bindgen};
+use wasm_bindgen::{JsCast, JsValue, closure::Closure, prelude::wasm_bindgen};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, Element, FileList};
 
@@ -31,6 +31,7 @@ mod script {
         pub fn select_text(field: Option<web_sys::Node>);
         /// Scrolls a list to its row that matches `selector`, before the next frame is painted. The page itself doesn't move.
         pub fn keep_in_view(list: Option<web_sys::Node>, selector: &str);
+        pub fn after_layout(element: &Element, run: JsValue);
         pub fn save_text(name: &str, text: &str);
         pub fn save_diagram(area: &Element, name: &str, as_picture: bool);
     }
@@ -51,6 +52,11 @@ extern "C" {
 /// Whether a CSS media query is true.
 pub fn matches_media(query: &str) -> bool {
     gloo::utils::window().match_media(query).ok().flatten().is_some_and(|query| query.matches())
+}
+
+/// Calls `run` after the next layout in which the element is visible. Reading its position then costs nothing.
+pub fn after_layout(element: &Element, run: impl FnOnce() + 'static) {
+    script::after_layout(element, Closure::once_into_js(run));
 }
 
 /// Why bytes couldn't be compressed or decompressed.

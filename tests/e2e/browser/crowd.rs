@@ -3,6 +3,8 @@
 use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::Value;
 
+use crate::space_time::{count_lines, see_cursor};
+
 /// The points of the screen at which the canvas has the color of a RequestVote.
 const REQUEST_PIXELS: &str = "(() => {
     const canvas = one('.swarm'), { left, top } = canvas.getBoundingClientRect(), { width, height } = canvas;
@@ -87,5 +89,47 @@ fn the_event_list_keeps_up_in_real_time_and_then_reuses_its_rows() {
         page.forward();
         page.see(&format!(".event.at[data-event='{}']", page.clock().event));
         assert_eq!(page.value("rows.filter(row => row.isConnected).length", Value::Null), 119);
+    });
+}
+
+#[test]
+fn the_diagram_draws_a_crowd_as_thin_lines_and_fast_events_as_dots() {
+    visit("crowd-diagram", LAPTOP.still(), |page| {
+        step_to_a_crowd(page);
+        let messages = page.count("[data-message][data-status=flying]");
+        page.click("[data-view=space-time]");
+        see_cursor(page);
+        assert_eq!((count_lines(page, ".thin .way.open"), page.count(".moving")), (messages, 0));
+        assert_eq!(page.value("getComputedStyle(one('.way.open')).strokeDasharray", Value::Null), "none");
+        page.back();
+        page.see(".moving");
+        page.see_no(".thin .way");
+
+        page.full_speed();
+        page.play();
+        page.see(".sheet .dots.tone-refuse");
+        assert_eq!((page.count(".sheet .mark"), page.count(".labels text")), (0, 0));
+        page.click("[data-act='crash n1']");
+        page.see(".sheet .down");
+        page.pause();
+        see_cursor(page);
+        page.see_no(".dots");
+    });
+}
+
+#[test]
+fn lanes_are_sketched_at_high_speeds_and_described_after_a_pause() {
+    visit("crowd-lanes", LAPTOP.still(), |page| {
+        step_to_a_crowd(page);
+        page.click("[data-view=roles]");
+        page.see("[data-lane=n1] .sr");
+        page.full_speed();
+        page.play();
+        page.until("short bars", "one('[data-lane=n1] .lane-sketch .bars')?.getBBox().width > 100", Value::Null);
+        assert_eq!(page.count(".lane-row .sr"), 0);
+        page.pause();
+        page.see_no(".lane-sketch");
+        page.read("[data-lane=n1] .sr", "candidate in term");
+        assert!(page.count("[data-lane=n1] .bar[title]") > 1);
     });
 }

@@ -16,7 +16,20 @@ fn elect_leader(page: &Page) {
     page.leader_after(0);
     page.pause();
     page.click("[data-view=space-time]");
-    page.see(".mark.here");
+    see_cursor(page);
+}
+
+/// Waits until the diagram has scrolled to the event at the cursor.
+pub fn see_cursor(page: &Page) {
+    let is_visible = "(([mark, frame]) => mark?.left > frame?.left && mark.right < frame.right)
+        (['.mark.here', '.diagram-scroll'].map(css => one(css)?.getBoundingClientRect()))";
+    page.until("the event at the cursor", is_visible, Value::Null);
+}
+
+/// The number of lines in the paths that match this selector.
+pub fn count_lines(page: &Page, css: &str) -> u64 {
+    let lines = "all(arg).flatMap(way => way.getAttribute('d').match(/M/g)).length";
+    page.value(lines, css).as_u64().expect("a count")
 }
 
 fn mark(event: u64) -> String {
@@ -57,19 +70,19 @@ fn pointing_at_an_event_shows_its_causes_and_a_click_goes_there() {
 fn kinds_of_messages_can_be_hidden_and_branches_compared() {
     visit("space-time-tools", LAPTOP.still(), |page| {
         elect_leader(page);
-        let (end, arrows) = (page.clock().event, page.count(".way"));
+        let (end, arrows) = (page.clock().event, count_lines(page, ".way"));
         page.click("[data-action=diagram-kinds]");
         page.must_be_accessible("the list of messages");
         page.click("[data-kind=RequestVote]");
         page.see("[data-kind=RequestVote][aria-pressed=false]");
-        page.see_no("[data-way*=RequestVote]");
+        page.see_no(".way.tone-ask");
         page.press("Escape");
         page.see_no(".popover");
         page.focus_on("[data-action=diagram-kinds]");
-        assert!(page.count(".way") < arrows && page.count("[data-mark]") < end);
+        assert!(count_lines(page, ".way") < arrows && page.count("[data-mark]") < end);
         page.click("[data-action=diagram-kinds]");
         page.click("[data-kind=RequestVote]");
-        page.see("[data-way*=RequestVote]");
+        page.see(".way.tone-ask");
         page.press("Escape");
 
         // Create another branch, in which n1 crashes.
@@ -144,6 +157,23 @@ fn touch_scrolls_and_selects() {
     }
 }
 
+#[test]
+fn a_hidden_diagram_scrolls_to_the_cursor_when_it_is_shown() {
+    visit("space-time-hidden", PHONE.still(), |page| {
+        page.open_sandbox();
+        page.drop_text("long.json", &long_run(1));
+        page.at_event(1);
+        page.click("[data-view=space-time]");
+        see_cursor(page);
+        page.show("Setup");
+        page.value("one('[data-action=end]').click()", Value::Null);
+        page.at_event(page.clock().events);
+        page.value("new Promise(done => requestAnimationFrame(() => setTimeout(done, 0, true)))", Value::Null);
+        page.show("Stage");
+        see_cursor(page);
+    });
+}
+
 /// A recording of a run, with the cursor at this event.
 fn long_run(event: u32) -> String {
     let mut lab = quorum_tests::lab();
@@ -167,6 +197,7 @@ fn a_long_run_is_loaded_in_parts_while_the_reader_scrolls() {
         page.at_event(10_000);
         page.click("[data-view=space-time]");
         page.see(&mark(10_000));
+        see_cursor(page);
         let drawn = page.count("[data-mark]");
         assert!((200..=300).contains(&drawn), "{drawn} events are drawn");
         // Scroll to the middle, as if by dragging the scroll bar.
@@ -189,7 +220,35 @@ fn a_long_run_is_loaded_in_parts_while_the_reader_scrolls() {
         page.see(&mark(1));
         page.click("[data-action=end]");
         page.at_event(page.clock().events);
-        page.see(".mark.here");
+        see_cursor(page);
+    });
+}
+
+#[test]
+fn while_play_runs_the_diagram_is_only_drawn_near_the_cursor_unless_the_reader_scrolls_away() {
+    visit("space-time-play", LAPTOP.still(), |page| {
+        page.open_sandbox();
+        page.drop_text("long.json", &long_run(1_000));
+        page.at_event(1_000);
+        page.click("[data-view=space-time]");
+        see_cursor(page);
+        assert!(page.count("[data-mark]") > 200);
+
+        page.play();
+        page.see(&format!("{}.here", mark(1_003)));
+        see_cursor(page);
+        let fills_the_frame =
+            "all('[data-mark]')[1].getBoundingClientRect().left < one('.diagram-scroll').getBoundingClientRect().left";
+        assert_eq!(page.value(fills_the_frame, Value::Null), true);
+        assert!(page.count("[data-mark]") < 100 && page.count(".labels text") > 0);
+
+        // Each event scrolls back to the cursor.
+        page.type_in("[[");
+        let scroll_away = "all('[data-mark]').length > 200 || void (one('.diagram-scroll').scrollLeft -= 50)";
+        page.until("the other events", scroll_away, Value::Null);
+        page.until("the cursor", "all('[data-mark]').length < 100", Value::Null);
+        page.pause();
+        page.until("all events", "all('[data-mark]').length > 200", Value::Null);
     });
 }
 

@@ -11,6 +11,7 @@ use quorum_kernel::{
 use serde::{Deserialize, Serialize};
 
 use super::EventIcon;
+use crate::Lazy;
 
 /// What the reader wants to see in the space-time diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -95,7 +96,7 @@ pub struct DiagramEvent {
     /// The event's label: `deliver n4>n3 Vote#17`.
     pub label: String,
     /// What happened, in one sentence.
-    pub words: Text,
+    pub words: Lazy<Text>,
     /// Its time on the node's logical clock, if the protocol has one.
     pub logical_time: Option<String>,
     /// Whether it was a manual action.
@@ -170,7 +171,7 @@ pub struct DiagramBar {
     /// Where it ends. `None` if it's still going on.
     pub to: Option<u32>,
     /// What it shows: “leads term 2”.
-    pub label: Text,
+    pub label: Lazy<Text>,
     /// Its color.
     pub tone: Tone,
 }

@@ -8,6 +8,8 @@ use quorum_kernel::{
 };
 use serde::{Deserialize, Serialize};
 
+use crate::Lazy;
+
 use super::{Plot, SpaceTime};
 
 /// A view that can be opened instead of the cluster.
@@ -104,7 +106,7 @@ pub struct BarView {
     /// When it ended, in microseconds. `None` if it's still going on.
     pub to_us: Option<u64>,
     /// What it shows.
-    pub label: Text,
+    pub label: Lazy<Text>,
     /// The bar's color.
     pub tone: Tone,
     /// Whether it's part of a problem.
@@ -120,7 +122,7 @@ pub struct PointView {
     /// When it happened, in microseconds.
     pub at_us: u64,
     /// What happened.
-    pub label: Text,
+    pub label: Lazy<Text>,
     /// The point's color.
     pub tone: Tone,
 }

@@ -1,5 +1,6 @@
 //! Hooks that connect the page to the browser and the engine, such as time, storage and keys.
 
+mod after_layout;
 mod fetch;
 mod file_content;
 mod focus;
@@ -19,6 +20,7 @@ mod title;
 mod width;
 mod work;
 
+pub use after_layout::use_after_layout;
 pub use fetch::fetch_text;
 pub use focus::{keep_focus, move_focus};
 pub use glossary::{fetch_glossary, use_glossary};

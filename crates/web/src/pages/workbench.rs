@@ -228,6 +228,10 @@ fn stage(
     // At high speeds, a small cluster's messages would have arrived by the next frame.
     let turn = (state.motion() == Motion::Story || state.playing && is_crowded(scene)).then_some(Turn::Next);
     let cluster = html! { <Deferred {turn} draw={move |()| cluster.clone()} /> };
+    let draw_view = {
+        let (session, scene, axis) = (session.clone(), scene.clone(), axis.clone());
+        move |()| scene.view.iter().map(|view| open_view(&session, &scene, view, &axis, &moved_keys)).collect::<Html>()
+    };
     let timeline = html! { <TimelineView scene={scene.clone()} axis={axis.clone()} on_jump={on_jump.clone()} /> };
     let has_own_caption = scene.view.as_ref().is_some_and(|view| matches!(view.body, ViewBody::SpaceTime(_)));
     let views = open_tabs(scene, state.shows_details());
@@ -236,7 +240,7 @@ fn stage(
         <>
             { view_tabs(scene, &views, &on_view) }
             <div class="canvas" id="view" role={tab.is_some().then_some("tabpanel")} aria-labelledby={tab}>
-                if let Some(view) = &scene.view { { open_view(session, scene, view, axis, &moved_keys) } } else if comparisons(scene).is_empty() { { cluster } } else {
+                if scene.view.is_some() { <Deferred turn={state.playing.then_some(Turn::Next)} draw={draw_view} /> } else if comparisons(scene).is_empty() { { cluster } } else {
                     <div class="compared">
                         { column(scene, state.playing, cluster) }
                         { for comparisons(scene).iter().enumerate().map(|(index, scenario)| html! {
@@ -294,7 +298,7 @@ fn open_view(session: &Session, scene: &Rc<Scene>, view: &OpenView, axis: &Axis,
             }) }
             { match &view.body {
                 ViewBody::SpaceTime(diagram) => html! { <SpaceTimeView session={session.clone()} scene={scene.clone()} diagram={diagram.clone()} /> },
-                ViewBody::Lanes(lanes) => html! { <Lanes scene={scene.clone()} lanes={lanes.clone()} axis={axis.clone()} /> },
+                ViewBody::Lanes(lanes) => html! { <Lanes scene={scene.clone()} lanes={lanes.clone()} axis={axis.clone()} motion={session.state.motion()} /> },
                 ViewBody::Board(table) => board(scene, table),
                 ViewBody::Ring(ring) if !session.state.shows_details() && is_simple_ring(ring) => simple_ring(scene, ring, moved_keys, &on_answer(session)),
                 ViewBody::Ring(ring) => html! { <RingView ring={ring.clone()} /> },

@@ -44,5 +44,5 @@ pub use crossing::all_can_cross;
 pub use geometry::{Point, Rect, Segment, point};
 pub use key_ring::use_moved_keys;
 pub use painter::{Painters, set, use_painters, write};
-pub use picture::is_crowded;
+pub use picture::{CROWD_ABOVE, is_crowded};
 pub use size::use_size;

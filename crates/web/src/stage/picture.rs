@@ -29,7 +29,7 @@ use super::{
 };
 
 /// More messages than this are a crowd. They fly straight, and only the next few to arrive have labels and trails.
-const CROWD_ABOVE: usize = 40;
+pub const CROWD_ABOVE: usize = 40;
 /// How many messages of a crowd can have labels.
 const LABELS_WHEN_CROWDED: usize = 6;
 /// How many lost messages have labels. The latest ones do, the others are only in the event list.

@@ -8,17 +8,23 @@ use yew::{Html, NodeRef, Properties, component, html, use_node_ref};
 
 use super::{
     Axis, Scale, draw_axis,
+    lines::Lines,
     rows::{PlacedBar, place},
 };
 use crate::{
     components::tone_class,
     hooks::use_width,
-    stage::{Painters, set, use_painters},
+    stage::{Painters, Segment, point, set, use_painters},
+    state::Motion,
     t,
 };
 
 /// The height of a row: label, bar, and the number of a tick.
 const ROW: f64 = 38.0;
+/// The middle of bars and points in their row.
+const MIDDLE: f64 = 22.0;
+/// At high speeds, a bar with less room than this for its label is only sketched.
+const SKETCH_BELOW: f64 = 100.0;
 
 #[derive(Properties, PartialEq)]
 pub struct LanesProps {
@@ -28,12 +34,14 @@ pub struct LanesProps {
     pub lanes: LanesView,
     /// The axis, shared with the timeline.
     pub axis: Axis,
+    /// While Play runs, the lanes have no descriptions. There can be hundreds, and they'd change before they're read.
+    pub motion: Motion,
 }
 
 #[component]
 pub fn Lanes(props: &LanesProps) -> Html {
     crate::hooks::use_translation();
-    let LanesProps { scene, lanes, axis } = props;
+    let &LanesProps { ref scene, ref lanes, ref axis, motion } = props;
     let track = use_node_ref();
     let width = use_width(&track, 560.0);
     let scale = axis.scale(scene, width);
@@ -47,7 +55,8 @@ pub fn Lanes(props: &LanesProps) -> Html {
         });
     }
     let now_us = scene.clock.now_us;
-    let drawn: Vec<Html> = lanes.lanes.iter().map(|lane| draw_lane(lane, &scale, now_us, &mut painters)).collect();
+    let drawn: Vec<Html> =
+        lanes.lanes.iter().map(|lane| draw_lane(lane, &scale, now_us, motion, &mut painters)).collect();
     use_painters(painters);
     html! {
         <div class="lane-view">
@@ -62,30 +71,54 @@ pub fn Lanes(props: &LanesProps) -> Html {
     }
 }
 
-fn draw_lane(lane: &LaneView, scale: &Scale, now_us: u64, painters: &mut Painters) -> Html {
+fn draw_lane(lane: &LaneView, scale: &Scale, now_us: u64, motion: Motion, painters: &mut Painters) -> Html {
     let (placed, rows) = place(&lane.bars, scale, now_us);
+    let (is_fast, is_described) = (motion == Motion::Fast, motion == Motion::Paused);
+    let (sketched, placed): (Vec<_>, Vec<_>) = placed.into_iter().partition(|placed| {
+        let bar = &lane.bars[placed.bar];
+        is_fast && bar.to_us.is_some() && !bar.faulty && placed.words.is_none_or(|room| room < SKETCH_BELOW)
+    });
+    let points = lane.points.iter().map(|point| (point, scale.x(point.at_us as f64)));
+    let points = points.filter(|(_, x)| (0.0..=scale.width).contains(x));
     let node = lane.node.to_string();
     html! {
         <section key={node.clone()} class="lane-row" data-lane={node.clone()} aria-label={t!("lane-of", node = lane.node)}>
             <b aria-hidden="true">{ node }</b>
             <div class="lane-track" style={format!("height:{}px", rows as f64 * ROW)} aria-hidden="true">
-                { for lane.down.iter().filter_map(|down| draw_down(*down, scale, now_us)) }
-                { for placed.iter().map(|placed| draw_bar(&lane.bars[placed.bar], placed, scale, painters)) }
-                { for lane.points.iter().filter_map(|point| draw_point(point, scale)) }
+                <>{ for lane.down.iter().filter_map(|down| draw_down(*down, scale, now_us)) }</>
+                <>{ for placed.iter().map(|placed| draw_bar(&lane.bars[placed.bar], placed, scale, is_described, painters)) }</>
+                if is_fast { { sketch(&lane.bars, &sketched, points) } } else {
+                    { for points.map(|(point, x)| draw_point(point, x, is_described)) }
+                }
             </div>
-            { screen_reader_list(lane) }
+            if is_described { { screen_reader_list(lane) } }
         </section>
     }
+}
+
+/// Draws bars and points as plain lines and dots, without labels.
+fn sketch<'a>(bars: &[BarView], placed: &[PlacedBar], points: impl Iterator<Item = (&'a PointView, f64)>) -> Html {
+    let line = |left: f64, row: usize, width: f64| {
+        let y = row as f64 * ROW + MIDDLE;
+        Segment { start: point(left, y), end: point(left + width, y) }
+    };
+    let mut lines = Lines::default();
+    for &PlacedBar { bar, left, row, width, .. } in placed {
+        lines.add(&[tone_class(bars[bar].tone), "bars"], line(left, row, width));
+    }
+    for (point, x) in points {
+        lines.add(&[tone_class(point.tone), "dots"], line(x, 0, 0.0));
+    }
+    html! { <svg class="lane-sketch">{ lines.draw() }</svg> }
 }
 
 fn draw_down((from, to): (u64, Option<u64>), scale: &Scale, now_us: u64) -> Option<Html> {
     let (left, right) = (scale.x(from as f64).max(0.0), scale.x(to.unwrap_or(now_us) as f64).min(scale.width));
     let style = format!("left:{left:.1}px;width:{:.1}px", right - left);
-    (right >= left)
-        .then(|| html! { <i key={format!("down {from}")} class="lane-down" {style} title={down_text((from, to))} /> })
+    (right >= left).then(|| html! { <i class="lane-down" {style} title={down_text((from, to))} /> })
 }
 
-fn draw_bar(bar: &BarView, placed: &PlacedBar, scale: &Scale, painters: &mut Painters) -> Html {
+fn draw_bar(bar: &BarView, placed: &PlacedBar, scale: &Scale, is_described: bool, painters: &mut Painters) -> Html {
     let class = match (bar.faulty, bar.to_us) {
         (true, Some(_)) => "bar faulty",
         (true, None) => "bar faulty open",
@@ -106,8 +139,8 @@ fn draw_bar(bar: &BarView, placed: &PlacedBar, scale: &Scale, painters: &mut Pai
     let tick = bar.tick.map(|(us, number)| (scale.x(us as f64), number));
     let tick = tick.filter(|(x, _)| (0.0..=scale.width).contains(x));
     html! {
-        <div key={format!("{} {row}", bar.from_us)} class={format!("{class} {}", tone_class(bar.tone))}
-            style={format!("top:{:.1}px", row as f64 * ROW)} title={bar_text(bar)}>
+        <div class={format!("{class} {}", tone_class(bar.tone))}
+            style={format!("top:{:.1}px", row as f64 * ROW)} title={is_described.then(|| bar_text(bar))}>
             if let Some(room) = words {
                 <span style={format!("left:{left:.1}px;max-width:{room:.1}px")}>{ if bar.faulty { "✕ " } else { "" } }{ say(&bar.label) }</span>
             }
@@ -117,13 +150,9 @@ fn draw_bar(bar: &BarView, placed: &PlacedBar, scale: &Scale, painters: &mut Pai
     }
 }
 
-fn draw_point(point: &PointView, scale: &Scale) -> Option<Html> {
-    let x = scale.x(point.at_us as f64);
+fn draw_point(point: &PointView, x: f64, is_described: bool) -> Html {
     let class = format!("point {}", tone_class(point.tone));
-    let words = point_text(point);
-    (0.0..=scale.width).contains(&x).then(|| {
-        html! { <i key={format!("{} {words}", point.at_us)} {class} style={format!("left:{x:.1}px")} title={words.clone()} /> }
-    })
+    html! { <i {class} style={format!("left:{x:.1}px")} title={is_described.then(|| point_text(point))} /> }
 }
 
 /// The lane for screen readers: a list of sentences, sorted by time.
@@ -140,7 +169,7 @@ fn screen_reader_list(lane: &LaneView) -> Html {
 }
 
 fn bar_text(bar: &BarView) -> String {
-    let label = bar.label.clone();
+    let label = (*bar.label).clone();
     let mut words = match bar.to_us {
         Some(to) => t!("bar-description", label = label, from = bar.from_us, to = to),
         None => t!("bar-description-open", label = label, from = bar.from_us),
@@ -152,7 +181,7 @@ fn bar_text(bar: &BarView) -> String {
 }
 
 fn point_text(point: &PointView) -> String {
-    t!("point-description", label = point.label.clone(), us = point.at_us)
+    t!("point-description", label = (*point.label).clone(), us = point.at_us)
 }
 
 fn down_text((from, to): (u64, Option<u64>)) -> String {

@@ -6,6 +6,7 @@ mod board;
 mod chart;
 mod consistency;
 mod lanes;
+mod lines;
 mod ring;
 mod rows;
 mod scale;

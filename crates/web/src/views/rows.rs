@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     fn bar(from_us: u64, to_us: Option<u64>) -> BarView {
-        BarView { from_us, to_us, label: Text::new("x"), tone: Tone::Calm, faulty: false, tick: None }
+        BarView { from_us, to_us, label: Text::new("x").into(), tone: Tone::Calm, faulty: false, tick: None }
     }
 
     fn at(from_us: u64) -> Scale {

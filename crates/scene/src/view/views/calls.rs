@@ -87,7 +87,7 @@ pub fn lanes<P: LabProtocol>(operations: &Operations<P>, run: &Run<P>, now: Micr
         let bar = BarView {
             from_us: call.call,
             to_us: call.reply.as_ref().map(|(at, _)| *at),
-            label: label(call, meaning),
+            label: label(call, meaning).into(),
             tone: Tone::Client,
             faulty: at_fault,
             tick: ticks.get(&place).copied(),

@@ -54,11 +54,13 @@ pub fn draw<P: LabProtocol>(run: &Run<P>, who: LaneOwners) -> LanesView {
                 let Some(ended) = open.remove(&(place, bar.as_str())) else { continue };
                 let ended = &mut lane.bars[ended];
                 ended.to_us = Some(*at);
-                ended.label = label.clone().unwrap_or_else(|| ended.label.clone());
+                if let Some(label) = label {
+                    ended.label = label.clone().into();
+                }
                 ended.tone = tone.unwrap_or(ended.tone);
             }
             StrokeKind::Mark { label, tone } => {
-                lane.points.push(PointView { at_us: *at, label: label.clone(), tone: *tone });
+                lane.points.push(PointView { at_us: *at, label: label.clone().into(), tone: *tone });
             }
         }
     }
@@ -67,5 +69,5 @@ pub fn draw<P: LabProtocol>(run: &Run<P>, who: LaneOwners) -> LanesView {
 }
 
 fn bar_of(from_us: Micros, label: quorum_kernel::Text, tone: quorum_kernel::inspect::Tone) -> BarView {
-    BarView { from_us, to_us: None, label, tone, faulty: false, tick: None }
+    BarView { from_us, to_us: None, label: label.into(), tone, faulty: false, tick: None }
 }

@@ -120,7 +120,7 @@ mod tests {
             icon: EventIcon::Deliver,
             look: None,
             label: String::new(),
-            words: Text::new("x"),
+            words: Text::new("x").into(),
             is_manual: false,
             folded_us: None,
         }

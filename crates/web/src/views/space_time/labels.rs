@@ -45,24 +45,27 @@ pub enum Spot {
 /// A label in its place.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
-    pub words: String,
-    pub class: &'static str,
+    pub request: LabelRequest,
     /// The left end of its baseline.
     pub at: Point,
 }
 
-/// Places the labels. Words that occur less often come first. `taken` is what they must not cover.
-pub fn place(mut requests: Vec<LabelRequest>, mut taken: Vec<Rect>, bounds: &Rect) -> Vec<Label> {
+/// Places the labels. Those from `before` come first, and then words that occur less often. `taken` is what they must not
+/// cover.
+pub fn place(requests: Vec<LabelRequest>, mut taken: Vec<Rect>, bounds: &Rect, before: &[Label]) -> Vec<Label> {
     let mut counts = std::collections::BTreeMap::new();
     for request in &requests {
         *counts.entry(request.words.clone()).or_insert(0_u32) += 1;
     }
-    // A few more of them don't change the order, so that labels stay where they are while the run continues.
-    requests.compact_sort_by_key(|request| {
-        counts.get(&request.words).filter(|_| request.class != CLOCK).map(|count| count.ilog2())
-    });
+    let rank = |request: &LabelRequest| {
+        let kept = before.iter().position(|label| label.request == *request).unwrap_or(usize::MAX);
+        // A few more of them don't change the order, so that labels stay where they are while the run continues.
+        (request.class != CLOCK).then(|| (kept, counts[&request.words].ilog2()))
+    };
+    let mut requests: Vec<_> = requests.into_iter().map(|request| (rank(&request), request)).collect();
+    requests.compact_sort_by_key(|(rank, _)| *rank);
     let mut labels: Vec<Label> = Vec::new();
-    for request in requests {
+    for (_, request) in requests {
         let width = request.words.chars().count() as f64 * CHAR + GAP;
         let apart = match request.class {
             "fault" => FAULTS_APART,
@@ -70,7 +73,7 @@ pub fn place(mut requests: Vec<LabelRequest>, mut taken: Vec<Rect>, bounds: &Rec
             _ => APART,
         };
         let is_repeated = |rect: &Rect| {
-            let near = |label: &Label| label.words == request.words && (label.at.x - rect.left).abs() < apart;
+            let near = |label: &Label| (label.at.x - rect.left).abs() < apart && label.request.words == request.words;
             labels.iter().any(near)
         };
         let free = candidates(request.spot, width).into_iter().find(|rect| {
@@ -79,7 +82,7 @@ pub fn place(mut requests: Vec<LabelRequest>, mut taken: Vec<Rect>, bounds: &Rec
         if let Some(rect) = free {
             taken.push(rect);
             let at = Point { x: rect.left, y: rect.top + HEIGHT - 3.5 };
-            labels.push(Label { words: request.words, class: request.class, at });
+            labels.push(Label { request, at });
         }
     }
     labels
@@ -120,26 +123,34 @@ mod tests {
     }
 
     fn named(labels: &[Label]) -> Vec<&str> {
-        labels.iter().map(|label| label.words.as_str()).collect()
+        labels.iter().map(|label| label.request.words.as_str()).collect()
     }
 
     #[test]
     fn rare_words_come_first_and_nothing_is_repeated_nearby() {
         let requests: Vec<_> =
             (0..9).map(|n| way("heartbeat", f64::from(n) * 20.0)).chain([way("Vote", 90.0)]).collect();
-        assert_eq!(named(&place(requests, Vec::new(), &BOUNDS)), ["Vote", "heartbeat"]);
+        assert_eq!(named(&place(requests, Vec::new(), &BOUNDS, &[])), ["Vote", "heartbeat"]);
+    }
+
+    #[test]
+    fn labels_stay_where_they_are_when_an_earlier_message_is_no_longer_drawn() {
+        let heartbeats = |first: u8| (first..8).map(|n| way("heartbeat", f64::from(n) * 100.0)).collect();
+        let before = place(heartbeats(0), Vec::new(), &BOUNDS, &[]);
+        assert_ne!(place(heartbeats(1), Vec::new(), &BOUNDS, &[])[0], before[1]);
+        assert_eq!(place(heartbeats(1), Vec::new(), &BOUNDS, &before)[..3], before[1..]);
     }
 
     #[test]
     fn labels_cover_nothing() {
         let lane = Rect { left: 0.0, top: 168.0, width: 1_000.0, height: 4.0 };
         let requests: Vec<_> = (0..30).map(|n| way(&format!("Message{n}"), f64::from(n) * 9.0)).collect();
-        let labels = place(requests, vec![lane], &BOUNDS);
+        let labels = place(requests, vec![lane], &BOUNDS, &[]);
         assert!(labels.len() > 10);
         let boxes: Vec<Rect> = labels
             .iter()
             .map(|label| {
-                let width = label.words.len() as f64 * CHAR + GAP;
+                let width = label.request.words.len() as f64 * CHAR + GAP;
                 Rect { left: label.at.x, top: label.at.y - HEIGHT + 3.5, width, height: HEIGHT }
             })
             .collect();

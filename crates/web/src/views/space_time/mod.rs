@@ -17,7 +17,9 @@ use std::{rc::Rc, sync::Arc};
 
 use quorum_scene::{DiagramEvent, Scene, SpaceTime, i18n::say};
 use web_sys::{Element, MouseEvent};
-use yew::{Callback, Html, NodeRef, Properties, component, hook, html, use_context, use_node_ref, use_state_eq};
+use yew::{
+    Callback, Html, NodeRef, Properties, component, hook, html, use_context, use_mut_ref, use_node_ref, use_state_eq,
+};
 
 use self::{
     causality::{Relation, Relations},
@@ -25,7 +27,7 @@ use self::{
     marks::{Mark, Marks},
     paper::Paper,
     picture::Picture,
-    scroll::{use_more, use_view},
+    scroll::{use_scrolling, use_view},
     tools::{Export, tools},
 };
 use crate::{
@@ -33,6 +35,7 @@ use crate::{
     hooks::{Session, use_width},
     playback::Frames,
     stage::{Painters, use_painters, use_size},
+    state::Motion,
     t,
 };
 
@@ -53,19 +56,26 @@ pub fn SpaceTimeView(props: &SpaceTimeProps) -> Html {
     let height = use_size(area.clone()).map_or(420.0, |size| size.y);
     let width = use_width(&frame, 600.0);
     let pointed = use_state_eq(|| None);
-    let view = use_view(&frame, diagram, &scene.clock);
+    let view = use_view(&frame, diagram);
     let on_options = {
         let session = session.clone();
         Callback::from(move |options| session.draw_diagram(options))
     };
-    let on_scroll = use_more(&view, diagram, &on_options);
+    let (shows_cursor, on_scroll) = use_scrolling(&view, diagram, &scene.clock, &on_options);
     let on_export = use_export(session, scene, &area);
     let on_zoom = {
         let view = view.clone();
         Callback::from(move |factor| view.zoom_by(factor, None))
     };
 
+    let motion = session.state.motion();
     let paper = Paper::new(diagram, view.zoom, width, height);
+    let paper = if motion != Motion::Paused && shows_cursor { paper.near_cursor() } else { paper };
+    // Once the drawn area moves with the cursor, old labels drop out of it. That must not move the others.
+    let labels = use_mut_ref(Vec::new);
+    if paper.draws(0.0, 0.0) {
+        labels.borrow_mut().clear();
+    }
     let marks = Marks::new(&paper);
     // The event can be gone, because the run or the part has changed.
     let mark = (*pointed).and_then(|event| marks.find(event));
@@ -78,7 +88,7 @@ pub fn SpaceTimeView(props: &SpaceTimeProps) -> Html {
     let past = paper.branches().next().zip(scene.why.as_ref());
     let past = past.map(|((side, branch), past)| (side, Relations::of_past(branch, past)));
     let pointed_at = pointed_at.or(past.as_ref().map(|(side, relations)| (*side, relations)));
-    let drawn = Picture { paper, scene, pointed: pointed_at }.draw(&mut painters);
+    let drawn = Picture { paper, scene, motion, pointed: pointed_at }.draw(&mut labels.borrow_mut(), &mut painters);
     use_painters(painters);
 
     let controls = Controls { session: session.clone(), marks, pointed, view, sheet: (sheet.clone(), paper.left()) };
@@ -124,7 +134,7 @@ pub fn SpaceTimeView(props: &SpaceTimeProps) -> Html {
 /// What happened, with the event's number and time.
 fn described(event: &DiagramEvent) -> String {
     match event.event {
-        Some(number) => t!("diagram-event", n = number, us = event.time_us, words = event.words.clone()),
+        Some(number) => t!("diagram-event", n = number, us = event.time_us, words = (*event.words).clone()),
         None => format!("{} {}", say(&event.words), t!("elapsed-s", us = event.time_us)),
     }
 }

@@ -39,6 +39,8 @@ pub struct Paper<'a> {
     room: f64,
     /// The distance between two lanes.
     row: f64,
+    /// The left and right ends of what's worth drawing.
+    drawn: (f64, f64),
 }
 
 impl<'a> Paper<'a> {
@@ -46,7 +48,18 @@ impl<'a> Paper<'a> {
     pub fn new(diagram: &'a SpaceTime, zoom: f64, room: f64, height: f64) -> Self {
         let (lanes, other) = parts(diagram);
         let row = ((height - other) / lanes).clamp(ROW.0, ROW.1);
-        Self { diagram, zoom, room, row: row.floor() }
+        Self { diagram, zoom, room, row: row.floor(), drawn: (f64::NEG_INFINITY, f64::INFINITY) }
+    }
+
+    /// Leaves out everything that can't be visible at the same time as the cursor.
+    pub fn near_cursor(self) -> Self {
+        let (cursor, reach) = (self.x(self.diagram.cursor.last.1), self.room + MARGIN);
+        Self { drawn: (cursor - reach, cursor + reach), ..self }
+    }
+
+    /// Whether something between these two x coordinates is drawn.
+    pub fn draws(&self, left: f64, right: f64) -> bool {
+        right >= self.drawn.0 && left <= self.drawn.1
     }
 
     /// The height that a diagram needs at least.
@@ -117,7 +130,9 @@ impl<'a> Paper<'a> {
         };
         // If it isn't known when the message arrives, its line ends at the end of the drawing.
         let end = message.end_x.map_or_else(|| self.x(self.diagram.width) - 12.0, |x| self.x(x));
-        Segment { start, end: point(end, from + (to - from) * covered) }
+        // `Lines` rounds too, and a moving shape has to stay on its line.
+        let whole = |at: Point| point(at.x.round(), at.y.round());
+        Segment { start: whole(start), end: whole(point(end, from + (to - from) * covered)) }
     }
 
     /// The place of an event.
@@ -143,7 +158,8 @@ impl<'a> Paper<'a> {
 
     /// The area in which labels can be.
     pub fn bounds(&self) -> Rect {
-        Rect { left: 0.0, top: AXIS, width: self.width(), height: self.height() - AXIS }
+        let (left, right) = (self.drawn.0.max(0.0), self.drawn.1.min(self.width()));
+        Rect { left, top: AXIS, width: right - left, height: self.height() - AXIS }
     }
 }
 

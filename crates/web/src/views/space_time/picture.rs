@@ -2,7 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_kernel::{CompactCollect, NodeId, inspect::Look};
+use quorum_kernel::{
+    CompactCollect, NodeId,
+    inspect::{Look, Tone},
+};
 use quorum_scene::{
     DiagramBar, DiagramBranch, DiagramEvent, DiagramFate, DiagramMessage, DiagramPlace, EventIcon, Scene, i18n::say,
 };
@@ -15,35 +18,38 @@ use super::{
 };
 use crate::{
     components::{event_icon, glyph_id, tone_class},
-    stage::{Painters, Point, Rect, Segment, point, set},
+    stage::{CROWD_ABOVE, Painters, Point, Rect, Segment, point, set},
+    state::Motion,
     t,
+    views::lines::Lines,
 };
 
 /// The smallest distance between two times above the lanes.
 const TIMES_APART: f64 = 66.0;
 /// The smallest width of a folded wait that has a label.
 const FOLD_MIN: f64 = 70.0;
-/// How many messages in transit move with the cursor.
-const MOVING_MAX: usize = 60;
 
 /// Everything that decides what the diagram looks like.
 pub struct Picture<'a> {
     pub paper: Paper<'a>,
     pub scene: &'a Scene,
+    pub motion: Motion,
     /// The branch of the event that the reader points at, and what's related to it.
     pub pointed: Option<(Side, &'a Relations)>,
 }
 
 impl Picture<'_> {
-    /// Draws everything. `painters` move the cursor and the messages in transit.
-    pub fn draw(&self, painters: &mut Painters) -> Html {
+    /// Draws everything, and replaces the `labels` of the previous picture. `painters` move the cursor and the messages in
+    /// transit.
+    pub fn draw(&self, labels: &mut Vec<Label>, painters: &mut Painters) -> Html {
+        *labels = if self.motion == Motion::Fast { Vec::new() } else { self.place_labels(labels) };
         html! {
             <>
                 { self.draw_cursor(painters) }
                 { for self.paper.branches().map(|(side, branch)| self.draw_branch(side, branch, painters)) }
                 { self.draw_difference() }
                 { self.draw_times() }
-                { self.draw_labels() }
+                <g class="labels">{ for labels.iter().map(draw_label) }</g>
             </>
         }
     }
@@ -65,12 +71,12 @@ impl Picture<'_> {
             <g class={if side == Side::Compared { "branch compared" } else { "branch" }}>
                 if same_until > 0.0 { <path class="lane-line same" d={lines(0.0, same_until)} /> }
                 <path class="lane-line" d={lines(same_until, width)} />
-                <g>{ for branch.bars.iter().map(|bar| self.draw_bar(side, bar)) }</g>
+                <g>{ for self.bars(branch).map(|bar| self.draw_bar(side, bar)) }</g>
                 <g>{ for branch.down.iter().map(|down| self.draw_down(side, *down)) }</g>
                 { self.draw_related(side, branch) }
-                <g>{ for branch.messages.iter().map(|message| self.draw_message(side, branch, message)) }</g>
-                <g>{ for branch.events.iter().enumerate().map(|(index, event)| self.draw_event(side, branch, index, event)) }</g>
-                if side == Side::Current { { self.draw_moving(branch, painters) } }
+                { self.draw_messages(side, branch) }
+                { self.draw_events(side, branch) }
+                if side == Side::Current && !self.is_swarm(side, branch) { { self.draw_moving(branch, painters) } }
             </g>
         }
     }
@@ -113,29 +119,66 @@ impl Picture<'_> {
         html! { <path class="lane-related" d={lines.collect::<String>()} /> }
     }
 
-    fn draw_message(&self, side: Side, branch: &DiagramBranch, message: &DiagramMessage) -> Html {
-        let way = self.paper.way(side, branch, message);
-        let lost = matches!(message.fate, DiagramFate::Lost { .. });
-        let mut class = format!("way {}", tone_class(message.look.tone));
-        if lost {
-            class += " lost";
+    fn draw_messages(&self, side: Side, branch: &DiagramBranch) -> Html {
+        let mut lines = Lines::default();
+        for (message, way) in self.messages(side, branch) {
+            let when = match side {
+                Side::Current if message.sent > self.scene.clock.event => "ahead",
+                _ if self.is_open(side, message) => "open",
+                _ => "",
+            };
+            let related = if self.is_related(side, message) { "related" } else { "" };
+            let lost = if is_lost(message) { "lost" } else { "" };
+            lines.add(&[tone_class(message.look.tone), when, related, lost, "way"], way);
+            if is_lost(message) {
+                for arm in [point(4.0, 4.0), point(4.0, -4.0)] {
+                    lines.add(&["cross", when, related, "way"], Segment { start: way.end - arm, end: way.end + arm });
+                }
+            }
         }
-        if side == Side::Current && message.sent > self.scene.clock.event {
-            class += " ahead";
-        } else if message.ended.is_none() || (side == Side::Current && self.is_in_transit(message)) {
-            class += " open";
+        html! { <g class={self.is_swarm(side, branch).then_some("thin")}>{ lines.draw() }</g> }
+    }
+
+    /// The messages that are drawn, each with its line.
+    fn messages<'b>(
+        &self,
+        side: Side,
+        branch: &'b DiagramBranch,
+    ) -> impl Iterator<Item = (&'b DiagramMessage, Segment)> {
+        let ways = branch.messages.iter().map(move |message| (message, self.paper.way(side, branch, message)));
+        ways.filter(|(_, way)| self.paper.draws(way.start.x, way.end.x))
+    }
+
+    /// The events that are drawn, each with its index.
+    fn events<'b>(&self, branch: &'b DiagramBranch) -> impl Iterator<Item = (usize, &'b DiagramEvent)> {
+        branch
+            .events
+            .iter()
+            .enumerate()
+            .filter(|(_, event)| self.paper.draws(self.paper.x(event.x), self.paper.x(event.x)))
+    }
+
+    /// The periods that are drawn.
+    fn bars<'b>(&self, branch: &'b DiagramBranch) -> impl Iterator<Item = &'b DiagramBar> {
+        let paper = &self.paper;
+        branch.bars.iter().filter(|bar| paper.draws(paper.x(bar.from), bar.to.map_or(f64::INFINITY, |to| paper.x(to))))
+    }
+
+    /// At high speeds, the events change with every scene. Routine ones are then dots.
+    fn draw_events(&self, side: Side, branch: &DiagramBranch) -> Html {
+        let (mut dots, mut marks) = (Lines::default(), Vec::new());
+        for (index, event) in self.events(branch) {
+            let is_routine =
+                !event.is_manual && matches!(event.icon, EventIcon::Deliver | EventIcon::Timer | EventIcon::Lost);
+            if self.motion != Motion::Fast || !is_routine {
+                marks.push(self.draw_event(side, branch, index, event));
+            } else if event.event.is_some() && event.icon != EventIcon::Lost {
+                let (at, tone) =
+                    (self.paper.place(side, branch, event), event.look.map_or(Tone::Calm, |look| look.tone));
+                dots.add(&[tone_class(tone), "dots"], Segment { start: at, end: at });
+            }
         }
-        if self.is_related(side, message) {
-            class += " related";
-        }
-        let Segment { start, end } = way;
-        let cross = if lost { format!("M{:.1} {:.1}l8 8m0-8l-8 8", end.x - 4.0, end.y - 4.0) } else { String::new() };
-        html! {
-            <g key={key(message)} {class} data-way={message.id.clone()}>
-                <path d={format!("M{:.1} {:.1}L{:.1} {:.1}", start.x, start.y, end.x, end.y)} />
-                if lost { <path class="cross" d={cross} /> }
-            </g>
-        }
+        html! { <><g>{ dots.draw() }</g><g>{ for marks }</g></> }
     }
 
     fn draw_event(&self, side: Side, branch: &DiagramBranch, index: usize, event: &DiagramEvent) -> Html {
@@ -173,6 +216,20 @@ impl Picture<'_> {
         message.sent <= event && message.ended.is_none_or(|ended| ended > event)
     }
 
+    /// Whether a message is still in transit: at the cursor or, on the compared branch, at its end.
+    fn is_open(&self, side: Side, message: &DiagramMessage) -> bool {
+        match side {
+            Side::Current => self.is_in_transit(message),
+            Side::Compared => message.ended.is_none(),
+        }
+    }
+
+    /// Whether a branch's messages are too many or too fast to follow. They're then thin lines without labels or shapes.
+    fn is_swarm(&self, side: Side, branch: &DiagramBranch) -> bool {
+        self.motion == Motion::Fast
+            || branch.messages.iter().filter(|message| self.is_open(side, message)).count() > CROWD_ABOVE
+    }
+
     /// Whether a message connects events that are related to the one that the reader points at.
     fn is_related(&self, side: Side, message: &DiagramMessage) -> bool {
         self.pointed.is_some_and(|(at, relations)| at == side && relations.connects(message))
@@ -180,7 +237,7 @@ impl Picture<'_> {
 
     /// The messages that are in transit at the cursor: the way behind them, and their shape at the end of it.
     fn draw_moving(&self, branch: &DiagramBranch, painters: &mut Painters) -> Html {
-        let moving = branch.messages.iter().filter(|message| self.is_in_transit(message)).take(MOVING_MAX);
+        let moving = branch.messages.iter().filter(|message| self.is_in_transit(message));
         let moving = moving.map(|message| {
             let way = self.paper.way(Side::Current, branch, message);
             let (trail, glyph, cursor) = (NodeRef::default(), NodeRef::default(), self.cursor());
@@ -269,10 +326,13 @@ impl Picture<'_> {
                 folds.push(((x + before) / 2.0, us));
             }
         }
+        for list in [&mut times, &mut folds] {
+            list.retain(|(x, _)| self.paper.draws(*x, *x));
+        }
         html! {
             <g class="times">
                 { for times.into_iter().map(|(x, us)| html! {
-                    <text key={format!("{x:.0}")} x={format!("{x:.1}")} y="12" text-anchor="middle">{ t!("elapsed-s", us = us) }</text>
+                    <text x={format!("{x:.1}")} y="12" text-anchor="middle">{ t!("elapsed-s", us = us) }</text>
                 }) }
                 { for folds.into_iter().map(|(x, us)| html! {
                     <text class="fold" x={format!("{x:.1}")} y={format!("{:.1}", AXIS - 1.0)} text-anchor="middle">{ t!("diagram-folded", us = us) }</text>
@@ -281,34 +341,39 @@ impl Picture<'_> {
         }
     }
 
-    fn draw_labels(&self) -> Html {
+    fn place_labels(&self, before: &[Label]) -> Vec<Label> {
         let paper = &self.paper;
         let (mut requests, mut taken) = (Vec::new(), Vec::new());
         for (side, branch) in paper.branches() {
+            let events = || self.events(branch).map(|(_, event)| (event, paper.place(side, branch, event)));
             let lanes = paper.diagram.nodes.iter().map(|node| point(paper.width() / 2.0, paper.y(side, *node)));
             taken.extend(lanes.map(|middle| Rect::around(middle, paper.width(), 3.0)));
-            let places = branch.events.iter().map(|event| paper.place(side, branch, event));
-            taken.extend(places.map(|at| Rect::around(at, 15.0, 15.0)));
-            requests.extend(branch.bars.iter().map(|bar| {
+            taken.extend(events().map(|(_, at)| Rect::around(at, 15.0, 15.0)));
+            requests.extend(self.bars(branch).map(|bar| {
                 let at = point(paper.x(bar.from).max(0.0), paper.y(side, bar.node));
                 LabelRequest { words: say(&bar.label), spot: Spot::Start(at), class: tone_class(bar.tone) }
             }));
-            requests.extend(branch.events.iter().filter_map(|event| {
-                let spot = Spot::Mark(paper.place(side, branch, event));
-                Some(LabelRequest { words: event.logical_time.clone()?, spot, class: CLOCK })
+            requests.extend(events().filter_map(|(event, at)| {
+                Some(LabelRequest { words: event.logical_time.clone()?, spot: Spot::Mark(at), class: CLOCK })
             }));
-            requests
-                .extend(branch.events.iter().filter_map(|event| event_label(event, paper.place(side, branch, event))));
-            requests
-                .extend(branch.messages.iter().map(|message| message_label(message, paper.way(side, branch, message))));
+            requests.extend(events().filter_map(|(event, at)| event_label(event, at)));
+            // In a swarm, it wouldn't be clear which line a label belongs to. Only a loss has a cross to put it next to.
+            let is_swarm = self.is_swarm(side, branch);
+            let labels = self.messages(side, branch).filter(|(message, _)| !is_swarm || is_lost(message));
+            requests.extend(labels.map(|(message, way)| message_label(message, way)));
         }
-        let labels = place(requests, taken, &paper.bounds());
-        let draw = |label: Label| {
-            let Label { words, class, at } = label;
-            html! { <text key={format!("{words} {:.0}", at.x)} {class} x={format!("{:.1}", at.x)} y={format!("{:.1}", at.y)}>{ words }</text> }
-        };
-        html! { <g class="labels">{ for labels.into_iter().map(draw) }</g> }
+        place(requests, taken, &paper.bounds(), before)
     }
+}
+
+fn draw_label(Label { request, at }: &Label) -> Html {
+    let LabelRequest { words, class, .. } = request;
+    let (x, y) = (format!("{:.1}", at.x), format!("{:.1}", at.y));
+    html! { <text key={format!("{x} {y}")} class={*class} {x} {y}>{ words }</text> }
+}
+
+fn is_lost(message: &DiagramMessage) -> bool {
+    matches!(message.fate, DiagramFate::Lost { .. })
 }
 
 /// The cursor's place between two events, which depends on the time.

@@ -9,6 +9,7 @@ use web_sys::{Element, HtmlElement, WheelEvent};
 use yew::{Callback, NodeRef, UseStateHandle, hook, use_effect_with, use_memo, use_mut_ref, use_state_eq};
 
 use super::paper::MARGIN;
+use crate::hooks::use_after_layout;
 
 /// The smallest and the largest zoom.
 const ZOOM: (f64, f64) = (0.5, 4.0);
@@ -31,9 +32,9 @@ pub struct View {
     fixed: Rc<Cell<Option<(f64, f64)>>>,
 }
 
-/// The view of a diagram. It follows the cursor.
+/// The view of a diagram.
 #[hook]
-pub fn use_view(frame: &NodeRef, diagram: &SpaceTime, clock: &Clock) -> View {
+pub fn use_view(frame: &NodeRef, diagram: &SpaceTime) -> View {
     let chosen = use_state_eq(|| 1.0_f64);
     let fixed = use_memo((), |()| Cell::new(None));
     let zoom = (*chosen).min(WIDTH_MAX / f64::from(diagram.width.max(1)));
@@ -45,12 +46,6 @@ pub fn use_view(frame: &NodeRef, diagram: &SpaceTime, clock: &Clock) -> View {
                 frame.set_scroll_left((MARGIN + x * zoom - left) as i32);
             }
         });
-    }
-    {
-        let (view, cursor) = (view.clone(), MARGIN + f64::from(diagram.cursor.last.1) * zoom);
-        let at_end = clock.event == clock.events;
-        let DiagramOptions { hidden, compared, .. } = diagram.options.clone();
-        use_effect_with((clock.branch, clock.event, hidden, compared), move |_| view.show(cursor, at_end));
     }
     use_wheel(&view);
     view
@@ -120,30 +115,43 @@ fn on_wheel(view: &View, event: &WheelEvent) {
     }
 }
 
-/// Asks for another part of the diagram when the reader scrolls close to the end of this one. The callback has to be
-/// called after each scroll.
+/// Follows the cursor, and asks for another part of the diagram when the reader gets close to the end of this one.
+/// Returns whether the cursor is visible, and a callback for each scroll.
 #[hook]
-pub fn use_more(view: &View, diagram: &Arc<SpaceTime>, on_options: &Callback<DiagramOptions>) -> Callback<()> {
-    // The part for which another one was already requested.
-    let requested = use_mut_ref(|| None::<(u32, u32)>);
-    let check = {
+pub fn use_scrolling(
+    view: &View,
+    diagram: &Arc<SpaceTime>,
+    clock: &Clock,
+    on_options: &Callback<DiagramOptions>,
+) -> (bool, Callback<()>) {
+    let shows_cursor = use_state_eq(|| true);
+    // The cursor that the diagram last scrolled to, and the part for which another one was already requested.
+    let (followed, requested) = (use_mut_ref(|| None), use_mut_ref(|| None));
+    let DiagramOptions { hidden, compared, .. } = diagram.options.clone();
+    let cursor = (clock.branch, clock.event, hidden, compared);
+    let update = {
         let (view, diagram, on_options) = (view.clone(), diagram.clone(), on_options.clone());
+        let (cursor, shows_cursor, at_end) = (Some(cursor.clone()), shows_cursor.setter(), clock.event == clock.events);
         Callback::from(move |()| {
             let Some(frame) = view.element() else { return };
-            let visible = (f64::from(frame.scroll_left()) / view.zoom, f64::from(frame.client_width()) / view.zoom);
-            if let Some(around) = missing(&diagram, visible)
+            let x = MARGIN + f64::from(diagram.cursor.last.1) * view.zoom;
+            if followed.replace(cursor.clone()) != cursor {
+                view.show(x, at_end);
+            }
+            let (left, width) = (f64::from(frame.scroll_left()), f64::from(frame.client_width()));
+            shows_cursor.set((left..=left + width).contains(&x));
+            if let Some(around) = missing(&diagram, (left / view.zoom, width / view.zoom))
                 && requested.replace(Some(diagram.part)) != Some(diagram.part)
             {
                 on_options.emit(DiagramOptions { around: Some(around), ..diagram.options.clone() });
             }
         })
     };
-    {
-        // The reader can have scrolled on in the meantime.
-        let check = check.clone();
-        use_effect_with(diagram.part, move |_| check.emit(()));
-    }
-    check
+    let update = use_after_layout(&view.frame, update);
+    let on_scroll = update.clone();
+    // When a new part arrives, the reader might already have scrolled past it.
+    use_effect_with((cursor, diagram.part), move |_| update.emit(()));
+    (*shows_cursor, on_scroll)
 }
 
 /// The middle of the part to ask for, if too little is left on one side. `visible` is the left end and the width of
