@@ -10,7 +10,7 @@ const entry = join(tools, "core/index.js");
 const { default: lighthouse } = await import(pathToFileURL(entry));
 const puppeteer = createRequire(entry)("puppeteer-core");
 
-const RUNS = 5;
+const RUNS = 5, TRACE_SECONDS = 8;
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".wasm": "application/wasm", ".svg": "image/svg+xml" };
 let sentBytes = 0;
 const server = createServer((request, response) => {
@@ -107,8 +107,8 @@ const countMessages = () => document.querySelectorAll("[data-status=flying]").le
 
 const setSpeed = (page, speed) => page.select("[data-action=speed]", speed);
 
-// Plays Raft in the sandbox for two seconds in real time. Then records an 8-second trace at this speed.
-async function frames(page, fields, speed) {
+// Plays Raft in the sandbox for two seconds in real time. Then records a trace of a view at this speed.
+async function frames(page, fields, view, speed) {
   await page.setViewport({ width: 1440, height: 900 });
   await page.goto(`${site}#/sandbox`);
   await page.waitForSelector(".transport");
@@ -121,11 +121,12 @@ async function frames(page, fields, speed) {
   await setSpeed(page, "Real time");
   await page.click("[data-action=run-cluster]");
   await page.waitForFunction(() => document.querySelector(".clock").dataset.us > 2e6, { polling: 100 });
+  const messages = await page.evaluate(countMessages);
+  await page.click(`[data-view=${view}]`);
   await setSpeed(page, speed);
   await sleep(200);
   await page.tracing.start({ categories: ["devtools.timeline", "disabled-by-default-devtools.timeline", "v8.execute"] });
-  const messages = [];
-  while (messages.length < 8) messages.push(await sleep(1000).then(() => page.evaluate(countMessages)));
+  await sleep(1000 * TRACE_SECONDS);
   const events = JSON.parse(Buffer.from(await page.tracing.stop())).traceEvents.sort((a, b) => a.ts - b.ts);
   const { pid, tid } = events.find(event => event.name === "FireAnimationFrame");
   const times = [0], cpuTimes = [0];
@@ -139,28 +140,38 @@ async function frames(page, fields, speed) {
     cpuTimes[times.length - 1] += tdur / 1000;
     end = ts + dur;
   }
-  return { messages: quantile(messages, 0.5), times, cpuTimes, longestTask, restyled };
+  return { messages, times, cpuTimes, longestTask, restyled };
 }
 
-async function smoothness(fields, speed) {
-  const runs = [], median = read => quantile(runs.map(read), 0.5);
-  while (runs.length < 3) runs.push(await inBrowser(page => frames(page, fields, speed)));
-  console.log(`\nScript time per frame: ${fields.servers} servers, about ${median(run => run.messages)} messages, ${speed}, median of ${runs.length}`);
-  row("frames per second", median(run => run.times.length / 8));
-  row("95th percentile, ms", median(run => quantile(run.times, 0.95)), 4);
-  row("longest, ms", median(run => quantile(run.times, 1)), 16);
-  // With few cores, a script also has to wait for the engine, the tracing, and drawing without a GPU.
-  row("95th percentile of CPU time, ms", median(run => quantile(run.cpuTimes, 0.95)), 4);
-  row("longest CPU time, ms", median(run => quantile(run.cpuTimes, 1)), 16);
-  row("longest task with layout, ms", median(run => run.longestTask), 50);
-  // One selector with `:has()` and `*` is enough to restyle the whole stage after each event.
-  row("most elements restyled at once", median(run => run.restyled), 1000);
+// With few cores, a script also has to wait for the engine, the tracing, and drawing without a GPU. CPU time leaves that out.
+// One selector with `:has()` and `*` is enough to restyle the whole stage after each event.
+const COLUMNS = [
+  ["messages", "", run => run.messages],
+  ["frames/s", "", run => run.times.length / TRACE_SECONDS],
+  ["95%", 4, run => quantile(run.times, 0.95)],
+  ["longest", 16, run => quantile(run.times, 1)],
+  ["CPU 95%", 4, run => quantile(run.cpuTimes, 0.95)],
+  ["CPU longest", 16, run => quantile(run.cpuTimes, 1)],
+  ["longest task", 50, run => run.longestTask],
+  ["restyled", 1000, run => run.restyled],
+];
+const tableRow = (label, cells) => console.log(`  ${label.padEnd(36)}${cells.map(cell => `${cell}`.padStart(13)).join("")}`);
+
+async function smoothness(fields, view, speed) {
+  const runs = [];
+  while (runs.length < 3) runs.push(await inBrowser(page => frames(page, fields, view, speed)));
+  tableRow(`${fields.servers} servers, ${view}, ${speed}`, COLUMNS.map(([, , read]) => quantile(runs.map(read), 0.5).toFixed(1)));
 }
 
 await load("");
 await load(firstLesson);
 await firstPlay();
-await smoothness({ servers: 5 }, "1×");
-// With this latency, no election ever ends.
-for (const speed of ["1×", "4×", "Real time", "4× real time"]) await smoothness({ servers: 9, latency: 380 }, speed);
+console.log("\nScript time per frame in ms, median of 3");
+tableRow("", COLUMNS.map(([name]) => name));
+tableRow("target", COLUMNS.map(([, target]) => target));
+await smoothness({ servers: 5 }, "cluster", "1×");
+for (const view of ["cluster", "space-time", "roles"]) {
+  // With this latency, no election ever ends.
+  for (const speed of ["1×", "4×", "Real time", "4× real time"]) await smoothness({ servers: 9, latency: 380 }, view, speed);
+}
 server.close();
