@@ -38,8 +38,6 @@ struct Inner {
     frame: RefCell<Option<AnimationFrame>>,
     /// The timestamp of the previous frame, if time was moving then.
     last_ms: Cell<Option<f64>>,
-    /// The view time that all painters have painted.
-    painted_us: Cell<Option<f64>>,
     tasks: RefCell<VecDeque<(Turn, Task)>>,
     /// For how many frames the first idle task has waited.
     busy_frames: Cell<u8>,
@@ -72,7 +70,6 @@ impl Default for Frames {
             on_due: RefCell::new(Rc::new(|_| {})),
             frame: RefCell::new(None),
             last_ms: Cell::new(None),
-            painted_us: Cell::new(None),
             tasks: RefCell::default(),
             busy_frames: Cell::new(0),
         }))
@@ -83,7 +80,13 @@ impl Frames {
     /// Calls `paint` with the view time in virtual microseconds: now, and in every frame in which it has changed.
     pub fn subscribe(&self, paint: impl Fn(f64) + 'static) -> Subscription {
         paint(self.now());
-        self.0.painted_us.update(|painted| painted.filter(|us| *us == self.now()));
+        // Most of a story's frames are rests. And at high speeds, a new painter often gets its first time again.
+        let painted_us = Cell::new(self.now());
+        let paint = move |now| {
+            if painted_us.replace(now) != now {
+                paint(now);
+            }
+        };
         let key = self.0.next_key.replace(self.0.next_key.get() + 1);
         self.0.painters.borrow_mut().insert(key, Rc::new(paint));
         Subscription { frames: self.clone(), key }
@@ -171,10 +174,6 @@ impl Frames {
 
     fn paint(&self) {
         let now = self.now();
-        // Most of a story's frames are rests.
-        if self.0.painted_us.replace(Some(now)) == Some(now) {
-            return;
-        }
         // A painter can subscribe or drop others, so the list must not be borrowed while they paint.
         let painters: Vec<Painter> = self.0.painters.borrow().values().cloned().collect();
         for paint in painters {

@@ -93,7 +93,9 @@ pub fn marks(scale: &Scale, row: usize, marks: &[MarkView], pick: impl Fn(&MarkV
     for mark in marks.iter().filter(|mark| pick(mark)) {
         let x = scale.x(mark.time_us as f64);
         if x >= 0.0 && x <= scale.width && x - last >= MARK_PX_MIN {
-            path.extend(["M", &format!("{x:.1}"), &stroke]);
+            // Integers are much faster to format.
+            let tenths = (x * 10.0).round() as u32;
+            path += &format!("M{}.{}{stroke}", tenths / 10, tenths % 10);
             last = x;
         }
     }
