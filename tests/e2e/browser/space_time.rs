@@ -167,7 +167,7 @@ fn a_hidden_diagram_scrolls_to_the_cursor_when_it_is_shown() {
         see_cursor(page);
         page.show("Setup");
         page.value("one('[data-action=end]').click()", Value::Null);
-        page.at_event(page.clock().events);
+        page.until("the end", "one('.clock').dataset.event > 100", Value::Null);
         page.value("new Promise(done => requestAnimationFrame(() => setTimeout(done, 0, true)))", Value::Null);
         page.show("Stage");
         see_cursor(page);

@@ -80,7 +80,7 @@ impl Frames {
     /// Calls `paint` with the view time in virtual microseconds: now, and in every frame in which it has changed.
     pub fn subscribe(&self, paint: impl Fn(f64) + 'static) -> Subscription {
         paint(self.now());
-        // Most of a story's frames are rests. And at high speeds, a new painter often gets its first time again.
+        // Time stands still in many frames: during a story's rests, and while the clock waits for a scene.
         let painted_us = Cell::new(self.now());
         let paint = move |now| {
             if painted_us.replace(now) != now {

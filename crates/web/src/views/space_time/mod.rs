@@ -5,6 +5,7 @@
 
 mod causality;
 mod controls;
+mod event_mark;
 mod labels;
 mod marks;
 mod names;
@@ -32,8 +33,9 @@ use self::{
 };
 use crate::{
     browser,
+    components::Deferred,
     hooks::{Session, use_width},
-    playback::Frames,
+    playback::{Frames, Turn},
     stage::{Painters, use_painters, use_size},
     state::Motion,
     t,
@@ -66,6 +68,11 @@ pub fn SpaceTimeView(props: &SpaceTimeProps) -> Html {
     let on_zoom = {
         let view = view.clone();
         Callback::from(move |factor| view.zoom_by(factor, None))
+    };
+
+    let draw_tools = {
+        let (scene, diagram) = (scene.clone(), diagram.clone());
+        move |()| tools(&scene, &diagram.options, &on_options, &on_zoom, &on_export)
     };
 
     let motion = session.state.motion();
@@ -102,7 +109,8 @@ pub fn SpaceTimeView(props: &SpaceTimeProps) -> Html {
     let (width, height) = (format!("{:.0}", paper.width()), format!("{:.0}", paper.height()));
     html! {
         <div class="diagram">
-            { tools(scene, &diagram.options, &on_options, &on_zoom, &on_export) }
+            // At high speeds, idle frames are too rare for buttons.
+            <Deferred turn={(motion == Motion::Story).then_some(Turn::Idle)} draw={draw_tools} />
             <div class="diagram-area" ref={area} style={format!("min-height:{:.0}px", Paper::height_min(diagram))}>
                 { names::draw(scene, &paper) }
                 <div class="diagram-scroll" ref={frame} role="slider" tabindex="0" aria-label={t!("diagram-walk")}

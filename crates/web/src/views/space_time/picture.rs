@@ -2,10 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_kernel::{
-    CompactCollect, NodeId,
-    inspect::{Look, Tone},
-};
+use quorum_kernel::{CompactCollect, NodeId, inspect::Tone};
 use quorum_scene::{
     DiagramBar, DiagramBranch, DiagramEvent, DiagramFate, DiagramMessage, DiagramPlace, EventIcon, Scene, i18n::say,
 };
@@ -13,11 +10,12 @@ use yew::{Html, NodeRef, html};
 
 use super::{
     causality::{Relation, Relations},
+    event_mark::{EventMark, glyph_of},
     labels::{CLOCK, Label, LabelRequest, Spot, place},
     paper::{AXIS, Paper, Side, at_x},
 };
 use crate::{
-    components::{event_icon, glyph_id, tone_class},
+    components::tone_class,
     stage::{CROWD_ABOVE, Painters, Point, Rect, Segment, point, set},
     state::Motion,
     t,
@@ -185,29 +183,23 @@ impl Picture<'_> {
         let at = self.paper.place(side, branch, event);
         let cursor = self.scene.clock.event;
         let when = match event.event {
-            None => " due",
-            Some(number) if side == Side::Current && number > cursor => " ahead",
-            Some(number) if side == Side::Current && number == cursor => " here",
+            None => "due",
+            Some(number) if side == Side::Current && number > cursor => "ahead",
+            Some(number) if side == Side::Current && number == cursor => "here",
             Some(_) => "",
         };
         let relation = self.pointed.filter(|(at, _)| *at == side).map(|(_, relations)| relations.of(index));
         let related = match relation {
             None | Some(Relation::None) => "",
-            Some(Relation::Same) => " related pointed",
-            Some(Relation::Cause | Relation::Effect) => " related",
+            Some(Relation::Same) => "related pointed",
+            Some(Relation::Cause | Relation::Effect) => "related",
         };
-        let has_ring = when == " here" || relation == Some(Relation::Same);
+        let has_ring = when == "here" || relation == Some(Relation::Same);
         let span = matches!(event.place, DiagramPlace::Links(_)).then(|| self.paper.span(side, event));
-        let number = event.event.map(|number| number.to_string());
-        let key = number.clone().unwrap_or_else(|| format!("{} {}", event.label, event.time_us));
-        html! {
-            <g {key} class={format!("mark{when}{related}")} data-mark={number.filter(|_| side == Side::Current)}
-                transform={format!("translate({:.1} {:.1})", at.x, at.y)}>
-                if let Some((top, bottom)) = span { <path class="cut-line" d={format!("M0 {:.1}V{:.1}", top - at.y, bottom - at.y)} /> }
-                if has_ring { <circle class="ring" r="11" /> }
-                { mark(event) }
-            </g>
-        }
+        let key = event.event.map_or_else(|| format!("{} {}", event.label, event.time_us), |number| number.to_string());
+        let DiagramEvent { icon, look, is_manual, .. } = *event;
+        let number = event.event.filter(|_| side == Side::Current);
+        html! { <EventMark {key} {at} state={[when, related]} {number} {span} {has_ring} {icon} {look} {is_manual} /> }
     }
 
     /// Whether a message is in transit at the cursor.
@@ -395,32 +387,6 @@ impl Cursor {
 /// What tells messages apart. The name of a copy can be used again once the first one has arrived.
 fn key(message: &DiagramMessage) -> String {
     format!("{} {}", message.id, message.sent)
-}
-
-fn glyph_of(look: Look) -> Html {
-    html! { <use href={glyph_id(look.glyph)} transform="scale(.68)" /> }
-}
-
-/// The mark of an event: the shape of its message if it was delivered, or else an icon.
-fn mark(event: &DiagramEvent) -> Html {
-    match (event.icon, event.look) {
-        (EventIcon::Deliver, Some(look)) => {
-            html! { <g class={tone_class(look.tone)}><circle class="ground" r="6.5" />{ glyph_of(look) }</g> }
-        }
-        // The cross at the end of the message's line says it all.
-        (EventIcon::Lost, _) => Html::default(),
-        (icon, _) => {
-            let fault = matches!(icon, EventIcon::Crash | EventIcon::Cut);
-            let class = if fault {
-                "icon fault"
-            } else if event.is_manual {
-                "icon by-hand"
-            } else {
-                "icon"
-            };
-            html! { <g {class}><circle class="ground" r="8" /><use href={format!("#i-{}", event_icon(icon))} transform="scale(.8) translate(-8 -8)" /></g> }
-        }
-    }
 }
 
 /// The label of an event that isn't a delivery: its action without the node's name, such as `crash` or `put x 1`.
