@@ -1,0 +1,88 @@
+//! The kinds of checks. Each opens something from a release, and returns what it means as JSON.
+
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use crate::{command_line, facts::differences, program_546e71d8, release::Release, stored, texts};
+
+/// One line of a release's `cases.jsonl`.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Case {
+    /// What to open.
+    pub check: Check,
+    /// The release's own result.
+    pub expected: Value,
+}
+
+/// Something to open. Paths are relative to the release's folder.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+#[allow(missing_docs, reason = "each variant explains its fields")]
+pub enum Check {
+    /// Replays a recording (`.json`) or a link (`.link`): events, digests and verdicts.
+    Replay(String),
+    /// Like `Replay`, without the digests, which depend on the protocol's version.
+    ReplayEvents(String),
+    /// Whether a command still has these flags, and which of them take a value.
+    Flags { command: String, flags: Vec<String> },
+    /// Runs a command: its exit code, and the JSON that it prints or `writes`. `OUT` is an empty folder.
+    Command { args: Vec<String>, writes: Option<String> },
+    /// The keys and names that the schema of lessons allows.
+    Schema,
+    /// Reads a file with the entries of a browser's storage.
+    Storage(String),
+    /// Grades a hand-in, which is a file or a link, for a lesson's folder.
+    Grade { lesson: String, hand_in: String },
+    /// Unpacks the lesson in a link.
+    LessonLink(String),
+    /// Checks a lesson's folder with another protocol, and with a text that names these messages.
+    Legend { lesson: String, protocol: String, names: Vec<String> },
+    /// Reads a translation, and looks for messages that it can no longer use.
+    Catalog(String),
+    /// Whether a translation supplies the sentence for each of these texts. Each is an ID followed by its arguments.
+    Sentences { catalog: String, texts: Vec<String> },
+    /// Runs the release's `program.rs`.
+    Program,
+}
+
+impl Check {
+    /// Today's result.
+    pub fn run(&self, release: &Release) -> Value {
+        match self {
+            Self::Replay(file) => command_line::replay(release, file, true),
+            Self::ReplayEvents(file) => command_line::replay(release, file, false),
+            Self::Flags { command, flags } => command_line::flags(release, command, flags),
+            Self::Command { args, writes } => command_line::command(release, args, writes.as_deref()),
+            Self::Schema => command_line::schema(release),
+            Self::Storage(file) => stored::storage(release, file),
+            Self::Grade { lesson, hand_in } => stored::grade(release, lesson, hand_in),
+            Self::LessonLink(file) => stored::lesson_link(release, file),
+            Self::Legend { lesson, protocol, names } => texts::legend(release, lesson, protocol, names),
+            Self::Catalog(file) => texts::catalog(release, file),
+            Self::Sentences { catalog, texts } => texts::sentences(release, catalog, texts),
+            Self::Program => match release.commit.as_str() {
+                "546e71d8" => program_546e71d8::run(
+                    &release.read("lessons/packed.json"),
+                    &release.read("lessons/lab-at-most-once/starter.js"),
+                    texts::GLOSSARY,
+                ),
+                other => panic!("add the program of {other} to lib.rs and check.rs"),
+            },
+        }
+    }
+}
+
+impl Case {
+    /// The cases of a release.
+    pub fn all(release: &Release) -> Vec<Self> {
+        let parse = |line| serde_json::from_str(line).unwrap_or_else(|why| panic!("{why}: {line}"));
+        release.read("cases.jsonl").lines().map(parse).collect()
+    }
+
+    /// Describes each difference between today's result and the release's.
+    pub fn failures(&self, release: &Release) -> Vec<String> {
+        let name: String = format!("{:?}", self.check).chars().take(100).collect();
+        let found = differences(&self.expected, &self.check.run(release));
+        found.iter().map(|difference| format!("{} {name}: {difference}", release.commit)).collect()
+    }
+}

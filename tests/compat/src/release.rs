@@ -1,0 +1,57 @@
+//! A release's folder of frozen files, and the command line that opens them.
+
+use std::{
+    env, fs,
+    path::{Path, PathBuf},
+    process::{Command, Output},
+};
+
+/// The frozen files of one release.
+pub struct Release {
+    /// The release's commit, which is also the name of its folder.
+    pub commit: String,
+    /// The folder with its files.
+    pub folder: PathBuf,
+    /// Cargo's output folder, such as `target/debug`.
+    target: PathBuf,
+}
+
+impl Release {
+    /// The release with this commit.
+    pub fn new(commit: &str) -> Self {
+        let program = env::current_exe().expect("a program knows its path");
+        let target = program.ancestors().skip(1).find(|folder| !folder.ends_with("deps")).expect("it's in a folder");
+        Self { commit: commit.to_owned(), folder: releases().join(commit), target: target.to_owned() }
+    }
+
+    /// All frozen releases.
+    pub fn all() -> Vec<Self> {
+        let folders = fs::read_dir(releases()).expect("the folder exists").flatten();
+        let folders = folders.filter(|entry| entry.path().is_dir());
+        folders.map(|entry| Self::new(&entry.file_name().to_string_lossy())).collect()
+    }
+
+    /// Reads a frozen file.
+    pub fn read(&self, file: &str) -> String {
+        fs::read_to_string(self.folder.join(file)).unwrap_or_else(|why| panic!("{}/{file}: {why}", self.commit))
+    }
+
+    /// Runs today's `quorum` in the release's folder.
+    pub fn quorum(&self, args: &[impl AsRef<str>]) -> Output {
+        let program = self.target.join(format!("quorum{}", env::consts::EXE_SUFFIX));
+        let output = Command::new(&program).args(args.iter().map(AsRef::as_ref)).current_dir(&self.folder).output();
+        output.unwrap_or_else(|why| panic!("{}: {why}. Run `cargo build` first", program.display()))
+    }
+
+    /// An empty folder for the files that a command writes.
+    pub(crate) fn scratch(&self, name: &str) -> PathBuf {
+        let folder = self.target.join("compat").join(&self.commit).join(name);
+        let _missing = fs::remove_dir_all(&folder);
+        fs::create_dir_all(&folder).expect("cargo's output folder is writable");
+        folder
+    }
+}
+
+fn releases() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("releases")
+}

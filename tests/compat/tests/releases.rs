@@ -1,0 +1,62 @@
+//! Today's code opens everything that the frozen releases wrote, with the same results.
+
+use quorum_compat::{Case, Check, Release, differences};
+use serde_json::json;
+
+#[track_caller]
+fn assert_unchanged(is_wanted: fn(&Check) -> bool) {
+    let (mut count, mut failures) = (0, Vec::new());
+    for release in Release::all() {
+        for case in Case::all(&release).iter().filter(|case| is_wanted(&case.check)) {
+            count += 1;
+            failures.extend(case.failures(&release));
+        }
+    }
+    assert!(count > 0, "no case of this kind is frozen");
+    assert!(failures.is_empty(), "Fix the code, and leave the frozen files as they are:\n{}", failures.join("\n"));
+}
+
+#[test]
+fn recordings_and_links_replay_the_same() {
+    assert_unchanged(|check| matches!(check, Check::Replay(_) | Check::ReplayEvents(_)));
+}
+
+#[test]
+fn commands_keep_their_flags() {
+    assert_unchanged(|check| matches!(check, Check::Flags { .. }));
+}
+
+#[test]
+fn commands_keep_their_exit_codes_and_json() {
+    assert_unchanged(|check| matches!(check, Check::Command { .. } | Check::Schema));
+}
+
+#[test]
+fn stored_work_opens_and_gets_the_same_grades() {
+    assert_unchanged(|check| matches!(check, Check::Storage(_) | Check::Grade { .. } | Check::LessonLink(_)));
+}
+
+#[test]
+fn lessons_can_name_messages_as_before() {
+    assert_unchanged(|check| matches!(check, Check::Legend { .. }));
+}
+
+#[test]
+fn translations_keep_working() {
+    assert_unchanged(|check| matches!(check, Check::Catalog(_) | Check::Sentences { .. }));
+}
+
+#[test]
+fn programs_that_use_the_crates_get_the_same_results() {
+    assert_unchanged(|check| matches!(check, Check::Program));
+}
+
+#[test]
+fn new_keys_are_allowed_but_missing_or_changed_ones_are_not() {
+    let frozen = json!({ "a": { "b": 1, "c": [1] } });
+    assert_eq!(differences(&frozen, &json!({ "a": { "b": 1, "c": [1], "d": 2 }, "e": 3 })), [""; 0]);
+    assert_eq!(
+        differences(&frozen, &json!({ "a": { "c": [1, 2] } })),
+        ["/a/b is missing", "/a/c was [1], but is [1,2]"]
+    );
+}
