@@ -134,9 +134,9 @@ impl Freezer {
         let faults = ["5ms pause", "40ms resume", "615ms crash", "800ms restart", "1210ms isolate", "1500ms rejoin"];
         let faults = faults.iter().map(|fault| format!("{fault} {node}")).chain(calm.clone()).chain([invoke(1200, 2)]);
         let file = env::temp_dir().join(format!("quorum-freeze-{}.json", std::process::id()));
+        let path = file.to_str().expect("the path is text");
         for (name, actions) in [(id.to_owned(), calm), (format!("{id}-faults"), faults.collect())] {
             fs::write(&file, json!(scenario).to_string()).expect("a temporary file");
-            let path = &*file.to_string_lossy();
             let actions = actions.iter().flat_map(|action| ["--act", action]);
             self.print(
                 &["record", path, "--until", "3s", "--out", path].into_iter().chain(actions).collect::<Vec<_>>(),
@@ -146,7 +146,14 @@ impl Freezer {
             // The run with faults also has an unreliable network.
             (scenario.network.default.loss_ppm, scenario.network.default.duplication_ppm) = (30_000, 50_000);
         }
-        fs::remove_file(file).expect("a temporary file");
+        // A recording's marks depend on each request's hash, so this run has all of them.
+        let all: Vec<String> = (0..requests.len()).map(|nth| invoke(nth as u32, nth)).collect();
+        let all = all.iter().flat_map(|action| ["--act", action]);
+        self.print(&["record", id, "--until", "0ms", "--out", path].into_iter().chain(all).collect::<Vec<_>>());
+        let link = format!("runs/{id}-requests.link");
+        self.write(&link, &self.print(&["link", path]));
+        self.checks.push(Check::Replay(link));
+        fs::remove_file(&file).expect("a temporary file");
         self.command(&format!("run {id} --until 1s --json"));
         self.command(&format!("predicates {id} --json"));
         self.checks.push(Check::Legend { lesson: format!("lessons/{LESSON}"), protocol: id.to_owned(), names: legend });
