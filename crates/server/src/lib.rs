@@ -2,16 +2,23 @@
 //!
 //! It answers GET requests, one per connection. Each connection has its own thread, because browsers open several at
 //! once, so a slow answer doesn't delay the others.
+//!
+//! It only answers requests for its own host name. Otherwise, another site could read its files by pointing a name of
+//! its own at this machine (DNS rebinding).
 
 use std::io::{self, BufRead, BufReader, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
-use std::path::Path;
+use std::path::{Component, Path};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 
 /// The maximum length of a request line or header, in bytes.
 const LINE_BYTES_MAX: u64 = 16 * 1024;
+/// The maximum number of headers in a request.
+const HEADERS_MAX: usize = 100;
+/// The names under which browsers reach the server. Any port is fine, because a port can be forwarded.
+const HOSTS: [&str; 2] = ["127.0.0.1", "localhost"];
 
 /// A browser's request.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,6 +44,20 @@ impl Response {
     /// A file's content, with the type that its name implies.
     pub fn file(name: &Path, content: Vec<u8>) -> Self {
         Self { status: "200 OK", kind: kind(name), content }
+    }
+
+    /// The file at a relative path in a folder. `None` if there's no such file, or if the path or a symbolic link leads
+    /// out of the folder.
+    pub fn file_in(folder: &Path, path: &str) -> Option<Self> {
+        let path = Path::new(path);
+        if !path.components().all(|part| matches!(part, Component::Normal(_))) {
+            return None;
+        }
+        let file = folder.join(path).canonicalize().ok()?;
+        if !file.starts_with(folder.canonicalize().ok()?) {
+            return None;
+        }
+        Some(Self::file(path, std::fs::read(file).ok()?))
     }
 
     /// The answer if there's no such file.
@@ -92,10 +113,23 @@ fn reply(mut stream: TcpStream, answer: &dyn Fn(Request) -> Response) -> io::Res
     let mut lines = BufReader::new(stream.try_clone()?);
     // `GET /lessons/index.json HTTP/1.1`, then headers up to an empty line.
     let first = line(&mut lines)?;
-    while !line(&mut lines)?.is_empty() {}
+    let mut is_for_us = false;
+    for _ in 0..HEADERS_MAX {
+        let header = line(&mut lines)?;
+        let Some((name, value)) = header.split_once(':') else { break };
+        if name.eq_ignore_ascii_case("host") {
+            let host = value.trim().split(':').next().unwrap_or_default();
+            is_for_us = HOSTS.iter().any(|own| own.eq_ignore_ascii_case(host));
+        }
+    }
     let target = first.split(' ').nth(1).unwrap_or_default();
     let (path, query) = target.split_once('?').unwrap_or((target, ""));
-    let Response { status, kind, content } = answer(Request { path: path.to_owned(), query: query.to_owned() });
+    let Response { status, kind, content } = if is_for_us {
+        answer(Request { path: path.to_owned(), query: query.to_owned() })
+    } else {
+        let content = format!("This server only answers requests for {}.", HOSTS.join(" and ")).into_bytes();
+        Response { status: "421 Misdirected Request", kind: "text/plain", content }
+    };
     write!(
         stream,
         "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\nCache-Control: no-cache\r\nConnection: close\r\n\r\n",
@@ -145,9 +179,20 @@ mod tests {
         let server = Server::start(0, |request| {
             Response::file(Path::new("a.css"), format!("{} {}", request.path, request.query).into_bytes())
         });
-        let answer = ask(&server.expect("a free port"), "GET /a/b?c=d HTTP/1.1\r\nHost: x\r\n\r\n");
+        let answer = ask(&server.expect("a free port"), "GET /a/b?c=d HTTP/1.1\r\nHost: localhost:80\r\n\r\n");
         assert!(answer.starts_with("HTTP/1.1 200 OK\r\nContent-Type: text/css\r\nContent-Length: 8\r\n"), "{answer}");
         assert!(answer.ends_with("\r\n\r\n/a/b c=d"), "{answer}");
+    }
+
+    #[test]
+    fn it_only_answers_requests_for_its_own_host_name() {
+        let server = Server::start(0, |_| Response::file(Path::new("a.md"), b"secret".to_vec())).expect("a free port");
+        let is_answered = |header: &str| ask(&server, &format!("GET / HTTP/1.1\r\n{header}\r\n")).contains("secret");
+        assert!(is_answered(&format!("Host: {}\r\n", server.address())));
+        assert!(is_answered("Accept: */*\r\nhost: LocalHost:9000\r\n"));
+        for header in ["", "Host: other.example\r\n", "Host: localhost.example:80\r\n", "X-Host: localhost\r\n"] {
+            assert!(!is_answered(header), "{header}");
+        }
     }
 
     #[test]
@@ -160,7 +205,7 @@ mod tests {
         });
         let server = server.expect("a free port");
         let mut slow = TcpStream::connect(server.address()).expect("it listens");
-        slow.write_all(b"GET /slow HTTP/1.1\r\n\r\n").expect("it reads");
-        assert!(ask(&server, "GET /fast HTTP/1.1\r\n\r\n").starts_with("HTTP/1.1 404"));
+        slow.write_all(b"GET /slow HTTP/1.1\r\nHost: localhost\r\n\r\n").expect("it reads");
+        assert!(ask(&server, "GET /fast HTTP/1.1\r\nHost: localhost\r\n\r\n").starts_with("HTTP/1.1 404"));
     }
 }

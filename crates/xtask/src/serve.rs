@@ -128,9 +128,6 @@ impl Site {
     /// waits for that.
     fn find(&self, path: &str) -> Option<Response> {
         let path = path.trim_start_matches('/');
-        if path.split('/').any(|part| part == "..") {
-            return None;
-        }
         let page = Page::read(&self.root).ok()?;
         if path.is_empty() || path == "index.html" {
             return Some(Response::file(Path::new("index.html"), self.html(&page).ok()?.into_bytes()));
@@ -143,17 +140,20 @@ impl Site {
             return None;
         }
         let www = self.root.join("www");
-        let file = page.parts.iter().find_map(|part| match part {
-            Part::Linked { file, .. } => (file.strip_prefix(&www).ok()? == Path::new(path)).then(|| file.clone()),
-            Part::File(file) => (site::name(file) == path).then(|| file.clone()),
-            Part::Folder(folder) => Some(folder.join(path.strip_prefix(&site::name(folder))?.strip_prefix('/')?)),
-            Part::Program(program) => {
-                let boot = program.initializer.as_ref()?;
-                (site::name(boot) == path).then(|| boot.clone())
+        let listed = |file: &Path| Some(Response::file(file, std::fs::read(file).ok()?));
+        let found = page.parts.iter().find_map(|part| match part {
+            Part::Linked { file, .. } => {
+                listed(Some(file).filter(|file| file.strip_prefix(&www) == Ok(Path::new(path)))?)
             }
+            Part::File(file) | Part::Program(Program { initializer: Some(file), .. }) if site::name(file) == path => {
+                listed(file)
+            }
+            Part::Folder(folder) => {
+                Response::file_in(folder, path.strip_prefix(&site::name(folder))?.strip_prefix('/')?)
+            }
+            Part::File(_) | Part::Program(_) => None,
         });
-        let file = file.unwrap_or_else(|| self.out.join(path));
-        Some(Response::file(&file, std::fs::read(&file).ok()?))
+        found.or_else(|| Response::file_in(&self.out, path))
     }
 
     fn html(&self, page: &Page) -> Result<String> {
@@ -176,6 +176,36 @@ impl Site {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_files_inside_the_sites_folders_are_served() {
+        let root = std::env::temp_dir().join(format!("xtask-outside-{}", std::process::id()));
+        let page = "<link data-trunk rel=\"copy-dir\" href=\"../lessons\">";
+        for (file, text) in [("www/index.html", page), ("lessons/a/en.md", "a"), ("out/b.js", "b"), ("secret.txt", "c")]
+        {
+            std::fs::create_dir_all(root.join(file).parent().expect("it's in a folder")).expect("a temporary folder");
+            std::fs::write(root.join(file), text).expect("a temporary file");
+        }
+        let secret = root.join("secret.txt");
+        #[cfg(unix)]
+        std::os::unix::fs::symlink(&secret, root.join("lessons/link.md")).expect("a temporary link");
+        let site = Site { out: root.join("out"), root, progress: Progress::default() };
+        let secret = secret.display();
+        let paths = [
+            "/lessons/a/en.md",
+            "/b.js",
+            &format!("/lessons/{secret}"),
+            &format!("/{secret}"),
+            "/lessons/../secret.txt",
+            "/../secret.txt",
+            "/lessons/..\\secret.txt",
+            "/lessons/link.md",
+            "/secret.txt",
+        ];
+        let served: Vec<_> = paths.iter().filter(|path| site.find(path).is_some()).copied().collect();
+        std::fs::remove_dir_all(&site.root).expect("it was just made");
+        assert_eq!(served, paths[..2]);
+    }
 
     /// A service worker would keep serving old programs after a change. Trunk publishes the same parts.
     #[test]
