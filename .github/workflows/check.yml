@@ -20,7 +20,7 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
-      - run: rustup update stable && rustup default stable
+      - run: rustup default 1.95.0
       - uses: Swatinem/rust-cache@v2
         with:
           cache-bin: true

@@ -17,7 +17,7 @@ jobs:
       protocols: ${{ steps.list.outputs.protocols }}
     steps:
       - uses: actions/checkout@v4
-      - run: rustup update stable && rustup default stable
+      - run: rustup default 1.95.0
       - uses: Swatinem/rust-cache@v2
       - run: cargo build --profile fast --package quorum-cli
       - id: list

@@ -10,6 +10,7 @@ mod csp;
 mod full;
 mod fuzz;
 mod install;
+mod lints;
 mod pins;
 mod project;
 mod screenshots;

@@ -2,7 +2,7 @@
 
 use crate::version::Version;
 
-/// The oldest toolchain that compiles this workspace.
+/// The toolchain that we test with, and the oldest one that compiles this workspace.
 pub const RUST: Version = Version { major: 1, minor: 95, patch: 0 };
 
 /// A program that cargo builds and installs.
@@ -98,6 +98,16 @@ mod tests {
         let entry = entry.expect("the page depends on wasm-bindgen");
         let version = format!("version = \"{}\"", WASM_BINDGEN.version);
         assert!(entry.contains(&version), "wasm-bindgen's library and tool differ:{entry}");
+    }
+
+    #[test]
+    fn the_workflows_use_the_same_rust() {
+        for workflow in ["check", "nightly"] {
+            let steps = read(&format!(".github/workflows/{workflow}.yml"));
+            let rustup: Vec<_> = steps.lines().filter(|line| line.contains("rustup")).collect();
+            let is_pinned = |line: &&str| line.ends_with(&format!("rustup default {RUST}"));
+            assert!(!rustup.is_empty() && rustup.iter().all(is_pinned), "{workflow}: {rustup:?}");
+        }
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! `cargo xtask test`: runs every check, starting with those that find mistakes fastest.
 
+use crate::lints::{self, clippy_wasm, documentation, format};
 use crate::project::Project;
 use crate::{browser, full, shell, site, tools};
 use anyhow::{Result, ensure};
@@ -83,35 +84,14 @@ fn seconds(took: Duration) -> String {
     format!("{:>6.1} s", took.as_secs_f64())
 }
 
-fn format(project: &Project) -> Result<()> {
-    shell::run(&mut project.cargo(&["fmt", "--all", "--check"]))
-}
-
 fn clippy(project: &Project) -> Result<()> {
-    let check = |targets| shell::run(&mut project.cargo(&["clippy", "--workspace", targets, "--", "-D", "warnings"]));
     // `--all-targets` leaves out tests that only run when they're named, even if the same command names them.
-    check("--all-targets")?;
-    check("--test=browser")
-}
-
-fn clippy_wasm(project: &Project, packages: &[&str]) -> Result<()> {
-    let mut command = project.cargo(&["clippy", "--target", "wasm32-unknown-unknown"]);
-    // QuickJS's build script compiles its C code, although nothing runs it here.
-    command.args(["--config", "profile.dev.package.rquickjs-sys.opt-level=0"]);
-    for package in packages {
-        command.args(["--package", package]);
-    }
-    shell::run(command.args(["--", "-D", "warnings"]))
+    lints::clippy(project, &["--workspace", "--all-targets"])?;
+    lints::clippy(project, &["--workspace", "--test=browser"])
 }
 
 fn native_tests(project: &Project, options: &[&str]) -> Result<()> {
     shell::run(project.cargo(&["test", "--workspace", "--"]).args(options))
-}
-
-fn documentation(project: &Project) -> Result<()> {
-    // With `--examples`, cargo chooses the same features as for clippy, so it doesn't check the dependencies again.
-    let mut command = project.cargo(&["doc", "--workspace", "--no-deps", "--lib", "--bins", "--examples"]);
-    shell::run(command.env("RUSTDOCFLAGS", "-D warnings"))
 }
 
 /// Runs every integration test whose name starts with `wasm_` in Chromium, compiled to wasm.

@@ -194,7 +194,7 @@ impl Lines {
             }
             NodeStatus::Paused if detail != Detail::All => (t!("stage-paused"), None),
             NodeStatus::Paused => (caption, Some(t!("stage-paused"))),
-            NodeStatus::Down => (t!("stage-down"), Some(caption).filter(|_| detail == Detail::All)),
+            NodeStatus::Down => (t!("stage-down"), (detail == Detail::All).then_some(caption)),
         };
         let role = strong.split([',', '(', ':', ';', '，', '（', '：', '；']).next().filter(|_| detail == Detail::Role);
         let compact = place.caption_lines < CAPTION_LINES;
