@@ -1,7 +1,7 @@
-// Starts an engine (crates/engine) in a worker. The query names its family.
-const family = /^\?([a-z-]+)$/.exec(self.location.search)[1];
+// Starts one of a family's programs (crates/core/engine) in a worker. The query names it: `raft` or `search-raft`.
+const family = /^\?([a-z0-9-]+)$/.exec(self.location.search)[1];
 const program = fetch(`engine-${family}_bg.wasm`);
-// A built site can have the program in parts (crates/split). On a first visit, the worker's name says which part it starts
+// A built site can have the program in parts (crates/tools/split). On a first visit, the worker's name says which part it starts
 // with, and the page's first message says when to download it. The other parts wait until the page has drawn the first scene.
 const nextMessage = () => new Promise(done => addEventListener("message", done, { once: true }));
 const soon = self.name && nextMessage();

@@ -1,10 +1,10 @@
 //! An engine for tests, and a shortcut for commands that return a scene.
 
-use quorum_scene::{Command, Lab, Problem, Scene};
+use quorum_scene::{Command, Engine, Problem, Scene};
 
 /// An engine with all protocols. The page loads a separate engine for each family instead.
-pub fn lab() -> Lab {
-    Lab::of::<quorum_protocols::families::All>()
+pub fn engine() -> Engine {
+    Engine::of::<quorum_protocols::families::All>()
 }
 
 /// Runs commands that return a scene.
@@ -16,7 +16,7 @@ pub trait Ask {
     fn ask(&mut self, command: Command) -> Result<Scene, Problem>;
 }
 
-impl Ask for Lab {
+impl Ask for Engine {
     fn ask(&mut self, command: Command) -> Result<Scene, Problem> {
         Ok(self.handle(command)?.into_scene().expect("the command returns a scene"))
     }

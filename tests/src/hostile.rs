@@ -5,7 +5,7 @@
 use quorum_kernel::Text;
 use quorum_lesson::{Bundle, Lesson, SavedProgress, prose::Prose, student_copy};
 use quorum_scene::{
-    Command, DiagramOptions, Gradebook, GradedFile, Lab, LessonSource, Problem, Reply, Scene, ViewBody, i18n::say,
+    Command, DiagramOptions, Engine, Gradebook, GradedFile, LessonSource, Problem, Reply, Scene, ViewBody, i18n::say,
     link, recorded_lesson,
 };
 
@@ -23,7 +23,7 @@ pub fn lesson(data: &[u8]) {
     student_copy(&Bundle::new(text.to_owned()).single_file());
     // The page gets a lesson's ID from its folder. Here, the ID in the file is good enough.
     let id = Lesson::parse(text).map_or_else(|_| "unread".to_owned(), |lesson| lesson.id);
-    let mut lab = crate::lab();
+    let mut lab = crate::engine();
     let saved = SavedProgress { done: vec!["elect".to_owned()], ..SavedProgress::default() };
     let open = Command::OpenLesson(LessonSource { saved, ..LessonSource::new(id, text) });
     if let Some(scene) = ask(&mut lab, open) {
@@ -37,10 +37,10 @@ pub fn recording(data: &[u8]) {
     let Ok(text) = core::str::from_utf8(data) else { return };
     let made_in = recorded_lesson(text).filter(|id| id == "raft-election");
     let lesson = made_in.map(|id| LessonSource::new(id, ELECTION));
-    let mut lab = crate::lab();
+    let mut lab = crate::engine();
     let Some(scene) = ask(&mut lab, Command::OpenRecording { json: text.to_owned(), lesson }) else { return };
     let saved = save(&mut lab);
-    let again = ask(&mut crate::lab(), Command::OpenRecording { json: saved, lesson: None });
+    let again = ask(&mut crate::engine(), Command::OpenRecording { json: saved, lesson: None });
     let again = again.expect("the engine can open its own recording");
     assert_eq!(
         (again.departure, again.digest),
@@ -75,7 +75,7 @@ pub fn hand_in(data: &[u8]) {
     assert_eq!(book.row(&files[0]).len(), book.header().len());
 }
 
-fn save(lab: &mut Lab) -> String {
+fn save(lab: &mut Engine) -> String {
     match lab.handle(Command::Save) {
         Ok(Reply::Recording(json)) => json,
         other => panic!("can't save the open run: {other:?}"),
@@ -99,7 +99,7 @@ fn prose(text: &str) {
 }
 
 /// Runs a command like the page does, and checks that the error or the scene's texts can be displayed.
-fn ask(lab: &mut Lab, command: Command) -> Option<Scene> {
+fn ask(lab: &mut Engine, command: Command) -> Option<Scene> {
     match lab.handle(command) {
         Ok(Reply::Scene(scene)) => {
             assert_scene_displayable(&scene);
@@ -141,7 +141,7 @@ fn assert_scene_displayable(scene: &Scene) {
 }
 
 /// Runs commands that a learner can use in any run.
-fn play(lab: &mut Lab) {
+fn play(lab: &mut Engine) {
     for _ in 0..40 {
         ask(lab, Command::Forward);
     }
@@ -173,7 +173,7 @@ fn play(lab: &mut Lab) {
 }
 
 /// Opens every step, answers every question and presses every button.
-fn visit_all_steps(lab: &mut Lab, scene: &Scene) {
+fn visit_all_steps(lab: &mut Engine, scene: &Scene) {
     let Some(lesson) = &scene.lesson else { return };
     for index in (0..).take(lesson.steps.len() + 1) {
         ask(lab, Command::Step { index });

@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use quorum_lesson::prose::Prose;
-use quorum_scene::{Command, Lab, LessonSource, Problem, Reply, Scene, i18n::say};
+use quorum_scene::{Command, Engine, LessonSource, Problem, Reply, Scene, i18n::say};
 
 /// Anything slower than this counts as a hang, even in a debug build on a busy machine.
 const TIME_LIMIT: Duration = Duration::from_secs(120);
@@ -63,7 +63,7 @@ fn deeply_nested_or_repetitive_markdown_parses_quickly() {
     }
 }
 
-fn ask(lab: &mut Lab, command: Command) -> Result<Scene, Problem> {
+fn ask(lab: &mut Engine, command: Command) -> Result<Scene, Problem> {
     match lab.handle(command)? {
         Reply::Scene(scene) => Ok(*scene),
         Reply::Recording(_) | Reply::Log(_) | Reply::Attempt(_) | Reply::SearchJob(_) => panic!("nothing was saved"),
@@ -120,7 +120,7 @@ fn expensive_lessons_finish_quickly_or_are_rejected() {
             watch(&repeat(span, 200), never),
         ),
     ] {
-        let mut lab = quorum_tests::lab();
+        let mut lab = quorum_tests::engine();
         let answer = within_time_limit(what, || ask(&mut lab, lesson(&scenario, &step)));
         let message =
             answer.map_or_else(|problem| say(&problem.text), |scene| format!("{} events", scene.clock.events));
@@ -137,7 +137,7 @@ fn expensive_lessons_finish_quickly_or_are_rejected() {
 
 #[test]
 fn actions_at_the_maximum_time_and_hundreds_of_duplicates_are_handled() {
-    let mut lab = quorum_tests::lab();
+    let mut lab = quorum_tests::engine();
     let open = || lesson("", &watch("", r#"{"leader":{}}"#));
     let act = |label: &str| Command::Act { label: label.to_owned() };
     ask(&mut lab, open()).expect("a small lesson");

@@ -2,27 +2,27 @@
 
 use std::{fs, path::Path};
 
-use quorum_scene::{Command, Lab, LessonSource, ManualAction, NodeStatus, Scenario, Scene};
+use quorum_scene::{Command, Engine, LessonSource, ManualAction, NodeStatus, Scenario, Scene};
 
-fn ask(lab: &mut Lab, command: Command) -> Scene {
+fn ask(lab: &mut Engine, command: Command) -> Scene {
     lab.handle(command).expect("it is possible").into_scene().expect("a scene")
 }
 
 /// A lesson's run and its comparison runs.
 struct ComparedRuns {
-    lead: Lab,
-    others: Vec<(Scenario, Lab)>,
+    lead: Engine,
+    others: Vec<(Scenario, Engine)>,
 }
 
 impl ComparedRuns {
     fn open() -> Self {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons/consensus-compared/lesson.json");
         let json = fs::read_to_string(path).expect("the lesson");
-        let mut lead = quorum_tests::lab();
+        let mut lead = quorum_tests::engine();
         let lesson = LessonSource::new("consensus-compared", json);
         let scene = ask(&mut lead, Command::OpenLesson(lesson));
         let open = |scenario: Scenario| {
-            let mut lab = quorum_tests::lab();
+            let mut lab = quorum_tests::engine();
             let scene = ask(&mut lab, Command::OpenComparison(Box::new(scenario.clone())));
             assert_eq!(*scene.scenario, scenario, "this is how the page knows that the run is open");
             assert_eq!(scene.black_box, None, "only the lesson's run is saved if the page crashes");
@@ -49,7 +49,7 @@ impl ComparedRuns {
             assert_eq!(scene.clock.now_us, lead.clock.now_us, "{protocol}");
             assert_eq!(servers_down(&scene), down, "{protocol}");
             assert_eq!(scene.black_box, None, "{protocol}");
-            let mut fresh = quorum_tests::lab();
+            let mut fresh = quorum_tests::engine();
             ask(&mut fresh, Command::OpenComparison(Box::new(scenario.clone())));
             assert_eq!(scene.digest, ask(&mut fresh, follow(&manual_actions)).digest, "{protocol}, {manual_actions:?}");
         }

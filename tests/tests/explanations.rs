@@ -2,7 +2,7 @@
 
 use quorum_kernel::Text;
 use quorum_protocols::raft::Raft;
-use quorum_scene::{CausalRole, Command, Lab, Reply, Scenario, Scene, i18n::say};
+use quorum_scene::{CausalRole, Command, Engine, Reply, Scenario, Scene, i18n::say};
 use quorum_tests::Ask;
 
 fn act(label: &str) -> Command {
@@ -10,8 +10,8 @@ fn act(label: &str) -> Command {
 }
 
 /// Two leaders in one term, with the variant that forgets its vote. Event 8 violates election safety.
-fn two_leaders() -> (Lab, Scene) {
-    let mut lab = quorum_tests::lab();
+fn two_leaders() -> (Engine, Scene) {
+    let mut lab = quorum_tests::engine();
     let scenario =
         Scenario { servers: 3, clients: 0, mutant: Some("forgets-vote".to_owned()), ..Scenario::of::<Raft>(1) };
     let mut scene = lab.ask(Command::Open(Box::new(scenario))).expect("a good setup");
@@ -160,7 +160,7 @@ fn a_reset_clears_the_explanations() {
 /// In a long run with many faults, every reason has a text, and the scene stays small.
 #[test]
 fn every_reason_has_a_text_and_the_list_is_bounded() {
-    let mut lab = quorum_tests::lab();
+    let mut lab = quorum_tests::engine();
     lab.ask(Command::Open(Box::new(Scenario { clients: 1, ..Scenario::of::<Raft>(5) }))).expect("a good setup");
     let labels = [
         "invoke c1 put x 1",

@@ -28,7 +28,7 @@ fn lesson(json: &str) -> Option<String> {
         _ => {}
     }
     let source = LessonSource::new("broken", json);
-    quorum_tests::lab().handle(Command::OpenLesson(source)).err().map(|problem| say(&problem.text))
+    quorum_tests::engine().handle(Command::OpenLesson(source)).err().map(|problem| say(&problem.text))
 }
 
 fn words(markdown: &str) -> Option<String> {
@@ -36,7 +36,7 @@ fn words(markdown: &str) -> Option<String> {
 }
 
 fn recording(json: &str) -> Option<String> {
-    match quorum_tests::lab().handle(Command::OpenRecording { json: json.to_owned(), lesson: None }) {
+    match quorum_tests::engine().handle(Command::OpenRecording { json: json.to_owned(), lesson: None }) {
         Ok(Reply::Scene(scene)) => scene.departure.as_ref().map(say),
         Ok(Reply::Recording(_) | Reply::Log(_) | Reply::Attempt(_) | Reply::SearchJob(_)) => None,
         Err(problem) => Some(say(&problem.text)),

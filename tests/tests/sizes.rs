@@ -117,7 +117,7 @@ fn a_cluster_without_servers_is_swept() {
 
 #[test]
 fn the_determinism_table_runs_a_cluster_with_one_server() {
-    let scenario = quorum_tests::scenario::<Peers>("peers-stormy", 1);
+    let scenario = quorum_testing::determinism::scenario::<Peers>("peers-stormy", 1);
     assert!(scenario.clocks.keys().eq([&NodeId::server(1)]), "{:?}", scenario.clocks);
     let mut history = History::<Peers>::new(scenario).expect("its clocks belong to members");
     history.advance(4_000_000, quorum_sim::EVENTS_MAX).expect("short enough");

@@ -5,29 +5,29 @@ use std::collections::{BTreeMap, BTreeSet};
 use quorum_kernel::{LabProtocol, NodeId, inspect::Look};
 use quorum_protocols::{Visitor, raft::Raft};
 use quorum_scene::{
-    Command, DiagramEvent, DiagramFate, DiagramMessage, DiagramOptions, DiagramPlace, Lab, Reply, Scenario, Scene,
+    Command, DiagramEvent, DiagramFate, DiagramMessage, DiagramOptions, DiagramPlace, Engine, Reply, Scenario, Scene,
     SpaceTime, ViewBody, i18n::say,
 };
 use quorum_sim::{FlightName, History, MessageStatus};
 use quorum_tests::Ask;
 
 /// Opens a five-server cluster with the diagram showing.
-fn open() -> Lab {
-    let mut lab = quorum_tests::lab();
+fn open() -> Engine {
+    let mut lab = quorum_tests::engine();
     lab.ask(Command::Open(Box::new(Scenario { servers: 5, ..Scenario::of::<Raft>(42) }))).expect("a good setup");
     lab.ask(Command::View { id: Some("space-time".to_owned()) }).expect("every run has it");
     lab
 }
 
-fn act(lab: &mut Lab, label: &str) -> Scene {
+fn act(lab: &mut Engine, label: &str) -> Scene {
     lab.ask(Command::Act { label: label.to_owned() }).expect("it is possible")
 }
 
-fn advance(lab: &mut Lab, to_us: u64) -> Scene {
+fn advance(lab: &mut Engine, to_us: u64) -> Scene {
     lab.ask(Command::Advance { to_us }).expect("time passes")
 }
 
-fn show(lab: &mut Lab, options: DiagramOptions) -> Scene {
+fn show(lab: &mut Engine, options: DiagramOptions) -> Scene {
     lab.ask(Command::Diagram(options)).expect("any options are valid")
 }
 
@@ -50,7 +50,7 @@ fn every_event_records_the_messages_it_sent_delivered_or_lost() {
         type Output = usize;
 
         fn visit<P: LabProtocol>(self) -> usize {
-            let scenario = quorum_tests::scenario::<P>("stormy", 7);
+            let scenario = quorum_testing::determinism::scenario::<P>("stormy", 7);
             let mut history = History::<P>::new(scenario).expect("a good scenario");
             let in_transit = |history: &History<P>| -> BTreeSet<FlightName> {
                 history.run().flights().map(|flight| flight.name).collect()
@@ -210,7 +210,7 @@ fn two_branches_are_the_same_up_to_the_first_difference() {
 /// An event in a log: its node, that node's vector clock, and its label.
 type LogEntry = (String, BTreeMap<String, u32>, String);
 
-fn log(lab: &mut Lab) -> Vec<LogEntry> {
+fn log(lab: &mut Engine) -> Vec<LogEntry> {
     let Ok(Reply::Log(text)) = lab.handle(Command::Log) else { panic!("expected a log") };
     let lines: Vec<&str> = text.lines().collect();
     let parse_entry = |pair: &[&str]| {

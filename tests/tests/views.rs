@@ -3,23 +3,23 @@
 use quorum_kernel::{NodeId, inspect::Tone};
 use quorum_protocols::{hash_ring::HashRing, raft::Raft};
 use quorum_scene::{
-    BarView, Command, Ink, Lab, LaneView, LanesView, OpenView, Scenario, Scene, Shape, ViewBody, i18n::say,
+    BarView, Command, Engine, Ink, LaneView, LanesView, OpenView, Scenario, Scene, Shape, ViewBody, i18n::say,
 };
 use quorum_tests::Ask;
 
 /// Opens a cluster with five servers and `clients` clients, and selects a view.
-fn open(clients: u8, view: &str) -> Lab {
-    let mut lab = quorum_tests::lab();
+fn open(clients: u8, view: &str) -> Engine {
+    let mut lab = quorum_tests::engine();
     lab.ask(Command::Open(Box::new(Scenario { clients, ..Scenario::of::<Raft>(42) }))).expect("a good setup");
     lab.ask(Command::View { id: Some(view.to_owned()) }).expect("any view ID is accepted");
     lab
 }
 
-fn act(lab: &mut Lab, label: &str) -> Scene {
+fn act(lab: &mut Engine, label: &str) -> Scene {
     lab.ask(Command::Act { label: label.to_owned() }).expect("it is possible")
 }
 
-fn advance(lab: &mut Lab, ms: u64) -> Scene {
+fn advance(lab: &mut Engine, ms: u64) -> Scene {
     let now = lab.ask(Command::Inspect { node: None }).expect("a run is open").clock.now_us;
     lab.ask(Command::Advance { to_us: now + 1_000 * ms }).expect("time passes")
 }
@@ -93,7 +93,7 @@ fn calls_are_bars_with_a_tick_at_their_linearization_point() {
 }
 
 /// Wipes every server's disk, so c1's acknowledged write is lost. Then c2 reads.
-fn lose_write(lab: &mut Lab) -> Scene {
+fn lose_write(lab: &mut Engine) -> Scene {
     advance(lab, 700);
     act(lab, "invoke c1 put x 1");
     advance(lab, 300);
@@ -210,8 +210,8 @@ fn a_board_shows_what_each_node_knows() {
 }
 
 /// Opens a default-size hash ring with a few keys, and selects a view.
-fn ring(view: &str) -> Lab {
-    let mut lab = quorum_tests::lab();
+fn ring(view: &str) -> Engine {
+    let mut lab = quorum_tests::engine();
     lab.ask(Command::Open(Box::new(Scenario::of::<HashRing>(42)))).expect("a good setup");
     lab.ask(Command::View { id: Some(view.to_owned()) }).expect("any view ID is accepted");
     for key in ["q", "x", "y"] {
@@ -288,7 +288,7 @@ fn weaker_models_judge_replies_that_are_not_linearizable() {
 fn a_queued_read_comes_after_the_write_before_it() {
     use quorum_protocols::quorum_store::QuorumStore;
     let options = [("r", 1), ("w", 1), ("anti-entropy", 0)].map(|(id, value)| (id.to_owned(), value)).into();
-    let mut lab = quorum_tests::lab();
+    let mut lab = quorum_tests::engine();
     lab.ask(Command::Open(Box::new(Scenario { options, ..Scenario::of::<QuorumStore>(1) }))).expect("a good setup");
     lab.ask(Command::View { id: Some("operations".to_owned()) }).expect("the view exists");
     // The read starts in the same microsecond in which the write returns.

@@ -7,5 +7,7 @@ wasm_bindgen_test_configure!(run_in_browser);
 
 #[wasm_bindgen_test]
 fn every_run_matches_the_committed_table() {
-    quorum_tests::assert_table();
+    let runs = |table: &str| table.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect::<Vec<_>>();
+    let committed = include_str!(concat!(env!("OUT_DIR"), "/determinism.txt"));
+    assert_eq!(runs(&quorum_testing::determinism::table::<quorum_protocols::families::All>()), runs(committed));
 }

@@ -3,15 +3,15 @@
 use std::{fs, path::Path};
 
 use quorum_scene::{
-    Answer, Command, FAMILIES, Family, Lab, LessonSource, Reply, WorkerMessage, families, family_of, protocols,
+    Answer, Command, Engine, FAMILIES, Family, LessonSource, Reply, WorkerMessage, families, family_of, protocols,
 };
 
 /// A lab whose commands and replies are serialized and parsed again, as they are for a worker.
-struct SerializedLab(Lab);
+struct SerializedLab(Engine);
 
 impl Default for SerializedLab {
     fn default() -> Self {
-        Self(quorum_tests::lab())
+        Self(quorum_tests::engine())
     }
 }
 
@@ -91,7 +91,7 @@ fn every_lessons_scenes_survive_serialization() {
 
 #[test]
 fn a_lab_for_one_family_only_opens_that_familys_protocols() {
-    let mut lab = Lab::of::<families::Raft>();
+    let mut lab = Engine::of::<families::Raft>();
     for protocol in protocols() {
         let own = family_of(&protocol.id) == Some(families::Raft::ID);
         let answer = lab.handle(Command::Open(Box::new(protocol.scenario(1))));

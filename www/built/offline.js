@@ -1,4 +1,4 @@
-// Connects the page to the service worker. `crates/web/src/components/offline.rs` shows the state.
+// Connects the page to the service worker. `crates/apps/web/src/components/offline.rs` shows the state.
 const site = window.quorumSite;
 const registration = await navigator.serviceWorker.register(`${site.root}service-worker.js`);
 await navigator.serviceWorker.ready;

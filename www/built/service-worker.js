@@ -33,7 +33,7 @@ self.addEventListener("install", event => event.waitUntil((async () => {
   const before = (await Promise.all((await olderCaches()).map(storedIn))).flat().map(path => path.replace(PROGRAMS, programs));
   const isNew = !await caches.has(cacheName);
   try {
-    const isOptional = path => PROGRAMS.test(path) ? /engine-|search-worker|workshop/.test(path) : languageOf(path) || isGuide(path);
+    const isOptional = path => PROGRAMS.test(path) ? /engine-|workshop/.test(path) : languageOf(path) || isGuide(path);
     await store(path => !isOptional(path) || before.includes(coreOf(path)));
     if (!(await (await copyOf("")).text()).includes(programs)) throw new Error("The start page is from another version.");
   } catch (why) {
@@ -51,8 +51,7 @@ self.addEventListener("activate", event => event.waitUntil((async () => {
 
 self.addEventListener("message", event => event.waitUntil((async () => {
   // The page only knows a worker's start script. `engine.js?zab` stands for `engine-zab.js` and `engine-zab_bg.wasm`.
-  const isLoaded = path => event.data.some(url =>
-    url.endsWith("/search-worker.js") ? path.includes("search-worker") : (root + path).startsWith(url.replace("engine.js?", "engine-")));
+  const isLoaded = path => event.data.some(url => (root + path).startsWith(url.replace("engine.js?", "engine-")));
   const isInLanguage = path => event.data.includes(`${root}locales/${languageOf(path)}.ftl`);
   // If this fails, the answer says that the copy isn't complete.
   await store(path => event.data === "all" || isLoaded(path) || isInLanguage(path)).catch(() => {});

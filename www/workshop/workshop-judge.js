@@ -1,4 +1,4 @@
-// Tests code in a worker (crates/node-engine).
+// Tests code in a worker (crates/protocols/javascript).
 
 // A few of JavaScript's built-in functions can run for minutes without being interrupted. The worker is stopped if it's silent
 // for this long.

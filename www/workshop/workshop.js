@@ -1,4 +1,4 @@
-// The workshop of a `write` step: an editor, its buttons, and the results of tests. `crates/web/src/lesson/workshop.rs` loads
+// The workshop of a `write` step: an editor, its buttons, and the results of tests. `crates/apps/web/src/lesson/workshop.rs` loads
 // it when it's needed. It's JavaScript like the editor itself, so that other lessons don't have to download any of it.
 import { Editor } from "./workshop-editor.js";
 import { Judge } from "./workshop-judge.js";
@@ -224,7 +224,7 @@ class Workshop {
   }
 }
 
-// Draws the workshop into `root`, and returns a function that removes it. `page` is described in `crates/web/src/site.js`.
+// Draws the workshop into `root`, and returns a function that removes it. `page` is described in `crates/apps/web/src/site.js`.
 export async function open(root, page) {
   const step = new Step(page, page.step);
   const code = step.stored() ?? await step.startingCode();

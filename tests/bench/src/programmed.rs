@@ -1,8 +1,8 @@
 //! Measures how fast a learner's servers run: the Raft lab's solution in QuickJS, compared with our own Raft on the
 //! same requests.
 
+use quorum_javascript::JavaScript;
 use quorum_kernel::{Choice, Contract, LabProtocol, Program};
-use quorum_node::Node;
 use quorum_protocols::raft::Raft;
 use quorum_sim::{History, Scenario};
 use serde::{Deserialize, Serialize};
@@ -26,7 +26,7 @@ pub struct Steps {
 /// Measures both implementations.
 pub fn measure() -> Steps {
     let program = Program { contract: Contract::Kv, code: SOLUTION.into() };
-    Steps { javascript: steps_per_second::<Node>(Some(program)), rust: steps_per_second::<Raft>(None) }
+    Steps { javascript: steps_per_second::<JavaScript>(Some(program)), rust: steps_per_second::<Raft>(None) }
 }
 
 fn steps_per_second<P: LabProtocol>(program: Option<Program>) -> f64 {

@@ -24,10 +24,10 @@ const ROUNDS: usize = 3;
 
 /// Sends a request to a new search worker, and returns its final reply.
 const SEARCH_SCRIPT: &str = "const done = arguments[arguments.length - 1];
-    const worker = new Worker(quorumSite.programs + 'search-worker.js');
+    const worker = new Worker(quorumSite.programs + 'engine.js?search-raft');
     worker.onerror = why => done(String(why.message));
     worker.onmessage = ({ data }) => {
-        if (data === '\"ready\"') worker.postMessage(REQUEST);
+        if (typeof data !== 'string') worker.postMessage(REQUEST);
         else if (data.startsWith('{\"ended') || data.startsWith('{\"refused')) { worker.terminate(); done(data); }
     };";
 

@@ -53,7 +53,7 @@ fn after_an_engine_trap_the_run_can_be_saved_and_progress_is_kept() {
 
         page.click("#broken-save");
         let json = page.downloaded(&folder.join("quorum-raft-42.json"));
-        let scene = quorum_tests::lab()
+        let scene = quorum_tests::engine()
             .handle(Command::OpenRecording { json, lesson: None })
             .unwrap_or_else(|problem| panic!("{problem:?}"))
             .into_scene()

@@ -1,7 +1,7 @@
 //! Protocols side by side, with one clock and the same faults, and what each one costs.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
-use quorum_scene::{Command, Lab, LessonSource};
+use quorum_scene::{Command, Engine, LessonSource};
 use serde_json::{Value, json};
 
 use crate::walk::{LearnerAction::*, walk};
@@ -32,14 +32,14 @@ fn consensus_compared() {
 /// Each protocol's messages and forced writes up to this time, computed independently of the page.
 fn costs(page: &Page, at_us: u64) -> Vec<(u32, u32)> {
     let ask =
-        |lab: &mut Lab, command| lab.handle(command).expect("the command succeeds").into_scene().expect("a scene");
+        |lab: &mut Engine, command| lab.handle(command).expect("the command succeeds").into_scene().expect("a scene");
     let (id, json) = ("consensus-compared", page.site_file("lessons/consensus-compared/lesson.json"));
     let lesson = LessonSource::new(id, json);
-    let opened = ask(&mut quorum_tests::lab(), Command::OpenLesson(lesson));
+    let opened = ask(&mut quorum_tests::engine(), Command::OpenLesson(lesson));
     let comparisons = opened.lesson.expect("a lesson").comparisons;
     let scenarios = [(*opened.scenario).clone()].into_iter().chain(comparisons);
     let costs = scenarios.map(|scenario| {
-        let mut lab = quorum_tests::lab();
+        let mut lab = quorum_tests::engine();
         ask(&mut lab, Command::Open(Box::new(scenario)));
         let meters = ask(&mut lab, Command::Advance { to_us: at_us }).meters;
         (meters.messages, meters.forced_writes)

@@ -71,7 +71,7 @@ fn the_run_can_be_saved_after_an_engine_crashes_in_its_worker() {
         page.read("dialog#broken[open]", "Something in this page broke");
         page.click("#broken-save");
         let json = page.downloaded(&folder.join("quorum-zab-42.json"));
-        let answer = quorum_tests::lab().handle(Command::OpenRecording { json, lesson: None });
+        let answer = quorum_tests::engine().handle(Command::OpenRecording { json, lesson: None });
         let scene = answer.unwrap_or_else(|problem| panic!("{problem:?}")).into_scene().expect("a scene");
         assert_eq!(scene.digest, digest, "the saved run is the one that crashed");
     });

@@ -1,4 +1,4 @@
-//! The page and the first engine come in parts (`crates/split`), and a first visit only waits for the parts that it needs.
+//! The page and the first engine come in parts (`crates/tools/split`), and a first visit only waits for the parts that it needs.
 
 use std::time::Duration;
 

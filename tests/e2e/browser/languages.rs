@@ -4,11 +4,11 @@ use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
 
 const ENGLISH: [&str; 5] = [
-    include_str!("../../../crates/scene/locales/en.ftl"),
-    include_str!("../../../crates/scene/locales/units.en.ftl"),
-    include_str!("../../../crates/scene/locales/engine.en.ftl"),
-    include_str!("../../../crates/scene/locales/errors.en.ftl"),
-    include_str!("../../../crates/protocols/src/raft/locales/en.ftl"),
+    include_str!("../../../crates/core/scene/locales/en.ftl"),
+    include_str!("../../../crates/core/scene/locales/units.en.ftl"),
+    include_str!("../../../crates/core/scene/locales/engine.en.ftl"),
+    include_str!("../../../crates/core/scene/locales/errors.en.ftl"),
+    include_str!("../../../crates/protocols/raft/src/raft/locales/en.ftl"),
 ];
 
 /// A pseudo-translation: English in ‹brackets›. Any text that appears without brackets can't be translated.

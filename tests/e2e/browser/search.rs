@@ -180,7 +180,7 @@ fn a_long_search_keeps_the_page_responsive_and_can_be_paused_and_canceled() {
         page.click("[data-action=cancel-search]");
         page.see_no("[data-search]");
         // A late error from the stopped worker doesn't break the page.
-        let stopped = "workers.findLast(worker => worker.url.includes('search-worker'))";
+        let stopped = "workers.findLast(worker => worker.url.includes('search-raft'))";
         page.value(&format!("{stopped}.dispatchEvent(new Event('error'))"), Value::Null);
         page.forward();
     });
@@ -224,8 +224,8 @@ fn a_search_can_start_at_the_cursor() {
 fn a_worker_that_fails_to_load_shows_an_error_and_the_page_keeps_working() {
     visit("search-lost", LAPTOP.still(), |page| {
         page.open_sandbox();
-        page.host_loses(Some("search-worker.js"));
-        page.expect_in_console("search-worker.js");
+        page.host_loses(Some("engine-search-raft.js"));
+        page.expect_in_console("engine-search-raft.js");
         open_dialog(page, "");
         page.click("[data-action=begin-search]");
         page.see("[data-search=failed]");

@@ -50,7 +50,7 @@ fn fork_a_run(page: &Page) {
 
 /// Opens a recording in the native engine.
 fn open_natively(json: &str) -> Scene {
-    let reply = quorum_tests::lab().handle(Command::OpenRecording { json: json.to_owned(), lesson: None });
+    let reply = quorum_tests::engine().handle(Command::OpenRecording { json: json.to_owned(), lesson: None });
     reply.unwrap_or_else(|problem| panic!("{problem:?}")).into_scene().expect("an opened recording shows a scene")
 }
 

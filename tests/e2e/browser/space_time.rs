@@ -176,7 +176,7 @@ fn a_hidden_diagram_scrolls_to_the_cursor_when_it_is_shown() {
 
 /// A recording of a run, with the cursor at this event.
 fn long_run(event: u32) -> String {
-    let mut lab = quorum_tests::lab();
+    let mut lab = quorum_tests::engine();
     let raft = protocols().into_iter().find(|protocol| protocol.id == "raft").expect("it's there");
     let mut scene = lab.ask(Command::Open(Box::new(raft.scenario(7)))).expect("a cluster");
     while scene.clock.events < event {

@@ -3,10 +3,10 @@
 
 // The kernel's tiny lease protocol, which is only correct within its timing bounds, and its helpers.
 #[allow(dead_code, unused_macros, unused_imports)]
-#[path = "../../../crates/kernel/tests/tiny/bench.rs"]
+#[path = "../../../crates/core/kernel/tests/tiny/bench.rs"]
 mod bench;
 mod lab_protocol;
-#[path = "../../../crates/kernel/tests/tiny/lease/protocol.rs"]
+#[path = "../../../crates/core/kernel/tests/tiny/lease/protocol.rs"]
 mod protocol;
 
 use bench::c;

@@ -3,7 +3,7 @@
 use std::{fs, path::Path};
 
 use quorum_kernel::{Arg, inspect::Icon};
-use quorum_scene::{Command, Lab, LessonSource, Scene};
+use quorum_scene::{Command, Engine, LessonSource, Scene};
 
 const ID: &str = "consensus-compared";
 
@@ -14,14 +14,14 @@ struct Clusters {
     zab: Scene,
 }
 
-fn ask(lab: &mut Lab, command: Command) -> Scene {
+fn ask(lab: &mut Engine, command: Command) -> Scene {
     lab.handle(command).expect("it is possible").into_scene().expect("a scene")
 }
 
 fn when_done(step: u32) -> Clusters {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons").join(ID).join("lesson.json");
     let json = fs::read_to_string(path).expect("the lesson");
-    let mut lab = quorum_tests::lab();
+    let mut lab = quorum_tests::engine();
     ask(&mut lab, Command::OpenLesson(LessonSource::new(ID, json)));
     let mut raft = ask(&mut lab, Command::Step { index: step });
     while !raft.lesson.as_ref().expect("a lesson").done {
@@ -30,7 +30,7 @@ fn when_done(step: u32) -> Clusters {
     }
     let comparisons = &raft.lesson.as_ref().expect("a lesson").comparisons;
     let mut others = comparisons.iter().map(|scenario| {
-        let mut lab = quorum_tests::lab();
+        let mut lab = quorum_tests::engine();
         ask(&mut lab, Command::Open(Box::new(scenario.clone())));
         ask(&mut lab, Command::Advance { to_us: raft.clock.now_us })
     });

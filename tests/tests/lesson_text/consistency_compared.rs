@@ -7,7 +7,7 @@ use quorum_tests::Ask;
 /// beginning of the step.
 fn forbidden_by(step: u32, requests: &[&str]) -> Option<Vec<String>> {
     let json = include_str!("../../../lessons/consistency-compared/lesson.json");
-    let mut lab = quorum_tests::lab();
+    let mut lab = quorum_tests::engine();
     let mut ask = |command| lab.ask(command).expect("the command is possible");
     ask(Command::OpenLesson(LessonSource::new("consistency-compared", json)));
     ask(Command::Step { index: step });

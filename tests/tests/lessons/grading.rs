@@ -2,7 +2,7 @@
 
 use quorum_dispatch::{check_json, grade};
 use quorum_lesson::{Attempt, Bundle, Glossary, HandIn, Lesson, StepGrade, StepWork, student_copy};
-use quorum_scene::{Command, Gradebook, GradedFile, Lab, LessonSource, Reply, check_texts, i18n::say};
+use quorum_scene::{Command, Engine, Gradebook, GradedFile, LessonSource, Reply, check_texts, i18n::say};
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
@@ -10,14 +10,14 @@ use super::{curriculum, file, lesson, one_step_lesson, two_leaders, with};
 
 const SOLUTION: [&str; 4] = ["cut n1|n3", "cut n1|n4", "cut n2|n3", "cut n2|n4"];
 
-fn attempt(lab: &mut Lab) -> Option<Attempt> {
+fn attempt(lab: &mut Engine) -> Option<Attempt> {
     let Ok(Reply::Attempt(attempt)) = lab.handle(Command::Attempt) else { panic!("a run is open") };
     attempt
 }
 
 /// Ada's hand-in for a lesson with this step. She acts, and then lets two seconds pass.
 fn play(step: &Value, actions: &[&str]) -> Value {
-    let (mut lab, mut hand_in) = (quorum_tests::lab(), HandIn::new("one"));
+    let (mut lab, mut hand_in) = (quorum_tests::engine(), HandIn::new("one"));
     hand_in.name = "Ada".to_owned();
     let source = LessonSource::new("one", student_copy(&one_step_lesson(step.clone())));
     lab.ask(Command::OpenLesson(LessonSource { seed: Some(hand_in.seed()), ..source })).expect("it opens");
@@ -123,7 +123,8 @@ fn the_check_reports_every_kind_of_problem_at_once() {
 #[test]
 fn every_solution_on_the_site_earns_its_point() {
     for id in curriculum().lessons().filter(|id| !lesson(id).runs_programs()) {
-        let (json, mut lab, mut hand_in) = (file(&format!("{id}/lesson.json")), quorum_tests::lab(), HandIn::new(id));
+        let (json, mut lab, mut hand_in) =
+            (file(&format!("{id}/lesson.json")), quorum_tests::engine(), HandIn::new(id));
         lab.ask(Command::OpenLesson(LessonSource::new(id, &json))).expect("it opens");
         for (index, step) in (0..).zip(&lesson(id).steps) {
             lab.ask(Command::Step { index }).and_then(|_| lab.ask(Command::Solve)).expect("it can be solved");
@@ -143,7 +144,7 @@ fn an_earlier_attempt_does_not_change_how_a_step_starts() {
     let step = with(two_leaders(), "start", json!([{"run-for-ms": 5}, {"act": "crash n1"}]));
     let mut json: Value = one_step_lesson(two_leaders()).parse().expect("JSON");
     json["steps"] = json!([two_leaders(), with(step, "id", "c".into())]);
-    let mut lab = quorum_tests::lab();
+    let mut lab = quorum_tests::engine();
     lab.ask(Command::OpenLesson(LessonSource::new("one", json.to_string()))).expect("it opens");
     lab.ask(Command::Act { label: "crash n2".to_owned() }).expect("n2 is up");
     assert_eq!(lab.ask(Command::Step { index: 1 }).expect("it starts").clock.event_us, 5_000);

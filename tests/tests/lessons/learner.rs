@@ -1,7 +1,7 @@
 //! What a learner sees during a step: the budget, notes and hints, the allowed actions, and when the step is done.
 
 use quorum_scene::{
-    BudgetView, Command, Lab, LessonSource, LessonView, NoteAnchor, Problem, Scene, TaskView, i18n::say,
+    BudgetView, Command, Engine, LessonSource, LessonView, NoteAnchor, Problem, Scene, TaskView, i18n::say,
 };
 use quorum_tests::Ask;
 use serde_json::{Value, json};
@@ -9,11 +9,11 @@ use serde_json::{Value, json};
 use super::{one_step_lesson, two_leaders, with};
 
 /// A learner at the first step of a lesson.
-struct Learner(Lab);
+struct Learner(Engine);
 
 impl Learner {
     fn of(json: String) -> (Self, Scene) {
-        let mut lab = quorum_tests::lab();
+        let mut lab = quorum_tests::engine();
         let source = LessonSource::new("one", json);
         let scene = lab.ask(Command::OpenLesson(source)).unwrap_or_else(|problem| panic!("{}", say(&problem.text)));
         (Self(lab), scene)
@@ -130,7 +130,7 @@ fn a_saved_run_keeps_its_used_budget() {
     let saved = learner.0.handle(Command::Save).expect("saved");
     let quorum_scene::Reply::Recording(json) = saved else { panic!("a recording") };
     let source = LessonSource::new("one", one_step_lesson(step));
-    let scene = quorum_tests::lab().ask(Command::OpenRecording { json, lesson: Some(source) }).expect("it replays");
+    let scene = quorum_tests::engine().ask(Command::OpenRecording { json, lesson: Some(source) }).expect("it replays");
     assert_eq!(budget_status(&scene).0, ["cuts 1/4"]);
 }
 

@@ -1,6 +1,6 @@
 //! Saving a run in a lesson and reopening it there.
 
-use quorum_scene::{Command, Lab, LessonSource, Scene, TaskView, i18n::say, recorded_lesson};
+use quorum_scene::{Command, Engine, LessonSource, Scene, TaskView, i18n::say, recorded_lesson};
 use quorum_tests::Ask;
 
 use super::{act, reopen, save};
@@ -21,8 +21,8 @@ fn source(id: &str, json: &str) -> LessonSource {
 }
 
 /// Opens the lesson at a step and advances to `to_us`.
-fn at_step(step: u32, to_us: u64) -> (Lab, Scene) {
-    let mut lab = quorum_tests::lab();
+fn at_step(step: u32, to_us: u64) -> (Engine, Scene) {
+    let mut lab = quorum_tests::engine();
     lab.ask(Command::OpenLesson(source("tiny", LESSON))).expect("a good lesson");
     lab.ask(Command::Advance { to_us: 800_000 }).expect("time passes");
     lab.ask(Command::Step { index: step }).expect("a step");
@@ -30,8 +30,8 @@ fn at_step(step: u32, to_us: u64) -> (Lab, Scene) {
     (lab, scene)
 }
 
-fn reopen_in(json: &str, lesson: LessonSource) -> (Lab, Scene) {
-    let mut lab = quorum_tests::lab();
+fn reopen_in(json: &str, lesson: LessonSource) -> (Engine, Scene) {
+    let mut lab = quorum_tests::engine();
     let open = Command::OpenRecording { json: json.to_owned(), lesson: Some(lesson) };
     let scene = lab.ask(open).expect("a good recording");
     (lab, scene)
@@ -125,7 +125,7 @@ fn a_missing_step_or_a_different_lesson_is_reported() {
     assert_eq!((alone.lesson, alone.digest), (None, here.digest));
     let other = source("other", &LESSON.replace("\"tiny\"", "\"other\""));
     let open = Command::OpenRecording { json, lesson: Some(other) };
-    let message = say(&quorum_tests::lab().ask(open).expect_err("another lesson").text);
+    let message = say(&quorum_tests::engine().ask(open).expect_err("another lesson").text);
     assert!(message.contains("was made in the lesson “tiny”, not in “other”"), "{message}");
 }
 

@@ -56,7 +56,7 @@ fn a_crash_during_the_next_event_happens_at_its_due_time() {
 
 #[test]
 fn a_long_list_keeps_the_important_actions_and_counts_the_hidden_ones() {
-    let mut lab = quorum_tests::lab();
+    let mut lab = quorum_tests::engine();
     let scenario = Scenario { servers: 9, clients: 9, ..Scenario::of::<Raft>(3) };
     lab.ask(Command::Open(Box::new(scenario))).expect("a good scenario");
     let scene = lab.ask(Command::Manual { on: true }).expect("a mode");

@@ -6,12 +6,12 @@ mod opened;
 
 use proptest::prelude::*;
 use quorum_protocols::raft::Raft;
-use quorum_scene::{Availability, Command, Lab, Reply, Scenario, Scene};
+use quorum_scene::{Availability, Command, Engine, Reply, Scenario, Scene};
 use quorum_sim::link::{pack, unpack};
 use quorum_tests::Ask;
 
-fn open(seed: u64) -> (Lab, Scene) {
-    let mut lab = quorum_tests::lab();
+fn open(seed: u64) -> (Engine, Scene) {
+    let mut lab = quorum_tests::engine();
     let scenario = Scenario { clients: 1, ..Scenario::of::<Raft>(seed) };
     let scene = lab.ask(Command::Open(Box::new(scenario))).expect("a good scenario");
     (lab, scene)
@@ -21,7 +21,7 @@ fn act(label: &str) -> Command {
     Command::Act { label: label.to_owned() }
 }
 
-fn save(lab: &mut Lab) -> String {
+fn save(lab: &mut Engine) -> String {
     match lab.handle(Command::Save).expect("something is open") {
         Reply::Recording(json) => json,
         Reply::Scene(_) | Reply::Log(_) | Reply::Attempt(_) | Reply::SearchJob(_) => {
@@ -30,8 +30,8 @@ fn save(lab: &mut Lab) -> String {
     }
 }
 
-fn reopen(json: &str) -> (Lab, Scene) {
-    let mut lab = quorum_tests::lab();
+fn reopen(json: &str) -> (Engine, Scene) {
+    let mut lab = quorum_tests::engine();
     let scene = lab.ask(Command::OpenRecording { json: json.to_owned(), lesson: None }).expect("a good recording");
     (lab, scene)
 }
@@ -57,7 +57,7 @@ fn a_saved_run_opens_at_its_cursor_and_keeps_later_events() {
 }
 
 /// Opens a run and applies random commands: listed actions, advancing time, seeking and switching branches.
-fn session(seed: u64, steps: &[(u8, u16, u32)]) -> (Lab, Scene) {
+fn session(seed: u64, steps: &[(u8, u16, u32)]) -> (Engine, Scene) {
     let (mut lab, mut scene) = open(seed);
     scene = lab.ask(Command::Manual { on: seed.is_multiple_of(2) }).unwrap_or(scene);
     for (what, pick, span) in steps {
@@ -84,7 +84,7 @@ fn session(seed: u64, steps: &[(u8, u16, u32)]) -> (Lab, Scene) {
 }
 
 /// Every event on the current branch: its index, time and label, and whether it was manual.
-fn branch(lab: &mut Lab) -> Vec<(u32, u64, String, bool)> {
+fn branch(lab: &mut Engine) -> Vec<(u32, u64, String, bool)> {
     let end = lab.ask(Command::Seek { event: u32::MAX }).expect("the end");
     let mut events = Vec::new();
     let mut at = end.clock.events;

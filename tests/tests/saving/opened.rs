@@ -143,6 +143,6 @@ fn an_invalid_recording_gets_a_specific_error_and_leaves_the_run_unchanged() {
     ] {
         assert!(message.contains(part), "{part}: {message}");
     }
-    let nothing = quorum_tests::lab().handle(Command::Save).expect_err("nothing is open");
+    let nothing = quorum_tests::engine().handle(Command::Save).expect_err("nothing is open");
     assert_eq!(say(&nothing.text), "No lesson or cluster is open. Open one first.");
 }

@@ -13,16 +13,17 @@ use std::{
 use rules::{Finding, Rules};
 
 /// The files to check, relative to the project root. `*` matches within one name. Translations have their own rules.
-const TEXTS: [&str; 11] = [
+const TEXTS: [&str; 12] = [
     "README.md",
     "ARCHITECTURE.md",
     "lessons/README.md",
     "lessons/*/en.md",
     "lessons/glossary/en.json",
-    "crates/*/locales/*en.ftl",
-    "crates/protocols/src/*/locales/*en.ftl",
-    "crates/cli/src/*.rs",
-    "crates/xtask/src/*.rs",
+    "crates/*/*/locales/*en.ftl",
+    "crates/protocols/*/src/locales/en.ftl",
+    "crates/protocols/*/src/*/locales/*en.ftl",
+    "crates/apps/cli/src/*.rs",
+    "crates/tools/xtask/src/*.rs",
     "docs/*.md",
     "www/*.html",
 ];
@@ -63,9 +64,11 @@ fn matching(pattern: &str) -> Vec<String> {
 fn texts_use_standard_terms_and_plain_english() {
     let rules = rules();
     let texts: Vec<String> = TEXTS.iter().flat_map(|pattern| matching(pattern)).collect();
-    for file in
-        ["lessons/raft-election/en.md", "crates/scene/locales/en.ftl", "crates/protocols/src/raft/locales/en.ftl"]
-    {
+    for file in [
+        "lessons/raft-election/en.md",
+        "crates/core/scene/locales/en.ftl",
+        "crates/protocols/raft/src/raft/locales/en.ftl",
+    ] {
         assert!(texts.iter().any(|text| text == file), "{file} isn't checked, only {texts:?}");
     }
     let check = |file: &String| {

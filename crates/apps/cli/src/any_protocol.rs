@@ -1,0 +1,33 @@
+//! Picks between the registered protocols and the one that runs learners' code, which isn't in the registry.
+
+use std::{sync::mpsc, thread, time::Duration};
+
+use quorum_javascript::JavaScript;
+use quorum_kernel::{Program, Text};
+use quorum_lesson::{GRADING_MS_MAX, Grade, Lesson};
+use quorum_protocols::Visitor;
+
+pub fn visit<V: Visitor>(id: &str, visitor: V) -> Option<V::Output> {
+    if id == Program::PROTOCOL { Some(visitor.visit::<JavaScript>()) } else { quorum_protocols::visit(id, visitor) }
+}
+
+pub fn check_json(lesson: &str) -> Vec<Text> {
+    if runs_programs(lesson) { quorum_javascript::check_json(lesson) } else { quorum_dispatch::check_json(lesson) }
+}
+
+pub fn grade(lesson: &str, hand_in: &str) -> Result<Grade, Text> {
+    if !runs_programs(lesson) {
+        return quorum_dispatch::grade(lesson, hand_in);
+    }
+    // One student's code must not block the whole class. A thread can't be stopped, so it runs until the program ends.
+    let (sender, result) = mpsc::channel();
+    let (lesson, hand_in) = (lesson.to_owned(), hand_in.to_owned());
+    thread::spawn(move || sender.send(quorum_javascript::grade(&lesson, &hand_in)));
+    result
+        .recv_timeout(Duration::from_millis(GRADING_MS_MAX.into()))
+        .unwrap_or_else(|_| Err(Text::new("node-too-slow")))
+}
+
+fn runs_programs(json: &str) -> bool {
+    Lesson::parse_outline(json).is_ok_and(|lesson| lesson.runs_programs())
+}

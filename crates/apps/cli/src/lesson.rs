@@ -1,0 +1,167 @@
+//! `quorum lesson new`, `check`, `pack` and `schema`.
+
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+};
+
+use anyhow::{Result, anyhow, bail, ensure};
+use quorum_kernel::Text;
+use quorum_lesson::{Curriculum, Glossary, Lesson, LessonFault, Requires, Unit, is_id, student_copy};
+use quorum_scene::i18n::{english, entries, say};
+
+use crate::{Outcome, sources};
+
+const GLOSSARY: &str = include_str!("../../../../lessons/glossary/en.json");
+/// The files of a new lesson. The guide offers the same ones for download.
+const STARTER: [(&str, &str); 2] = [
+    ("lesson.json", include_str!("../../../../lessons/starter/my-lesson/lesson.json")),
+    ("en.md", include_str!("../../../../lessons/starter/my-lesson/en.md")),
+];
+
+/// Creates a folder with a lesson that works.
+pub fn new(folder: &Path) -> Result<Outcome> {
+    let id = folder.file_name().unwrap_or_default().to_string_lossy();
+    ensure!(is_id(&id), say(&Text::new("json-no-id").with("id", &*id)));
+    ensure!(!folder.exists(), "{} already exists. Choose another name", folder.display());
+    for (name, content) in STARTER {
+        sources::write(&folder.join(name), &content.replace("my-lesson", &id))?;
+    }
+    println!("Created {0}. Drop the folder on the site to try it, or run: quorum lesson check {0}", folder.display());
+    Ok(Outcome::Good)
+}
+
+/// Prints a lesson as a single file.
+pub fn pack(path: &Path, for_students: bool) -> Result<Outcome> {
+    let bundle = sources::bundle(path)?;
+    Lesson::parse(&bundle.json)?;
+    let file = bundle.single_file();
+    // With the text inside, the file can be over the size limit.
+    Lesson::parse(&file)?;
+    print!("{}", if for_students { student_copy(&file) } else { file });
+    Ok(Outcome::Good)
+}
+
+/// Checks one lesson, or all lessons in a folder and their `index.json`.
+pub fn check(path: &Path) -> Result<Outcome> {
+    let is_lesson = path.is_file() || path.join("lesson.json").is_file();
+    let lesson_index = if is_lesson { None } else { Some(LessonIndex::read(path)?) };
+    let folders = lesson_index.as_ref().map_or_else(|| vec![path.to_owned()], |index| index.folders.clone());
+    let mut count = 0;
+    let mut report = |file: &Path, problems: &[String]| {
+        for problem in problems {
+            if file.is_file() {
+                println!("{}: {}", file.display(), problem.trim_start_matches("lesson.json: "));
+            } else {
+                println!("{}/{problem}", file.display());
+            }
+        }
+        count += problems.len();
+        problems.is_empty()
+    };
+    for folder in &folders {
+        if report(folder, &problems(folder, lesson_index.as_ref())?) {
+            println!("{}: every claim is true", folder.display());
+        }
+    }
+    if let Some(lesson_index) = &lesson_index {
+        report(path, &lesson_index.unnamed_units());
+        report_missing_translations(&folders)?;
+    }
+    println!("{} lessons checked, {count} problems", folders.len());
+    Ok(if count == 0 { Outcome::Good } else { Outcome::Wrong })
+}
+
+/// Names the lessons that lack a language that other lessons have. This doesn't fail the check, because the page can show
+/// the English text.
+fn report_missing_translations(folders: &[PathBuf]) -> Result<()> {
+    let bundles = folders.iter().map(|folder| sources::bundle(folder)).collect::<Result<Vec<_>>>()?;
+    let languages: BTreeSet<&String> = bundles.iter().flat_map(|bundle| bundle.texts.keys()).collect();
+    for (folder, bundle) in folders.iter().zip(&bundles) {
+        for language in languages.iter().filter(|language| !bundle.texts.contains_key(**language)) {
+            println!("{}: {language}.md is missing, so the page shows this lesson in English", folder.display());
+        }
+    }
+    Ok(())
+}
+
+/// Prints the schema of `lesson.json`.
+pub fn schema() -> Result<Outcome> {
+    println!("{}", serde_json::to_string_pretty(&quorum_lesson::schema::schema())?);
+    Ok(Outcome::Good)
+}
+
+/// A folder of lessons, in the order of its `index.json`.
+struct LessonIndex {
+    json: String,
+    curriculum: Curriculum,
+    folders: Vec<PathBuf>,
+    requires: Requires,
+}
+
+impl LessonIndex {
+    /// Reads `index.json`. It's an error if a lesson in it has no folder, or if it leaves out a lesson.
+    fn read(path: &Path) -> Result<Self> {
+        let index = path.join("index.json");
+        let json = sources::text(&index)?;
+        let curriculum = Curriculum::parse(&json).map_err(|fault| broken_index(&fault))?;
+        let folders: Vec<PathBuf> = curriculum.lessons().map(|id| path.join(id)).collect();
+        let found: BTreeSet<PathBuf> = std::fs::read_dir(path)?
+            .filter_map(|entry| Some(entry.ok()?.path()))
+            .filter(|folder| folder.join("lesson.json").is_file())
+            .collect();
+        let named: BTreeSet<PathBuf> = folders.iter().cloned().collect();
+        if let Some(missing) = named.difference(&found).next() {
+            bail!(
+                "{} lists a lesson that has no lesson.json. Add the file, or remove the line: {}",
+                index.display(),
+                missing.display()
+            );
+        }
+        if let Some(left_out) = found.difference(&named).next() {
+            bail!("{} doesn’t list a lesson. Add its ID to a unit: {}", index.display(), left_out.display());
+        }
+        // Ignore lessons that can't be read here. They're reported when it's their turn to be checked.
+        let requires = curriculum.lessons().zip(&folders).filter_map(|(id, folder)| {
+            let lesson = Lesson::parse(&sources::text(&folder.join("lesson.json")).ok()?).ok()?;
+            Some((id.to_owned(), lesson.requires))
+        });
+        let requires = requires.collect();
+        Ok(Self { json, curriculum, folders, requires })
+    }
+
+    /// The problems of units without a name or a description in English.
+    fn unnamed_units(&self) -> Vec<String> {
+        let known: BTreeSet<String> =
+            english().iter().flat_map(|words| entries(words).0).map(|entry| entry.id).collect();
+        let lacks = |unit: &Unit| ["", "-about"].iter().any(|end| !known.contains(&format!("unit-{}{end}", unit.id)));
+        let units = self.curriculum.units.iter().enumerate().filter(|(_, unit)| lacks(unit));
+        let problem = |(index, unit): (usize, &Unit)| {
+            let problem = Text::new("index-no-words").with("id", format!("unit-{}", unit.id));
+            let fault = LessonFault { place: format!("units[{index}].id"), problem };
+            format!("index.json: {}", say(&fault.in_text(&self.json).text()))
+        };
+        units.map(problem).collect()
+    }
+}
+
+fn broken_index(fault: &LessonFault) -> anyhow::Error {
+    anyhow!(say(&Text::new("index-broken").with("why", fault.text())))
+}
+
+/// The problems of a lesson, as `FILE: PLACE: PROBLEM`. If all lessons are checked, the lessons that this one requires
+/// have to come before it.
+fn problems(path: &Path, lesson_index: Option<&LessonIndex>) -> Result<Vec<String>> {
+    let bundle = sources::bundle(path)?;
+    let mut problems = Vec::new();
+    if let Ok(Lesson { id, .. }) = Lesson::parse_outline(&bundle.json) {
+        if path.is_dir() && !path.canonicalize()?.ends_with(&id) {
+            problems.push(format!("id: “{id}” doesn’t match the folder’s name"));
+        }
+        let misplaced = lesson_index.into_iter().flat_map(|index| index.curriculum.misplaced(&id, &index.requires));
+        problems.extend(misplaced.map(|fault| say(&fault.in_text(&bundle.json).text())));
+    }
+    problems.extend(crate::any_protocol::check_json(&bundle.json).iter().map(say));
+    let in_texts = quorum_scene::check_texts(&bundle, &Glossary::parse(GLOSSARY)?);
+    Ok(problems.iter().map(|problem| format!("lesson.json: {problem}")).chain(in_texts).collect())
+}

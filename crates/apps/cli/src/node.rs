@@ -1,0 +1,119 @@
+//! `quorum node test` and `quorum node attack`.
+
+use std::path::PathBuf;
+
+use anyhow::{Context, Result, anyhow};
+use indicatif::ProgressBar;
+use quorum_javascript::{Assignment, Failure, Judge, TestReport, TestStatus};
+use quorum_kernel::Contract;
+use quorum_lesson::Lesson;
+use quorum_scene::i18n::say;
+
+use crate::{Outcome, sources};
+
+#[derive(clap::Subcommand)]
+pub enum NodeCommand {
+    /// Run the named tests, from easy to hard, until one fails.
+    Test(Target),
+    /// Search for the shortest run in which the code fails, then try many seeds with random faults.
+    Attack {
+        #[command(flatten)]
+        target: Target,
+        /// The number of seeds.
+        #[arg(long, default_value_t = Judge::ATTACK_SEEDS)]
+        seeds: u64,
+        /// The first seed.
+        #[arg(long, default_value_t = 0)]
+        from: u64,
+    },
+}
+
+#[derive(clap::Args)]
+pub struct Target {
+    /// The JavaScript file.
+    file: PathBuf,
+    /// What the servers have to offer: register, kv, lock, consensus or election.
+    #[arg(long, value_parser = parse_contract, required_unless_present = "lesson")]
+    contract: Option<Contract>,
+    /// The number of servers [default: 3 for consensus and election, otherwise 1].
+    #[arg(long)]
+    servers: Option<u8>,
+    /// Take the contract, the servers and the tests from this lesson's folder or file.
+    #[arg(long, conflicts_with_all = ["contract", "servers"])]
+    lesson: Option<PathBuf>,
+    /// The ID of the lesson's step [default: its first `write` step].
+    #[arg(long, requires = "lesson")]
+    step: Option<String>,
+    /// Where to save the recording of a run that fails.
+    #[arg(long, default_value = "violation.json")]
+    out: PathBuf,
+}
+
+fn parse_contract(name: &str) -> Result<Contract, String> {
+    serde_json::from_value(name.into()).map_err(|_| "choose register, kv, lock, consensus or election".to_owned())
+}
+
+impl Target {
+    fn assignment(&self) -> Result<Assignment> {
+        let Some(path) = &self.lesson else {
+            let contract = self.contract.unwrap_or_default();
+            let usual = if matches!(contract, Contract::Consensus | Contract::Election) { 3 } else { 1 };
+            return Ok(Assignment { contract, servers: self.servers.unwrap_or(usual), tests: None, budget: None });
+        };
+        let lesson = Lesson::parse(&sources::bundle(path)?.json)?;
+        let mut steps =
+            (0..lesson.steps.len()).filter(|index| self.step.as_ref().is_none_or(|id| id == lesson.steps[*index].id()));
+        steps
+            .find_map(|index| quorum_javascript::assignment(&lesson, index))
+            .context("the lesson has no such `write` step")
+    }
+}
+
+pub fn run(command: &NodeCommand) -> Result<Outcome> {
+    let (NodeCommand::Test(target) | NodeCommand::Attack { target, .. }) = command;
+    let (assignment, code) = (target.assignment()?, sources::text(&target.file)?);
+    let judge = match command {
+        NodeCommand::Test(_) => Judge::tests(&assignment, &code),
+        NodeCommand::Attack { seeds, from, .. } => {
+            Judge::attack(&assignment, &code, *from..from.saturating_add(*seeds))
+        }
+    };
+    let mut judge = judge.map_err(|why| anyhow!(say(&why)))?;
+    for index in 0..judge.report().tests.len() {
+        let spinner = ProgressBar::new_spinner();
+        while !judge.report().is_finished && judge.report().tests[index].status != TestStatus::Passed {
+            judge.advance();
+            spinner.set_message(describe(&judge.report().tests[index]));
+        }
+        spinner.finish_and_clear();
+        println!("{}", describe(&judge.report().tests[index]));
+    }
+    let Some(failure) = &judge.report().failure else { return Ok(Outcome::Good) };
+    print(failure, target)?;
+    Ok(Outcome::Wrong)
+}
+
+fn describe(test: &TestReport) -> String {
+    let status = match test.status {
+        TestStatus::Waiting => "not run",
+        TestStatus::Running => "running",
+        TestStatus::Passed => "passed",
+        TestStatus::Failed => "FAILED",
+    };
+    let progress = test.progress.as_ref().map(|progress| format!(" ({})", say(progress))).unwrap_or_default();
+    format!("{status:<8} {:<16} {}{progress}", test.id, say(&test.title))
+}
+
+fn print(failure: &Failure, Target { file, out, .. }: &Target) -> Result<()> {
+    let line = failure.line.map(|line| format!(":{line}")).unwrap_or_default();
+    let mut lines = vec![format!("{}{line}: {}", file.display(), say(&failure.why))];
+    let context = ["handler", "memory", "disk"].iter().zip(failure.context.iter().flatten());
+    lines.extend(context.map(|(name, data)| format!("  {name:<8} {data}")));
+    println!();
+    // Part of this text comes from the code.
+    lines.iter().for_each(|line| println!("{}", line.replace(char::is_control, " ")));
+    sources::write(out, &serde_json::to_string(&failure.recording)?)?;
+    println!("The run has {} events and the digest {}.", failure.recording.events, failure.digest);
+    println!("It’s in {0}. Drop that file on the site to watch it, or run: quorum replay {0}", out.display());
+    Ok(())
+}

@@ -1,0 +1,7 @@
+//! Another name for `quorum-javascript`.
+
+pub use quorum_javascript::*;
+
+/// Another name for [`JavaScript`].
+#[deprecated = "use `quorum_javascript::JavaScript`"]
+pub type Node = JavaScript;

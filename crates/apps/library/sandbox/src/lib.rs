@@ -1,0 +1,3 @@
+//! Another name for `quorum-quickjs`.
+
+pub use quorum_quickjs::*;

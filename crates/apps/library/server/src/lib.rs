@@ -1,0 +1,3 @@
+//! Another name for `quorum-http`.
+
+pub use quorum_http::*;

@@ -1,0 +1,94 @@
+//! Reads the lessons and the glossary.
+
+use std::collections::BTreeMap;
+
+use anyhow::{Context, Result, anyhow, ensure};
+use quorum_lesson_core::{Bundle, Curriculum, Glossary, Lesson, Summary, is_id, prose::Prose, summaries_file};
+use quorum_scene_core::{
+    i18n::{ENGLISH, say},
+    read_lesson,
+};
+
+const INDEX: &str = "lessons/index.json";
+const TRANSLATIONS: &str = "www/locales";
+pub const GLOSSARY: &str = "lessons/glossary/en.json";
+
+pub struct Course {
+    pub curriculum: Curriculum,
+    pub lessons: Vec<LessonText>,
+    pub glossary: Glossary,
+}
+
+pub struct LessonText {
+    pub json: String,
+    pub lesson: Lesson,
+    pub prose: Prose,
+}
+
+impl Course {
+    pub fn read() -> Result<Self> {
+        let curriculum =
+            Curriculum::parse(&read(INDEX)?).map_err(|fault| anyhow!("{INDEX}: {}", say(&fault.text())))?;
+        let glossary =
+            Glossary::parse(&read(GLOSSARY)?).map_err(|fault| anyhow!("{GLOSSARY}: {}", say(&fault.text())))?;
+        let lessons = curriculum.lessons().map(LessonText::read).collect::<Result<_>>()?;
+        Ok(Self { curriculum, lessons, glossary })
+    }
+
+    /// The lessons with these IDs. Unknown IDs are skipped.
+    pub fn find<'a>(&'a self, ids: &'a [String]) -> impl Iterator<Item = &'a LessonText> {
+        ids.iter().filter_map(|id| self.lessons.iter().find(|text| text.lesson.id == *id))
+    }
+
+    /// The files that the live page needs to list the lessons.
+    pub fn files(&self) -> Vec<String> {
+        vec![INDEX.to_owned(), summaries_file(ENGLISH)]
+    }
+
+    /// The path and the content of each file with summaries: one for English, and one for each translation of the site.
+    pub fn summaries(&self) -> Result<BTreeMap<String, String>> {
+        let mut languages = vec![ENGLISH.to_owned()];
+        for entry in std::fs::read_dir(TRANSLATIONS).with_context(|| format!("cannot read {TRANSLATIONS}"))? {
+            languages.extend(entry?.file_name().to_string_lossy().strip_suffix(".ftl").map(str::to_owned));
+        }
+        let file = |language: &String| {
+            let summaries: Vec<Summary> = self.lessons.iter().filter_map(|text| text.summary(language)).collect();
+            Ok((summaries_file(language), serde_json::to_string(&summaries)?))
+        };
+        languages.iter().map(file).collect()
+    }
+}
+
+impl LessonText {
+    fn read(id: &str) -> Result<Self> {
+        ensure!(is_id(id), t!("index-no-id", id = id));
+        let Bundle { json, mut texts } = Bundle::new(read(&format!("lessons/{id}/lesson.json"))?);
+        let prose = texts.remove(ENGLISH).map_or_else(|| read(&format!("lessons/{id}/en.md")), Ok)?;
+        let (lesson, prose, _) = read_lesson(id, &json, ENGLISH, &prose).map_err(|why| anyhow!(say(&why)))?;
+        ensure!(lesson.id == id, t!("problem-lesson-id", id = lesson.id.as_str(), folder = id));
+        Ok(Self { json, lesson, prose })
+    }
+
+    /// `None` if the lesson has no complete text in this language.
+    fn summary(&self, language: &str) -> Option<Summary> {
+        let text = Bundle::new(self.json.clone()).texts.remove(language);
+        let text = text.or_else(|| read(&format!("{}{language}.md", self.path())).ok())?;
+        let (lesson, prose, fault) = read_lesson(&self.lesson.id, &self.json, language, &text).ok()?;
+        fault.is_none().then(|| Summary::of(&lesson, &prose))
+    }
+
+    /// The address of its page.
+    pub fn path(&self) -> String {
+        format!("lessons/{}/", self.lesson.id)
+    }
+
+    /// The files that the live page needs to open it.
+    pub fn files(&self) -> Vec<String> {
+        let text = (!self.lesson.text.contains_key(ENGLISH)).then_some("en.md");
+        ["lesson.json"].into_iter().chain(text).map(|file| self.path() + file).collect()
+    }
+}
+
+pub fn read(file: &str) -> Result<String> {
+    std::fs::read_to_string(file).with_context(|| format!("cannot read {file}"))
+}

@@ -1,0 +1,60 @@
+//! A lesson's page: the text of its steps, without questions and results.
+
+use maud::html;
+use quorum_lesson_core::prose::plain;
+use quorum_protocol_list::family_of;
+
+use crate::{
+    course::{GLOSSARY, LessonText},
+    page::{Page, head, header},
+    prose::blocks,
+};
+
+pub fn page(text: &LessonText) -> Page {
+    let LessonText { json, lesson, prose } = text;
+    let mut sections = lesson.steps.iter().filter_map(|step| prose.section(step.id()));
+    let (steps, summary) = (lesson.steps.len(), plain(&prose.summary));
+    let body = html! {
+        div.app data-details="false" data-pane="lesson" data-split="true" {
+            (header("../../", Some((&prose.title, &t!("step-of", step = 1_u32, of = steps)))))
+            main.panes {
+                // On a phone, the live page starts with its text slid up.
+                div.left { div.lesson { span.expand aria-expanded="true" aria-hidden="true" {} div.scroll {
+                    p.kicker {
+                        span { (t!("task-step-of", number = 1_u32, all = steps)) }
+                        span { (t!("task-minutes", minutes = lesson.minutes)) }
+                    }
+                    ol.steps aria-hidden="true" { @for step in 0..steps { li.now[step == 0] { button disabled {} } } }
+                    @if let Some(first) = sections.next() {
+                        h1 { (first.title) }
+                        div.prose { (blocks(&first.body)) }
+                    }
+                    details.before {
+                        summary { (t!("read-ahead")) }
+                        div.prose {
+                            @for section in sections.chain(&prose.end).filter(|section| !section.body.is_empty()) {
+                                h2 { (section.title) }
+                                (blocks(&section.body))
+                            }
+                        }
+                    }
+                } } }
+                div.middle { div.canvas.waiting { div.cover {
+                    h2 { (prose.title) }
+                    p { (summary) }
+                    p.starting { (t!("engine-starting")) }
+                } } }
+            }
+        }
+    };
+    Page {
+        path: text.path(),
+        head: head(&prose.title, &summary),
+        body: body.into(),
+        lesson: Some(lesson.id.clone()),
+        student_copy: Some(quorum_lesson_core::student_copy(json)),
+        engine: family_of(&lesson.scenario.protocol),
+        files: text.files().into_iter().chain([GLOSSARY.to_owned()]).collect(),
+        ..Page::default()
+    }
+}

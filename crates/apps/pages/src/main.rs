@@ -1,0 +1,30 @@
+//! Writes the HTML that people read before any WebAssembly has arrived: the start page, the glossary, each lesson, and the
+//! guide for instructors.
+//!
+//! `cargo xtask build` runs this in the project's root, and puts the result into `www/index.html`. The markup uses the
+//! classes of the live page, so nothing moves when that takes over. A browser test compares the two.
+
+/// Returns a message in English: `t!("tab-title", title = name)`.
+macro_rules! t {
+    ($id:literal $(, $name:ident = $value:expr)*) => {
+        quorum_scene_core::i18n::say(&quorum_scene_core::Text::new($id)$(.with(stringify!($name), $value))*)
+    };
+}
+
+mod course;
+mod glossary;
+mod guide;
+mod home;
+mod lesson;
+mod page;
+mod prose;
+
+fn main() -> anyhow::Result<()> {
+    let course = course::Course::read()?;
+    let mut pages = vec![home::page(&course)?];
+    pages.extend(course.lessons.iter().map(lesson::page));
+    pages.push(glossary::page(&course));
+    pages.extend(guide::pages()?);
+    println!("{}", serde_json::to_string(&pages)?);
+    Ok(())
+}

@@ -1,0 +1,99 @@
+//! The root component. It shows the page for the current address, provides the reader's language, and opens files that
+//! are dropped anywhere.
+
+use quorum_scene_core::{Problem, Text};
+use yew::{Callback, ContextProvider, Html, component, html, use_callback};
+
+use crate::{
+    components::{drop_veil, toast, toast_with},
+    hooks::{CurrentLanguage, Files, LanguageAction, OpenFiles, Outcome, choose, use_files, use_languages},
+    pages::{GlossaryPage, GradesPage, HomePage, LessonPage, MissingPage, PackedPage, SandboxPage, SharedPage},
+    query::Query,
+    route::{Route, use_route},
+    t,
+    teach::CheckDialog,
+};
+
+#[component]
+pub fn App() -> Html {
+    let (route, query) = use_route();
+    let files = use_files(&route);
+    let (languages, dispatch) = use_languages();
+    let problem = languages.problem.clone().map(|text| Problem { text });
+    let dismiss = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |()| dispatch.dispatch(LanguageAction::Dismissed))
+    };
+    let choose = use_callback(languages.all.clone(), move |code: String, all| choose(&code, all, &dispatch));
+    if languages.waiting {
+        // The reader's language is still loading. English text would only flicker.
+        return html! { <main data-loading="" role="status" class="waiting" /> };
+    }
+    html! {
+        <ContextProvider<CurrentLanguage> context={CurrentLanguage { languages, choose }}>
+            <ContextProvider<OpenFiles> context={files.open.clone()}>
+                <ContextProvider<Query> context={query.clone()}>{ page(&route, &query, &files) }</ContextProvider<Query>>
+                <div class="translation-error">{ toast(problem.as_ref(), &dismiss) }</div>
+                { file_messages(&files) }
+            </ContextProvider<OpenFiles>>
+        </ContextProvider<CurrentLanguage>>
+    }
+}
+
+/// Draws the page for a route. The key counts the opened files, so that opening a file restarts the page even if the
+/// address stays the same.
+fn page(route: &Route, query: &Query, files: &Files) -> Html {
+    let opened = &files.opened;
+    let key = format!("{}{} {}", route.href(), query.suffix(), opened.count);
+    let run = opened.run_at(route);
+    match route {
+        Route::Home => html! { <HomePage /> },
+        Route::Sandbox(protocol) => html! { <SandboxPage {key} protocol={protocol.clone()} {run} /> },
+        Route::Lesson(id) => html! { <LessonPage {key} id={id.clone()} files={opened.lesson(id).cloned()} {run} /> },
+        Route::Glossary(term) => html! { <GlossaryPage term={term.clone()} /> },
+        Route::Shared { lesson, run } => {
+            let files = lesson.as_ref().and_then(|id| opened.lesson(id)).cloned();
+            html! { <SharedPage {key} lesson={lesson.clone()} {files} run={run.clone()} /> }
+        }
+        Route::Packed { lesson, run } => html! { <PackedPage {key} lesson={lesson.clone()} run={run.clone()} /> },
+        Route::Grades(_) => {
+            html! { <GradesPage opened={(**opened).clone()} on_clear={files.clear_hand_ins.clone()} /> }
+        }
+        Route::Missing => html! { <MissingPage /> },
+    }
+}
+
+/// Says whether the last files could be opened. While files are dragged over the page, says that they can be dropped.
+fn file_messages(files: &Files) -> Html {
+    let (opened, problem) = match &*files.outcome {
+        None | Some(Outcome::Checking(_)) => (String::new(), None),
+        Some(Outcome::Unconfirmed(file, _)) => {
+            (String::new(), Some(Problem { text: Text::new("grades-confirm").with("file", file.as_str()) }))
+        }
+        Some(Outcome::Opened(file)) => (t!("file-opened", file = file.as_str()), None),
+        Some(Outcome::Refused(text, _)) => (String::new(), Some(Problem { text: text.clone() })),
+    };
+    let dismiss = {
+        let outcome = files.outcome.clone();
+        Callback::from(move |()| outcome.set(None))
+    };
+    let button = match (*files.outcome).clone() {
+        Some(Outcome::Refused(_, Some(bundle))) => {
+            let outcome = files.outcome.clone();
+            let onclick = move |_| outcome.set(Some(Outcome::Checking(bundle.clone())));
+            html! { <button class="btn small" data-action="check-refused" {onclick}>{ t!("check-all") }</button> }
+        }
+        Some(Outcome::Unconfirmed(_, open)) => html! {
+            <button class="btn primary" data-action="use-lesson" onclick={open.reform(|_| ())}>{ t!("grades-use-lesson") }</button>
+        },
+        _ => Html::default(),
+    };
+    html! {
+        <>
+            if let Some(Outcome::Checking(bundle)) = &*files.outcome { <CheckDialog bundle={bundle.clone()} on_close={dismiss.clone()} /> }
+            <p class="sr" role="status">{ opened }</p>
+            <div class="page-toast" data-refused={problem.is_some().to_string()}>{ toast_with(problem.as_ref(), button, &dismiss) }</div>
+            if files.dragging { { drop_veil() } }
+        </>
+    }
+}

@@ -1,0 +1,201 @@
+//! Play, pause, step, speed, seed, and the clock.
+
+use quorum_kernel::Text;
+use quorum_scene_core::{Command, Scene, i18n};
+use std::rc::Rc;
+use web_sys::HtmlSelectElement;
+use yew::{Callback, Event, Html, NodeRef, Properties, TargetCast, component, html};
+
+use super::{draw_icon, seed::SeedButton};
+use crate::{
+    stage::{Painters, use_painters, write},
+    state::{REAL_TIME, SPEED_START, SPEEDS},
+    t,
+};
+
+#[derive(Properties, PartialEq)]
+pub struct TransportProps {
+    /// The world at the cursor.
+    pub scene: Rc<Scene>,
+    /// Whether time runs.
+    pub playing: bool,
+    /// Virtual seconds per second.
+    pub speed: f64,
+    /// Starts or pauses time.
+    pub on_play: Callback<bool>,
+    /// Moves to the next event.
+    pub on_forward: Callback<()>,
+    /// Moves the cursor.
+    pub on_jump: Callback<Command>,
+    /// Sets the speed.
+    pub on_speed: Callback<f64>,
+    /// Turns manual mode on or off.
+    pub on_manual: Callback<bool>,
+    /// Where the run's details are shown; `None` if they always are.
+    pub details: Option<Details>,
+    /// Shows or hides the details.
+    pub on_details: Callback<bool>,
+}
+
+/// Whether the run's details are shown.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Details {
+    /// Next to the stage, on a wide screen.
+    pub beside: bool,
+    /// Below the stage, on a narrow screen.
+    pub below: bool,
+    /// Whether they are open for their own sake, and not only for the answer to a question.
+    pub wanted: bool,
+}
+
+/// The controls below the stage.
+#[component]
+pub fn Transport(props: &TransportProps) -> Html {
+    crate::hooks::use_translation();
+    let on_speed = crate::hooks::use_stable(props.on_speed.clone());
+    let clock = &props.scene.clock;
+    let (at_start, at_end) = (clock.event == 0 && clock.now_us == 0, clock.event >= clock.events);
+    let button = |action: &'static str, icon: &'static str, words: String, disabled: bool, then: Callback<()>| {
+        html! {
+            <button class="icon-btn" data-action={action} aria-label={words.clone()} title={words}
+                aria-disabled={disabled.then_some("true")} onclick={then.reform(|_| ())}>
+                { draw_icon(icon) }
+            </button>
+        }
+    };
+    let jump = |command: Command| props.on_jump.reform(move |()| command.clone());
+    let manual = props.scene.actions.is_some();
+    let (play_icon, play_text) = match (props.playing, manual) {
+        (true, _) => ("pause", t!("pause")),
+        (false, false) => ("play", t!("play")),
+        (false, true) => ("play", t!("play-manual")),
+    };
+    let play = {
+        let playing = props.playing;
+        props.on_play.reform(move |_| !playing)
+    };
+    // With the details closed, the basic controls are enough.
+    let all_controls = props.details.is_none_or(|details| details.wanted);
+    let mut painters = Painters::default();
+    let clock_face = clock_face(&props.scene, all_controls, &mut painters);
+    use_painters(painters);
+    html! {
+        <div class="controls" role="group" aria-label={t!("transport")}>
+            <div class="keys">
+                { button("start", "first", t!("to-start"), at_start, jump(Command::Seek { event: 0 })) }
+                { button("back", "back", t!("one-back"), at_start, jump(Command::Back)) }
+                <button class="icon-btn play" data-action="play" aria-label={play_text.clone()} title={play_text}
+                    aria-disabled={(manual && !props.playing).then_some("true")} onclick={play}>
+                    { draw_icon(play_icon) }
+                </button>
+                { button("forward", "forward", t!("one-forward"), clock.next_us.is_none(), props.on_forward.clone()) }
+                { button("end", "last", t!("to-end"), at_end, jump(Command::Seek { event: clock.events })) }
+            </div>
+            { clock_face }
+            if all_controls || manual { { mode_switch(manual, &props.on_manual) } }
+            <span class="push" />
+            // In manual mode, there is no speed to choose.
+            if !manual || props.playing { <SpeedMenu speed={props.speed} {on_speed} /> }
+            if all_controls {
+                <SeedButton seed={props.scene.seed.clone()} on_reset={props.on_jump.reform(|seed| Command::Reset { seed })} />
+            }
+            if let Some(Details { beside, below, .. }) = props.details {
+                { details_button("details", "btn small wide-only", beside, &props.on_details) }
+                { details_button("details-below", "icon-btn narrow-only", below, &props.on_details) }
+            }
+        </div>
+    }
+}
+
+fn details_button(action: &'static str, class: &'static str, shown: bool, on_details: &Callback<bool>) -> Html {
+    html! {
+        <button {class} data-action={action} aria-pressed={shown.to_string()} title={t!("details-words")}
+            onclick={on_details.reform(move |_| !shown)}>{ draw_icon("inspect") }<span class="word">{ t!("details") }</span></button>
+    }
+}
+
+/// The switch between automatic and manual mode. It shows both names, so that the reader knows the choice.
+fn mode_switch(manual: bool, on_manual: &Callback<bool>) -> Html {
+    let mode = |on: bool, action: &'static str, words: String, title: String| {
+        html! {
+            <button class="btn small" data-action={action} aria-pressed={(manual == on).to_string()} {title}
+                onclick={on_manual.reform(move |_| on)}>{ words }</button>
+        }
+    };
+    html! {
+        <div class="modes" role="group" aria-label={t!("mode")}>
+            { mode(false, "auto", t!("mode-auto"), t!("mode-auto-words")) }
+            { mode(true, "manual", t!("mode-manual"), t!("mode-manual-words")) }
+        </div>
+    }
+}
+
+/// The virtual time, updated in every frame, and the position of the cursor.
+fn clock_face(scene: &Scene, names_branch: bool, painters: &mut Painters) -> Html {
+    let face = NodeRef::default();
+    let painted = face.clone();
+    painters.add(move |now_us| write(&painted, &i18n::time(now_us as i64)));
+    let clock = &scene.clock;
+    let letter = scene
+        .timeline
+        .branches
+        .iter()
+        .find(|branch| branch.id == clock.branch)
+        .map_or_else(String::new, |branch| branch.letter.clone());
+    let place = if clock.event == clock.events { "clock-at-head" } else { "clock-within" };
+    let place = i18n::say(&Text::new(place).with("event", clock.event).with("events", clock.events));
+    let where_text = if names_branch { t!("clock-on-branch", place = place, branch = letter) } else { place };
+    let last = scene.events.iter().find(|event| event.at_cursor);
+    html! {
+        <div class="clock" data-event={clock.event.to_string()} data-events={clock.events.to_string()} data-us={clock.now_us.to_string()}
+            data-digest={scene.digest.clone()} data-label={last.map(|event| event.label.clone())} data-manual={last.map(|event| event.is_manual.to_string())}>
+            <span ref={face} />
+            <small>{ where_text }</small>
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SpeedMenuProps {
+    speed: f64,
+    on_speed: Callback<f64>,
+}
+
+#[component]
+fn SpeedMenu(SpeedMenuProps { speed, on_speed }: &SpeedMenuProps) -> Html {
+    crate::hooks::use_translation();
+    let choose = on_speed.reform(|event: Event| {
+        let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        usize::try_from(chosen).ok().and_then(|place| SPEEDS.get(place)).copied().unwrap_or(SPEED_START)
+    });
+    html! {
+        <label class="speed">
+            <span class="word">{ t!("speed") }</span>
+            <select data-action="speed" onchange={choose}>
+                { for SPEEDS.into_iter().map(|other| html! { <option selected={other == *speed}>{ speed_text(other) }</option> }) }
+            </select>
+        </label>
+    }
+}
+
+/// The name of a speed. “2×” is relative to Play's normal speed, which is much slower than real time.
+fn speed_text(speed: f64) -> String {
+    if speed < REAL_TIME {
+        t!("speed-times", times = (speed / SPEED_START).to_string())
+    } else if speed == REAL_TIME {
+        t!("speed-real")
+    } else {
+        t!("speed-real-times", times = (speed / REAL_TIME).to_string())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_speed_has_a_label() {
+        let words = SPEEDS.map(speed_text);
+        assert_eq!(words, ["0.25×", "0.5×", "1×", "2×", "4×", "Real time", "4× real time"]);
+    }
+}

@@ -1,0 +1,87 @@
+//! The actions that the learner can use in the open step of a lesson. The page hides the others, and the engine refuses
+//! them.
+
+use quorum_kernel::NodeId;
+use quorum_scene_core::{Scene, TaskView, ViewBody};
+
+use crate::t;
+
+/// The verbs of the actions that the learner can use, or `None` if all are allowed.
+pub fn allowed_verbs(scene: &Scene) -> Option<&[String]> {
+    scene.lesson.as_ref()?.controls.as_deref()
+}
+
+/// Whether an action is allowed. Only its verb counts, which is the first word of its label.
+pub fn allows(allowed: Option<&[String]>, label: &str) -> bool {
+    let verb = label.split(' ').next().unwrap_or_default();
+    allowed.is_none_or(|allowed| allowed.iter().any(|other| other == verb))
+}
+
+/// The nodes that the learner can click to answer the open prediction, each with whether it's the chosen answer. That
+/// works for answers whose ID is a node's name.
+pub fn answer_nodes(scene: &Scene) -> Vec<(NodeId, bool)> {
+    let task = scene.lesson.as_ref().map(|lesson| &lesson.task);
+    let Some(TaskView::Predict { answers, chosen, verdict: None, running: false }) = task else { return Vec::new() };
+    let node = |answer: &String| Some((answer.parse().ok()?, chosen.as_ref() == Some(answer)));
+    let nodes: Vec<_> = answers.iter().filter_map(node).collect();
+    // A single marked node would look like a hint.
+    if nodes.len() > 1 { nodes } else { Vec::new() }
+}
+
+/// The CSS classes of a node that's among [`answer_nodes`].
+pub fn answer_class(answers: &[(NodeId, bool)], id: NodeId) -> Option<&'static str> {
+    answers.iter().find(|(node, _)| *node == id).map(|(_, chosen)| if *chosen { "answer chosen" } else { "answer" })
+}
+
+/// Whether the open step is about sending requests, and the ring has buttons for them.
+pub fn has_request_buttons(scene: &Scene) -> bool {
+    let is_ring = scene.view.as_ref().is_some_and(|view| matches!(view.body, ViewBody::Ring(_)));
+    is_ring && allowed_verbs(scene).is_some_and(|verbs| verbs == ["invoke"])
+}
+
+/// A sentence that lists the allowed actions.
+pub fn allowed_actions_text(allowed: &[String]) -> String {
+    if allowed.is_empty() {
+        return t!("controls-none");
+    }
+    let words: Vec<_> = allowed.iter().map(|verb| verb_label(verb)).collect();
+    t!("controls-some", verbs = words.join(&t!("list-between")))
+}
+
+/// The text of the button for a verb.
+fn verb_label(verb: &str) -> String {
+    match verb {
+        "deliver" => t!("button-deliver"),
+        "drop" => t!("button-drop"),
+        "duplicate" => t!("button-duplicate"),
+        "delay" => t!("card-delay-do"),
+        "fire" => t!("act-fire"),
+        "invoke" => t!("act-request"),
+        "crash" => t!("act-crash"),
+        "wipe" => t!("act-wipe"),
+        "restart" => t!("act-restart"),
+        "pause" => t!("act-pause"),
+        "resume" => t!("act-resume"),
+        "cut" => t!("button-cut"),
+        "heal" => t!("button-heal"),
+        "isolate" => t!("act-isolate"),
+        "clock" => t!("act-clock"),
+        "rejoin" => t!("act-rejoin"),
+        // An action without a button is called by its verb.
+        other => other.to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_verb_decides_whether_an_action_is_allowed() {
+        let allowed = ["drop".to_owned(), "crash".to_owned()];
+        assert!(allows(None, "wipe n1"));
+        assert!(allows(Some(&allowed), "crash n1"));
+        assert!(!allows(Some(&allowed), "crashes n1"));
+        assert!(!allows(Some(&[]), "crash n1"));
+    }
+}

@@ -1,0 +1,107 @@
+//! Finds out what dropped or picked files are: hand-ins, a lesson or a recording.
+
+use std::rc::Rc;
+
+use quorum_kernel::Text;
+use quorum_lesson_core::{Bundle, HandIn};
+use quorum_scene_core::{Command, LessonSource, RECORDING_BYTES_MAX, recorded_lesson};
+
+use super::{LessonFiles, LessonOrigin, unpack};
+use crate::{browser::GivenFile, engine::EngineClient};
+
+/// The maximum size of a file, in bytes. Lessons and hand-ins have lower limits, which are checked when they're parsed.
+pub const FILE_MAX: usize = RECORDING_BYTES_MAX;
+
+/// A file's name, and the hand-in as JSON or why it can't be read.
+pub type HandInFile = (String, Result<String, Text>);
+
+#[derive(Clone)]
+pub enum FileContent {
+    /// A recording, with the ID of its lesson if it has one.
+    Run {
+        lesson: Option<String>,
+        json: String,
+    },
+    Lesson(LessonFiles),
+    HandIns(Vec<HandInFile>),
+}
+
+/// Why files can't be opened. If they're a lesson, it can still be checked.
+pub struct Refusal(pub Text, pub Option<Rc<Bundle>>);
+
+impl From<Text> for Refusal {
+    fn from(why: Text) -> Self {
+        Self(why, None)
+    }
+}
+
+/// Returns the path of the main file, and the content. A separate engine opens the content first, so that a broken file
+/// doesn't close the current run.
+pub async fn read_content(files: &[GivenFile], is_grading: bool) -> Result<(String, FileContent), Refusal> {
+    let lesson = files.iter().find(|file| name_of(file) == "lesson.json").or(files.iter().find(|file| is_lesson(file)));
+    // If there's any hand-in, all files are. Otherwise, a student could hand in an easier lesson to be graded with.
+    let has_hand_in = files.iter().any(|file| file.text.as_deref().is_some_and(HandIn::is_in));
+    if let Some(first) = files.first().filter(|_| has_hand_in || is_grading && lesson.is_none()) {
+        return Ok((first.path.clone(), FileContent::HandIns(hand_ins(files).await)));
+    }
+    let main = lesson.or(files.iter().find(|file| !file.path.contains('/'))).ok_or_else(|| Text::new("file-none"))?;
+    let json = text_of(main)?.to_owned();
+    let bundle = lesson.map(|main| bundle(main, files)).transpose()?;
+    let refused = |why: Text| {
+        Refusal(Text::new("file-refused").with("file", main.path.as_str()).with("why", why), bundle.clone())
+    };
+    let (command, content) = if let Some(bundle) = &bundle {
+        let files = LessonFiles::unhosted(bundle.clone(), LessonOrigin::File).map_err(refused)?;
+        (Command::OpenLesson(LessonSource::new(&files.id, json)), FileContent::Lesson(files))
+    } else {
+        let lesson = recorded_lesson(&json);
+        (Command::OpenRecording { json: json.clone(), lesson: None }, FileContent::Run { lesson, json })
+    };
+    // Code only runs after the reader has seen it.
+    if quorum_scene_core::recorded_code(text_of(main)?).is_none() {
+        EngineClient::default().ask(command).await.map_err(|problem| refused(problem.text))?;
+    }
+    Ok((main.path.clone(), content))
+}
+
+fn name_of(file: &GivenFile) -> &str {
+    file.path.rsplit('/').next().unwrap_or_default()
+}
+
+/// Whether a file is meant as a lesson, even if it isn't valid JSON.
+fn is_lesson(file: &GivenFile) -> bool {
+    file.path.ends_with(".json") && file.text.as_ref().is_some_and(|text| text.contains("\"steps\":"))
+}
+
+/// A lesson with the texts and the code next to it.
+fn bundle(main: &GivenFile, files: &[GivenFile]) -> Result<Rc<Bundle>, Text> {
+    let mut bundle = Bundle::new(text_of(main)?.to_owned());
+    let folder = main.path.strip_suffix(name_of(main));
+    let beside = || files.iter().filter(|file| file.path.strip_suffix(name_of(file)) == folder);
+    for file in beside().filter(|file| file.path.ends_with(".md")) {
+        bundle.add_text(name_of(file), text_of(file)?);
+    }
+    bundle.attach(|name| beside().find(|file| name_of(file) == name)?.text.clone());
+    Ok(Rc::new(bundle))
+}
+
+async fn hand_ins(files: &[GivenFile]) -> Vec<HandInFile> {
+    // Names don't include the folder that all files are in, as on the command line.
+    let folder = files.first().and_then(|file| file.path.get(..=file.path.find('/')?));
+    let folder = folder.filter(|folder| files.iter().all(|file| file.path.starts_with(folder))).unwrap_or_default();
+    let mut all = Vec::new();
+    for GivenFile { path, text } in files {
+        let json = match text.as_deref().and_then(HandIn::link_in) {
+            Some(payload) => unpack(payload).await.map_err(|_| Text::new("hand-in-bad-link")),
+            None => text.clone().ok_or_else(|| Text::new("hand-in-too-large")),
+        };
+        all.push((path[folder.len()..].to_owned(), json));
+    }
+    all
+}
+
+fn text_of(file: &GivenFile) -> Result<&str, Text> {
+    let mb = (FILE_MAX >> 20) as u32;
+    let too_long = || Text::new("file-too-long").with("file", file.path.as_str()).with("mb", mb);
+    file.text.as_deref().ok_or_else(too_long)
+}

@@ -1,0 +1,233 @@
+//! Fetches the files of a lesson: its structure and its prose.
+
+use std::rc::Rc;
+
+use quorum_kernel::Text;
+use quorum_lesson_core::{Bundle, Curriculum, Lesson, prose::Prose, student_copy};
+use quorum_scene_core::i18n::{ENGLISH, Language};
+use wasm_bindgen_futures::spawn_local;
+use yew::{hook, use_effect_with, use_mut_ref, use_state};
+
+use super::{fetch::fetch_text, pack, use_translation};
+use crate::route::Route;
+
+/// Fetches the site's curriculum.
+///
+/// # Errors
+/// If the file can't be fetched or isn't valid.
+pub async fn fetch_curriculum() -> Result<Curriculum, Text> {
+    let text = fetch_text("lessons/index.json").await?;
+    Curriculum::parse(&text).map_err(|fault| Text::new("index-broken").with("why", fault.text()))
+}
+
+/// The parsed files of a lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LessonFiles {
+    pub id: String,
+    /// The files as their author wrote them.
+    pub bundle: Rc<Bundle>,
+    pub origin: LessonOrigin,
+    /// The steps and their tasks.
+    pub lesson: Rc<Lesson>,
+    /// The text.
+    pub prose: Rc<Prose>,
+    /// Why the text is in English although the page isn't.
+    pub in_english: Option<Text>,
+    /// What's wrong with the text, where, and how to fix it. The parts that could be read are still shown.
+    pub fault: Option<Text>,
+}
+
+/// Where a lesson comes from.
+#[derive(Clone, Debug, PartialEq)]
+pub enum LessonOrigin {
+    Site,
+    File,
+    /// A link with this payload.
+    Link(String),
+}
+
+/// Something that has to be loaded first.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Loaded<T> {
+    Loading,
+    /// It couldn't be loaded, for this reason.
+    Failed(Text),
+    Ready(T),
+}
+
+impl LessonFiles {
+    /// Fetches both files of a lesson. The text is in this language if there's a complete translation, or else in
+    /// English.
+    ///
+    /// # Errors
+    /// If a file can't be fetched or isn't valid. The error says what's wrong, where, and how to fix it.
+    pub async fn fetch(id: &str, language: &Language) -> Result<Self, Text> {
+        let in_tab =
+            tab_storage().and_then(|storage| serde_json::from_str(&storage.get_item(&tab_key(id)).ok()??).ok());
+        if let Some(bundle) = in_tab {
+            return Ok(Self::unhosted(Rc::new(bundle), LessonOrigin::File)?.in_language(language));
+        }
+        let mut bundle = Bundle::new(fetch_text(&format!("lessons/{id}/lesson.json")).await?);
+        for code in [ENGLISH, &language.code] {
+            if !bundle.texts.contains_key(code) {
+                match fetch_text(&format!("lessons/{id}/{code}.md")).await {
+                    Ok(text) => drop(bundle.texts.insert(code.to_owned(), text)),
+                    Err(why) if code == ENGLISH => return Err(why),
+                    Err(_) => {}
+                }
+            }
+        }
+        Ok(Self::read(id, Rc::new(bundle), LessonOrigin::Site, ENGLISH)?.in_language(language))
+    }
+
+    /// Parses a lesson from files or from a link, in English.
+    ///
+    /// # Errors
+    /// If a file isn't valid. The error says what's wrong, where, and how to fix it.
+    pub fn unhosted(bundle: Rc<Bundle>, origin: LessonOrigin) -> Result<Self, Text> {
+        let lesson =
+            Lesson::parse(&bundle.json).map_err(|fault| Text::new("problem-lesson").with("why", fault.text()))?;
+        Self::read(&lesson.id, bundle, origin, ENGLISH)
+    }
+
+    /// Switches from English to another language, if there's a complete translation.
+    #[must_use]
+    pub fn in_language(self, language: &Language) -> Self {
+        if language.code == ENGLISH {
+            return self;
+        }
+        let why = match Self::read(&self.id, self.bundle.clone(), self.origin.clone(), &language.code) {
+            _ if !self.bundle.texts.contains_key(&language.code) => {
+                Text::new("lesson-in-english").with("language", language.name.as_str())
+            }
+            // A complete English text is better than a translation with gaps.
+            Ok(Self { fault: Some(why), .. }) | Err(why) => Text::new("lesson-english-instead").with("why", why),
+            Ok(translated) => return translated,
+        };
+        Self { in_english: Some(why), ..self }
+    }
+
+    fn read(id: &str, bundle: Rc<Bundle>, origin: LessonOrigin, language: &str) -> Result<Self, Text> {
+        let missing = || Text::new("file-no-words").with("file", format!("{language}.md"));
+        let text = bundle.texts.get(language).ok_or_else(missing)?;
+        let (lesson, prose, fault) = quorum_scene_core::read_lesson(id, &bundle.json, language, text)?;
+        Ok(Self {
+            id: id.to_owned(),
+            bundle,
+            origin,
+            lesson: Rc::new(lesson),
+            prose: Rc::new(prose),
+            in_english: None,
+            fault,
+        })
+    }
+
+    /// Keeps a lesson from files until the tab is closed, so that it survives a reload.
+    pub fn keep_in_tab(&self) {
+        if let (Some(storage), Ok(json)) = (tab_storage(), serde_json::to_string(&*self.bundle)) {
+            let _full = storage.set_item(&tab_key(&self.id), &json);
+        }
+    }
+
+    /// Whether [`LessonFiles::keep_in_tab`] has kept a lesson with this ID.
+    pub fn is_in_tab(id: &str) -> bool {
+        tab_storage().is_some_and(|storage| matches!(storage.get_item(&tab_key(id)), Ok(Some(_))))
+    }
+
+    /// Whether these are an author's own files.
+    pub fn is_draft(&self) -> bool {
+        self.origin == LessonOrigin::File && !self.lesson.student_copy
+    }
+
+    pub fn is_hosted(&self) -> bool {
+        self.origin == LessonOrigin::Site
+    }
+
+    /// The lesson's route in this tab.
+    pub fn route(&self) -> Route {
+        match &self.origin {
+            LessonOrigin::Site | LessonOrigin::File => Route::Lesson(self.id.clone()),
+            LessonOrigin::Link(lesson) => Route::Packed { lesson: lesson.clone(), run: None },
+        }
+    }
+
+    /// A route that works for everybody. A lesson from files travels in it, without its solutions.
+    ///
+    /// # Errors
+    /// If the lesson is too large.
+    pub async fn public_route(&self) -> Result<Route, Text> {
+        if self.origin != LessonOrigin::File {
+            return Ok(self.route());
+        }
+        let json = student_copy(&self.bundle.single_file());
+        Lesson::parse(&json).map_err(|_| Text::new("teach-too-large"))?;
+        Ok(Route::Packed { lesson: pack(&json).await?, run: None })
+    }
+
+    /// The IDs of the steps, in order.
+    pub fn steps(&self) -> Vec<&str> {
+        self.lesson.steps.iter().map(quorum_lesson_core::Step::id).collect()
+    }
+}
+
+fn tab_storage() -> Option<web_sys::Storage> {
+    gloo::utils::window().session_storage().ok()?
+}
+
+fn tab_key(lesson: &str) -> String {
+    format!("quorum.lesson.{lesson}")
+}
+
+/// Fetches the files of a lesson. If the language changes, the old text stays on the page until the new one has loaded,
+/// so that the run next to it isn't interrupted.
+#[hook]
+pub fn use_lesson_files(id: &str) -> Loaded<LessonFiles> {
+    let files = use_state(|| Loaded::Loading);
+    // The last request, and whether the page already shows that lesson.
+    let last_request = use_mut_ref(|| (None, false));
+    let language = use_translation().languages.spoken;
+    {
+        let files = files.clone();
+        use_effect_with((id.to_owned(), language), move |(id, language)| {
+            let (id, language) = (id.clone(), language.clone());
+            let request = Some((id.clone(), language.code.clone()));
+            let (before, shown) = last_request.borrow().clone();
+            let stays = shown && before.is_some_and(|(before, _)| before == id);
+            last_request.replace((request.clone(), stays));
+            if !stays {
+                files.set(Loaded::Loading);
+            }
+            spawn_local(async move {
+                let fetched = LessonFiles::fetch(&id, &language).await;
+                let mut last_request = last_request.borrow_mut();
+                // If a translation can't be loaded, the open run has to stay.
+                if last_request.0 == request && (fetched.is_ok() || !last_request.1) {
+                    last_request.1 = fetched.is_ok();
+                    files.set(fetched.map_or_else(Loaded::Failed, Loaded::Ready));
+                }
+            });
+        });
+    }
+    (*files).clone()
+}
+
+/// Fetches the next lesson in the curriculum. `None` while it's loading, if it can't be loaded, or if there isn't one.
+#[hook]
+pub fn use_lesson_after(id: &str) -> Option<LessonFiles> {
+    let after = use_state(|| None);
+    let language = use_translation().languages.spoken;
+    {
+        let after = after.clone();
+        use_effect_with((id.to_owned(), language), move |(id, language)| {
+            let (id, language) = (id.clone(), language.clone());
+            spawn_local(async move {
+                let curriculum = fetch_curriculum().await.ok();
+                let next = curriculum.as_ref().and_then(|curriculum| curriculum.after(&id));
+                if let Some(next) = next {
+                    after.set(LessonFiles::fetch(next, &language).await.ok());
+                }
+            });
+        });
+    }
+    (*after).clone()
+}

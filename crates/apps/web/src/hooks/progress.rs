@@ -1,0 +1,140 @@
+//! The learner's progress, stored in the browser. Each lesson has one entry for its progress, and one for the
+//! work to hand in.
+//!
+//! Each change is saved at once, so the tab can be closed at any time. It's merged with the stored entry, so two tabs
+//! don't overwrite each other's progress. An entry that can't be read is copied before it's replaced.
+
+use std::cell::Cell;
+
+use gloo::{events::EventListener, utils::window};
+use quorum_kernel::Text;
+use quorum_lesson_core::{HandIn, SavedProgress};
+use web_sys::Storage;
+use yew::{hook, use_effect_with, use_state_eq};
+
+/// Suffixes for the keys of copies, tried in order.
+const BACKUP_SUFFIXES: [&str; 4] = ["", "-2", "-3", "-4"];
+
+/// The browser's storage is full or disabled, so progress can't be saved.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct NotSaved;
+
+/// The storage key of a lesson's progress.
+fn progress_key(lesson: &str) -> String {
+    format!("quorum.progress.{lesson}")
+}
+
+fn work_key(lesson: &str) -> String {
+    format!("quorum.work.{lesson}")
+}
+
+/// The browser's storage, or `None` if the browser forbids it.
+pub(super) fn storage() -> Option<Storage> {
+    window().local_storage().ok().flatten()
+}
+
+fn stored(key: &str) -> Option<String> {
+    storage()?.get_item(key).ok().flatten()
+}
+
+/// Loads the progress in a lesson with these steps. It's empty if nothing is stored.
+///
+/// # Errors
+/// If the entry can't be read. The error says why.
+pub fn load_progress(lesson: &str, steps: &[&str]) -> Result<SavedProgress, Text> {
+    stored(&progress_key(lesson))
+        .map_or_else(|| Ok(SavedProgress::default()), |text| SavedProgress::parse(&text, steps))
+}
+
+/// Adds new progress to a lesson's entry. Writes nothing until a step is done or a question is answered.
+///
+/// # Errors
+/// If the entry can't be written, or if an unreadable one can't be copied first.
+pub fn save_progress(lesson: &str, steps: &[&str], new: SavedProgress) -> Result<(), NotSaved> {
+    let mut saved = match load_progress(lesson, steps) {
+        Ok(saved) => saved,
+        Err(_) => back_up(&progress_key(lesson)).map(|()| SavedProgress::default())?,
+    };
+    saved.add(new, steps);
+    if saved.is_empty() { Ok(()) } else { put(&progress_key(lesson), &saved.write()) }
+}
+
+/// Loads the work in a lesson. It's empty if nothing readable is stored.
+pub fn load_work(lesson: &str) -> HandIn {
+    let work = stored(&work_key(lesson)).and_then(|text| HandIn::parse(&text).ok());
+    work.filter(|work| work.lesson == lesson).unwrap_or_else(|| HandIn::new(lesson))
+}
+
+pub fn save_work(work: &HandIn) -> Result<(), NotSaved> {
+    let (key, text) = (work_key(&work.lesson), work.write());
+    if text.len() > quorum_lesson_core::HAND_IN_BYTES_MAX {
+        return Err(NotSaved);
+    }
+    if stored(&key).is_some_and(|old| HandIn::parse(&old).is_err()) {
+        back_up(&key)?;
+    }
+    put(&key, &text)
+}
+
+fn put(key: &str, text: &str) -> Result<(), NotSaved> {
+    storage().and_then(|storage| storage.set_item(key, text).ok()).ok_or(NotSaved)
+}
+
+/// Copies an entry that can't be read to a free key.
+fn back_up(key: &str) -> Result<(), NotSaved> {
+    let text = stored(key).ok_or(NotSaved)?;
+    for suffix in BACKUP_SUFFIXES {
+        let key = format!("{key}.damaged{suffix}");
+        match storage().ok_or(NotSaved)?.get_item(&key).map_err(|_| NotSaved)? {
+            Some(other) if other != text => {}
+            Some(_) => return Ok(()),
+            None => return put(&key, &text),
+        }
+    }
+    Err(NotSaved)
+}
+
+/// The keys and values of deleted entries.
+pub type DeletedProgress = Vec<(String, String)>;
+
+/// Deletes a lesson's progress and work. Returns the deleted entries for [`restore_progress`].
+pub fn forget_progress(lesson: &str) -> DeletedProgress {
+    let delete = |key: String| {
+        let text = stored(&key)?;
+        storage()?.remove_item(&key).ok()?;
+        Some((key, text))
+    };
+    [progress_key(lesson), work_key(lesson)].into_iter().filter_map(delete).collect()
+}
+
+/// Puts back the entries that [`forget_progress`] deleted.
+///
+/// # Errors
+/// If an entry can't be written.
+pub fn restore_progress(deleted: &DeletedProgress) -> Result<(), NotSaved> {
+    deleted.iter().try_for_each(|(key, text)| put(key, text))
+}
+
+thread_local! {
+    static WARNED: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Returns true only once after the page has loaded, so that the learner reads only once that progress can't be saved.
+pub fn is_first_warning() -> bool {
+    !WARNED.replace(true)
+}
+
+/// Counts the changes that other tabs make to the storage. Each change redraws the component.
+#[hook]
+pub fn use_storage_changes() -> u32 {
+    let changes = use_state_eq(|| 0);
+    {
+        let changes = changes.clone();
+        use_effect_with(*changes, move |count| {
+            let next = count + 1;
+            let listener = EventListener::new(&window(), "storage", move |_| changes.set(next));
+            move || drop(listener)
+        });
+    }
+    *changes
+}

@@ -1,0 +1,461 @@
+//! A session: one open run with its engine, its clock and the state of the page.
+
+use std::rc::Rc;
+
+use futures_channel::oneshot;
+use quorum_kernel::{NodeId, Text};
+use quorum_lesson_core::{Attempt, StepSearchResult};
+use quorum_scene_core::{
+    Answer, Command, DiagramOptions, Problem, Reply, Scenario, Scene, TaskView,
+    search_job::{SearchJob, SearchResult},
+};
+use yew::{UseReducerHandle, hook, use_effect_with, use_memo, use_reducer};
+
+use crate::{
+    hooks::{SearchHandle, SearchState, use_search},
+    playback::{CommandQueue, Due, Frames, Recipient},
+    stage_props::Selection,
+    state::{AppAction, AppState, Pane},
+};
+
+/// How long one step forward is animated, in milliseconds. Same as `--t-step` in the style sheet.
+const STEP_MS: f64 = 320.0;
+
+/// A handle to an open run. Cheap to clone.
+#[derive(Clone, PartialEq)]
+pub struct Session {
+    /// The state of the page.
+    pub state: UseReducerHandle<AppState>,
+    /// The clock of the picture, and what's drawn in each frame.
+    pub frames: Frames,
+    /// The search for violations, if there is one.
+    pub search: SearchHandle,
+    queue: Rc<CommandQueue>,
+}
+
+impl Session {
+    /// Sends a command to the engine. The page shows the answer.
+    pub fn ask(&self, command: Command) {
+        self.queue.ask((command, Recipient::Page));
+    }
+
+    /// Opens a new cluster and starts time. [`Session::reopen`] goes back to the previous run.
+    pub fn run_cluster(&self, scenario: Scenario) {
+        self.frames.with_clock(|clock| clock.stop());
+        self.state.dispatch(AppAction::Play(false));
+        let replaces = self.scene().is_some_and(|scene| scene.clock.events > 0);
+        let session = self.clone();
+        let then = move || {
+            // The result of a search in the old cluster says nothing about the new one.
+            session.search.dismiss();
+            session.state.dispatch(AppAction::Replaced(replaces));
+            session.state.dispatch(AppAction::Show(Pane::Stage));
+            session.run(true);
+        };
+        self.queue.ask((Command::Open(Box::new(scenario)), Recipient::PageThen(Box::new(then))));
+    }
+
+    /// Goes back to the run that [`Session::run_cluster`] replaced.
+    pub fn reopen(&self) {
+        self.state.dispatch(AppAction::Replaced(false));
+        self.jump(Command::Reopen);
+    }
+
+    /// Returns the run up to the moment that the page shows, as a recording in JSON.
+    pub async fn save(&self) -> Result<String, Text> {
+        self.sync_cursor();
+        let (sender, answer) = oneshot::channel();
+        self.queue.ask((Command::Save, Recipient::Caller(Box::new(move |answer| drop(sender.send(answer))))));
+        match answer.await {
+            Ok(Ok(Reply::Recording(json))) => Ok(json),
+            Ok(Err(problem)) => Err(problem.text),
+            _ => unreachable!("a save is answered with a recording"),
+        }
+    }
+
+    /// Passes the learner's run in the open step to the callback, or `None` if it can't be handed in.
+    pub fn attempt(&self, callback: impl FnOnce(Option<Attempt>) + 'static) {
+        let callback = move |answer: Answer| {
+            if let Ok(Reply::Attempt(attempt)) = answer {
+                callback(attempt);
+            }
+        };
+        self.queue.ask((Command::Attempt, Recipient::Caller(Box::new(callback))));
+    }
+
+    /// The ID of the lesson's open step.
+    pub fn step_id(&self) -> Option<String> {
+        let lesson = self.state.scene.as_ref()?.lesson.as_ref()?;
+        Some(lesson.steps.get(lesson.step as usize)?.id.clone())
+    }
+
+    /// Opens the step that's this many steps further, if there is one.
+    pub fn skip_steps(&self, steps: i32) {
+        let Some(lesson) = self.state.scene.as_ref().and_then(|scene| scene.lesson.as_ref()) else { return };
+        if let Some(index) =
+            lesson.step.checked_add_signed(steps).filter(|index| (*index as usize) < lesson.steps.len())
+        {
+            self.lesson_command(Command::Step { index });
+        }
+    }
+
+    /// Moves a lecture on: plays until the next caption, or opens the next step once this one is done.
+    pub fn next_beat(&self) {
+        let Some(scene) = &self.state.scene else { return };
+        let Some(lesson) = &scene.lesson else { return };
+        if self.queue.is_go_pending() {
+            return;
+        }
+        let is_waiting = !lesson.tried
+            || matches!(lesson.task, TaskView::Do { started: false, .. } | TaskView::Predict { running: false, .. });
+        match lesson.task {
+            _ if lesson.settled && self.queue.is_before_result() => self.run(true),
+            _ if lesson.settled => return self.skip_steps(1),
+            TaskView::Quiz { .. } => return self.ask(Command::Demonstrate),
+            TaskView::Search { .. } => return self.search_for_step(),
+            _ if is_waiting => {
+                self.ask(Command::Demonstrate);
+                self.run(true);
+            }
+            _ if scene.clock.next_us.is_none() => return self.skip_steps(1),
+            _ => self.run(true),
+        }
+        self.queue.stop_at_next_beat(true);
+    }
+
+    /// Asks the engine for a search job, with [`Command::StepSearch`] or [`Command::DeclaredSearch`].
+    pub fn request_search_job(&self, command: Command, callback: impl FnOnce(Result<SearchJob, Problem>) + 'static) {
+        let callback = move |answer: Answer| match answer {
+            Ok(Reply::SearchJob(job)) => callback(Ok(*job)),
+            Ok(_) => unreachable!("an order is what was asked for"),
+            Err(problem) => callback(Err(problem)),
+        };
+        self.queue.ask((command, Recipient::Caller(Box::new(callback))));
+    }
+
+    /// Starts the search that the open step of the lesson asks for.
+    pub fn search_for_step(&self) {
+        let (search, dispatch) = (self.search.clone(), self.state.dispatcher());
+        self.request_search_job(Command::StepSearch, move |job| match job {
+            Ok(job) => search.begin(job),
+            Err(problem) => dispatch.dispatch(AppAction::Failed(problem)),
+        });
+    }
+
+    /// Opens the run that a search found, and plays it from the start to the event that violates the property.
+    pub fn play_found(&self, json: String, property: String) {
+        self.jump(Command::Manual { on: false });
+        let session = self.clone();
+        let play = move |answer: Answer| match answer {
+            Ok(Reply::Scene(scene)) => {
+                let queue = session.queue.clone();
+                let then = move || {
+                    session.queue.stop_at(scene.clock.event);
+                    session.state.dispatch(AppAction::Show(Pane::Stage));
+                    session.run(scene.clock.event > 0);
+                };
+                queue.ask((Command::Seek { event: 0 }, Recipient::PageThen(Box::new(then))));
+            }
+            Ok(_) => unreachable!("a run is shown as a scene"),
+            Err(problem) => session.state.dispatch(AppAction::Failed(problem)),
+        };
+        self.queue.ask((Command::Show { json, property: Some(property) }, Recipient::Caller(Box::new(play))));
+    }
+
+    /// Whether manual mode is on, in which the reader chooses each event.
+    pub fn is_manual(&self) -> bool {
+        self.state.scene.as_ref().is_some_and(|scene| scene.actions.is_some())
+    }
+
+    /// Turns manual mode on or off. The run stays open.
+    pub fn set_manual(&self, on: bool) {
+        if on != self.is_manual() {
+            self.jump(Command::Manual { on });
+        }
+    }
+
+    /// The world at the cursor, or `None` until the engine has answered.
+    pub fn scene(&self) -> Option<Rc<Scene>> {
+        self.state.scene.clone()
+    }
+
+    /// Starts or pauses time. In manual mode, the reader can't start it.
+    pub fn play(&self, playing: bool) {
+        if !(playing && self.is_manual()) {
+            self.run(playing);
+        }
+    }
+
+    /// Starts or pauses time, even in manual mode. The run pauses at the moment that the page shows, which can be
+    /// between two events.
+    fn run(&self, playing: bool) {
+        self.queue.stop_at_next_beat(false);
+        if playing {
+            self.frames.with_clock(|clock| clock.run(self.state.speed));
+        } else {
+            self.pause();
+        }
+        self.state.dispatch(AppAction::Play(playing));
+    }
+
+    /// Moves the engine's cursor to the moment that the page shows, so that the next action happens there.
+    fn sync_cursor(&self) {
+        let view_us = self.frames.with_clock(|clock| clock.cursor_us());
+        if self.state.scene.as_ref().is_some_and(|scene| view_us > scene.clock.now_us) {
+            self.ask(Command::Advance { to_us: view_us });
+        }
+    }
+
+    fn pause(&self) {
+        self.frames.with_clock(|clock| clock.stop());
+        self.sync_cursor();
+    }
+
+    /// Sets the speed, in virtual seconds per second.
+    pub fn set_speed(&self, speed: f64) {
+        self.state.dispatch(AppAction::Speed(speed));
+        if self.state.playing {
+            self.frames.with_clock(|clock| clock.run(speed));
+        }
+    }
+
+    /// Moves to the next event with an animation. A second call skips the rest of the animation.
+    pub fn forward(&self) {
+        self.state.dispatch(AppAction::Play(false));
+        let ms = if reduced_motion() { 0.0 } else { STEP_MS };
+        let at_once = self.frames.with_clock(|clock| clock.is_gliding() || !clock.glide(ms));
+        if at_once {
+            self.frames.with_clock(|clock| clock.stop());
+            self.ask(Command::Forward);
+        }
+    }
+
+    /// Pauses, then sends a command that moves the cursor, such as back or to another branch.
+    pub fn jump(&self, command: Command) {
+        self.frames.with_clock(|clock| clock.stop());
+        self.state.dispatch(AppAction::Play(false));
+        self.ask(command);
+    }
+
+    /// Pauses, then sends a question about the run at the moment that the page shows.
+    pub fn ask_about(&self, command: Command) {
+        if self.state.playing {
+            self.play(false);
+        }
+        self.sync_cursor();
+        self.ask(command);
+    }
+
+    /// Closes the answer to a question about the run, if one is open.
+    pub fn dismiss_explanation(&self) {
+        if self.scene().is_some_and(|scene| scene.why.is_some() || scene.without.is_some()) {
+            self.ask(Command::DismissExplanation);
+        }
+    }
+
+    /// Shows or hides the run's details. Hiding them also closes an open answer, which is part of them.
+    pub fn show_details(&self, shown: bool) {
+        if !shown {
+            self.dismiss_explanation();
+        }
+        self.state.dispatch(AppAction::Details(shown));
+    }
+
+    /// Moves to the end of the current branch.
+    pub fn to_end(&self) {
+        if let Some(scene) = &self.state.scene {
+            self.jump(Command::Seek { event: scene.clock.events });
+        }
+    }
+
+    /// Performs a manual action at the moment that the page shows. If time is running, it keeps running.
+    pub fn act(&self, label: String) {
+        if !self.state.playing {
+            self.frames.with_clock(|clock| clock.stop());
+        }
+        self.sync_cursor();
+        self.ask(Command::Act { label });
+        if matches!(self.state.selected, Some(Selection::Message(_))) {
+            self.state.dispatch(AppAction::Select(None));
+        }
+    }
+
+    /// Performs a manual action, and plays what follows from it.
+    pub fn act_and_play(&self, label: String) {
+        self.sync_cursor();
+        let session = self.clone();
+        self.queue.ask((Command::Act { label }, Recipient::PageThen(Box::new(move || session.play(true)))));
+    }
+
+    /// Chooses a node as the answer to the open prediction.
+    pub fn answer(&self, node: NodeId) {
+        self.lesson_command(Command::Choose { answer: node.to_string() });
+    }
+
+    /// Selects something and pauses time, because it's hard to click on things that move. `None` clears the selection.
+    pub fn select(&self, selected: Option<Selection>) {
+        if selected.is_some() && self.state.playing {
+            self.play(false);
+        }
+        if let Some(Selection::Node(id)) = &selected {
+            self.inspect(*id);
+        }
+        self.state.dispatch(AppAction::Select(selected));
+    }
+
+    /// Shows a node's state in the inspector.
+    pub fn inspect(&self, node: NodeId) {
+        self.sync_cursor();
+        self.ask(Command::Inspect { node: Some(node) });
+    }
+
+    /// Opens the details with this node's state. They wait for the answer, or they would ask for the first node instead.
+    pub fn show_node(&self, node: NodeId) {
+        self.sync_cursor();
+        let dispatch = self.state.dispatcher();
+        let show = Box::new(move || dispatch.dispatch(AppAction::Details(true)));
+        self.queue.ask((Command::Inspect { node: Some(node) }, Recipient::PageThen(show)));
+    }
+
+    /// Opens the view with this ID, or the cluster if it's `None`.
+    pub fn view(&self, id: Option<String>) {
+        self.sync_cursor();
+        self.ask(Command::View { id });
+    }
+
+    /// Changes what the space-time diagram shows.
+    pub fn draw_diagram(&self, options: DiagramOptions) {
+        self.sync_cursor();
+        self.ask(Command::Diagram(options));
+    }
+
+    /// Writes the current branch as a log for ShiViz. The callback gets its text.
+    pub fn log(&self, callback: impl FnOnce(String) + 'static) {
+        let dispatch = self.state.dispatcher();
+        let callback = move |answer: Answer| match answer {
+            Ok(Reply::Log(text)) => callback(text),
+            Ok(_) => unreachable!("a log was asked for"),
+            Err(problem) => dispatch.dispatch(AppAction::Failed(problem)),
+        };
+        self.queue.ask((Command::Log, Recipient::Caller(Box::new(callback))));
+    }
+
+    /// Handles a command from the lesson pane. The step's own button also starts time.
+    pub fn lesson_command(&self, command: Command) {
+        match command {
+            Command::Go => {
+                if self.queue.is_go_pending() {
+                    return;
+                }
+                self.sync_cursor();
+                self.ask(Command::Go);
+                self.run(true);
+                // On a narrow screen, the button and the run are in different panes.
+                self.state.dispatch(AppAction::Show(Pane::Stage));
+            }
+            Command::Step { .. } | Command::Retry | Command::Reset { .. } => {
+                self.select(None);
+                self.jump(command);
+            }
+            Command::StepSearch => self.search_for_step(),
+            Command::Act { label } => self.act(label),
+            Command::Inspect { node: Some(node) } => self.select(Some(Selection::Node(node))),
+            command => self.ask(command),
+        }
+    }
+}
+
+/// Provides a session for as long as the component lives. The engine gets the command `opening` at the start and
+/// whenever it changes.
+#[hook]
+pub fn use_session(opening: Option<Rc<Command>>) -> Session {
+    let state = use_reducer(AppState::default);
+    let session = {
+        let dispatch = state.dispatcher();
+        let fixed = use_memo((), move |()| {
+            let frames = Frames::default();
+            let queue = Rc::new(CommandQueue::new(frames.clone(), dispatch));
+            (frames, queue)
+        });
+        Session { state, frames: fixed.0.clone(), search: use_search(), queue: fixed.1.clone() }
+    };
+    {
+        let session = session.clone();
+        use_effect_with(opening, move |opening| {
+            let queue = Rc::downgrade(&session.queue);
+            session.frames.on_due(move |due| {
+                if let Some(queue) = queue.upgrade() {
+                    let command = match due {
+                        Due::Advance(to_us) => Command::Advance { to_us },
+                        Due::Arrived => Command::Forward,
+                    };
+                    queue.ask((command, Recipient::Time));
+                }
+            });
+            if let Some(command) = opening {
+                session.frames.with_clock(|clock| clock.stop());
+                session.state.dispatch(AppAction::Play(false));
+                session.ask((**command).clone());
+            }
+        });
+    }
+    use_search_of_step(&session);
+    use_requested_mode(&session);
+    let frames = session.frames.clone();
+    use_effect_with((), move |()| move || frames.with_clock(|clock| clock.stop()));
+    session
+}
+
+/// Inspects the first node once the inspector is shown, so that it isn't empty.
+#[hook]
+pub fn use_inspected_node(session: &Session) {
+    let first = session
+        .scene()
+        .filter(|scene| scene.inspector.is_none() && session.state.shows_inspector())
+        .and_then(|scene| Some(scene.nodes.first()?.id));
+    let session = session.clone();
+    use_effect_with(first, move |first| {
+        if let Some(node) = *first {
+            session.ask(Command::Inspect { node: Some(node) });
+        }
+    });
+}
+
+/// Sends the result of a search to the engine if a lesson's step asked for it. The engine keeps track of the lesson.
+#[hook]
+fn use_search_of_step(session: &Session) {
+    let ended = match &*session.search.state {
+        SearchState::Ended { job, progress, end, .. } => job.start.step.clone().map(|step| {
+            let found = if let SearchResult::Found(found) = &**end { Some(found.actions) } else { None };
+            let complete = matches!(**end, SearchResult::Complete { .. });
+            (step, StepSearchResult { found, states: progress.states, complete })
+        }),
+        _ => None,
+    };
+    let session = session.clone();
+    use_effect_with(ended, move |ended| {
+        if let Some((step, search_result)) = ended.clone() {
+            session.ask(Command::SearchEnded { step, search_result });
+        }
+    });
+}
+
+/// Turns manual mode on or off if a lesson's step asks for it. The learner can still change it.
+#[hook]
+fn use_requested_mode(session: &Session) {
+    let asked = session.scene().and_then(|scene| {
+        let lesson = scene.lesson.as_ref()?;
+        Some((lesson.id.clone(), lesson.step, lesson.manual?))
+    });
+    let session = session.clone();
+    use_effect_with(asked, move |asked| {
+        if let Some((_, _, on)) = asked {
+            session.set_manual(*on);
+        }
+    });
+}
+
+/// Whether the reader's system asks for reduced motion.
+pub fn reduced_motion() -> bool {
+    crate::browser::matches_media("(prefers-reduced-motion: reduce)")
+}

@@ -1,0 +1,132 @@
+//! The dialog in which a student hands in a lesson, and the form that asks for their name.
+
+use quorum_lesson_core::{HandIn, NAME_MAX, Step, StepWork, clean_name, task_digest};
+use quorum_scene_core::{StepMark, link::ADDRESS_SAFE};
+use web_sys::HtmlInputElement;
+use yew::{
+    Callback, Html, InputEvent, Properties, SubmitEvent, TargetCast, UseStateHandle, component, html, use_state,
+};
+
+use crate::{
+    components::{CopyField, Modal, draw_icon},
+    hooks::{LessonFiles, Loaded, Work, pack, use_task},
+    route::Route,
+    t,
+};
+
+#[derive(Properties, PartialEq)]
+pub struct HandInDialogProps {
+    pub files: LessonFiles,
+    pub work: Work,
+    /// The progress in each step.
+    pub marks: Vec<StepMark>,
+    pub on_close: Callback<()>,
+}
+
+#[component]
+pub fn HandInDialog(props: &HandInDialogProps) -> Html {
+    crate::hooks::use_translation();
+    let HandInDialogProps { files, work, marks, on_close } = props;
+    let typed = use_state(|| work.get().name);
+    let mut hand_in = HandIn { name: clean_name(&typed), ..work.get() };
+    let steps = || files.lesson.steps.iter().zip(marks);
+    let seed = files.lesson.has_student_seeds().then(|| hand_in.seed());
+    for (index, (step, mark)) in steps().enumerate() {
+        let current = if step.is_replayed() {
+            StepWork { task: task_digest(&files.bundle.json, index, seed), ..StepWork::default() }
+        } else if step.is_graded() {
+            StepWork::default()
+        } else {
+            StepWork { done: mark.done, right: mark.right, ..StepWork::default() }
+        };
+        hand_in.add(step.id(), current);
+    }
+    let json = hand_in.write();
+    let link = {
+        let json = json.clone();
+        use_task(json.clone(), async move { Ok(Route::Grades(Some(pack(&json).await?)).href()) })
+    };
+    let (has_name, is_name_fixed) = (!hand_in.name.is_empty(), files.lesson.has_student_seeds());
+    let onsubmit = {
+        let (work, name) = (work.clone(), hand_in.name.clone());
+        let file = format!("{}-{}.json", files.id, name.replace(|c: char| !c.is_alphanumeric(), "-"));
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            work.set_name(name.clone());
+            crate::browser::save_text(&file, &json);
+        }
+    };
+    html! {
+        <Modal title={t!("hand-in")} on_close={on_close.clone()}>
+            <div class="share">
+                <p>{ t!("hand-in-about") }</p>
+                if work.is_unsaved() { <p class="lost-ink">{ t!("hand-in-unsaved") }</p> }
+                <ul class="work">{ for steps().map(|(step, mark)| row(files, step, mark, hand_in.steps.get(step.id()))) }</ul>
+                <form class="name-form" {onsubmit}>
+                    { name_field(&typed, is_name_fixed) }
+                    <button class="btn primary" data-action="download-hand-in" disabled={!has_name}>{ draw_icon("download") }{ t!("hand-in-download") }</button>
+                </form>
+                if is_name_fixed { <p>{ t!("hand-in-name-fixed") }</p> }
+                <div class="hand-in-link">{ match link {
+                    _ if !has_name => Html::default(),
+                    Loaded::Loading => Html::default(),
+                    Loaded::Ready(text) if text.len() <= ADDRESS_SAFE => html! { <CopyField name="hand-in-link" label={t!("hand-in-link")} {text} /> },
+                    _ => html! { <p>{ t!("hand-in-no-link") }</p> },
+                } }</div>
+            </div>
+        </Modal>
+    }
+}
+
+fn row(files: &LessonFiles, step: &Step, mark: &StepMark, work: Option<&StepWork>) -> Html {
+    let done = work.is_some_and(|work| work.done);
+    let status = match (done, mark.right) {
+        (_, Some(true)) => t!("hand-in-right"),
+        (_, Some(false)) => t!("hand-in-wrong"),
+        (true, _) if step.is_graded() => t!("hand-in-solved"),
+        (true, _) => t!("hand-in-done"),
+        (false, _) if mark.done => t!("hand-in-solve-again"),
+        (false, _) => t!("hand-in-open"),
+    };
+    html! {
+        <li data-work={mark.id.clone()} data-done={done.to_string()}>
+            { draw_icon(if done { "check" } else { "close" }) }
+            <b>{ files.prose.section(step.id()).map_or(step.id(), |section| &section.title) }</b>
+            <span>{ status }</span>
+        </li>
+    }
+}
+
+fn name_field(typed: &UseStateHandle<String>, readonly: bool) -> Html {
+    let setter = typed.setter();
+    let oninput = move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    html! {
+        <label>{ t!("hand-in-name") }
+            <input name="student" autocomplete="name" maxlength={NAME_MAX.to_string()} value={(**typed).clone()} {readonly} {oninput} />
+        </label>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct NameFormProps {
+    pub work: Work,
+}
+
+/// Asks for the student's name before a lesson in which the name decides the seed.
+#[component]
+pub fn NameForm(props: &NameFormProps) -> Html {
+    crate::hooks::use_translation();
+    let typed = use_state(String::new);
+    let (work, name) = (props.work.clone(), clean_name(&typed));
+    let disabled = name.is_empty();
+    let onsubmit = move |event: SubmitEvent| {
+        event.prevent_default();
+        work.set_name(name.clone());
+    };
+    html! {
+        <form class="name-form" {onsubmit}>
+            { name_field(&typed, false) }
+            <button class="btn primary" data-action="begin" {disabled}>{ t!("name-begin") }</button>
+        </form>
+    }
+}

@@ -1,0 +1,28 @@
+//! The lesson next to the stage: its text, tasks and steps.
+
+mod footer;
+mod hand_in;
+mod more_text;
+mod notes;
+mod pane;
+mod prose;
+mod question;
+mod task;
+mod terms;
+mod workshop;
+
+use quorum_lesson_core::prose::Block;
+use yew::Html;
+
+pub use hand_in::{HandInDialog, NameForm};
+pub use notes::{bubbles, spoken};
+pub use pane::LessonPane;
+pub use prose::ProseRenderer;
+pub use task::{breaking, controls};
+pub use terms::english_name;
+pub use workshop::Workshop;
+
+/// Draws text of a lesson on a page without a run, such as the list of lessons.
+pub fn prose_blocks(blocks: &[Block]) -> Html {
+    ProseRenderer::default().blocks(blocks)
+}

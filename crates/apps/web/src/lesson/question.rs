@@ -1,0 +1,115 @@
+//! Questions with answers to choose from: predictions about the run, and quizzes.
+
+use quorum_kernel::NodeId;
+use quorum_lesson_core::prose::{Choice, Question, Section};
+use quorum_scene_core::TaskView;
+use yew::{Callback, Html, classes, html};
+
+use crate::{components::draw_icon, t};
+
+use super::prose::ProseRenderer;
+
+/// The state of a question.
+struct QuestionState<'a> {
+    answers: &'a [String],
+    chosen: Option<&'a str>,
+    /// The right answer, once it is known.
+    correct_answer: Option<&'a str>,
+    /// Whether the learner was right, once it is known.
+    right: Option<bool>,
+    /// Whether the learner can choose another answer.
+    open: bool,
+    predicts: bool,
+}
+
+fn state(task: &TaskView) -> Option<QuestionState<'_>> {
+    match task {
+        TaskView::Predict { answers, chosen, verdict, running } => Some(QuestionState {
+            answers,
+            chosen: chosen.as_deref(),
+            correct_answer: verdict.as_ref().map(|verdict| verdict.correct_answer.as_str()),
+            right: verdict.as_ref().map(|verdict| verdict.right),
+            open: verdict.is_none() && !running,
+            predicts: true,
+        }),
+        TaskView::Quiz { answers, chosen, right } => Some(QuestionState {
+            answers,
+            chosen: chosen.as_deref(),
+            correct_answer: chosen.as_deref().filter(|_| *right == Some(true)),
+            right: *right,
+            open: *right != Some(true),
+            predicts: false,
+        }),
+        _ => None,
+    }
+}
+
+/// Draws the question of a step, if it has one.
+pub fn view(task: &TaskView, section: &Section, renderer: &ProseRenderer, on_choose: &Callback<String>) -> Html {
+    let (Some(state), Some(question)) = (state(task), &section.question) else { return Html::default() };
+    let tag = if state.predicts { t!("task-predict") } else { t!("task-quiz") };
+    // Names of nodes are short enough to be in one row.
+    let is_row = state.answers.iter().all(|id| id.parse::<NodeId>().is_ok());
+    html! {
+        <form class={classes!("question", is_row.then_some("in-a-row"))} onsubmit={|event: yew::SubmitEvent| event.prevent_default()} data-task={if state.predicts { "predict" } else { "quiz" }}>
+            <fieldset disabled={!state.open}>
+                <legend>
+                    <span class="tag">{ draw_icon("question") }{ tag }</span>
+                    <span class="ask">{ renderer.line(&question.ask) }</span>
+                </legend>
+                { for state.answers.iter().map(|id| option(id, question, &state, renderer, on_choose)) }
+            </fieldset>
+            <div role="status">{ verdict(&state, question, renderer) }</div>
+        </form>
+    }
+}
+
+fn option(
+    id: &str,
+    question: &Question,
+    state: &QuestionState<'_>,
+    renderer: &ProseRenderer,
+    on_choose: &Callback<String>,
+) -> Html {
+    let chosen = state.chosen == Some(id);
+    let correct_answer = state.correct_answer == Some(id);
+    let wrong = chosen && state.right == Some(false);
+    let onchange = {
+        let id = id.to_owned();
+        on_choose.reform(move |_: yew::Event| id.clone())
+    };
+    let text = question.choice(id).map_or_else(|| html! { id.to_owned() }, |choice| renderer.line(&choice.text));
+    html! {
+        <label key={id.to_owned()} class={classes!("opt", correct_answer.then_some("correct"), wrong.then_some("wrong"))} data-answer={id.to_owned()}>
+            <input type="radio" name="answer" value={id.to_owned()} checked={chosen} {onchange} />
+            <span>{ text }</span>
+            if correct_answer { { draw_icon("check") } } else if wrong { { draw_icon("drop") } }
+        </label>
+    }
+}
+
+/// Says whether the answer was right, and why.
+fn verdict(state: &QuestionState<'_>, question: &Question, renderer: &ProseRenderer) -> Html {
+    let (Some(right), Some(chosen)) = (state.right, state.chosen) else { return Html::default() };
+    let title = match (right, state.predicts) {
+        (true, true) => t!("task-predicted"),
+        (false, true) => t!("task-wrong-prediction"),
+        (true, false) => t!("task-right"),
+        (false, false) => t!("task-wrong"),
+    };
+    let why = |choice: &Choice| html! { <div class="why">{ renderer.blocks(&choice.why) }</div> };
+    let correct_answer = state
+        .correct_answer
+        .filter(|correct_answer| *correct_answer != chosen)
+        .and_then(|correct_answer| question.choice(correct_answer));
+    html! {
+        <div class={classes!("verdict", if right { "right" } else { "wrong" })} data-verdict={if right { "right" } else { "wrong" }}>
+            <p class="verdict-title">{ draw_icon(if right { "check" } else { "drop" }) }{ title }</p>
+            { for question.choice(chosen).map(why) }
+            if let Some(correct_answer) = correct_answer {
+                <p class="correct-answer">{ t!("task-outcome") }{ " " }{ renderer.line(&correct_answer.text) }</p>
+                { why(correct_answer) }
+            }
+        </div>
+    }
+}

@@ -1,0 +1,94 @@
+//! The lessons, in the order of `lessons/index.json`. If one is broken, only its own card says so.
+
+use std::{cell::Cell, rc::Rc};
+
+use futures_channel::oneshot;
+use quorum_kernel::Text;
+use quorum_lesson_core::{Summary, is_id, summaries_file};
+use quorum_scene_core::i18n::Language;
+use wasm_bindgen_futures::spawn_local;
+use yew::{hook, use_effect_with, use_state};
+
+use crate::hooks::{LessonFiles, Loaded, fetch_curriculum, fetch_text, use_translation};
+
+/// A unit of the curriculum, with its lessons.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CatalogUnit {
+    pub id: String,
+    /// The IDs of its lessons, each with the lesson's summary.
+    pub lessons: Vec<(String, Loaded<Summary>)>,
+}
+
+/// The curriculum with all its lessons.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Catalog(pub Loaded<Vec<CatalogUnit>>);
+
+impl Catalog {
+    /// The title of a lesson, once it has loaded.
+    pub fn title(&self, id: &str) -> Option<&str> {
+        let Loaded::Ready(units) = &self.0 else { return None };
+        let (_, loaded) = units.iter().flat_map(|unit| &unit.lessons).find(|(lesson, _)| lesson == id)?;
+        if let Loaded::Ready(summary) = loaded { Some(&summary.title) } else { None }
+    }
+}
+
+/// Loads the lessons, and loads them again when the language changes. They appear together, so the page is drawn once.
+#[hook]
+pub fn use_catalog() -> Catalog {
+    let catalog = use_state(|| Catalog(Loaded::Loading));
+    let setter = catalog.setter();
+    let language = use_translation().languages.spoken;
+    use_effect_with(language, move |language| {
+        let is_wanted = Rc::new(Cell::new(true));
+        let (language, is_still_wanted) = (language.clone(), is_wanted.clone());
+        spawn_local(async move {
+            let units = fetch_units(&language).await;
+            if is_still_wanted.get() {
+                setter.set(Catalog(units.map_or_else(Loaded::Failed, Loaded::Ready)));
+            }
+        });
+        move || is_wanted.set(false)
+    });
+    (*catalog).clone()
+}
+
+async fn fetch_units(language: &Language) -> Result<Vec<CatalogUnit>, Text> {
+    let curriculum = fetch_curriculum().await?;
+    let summaries = fetch_summaries(language).await.unwrap_or_default();
+    let known = |id: &str| summaries.iter().find(|summary| summary.id == id).cloned();
+    let start = |id: &str| start_download(id.to_owned(), language.clone(), known(id));
+    let downloads: Vec<_> = curriculum.lessons().map(start).collect();
+    let mut downloads = downloads.into_iter();
+    let mut units = Vec::new();
+    for unit in curriculum.units {
+        let mut lessons = Vec::new();
+        for (id, download) in unit.lessons.into_iter().zip(&mut downloads) {
+            lessons.push((id, download.await.unwrap_or(Loaded::Loading)));
+        }
+        units.push(CatalogUnit { id: unit.id, lessons });
+    }
+    Ok(units)
+}
+
+/// Development servers have no summaries.
+async fn fetch_summaries(language: &Language) -> Option<Vec<Summary>> {
+    let file = crate::site::has_summaries(&language.code).then(|| summaries_file(&language.code))?;
+    serde_json::from_str(&fetch_text(&file).await.ok()?).ok()
+}
+
+/// Only downloads the lesson if the site has no summary of it, or if an author has opened their own version in this tab.
+fn start_download(id: String, language: Language, known: Option<Summary>) -> oneshot::Receiver<Loaded<Summary>> {
+    let (sender, receiver) = oneshot::channel();
+    spawn_local(async move {
+        let summary = match known {
+            Some(summary) if !LessonFiles::is_in_tab(&id) => Ok(summary),
+            _ if is_id(&id) => LessonFiles::fetch(&id, &language).await.map(|files| Summary {
+                in_english: files.in_english.is_some(),
+                ..Summary::of(&files.lesson, &files.prose)
+            }),
+            _ => Err(Text::new("index-no-id").with("id", id.as_str())),
+        };
+        let _unwanted = sender.send(summary.map_or_else(Loaded::Failed, Loaded::Ready));
+    });
+    receiver
+}

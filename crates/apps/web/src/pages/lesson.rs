@@ -1,0 +1,278 @@
+//! A lesson next to its run.
+
+use std::rc::Rc;
+
+use quorum_lesson_core::{SavedProgress, StepWork, Term, prose::Prose};
+use quorum_scene_core::{
+    Command, LessonSource, Scene, TaskView, Text,
+    i18n::{ENGLISH, say},
+};
+use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
+
+use super::{
+    print::PrintPage,
+    progress::{use_resumed, use_saved_progress, use_saving},
+    review::use_review,
+    workbench::{Workbench, fallback_link},
+};
+use crate::{
+    components::{Crumb, Header, Modal},
+    hooks::{
+        LessonFiles, Loaded, Session, Work, forget_progress, use_glossary, use_lesson_files, use_session, use_title,
+        use_translation, use_work, use_work_tracking,
+    },
+    lesson::{HandInDialog, LessonPane, NameForm, ProseRenderer, Workshop, bubbles, spoken},
+    query::{Layout, use_query},
+    search::search_status,
+    state::{AppAction, Dialog},
+    t,
+};
+
+#[derive(Properties, PartialEq)]
+pub struct LessonPageProps {
+    pub id: String,
+    /// Its files, if the reader opened them from this device.
+    #[prop_or_default]
+    pub files: Option<LessonFiles>,
+    /// The recording to open, if there is one.
+    #[prop_or_default]
+    pub run: Option<Rc<str>>,
+}
+
+/// The page of a lesson. It loads the lesson's files first, and then opens the run.
+#[component]
+pub fn LessonPage(props: &LessonPageProps) -> Html {
+    let language = use_translation().languages.spoken;
+    let files =
+        use_memo((props.files.clone(), language), |(files, language)| Some(files.clone()?.in_language(language)));
+    match &*files {
+        Some(files) => html! { <LoadedLesson files={files.clone()} run={props.run.clone()} /> },
+        None => html! { <FetchedLesson id={props.id.clone()} run={props.run.clone()} /> },
+    }
+}
+
+#[component]
+fn FetchedLesson(props: &LessonPageProps) -> Html {
+    use_translation();
+    match use_lesson_files(&props.id) {
+        Loaded::Ready(files) => html! { <LoadedLesson {files} run={props.run.clone()} /> },
+        Loaded::Loading => lesson_loading(),
+        Loaded::Failed(why) => lesson_failed(&why),
+    }
+}
+
+pub fn lesson_loading() -> Html {
+    html! {
+        <div class="notice"><Header crumb={None::<Crumb>} /><main role="status" data-loading=""><p>{ t!("lesson-loading") }</p></main></div>
+    }
+}
+
+pub fn lesson_failed(why: &Text) -> Html {
+    notice(t!("lesson-lost"), say(why), html! { <p><a class="btn" href="#/">{ t!("all-lessons") }</a></p> })
+}
+
+fn notice(title: String, text: String, action: Html) -> Html {
+    html! { <div class="notice"><Header crumb={None::<Crumb>} /><main><h1>{ title }</h1><p>{ text }</p>{ action }</main></div> }
+}
+
+#[derive(Properties, PartialEq)]
+struct LoadedLessonProps {
+    files: LessonFiles,
+    run: Option<Rc<str>>,
+}
+
+/// Shows a lesson in the layout that the address asks for.
+#[component]
+fn LoadedLesson(props: &LoadedLessonProps) -> Html {
+    use_translation();
+    let (files, layout) = (props.files.clone(), use_query().layout);
+    let work = use_work(&files.id);
+    use_title(&files.prose.title);
+    let student = (files.lesson.has_student_seeds() && layout != Layout::Lecture).then(|| work.get());
+    match (layout, student) {
+        (Layout::AnswerKey, _) if files.lesson.student_copy => lesson_failed(&Text::new("print-no-key")),
+        (Layout::Handout | Layout::AnswerKey, _) => {
+            html! { <PrintPage {files} with_answers={layout == Layout::AnswerKey} /> }
+        }
+        (_, Some(student)) if student.name.is_empty() => notice(
+            files.prose.title.clone(),
+            if files.is_draft() { t!("name-about-draft") } else { t!("name-about") },
+            html! { <NameForm {work} /> },
+        ),
+        (_, student) => {
+            html! { <OpenLesson {files} run={props.run.clone()} {work} seed={student.map(|student| student.seed())} /> }
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct OpenLessonProps {
+    files: LessonFiles,
+    run: Option<Rc<str>>,
+    work: Work,
+    /// The student's own seed.
+    seed: Option<u64>,
+}
+
+#[component]
+fn OpenLesson(props: &OpenLessonProps) -> Html {
+    let language = use_translation().languages.spoken;
+    let OpenLessonProps { files, work, seed, .. } = props;
+    let query = use_query();
+    let text = use_terms(files);
+    let saved = use_saved_progress(files);
+    let source =
+        |saved: SavedProgress| LessonSource { saved, seed: *seed, ..LessonSource::new(&files.id, &files.bundle.json) };
+    let opening = use_memo((*seed, files.bundle.json.clone(), props.run.clone()), |(_, _, run)| {
+        let lesson = source(saved.0.clone());
+        match run {
+            Some(run) => Command::OpenRecording { json: run.to_string(), lesson: Some(lesson) },
+            None => Command::OpenLesson(lesson),
+        }
+    });
+    let (shared, review) = use_review(props.run.clone());
+    let session = use_session(review.is_none().then_some(opening));
+    let scene = session.scene();
+    let lesson = scene.as_ref().and_then(|scene| scene.lesson.clone());
+    use_resumed(files, &saved.0, &session, lesson.is_some() && props.run.is_none());
+    let counted = lesson.as_ref().filter(|_| query.layout != Layout::Lecture);
+    let not_saved = use_saving(files, counted);
+    let uncounted = use_work_tracking(work, &session, counted, files, *seed) && files.lesson.student_copy;
+    let on_hint = {
+        let (work, step) = (work.clone(), session.step_id().filter(|_| counted.is_some_and(|lesson| !lesson.done)));
+        Callback::from(move |()| {
+            step.iter().for_each(|step| work.add(step, StepWork { hint: true, ..StepWork::default() }))
+        })
+    };
+    let open = |dialog: Option<Dialog>| {
+        let session = session.clone();
+        Callback::from(move |()| {
+            session.play(false);
+            session.state.dispatch(AppAction::Open(dialog));
+        })
+    };
+    let is_draft = files.is_draft() && query.layout == Layout::Normal;
+    let banner = if is_draft { draft_banner(&open(Some(Dialog::Check))) } else { Html::default() };
+    let confirming = use_state_eq(|| false);
+    // How often the lesson was started over.
+    let turn = use_state_eq(|| 0_u32);
+    let set_confirming = |wanted: bool| {
+        let confirming = confirming.clone();
+        Callback::from(move |()| confirming.set(wanted))
+    };
+    let start_over = {
+        let (session, confirming, turn, restart, id) = (
+            session.clone(),
+            confirming.clone(),
+            turn.clone(),
+            Command::OpenLesson(source(SavedProgress::default())),
+            files.id.clone(),
+        );
+        let work = work.clone();
+        Callback::from(move |()| {
+            forget_progress(&id);
+            work.forget();
+            session.jump(restart.clone());
+            confirming.set(false);
+            turn.set(*turn + 1);
+        })
+    };
+    let on_command = {
+        let session = session.clone();
+        Callback::from(move |command| session.lesson_command(command))
+    };
+    let on_play = {
+        let session = session.clone();
+        Callback::from(move |()| session.play(true))
+    };
+    let detail = lesson
+        .as_ref()
+        .map_or_else(String::new, |lesson| t!("step-of", step = lesson.step + 1, of = lesson.steps.len()));
+    let renderer =
+        ProseRenderer { legend: scene.as_ref().map(|scene| scene.legend.clone()).unwrap_or_default(), on_node: None };
+    let notes = lesson.as_ref().map_or_else(Vec::new, |lesson| bubbles(lesson, &files.prose, &renderer));
+    let announcement = lesson.as_ref().map(|lesson| spoken(lesson, &files.prose));
+    let no_step = query
+        .step
+        .filter(|id| !files.steps().contains(&id.as_str()))
+        .map(|id| Text::new("lesson-no-step").with("step", id));
+    let notices: Vec<String> = saved
+        .1
+        .iter()
+        .chain(&not_saved)
+        .chain(&files.in_english)
+        .chain(&files.fault)
+        .chain(&no_step)
+        .map(say)
+        .collect();
+    let lang = files.in_english.as_ref().map(|_| ENGLISH);
+    let playing = session.state.playing;
+    let search = scene.as_ref().map(|scene| search_of_step(&session, scene)).unwrap_or_default();
+    if let Some(review) = review {
+        return review;
+    }
+    let workshop = lesson.as_ref().filter(|lesson| lesson.task == TaskView::Write).map(|lesson| {
+        let running = scene.as_ref().and_then(|scene| scene.scenario.program.as_ref());
+        let shared = shared.filter(|shared| running.is_some_and(|program| *program.code == **shared));
+        let key = format!("{} {} {}", lesson.step, *turn, language.code);
+        html! { <Workshop {key} files={files.clone()} step={lesson.step} session={session.clone()} work={work.clone()} {shared} /> }
+    });
+    html! {
+        <>
+            <Workbench session={session.clone()} lesson={files.clone()} crumb={Crumb { words: files.prose.title.clone(), detail }} left_tab={(t!("lesson"), "book")} split={workshop.is_none()} {workshop} {notes}
+                fallback={fallback_link(Some(files.route()))}>
+                if let Some(scene) = scene {
+                    <LessonPane {scene} prose={text.0.clone()} terms={text.1.clone()} {lang} {playing} {on_command} {on_play} {notices} on_forget={set_confirming(true)} turn={*turn} {search}
+                        unlocked={files.lesson.student_copy || query.layout == Layout::Lecture} {banner} {uncounted} {on_hint} on_hand_in={open(Some(Dialog::HandIn))} />
+                }
+            </Workbench>
+            <p class="sr" role="status" aria-live="polite" data-announcement="">{ announcement }</p>
+            if let Some(lesson) = lesson.filter(|_| session.state.dialog == Some(Dialog::HandIn)) {
+                <HandInDialog files={files.clone()} work={work.clone()} marks={lesson.steps} on_close={open(None)} />
+            }
+            if *confirming { { confirm(&files.prose.title, &set_confirming(false), &start_over) } }
+        </>
+    }
+}
+
+/// Offers the lesson check to an author who has opened a lesson from files.
+fn draft_banner(on_check: &Callback<()>) -> Html {
+    html! {
+        <p class="draft">{ t!("check-draft") }
+            <button class="btn small" data-action="check-draft" onclick={on_check.reform(|_| ())}>{ t!("check-lesson") }</button>
+        </p>
+    }
+}
+
+/// The lesson's text with glossary terms marked, and these terms. Nothing is marked until the glossary has loaded.
+#[yew::hook]
+fn use_terms(files: &LessonFiles) -> Rc<(Rc<Prose>, Rc<[Term]>)> {
+    let language = use_translation().languages.spoken;
+    let glossary = use_glossary(if files.in_english.is_some() { ENGLISH } else { &language.code });
+    use_memo((files.id.clone(), files.prose.clone(), glossary), |(id, prose, glossary)| {
+        let Loaded::Ready(loaded) = glossary else { return (prose.clone(), Rc::new([]) as Rc<[Term]>) };
+        let mut marked = (**prose).clone();
+        let terms = loaded.glossary.mark(id, &mut marked);
+        (Rc::new(marked), terms.into())
+    })
+}
+
+/// The status of the search that the open step asked for.
+fn search_of_step(session: &Session, scene: &Scene) -> Html {
+    let step = scene.lesson.as_ref().and_then(|lesson| lesson.steps.get(lesson.step as usize));
+    let asked = session.search.step().filter(|asked| step.is_some_and(|step| step.id == *asked));
+    if asked.is_some() { search_status(session, scene) } else { Html::default() }
+}
+
+/// Asks for confirmation before a lesson starts over, which deletes the progress and the run.
+fn confirm(title: &str, keep: &Callback<()>, start_over: &Callback<()>) -> Html {
+    html! {
+        <Modal title={t!("start-over-title", title = title)} on_close={keep.clone()}>
+            <p>{ t!("start-over-words") }</p>
+            <p class="answers">
+                <button class="btn danger" data-action="start-over" onclick={start_over.reform(|_| ())}>{ t!("start-over") }</button>
+                <button class="btn" data-action="keep" onclick={keep.reform(|_| ())}>{ t!("keep-progress") }</button>
+            </p>
+        </Modal>
+    }
+}

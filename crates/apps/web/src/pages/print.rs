@@ -1,0 +1,161 @@
+//! A lesson on paper: a handout with all steps and pictures of their runs, or the same with the answers.
+
+use std::rc::Rc;
+
+use quorum_kernel::Text;
+use quorum_lesson_core::{
+    Move, Step, StepTask,
+    prose::{Question, Section},
+};
+use quorum_scene_core::{Command, LessonSource, Scene, TaskView, i18n::time};
+use yew::{Callback, ContextProvider, Html, Properties, component, html};
+
+use crate::{
+    components::{Crumb, Header, when_loaded},
+    engine::EngineClient,
+    hooks::{LessonFiles, Loaded, use_task},
+    lesson::{ProseRenderer, breaking, controls, prose_blocks},
+    playback::Frames,
+    stage::Cluster,
+    stage_props::Selection,
+    t,
+};
+
+#[derive(Properties, PartialEq)]
+pub struct PrintPageProps {
+    pub files: LessonFiles,
+    pub with_answers: bool,
+}
+
+/// A step's run before and after its moves or its solution.
+#[derive(Clone)]
+struct PlayedStep {
+    before: Rc<Scene>,
+    after: Rc<Scene>,
+}
+
+#[component]
+pub fn PrintPage(props: &PrintPageProps) -> Html {
+    crate::hooks::use_translation();
+    let PrintPageProps { files, with_answers } = props;
+    let played = use_task((), play_all(files.clone()));
+    let steps = when_loaded(&played, t!("lesson-loading"), |played| {
+        let steps = (1..).zip(&files.lesson.steps).zip(played);
+        steps
+            .filter_map(|((number, step), played)| {
+                Some(draw_step(number, step, files.prose.section(step.id())?, played, *with_answers))
+            })
+            .collect()
+    });
+    let onclick = |_| drop(gloo::utils::window().print());
+    html! {
+        <div class="paper-page">
+            <Header crumb={None::<Crumb>} />
+            <main class="paper lesson">
+                <p class="line">
+                    <button class="btn primary" data-action="print" disabled={!matches!(played, Loaded::Ready(_))} {onclick}>{ t!("print") }</button>
+                    <a class="btn" href={files.route().href()}>{ t!("print-back") }</a>
+                </p>
+                <h1>{ if *with_answers { t!("print-key-title", title = files.prose.title.as_str()) } else { files.prose.title.clone() } }</h1>
+                <div class="prose">{ prose_blocks(&files.prose.summary) }</div>
+                { steps }
+                if let Some(end) = files.prose.end.as_ref().filter(|_| *with_answers) {
+                    <section><h2>{ &end.title }</h2><div class="prose">{ prose_blocks(&end.body) }</div></section>
+                }
+            </main>
+        </div>
+    }
+}
+
+async fn play_all(files: LessonFiles) -> Result<Vec<PlayedStep>, Text> {
+    let engine = EngineClient::default();
+    let scene = async |command| {
+        let reply = engine.ask(command).await.map_err(|problem| problem.text)?;
+        reply.into_scene().map(Rc::new).ok_or_else(|| Text::new("problem-engine"))
+    };
+    scene(Command::OpenLesson(LessonSource::new(&files.id, &files.bundle.json))).await?;
+    let mut played = Vec::new();
+    for index in (0..).take(files.lesson.steps.len()) {
+        let before = scene(Command::Step { index }).await?;
+        let after = match scene(Command::Solve).await {
+            // The step can depend on a solution that was removed.
+            Err(_) if files.lesson.student_copy => before.clone(),
+            after => after?,
+        };
+        played.push(PlayedStep { before, after });
+    }
+    Ok(played)
+}
+
+fn draw_step(number: u32, step: &Step, section: &Section, played: &PlayedStep, with_answers: bool) -> Html {
+    let renderer = ProseRenderer { legend: played.before.legend.clone(), on_node: None };
+    let shows_result = with_answers || matches!(step.ask, StepTask::Watch { .. } | StepTask::Do { .. });
+    let has_run = !matches!(step.ask, StepTask::Quiz { .. } | StepTask::Search { .. } | StepTask::Write { .. });
+    html! {
+        <section data-printed={section.id.clone()}>
+            <h2>{ format!("{number}. {}", section.title) }</h2>
+            <div class="prose">
+                { renderer.blocks(&section.body) }
+                if !section.goal.is_empty() { <p><b>{ t!("task-goal") }</b>{ " " }{ renderer.line(&section.goal) }</p> }
+            </div>
+            { for played.before.lesson.as_ref().map(|lesson| breaking(lesson, &Callback::noop())) }
+            { for played.before.lesson.as_ref().filter(|_| step.is_replayed()).map(controls) }
+            if has_run && shows_result {
+                { figure(&played.after, t!("print-after", number = number)) }
+            } else if has_run || step.frame.start.is_some() {
+                { figure(&played.before, t!("print-before", number = number)) }
+            }
+            { for section.question.as_ref().map(|asked| question(asked, step, &played.after, with_answers, &renderer)) }
+            if let (true, Some(("solution", moves))) = (with_answers, step.script()) {
+                <div class="prose solution"><b>{ t!("print-solution") }</b><ol>{ for moves.iter().map(draw_move) }</ol></div>
+            }
+            if shows_result { <div class="prose">{ renderer.blocks(&section.then) }</div> }
+        </section>
+    }
+}
+
+fn figure(scene: &Rc<Scene>, caption: String) -> Html {
+    // Each picture has its own clock, which stands still.
+    let frames = Frames::default();
+    frames.with_clock(|clock| clock.arrive(scene.clock.now_us, None));
+    html! {
+        <figure>
+            <div class="picture" inert=true>
+                <ContextProvider<Frames> context={frames}>
+                    <Cluster scene={scene.clone()} selected={None::<Selection>} on_select={Callback::noop()} on_action={Callback::noop()} />
+                </ContextProvider<Frames>>
+            </div>
+            <figcaption>{ format!("{caption} ({})", time(scene.clock.now_us as i64)) }</figcaption>
+        </figure>
+    }
+}
+
+fn question(question: &Question, step: &Step, after: &Scene, with_answers: bool, renderer: &ProseRenderer) -> Html {
+    let right = match (&step.ask, after.lesson.as_ref().map(|lesson| &lesson.task)) {
+        (StepTask::Quiz { right, .. }, _) => Some(right),
+        (_, Some(TaskView::Predict { verdict: Some(verdict), .. })) => Some(&verdict.correct_answer),
+        _ => None,
+    };
+    let answers = step.words().answers.into_iter().filter_map(|id| question.choice(&id)).map(|choice| {
+        let is_right = with_answers && right == Some(&choice.id);
+        html! {
+            <li data-right={is_right.then(|| choice.id.clone())}>
+                if is_right { <b>{ t!("print-right") }{ " " }</b> }
+                { renderer.line(&choice.text) }
+                if with_answers { <blockquote>{ renderer.blocks(&choice.why) }</blockquote> }
+            </li>
+        }
+    });
+    html! { <div class="prose paper-question"><b>{ renderer.line(&question.ask) }</b><ol>{ for answers }</ol></div> }
+}
+
+fn draw_move(step: &Move) -> Html {
+    let (text, code) = match step {
+        Move::Act(label) => (None, Some(label.clone())),
+        Move::RunForMs(ms) => (Some(t!("print-wait", us = ms * 1_000)), None),
+        Move::RunForUs(us) => (Some(t!("print-wait", us = *us)), None),
+        Move::RunEvents(count) => (Some(t!("print-events", n = *count)), None),
+        Move::RunUntil(condition) => (Some(t!("print-until")), Some(condition.0.to_string())),
+    };
+    html! { <li>{ text }{ " " }if let Some(code) = code { <code>{ code }</code> }</li> }
+}

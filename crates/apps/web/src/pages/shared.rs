@@ -1,0 +1,85 @@
+//! The pages for a run or a lesson that was shared as a link.
+
+use std::rc::Rc;
+
+use quorum_kernel::Text;
+use quorum_lesson_core::Bundle;
+use quorum_scene_core::i18n::say;
+use yew::{Html, Properties, component, html};
+
+use super::{
+    LessonPage, SandboxPage,
+    lesson::{lesson_failed, lesson_loading},
+    workbench::fallback_link,
+};
+use crate::{
+    components::{Crumb, Header},
+    hooks::{LessonFiles, LessonOrigin, Loaded, unpack, use_task, use_title},
+    route::Route,
+    t,
+};
+
+#[derive(Properties, PartialEq)]
+pub struct SharedPageProps {
+    /// The ID of the lesson in which the run was recorded, or `None` for the sandbox.
+    pub lesson: Option<String>,
+    /// The lesson's files, if the reader opened them from this device.
+    pub files: Option<LessonFiles>,
+    /// The link's payload: the compressed recording.
+    pub run: String,
+}
+
+/// Unpacks a shared run, and then opens it in its lesson or in the sandbox.
+#[component]
+pub fn SharedPage(props: &SharedPageProps) -> Html {
+    crate::hooks::use_translation();
+    let run = props.run.clone();
+    let unpacked = use_task((), async move { unpack(&run).await.map(Rc::<str>::from) });
+    use_title(&t!("shared-title"));
+    match (&unpacked, &props.lesson) {
+        (Loaded::Ready(run), None) => html! { <SandboxPage run={run.clone()} /> },
+        (Loaded::Ready(run), Some(id)) => {
+            html! { <LessonPage id={id.clone()} files={props.files.clone()} run={run.clone()} /> }
+        }
+        (Loaded::Loading, _) => html! {
+            <div class="notice"><Header crumb={None::<Crumb>} /><main role="status"><p>{ t!("shared-loading") }</p></main></div>
+        },
+        (Loaded::Failed(why), lesson) => html! {
+            <div class="notice">
+                <Header crumb={None::<Crumb>} />
+                <main>
+                    <h1>{ t!("shared-lost") }</h1>
+                    <p role="alert">{ say(why) }</p>
+                    <p class="line">{ fallback_link(props.files.as_ref().map(LessonFiles::route).or(lesson.clone().map(Route::Lesson))) }<a class="btn" href="#/">{ t!("all-lessons") }</a></p>
+                </main>
+            </div>
+        },
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct PackedPageProps {
+    /// The compressed lesson.
+    pub lesson: String,
+    /// The compressed recording, if the link has one.
+    pub run: Option<String>,
+}
+
+/// Unpacks a lesson that travels in its link.
+#[component]
+pub fn PackedPage(props: &PackedPageProps) -> Html {
+    crate::hooks::use_translation();
+    let payload = props.lesson.clone();
+    let files = use_task((), async move {
+        let json = unpack(&payload).await.map_err(|_| Text::new("lesson-bad-link"))?;
+        LessonFiles::unhosted(Rc::new(Bundle::new(json)), LessonOrigin::Link(payload))
+    });
+    match (files, props.run.clone()) {
+        (Loaded::Loading, _) => lesson_loading(),
+        (Loaded::Failed(why), _) => lesson_failed(&why),
+        (Loaded::Ready(files), None) => html! { <LessonPage id={files.id.clone()} files={files.clone()} /> },
+        (Loaded::Ready(files), Some(run)) => {
+            html! { <SharedPage lesson={files.id.clone()} files={files.clone()} {run} /> }
+        }
+    }
+}

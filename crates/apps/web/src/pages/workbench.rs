@@ -1,0 +1,430 @@
+//! The layout of every page with a run: a pane for text on the left, the stage in the middle, and the inspector on the
+//! right.
+
+use quorum_kernel::{NodeId, Text};
+use quorum_scene_core::{Caption, Command, OpenView, Scenario, Scene, ViewBody, ViolationView, i18n};
+use std::rc::Rc;
+use yew::{Callback, ContextProvider, Html, Properties, UseStateHandle, component, html, use_state_eq};
+
+use crate::{
+    components::{
+        Actions, Comparison, Crumb, Deferred, Details, Events, Explanations, Header, Share, StoryCaption, TimelineView,
+        Transport, column, departed, draw_icon, fault_list, headline, help_dialog, inspector, keys_dialog, meter_row,
+        property_list, replaced_toast, toast,
+    },
+    hooks::{LessonFiles, Session, use_inspected_node, use_keys, use_stable},
+    playback::{Frames, Turn},
+    query::{Layout, Query, use_query},
+    route::Route,
+    search::{SearchDialog, search_status},
+    setup::Variant,
+    stage::{Bubble, Cluster, is_crowded, use_moved_keys},
+    stage_props::Selection,
+    state::{AppAction, AppState, Dialog, Motion, Pane},
+    t,
+    teach::{CaptureDialog, CheckDialog, TeachDialog},
+    views::{
+        Axis, Lanes, RingView, SpaceTimeView, board, chart, consistency, is_simple_ring, open_tabs, request_buttons,
+        simple_ring, use_axis, view_tabs,
+    },
+};
+
+#[derive(Properties, PartialEq)]
+pub struct WorkbenchProps {
+    pub session: Session,
+    /// The open lesson, or `None` in the sandbox.
+    #[prop_or_default]
+    pub lesson: Option<LessonFiles>,
+    /// The name of the page.
+    pub crumb: Crumb,
+    /// The name and the icon of the left pane.
+    pub left_tab: (String, &'static str),
+    /// Whether a narrow screen shows the stage and the left pane together, instead of one at a time.
+    #[prop_or_default]
+    pub split: bool,
+    /// A fourth pane, for code.
+    #[prop_or_default]
+    pub workshop: Option<Html>,
+    /// Notes for the stage.
+    #[prop_or_default]
+    pub notes: Vec<Bubble>,
+    /// The variant that's chosen in the sandbox's form, for searches.
+    #[prop_or_default]
+    pub variant: Option<Variant>,
+    /// A link to show if the run can't be opened.
+    #[prop_or_default]
+    pub fallback: Option<Html>,
+    /// The content of the left pane.
+    pub children: Html,
+}
+
+/// A link to the lesson or the sandbox, for when the run can't be opened.
+pub fn fallback_link(lesson: Option<Route>) -> Html {
+    let (route, words) = match lesson {
+        None => (Route::Sandbox(None), t!("shared-sandbox")),
+        Some(route) => (route, t!("shared-lesson")),
+    };
+    html! { <a class="btn primary" href={route.href()}>{ words }</a> }
+}
+
+/// The three panes. A narrow screen shows one at a time, or the stage with one of the others below it.
+#[component]
+pub fn Workbench(props: &WorkbenchProps) -> Html {
+    crate::hooks::use_translation();
+    let session = &props.session;
+    let state = &session.state;
+    let pointed = use_state_eq(|| None::<Selection>);
+    let dismissed = use_state_eq(|| None::<Text>);
+    let axis = use_axis();
+    // The stage would forget these while another view is open.
+    let moved_keys = use_moved_keys(session.scene());
+    use_keys(session);
+    use_inspected_node(session);
+    let layout = use_query().layout.name().filter(|_| props.lesson.is_some());
+    let exit = layout
+        .and(props.lesson.as_ref())
+        .map(|files| files.route().href() + &Query { step: session.step_id(), ..Query::default() }.suffix());
+    let dispatch = state.dispatcher();
+    let on_dialog = use_stable(Callback::from(move |dialog| dispatch.dispatch(AppAction::Open(Some(dialog)))));
+    let pane = match state.pane {
+        Pane::Lesson => "lesson",
+        Pane::Code => "code",
+        Pane::Stage => "stage",
+        Pane::Inspector => "inspector",
+    };
+    let compared = session.scene().and_then(|scene| (!comparisons(&scene).is_empty()).then_some("true"));
+    html! {
+        <ContextProvider<Frames> context={session.frames.clone()}>
+            <div class="app" data-layout={layout} data-compared={compared} data-details={state.shows_details().to_string()} data-pane={pane} data-split={props.split.to_string()} data-playing={state.playing.to_string()}>
+                <Header crumb={Some(props.crumb.clone())} on_dialog={on_dialog.clone()} {exit} />
+                <main class="panes">
+                <aside class="left" aria-label={props.left_tab.0.clone()}>{ props.children.clone() }</aside>
+                { for props.workshop.clone() }
+                <section class="middle" aria-label={t!("stage")}>
+                    if let Some(scene) = session.scene() {
+                        if let Some(departure) = scene.departure.as_ref().filter(|departure| dismissed.as_ref() != Some(departure)) {
+                            { departed(departure, dismiss_departure(&dismissed, departure)) }
+                        }
+                        <p class="broke-line">{ for broke(&scene, state.playing).map(violation_text) }</p>
+                        { stage(session, &scene, &axis, &props.notes, moved_keys, &pointed) }
+                    } else if let Some(problem) = &state.problem {
+                        <div class="canvas waiting" role="alert"><p>{ i18n::say(&problem.text) }</p>{ for props.fallback.clone() }</div>
+                    } else {
+                        <div class="canvas waiting" role="status" data-loading=""><p>{ t!("engine-starting") }</p></div>
+                    }
+                </section>
+                <aside class="inspector" aria-label={t!("inspector")}>
+                    if let Some(scene) = session.scene().filter(|_| state.shows_inspector()) {
+                        { deferred(session, &scene, state_pane) }
+                        { deferred(session, &scene, events_pane) }
+                    }
+                </aside>
+                </main>
+                if !props.split { { tab_bar(session, &props.left_tab, props.workshop.is_some()) } }
+                if let Some(scene) = session.scene() { { live_region(&scene, state) } }
+                { dialog(props, layout == Layout::Lecture.name(), on_dialog).unwrap_or_default() }
+            </div>
+        </ContextProvider<Frames>>
+    }
+}
+
+/// The open dialog.
+fn dialog(props: &WorkbenchProps, is_lecture: bool, on_dialog: Callback<Dialog>) -> Option<Html> {
+    let open = props.session.state.dialog?;
+    let (session, lesson, dispatch) = (props.session.clone(), props.lesson.clone(), props.session.state.dispatcher());
+    let on_close = Callback::from(move |()| dispatch.dispatch(AppAction::Open(None)));
+    Some(match open {
+        Dialog::Keys => keys_dialog(is_lecture, &on_close),
+        Dialog::Help => help_dialog(&on_close),
+        Dialog::Search => {
+            html! { <SearchDialog scene={props.session.scene()?} {session} variant={props.variant.clone()} {on_close} /> }
+        }
+        Dialog::Share => html! { <Share {session} {lesson} {on_close} /> },
+        Dialog::Teach => html! { <TeachDialog {lesson} step={session.step_id()} {on_dialog} {on_close} /> },
+        Dialog::Check => html! { <CheckDialog bundle={lesson?.bundle} {on_close} /> },
+        Dialog::Capture => html! { <CaptureDialog {session} {on_close} /> },
+        // The lesson's page draws this one.
+        Dialog::HandIn => return None,
+    })
+}
+
+/// Dismisses the message that a replay differs from its recording.
+fn dismiss_departure(dismissed: &UseStateHandle<Option<Text>>, words: &Text) -> Callback<()> {
+    let (dismissed, words) = (dismissed.clone(), words.clone());
+    Callback::from(move |()| dismissed.set(Some(words.clone())))
+}
+
+fn stage(
+    session: &Session,
+    scene: &Rc<Scene>,
+    axis: &Axis,
+    notes: &[Bubble],
+    moved_keys: Vec<String>,
+    pointed: &UseStateHandle<Option<Selection>>,
+) -> Html {
+    let state = &session.state;
+    let with = |run: fn(&Session)| {
+        let session = session.clone();
+        Callback::from(move |()| run(&session))
+    };
+    let on_jump = {
+        let session = session.clone();
+        Callback::from(move |command| session.jump(command))
+    };
+    let on_select = {
+        let session = session.clone();
+        Callback::from(move |selected| session.select(selected))
+    };
+    let on_play = {
+        let session = session.clone();
+        Callback::from(move |playing| session.play(playing))
+    };
+    let on_speed = {
+        let session = session.clone();
+        Callback::from(move |speed| session.set_speed(speed))
+    };
+    let on_manual = {
+        let session = session.clone();
+        Callback::from(move |on| session.set_manual(on))
+    };
+    let on_details = {
+        let session = session.clone();
+        Callback::from(move |shown| session.show_details(shown))
+    };
+    // Compared runs need the space of the details.
+    let details = (scene.lesson.is_some() && comparisons(scene).is_empty()).then(|| Details {
+        beside: state.shows_details(),
+        below: state.pane == Pane::Inspector,
+        wanted: state.wants_details(),
+    });
+    let on_point = {
+        let pointed = pointed.clone();
+        Callback::from(move |at| pointed.set(at))
+    };
+    let dismiss = {
+        let state = state.clone();
+        Callback::from(move |()| state.dispatch(AppAction::Dismiss))
+    };
+    let seen = {
+        let state = state.clone();
+        Callback::from(move |()| state.dispatch(AppAction::Replaced(false)))
+    };
+    let on_view = {
+        let session = session.clone();
+        Callback::from(move |id| session.view(id))
+    };
+    let on_why = {
+        let session = session.clone();
+        Callback::from(move |event| {
+            session.ask_about(Command::Why { event });
+            // On a narrow screen, the answer is in another pane.
+            session.state.dispatch(AppAction::Show(Pane::Inspector));
+        })
+    };
+    let cluster = html! {
+        <Cluster scene={scene.clone()} selected={state.selected.clone()} pointed={(**pointed).clone()} notes={notes.to_vec()} moved_keys={moved_keys.clone()}
+            motion={state.motion()} {on_select} on_action={on_action(session)} on_answer={on_answer(session)} />
+    };
+    // At high speeds, a small cluster's messages would have arrived by the next frame.
+    let turn = (state.motion() == Motion::Story || state.playing && is_crowded(scene)).then_some(Turn::Next);
+    let cluster = html! { <Deferred {turn} draw={move |()| cluster.clone()} /> };
+    let draw_view = {
+        let (session, scene, axis) = (session.clone(), scene.clone(), axis.clone());
+        move |()| scene.view.iter().map(|view| open_view(&session, &scene, view, &axis, &moved_keys)).collect::<Html>()
+    };
+    let timeline = html! { <TimelineView scene={scene.clone()} axis={axis.clone()} on_jump={on_jump.clone()} /> };
+    let has_own_caption = scene.view.as_ref().is_some_and(|view| matches!(view.body, ViewBody::SpaceTime(_)));
+    let views = open_tabs(scene, state.shows_details());
+    let tab = (!views.is_empty()).then(|| format!("tab-{}", scene.view.as_ref().map_or("cluster", |view| &view.id)));
+    html! {
+        <>
+            { view_tabs(scene, &views, &on_view) }
+            <div class="canvas" id="view" role={tab.is_some().then_some("tabpanel")} aria-labelledby={tab}>
+                if scene.view.is_some() { <Deferred turn={state.playing.then_some(Turn::Next)} draw={draw_view} /> } else if comparisons(scene).is_empty() { { cluster } } else {
+                    <div class="compared">
+                        { column(scene, state.playing, cluster) }
+                        { for comparisons(scene).iter().enumerate().map(|(index, scenario)| html! {
+                            <Comparison key={scenario.protocol.clone()} {index} leader={session.clone()} scene={scene.clone()} scenario={scenario.clone()} />
+                        }) }
+                    </div>
+                }
+                { toast(state.problem.as_ref(), &dismiss) }
+                if state.replaced && state.problem.is_none() { { replaced_toast(&with(Session::reopen), &seen) } }
+            </div>
+            if !has_own_caption && scene.actions.is_none() && comparisons(scene).is_empty() {
+                <StoryCaption scene={scene.clone()} playing={state.playing} {on_why} />
+            }
+            if let Some(actions) = &scene.actions {
+                <Actions actions={actions.clone()} hidden={scene.actions_hidden} clock_faults={scene.clock.clock_faults} on_action={on_action(session)} {on_point} />
+            }
+            <div class="transport">
+                <Transport scene={scene.clone()} playing={state.playing} speed={state.speed} {on_play}
+                    on_forward={with(Session::forward)} {on_jump} {on_speed} {on_manual} {details} {on_details} />
+                <Deferred draw={move |()| timeline.clone()} />
+            </div>
+        </>
+    }
+}
+
+/// The property that the last event violated. `None` while time runs, because the message would disappear too soon to
+/// read it.
+fn broke(scene: &Scene, playing: bool) -> Option<&ViolationView> {
+    scene.broke.as_ref().filter(|_| !playing)
+}
+
+fn violation_text(broke: &ViolationView) -> String {
+    t!("broke-here", property = broke.property.clone(), detail = broke.detail.clone())
+}
+
+/// The clusters that run next to this one in a comparison.
+fn comparisons(scene: &Scene) -> &[Scenario] {
+    scene.lesson.as_ref().map_or(&[], |lesson| &lesson.comparisons)
+}
+
+/// The view that's open instead of the cluster: its description, its findings and its content.
+fn open_view(session: &Session, scene: &Rc<Scene>, view: &OpenView, axis: &Axis, moved_keys: &[String]) -> Html {
+    let on_request = {
+        let session = session.clone();
+        Callback::from(move |label| session.act_and_play(label))
+    };
+    html! {
+        <div class="view-panel" tabindex="0" data-open-view={view.id.clone()}>
+            if !comparisons(scene).is_empty() { <p class="about"><b>{ t!("comparison-view", protocol = i18n::say(&scene.title)) }</b></p> }
+            <p class="about">{ i18n::say(&view.about) }</p>
+            { for view.findings.iter().map(|finding| html! {
+                <p class={if finding.faulty { "finding faulty" } else { "finding" }}>
+                    { draw_icon(if finding.faulty { "drop" } else { "check" }) }<span>{ i18n::say(&finding.words) }</span>
+                </p>
+            }) }
+            { match &view.body {
+                ViewBody::SpaceTime(diagram) => html! { <SpaceTimeView session={session.clone()} scene={scene.clone()} diagram={diagram.clone()} /> },
+                ViewBody::Lanes(lanes) => html! { <Lanes scene={scene.clone()} lanes={lanes.clone()} axis={axis.clone()} motion={session.state.motion()} /> },
+                ViewBody::Board(table) => board(scene, table),
+                ViewBody::Ring(ring) if !session.state.shows_details() && is_simple_ring(ring) => simple_ring(scene, ring, moved_keys, &on_answer(session)),
+                ViewBody::Ring(ring) => html! { <RingView ring={ring.clone()} /> },
+                ViewBody::Chart(bars) => chart(bars),
+            } }
+            { request_buttons(scene, &on_request) }
+            { consistency(&view.models) }
+        </div>
+    }
+}
+
+fn on_action(session: &Session) -> Callback<String> {
+    let session = session.clone();
+    Callback::from(move |label| session.act(label))
+}
+
+fn on_answer(session: &Session) -> Callback<NodeId> {
+    let session = session.clone();
+    Callback::from(move |node| session.answer(node))
+}
+
+fn on_ask(session: &Session) -> Callback<Command> {
+    let session = session.clone();
+    Callback::from(move |command| session.ask_about(command))
+}
+
+fn deferred(session: &Session, scene: &Rc<Scene>, draw: fn(&Session, &Rc<Scene>) -> Html) -> Html {
+    let (session, scene) = (session.clone(), scene.clone());
+    html! { <Deferred draw={Callback::from(move |()| draw(&session, &scene))} /> }
+}
+
+/// The inspector's upper half: a node's state, the faults and the properties.
+fn state_pane(session: &Session, scene: &Rc<Scene>) -> Html {
+    let on_inspect = {
+        let session = session.clone();
+        Callback::from(move |node| session.inspect(node))
+    };
+    let back = {
+        let session = session.clone();
+        move |_| session.show_details(false)
+    };
+    html! {
+        <div class="inspector-state" data-explaining={scene.why.is_some().to_string()}>
+            if scene.lesson.is_some() {
+                <section class="narrow-only"><button class="btn small" onclick={back}>{ draw_icon("chevron-left") }{ t!("details-back") }</button></section>
+            }
+            if session.search.step().is_none() { { search_status(session, scene) } }
+            { inspector(scene, &on_inspect, &on_action(session)) }
+            { fault_list(scene, &on_action(session)) }
+            { deferred(session, scene, properties) }
+            if scene.scenario.program.is_none() { { search_button(session) } }
+        </div>
+    }
+}
+
+fn properties(session: &Session, scene: &Rc<Scene>) -> Html {
+    property_list(&scene.properties, &on_ask(session).reform(|property| Command::WhyFalse { property }))
+}
+
+/// The inspector's lower half: answers to questions, the events and their cost.
+fn events_pane(session: &Session, scene: &Rc<Scene>) -> Html {
+    let on_seek = {
+        let session = session.clone();
+        Callback::from(move |event| session.jump(Command::Seek { event }))
+    };
+    let on_jump = {
+        let session = session.clone();
+        Callback::from(move |command| session.jump(command))
+    };
+    let on_close = {
+        let session = session.clone();
+        Callback::from(move |()| {
+            session.ask_about(Command::DismissExplanation);
+            // If only the question opened the details, they close with its answer.
+            if !session.state.wants_details() {
+                session.state.dispatch(AppAction::Show(Pane::Stage));
+            }
+        })
+    };
+    html! {
+        <>
+            <Explanations scene={scene.clone()} {on_jump} {on_close} />
+            // A learner who only asked why doesn't need the labels of all events.
+            if session.state.wants_details() || !session.state.shows_details() {
+                <Events scene={scene.clone()} motion={session.state.motion()} {on_seek} on_action={on_action(session)} on_ask={on_ask(session)} />
+                { deferred(session, scene, |_, scene| meter_row(&scene.meters)) }
+            }
+        </>
+    }
+}
+
+/// The button that opens the search for violations.
+fn search_button(session: &Session) -> Html {
+    let state = session.state.clone();
+    let onclick = move |_| state.dispatch(AppAction::Open(Some(Dialog::Search)));
+    html! {
+        <section>
+            <button class="btn small" data-action="search" {onclick}>{ draw_icon("search") }{ t!("search-open") }</button>
+        </section>
+    }
+}
+
+/// The bar at the bottom of a narrow screen, which switches between the panes.
+fn tab_bar(session: &Session, left: &(String, &'static str), has_code: bool) -> Html {
+    let tab = |pane: Pane, icon: &'static str, words: String| {
+        let state = session.state.clone();
+        let current = (state.pane == pane).then_some("page");
+        html! {
+            <button aria-current={current} onclick={move |_| state.dispatch(AppAction::Show(pane))}>{ draw_icon(icon) }{ words }</button>
+        }
+    };
+    html! {
+        <nav class="tab-bar narrow-only" aria-label={t!("panes")}>
+            { tab(Pane::Lesson, left.1, left.0.clone()) }
+            if has_code { { tab(Pane::Code, "client", t!("code")) } }
+            { tab(Pane::Stage, "cluster", t!("stage")) }
+            { tab(Pane::Inspector, "inspect", t!("inspector")) }
+        </nav>
+    }
+}
+
+/// Tells screen readers the caption. While time runs, only the captions that Play rests for leave time to speak.
+fn live_region(scene: &Scene, state: &AppState) -> Html {
+    let Caption { lead, detail, rests, continues_beat, .. } = &scene.caption;
+    let is_setup = scene.lesson.as_ref().is_some_and(|lesson| lesson.at_start);
+    let is_announced = !is_setup && (!state.playing || state.motion() == Motion::Story && *rests && !continues_beat);
+    let announcement = [headline(lead)].into_iter().chain(detail.iter().map(i18n::say)).collect::<Vec<_>>().join(". ");
+    html! { <p class="sr" role="status" aria-live="polite" data-live="">{ if is_announced { announcement.as_str() } else { "" } }</p> }
+}

@@ -1,0 +1,187 @@
+//! Decides where Play rests so that the reader can keep up, and where it stops.
+
+use quorum_kernel::Text;
+use quorum_scene_core::{Caption, Command, Scene, TaskView, i18n::say};
+
+use crate::typography::word_count;
+
+// All times are real milliseconds at the default speed.
+
+/// The longest rest for a caption.
+const READING_MS_MAX: f64 = 3_000.0;
+/// The rest for an event that continues a beat or repeats a caption. The reader already knows its sentence.
+const GLANCE_MS: f64 = 550.0;
+/// How much of its rest a caption gets if only its names or numbers are new.
+const SIMILAR_SHARE: f64 = 0.6;
+/// How many captions the reader is assumed to remember.
+const REMEMBERED: usize = 16;
+/// The rest for each new note of a lesson.
+const NOTE_MS: f64 = 3_500.0;
+
+/// What Play does after a scene has arrived.
+#[derive(Debug, PartialEq)]
+pub enum Pace {
+    Rest { ms: f64 },
+    Stop,
+}
+
+/// What the reader has already seen.
+#[derive(Default)]
+pub struct Pacing {
+    event: u32,
+    /// The last captions that Play rested for, oldest first.
+    read: Vec<Vec<Text>>,
+    /// The IDs of the notes on the stage.
+    notes: Vec<String>,
+    /// The open step of the lesson, and whether its task is complete.
+    step: Option<(u32, bool)>,
+    /// The event at which Play has to stop, such as the end of a run that a search found.
+    pub last_event: Option<u32>,
+    /// Whether Play stops as soon as there's a new caption to read.
+    pub one_beat: bool,
+    /// The event at which the open step was completed.
+    completed_at: Option<u32>,
+}
+
+impl Pacing {
+    /// Keeps the clock's commands from skipping [`Self::last_event`], and forgets that event if the run changes.
+    pub fn limit(&mut self, command: Command, from_clock: bool) -> Command {
+        match command {
+            Command::Advance { .. } if from_clock && (self.one_beat || self.last_event.is_some()) => {
+                return Command::Forward;
+            }
+            Command::Advance { .. }
+            | Command::Forward
+            | Command::Back
+            | Command::Attempt
+            | Command::Seek { .. }
+            | Command::SeekTime { .. }
+            | Command::Inspect { .. }
+            | Command::View { .. }
+            | Command::Diagram(_) => {}
+            _ => self.last_event = None,
+        }
+        command
+    }
+
+    pub fn is_before_result(&self) -> bool {
+        self.completed_at.is_some_and(|completed| self.event < completed)
+    }
+
+    /// Takes in the next scene. `story` says whether Play runs in story mode.
+    pub fn after(&mut self, scene: &Scene, story: bool) -> Pace {
+        let lesson = scene.lesson.as_ref();
+        let notes = lesson.map_or(&[][..], |lesson| &lesson.notes);
+        let new_notes: Vec<_> = notes.iter().filter(|note| !self.notes.contains(&note.id)).collect();
+        // If the learner only watches, a rest is enough. A stop would look like the end of the run.
+        let acts = lesson.is_some_and(|lesson| matches!(lesson.task, TaskView::Reach { .. } | TaskView::Break { .. }));
+        let note_stops = (acts || !story) && new_notes.iter().any(|note| note.pause);
+        let step = lesson.map(|lesson| (lesson.step, is_complete(&lesson.task)));
+        let completes_step = step != self.step && step.is_some_and(|(_, complete)| complete);
+        let ends = self.last_event.take_if(|last| scene.clock.event >= *last).is_some()
+            || scene.broke.is_some() && self.event != scene.clock.event;
+        let reading = if self.event == scene.clock.event { 0.0 } else { reading_ms(&scene.caption) };
+        let starts_beat = reading > 0.0 && !scene.caption.continues_beat || !new_notes.is_empty();
+        if step != self.step || scene.clock.event < self.event {
+            self.read.clear();
+        }
+        let reading = if reading > 0.0 { self.remember(&scene.caption, reading) } else { 0.0 };
+        if step != self.step {
+            self.completed_at = completes_step.then_some(scene.clock.event);
+        }
+
+        (self.event, self.step) = (scene.clock.event, step);
+        self.notes = notes.iter().map(|note| note.id.clone()).collect();
+        if note_stops || completes_step || ends || self.one_beat && starts_beat {
+            return Pace::Stop;
+        }
+        Pace::Rest { ms: reading + new_notes.len() as f64 * NOTE_MS }
+    }
+
+    /// Remembers a caption that takes `ms` to read. Returns less if the reader has just read the same one, as in a retry,
+    /// or the same sentence about other nodes.
+    fn remember(&mut self, Caption { lead, .. }: &Caption, ms: f64) -> f64 {
+        let words = |lead: &[Text]| lead.iter().map(say).collect::<String>();
+        let is_similar = |read: &&Vec<Text>| read.iter().map(|text| &text.id).eq(lead.iter().map(|text| &text.id));
+        let is_same = self.read.iter().filter(is_similar).map(|read| words(read) == words(lead)).max();
+        let ms = match is_same {
+            Some(true) => GLANCE_MS,
+            Some(false) => (ms * SIMILAR_SHARE).max(GLANCE_MS),
+            None => ms,
+        };
+        self.read.drain(..self.read.len().saturating_sub(REMEMBERED - 1));
+        self.read.push(lead.clone());
+        ms
+    }
+}
+
+/// How long Play rests for a caption.
+pub fn reading_ms(caption: &Caption) -> f64 {
+    if !caption.rests {
+        return 0.0;
+    }
+    if caption.continues_beat {
+        return GLANCE_MS;
+    }
+    let words: usize = caption.lead.iter().chain(&caption.detail).map(|text| word_count(&say(text))).sum();
+    (600.0 + 120.0 * words as f64).min(READING_MS_MAX)
+}
+
+fn is_complete(task: &TaskView) -> bool {
+    match task {
+        TaskView::Watch { reached } | TaskView::Do { reached, .. } | TaskView::Reach { reached, .. } => *reached,
+        TaskView::Predict { verdict, .. } => verdict.is_some(),
+        TaskView::Break { violated, .. } => violated.is_some(),
+        TaskView::Quiz { .. } | TaskView::Search { .. } | TaskView::Write => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use quorum_scene_core::{LessonSource, Reply};
+
+    use super::*;
+
+    /// Plays the first election until Play stops. Returns the scene there, and the number of rests on the way.
+    fn play(mut pacing: Pacing) -> (Scene, usize) {
+        let json = include_str!("../../../../../lessons/raft-election/lesson.json");
+        let (mut lab, mut rests) = (crate::engine::raft_engine(), 0);
+        lab.handle(Command::OpenLesson(LessonSource::new("raft-election", json))).expect("it opens");
+        for _ in 0..100 {
+            let scene = lab.handle(Command::Forward).ok().and_then(Reply::into_scene).expect("a scene");
+            match pacing.after(&scene, true) {
+                Pace::Stop => return (scene, rests),
+                Pace::Rest { ms } => rests += usize::from(ms > 0.0),
+            }
+        }
+        panic!("Play never stops");
+    }
+
+    #[test]
+    fn play_rests_for_captions_and_stops_at_the_goal() {
+        let (scene, rests) = play(Pacing::default());
+        assert!(scene.lesson.is_some_and(|lesson| lesson.settled));
+        assert!(rests >= 6, "{rests}");
+    }
+
+    #[test]
+    fn a_repeated_caption_gets_a_glance_unless_the_reader_went_back() {
+        let (mut scene, _) = play(Pacing { one_beat: true, ..Pacing::default() });
+        let (mut pacing, ms) = (Pacing::default(), reading_ms(&scene.caption));
+        assert!(ms > GLANCE_MS);
+        scene.lesson = None;
+        for (event, ms) in [(1, ms), (2, GLANCE_MS), (1, ms)] {
+            scene.clock.event = event;
+            assert_eq!(pacing.after(&scene, true), Pace::Rest { ms });
+        }
+        scene.clock.event = 2;
+        scene.caption.lead[0] = Text::new(scene.caption.lead[0].id.as_str()).with("node", "n1").with("term", 2_u32);
+        assert_eq!(pacing.after(&scene, true), Pace::Rest { ms: ms * SIMILAR_SHARE });
+    }
+
+    #[test]
+    fn play_can_stop_earlier() {
+        assert_eq!(play(Pacing { one_beat: true, ..Pacing::default() }).0.clock.event, 1);
+        assert_eq!(play(Pacing { last_event: Some(3), ..Pacing::default() }).0.clock.event, 3);
+    }
+}

@@ -1,0 +1,84 @@
+//! The query of a lesson's address, which says how to show the lesson: `?step=crash&embed`.
+
+/// How a lesson is shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Layout {
+    #[default]
+    Normal,
+    /// For a projector. All steps are open, and no progress is saved.
+    Lecture,
+    /// For a frame in another site.
+    Embed,
+    /// All steps on paper.
+    Handout,
+    /// The same with answers and solutions.
+    AnswerKey,
+}
+
+impl Layout {
+    const NAMED: [(Self, &str); 4] = [
+        (Self::Lecture, "lecture"),
+        (Self::Embed, "embed"),
+        (Self::Handout, "handout"),
+        (Self::AnswerKey, "answer-key"),
+    ];
+
+    /// Its name in the address.
+    pub fn name(self) -> Option<&'static str> {
+        Self::NAMED.iter().find(|(layout, _)| *layout == self).map(|(_, name)| *name)
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Query {
+    /// The ID of the step to open.
+    pub step: Option<String>,
+    pub layout: Layout,
+}
+
+impl Query {
+    /// Reads the query of the part of an address that names the page. Ignores unknown parameters.
+    pub fn parse(address: &str) -> Self {
+        let page = address.split_once("#/").map_or(address, |(_, fragment)| fragment);
+        let (_, query) = page.split('#').next().and_then(|page| page.split_once('?')).unwrap_or_default();
+        let step =
+            query.split('&').find_map(|part| part.strip_prefix("step=")).filter(|id| quorum_lesson_core::is_id(id));
+        let has = |name| query.split('&').any(|part| part.split('=').next() == Some(name));
+        let layout = Layout::NAMED.into_iter().find(|(_, name)| has(*name)).unwrap_or_default().0;
+        Self { step: step.map(str::to_owned), layout }
+    }
+
+    /// The text to append to an address.
+    pub fn suffix(&self) -> String {
+        match (&self.step, self.layout.name()) {
+            (Some(step), Some(layout)) => format!("?step={step}&{layout}"),
+            (Some(step), None) => format!("?step={step}"),
+            (None, Some(layout)) => format!("?{layout}"),
+            (None, None) => String::new(),
+        }
+    }
+}
+
+/// The query of the current address.
+#[yew::hook]
+pub fn use_query() -> Query {
+    yew::use_context().unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn both_forms_of_an_address_can_have_a_query() {
+        let query = Query { step: Some("b".to_owned()), layout: Layout::Embed };
+        for address in
+            ["lessons/a/?step=b&embed", "lessons/a/?utm=1&embed=1&step=b#top", "?lecture#/lesson/a?step=b&embed"]
+        {
+            assert_eq!(Query::parse(address), query, "{address}");
+        }
+        assert_eq!(Query::parse(&query.suffix()), query);
+        assert_eq!(Query::parse("lessons/a/?step=b#/lesson/c"), Query::default());
+        assert_eq!(Query::parse("?step=<b>"), Query::default());
+    }
+}

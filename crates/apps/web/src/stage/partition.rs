@@ -1,0 +1,155 @@
+//! Which parts of the cluster can't reach each other.
+
+use quorum_kernel::{CompactSort, NodeId};
+use quorum_scene_core::LinkView;
+
+/// The sides of a network partition. A cluster that isn't partitioned has one side.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Partition {
+    /// The nodes of each side, sorted. Clients that reach servers on several sides aren't on any side.
+    pub sides: Vec<Vec<NodeId>>,
+}
+
+impl Partition {
+    /// A cluster that isn't partitioned.
+    pub fn none(nodes: &[NodeId]) -> Self {
+        Self { sides: vec![nodes.to_vec()] }
+    }
+
+    /// Groups the servers that can still reach each other, and adds each client to the servers that it reaches.
+    pub fn of(nodes: &[NodeId], links: &[LinkView]) -> Self {
+        let (mut clients, mut servers): (Vec<NodeId>, Vec<NodeId>) = nodes.iter().partition(|id| id.is_client());
+        // If there are only clients, they talk to each other as servers do.
+        if servers.is_empty() {
+            core::mem::swap(&mut clients, &mut servers);
+        }
+        let mut sides: Vec<Vec<NodeId>> = servers.into_iter().map(|id| vec![id]).collect();
+        let open = || links.iter().filter(|link| !(link.cut_ab && link.cut_ba));
+        for link in open() {
+            let side = |id| sides.iter().position(|side| side.contains(&id));
+            if let (Some(one), Some(other)) = (side(link.a), side(link.b))
+                && one != other
+            {
+                let moved = sides.remove(one.max(other));
+                sides[one.min(other)].extend(moved);
+            }
+        }
+        let servers = sides.clone();
+        for client in clients {
+            let reaches = |side: &Vec<NodeId>| {
+                let other_end = |link: &LinkView| if link.a == client { link.b } else { link.a };
+                open().any(|link| (link.a == client || link.b == client) && side.contains(&other_end(link)))
+            };
+            let mut reached = servers.iter().enumerate().filter(|(_, side)| reaches(side)).map(|(index, _)| index);
+            match (reached.next(), reached.next()) {
+                (Some(only), None) => sides[only].push(client),
+                (None, _) => sides.push(vec![client]),
+                (Some(_), Some(_)) => {}
+            }
+        }
+        sides.iter_mut().for_each(|side| side.compact_sort());
+        sides.compact_sort();
+        Self { sides }
+    }
+
+    /// The index of a node's side. `None` for clients that reach several sides.
+    pub fn side_of(&self, id: NodeId) -> Option<usize> {
+        self.sides.iter().position(|side| side.contains(&id))
+    }
+
+    /// The labels of the actions that move a node to the other side. `None` unless there are exactly two sides.
+    pub fn crossing(&self, id: NodeId, links: &[LinkView]) -> Option<Vec<String>> {
+        let own = self.side_of(id).filter(|_| self.sides.len() == 2)?;
+        let label = |link: &LinkView| {
+            let (_, other) = [(link.a, link.b), (link.b, link.a)].into_iter().find(|(end, _)| *end == id)?;
+            let verb = match self.side_of(other)? == own {
+                true if link.cut_ab && link.cut_ba => return None,
+                true => "cut",
+                false => "heal",
+            };
+            Some(format!("{verb} {}|{}", link.a, link.b))
+        };
+        Some(links.iter().filter_map(label).collect())
+    }
+
+    /// Swaps two sides if that leaves more nodes on the side where they were `before`.
+    pub fn aligned_with(mut self, before: &Self) -> Self {
+        if let ([first, second], [_, _]) = (&self.sides[..], &before.sides[..]) {
+            let were_on = |nodes: &[NodeId], side| nodes.iter().filter(|id| before.side_of(**id) == Some(side)).count();
+            if were_on(first, 1) + were_on(second, 0) > were_on(first, 0) + were_on(second, 1) {
+                self.sides.reverse();
+            }
+        }
+        self
+    }
+
+    /// Whether the ends of a link are on different sides.
+    pub fn separates(&self, link: &LinkView) -> bool {
+        matches!((self.side_of(link.a), self.side_of(link.b)), (Some(a), Some(b)) if a != b)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A cluster with five servers and a client. The links in `cuts`, such as `n1|n2`, are cut both ways.
+    fn cluster(cuts: &[&str]) -> (Partition, Vec<LinkView>) {
+        let nodes: Vec<NodeId> = (1..=5).map(NodeId::server).chain([NodeId::client(1)]).collect();
+        let pairs = nodes.iter().enumerate().flat_map(|(index, a)| nodes[index + 1..].iter().map(|b| (*a, *b)));
+        let links: Vec<LinkView> = pairs
+            .map(|(a, b)| {
+                let cut = cuts.contains(&format!("{a}|{b}").as_str());
+                LinkView { a, b, cut_ab: cut, cut_ba: cut }
+            })
+            .collect();
+        (Partition::of(&nodes, &links), links)
+    }
+
+    fn names(partition: &Partition) -> Vec<String> {
+        let names = |side: &Vec<NodeId>| side.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
+        partition.sides.iter().map(names).collect()
+    }
+
+    fn partition(cuts: &[&str]) -> Vec<String> {
+        names(&cluster(cuts).0)
+    }
+
+    const THREE_AND_TWO: [&str; 6] = ["n1|n4", "n1|n5", "n2|n4", "n2|n5", "n3|n4", "n3|n5"];
+
+    #[test]
+    fn crossing_only_changes_links_that_have_to_change() {
+        let (partition, links) = cluster(&[&THREE_AND_TWO[..], &["n1|n2"]].concat());
+        let labels = partition.crossing(NodeId::server(1), &links).expect("there are two sides");
+        assert_eq!(labels, ["cut n1|n3", "heal n1|n4", "heal n1|n5"]);
+        assert_eq!(partition.crossing(NodeId::client(1), &links), None, "it reaches both sides");
+        let (whole, links) = cluster(&[]);
+        assert_eq!(whole.crossing(NodeId::server(1), &links), None);
+    }
+
+    #[test]
+    fn the_other_servers_stay_on_their_sides_when_n1_crosses() {
+        let (after, _) = cluster(&["n1|n2", "n1|n3", "n2|n4", "n2|n5", "n3|n4", "n3|n5"]);
+        assert_eq!(names(&after.aligned_with(&cluster(&THREE_AND_TWO).0)), ["n2 n3", "n1 n4 n5"]);
+    }
+
+    #[test]
+    fn a_few_cut_links_are_not_a_partition() {
+        assert_eq!(partition(&[]), ["n1 n2 n3 n4 n5 c1"]);
+        assert_eq!(partition(&["n1|n2", "n1|n3", "n4|n5"]), ["n1 n2 n3 n4 n5 c1"]);
+    }
+
+    #[test]
+    fn a_client_is_only_on_a_side_if_it_reaches_no_other() {
+        let cuts = ["n1|n2", "n1|n3", "n1|n4", "n2|n5", "n3|n5", "n4|n5"];
+        assert_eq!(partition(&cuts), ["n1 n5", "n2 n3 n4"]);
+        let with_client = [&cuts[..], &["n1|c1", "n5|c1"]].concat();
+        assert_eq!(partition(&with_client), ["n1 n5", "n2 n3 n4 c1"]);
+    }
+
+    #[test]
+    fn an_isolated_node_has_its_own_side() {
+        assert_eq!(partition(&["n1|n3", "n2|n3", "n3|n4", "n3|n5", "n3|c1"]), ["n1 n2 n4 n5 c1", "n3"]);
+        assert_eq!(partition(&["n1|c1", "n2|c1", "n3|c1", "n4|c1", "n5|c1"]), ["n1 n2 n3 n4 n5", "c1"]);
+    }
+}

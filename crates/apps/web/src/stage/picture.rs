@@ -1,0 +1,345 @@
+//! The layout of one scene. It places everything that depends on where other things are.
+//!
+//! Each thing avoids the ones before it: nodes, vote counts, captions, cut links, messages, notes, labels of messages.
+
+use std::collections::BTreeMap;
+
+use quorum_kernel::{CompactSort, NodeId, Text};
+use quorum_scene_core::{Fate, FlightView, LinkView, Scene, i18n::say};
+
+use crate::{stage_props::Selection, state::Motion};
+
+use super::{
+    bubble::Bubble,
+    callout::{SHEET_BELOW, place_callout},
+    caption::{Caption, place_captions},
+    flight::label_widths,
+    geometry::{Point, Rect, point},
+    labels::{self, LabelRequest, LabelRule, Spots},
+    layout::Layout,
+    link::CutMark,
+    node::pill_rect,
+    partition::Partition,
+    route::{Route, RoutedFlight, position},
+    tally,
+    text::text_width,
+    tracks::{Tracks, progress},
+    tray,
+    wall::side_counts,
+};
+
+/// More messages than this are a crowd. They fly straight, and only the next few to arrive have labels and trails.
+pub const CROWD_ABOVE: usize = 40;
+/// How many messages of a crowd can have labels.
+const LABELS_WHEN_CROWDED: usize = 6;
+/// How many lost messages have labels. The latest ones do, the others are only in the event list.
+const LOST_LABELS_MAX: usize = 3;
+/// With more cut links than this, their marks have no text.
+const CUT_WORDS_MAX: usize = 4;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Picture {
+    pub layout: Layout,
+    pub motion: Motion,
+    node_texts: Option<NodeTexts>,
+    /// The marks of cut links, by their ends.
+    pub cuts: BTreeMap<(NodeId, NodeId), CutMark>,
+    /// The messages that have elements of their own.
+    pub flights: Vec<RoutedFlight>,
+    /// The other messages. While Play runs, they're too many or too fast to read.
+    pub swarm: Vec<RoutedFlight>,
+    /// The places of the messages' labels, by message ID.
+    pub spots: Spots,
+    /// The track of each message.
+    pub tracks: Tracks,
+    /// The keys, on a ring or below the captions.
+    pub keys: Vec<KeyMark>,
+    /// The places of the notes that fit on the stage, by ID.
+    pub notes: BTreeMap<String, Rect>,
+    /// The boxes of all text that doesn't move.
+    pub texts: Vec<Rect>,
+}
+
+/// The text that says what the nodes are doing, at its places.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodeTexts {
+    pub captions: BTreeMap<NodeId, Caption>,
+    /// The area of the vote counts.
+    pub tally: Option<Rect>,
+}
+
+impl NodeTexts {
+    /// Avoids the boxes in `texts`, and adds its own.
+    fn new(scene: &Scene, layout: &Layout, texts: &mut Vec<Rect>) -> Self {
+        let tally = tally::room(&scene.tallies, layout, texts);
+        texts.extend(tally);
+        let obstacles: Vec<Rect> = shapes(layout).chain(texts.iter().copied()).collect();
+        let captions = place_captions(&scene.nodes, layout, &obstacles);
+        texts.extend(captions.values().map(|caption| caption.rect));
+        Self { captions, tally }
+    }
+}
+
+/// A key at its place.
+#[derive(Clone, Debug, PartialEq)]
+pub struct KeyMark {
+    pub name: String,
+    pub at: Point,
+    /// Whether there's room for its name.
+    pub is_named: bool,
+}
+
+impl Picture {
+    /// Lays out a scene on a stage of this size. Moves as little as possible compared to the previous layout, `before`.
+    pub fn new(
+        scene: &Scene,
+        notes: &[Bubble],
+        size: Point,
+        selected: Option<&Selection>,
+        motion: Motion,
+        before: Option<&Self>,
+    ) -> Self {
+        let ids: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();
+        let mut partition = Partition::of(&ids, &scene.links);
+        if let Some(before) = before {
+            partition = partition.aligned_with(&before.layout.partition);
+        }
+        let layout = Layout::new(&ids, &scene.arrangement, &partition, size);
+        let bounds = layout.bounds();
+        let mut texts = fixed_texts(scene, &layout);
+        let mut keys = keys_on_ring(&layout, &mut texts);
+        let swarms = motion == Motion::Fast || motion == Motion::Story && is_crowded(scene);
+        // A swarm doesn't avoid any text. If nothing else has to, the text can be placed when it's drawn.
+        let has_trays = ids.iter().any(|id| !layout.bucket(*id).is_empty());
+        let is_needed = has_trays || !(swarms && is_crowded(scene) && notes.is_empty());
+        let node_texts = is_needed.then(|| NodeTexts::new(scene, &layout, &mut texts));
+        keys.extend(node_texts.iter().flat_map(|placed| keys_in_trays(&layout, &placed.captions)));
+        // In this order, a key's element stays where it is, so that it can glide to another server.
+        keys.compact_sort_by_key(|key| key.name.clone());
+        let cuts = cut_marks(scene, &layout, &mut texts);
+        let path_length = |flight: &FlightView| {
+            layout.path(flight.from, flight.to, 0).map_or(0.0, |path| (path.end - path.start).length())
+        };
+        let none = Tracks::default();
+        let tracks = match motion {
+            Motion::Fast => none,
+            _ => before.map_or(&none, |before| &before.tracks).next(&scene.flights, path_length),
+        };
+        // Messages are sorted by link, so neighbors often have the same path.
+        let (mut last_way, mut path) = (None, None);
+        let (mut flights, mut swarm) = (Vec::new(), Vec::new());
+        for (index, flight) in scene.flights.iter().enumerate() {
+            let way = (flight.from, flight.to, tracks.of(index));
+            if last_way.replace(way) != Some(way) {
+                path = layout.path(way.0, way.1, way.2);
+            }
+            let Some(path) = path else { continue };
+            if swarms && !is_selected(flight, selected) {
+                swarm.push((flight.clone(), Route::straight(path)));
+            } else if is_crowded(scene) {
+                flights.push((flight.clone(), Route::straight(path)));
+            } else {
+                flights.push((flight.clone(), Route::new(path, stops(scene, flight), &texts, &bounds)));
+            }
+        }
+        let mut picture = Self {
+            layout,
+            motion,
+            node_texts,
+            cuts,
+            flights,
+            swarm,
+            spots: Spots::new(),
+            tracks,
+            keys,
+            notes: BTreeMap::new(),
+            texts,
+        };
+        // Notes and labels only keep their places while the nodes do.
+        let before = before.filter(|before| before.layout == picture.layout);
+        for note in notes {
+            let old = before.and_then(|before| before.notes.get(&note.id).copied());
+            let rect = old.filter(|rect| rect.covers(&picture.texts) < 1.0).or_else(|| picture.place_note(scene, note));
+            picture.texts.extend(rect);
+            picture.notes.extend(rect.map(|rect| (note.id.clone(), rect)));
+        }
+        picture.spots = picture.place_labels(scene, selected, before.map(|before| &before.spots));
+        picture
+    }
+
+    pub fn node_texts(&self, scene: &Scene) -> NodeTexts {
+        self.node_texts.clone().unwrap_or_else(|| NodeTexts::new(scene, &self.layout, &mut self.texts.clone()))
+    }
+
+    /// A place near the note's target that doesn't cover any text. Without one, the note is only in the lesson pane.
+    fn place_note(&self, scene: &Scene, note: &Bubble) -> Option<Rect> {
+        if self.layout.size.x < SHEET_BELOW {
+            return None;
+        }
+        let now = scene.clock.now_us as f64;
+        let (stage, size, clear) = (self.layout.bounds(), note.size(), self.keep_clear(scene, now));
+        let anchor = note.target(scene).and_then(|target| self.anchor(&target, now));
+        let is_free = |rect: &Rect| rect.covers(&self.texts) < 1.0;
+        let anywhere = || {
+            let near = anchor.unwrap_or(point(0.0, stage.height));
+            let cost = |rect: &Rect| rect.covers(&clear) + (rect.nearest(near) - near).length();
+            let grid = (0..21 * 21)
+                .map(|index| point(f64::from(index % 21) * stage.width, f64::from(index / 21) * stage.height) * 0.05);
+            let rects = grid.map(|at| Rect::around(at, size.x, size.y).pushed_into(&stage));
+            let off_target = |rect: &Rect| anchor.is_none_or(|anchor| rect.nearest(anchor) != anchor);
+            rects.filter(is_free).filter(off_target).min_by(|a, b| cost(a).total_cmp(&cost(b)))
+        };
+        anchor.map(|anchor| place_callout(anchor, size, &clear, &stage)).filter(is_free).or_else(anywhere)
+    }
+
+    fn place_labels(&self, scene: &Scene, selected: Option<&Selection>, old: Option<&Spots>) -> Spots {
+        let now = scene.clock.now_us as f64;
+        let requests: Vec<LabelRequest<'_>> = label_order(&self.flights, is_crowded(scene), selected)
+            .into_iter()
+            .map(|((flight, path), rule)| {
+                let at = stops(scene, flight).map(|stop| path.at(stop));
+                LabelRequest {
+                    id: &flight.id,
+                    kind: &flight.kind,
+                    widths: label_widths(flight, now, self.layout.is_narrow()),
+                    at,
+                    path: path.line,
+                    rule,
+                }
+            })
+            .collect();
+        let unlabeled =
+            self.flights.iter().filter(|(flight, _)| requests.iter().all(|request| request.id != flight.id));
+        let glyphs = unlabeled.map(|flight| position(flight, now));
+        let obstacles: Vec<Rect> = self.obstacles().chain(glyphs.map(|at| Rect::around(at, 24.0, 24.0))).collect();
+        labels::place(&requests, &obstacles, &self.layout.bounds(), old.unwrap_or(&Spots::new()))
+    }
+
+    /// The boxes of everything that doesn't move.
+    fn obstacles(&self) -> impl Iterator<Item = Rect> {
+        shapes(&self.layout).chain(self.texts.iter().copied()).chain(self.cuts.values().map(|cut| cut.rect))
+    }
+
+    /// The boxes that a card or a note shouldn't cover.
+    pub fn keep_clear(&self, scene: &Scene, now_us: f64) -> Vec<Rect> {
+        let glyphs = self.flights.iter().map(|flight| Rect::around(position(flight, now_us), 40.0, 40.0));
+        let labels = self.flights.iter().filter_map(|routed @ (flight, _)| {
+            let spot = self.spots.get(&flight.id)?;
+            Some(spot.rect_at(position(routed, now_us), label_widths(flight, now_us, self.layout.is_narrow())))
+        });
+        let late = self.node_texts.is_none().then(|| self.node_texts(scene)).into_iter();
+        let late = late.flat_map(|texts| texts.captions.into_values().map(|caption| caption.rect).chain(texts.tally));
+        self.obstacles().chain(late).chain(glyphs).chain(labels).collect()
+    }
+
+    /// Where an item is on the stage. `None` if it's no longer there.
+    pub fn anchor(&self, selection: &Selection, now_us: f64) -> Option<Point> {
+        match selection {
+            Selection::Node(id) => Some(self.layout.place(*id)?.at),
+            Selection::Link(a, b) => Some(self.layout.link(*a, *b)?.at(0.5)),
+            Selection::Message(id) => {
+                let flight = self.flights.iter().chain(&self.swarm).find(|(flight, _)| flight.id == *id)?;
+                Some(position(flight, now_us))
+            }
+        }
+    }
+}
+
+fn is_selected(flight: &FlightView, selected: Option<&Selection>) -> bool {
+    matches!(selected, Some(Selection::Message(id)) if *id == flight.id)
+}
+
+pub fn is_crowded(scene: &Scene) -> bool {
+    scene.flights.len() > CROWD_ABOVE
+}
+
+/// How far a message has come now and at the next event.
+fn stops(scene: &Scene, flight: &FlightView) -> [f64; 2] {
+    let now = scene.clock.now_us;
+    [now, scene.clock.next_us.unwrap_or(now)].map(|time| progress(flight, time as f64))
+}
+
+/// The boxes of nodes and walls.
+fn shapes(layout: &Layout) -> impl Iterator<Item = Rect> {
+    layout.places().flat_map(|(_, place)| place.outline()).chain(layout.walls.iter().map(|wall| wall.rect))
+}
+
+/// The boxes of the text that only has one possible place: names, pills, titles of rows, and sizes of sides.
+fn fixed_texts(scene: &Scene, layout: &Layout) -> Vec<Rect> {
+    let names = layout.places().map(|(_, place)| Rect::around(place.at, 1.6 * place.body.max(12.0), 1.6 * place.body));
+    let pills = scene
+        .nodes
+        .iter()
+        .filter_map(|node| Some(pill_rect(&say(node.badge.as_ref()?), layout.place(node.id)?, &layout.bounds())));
+    let title = |(words, at): &(Text, Point)| Rect {
+        left: at.x,
+        top: at.y - 12.0,
+        width: text_width(&say(words), 12.0, false),
+        height: 16.0,
+    };
+    let counts = side_counts(layout).into_iter().map(|(_, rect)| rect);
+    names.chain(pills).chain(layout.titles.iter().map(title)).chain(counts).collect()
+}
+
+/// Returns the keys on the ring, and adds the boxes of their names to `texts`.
+fn keys_on_ring(layout: &Layout, texts: &mut Vec<Rect>) -> Vec<KeyMark> {
+    let mark = |(name, at): &(String, Point)| {
+        let letter = Rect::around(*at, 8.0, 11.0);
+        let is_named = name.chars().count() == 1 && letter.covers(&*texts) == 0.0;
+        texts.extend(is_named.then_some(letter));
+        KeyMark { name: name.clone(), at: *at, is_named }
+    };
+    layout.ring.iter().flat_map(|ring| &ring.keys).map(mark).collect()
+}
+
+fn keys_in_trays(layout: &Layout, captions: &BTreeMap<NodeId, Caption>) -> impl Iterator<Item = KeyMark> {
+    let keys = captions.iter().flat_map(|(id, caption)| layout.bucket(*id).iter().zip(tray::points(caption.tray())));
+    keys.map(|(name, at)| KeyMark { name: name.clone(), at, is_named: name.chars().count() == 1 })
+}
+
+/// Marks the cut links, and adds their text to `texts`. A mark has no text if that would cover another one.
+fn cut_marks(scene: &Scene, layout: &Layout, texts: &mut Vec<Rect>) -> BTreeMap<(NodeId, NodeId), CutMark> {
+    let isolated = |id: NodeId| scene.nodes.iter().any(|node| node.id == id && node.isolated);
+    let has_text = |link: &&LinkView| (link.cut_ab || link.cut_ba) && !isolated(link.a) && !isolated(link.b);
+    let quiet = layout.is_narrow() || scene.links.iter().filter(has_text).count() > CUT_WORDS_MAX;
+    let mark = |link: &LinkView| {
+        let path = layout.link(link.a, link.b)?;
+        let mark = |quiet| CutMark::new(link, &path, &scene.nodes, quiet);
+        let fits = |rect: Rect| rect.covers(&*texts) + rect.outside(&layout.bounds()) < 1.0;
+        let mark = mark(quiet).filter(|mark| mark.text_rect().is_none_or(fits)).or_else(|| mark(true))?;
+        texts.extend(mark.text_rect());
+        Some(((link.a, link.b), mark))
+    };
+    // Links that cross a wall don't need their own marks.
+    scene.links.iter().filter(|link| !layout.partition.separates(link)).filter_map(mark).collect()
+}
+
+/// The messages in the order in which their labels are placed: the selected one, then the next ones to arrive, then the
+/// lost ones, latest first. For a crowd, only the first few are returned.
+fn label_order<'a>(
+    flights: &'a [RoutedFlight],
+    is_crowded: bool,
+    selected: Option<&Selection>,
+) -> Vec<(&'a RoutedFlight, LabelRule)> {
+    let chosen = |flight: &FlightView| is_selected(flight, selected);
+    let mut flights: Vec<&RoutedFlight> = flights.iter().collect();
+    flights.compact_sort_by_key(|(flight, _)| match flight.fate {
+        _ if chosen(flight) => (0, 0),
+        Fate::Lost { at_us, .. } => (2, u64::MAX - at_us),
+        _ => (1, flight.due_us),
+    });
+    if is_crowded {
+        flights.truncate(LABELS_WHEN_CROWDED);
+    }
+    let mut lost = 0;
+    let with_rule = |routed @ (flight, _): &'a RoutedFlight| {
+        lost += usize::from(matches!(flight.fate, Fate::Lost { .. }));
+        let rule = match lost {
+            _ if chosen(flight) => LabelRule::Always,
+            0..=LOST_LABELS_MAX => LabelRule::IfItFits,
+            _ => LabelRule::IfKindUnlabeled,
+        };
+        (routed, rule)
+    };
+    flights.into_iter().map(with_rule).collect()
+}

@@ -1,0 +1,94 @@
+//! The dialog with all tools for instructors.
+
+use quorum_lesson_core::student_copy;
+use yew::{Callback, Html, Properties, component, html};
+
+use super::download_button;
+use crate::{
+    components::{CopyField, FilePicker, Modal, link_field, when_loaded},
+    hooks::{LessonFiles, use_task},
+    query::{Layout, Query},
+    route::Route,
+    site,
+    state::Dialog,
+    t,
+};
+
+#[derive(Properties, PartialEq)]
+pub struct TeachDialogProps {
+    /// The open lesson, or `None` in the sandbox.
+    pub lesson: Option<LessonFiles>,
+    /// The ID of its open step.
+    pub step: Option<String>,
+    /// Opens another dialog instead.
+    pub on_dialog: Callback<Dialog>,
+    pub on_close: Callback<()>,
+}
+
+/// The URL of the guide for instructors, in this language if possible. A development server only has its Markdown.
+pub fn guide_href(language: &str) -> String {
+    let translated = format!("guide-{language}/");
+    let page = [translated.as_str(), "guide/"].into_iter().find(|page| site::has_page(page));
+    site::root() + page.unwrap_or("lessons/README.md")
+}
+
+#[component]
+pub fn TeachDialog(props: &TeachDialogProps) -> Html {
+    let language = crate::hooks::use_translation().languages.spoken;
+    let lesson = props.lesson.clone();
+    let link = use_task((), async move {
+        let Some(lesson) = lesson else { return Ok(String::new()) };
+        Ok(lesson.public_route().await?.href())
+    });
+    let has_solutions = props.lesson.as_ref().is_some_and(|files| !files.lesson.student_copy);
+    let open = |action: &'static str, dialog: Dialog, label: String| {
+        html! { <button class="btn" data-action={action} onclick={props.on_dialog.reform(move |_| dialog)}>{ label }</button> }
+    };
+    let view = |files: &LessonFiles, layout: Layout, step: Option<String>, label: String| {
+        html! { <a class="btn" data-action={layout.name()} href={files.route().href() + &Query { step, layout }.suffix()}>{ label }</a> }
+    };
+    html! {
+        <Modal title={t!("instructors")} on_close={props.on_close.clone()}>
+            <div class="share">
+                if let Some(files) = &props.lesson {
+                    <h3>{ t!("teach-in-class") }</h3>
+                    <p class="line">
+                        { view(files, Layout::Lecture, props.step.clone(), t!("teach-lecture")) }
+                        { view(files, Layout::Handout, None, t!("teach-handout")) }
+                        if has_solutions { { view(files, Layout::AnswerKey, None, t!("teach-answer-key")) } }
+                    </p>
+                    <h3>{ t!("teach-assign") }</h3>
+                    { when_loaded(&link, t!("share-saving"), |link| assignment(files, link)) }
+                }
+                <h3>{ t!("teach-write") }</h3>
+                <p class="line">
+                    if has_solutions { { open("check", Dialog::Check, t!("check-lesson")) } }
+                    { open("capture", Dialog::Capture, t!("capture")) }
+                    <FilePicker on_pick={props.on_close.clone()} />
+                    <a class="btn" href={guide_href(&language.code)} target="_blank">{ t!("instructors-guide") }</a>
+                </p>
+            </div>
+        </Modal>
+    }
+}
+
+/// The ways to get a lesson to students, and their work back.
+fn assignment(files: &LessonFiles, link: &str) -> Html {
+    let title = files.prose.title.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
+    let frame = format!(
+        r#"<iframe src="{link}?embed" title="{title}" width="800" height="640" style="max-width:100%;border:1px solid #ccc" allow="clipboard-write"></iframe>"#
+    );
+    let (id, file) = (&files.id, files.bundle.single_file());
+    html! {
+        <>
+            if !files.is_hosted() { <p>{ t!("teach-packed") }</p> } else if !files.lesson.student_copy { <p>{ t!("teach-public") }</p> }
+            { link_field("lesson-link", t!("teach-link"), link.to_owned()) }
+            <CopyField name="embed" label={t!("teach-embed")} text={frame} />
+            <p class="line">
+                { download_button("download-for-students", t!("teach-for-students"), format!("{id}-for-students.json"), student_copy(&file)) }
+                if !files.lesson.student_copy { { download_button("download-lesson", t!("teach-with-solutions"), format!("{id}.json"), file) } }
+                <a class="btn" data-action="grade" href={Route::Grades(None).href()}>{ t!("grades-title") }</a>
+            </p>
+        </>
+    }
+}

@@ -1,0 +1,44 @@
+//! The names of the nodes, to the left of their lanes. They stay there while the diagram scrolls.
+
+use quorum_scene_core::{Scene, i18n::say};
+use yew::{Html, html};
+
+use super::paper::{Paper, Side};
+use crate::{
+    components::{role_icon, tone_class},
+    t,
+};
+
+/// Draws the names, with each node's role and badge at the cursor.
+pub fn draw(scene: &Scene, paper: &Paper<'_>) -> Html {
+    let (height, compared) = (format!("{:.0}", paper.height()), paper.diagram.compared.as_ref());
+    let title = |side: Side, letter: &str| {
+        let y = format!("{:.1}", paper.top(side) - 8.0);
+        html! { <text class="letter" x="0" {y}>{ t!("diagram-branch", letter = letter) }</text> }
+    };
+    let current = scene.timeline.branches.iter().find(|branch| branch.id == scene.clock.branch);
+    html! {
+        <svg class="diagram-names" aria-hidden="true" {height}>
+            if let (Some(compared), Some(current)) = (compared, current) {
+                { title(Side::Current, &current.letter) }
+                { title(Side::Compared, &compared.letter) }
+            }
+            { for scene.nodes.iter().map(|node| {
+                let y = paper.y(Side::Current, node.id);
+                html! {
+                    <g key={node.id.to_string()} class={tone_class(node.tone)} transform={format!("translate(0 {y:.1})")}>
+                        <g class="icon" transform="translate(0 -8)"><use href={format!("#i-{}", role_icon(node))} /></g>
+                        <text class="name" x="21" y="4.5">{ node.id.to_string() }</text>
+                        if let Some(badge) = &node.badge { <text class="badge" x="0" y="21">{ say(badge) }</text> }
+                    </g>
+                }
+            }) }
+            if compared.is_some() {
+                { for scene.nodes.iter().map(|node| {
+                    let y = format!("{:.1}", paper.y(Side::Compared, node.id) + 4.5);
+                    html! { <text key={node.id.to_string()} class="name" x="21" {y}>{ node.id.to_string() }</text> }
+                }) }
+            }
+        </svg>
+    }
+}

@@ -1,0 +1,32 @@
+//! The two programs of a family, which the page starts in workers when it needs them.
+//!
+//! The engine receives [`Command`]s and answers each with a [`WorkerMessage`]. The other program is in [`search`], so
+//! that watching a run doesn't download it.
+
+pub mod search;
+mod worker;
+
+pub use worker::{now_ms, send_json};
+
+use quorum_scene_core::{Command, Engine, Family, Problem, Text, WorkerMessage};
+
+/// Handles commands for as long as the worker lives.
+pub fn serve<F: Family>() {
+    serve_with::<F>("", |_| false);
+}
+
+/// Like [`serve`], for an engine that has more English text than its protocols' and can do other jobs. `other_job` gets
+/// every message that isn't a command, and returns whether it has handled it.
+pub fn serve_with<F: Family>(words: &str, other_job: fn(&str) -> bool) {
+    let mut engine = Engine::of::<F>();
+    worker::on_message(move |json| {
+        let answer = match Command::from_json(json) {
+            Some(command) => engine.handle(command),
+            None if other_job(json) => return,
+            // The page is another version, so it's told to reload.
+            None => Err(Problem { text: Text::new("problem-engine") }),
+        };
+        worker::send_bytes(WorkerMessage::Answer(answer).to_bytes());
+    });
+    worker::send_bytes(WorkerMessage::ready_bytes(&(F::english().concat() + words)));
+}

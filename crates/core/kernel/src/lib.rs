@@ -1,0 +1,69 @@
+//! The kernel: protocols as pure state machines, and one function that applies one action to one world.
+//!
+//! Clicks, lesson scripts, random runs, replays and the checker all use [`World::apply`], so what you see on the page
+//! is what the tests check. To learn the kernel, start with the tiny protocols in `tests/tiny/`. There is one for each
+//! feature.
+
+mod action;
+mod apply;
+mod budget;
+mod choice;
+mod condition;
+mod enabled;
+mod family;
+mod hash;
+mod id;
+pub mod inspect;
+mod kinds;
+mod lab_protocol;
+mod label_text;
+mod network;
+pub mod operation;
+pub mod parts;
+mod program;
+mod property;
+mod protocol;
+mod protocol_condition;
+mod renaming;
+mod search_plan;
+mod shared;
+mod shared_vec;
+mod shorten;
+mod shrink;
+mod sort;
+mod text;
+mod timing;
+mod value;
+mod world;
+
+pub use action::{Action, ActionKind, Refusal, Step, TraceEvent};
+pub use apply::Trace;
+pub use budget::{Budget, Fault, UNLIMITED};
+pub use choice::{BadChoice, Choice, Options, Setting};
+pub use condition::{CommonCondition, Condition};
+pub use family::{Family, Visitor};
+pub use hash::{StableHasher, digest, hex};
+pub use id::{NodeId, NotANode};
+pub use kinds::{Kind, Kinds, joined, total};
+pub use lab_protocol::{Inspect, LabProtocol, Mutant};
+pub use label_text::{Argument, LabelText, ParseLabelTextError};
+pub use network::{InFlight, LossReason};
+pub use program::{Contract, Program};
+pub use property::{FaultModel, Fold, Mode, Monitor, Property, Spec, Symmetry, Verdict};
+pub use protocol::{After, Channel, Effect, Effects, Embedding, Input, Members, Output, Protocol};
+pub use protocol_condition::{Describe, ProtocolCondition};
+pub use quorum_derive::{Kinds, LabelText};
+pub use renaming::{Rename, Renaming};
+#[cfg(feature = "schema")]
+#[doc(hidden)]
+pub use schemars;
+pub use search_plan::{Method, SearchPlan};
+pub use shared::Shared;
+pub use shared_vec::SharedVec;
+pub use shorten::shorten;
+pub use shrink::shrink;
+pub use sort::{CompactCollect, CompactSort};
+pub use text::{Arg, Text, ToArg};
+pub use timing::{Bounds, Clock, ClockSlip, Timing};
+pub use value::Value;
+pub use world::{NodeRef, Status, World};

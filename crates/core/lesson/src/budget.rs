@@ -1,0 +1,56 @@
+//! Counts manual actions, and compares them with a budget.
+
+use std::collections::BTreeMap;
+
+use quorum_sim::Label;
+
+use crate::format::BudgetItem;
+
+impl BudgetItem {
+    /// What an action counts as. `None` for repairs: restart, resume, heal and rejoin.
+    pub fn of(action: &Label) -> Option<Self> {
+        Some(match action.verb() {
+            "crash" => BudgetItem::Crashes,
+            "wipe" => BudgetItem::Wipes,
+            "drop" | "lost" => BudgetItem::Drops,
+            "duplicate" => BudgetItem::Duplicates,
+            "cut" | "isolate" => BudgetItem::Cuts,
+            "pause" => BudgetItem::Pauses,
+            "clock" => BudgetItem::Clocks,
+            "deliver" => BudgetItem::Deliveries,
+            "delay" => BudgetItem::Delays,
+            "fire" => BudgetItem::Fires,
+            "invoke" => BudgetItem::Requests,
+            "disconnect" | "restart" | "resume" | "heal" | "rejoin" => return None,
+            verb => unreachable!("no action has the verb {verb}"),
+        })
+    }
+}
+
+/// One line of a budget.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct BudgetLine {
+    /// The kind of action.
+    pub item: BudgetItem,
+    /// How many were used.
+    pub used: u32,
+    /// How many are allowed.
+    pub of: u32,
+}
+
+/// The lines of a budget, with the number of actions used. Faults that were used but aren't in the budget get a line
+/// that allows none.
+pub(crate) fn budget_lines(
+    budget: &BTreeMap<BudgetItem, u32>,
+    spent: impl Iterator<Item = BudgetItem>,
+) -> Vec<BudgetLine> {
+    let mut lines = budget.clone().into_iter().map(|(item, of)| BudgetLine { item, used: 0, of }).collect::<Vec<_>>();
+    for item in spent {
+        match lines.iter_mut().find(|line| line.item == item) {
+            Some(line) => line.used += 1,
+            None if item.is_fault() => lines.push(BudgetLine { item, used: 1, of: 0 }),
+            None => {}
+        }
+    }
+    lines
+}

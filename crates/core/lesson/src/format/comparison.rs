@@ -1,0 +1,146 @@
+//! Other protocols that run side by side with the lesson's own, in the same cluster with the same faults.
+
+use std::collections::BTreeMap;
+
+use quorum_kernel::{Arg, Program, Text};
+use quorum_sim::{Scenario, ScriptedAction};
+use serde::Deserialize;
+
+use super::{Lesson, LessonFault, Move, StepTask, quoted, shape::out_of_range};
+
+/// The maximum number of other protocols. Three clusters fit on a screen.
+const COMPARISONS_MAX: usize = 2;
+/// The maximum number of requests to translate.
+const REQUESTS_MAX: usize = 20;
+
+/// Another protocol that runs side by side with the lesson's own.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Comparison {
+    /// Its ID.
+    pub protocol: String,
+    /// Translates client requests in the scenario's script into this protocol's requests: `{"put x 1": "propose A"}`.
+    /// Other requests are sent unchanged.
+    #[serde(default)]
+    pub requests: BTreeMap<String, String>,
+}
+
+impl Comparison {
+    /// The scenario for this protocol: the same cluster, seed, network, clocks and script as in the lesson's own run.
+    pub fn scenario(&self, own: &Scenario) -> Scenario {
+        Scenario {
+            protocol: self.protocol.clone(),
+            mutant: None,
+            options: BTreeMap::new(),
+            script: own
+                .script
+                .iter()
+                .map(|line| ScriptedAction { action: self.translate(&line.action), ..line.clone() })
+                .collect(),
+            ..own.clone()
+        }
+    }
+
+    /// Translates an action from the lesson's own run for this protocol.
+    fn translate(&self, action: &str) -> String {
+        let translated = || {
+            let (client, request) = action.strip_prefix("invoke ")?.split_once(' ')?;
+            Some(format!("invoke {client} {}", self.requests.get(request)?))
+        };
+        translated().unwrap_or_else(|| action.to_owned())
+    }
+}
+
+impl LessonFault {
+    /// The fault of a lesson that names the protocol `id` at `place`, although it can only choose from `known`.
+    pub fn unknown_protocol(place: &str, id: &str, known: &[&str]) -> Self {
+        let known: Arg = known.iter().copied().collect();
+        Self {
+            place: place.to_owned(),
+            problem: Text::new("json-protocol").with("id", quoted(id)).with("known", known),
+        }
+    }
+}
+
+impl Lesson {
+    /// Checks that the lesson only names protocols that exist.
+    ///
+    /// # Errors
+    /// The place of the first ID that isn't one of `known`.
+    pub fn check_protocols(&self, known: &[&str]) -> Result<(), LessonFault> {
+        let own = &self.scenario.protocol;
+        if !known.contains(&own.as_str()) && own != Program::PROTOCOL {
+            return Err(LessonFault::unknown_protocol("scenario.protocol", own, known));
+        }
+        let Some(index) = self.comparisons.iter().position(|other| !known.contains(&other.protocol.as_str())) else {
+            return Ok(());
+        };
+        Err(LessonFault::unknown_protocol(
+            &format!("beside[{index}].protocol"),
+            &self.comparisons[index].protocol,
+            known,
+        ))
+    }
+
+    /// Checks the list of other protocols. Steps can't have actions if there are any, because an action would only
+    /// happen in the lesson's own run.
+    pub(super) fn check_comparisons(&self) -> Result<(), LessonFault> {
+        if self.comparisons.len() > COMPARISONS_MAX {
+            return Err(LessonFault::new("beside", out_of_range(0, COMPARISONS_MAX, self.comparisons.len())));
+        }
+        for (index, comparison) in self.comparisons.iter().enumerate() {
+            let at = |name: &str| format!("beside[{index}].{name}");
+            let others = self.comparisons[..index].iter().map(|other| &other.protocol).chain([&self.scenario.protocol]);
+            if others.into_iter().any(|other| *other == comparison.protocol) {
+                return Err(LessonFault::new(
+                    at("protocol"),
+                    Text::new("json-twice").with("id", comparison.protocol.as_str()),
+                ));
+            }
+            if comparison.requests.len() > REQUESTS_MAX {
+                return Err(LessonFault::new(at("requests"), out_of_range(0, REQUESTS_MAX, comparison.requests.len())));
+            }
+        }
+        for (index, step) in self.steps.iter().enumerate().filter(|_| !self.comparisons.is_empty()) {
+            let has_actions = |moves: &[Move]| moves.iter().any(|one| matches!(one, Move::Act(_)));
+            let own = step.frame.start.as_deref().is_some_and(has_actions)
+                || step.script().is_some_and(|(_, moves)| has_actions(moves));
+            if own || matches!(step.ask, StepTask::Break { .. } | StepTask::Search { .. }) {
+                return Err(LessonFault::new(
+                    format!("steps[{index}].{}", step.kind()),
+                    Text::new("json-comparison-actions"),
+                ));
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn other_protocols_get_the_same_faults_and_their_own_requests() {
+        let lesson = include_str!("../../../../../lessons/consensus-compared/lesson.json");
+        let lesson = Lesson::parse(lesson).expect("a lesson");
+        let own = &lesson.scenario;
+        for comparison in &lesson.comparisons {
+            let scenario = comparison.scenario(own);
+            assert_eq!(scenario.protocol, comparison.protocol);
+            assert_eq!((scenario.seed, scenario.servers, scenario.clients), (own.seed, own.servers, own.clients));
+            assert_eq!(scenario.script.len(), own.script.len());
+            for (line, other) in own.script.iter().zip(&scenario.script) {
+                assert_eq!(line.at_us, other.at_us);
+                let (client, lesson_request) =
+                    line.action.strip_prefix("invoke ").and_then(|rest| rest.split_once(' ')).unzip();
+                match lesson_request.and_then(|lesson_request| comparison.requests.get(lesson_request)) {
+                    Some(words) => assert_eq!(other.action, format!("invoke {} {words}", client.expect("a client"))),
+                    None => assert_eq!(other.action, line.action),
+                }
+            }
+        }
+        assert!(lesson.comparisons.iter().any(|comparison| !comparison.requests.is_empty()));
+    }
+}

@@ -1,0 +1,241 @@
+# The engine's English text about files and commands that are wrong, and the text of its tools for instructors.
+
+problem-nothing-open = No lesson or cluster is open. Open one first.
+problem-no-search = The search has to start from the beginning of this step, which isn’t part of the run you’re viewing. Restart the step, then search again.
+problem-lesson = This lesson can’t be opened. There’s an error in { $why }.
+problem-lesson-id = This lesson can’t be opened. In lessons/{ $folder }/lesson.json, “id” is “{ $id }”, but it has to match the folder name. Change it to “{ $folder }”, or rename the folder.
+problem-protocol = There’s no protocol called “{ $id }”. Choose from { $known }.
+problem-engine = The engine for this protocol couldn’t be loaded. Check your connection and reload the page.
+problem-scenario = This cluster can’t be started: { $why }.
+problem-seed = “{ $detail }” isn’t a valid seed. Enter a whole number from 0 to 18446744073709551615.
+problem-label = { $why }.
+problem-refused = That isn’t possible right now: { $why }.
+problem-start = This step can’t start because of an error in lessons/{ $lesson }/lesson.json, at { $place }: { $why }. If you’re the lesson’s author, fix it and run “quorum lesson check”.
+problem-script = The lesson can’t continue from here: { $why }. Restart this step to try again.
+problem-not-left = You can’t use “{ $act }” in this step. You can only use { $left }.
+problem-nothing-left = You don’t need any manual actions in this step. Press Play, or answer the question.
+problem-no-event = This branch ends at event { $events }, so there’s no event { $event }.
+problem-no-property = This protocol has no property called “{ $detail }”.
+problem-never-false = “{ $property }” hasn’t been false so far, so there’s nothing to explain.
+problem-false-from-start = “{ $property }” has been false from the start, so no event caused it.
+problem-without = There’s no way to tell whether this event mattered: { $why }.
+problem-branch = There’s no branch { $detail }.
+problem-recording = This recording can’t be opened. { $why }
+problem-recording-protocol = This recording uses the protocol “{ $id }”, which isn’t available here. Reload the page, in case the site has been updated.
+problem-recording-lesson = This recording was made in the lesson “{ $lesson }”, not in “{ $opened }”. Open it in “{ $lesson }” instead.
+problem-recording-no-lesson = This recording wasn’t made in a lesson. Open it in the sandbox instead.
+problem-too-large = This run is too large to save. The recording would be { $bytes } bytes long, and the limit is { $max }. Switch to a shorter branch, or start a new run.
+problem-too-long = This run is too long to save. It has { $acts } manual actions, and the limit is { $max }. Switch to a shorter branch, or start a new run.
+
+problem-long-log = This run is too long for a ShiViz log. It has { $events } events, and the limit is { $max }. Switch to a shorter branch, or start a new run.
+
+problem-link = This link can’t be opened. { $why }
+
+link-too-long = The link is too long: it has { $length } characters after the last slash, and the limit is { $max }. Ask the sender for the run as a file.
+link-empty = The link doesn’t contain a run. Ask the sender for the link again.
+link-version = The link uses format “{ $found }”, but this version of the page only reads format “{ $reads }”. Reload the page to get the latest version. If that doesn’t help, ask the sender for the link again.
+link-character = The link contains an invalid character: “{ $found }” at position { $at } after the last slash. Ask the sender for the link again.
+link-cut = The end of the link is missing. Some apps cut off long links, so ask the sender for the run as a file.
+link-damaged = Part of the link is missing or was changed. Ask the sender for the link again, or for the run as a file.
+link-bomb = The run in this link is too large: it’s more than { $max } bytes long. Ask the sender for a shorter run.
+
+recording-bytes = The recording is too large: it’s { $bytes } bytes long, and the limit is { $max }. Check that you chose a file saved by Quorum Lab.
+recording-json = There’s an error at line { $line }, column { $column }: { $why }. Ask the sender for the file again.
+recording-format = The recording uses format { $format }, but this version of Quorum Lab only reads formats { $from } to { $to }. Reload the page to get the latest version.
+recording-bound = The recording has an invalid value: “{ $place }” is over the limit of { $max }. Ask the sender for the file again.
+recording-order = The recording has an invalid value: “{ $place }” refers to an event that’s missing or out of order. Ask the sender for the file again.
+recording-label = There’s an error in “{ $place }”: { $why }.
+recording-mark = “{ $place }” isn’t a valid checksum. To open the recording anyway, delete “marks” from the file.
+recording-protocol = The recording uses the protocol “{ $id }”, but the open cluster doesn’t. Open a “{ $id }” cluster first.
+recording-scenario = The recording’s scenario isn’t valid: { $why }.
+
+departure-same = This run was recorded with version { $made } of the engine, and this page uses version { $here }. The replay still matches the recording.
+departure-made = This run was recorded with version { $made } of the engine, and this page uses version { $here }. { $what }
+departure = At event { $departed }, the replay no longer matches the recording: { $why }. { $agreed ->
+    [0] The difference may have started earlier.
+    [one] The first event is the same.
+   *[other] The first { $agreed } events are the same.
+}
+departure-other-way = some events are different
+departure-nothing-due = the replay ends there, but the recording has more events
+departure-moment = events happen in a different order around “{ $act }” (at { TIME($us) })
+departure-refused = “{ $act }” isn’t possible at that point, because { $why }
+departure-step = This run was recorded in the step “{ $step }”, which is no longer part of the lesson. You’re seeing the first step instead.
+
+# Errors in a lesson's text: the line, then the reason.
+prose-problem = line { $line }: { $why }
+prose-no-title = the lesson has no title. Start the file with “# Title”
+prose-second-title = the lesson already has a title. Use “# ” only once, and start each step with “## step-id”
+prose-bad-step = “{ $name }” isn’t a valid step ID. Use the step’s ID from lesson.json, for example “## first-step”
+prose-second-section = there’s already a “## { $name }” section. Merge the two, or rename one
+prose-no-section-title = section “## { $name }” has no title. Add “### Title” below it
+prose-second-section-title = section “## { $name }” already has a title. Use bold text instead of a second “### ” heading
+prose-outside = “{ $name }” comes before the first step. Move it below a “## step-id” heading
+prose-unknown-part = “#### { $name }” isn’t a valid heading. Use Goal, Question, Button, Hint, Hint (id), Note (id) or Then
+prose-second-part = this step already has a “#### { $name }” section. Keep only one
+prose-empty-part = “#### { $name }” has no text below it. Add some, or remove the heading
+prose-second-answer = two answers or two explanations have the ID “({ $name })”. Rename or remove one
+prose-explanation-without-answer = “> ({ $name })” explains an answer that doesn’t exist. Add “- ({ $name }) …” above it
+prose-no-answers = the question has no answers. Add lines like “- (answer-id) text”
+prose-deep = lists, quotes or emphasis are nested too deeply here. Use at most 16 levels
+prose-link = the link to “{ $name }” isn’t allowed. Links have to start with https:// or #/
+prose-node = “[[{ $name }]]” isn’t a node. Write [[n1]] for a server or [[c1]] for a client
+prose-unknown-node = there’s no node { $node } in this step. Choose from { $known }
+prose-unknown-kind = there’s no message called “{ $name }”. Choose from { $known }
+prose-not-translated = the English version of this section has “{ $name }”. Add it to the translation.
+prose-not-in-english = the English version of this section doesn’t have “{ $name }”. Remove it, or add it to en.md.
+prose-missing-section = step “{ $name }” from lesson.json has no text. Add a “## { $name }” section
+prose-unknown-section = lesson.json has no step called “{ $name }”. Rename this section, or add the step to lesson.json
+prose-missing-question = step “{ $name }” needs a question. Add a “#### Question” section
+prose-missing-answer = step “{ $step }” has no text for the answer “{ $name }”. Add “- ({ $name }) …”
+prose-unknown-answer = in lesson.json, step “{ $step }” has no answer called “{ $name }”. Rename or remove this answer
+prose-missing-aside = step “{ $step }” needs a “#### { $part } ({ $name })” section. Add it, or remove “{ $name }” from lesson.json
+prose-unknown-hint = in lesson.json, step “{ $step }” has no hint called “{ $name }”. Rename or remove this hint
+prose-unknown-note = in lesson.json, step “{ $step }” has no note called “{ $name }”. Rename or remove this note
+
+# Errors in lesson.json: the place, then the reason.
+lesson-fault = { $place }: { $problem }
+json-words = { $why }
+index-bytes = it’s { $bytes } bytes long, but the limit is { $max }. Shorten it
+index-empty = the unit has no lessons. Add one, or remove the unit
+index-unknown = “{ $id }” isn’t listed in index.json. Correct the ID, or remove it from “requires”
+index-circle = these lessons have a circular dependency ({ $way }). To break it, delete one of them from a “requires” list
+index-behind = this lesson requires “{ $id }”, which comes later in index.json. Move “{ $id }” before this lesson
+index-no-words = the unit needs a name and a description. Add “{ $id }” and “{ $id }-about” to crates/core/scene/locales/units.en.ftl
+json-bytes = it’s { $bytes } bytes long, but the limit is { $max }. Split the lesson in two
+json-format = the file uses format { $format }, but this version of Quorum Lab only reads format { $reads }. Use a newer version, or write "format": { $reads } and follow lessons/README.md
+json-between = the number has to be from { $min } to { $max }, but it’s { $n }
+json-many-lessons = there are { $n } lessons, and the limit is { $max }. Remove some
+json-id-taken = an earlier step already uses the ID “{ $id }”. Choose another
+json-cluster-start = the step needs a “start”, because a step that changes the cluster can’t continue the previous step’s run. Write "start": [] to start from the beginning
+json-no-act = “{ $act }” isn’t a valid action. Choose from { $acts }
+json-write-protocol = “write” steps need "protocol": "node", and a lesson with that protocol can only have “write” and “quiz” steps
+json-write-start = a “write” step needs a “start”, such as a first request. Write "start": [] to start without one
+json-file-name = “{ $name }” isn’t a valid file name. Use lowercase letters, digits and hyphens, and end with “.js”
+json-break-start = a step with a budget needs a “start”, because only actions after the start count toward the budget. Write "start": [] to start from the beginning
+json-comparison-actions = this lesson compares protocols, so its steps can’t contain actions, ask the learner to break a property, or start a search. Put actions into the scenario’s “script”, so that they affect every protocol
+json-no-answer = “{ $answer }” isn’t one of the answers. Choose from { $answers }
+json-note-both = the note has both “on” and “when”. Keep one
+json-note-never = the note doesn’t say when to appear. Add “on” with an event, or “when” with a condition
+json-note-message = a note with “when” can’t point at a message. Point at a node or a link, or use “on” instead
+json-note-no-message = the event that triggers this note doesn’t involve a message. Point the note at a node or a link instead
+json-moves = there are { $n } moves, and the limit is { $max }. Use fewer
+json-span = “run-for-ms” is { $ms }, but it can be at most { $max } (one minute)
+json-twice = “{ $id }” appears twice. Change or remove one
+json-no-id = “{ $id }” isn’t a valid ID. Use 1 to 48 lowercase letters, digits and hyphens
+json-deep = the condition is nested more than { $max } levels deep. Simplify it
+json-values = the condition has { $n } values, and the limit is { $max }. Simplify it
+json-property = “{ $id }” isn’t a safety property. Choose from { $known }
+json-view = there’s no view called “{ $id }”. Choose from { $known }
+json-protocol = there’s no protocol called “{ $id }”. Choose from { $known }
+json-no-event = “{ $text }” doesn’t start with an event name. Choose from { $events }
+json-no-kind = this protocol has no message called “{ $kind }”. Choose from { $kinds }
+json-no-timer = this protocol has no timer called “{ $timer }”
+json-no-request = “{ $request }” isn’t a valid client request for this protocol
+json-no-node = “{ $node }” isn’t a node in this cluster. Servers are called n1, n2 and so on, and clients c1, c2 and so on
+
+# Errors in a glossary file. Others are the same as in lesson.json.
+glossary-length = the text has to have 1 to { $max } characters, but it has { $n }
+glossary-no-source = “{ $id }” isn’t in “sources”. Add it there, or use the ID of another source
+
+# What the lesson check finds.
+json-any-seed = a step with “any-seed” needs a “start” and can’t have a “search”
+prose-unknown-term = the glossary has no term with the ID “{ $name }”. Write the term as plain text: the page links glossary terms automatically
+check-no-english = en.md: the file is missing. Every lesson needs its English text
+check-student-copy = this is a copy for students, so it has no solutions to check. Check the original instead
+check-with-seed = with seed { $seed }, { $what }. Make the step work with this seed too, or remove “any-seed”
+check-ends = { $what }. The solution ends after event { $event }, “{ $label }” at { TIME($us) }
+check-hint-early = the condition is already true when the step starts, so the hint would appear immediately. Use a condition that becomes true later
+check-note-never = the note never appears in this step. Change its “on” or “when”
+check-not-solved = the solution has to make the condition true, but it’s still false at the end
+check-answers = exactly one answer has to be true after the moves, but the list of true answers is { $answers }
+check-already = the condition is already true when the step starts, so the learner has nothing to do. Use a condition that becomes true later
+check-violated-already = the property is already false when the step starts, so the learner has nothing to break. Change “start”, or choose another property
+check-still-holds = the solution has to make “{ $property }” false, but it’s still true at the end
+check-instead = { $what } ({ $instead })
+check-solved-before = the condition was true after event { $event }, “{ $label }” at { TIME($us) }, but is false again at the end of the solution. End the solution after that event
+check-broken-before = “{ $property }” was false after event { $event } (“{ $label }” at { TIME($us) }), but is true again at the end of the solution. End the solution right after event { $event }
+check-budget = the solution uses more { $what } ({ $used }) than the budget allows ({ $of }). Raise the budget, or change the solution
+check-search-limit = the search is too large to finish, and was stopped after { $states } states. Use a smaller budget
+check-search-nothing = the search visits all { $states } states and finds nothing. Remove “finds”, or change the search
+check-search-finds = the search finds a run with { $actions ->
+    [one] one action
+   *[other] { $actions } actions
+}. Set “finds” to { $actions }, or change the search
+check-search-states = the search visits { $states } states. Set “states” to that number
+check-par = “par” is { $par }, but the solution only needs { $acts ->
+    [one] one action
+   *[other] { $acts } actions
+}. Set “par” to { $acts }
+check-controls = the solution uses “{ $act }”, but this step doesn’t allow that action. Add it to “controls”
+script-refused = “{ $act }” isn’t possible, because { $why }
+script-never-so = { $at ->
+    [0] the condition
+    [one] after the first move, the condition
+   *[other] after the first { $at } moves, the condition
+} doesn’t become true within a minute of simulated time
+script-too-much = the moves cause more than { $max } events. The limit is reached in move { $at } (counting from 0). Make the moves shorter
+
+# Errors in the saved progress of a lesson: a reason within a sentence.
+kept-no-json = there’s an error at character { $column }: { $why }
+kept-too-long = the saved data is too large: it’s { $bytes } bytes long, and the limit is { $most }
+kept-too-many = the saved data lists too many steps. There are { $steps }, and the limit is { $most }
+kept-no-id = “{ $id }” isn’t a valid step ID
+kept-format = the saved data uses format { $format }, but this version of Quorum Lab only reads formats up to { $known }
+kept-numbers = the numbers in the saved data don’t add up. They say that { $done } of { $of } steps are done, and that step { $step } (counting from 0) is open
+
+# Errors in a language file.
+words-long = the file is too long: it has { $bytes } bytes, and the limit is { $max }. Shorten it
+words-deep = braces are nested more than { $max } levels deep. Simplify the message
+words-syntax = this isn’t valid Fluent: { $why }
+words-twice = { $id } appears twice. Keep one
+words-no-value = a message needs text and can’t have attributes. Write “id = text”
+words-many-gaps = a message can have at most { $max } placeholders. Use fewer
+words-function = there’s no function called { $name }. Use TIME or MS, or write the argument without a function
+words-function-args = { $name } takes one argument. Write { $name }($us)
+words-reference = { $name } refers to another message, which isn’t supported. Write out the text instead
+languages-broken = locales/languages.json can’t be read: { $why }
+languages-many = locales/languages.json lists more than { $max } languages. Remove some.
+languages-bad = Language { $place } in locales/languages.json (“{ $code }”) isn’t valid. Each language needs a name and its own valid language tag, for example "code": "de", "name": "Deutsch".
+
+## Making a step from a run
+
+capture-nothing = Nothing has happened yet. Play the run or do something on the stage, then try again.
+capture-too-long = This run is too long for a step, which can have at most 200 moves of up to a minute each. Go back to an earlier event, then try again.
+capture-from-search = This run can’t become a step, because it comes from a search, and searches ignore time. Repeat the run’s actions in manual mode, then try again.
+
+## Grading
+
+hand-in-too-large = This file is larger than 1 MB, so it can’t be a submission. Ask the student to hand in their work again.
+hand-in-damaged = This file isn’t a valid submission ({ $why }). Ask the student to hand in their work again.
+hand-in-format = This submission uses format { $format }, which this version of Quorum Lab can’t read. Grade it on the site that the student used.
+hand-in-bad-id = This file has an invalid ID for a lesson, a step or an answer. Ask the student to hand in their work again.
+hand-in-other-lesson = This submission is for another lesson, “{ $lesson }”. Grade it separately.
+hand-in-bad-link = Part of this link is missing or was changed. Ask the student for the file instead.
+hand-in-unreadable = This file can’t be read. Make sure that it’s a regular file, and that you have access to it.
+hand-in-none = No submission was found. Open the lesson, press “Hand in”, and upload the file you get.
+grade-other-cluster = The run has the wrong cluster or seed. It could be from another student or from another version of the lesson.
+grade-other-start = The run doesn’t begin from this step’s starting point.
+grade-not-allowed = This step doesn’t allow “{ $label }” (event { $event }).
+grade-over-budget = “{ $label }” (event { $event }) goes over the budget.
+grade-not-reached = The run ends at event { $event } without reaching the goal.
+grade-too-long = The run has more than { $max } events.
+grade-differs = The replay differs from the recording at or before event { $event }. The file was changed or damaged.
+grade-other-version = The run is from another version of the protocol. Grade it on the site that the student used.
+grades-name = Name
+grades-file = File
+grades-points = Points (of { $n }, replayed)
+grades-answers = Right first answers (of { $n }, self-reported)
+grades-hints = Hints (self-reported)
+grades-notes = Notes
+grades-replayed = { $step } (replayed)
+grades-self-reported = { $step } (self-reported)
+grades-solved = solved
+grades-not-solved = not solved
+grades-no-replay = doesn’t replay
+grades-right = right
+grades-wrong = wrong
+grades-wrong-answer = wrong ({ $answer })
+grades-done = done
+grades-missing = not done
+grades-same-name = Another submission has the same student name.

@@ -1,0 +1,146 @@
+//! Passes commands to an open run, whatever its protocol is.
+
+use quorum_checker::search_job::SearchJob;
+use quorum_kernel::{LabProtocol, Text};
+use quorum_lesson_core::Attempt;
+
+use crate::{Command, Problem, Scene, open_run::OpenRun, shiviz, view};
+
+/// An open run of any protocol.
+pub(crate) trait AnyOpenRun {
+    fn handle(&mut self, command: Command) -> Result<(), Problem>;
+    fn scene(&mut self) -> Scene;
+    fn save(&self) -> Result<String, Problem>;
+    fn log(&self) -> Result<String, Problem>;
+    fn attempt(&self) -> Option<Attempt>;
+    fn search_job(&self) -> Result<SearchJob, Problem>;
+    fn declared(&self, mutant: Option<&str>) -> Result<SearchJob, Problem>;
+}
+
+impl<P: LabProtocol> AnyOpenRun for OpenRun<P> {
+    fn handle(&mut self, command: Command) -> Result<(), Problem> {
+        match command {
+            Command::Open(_)
+            | Command::OpenComparison(_)
+            | Command::OpenLesson(_)
+            | Command::OpenRecording { .. }
+            | Command::Reopen
+            | Command::Save
+            | Command::Log
+            | Command::Attempt
+            | Command::DeclaredSearch { .. }
+            | Command::StepSearch => Ok(()),
+            Command::Show { json, property } => self.show(&json, property.as_deref()),
+            Command::SearchEnded { step, search_result } => {
+                if let Some(player) = &mut self.player {
+                    player.search_ended(&step, search_result);
+                }
+                Ok(())
+            }
+            // The condition is a constant, so other engines don't contain this code.
+            Command::SetCode(code) => {
+                if P::RUNS_PROGRAMS {
+                    self.set_code(&code)
+                } else {
+                    Ok(())
+                }
+            }
+            Command::TestsEnded { step, failed } => {
+                if let Some(player) = &mut self.player {
+                    player.tests_ended(&step, failed);
+                }
+                Ok(())
+            }
+            Command::Look => {
+                // In the meantime, the page may have stored the black box of another run.
+                self.last_black_box = None;
+                Ok(())
+            }
+            Command::Manual { on } => {
+                self.manual = on;
+                Ok(())
+            }
+            Command::Forward => self.forward().map(|_| ()),
+            Command::Back => {
+                self.seek(self.history.index().saturating_sub(1));
+                self.observe()
+            }
+            Command::Advance { to_us } => self.advance(to_us),
+            Command::Seek { event } => {
+                self.seek(event);
+                self.observe()
+            }
+            Command::SeekTime { to_us } => {
+                self.history.seek_time(to_us);
+                self.replay_last_event();
+                self.observe()
+            }
+            Command::Branch { id } => {
+                if !self.history.go(id as usize) {
+                    return Err(Problem::detail("problem-branch", id));
+                }
+                self.seek(self.history.len());
+                self.observe()
+            }
+            // The button's action would be impossible afterwards, so doing it manually counts as a press.
+            Command::Act { label } if self.is_button_action(&label) => self.lesson(Command::Go),
+            Command::Act { label } => self.act(&label),
+            Command::Follow { manual_actions, to_us } => self.follow(manual_actions, to_us),
+            Command::Why { event } => self.explanations.ask_why(&self.history, event, None),
+            Command::WhyFalse { property } => self.ask_why_false(&property),
+            Command::Without { event } => self.ask_without(event),
+            Command::DismissExplanation => {
+                self.explanations.dismiss();
+                Ok(())
+            }
+            Command::Inspect { node } => {
+                self.inspected = node.filter(|id| self.history.run().world().members().index(*id).is_some());
+                Ok(())
+            }
+            Command::View { id } => {
+                self.view = id;
+                Ok(())
+            }
+            Command::Diagram(options) => {
+                self.diagram.set(options, &self.history);
+                Ok(())
+            }
+            Command::StartAt { index } => self.start_at(index as usize),
+            Command::Reset { seed } => self.reset(&seed),
+            lesson @ (Command::Step { .. }
+            | Command::Choose { .. }
+            | Command::Go
+            | Command::Retry
+            | Command::Solve
+            | Command::Demonstrate) => self.lesson(lesson),
+        }
+    }
+
+    fn scene(&mut self) -> Scene {
+        // If the engine breaks, the page saves the run that this one follows.
+        let black_box = if self.followed.is_some() { None } else { self.black_box() };
+        Scene { black_box, ..view::scene(self) }
+    }
+
+    fn save(&self) -> Result<String, Problem> {
+        self.saved()
+    }
+
+    fn attempt(&self) -> Option<Attempt> {
+        self.player.as_ref()?.attempt(&self.history)
+    }
+
+    fn log(&self) -> Result<String, Problem> {
+        shiviz::log(&self.history)
+    }
+
+    fn search_job(&self) -> Result<SearchJob, Problem> {
+        let job = self.player.as_ref().and_then(|player| player.search_job(&self.history));
+        job.ok_or_else(|| Problem { text: Text::new("problem-no-search") })
+    }
+
+    fn declared(&self, mutant: Option<&str>) -> Result<SearchJob, Problem> {
+        // The declared search has its own small cluster, independent of the open run.
+        SearchJob::of::<P>(mutant, 1).map_err(|bad| Problem { text: bad.text() })
+    }
+}

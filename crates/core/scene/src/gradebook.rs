@@ -1,0 +1,139 @@
+//! The grades of a class, as a table, as CSV, and for Gradescope. The page and the command line share it.
+
+use quorum_kernel::Text;
+use quorum_lesson_core::{Grade, HandIn, Lesson, Step, StepGrade, StepTask};
+use serde_json::json;
+
+use crate::i18n::say;
+
+/// A file that was handed in.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GradedFile {
+    /// The file's path below the folder that's graded.
+    pub file: String,
+    /// Its grade, or why it has none.
+    pub grade: Result<Grade, Text>,
+}
+
+impl GradedFile {
+    /// The number of steps that a replayed run solves.
+    pub fn points(&self) -> usize {
+        self.grade.as_ref().map_or(0, |grade| grade.count(&StepGrade::Solved))
+    }
+}
+
+/// The grades for one lesson.
+pub struct Gradebook<'a> {
+    /// The instructor's lesson.
+    pub lesson: &'a Lesson,
+    /// One row per file.
+    pub files: &'a [GradedFile],
+}
+
+/// The ID of the lesson that most of these hand-ins are for.
+pub fn most_common_lesson<'a>(hand_ins: impl Iterator<Item = &'a String>) -> Option<String> {
+    let ids: Vec<String> = hand_ins.filter_map(|json| Some(HandIn::parse(json).ok()?.lesson)).collect();
+    ids.iter().max_by_key(|id| ids.iter().filter(|other| other == id).count()).cloned()
+}
+
+impl Gradebook<'_> {
+    /// The highest possible number of points.
+    pub fn points(&self) -> usize {
+        self.lesson.steps.iter().filter(|step| step.is_graded()).count()
+    }
+
+    /// The title of each column.
+    pub fn header(&self) -> Vec<String> {
+        let is_question = |step: &&Step| matches!(step.ask, StepTask::Quiz { .. } | StepTask::Predict { .. });
+        let first = [
+            Text::new("grades-name"),
+            Text::new("grades-file"),
+            Text::new("grades-points").with("n", self.points()),
+            Text::new("grades-answers").with("n", self.lesson.steps.iter().filter(is_question).count()),
+            Text::new("grades-hints"),
+            Text::new("grades-notes"),
+        ];
+        first.iter().map(say).chain(self.lesson.steps.iter().map(title)).collect()
+    }
+
+    /// A file's cell for each column.
+    pub fn row(&self, graded: &GradedFile) -> Vec<String> {
+        let (file, notes) = (graded.file.clone(), self.notes(graded).join("\n"));
+        let Ok(grade) = &graded.grade else {
+            let cells = [String::new(), file, String::new(), String::new(), String::new(), notes];
+            return cells.into_iter().chain(self.lesson.steps.iter().map(|_| String::new())).collect();
+        };
+        let answers = grade.count(&StepGrade::RightAnswer).to_string();
+        let cells = [grade.name.clone(), file, graded.points().to_string(), answers, grade.hints.join(" "), notes];
+        cells.into_iter().chain(grade.steps.iter().map(result)).collect()
+    }
+
+    /// Why a file or its runs earn no points, and whether another file has the same name in it.
+    pub fn notes(&self, graded: &GradedFile) -> Vec<String> {
+        let grade = match &graded.grade {
+            Ok(grade) => grade,
+            Err(why) => return vec![say(why)],
+        };
+        let namesakes = self.files.iter().flat_map(|other| &other.grade).filter(|other| other.name == grade.name);
+        let repeated = (namesakes.count() > 1).then(|| say(&Text::new("grades-same-name")));
+        let steps = self.lesson.steps.iter().zip(&grade.steps);
+        steps.filter_map(|(step, grade)| Some(format!("{}: {}", step.id(), reason(grade)?))).chain(repeated).collect()
+    }
+
+    /// The table as CSV (RFC 4180). The byte order mark tells Excel that it's UTF-8.
+    pub fn csv(&self) -> String {
+        let line = |cells: Vec<String>| cells.iter().map(|cell| csv_cell(cell)).collect::<Vec<_>>().join(",") + "\r\n";
+        let rows: String = self.files.iter().map(|graded| line(self.row(graded))).collect();
+        format!("\u{feff}{}{rows}", line(self.header()))
+    }
+
+    /// One student's `results.json`. See <https://gradescope-autograders.readthedocs.io/en/latest/specs/>.
+    pub fn gradescope(&self, graded: &GradedFile) -> String {
+        let test = |(step, grade): (&Step, &StepGrade)| {
+            json!({
+                "name": title(step),
+                "score": u8::from(*grade == StepGrade::Solved),
+                "max_score": u8::from(step.is_graded()),
+                "status": if grade.is_passed() { "passed" } else { "failed" },
+                "output": reason(grade).unwrap_or_else(|| result(grade)),
+            })
+        };
+        let (output, tests) = match &graded.grade {
+            Ok(grade) => (grade.name.clone(), self.lesson.steps.iter().zip(&grade.steps).map(test).collect()),
+            Err(why) => (say(why), Vec::new()),
+        };
+        let results = json!({
+            "score": graded.points(), "output": output, "tests": tests,
+            "output_format": "text", "test_output_format": "text",
+        });
+        format!("{results:#}\n")
+    }
+}
+
+fn title(step: &Step) -> String {
+    let text = if step.is_graded() { Text::new("grades-replayed") } else { Text::new("grades-self-reported") };
+    say(&text.with("step", step.id()))
+}
+
+fn result(grade: &StepGrade) -> String {
+    say(&match grade {
+        StepGrade::Solved => Text::new("grades-solved"),
+        StepGrade::NotSolved(_) => Text::new("grades-not-solved"),
+        StepGrade::NoReplay(_) => Text::new("grades-no-replay"),
+        StepGrade::RightAnswer => Text::new("grades-right"),
+        StepGrade::WrongAnswer(None) => Text::new("grades-wrong"),
+        StepGrade::WrongAnswer(Some(answer)) => Text::new("grades-wrong-answer").with("answer", answer.as_str()),
+        StepGrade::Done => Text::new("grades-done"),
+        StepGrade::Missing => Text::new("grades-missing"),
+    })
+}
+
+fn reason(grade: &StepGrade) -> Option<String> {
+    if let StepGrade::NotSolved(why) | StepGrade::NoReplay(why) = grade { Some(say(why)) } else { None }
+}
+
+/// Quotes a cell. An apostrophe keeps spreadsheets from running a student's text as a formula.
+fn csv_cell(text: &str) -> String {
+    let guard = if text.trim_start().starts_with(['=', '+', '-', '@']) { "'" } else { "" };
+    format!("\"{guard}{}\"", text.replace('"', "\"\""))
+}

@@ -1,0 +1,162 @@
+//! The text that people read: catalogs in Fluent syntax, and the functions that turn a [`Text`] into a sentence.
+//!
+//! English is built in, and replaces every message that the chosen language doesn't have or that has an error. Other
+//! languages are files that the page loads and passes to [`set_language`].
+//!
+//! Messages can use text, literals, arguments, selectors, and two functions: `TIME($us)` writes microseconds as seconds
+//! (`1.425 s`), and `MS($us)` writes them as milliseconds (`23 ms`). The catalog also says how a language writes
+//! numbers, units and lists: `number-*`, `unit-*`, `list-*`.
+
+use std::cell::{OnceCell, RefCell};
+
+use fluent_bundle::{FluentArgs, FluentValue};
+use quorum_kernel::{Arg, Text};
+
+mod audit;
+mod catalog;
+mod language;
+mod style;
+
+pub use audit::{BYTES_MAX, CatalogError, Entry, entries};
+pub use catalog::Catalog;
+pub use language::{Direction, ENGLISH, Language, languages, pick};
+use style::{STYLE, Style};
+
+thread_local! {
+    static TRANSLATOR: RefCell<Translator> = RefCell::new(Translator::default());
+}
+
+/// The catalogs in use.
+struct Translator {
+    english: Catalog,
+    /// The English text that a first visit doesn't need. It's read when a message is missing in `english`.
+    more_english: OnceCell<Catalog>,
+    chosen: Option<Catalog>,
+}
+
+impl Default for Translator {
+    fn default() -> Self {
+        let mut translator =
+            Self { english: Catalog::english(&FIRST_ENGLISH), more_english: OnceCell::new(), chosen: None };
+        translator.choose(None);
+        translator
+    }
+}
+
+/// The core's English text in Fluent syntax. Each protocol has its own.
+pub fn english() -> Vec<&'static str> {
+    [&FIRST_ENGLISH[..], &[ERRORS]].concat()
+}
+
+const FIRST_ENGLISH: [&str; 3] = [
+    include_str!("../locales/en.ftl"),
+    include_str!("../locales/units.en.ftl"),
+    include_str!("../locales/engine.en.ftl"),
+];
+const ERRORS: &str = include_str!("../locales/errors.en.ftl");
+
+/// The English text of protocols that are linked into the program. Submit it with `inventory::submit!`, and every thread
+/// can use it. The page has no protocols, and calls [`extend`] instead.
+pub struct LinkedEnglish(pub fn() -> Vec<&'static str>);
+
+inventory::collect!(LinkedEnglish);
+
+/// A built site downloads this text later, together with the only function that refers to it.
+#[inline(never)]
+fn more_english() -> Vec<&'static str> {
+    inventory::iter::<LinkedEnglish>.into_iter().flat_map(|linked| linked.0()).chain([ERRORS]).collect()
+}
+
+/// Adds English text that came with an engine.
+pub fn extend(source: &str) {
+    TRANSLATOR.with_borrow_mut(|translator| translator.english.add_unchecked(source));
+}
+
+/// Sets the language for this thread. `None` is English.
+pub fn set_language(chosen: Option<Catalog>) {
+    TRANSLATOR.with_borrow_mut(|translator| translator.choose(chosen));
+}
+
+/// Turns a text into a sentence in the chosen language, or in English if the message is missing there. If English
+/// doesn't have it either, the result is the message's ID in brackets. A missing argument also puts the sentence in
+/// brackets.
+pub fn say(text: &Text) -> String {
+    TRANSLATOR.with_borrow(|translator| translator.say(text))
+}
+
+/// The same, but `None` if no catalog has the message or if an argument is missing.
+pub fn known(text: &Text) -> Option<String> {
+    TRANSLATOR.with_borrow(|translator| translator.try_say(text).ok())
+}
+
+/// Returns a message in English, whichever language is chosen.
+pub fn say_in_english(text: &Text) -> String {
+    let chosen = TRANSLATOR.with_borrow_mut(|translator| translator.chosen.take());
+    let sentence = say(text);
+    TRANSLATOR.with_borrow_mut(|translator| translator.chosen = chosen);
+    sentence
+}
+
+/// Writes microseconds as seconds with three digits: `1.425 s`.
+pub fn time(us: i64) -> String {
+    // The translator sets the style when it's first used.
+    TRANSLATOR.with(|_| STYLE.with_borrow(|style| style.time(us)))
+}
+
+impl Translator {
+    fn choose(&mut self, chosen: Option<Catalog>) {
+        self.chosen = chosen;
+        STYLE.set(Style::of(|id, args| self.format(id, args)));
+    }
+
+    /// Formats a message in the chosen language, or else in English.
+    fn format(&self, id: &str, args: &FluentArgs) -> Result<String, String> {
+        let chosen = self.chosen.as_ref().and_then(|catalog| catalog.say(id, args).ok());
+        let english = || {
+            if self.english.has(id) {
+                &self.english
+            } else {
+                self.more_english.get_or_init(|| Catalog::english(&more_english()))
+            }
+        };
+        chosen.map_or_else(|| english().say(id, args), Ok)
+    }
+
+    fn say(&self, text: &Text) -> String {
+        self.try_say(text).unwrap_or_else(|visible| visible)
+    }
+
+    fn try_say(&self, text: &Text) -> Result<String, String> {
+        let args: FluentArgs = text.args.iter().map(|(name, arg)| (name.as_str(), self.value(arg))).collect();
+        self.format(&text.id, &args)
+    }
+
+    fn value<'a>(&self, arg: &'a Arg) -> FluentValue<'a> {
+        match arg {
+            Arg::Number(n) => FluentValue::from(*n),
+            Arg::Data(data) => FluentValue::from(data.as_str()),
+            Arg::Text(text) => FluentValue::from(self.say(text)),
+            Arg::List(items) => FluentValue::from(self.list(items)),
+        }
+    }
+
+    fn list(&self, items: &[Arg]) -> String {
+        let mut out = String::new();
+        for (i, item) in items.iter().enumerate() {
+            if i > 0 {
+                let join = if i + 1 == items.len() { "list-last" } else { "list-between" };
+                out.push_str(&self.say(&Text::new(join)));
+            }
+            match item {
+                Arg::Number(n) => out.push_str(&STYLE.with_borrow(|style| style.whole(*n))),
+                Arg::Data(data) => out.push_str(data),
+                Arg::Text(text) => out.push_str(&self.say(text)),
+                Arg::List(inner) => out.push_str(&self.list(inner)),
+            }
+        }
+        out
+    }
+}
+
+#[cfg(test)]
+mod tests;

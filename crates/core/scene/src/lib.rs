@@ -1,0 +1,41 @@
+//! The engine as the page sees it: commands that control a run, and scenes to draw.
+
+mod any_open_run;
+mod as_json;
+mod command;
+mod comparison;
+mod engine;
+mod explanations;
+mod gradebook;
+pub mod i18n;
+mod lazy;
+mod lesson_files;
+mod listing;
+mod manual_action;
+mod model;
+mod new_code;
+mod open_run;
+mod operations;
+mod problem;
+mod questions;
+mod saving;
+mod shiviz;
+mod text_check;
+mod view;
+mod wire;
+
+pub use command::{Answer, Command, LessonSource, Reply};
+pub use engine::{Engine, recorded_code, recorded_lesson};
+pub use gradebook::{Gradebook, GradedFile, most_common_lesson};
+pub use lazy::Lazy;
+pub use lesson_files::read_lesson;
+pub use listing::{FamilyListing, Listing, ProtocolView, SettingView};
+pub use manual_action::ManualAction;
+pub use model::*;
+pub use problem::Problem;
+pub use quorum_checker::search_job;
+pub use quorum_checker::{Limit, Limits};
+pub use quorum_kernel::{Family, Text};
+pub use quorum_sim::{ClockRate, Link, Network, RECORDING_BYTES_MAX, Recording, Scenario, ScriptedAction, link};
+pub use text_check::check_texts;
+pub use wire::WorkerMessage;

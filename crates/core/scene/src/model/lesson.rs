@@ -1,0 +1,190 @@
+//! The open lesson as plain data: its steps, the current task, and the learner's progress.
+
+use quorum_kernel::{Budget, NodeId, Text};
+use quorum_lesson_core::StepSearchResult;
+use quorum_sim::Scenario;
+use serde::{Deserialize, Serialize};
+
+use crate::ManualAction;
+
+/// The open lesson, without its text. The page reads that itself.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LessonView {
+    /// The lesson's ID: `raft-election`.
+    pub id: String,
+    /// About how many minutes the lesson takes.
+    pub minutes: u32,
+    /// All steps, in order.
+    pub steps: Vec<StepMark>,
+    /// The index of the open step.
+    pub step: u32,
+    /// The open step's task.
+    pub task: TaskView,
+    /// Whether the open step is finished, so that the next one is available.
+    pub done: bool,
+    /// Whether the step was finished since it was last opened. If not, the open run hasn't shown the result.
+    pub settled: bool,
+    /// Whether the learner has done anything since the step was opened, so that restarting it makes a difference.
+    pub tried: bool,
+    /// Whether the cursor is where the step started.
+    pub at_start: bool,
+    /// The IDs of the hints whose condition has been true since the step was opened, in the lesson's order.
+    pub hints: Vec<String>,
+    /// The notes to show at the cursor: those of the latest event, up to the cursor, that triggered any.
+    pub notes: Vec<NoteView>,
+    /// The verbs of the actions that the learner can use. `None`: all of them.
+    pub controls: Option<Vec<String>>,
+    /// Whether the step switches to manual (`true`) or automatic mode (`false`). `None`: the mode stays as it is.
+    pub manual: Option<bool>,
+    /// The IDs of the views that the step uses. It starts in the first one.
+    pub views: Vec<String>,
+    /// The runs of other protocols to show side by side with this one.
+    #[serde(with = "crate::as_json")]
+    pub comparisons: Vec<Scenario>,
+    /// The manual actions before the cursor, which those runs have to repeat. Empty if there are no other runs.
+    pub manual_actions: Vec<ManualAction>,
+}
+
+/// A note that's visible on the stage. The page finds its text by its ID.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NoteView {
+    /// The note's ID.
+    pub id: String,
+    /// Where on the stage it appears. `None`: at no particular place.
+    pub at: Option<NoteAnchor>,
+    /// Whether the run pauses when it appears.
+    pub pause: bool,
+    /// Whether the run has moved on, so that the stage no longer shows what the note describes.
+    pub is_old: bool,
+}
+
+/// Where on the stage a note appears.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum NoteAnchor {
+    /// At this node.
+    Node(NodeId),
+    /// At the link between these nodes.
+    Link(NodeId, NodeId),
+    /// At a message, given by [`FlightView::id`](crate::FlightView::id): `n5>n3 Vote#18`. The message may no longer be
+    /// on the stage.
+    Message(String),
+}
+
+/// A step in the bar above the text.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StepMark {
+    /// The step's ID, which is also the name of its section in the Markdown file.
+    pub id: String,
+    /// Whether it's finished.
+    pub done: bool,
+    /// Whether the first graded answer was right. `None` if there is no question or it hasn't been answered.
+    pub right: Option<bool>,
+}
+
+/// The task of a step. The page finds the text of questions and answers by their IDs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum TaskView {
+    /// Let the run continue until a condition is true.
+    Watch {
+        /// Whether the condition is true or has been true.
+        reached: bool,
+    },
+    /// Press a button that does something.
+    Do {
+        /// The labels of the button's actions.
+        actions: Vec<String>,
+        /// Whether the button was pressed.
+        started: bool,
+        /// Whether the goal has been reached.
+        reached: bool,
+    },
+    /// Predict what will happen, then let the run show it.
+    Predict {
+        /// The IDs of the answers, in order.
+        answers: Vec<String>,
+        /// The ID of the chosen answer.
+        chosen: Option<String>,
+        /// The result, once the run has shown it.
+        verdict: Option<Verdict>,
+        /// Whether the run is still showing the result.
+        running: bool,
+    },
+    /// Make a condition true, by any means.
+    Reach {
+        /// Whether the condition is true or has been true.
+        reached: bool,
+        /// How close the goal is: “n3 has 2 of 3 votes”.
+        detail: Option<Text>,
+    },
+    /// Make a property false, within a budget of faults.
+    Break {
+        /// The property's name.
+        property: Text,
+        /// Whether the property holds at the cursor.
+        holds: bool,
+        /// Why it holds or doesn't.
+        detail: Text,
+        /// How much of the budget was used before the cursor.
+        budget: Vec<BudgetView>,
+        /// The number of manual actions that it took to make the property false. `None` if it holds.
+        violated: Option<u32>,
+        /// Whether the learner stayed within the budget.
+        within: bool,
+        /// The smallest number of actions with which the learner broke the property within the budget, since the lesson
+        /// was opened.
+        best: Option<u32>,
+        /// The smallest number of actions known to break it.
+        par: Option<u32>,
+        /// The number of events since the start of the step. `None` if the run was restarted since.
+        events: Option<u32>,
+        /// Whether the checker can search for the shortest run, as a score to match.
+        searchable: bool,
+        /// The result of that search.
+        search_result: Option<StepSearchResult>,
+    },
+    /// Let the checker search for a run that breaks a property.
+    Search {
+        /// The name of the property to check. `None`: every safety property.
+        property: Option<Text>,
+        /// The faults that the search allows, and how often.
+        budget: Budget,
+        /// The client requests that the search includes.
+        requests: Vec<String>,
+        /// The result of the search.
+        search_result: Option<StepSearchResult>,
+    },
+    /// Write the servers' code, until it passes the tests.
+    Write,
+    /// Answer a question that doesn't depend on the run.
+    Quiz {
+        /// The IDs of the answers, in order.
+        answers: Vec<String>,
+        /// The ID of the chosen answer.
+        chosen: Option<String>,
+        /// Whether the chosen answer is right. `None` before there is one.
+        right: Option<bool>,
+    },
+}
+
+/// One line of a budget.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BudgetView {
+    /// The kind of action: `crashes`, `wipes`, `drops`, `duplicates`, `cuts`, `pauses`, `clocks`, `deliveries`,
+    /// `delays`, `fires` or `requests`.
+    pub kind: String,
+    /// How many were used before the cursor.
+    pub used: u32,
+    /// How many are allowed. 0 for a fault that was used but isn't in the budget.
+    pub of: u32,
+}
+
+/// The result of a prediction.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Verdict {
+    /// The ID of the correct answer, which the run has shown.
+    pub correct_answer: String,
+    /// Whether the learner chose this answer.
+    pub right: bool,
+}

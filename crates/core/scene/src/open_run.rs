@@ -1,0 +1,431 @@
+//! The open run: its history, the lesson if there is one, and what the page is looking at.
+
+use quorum_kernel::{Arg, LabProtocol, Mode, NodeId, Text, World};
+use quorum_lesson_core::{BoundLesson, Player, SavedProgress, ScriptError, Task};
+use quorum_sim::{AnyHistory, History, LabeledAction, Micros, Scenario};
+
+use crate::{
+    CallCost, Command, ManualAction, Problem,
+    explanations::Explanations,
+    manual_action::is_manual,
+    operations::Operations,
+    problem::{refused, script},
+    view::{timeline::Marks, views::space_time::Diagram},
+};
+
+/// The maximum number of events in one command, so that the page stays responsive. It then sends the command again.
+const EVENTS_MAX: u32 = 4_000;
+
+/// An event that made a property false.
+pub(crate) struct BrokenProperty {
+    /// The ID of the property.
+    pub property: &'static str,
+    /// The digest of the run up to the event. The same event number in another run has a different one.
+    pub chain: u64,
+}
+
+/// The actions of the other run that were repeated here. Each has the number of events before it in this run.
+pub(crate) type FollowedActions = Vec<(ManualAction, u32)>;
+
+/// When the last black box was made: the branch, the number of manual actions, and the lesson's step.
+pub(crate) type BlackBoxVersion = (usize, u32, Option<usize>);
+
+/// An open run of the protocol `P`.
+pub(crate) struct OpenRun<P: LabProtocol> {
+    pub history: History<P>,
+    pub player: Option<Player>,
+    pub inspected: Option<NodeId>,
+    /// The ID of the view that's open instead of the cluster. Ignored if the run doesn't have this view.
+    pub view: Option<String>,
+    pub diagram: Diagram,
+    pub operations: Operations<P>,
+    /// The world before the last event, to find what it changed. `None` at the start of the run.
+    pub before: Option<World<P>>,
+    /// The number of the last manual action before the cursor, and the world before it. 0 and the first world if there
+    /// is none.
+    pub since: (u32, World<P>),
+    pub marks: Marks,
+    /// The answers to the learner's questions about the run.
+    pub explanations: Explanations<P>,
+    /// The cost of the last client request, with the branch and the number of client events for which it was computed.
+    pub call_cost: (Option<(usize, usize)>, Option<CallCost>),
+    /// The event that made a property false, if the learner asked for it.
+    pub broke: Option<BrokenProperty>,
+    /// Whether manual mode is on.
+    pub manual: bool,
+    /// A message about the recording that was opened. See [`Scene::departure`](crate::Scene::departure).
+    pub departure: Option<Text>,
+    /// The version of the last [`Scene::black_box`](crate::Scene::black_box) that was sent.
+    pub last_black_box: Option<BlackBoxVersion>,
+    /// The manual actions repeated from another run, if this one follows another.
+    pub followed: Option<FollowedActions>,
+}
+
+impl<P: LabProtocol> OpenRun<P> {
+    pub fn new(scenario: Scenario, lesson: Option<BoundLesson>, saved: &SavedProgress) -> Result<Self, Problem> {
+        let history = History::new(scenario).map_err(|error| Problem::because("problem-scenario", error.text()))?;
+        let mut open_run = Self::of(history, lesson, saved);
+        open_run.open_step(0)?;
+        Ok(open_run)
+    }
+
+    /// Creates an open run. The lesson's first step isn't opened yet.
+    pub(crate) fn of(history: History<P>, lesson: Option<BoundLesson>, saved: &SavedProgress) -> Self {
+        let since = (0, history.run().world().clone());
+        Self {
+            history,
+            player: lesson.map(|lesson| Player::new(lesson, saved)),
+            inspected: None,
+            view: None,
+            diagram: Diagram::default(),
+            operations: Operations::default(),
+            before: None,
+            since,
+            marks: Marks::default(),
+            explanations: Explanations::default(),
+            call_cost: (None, None),
+            broke: None,
+            manual: false,
+            departure: None,
+            last_black_box: None,
+            followed: None,
+        }
+    }
+
+    fn open_step(&mut self, step: usize) -> Result<(), Problem> {
+        self.prepare_run(step)?;
+        if let Some(player) = &mut self.player {
+            let result = player.open(step, &mut self.history);
+            // A quiz is about what's on the screen. Every other step begins with its first view, or the cluster.
+            if !matches!(player.lesson().steps[player.step()].task, Task::Quiz { .. }) {
+                let views = &player.lesson().lesson.steps[player.step()].frame.views;
+                self.view = views.first().filter(|id| *id != quorum_lesson_core::views::CLUSTER).cloned();
+            }
+            result.map_err(|why| self.start_failed(step, &why))?;
+        }
+        self.explanations.dismiss();
+        self.after_jump();
+        Ok(())
+    }
+
+    pub(crate) fn start_at(&mut self, step: usize) -> Result<(), Problem> {
+        if let Some(player) = &self.player
+            && let Some(own) = player.lesson().steps.get(step)
+            && let Ok(mut history) = History::new(own.scenario.clone())
+        {
+            // A copy for students has no solutions, so this may only get part of the way.
+            let _incomplete = player.catch_up(step, &mut history);
+            self.replace_history(history);
+        }
+        self.open_step(step)
+    }
+
+    /// Explains that the start of a step can't be played, which is a fault in the lesson.
+    fn start_failed(&self, step: usize, why: &ScriptError) -> Problem {
+        let Some(lesson) = self.player.as_ref().map(|player| &player.lesson().lesson) else {
+            return Problem::because("problem-script", why.text());
+        };
+        let step = step.min(lesson.steps.len() - 1);
+        let place = format!("steps[{step}].{}.start", lesson.steps[step].kind());
+        let text = Text::new("problem-start").with("lesson", lesson.id.as_str()).with("place", place);
+        Problem { text: text.with("why", why.text()) }
+    }
+
+    /// Opens a new run if the step needs one. A step with a `start` always uses its own scenario, even if the learner
+    /// has changed the seed. Any other step keeps the learner's run unless the cluster differs, and a quiz keeps it
+    /// even then. Restarting a step keeps the learner's code.
+    fn prepare_run(&mut self, step: usize) -> Result<(), Problem> {
+        let Some(player) = &self.player else { return Ok(()) };
+        let (steps, is_open) = (&player.lesson().steps, step == player.step());
+        let step = &steps[step.min(steps.len() - 1)];
+        let mut own = step.scenario.clone();
+        let run = &**self.history.run().scenario();
+        if step.start.is_none() {
+            own.seed = run.seed;
+        }
+        if let (Some(own), Some(open), true) = (&mut own.program, &run.program, is_open) {
+            own.code = open.code.clone();
+        }
+        let keeps = step.start.is_none() && matches!(step.task, Task::Quiz { .. });
+        if keeps || own == *run { Ok(()) } else { self.replace(own) }
+    }
+
+    fn replace(&mut self, scenario: Scenario) -> Result<(), Problem> {
+        self.replace_history(
+            History::new(scenario).map_err(|error| Problem::because("problem-scenario", error.text()))?,
+        );
+        Ok(())
+    }
+
+    /// Replaces the history, and forgets everything that was computed from the old one.
+    pub(crate) fn replace_history(&mut self, history: History<P>) {
+        self.since = (0, history.run_at(0).world().clone());
+        (self.history, self.before, self.marks) = (history, None, Marks::default());
+        (self.departure, self.last_black_box, self.call_cost, self.broke) = (None, None, (None, None), None);
+        self.explanations.forget();
+        self.diagram.forget_run();
+    }
+
+    /// Goes forward by one event, and continues the lesson's pending moves.
+    pub(crate) fn forward(&mut self) -> Result<bool, Problem> {
+        let before = self.history.run().world().clone();
+        if let Some(deadline) = self.deadline()
+            && self.next_at().is_none_or(|next| next > deadline)
+        {
+            self.history.set_time(deadline);
+            self.observe()?;
+            return Ok(true);
+        }
+        let moved = if self.scripted() { self.history.forward_due() } else { self.history.forward() };
+        if !moved.map_err(refused)? {
+            return Ok(false);
+        }
+        self.before = Some(before);
+        self.after_event();
+        self.observe()?;
+        Ok(true)
+    }
+
+    /// Whether a lesson's moves or another run decide what happens next. Manual actions that are recorded after the
+    /// cursor are then ignored.
+    fn scripted(&self) -> bool {
+        self.followed.is_some() || self.player.as_ref().is_some_and(Player::running)
+    }
+
+    /// When the next event will happen.
+    fn next_at(&self) -> Option<Micros> {
+        if self.scripted() { self.history.due_at() } else { self.history.next_at() }
+    }
+
+    /// The time of the next event, or the end of the lesson's current `run-for-ms` move if that's earlier.
+    pub fn next_stop(&self) -> Option<Micros> {
+        self.next_at().into_iter().chain(self.deadline()).min()
+    }
+
+    fn deadline(&self) -> Option<Micros> {
+        self.player.as_ref().and_then(Player::deadline)
+    }
+
+    /// If the event at the cursor is a manual action, [`Change::Since`](crate::Change::Since) counts from it.
+    fn after_event(&mut self) {
+        let index = self.history.index();
+        let is_manual = self.history.event(self.history.branch(), index).is_some_and(is_manual);
+        if is_manual && let Some(before) = &self.before {
+            self.since = (index, before.clone());
+        }
+    }
+
+    pub(crate) fn observe(&mut self) -> Result<(), Problem> {
+        let Some(player) = &mut self.player else { return Ok(()) };
+        let index = self.history.index();
+        let before = self.history.run().world().clone();
+        player.observe(&mut self.history).map_err(script)?;
+        if self.history.index() == index + 1 {
+            self.before = Some(before);
+            self.after_event();
+        } else if self.history.index() != index {
+            self.after_jump();
+        }
+        Ok(())
+    }
+
+    pub(crate) fn advance(&mut self, to: Micros) -> Result<(), Problem> {
+        for _ in 0..EVENTS_MAX {
+            let stop = self.deadline().map_or(to, |deadline| deadline.min(to));
+            match self.next_at() {
+                Some(next) if next <= stop => {
+                    let was_broken = self.is_broken();
+                    // A violation can be over a moment later, so the run stops at it.
+                    if !self.forward()?
+                        || self.is_broken() != was_broken
+                        || self.player.as_ref().is_some_and(|player| player.pauses(&self.history))
+                    {
+                        break;
+                    }
+                }
+                _ if stop < to => {
+                    self.history.set_time(stop);
+                    self.observe()?;
+                }
+                _ => {
+                    self.history.set_time(to);
+                    return self.observe();
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether the learner has broken the property that the lesson's open step is about.
+    fn is_broken(&self) -> bool {
+        let Some(player) = &self.player else { return false };
+        matches!(player.lesson().steps[player.step()].task, Task::Break { .. }) && player.marks()[player.step()].settled
+    }
+
+    /// Finds the earlier worlds to compare with, after the cursor has jumped.
+    fn after_jump(&mut self) {
+        let (branch, index) = (self.history.branch(), self.history.index());
+        self.before = index.checked_sub(1).map(|before| self.history.world_at(before));
+        let event = |index: &u32| self.history.event(branch, *index).is_some_and(is_manual);
+        let last = (1..=index).rev().find(event).unwrap_or(0);
+        if self.since.0 != last || last == 0 {
+            self.since = (last, self.history.world_at(last.saturating_sub(1)));
+        }
+    }
+
+    /// Puts the cursor right after an event. Replays that event, so that the scene can say what it did.
+    pub(crate) fn seek(&mut self, event: u32) {
+        let event = event.min(self.history.len());
+        self.history.seek(event.saturating_sub(1));
+        if event > 0 && self.history.forward().is_err() {
+            // Replaying a recorded event can't fail, and `event` is on this branch, so this is only a fallback.
+            self.history.seek(event);
+        }
+        self.after_jump();
+    }
+
+    /// Remembers that the event at the cursor made this property false, if it's a safety property.
+    pub(crate) fn remember_broken(&mut self, property: &str) {
+        let property = P::properties().iter().find(|known| known.id == property && known.mode == Mode::Always);
+        let event = self.history.event(self.history.branch(), self.history.index());
+        self.broke =
+            property.zip(event).map(|(property, event)| BrokenProperty { property: property.id, chain: event.chain });
+    }
+
+    /// Replays the last event after a jump to a time, so that the scene can say what it did.
+    pub(crate) fn replay_last_event(&mut self) {
+        let at = self.history.at();
+        self.seek(self.history.index());
+        self.history.set_time(at);
+    }
+
+    pub(crate) fn act(&mut self, label: &str) -> Result<(), Problem> {
+        let action =
+            label.parse::<LabeledAction<P>>().map_err(|error| Problem::because("problem-label", error.text()))?;
+        if let Some(text) = self.why_not_allowed(&action) {
+            return Err(Problem { text });
+        }
+        let due = if self.manual { self.due_with(&action) } else { None };
+        let before = self.history.run().world().clone();
+        if let Some(due) = due {
+            if self.deadline().is_some_and(|deadline| deadline < due) {
+                // The lesson's pending moves come first, and can change what is scheduled.
+                return self.forward().map(|_| ());
+            }
+            self.perform_due(due, action)?;
+        } else if self.player.is_some() {
+            // An earlier step or attempt may have begun with the same action.
+            self.history.act_without_replay(action).map_err(refused)?;
+        } else {
+            self.history.act(action).map_err(refused)?;
+        }
+        self.before = Some(before);
+        self.after_event();
+        self.observe()
+    }
+
+    pub(crate) fn is_button_action(&self, label: &str) -> bool {
+        let (Some(player), Ok(action)) = (&self.player, self.history.parse(label)) else { return false };
+        player.is_button_action(&action)
+    }
+
+    /// Why the lesson's open step doesn't allow an action, or `None` if it does. In manual mode, the next scheduled
+    /// event is always allowed, because it would happen anyway.
+    pub fn why_not_allowed(&self, action: &LabeledAction<P>) -> Option<Text> {
+        let allowed = self.player.as_ref()?.check_allowed(&action.label()).err()?;
+        let happens_anyway =
+            self.manual && self.due_with(action).is_some() && !matches!(action, LabeledAction::CrashDuring { .. });
+        let text = match allowed {
+            _ if happens_anyway => return None,
+            [] => Text::new("problem-nothing-left"),
+            verbs => Text::new("problem-not-left").with("left", verbs.iter().map(String::as_str).collect::<Arg>()),
+        };
+        Some(text.with("act", action.verb()))
+    }
+
+    /// Lets time pass until the next scheduled event. Then performs it, or crashes its node in the middle of it.
+    fn perform_due(&mut self, due: Micros, action: LabeledAction<P>) -> Result<(), Problem> {
+        let LabeledAction::CrashDuring { .. } = action else {
+            return self.history.forward_due().map(|_| ()).map_err(refused);
+        };
+        if let Some(why) = self.history.run().refusal(due, &action) {
+            return Err(refused(why));
+        }
+        self.history.avoid_manual_action().map_err(refused)?;
+        self.history.set_time(due);
+        self.history.act(action).map_err(refused)
+    }
+
+    /// The time of the next scheduled event, if the action is that event or a crash in the middle of it.
+    fn due_with(&self, action: &LabeledAction<P>) -> Option<Micros> {
+        let (at, due, _) = self.history.run().next_due()?;
+        match action {
+            action if *action == due => Some(at),
+            LabeledAction::CrashDuring { step, .. } if **step == due => Some(at),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn reset(&mut self, seed: &str) -> Result<(), Problem> {
+        let seed = parse_seed(seed)?;
+        self.replace(Scenario { seed, ..Scenario::clone(self.history.run().scenario()) })?;
+        if let Some(player) = &mut self.player {
+            player.interrupt(&self.history);
+        }
+        self.observe()
+    }
+
+    pub(crate) fn lesson(&mut self, command: Command) -> Result<(), Problem> {
+        let Some(player) = &mut self.player else { return Ok(()) };
+        match command {
+            Command::Step { index } => return self.open_step(index as usize),
+            Command::Choose { answer } => player.choose(&answer),
+            Command::Go => {
+                if player.is_recorded() {
+                    // The step was already played in this recording, so it has to start again.
+                    let chosen = player.marks()[player.step()].chosen.clone();
+                    self.restart_step()?;
+                    if let (Some(player), Some(answer)) = (&mut self.player, &chosen) {
+                        player.choose(answer);
+                    }
+                }
+                let Some(player) = &mut self.player else { return Ok(()) };
+                let before = self.history.run().world().clone();
+                let index = self.history.index();
+                player.go(&mut self.history).map_err(script)?;
+                if self.history.index() == index + 1 {
+                    self.before = Some(before);
+                    self.after_event();
+                } else {
+                    self.after_jump();
+                }
+            }
+            Command::Demonstrate => {
+                player.demonstrate(&mut self.history).map_err(script)?;
+                self.after_jump();
+            }
+            Command::Solve => {
+                player.solve(&mut self.history).map_err(script)?;
+                self.after_jump();
+            }
+            Command::Retry => self.restart_step()?,
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn restart_step(&mut self) -> Result<(), Problem> {
+        let Some(step) = self.player.as_ref().map(Player::step) else { return Ok(()) };
+        self.prepare_run(step)?;
+        if let Some(player) = &mut self.player {
+            let result = player.retry(&mut self.history);
+            result.map_err(|why| self.start_failed(step, &why))?;
+        }
+        self.after_jump();
+        Ok(())
+    }
+}
+
+fn parse_seed(text: &str) -> Result<u64, Problem> {
+    text.parse().map_err(|_| Problem::detail("problem-seed", text.chars().take(40).collect::<String>()))
+}

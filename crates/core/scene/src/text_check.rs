@@ -1,0 +1,51 @@
+//! The part of the lesson check that looks at the text. The page and the command line share it.
+
+use quorum_kernel::{CompactSort, Text};
+use quorum_lesson_core::{Bundle, Glossary, Lesson, prose::Prose};
+
+use crate::{
+    Listing,
+    i18n::{ENGLISH, say, say_in_english},
+};
+
+/// Returns the problems in a lesson's text, in every language, as `FILE: line N: PROBLEM`. `listing` finds a protocol by
+/// its ID.
+pub fn check_texts(bundle: &Bundle, glossary: &Glossary, listing: fn(&str) -> Option<Listing>) -> Vec<String> {
+    let lesson = Lesson::parse_outline(&bundle.json).ok();
+    let terms: Vec<&str> = glossary.terms.iter().map(|term| term.id.as_str()).collect();
+    let mut all = Vec::new();
+    if lesson.is_some() && !bundle.texts.contains_key(ENGLISH) {
+        all.push(say(&Text::new("check-no-english")));
+    }
+    let english = bundle.texts.get(ENGLISH).and_then(|markdown| Prose::parse(markdown).ok());
+    for (language, markdown) in &bundle.texts {
+        let mut problems = match Prose::read(markdown) {
+            Err(problems) => problems,
+            Ok((prose, mut problems)) => {
+                problems.extend(prose.check_terms(&terms));
+                problems.extend(english.iter().flat_map(|english| prose.check_translation(english)));
+                if let Some(lesson) = &lesson {
+                    problems.extend(prose.check(&lesson.words()));
+                    problems.extend(prose.check_kinds(&message_kinds(lesson, listing)));
+                }
+                problems
+            }
+        };
+        problems.compact_sort_by_key(|problem| problem.line);
+        let is_inside = lesson.as_ref().is_some_and(|lesson| lesson.text.contains_key(language));
+        let file = if is_inside { format!("text.{language}") } else { format!("{language}.md") };
+        all.extend(problems.iter().map(|problem| format!("{file}: {}", say(&problem.text()))));
+    }
+    all
+}
+
+/// The names of all message kinds in a lesson, as the legends show them.
+fn message_kinds(lesson: &Lesson, listing: fn(&str) -> Option<Listing>) -> Vec<String> {
+    let comparison = lesson.comparisons.iter().map(|other| &other.protocol);
+    let protocols = core::iter::once(&lesson.scenario.protocol).chain(comparison);
+    protocols
+        .filter_map(|id| listing(id))
+        .flat_map(|listing| listing.legend)
+        .map(|name| say_in_english(&name))
+        .collect()
+}

@@ -1,0 +1,104 @@
+//! Turns the open lesson into plain data for the page.
+
+use quorum_kernel::Text;
+use quorum_lesson_core::{Anchor, BoundMove, BreakProgress, BudgetLine, Mode, Player, ShownNote, StepProgress, Task};
+use quorum_sim::AnyHistory;
+
+use crate::{BudgetView, LessonView, NoteAnchor, NoteView, StepMark, TaskView, Verdict, manual_action::manual_actions};
+
+pub fn lesson(player: &Player, history: &dyn AnyHistory) -> LessonView {
+    let lesson = player.lesson();
+    let steps = lesson.steps.iter().zip(player.marks());
+    let step = &lesson.steps[player.step()];
+    LessonView {
+        id: lesson.lesson.id.clone(),
+        minutes: lesson.lesson.minutes,
+        steps: steps.map(|(step, mark)| StepMark { id: step.id.clone(), done: mark.done, right: mark.right }).collect(),
+        step: u32::try_from(player.step()).unwrap_or(u32::MAX),
+        task: task(player, history),
+        done: player.marks()[player.step()].done,
+        settled: player.marks()[player.step()].settled,
+        tried: player.tried(history),
+        at_start: player.is_at_start(history),
+        hints: player.hints().map(str::to_owned).collect(),
+        notes: player.notes(history).map(note).collect(),
+        controls: step.controls.clone(),
+        manual: step.mode.map(|mode| mode == Mode::Manual),
+        views: lesson.lesson.steps[player.step()].frame.views.clone(),
+        comparisons: lesson.lesson.comparisons.iter().map(|other| other.scenario(history.run().scenario())).collect(),
+        manual_actions: if lesson.lesson.comparisons.is_empty() { Vec::new() } else { manual_actions(history) },
+    }
+}
+
+fn note(shown: ShownNote<'_>) -> NoteView {
+    let at = match (shown.at, shown.message) {
+        (Some(Anchor::Node(node)), _) => Some(NoteAnchor::Node(node)),
+        (Some(Anchor::Link(one, other)), _) => Some(NoteAnchor::Link(one, other)),
+        (Some(Anchor::Message), Some(id)) => Some(NoteAnchor::Message(id.to_owned())),
+        (Some(Anchor::Message), None) | (None, _) => None,
+    };
+    NoteView { id: shown.id.to_owned(), at, pause: shown.pause, is_old: shown.is_old }
+}
+
+fn task(player: &Player, history: &dyn AnyHistory) -> TaskView {
+    let mark = &player.marks()[player.step()];
+    let protocol = player.lesson().protocol.id;
+    let reached = || mark.settled || player.reached(history);
+    match &player.lesson().steps[player.step()].task {
+        Task::Watch { .. } => TaskView::Watch { reached: reached() },
+        Task::Do { moves, .. } => TaskView::Do {
+            actions: moves.iter().filter_map(BoundMove::act).map(ToString::to_string).collect(),
+            started: mark.started,
+            reached: mark.settled,
+        },
+        Task::Predict { answers, .. } => TaskView::Predict {
+            answers: answers.iter().map(|(id, _)| id.clone()).collect(),
+            chosen: mark.chosen.clone(),
+            verdict: mark
+                .correct_answer
+                .clone()
+                .map(|correct_answer| Verdict { right: mark.chosen.as_ref() == Some(&correct_answer), correct_answer }),
+            running: player.running(),
+        },
+        Task::Reach { .. } => TaskView::Reach { reached: reached(), detail: player.progress(history) },
+        Task::Break { par, search, .. } => {
+            let broken = player.broken(history).expect("the step is one to break something in");
+            breaking(protocol, broken, mark, *par, search.is_some())
+        }
+        Task::Search { property, search } => TaskView::Search {
+            property: property.map(|id| Text::new(format!("{protocol}-{id}"))),
+            budget: search.budget(),
+            requests: search.requests.clone(),
+            search_result: mark.search_result,
+        },
+        Task::Write { .. } => TaskView::Write,
+        Task::Quiz { answers, right } => TaskView::Quiz {
+            answers: answers.clone(),
+            chosen: mark.chosen.clone(),
+            right: mark.chosen.as_ref().map(|chosen| chosen == right),
+        },
+    }
+}
+
+fn breaking(
+    protocol: &str,
+    broken: BreakProgress,
+    mark: &StepProgress,
+    par: Option<u32>,
+    searchable: bool,
+) -> TaskView {
+    let line = |line: &BudgetLine| BudgetView { kind: line.item.word().to_owned(), used: line.used, of: line.of };
+    TaskView::Break {
+        property: Text::new(format!("{protocol}-{}", broken.property)),
+        holds: broken.holds,
+        budget: broken.lines.iter().map(line).collect(),
+        violated: (!broken.holds).then_some(broken.actions),
+        within: broken.within(),
+        detail: broken.detail,
+        best: mark.best,
+        par,
+        events: broken.events,
+        searchable,
+        search_result: mark.search_result,
+    }
+}

@@ -1,0 +1,274 @@
+//! The coordinator. It collects votes, decides, and makes sure that every participant learns of a commit.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use quorum_common::session::{Call, Serial};
+use quorum_kernel::{Input, NodeId};
+use serde::Serialize;
+
+use super::{Decision, Message, Note, Outcome, Record, Request, Timer, TwoPhaseCommit, TxId, bank::Account};
+use crate::Handler;
+
+/// The coordinator's memory. Whatever must survive a crash is in the log.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Coordinator {
+    /// How many transactions it has started since it booted.
+    pub begun: u32,
+    /// Transactions in their first phase: it's still collecting votes.
+    pub collecting: BTreeMap<TxId, Collecting>,
+    /// Committed transactions, each with the participants that haven't acknowledged the commit.
+    pub committing: BTreeMap<TxId, BTreeSet<NodeId>>,
+    /// Each client's newest finished request, and its answer. After a restart, only commits are known.
+    pub answered: BTreeMap<NodeId, (Serial, Outcome)>,
+}
+
+/// A transaction in its first phase.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Collecting {
+    pub call: Call<Request>,
+    /// The participants that have voted yes.
+    pub yes: BTreeSet<NodeId>,
+    /// In an audit: the balances read so far.
+    pub read: BTreeMap<NodeId, i64>,
+    /// Whether it started, or made progress, after the vote timer was set. It then gets another round before it times
+    /// out.
+    #[serde(skip)]
+    pub is_new: bool,
+}
+
+impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
+    /// Starts from the log. A commit without an end record is announced again, because a participant may not know about
+    /// it (R* §2.2). A transaction without any record needs no work: if a participant asks about it, the answer is that
+    /// it was aborted (§3).
+    pub fn boot(&mut self) {
+        self.fx.force(Record::Boot);
+        for (client, serial) in self.disk().commits().collect::<Vec<_>>() {
+            self.remember(client, serial, Outcome::Committed);
+        }
+        let unfinished: Vec<_> = self.disk().committing.iter().map(|(tx, transfer)| (*tx, *transfer)).collect();
+        for (tx, transfer) in unfinished {
+            self.fx.note(Note::Decided { tx, decision: Decision::Commit });
+            self.state.committing.insert(tx, transfer.participants().into());
+        }
+        self.resend_commits();
+    }
+
+    /// Handles one input.
+    pub fn step(&mut self, input: Input<TwoPhaseCommit>) {
+        match input {
+            Input::Message { from, message } => self.message(from, message),
+            Input::Timer(Timer::Votes) => self.votes_timed_out(),
+            Input::Timer(Timer::Resend) => self.resend_commits(),
+            Input::Timer(_) | Input::Request(_) => unreachable!("only for other nodes"),
+            // A client lost its connection. It will ask again, and its transaction goes on.
+            Input::Disconnected(_) => {}
+        }
+    }
+
+    fn message(&mut self, from: NodeId, message: Message) {
+        match message {
+            Message::Request { serial, request } => self.request(from, serial, request),
+            Message::Yes(tx) => self.yes(from, tx),
+            Message::No(tx) => self.abort(tx, Some(from)),
+            Message::Ack(tx) => self.acknowledged(from, tx),
+            Message::Inquiry(tx) => self.inquiry(from, tx),
+            Message::Balance { tx, balance } => self.balance(from, tx, balance),
+            _ => unreachable!("only for other nodes"),
+        }
+    }
+
+    /// Handles a client's request. A repeated request gets the same answer as before. If there's no record of a commit
+    /// and the request isn't in progress, all earlier attempts were aborted and can never commit (R* §3), so it's safe
+    /// to try again.
+    fn request(&mut self, client: NodeId, serial: Serial, request: Request) {
+        let known = |account: Account| self.config.members.index(account.participant()).is_some();
+        let possible = match request {
+            Request::Transfer(transfer) => known(transfer.from) && known(transfer.to),
+            Request::Audit => true,
+        };
+        let outcome = match self.state.answered.get(&client) {
+            _ if !possible => Outcome::NoAccount,
+            Some((answered, outcome)) if *answered == serial => *outcome,
+            _ => {
+                let call = Call { client, serial, command: request };
+                if self.state.collecting.values().all(|collecting| collecting.call != call) {
+                    self.begin(call);
+                }
+                return;
+            }
+        };
+        self.fx.send(client, Message::Reply { serial, outcome });
+    }
+
+    /// Remembers a request's answer, in case the client asks again. Clients only repeat their newest request. But if a
+    /// client crashes and then asks for something else, its older request can finish later. The older answer must not
+    /// replace the newer one, or the newer request could be carried out twice.
+    fn remember(&mut self, client: NodeId, serial: Serial, outcome: Outcome) {
+        let newest = self.state.answered.get(&client).map(|(answered, _)| *answered);
+        if newest <= Some(serial) || self.config.bugs.forgets_answer {
+            self.state.answered.insert(client, (serial, outcome));
+        }
+    }
+
+    /// Phase one: asks all participants at once (R* §2.1). Nothing is logged, because a missing record already means
+    /// “aborted”.
+    fn begin(&mut self, call: Call<Request>) {
+        self.state.begun += 1;
+        let tx = TxId { boot: self.disk().boots, number: self.state.begun };
+        let is_new = !self.state.collecting.is_empty();
+        if !is_new {
+            self.fx.set_timer(Timer::Votes, self.config.votes.clone());
+        }
+        let Call { client, serial, command } = call;
+        self.state.collecting.insert(tx, Collecting { call, yes: BTreeSet::new(), read: BTreeMap::new(), is_new });
+        let Request::Transfer(transfer) = command else {
+            self.fx.note(Note::Audits { tx, client });
+            return self.audit(tx);
+        };
+        self.fx.note(Note::Began { tx, call: Call { client, serial, command: transfer } });
+        let [payer, payee] = transfer.legs();
+        for ((node, delta), (peer, _)) in [(payer, payee), (payee, payer)] {
+            self.fx.send(node, Message::Prepare { tx, delta, peer });
+        }
+    }
+
+    /// Continues an audit. It reads the accounts one after the other, and locks each. No lock is released before the
+    /// last one is taken (two-phase locking). So at one moment all of them are locked, and the audit's total is correct
+    /// for that moment.
+    fn audit(&mut self, tx: TxId) {
+        let Some(audit) = self.state.collecting.get(&tx) else { return };
+        let participants = audit.call.command.participants(self.config.members);
+        match participants.iter().find(|node| !audit.read.contains_key(node)) {
+            Some(next) => self.fx.send(*next, Message::Read(tx)),
+            None => participants.into_iter().for_each(|node| self.fx.send(node, Message::Release(tx))),
+        }
+    }
+
+    fn balance(&mut self, from: NodeId, tx: TxId, balance: i64) {
+        let Some(audit) = self.state.collecting.get_mut(&tx) else { return };
+        audit.read.insert(from, balance);
+        // The audit is making progress, so it gets another round before it times out.
+        audit.is_new = true;
+        self.audit(tx);
+    }
+
+    /// Counts a yes vote. A vote on a transaction that's already decided comes too late to matter.
+    fn yes(&mut self, from: NodeId, tx: TxId) {
+        let Some(collecting) = self.state.collecting.get_mut(&tx) else { return };
+        collecting.yes.insert(from);
+        let participants = collecting.call.command.participants(self.config.members);
+        if participants.iter().all(|node| collecting.yes.contains(node)) {
+            self.commit(tx);
+        }
+    }
+
+    /// Phase two, if all voted yes: forces the commit record, and then tells all participants (R* §2.1). The record is
+    /// the commit.
+    fn commit(&mut self, tx: TxId) {
+        let Some(Collecting { call: Call { client, serial, command }, read, .. }) = self.stop_collecting(tx) else {
+            return;
+        };
+        // An audit changes nothing, so there's nothing to record and no decision to announce (R* §3).
+        let Request::Transfer(transfer) = command else {
+            return self.answer(client, serial, Outcome::Total(read.values().sum()));
+        };
+        let record = Record::Commit { tx, call: Call { client, serial, command: transfer } };
+        if self.config.bugs.commit_before_record {
+            self.announce(tx, transfer.participants());
+            self.fx.force(record);
+        } else {
+            self.fx.force(record);
+            self.announce(tx, transfer.participants());
+        }
+        self.fx.note(Note::Decided { tx, decision: Decision::Commit });
+        self.answer(client, serial, Outcome::Committed);
+        self.state.committing.insert(tx, transfer.participants().into());
+        if self.config.bugs.forgets_early {
+            self.forget(tx);
+        } else {
+            self.fx.set_timer(Timer::Resend, self.config.resend.clone());
+        }
+    }
+
+    fn announce(&mut self, tx: TxId, participants: [NodeId; 2]) {
+        participants.into_iter().for_each(|node| self.fx.send(node, Message::Commit(tx)));
+    }
+
+    /// Phase two, if a participant voted no or didn't answer in time. With presumed abort, the coordinator forces no
+    /// record, waits for no acknowledgement, and forgets the transaction (R* §3). The participant that voted no already
+    /// knows.
+    fn abort(&mut self, tx: TxId, refused_by: Option<NodeId>) {
+        let Some(Collecting { call, .. }) = self.stop_collecting(tx) else { return };
+        self.fx.write(Record::Aborted(tx));
+        self.fx.note(Note::Decided { tx, decision: Decision::Abort });
+        let participants = call.command.participants(self.config.members);
+        for node in participants.into_iter().filter(|node| Some(*node) != refused_by) {
+            self.fx.send(node, Message::Abort(tx));
+        }
+        self.answer(call.client, call.serial, Outcome::Aborted);
+    }
+
+    fn answer(&mut self, client: NodeId, serial: Serial, outcome: Outcome) {
+        self.remember(client, serial, outcome);
+        self.fx.send(client, Message::Reply { serial, outcome });
+    }
+
+    fn stop_collecting(&mut self, tx: TxId) -> Option<Collecting> {
+        let collecting = self.state.collecting.remove(&tx)?;
+        if self.state.collecting.is_empty() {
+            self.fx.cancel_timer(Timer::Votes);
+        }
+        Some(collecting)
+    }
+
+    /// Votes didn't arrive in time. A coordinator that hasn't decided can abort on its own (BHG §7.4, timeout actions).
+    fn votes_timed_out(&mut self) {
+        let old = self.state.collecting.iter().filter(|(_, collecting)| !collecting.is_new).map(|(tx, _)| *tx);
+        for tx in old.collect::<Vec<_>>() {
+            self.abort(tx, None);
+        }
+        self.state.collecting.values_mut().for_each(|collecting| collecting.is_new = false);
+        if !self.state.collecting.is_empty() {
+            self.fx.set_timer(Timer::Votes, self.config.votes.clone());
+        }
+    }
+
+    /// Counts an acknowledgement. Once all participants have acknowledged, none of them will ask again, so the
+    /// coordinator writes an end record and forgets the transaction (R* §2.1).
+    fn acknowledged(&mut self, from: NodeId, tx: TxId) {
+        let Some(missing) = self.state.committing.get_mut(&tx) else { return };
+        missing.remove(&from);
+        if missing.is_empty() {
+            self.forget(tx);
+            if self.state.committing.is_empty() {
+                self.fx.cancel_timer(Timer::Resend);
+            }
+        }
+    }
+
+    fn forget(&mut self, tx: TxId) {
+        self.state.committing.remove(&tx);
+        self.fx.write(Record::End(tx));
+        self.fx.note(Note::Forgot { tx });
+    }
+
+    /// Announces commits again to every participant that hasn't acknowledged them.
+    fn resend_commits(&mut self) {
+        for (tx, missing) in &self.state.committing {
+            missing.iter().for_each(|node| self.fx.send(*node, Message::Commit(*tx)));
+        }
+        if !self.state.committing.is_empty() {
+            self.fx.set_timer(Timer::Resend, self.config.resend.clone());
+        }
+    }
+
+    /// Answers a participant in doubt. If the coordinator knows nothing about a transaction, it was aborted (R* §3).
+    /// While it's still collecting votes, it can't answer yet.
+    fn inquiry(&mut self, from: NodeId, tx: TxId) {
+        if self.state.collecting.contains_key(&tx) {
+            return;
+        }
+        let committed = self.state.committing.contains_key(&tx) || self.config.bugs.commits_without_record;
+        self.fx.send(from, if committed { Message::Commit(tx) } else { Message::Abort(tx) });
+    }
+}

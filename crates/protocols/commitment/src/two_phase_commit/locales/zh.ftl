@@ -1,0 +1,156 @@
+# Two-phase commit.
+two-phase-commit = 两阶段提交
+two-phase-commit-mutant-commit-before-record = 协调者先宣布提交，再把提交决定写入磁盘
+two-phase-commit-mutant-forgets-yes = 参与者不等赞成票安全写入磁盘，就把票投了出去
+two-phase-commit-mutant-aborts-in-doubt = 参与者投了赞成票，却在得知决定之前自行中止事务
+two-phase-commit-mutant-commits-without-record = 被问到自己已经忘记的事务时，协调者一律回答“已提交”
+two-phase-commit-mutant-forgets-early = 协调者不等所有参与者确认，就忘掉已提交的事务
+two-phase-commit-mutant-no-locks = 参与者不给账户加锁就投赞成票，因此两笔转账可能花掉同一笔钱
+two-phase-commit-mutant-releases-read-locks = 审计还没读完所有账户就释放锁，因此算出的总额可能有误
+two-phase-commit-mutant-forgets-answer = 如果客户端的旧请求比新请求结束得晚，协调者可能把新请求执行两次
+two-phase-commit-setting-cooperative = 存疑的参与者互相询问
+two-phase-commit-setting-forces-no = 反对票强制写盘
+
+# Things to try.
+two-phase-commit-try-1 = 让 c1 发送“transfer A B 30”，等两个参与者都投了赞成票，立即让协调者崩溃。哪些服务器会处于存疑状态？这种状态会持续多久？
+two-phase-commit-try-2 = 账户 A 的余额只有 100。让 c1 发送“transfer A B 150”。哪台服务器会投反对票？协调者会通知哪台服务器中止事务？
+two-phase-commit-try-3 = 在转账途中让协调者崩溃：先打开“存疑的参与者互相询问”试一次，再关闭这项设置试一次。在什么情况下，两次的结果会不同？
+
+# Properties, and why they are true or false.
+two-phase-commit-one-decision = 事务不会在一台服务器上提交，却在另一台上中止
+two-phase-commit-no-reversal = 决定不会被推翻
+two-phase-commit-commit-needs-every-yes = 所有参与者都赞成，事务才能提交
+two-phase-commit-all-well-commits = 只要没有故障和反对票，事务就会提交
+two-phase-commit-all-decide = 每个事务最终都会提交或中止
+two-phase-commit-money-conserved = 钱不会凭空增减
+two-phase-commit-no-overdraft = 账户不会透支
+two-phase-commit-answers-true = 客户端得到正确的回复
+two-phase-commit-audit-adds-up = 每次审计的总额都正确
+two-phase-commit-transfer-commits = 有转账已提交
+two-phase-commit-somebody-blocks = 有参与者阻塞
+
+tpc-nothing-begun = 还没有转账
+tpc-nothing-decided = 还没有做出任何决定
+tpc-decided-same = 目前没有分歧；已对 { $count } 个事务做出决定（最新：{ $decision } { $tx }）
+tpc-two-decisions = { $a } 提交了 { $tx }，{ $b } 却中止了该事务
+tpc-none-reversed = 没有服务器推翻过决定；目前共有 { $count } 个决定
+tpc-reversed-to-commit = { $node } 中止了 { $tx }，后来又提交了该事务
+tpc-reversed-to-abort = { $node } 提交了 { $tx }，后来又中止了该事务
+tpc-voted-yes = { $count ->
+    [0] 没有参与者对 { $tx } 投过赞成票
+   *[other] 对 { $tx } 投赞成票的有：{ $nodes }
+}
+tpc-committed-without = { $node } 没有得到 { $voter } 的赞成票，就提交了 { $tx }
+tpc-no-needless-abort = 没有事务在既无反对票、也无故障的情况下被中止；应当提交的事务有 { $count } 个
+tpc-none-without-failure = 没有事务在既无反对票、也无故障的情况下被中止
+tpc-aborted-for-nothing = 既没有反对票，也没有故障，{ $node } 却中止了 { $tx }
+tpc-none-in-doubt = 没有参与者存疑
+tpc-votes-open = { $count } 个事务在等待投票
+tpc-in-doubt = { $nodes }
+tpc-doubts = { $node } 对 { $tx } 存疑
+tpc-money-kept = 算上已提交但尚未应用的修改，余额总和仍是 { $money }
+tpc-money-changed = 余额总和起初是 { $opening }；算上已提交但尚未应用的修改，现在却是 { $money }
+tpc-lowest = { $node } 的账户余额最低，为 { $balance }
+tpc-overdrawn = { $node } 的账户已透支，余额为 { $balance }
+tpc-answers-correct = 没有客户端得到错误的回复
+tpc-told-aborted = { $client } 得到的回复是转账已中止，但这笔转账其实已提交（{ $tx }）
+tpc-begun-again = { $client } 的转账已经提交，却又被当作新事务 { $tx } 再次发起
+tpc-told-committed = { $client } 得到的回复是转账（{ $tx }）已提交，但这笔转账其实并未提交
+tpc-audits-right = 没有哪次审计算出错误的总额
+tpc-audit-wrong = { $client } 审计出的总额是 { $total }，而不是 { $opening }
+tpc-none-committed = 还没有已提交的转账
+tpc-some-committed = 有转账已提交
+tpc-none-blocked = 没有参与者阻塞
+tpc-blocked = { $node } 对 { $tx } 存疑，已发出询问，仍在等待决定
+
+# Nodes.
+tpc-balance = 余额 { $balance }
+tpc-coordinator = 协调者
+tpc-collects = { $tx }：{ $needed } 票中已有 { $votes } 票赞成
+tpc-audits = 审计 { $tx }，已读 { $read } 个账户
+tpc-commits = { $tx } 已提交，还差 { $missing } 个确认
+tpc-participant = 存有账户 { $account }
+tpc-read-locked = { $tx } 持有读锁
+tpc-in-doubt-waits = 已赞成 { $tx }
+tpc-in-doubt-asks = 对 { $tx } 存疑
+tpc-keeps-balance = 磁盘上：余额 { $balance }
+tpc-keeps-doubt = 磁盘上：余额 { $balance }，已赞成 { $tx }
+tpc-keeps-commit = 磁盘上：{ $tx } 已提交
+tpc-keeps-boot-count = 磁盘上：启动次数 { $boots }
+tpc-tally = 对 { $tx } 的投票
+
+# Messages.
+tpc-look-request = Request
+tpc-look-reply = Reply
+tpc-look-prepare = Prepare
+tpc-look-yes = Yes
+tpc-look-no = No
+tpc-look-commit = Commit
+tpc-look-abort = Abort
+tpc-look-ack = Ack
+tpc-look-inquiry = Inquiry
+tpc-look-uncertain = Uncertain
+tpc-look-read = Read
+tpc-look-balance = Balance
+tpc-look-release = Release
+
+# Notes.
+tpc-commit = 提交
+tpc-abort = 中止
+tpc-vote-yes = 赞成
+tpc-vote-too-little = 反对，余额不足
+tpc-vote-locked = 反对，账户已被 { $by } 锁定
+tpc-vote-late = 反对，事务已经中止
+tpc-note-began = { $node } 为 { $client } 发起 { $tx }：{ $transfer ->
+    [audit] 审计
+   *[other] { $transfer }
+}
+tpc-note-voted = { $node } 对 { $tx } 投票：{ $vote }
+tpc-note-decided = { $node } { $decision } { $tx }
+tpc-note-asks = { $node } 处于存疑状态，于是询问对 { $tx } 的决定
+tpc-note-forgot = { $node } 忘记 { $tx }
+tpc-note-answered = { $node } 收到请求 { $serial } 的回复：{ $outcome ->
+    [committed] 已提交
+    [aborted] 已中止
+   *[other] { $outcome }
+}
+tpc-era-began = { $tx }：{ $transfer ->
+    [audit] 审计
+   *[other] { $transfer }
+}
+tpc-era-decided = { $tx }：{ $decision }
+
+# Views.
+tpc-view-transactions = 事务
+tpc-view-transactions-about = 横条表示服务器必须记住某个事务的时段。参与者的横条从投赞成票开始，到收到决定为止。协调者的横条从提交开始，到所有参与者都确认为止。圆点表示新事务、日志记录和对决定的询问。
+tpc-lane-in-doubt = 对 { $tx } 存疑
+tpc-lane-tells = { $tx } 已提交
+tpc-lane-prepares = 发起对 { $tx } 的投票
+tpc-lane-audits = 开始审计 { $tx }
+tpc-lane-inquires = 询问对 { $tx } 的决定
+tpc-lane-prepared = 日志记录：已准备 { $tx }，{ $how }
+tpc-lane-committed = 日志记录：已提交 { $tx }，{ $how }
+tpc-lane-aborted = 日志记录：已中止 { $tx }，{ $how }
+tpc-lane-commit = 日志记录：提交 { $tx }，{ $how }
+tpc-lane-end = 日志记录：结束 { $tx }，{ $how }
+tpc-lane-forced = 已强制写盘
+tpc-lane-unforced = 未强制写盘
+tpc-view-logs = 日志
+tpc-view-logs-about = 这里显示各参与者的余额，以及各服务器未完成的转账和最近的日志记录。标有“尚未写盘”的记录可能在崩溃时丢失。
+tpc-board-holds = 余额
+tpc-board-open = 未完成的转账
+tpc-board-log = 日志
+tpc-board-number = { $n }
+tpc-board-telling = { $tx } 已提交
+tpc-board-in-doubt = 已赞成 { $tx }
+tpc-board-record = { $record }
+tpc-board-unforced = { $record }（尚未写盘）
+tpc-record-boot = 服务器启动
+tpc-record-prepared = 已准备 { $tx }（{ $delta }）
+tpc-record-committed = 已提交 { $tx }
+tpc-record-aborted = 已中止 { $tx }
+tpc-record-commit = 提交 { $tx }
+tpc-record-end = 结束 { $tx }
+
+# Goals.
+tpc-balance-so-far = 账户 { $account } 的余额：{ $held }（目标：{ $wanted }）

@@ -1,0 +1,168 @@
+//! Messages, transaction IDs, timers and notes.
+
+use std::fmt;
+
+use quorum_common::session::{Call, Serial};
+use quorum_kernel::{Kinds, LabelText, NodeId};
+use serde::Serialize;
+
+use super::bank::{Request, Transfer};
+
+/// A transaction's ID. `T1.2` is the second transaction after the coordinator's first boot. No ID is used twice, because
+/// participants could take a new transaction for one that the coordinator has forgotten.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct TxId {
+    /// The coordinator's boot count, from 1. It counts its starts on disk.
+    pub boot: u32,
+    /// The number of the transaction since that boot, from 1.
+    pub number: u32,
+}
+
+impl fmt::Display for TxId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "T{}.{}", self.boot, self.number)
+    }
+}
+
+quorum_kernel::serialize_as_text!(TxId, "tx");
+
+/// The outcome of a transaction.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Decision {
+    /// Every participant carries it out.
+    Commit,
+    /// No participant carries it out.
+    Abort,
+}
+
+/// The messages. Every message between servers names a transaction.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]
+pub enum Message {
+    /// A client's request to the coordinator.
+    #[look(PillRequest, Client)]
+    Request { serial: Serial, request: Request },
+    /// The coordinator's answer to a client.
+    #[look(PillReply, Client)]
+    Reply { serial: Serial, outcome: Outcome },
+    /// The coordinator asks a participant for its vote: "can you commit this?"
+    #[look(DiamondRing, Ask)]
+    Prepare {
+        tx: TxId,
+        /// The amount to add to the participant's account. Negative for the payer.
+        delta: i64,
+        /// The other participant, which this one can ask if the coordinator is silent.
+        peer: NodeId,
+    },
+    /// The participant can commit, and will do what the coordinator decides.
+    #[look(DiscCheck, Grant)]
+    Yes(TxId),
+    /// The participant can't commit, and has aborted.
+    #[look(DiscBar, Refuse)]
+    No(TxId),
+    /// The transaction is committed, because every participant voted yes.
+    #[look(SquareLines, Lead)]
+    Commit(TxId),
+    /// The transaction is aborted.
+    #[look(SquareBar, Refuse)]
+    Abort(TxId),
+    /// The participant has the commit on its disk, and will never ask about it again.
+    #[look(SquareCheck, Report)]
+    Ack(TxId),
+    /// A participant in doubt asks for the outcome.
+    #[look(SquareEmpty, Ask)]
+    Inquiry(TxId),
+    /// The answer of a participant that's in doubt itself: "I voted yes too, and I don't know the outcome either."
+    #[look(DiscBar, Calm)]
+    Uncertain(TxId),
+    /// An audit asks for an account's balance, and locks the account against transfers.
+    #[look(SquareEmpty, Lead)]
+    Read(TxId),
+    /// The answer to [`Message::Read`].
+    #[look(SquareLines, Report)]
+    Balance { tx: TxId, balance: i64 },
+    /// The audit has read all accounts: "release your lock, and say whether you held it until now."
+    #[look(DiamondRing, Lead)]
+    Release(TxId),
+}
+
+impl Message {
+    /// The message that announces a decision.
+    pub fn decided(tx: TxId, decision: Decision) -> Self {
+        match decision {
+            Decision::Commit => Message::Commit(tx),
+            Decision::Abort => Message::Abort(tx),
+        }
+    }
+}
+
+/// The coordinator's answer to a client's request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Outcome {
+    /// The transfer was carried out.
+    Committed,
+    /// The transfer wasn't carried out, and never will be. Or the audit was aborted.
+    Aborted,
+    /// There's no such account. No participant was asked.
+    NoAccount,
+    /// The audit's result: the sum of all balances.
+    Total(i64),
+}
+
+impl fmt::Display for Outcome {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Outcome::Committed => f.write_str("committed"),
+            Outcome::Aborted => f.write_str("aborted"),
+            Outcome::NoAccount => f.write_str("no such account"),
+            Outcome::Total(total) => write!(f, "total {total}"),
+        }
+    }
+}
+
+quorum_kernel::serialize_as_text!(Outcome, "outcome");
+
+/// The timers. A node has at most one of each, which covers all of its transactions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+pub enum Timer {
+    /// The coordinator stops waiting for votes.
+    Votes,
+    /// The coordinator announces unacknowledged commits again.
+    Resend,
+    /// A participant in doubt asks for the outcome.
+    Inquire,
+    /// A client that lost its connection repeats its request.
+    Retry,
+}
+
+/// What nodes report to observers. Notes don't affect the protocol.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub enum Note {
+    /// The coordinator starts a transfer.
+    Began { tx: TxId, call: Call<Transfer> },
+    /// The coordinator starts an audit.
+    Audits { tx: TxId, client: NodeId },
+    /// A participant votes.
+    Voted { tx: TxId, vote: Vote },
+    /// A node reaches a decision.
+    Decided { tx: TxId, decision: Decision },
+    /// A participant in doubt has waited long enough, and asks for the outcome.
+    Asks { tx: TxId },
+    /// The coordinator no longer needs to remember a transaction.
+    Forgot { tx: TxId },
+    /// A client got the answer to its request.
+    Answered { serial: Serial, outcome: Outcome },
+}
+
+/// A participant's vote, with the reason for a no.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub enum Vote {
+    /// It can commit.
+    Yes,
+    /// No: the balance is too low.
+    InsufficientFunds,
+    /// No: the account is locked by a transaction that isn't finished here.
+    Locked { by: TxId },
+    /// No: the participant aborted the transaction before it was asked to vote.
+    Late,
+}

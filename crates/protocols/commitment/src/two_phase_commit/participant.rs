@@ -1,0 +1,224 @@
+//! A participant. It stores one account, votes, and carries out the decision.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use quorum_kernel::{Input, NodeId};
+use serde::Serialize;
+
+use super::{
+    COORDINATOR, Decision, Message, Note, Prepared, Record, Timer, TransactionState, TwoPhaseCommit, TxId, Vote,
+};
+use crate::Handler;
+
+/// A participant's memory. There's little in it, because the transactions that it's in doubt about, and so their locks,
+/// are on its disk.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Participant {
+    /// Transactions whose outcome it has asked for since it started, each with the servers that answered that they're
+    /// in doubt too.
+    pub asked: BTreeMap<TxId, BTreeSet<NodeId>>,
+    /// The audits that hold a read lock on the account.
+    pub readers: BTreeSet<TxId>,
+}
+
+impl Handler<'_, '_, TwoPhaseCommit, Participant> {
+    /// Starts from the log. A yes vote still counts after a crash, so the account stays locked. Another server has to
+    /// know the outcome, so the participant asks (R* §2.2).
+    pub fn boot(&mut self) {
+        if !self.disk().in_doubt.is_empty() {
+            self.ask_for_outcomes();
+        }
+    }
+
+    /// Handles one input.
+    pub fn step(&mut self, input: Input<TwoPhaseCommit>) {
+        match input {
+            Input::Message { from, message } => self.message(from, message),
+            Input::Timer(Timer::Inquire) => self.ask_for_outcomes(),
+            Input::Timer(_) | Input::Request(_) => unreachable!("only for other nodes"),
+            Input::Disconnected(_) => unreachable!("only clients have connections"),
+        }
+    }
+
+    fn message(&mut self, from: NodeId, message: Message) {
+        match message {
+            Message::Prepare { tx, delta, peer } => self.prepare(tx, Prepared { delta, peer }),
+            Message::Commit(tx) => self.commit(tx),
+            Message::Abort(tx) => self.abort(tx),
+            Message::Inquiry(tx) => self.inquiry(from, tx),
+            Message::Uncertain(tx) => self.uncertain(from, tx),
+            Message::Read(tx) => self.read(tx),
+            Message::Release(tx) => self.release(tx),
+            _ => unreachable!("only for other nodes"),
+        }
+    }
+
+    /// The coordinator asks for our vote. If we've voted before, we repeat our answer.
+    fn prepare(&mut self, tx: TxId, prepared: Prepared) {
+        match self.disk().state_of(tx) {
+            None => self.vote(tx, prepared),
+            Some(TransactionState::InDoubt(_)) => self.fx.send(COORDINATOR, Message::Yes(tx)),
+            Some(TransactionState::Ended(Decision::Abort)) => {
+                self.fx.note(Note::Voted { tx, vote: Vote::Late });
+                self.fx.send(COORDINATOR, Message::No(tx));
+            }
+            Some(TransactionState::Ended(Decision::Commit)) => {}
+        }
+    }
+
+    /// Votes. A participant that can commit forces a prepare record and then votes yes. One that can't writes an abort
+    /// record, votes no, and has nothing more to do (R* §2.1, §3).
+    fn vote(&mut self, tx: TxId, prepared: Prepared) {
+        let vote = self.choose_vote(prepared.delta);
+        self.fx.note(Note::Voted { tx, vote });
+        if vote == Vote::Yes {
+            self.write(Record::Prepared { tx, prepared }, !self.config.bugs.forgets_yes);
+            self.fx.send(COORDINATOR, Message::Yes(tx));
+            self.start_inquire_timer();
+        } else {
+            self.write(Record::Aborted(tx), self.config.forces_no);
+            self.fx.note(Note::Decided { tx, decision: Decision::Abort });
+            self.fx.send(COORDINATOR, Message::No(tx));
+        }
+    }
+
+    fn write(&mut self, record: Record, forced: bool) {
+        if forced { self.fx.force(record) } else { self.fx.write(record) }
+    }
+
+    /// Chooses a vote: yes, if the account is free and its balance is high enough. A yes locks the account until the
+    /// transaction ends, because the reason for the yes must stay true. Any transfer that comes meanwhile gets a no. If
+    /// it waited instead, two transfers could wait for each other forever.
+    fn choose_vote(&self, delta: i64) -> Vote {
+        let disk = self.disk();
+        // A read lock only keeps out transfers. Audits have a delta of 0, and share their locks.
+        let reader = self.state.readers.first().filter(|_| delta != 0);
+        match disk.in_doubt.keys().next().or(reader) {
+            Some(by) if !self.config.bugs.no_locks => Vote::Locked { by: *by },
+            _ if disk.balance() + delta < 0 => Vote::InsufficientFunds,
+            _ => Vote::Yes,
+        }
+    }
+
+    /// An audit reads the account and locks it against transfers.
+    fn read(&mut self, tx: TxId) {
+        let vote = if self.disk().state_of(tx).is_some() { Vote::Late } else { self.choose_vote(0) };
+        if vote != Vote::Yes {
+            self.fx.note(Note::Voted { tx, vote });
+            return self.fx.send(COORDINATOR, Message::No(tx));
+        }
+        if !self.config.bugs.releases_read_locks {
+            self.state.readers.insert(tx);
+            self.start_inquire_timer();
+        }
+        let balance = self.disk().balance();
+        self.fx.send(COORDINATOR, Message::Balance { tx, balance });
+    }
+
+    /// An audit has read all accounts. What it read here only counts if we've held the lock until now. A crash loses
+    /// the lock.
+    fn release(&mut self, tx: TxId) {
+        let held = self.state.readers.remove(&tx) || self.config.bugs.releases_read_locks;
+        self.fx.send(COORDINATOR, if held { Message::Yes(tx) } else { Message::No(tx) });
+        self.stop_timer_if_unlocked();
+    }
+
+    fn start_inquire_timer(&mut self) {
+        self.fx.set_timer(Timer::Inquire, self.config.inquire.clone());
+    }
+
+    /// All voted yes. The record is forced before the acknowledgement, because the coordinator may forget the
+    /// transaction afterwards (R* §2.1).
+    fn commit(&mut self, tx: TxId) {
+        match self.disk().state_of(tx) {
+            Some(TransactionState::InDoubt(_)) => {
+                self.fx.force(Record::Committed(tx));
+                self.finished(tx, Decision::Commit);
+                self.fx.send(COORDINATOR, Message::Ack(tx));
+            }
+            // Our acknowledgement was lost. (Or our log has no record of the transaction, or a different outcome. That's
+            // only possible after a lost disk or in a buggy variant, and all we can do is let the coordinator forget
+            // it.)
+            Some(TransactionState::Ended(_)) | None => self.fx.send(COORDINATOR, Message::Ack(tx)),
+        }
+    }
+
+    /// The transaction was aborted, or is presumed to be. Nothing is forced, and there's no acknowledgement (R* §3).
+    fn abort(&mut self, tx: TxId) {
+        match self.disk().state_of(tx) {
+            // A late answer to an old inquiry: we've committed in the meantime, and the coordinator had already
+            // forgotten the transaction when the inquiry arrived.
+            Some(TransactionState::Ended(_)) => {}
+            // Even if we were never asked to vote, we record the abort, so that we vote no if the question still comes.
+            Some(TransactionState::InDoubt(_)) | None => {
+                self.fx.write(Record::Aborted(tx));
+                self.finished(tx, Decision::Abort);
+            }
+        }
+    }
+
+    fn finished(&mut self, tx: TxId, decision: Decision) {
+        self.state.asked.remove(&tx);
+        self.state.readers.remove(&tx);
+        self.fx.note(Note::Decided { tx, decision });
+        self.stop_timer_if_unlocked();
+    }
+
+    /// Whether the account is locked by an unfinished transaction.
+    fn is_locked(&self) -> bool {
+        !self.disk().in_doubt.is_empty() || !self.state.readers.is_empty()
+    }
+
+    fn stop_timer_if_unlocked(&mut self) {
+        if !self.is_locked() {
+            self.fx.cancel_timer(Timer::Inquire);
+        }
+    }
+
+    /// Asks for the outcome of every transaction that's in doubt. The participant can't decide on its own, because the
+    /// other one may have been told either outcome. It asks the coordinator (R* §2.2), and also the other participant
+    /// (the cooperative termination protocol, BHG §7.4).
+    fn ask_for_outcomes(&mut self) {
+        let in_doubt: Vec<_> = self.disk().in_doubt.iter().map(|(tx, prepared)| (*tx, prepared.peer)).collect();
+        for (tx, peer) in in_doubt {
+            if self.config.bugs.aborts_in_doubt {
+                self.abort(tx);
+                continue;
+            }
+            self.fx.note(Note::Asks { tx });
+            self.state.asked.entry(tx).or_default();
+            self.fx.send(COORDINATOR, Message::Inquiry(tx));
+            if self.config.cooperative {
+                self.fx.send(peer, Message::Inquiry(tx));
+            }
+        }
+        // An aborted audit may have left its lock behind.
+        self.state.readers.iter().for_each(|tx| self.fx.send(COORDINATOR, Message::Inquiry(*tx)));
+        if self.is_locked() {
+            self.start_inquire_timer();
+        }
+    }
+
+    /// Answers the other participant. If we know the outcome, we tell it. If we haven't voted, we can still abort, and
+    /// do. If we're in doubt too, we can't help (BHG §7.4).
+    fn inquiry(&mut self, from: NodeId, tx: TxId) {
+        let answer = match self.disk().state_of(tx) {
+            Some(TransactionState::Ended(decision)) => Message::decided(tx, decision),
+            Some(TransactionState::InDoubt(_)) => Message::Uncertain(tx),
+            None => {
+                // This has to be forced. The question for our vote may still be on its way, and has to find this
+                // record.
+                self.fx.force(Record::Aborted(tx));
+                self.fx.note(Note::Decided { tx, decision: Decision::Abort });
+                Message::Abort(tx)
+            }
+        };
+        self.fx.send(from, answer);
+    }
+
+    fn uncertain(&mut self, from: NodeId, tx: TxId) {
+        if let Some(uncertain) = self.state.asked.get_mut(&tx) {
+            uncertain.insert(from);
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! Searches of a small bank under two-phase commit.
+
+use quorum_checker::{Limits, Outcome, Space};
+use quorum_commitment::two_phase_commit::TwoPhaseCommit;
+use quorum_kernel::{Budget, Choice, Fault, LabProtocol, NodeId, Options, Property, Spec, Timing, Trace, World};
+use quorum_testing::search::search;
+
+const FIRE: Budget = Budget::NONE.with(Fault::Fire, 1);
+const CRASH: Budget = Budget::NONE.with(Fault::Crash, 1);
+const FIRE_AND_CRASH: Budget = FIRE.with(Fault::Crash, 1);
+
+/// The space of a bank with two accounts and one client for each request. It doesn't check any properties yet.
+fn space(budget: Budget, options: &[(&str, u32)], mutant: Option<&str>, requests: &[&str]) -> Space<TwoPhaseCommit> {
+    let options: Options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
+    let clients = u8::try_from(requests.len()).expect("the number of requests fits in a u8");
+    let choice = Choice { servers: 3, clients, mutant: mutant.map(str::to_owned), options, program: None };
+    let mut world = World::new(TwoPhaseCommit::configure(&choice).expect("a cluster"), Timing::Asynchronous);
+    world.start(&mut Trace::default());
+    let parse = |(request, number): (&&str, u8)| (NodeId::client(number), request.parse().expect("a transfer"));
+    Space::new(world, budget).asking(requests.iter().zip(1..).map(parse).collect())
+}
+
+fn property(id: &str) -> &'static Property<TwoPhaseCommit> {
+    TwoPhaseCommit::properties().iter().find(|property| property.id == id).expect("a property")
+}
+
+#[test]
+fn correct_two_phase_commit_has_no_violation_and_a_known_number_of_states() {
+    for (budget, requests, states, depth) in [
+        (FIRE_AND_CRASH, &["transfer A B 30"][..], 179_295, 26),
+        (Budget::NONE, &["transfer A B 60", "transfer B A 60"], 13_595, 22),
+        (Budget::NONE, &["audit", "transfer B A 30"], 2_907, 22),
+        (CRASH, &["audit", "transfer B A 30"], 264_545, 29),
+    ] {
+        let space = space(budget, &[], None, requests).checking_all();
+        let (search, outcome) = search(space, Limits::default(), 2);
+        assert!(matches!(outcome, Outcome::Complete), "{requests:?}: {outcome:?}");
+        assert_eq!((search.states(), search.depth()), (states, depth), "{requests:?}, {budget:?}");
+    }
+}
+
+#[test]
+fn buggy_variants_are_found_in_a_shortest_run() {
+    for (mutant, breaks, actions) in [
+        ("commit-before-record", "one-decision", 11),
+        ("forgets-yes", "money-conserved", 6),
+        ("aborts-in-doubt", "one-decision", 7),
+        ("commits-without-record", "one-decision", 7),
+        ("forgets-early", "one-decision", 9),
+    ] {
+        let space = space(FIRE_AND_CRASH, &[], Some(mutant), &["transfer A B 30"]).checking_all();
+        let (_, outcome) = search(space, Limits::default(), 2);
+        let Outcome::Broken(broken) = outcome else { panic!("{mutant} survives: {outcome:?}") };
+        assert_eq!((broken.property.id, broken.run.len()), (breaks, actions), "{mutant}");
+    }
+}
+
+/// A transfer can commit between two reads of the audit.
+#[test]
+fn an_audit_that_releases_its_locks_early_misses_money() {
+    let space = space(Budget::NONE, &[], Some("releases-read-locks"), &["audit", "transfer B A 30"]).checking_all();
+    let (_, outcome) = search(space, Limits::default(), 2);
+    let Outcome::Broken(broken) = outcome else { panic!("the bug wasn't found: {outcome:?}") };
+    assert_eq!((broken.property.id, broken.run.len()), ("audit-adds-up", 18));
+}
+
+/// With this setting, a participant also forces its "no" to disk, so duplicated messages are harmless.
+#[test]
+fn duplicates_do_no_harm_if_a_no_is_forced() {
+    let budget = CRASH.with(Fault::Duplicate, 1);
+    let space = space(budget, &[("forces-no", 1)], None, &["transfer A B 130"]).checking_all();
+    let (_, outcome) = search(space, Limits::default(), 2);
+    assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");
+}
+
+/// This is property AC5 of atomic commitment: after a crash at any point, every node decides once all faults are
+/// healed.
+#[test]
+fn once_faults_are_healed_every_node_decides() {
+    for cooperative in [1, 0] {
+        let space = space(CRASH, &[("cooperative", cooperative)], None, &["transfer A B 30"]);
+        let (_, outcome) = search(space.checking(property("all-decide")), Limits::default(), 2);
+        assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");
+    }
+}
+
+/// Shows that blocking really happens: in some run, a participant asks for the decision and no node can answer. In some
+/// run, a transfer commits.
+#[test]
+fn some_run_blocks_and_some_transfer_commits() {
+    let space = space(FIRE, &[], None, &["transfer A B 30"]);
+    let space = space.checking(property("transfer-commits")).checking(property("somebody-blocks"));
+    let (search, outcome) = search(space, Limits::default(), 2);
+    assert!(matches!(outcome, Outcome::Complete), "{outcome:?}");
+    assert!(search.sometimes().all(|(_, met)| met));
+}

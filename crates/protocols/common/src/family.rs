@@ -1,0 +1,35 @@
+//! Turns a package into a family.
+
+/// Declares a family with its ID and its protocols: `family!("raft": raft::Raft, rpc::Rpc);`. This defines the type
+/// `Family`, the function `jobs`, and the package's [`Handler`](crate::handler!).
+#[macro_export]
+macro_rules! family {
+    ($id:literal: $($protocol:ty),+ $(,)?) => {
+        /// This package's protocols.
+        #[derive(Debug)]
+        pub enum Family {}
+
+        impl quorum_kernel::Family for Family {
+            const ID: &'static str = $id;
+            const IDS: &'static [&'static str] = &[$(<$protocol as quorum_kernel::LabProtocol>::ID),+];
+
+            fn visit<V: quorum_kernel::Visitor>(id: &str, visitor: V) -> Option<V::Output> {
+                $(if id == <$protocol as quorum_kernel::LabProtocol>::ID {
+                    return Some(visitor.visit::<$protocol>());
+                })+
+                None
+            }
+        }
+
+        /// Searches, sweeps, the lesson check and grading for this package's protocols.
+        // Natively, they're compiled here, once for all tests and the command line. For the browser, only the program
+        // that searches has to compile them.
+        #[cfg_attr(target_arch = "wasm32", inline)]
+        #[cfg_attr(not(target_arch = "wasm32"), inline(never))]
+        pub fn jobs() -> $crate::Jobs {
+            $crate::Jobs::of::<Family>()
+        }
+
+        $crate::handler!();
+    };
+}

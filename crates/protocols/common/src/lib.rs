@@ -1,0 +1,18 @@
+//! What several protocols share: clients, logs, sessions, state machines, properties, and the macro [`family!`].
+#![allow(missing_docs, reason = "a comment that repeats a name helps nobody")]
+
+pub mod client;
+pub mod condition;
+mod family;
+mod handler;
+pub mod linearizable;
+pub mod log;
+pub mod machine;
+pub mod property;
+pub mod session;
+pub mod tally;
+pub mod terms;
+pub mod vector_clock;
+
+#[doc(hidden)]
+pub use quorum_jobs::Jobs;

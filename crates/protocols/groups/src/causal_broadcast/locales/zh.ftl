@@ -1,0 +1,76 @@
+# A chat with ordered broadcast.
+causal-broadcast = 因果广播
+causal-broadcast-try-1 = 让 c1 发帖“Lunch?”，并丢弃发给 c3 的消息。等 c2 显示这条帖子，再让 c2 发帖“Yes!”。c3 会怎么做？换成 FIFO 顺序有什么不同？
+causal-broadcast-try-2 = 让 c1 和 c2 同时发帖。所有节点显示这两条帖子的顺序都相同吗？换成全序再试一次。
+causal-broadcast-try-3 = 选择全序，让 c3 崩溃，再让 c1 发帖。帖子什么时候才会显示？
+
+# Settings and variants.
+causal-broadcast-setting-order = 帖子的顺序
+causal-broadcast-order-fifo = FIFO
+causal-broadcast-order-causal = 因果顺序
+causal-broadcast-order-total = 全序
+causal-broadcast-setting-clock = FIFO 顺序下显示的时钟
+causal-broadcast-clock-none = 无
+causal-broadcast-clock-lamport = Lamport 时钟
+causal-broadcast-clock-vector = 向量时钟
+causal-broadcast-mutant-shows-duplicates = 节点只在保留队列里检查重复，因此可能再次显示同一条帖子
+causal-broadcast-mutant-ignores-gaps = 即使还缺某位作者较早的帖子，节点也会显示该作者较新的帖子
+causal-broadcast-mutant-compares-sums = 节点比较两个向量时只看总和，而不逐个比较计数器
+causal-broadcast-mutant-ignores-timestamps = 节点的 Lamport 时钟不会追上收到的时间戳（FIFO 顺序）
+causal-broadcast-mutant-trusts-early-acks = 即使确认比其发送方先前的帖子到得还早，节点也照样采信（全序）
+
+# Properties.
+causal-broadcast-no-duplicates = 节点不会重复显示帖子
+causal-broadcast-no-duplicates-true = 没有帖子被重复显示
+causal-broadcast-no-duplicates-false = { $node } 把“{ $post }”显示了两次
+causal-broadcast-fifo-order = FIFO 顺序：同一作者的帖子按发帖顺序显示
+causal-broadcast-fifo-order-true = 没有节点跳过帖子
+causal-broadcast-fifo-order-false = { $node } 还没显示 { $author } 的第 { $number } 条帖子，就显示了“{ $post }”
+causal-broadcast-causal-order = 因果顺序：一条帖子要等先发生于它的帖子都显示后才显示
+causal-broadcast-causal-order-true = 没有帖子过早显示
+causal-broadcast-causal-order-false = { $node } 显示了“{ $post }”，却还没显示先发生于它的“{ $earlier }”
+causal-broadcast-total-order = 全序：所有节点按相同的顺序显示帖子
+causal-broadcast-total-order-true = 各节点显示帖子的顺序没有分歧
+causal-broadcast-total-order-false = { $node } 先显示“{ $first }”，后显示“{ $second }”，{ $other } 的顺序却正好相反
+causal-broadcast-clock-condition = 如果一条帖子先发生于另一条，它的 Lamport 时间戳就更小
+causal-broadcast-clock-condition-true = 目前所有时间戳的顺序都正确
+causal-broadcast-clock-condition-false = “{ $first }”先发生于“{ $second }”，两者的时间戳却分别是 { $first_time } 和 { $second_time }
+causal-broadcast-all-shown = 每个节点最终都会显示所有帖子
+causal-broadcast-all-shown-true = 没有节点缺少帖子
+causal-broadcast-all-shown-false = { $node } 还没有显示“{ $post }”
+
+# The stage.
+causal-broadcast-look-post = Post
+causal-broadcast-look-ack = Ack
+causal-broadcast-face-shown = { $posts ->
+    [0] 还没有帖子
+   *[other] 已显示 { $posts } 条帖子
+}
+causal-broadcast-face-holds-one = 暂存“{ $post }”
+causal-broadcast-face-holds-several = 暂存 { $posts } 条帖子
+causal-broadcast-badge-lamport = 时钟 { $time }
+causal-broadcast-badge-vector = { $time }
+causal-broadcast-keeps = { $posts ->
+    [0] 磁盘上：没有帖子
+   *[other] 磁盘上：{ $posts } 条帖子
+}
+causal-broadcast-view-chats = 聊天记录
+causal-broadcast-view-chats-about = 这里列出各节点最近显示的帖子，以及还在保留队列中等待的帖子。
+causal-broadcast-board-shown = 已显示
+causal-broadcast-board-held-back = 暂存中
+causal-broadcast-line = { $author }：{ $post }
+causal-broadcast-line-at = { $author }：{ $post }（{ $time }）
+
+# Notes.
+causal-broadcast-posts = { $node } 发帖“{ $post }”
+causal-broadcast-posts-at = { $node } 发帖“{ $post }”，时间戳为 { $time }
+causal-broadcast-shows = { $node } 显示 { $author } 的帖子“{ $post }”
+causal-broadcast-shows-at = { $node } 显示“{ $post }”，时钟变为 { $time }
+causal-broadcast-waits-for-post = { $node } 暂存“{ $post }”，因为要先显示 { $author } 的第 { $number } 条帖子
+causal-broadcast-waits-in-queue = { $node } 暂存“{ $post }”，因为队列里还有帖子排在它前面
+causal-broadcast-waits-for-node = { $node } 暂存“{ $post }”，因为还可能收到 { $other } 更早的帖子
+causal-broadcast-releases = { $node } 不必再等，于是显示“{ $post }”
+causal-broadcast-ignores-duplicate = { $node } 已经有“{ $post }”，所以只回复确认
+causal-broadcast-retransmits = { $node } 还没等到 { $to } 的确认，于是重发“{ $post }”
+causal-broadcast-retransmits-several = { $node } 还没等到 { $to } 的确认，于是重发多条帖子
+causal-broadcast-acknowledges = { $node } 确认已收到的帖子

@@ -1,0 +1,148 @@
+//! Failure detection and membership by gossip: every member keeps a list of which members are alive.
+//!
+//! The protocol follows Abhinandan Das, Indranil Gupta and Ashish Motivala, "SWIM: Scalable Weakly-consistent
+//! Infection-style Process Group Membership Protocol", 2002. Section numbers refer to that paper.
+//!
+//! # The idea
+//!
+//! A timeout can't tell a crashed member from one that's slow or cut off. SWIM can't either, but it makes mistakes rare,
+//! and it corrects them:
+//!
+//! - In each protocol period, a member pings one other member. If the ack is late, it asks k others to ping that member
+//!   too, so one bad link isn't enough for a false alarm (§3.1, `probe.rs`).
+//! - If there's still no ack at the end of the period, the member is only suspected. It's declared dead when the
+//!   suspicion times out. Until then, it can refute the suspicion by raising its incarnation number (§4.2, `news.rs`).
+//! - News needs no messages of its own. It's piggybacked on pings and acks, and spreads like an infection (§4.1).
+//!
+//! So a member sends about two messages per period, and a crash is first noticed after about two periods, no matter how
+//! large the cluster is. With all-to-all heartbeats, each of n members would send n − 1. `measure.rs` measures this in
+//! every run.
+//!
+//! # What it guarantees
+//!
+//! Under all faults, only a member itself raises its incarnation, old news never replaces newer news, and a suspect is
+//! only declared dead when a suspicion timer expires.
+//!
+//! The rest needs a period that's longer than a round trip. Then all lists become correct once the faults end, and there
+//! are no false alarms if members only crash and restart. Lost or late messages, pauses and wrong clocks can all get a
+//! member declared dead although it hasn't crashed.
+//!
+//! # Where we differ from the paper
+//!
+//! - The set of members is fixed. Members don't join or leave, but they crash and come back.
+//! - In the paper, death is final. Here, as in HashiCorp's memberlist, a higher incarnation overrides it, so a member
+//!   that restarts or was wrongly declared dead comes back. Unlike memberlist, we keep the incarnation on disk and raise
+//!   it at every start. A member that has lost its disk catches up when it hears news about itself.
+//! - Dead members still get a ping when it's their turn. Otherwise, the two sides of a partition would never talk again.
+//! - Each message also says what the sender believes about itself and the receiver. Infection only reaches all members
+//!   with high probability, and this makes it certain that the lists converge.
+//! - Protocols in the lab have no random numbers, so members shuffle with a hash function. The seed only decides when
+//!   each member's first period starts, and how long messages take.
+//! - Clients aren't part of SWIM. Here, they can ask a member for its list.
+
+mod belief;
+mod charts;
+mod client;
+mod config;
+mod incarnations;
+mod inspect;
+mod measure;
+mod message;
+mod mutants;
+mod news;
+mod note;
+mod predicate;
+mod probe;
+mod scaling;
+mod searches;
+mod spec;
+mod state;
+
+use quorum_kernel::{Effects, Input, LabelText, Members, NodeId, Protocol};
+
+pub use belief::{Belief, Health};
+pub use config::Config;
+pub use measure::Measurements;
+pub use message::{Message, News};
+pub use note::Note;
+pub use state::{Disk, State, Write};
+
+/// Failure detection and membership after SWIM.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Gossip {}
+
+/// A member while it handles one input.
+type Handler<'a, 'fx> = crate::Handler<'a, 'fx, Gossip, state::Member>;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+pub enum Timer {
+    /// The protocol period ends, and the next one starts.
+    Period,
+    /// The ack is late, so it's time to ask other members.
+    Ack,
+    /// The suspect has had enough time to answer.
+    Suspicion { member: NodeId },
+    /// A client tries the next server.
+    Retry,
+}
+
+/// What people can ask a client to do: get a member's list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+pub enum Request {
+    Members,
+}
+
+impl Protocol for Gossip {
+    type Config = Config;
+    type State = State;
+    type Disk = Disk;
+    type Write = Write;
+    type Message = Message;
+    type Timer = Timer;
+    type Request = Request;
+    /// The members that one server doesn't list as dead.
+    type Reply = Vec<NodeId>;
+    type Note = Note;
+
+    fn members(config: &Config) -> Members {
+        config.members
+    }
+
+    fn write(disk: &mut Disk, write: &Write) {
+        let Write::Incarnation(incarnation) = *write;
+        disk.incarnation = incarnation;
+    }
+
+    fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
+        if id.is_client() {
+            return State::Client(client::Client::new(config, id));
+        }
+        let mut member = state::Member::new(config, id);
+        Handler { config, id, state: &mut member, fx }.start();
+        State::Member(member)
+    }
+
+    fn step(config: &Config, id: NodeId, state: &mut State, input: Input<Self>, fx: &mut Effects<'_, Self>) {
+        let mut node = match state {
+            State::Client(client) => return client.step(config, input, fx),
+            State::Member(state) => Handler { config, id, state, fx },
+        };
+        match input {
+            Input::Timer(Timer::Period) => node.next_period(),
+            Input::Timer(Timer::Ack) => node.ask_others(),
+            Input::Timer(Timer::Suspicion { member }) => node.end_suspicion(member),
+            Input::Message { from, message } => {
+                node.hear(from, message.news());
+                match message {
+                    Message::Ping { period, origin, .. } => node.on_ping(from, period, origin),
+                    Message::PingReq { period, target, .. } => node.on_ping_req(from, period, target),
+                    Message::Ack { period, target, origin, .. } => node.on_ack(from, period, target, origin),
+                    Message::Query => node.on_query(from),
+                    Message::List { .. } => unreachable!("only clients get lists"),
+                }
+            }
+            Input::Timer(Timer::Retry) | Input::Request(_) => unreachable!("only clients handle requests"),
+            Input::Disconnected(_) => unreachable!("only FIFO channels disconnect"),
+        }
+    }
+}

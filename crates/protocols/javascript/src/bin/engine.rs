@@ -1,0 +1,61 @@
+//! The engine for nodes that learners write. Only this program needs clang.
+//!
+//! The page starts it in one worker for the stage, and in another one to test code, check a lesson or grade. That way,
+//! QuickJS is only downloaded once.
+
+use quorum_engine::now_ms;
+use quorum_javascript::{JavaScript, Judge};
+use quorum_kernel::Text;
+use quorum_lesson_core::{Lesson, LessonFault, ToolRequest};
+use serde::{Deserialize, Serialize};
+
+/// The time between two reports, in milliseconds.
+const REPORT_EVERY_MS: f64 = 100.0;
+
+/// A request from `www/workshop/judge.js`. To cancel it, the page terminates the worker.
+#[derive(Deserialize)]
+struct JudgeRequest {
+    /// The text of `lesson.json`.
+    lesson: String,
+    /// The index of the `write` step.
+    step: usize,
+    code: String,
+    /// Whether to attack the code instead of testing it.
+    attack: bool,
+}
+
+fn main() {
+    quorum_engine::serve_with::<JavaScript>("", |json| {
+        match (serde_json::from_str(json), serde_json::from_str(json)) {
+            (Ok(request), _) => judge(&request).unwrap_or_else(|why| send(&Err::<(), _>(why))),
+            (_, Ok(ToolRequest::Check(lesson))) => send(&Ok::<_, Text>(quorum_javascript::check_json(&lesson))),
+            (_, Ok(ToolRequest::Grade { lesson, hand_in })) => send(&quorum_javascript::grade(&lesson, &hand_in)),
+            (_, Ok(ToolRequest::Capture(_)) | Err(_)) => return false,
+        }
+        true
+    });
+}
+
+fn judge(JudgeRequest { lesson, step, code, attack }: &JudgeRequest) -> Result<(), Text> {
+    let lesson = Lesson::parse(lesson).map_err(LessonFault::into_problem)?;
+    let assignment = quorum_javascript::assignment(&lesson, *step).ok_or_else(|| Text::new("problem-engine"))?;
+    let mut judge = if *attack {
+        Judge::attack(&assignment, code, 0..Judge::ATTACK_SEEDS)?
+    } else {
+        Judge::tests(&assignment, code)?
+    };
+    loop {
+        send(&Ok::<_, Text>(judge.report()));
+        if judge.report().is_finished {
+            return Ok(());
+        }
+        let end = now_ms() + REPORT_EVERY_MS;
+        while now_ms() < end && !judge.report().is_finished {
+            judge.advance();
+        }
+    }
+}
+
+fn send(reply: &impl Serialize) {
+    quorum_engine::send_json(&serde_json::to_string(reply).expect("plain data"));
+}

@@ -1,0 +1,228 @@
+//! The lab's clients. Each sends one request at a time, and repeats it with the same ID until it gets a reply.
+
+use std::{collections::VecDeque, sync::Arc};
+
+use quorum_kernel::{After, Contract, Effects, Input, LabelText, NodeId, text};
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use crate::{
+    Config, JavaScript,
+    message::{Json, Message, Purpose, Timer},
+};
+
+/// How long a client waits for a reply, in milliseconds. It varies, so that clients don't keep colliding.
+const RETRY_AFTER: After = 150..=200;
+/// How long a client holds the lock, in milliseconds.
+const HOLD_FOR: After = 40..=80;
+
+/// What people can ask a client to do.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[allow(missing_docs, reason = "the names are those in the contracts")]
+pub enum Request {
+    Read,
+    Write {
+        value: Arc<str>,
+    },
+    Get {
+        key: Arc<str>,
+    },
+    Put {
+        key: Arc<str>,
+        value: Arc<str>,
+    },
+    Append {
+        key: Arc<str>,
+        value: Arc<str>,
+    },
+    /// Acquires the lock, holds it for a while, and releases it.
+    Lock,
+    Propose {
+        value: Arc<str>,
+    },
+    FindLeader,
+}
+
+impl Request {
+    pub(crate) fn contract(&self) -> Contract {
+        match self {
+            Self::Read | Self::Write { .. } => Contract::Register,
+            Self::Get { .. } | Self::Put { .. } | Self::Append { .. } => Contract::Kv,
+            Self::Lock => Contract::Lock,
+            Self::Propose { .. } => Contract::Consensus,
+            Self::FindLeader => Contract::Election,
+        }
+    }
+
+    /// What the server's handler gets as `op`, without the ID.
+    fn op(&self, stage: Stage) -> Value {
+        match self {
+            Self::Read => json!({ "kind": "read" }),
+            Self::Write { value } => json!({ "kind": "write", "value": value }),
+            Self::Get { key } => json!({ "kind": "get", "key": key }),
+            Self::Put { key, value } => json!({ "kind": "put", "key": key, "value": value }),
+            Self::Append { key, value } => json!({ "kind": "append", "key": key, "value": value }),
+            Self::Lock => json!({ "kind": if stage == Stage::Releasing { "release" } else { "acquire" } }),
+            Self::Propose { value } => json!({ "kind": "propose", "value": value }),
+            Self::FindLeader => json!({ "kind": "find-leader" }),
+        }
+    }
+}
+
+/// What a client makes of a reply.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub enum Answer {
+    /// The request is done.
+    Done,
+    /// The value that was read or chosen, if there is one.
+    Value(Option<Arc<str>>),
+    /// The server that replied, and its term.
+    Leader(NodeId, Option<u64>),
+    /// The request belongs to another contract, so the client didn't send it.
+    Ignored,
+}
+
+/// How far a client is with its current request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Stage {
+    Idle,
+    Waiting,
+    Holding,
+    Releasing,
+}
+
+/// A client's memory.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Client {
+    pub(crate) stage: Stage,
+    /// The ID of its latest request to the servers.
+    id: u32,
+    /// The server to ask.
+    pub(crate) server: NodeId,
+    /// What it still has to do, starting with the current request.
+    pub(crate) requests: VecDeque<Request>,
+    #[serde(skip)]
+    pub(crate) answers: u32,
+}
+
+impl Client {
+    /// Each client starts with another server, as far as there are enough.
+    pub(crate) fn new(config: &Config, id: NodeId) -> Self {
+        let server = NodeId::server((id.number() - 1) % config.members.servers + 1);
+        Self { stage: Stage::Idle, id: 0, server, requests: VecDeque::new(), answers: 0 }
+    }
+
+    pub(crate) fn step(&mut self, config: &Config, input: Input<JavaScript>, fx: &mut Effects<'_, JavaScript>) {
+        match input {
+            Input::Request(request) => {
+                self.requests.push_back(request);
+                if self.stage == Stage::Idle {
+                    self.next_request(config, fx);
+                }
+            }
+            Input::Timer(_) if self.stage == Stage::Holding => {
+                fx.note(text!("node-releases"));
+                self.begin(Stage::Releasing, config, fx);
+            }
+            Input::Timer(_) => {
+                self.server = NodeId::server(self.server.number() % config.members.servers + 1);
+                fx.note(text!("node-retries", id = self.id));
+                self.send(config, fx);
+            }
+            Input::Message { from, message } => {
+                let is_waiting = matches!(self.stage, Stage::Waiting | Stage::Releasing);
+                let reply = message.body.parse();
+                if !is_waiting || message.purpose != Purpose::Reply(self.id) {
+                    // In an election, a second reply to the same request is normal.
+                    if config.contract != Contract::Election {
+                        fx.note(text!("node-ignores"));
+                    }
+                } else if is_refusal(&reply) {
+                    fx.note(text!("node-refused"));
+                } else {
+                    self.server = from;
+                    fx.cancel_timer(Timer("retry".into()));
+                    self.accept(&reply, config, fx);
+                }
+            }
+            Input::Disconnected(_) => unreachable!("only FIFO channels disconnect"),
+        }
+    }
+
+    fn accept(&mut self, reply: &Value, config: &Config, fx: &mut Effects<'_, JavaScript>) {
+        let request = &self.requests[0];
+        let (answer, note) = match request {
+            Request::Lock if self.stage == Stage::Waiting => {
+                self.stage = Stage::Holding;
+                fx.note(text!("node-acquired"));
+                return fx.set_timer(Timer("release".into()), HOLD_FOR);
+            }
+            Request::Lock => (Answer::Done, text!("node-released")),
+            Request::Write { .. } | Request::Put { .. } | Request::Append { .. } => {
+                (Answer::Done, text!("node-done", request))
+            }
+            Request::Read | Request::Get { .. } | Request::Propose { .. } => match value_in(reply) {
+                Some(value) => {
+                    (Answer::Value(Some(value.as_str().into())), text!("node-got", request, value).shortened())
+                }
+                None => (Answer::Value(None), text!("node-got-nothing", request)),
+            },
+            Request::FindLeader => {
+                let term = reply["term"].as_u64();
+                (Answer::Leader(self.server, term), text!("node-found", leader = self.server, term = term.unwrap_or(0)))
+            }
+        };
+        fx.note(note);
+        self.finish(answer, fx);
+        self.next_request(config, fx);
+    }
+
+    fn finish(&mut self, answer: Answer, fx: &mut Effects<'_, JavaScript>) {
+        self.requests.pop_front();
+        (self.stage, self.answers) = (Stage::Idle, self.answers + 1);
+        fx.reply(answer);
+    }
+
+    fn next_request(&mut self, config: &Config, fx: &mut Effects<'_, JavaScript>) {
+        while let Some(request) = self.requests.front() {
+            if request.contract() == config.contract {
+                return self.begin(Stage::Waiting, config, fx);
+            }
+            fx.note(text!("node-other-contract", request));
+            self.finish(Answer::Ignored, fx);
+        }
+    }
+
+    fn begin(&mut self, stage: Stage, config: &Config, fx: &mut Effects<'_, JavaScript>) {
+        (self.stage, self.id) = (stage, self.id + 1);
+        self.send(config, fx);
+    }
+
+    fn send(&self, config: &Config, fx: &mut Effects<'_, JavaScript>) {
+        let mut op = self.requests[0].op(self.stage);
+        op["id"] = self.id.into();
+        let message = Message { purpose: Purpose::Request, body: Json(op.to_string().into()) };
+        // Looking for a leader, it asks all servers. Otherwise it would hardly ever meet a second leader.
+        for server in config.members.server_ids() {
+            if server == self.server || config.contract == Contract::Election {
+                fx.send(server, message.clone());
+            }
+        }
+        fx.set_timer(Timer("retry".into()), RETRY_AFTER);
+    }
+}
+
+/// Whether a reply means “not now”. The client then keeps trying.
+pub fn is_refusal(reply: &Value) -> bool {
+    reply["ok"] == false
+}
+
+/// A reply's value. An empty string counts as none.
+fn value_in(reply: &Value) -> Option<String> {
+    match &reply["value"] {
+        Value::Null => None,
+        Value::String(text) => Some(text.clone()).filter(|text| !text.is_empty()),
+        other => Some(other.to_string()),
+    }
+}

@@ -1,0 +1,217 @@
+//! Tests and attacks a learner's code. The page, the command line, the lesson check and the grader all use [`Judge`].
+
+mod attack;
+mod tests;
+mod trial;
+
+use std::ops::Range;
+
+use quorum_checker::search_job::{RunningSearch, SearchResult};
+use quorum_kernel::{Budget, Choice, Contract, LabProtocol, Options, Program, Text, hex, text};
+use quorum_sim::{Recording, sweep_seed_within};
+use serde::Serialize;
+
+use crate::{JavaScript, State, inspect::cut, spec};
+use tests::{Method, TESTS, Test};
+use trial::Trial;
+
+/// The most characters of a handler's arguments, memory or disk in a report.
+const DATA_MAX: usize = 600;
+/// How many states a search visits before it reports its progress.
+const SEARCH_SLICE: usize = 256;
+
+/// What a learner's code has to do.
+#[derive(Clone, Debug)]
+pub struct Assignment {
+    /// The service that the servers have to offer.
+    pub contract: Contract,
+    /// The number of servers.
+    pub servers: u8,
+    /// The IDs of the tests. `None` for all that fit.
+    pub tests: Option<Vec<String>>,
+    /// The faults that an attack's search can use. `None` for the contract's own.
+    pub budget: Option<Budget>,
+}
+
+/// The results so far.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Report {
+    /// All tests, from easy to hard. Those after the first failure don't run.
+    pub tests: Vec<TestReport>,
+    /// Why a test failed, if one did.
+    pub failure: Option<Failure>,
+    /// Whether nothing is left to run.
+    pub is_finished: bool,
+}
+
+/// One test's result so far.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct TestReport {
+    /// Its ID.
+    pub id: &'static str,
+    /// Its name.
+    pub title: Text,
+    /// What it does.
+    pub about: Text,
+    /// Whether it has run, and passed.
+    pub status: TestStatus,
+    /// How much it has tried, for tests that take a while.
+    pub progress: Option<Text>,
+}
+
+/// Whether a test has run, and passed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[allow(missing_docs, reason = "the names say it all")]
+pub enum TestStatus {
+    Waiting,
+    Running,
+    Passed,
+    Failed,
+}
+
+/// A run in which the code fails.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Failure {
+    /// The ID of the test.
+    pub test: &'static str,
+    /// What went wrong.
+    pub why: Text,
+    /// The line of the mistake, if a handler didn't finish.
+    pub line: Option<u32>,
+    /// If a handler didn't finish: its call, and the memory and the disk before it, as JavaScript.
+    pub context: Option<[String; 3]>,
+    /// The ID of the property that the run violates. `None` if it fails in another way, such as a missing reply.
+    pub property: Option<&'static str>,
+    /// The run.
+    pub recording: Recording,
+    /// A digest of the world at the end of the run. It's the same on every machine.
+    pub digest: String,
+}
+
+/// Runs tests one after the other, a little at a time.
+pub struct Judge {
+    choice: Choice,
+    contract: Contract,
+    budget: Option<Budget>,
+    /// The tests, each with its seeds.
+    tests: Vec<(&'static Test, Range<u64>)>,
+    /// The index of the running test.
+    current: usize,
+    search: Option<Box<dyn RunningSearch>>,
+    report: Report,
+}
+
+impl Judge {
+    /// The number of seeds that an attack sweeps, unless someone asks for more.
+    pub const ATTACK_SEEDS: u64 = 2_000;
+
+    /// Prepares the assignment's tests.
+    ///
+    /// # Errors
+    /// If the assignment isn't valid.
+    pub fn tests(assignment: &Assignment, code: &str) -> Result<Self, Text> {
+        let fitting = || TESTS.iter().filter(|test| (test.fits)(assignment.contract, assignment.servers));
+        let wanted = assignment.tests.as_deref();
+        let is_known = |id: &&str| fitting().any(|test| test.id == *id);
+        let unknown = wanted
+            .and_then(|ids| ids.iter().map(String::as_str).find(|id| !is_known(id)).or(ids.is_empty().then_some("")));
+        if let Some(id) = unknown {
+            let known: quorum_kernel::Arg = fitting().map(|test| test.id).collect();
+            return Err(text!("node-no-such-test", id, known).shortened());
+        }
+        let tests = fitting().filter(|test| wanted.is_none_or(|ids| ids.iter().any(|id| id == test.id)));
+        Self::new(assignment, code, tests.map(|test| (test, 0..test.seeds)).collect())
+    }
+
+    /// Prepares an attack: the first test, a search for the shortest run that fails, and a sweep of these seeds.
+    ///
+    /// # Errors
+    /// If the assignment isn't valid.
+    pub fn attack(assignment: &Assignment, code: &str, seeds: Range<u64>) -> Result<Self, Text> {
+        Self::new(assignment, code, vec![(&TESTS[0], 0..1), (&attack::SEARCH, 0..1), (&attack::SWEEP, seeds)])
+    }
+
+    fn new(assignment: &Assignment, code: &str, tests: Vec<(&'static Test, Range<u64>)>) -> Result<Self, Text> {
+        let Assignment { contract, servers, budget, .. } = *assignment;
+        // Empty code would mean that the code isn't known yet.
+        let program = Some(Program { contract, code: if code.is_empty() { "\n" } else { code }.into() });
+        let choice = Choice { servers, clients: trial::CLIENTS, mutant: None, options: Options::new(), program };
+        JavaScript::configure(&choice).map_err(|bad| bad.text())?;
+        let waiting = |(Test { id, .. }, _): &(&Test, _)| TestReport {
+            id,
+            title: Text::new(format!("node-test-{id}")),
+            about: Text::new(format!("node-test-{id}-about")),
+            status: TestStatus::Waiting,
+            progress: None,
+        };
+        let report = Report { tests: tests.iter().map(waiting).collect(), failure: None, is_finished: false };
+        Ok(Self { choice, contract, budget, tests, current: 0, search: None, report })
+    }
+
+    /// The results so far.
+    pub fn report(&self) -> &Report {
+        &self.report
+    }
+
+    /// Runs everything that's left.
+    pub fn finish(mut self) -> Report {
+        while !self.report.is_finished {
+            self.advance();
+        }
+        self.report
+    }
+
+    /// Runs one seed, or a slice of the search.
+    pub fn advance(&mut self) {
+        let Some((test, seeds)) = self.tests.get_mut(self.current).filter(|_| !self.report.is_finished) else { return };
+        let (test, shown) = (*test, &mut self.report.tests[self.current]);
+        let failure = match test.method {
+            Method::Script(script) => {
+                seeds.next().and_then(|seed| Trial::run(&self.choice, self.contract, seed, script))
+            }
+            Method::Sweep(faults) => seeds.next().and_then(|seed| {
+                shown.progress = Some(text!("node-seeds-left", seeds = seeds.end - seeds.start));
+                let finding = sweep_seed_within::<JavaScript>(&self.choice, seed, faults)?;
+                Some((finding.detail, finding.recording))
+            }),
+            Method::Search => {
+                let search = self.search.get_or_insert_with(|| attack::begin(&self.choice, self.contract, self.budget));
+                let result = search.advance(SEARCH_SLICE, 1).expect("a search's run can be replayed");
+                shown.progress = Some(attack::progress(search.progress(), result.as_ref()));
+                if result.is_some() {
+                    (self.search, seeds.start) = (None, seeds.end);
+                }
+                if let Some(SearchResult::Found(found)) = result { Some((found.detail, found.recording)) } else { None }
+            }
+        };
+        shown.status = match failure {
+            Some(_) => TestStatus::Failed,
+            None if seeds.is_empty() => TestStatus::Passed,
+            None => TestStatus::Running,
+        };
+        if matches!(test.method, Method::Sweep(_)) && shown.status != TestStatus::Running {
+            shown.progress = None;
+        }
+        self.current += usize::from(shown.status == TestStatus::Passed);
+        self.report.is_finished = failure.is_some() || self.current == self.tests.len();
+        self.report.failure = failure.map(|(why, recording)| Failure::of(test.id, why, recording));
+    }
+}
+
+impl Failure {
+    fn of(test: &'static str, why: Text, recording: Recording) -> Self {
+        let history = recording.replay::<JavaScript>().expect("the run was just recorded").history;
+        let (run, world) = (history.run(), history.run().world());
+        let mistake = spec::mistake(world);
+        let context = mistake.and_then(|(server, mistake)| {
+            let node = world.node(server);
+            let State::Server(state) = node.state? else { return None };
+            let disk = serde_json::to_string(node.disk).ok()?;
+            Some([&mistake.handler, &*state.memory.0, &disk].map(|data| cut(data, DATA_MAX)))
+        });
+        let property = run.monitor().violation(world).map(|(property, _)| property.id);
+        let line = mistake.and_then(|(_, mistake)| mistake.line);
+        Self { test, why, line, context, property, digest: hex(run.world_digest()), recording }
+    }
+}

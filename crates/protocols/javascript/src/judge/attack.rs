@@ -1,0 +1,60 @@
+//! An attack: a search through every order of events, and then a long sweep.
+
+use quorum_checker::{
+    Limits,
+    search_job::{self, RunningSearch, SearchJob, SearchProgress, SearchResult},
+};
+use quorum_kernel::{Budget, Choice, Contract, Fault, FaultModel, Method, Text, Timing, text};
+use quorum_sim::{History, Recording, Scenario};
+
+use super::tests::{self, Test};
+use crate::JavaScript;
+
+/// The search stops after this many states. That takes a few seconds in a browser.
+const STATES_MAX: u32 = 200_000;
+
+pub const SEARCH: Test = Test { id: "search", fits: |_, _| true, seeds: 1, method: tests::Method::Search };
+pub const SWEEP: Test = Test { id: "sweep", method: tests::Method::Sweep(FaultModel::ALL_BUT_WIPE), ..SEARCH };
+
+/// Starts the search. The servers must have started without a mistake.
+pub fn begin(choice: &Choice, contract: Contract, budget: Option<Budget>) -> Box<dyn RunningSearch> {
+    let requests: &[&str] = match contract {
+        Contract::Register if choice.servers > 1 => &["c1 write a", "c2 read"],
+        Contract::Register => &["c1 write a", "c2 write b", "c2 read"],
+        Contract::Kv if choice.servers > 1 => &["c1 append x a", "c1 get x"],
+        Contract::Kv => &["c1 append x a", "c2 get x", "c1 get x"],
+        Contract::Lock => &["c1 lock", "c2 lock", "c1 lock"],
+        Contract::Consensus => &["c1 propose a", "c2 propose b"],
+        Contract::Election => &["c1 find-leader"],
+    };
+    // With several servers, crashes would keep the search from getting far enough for any reply. The sweep has them.
+    let own = match (contract, choice.servers) {
+        (_, 1) => Budget::NONE.with(Fault::Crash, 1).with(Fault::Duplicate, 1).with(Fault::Fire, 3),
+        (Contract::Consensus, _) => Budget::NONE,
+        (Contract::Register | Contract::Kv, _) => Budget::NONE.with(Fault::Fire, 1),
+        (Contract::Lock | Contract::Election, _) => Budget::NONE.with(Fault::Fire, 2),
+    };
+    let start = History::<JavaScript>::new(Scenario::with::<JavaScript>(choice, 0));
+    let job = SearchJob {
+        start: Recording::of(&start.expect("the cluster was checked")),
+        property: None,
+        requests: requests.iter().map(|request| (*request).to_owned()).collect(),
+        budget: budget.unwrap_or(own).with(Fault::Request, 0),
+        within_steps: true,
+        up_to_names: false,
+        timing: Timing::Asynchronous,
+        method: Method::BreadthFirst,
+        limits: Limits { states: STATES_MAX, ..Limits::default() },
+    };
+    search_job::begin::<JavaScript>(&job).expect("the first test has passed")
+}
+
+/// Says how far the search has come. `result` is `None` while it's running.
+pub fn progress(SearchProgress { states, depth, .. }: SearchProgress, result: Option<&SearchResult>) -> Text {
+    match result {
+        None => text!("node-searching", states),
+        Some(SearchResult::Complete { .. }) => text!("node-searched-all", states),
+        Some(SearchResult::Stopped(_)) => text!("node-searched-part", states, depth = depth.saturating_sub(1)),
+        Some(SearchResult::Found(found)) => text!("node-searched-shortest", events = found.actions),
+    }
+}

@@ -1,0 +1,241 @@
+//! Drives one run of a scripted test. It only uses what it can see from outside, such as which server replied last.
+
+use quorum_kernel::{Choice, Contract, Effect, NodeId, Status, Text, TraceEvent, text};
+use quorum_sim::{FlightName, History, LabeledAction, LinkEnds, Micros, Recording, Scenario};
+
+use crate::{Answer, JavaScript, Request, client::Stage, spec};
+
+/// The number of clients in every test.
+pub const CLIENTS: u8 = 3;
+/// How long a client waits for its reply before the test fails, in milliseconds.
+const PATIENCE_MS: u64 = 5_000;
+/// For how long the network keeps a copy, unless a test delivers it.
+const KEPT_US: Micros = 3_000_000;
+/// A run with more events is too busy to be correct.
+const EVENTS_MAX: u32 = 20_000;
+
+/// The error says why the test fails.
+pub type Outcome<T = ()> = Result<T, Text>;
+type Action = LabeledAction<JavaScript>;
+
+pub struct Trial {
+    history: History<JavaScript>,
+    pub contract: Contract,
+    pub seed: u64,
+    /// How many values have been written.
+    values: u8,
+    /// The server whose reply a client got last.
+    pub responder: NodeId,
+    /// The last answer that a client got.
+    pub answer: Option<Answer>,
+    /// Whether the network keeps a copy of every request.
+    pub keeps_copies: bool,
+}
+
+impl Trial {
+    /// Runs a script. If it fails, returns why, and the run.
+    pub fn run(
+        choice: &Choice,
+        contract: Contract,
+        seed: u64,
+        script: fn(&mut Self) -> Outcome,
+    ) -> Option<(Text, Recording)> {
+        let history = History::new(Scenario::with::<JavaScript>(choice, seed)).expect("the cluster was checked");
+        let mut trial = Self {
+            history,
+            contract,
+            seed,
+            values: 0,
+            responder: NodeId::server(1),
+            answer: None,
+            keeps_copies: false,
+        };
+        let why = trial.check().and_then(|()| script(&mut trial)).err()?;
+        Some((why, Recording::of(&trial.history)))
+    }
+
+    pub fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
+        self.history.run().world().members().server_ids()
+    }
+
+    /// Performs an action, if it's possible.
+    pub fn act(&mut self, action: Action) -> Outcome {
+        if self.history.act(action).is_ok() { self.check() } else { Ok(()) }
+    }
+
+    fn check(&mut self) -> Outcome {
+        let run = self.history.run();
+        for event in &self.history.trace().happened {
+            if let TraceEvent::Replied { client, reply } = event {
+                self.responder =
+                    spec::clients(run.world()).find(|(id, _)| id == client).map_or(self.responder, |(_, it)| it.server);
+                self.answer = Some(reply.clone());
+            }
+        }
+        match run.monitor().violation(run.world()) {
+            Some((_, why)) => Err(why),
+            None if self.history.len() > EVENTS_MAX => Err(text!("node-too-busy", max = EVENTS_MAX)),
+            None => Ok(()),
+        }
+    }
+
+    /// Gives a client a request, written as people type it.
+    pub fn ask(&mut self, client: u8, request: &str) -> Outcome {
+        let request = request.parse().expect("the tests use valid requests");
+        self.act(Action::Invoke { client: NodeId::client(client), request })
+    }
+
+    /// Gives a client a request that changes something. Each has a new value.
+    pub fn write(&mut self, client: u8) -> Outcome {
+        let value = char::from(b'a' + self.values % 26);
+        self.values += 1;
+        let request = match self.contract {
+            Contract::Register => format!("write {value}"),
+            Contract::Kv => format!("append x {value}"),
+            Contract::Lock => Request::Lock.to_string(),
+            Contract::Consensus => format!("propose {value}"),
+            Contract::Election => Request::FindLeader.to_string(),
+        };
+        self.ask(client, &request)
+    }
+
+    /// Gives a client a request that shows what earlier ones did, and waits for all replies.
+    pub fn read(&mut self, client: u8) -> Outcome {
+        match self.contract {
+            Contract::Register => self.ask(client, "read")?,
+            Contract::Kv => self.ask(client, "get x")?,
+            Contract::Lock | Contract::Consensus | Contract::Election => self.write(client)?,
+        }
+        self.settle()
+    }
+
+    /// Waits until every request has its reply.
+    pub fn settle(&mut self) -> Outcome {
+        self.run_until(PATIENCE_MS, |trial, _| trial.unanswered().is_none())?;
+        self.unanswered().map_or(Ok(()), Err)
+    }
+
+    /// Names a request that has no reply yet.
+    pub fn unanswered(&self) -> Option<Text> {
+        spec::clients(self.history.run().world()).find_map(|(client, state)| {
+            let request = match (state.requests.front()?, state.stage) {
+                (Request::Lock, Stage::Releasing) => "release".to_owned(),
+                (Request::Lock, _) => "acquire".to_owned(),
+                (request, _) => request.to_string(),
+            };
+            Some(text!("node-unanswered", client, request, seconds = PATIENCE_MS / 1_000))
+        })
+    }
+
+    pub fn sleep(&mut self, ms: u64) -> Outcome {
+        let end = self.history.at() + ms * 1_000;
+        self.run_until(ms, |_, _| false)?;
+        self.history.set_time(end);
+        Ok(())
+    }
+
+    /// Lets the run continue until a message is about to be delivered, and returns it.
+    pub fn before_delivery(&mut self, is_wanted: impl Fn(FlightName) -> bool) -> Outcome<FlightName> {
+        let next = self.run_until(PATIENCE_MS, |_, next| matches!(next, Action::Deliver(name) if is_wanted(*name)))?;
+        let no_reply = || self.unanswered().unwrap_or_else(|| text!("node-silent"));
+        let Some(Action::Deliver(name)) = next else { return Err(no_reply()) };
+        self.approach();
+        Ok(name)
+    }
+
+    /// Crashes a server in the middle of its next step that writes or replies, after skipping some of them.
+    pub fn crash_midway(&mut self, skipped: u64, after: u32) -> Outcome {
+        let effects = |trial: &Self, step: &Action| {
+            let run = trial.history.run();
+            run.preview_effects(trial.history.due_at().unwrap_or(run.now()), step).unwrap_or_default()
+        };
+        let matters = |effect: &Effect<JavaScript>| match effect {
+            Effect::Send { to, .. } => to.is_client(),
+            effect => matches!(effect, Effect::Write { .. }),
+        };
+        for nth in 0..=skipped {
+            let is_next =
+                |trial: &Self, step: &Action| trial.unanswered().is_none() || effects(trial, step).iter().any(matters);
+            let Some(step) = self.run_until(PATIENCE_MS, is_next)?.filter(|_| self.unanswered().is_some()) else {
+                break;
+            };
+            if nth < skipped {
+                self.forward()?;
+            } else {
+                let after = after.min(effects(self, &step).len() as u32);
+                self.approach();
+                self.act(Action::CrashDuring { step: Box::new(step), after, keep: 0 })?;
+            }
+        }
+        self.restart_all()
+    }
+
+    /// Lets a server's first timer expire now, if it has one.
+    pub fn fire_timer(&mut self, node: NodeId) -> Outcome {
+        let first = self.history.run().timers(node).into_iter().min_by_key(|(.., due)| *due);
+        first.map_or(Ok(()), |(timer, ..)| self.act(Action::Fire { node, timer }))
+    }
+
+    pub fn crash(&mut self, node: NodeId) -> Outcome {
+        self.act(Action::Crash { node, keep: 0 })
+    }
+
+    pub fn restart_all(&mut self) -> Outcome {
+        let is_down = |server: &NodeId| self.history.run().world().node(*server).status == Status::Down;
+        let down: Vec<_> = self.servers().filter(is_down).collect();
+        down.into_iter().try_for_each(|server| self.act(Action::Restart(server)))
+    }
+
+    /// Cuts a server off from the other servers. Clients can still reach it.
+    pub fn cut_off(&mut self, server: NodeId) -> Outcome {
+        self.servers().try_for_each(|other| self.act(Action::Cut(LinkEnds { a: server, b: other, both: true })))
+    }
+
+    pub fn heal_all(&mut self) -> Outcome {
+        self.servers().try_for_each(|server| self.act(Action::Rejoin(server)))
+    }
+
+    /// Lets the run continue until `stop` is true for the next event, and returns that event. Returns `None` if that takes
+    /// longer than `ms`.
+    fn run_until(&mut self, ms: u64, stop: impl Fn(&Self, &Action) -> bool) -> Outcome<Option<Action>> {
+        let end: Micros = self.history.at() + ms * 1_000;
+        while let Some((_, next, _)) = self.history.run().next_due().filter(|(at, ..)| *at <= end) {
+            if stop(self, &next) {
+                return Ok(Some(next));
+            }
+            self.keep_copy(&next)?;
+            self.forward()?;
+        }
+        Ok(None)
+    }
+
+    /// Lets time pass until the next event is due, so that a fault happens where people expect it.
+    fn approach(&mut self) {
+        self.history.set_time(self.history.due_at().unwrap_or(0));
+    }
+
+    fn keep_copy(&mut self, next: &Action) -> Outcome {
+        let Action::Deliver(name) = *next else { return Ok(()) };
+        if self.keeps_copies && name.from.is_client() && name.copy == 0 {
+            self.act(Action::Duplicate(name))?;
+            self.act(Action::Delay(FlightName { copy: 1, ..name }, KEPT_US))?;
+        }
+        Ok(())
+    }
+
+    /// Delivers the copies of the requests with this ID.
+    pub fn deliver_copies(&mut self, id: u64) -> Outcome {
+        let copies = self
+            .history
+            .run()
+            .flights()
+            .filter(|flight| flight.name.copy > 0 && flight.message.body.parse()["id"] == id);
+        let names: Vec<_> = copies.map(|flight| flight.name).collect();
+        names.into_iter().try_for_each(|name| self.act(Action::Deliver(name)))
+    }
+
+    pub fn forward(&mut self) -> Outcome {
+        self.history.forward().map_err(|why| why.text())?;
+        self.check()
+    }
+}

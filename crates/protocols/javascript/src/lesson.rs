@@ -1,0 +1,97 @@
+//! Checks and grades lessons with `write` steps. `quorum-lesson-core` does everything that doesn't need to run code.
+
+use quorum_checker::search_job;
+use quorum_kernel::{Budget, Text, text};
+use quorum_lesson_core::{AnyProtocol, Grade, HandIn, Lesson, LessonFault, StepGrade, StepTask, WrongSolution};
+
+use crate::{Assignment, Failure, JavaScript, Judge};
+
+/// What the step with this index asks for. `None` if it isn't a `write` step.
+pub fn assignment(lesson: &Lesson, index: usize) -> Option<Assignment> {
+    let StepTask::Write { contract, tests, budget, .. } = &lesson.steps.get(index)?.ask else { return None };
+    let budget =
+        budget.as_ref().map(|budget| budget.iter().fold(Budget::NONE, |all, (fault, times)| all.with(*fault, *times)));
+    Some(Assignment { contract: *contract, servers: lesson.scenario_of(index).servers, tests: tests.clone(), budget })
+}
+
+/// Checks a `lesson.json` whose files are attached. In each `write` step, the starter has to fail, the solution has to
+/// pass, and each wrong solution has to fail the test that it names. Returns everything that's wrong.
+pub fn check_json(json: &str) -> Vec<Text> {
+    let faults = Lesson::parse_outline(json).and_then(|lesson| {
+        let mut faults =
+            quorum_lesson_core::check(&AnyProtocol::of::<JavaScript>(), search_job::begin::<JavaScript>, &lesson)?;
+        if faults.is_empty() {
+            faults.extend((0..lesson.steps.len()).filter_map(|index| check_step(&lesson, index).err()));
+        }
+        Ok(faults)
+    });
+    faults.unwrap_or_else(|fault| vec![fault]).into_iter().map(|fault| fault.in_text(json).text()).collect()
+}
+
+fn check_step(lesson: &Lesson, index: usize) -> Result<(), LessonFault> {
+    let (Some(assignment), StepTask::Write { starter, solution, wrong, test_hints, .. }) =
+        (assignment(lesson, index), &lesson.steps[index].ask)
+    else {
+        return Ok(());
+    };
+    let fault = |name: &str, problem| LessonFault::new(format!("{}.{name}", lesson.place_of(index)), problem);
+    let file = |field: &str, name: Option<&String>| {
+        let name = name.ok_or_else(|| fault(field, text!("node-check-required", field)))?;
+        lesson
+            .files
+            .get(name)
+            .map(|lines| lines.join("\n"))
+            .ok_or_else(|| fault(field, text!("node-check-no-file", name)))
+    };
+    let judge = |code: &str| Judge::tests(&assignment, code).map_err(|why| fault("tests", why));
+    let tests = judge("")?.report().tests.clone();
+    if let Some(id) = test_hints.iter().flatten().find(|id| tests.iter().all(|test| test.id != **id)) {
+        return Err(fault("test-hints", text!("node-check-hint", id)));
+    }
+    let earlier_solution = lesson.steps[..index].iter().rev().find_map(|step| match &step.ask {
+        StepTask::Write { solution, .. } => solution.as_ref(),
+        _ => None,
+    });
+    if judge(&file("starter", starter.as_ref().or(earlier_solution))?)?.finish().failure.is_none() {
+        return Err(fault("starter", text!("node-check-starter")));
+    }
+    let solution = file("solution", solution.as_ref())?;
+    if let Some(failure) = judge(&solution)?.finish().failure {
+        return Err(fault("solution", explain(failure)));
+    }
+    for (nth, WrongSolution { replace, with, fails }) in wrong.iter().flatten().enumerate() {
+        let problem = match judge(&solution.replace(replace, with))?.finish().failure {
+            _ if replace.is_empty() || !solution.contains(replace) => text!("node-check-not-found"),
+            None => text!("node-check-survives"),
+            Some(failure) if failure.test != fails => text!("node-check-other-test", instead = explain(failure)),
+            Some(_) => continue,
+        };
+        return Err(fault(&format!("wrong[{nth}]"), problem));
+    }
+    Ok(())
+}
+
+fn explain(Failure { test, why, .. }: Failure) -> Text {
+    text!("node-fails", test, why)
+}
+
+/// Grades a hand-in by testing its code. The lesson has to come from the instructor.
+///
+/// # Errors
+/// If either can't be read, or if the hand-in is for another lesson.
+pub fn grade(lesson: &str, hand_in: &str) -> Result<Grade, Text> {
+    let (lesson, hand_in) = HandIn::parse_for(lesson, hand_in)?;
+    let mut grade = quorum_lesson_core::grade(&AnyProtocol::of::<JavaScript>(), &lesson, &hand_in)
+        .map_err(LessonFault::into_problem)?;
+    for (index, (step, result)) in lesson.steps.iter().zip(&mut grade.steps).enumerate() {
+        let Some(assignment) = assignment(&lesson, index) else { continue };
+        *result = match hand_in.steps.get(step.id()).and_then(|work| work.code.as_ref()) {
+            None => StepGrade::Missing,
+            Some(code) => {
+                let failure = Judge::tests(&assignment, code)?.finish().failure;
+                failure.map_or(StepGrade::Solved, |failure| StepGrade::NotSolved(explain(failure)))
+            }
+        };
+    }
+    Ok(grade)
+}

@@ -1,0 +1,119 @@
+//! Runs the servers that learners write in JavaScript, and tests and attacks them.
+//!
+//! To the rest of the lab, this is one more protocol, [`JavaScript`]. Its servers call the learner's handlers, and its clients
+//! are our own. The properties only look at what clients get, so any design can pass. `docs/write-a-node.md` describes
+//! what learners see.
+//!
+//! The protocol isn't in the list of families, because it needs a C compiler and doubles the size of a program.
+
+mod client;
+mod inspect;
+mod judge;
+mod lesson;
+mod message;
+mod server;
+mod spec;
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use quorum_kernel::{Contract, Effects, Family, Input, Kind, Members, NodeId, Protocol, Text, Visitor};
+use serde::Serialize;
+
+pub use client::{Answer, Client, Request};
+pub use judge::{Assignment, Failure, Judge, Report, TestReport, TestStatus};
+pub use lesson::{assignment, check_json, grade};
+pub use message::{Json, Message, Timer};
+pub use server::{CODE_BYTES_MAX, Mistake, Server};
+
+/// The protocol whose servers run a learner's code. It's also its own [`Family`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum JavaScript {}
+
+/// A cluster's configuration.
+#[derive(Clone, Debug)]
+pub struct Config {
+    members: Members,
+    contract: Contract,
+    code: Arc<str>,
+}
+
+/// A node's memory.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub enum State {
+    /// A learner's server.
+    Server(Server),
+    /// One of the lab's clients.
+    Client(Client),
+}
+
+/// The fields of `this.disk`.
+pub type Disk = BTreeMap<Arc<str>, Json>;
+
+/// A change to one field of `this.disk`.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Write {
+    field: Arc<str>,
+    /// `None` deletes the field.
+    value: Option<Json>,
+}
+
+impl Protocol for JavaScript {
+    type Config = Config;
+    type State = State;
+    type Disk = Disk;
+    type Write = Write;
+    type Message = Message;
+    type Timer = Timer;
+    type Request = Request;
+    type Reply = Answer;
+    type Note = Text;
+
+    const CLIENTS_CRASH: bool = false;
+
+    fn kind(message: &Message) -> Kind {
+        message::kind_named(message.kind_name())
+    }
+
+    fn kind_name(kind: Kind) -> String {
+        message::name_of(kind)
+    }
+
+    fn kind_named(name: &str) -> Option<Kind> {
+        message::is_name(name).then(|| message::kind_named(name))
+    }
+
+    fn members(config: &Config) -> Members {
+        config.members
+    }
+
+    fn write(disk: &mut Disk, Write { field, value }: &Write) {
+        match value {
+            Some(value) => disk.insert(field.clone(), value.clone()),
+            None => disk.remove(field),
+        };
+    }
+
+    fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
+        if id.is_client() {
+            State::Client(Client::new(config, id))
+        } else {
+            State::Server(Server::start(config, id, fx))
+        }
+    }
+
+    fn step(config: &Config, id: NodeId, state: &mut State, input: Input<Self>, fx: &mut Effects<'_, Self>) {
+        match state {
+            State::Server(server) => server.step(config, id, input, fx),
+            State::Client(client) => client.step(config, input, fx),
+        }
+    }
+}
+
+impl Family for JavaScript {
+    const ID: &'static str = quorum_kernel::Program::PROTOCOL;
+    const IDS: &'static [&'static str] = &[Self::ID];
+
+    fn visit<V: Visitor>(id: &str, visitor: V) -> Option<V::Output> {
+        (id == Self::ID).then(|| visitor.visit::<Self>())
+    }
+}

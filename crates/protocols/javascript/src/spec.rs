@@ -1,0 +1,122 @@
+//! What a learner's servers have to guarantee. These properties only look at requests and replies.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use quorum_common::{
+    linearizable::{self, SingleCopy},
+    property::{self, always},
+};
+use quorum_kernel::{Contract, NodeId, Property, Shared, Spec, Text, TraceEvent, World, text};
+use serde::Serialize;
+
+use crate::{
+    Answer, Client, JavaScript, Mistake, Request, State,
+    client::{Stage, is_refusal},
+    message::Purpose,
+};
+
+/// With more messages in flight, or more timers on one server, the code is surely stuck in a loop.
+const PENDING_MAX: usize = 500;
+
+/// What the properties remember about a run. Each contract only uses its own part.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Facts {
+    copy: SingleCopy<Request>,
+    proposed: BTreeSet<Arc<str>>,
+    /// The first value that a client was told, and that client.
+    chosen: Option<(NodeId, Arc<str>)>,
+    /// The server that replied as the leader of each term.
+    leaders: BTreeMap<u64, NodeId>,
+}
+
+type Ghost = property::Ghost<Facts>;
+
+impl Spec for JavaScript {
+    type Ghost = Ghost;
+
+    fn properties() -> &'static [Property<Self>] {
+        const { &[always("no-errors", fold_errors, |_, _| text!("node-no-errors-so-far")), always("contract", fold, detail)] }
+    }
+}
+
+/// The first server that has stopped, and why.
+pub fn mistake(world: &World<JavaScript>) -> Option<(NodeId, &Mistake)> {
+    world.servers().find_map(|node| match node.state? {
+        State::Server(server) => Some((node.id, server.mistake.as_deref()?)),
+        State::Client(_) => None,
+    })
+}
+
+pub fn clients(world: &World<JavaScript>) -> impl Iterator<Item = (NodeId, &Client)> {
+    world
+        .nodes()
+        .filter_map(|node| if let State::Client(client) = node.state? { Some((node.id, client)) } else { None })
+}
+
+fn fold_errors(ghost: &mut Shared<Ghost>, world: &World<JavaScript>, _: &[TraceEvent<JavaScript>]) {
+    let too_many = |id| world.timers(id).count() > PENDING_MAX;
+    if let Some((server, mistake)) = mistake(world) {
+        ghost.break_with(mistake.text(server));
+    } else if world.in_flight().count() > PENDING_MAX || world.members().server_ids().any(too_many) {
+        ghost.break_with(text!("node-flood", max = PENDING_MAX));
+    }
+}
+
+fn fold(ghost: &mut Shared<Ghost>, world: &World<JavaScript>, happened: &[TraceEvent<JavaScript>]) {
+    let broken = match world.config().contract {
+        Contract::Register | Contract::Kv => return linearizable::fold(ghost, happened, |facts| &mut facts.copy),
+        Contract::Lock => two_holders(world),
+        Contract::Consensus => happened.iter().find_map(|event| disagreement(ghost, event)),
+        Contract::Election => happened.iter().find_map(|event| second_leader(ghost, event)),
+    };
+    if let Some(why) = broken {
+        ghost.break_with(why.shortened());
+    }
+}
+
+fn detail(ghost: &Ghost, world: &World<JavaScript>) -> Text {
+    match world.config().contract {
+        Contract::Register | Contract::Kv => ghost.copy.detail(text!("node-linearizable-so-far")),
+        Contract::Lock => text!("node-exclusive-so-far"),
+        Contract::Consensus => text!("node-agreed-so-far"),
+        Contract::Election => text!("node-one-leader-so-far"),
+    }
+}
+
+fn two_holders(world: &World<JavaScript>) -> Option<Text> {
+    let mut holders = clients(world).filter(|(_, client)| client.stage == Stage::Holding).map(|(id, _)| id);
+    Some(text!("node-two-holders", one = holders.next()?, other = holders.next()?))
+}
+
+/// Checks agreement and validity.
+fn disagreement(ghost: &mut Shared<Ghost>, event: &TraceEvent<JavaScript>) -> Option<Text> {
+    match event {
+        TraceEvent::Invoked { request: Request::Propose { value }, .. } => drop(ghost.proposed.insert(value.clone())),
+        TraceEvent::Replied { client, reply: Answer::Value(None) } => return Some(text!("node-no-value", client)),
+        TraceEvent::Replied { client, reply: Answer::Value(Some(value)) } => match &ghost.chosen {
+            _ if !ghost.proposed.contains(value) => return Some(text!("node-not-proposed", client, value = **value)),
+            Some((other, earlier)) if earlier != value => {
+                return Some(text!("node-disagreement", client, value = **value, other, earlier = **earlier));
+            }
+            Some(_) => {}
+            None => ghost.chosen = Some((*client, value.clone())),
+        },
+        _ => {}
+    }
+    None
+}
+
+/// Every reply counts, even one that its client no longer waits for.
+fn second_leader(ghost: &mut Shared<Ghost>, event: &TraceEvent<JavaScript>) -> Option<Text> {
+    let TraceEvent::Sent { from: server, message, .. } = event else { return None };
+    let reply =
+        matches!(message.purpose, Purpose::Reply(_)).then(|| message.body.parse()).filter(|it| !is_refusal(it))?;
+    let Some(term) = reply["term"].as_u64() else { return Some(text!("node-no-term", server)) };
+    match ghost.leaders.get(&term) {
+        Some(other) => (other != server).then(|| text!("node-two-leaders", server, other, term)),
+        None => ghost.leaders.insert(term, *server).and(None),
+    }
+}

@@ -1,0 +1,125 @@
+//! The labs: their solutions survive attacks, and the check and the grader notice what's wrong.
+
+use std::{fs, path::Path};
+
+use quorum_javascript::{Assignment, Judge, Report, assignment, check_json, grade};
+use quorum_kernel::Contract;
+use quorum_lesson_core::{Bundle, HandIn, Lesson, StepGrade, StepTask, StepWork, student_copy};
+use quorum_scene_core::i18n::say;
+
+const LABS: [&str; 4] = ["lab-at-most-once", "lab-lock", "lab-paxos", "lab-raft"];
+
+fn file(lab: &str, name: &str) -> String {
+    fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../lessons").join(lab).join(name)).expect(name)
+}
+
+/// A lab's `lesson.json`, with its files attached.
+fn json(lab: &str) -> String {
+    let mut bundle = Bundle::new(file(lab, "lesson.json"));
+    bundle.attach(|name| Some(file(lab, name)));
+    bundle.json
+}
+
+/// A lab's assignments, each with its solution.
+fn parts(lab: &str) -> Vec<(Assignment, String)> {
+    let lesson = Lesson::parse(&json(lab)).expect("a valid lesson");
+    let part = |(index, step): (usize, &quorum_lesson_core::Step)| match &step.ask {
+        StepTask::Write { solution: Some(name), wrong: Some(wrong), .. } if wrong.len() >= 3 => {
+            (assignment(&lesson, index).expect("a write step"), file(lab, name))
+        }
+        _ => panic!("{lab} needs a solution and three wrong ones"),
+    };
+    lesson.steps.iter().enumerate().map(part).collect()
+}
+
+fn attack(assignment: &Assignment, code: &str, seeds: u64) -> Report {
+    Judge::attack(assignment, code, 0..seeds).expect("a valid assignment").finish()
+}
+
+fn problems(json: &str) -> String {
+    check_json(json).iter().map(say).collect()
+}
+
+/// `cargo xtask test --full` tries 100,000 seeds.
+#[test]
+fn solutions_survive_the_search() {
+    for (assignment, code) in LABS.into_iter().flat_map(parts) {
+        let report = attack(&assignment, &code, 1);
+        assert_eq!(report.failure.map(|failure| say(&failure.why)), None, "{assignment:?}");
+        // Two candidates lead to too many states, but the next test shows that this search gets far enough.
+        let end = if assignment.contract == Contract::Election { "node-searched-part" } else { "node-searched-all" };
+        assert_eq!(report.tests[1].progress.as_ref().map(|text| &*text.id), Some(end), "{assignment:?}");
+    }
+}
+
+#[test]
+fn the_search_finds_two_leaders_and_two_values() {
+    for (lab, rule) in [
+        ("lab-raft", "if ((this.disk.votedFor ?? from) !== from) return;"),
+        ("lab-paxos", "if (this.disk.promised > ballot) return;"),
+    ] {
+        let (assignment, code) = parts(lab).remove(0);
+        assert_eq!(attack(&assignment, &code.replace(rule, ""), 1).failure.map(|failure| failure.test), Some("search"));
+    }
+}
+
+#[test]
+fn an_attack_finds_the_shortest_run() {
+    let (assignment, code) = parts("lab-at-most-once").remove(0);
+    let failure = attack(&assignment, &code.replace("this.disk", "this.memory"), 1).failure.expect("it forgets");
+    let actions: Vec<_> = failure.recording.actions.iter().map(|action| action.action.as_str()).collect();
+    // Two requests with their replies, and a restart. The crash is part of the first request's delivery.
+    assert_eq!((failure.test, failure.property, actions.len()), ("search", Some("contract"), 7), "{actions:?}");
+}
+
+#[test]
+fn an_attack_pares_down_a_run_that_the_search_cannot_find() {
+    // The lock gets stuck, which no search for safety violations notices.
+    let (assignment, code) = parts("lab-lock").remove(0);
+    let code = code.replace("|| queue[0] === client", "|| (isNew && queue[0] === client)");
+    let failure = attack(&assignment, &code, 50).failure.expect("a lost reply blocks the lock");
+    let faults = failure.recording.actions.iter().filter(|action| !action.action.starts_with("rejoin"));
+    assert_eq!(failure.test, "sweep");
+    assert!(faults.count() <= 4, "{:?}", failure.recording.actions);
+}
+
+#[test]
+fn the_check_says_what_is_wrong_with_a_lab() {
+    for (old, new, expected) in [
+        (r#""starter": "starter.js""#, r#""starter": "solution.js""#, "already passes all tests"),
+        (r#""solution": "solution.js""#, r#""solution": "starter.js""#, "The test “one-client” fails"),
+        (r#""solution": "solution.js""#, r#""solution": "other.js""#, "other.js is missing"),
+        (r#""solution": "solution.js""#, r#""solution": "../x.js""#, "isn’t a valid file name"),
+        (r#""fails": "restart""#, r#""fails": "one-client""#, "fails another test first"),
+        (r#""with": "this.memory""#, r#""with": "this.disk""#, "wrong[2]: this wrong solution passes all tests"),
+        (r#""replace": "this.disk""#, r#""replace": "nothing""#, "doesn’t contain the text"),
+        (r#""contract": "kv","#, r#""contract": "kv", "tests": ["partition"],"#, "no test “partition”"),
+        (r#""contract": "kv","#, r#""contract": "kv", "tests": [],"#, "no test “”"),
+        (r#""test-hints": ["#, r#""test-hints": ["other", "#, "“other” isn’t one of this step’s tests"),
+        (r#""protocol": "node""#, r#""protocol": "raft""#, "need \"protocol\": \"node\""),
+        (r#""seed": "1""#, r#""seed": "1", "program": {"contract": "kv", "code": "1"}"#, "scenario.program"),
+    ] {
+        let found = problems(&json(LABS[0]).replace(old, new));
+        assert!(found.contains(expected), "{new}: {found}");
+    }
+}
+
+#[test]
+fn the_grader_tests_the_code_instead_of_believing_the_file() {
+    let result = |code: Option<String>| {
+        let mut hand_in = HandIn::new("lab-lock");
+        hand_in.add("lock", StepWork { done: true, code, ..StepWork::default() });
+        grade(&file("lab-lock", "lesson.json"), &hand_in.write()).expect("a valid hand-in").steps.remove(0)
+    };
+    assert_eq!(result(Some(file("lab-lock", "solution.js"))), StepGrade::Solved);
+    assert_eq!(result(None), StepGrade::Missing);
+    let StepGrade::NotSolved(why) = result(Some(file("lab-lock", "starter.js"))) else { panic!("the starter fails") };
+    assert!(say(&why).contains("both hold the lock"), "{}", say(&why));
+}
+
+#[test]
+fn a_copy_for_students_only_has_the_starter() {
+    let copy = student_copy(&json("lab-raft"));
+    assert_eq!(Lesson::parse(&copy).expect("a valid lesson").files.keys().collect::<Vec<_>>(), ["starter.js"]);
+    assert!(!copy.contains("solution") && !copy.contains("\"wrong\""), "{copy}");
+}

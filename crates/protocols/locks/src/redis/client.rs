@@ -1,0 +1,229 @@
+//! A client. It gets the lock, reads the value, works, writes, and releases the lock. Its own clock is the only one it
+//! knows.
+
+use std::collections::BTreeSet;
+
+use quorum_kernel::{Input, NodeId};
+
+use super::{
+    Deployment, Lock,
+    message::{Message, Note, Outcome, Pass, Reply, Set, Timer},
+    state::{Client, Holding, Phase, Stage, Trying},
+    store::Token,
+};
+use crate::Handler;
+
+impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
+    /// Handles one input.
+    pub fn step(&mut self, input: Input<Lock<K>>) {
+        match input {
+            Input::Request(_) => {
+                self.state.waiting += 1;
+                if self.state.phase == Phase::Idle {
+                    self.attempt();
+                }
+            }
+            Input::Message { from, message } => self.message(from, message),
+            Input::Timer(timer) => self.timer(timer),
+            Input::Disconnected(_) => unreachable!("these channels are not FIFO"),
+        }
+    }
+
+    fn message(&mut self, from: NodeId, message: Message) {
+        match message {
+            Message::Answer { token, outcome } => self.answered(from, token, outcome),
+            Message::Value { token, value } => self.read(token, value),
+            Message::Written { token, accepted } => self.written(token, accepted),
+            _ => unreachable!("clients are sent answers only"),
+        }
+    }
+
+    fn timer(&mut self, timer: Timer) {
+        match (timer, &self.state.phase) {
+            (Timer::Retry, Phase::Waiting) => self.attempt(),
+            (Timer::Retry, Phase::Trying(_)) => {
+                self.state.master = self.config.other_master(self.state.master);
+                self.fail();
+            }
+            (Timer::Valid, Phase::Trying(_)) => self.fail(),
+            (Timer::Valid, Phase::Holding(holding)) => {
+                let reply = if let Stage::Writing(_) = holding.stage { Reply::Unknown } else { Reply::TooLate };
+                self.end(reply);
+            }
+            (Timer::Work, Phase::Holding(_)) => self.check(),
+            (Timer::Use, Phase::Holding(_)) => self.write(),
+            _ => unreachable!("{timer} is not armed in {:?}", self.state.phase),
+        }
+    }
+
+    /// Asks for the lock with a new token. "Ideally the client should try to send the SET commands to the N instances
+    /// at the same time" (Retry on Failure).
+    fn attempt(&mut self) {
+        self.state.number += 1;
+        let token = Token { client: self.id, boot: self.disk().boots, number: self.state.number };
+        let trying = Trying { token, granted: BTreeSet::new(), refused: BTreeSet::new(), fence: 0 };
+        self.state.phase = Phase::Trying(trying);
+        // Step 1, “gets the current time”: the lock's time starts to run before the first request is sent.
+        if !self.config.bugs.ignores_elapsed {
+            self.fx.set_timer(Timer::Valid, self.config.validity());
+        }
+        self.fx.set_timer(Timer::Retry, self.config.answer_timeout());
+        // Step 2.
+        let first = if self.config.bugs.check_then_set { Message::Get { token } } else { self.set(token, true) };
+        self.send_all(&first);
+    }
+
+    fn set(&self, token: Token, nx: bool) -> Message {
+        let px = (!self.config.bugs.no_expiry).then_some(self.config.ttl);
+        Message::Set(Set { token, px, nx })
+    }
+
+    fn send_all(&mut self, message: &Message) {
+        for redis in self.config.lock_servers(self.state.master) {
+            self.fx.send(redis, message.clone());
+        }
+    }
+
+    fn answered(&mut self, from: NodeId, token: Token, outcome: Outcome) {
+        let Phase::Trying(trying) = &mut self.state.phase else { return };
+        if trying.token != token {
+            return;
+        }
+        match outcome {
+            Outcome::Granted { fence } => {
+                trying.granted.insert(from);
+                trying.fence = trying.fence.max(fence);
+            }
+            Outcome::Free => {
+                let set = self.set(token, false);
+                return self.fx.send(from, set);
+            }
+            Outcome::Taken => {
+                trying.refused.insert(from);
+            }
+            Outcome::ReadOnly => {
+                trying.refused.insert(from);
+                self.state.master = self.config.other_master(from);
+            }
+        }
+        let Phase::Trying(trying) = &self.state.phase else { unreachable!("it was trying above") };
+        let needed = self.config.needed();
+        if trying.granted.len() >= needed {
+            let pass = Pass { token, fence: trying.fence };
+            self.acquire(pass);
+        } else if trying.refused.len() + needed > self.config.lock_server_count() {
+            self.fail();
+        }
+    }
+
+    /// Steps 3 and 4: "if and only if the client was able to acquire the lock in the majority of the instances […], and
+    /// the total time elapsed to acquire the lock is less than lock validity time".
+    fn acquire(&mut self, pass: Pass) {
+        if self.config.bugs.ignores_elapsed {
+            self.fx.set_timer(Timer::Valid, self.config.validity());
+        } else if !self.has_time() {
+            return self.fail();
+        }
+        self.fx.cancel_timer(Timer::Retry);
+        self.fx.note(Note::Acquired(pass));
+        self.state.phase = Phase::Holding(Holding { pass, stage: Stage::Reading });
+        self.fx.send(self.config.resource(), Message::Read(pass));
+    }
+
+    /// Whether the lock has time left, according to the client's own clock.
+    fn has_time(&self) -> bool {
+        self.fx.ticks_left(&Timer::Valid).is_some_and(|left| left > 0)
+    }
+
+    /// Step 5: "it will try to unlock all the instances (even the instances it believed it was not able to lock)". Then
+    /// the client tries again after a random delay.
+    fn fail(&mut self) {
+        let Phase::Trying(trying) = &self.state.phase else { unreachable!("only an attempt fails") };
+        let (token, granted) = (trying.token, trying.granted.clone());
+        self.fx.note(Note::Failed { token });
+        self.fx.cancel_timer(Timer::Valid);
+        if self.config.bugs.deletes_anyones {
+            // Without comparing tokens, the client only deletes keys on servers that granted them. Otherwise it would
+            // delete another client's key after every failed attempt.
+            granted.into_iter().for_each(|redis| self.fx.send(redis, Message::Delete { token, compare: false }));
+        } else {
+            self.unlock(token);
+        }
+        self.state.phase = Phase::Waiting;
+        self.fx.set_timer(Timer::Retry, self.config.retry_delay());
+    }
+
+    fn unlock(&mut self, token: Token) {
+        self.send_all(&Message::Delete { token, compare: !self.config.bugs.deletes_anyones });
+    }
+
+    // Work under the lock.
+
+    /// The current lock, if it has this token.
+    fn holding(&mut self, token: Token) -> Option<&mut Holding> {
+        match &mut self.state.phase {
+            Phase::Holding(holding) if holding.pass.token == token => Some(holding),
+            _ => None,
+        }
+    }
+
+    fn read(&mut self, token: Token, value: Option<u32>) {
+        let Some(holding) = self.holding(token).filter(|holding| holding.stage == Stage::Reading) else { return };
+        match value {
+            Some(value) => {
+                holding.stage = Stage::Working(value);
+                self.fx.set_timer(Timer::Work, self.config.work..=self.config.work);
+            }
+            None => self.end(Reply::Refused),
+        }
+    }
+
+    /// Checks the clock after the work, as a careful program does before it writes. The check and the write are two
+    /// steps, and anything can happen in between.
+    fn check(&mut self) {
+        if !self.has_time() {
+            return self.end(Reply::TooLate);
+        }
+        if let Phase::Holding(Holding { stage, .. }) = &mut self.state.phase
+            && let Stage::Working(value) = *stage
+        {
+            *stage = Stage::Checked(value + 1);
+            self.fx.set_timer(Timer::Use, 0..=0);
+        }
+    }
+
+    fn write(&mut self) {
+        if let Phase::Holding(Holding { pass, stage }) = &mut self.state.phase
+            && let Stage::Checked(value) = *stage
+        {
+            *stage = Stage::Writing(value);
+            let message = Message::Write { pass: *pass, value };
+            self.fx.send(self.config.resource(), message);
+        }
+    }
+
+    fn written(&mut self, token: Token, accepted: bool) {
+        let Some(Holding { stage: Stage::Writing(value), .. }) = self.holding(token).copied() else { return };
+        self.end(if accepted { Reply::Written(value) } else { Reply::Refused });
+    }
+
+    /// Releases the lock and answers the request. If a write may still be on its way, the key is left to expire.
+    /// Otherwise the next client could get the lock, and the old write could arrive during its work.
+    fn end(&mut self, reply: Reply) {
+        let Phase::Holding(Holding { pass, .. }) = self.state.phase else { unreachable!("only what is held ends") };
+        for timer in [Timer::Valid, Timer::Work, Timer::Use] {
+            self.fx.cancel_timer(timer);
+        }
+        self.fx.note(Note::Ended { token: pass.token, reply });
+        if reply != Reply::Unknown {
+            self.unlock(pass.token);
+        }
+        self.fx.reply(reply);
+        self.state.last = Some(reply);
+        self.state.phase = Phase::Idle;
+        self.state.waiting -= 1;
+        if self.state.waiting > 0 {
+            self.attempt();
+        }
+    }
+}

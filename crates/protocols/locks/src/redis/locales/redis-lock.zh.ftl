@@ -1,0 +1,127 @@
+# The lock on one Redis server.
+redis-lock = Redis 锁
+redis-lock-mutant-deletes-anyones = 客户端用完锁就删除键，即使这个键已经属于别的客户端
+redis-lock-mutant-check-then-set = 客户端把检查键和设置键分成两步执行，因此两个客户端可能都拿到锁
+redis-lock-mutant-no-expiry = 键永不过期，因此持有锁的客户端一旦崩溃，锁就永远无法释放
+redis-lock-mutant-fence-stands-still = 所有客户端拿到的隔离令牌都相同，因此迟到的写入不会被拒绝
+redis-lock-mutant-ignores-elapsed = 客户端收到回复后才启动锁的计时器，因此可能继续使用已过期的锁
+redis-lock-setting-fencing = 隔离令牌
+redis-lock-setting-ttl = 键的过期时间（ms）
+redis-lock-setting-margin = 过期前的安全余量（ms）
+redis-lock-setting-work = 客户端写入前的工作时长（ms）
+redis-lock-setting-persist = 键保存在磁盘上
+redis-lock-exclusion = 更新不会丢失
+redis-lock-one-holder = 至多一个客户端认为自己持有锁
+redis-lock-owner-releases = 客户端只删除自己的键
+redis-lock-lock-frees = 被遗弃的锁会过期
+redis-lock-incremented = 有写入成功
+
+# Things to try.
+redis-lock-try-1 = 让两个客户端都发送“increment”。单步前进，在其中一个客户端即将写入时将其暂停，等另一个写完，再让前者恢复运行。哪台服务器拒绝了迟到的写入？
+redis-lock-try-2 = 关闭“隔离令牌”。在一个客户端即将写入时将其暂停，等另一个写完，再让前者恢复运行。有更新丢失吗？
+redis-lock-try-3 = 在一个客户端持有锁期间，让 Redis 服务器崩溃并重启。另一个客户端也能拿到锁吗？关闭“键保存在磁盘上”再试一次。
+
+# What both kinds of lock share: properties, and why they are true or false.
+locks-nothing-written = 还没有任何写入
+locks-written = 计数器的值是 { $value }；已接受 { $writes } 次写入，最后一次来自 { $node }
+locks-write-lost = { $node } 根据旧值写入了 { $value }，覆盖了 { $other } 的更新
+locks-held-by-nobody = 没有客户端认为自己持有锁
+locks-held-by = { $node } 认为自己持有锁
+locks-held-by-several = { $nodes } 都认为自己持有锁
+locks-released-by-owners = 没有客户端删除过其他客户端的键
+locks-released-wrong-key = { $node } 应 { $by } 的请求删除了 { $owner } 的键
+locks-no-orphan = 没有被遗弃的键
+locks-orphan = { $node } 上还留着 { $owner } 的键，但 { $owner } 已经不需要这个键了
+locks-orphan-of-crashed = { $node } 上还留着 { $owner } 的键，但 { $owner } 已经崩溃
+locks-writes = 已接受 { $writes } 次写入
+
+# Nodes.
+locks-free = 未加锁
+locks-locked = { $owner } 已加锁
+locks-replica = 副本，没有键
+locks-replica-of = 副本，有 { $owner } 的键
+locks-silent = 静默至旧键过期
+locks-epoch = 纪元 { $epoch }
+locks-resource = 计数器为 { $value }
+locks-highest = 最大令牌：{ $fence }
+locks-fence = 令牌 { $fence }
+locks-client-idle = 空闲的客户端
+locks-client-wrote = 已写入 { $value }
+locks-client-refused = 更新被拒绝
+locks-client-too-late = 时间已用完
+locks-client-unknown = 已发出写请求
+locks-client-waits = 等待重试
+locks-client-has = 已拿到 { $granted } 个键（需 { $needed } 个）
+locks-client-asks = 向 { $server } 请求锁
+locks-client-reads = 持有锁，正在读计数器
+locks-client-works = 持有锁，已读到 { $value }
+locks-client-checked = 即将写入 { $value }
+locks-client-writes = 正在写入 { $value }
+locks-keeps-lock = 磁盘上：{ $owner } 已加锁
+locks-keeps-value = 磁盘上：计数器为 { $value }
+locks-keeps-nothing = 内存已丢失
+locks-tally = 同意 { $client } 加锁的服务器
+
+# Rows on the stage.
+locks-row-stores = Redis
+locks-row-clients = 客户端
+locks-row-resource = 受保护的资源
+
+# Messages.
+locks-look-set = Set
+locks-look-get = Get
+locks-look-granted = Answer：同意加锁
+locks-look-taken = Answer：拒绝加锁
+locks-look-delete = Delete
+locks-look-replicate = Replicate
+locks-look-read = Read
+locks-look-value = Value
+locks-look-value-refused = Read 被拒绝
+locks-look-write = Write
+locks-look-written = Written
+locks-look-write-refused = Write 被拒绝
+
+# Notes.
+locks-note-acquired = { $node } 拿到锁
+locks-note-acquired-numbered = { $node } 拿到锁，隔离令牌为 { $fence }
+locks-note-failed = { $node } 没拿到锁
+locks-note-ended = { $node } 结束了对锁的使用：{ $reply }
+locks-note-locked = { $node } 为 { $token } 设置键
+locks-note-locked-numbered = { $node } 为 { $token } 设置键，隔离令牌为 { $fence }
+locks-note-unlocked = { $node } 应 { $by } 的请求删除 { $token } 的键
+locks-note-expired = { $token } 的键在 { $node } 上过期
+locks-note-silent = { $node } 崩溃时可能丢失了一些键，因此保持静默，直到这些键的有效期全部结束
+locks-note-rejoined = { $node } 重新开始响应请求
+locks-note-promoted = { $node } 成为纪元 { $epoch } 的主节点
+locks-note-demoted = { $node } 不再是主节点，因为另一台服务器成了纪元 { $epoch } 的主节点
+locks-note-read = { $token } 读取 { $node } 上的计数器
+locks-note-read-numbered = { $token } 读取 { $node } 上的计数器，隔离令牌为 { $fence }
+locks-note-accepted = { $node } 接受 { $token } 写入的值 { $value }
+locks-note-accepted-numbered = { $node } 接受 { $token } 写入的值 { $value }，隔离令牌为 { $fence }
+locks-note-rejected = { $node } 拒绝 { $token } 的写入，因为最后一个读取计数器的不是 { $token }
+locks-note-rejected-numbered = { $node } 拒绝 { $token } 的请求，因为隔离令牌 { $fence } 太小
+locks-reply-written = 已写入 { $value }
+locks-reply-refused = 更新被拒绝
+locks-reply-too-late = 来不及写入
+locks-reply-unknown = 没有及时收到回复
+locks-era-holds = { $node } 持有锁
+locks-era-master = { $node } 是主节点
+
+# The view of leases.
+locks-view-leases = 租约
+locks-view-leases-about = 横条表示各客户端认为自己持有锁的时段，以及各 Redis 服务器存有键的时段。两个客户端的横条绝不应重叠。在保存计数器的服务器上，圆点表示读和写。“c1.1.2”这样的标签代表 c1 的某一次加锁尝试。
+locks-lane-holds = { $token } 持有锁
+locks-lane-no-write = { $token } 曾持有锁，但没有任何写入得到确认
+locks-lane-failed = { $token } 没拿到锁
+locks-lane-locked = { $token } 已加锁
+locks-lane-expired = 由 { $token } 锁定，直到键过期
+locks-lane-silent = 静默至旧键过期
+locks-lane-promoted = 纪元 { $epoch } 的主节点
+locks-lane-read = { $token } 读取
+locks-lane-accepted = { $token } 写入 { $value }
+locks-lane-rejected = 拒绝 { $token } 的请求
+
+# Goals.
+locks-holders-so-far = 认为自己持有锁的客户端：{ $reached }（目标：{ $needed }）
+locks-keys-so-far = 存有 { $owner } 的键的服务器：{ $reached }（目标：{ $needed }）
+locks-writes-so-far = 已接受的写入：{ $reached }（目标：{ $needed }）

@@ -1,0 +1,193 @@
+//! Messages between clients, Redis servers and the resource, plus timers, requests, replies and notes.
+
+use std::fmt;
+
+use quorum_common::session::is_zero;
+use quorum_kernel::{Kinds, LabelText};
+use serde::Serialize;
+
+use super::store::{Key, Store, Token};
+
+/// The messages that clients, Redis servers and the resource send.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]
+pub enum Message {
+    /// Client to Redis: `SET lock token NX PX px`. With fencing tokens, the same script also runs `INCR fence`.
+    #[look(DiamondRing, Ask)]
+    Set(Set),
+    /// Client to Redis: `GET lock`. Only a buggy variant sends this.
+    #[look(DiamondRing, Calm)]
+    Get { token: Token },
+    /// Redis to client: the answer to [`Message::Set`] or [`Message::Get`].
+    #[look(DiscCheck, Grant, "granted")]
+    #[look(DiscBar, Refuse, "taken", Message::Answer { outcome: Outcome::Taken | Outcome::ReadOnly, .. })]
+    Answer { token: Token, outcome: Outcome },
+    /// Client to Redis: deletes the key if it holds this token. There's no answer, because the client doesn't wait for
+    /// one.
+    #[look(SquareEmpty, Report)]
+    Delete {
+        token: Token,
+        /// Whether a script compares the token first. If not, this is a bare `DEL lock`.
+        compare: bool,
+    },
+    /// Master to replica: all keys, after each change and at regular intervals.
+    #[look(SquareLines, Report)]
+    Replicate(Snapshot),
+    /// Client to resource: reads the value.
+    #[look(PillRequest, Client)]
+    Read(Pass),
+    /// Resource to client: the value, or `None` if the read was rejected.
+    #[look(PillReply, Client)]
+    #[look(SquareBar, Client, "value-refused", Message::Value { value: None, .. })]
+    Value { token: Token, value: Option<u32> },
+    /// Client to resource: writes the value.
+    #[look(SquareLines, Lead)]
+    Write {
+        #[serde(flatten)]
+        pass: Pass,
+        value: u32,
+    },
+    /// Resource to client: the answer to [`Message::Write`].
+    #[look(SquareCheck, Lead)]
+    #[look(SquareBar, Refuse, "write-refused", Message::Written { accepted: false, .. })]
+    Written { token: Token, accepted: bool },
+}
+
+/// A request to one Redis server for the lock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Set {
+    /// Identifies the attempt, and becomes the key's value.
+    pub token: Token,
+    /// The key's time to live in ticks, or `None` if it never expires.
+    pub px: Option<u32>,
+    /// Whether to set the key only if it doesn't exist.
+    pub nx: bool,
+}
+
+/// A Redis server's answer to [`Message::Set`] or [`Message::Get`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Outcome {
+    /// The key was set.
+    Granted {
+        /// The fencing token, or 0 if there are none.
+        fence: u32,
+    },
+    /// The key already exists.
+    Taken,
+    /// There's no key. Only answers [`Message::Get`].
+    Free,
+    /// This is a replica: "READONLY You can't write against a read only replica."
+    ReadOnly,
+}
+
+/// All of a master's keys, as sent to its replica.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Snapshot {
+    /// The master's epoch. Each failover starts a new one.
+    pub epoch: u32,
+    /// The master's replication offset, so that the replica can ignore an older snapshot that arrives late.
+    pub offset: Offset,
+    pub store: Store,
+}
+
+/// A position in a master's history of changes. A restarted master may have lost its keys, so each boot starts a new
+/// history, and every position in it counts as newer than those of earlier boots.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Offset {
+    pub boot: u32,
+    pub changes: u32,
+}
+
+/// What a client sends with each read and write to show that it has the lock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Pass {
+    pub token: Token,
+    /// The fencing token, or 0 if there are none.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub fence: u32,
+}
+
+/// The timers of clients and Redis servers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+pub enum Timer {
+    /// A client's lock ends, according to the client's clock.
+    Valid,
+    /// A client stops waiting for answers, or makes its next attempt.
+    Retry,
+    /// A client has finished its work on the value it read.
+    Work,
+    /// A client has checked its clock and now writes. This is a step of its own, so that a pause can come in between.
+    Use,
+    /// A key expires, according to its server's clock.
+    Expire(Key),
+    /// A server's delayed restart is over, and it answers again.
+    Rejoin,
+    /// A master sends its keys to its replica, which also shows that the master is alive.
+    Ping,
+    /// A replica hasn't heard from its master for too long, and takes over.
+    Failover,
+}
+
+/// The requests that clients get.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+pub enum Request {
+    /// Get the lock, read the value, add one, and write it back.
+    Increment,
+}
+
+/// How a client's request ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Reply {
+    /// The resource accepted this value.
+    Written(u32),
+    /// The resource rejected the read or the write, because a client with a newer lock had been there.
+    Refused,
+    /// The lock's time ran out before the client sent its write.
+    TooLate,
+    /// The lock's time ran out before the write was answered. The value may have been written or not.
+    Unknown,
+}
+
+impl fmt::Display for Reply {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Reply::Written(value) => write!(f, "wrote {value}"),
+            Reply::Refused => f.write_str("refused"),
+            Reply::TooLate => f.write_str("too late"),
+            Reply::Unknown => f.write_str("unknown"),
+        }
+    }
+}
+
+quorum_kernel::serialize_as_text!(Reply, "reply");
+
+/// What nodes report to observers. Notes don't affect the protocol.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub enum Note {
+    /// A client got the lock.
+    Acquired(Pass),
+    /// A client's attempt to get the lock failed.
+    Failed { token: Token },
+    /// A client is done with the lock.
+    Ended { token: Token, reply: Reply },
+    /// A server set the key for a client.
+    Locked(Pass),
+    /// A server deleted the key at a client's request.
+    Unlocked { held: Token, by: Token },
+    /// A key expired.
+    Expired { held: Token },
+    /// A server stays silent after a crash (delayed restart).
+    Rests,
+    /// The server answers again after its delayed restart.
+    Rejoined,
+    /// A replica became master.
+    Promoted { epoch: u32 },
+    /// A master learned of a newer one, and is now a replica.
+    Demoted { epoch: u32 },
+    /// The resource accepted a read.
+    Read(Pass),
+    /// The resource accepted a write.
+    Accepted { pass: Pass, value: u32 },
+    /// The resource rejected a read or a write.
+    Rejected(Pass),
+}

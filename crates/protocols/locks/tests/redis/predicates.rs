@@ -1,0 +1,140 @@
+//! The predicates that lessons can use. Each one is tested with a run that changes it from false to true.
+
+use quorum_kernel::{Condition, Inspect, LabProtocol, Text, inspect::VoteState, operation::Meaning};
+use quorum_locks::redis::{Deployment, Lock, Majority, RedisLock, Redlock, Reply, Single};
+
+use crate::redis::harness::{self, Harness};
+
+fn predicate<K: Deployment>(json: &str) -> Condition<Lock<K>> {
+    serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
+}
+
+fn is_true<K: Deployment>(lab: &Harness<Lock<K>>, json: &str) -> bool {
+    predicate(json).holds(&lab.world, &lab.monitor)
+}
+
+/// Checks that the predicate is false after the script `before`, and true after the script `run`.
+fn becomes_true<K: Deployment>(servers: u8, before: &str, json: &str, run: &str) {
+    let mut lab: Harness<Lock<K>> = harness::with(servers, None, &[]);
+    lab.run(before);
+    assert!(!is_true(&lab, json), "{json} before");
+    lab.run(run);
+    assert!(is_true(&lab, json), "{json} after\n{}", lab.logs());
+}
+
+const LOCKED: &str = "ask c1 increment\ndeliver c1>n1 Set\ndeliver n1>c1 Answer";
+const READ: &str = "ask c1 increment\ndeliver c1>n1 Set\ndeliver n1>c1 Answer\ndeliver c1>n2 Read\ndeliver n2>c1 Value";
+
+#[test]
+fn each_predicate_becomes_true() {
+    becomes_true::<Single>(2, "", r#"{"holds": {}}"#, LOCKED);
+    becomes_true::<Single>(2, "", r#"{"holds": {"client": "c1"}}"#, LOCKED);
+    becomes_true::<Single>(2, LOCKED, r#"{"not": {"holds": {"client": "c1"}}}"#, "fire c1 valid");
+    becomes_true::<Single>(
+        2,
+        LOCKED,
+        r#"{"holders-at-least": 2}"#,
+        "fire n1 expire lock\nask c2 increment\ndeliver c2>n1 Set\ndeliver n1>c2 Answer",
+    );
+    let phase = |name: &str| format!(r#"{{"client": {{"client": "c1", "phase": "{name}"}}}}"#);
+    becomes_true::<Single>(2, "", &phase("trying"), "ask c1 increment");
+    becomes_true::<Single>(2, "ask c1 increment", &phase("waiting"), "fire c1 retry");
+    becomes_true::<Single>(2, "", &phase("reading"), LOCKED);
+    becomes_true::<Single>(2, LOCKED, &phase("working"), "deliver c1>n2 Read\ndeliver n2>c1 Value");
+    becomes_true::<Single>(2, READ, &phase("checked"), "fire c1 work");
+    becomes_true::<Single>(2, &format!("{READ}\nfire c1 work"), &phase("writing"), "fire c1 use");
+    becomes_true::<Single>(2, LOCKED, &phase("idle"), "fire c1 valid");
+    becomes_true::<Single>(2, LOCKED, r#"{"answered": {"client": "c1"}}"#, "fire c1 valid");
+    becomes_true::<Single>(2, LOCKED, r#"{"answered": {"client": "c1", "with": "too-late"}}"#, "fire c1 valid");
+    let done = "fire c1 work\nfire c1 use\nsettle";
+    becomes_true::<Single>(2, READ, r#"{"answered": {"client": "c1", "with": "written"}}"#, done);
+    becomes_true::<Single>(2, READ, r#"{"value": 1}"#, done);
+    becomes_true::<Single>(2, READ, r#"{"writes-at-least": 1}"#, done);
+    becomes_true::<Single>(
+        2,
+        READ,
+        r#"{"answered": {"client": "c1", "with": "unknown"}}"#,
+        "fire c1 work\nfire c1 use\nfire c1 valid",
+    );
+    becomes_true::<Single>(2, "", r#"{"key": {"node": "n1", "owner": "c1"}}"#, "ask c1 increment\ndeliver c1>n1 Set");
+    becomes_true::<Single>(2, LOCKED, r#"{"key": {"owner": null}}"#, "fire n1 expire lock");
+    becomes_true::<Majority>(
+        6,
+        "ask c1 increment\ndeliver c1>n1 Set",
+        r#"{"keys-at-least": {"owner": "c1", "count": 2}}"#,
+        "deliver c1>n4 Set",
+    );
+    becomes_true::<Majority>(6, "", r#"{"role": {"node": "n2", "role": "resting"}}"#, "crash n2\nrestart n2");
+    becomes_true::<Single>(3, "", r#"{"role": {"node": "n2", "role": "master"}}"#, "fire n2 failover");
+    becomes_true::<Single>(2, "", r#"{"down": {"node": "c1"}}"#, "crash c1");
+    becomes_true::<Single>(2, "", r#"{"paused": {"node": "c1"}}"#, "pause c1");
+    becomes_true::<Single>(2, "", r#"{"all": [{"holds": {}}, {"value": 0}]}"#, LOCKED);
+    becomes_true::<Single>(2, "", r#"{"any": [{"holds": {}}, {"value": 9}]}"#, LOCKED);
+}
+
+#[test]
+fn a_rejected_client_gets_a_reply() {
+    let mut lab: Harness<RedisLock> = harness::with(2, None, &[]);
+    lab.run(&format!("{READ}\nfire c1 work\nfire n1 expire lock\nask c2 increment\ndeliver c2>n1 Set"));
+    lab.run("deliver n1>c2 Answer\ndeliver c2>n2 Read\nfire c1 use\ndeliver c1>n2 Write\ndeliver n2>c1 Written");
+    assert!(is_true(&lab, r#"{"answered": {"client": "c1", "with": "refused"}}"#));
+}
+
+#[test]
+fn a_misspelled_predicate_is_rejected() {
+    for json in
+        [r#"{"hold": {}}"#, r#"{"holds": {"node": "c1"}}"#, r#"{"holds": {"client": "x1"}}"#, r#"{"key": {}, "a": 1}"#]
+    {
+        assert!(serde_json::from_str::<Condition<Lock<Single>>>(json).is_err(), "{json}");
+    }
+}
+
+#[test]
+fn progress_counts_the_keys_that_are_set() {
+    let mut lab: Harness<Redlock> = harness::with(6, None, &[]);
+    lab.run("ask c1 increment\ndeliver c1>n1 Set\ndeliver c1>n2 Set\ndeliver n1>c1 Answer");
+    let progress = |json: &str| predicate(json).progress(&lab.world, &lab.monitor);
+    let keys = Text::new("locks-keys-so-far").with("reached", 2_u32).with("needed", 3_u32).with("owner", "c1");
+    assert_eq!(progress(r#"{"keys-at-least": {"owner": "c1", "count": 3}}"#), Some(keys.clone()));
+    assert_eq!(progress(r#"{"all": [{"value": 0}, {"keys-at-least": {"owner": "c1", "count": 3}}]}"#), Some(keys));
+    assert_eq!(progress(r#"{"value": 3}"#), None);
+}
+
+#[test]
+fn a_tally_shows_which_masters_have_set_the_key() {
+    let mut lab: Harness<Redlock> = harness::with(6, None, &[]);
+    lab.run("crash n5\nask c1 increment\ndeliver c1>n1 Set\ndeliver c1>n2 Set\ndeliver n1>c1 Answer");
+    let tallies = Redlock::tallies(&lab.world);
+    let [tally] = tallies.as_slice() else { panic!("expected exactly one attempt in progress") };
+    let votes: Vec<_> = tally.votes.iter().map(|vote| (vote.node.to_string(), vote.state)).collect();
+    let expected = [
+        ("n1", VoteState::Given),
+        ("n2", VoteState::InFlight),
+        ("n3", VoteState::Open),
+        ("n4", VoteState::Open),
+        ("n5", VoteState::Down),
+    ];
+    assert_eq!(votes, expected.map(|(node, state)| (node.to_owned(), state)));
+    assert_eq!(tally.needed, 3);
+    let mut one: Harness<RedisLock> = harness::with(2, None, &[]);
+    one.run("ask c1 increment");
+    assert_eq!(RedisLock::tallies(&one.world), [], "a single Redis has no votes to count");
+}
+
+#[test]
+fn an_increment_maps_to_a_counter_operation() {
+    let client = quorum_kernel::NodeId::client(1);
+    let increment = "increment".parse().expect("a request");
+    let meaning =
+        |reply: Option<&Reply>| RedisLock::meaning(client, &increment, reply).expect("an increment has a meaning");
+    for (reply, add, answered) in [
+        (None, 1, false),
+        (Some(Reply::Written(4)), 1, true),
+        (Some(Reply::Refused), 0, true),
+        (Some(Reply::TooLate), 0, true),
+        (Some(Reply::Unknown), 1, false),
+    ] {
+        let Meaning::Counter(call, answer) = meaning(reply.as_ref()) else { panic!("expected a counter operation") };
+        assert_eq!((call.add, answer.is_some()), (add, answered), "{reply:?}");
+    }
+}

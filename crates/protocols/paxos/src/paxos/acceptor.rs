@@ -1,0 +1,67 @@
+//! Acceptors: phases 1b and 2b (§2.2). An acceptor's whole state is on disk.
+
+use quorum_kernel::NodeId;
+
+use super::{
+    Message, Note,
+    ballot::{Ballot, Proposal},
+    disk::Write,
+    message::{Nack, Promise},
+    node::Handler,
+};
+
+impl Handler<'_, '_> {
+    /// "If an acceptor receives a prepare request with number n greater than that of any prepare request to which it
+    /// has already responded, then it responds to the request with a promise not to accept any more proposals numbered
+    /// less than n and with the highest-numbered proposal (if any) that it has accepted" (§2.2). Here, it also answers
+    /// if the number is equal, because only the same proposer can have sent it.
+    pub fn prepare(&mut self, from: NodeId, ballot: Ballot) {
+        self.remember_ballot(ballot);
+        let disk = self.fx.disk();
+        if let Some(promised) = disk.promised.filter(|promised| *promised > ballot) {
+            return self.refuse(from, ballot, promised);
+        }
+        let is_new = disk.promised < Some(ballot);
+        let answer = Message::Promise(Promise { ballot, accepted: disk.accepted.clone() });
+        if is_new {
+            self.fx.note(Note::Promised { ballot });
+            self.write_and_answer(Write::Promised(Some(ballot)), from, answer);
+        } else {
+            self.send(from, answer);
+        }
+    }
+
+    /// "If an acceptor receives an accept request for a proposal numbered n, it accepts the proposal unless it has
+    /// already responded to a prepare request having a number greater than n" (§2.2).
+    pub fn accept(&mut self, from: NodeId, proposal: Proposal) {
+        let ballot = proposal.ballot;
+        self.remember_ballot(ballot);
+        let disk = self.fx.disk();
+        if let Some(promised) = disk.promised.filter(|promised| *promised > ballot) {
+            return self.refuse(from, ballot, promised);
+        }
+        // Accepting a ballot also promises it. Otherwise, the acceptor could accept a lower one afterwards.
+        let promised = disk.promised.max(Some(ballot));
+        let kept = match &disk.accepted {
+            Some(old) if self.config.bugs.prefers_larger_value && old.value > proposal.value => old.clone(),
+            _ => proposal.clone(),
+        };
+        self.fx.note(Note::Accepted { proposal });
+        self.write_and_answer(Write::Accepted { proposal: kept, promised }, from, Message::Accepted(ballot));
+    }
+
+    /// "An acceptor records its intended response in stable storage before actually sending the response" (§2.5).
+    fn write_and_answer(&mut self, write: Write, to: NodeId, answer: Message) {
+        if self.config.bugs.sends_before_write {
+            self.send(to, answer);
+            self.fx.force(write);
+        } else {
+            self.fx.force(write);
+            self.send(to, answer);
+        }
+    }
+
+    fn refuse(&mut self, from: NodeId, ballot: Ballot, promised: Ballot) {
+        self.send(from, Message::Nack(Nack { ballot, promised }));
+    }
+}

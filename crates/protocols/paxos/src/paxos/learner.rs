@@ -1,0 +1,23 @@
+//! Learners (§2.3). Every server learns the chosen value, and tells the clients that are waiting for it.
+
+use super::{Message, Note, Phase, Timer, ballot::Value, message::Reply, node::Handler};
+
+impl Handler<'_, '_> {
+    /// Learns which value was chosen. That never changes, so only the first time matters.
+    pub fn learn(&mut self, value: Value) {
+        if self.state.chosen.is_some() {
+            return;
+        }
+        self.fx.note(Note::Learned { value: value.clone() });
+        match core::mem::take(&mut self.state.phase) {
+            Phase::Idle => {}
+            Phase::Preparing(_) | Phase::Accepting(_) => self.fx.cancel_timer(Timer::Patience),
+            Phase::BackingOff => self.fx.cancel_timer(Timer::Backoff),
+        }
+        (self.state.own, self.state.failures) = (None, 0);
+        for (client, serial) in core::mem::take(&mut self.state.waiting) {
+            self.fx.send(client, Message::Reply(Reply { serial, value: value.clone() }));
+        }
+        self.state.chosen = Some(value);
+    }
+}

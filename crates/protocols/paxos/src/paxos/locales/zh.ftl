@@ -1,0 +1,138 @@
+# Paxos.
+paxos = 单值 Paxos
+paxos-setting-proposers = 提议者数量（0 = 全部服务器）
+paxos-setting-acceptors = 接受者数量（0 = 全部服务器）
+paxos-setting-backoff = 提议者在提案失败后退避
+paxos-mutant-forgets-promise = 接受者重启后会忘记自己的承诺，因此可能再去接受编号更低的提案
+paxos-mutant-ignores-accepted = 提议者总是提议自己的值，即使别的值可能已被选定
+paxos-mutant-counts-half = 把半数接受者也算作多数派，因此各服务器可能得知不同的值
+paxos-mutant-shares-ballots = 两个提议者可能使用同一个提案编号，因此一个编号可能对应两个值
+paxos-mutant-prefers-larger-value = 接受者声称接受了新值，但如果旧值按字母顺序排在新值之后，实际保留的仍是旧值
+paxos-mutant-sends-before-write = 接受者先回复再写盘，因此已确认的数据可能在崩溃时丢失
+paxos-mutant-reuses-ballots = 提议者重启后会重复使用提案编号，因此一个编号可能对应两个值
+
+# Things to try.
+paxos-try-1 = 同时让 c1 提议 A、c2 提议 B。最后哪个值会被选定？两个客户端各得到什么回复？
+paxos-try-2 = 等某个提议者的值刚被一个接受者接受，就让这个提议者崩溃。再让另一个客户端提议别的值。第一个值会丢失吗？
+paxos-try-3 = 关闭“提议者在提案失败后退避”，让两个客户端同时提议不同的值。要过多久才会有值被选定？
+
+# Properties, and why they are true or false.
+paxos-agreement = 一致性
+paxos-validity = 有效性
+paxos-learnt-is-chosen = 得知的值一定已被选定
+paxos-chosen-stays = 值一旦被选定就不再改变
+paxos-promise-kept = 接受者信守承诺
+paxos-one-value-a-ballot = 一个提案编号只对应一个值
+paxos-ballot-once = 提案编号不会被重复启用
+paxos-decided = 每个客户端都得到回复
+paxos-value-learnt = 有服务器得知了值
+paxos-value-adopted = 有提议者沿用了值
+
+paxos-nothing-learned = 还没有服务器得知任何值
+paxos-first-learned = { $node } 得知了 { $value }
+paxos-know = { $nodes } 得知了 { $value }
+paxos-learned-differently = { $a } 得知的是 { $first }，{ $b } 得知的却是 { $second }
+
+paxos-nothing-asked = 还没有任何值被提议
+paxos-asked = 已接受的值都是客户端提议的（目前提议过：{ $values }）
+paxos-accepted-unproposed = { $node } 接受了 { $value }，但没有客户端提议过这个值
+
+paxos-nothing-chosen = 还没有任何值被选定
+paxos-chosen = { $value } 已被选定：多数派在提案编号 { $ballot } 下接受了这个值
+paxos-chosen-kept = { $value } 已在提案编号 { $ballot } 下被选定；此后直到编号 { $last }，被接受的值都只有 { $value }
+paxos-learned-unchosen = { $node } 得知了 { $value }，但这个值当时并未被选定
+paxos-accepted-against-chosen = { $node } 在提案编号 { $ballot } 下接受了 { $value }，但 { $chosen } 已在编号 { $chosen-in } 下被选定
+paxos-chosen-twice = 多数派在提案编号 { $ballot } 下接受了 { $value }，但 { $chosen } 已在编号 { $chosen-in } 下被选定
+
+paxos-nothing-promised = 还没有接受者做出承诺
+paxos-promised = 没有接受者违背承诺；{ $acceptors }
+paxos-has-promised = { $node } 已对编号 { $ballot } 做出承诺
+paxos-promise-broken = { $node } 已对更高的提案编号（{ $promised }）做出承诺，却在编号 { $ballot } 下接受了值
+
+paxos-nothing-begun = 还没有启用任何提案编号
+paxos-begun = { $count ->
+    [1] 已启用一个提案编号：{ $ballot }
+   *[other] 已启用 { $count } 个提案编号，互不相同；最高的是 { $ballot }
+}
+paxos-begun-twice = { $node } 启用了提案编号 { $ballot }，但这个编号此前已被启用过
+
+paxos-nothing-proposed = 还没有哪个提案编号有对应的值
+paxos-proposed = 最近的提案：{ $ballots }
+paxos-ballot-proposes = { $value }（编号 { $ballot }）
+paxos-two-values = 同一个提案编号 { $ballot } 下出现了两个值：{ $first } 和 { $second }
+
+paxos-want = 还在等待选定结果的节点：{ $nodes }
+paxos-want-in-ballot = 还在等待选定结果的节点：{ $nodes }；进行中的提案里，编号最高的是 { $ballot }
+
+paxos-nothing-adopted = 还没有提议者沿用过值
+paxos-adopted = 编号 { $ballot } 的提案沿用了编号 { $from } 的值 { $value }
+
+# Nodes.
+paxos-bound = 已承诺 { $ballot }
+paxos-role-all = 提议者、接受者、学习者
+paxos-role-proposer = 提议者、学习者
+paxos-role-acceptor = 接受者、学习者
+paxos-role-learner = 学习者
+paxos-accepted = 已接受 { $value }（编号 { $ballot }）
+paxos-knows = 知道 { $value } 已被选定
+paxos-prepares = 编号 { $ballot } 准备中：{ $count } 个承诺（需 { $needed } 个）
+paxos-proposes = 以编号 { $ballot } 提议 { $value }：{ $count } 个已接受（需 { $needed } 个）
+paxos-backs-off = 退避中
+paxos-keeps-accepted = 磁盘上：已接受 { $value }（编号 { $ballot }）
+paxos-keeps-promise = 磁盘上：已承诺编号 { $ballot }
+paxos-keeps-round = 磁盘上：上次用的轮次（{ $round }）
+paxos-keeps-nothing = 磁盘上没有数据
+paxos-tally-promised = 提案编号 { $ballot } 得到的承诺
+paxos-tally-accepted = 在编号 { $ballot } 下接受 { $value } 的服务器
+
+# Rows on the stage.
+paxos-row-clients = 客户端
+paxos-row-proposers = 提议者
+paxos-row-acceptors = 接受者
+paxos-row-learners = 学习者
+
+# Messages.
+paxos-look-prepare = Prepare
+paxos-look-promise = Promise
+paxos-look-accept = Accept
+paxos-look-accepted = Accepted
+paxos-look-nack = Nack
+paxos-look-chosen = Chosen
+paxos-look-request = Request
+paxos-look-reply = Reply
+
+# Notes.
+paxos-note-began = { $node } 启用提案编号 { $ballot }
+paxos-note-promised = { $node } 对提案编号 { $ballot } 做出承诺
+paxos-note-proposed = { $node } 以提案编号 { $ballot } 提议自己的值 { $value }
+paxos-note-adopted = { $node } 沿用提案编号 { $from } 的值 { $value }，并以编号 { $ballot } 提议该值
+paxos-note-accepted = { $node } 在提案编号 { $ballot } 下接受 { $value }
+paxos-note-preempted = { $node } 放弃提案编号 { $ballot }，因为有接受者已对更高的编号（{ $promised }）做出承诺
+paxos-note-gave-up = { $node } 放弃提案编号 { $ballot }，因为做出回复的接受者太少
+paxos-note-learned = { $node } 得知 { $value } 已被选定
+paxos-era-begins = 编号 { $ballot }：{ $node } 开始准备
+paxos-era-learned = { $node } 得知 { $value }
+
+# Views.
+paxos-view-ballots = 提案编号
+paxos-view-ballots-about = 横条表示各提议者使用每个提案编号的时段，圆点表示服务器做出承诺、接受值或得知选定值的时刻。
+paxos-lane-prepares = 编号 { $ballot } 准备中
+paxos-lane-proposes = 以编号 { $ballot } 提议 { $value }
+paxos-lane-promises = 承诺编号 { $ballot }
+paxos-lane-accepts = 接受 { $value }（编号 { $ballot }）
+paxos-lane-learns = 得知 { $value }
+paxos-view-acceptors = 接受者
+paxos-view-acceptors-about = 这里显示各接受者做出的承诺，以及接受和得知的值。绿色表示该值已被选定，即多数派在同一个提案编号下接受了该值。
+paxos-board-promised = 已承诺
+paxos-board-accepted = 已接受
+paxos-board-knows = 已得知
+paxos-board-ballot = { $ballot }
+paxos-board-proposal = { $value }（编号 { $ballot }）
+paxos-board-value = { $value }
+
+# Goals.
+paxos-no-ballot = 没有进行中的提案
+paxos-promised-so-far = { $node } 的提案编号 { $ballot } 已得到 { $count } 个承诺（需要 { $needed } 个）
+paxos-accepted-so-far = 已有 { $count } 个接受者在提案编号 { $ballot } 下接受了 { $node } 的值（需要 { $needed } 个）
+paxos-known-so-far = 已得知选定值的服务器：{ $count }（目标：{ $needed }）
+paxos-round-so-far = 最大轮次：{ $reached }（目标：{ $round }）

@@ -1,0 +1,60 @@
+//! Passes each input of a server to its handler in `proposer.rs`, `acceptor.rs` or `learner.rs`.
+
+use quorum_kernel::{Input, NodeId};
+
+use super::{
+    Message, Paxos, Server, Timer,
+    ballot::Ballot,
+    message::{Nack, Promise},
+};
+
+/// A server while it handles one input.
+pub type Handler<'a, 'fx> = crate::Handler<'a, 'fx, Paxos, Server>;
+
+impl Handler<'_, '_> {
+    /// Handles one input.
+    pub fn step(&mut self, input: Input<Paxos>) {
+        match input {
+            Input::Message { from, message } => self.message(from, message),
+            Input::Timer(Timer::Patience) => self.phase_timeout(),
+            Input::Timer(Timer::Backoff) => self.start_ballot(),
+            Input::Timer(Timer::Retry) | Input::Request(_) => unreachable!("only for clients"),
+            Input::Disconnected(_) => unreachable!("these channels are not FIFO"),
+        }
+    }
+
+    fn message(&mut self, from: NodeId, message: Message) {
+        match message {
+            Message::Prepare(ballot) => self.prepare(from, ballot),
+            Message::Promise(Promise { ballot, accepted }) => self.promise(from, ballot, accepted),
+            Message::Accept(proposal) => self.accept(from, proposal),
+            Message::Accepted(ballot) => self.accepted(from, ballot),
+            Message::Nack(Nack { ballot, promised }) => self.nack(ballot, promised),
+            Message::Chosen(value) => self.learn(value),
+            Message::Request(call) => self.request(&call),
+            Message::Reply(_) => unreachable!("replies go to clients"),
+        }
+    }
+
+    /// Sends a message. If it's for this server, it's handled immediately, because all of a server's roles run in the
+    /// same process.
+    pub fn send(&mut self, to: NodeId, message: Message) {
+        if to == self.id { self.message(to, message) } else { self.fx.send(to, message) }
+    }
+
+    /// Sends a message to all acceptors. If this server is one of them, it comes last, so that everything it does in
+    /// response comes after the messages to the others.
+    pub fn send_to_acceptors(&mut self, message: &Message) {
+        for acceptor in self.peers().filter(|id| self.config.accepts(*id)) {
+            self.fx.send(acceptor, message.clone());
+        }
+        if self.config.accepts(self.id) {
+            self.message(self.id, message.clone());
+        }
+    }
+
+    /// Remembers the highest ballot that the server has heard of, so that its own next ballot is higher.
+    pub fn remember_ballot(&mut self, ballot: Ballot) {
+        self.state.heard = self.state.heard.max(Some(ballot));
+    }
+}

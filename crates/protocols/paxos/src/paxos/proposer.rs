@@ -1,0 +1,126 @@
+//! Proposers: phases 1a and 2a (§2.2), and what they do when a ballot fails (§2.4).
+
+use quorum_common::session::Call;
+use quorum_kernel::NodeId;
+
+use super::{
+    Message, Note, Phase, Propose, Timer,
+    ballot::{Ballot, Proposal},
+    disk::Write,
+    message::Reply,
+    node::Handler,
+    state::Preparing,
+};
+
+impl Handler<'_, '_> {
+    /// Handles a client's request to propose a value.
+    pub fn request(&mut self, call: &Call<Propose>) {
+        if let Some(value) = self.state.chosen.clone() {
+            return self.fx.send(call.client, Message::Reply(Reply { serial: call.serial, value }));
+        }
+        self.state.waiting.insert(call.client, call.serial);
+        // If the server is already busy with a ballot, the client gets the result of that one.
+        if self.state.phase == Phase::Idle {
+            self.state.own = Some(call.command.value.clone());
+            self.start_ballot();
+        }
+    }
+
+    /// "A proposer selects a proposal number n and sends a prepare request with number n to a majority of acceptors"
+    /// (§2.2). It "begins phase 1 with a higher proposal number than any it has already used" (§2.5), even before a
+    /// crash.
+    pub fn start_ballot(&mut self) {
+        let proposer = if self.config.bugs.shares_ballots { NodeId::server(1) } else { self.id };
+        let ballot = Ballot::next(proposer, self.disk().tried, self.state.heard);
+        self.fx.force(Write::Tried(ballot.round));
+        self.fx.note(Note::Began { ballot });
+        self.state.phase = Phase::Preparing(Preparing::new(ballot));
+        self.reset_patience_timer();
+        self.send_to_acceptors(&Message::Prepare(ballot));
+    }
+
+    /// Counts an acceptor's promise, unless it's for a ballot that this proposer has given up.
+    pub fn promise(&mut self, from: NodeId, ballot: Ballot, accepted: Option<Proposal>) {
+        let quorum = self.config.quorum();
+        let Phase::Preparing(preparing) = &mut self.state.phase else { return };
+        if preparing.ballot != ballot {
+            return;
+        }
+        preparing.promises.insert(from, accepted);
+        if preparing.promises.len() >= quorum {
+            let preparing = preparing.clone();
+            self.propose(preparing);
+        }
+    }
+
+    /// "If the proposer receives a response to its prepare requests (numbered n) from a majority of acceptors, then it
+    /// sends an accept request […] for a proposal numbered n with a value v, where v is the value of the
+    /// highest-numbered proposal among the responses, or is any value if the responses reported no proposals" (§2.2).
+    fn propose(&mut self, preparing: Preparing) {
+        let accepted = preparing.promises.values().flatten().filter(|_| !self.config.bugs.ignores_accepted);
+        let reported = accepted.max_by_key(|proposal| proposal.ballot).cloned();
+        let adopted = reported.as_ref().map(|proposal| proposal.ballot);
+        let own = || self.state.own.clone().expect("who prepares has a value of its own");
+        let value = reported.map_or_else(own, |proposal| proposal.value);
+        let accepting = preparing.into_accepting(value);
+        let proposal = accepting.proposal.clone();
+        self.state.phase = Phase::Accepting(accepting);
+        self.fx.note(Note::Proposed { proposal: proposal.clone(), adopted });
+        self.reset_patience_timer();
+        self.send_to_acceptors(&Message::Accept(proposal));
+    }
+
+    /// Counts an acceptor that accepted the proposal, unless it's from a ballot that this proposer has given up. Once a
+    /// majority has accepted it, its value is chosen. The proposer is the first to know, and tells the learners (§2.3).
+    pub fn accepted(&mut self, from: NodeId, ballot: Ballot) {
+        let quorum = self.config.quorum();
+        let Phase::Accepting(accepting) = &mut self.state.phase else { return };
+        if accepting.proposal.ballot != ballot {
+            return;
+        }
+        accepting.accepted.insert(from);
+        if accepting.accepted.len() < quorum {
+            return;
+        }
+        let value = accepting.proposal.value.clone();
+        self.learn(value.clone());
+        for learner in self.peers() {
+            self.fx.send(learner, Message::Chosen(value.clone()));
+        }
+    }
+
+    /// Gives up the ballot that an acceptor rejected, unless that has already happened.
+    pub fn nack(&mut self, ballot: Ballot, promised: Ballot) {
+        self.remember_ballot(promised);
+        if self.state.phase.ballot() == Some(ballot) && promised > ballot {
+            self.fx.cancel_timer(Timer::Patience);
+            self.give_up(ballot, Some(promised));
+        }
+    }
+
+    /// Gives up a ballot because no majority answered in time: messages were lost, or acceptors are down.
+    pub fn phase_timeout(&mut self) {
+        let ballot = self.state.phase.ballot().expect("who waits for a majority has a ballot under way");
+        self.give_up(ballot, None);
+    }
+
+    /// A proposer "can abandon a proposal in the middle of the protocol at any time" (§2.2). Then it tries again. If
+    /// all proposers did so at once, they could stop each other forever (§2.4), so each one first waits for a random
+    /// time.
+    fn give_up(&mut self, ballot: Ballot, promised: Option<Ballot>) {
+        self.fx.note(Note::GaveUp { ballot, promised });
+        self.state.failures = self.state.failures.saturating_add(1);
+        match self.config.backoff(self.state.failures) {
+            Some(after) => {
+                self.state.phase = Phase::BackingOff;
+                self.fx.set_timer(Timer::Backoff, after);
+            }
+            None => self.start_ballot(),
+        }
+    }
+
+    /// Starts the timer for the current phase, or restarts it.
+    fn reset_patience_timer(&mut self) {
+        self.fx.set_timer(Timer::Patience, self.config.phase_timeout..=self.config.phase_timeout);
+    }
+}

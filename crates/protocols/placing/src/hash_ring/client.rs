@@ -1,0 +1,234 @@
+//! A client. It finds a key's owners by its own view, which can be old, and coordinates its reads and writes itself
+//! (Dynamo §6.4, client-driven coordination).
+//!
+//! A read or write has two rounds of messages to the key's owners, and each round needs a quorum. This is the algorithm
+//! of Attiya, Bar-Noy and Dolev, “Sharing memory robustly in message-passing systems”, 1995, for several writers. In
+//! the first round, the client asks the owners for their values and finds the newest version. In the second round, a
+//! write stores its value with a higher version. A read stores the value it found, so that no later read returns an
+//! older one. It can skip this round if a quorum already has the value. Both rounds can be repeated without harm.
+
+use std::{cmp::Ordering, collections::VecDeque};
+
+use quorum_common::session::Serial;
+use quorum_kernel::{Input, NodeId};
+use serde::Serialize;
+
+use super::{
+    Config, Epoch, HashRing, Item, Message, Nodes, Note, Outcome, Reply, Request, Timer, VIEW_COORDINATOR, Version,
+    View,
+};
+use crate::Handler;
+
+/// A client's memory.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Client {
+    pub serial: Serial,
+    pub view: View,
+    pub call: Option<Call>,
+    /// Requests to start after the current one, oldest first.
+    pub queue: VecDeque<Request>,
+    /// The latest answer.
+    pub last_answer: Option<Reply>,
+}
+
+/// A request in progress.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Call {
+    pub request: Request,
+    pub phase: Phase,
+}
+
+/// How far a request has got.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Phase {
+    /// First round: the client asks the owners for their values.
+    Querying {
+        /// The owners that have answered.
+        heard: Nodes,
+        /// The owners that have the newest value found so far.
+        holding: Nodes,
+        /// The newest value found so far.
+        found: Option<Item>,
+    },
+    /// Second round: the client stores a value on the owners.
+    Storing { item: Item, holding: Nodes },
+    /// The client waits for the view coordinator to change the members.
+    Changing,
+}
+
+const QUERYING: Phase = Phase::Querying { heard: Nodes::NONE, holding: Nodes::NONE, found: None };
+
+impl Client {
+    /// A client that has just booted. `boot` counts its boots, from 1. It knows the view from the start of the run.
+    pub fn new(config: &Config, boot: u32) -> Self {
+        let serial = Serial { boot, number: 0 };
+        Self { serial, view: config.first_view(), call: None, queue: VecDeque::new(), last_answer: None }
+    }
+
+    /// How many of its requests have been answered since it booted.
+    pub fn answered(&self) -> u32 {
+        self.serial.number - u32::from(self.call.is_some())
+    }
+}
+
+impl Handler<'_, '_, HashRing, Client> {
+    /// Handles one input.
+    pub fn step(&mut self, input: Input<HashRing>) {
+        match input {
+            Input::Request(request) if self.state.call.is_some() => self.state.queue.push_back(request),
+            Input::Request(request) => self.begin(request),
+            Input::Message { from, message } => self.message(from, message),
+            Input::Timer(Timer::Retry) => self.send(),
+            Input::Timer(Timer::Resend) => unreachable!("only for the view coordinator"),
+            Input::Disconnected(_) => unreachable!("these channels are not FIFO"),
+        }
+    }
+
+    fn message(&mut self, from: NodeId, message: Message) {
+        match message {
+            Message::Value { epoch, serial, item } if self.waits_for(serial, epoch) => self.value(from, item),
+            Message::Stored { epoch, serial } if self.waits_for(serial, epoch) => self.stored(from),
+            Message::Value { .. } | Message::Stored { .. } => {}
+            Message::Stale { view } => self.corrected(from, view),
+            Message::Changed { serial, outcome } => self.changed(serial, outcome),
+            _ => unreachable!("a client is sent answers only"),
+        }
+    }
+
+    /// Whether an answer belongs to the current request and view. A quorum only counts answers from the same view.
+    fn waits_for(&self, serial: Serial, epoch: Epoch) -> bool {
+        serial == self.state.serial && epoch == self.state.view.epoch
+    }
+
+    fn begin(&mut self, request: Request) {
+        self.state.serial.number += 1;
+        let phase = if let Request::Change(_) = request {
+            Phase::Changing
+        } else {
+            self.fx.note(Note::Began { request: request.clone() });
+            QUERYING
+        };
+        self.state.call = Some(Call { request, phase });
+        self.send();
+    }
+
+    /// Sends the current round's message to every owner that hasn't answered yet.
+    fn send(&mut self) {
+        let (view, serial) = (self.state.view, self.state.serial);
+        let Some(Call { request, phase }) = &self.state.call else { return };
+        match (request, phase) {
+            (Request::Change(change), _) => self.fx.send(VIEW_COORDINATOR, Message::Change { serial, change: *change }),
+            (Request::Put { key, .. } | Request::Get { key }, Phase::Querying { heard, .. }) => {
+                for owner in view.owners(&self.config.places, key).minus(*heard).iter() {
+                    self.fx.send(owner, Message::Query { view, serial, key: key.clone() });
+                }
+            }
+            (Request::Put { key, .. } | Request::Get { key }, Phase::Storing { item, holding }) => {
+                for owner in self.write_view().owners(&self.config.places, key).minus(*holding).iter() {
+                    let (key, item) = (key.clone(), item.clone());
+                    self.fx.send(owner, Message::Store { view, serial, key, item });
+                }
+            }
+            (_, Phase::Changing) => unreachable!("only for membership changes"),
+        }
+        self.fx.set_timer(Timer::Retry, self.config.retry.clone());
+    }
+
+    /// The view whose owners have to store a value. While keys are being handed over, that includes both the current
+    /// owners, which answer until the handover ends, and the next ones, which answer afterwards.
+    fn write_view(&self) -> View {
+        let view = self.state.view;
+        if self.config.bugs.writes_to_old { View { next: None, ..view } } else { view }
+    }
+
+    /// First round: an owner answers with its value.
+    fn value(&mut self, from: NodeId, item: Option<Item>) {
+        let Some(Call { request, phase: Phase::Querying { heard, holding, found } }) = &mut self.state.call else {
+            return;
+        };
+        *heard = heard.with(from);
+        // A missing value is older than any other.
+        let version = |item: &Option<Item>| item.as_ref().map(|item| item.version);
+        match version(&item).cmp(&version(found)) {
+            Ordering::Less => {}
+            Ordering::Equal => *holding = holding.with(from),
+            Ordering::Greater => (*holding, *found) = (Nodes::NONE.with(from), item),
+        }
+        let (heard, holding, found, request) = (*heard, *holding, found.clone(), request.clone());
+        let Some(key) = request.key() else { return };
+        if !self.state.view.is_quorum(&self.config.places, key, heard) {
+            return;
+        }
+        match (&request, found) {
+            (Request::Put { value, .. }, found) => {
+                let number = found.map_or(0, |item| item.version.number) + 1;
+                let version = Version { number, client: self.id, boot: self.state.serial.boot };
+                self.store(Item { version, value: value.clone() }, Nodes::NONE);
+            }
+            (_, None) => self.finish(None),
+            (_, Some(item)) if self.state.view.is_quorum(&self.config.places, key, holding) => self.finish(Some(item)),
+            (_, Some(item)) => self.store(item, holding),
+        }
+    }
+
+    fn store(&mut self, item: Item, holding: Nodes) {
+        if let Some(call) = &mut self.state.call {
+            call.phase = Phase::Storing { item, holding };
+        }
+        self.send();
+    }
+
+    /// Second round: an owner has the value, or a newer one.
+    fn stored(&mut self, from: NodeId) {
+        let by = self.write_view();
+        let Some(Call { request, phase: Phase::Storing { item, holding } }) = &mut self.state.call else { return };
+        *holding = holding.with(from);
+        let done = request.key().is_some_and(|key| by.is_quorum(&self.config.places, key, *holding));
+        if done {
+            let item = item.clone();
+            self.finish(Some(item));
+        }
+    }
+
+    fn finish(&mut self, item: Option<Item>) {
+        let Some(Call { request, .. }) = self.state.call.take() else { return };
+        let Some(key) = request.key().cloned() else { return };
+        let wrote = matches!(request, Request::Put { .. });
+        self.fx.note(Note::Finished { key, version: item.as_ref().map(|item| item.version), wrote });
+        self.answer(if wrote { Reply::Done } else { Reply::Value(item.map(|item| item.value)) });
+    }
+
+    fn changed(&mut self, serial: Serial, outcome: Outcome) {
+        let waits = self.state.call.as_ref().is_some_and(|call| call.phase == Phase::Changing);
+        if waits && serial == self.state.serial {
+            self.state.call = None;
+            self.answer(Reply::Changed(outcome));
+        }
+    }
+
+    fn answer(&mut self, reply: Reply) {
+        self.state.last_answer = Some(reply.clone());
+        self.fx.reply(reply);
+        self.fx.cancel_timer(Timer::Retry);
+        if let Some(request) = self.state.queue.pop_front() {
+            self.begin(request);
+        }
+    }
+
+    /// Switches to a newer view and starts the round again, because answers from different views don't add up to a
+    /// quorum.
+    fn corrected(&mut self, by: NodeId, view: View) {
+        if view.epoch <= self.state.view.epoch {
+            return;
+        }
+        self.state.view = view;
+        self.fx.note(Note::Corrected { by, view });
+        match &mut self.state.call {
+            Some(Call { phase: phase @ Phase::Querying { .. }, .. }) => *phase = QUERYING,
+            Some(Call { phase: Phase::Storing { holding, .. }, .. }) => *holding = Nodes::NONE,
+            Some(Call { phase: Phase::Changing, .. }) | None => return,
+        }
+        self.send();
+    }
+}

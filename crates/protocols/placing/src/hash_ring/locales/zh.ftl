@@ -1,0 +1,159 @@
+# Consistent hashing.
+hash-ring = 一致性哈希
+hash-ring-mutant-drops-boundary = 移交时漏掉恰好位于区间末端的键，因此这个键可能丢失
+hash-ring-mutant-switches-early = 不等新所有者收到键，就切换键的归属
+hash-ring-mutant-same-node = 把一个键的多个副本放在同一个节点上
+hash-ring-mutant-serves-stale = 即使键已经迁到别的节点，原节点仍会响应使用旧视图的客户端
+hash-ring-mutant-writes-to-old = 移交期间只把写请求发给原来的所有者，因此这些写入可能丢失
+hash-ring-mutant-copy-overwrites = 移交期间用旧值覆盖新值
+hash-ring-setting-placement = 哈希方案
+hash-ring-setting-virtual-nodes = 每台服务器的虚拟节点数
+hash-ring-setting-replicas = 每个键的副本数
+hash-ring-setting-spare = 备用服务器（起初不是成员）
+
+# Things to try.
+hash-ring-try-1 = 让 c1 存几个键（比如发送“put x 1”），再发送“join n6”。“迁移的键”标签页会显示这些键总共需要复制多少份。换成“键 mod n”方案，需要复制的份数会更多吗？
+hash-ring-try-2 = 让 c1 发送“join n6”，趁 n6 还没收齐键，让它崩溃。你还能读到所有的键吗？
+hash-ring-try-3 = 每个键有三个所有者。任选一个键，先让它的一个所有者崩溃，再让第二个崩溃。第一次崩溃后，客户端还能读到这个键吗？第二次之后呢？
+
+# Properties, and why they are true or false.
+hash-ring-linearizable = 没有陈旧读
+hash-ring-acknowledged-kept = 已确认的写入有足够的副本
+hash-ring-one-owner = 新旧所有者不会各自独立地接受写入
+hash-ring-only-what-must-move = 键只在必要时迁移
+hash-ring-even-load = 没有服务器占有过多的键空间
+hash-ring-changes-end = 每次成员变更都会完成
+hash-ring-keys-move = 有键已移交
+
+hash-ring-nothing-acknowledged = 还没有任何写入得到确认
+hash-ring-none-too-old = 没有哪次读取返回过时的值；{ $keys } 个键有已确认的值
+hash-ring-found-nothing = { $client } 没有读到 { $key } 的值，但在 { $client } 发出请求前，版本 { $floor } 就已得到确认
+hash-ring-found-too-old = { $client } 读到或写入了 { $key } 的版本 { $version }，但在 { $client } 发出请求前，版本 { $floor } 就已得到确认
+hash-ring-held-by-none = { $key } 的版本 { $version } 已得到确认，但没有任何节点存有该版本或更新的版本（至少应有 { $needed } 个节点）
+hash-ring-held-by-few = { $key } 的版本 { $version } 已得到确认，但只有 { $nodes } 存有该版本或更新的版本（至少应有 { $needed } 个节点）
+hash-ring-all-held = 每个已确认的值都至少保存在 { $needed } 个节点上；{ $keys } 个键有已确认的值
+hash-ring-accepted-once = 新旧所有者不会各自独立地接受写入
+hash-ring-accepted-twice = { $key } 在视图 { $older } 和视图 { $newer } 中的所有者会各自独立地接受写入
+hash-ring-moved-least = 没有发生过不必要的迁移；目前已移交 { $moved } 个键
+hash-ring-moved-too-many = 这次成员变更要迁移 { $keys } 个键中的 { $moved } 个，其实迁移 { $needed } 个就够了
+hash-ring-moved-for-nothing = { $from } 把 { $key } 移交给了 { $node }，但这次移交并无必要
+hash-ring-nobody-owns = 没有成员
+hash-ring-owns-most = { $node } 占有的键空间最多，为 { $percent }%；平均份额是 { $fair }%
+hash-ring-owns-too-much = { $node } 占有 { $percent }% 的键空间，远超 { $fair }% 的平均份额
+hash-ring-change-under-way = 视图 { $epoch }：成员变更进行中
+hash-ring-all-in-view = 运行中的存储节点都在使用视图 { $epoch }
+hash-ring-some-behind = 尚未切换到视图 { $epoch } 的节点：{ $nodes }
+hash-ring-none-moved = 还没有移交过键
+hash-ring-some-moved = 目前已移交 { $moved } 个键
+
+# Nodes.
+hash-ring-badge = 视图 { $epoch }
+hash-ring-view-settled = 视图 { $epoch }：{ $members }
+hash-ring-view-joining = 视图 { $epoch }：{ $members }；{ $nodes } 正在加入
+hash-ring-view-leaving = 视图 { $epoch }：{ $members }；{ $nodes } 正在离开
+hash-ring-coordinator = 管理成员
+hash-ring-coordinator-changing = 新所有者就绪：{ $ready }/{ $needed }
+hash-ring-holds = 存有 { $keys } 个键
+hash-ring-takes-over = 正在拉取键：已收到 { $heard }/{ $needed } 个回复
+hash-ring-has-all = 已收齐自己的键
+hash-ring-leaves = 正在离开
+hash-ring-no-member = 不是成员
+hash-ring-add = 添加 { $node }
+hash-ring-remove = 移除 { $node }
+hash-ring-client-idle = 空闲的客户端
+hash-ring-client-asks = 等待“{ $request }”的回复
+hash-ring-keeps-keys = 磁盘上：{ $keys } 个键
+hash-ring-tally-query = 已回复的所有者（{ $client }：{ $request }）
+hash-ring-tally-store = 已存下值的所有者（{ $client }：{ $request }）
+
+# Messages.
+hash-ring-look-query = Query
+hash-ring-look-value = Value
+hash-ring-look-store = Store
+hash-ring-look-stored = Stored
+hash-ring-look-stale = Stale
+hash-ring-look-change = Change
+hash-ring-look-changed = Changed
+hash-ring-look-announce = Announce
+hash-ring-look-ready = Ready
+hash-ring-look-pull = Pull
+hash-ring-look-copy = Copy
+
+# Notes.
+hash-ring-note-began = { $node } 发起“{ $request }”
+hash-ring-note-read-nothing = { $node } 读取 { $key }：没有值
+hash-ring-note-read = { $node } 读到了 { $key }（版本 { $version }）
+hash-ring-note-wrote = { $node } 存入了 { $key }
+hash-ring-note-corrected = { $node } 从 { $by } 得到较新的视图（{ $view }）
+hash-ring-note-adopted = { $drops ->
+    [0] { $node } 切换到{ $view }
+   *[other] { $node } 删除 { $drops } 个键，切换到{ $view }
+}
+hash-ring-note-rejected = { $node } 拒绝 { $client } 的请求，因为 { $client } 还在用视图 { $epoch }
+hash-ring-note-hands-over = { $keys ->
+    [0] { $node } 没有键要发给 { $to }
+   *[other] { $node } 向 { $to } 发送 { $keys } 个键
+}
+hash-ring-note-takes-over = { $keys ->
+    [0] { $node } 没有从 { $from } 收到新值
+   *[other] { $node } 从 { $from } 收到 { $keys } 个键
+}
+hash-ring-note-has-all = { $node } 已收齐自己的键
+hash-ring-note-joins = { $server } 正在加入，有些键需要迁移
+hash-ring-note-leaves = { $server } 正在离开，它的键需要迁移
+hash-ring-note-settles = 变更完成：现在的成员是 { $members }
+hash-ring-era-begins = { $change }
+hash-ring-era-settles = 视图 { $epoch }
+
+# Views.
+hash-ring-view-views = 成员
+hash-ring-view-views-about = 横条表示各服务器使用的视图。每个视图都有编号和成员列表。移交键期间，横条会换一种颜色。圆点表示服务器发送键、接收键或拒绝请求的时刻。
+hash-ring-lane-view = 视图 { $epoch }
+hash-ring-lane-hands-over = { $keys ->
+    [0] 没有键要发给 { $node }
+   *[other] 向 { $node } 发送 { $keys } 个键
+}
+hash-ring-lane-takes-over = { $keys ->
+    [0] 没有从 { $node } 收到新值
+   *[other] 从 { $node } 收到 { $keys } 个新值
+}
+hash-ring-lane-rejected = 拒绝 { $client } 的请求，因为 { $client } 还在用视图 { $epoch }
+hash-ring-view-holdings = 存储的键
+hash-ring-view-holdings-about = 这里显示各服务器使用的视图、在键空间中所占的份额，以及存储的键。计算份额时，只计入每个键的第一个副本。在键的列表中，“x = 5 (2/c1)”表示 x 的值是 5（版本 2，由 c1 写入）。
+hash-ring-board-view = 视图
+hash-ring-board-share = 份额
+hash-ring-board-holds = 键
+hash-ring-percent = { $percent }%
+hash-ring-board-item = { $key } = { $value } ({ $version })
+hash-ring-circle = 哈希环
+hash-ring-circle-about = 从键所在的位置出发，沿顺时针方向遇到的第一台服务器，就是这个键的所有者。
+hash-ring-buckets = 键
+hash-ring-buckets-about = 每台服务器及其负责的键。
+hash-ring-key-held = 最新的值是 { $value }（版本 { $version }），保存在 { $holders } 上。
+hash-ring-view-load = 负载
+hash-ring-view-load-about = 图中显示各节点存储的键数（含副本）。参考线表示理想情况：所有成员存储的键一样多。
+hash-ring-view-moved = 迁移的键
+hash-ring-view-moved-about = 图中显示每次成员变更需要复制多少份数据（按现有的键计算）。参考线表示理想情况：节点加入或离开时，只复制均摊给该节点的那部分键。
+hash-ring-chart-moved-nothing = 还没有节点加入或离开，所以还没有迁移过任何键。可以让客户端发送“join n6”试试。
+hash-ring-chart-no-nodes = 没有可显示的节点。
+hash-ring-view-placements = 各方案迁移的键
+hash-ring-view-placements-about = 图中以 1,000 个样本键为例，显示各方案到目前为止分别需要迁移多少个键。参考线表示理想情况：节点加入或离开时，只迁移均摊给该节点的那部分键。
+hash-ring-view-fullest = 各方案的负载
+hash-ring-view-fullest-about = 图中以 1,000 个样本键为例，显示各方案中负载最重的服务器会分到多少个键。参考线表示理想情况：每台服务器分到的键一样多。
+hash-ring-unit-keys = 键数
+hash-ring-unit-drawn = 样本键数
+hash-ring-bar-modulo = 键 mod n
+hash-ring-bar-ring = 哈希环
+hash-ring-bar-rendezvous = 最高随机权重
+hash-ring-bar-jump = 跳跃哈希
+hash-ring-bar-maglev = Maglev
+hash-ring-bar-bounded = 哈希环，至多 1.1 × 平均份额
+hash-ring-unit-copies = 复制份数
+hash-ring-bar-node = { $node }
+hash-ring-bar-join = { $nodes } 加入
+hash-ring-bar-leave = { $nodes } 离开
+
+# Goals.
+hash-ring-heard-so-far = 已向 { $node } 发送键的成员：{ $heard }（目标：{ $needed }）
+hash-ring-fullest = 服务器：{ $servers } 台；最满的一台有 { $keys } 个键
+hash-ring-too-full = { $node } 有 { $keys } 个键，太多了

@@ -1,0 +1,221 @@
+//! Consistent hashing: keys are spread over many nodes, and few of them move when a node joins or leaves.
+//!
+//! Based on David Karger et al., “Consistent Hashing and Random Trees”, 1997; Giuseppe DeCandia et al., “Dynamo:
+//! Amazon's Highly Available Key-value Store”, 2007 (“Dynamo” below); and Hagit Attiya, Amotz Bar-Noy and Danny Dolev,
+//! “Sharing Memory Robustly in Message-Passing Systems”, 1995 (“ABD” below). We describe their ideas in our own words.
+//!
+//! # The problem
+//!
+//! There's more data than fits on one machine, so each key is stored on a few of many machines, and every client has to
+//! know which ones. A table of all keys would be as large as the data. So clients compute the answer from the key and
+//! the list of members. They all get the same result, without asking anyone.
+//!
+//! The obvious function is the key's hash modulo the number of members. It spreads keys evenly, but it's useless for
+//! stored data: with one more member, nearly every key gets another owner, and nearly all data has to be copied.
+//! *Consistent* hashing only moves what has to move. When a cluster grows from n to n + 1 members, about one key in n +
+//! 1 moves, always to the new member.
+//!
+//! # The ring (Dynamo §4.2): `places.rs`, and the crate `quorum-hashing`
+//!
+//! Nodes and keys are hashed to points on a ring. A key belongs to the first node at or after its point, clockwise. So
+//! a node owns the range (from, to], where `from` is the previous node's point and `to` is its own. A node that joins
+//! splits one range; a node that leaves gives its range to the next node. No other range changes.
+//!
+//! With one point each, ranges differ widely. So each node has many points, its *virtual nodes*: its share is the sum
+//! of many ranges, and when it leaves, many other nodes take them over.
+//!
+//! Karger et al. (§4) hash to an interval instead of a ring, and give a key to the *closest* point. They already use
+//! several points per node.
+//!
+//! # Replication (Dynamo §4.3)
+//!
+//! Each key is stored on N nodes: the first N *distinct* nodes at or after its point. If several virtual nodes belong
+//! to the same node, only the first one counts, because a crash would take all of them at once.
+//!
+//! # Reading and writing: `client.rs`
+//!
+//! Every value has a version. To write, a client asks the key's owners for their versions, waits for a majority, and
+//! stores its value with a higher version on a majority. To read, it also asks the owners and takes the newest answer.
+//! Before it returns that value, it stores it on a majority, unless a majority already has it. Any two majorities of a
+//! key's owners share a node, so a read always finds what was acknowledged (ABD). This needs no clock and no leader,
+//! and it doesn't matter whether anyone notices that a node is down. A key can be read and written as long as a
+//! majority of its owners is up.
+//!
+//! Dynamo is less strict, because it would rather answer than be right. Its quorums are *sloppy* (§4.6): any available
+//! node can stand in for an owner. If two versions were written independently, the application has to merge them
+//! (§4.4). Here, reads and writes of a key are linearizable.
+//!
+//! # Views: `view.rs`
+//!
+//! Clients have to know the members to find a key's owners, and the members change. A *view* is a numbered list of
+//! members. Every message contains its sender's view, and a node only serves requests that use the same view as its
+//! own. If a client's view is older, the node sends it the newer view instead of an answer, and the client asks again.
+//! If a client's view is newer, the node learns it from the client. So a client can safely use any view, however old.
+//! It only costs an extra round trip.
+//!
+//! # Changing the members: `view_coordinator.rs`, `store.rs`
+//!
+//! n1 is the view coordinator. It makes one change at a time, in two steps:
+//!
+//! ```text
+//!  view 1              view 2                          view 3
+//!  n2 n3 n4 ─────────▶ n2 n3 n4, and n2 n3 n4 n6 ────▶ n2 n3 n4 n6
+//!           announced    members copy keys      announced
+//!                        to n6, which says
+//!                        when it's ready
+//! ```
+//!
+//! 1. The coordinator announces a view with two lists of members, the current and the next one. A member that switches
+//!    to this view stops serving the previous one. It copies keys to the nodes that take them over
+//!    ([`Message::Copy`]). **Clients can still read and write all keys.** For now, they need a majority of a key's owners
+//!    by the current list *and* a majority by the next one.
+//! 2. A node that takes over keys waits until the copies it received come from a majority of every key's previous
+//!    owners. It then has every acknowledged value, and says so ([`Message::Ready`]). When all of these nodes are
+//!    ready, the coordinator announces a view with only the next list. Only now do keys change owners, and nodes delete
+//!    the keys that they no longer own.
+//!
+//! Why does this lose nothing? Each view shares its majorities with the next one: views 1 and 2 share those of the old
+//! owners, and views 2 and 3 those of the new owners. A node only serves one view. So as soon as one view has
+//! acknowledged something, the previous view can no longer acknowledge anything, because at least one node of each of
+//! its majorities has moved on. What view 1 acknowledged is on a majority of the old owners, so every new owner got a
+//! copy of it. What view 2 acknowledged is on a majority of the new owners anyway.
+//!
+//! None of this depends on the ring. The same steps work for any function that computes a key's owners from the
+//! members. Only the amount of copied data differs. The setting `placement` chooses the function: the ring,
+//! `key mod n`, rendezvous hashing, jump hashing or Maglev.
+//!
+//! # Properties: `spec.rs`, and bugs that break them: `mutants.rs`
+//!
+//! - *Linearizable*: no answer is older than what was acknowledged before the question was asked.
+//! - *Acknowledged is kept*: each acknowledged value, or a newer one, is on the disks of enough different nodes for a
+//!   majority of the replicas. So no crash can lose it, and with three replicas it can be read while one node is down.
+//! - *One owner*: no write of a key is accepted in two views at once.
+//! - *Only what must move*: a key only moves to a node that joins, or away from one that leaves. The ring and
+//!   rendezvous hashing guarantee that. The other schemes also move keys between nodes that stay.
+//! - *Even load*: no member owns much more than its fair share. The limit is four standard deviations of what randomly
+//!   placed virtual nodes would give.
+//! - *Changes end*, once all nodes are up and connected.
+//!
+//! These hold no matter how many messages are lost, late or duplicated, and how many nodes crash or pause. Two things
+//! do have limits. Only one membership change can happen at a time, which the coordinator takes care of. And a key can
+//! only be served while a majority of its owners is up, so with three replicas, one of them can be down.
+//!
+//! # Caveats
+//!
+//! - **A single node manages the views.** While it's down, keys are still served, but no change starts or ends. Dynamo
+//!   has no such node. There, an administrator tells any node about a change, and the change spreads by gossip
+//!   (§4.8.1), so nodes can disagree for a while about who owns what. To replicate the coordinator, you'd use Paxos or
+//!   Raft.
+//! - There's no failure detector, no hinted handoff (§4.6) and no anti-entropy with Merkle trees (§4.7). A replica that
+//!   missed a write gets it with the next read.
+//! - A change can't finish while a node that takes over keys is down, and with `key mod n`, that's every node. Changes
+//!   are never canceled.
+//! - After a change, each client's next request is rejected once, even if its key hasn't moved, because views are
+//!   numbered as a whole and not per range.
+//! - Each range is handed over in a single message. Real systems split ranges into pieces and limit the speed.
+//! - There are no weights: every member has the same number of virtual nodes. “Physically distinct” only means
+//!   different nodes. Racks and data centers aren't modeled.
+//! - Consistent hashing with bounded loads (Mirrokni et al. 2018) isn't one of the placements, because there a key's
+//!   owner depends on which other keys exist, and no two nodes know the same keys.
+//! - A server that loses its disk (a wipe) comes back empty, but still counts toward majorities, so the properties
+//!   don't have to hold then.
+
+mod charts;
+mod client;
+mod compared;
+mod config;
+mod disk;
+mod explain;
+mod ghost;
+mod inspect;
+mod lanes;
+mod message;
+mod mutants;
+mod nodes;
+mod places;
+mod predicate;
+mod request;
+mod ring;
+mod searches;
+mod spec;
+mod store;
+mod view;
+mod view_coordinator;
+
+use quorum_kernel::{Effects, Input, Members, NodeId, Protocol};
+use serde::Serialize;
+
+use crate::Handler;
+
+pub use client::{Call, Client, Phase};
+pub use config::Config;
+pub use disk::{Disk, Item, KeyCopy, Version, Write};
+pub use ghost::Ghost;
+pub use message::{Message, Note, Timer};
+pub use nodes::Nodes;
+pub use places::{Placement, Places, hash};
+pub use predicate::Predicate;
+pub use request::{Change, Outcome, Reply, Request};
+pub use view::{Epoch, View};
+pub use view_coordinator::ViewCoordinator;
+
+/// The view coordinator. All other servers are storage nodes.
+pub const VIEW_COORDINATOR: NodeId = NodeId::server(1);
+
+/// A key-value store that places its keys by consistent hashing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum HashRing {}
+
+/// A node's memory.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum State {
+    /// The view coordinator's memory.
+    #[serde(rename = "keeper")]
+    ViewCoordinator(ViewCoordinator),
+    /// A storage node has nothing in memory. Its data is on disk.
+    Store,
+    /// A client's memory.
+    Client(Client),
+}
+
+impl Protocol for HashRing {
+    type Config = Config;
+    type State = State;
+    type Disk = Disk;
+    type Write = Write;
+    type Message = Message;
+    type Timer = Timer;
+    type Request = Request;
+    type Reply = Reply;
+    type Note = Note;
+
+    fn members(config: &Config) -> Members {
+        config.members
+    }
+
+    fn write(disk: &mut Disk, write: &Write) {
+        disk.write(write);
+    }
+
+    fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
+        if id.is_client() {
+            fx.force(Write::Boot);
+            State::Client(Client::new(config, fx.disk().boots))
+        } else if id == VIEW_COORDINATOR {
+            let mut coordinator = ViewCoordinator::default();
+            Handler { config, id, state: &mut coordinator, fx }.boot();
+            State::ViewCoordinator(coordinator)
+        } else {
+            State::Store
+        }
+    }
+
+    fn step(config: &Config, id: NodeId, state: &mut State, input: Input<Self>, fx: &mut Effects<'_, Self>) {
+        match state {
+            State::ViewCoordinator(coordinator) => Handler { config, id, state: coordinator, fx }.step(input),
+            State::Store => Handler { config, id, state: &mut (), fx }.step(input),
+            State::Client(client) => Handler { config, id, state: client, fx }.step(input),
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! A storage node. It stores keys, hands them over when they get new owners, and rejects requests from clients with an
+//! older view. Everything it knows is on disk.
+
+use std::sync::Arc;
+
+use quorum_common::session::Serial;
+use quorum_kernel::{Input, NodeId};
+
+use super::{HashRing, Item, KeyCopy, Message, Note, VIEW_COORDINATOR, View, disk::Write, places};
+use crate::Handler;
+
+impl Handler<'_, '_, HashRing, ()> {
+    /// Handles one input.
+    pub fn step(&mut self, input: Input<HashRing>) {
+        match input {
+            Input::Message { from, message } => self.message(from, message),
+            Input::Timer(_) | Input::Request(_) => unreachable!("only for other nodes"),
+            Input::Disconnected(_) => unreachable!("these channels are not FIFO"),
+        }
+    }
+
+    fn message(&mut self, from: NodeId, message: Message) {
+        match message {
+            Message::Query { view, serial, key } => self.query(from, view, serial, &key),
+            Message::Store { view, serial, key, item } => self.store(from, view, serial, key, item),
+            Message::Announce { view } => self.announce(view),
+            Message::Pull { view } => self.pull(from, view),
+            Message::Copy { view, items } => self.copy(from, view, items),
+            _ => unreachable!("only for other nodes"),
+        }
+    }
+
+    fn view(&self) -> View {
+        self.disk().view(self.config)
+    }
+
+    // Clients' requests.
+
+    /// Whether to serve a request from a client with this view. If the client's view is older, it gets the newer one
+    /// instead. If it's newer, this node switches to it. (In Dynamo §4.8.1, views spread by gossip.)
+    fn serves(&mut self, client: NodeId, theirs: View) -> bool {
+        self.learn(theirs);
+        let ours = self.view();
+        let serves = self.config.serves(theirs.epoch, ours.epoch);
+        if !serves {
+            self.fx.note(Note::Rejected { client, epoch: theirs.epoch });
+            self.fx.send(client, Message::Stale { view: ours });
+        }
+        serves
+    }
+
+    fn query(&mut self, client: NodeId, view: View, serial: Serial, key: &str) {
+        if self.serves(client, view) {
+            let item = self.disk().items.get(key).cloned();
+            self.fx.send(client, Message::Value { epoch: view.epoch, serial, item });
+        }
+    }
+
+    fn store(&mut self, client: NodeId, view: View, serial: Serial, key: Arc<str>, item: Item) {
+        if self.serves(client, view) {
+            if self.disk().items.get(&key).is_none_or(|held| item.version > held.version) {
+                self.fx.force(Write::Item { key, item });
+            }
+            self.fx.send(client, Message::Stored { epoch: view.epoch, serial });
+        }
+    }
+
+    // Views.
+
+    /// Switches to a view if it's newer, and returns whether it was. From then on, the node serves no request from an
+    /// older view. The handover depends on that: the copies that it sends now contain everything that it ever
+    /// acknowledged in the older view.
+    fn learn(&mut self, view: View) -> bool {
+        let is_newer = view.epoch > self.view().epoch;
+        if is_newer {
+            self.adopt(view);
+        }
+        is_newer
+    }
+
+    fn adopt(&mut self, view: View) {
+        let not_ours = |key: &&Arc<str>| !view.owners(&self.config.places, key).has(self.id);
+        let drops: Vec<Arc<str>> = self.disk().items.keys().filter(not_ours).cloned().collect();
+        let dropped = u32::try_from(drops.len()).unwrap_or(u32::MAX);
+        self.fx.force(Write::View { view, drops });
+        self.fx.note(Note::Adopted { view, drops: dropped });
+        view.receivers(&self.config.places, self.id).iter().for_each(|receiver| self.hand_over(view, receiver));
+        self.report();
+    }
+
+    /// The coordinator announces a view. If the node already uses this view, the coordinator hasn't heard that it's
+    /// ready. Either that message was lost, or the node is still waiting for keys.
+    fn announce(&mut self, view: View) {
+        if self.learn(view) || view.epoch != self.view().epoch {
+            return;
+        }
+        if self.is_ready() {
+            self.report();
+        } else {
+            let silent = view.sources(&self.config.places, self.id).minus(self.disk().heard);
+            silent.iter().for_each(|source| self.fx.send(source, Message::Pull { view }));
+        }
+    }
+
+    /// Whether it has all keys that it takes over.
+    fn is_ready(&self) -> bool {
+        self.view().has_all(&self.config.places, self.id, self.disk().heard)
+    }
+
+    fn report(&mut self) {
+        if self.is_ready() {
+            let epoch = self.view().epoch;
+            self.fx.send(VIEW_COORDINATOR, Message::Ready { epoch });
+        }
+    }
+
+    // Handing keys over.
+
+    fn pull(&mut self, gainer: NodeId, view: View) {
+        // If the node only switches to this view now, it has just sent copies to all new owners.
+        if !self.learn(view) && view.epoch == self.view().epoch {
+            self.hand_over(view, gainer);
+        }
+    }
+
+    /// Sends a node the keys that it takes over, and no others.
+    fn hand_over(&mut self, view: View, gainer: NodeId) {
+        let items: Vec<KeyCopy> = self
+            .disk()
+            .items
+            .iter()
+            .filter(|(key, _)| view.gains(&self.config.places, gainer, key) && !self.forgets(view, key))
+            .map(|(key, item)| (key.clone(), item.clone()))
+            .collect();
+        self.fx.note(Note::HandsOver { to: gainer, keys: u32::try_from(items.len()).unwrap_or(u32::MAX) });
+        self.fx.send(gainer, Message::Copy { view, items });
+    }
+
+    /// Whether a buggy variant forgets to hand over a key, because it's exactly at the end of its range.
+    fn forgets(&self, view: View, key: &str) -> bool {
+        let ends = view.next.map_or(&[][..], |next| self.config.places.points(next));
+        self.config.bugs.drops_boundary && ends.iter().any(|point| point.at == places::place(key))
+    }
+
+    /// Stores the received values that are newer than the node's own. Clients may have written newer ones in the
+    /// meantime.
+    fn copy(&mut self, from: NodeId, view: View, items: Vec<KeyCopy>) {
+        self.learn(view);
+        if view.epoch != self.view().epoch || self.disk().heard.has(from) {
+            return;
+        }
+        let wins = |(key, item): &KeyCopy| {
+            let held = self.disk().items.get(key);
+            self.config.bugs.copy_overwrites || held.is_none_or(|held| item.version > held.version)
+        };
+        let newer: Vec<KeyCopy> = items.into_iter().filter(wins).collect();
+        let was_ready = self.is_ready();
+        self.fx.note(Note::TakesOver { from, keys: u32::try_from(newer.len()).unwrap_or(u32::MAX) });
+        self.fx.force(Write::Copied { from, items: newer });
+        if !was_ready && self.is_ready() {
+            self.fx.note(Note::HasAll { epoch: view.epoch });
+            self.report();
+        }
+    }
+}

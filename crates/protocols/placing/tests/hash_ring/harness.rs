@@ -1,0 +1,99 @@
+//! Runs a hash ring from test scripts: transcript formatting and helpers for assertions.
+
+use std::fmt::Write as _;
+
+use quorum_kernel::{Choice, LabProtocol, NodeId, World};
+use quorum_placing::hash_ring::{Disk, HashRing, Note, Reply, VIEW_COORDINATOR, Write};
+
+use crate::scripted::harness::{self, Tested};
+
+pub type Harness = harness::Harness<HashRing>;
+
+impl Tested for HashRing {
+    fn written(write: &Write) -> String {
+        match write {
+            Write::Boot => "the boot count".to_owned(),
+            Write::View { view, drops } => format!("view {view}, drops [{}]", drops.join(" ")),
+            Write::Item { key, item } => format!("{key} = {} ({})", item.value, item.version),
+            Write::Copied { from, items } => {
+                let items: Vec<_> =
+                    items.iter().map(|(key, item)| format!("{key} = {} ({})", item.value, item.version)).collect();
+                format!("copied from {from}: [{}]", items.join(", "))
+            }
+            Write::Begun { view, client, serial } => format!("begun {view}, for {client} {serial}"),
+            Write::Settled { view } => format!("settled {view}"),
+            Write::Answered { client, serial, outcome } => format!("answered {client} {serial}: {outcome}"),
+        }
+    }
+
+    fn noted(node: NodeId, note: &Note) -> String {
+        match note {
+            Note::Began { request } => format!("{node} begins {request}"),
+            Note::Finished { key, version, wrote } => {
+                let version = version.map_or("nothing".to_owned(), |version| version.to_string());
+                format!("{node} has {} {key}: {version}", if *wrote { "written" } else { "read" })
+            }
+            Note::Corrected { by, view } => format!("{node} is corrected by {by}: {view}"),
+            Note::Adopted { view, drops } => format!("{node} goes over to {view}, dropping {drops}"),
+            Note::Rejected { client, epoch } => format!("{node} turns away {client}, of view {epoch}"),
+            Note::HandsOver { to, keys } => format!("{node} hands over {keys} to {to}"),
+            Note::TakesOver { from, keys } => format!("{node} takes over {keys} from {from}"),
+            Note::HasAll { epoch } => format!("{node} has all of view {epoch}"),
+            Note::Begins { change } => format!("{node} begins to {change}"),
+            Note::Settles { view } => format!("{node} settles {view}"),
+        }
+    }
+
+    fn replied(reply: &Reply) -> String {
+        reply.to_string()
+    }
+
+    /// One line per storage node: its view and its keys.
+    fn logs(world: &World<HashRing>) -> String {
+        let mut text = String::new();
+        for node in world.servers().filter(|node| node.id != VIEW_COORDINATOR) {
+            let held = node.disk.items.iter().map(|(key, item)| format!("{key}={}({})", item.value, item.version));
+            let held = held.collect::<Vec<_>>().join(" ");
+            let down = if node.state.is_none() { " down" } else { "" };
+            let _ = writeln!(text, "{}{down} view=[{}] holds=[{held}]", node.id, node.disk.view(world.config()));
+        }
+        text
+    }
+}
+
+/// Creates a cluster with these settings that runs the correct protocol or a mutant.
+pub fn cluster(servers: u8, mutant: Option<&str>, options: &[(&str, u32)]) -> Harness {
+    let options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
+    Harness::chosen(&Choice { servers, clients: 2, mutant: mutant.map(str::to_owned), options, program: None })
+}
+
+/// One replica and one virtual node. With three servers, n2 owns all keys. If n3 joins, it takes over `a` but not `d`.
+pub const ONE: &[(&str, u32)] = &[("replicas", 1), ("virtual-nodes", 1)];
+
+/// The default cluster of six servers: n2 to n5 are members, and n6 can join.
+pub fn six() -> Harness {
+    Harness::chosen(&HashRing::default_choice())
+}
+
+// Helpers for assertions.
+impl Harness {
+    pub fn disk(&self, number: u8) -> &Disk {
+        self.world.node(NodeId::server(number)).disk
+    }
+
+    /// The value of a key on a storage node's disk.
+    pub fn value(&self, number: u8, key: &str) -> Option<String> {
+        self.disk(number).items.get(key).map(|item| item.value.to_string())
+    }
+
+    /// The numbers of the nodes that store a key.
+    pub fn holders(&self, key: &str) -> Vec<u8> {
+        let numbers = 2..=self.world.members().servers;
+        numbers.filter(|number| self.value(*number, key).is_some()).collect()
+    }
+
+    /// The number of the view that a server is in.
+    pub fn epoch(&self, number: u8) -> u32 {
+        self.disk(number).view(self.world.config()).epoch
+    }
+}

@@ -1,0 +1,95 @@
+//! Leader election (§5.2), and the restriction on which candidates can win (§5.4.1).
+
+use std::collections::BTreeSet;
+
+use quorum_kernel::NodeId;
+
+use super::{
+    Candidate, Message, Note, Role, Timer,
+    disk::Write,
+    message::{RequestVote, Vote},
+    node::Handler,
+};
+
+impl Handler<'_, '_> {
+    /// "If a follower receives no communication over a period of time called the election timeout, then it assumes
+    /// there is no viable leader and begins an election" (§5.2). A candidate that didn't win starts another one.
+    pub fn election_timeout(&mut self) {
+        assert!(!self.state.leads(), "a leader has no election timer");
+        self.state.role = Role::Candidate(Candidate { votes: BTreeSet::from([self.id]), refused: BTreeSet::new() });
+        let term = self.term() + 1;
+        // "It increments its current term […] votes for itself and issues RequestVote RPCs" (§5.2). The vote has to be
+        // on disk first, so that the server doesn't vote again in this term after a crash.
+        self.fx.force(Write::Ballot { term, voted_for: Some(self.id) });
+        self.fx.note(Note::StartedElection { term });
+        self.reset_election_timer();
+        let request = Message::RequestVote(RequestVote { term, last: self.disk().log.end() });
+        for peer in self.peers() {
+            self.fx.send(peer, request.clone());
+        }
+        self.maybe_lead();
+    }
+
+    /// Handles a candidate's request for a vote.
+    pub fn request_vote(&mut self, from: NodeId, request: RequestVote) {
+        let disk = self.disk();
+        // The server adopts a newer term (§5.1), and hasn't voted in it yet.
+        let is_newer = request.term > disk.term;
+        let (term, voted_for) = if is_newer { (request.term, None) } else { (disk.term, disk.voted_for) };
+        // "Each server will vote for at most one candidate in a given term, on a first-come-first-served basis" (§5.2).
+        let can_vote = request.term == term && voted_for.is_none_or(|candidate| candidate == from);
+        // "The voter denies its vote if its own log is more up-to-date than that of the candidate" (§5.4.1).
+        let granted = can_vote && (request.last >= disk.log.end() || self.config.bugs.no_log_check);
+        if is_newer {
+            self.become_follower(term, None);
+        }
+        if granted {
+            // "Granting vote to candidate" restarts the election timer (figure 2, “Followers”).
+            self.reset_election_timer();
+        }
+        let vote = Message::Vote(Vote { term, granted });
+        if granted && voted_for.is_none() {
+            self.write_and_answer(Write::Ballot { term, voted_for: Some(from) }, from, vote);
+            self.fx.note(Note::Voted { term, candidate: from });
+        } else if is_newer {
+            self.write_and_answer(Write::Ballot { term, voted_for }, from, vote);
+        } else {
+            self.fx.send(from, vote);
+        }
+    }
+
+    /// Counts a server's vote, unless it's from an earlier term.
+    pub fn vote(&mut self, from: NodeId, vote: Vote) {
+        if vote.term < self.term() {
+            return;
+        }
+        let Role::Candidate(candidate) = &mut self.state.role else { return };
+        if vote.granted {
+            candidate.votes.insert(from);
+            self.maybe_lead();
+        } else {
+            candidate.refused.insert(from);
+        }
+    }
+
+    /// Becomes leader if it has enough votes: "A candidate wins an election if it receives votes from a majority of the
+    /// servers in the full cluster for the same term" (§5.2).
+    fn maybe_lead(&mut self) {
+        let Role::Candidate(candidate) = &self.state.role else { return };
+        if candidate.votes.len() < self.config.majority() {
+            return;
+        }
+        let (term, last) = (self.term(), self.disk().log.last_index());
+        let kept = if self.config.bugs.leader_overwrites { self.state.commit_index } else { last };
+        let leader = candidate.clone().into_leader(self.id, self.config.members.servers, kept);
+        self.state.role = Role::Leader(leader);
+        self.fx.note(Note::BecameLeader { term, log: last });
+        self.fx.cancel_timer(Timer::Election);
+        // "It then sends heartbeat messages to all of the other servers to establish its authority and prevent new
+        // elections" (§5.2). Here, these messages carry a "blank no-op entry", which commits the entries from earlier
+        // terms (§8).
+        self.reset_heartbeat_timer();
+        self.ask_for_lease();
+        if self.config.bugs.commits_old_term { self.heartbeat() } else { self.create_entry(kept, None) }
+    }
+}

@@ -1,0 +1,160 @@
+# Raft.
+raft = Raft
+raft-mutant-forgets-vote = 服务器重启后会忘记自己投过票，因此可能在同一任期投两次票
+raft-mutant-no-log-check = 服务器也会给日志落后的候选人投票，因此已提交的条目可能丢失
+raft-mutant-commits-old-term = 只要旧任期的条目复制到了多数派，领导者就将其提交，但这些条目仍可能丢失
+raft-mutant-leader-overwrites = 新领导者会删除自己日志中的条目，即使这些条目可能已经提交
+raft-mutant-sends-before-write = 服务器先回复再写盘，因此已确认的数据可能在崩溃时丢失
+raft-mutant-counts-half = 把半数服务器也算作多数派，因此同一任期可能出现两个领导者
+raft-mutant-skips-confirmation = 领导者不确认自己是否仍是领导者就回复读请求，因此可能返回旧数据
+raft-mutant-reads-before-commit = 新领导者还没提交本任期的条目就回复读请求，因此可能漏掉最新的写入
+raft-mutant-lease-ignores-drift = 租约没有为时钟漂移留出余量，因此时钟偏慢的领导者在新的选举之后可能仍持有租约
+
+# Settings.
+raft-setting-reads = 读取方式
+raft-reads-log = 经由日志
+raft-reads-any-server = 从任意服务器读
+raft-reads-read-index = 用 ReadIndex
+raft-reads-lease = 用租约
+raft-setting-election-timeout = 最短选举超时（ms）
+
+# Things to try.
+raft-try-1 = 点击“播放”，等集群选出领导者，再让领导者崩溃。集群没有领导者的状态会持续多久？
+raft-try-2 = 隔离五台服务器中的两台，让 c1 发送“put x 1”。c1 能收到回复吗？再隔离第三台试试。
+raft-try-3 = 回到第一次选举，丢弃一张选票。这会产生一个新分支，原来的运行仍留在时间线上。
+
+# Properties, and why they are true or false.
+raft-election-safety = 选举安全性
+raft-leader-append-only = 领导者只追加
+raft-log-matching = 日志匹配
+raft-leader-completeness = 领导者完整性
+raft-state-machine-safety = 状态机安全性
+raft-live-leader = 集群有领导者
+raft-entry-committed = 有条目已提交
+raft-linearizable = 没有陈旧读
+raft-exclusive-lease = 只有最新的领导者持有租约
+
+raft-no-election-yet = 还没有举行过选举
+raft-terms = { $terms }
+raft-term-led = 任期 { $term }（领导者 { $leader }）
+raft-term-lost = 任期 { $term }（没有领导者）
+raft-term-open = 任期 { $term }（还没有领导者）
+raft-two-leaders = { $a } 和 { $b } 都赢得了任期 { $term } 的选举
+
+raft-no-leader-appends = 没有领导者
+raft-leaders-append = { $leaders }
+raft-leader-length = { $leader } 成为领导者后没有删除或替换过条目（日志长度：{ $length }）
+raft-leader-overwrote = { $leader } 在担任领导者期间，删除了自己日志中从索引 { $from } 起的条目（最后一条的索引是 { $upto }）
+
+raft-logs-agree = { $servers ->
+    [1] 只有一份日志
+    [2] 两份日志到索引 { $index } 为止都一致
+   *[other] 全部 { $servers } 份日志到索引 { $index } 为止都一致
+}
+raft-logs-agree-nowhere = { $servers ->
+    [1] 只有一份日志
+    [2] 两份日志没有共同的条目
+   *[other] 没有哪个条目同时出现在全部 { $servers } 份日志中
+}
+raft-logs-differ = { $a } 和 { $b } 在索引 { $index } 处都有任期 { $term } 的条目，但两份日志从开头到该条目并不完全相同
+
+raft-nothing-committed = 还没有提交任何条目
+raft-committed-upto = 已提交到索引 { $index }
+raft-leader-complete = { $leader } 成为任期 { $term } 的领导者时，日志里有此前各任期提交的全部条目；目前已提交到索引 { $index }
+raft-leader-lacks = 索引 { $index } 的条目已在任期 { $committed-in } 提交，但 { $leader } 在日志缺少该条目的情况下，仍当选为任期 { $term } 的领导者
+raft-committed-twice = 在任期 { $term }，{ $leader } 在索引 { $index } 处提交了{ $entry }，但此前在该索引处提交的是{ $first }
+
+raft-nothing-applied = 还没有应用任何条目
+raft-applied-upto = { $index ->
+    [0] { $node } 尚未应用
+   *[other] { $node } 为 { $index }
+}
+raft-applied-none-up = 各服务器应用过的条目都一致；现在没有服务器在运行
+raft-applied-same = 各服务器应用过的条目都一致；最后应用的索引：{ $nodes }
+raft-applied-differently = { $node } 在索引 { $index } 处应用了{ $entry }，另一台服务器却在同一索引处应用了{ $first }
+raft-answers-fit = 即使数据只有一份，也能给出目前的所有回复，所以这些回复是线性一致的
+raft-no-lease = 没有服务器持有租约
+raft-lease-held = { $holder } 持有租约，且没有更新的领导者
+raft-lease-outlived = { $leader } 已是任期 { $term } 的领导者，{ $holder } 却仍持有租约
+
+raft-leads = { $leader } 是任期 { $term } 的领导者
+raft-no-live-leader = { $past }；{ $present }
+raft-nobody-led = 还没有出现过领导者
+raft-leader-down = 任期 { $term } 的领导者 { $leader } 已宕机
+raft-leader-paused = 任期 { $term } 的领导者 { $leader } 已暂停
+raft-leader-outdated = 任期 { $term } 的领导者 { $leader } 还不知道新任期已经开始
+raft-leader-without-majority = { $leader } 是任期 { $term } 的领导者，但运行中的服务器太少，凑不成多数派
+raft-leader-stepped-down = { $leader } 不再是任期 { $term } 的领导者
+raft-election-running = 任期 { $term } 的候选人：{ $candidates }
+raft-has-votes = { $node }（已得 { $votes } 票，需要 { $needed } 票）
+raft-no-candidate = 目前没有选举
+
+# Nodes.
+raft-term = 任期 { $term }
+raft-follower = 跟随者
+raft-follower-of = { $leader } 的跟随者
+raft-follower-voted = 跟随者，已投给 { $candidate }
+raft-candidate = 候选人，{ $votes } 票（需 { $needed } 票）
+raft-leader = 任期 { $term } 的领导者
+raft-with-value = { $role }，{ $key }={ $value }
+raft-leader-with-lease = 领导者，持有租约
+raft-keeps-term = 磁盘上：任期 { $term }，日志为空
+raft-keeps-log = 磁盘上：任期 { $term }，日志到索引 { $last }
+raft-keeps-boot-count = 磁盘上：启动次数 { $boots }
+raft-tally = { $node } 在任期 { $term } 的得票
+
+# Messages.
+raft-look-request-vote = RequestVote
+raft-look-vote-granted = Vote（同意）
+raft-look-vote-refused = Vote（拒绝）
+raft-look-append-entries = AppendEntries
+raft-look-heartbeat = 心跳
+raft-look-append-response = AppendResponse
+raft-look-append-refused = AppendResponse（拒绝）
+raft-look-request = Request
+raft-look-reply = Reply
+
+# Notes.
+raft-entry = 任期 { $term } 的“{ $command }”
+raft-entry-noop = 任期 { $term } 的空操作
+raft-note-started-election = { $node } 发起任期 { $term } 的选举
+raft-note-voted = { $node } 在任期 { $term } 投票给 { $candidate }
+raft-note-leads = { $node } 成为任期 { $term } 的领导者
+raft-note-stepped-down = { $node } 在任期 { $term } 转为跟随者
+raft-note-removed = { $node } 删除日志中从索引 { $from } 起的条目
+raft-note-committed = { $node } 把提交索引推进到 { $index }
+raft-note-applied = { $node } 应用条目 { $index }：{ $entry }
+raft-note-confirming = { $node } 先发送心跳，确认自己仍是领导者，再回复 { $client }
+raft-note-read-waits = { $node } 要先提交一个本任期的条目，才能回复 { $client }
+raft-note-read-unchecked = { $node } 不询问其他服务器，直接回复 { $client }：“{ $answer }”
+raft-note-read-confirmed = { $node } 的领导者身份已得到多数派确认，于是回复 { $client }：“{ $answer }”
+raft-note-read-leased = { $node } 持有租约，不必先发一轮心跳，直接回复 { $client }：“{ $answer }”
+raft-note-lease-started = { $node } 获得租约，因为多数派已承诺在一段时间内不投票
+raft-note-lease-expired = { $node } 的租约到期，不能再独自回复读请求
+raft-note-ignored = { $node } 忽略 { $candidate } 的投票请求，因为可能还有领导者持有租约
+raft-era-candidate = 任期 { $term }：{ $node } 是候选人
+raft-era-leads = 任期 { $term }：{ $node } 是领导者
+
+# Views.
+raft-view-roles = 任期
+raft-view-roles-about = 横条表示一台服务器担任候选人或领导者的时段，圆点表示该服务器给其他服务器投票的时刻。
+raft-lane-candidate = 任期 { $term } 的候选人
+raft-lane-leads = 任期 { $term } 的领导者
+raft-lane-votes = 在任期 { $term } 投票给 { $candidate }
+raft-view-logs = 日志
+raft-view-logs-about = 这里显示各服务器磁盘上的日志。每个条目都有索引、任期（t1、t2……）和命令。提交索引不写入磁盘，所以服务器崩溃后就不知道哪些条目已提交了。
+raft-board-term = 任期
+raft-board-vote = 投票
+raft-board-committed = 确知已提交
+raft-board-open = 不知是否已提交
+raft-board-number = { $n }
+raft-board-vote-for = { $candidate }
+raft-board-entry = { $index } t{ $term } { $command }
+raft-board-noop = { $index } t{ $term } 空操作
+raft-board-more = …前面还有 { $n } 条
+
+# Goals.
+raft-votes-so-far = { $node } 已得 { $votes } 票，需要 { $needed } 票
+raft-followers-so-far = { $leader } 是任期 { $term } 的领导者；跟随者：{ $followers }（目标：{ $needed }）
+raft-committed-so-far = 提交索引：{ $reached }（目标：{ $index }）
+raft-term-so-far = 最大任期：{ $reached }（目标：{ $term }）

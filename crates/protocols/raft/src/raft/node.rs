@@ -1,0 +1,99 @@
+//! Passes each input of a server to its handler in `election.rs`, `replication.rs` or `reads.rs`, and keeps its term
+//! up to date.
+
+use quorum_kernel::{Input, NodeId};
+
+use super::{Follower, Message, Note, Raft, Reads, Role, Server, Term, Timer, disk::Write};
+
+/// A server while it handles one input.
+pub type Handler<'a, 'fx> = crate::Handler<'a, 'fx, Raft, Server>;
+
+impl Handler<'_, '_> {
+    /// Handles one input.
+    pub fn step(&mut self, input: Input<Raft>) {
+        match input {
+            Input::Message { from, message } => self.message(from, message),
+            Input::Timer(Timer::Election) => self.election_timeout(),
+            Input::Timer(Timer::Heartbeat) => self.heartbeat(),
+            Input::Timer(Timer::Lease) => self.lease_expired(),
+            Input::Timer(Timer::Renewal) => self.renewal_expired(),
+            Input::Timer(Timer::Promise) => {}
+            Input::Timer(Timer::Retry) | Input::Request(_) => unreachable!("only for clients"),
+            Input::Disconnected(_) => unreachable!("these channels are not FIFO"),
+        }
+    }
+
+    fn message(&mut self, from: NodeId, message: Message) {
+        match message {
+            Message::RequestVote(_) if self.has_promised() => self.fx.note(Note::Ignored { candidate: from }),
+            // This handler adopts a newer term itself, so that it can write the term and the vote together.
+            Message::RequestVote(request) => self.request_vote(from, request),
+            Message::Vote(vote) => {
+                self.update_term(vote.term);
+                self.vote(from, vote);
+            }
+            Message::AppendEntries(append) => {
+                self.update_term(append.term);
+                self.append_entries(from, append);
+            }
+            Message::AppendResponse(response) => {
+                self.update_term(response.term);
+                self.append_response(from, response);
+                if self.config.reads != Reads::Log {
+                    self.round_acknowledged(from, response);
+                }
+            }
+            Message::Request(call) if self.config.reads != Reads::Log && call.command.is_read() => self.read(call),
+            Message::Request(call) => self.request(call),
+            Message::Reply(_) => unreachable!("replies go to clients"),
+        }
+    }
+
+    pub fn term(&self) -> Term {
+        self.disk().term
+    }
+
+    /// Adopts the term of a message if it's newer: "If one server's current term is smaller than the other's, then it
+    /// updates its current term to the larger value. If a candidate or leader discovers that its term is out of date,
+    /// it immediately reverts to follower state" (§5.1).
+    fn update_term(&mut self, term: Term) {
+        if term > self.term() {
+            self.fx.force(Write::Ballot { term, voted_for: None });
+            self.become_follower(term, None);
+        }
+    }
+
+    /// Becomes a follower in `term`. `leader` is the term's leader, or `None` if the server doesn't know it yet.
+    pub fn become_follower(&mut self, term: Term, leader: Option<NodeId>) {
+        let follower = Role::Follower(Follower { leader });
+        match core::mem::replace(&mut self.state.role, follower) {
+            Role::Follower(_) => {}
+            Role::Candidate(_) => self.fx.note(Note::SteppedDown { term }),
+            Role::Leader(_) => {
+                self.fx.note(Note::SteppedDown { term });
+                self.fx.cancel_timer(Timer::Heartbeat);
+                self.give_up_lease();
+                // A leader has no election timer, so it starts one. A candidate's timer keeps running, because this
+                // isn't one of the events that reset it (§5.2).
+                self.reset_election_timer();
+            }
+        }
+    }
+
+    /// Starts the election timer, or restarts it, with a new random timeout (§5.2).
+    pub fn reset_election_timer(&mut self) {
+        self.fx.set_timer(Timer::Election, self.config.election.clone());
+    }
+
+    /// Writes to disk, and then sends an answer that depends on this write: "updated on stable storage before
+    /// responding to RPCs" (figure 2).
+    pub fn write_and_answer(&mut self, write: Write, to: NodeId, answer: Message) {
+        if self.config.bugs.sends_before_write {
+            self.fx.send(to, answer);
+            self.fx.force(write);
+        } else {
+            self.fx.force(write);
+            self.fx.send(to, answer);
+        }
+    }
+}

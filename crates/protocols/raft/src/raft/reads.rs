@@ -1,0 +1,149 @@
+//! Reads that bypass the log: from any server, by ReadIndex and by lease. Section numbers and quotations in this file
+//! refer to Ongaro's dissertation.
+
+use std::sync::Arc;
+
+use quorum_common::{
+    client::Reply,
+    machine::{Answer, Command},
+    session::Call,
+};
+use quorum_kernel::NodeId;
+
+use super::{AppendResponse, Message, Note, ReadCheck, Reads, Role, Round, Timer, WaitingRead, node::Handler};
+
+impl Handler<'_, '_> {
+    /// Handles a client's read. It needs no session, because reading twice does no harm.
+    pub fn read(&mut self, call: Arc<Call<Command>>) {
+        if self.config.reads == Reads::AnyServer {
+            return self.answer_read(&call, ReadCheck::Unchecked);
+        }
+        let (client, knows_commit_index) = (call.client, self.knows_commit_index());
+        // A server that isn't the leader redirects the client, as it does for any other command.
+        let Role::Leader(leader) = &mut self.state.role else { return self.request(call) };
+        if leader.reads.0.waiting.iter().any(|read| read.call == call) {
+            return;
+        }
+        if leader.reads.0.lease || self.config.bugs.skips_confirmation {
+            leader.reads.0.waiting.push(WaitingRead { call, round: 0 });
+            if !knows_commit_index {
+                self.fx.note(Note::ReadWaits { client });
+            }
+        } else {
+            // "It issues a new round of heartbeats and waits for their acknowledgments from a majority of the cluster"
+            // (§6.4, step 3). An earlier round won't do, because a newer leader could have been elected since.
+            let round = leader.start_round(self.id);
+            leader.reads.0.waiting.push(WaitingRead { call, round });
+            self.fx.note(Note::Confirming { client });
+            self.heartbeat();
+        }
+        self.answer_waiting_reads();
+    }
+
+    /// Counts a follower's answer for its round. Even a follower that rejects the entries accepts the leader.
+    pub fn round_acknowledged(&mut self, from: NodeId, response: AppendResponse) {
+        let is_current = response.term == self.term();
+        let Role::Leader(leader) = &mut self.state.role else { return };
+        if is_current {
+            let progress = leader.progress_of(from);
+            progress.round = progress.round.max(response.round);
+            self.maybe_extend_lease();
+            self.answer_waiting_reads();
+        }
+    }
+
+    /// "If the leader has not yet marked an entry from its current term committed, it waits until it has done so"
+    /// (§6.4, step 1). Before that, it has all committed entries, but doesn't know which ones they are.
+    fn knows_commit_index(&self) -> bool {
+        self.disk().log.term_at(self.state.commit_index) == Some(self.term()) || self.config.bugs.reads_before_commit
+    }
+
+    /// Answers the reads that have waited long enough. A server applies entries in the step that commits them, so its
+    /// state machine has always reached the `readIndex` of steps 2 and 4 (§6.4).
+    fn answer_waiting_reads(&mut self) {
+        let (majority, knows_commit_index) = (self.config.majority(), self.knows_commit_index());
+        while knows_commit_index
+            && let Role::Leader(leader) = &mut self.state.role
+            && let Some(at) = leader.reads.0.waiting.iter().position(|read| leader.is_confirmed(read.round, majority))
+        {
+            let WaitingRead { call, round } = leader.reads.0.waiting.remove(at);
+            let check = match round {
+                0 if self.config.bugs.skips_confirmation => ReadCheck::Unchecked,
+                0 => ReadCheck::Lease,
+                _ => ReadCheck::Round,
+            };
+            self.answer_read(&call, check);
+        }
+    }
+
+    fn answer_read(&mut self, call: &Call<Command>, check: ReadCheck) {
+        let Command::Get { key } = &call.command else { unreachable!("only reads bypass the log") };
+        let answer = Answer::Value(self.state.machine.machine().get(key).cloned());
+        self.fx.note(Note::Read { client: call.client, answer: answer.clone(), check });
+        self.fx.send(call.client, Message::Reply(Reply::done(call.serial, answer)));
+    }
+
+    /// Makes the next heartbeats ask for a lease, unless earlier ones still do. The lease counts from now, because a
+    /// follower's promise starts before its answer arrives (§6.4.1).
+    pub fn ask_for_lease(&mut self) {
+        if self.config.reads == Reads::Lease
+            && let Role::Leader(leader) = &mut self.state.role
+            && leader.reads.0.renewal.is_none()
+        {
+            leader.reads.0.renewal = Some(leader.start_round(self.id));
+            self.fx.set_timer(Timer::Renewal, self.config.lease()..=self.config.lease());
+            // In a cluster of one, the leader alone is a majority.
+            self.maybe_extend_lease();
+        }
+    }
+
+    /// Once a majority has acknowledged the round, the leader holds the lease for the time that's left of it.
+    fn maybe_extend_lease(&mut self) {
+        let Role::Leader(leader) = &mut self.state.role else { return };
+        let is_confirmed = |round: Round| leader.is_confirmed(round, self.config.majority());
+        if !leader.reads.0.renewal.is_some_and(is_confirmed) {
+            return;
+        }
+        leader.reads.0.renewal = None;
+        let left = self.fx.ticks_left(&Timer::Renewal).unwrap_or(u32::MAX).min(self.config.lease());
+        self.fx.cancel_timer(Timer::Renewal);
+        self.fx.set_timer(Timer::Lease, left..=left);
+        if !core::mem::replace(&mut leader.reads.0.lease, true) {
+            self.fx.note(Note::LeaseStarted);
+        }
+    }
+
+    pub fn lease_expired(&mut self) {
+        let Role::Leader(leader) = &mut self.state.role else { unreachable!("only a leader has a lease") };
+        leader.reads.0.lease = false;
+        self.fx.note(Note::LeaseExpired);
+    }
+
+    /// Answers to this round would come too late, so the next heartbeat starts a new one.
+    pub fn renewal_expired(&mut self) {
+        let Role::Leader(leader) = &mut self.state.role else { unreachable!("only a leader asks for a lease") };
+        leader.reads.0.renewal = None;
+    }
+
+    /// A leader that steps down loses its lease with its role. So it can vote at once.
+    pub fn give_up_lease(&mut self) {
+        if self.config.reads == Reads::Lease {
+            self.fx.cancel_timer(Timer::Lease);
+            self.fx.cancel_timer(Timer::Renewal);
+        }
+    }
+
+    /// Promises not to vote during the shortest election timeout. The server's own election can't start earlier either.
+    pub fn promise(&mut self) {
+        if self.config.reads == Reads::Lease {
+            let shortest = *self.config.election.start();
+            self.fx.set_timer(Timer::Promise, shortest..=shortest);
+        }
+    }
+
+    /// A server that gets a RequestVote "within the minimum election timeout of hearing from a current leader […] does
+    /// not update its term or grant its vote" (§4.2.3).
+    pub fn has_promised(&self) -> bool {
+        self.config.reads == Reads::Lease && self.fx.ticks_left(&Timer::Promise).is_some()
+    }
+}

@@ -1,0 +1,219 @@
+//! Log replication (§5.3), and the rule for when entries are committed (§5.4.2).
+
+use std::sync::Arc;
+
+use quorum_common::{client::Reply, machine::Command, session::Call};
+use quorum_kernel::NodeId;
+
+use super::{
+    Disk, Entries, IfUsed, Index, Message, Note, Role, Round, Timer,
+    disk::Write,
+    log::Entry,
+    message::{AppendEntries, AppendResponse, Appended},
+    node::Handler,
+};
+
+impl Handler<'_, '_> {
+    /// Appends a new entry after the first `keep` entries of the leader's log, and sends it to all followers. `call` is
+    /// `None` for a no-op.
+    pub fn create_entry(&mut self, keep: Index, call: Option<Arc<Call<Command>>>) {
+        let Role::Leader(leader) = &mut self.state.role else { unreachable!("only a leader creates entries") };
+        let index = keep + 1;
+        let own = leader.progress_of(self.id);
+        (own.match_index, own.next_index) = (index, index + 1);
+        // The write and all messages share this allocation.
+        let entries = Entries::from(Entry { term: self.fx.disk().term, call });
+        self.fx.force(Write::Log { keep, entries: entries.clone() });
+        for peer in self.peers() {
+            self.send_entries(peer, Some((index, &entries)));
+        }
+        // In a cluster of one, the leader alone is a majority.
+        self.maybe_commit();
+    }
+
+    /// Sends a heartbeat to each follower, with the entries that it's still missing.
+    pub fn heartbeat(&mut self) {
+        self.reset_heartbeat_timer();
+        self.ask_for_lease();
+        for peer in self.peers() {
+            self.send_entries(peer, None);
+        }
+    }
+
+    /// Starts the heartbeat timer, or restarts it.
+    pub fn reset_heartbeat_timer(&mut self) {
+        self.fx.set_timer(Timer::Heartbeat, self.config.heartbeat..=self.config.heartbeat);
+    }
+
+    /// Sends a follower its next entries, or an empty heartbeat if there are none. `newest` can contain the end of the
+    /// log, starting at an index. If that's what the follower needs, nothing is copied.
+    fn send_entries(&mut self, peer: NodeId, newest: Option<(Index, &Entries)>) {
+        let Role::Leader(leader) = &mut self.state.role else { return };
+        let round = leader.progress_of(self.id).round;
+        let progress = leader.progress_of(peer);
+        let disk: &Disk = self.fx.disk();
+        let first = progress.next_index;
+        let entries = match newest {
+            Some((index, entries)) if index == first => entries.clone(),
+            _ => disk.log.after(first - 1).take(self.config.batch).cloned().collect(),
+        };
+        // Assume that these entries arrive, so that the next ones don't have to wait for an answer. If they're lost,
+        // the follower notices because it checks the entry before the next ones, at the latest with the next heartbeat.
+        progress.next_index += entries.len() as Index;
+        let prev_log_index = first - 1;
+        let append = AppendEntries {
+            term: disk.term,
+            prev_log_index,
+            prev_log_term: disk.log.term_at(prev_log_index).expect("a leader's log reaches as far as it has sent"),
+            entries,
+            leader_commit: self.state.commit_index,
+            round,
+        };
+        self.fx.send(peer, Message::AppendEntries(append));
+    }
+
+    /// Handles a leader's entries or heartbeat.
+    pub fn append_entries(&mut self, from: NodeId, append: AppendEntries) {
+        let term = self.term();
+        if append.term < term {
+            // This acknowledges no round. The sender could lead the newer term by now, where rounds start at 1 again.
+            return self.respond(from, Appended::OldTerm, IfUsed(0));
+        }
+        if self.state.leads() {
+            // There are two leaders in one term. Election Safety (§5.2) rules this out, but some buggy variants break
+            // it. The property reports that, and both leaders carry on.
+            return;
+        }
+        // "If the leader's term […] is at least as large as the candidate's current term, then the candidate
+        // recognizes the leader as legitimate and returns to follower state" (§5.2).
+        self.become_follower(term, Some(from));
+        self.reset_election_timer();
+        self.promise();
+        let log = &self.disk().log;
+        // "If the follower does not find an entry in its log with the same index and term, then it refuses" (§5.3).
+        if log.term_at(append.prev_log_index) != Some(append.prev_log_term) {
+            return self.respond(from, self.conflict(append.prev_log_index), append.round);
+        }
+        let same = |(entry, index): (&Entry, Index)| log.term_at(index) == Some(entry.term);
+        let known = append.entries.iter().zip(append.prev_log_index + 1..).take_while(|pair| same(*pair)).count();
+        let last_new = append.prev_log_index + append.entries.len() as Index;
+        if known < append.entries.len() {
+            // "If an existing entry conflicts with a new one […], delete the existing entry and all that follow it"
+            // (figure 2). Without a conflict, nothing is deleted, because a late message can end before the log does.
+            let keep = append.prev_log_index + known as Index;
+            let removes = keep < log.last_index();
+            let outcome = Appended::Upto { match_index: last_new };
+            let write = Write::Log { keep, entries: append.entries.skip(known) };
+            let response = AppendResponse { term, outcome, round: append.round };
+            self.write_and_answer(write, from, Message::AppendResponse(response));
+            if removes {
+                self.fx.note(Note::Removed { from: keep + 1 });
+            }
+        } else {
+            self.respond(from, Appended::Upto { match_index: last_new }, append.round);
+        }
+        // "Set commitIndex = min(leaderCommit, index of last new entry)" (figure 2), because later entries in this log
+        // could be from another leader.
+        self.commit_up_to(append.leader_commit.min(last_new));
+    }
+
+    fn respond(&mut self, to: NodeId, outcome: Appended, round: IfUsed<Round>) {
+        let term = self.term();
+        self.fx.send(to, Message::AppendResponse(AppendResponse { term, outcome, round }));
+    }
+
+    /// Says why this log doesn't match the leader's at `prev_log_index`.
+    fn conflict(&self, prev_log_index: Index) -> Appended {
+        let log = &self.disk().log;
+        let (conflict_term, conflict_index) = match log.term_at(prev_log_index) {
+            None => (None, log.last_index() + 1),
+            Some(term) => (Some(term), log.first_at_or_after(term)),
+        };
+        Appended::Conflict { prev_log_index, conflict_term, conflict_index }
+    }
+
+    /// Handles a follower's answer, which can be late, repeated or out of order.
+    pub fn append_response(&mut self, from: NodeId, response: AppendResponse) {
+        let disk: &Disk = self.fx.disk();
+        if response.term < disk.term {
+            return;
+        }
+        let Role::Leader(leader) = &mut self.state.role else { return };
+        let progress = leader.progress_of(from);
+        match response.outcome {
+            Appended::Upto { match_index } => {
+                // If this server has lost its disk, the answer can be about entries that it no longer has.
+                let index = match_index.min(disk.log.last_index());
+                // Within a term, a follower never loses entries that match its leader's. So the highest index it ever
+                // reported is still true.
+                progress.match_index = progress.match_index.max(index);
+                progress.next_index = progress.next_index.max(index + 1);
+                let has_more = progress.next_index <= disk.log.last_index();
+                self.maybe_commit();
+                if has_more {
+                    self.send_entries(from, None);
+                }
+            }
+            Appended::Conflict { prev_log_index, conflict_term, conflict_index } => {
+                if prev_log_index >= progress.next_index {
+                    return; // This answer is late: the leader has already gone further back.
+                }
+                // "The leader can decrement nextIndex to bypass all of the conflicting entries in that term" (end of
+                // §5.3). If the leader has entries from that term, the logs can match up to the last of them. If not,
+                // they can only match before the follower's first entry from that term.
+                let ours = conflict_term.and_then(|term| disk.log.last_of(term)).filter(|last| *last < prev_log_index);
+                progress.next_index = ours.map_or(conflict_index, |last| last + 1).clamp(1, prev_log_index.max(1));
+                self.send_entries(from, None);
+            }
+            Appended::OldTerm => {}
+        }
+    }
+
+    /// "A log entry is committed once the leader that created the entry has replicated it on a majority of the
+    /// servers. This also commits all preceding entries" (§5.3).
+    fn maybe_commit(&mut self) {
+        let Role::Leader(leader) = &self.state.role else { return };
+        let index = leader.on_majority(self.config.majority());
+        let disk: &Disk = self.fx.disk();
+        let Some(created) = disk.log.term_at(index).filter(|_| index > self.state.commit_index) else { return };
+        // "Only log entries from the leader's current term are committed by counting replicas" (§5.4.2).
+        let term = disk.term;
+        if created == term || self.config.bugs.commits_old_term {
+            self.fx.note(Note::Committed { term, index });
+            self.commit_up_to(index);
+        }
+    }
+
+    /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (figure 2).
+    fn commit_up_to(&mut self, index: Index) {
+        self.state.commit_index = self.state.commit_index.max(index);
+        while self.state.last_applied < self.state.commit_index {
+            let index = self.state.last_applied + 1;
+            let Some(entry) = self.fx.disk().log.get(index).cloned() else { break };
+            self.state.last_applied = index;
+            let executed = entry.call.as_ref().and_then(|call| {
+                let answer = self.state.machine.apply(call)?;
+                Some((call.client, Reply::done(call.serial, answer)))
+            });
+            self.fx.note(Note::Applied { index, entry });
+            if let (Role::Leader(_), Some((client, reply))) = (&self.state.role, executed) {
+                self.fx.send(client, Message::Reply(reply));
+            }
+        }
+    }
+
+    /// Handles a client's command (§8).
+    pub fn request(&mut self, call: Arc<Call<Command>>) {
+        let (client, serial) = (call.client, call.serial);
+        if !self.state.leads() {
+            return self.fx.send(client, Message::Reply(Reply::not_leader(serial, self.state.leader(self.id))));
+        }
+        // "If it receives a command whose serial number has already been executed, it responds immediately without
+        // re-executing the request" (§8).
+        if let Some(answer) = self.state.machine.answer(&call) {
+            return self.fx.send(client, Message::Reply(Reply::done(serial, answer.clone())));
+        }
+        let last = self.disk().log.last_index();
+        self.create_entry(last, Some(call));
+    }
+}

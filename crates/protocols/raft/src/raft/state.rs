@@ -1,0 +1,211 @@
+//! What's in a server's memory: the "volatile state" of figure 2. The roles of figure 4 are types, so only a candidate
+//! can become leader.
+
+use std::{
+    collections::BTreeSet,
+    hash::{Hash, Hasher},
+    sync::Arc,
+};
+
+use quorum_kernel::{NodeId, Renaming};
+use serde::{Serialize, Serializer};
+
+use super::log::Index;
+use quorum_common::{
+    client,
+    machine::{Command, KeyValue},
+    session::{Call, Sessions},
+};
+
+/// A node's memory, which is lost in a crash.
+pub type State = client::State<Server, Command>;
+
+/// A server's memory.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Server {
+    pub role: Role,
+    /// "Index of highest log entry known to be committed".
+    pub commit_index: Index,
+    /// "Index of highest log entry applied to state machine".
+    pub last_applied: Index,
+    /// The state machine. After a crash, it's rebuilt from the log, as the server learns which entries are committed.
+    #[serde(flatten)]
+    pub machine: Sessions<KeyValue>,
+}
+
+impl Server {
+    /// "When servers start up, they begin as followers" (§5.2).
+    pub(super) fn new() -> Self {
+        let role = Role::Follower(Follower { leader: None });
+        Self { role, commit_index: 0, last_applied: 0, machine: Sessions::default() }
+    }
+
+    /// Whether it's the leader.
+    pub fn leads(&self) -> bool {
+        matches!(self.role, Role::Leader(_))
+    }
+
+    /// Whether it's a leader that holds a lease.
+    pub fn has_lease(&self) -> bool {
+        matches!(&self.role, Role::Leader(leader) if leader.reads.0.lease)
+    }
+
+    /// The leader of the server's term, or `None` if it doesn't know one. `id` is the server's own ID.
+    pub fn leader(&self, id: NodeId) -> Option<NodeId> {
+        match &self.role {
+            Role::Follower(follower) => follower.leader,
+            Role::Candidate(_) => None,
+            Role::Leader(_) => Some(id),
+        }
+    }
+}
+
+/// "At any given time each server is in one of three states" (§5.1).
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Role {
+    /// Sends no requests, and answers those from leaders and candidates.
+    Follower(Follower),
+    /// Asks the other servers for their votes.
+    Candidate(Candidate),
+    /// Handles all client requests.
+    Leader(Leader),
+}
+
+/// A follower's part of the state.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Follower {
+    /// This term's leader, or `None` until the server hears from it. The server redirects clients to it.
+    pub leader: Option<NodeId>,
+}
+
+/// A candidate's part of the state.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Candidate {
+    /// The servers that voted for it, including itself.
+    pub votes: BTreeSet<NodeId>,
+    /// The servers that refused to vote for it.
+    pub refused: BTreeSet<NodeId>,
+}
+
+impl Candidate {
+    /// A candidate with a majority of votes becomes leader. `servers` is the size of the cluster, and `kept` is the
+    /// length of the new leader's log.
+    pub fn into_leader(self, id: NodeId, servers: u8, kept: Index) -> Leader {
+        // "When a leader first comes to power, it initializes all nextIndex values to the index just after the last
+        // one in its log" (§5.3).
+        let unknown = Progress { next_index: kept + 1, match_index: 0, round: IfUsed(0) };
+        let mut leader = Leader { progress: vec![unknown; usize::from(servers)], reads: IfUsed::default() };
+        leader.progress_of(id).match_index = kept;
+        leader
+    }
+}
+
+/// A leader's part of the state.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Leader {
+    /// What the leader knows about each server, including itself, in the order of their numbers.
+    #[serde(serialize_with = "by_server")]
+    progress: Vec<Progress>,
+    #[serde(skip_serializing_if = "IfUsed::is_unused")]
+    pub reads: IfUsed<LeaderReads>,
+}
+
+/// Numbers a leader's rounds of heartbeats for reads, from 1 in each term. 0 means that there hasn't been one.
+pub type Round = u32;
+
+/// What a leader needs for reads that bypass the log.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct LeaderReads {
+    /// The reads that it hasn't answered yet, oldest first.
+    pub waiting: Vec<WaitingRead>,
+    /// Whether it holds a lease.
+    pub lease: bool,
+    /// The round that starts or extends the lease once a majority has acknowledged it.
+    pub renewal: Option<Round>,
+}
+
+/// A read that a leader hasn't answered yet.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct WaitingRead {
+    pub call: Arc<Call<Command>>,
+    /// The round that a majority has to acknowledge first, or 0 if the read doesn't need one.
+    pub round: Round,
+}
+
+/// A field that only some settings use. While it has its default value, it isn't shown or hashed. So it doesn't change
+/// the digests of runs with other settings.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(transparent)]
+pub struct IfUsed<T>(pub T);
+
+impl<T: Default + PartialEq> IfUsed<T> {
+    pub(super) fn is_unused(&self) -> bool {
+        self.0 == T::default()
+    }
+}
+
+impl<T: Default + PartialEq + Hash> Hash for IfUsed<T> {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        if !self.is_unused() {
+            self.0.hash(hasher);
+        }
+    }
+}
+
+fn by_server<S: Serializer>(progress: &[Progress], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map((1..).map(NodeId::server).zip(progress))
+}
+
+/// How much of the log a server has, as far as the leader knows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Progress {
+    /// "Index of the next log entry to send to that server". The leader increases it without waiting for an answer.
+    pub next_index: Index,
+    /// "Index of highest log entry known to be replicated on server". It never decreases.
+    pub match_index: Index,
+    /// The latest round that the server has acknowledged. For the leader itself, it's the latest one that it started.
+    #[serde(skip_serializing_if = "IfUsed::is_unused")]
+    pub round: IfUsed<Round>,
+}
+
+impl Leader {
+    /// What the leader knows about one server.
+    pub fn progress_of(&mut self, server: NodeId) -> &mut Progress {
+        &mut self.progress[usize::from(server.number()) - 1]
+    }
+
+    /// Returns the leader's state after the servers are renamed.
+    pub(super) fn renamed(&self, renaming: &Renaming) -> Self {
+        let mut renamed = self.clone();
+        for (server, progress) in self.progress() {
+            *renamed.progress_of(renaming.of(server)) = progress;
+        }
+        renamed
+    }
+
+    /// All servers, with what the leader knows about them.
+    pub fn progress(&self) -> impl Iterator<Item = (NodeId, Progress)> {
+        (1..).map(NodeId::server).zip(self.progress.iter().copied())
+    }
+
+    /// Starts the next round, and returns its number. `id` is the leader's own ID.
+    pub(super) fn start_round(&mut self, id: NodeId) -> Round {
+        let round = &mut self.progress_of(id).round.0;
+        *round += 1;
+        *round
+    }
+
+    /// Whether a majority has acknowledged this round or a later one.
+    pub fn is_confirmed(&self, round: Round, majority: usize) -> bool {
+        self.progress.iter().filter(|progress| progress.round.0 >= round).count() >= majority
+    }
+
+    /// The highest index that's known to be on a majority of the servers.
+    pub fn on_majority(&self, majority: usize) -> Index {
+        // There are only a few servers, so comparing all pairs is faster than sorting, and needs no allocation.
+        let reached = |index: Index| self.progress.iter().filter(|other| other.match_index >= index).count();
+        let matches = self.progress.iter().map(|progress| progress.match_index);
+        matches.filter(|index| reached(*index) >= majority).max().unwrap_or(0)
+    }
+}

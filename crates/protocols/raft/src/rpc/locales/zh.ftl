@@ -1,0 +1,19 @@
+# At-most-once remote procedure calls.
+rpc = 远程过程调用
+rpc-try-1 = 让 c1 发送“buy”，再丢弃服务器的回复。c1 还能拿到票吗？
+rpc-try-2 = 换成无法识别重复调用的变体，再丢弃一次回复。服务器卖出了几张票？
+rpc-try-3 = 等服务器卖出一张票，立即让它崩溃，并丢弃它的回复。重启服务器后会怎样？
+rpc-mutant-forgets-calls = 服务器无法识别重复的调用，因此会再执行一遍
+rpc-at-most-once = 调用不会被执行两次
+rpc-executed-once = { $calls ->
+    [0] 还没有执行过调用
+   *[other] 已执行 { $calls } 个调用，每个都只执行了一次
+}
+rpc-executed-twice = 服务器为同一个调用（{ $id }）卖给了 { $client } 两张票
+rpc-sold = 已售 { $tickets } 张票
+rpc-look-call = Call
+rpc-look-reply = Reply
+rpc-sells = { $node } 把 { $ticket } 号票卖给 { $client }
+rpc-repeats-reply = { $node } 没有再卖一张票，而是把上次的回复重发给 { $client }
+rpc-repeats-call = { $node } 没有及时收到回复，于是重发调用
+rpc-gets-ticket = { $node } 拿到 { $ticket } 号票

@@ -1,0 +1,176 @@
+//! At-most-once remote procedure calls: no matter how often a client has to repeat a call, the server executes it only
+//! once. `docs/add-a-protocol.md` explains this code.
+//!
+//! The protocol follows Andrew Birrell and Bruce Nelson, "Implementing Remote Procedure Calls", 1984. Section numbers
+//! refer to that paper.
+//!
+//! The server sells numbered tickets. A client that gets no reply can't know whether its call was lost, or the reply,
+//! or whether the server is slow or down. So it repeats the call until it gets a reply. Each call has an ID, and the
+//! server remembers each client's last call with its reply. If the same call comes again, the server only repeats the
+//! reply.
+//!
+//! The paper's server forgets its calls in a crash. Then it rejects repeated calls, and their clients only learn that
+//! they were executed "either once or not at all" (§3.1). Here, the server remembers calls on disk, as NFS servers can
+//! (RFC 8881, §2.10.6). So a client can keep repeating its call until the server is back.
+
+mod inspect;
+mod spec;
+
+use std::collections::BTreeMap;
+
+use quorum_common::session::is_zero;
+use quorum_kernel::{Effects, Input, Kinds, LabelText, Members, NodeId, Protocol, Text, text};
+use serde::Serialize;
+
+/// The server that clients call.
+const SERVER: NodeId = NodeId::server(1);
+
+/// At-most-once remote procedure calls.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Rpc {}
+
+/// A cluster's configuration.
+#[derive(Clone, Debug)]
+pub struct Config {
+    members: Members,
+    /// Whether the server remembers calls. In the buggy variant, it doesn't.
+    remembers_calls: bool,
+}
+
+/// A message between a client and the server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]
+pub enum Message {
+    /// A client asks for a ticket.
+    #[look(PillRequest, Client)]
+    Call {
+        /// The client's number for this call, which stays the same when the client repeats it.
+        id: u32,
+    },
+    /// The server has sold the client a ticket.
+    #[look(PillReply, Client)]
+    Reply(Reply),
+}
+
+/// The server's reply to the call with this ID.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Reply {
+    id: u32,
+    ticket: u32,
+}
+
+/// What people can ask a client to do.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+pub struct Buy;
+
+/// The timer for repeating a call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+pub struct Retry;
+
+/// A client's memory, which is lost in a crash. The server doesn't need any.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct State {
+    /// How many tickets the client still has to buy. It makes one call at a time.
+    #[serde(skip_serializing_if = "is_zero")]
+    to_buy: u32,
+    #[serde(skip_serializing_if = "is_zero")]
+    bought: u32,
+}
+
+/// A node's disk, which survives a crash.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Disk {
+    /// On a client: the ID of its last call, so that it never uses an ID for two calls.
+    #[serde(skip_serializing_if = "is_zero")]
+    last_id: u32,
+    /// On the server: how many tickets it has sold.
+    sold: u32,
+    /// On the server: its last reply to each client. In the paper, this is the table with "the sequence number of the
+    /// last call invoked by each calling activity" (§3.2).
+    replies: BTreeMap<NodeId, Reply>,
+}
+
+/// A change to a disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub enum Write {
+    /// A client starts its next call.
+    NextId,
+    /// The server sells a ticket to this client, for the call with this ID. The ticket and the reply are written
+    /// together, so a crash can't separate them.
+    Sell(NodeId, u32),
+}
+
+impl Protocol for Rpc {
+    type Config = Config;
+    type State = State;
+    type Disk = Disk;
+    type Write = Write;
+    type Message = Message;
+    type Timer = Retry;
+    type Request = Buy;
+    type Reply = Reply;
+    type Note = Text;
+
+    fn members(config: &Config) -> Members {
+        config.members
+    }
+
+    fn write(disk: &mut Disk, write: &Write) {
+        match *write {
+            Write::NextId => disk.last_id += 1,
+            Write::Sell(client, id) => {
+                disk.sold += 1;
+                disk.replies.insert(client, Reply { id, ticket: disk.sold });
+            }
+        }
+    }
+
+    fn boot(_: &Config, _: NodeId, _: &mut Effects<'_, Self>) -> State {
+        State::default()
+    }
+
+    fn step(config: &Config, _: NodeId, state: &mut State, input: Input<Self>, fx: &mut Effects<'_, Self>) {
+        match input {
+            Input::Request(Buy) => {
+                state.to_buy += 1;
+                if state.to_buy == 1 {
+                    fx.force(Write::NextId);
+                    call(fx);
+                }
+            }
+            Input::Message { from: client, message: Message::Call { id } } => {
+                let is_new = fx.disk().replies.get(&client).is_none_or(|last| id > last.id);
+                if is_new || !config.remembers_calls {
+                    fx.force(Write::Sell(client, id));
+                    fx.note(text!("rpc-sells", client, ticket = fx.disk().sold));
+                } else {
+                    fx.note(text!("rpc-repeats-reply", client));
+                }
+                fx.send(client, Message::Reply(fx.disk().replies[&client]));
+            }
+            // Other replies are late: the client has already got its ticket, or it has crashed since the call.
+            Input::Message { message: Message::Reply(reply), .. } => {
+                if state.to_buy > 0 && reply.id == fx.disk().last_id {
+                    (state.to_buy, state.bought) = (state.to_buy - 1, state.bought + 1);
+                    fx.note(text!("rpc-gets-ticket", ticket = reply.ticket));
+                    fx.reply(reply);
+                    fx.cancel_timer(Retry);
+                    if state.to_buy > 0 {
+                        fx.force(Write::NextId);
+                        call(fx);
+                    }
+                }
+            }
+            Input::Timer(Retry) => {
+                fx.note(text!("rpc-repeats-call"));
+                call(fx);
+            }
+            Input::Disconnected(_) => unreachable!("only FIFO channels disconnect"),
+        }
+    }
+}
+
+/// Sends a client's current call, for the first time or again, and waits 100 ms for the reply.
+fn call(fx: &mut Effects<'_, Rpc>) {
+    fx.send(SERVER, Message::Call { id: fx.disk().last_id });
+    fx.set_timer(Retry, 100..=100);
+}

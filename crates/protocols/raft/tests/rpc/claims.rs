@@ -1,0 +1,83 @@
+//! A test for each claim about at-most-once calls. Quotations are from Birrell and Nelson's paper.
+
+use quorum_kernel::Condition;
+use quorum_raft::rpc::Rpc;
+
+use crate::scripted::harness::Harness;
+
+fn holds(lab: &Harness<Rpc>, json: &str) -> bool {
+    let condition: Condition<Rpc> = serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"));
+    condition.holds(&lab.world, &lab.monitor)
+}
+
+/// Runs a script, then asserts the number of tickets sold and the number of requests answered.
+#[track_caller]
+fn expect(mut lab: Harness<Rpc>, script: &str, sold: u32, answered: usize) -> Harness<Rpc> {
+    lab.run(script);
+    assert!(holds(&lab, &format!(r#"{{"sold": {sold}}}"#)), "{}", lab.logs());
+    assert_eq!(lab.replies.len(), answered, "{:?}", lab.replies);
+    lab
+}
+
+const LOST_REPLY: &str = "ask c1 buy
+    deliver c1>n1 Call
+    drop n1>c1 Reply
+    fire c1 retry
+    settle";
+
+/// §3.1: "If the call returns to the user then the procedure in the server has been invoked precisely once."
+#[test]
+fn an_answered_call_was_executed_once() {
+    expect(Harness::of(1, 1), "ask c1 buy\nsettle", 1, 1);
+    expect(Harness::of(1, 1), "ask c1 buy\ndrop c1>n1 Call\nfire c1 retry\nsettle", 1, 1);
+    expect(Harness::of(1, 1), LOST_REPLY, 1, 1);
+    expect(Harness::of(1, 1), "ask c1 buy\nduplicate c1>n1 Call\nfire c1 retry\nsettle", 1, 1);
+}
+
+/// §3.2: The ID "allows the callee to eliminate duplicate call packets". This server doesn't.
+#[test]
+fn without_ids_a_lost_reply_means_two_tickets() {
+    let lab = expect(Harness::of_mutant(1, 1, "forgets-calls"), LOST_REPLY, 2, 1);
+    assert_eq!(lab.violated, Some("at-most-once"));
+}
+
+/// §3.2: The ID "allows the caller to determine that the result packet is truly the result of his current call (not,
+/// for example, a much delayed result of some previous call)".
+#[test]
+fn a_late_reply_does_not_answer_the_next_call() {
+    let late = "ask c1 buy
+        deliver c1>n1 Call
+        duplicate n1>c1 Reply
+        deliver n1>c1 Reply
+        ask c1 buy
+        deliver n1>c1 Reply";
+    let lab = expect(Harness::of(1, 1), late, 1, 1);
+    expect(lab, "settle", 2, 2);
+}
+
+/// Either both the ticket and the reply are on disk, or neither is.
+#[test]
+fn a_server_that_crashes_at_any_moment_sells_one_ticket() {
+    for effects in 0..=3 {
+        let script =
+            format!("ask c1 buy\ncrash-during {effects} deliver c1>n1 Call\nrestart n1\nfire c1 retry\nsettle");
+        expect(Harness::of(1, 1), &script, 1, 1);
+    }
+}
+
+/// A client that crashes forgets what it wanted to buy, but not the ID of its last call.
+#[test]
+fn a_restarted_client_does_not_reuse_an_id() {
+    let lab = expect(Harness::of(1, 1), "ask c1 buy\ndeliver c1>n1 Call\ncrash c1\nrestart c1\nsettle", 1, 0);
+    expect(lab, "ask c1 buy\nsettle", 2, 1);
+}
+
+#[test]
+fn a_client_makes_one_call_at_a_time() {
+    let mut lab = Harness::<Rpc>::of(1, 1);
+    lab.run("ask c1 buy\nask c1 buy");
+    assert_eq!(lab.count_in_flight(), 1);
+    assert!(!holds(&lab, r#"{"answered": {"client": "c1"}}"#));
+    let lab = expect(lab, "settle", 2, 2);
+    assert!(holds(&lab, r#"{"answered": {"client": "c1", "times": 2}}"#));
+}

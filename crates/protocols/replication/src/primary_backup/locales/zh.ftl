@@ -1,0 +1,118 @@
+# Primary-backup and chain replication.
+primary-backup = 主备复制
+primary-backup-try-1 = 让 c1 发送“put x 1”，再让主节点崩溃。哪台服务器会接替它？重启原来的主节点后会怎样？
+primary-backup-try-2 = 选择异步复制。你能让客户端已经收到回复的写入丢失吗？
+primary-backup-try-3 = 选择链式复制，趁写入还在发往中间那台服务器的路上，让这台服务器崩溃。写入是怎样到达链尾的？
+
+# Settings
+primary-backup-setting-replication = 复制方式
+primary-backup-synchronous = 同步
+primary-backup-asynchronous = 异步
+primary-backup-chain = 链式
+primary-backup-setting-view-service = 由视图服务决定故障转移
+
+# Buggy variants
+primary-backup-mutant-reads-locally = 主节点不询问备份节点就回复读请求
+primary-backup-mutant-accepts-old-views = 服务器会接受旧主节点发来的更新
+primary-backup-mutant-waits-for-one-backup = 主节点只等最快的那个备份节点
+primary-backup-mutant-promotes-any-server = 视图服务会把没有数据的服务器提升为主节点
+primary-backup-mutant-answers-retries-early = 链尾还没收到写入，链头就回复了重发的写请求
+
+# Properties
+primary-backup-no-lost-writes = 已确认的写入不会丢失
+primary-backup-writes-kept = { $writes ->
+    [0] 还没有任何写入得到确认
+    [1] 已确认一次写入，最新的主节点存有这次写入
+   *[other] 已确认 { $writes } 次写入，最新的主节点全都存有
+}
+primary-backup-write-lost = { $client } 已被告知“{ $request }”完成了，但最新的主节点 { $primary } 上没有这次写入
+primary-backup-linearizable = 各服务器表现得就像只有一份数据
+primary-backup-like-one-copy = 即使数据只有一份，也能给出目前的所有回复
+primary-backup-update-propagation = 在同一视图内，所有服务器按相同的顺序保存请求
+primary-backup-logs-match = 各服务器的日志都与它所复制的日志不矛盾
+primary-backup-logs-differ = { $server } 复制的是 { $sender } 的日志，却有一个条目是 { $sender } 在同一位置没有的
+primary-backup-servers-catch-up = 所有服务器的数据最终都相同
+primary-backup-lags = { $server } 的数据不是最新的
+primary-backup-none-lags = 所有服务器的数据都是最新的
+
+# The stage
+primary-backup-row-service = 视图服务
+primary-backup-row-servers = 服务器
+primary-backup-row-primary = 主节点
+primary-backup-row-backups = 备份节点
+primary-backup-row-chain = 链
+primary-backup-row-clients = 客户端
+primary-backup-role-primary = 主节点
+primary-backup-role-backup = 备份节点
+primary-backup-role-head = 链头
+primary-backup-role-middle = 中间节点
+primary-backup-role-tail = 链尾
+primary-backup-role-whole-chain = 链头兼链尾
+primary-backup-role-joining = 加入中
+primary-backup-role-out = 已移除
+primary-backup-role-restarted = 已重启
+primary-backup-value = { $key } = { $value }
+primary-backup-no-value = { $key } 为空
+primary-backup-face-server = { $role }，{ $data }
+primary-backup-face-primary-is = 指定 { $server } 为主节点
+primary-backup-face-head-is = 指定 { $server } 为链头
+primary-backup-face-read = 读到：{ $data }
+primary-backup-face-wrote = { $request }：{ $answer }
+primary-backup-badge = 视图 { $number }
+primary-backup-keeps = 磁盘上：{ $data }
+primary-backup-tally = { $primary } 得到的确认
+primary-backup-era-primary = 视图 { $number }：{ $node } 是主节点
+primary-backup-era-head = 视图 { $number }：{ $node } 是链头
+primary-backup-look-request = Request
+primary-backup-look-reply = Reply
+primary-backup-look-update = Update
+primary-backup-look-transfer = Transfer
+primary-backup-look-ack = Ack
+primary-backup-look-reject = Reject
+primary-backup-look-heartbeat = Heartbeat
+primary-backup-look-view = View
+
+# Clients
+primary-backup-retries = { $node } 没有及时收到 { $asked } 的回复，于是向 { $server } 重试
+primary-backup-follows-view = { $node } 把请求改发给 { $server }
+primary-backup-got-value = { $node } 收到“{ $request }”的回复：{ $answer }
+primary-backup-got-ack = { $node } 得知“{ $request }”已完成：{ $answer }
+
+# Requests
+primary-backup-redirects = { $node } 让 { $client } 去找 { $server }
+primary-backup-old-serial = { $node } 忽略 { $client } 的请求，因为该请求的序号已经用过
+primary-backup-not-ready = { $node } 的数据可能已过时，所以暂不回复 { $client }
+primary-backup-reads-locally = { $node } 不询问其他服务器，直接用自己的副本回复 { $client }
+primary-backup-stores-alone = { $node } 的视图里没有其他服务器，所以它执行“{ $request }”后立即回复
+primary-backup-stores-and-waits = { $node } 保存并转发“{ $request }”，但暂不回复
+primary-backup-stores-and-answers = { $node } 保存“{ $request }”后立即回复，此时还没有备份节点收到它
+primary-backup-checks-read = { $node } 把读请求也转发出去，以确认自己仍是主节点
+primary-backup-confirms-read = { $node } 确认 { $server } 仍是自己的主节点
+primary-backup-copies = { $node } 保存“{ $request }”的副本，并告知 { $server }
+primary-backup-passes-on = { $node } 保存“{ $request }”，再沿着链往下传
+primary-backup-reaches-tail = “{ $request }”已经过每台服务器，于是链尾 { $node } 做出回复
+primary-backup-confirmed = 每个备份节点都有了这个请求，于是 { $node } 回复 { $client }
+primary-backup-repeats-answer = { $node } 已经执行过这个请求，所以只把回复发给 { $client }
+primary-backup-still-waits = { $node } 已经有 { $client } 的请求，但还在等 Ack
+primary-backup-resends = { $node } 还没等到 Ack，于是重发更新
+primary-backup-rejects-old-view = { $node } 知道有更新的视图，于是拒绝 { $server } 在视图 { $old } 中发出的更新
+primary-backup-gets-copy = { $node } 用 { $server } 的数据副本替换自己的数据
+primary-backup-discards = { $node } 丢弃“{ $request }”，因为主节点没有这个请求
+
+# Views
+primary-backup-suspects = { $node } 太久没收到 { $server } 的消息，于是认为它已崩溃
+primary-backup-cannot-replace = { $node } 无法确定还有哪台服务器存有全部数据，只好等待
+primary-backup-promotes = { $node } 开启视图 { $number }，由 { $primary } 担任主节点
+primary-backup-adds = { $node } 又收到了 { $server } 的消息，于是把它加入视图 { $number }
+primary-backup-drops = { $node } 开启视图 { $number }，移除没有音讯的服务器
+primary-backup-new-chain = { $node } 开启视图 { $number }，链上依次是：{ $servers }
+primary-backup-caught-up = { $node } 得知 { $server } 已经有了数据，必要时可以由 { $server } 接替
+primary-backup-takes-over = { $node } 自行成为视图 { $number } 的主节点
+primary-backup-is-primary = { $node } 得知自己是视图 { $number } 的主节点
+primary-backup-is-backup = { $node } 得知自己是视图 { $number } 的备份节点
+primary-backup-is-head = { $node } 得知自己是视图 { $number } 的链头，于是负责接收写请求
+primary-backup-is-middle = { $node } 得知自己在视图 { $number } 中位于链的中间
+primary-backup-is-tail = { $node } 得知自己是视图 { $number } 的链尾，于是负责回复客户端
+primary-backup-is-whole-chain = { $node } 得知在视图 { $number } 中，链上只有自己一台服务器
+primary-backup-is-joining = { $node } 加入视图 { $number }，但要先拿到一份数据副本
+primary-backup-is-out = { $node } 得知自己不在视图 { $number } 中，所以不接收请求

@@ -1,0 +1,94 @@
+# A key-value store with quorums, after Dynamo.
+quorum-store = 法定人数存储（Dynamo）
+quorum-store-try-1 = 让 n3 崩溃，再让 c1 发送“put x 1”。然后重启 n3，让 c2 发送“get x via n3”。c2 会读到什么？
+quorum-store-try-2 = 让 c1 发送“put x 1”、c2 发送“put x 2”，然后读取 x。如果不保留兄弟版本，结果有什么不同？
+quorum-store-try-3 = 打开宽松法定人数，让 n2 和 n3 崩溃，再让 c1 发送“put x 1”。这次写入存到了哪里？重启这两台服务器后会怎样？
+
+# Settings
+quorum-store-setting-n = N：每个键的副本数
+quorum-store-setting-r = R：读取所需的回复数
+quorum-store-setting-w = W：写入所需的副本数
+quorum-store-setting-siblings = 把冲突的写入保留为兄弟版本（否则最后写入者胜出）
+quorum-store-setting-read-repair = 读取时修复陈旧的副本
+quorum-store-setting-sloppy = 宽松法定人数与提示移交（服务器须多于 N 台）
+quorum-store-setting-anti-entropy = 副本在后台同步（反熵）
+
+# Buggy variants
+quorum-store-mutant-first-answer = 读取会等齐 R 个回复，却只返回第一个
+quorum-store-mutant-counts-twice = 重复的 Ack 会被计两次（R = 1、W = N 时）
+quorum-store-mutant-skips-flush = 副本不刷盘就确认写入（最后写入者胜出时）
+quorum-store-mutant-overwrites = 每次写入都不比较版本，直接覆盖副本的数据（R = W = 1 时）
+quorum-store-mutant-drops-hint = 替补节点不等副本确认，就删除代存的写入（N = 1 且使用宽松法定人数时）
+
+# Properties
+quorum-store-fresh-reads = 读取能看到所有已完成的写入
+quorum-store-no-stale-read = 到目前为止，每次读取都返回了在它开始前完成的写入，或更新的版本
+quorum-store-stale-read = { $client } 读到了 { $data }，但写入 { $missed } 在读取开始前就已完成
+quorum-store-empty-read = { $client } 没有读到值，但写入 { $missed } 在读取开始前就已完成
+quorum-store-no-lost-writes = 已确认的写入不会悄悄丢失
+quorum-store-no-write-lost = 到目前为止，已确认的写入要么还在，要么是被有意替换的
+quorum-store-write-lost = 写入 { $data } 已得到确认，却不在任何服务器上，也没有客户端打算替换它
+quorum-store-linearizable = 存储系统表现得就像只有一份数据（线性一致）
+quorum-store-like-one-copy = 即使数据只有一份，也能给出目前的所有回复
+quorum-store-converges = 所有副本的数据最终都相同
+quorum-store-replicas-agree = 所有副本的数据都相同
+quorum-store-replicas-differ = 有些写入还没有到达所有副本
+
+# The stage
+quorum-store-replica = 副本
+quorum-store-not-a-replica = 不是副本
+quorum-store-has-hints = 替 { $replicas } 代存写入
+quorum-store-coordinates = 协调“{ $request }”
+quorum-store-badge = { $data }
+quorum-store-empty = 空
+quorum-store-wrote = 已写入 { $data }
+quorum-store-found = 读到 { $data }
+quorum-store-found-nothing = 没读到 { $key } 的值
+quorum-store-failed = 请求失败
+quorum-store-write-tally = 已保存“{ $request }”的副本
+quorum-store-read-tally = “{ $request }”得到的回复
+quorum-store-look-request = Request
+quorum-store-look-reply = Reply
+quorum-store-look-error = Reply（错误）
+quorum-store-look-write = Write
+quorum-store-look-ack = Ack
+quorum-store-look-read = Read
+quorum-store-look-value = Value
+quorum-store-look-repair = Repair
+quorum-store-look-handoff = Handoff
+quorum-store-look-handoff-ack = HandoffAck
+quorum-store-look-sync = Sync
+
+# Notes from clients
+quorum-store-asks = { $node } 向 { $server } 发送“{ $request }”
+quorum-store-no-such-server = { $node } 的请求失败，因为这个集群中没有服务器 { $server }
+quorum-store-write-done = { $node } 的写入 { $data } 已完成
+quorum-store-reads = { $node } 读到 { $data }
+quorum-store-reads-nothing = { $node } 得知 { $key } 没有值
+quorum-store-reads-siblings = { $node } 读到相互冲突的版本 { $data }，它的下一次写入会替换这些版本
+quorum-store-read-fails = { $node } 没有读到值，而是收到了错误
+quorum-store-write-fails = { $node } 收到错误，但有些副本可能已经保存了它的写入
+quorum-store-gives-up = { $node } 没有及时收到回复，所以不知道请求的结果
+
+# Notes from coordinators
+quorum-store-starts-write = { $node } 把“{ $request }”转发给各副本，需要其中 { $quorum } 个保存下来
+quorum-store-starts-read = { $node } 把“{ $request }”转发给各副本，需要其中 { $quorum } 个回复
+quorum-store-reads-alone = { $node } 只需要一个回复，所以直接用自己的副本
+quorum-store-write-quorum = 写入已保存在 { $servers } 上，份数够了（W = { $quorum }），于是 { $node } 告知 { $client } 写入完成
+quorum-store-read-quorum = { $node } 从 { $servers } 得到了足够的回复（R = { $quorum }），于是把最新的版本发给 { $client }
+quorum-store-no-quorum = { $node } 需要 { $quorum } 个回复，却只得到 { $count } 个，于是向 { $client } 返回错误
+quorum-store-substitutes = { $replica } 没有及时回复，于是 { $node } 让 { $substitute } 当替补
+quorum-store-repairs = { $replica } 回复的数据已过时，于是 { $node } 把 { $data } 发给它
+quorum-store-repairs-itself = { $node } 自己的副本已过时，于是保存 { $data }
+
+# Notes from replicas and substitutes
+quorum-store-stores = { $node } 保存 { $data }
+quorum-store-stores-sibling = { $node } 把 { $data } 保存为兄弟版本，因为它与另一次写入冲突
+quorum-store-stores-hint = { $node } 保存 { $data }，并附上提示：这是替 { $replica } 代存的
+quorum-store-keeps-newer = { $node } 忽略 { $data }，因为自己已有这个版本或更新的版本
+quorum-store-answers = { $node } 回复 { $data }
+quorum-store-answers-nothing = { $node } 回复说自己没有 { $key } 的值
+quorum-store-catches-up = { $node } 从 { $from } 补上了缺少的写入，现在存有 { $data }
+quorum-store-offers-hint = { $node } 尝试把 { $data } 移交给 { $replica }
+quorum-store-deletes-hint = { $replica } 已确认移交，于是 { $node } 删除替 { $replica } 代存的 { $key }
+quorum-store-syncs = { $node } 把自己的数据发给 { $replica }，以防 { $replica } 漏掉了写入

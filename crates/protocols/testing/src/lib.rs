@@ -1,0 +1,56 @@
+//! The tests that every family gets from [`standard_tests!`], and helpers for its own: small searches ([`search`]) and random numbers ([`random`]).
+#![allow(missing_docs, reason = "a comment that repeats a name helps nobody")]
+
+pub mod determinism;
+pub mod files;
+pub mod listing;
+pub mod random;
+pub mod search;
+pub mod texts;
+pub mod variants;
+pub mod violations;
+
+/// Adds the standard tests for each protocol of a family: `standard_tests!(quorum_raft);`.
+#[macro_export]
+macro_rules! standard_tests {
+    ($package:ident) => {
+        mod standard {
+            use $package::{Family, jobs};
+
+            #[test]
+            fn sweeps_of_the_correct_protocols_are_clean() {
+                $crate::variants::check_correct::<Family>(&jobs());
+            }
+
+            #[test]
+            fn sweeps_catch_every_buggy_variant() {
+                $crate::variants::check_sweeps::<Family>(&jobs());
+            }
+
+            #[test]
+            fn declared_searches_find_every_buggy_variant_and_a_violation_outside_the_fault_model() {
+                $crate::variants::check_searches::<Family>(&jobs());
+            }
+
+            #[test]
+            fn recorded_violations_still_reproduce() {
+                $crate::violations::check::<Family>();
+            }
+
+            #[test]
+            fn runs_have_the_committed_digests() {
+                $crate::determinism::check::<Family>();
+            }
+
+            #[test]
+            fn every_text_is_used_and_exists_in_english_and_chinese() {
+                $crate::texts::check::<Family>();
+            }
+
+            #[test]
+            fn the_listing_for_the_page_is_current() {
+                $crate::listing::check::<Family>();
+            }
+        }
+    };
+}

@@ -1,0 +1,75 @@
+//! Checks that every text a family uses is defined in English and Chinese, and that every defined text is used.
+
+use std::{collections::BTreeSet, fs, path::Path};
+
+use quorum_kernel::{
+    Family, LabProtocol, Timing, Visitor, World,
+    inspect::{view_about, view_title},
+};
+use quorum_scene_core::{Listing, i18n::entries};
+
+/// Collects the string literals from the source files in and below a folder.
+fn collect_literals(folder: &Path, literals: &mut Vec<String>) {
+    for file in fs::read_dir(folder).expect("the source folder exists") {
+        let path = file.expect("the directory entry is readable").path();
+        if path.is_dir() {
+            collect_literals(&path, literals);
+        } else if path.extension().is_some_and(|extension| extension == "rs") {
+            let source = fs::read_to_string(&path).expect("the source file is readable");
+            literals.extend(source.split('"').map(str::to_owned));
+        }
+    }
+}
+
+/// Finds the IDs of a protocol's texts: the literals that start with its prefix, and those that follow from what it declares.
+struct UsedTexts<'a>(&'a [String]);
+
+impl Visitor for UsedTexts<'_> {
+    type Output = Vec<String>;
+
+    fn visit<P: LabProtocol>(self) -> Vec<String> {
+        let mut used = self.0.to_vec();
+        used.extend(P::properties().iter().map(|property| format!("{}-{}", P::ID, property.id)));
+        let lanes_and_charts = P::LANES.iter().map(|lanes| lanes.id).chain(P::CHARTS.iter().map(|chart| chart.id));
+        let views = lanes_and_charts.flat_map(|id| [view_title(P::TEXTS, id), view_about(P::TEXTS, id)]);
+        let config = P::configure(&P::default_choice()).expect("the default is valid");
+        let boards = P::boards(&World::<P>::new(config, Timing::Asynchronous)).into_iter();
+        let boards = boards.flat_map(|board| [vec![board.title, board.about], board.columns].concat());
+        used.extend(views.chain(boards).map(|text| text.id));
+        let prefixes = [P::ID, P::TEXTS].map(|prefix| format!("{prefix}-"));
+        used.retain(|id| prefixes.iter().any(|prefix| id.starts_with(prefix)));
+        used
+    }
+}
+
+/// The messages of a catalog, each with its arguments.
+fn messages(catalog: &str) -> BTreeSet<(String, BTreeSet<String>)> {
+    let (entries, broken) = entries(catalog);
+    assert_eq!(broken, []);
+    entries.into_iter().map(|entry| (entry.id, entry.args)).collect()
+}
+
+#[track_caller]
+fn assert_none<T: std::fmt::Debug>(found: impl Iterator<Item = T>, problem: &str) {
+    let found: Vec<T> = found.collect();
+    assert!(found.is_empty(), "{problem}: {found:#?}");
+}
+
+/// Checks the texts of a family.
+pub fn check<F: Family>() {
+    let (source, mut literals) = (crate::files::path("src"), Vec::new());
+    collect_literals(&source, &mut literals);
+    let mut used = BTreeSet::new();
+    for id in F::IDS {
+        used.extend(F::visit(id, UsedTexts(&literals)).into_iter().flatten());
+        used.extend(Listing::of::<F>(id).iter().flat_map(Listing::texts).map(|text| text.id.clone()));
+    }
+    let english = messages(&F::english().concat());
+    let defined: BTreeSet<String> = english.iter().map(|(id, _)| id.clone()).collect();
+    assert_none(used.difference(&defined), "missing in English");
+    assert_none(defined.difference(&used), "unused");
+
+    let read = |file| fs::read_to_string(file).expect("the text is readable");
+    let chinese = messages(&quorum_families::texts(&source, "zh").into_iter().map(read).collect::<String>());
+    assert_none(english.symmetric_difference(&chinese), "these IDs or arguments differ between English and Chinese");
+}

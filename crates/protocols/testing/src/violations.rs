@@ -1,0 +1,83 @@
+//! Every recording in a family's `violations/` still violates a property. If it uses a buggy variant, the correct protocol
+//! survives the same actions.
+
+use std::fs;
+
+use quorum_kernel::{Family, LabProtocol, Mode, Visitor};
+use quorum_sim::{History, LabeledAction, Recording, Replay, Run};
+
+struct CheckViolation<'a> {
+    file: &'a str,
+    recording: Recording,
+}
+
+/// The safety properties that are false.
+fn broken<P: LabProtocol>(run: &Run<P>) -> Vec<&'static str> {
+    let verdicts = run.monitor().verdicts(run.world()).into_iter();
+    let broken = verdicts.filter(|(property, verdict)| property.mode == Mode::Always && !verdict.holds);
+    broken.map(|(property, _)| property.id).collect()
+}
+
+impl Visitor for CheckViolation<'_> {
+    type Output = ();
+
+    fn visit<P: LabProtocol>(self) {
+        let Self { file, recording } = self;
+        let Replay { history, departure } = recording.replay::<P>().unwrap_or_else(|bad| panic!("{file}: {bad:?}"));
+        assert_eq!(departure, None, "{file}: the replay diverges from the recording");
+        let (before, after) = (history.run_at(history.len() - 1), history.run_at(history.len()));
+        assert_ne!(broken(&after), broken(&before), "{file}: its last event no longer violates a property");
+        if recording.scenario.mutant.is_some() {
+            survives::<P>(file, &recording);
+        }
+    }
+}
+
+/// Checks that the correct protocol stays safe under the same actions, skipping those that aren't possible.
+fn survives<P: LabProtocol>(file: &str, recording: &Recording) {
+    let mut scenario = recording.scenario.clone();
+    scenario.mutant = None;
+    let mut history = History::<P>::new(scenario).expect("the correct cluster");
+    for act in &recording.actions {
+        let act: LabeledAction<P> = act.action.parse().expect("it was replayed");
+        // An action can be impossible here, because the correct protocol behaved differently earlier.
+        let _may_fail = history.act_in_turn(act);
+    }
+    assert_eq!(broken(history.run()), Vec::<&str>::new(), "{file}: the correct protocol breaks in the same run");
+}
+
+/// Replays the family's recordings, and checks that each buggy variant that breaks a safety property has one.
+pub fn check<F: Family>() {
+    let mut recorded = Vec::new();
+    for entry in fs::read_dir(crate::files::path("violations")).into_iter().flatten() {
+        let path = entry.expect("a file").path();
+        if path.extension().is_none_or(|end| end != "json") {
+            continue;
+        }
+        let file = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+        let json = fs::read_to_string(&path).unwrap_or_else(|why| panic!("{file}: {why}"));
+        let recording = Recording::parse(&json).unwrap_or_else(|bad| panic!("{file}: {bad:?}"));
+        let id = recording.scenario.protocol.clone();
+        recorded.extend(recording.scenario.mutant.clone().map(|mutant| (id.clone(), mutant)));
+        F::visit(&id, CheckViolation { file: &file, recording }).unwrap_or_else(|| panic!("{file}: no protocol {id}"));
+    }
+    for id in F::IDS {
+        for mutant in F::visit(id, UnsafeVariants).into_iter().flatten() {
+            let command = format!("quorum explore {id} --mutant {mutant} --out violations/{id}-{mutant}.json");
+            let is_recorded = recorded.iter().any(|(protocol, variant)| protocol == id && variant == mutant);
+            assert!(is_recorded, "a variant has no recording. Write one with: {command}");
+        }
+    }
+}
+
+/// Lists the variants that break a safety property. A finite run can't show that something never happens.
+struct UnsafeVariants;
+
+impl Visitor for UnsafeVariants {
+    type Output = Vec<&'static str>;
+
+    fn visit<P: LabProtocol>(self) -> Self::Output {
+        let is_safety = |id| P::properties().iter().any(|property| property.id == id && property.mode == Mode::Always);
+        P::MUTANTS.iter().filter(|mutant| is_safety(mutant.breaks)).map(|mutant| mutant.id).collect()
+    }
+}

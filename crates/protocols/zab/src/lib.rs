@@ -1,0 +1,8 @@
+//! Zab, the protocol that ZooKeeper uses.
+//!
+//! Fields and variants are named after the papers. They only have comments if there's more to say.
+#![allow(missing_docs, reason = "a comment that repeats a name helps nobody")]
+
+pub mod zab;
+
+quorum_common::family!("zab": zab::Zab);

@@ -1,0 +1,289 @@
+//! The leader's part of the three phases: it gets a quorum to accept an epoch, brings the followers' histories in line
+//! with its own, and broadcasts.
+
+use std::sync::Arc;
+
+use quorum_common::{
+    client::Reply,
+    machine::{Command, StateMachine as _},
+    session::Call,
+};
+use quorum_kernel::NodeId;
+
+use super::{
+    disk::Write,
+    history::{Epoch, Snapshot, Txn, Txns, Zxid},
+    message::{AbandonReason, Message, Note, Sync, Timer},
+    node::Handler,
+    state::{LeaderPhase, Leading, Learner, Role, Server},
+};
+
+impl Handler<'_, '_> {
+    fn leading(&mut self) -> Option<&mut Leading> {
+        match &mut self.state.role {
+            Role::Leading(leading) => Some(leading),
+            _ => None,
+        }
+    }
+
+    /// A server wants to follow this one.
+    pub fn follower_info(&mut self, from: NodeId, accepted_epoch: Epoch) {
+        match &mut self.state.role {
+            // It may have decided earlier than this server.
+            Role::Looking(looking) => drop(looking.waiting_followers.insert(from, accepted_epoch)),
+            Role::Following(following) if following.leader == from => self.abandon(AbandonReason::LeaderFollows),
+            Role::Following(_) => self.fx.close(from),
+            Role::Leading(leading) => {
+                leading.learners.insert(from, Learner::Informed { accepted_epoch });
+                match leading.phase {
+                    LeaderPhase::Discovery => self.maybe_propose_epoch(),
+                    _ => self.propose_epoch_to(from),
+                }
+            }
+        }
+    }
+
+    /// Phase 1, step l.1.1: once it has a quorum, the leader proposes an epoch later than any that these servers have
+    /// accepted.
+    pub fn maybe_propose_epoch(&mut self) {
+        let (ours, quorum) = (self.disk().accepted_epoch, self.config.quorum());
+        let Some(leading) = self.leading() else { return };
+        if leading.learners.len() + 1 < quorum {
+            return;
+        }
+        let informed = leading.learners.values().filter_map(|learner| match learner {
+            Learner::Informed { accepted_epoch } => Some(*accepted_epoch),
+            _ => None,
+        });
+        let epoch = informed.fold(ours, Epoch::max) + 1;
+        leading.phase = LeaderPhase::NewEpoch;
+        let present = leading.followers_where(|_| true);
+        // The leader accepts the epoch itself before it announces it. That way, it can't propose the same epoch again
+        // after a crash.
+        self.write_epoch(Write::AcceptedEpoch(epoch));
+        self.fx.note(Note::NewEpoch { epoch });
+        present.into_iter().for_each(|learner| self.propose_epoch_to(learner));
+        self.maybe_synchronize();
+    }
+
+    fn propose_epoch_to(&mut self, learner: NodeId) {
+        let epoch = self.disk().accepted_epoch;
+        self.fx.send(learner, Message::LeaderInfo { epoch });
+        if let Some(leading) = self.leading() {
+            leading.learners.insert(learner, Learner::Invited);
+        }
+    }
+
+    /// Handles a message from a follower.
+    pub fn hear_follower(&mut self, from: NodeId, message: Message) {
+        let id = self.id;
+        let Some(leading) = self.leading().filter(|leading| leading.learners.contains_key(&from)) else {
+            unreachable!("{from} does not follow {id}, and sent {message:?}")
+        };
+        if leading.phase == LeaderPhase::Broadcast {
+            leading.heard.insert(from);
+        }
+        match message {
+            Message::AckEpoch { current_epoch, last } => self.ack_epoch(from, current_epoch, last),
+            Message::Ack { zxid: Zxid { counter: 0, .. } } => self.ack_new_leader(from),
+            Message::Ack { zxid } => {
+                leading.learners.insert(from, Learner::Synchronized { acked: zxid });
+                self.maybe_commit();
+            }
+            _ => {}
+        }
+    }
+
+    /// A follower has accepted the epoch.
+    fn ack_epoch(&mut self, from: NodeId, current_epoch: Option<Epoch>, last: Zxid) {
+        let (config, disk) = (self.config, self.disk());
+        let ours = config.recency(disk.current_epoch, disk.history.last());
+        let Some(leading) = self.leading() else { return };
+        leading.learners.insert(from, Learner::Promised { counts: current_epoch.is_some(), last });
+        if leading.phase != LeaderPhase::NewEpoch {
+            return self.synchronize(from);
+        }
+        // In the paper, the leader now takes over the most recent history of its quorum (step l.1.2). This leader was
+        // elected because its own history was the most recent. If that turns out to be wrong, it steps down.
+        if current_epoch.is_some_and(|epoch| config.recency(epoch, last) > ours) {
+            return self.abandon(AbandonReason::Behind);
+        }
+        self.maybe_synchronize();
+    }
+
+    /// Phase 2, step l.2.1: once a quorum has accepted the epoch, the leader's history becomes the epoch's history.
+    fn maybe_synchronize(&mut self) {
+        let quorum = self.config.quorum();
+        let Some(leading) = self.leading() else { return };
+        if leading.count(Learner::counts) < quorum {
+            return;
+        }
+        leading.phase = LeaderPhase::Synchronization;
+        let promised = leading.followers_where(|learner| matches!(learner, Learner::Promised { .. }));
+        let epoch = self.disk().accepted_epoch;
+        self.fx.note(Note::Synchronizes { epoch });
+        self.write_epoch(Write::CurrentEpoch(epoch));
+        self.fx.note(Note::TookOver { epoch });
+        promised.into_iter().for_each(|learner| self.synchronize(learner));
+        self.maybe_establish();
+    }
+
+    /// Sends a follower the changes that it needs to get the leader's history, and tells it to take that history over.
+    fn synchronize(&mut self, learner: NodeId) {
+        let (epoch, upto) = (self.disk().accepted_epoch, self.disk().history.last());
+        let Some(Learner::Promised { last, .. }) = self.leading().and_then(|it| it.learners.get(&learner).copied())
+        else {
+            return;
+        };
+        let sync = self.changes_after(last);
+        self.fx.send(learner, Message::Sync(sync));
+        self.fx.send(learner, Message::NewLeader { epoch });
+        if let Some(leading) = self.leading() {
+            leading.learners.insert(learner, Learner::Synchronizing { upto });
+        }
+    }
+
+    /// The changes that turn a follower's history into the leader's. `last` is the follower's last transaction.
+    fn changes_after(&self, last: Zxid) -> Sync {
+        if self.config.bugs.skips_synchronization {
+            return Sync::Diff { txns: Txns::NONE };
+        }
+        let history = &self.disk().history;
+        // Up to this point, the leader and the follower have the same transactions, because primaries broadcast in
+        // order.
+        let shared = history.upto(last).filter(|shared| history.length() - shared <= self.config.window);
+        match shared.and_then(|shared| Some((history.zxid(shared)?, history.after(shared)))) {
+            Some((to, txns)) if to == last => Sync::Diff { txns },
+            Some((to, txns)) => Sync::Trunc { to, txns },
+            None => {
+                // Delivered transactions can't be undone, so they can be replaced by the state they've produced.
+                let Server { delivered: length, last_delivered: upto, ref machine, .. } = *self.state;
+                let snapshot = Arc::new(Snapshot { upto, length, machine: machine.clone() });
+                Sync::Snap { snapshot, txns: history.after(length) }
+            }
+        }
+    }
+
+    /// A follower has taken over the leader's history.
+    fn ack_new_leader(&mut self, from: NodeId) {
+        let committed = self.state.last_delivered;
+        let Some(leading) = self.leading() else { return };
+        let Some(Learner::Synchronizing { upto }) = leading.learners.get(&from).copied() else { return };
+        leading.learners.insert(from, Learner::Synchronized { acked: upto });
+        if leading.phase == LeaderPhase::Broadcast {
+            // Step l.3.4: a follower that arrives later.
+            self.fx.send(from, Message::UpToDate { committed });
+            self.maybe_commit();
+        } else {
+            self.maybe_establish();
+        }
+    }
+
+    /// Step l.2.2: once a quorum has taken over the history, all of it is committed.
+    fn maybe_establish(&mut self) {
+        let config = self.config;
+        let Some(leading) = self.leading() else { return };
+        if leading.count(Learner::is_synchronized) < config.quorum() && !config.bugs.active_too_early {
+            return;
+        }
+        leading.phase = LeaderPhase::Broadcast;
+        leading.heard.clear();
+        let synchronized = leading.followers_where(Learner::is_synchronized);
+        let disk = self.fx.disk();
+        let (epoch, committed) = (disk.current_epoch, disk.history.last());
+        self.fx.note(Note::Established { epoch });
+        self.fx.set_timer(Timer::Patience, self.config.sync.clone());
+        self.fx.set_timer(Timer::Ping, self.config.ping..=self.config.ping);
+        self.deliver_upto(committed);
+        for learner in synchronized {
+            self.fx.send(learner, Message::UpToDate { committed });
+        }
+    }
+
+    /// Handles a client's request. Only an established leader can broadcast it.
+    pub fn request(&mut self, call: Arc<Call<Command>>) {
+        let (client, serial) = (call.client, call.serial);
+        let leader = self.state.leader(self.id);
+        let reads = matches!(call.command, Command::Get { .. });
+        if leader.is_some() && leader != Some(self.id) && reads && self.config.local_reads {
+            let answer = self.state.machine.machine().clone().apply(&call.command);
+            return self.fx.send(client, Message::Reply(Reply::done(serial, answer)));
+        }
+        if leader != Some(self.id) {
+            return self.fx.send(client, Message::Reply(Reply::not_leader(serial, leader)));
+        }
+        if let Some(answer) = self.state.machine.answer(&call) {
+            return self.fx.send(client, Message::Reply(Reply::done(serial, answer.clone())));
+        }
+        self.broadcast(call);
+    }
+
+    /// Phase 3, step l.3.1: the primary proposes transactions in the order of their IDs. It's also its own follower, so
+    /// it has to write the transaction to disk before it counts itself.
+    fn broadcast(&mut self, call: Arc<Call<Command>>) {
+        let disk = self.fx.disk();
+        let zxid = disk.history.last().next_in(disk.current_epoch);
+        let (keep, txn) = (disk.history.length(), Txn { zxid, call });
+        let Some(leading) = self.leading() else { return };
+        let receivers = leading.followers_where(Learner::is_sent_proposals);
+        self.fx.note(Note::Broadcast { txn: txn.clone(), delivered: self.state.delivered });
+        for learner in receivers {
+            self.fx.send(learner, Message::Proposal(txn.clone()));
+        }
+        self.fx.force(Write::History { keep, txns: txn.into() });
+        self.maybe_commit();
+    }
+
+    /// Step l.3.2: a transaction is committed once a quorum has it. This happens in order.
+    fn maybe_commit(&mut self) {
+        loop {
+            let Some(txn) = self.fx.disk().history.get(self.state.delivered + 1) else { return };
+            let (zxid, quorum) = (txn.zxid, self.config.quorum());
+            let Role::Leading(leading) = &self.state.role else { return };
+            let has = |learner: &Learner| matches!(learner, Learner::Synchronized { acked } if *acked >= zxid);
+            if leading.phase != LeaderPhase::Broadcast || leading.count(has) < quorum {
+                return;
+            }
+            let synchronized = leading.followers_where(Learner::is_synchronized);
+            self.deliver_upto(zxid);
+            for learner in synchronized {
+                self.fx.send(learner, Message::Commit { zxid });
+            }
+        }
+    }
+
+    /// Pings the followers, to show that the leader is alive.
+    pub fn ping(&mut self) {
+        self.fx.set_timer(Timer::Ping, self.config.ping..=self.config.ping);
+        let Some(leading) = self.leading() else { return };
+        for learner in leading.followers_where(Learner::is_synchronized) {
+            self.fx.send(learner, Message::Ping);
+        }
+    }
+
+    /// Makes the leader step down if it hasn't heard from a quorum for a while, or if it couldn't establish its epoch
+    /// in time.
+    pub fn check_quorum(&mut self) {
+        let quorum = self.config.quorum();
+        let Some(leading) = self.leading() else { return };
+        if leading.phase != LeaderPhase::Broadcast {
+            return self.abandon(AbandonReason::Silence);
+        }
+        if leading.heard.len() + 1 < quorum {
+            return self.abandon(AbandonReason::NoQuorum);
+        }
+        leading.heard.clear();
+        self.fx.set_timer(Timer::Patience, self.config.sync.clone());
+    }
+
+    /// Handles a lost connection to a server that may be a follower.
+    pub fn lost_follower(&mut self, peer: NodeId) {
+        let quorum = self.config.quorum();
+        let Some(leading) = self.leading() else { return };
+        leading.learners.remove(&peer);
+        leading.heard.remove(&peer);
+        if leading.phase == LeaderPhase::Broadcast && leading.learners.len() + 1 < quorum {
+            self.abandon(AbandonReason::NoQuorum);
+        }
+    }
+}

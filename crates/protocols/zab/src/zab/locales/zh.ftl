@@ -1,0 +1,161 @@
+# Zab.
+zab = Zab
+zab-setting-window = 跟随者缺少的事务超过此数时发送快照
+zab-setting-local-reads = 跟随者处理读请求
+zab-mutant-id-first = ID 最大的服务器总能当选，即使它的历史已经过时
+zab-mutant-ignores-epoch = 服务器比较历史时不考虑当前纪元，因此过时的历史可能胜出
+zab-mutant-active-too-early = 领导者不等自己的历史同步到法定人数的服务器上，就开始为客户端服务，因此已交付的事务可能丢失
+zab-mutant-skips-synchronization = 跟随者重新加入后，收不到之前错过的事务
+zab-mutant-epoch-not-forced = 服务器保存纪元时不刷盘，因此纪元可能在崩溃时丢失
+zab-mutant-epoch-before-history = 跟随者先保存新纪元，再保存新历史；如果中途崩溃，旧历史就可能被误认为新历史
+zab-mutant-delivers-proposals = 跟随者会交付尚未提交的事务，而这些事务仍可能丢失
+
+# Things to try.
+zab-try-1 = 点击“播放”，等主节点产生后，让它崩溃。哪台服务器会成为下一个主节点？那时是哪个纪元？
+zab-try-2 = 让 c1 发送“put x 1”，赶在第一条 Commit 送达前让主节点崩溃。下一个主节点有这个事务吗？
+zab-try-3 = 选择 2 个客户端，打开“跟随者处理读请求”。切断 n1 与其他服务器之间的链路，让 c1 发送“put x 1”，再让 c2 发送“get x”。c2 读到了什么？
+
+# Properties, and why they are true or false.
+zab-integrity = 完整性
+zab-total-order = 全序
+zab-agreement = 一致性
+zab-local-primary-order = 局部主节点顺序
+zab-global-primary-order = 全局主节点顺序
+zab-primary-integrity = 主节点完整性
+zab-one-primary = 一个纪元只有一个主节点
+zab-active-leader = 主节点的支持者达到法定人数
+zab-transaction-delivered = 有事务已交付
+
+zab-txn = { $zxid }（{ $command }）
+zab-nothing = 编号不详
+zab-nothing-broadcast = 还没有广播任何事务
+zab-nothing-delivered = 运行中的服务器都没有交付过事务
+zab-all-was-broadcast = { $count ->
+    [0] 还没有广播任何事务
+   *[other] 每个事务在交付前都已被广播；目前已广播 { $count } 个事务
+}
+zab-delivered-from-nowhere = { $node } 交付了 { $txn }，但这个事务从未被广播过
+zab-delivered-again = { $node } 重复或乱序交付了 { $txn }
+
+zab-one-order = 所有服务器都按相同的顺序交付事务；最后交付的事务（0.0 表示没有）：{ $nodes }
+zab-delivered-upto = { $node } 为 { $zxid }
+zab-other-order = { $node } 在位置 { $index } 交付了 { $txn }，但这个事务此前已在别的位置被交付过
+
+zab-agree = 各服务器交付过的事务都一致；目前已交付 { $count } 个
+zab-disagree = { $node } 在位置 { $index } 交付了 { $txn }，但另一台服务器已在这个位置交付了 { $first }
+
+zab-nothing-skipped = 每个主节点的事务都按广播顺序交付
+zab-skipped = { $node } 交付了 { $txn }，却跳过了同一主节点更早广播的 { $before }
+
+zab-epochs-rise = 每台服务器都按纪元顺序交付事务
+zab-older-primary = { $node } 先交付了较新主节点的 { $after }，之后才交付 { $txn }
+
+zab-primary-began = { $count ->
+    [0] { $primary } 已在纪元 { $epoch } 开始广播；没有服务器交付过更早纪元的事务
+   *[other] { $primary } 先追上进度，才在纪元 { $epoch } 开始广播：凡是有服务器交付过的旧纪元事务，{ $primary } 都没有遗漏
+}
+zab-primary-lacks = { $node } 在纪元 { $epoch } 开始广播时，还没有交付另一台服务器已交付的事务：{ $txn }
+zab-primary-lacked = { $node } 交付了 { $txn }，但 { $primary } 在纪元 { $epoch } 首次广播之前，并未交付这个事务
+
+zab-no-primary-yet = 还没有出现过主节点
+zab-primaries = 最近的主节点：{ $epochs }
+zab-epoch-of = { $primary }（纪元 { $epoch }）
+zab-two-primaries = { $b } 成了纪元 { $epoch } 的主节点，但 { $a } 已经当过这个纪元的主节点
+
+zab-primary-serves = { $leader } 是纪元 { $epoch } 的主节点；{ $count } 台服务器已就绪（需要 { $needed } 台）
+zab-being-established = { $leader } 已当选；当前阶段：{ $phase ->
+    [Election] 选举
+    [Discovery] 发现
+    [Synchronization] 同步
+    [Broadcast] 广播
+   *[other] { $phase }
+}
+zab-nobody-leads = 没有领导者
+
+# Nodes.
+zab-epoch = 纪元 { $epoch }
+zab-looking = 看到 { $leader } 得 { $votes } 票（需 { $needed } 票）
+zab-follower-discovers = 跟随 { $leader }：等待纪元
+zab-follower-promised = 跟随 { $leader }：已接受纪元
+zab-follower-took-over = 跟随 { $leader }：已同步
+zab-follower-serves = 跟随 { $leader }
+zab-leader-discovers = 已当选，{ $count } 台已连接（需 { $needed } 台）
+zab-leader-proposes = 已当选，{ $count } 台已接受纪元（需 { $needed } 台）
+zab-leader-synchronizes = 已当选，{ $count } 台已同步（需 { $needed } 台）
+zab-primary = 纪元 { $epoch } 的主节点
+zab-keeps-epoch = 磁盘上：已接受纪元 { $accepted }，当前纪元 { $current }，没有历史
+zab-keeps-history = 磁盘上：已接受纪元 { $accepted }，当前纪元 { $current }，历史到 { $last }
+zab-keeps-boot-count = 磁盘上：启动次数 { $boots }
+zab-tally-votes = { $node } 的得票
+zab-tally-present = { $node } 及已连接的跟随者
+zab-tally-promises = 已接受纪元 { $epoch } 的服务器
+zab-tally-taken-over = 已完成纪元 { $epoch } 同步的服务器
+zab-tally-acks = { $txn }得到的确认
+
+# Messages.
+zab-look-notification = Notification：寻找领导者
+zab-look-settled = Notification：正在跟随或领导
+zab-look-follower-info = FollowerInfo
+zab-look-leader-info = LeaderInfo：新纪元
+zab-look-ack-epoch = AckEpoch：已接受纪元
+zab-look-diff = Diff：缺少的事务
+zab-look-trunc = Trunc：保留到哪个事务
+zab-look-snap = Snap：完整快照
+zab-look-new-leader = NewLeader
+zab-look-up-to-date = UpToDate
+zab-look-proposal = Proposal
+zab-look-ack = Ack
+zab-look-commit = Commit
+zab-look-ping = Ping
+zab-look-pong = Pong
+zab-look-request = Request
+zab-look-reply = Reply
+
+# Notes.
+zab-note-looks = { $node } 寻找领导者（第 { $round } 轮）
+zab-note-votes = { $node } 投票给 { $leader }
+zab-note-elected = { $node } 当选
+zab-note-follows = { $node } 跟随 { $leader }
+zab-note-new-epoch = { $node } 提议纪元 { $epoch }
+zab-note-synchronizes = { $node } 开始纪元 { $epoch } 的同步
+zab-note-took-over = { $node } 完成纪元 { $epoch } 的同步
+zab-note-established = { $node } 成为纪元 { $epoch } 的主节点
+zab-note-serves = { $node } 在纪元 { $epoch } 开始提供服务
+zab-note-truncated = { $node } 截断历史，保留 { $keep } 个事务
+zab-note-broadcast = { $node } 广播 { $txn }
+zab-note-delivered = { $node } 交付 { $txn }
+zab-note-abandons-silence = { $node } 等待其他服务器超时，于是放弃当前角色
+zab-note-abandons-no-quorum = { $node } 发现支持者已不足法定人数，于是退位
+zab-note-abandons-behind = { $node } 发现有跟随者的历史比自己的新，于是退位
+zab-note-abandons-disconnected = { $node } 与领导者断开了连接，于是停止跟随
+zab-note-abandons-leader-follows = { $node } 发现自己选中的领导者反过来要跟随自己，于是停止跟随
+zab-note-abandons-old-epoch = { $node } 发现领导者的纪元已过时，于是停止跟随
+zab-era = 纪元 { $epoch }：{ $node } 是主节点
+
+# Views.
+zab-view-epochs = 纪元
+zab-view-epochs-about = 横条表示各服务器所处的阶段和纪元，圆点表示服务器投票、完成同步、截断历史或放弃角色的时刻。
+zab-lane-looks = 寻找领导者
+zab-lane-votes = 投票给 { $leader }
+zab-lane-elected = 发现阶段
+zab-lane-follows = 跟随 { $leader }
+zab-lane-new-epoch = 发现阶段，纪元 { $epoch }
+zab-lane-synchronizes = 同步，纪元 { $epoch }
+zab-lane-took-over = 完成纪元 { $epoch } 的同步
+zab-lane-primary = 主节点，纪元 { $epoch }
+zab-lane-serves = 服务中，纪元 { $epoch }
+zab-lane-truncated = 截断历史，保留 { $keep } 个事务
+zab-lane-abandons = 放弃角色
+zab-view-histories = 历史
+zab-view-histories-about = 这里显示各服务器磁盘上的纪元和事务，以及哪些事务已交付。交付情况不写入磁盘，所以服务器崩溃后，事务可能退回“尚未交付”状态。
+zab-board-accepted = 已接受纪元
+zab-board-current = 当前纪元
+zab-board-delivered = 已交付
+zab-board-open = 尚未交付
+zab-board-number = 纪元 { $n }
+zab-board-more = …前面还有 { $n } 个
+
+# Goals.
+zab-followers-so-far = { $leader } 是纪元 { $epoch } 的主节点；跟随者：{ $followers }（目标：{ $needed }）
+zab-nobody-elected = 还没有选出新领导者
+zab-delivered-so-far = 最后交付的事务：{ $reached }（目标：{ $zxid }）

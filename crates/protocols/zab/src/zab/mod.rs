@@ -1,0 +1,241 @@
+//! Zab: a primary broadcasts changes to its backups. If it fails, its successor starts with every change that may have
+//! been delivered.
+//!
+//! Based on Flavio Junqueira, Benjamin Reed and Marco Serafini, “Zab: High-performance broadcast for primary-backup
+//! systems”, DSN 2011. Phases and steps are numbered as in the paper: f.1.1 is a follower's step, and l.1.1 a leader's.
+//! Zab was made for Apache ZooKeeper. Where ZooKeeper differs from the paper, this module does what ZooKeeper does. The
+//! differences are listed below.
+//!
+//! # The problem
+//!
+//! One server, the *primary*, executes the clients' requests and sends the resulting changes to the other servers, its
+//! backups. A change can depend on the one before it. So it isn't enough that all servers apply the same changes in the
+//! same order. Each change also has to come after the ones that its primary had already made. That has to stay true
+//! when the primary changes: a new primary must have every delivered change before it broadcasts its own, and no change
+//! from an earlier primary can turn up afterwards. Zab is a broadcast protocol that guarantees this (*primary order*),
+//! even if many transactions are in progress at once.
+//!
+//! # Epochs and transaction IDs
+//!
+//! Every primary has its own *epoch*. A transaction's ID ([`Zxid`]) is its primary's epoch and a number within that
+//! epoch: `2.1` is the first transaction of epoch 2. IDs increase along every history, so two histories can be compared
+//! by their last IDs.
+//!
+//! A server has two epochs on disk. [`Disk::accepted_epoch`] is the latest epoch that it has *accepted*, which is a
+//! promise to ignore the leaders of earlier epochs. [`Disk::current_epoch`] is the latest epoch whose leader's history
+//! it has *taken over*, so it says how recent the server's own history is. Between the two lies synchronization.
+//!
+//! For example, take a history from epoch 3 that ends with `1.7`, and a history from epoch 1 that ends with `1.9`. The
+//! first one is more recent: when epoch 3 began, the histories of a quorum showed that `1.8` and `1.9` weren't
+//! committed.
+//!
+//! # Phase 0, election: `election.rs`
+//!
+//! A server that looks for a leader tells all others which server it votes for. It starts with itself, and switches
+//! whenever it hears of a better one. The best server is the one with the most recent history, by (epoch, zxid). If
+//! histories are equal, the highest server number wins. Once a quorum agrees, and no better vote arrives for a while,
+//! the chosen server leads and the others follow it. ZooKeeper calls this fast leader election.
+//!
+//! The result is only a good guess. Nothing about it is on disk, two servers can be elected at the same time, and an
+//! elected server can lack transactions that it should have. The next phases find that out.
+//!
+//! ```text
+//!   follower                                        elected leader
+//!      │── FollowerInfo(the epoch I accepted) ─────────▶│
+//!      │                                                │ a quorum: propose an epoch later than all of these
+//!      │◀─────────────────────────── LeaderInfo(epoch) ─│                       1 discovery
+//!      │ accept it                                      │
+//!      │── AckEpoch(my current epoch, my last zxid) ───▶│
+//!      │                                                │ a quorum, none more recent: use my history
+//!      │◀─────────────────────── Diff, Trunc or Snap ───│
+//!      │◀────────────────────────── NewLeader(epoch) ───│                       2 synchronization
+//!      │ force the history, then the epoch              │
+//!      │── Ack(epoch.0) ───────────────────────────────▶│
+//!      │                                                │ a quorum: established, deliver the whole history
+//!      │◀───────────────────────────────── UpToDate ────│
+//!      │◀────────────────────────── Proposal(zxid, …) ──│
+//!      │── Ack(zxid) ──────────────────────────────────▶│                       3 broadcast
+//!      │◀──────────────────────────────── Commit(zxid) ─│ a quorum: deliver it, in order
+//! ```
+//!
+//! # Phase 1, discovery: `leader.rs`, `follower.rs`
+//!
+//! The leader waits until it has a quorum, and proposes an epoch later than any that these servers have accepted. Each
+//! of them accepts it, and from then on ignores all earlier leaders. Any two quorums share a server, so an earlier
+//! leader can no longer commit anything without the new leader learning about it. That's also why a server can only
+//! accept an epoch from one leader. If it has already accepted the same epoch from another leader, it follows the new
+//! one but doesn't count toward its quorum. So an epoch has at most one primary.
+//!
+//! The answers also say how recent the followers' histories are. If one of them is more recent than the leader's own,
+//! the leader steps down, and a new election starts. This way, the new epoch starts with every transaction that was
+//! committed in an earlier one: a quorum had the transaction, a quorum has accepted the new epoch, and the two share a
+//! server.
+//!
+//! # Phase 2, synchronization
+//!
+//! All followers take over the leader's history. If a follower only lacks the end, the leader sends that (*Diff*). If
+//! it has transactions that the leader doesn't have, it drops them first (*Trunc*). If it's too far behind, it gets a
+//! snapshot (*Snap*). The follower forces the history to disk, then the epoch, and then sends its acknowledgement, in
+//! this order. Once a quorum has done so, the epoch is *established*. The leader becomes primary, and the whole history
+//! is delivered, even if parts of it were only proposed by a leader that has since failed.
+//!
+//! # Phase 3, broadcast
+//!
+//! The primary numbers each transaction, sends it to its followers, and writes it to its own disk. Each follower writes
+//! it to disk and acknowledges it. Once a quorum has it, including the primary itself, the primary delivers it and
+//! tells the followers (*Commit*). Connections keep messages in order, so each acknowledgement covers all earlier
+//! transactions too. Servers acknowledge and deliver everything in order.
+//!
+//! A follower that arrives later is synchronized in the same way, and also gets the proposals that aren't committed
+//! yet.
+//!
+//! # Connections
+//!
+//! Servers talk over connections that keep messages in order and break as a whole, like TCP. A server that gives up on
+//! its leader or its followers closes the connection, so it won't get any old messages from them. The other side
+//! notices that the connection is lost. A follower without its leader, and a leader without a quorum, start looking for
+//! a leader again.
+//!
+//! # Properties: `spec.rs`, and bugs that break them: `mutants.rs`
+//!
+//! We check the properties of primary order atomic broadcast, under every fault except the loss of a disk. Each buggy
+//! variant drops one rule, and `tests/zab/mutants.rs` has a run in which that breaks a property.
+//!
+//! # Differences between the paper and ZooKeeper
+//!
+//! - In the paper, any server can be elected, and it takes over the most recent history of its quorum (step l.1.2).
+//!   Here, the election looks for the server that has this history, and a leader that turns out to be behind steps
+//!   down.
+//! - A follower doesn't get the whole history, only what it lacks (Diff, Trunc or Snap). It can therefore have an
+//!   epoch's history on disk without the epoch itself. In the paper, both are written in one step. The order of the two
+//!   writes matters, and ZooKeeper had it wrong for years (ZOOKEEPER-4643).
+//! - Truncating a history has to be as durable as writing it, and it has to affect the state from which the server
+//!   answers clients. ZOOKEEPER-2845 and similar bugs came from a database in memory that survived an election,
+//!   although the next leader had truncated the log. Here, the state machine only contains delivered transactions.
+//! - A follower can acknowledge proposals before it hears that the epoch is established. It only serves clients
+//!   afterwards.
+//!
+//! # Caveats
+//!
+//! - A server that has accepted a later epoch than the primary's, from a leader that never got a quorum, can't join. It
+//!   keeps trying until there's a new primary. ZooKeeper's leader also ignores the epoch of a follower that comes late
+//!   (`Leader.getEpochToPropose`).
+//! - The primary broadcasts commands, not the changes that it computed from them. That makes no difference here,
+//!   because the store is deterministic and transactions keep their places. A real primary computes changes before the
+//!   previous ones are committed, and that's when primary order matters.
+//! - Reads go through the broadcast like writes, so all operations are linearizable. ZooKeeper's servers answer reads
+//!   from their own state, which can be old, and a client that needs the latest value calls `sync` first. With the
+//!   setting `local-reads`, followers answer reads from their own state here, too.
+//! - ZooKeeper's followers forward requests to the leader. Here, they tell the client which server leads. Sessions
+//!   never expire, and there are no watches or ephemeral nodes.
+//! - ZooKeeper has separate connections for elections. Here, one connection carries everything, so closing it can lose
+//!   a notification, which is then sent again. A notification only has one round number, its sender's, and not a second
+//!   one for the vote.
+//! - There are no observers, no reconfiguration and no weights: a quorum is a majority of a fixed cluster.
+//! - Histories are only trimmed by a Snap, and snapshots aren't fuzzy. If a follower lacks more than `window`
+//!   transactions, it gets a snapshot. ZooKeeper has its own limit for this.
+//! - A server that restarts delivers its transactions again, starting from its snapshot, because the state machine is
+//!   only in memory.
+//! - A server that loses its disk (a wipe) forgets promises and transactions that other servers rely on, so the
+//!   properties don't have to hold then.
+//! - A forced write is either on disk or it isn't. Torn and corrupt writes aren't modeled.
+
+mod board;
+mod config;
+mod deliver;
+mod disk;
+mod election;
+mod explain;
+mod follower;
+mod ghost;
+mod history;
+mod inspect;
+mod leader;
+mod message;
+mod mutants;
+mod node;
+mod predicate;
+mod searches;
+mod spec;
+mod state;
+mod tally;
+
+use std::sync::Arc;
+
+use quorum_common::{
+    client::{Client, Replicated, Reply},
+    machine::{Answer, Command},
+    session::Call,
+};
+use quorum_kernel::{After, Channel, Effects, Input, Members, NodeId, Protocol};
+
+pub use config::Config;
+pub use disk::{Disk, Write};
+pub use ghost::Ghost;
+pub use history::{Epoch, History, Index, Snapshot, Txn, Txns, Zxid};
+pub use message::{AbandonReason, Message, Note, Notification, PeerState, Sync, Timer, Vote};
+pub use predicate::Predicate;
+pub use state::{FollowerPhase, Following, LeaderPhase, Leading, Learner, Looking, Role, Server, SettledVote, State};
+
+use crate::Handler;
+
+/// A key-value store that's replicated with Zab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Zab {}
+
+impl Protocol for Zab {
+    type Config = Config;
+    type State = State;
+    type Disk = Disk;
+    type Write = Write;
+    type Message = Message;
+    type Timer = Timer;
+    type Request = Command;
+    type Reply = Answer;
+    type Note = Note;
+
+    fn members(config: &Config) -> Members {
+        config.members
+    }
+
+    fn channel(_: &Config, from: NodeId, to: NodeId) -> Channel {
+        if from.is_client() || to.is_client() { Channel::Unordered } else { Channel::Fifo }
+    }
+
+    fn write(disk: &mut Disk, write: &Write) {
+        disk.write(write);
+    }
+
+    fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
+        if id.is_client() {
+            fx.force(Write::Boot);
+            return State::Client(Client::new(id, fx.disk().boots, NodeId::server(1)));
+        }
+        let mut server = Server::new(id, fx.disk());
+        Handler { config, id, state: &mut server, fx }.start_election();
+        State::Server(server)
+    }
+
+    fn step(config: &Config, id: NodeId, state: &mut State, input: Input<Self>, fx: &mut Effects<'_, Self>) {
+        match state {
+            State::Server(server) => Handler { config, id, state: server, fx }.step(input),
+            State::Client(client) => client.step(config, input, fx),
+        }
+    }
+}
+
+impl Replicated for Zab {
+    const RETRY: Timer = Timer::Retry;
+
+    fn retry_after(config: &Config) -> After {
+        config.retry.clone()
+    }
+
+    fn request(call: Arc<Call<Command>>) -> Message {
+        Message::Request(call)
+    }
+
+    fn reply(message: Message) -> Option<Reply<Answer>> {
+        if let Message::Reply(reply) = message { Some(reply) } else { None }
+    }
+}

@@ -1,0 +1,87 @@
+//! Passes a server's inputs to their handlers, which are in `election`, `leader`, `follower` and `deliver`.
+
+use core::mem;
+
+use quorum_kernel::{Input, NodeId};
+
+use super::{
+    Timer, Write, Zab,
+    message::{AbandonReason, Message, Note},
+    state::{Following, Leading, Looking, Role, Server},
+};
+
+/// A server while it handles one input.
+pub type Handler<'a, 'fx> = crate::Handler<'a, 'fx, Zab, Server>;
+
+impl Handler<'_, '_> {
+    pub fn step(&mut self, input: Input<Zab>) {
+        match input {
+            Input::Message { from, message } => self.message(from, message),
+            Input::Timer(Timer::Decide) => self.decide(),
+            Input::Timer(Timer::Patience) => self.patience_ran_out(),
+            Input::Timer(Timer::Ping) => self.ping(),
+            Input::Disconnected(peer) => self.disconnected(peer),
+            Input::Timer(Timer::Retry) | Input::Request(_) => unreachable!("only for clients"),
+        }
+    }
+
+    fn message(&mut self, from: NodeId, message: Message) {
+        match message {
+            Message::Notification(notification) => self.notification(from, notification),
+            Message::Request(call) => self.request(call),
+            Message::FollowerInfo { accepted_epoch } => self.follower_info(from, accepted_epoch),
+            Message::AckEpoch { .. } | Message::Ack { .. } | Message::Pong => self.hear_follower(from, message),
+            message => self.hear_leader(from, message),
+        }
+    }
+
+    fn patience_ran_out(&mut self) {
+        match &self.state.role {
+            Role::Looking(_) => self.resend_vote(),
+            Role::Following(_) => self.abandon(AbandonReason::Silence),
+            Role::Leading(_) => self.check_quorum(),
+        }
+    }
+
+    /// The connection to a peer is lost, because the peer has crashed, is cut off, or has closed it.
+    fn disconnected(&mut self, peer: NodeId) {
+        match &mut self.state.role {
+            Role::Looking(looking) => looking.lost(peer),
+            Role::Following(following) if following.leader == peer => self.abandon(AbandonReason::Disconnected),
+            Role::Following(_) => {}
+            Role::Leading(_) => self.lost_follower(peer),
+        }
+    }
+
+    /// Stops leading or following, and starts an election. This closes the connections, so that no old messages arrive
+    /// later.
+    pub fn abandon(&mut self, why: AbandonReason) {
+        self.fx.note(Note::Abandons { why });
+        match mem::replace(&mut self.state.role, Role::Looking(Looking::default())) {
+            Role::Looking(_) => unreachable!("a server that's looking has nothing to abandon"),
+            // The connection is already closed. Closing it again would close the next one.
+            Role::Following(_) if why == AbandonReason::Disconnected => {}
+            Role::Following(Following { leader, .. }) => self.fx.close(leader),
+            Role::Leading(Leading { learners, .. }) => {
+                self.fx.cancel_timer(Timer::Ping);
+                learners.keys().for_each(|learner| self.fx.close(*learner));
+            }
+        }
+        self.start_election();
+    }
+
+    /// Writes an epoch, and waits until it's on disk, because the server must not forget what it has accepted.
+    pub fn write_epoch(&mut self, write: Write) {
+        if self.config.bugs.epoch_not_forced { self.fx.write(write) } else { self.fx.force(write) }
+    }
+}
+
+impl Looking {
+    /// Handles a lost connection to a peer. What the peer said may be out of date, and it may not have received our
+    /// vote.
+    fn lost(&mut self, peer: NodeId) {
+        self.settled.remove(&peer);
+        self.waiting_followers.remove(&peer);
+        self.missed_vote.insert(peer);
+    }
+}

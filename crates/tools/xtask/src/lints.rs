@@ -1,0 +1,64 @@
+//! Formatting, clippy and rustdoc. Each Rust version has its own lints, so findings only fail the run on the version
+//! that we test with.
+
+use crate::project::{Project, installed_version};
+use crate::version::Version;
+use crate::{pins, shell};
+use anyhow::Result;
+
+const WASM: &str = "wasm32-unknown-unknown";
+
+/// Checks the formatting of some packages, or of `--all`.
+pub fn format(project: &Project, packages: &str) -> Result<()> {
+    let checked = shell::run(&mut project.cargo(&["fmt", packages, "--check"]));
+    if is_pinned(project) { checked } else { Ok(()) }
+}
+
+/// Runs clippy. `selection` has cargo's options for packages and targets.
+pub fn clippy(project: &Project, selection: &[&str]) -> Result<()> {
+    shell::run(project.cargo(&["clippy"]).args(selection).arg("--").args(flags(is_pinned(project))))
+}
+
+/// Runs clippy on some packages and their dependencies, as they're compiled for the browser.
+pub fn clippy_wasm(project: &Project, packages: &[&str]) -> Result<()> {
+    // QuickJS's build script compiles its C code, although nothing runs it here.
+    let mut selection = vec!["--target", WASM, "--config", "profile.dev.package.rquickjs-sys.opt-level=0"];
+    selection.extend(packages.iter().flat_map(|package| ["--package", package]));
+    clippy(project, &selection)
+}
+
+/// Builds the API documentation, which finds broken links in comments.
+pub fn documentation(project: &Project) -> Result<()> {
+    // With `--examples`, cargo chooses the same features as for clippy, so it doesn't check the dependencies again.
+    let mut command = project.cargo(&["doc", "--workspace", "--no-deps", "--lib", "--bins", "--examples"]);
+    shell::run(command.env("RUSTDOCFLAGS", flags(is_pinned(project)).join(" ")))
+}
+
+fn is_pinned(project: &Project) -> bool {
+    let is_pinned = installed_version(project, "rustc").is_some_and(has_our_lints);
+    if !is_pinned {
+        eprintln!("We test with Rust {}. On this version, lints are shown and don't fail the run.", pins::RUST);
+    }
+    is_pinned
+}
+
+fn has_our_lints(rust: Version) -> bool {
+    (rust.major, rust.minor) == (pins::RUST.major, pins::RUST.minor)
+}
+
+const fn flags(is_pinned: bool) -> [&'static str; 2] {
+    if is_pinned { ["-D", "warnings"] } else { ["--cap-lints", "warn"] }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn warnings_only_fail_the_run_on_the_version_that_we_test_with() {
+        let flags_on = |rust| flags(has_our_lints(rust));
+        assert_eq!(flags_on(pins::RUST), ["-D", "warnings"]);
+        assert_eq!(flags_on(Version { patch: 9, ..pins::RUST }), ["-D", "warnings"]);
+        assert_eq!(flags_on(Version { minor: pins::RUST.minor + 1, ..pins::RUST }), ["--cap-lints", "warn"]);
+    }
+}

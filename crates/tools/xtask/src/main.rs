@@ -1,0 +1,125 @@
+//! The commands of this workspace: `cargo xtask setup | serve | build | test | fuzz | screenshots | bench`.
+//!
+//! Each command first installs any missing tools, at the versions pinned in [`pins`]. Tools go into cargo's bin folder and
+//! `target/tools`. On Debian and Ubuntu, Chromium comes from apt.
+
+mod bench;
+mod browser;
+mod clang;
+mod csp;
+mod full;
+mod fuzz;
+mod install;
+mod lints;
+mod pins;
+mod project;
+mod screenshots;
+mod serve;
+mod shell;
+mod site;
+mod test;
+#[cfg(test)]
+mod tidy;
+mod tools;
+mod trunk_hook;
+mod version;
+
+use anyhow::{Result, bail};
+use pico_args::Arguments;
+use project::Project;
+use std::process::ExitCode;
+
+const USAGE: &str = "\
+cargo xtask COMMAND
+
+  setup                     install every tool that the other commands use
+  serve [--port PORT] [--open]
+                            serve the site locally and rebuild it when a file changes (default port 8080)
+  build [--public-url URL] [--dist DIR] [--class] [--quick]
+                            build the site into DIR (default dist); link previews need its whole URL;
+                            --class leaves out the solutions; --quick doesn't optimize, as in the quick checks
+  test [--full]             run the quick checks; --full adds the optimized site and the long checks
+  test --family NAME        only check one family of protocols
+  fuzz [TARGET] [--minutes N]
+                            feed random lessons, recordings, links and hand-ins to the engine, N minutes each (default 10)
+  screenshots               update the images in docs/screenshots and www/built/previews
+  bench [page]              measure speed and size; `page` only measures loading and frame times
+";
+
+fn main() -> ExitCode {
+    match run() {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(error) => {
+            eprintln!("\nerror: {error:#}");
+            ExitCode::FAILURE
+        }
+    }
+}
+
+fn run() -> Result<()> {
+    let mut args = Arguments::from_env();
+    let Some(command) = args.subcommand()? else {
+        print!("{USAGE}");
+        return Ok(());
+    };
+    // Print the usage without looking for any tools. `bench` passes its options on.
+    if command == "help" || (command != "bench" && args.contains(["-h", "--help"])) {
+        print!("{USAGE}");
+        return Ok(());
+    }
+    let project = Project::read()?;
+    match command.as_str() {
+        "setup" => {
+            nothing_left(args)?;
+            tools::for_tests(&project)?;
+            tools::trunk(&project)?;
+            println!(
+                "Every tool is installed. Use `cargo xtask serve` to serve the site and `cargo xtask test` to run the checks."
+            );
+        }
+        "serve" => serve::serve(&project, args)?,
+        "build" => {
+            let public_url = args.opt_value_from_str("--public-url")?.unwrap_or_else(|| "./".to_string());
+            let solutions = if args.contains("--class") { site::Solutions::Removed } else { site::Solutions::Included };
+            let dist = args.opt_value_from_str("--dist")?.unwrap_or_else(|| project.root.join("dist"));
+            let build = if args.contains("--quick") { site::build_quickly } else { site::build };
+            nothing_left(args)?;
+            tools::for_builds(&project)?;
+            build(&project, &public_url, &dist, solutions)?;
+        }
+        "test" => {
+            let full = args.contains("--full");
+            let family: Option<String> = args.opt_value_from_str("--family")?;
+            nothing_left(args)?;
+            match family {
+                Some(_) if full => bail!("choose either --full or --family"),
+                Some(family) => test::test_family(&project, &family)?,
+                None => test::test(&project, full)?,
+            }
+        }
+        "fuzz" => {
+            let minutes = args.opt_value_from_str("--minutes")?.unwrap_or(10);
+            let target: Option<String> = args.opt_free_from_str()?;
+            nothing_left(args)?;
+            fuzz::fuzz(&project, target.as_deref(), minutes)?;
+        }
+        // Only `Trunk.toml` uses this.
+        "trunk-hook" => trunk_hook::build_for_trunk(&project)?,
+        "screenshots" => {
+            nothing_left(args)?;
+            screenshots::screenshots(&project)?;
+        }
+        "bench" => bench::bench(&project, args.finish())?,
+        unknown => bail!("there’s no command `{unknown}`\n\n{USAGE}"),
+    }
+    Ok(())
+}
+
+fn nothing_left(args: Arguments) -> Result<()> {
+    let rest = args.finish();
+    if rest.is_empty() {
+        return Ok(());
+    }
+    let rest: Vec<_> = rest.iter().map(|arg| arg.to_string_lossy()).collect();
+    bail!("unexpected: {}\n\n{USAGE}", rest.join(" "))
+}

@@ -1,0 +1,278 @@
+//! `cargo xtask build`: builds the site as files for a static host.
+
+mod budget;
+mod class;
+mod files;
+mod html;
+mod page;
+mod parts;
+mod programs;
+mod split;
+
+use crate::{browser, clang, project::Project};
+use anyhow::{Context, Result, bail, ensure};
+use files::read_text;
+use serde_json::{Value, json};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+pub use files::{Files, language_of, name};
+#[cfg(test)]
+pub use page::Job;
+pub use page::{Binary, Page, Part};
+pub use programs::{compile, develop, developed, loader, release};
+
+/// Whether the site has the solutions to its lessons.
+#[derive(PartialEq)]
+pub enum Solutions {
+    Included,
+    Removed,
+}
+
+/// Reads the page. Without clang, it has no engine for learners' code.
+pub fn read_page(project: &Project) -> Result<Page> {
+    let mut page = Page::read(&project.root)?;
+    if !clang::is_installed_or_warn(project) {
+        page.remove_node_engine();
+    }
+    Ok(page)
+}
+
+/// Builds the optimized site into `dist`. Only link previews depend on `public_url`.
+pub fn build(project: &Project, public_url: &str, dist: &Path, solutions: Solutions) -> Result<()> {
+    let builder = Builder::new(project, public_url, solutions, release)?;
+    for problem in builder.publish(browser::chromium(project).as_deref(), dist)? {
+        eprintln!("warning: {problem}");
+    }
+    Ok(())
+}
+
+/// Builds the optimized site into `dist`, and fails if a visitor has to download too much. Also checks that a build
+/// survives if its programs can't be split.
+pub fn build_and_check(project: &Project, public_url: &str, dist: &Path) -> Result<()> {
+    let builder = Builder::new(project, public_url, Solutions::Included, release)?;
+    println!("The next warning is expected.");
+    let (whole, _) = builder.assemble_in_parts(&project.target.join("no-such-browser"))?;
+    ensure!(whole.0.keys().all(|path| !path.ends_with("_rest.wasm")), "a site that can't be split has parts");
+    let problems = builder.publish(Some(browser::find_or_install(project)?.chromium()), dist)?;
+    ensure!(
+        problems.is_empty(),
+        "{}\nMake it smaller, or raise the limit in www/built/budget.json",
+        problems.join("\n")
+    );
+    Ok(())
+}
+
+/// Builds the same pages as [`build`], with programs that are quick to compile and aren't split.
+pub fn build_quickly(project: &Project, public_url: &str, dist: &Path, solutions: Solutions) -> Result<()> {
+    let (site, _) = Builder::new(project, public_url, solutions, develop)?.assemble()?;
+    empty(dist)?;
+    site.write(dist)
+}
+
+/// What a site is made of, once its programs are compiled.
+struct Builder<'a> {
+    project: &'a Project,
+    page: Page,
+    /// The text of each page, see [`html::contents`].
+    contents: Vec<Value>,
+    public_url: String,
+    solutions: Solutions,
+    /// The folder of the compiled programs.
+    compiled: PathBuf,
+    /// The folder `www/built`.
+    sources: PathBuf,
+}
+
+impl<'a> Builder<'a> {
+    fn new(
+        project: &'a Project,
+        public_url: &str,
+        solutions: Solutions,
+        compile: fn(&Project, &[&Binary]) -> Result<PathBuf>,
+    ) -> Result<Self> {
+        let (public_url, page) = (with_slash(public_url)?, read_page(project)?);
+        let compiled = compile(project, &page.programs())?;
+        let (contents, sources) = (html::contents(project)?, project.root.join("www/built"));
+        Ok(Self { project, page, contents, public_url, solutions, compiled, sources })
+    }
+
+    fn first_lesson(&self) -> Result<&Value> {
+        self.contents.get(1).context("the site has no lesson")
+    }
+
+    /// Writes the site and prints its sizes. Returns a sentence for each one that's over its limit.
+    fn publish(&self, chromium: Option<&Path>, dist: &Path) -> Result<Vec<String>> {
+        let (mut site, programs) = match chromium {
+            Some(chromium) => self.assemble_in_parts(chromium)?,
+            None => self.assemble()?,
+        };
+        site.compress()?;
+        empty(dist)?;
+        site.write(dist)?;
+        println!("\nWrote {}\n", dist.display());
+        if chromium.is_none() {
+            println!(
+                "A first visit would start twice as fast if this build had Chromium. Install it, or name it in CHROME.\n"
+            );
+        }
+
+        let first_lesson = self.first_lesson()?;
+        let size = |files: &[String]| budget::kilobytes(&site, files);
+        let scripts = ["snippets/", "boot.js", "engine.js", "offline.js"].map(|path| format!("{programs}{path}"));
+        let mut first_visit: Vec<String> = scripts.into_iter().chain([html::file(first_lesson)]).collect();
+        let mut sizes = vec![("html-css-js", size(&first_visit)), ("workshop", size(&[format!("{programs}workshop")]))];
+        for program in self.page.programs() {
+            let name = &program.name;
+            sizes.push((name, size(&[".js", "_"].map(|end| format!("{programs}{name}{end}")))));
+            if parts::PROGRAMS.contains(&name.as_str()) {
+                first_visit.extend([".js", "_bg", "_lesson"].map(|end| format!("{programs}{name}{end}")));
+            }
+        }
+        first_visit.extend(html::loaded_files(first_lesson));
+        sizes.extend(chromium.map(|_| ("first-visit", size(&first_visit))));
+        budget::report(&sizes, &read_text(&self.sources.join("budget.json"))?)
+    }
+
+    /// Like [`Self::assemble`], with the programs of a first visit in parts. If that fails, they stay whole.
+    fn assemble_in_parts(&self, chromium: &Path) -> Result<(Files, String)> {
+        let (site, programs) = self.assemble()?;
+        match split::split(self.project, chromium, &site, &programs, self.first_lesson()?, &self.compiled) {
+            Ok(()) => self.assemble(),
+            Err(why) => {
+                eprintln!(
+                    "\nwarning: the site works, but a first visit is slower, because its programs stay whole: {why:#}"
+                );
+                Ok((site, programs))
+            }
+        }
+    }
+
+    /// Returns the site's files, and the name of its folder of programs.
+    fn assemble(&self) -> Result<(Files, String)> {
+        let Self { project, page, contents, public_url, solutions, compiled, sources } = self;
+        let (mut site, code) = collect(page, compiled, sources)?;
+        site.complete_translations(&project.root)?;
+        if *solutions == Solutions::Removed {
+            class::remove_solutions(&mut site, contents);
+        }
+        for (path, content) in contents.iter().filter_map(|page| page["generated"].as_object()).flatten() {
+            site.add(path, content.as_str().unwrap_or_default());
+        }
+        // A page and its workers have to be the same version. With the hash in the name, they can also be cached forever.
+        let programs = &format!("app-{}/", code.hash());
+        site.0.extend(code.0.into_iter().map(|(path, content)| (format!("{programs}{path}"), content)));
+        let guides = contents.iter().filter(|page| page["is_plain"] == true).filter_map(|page| page["path"].as_str());
+        // The empty path is the start page.
+        let offline: Vec<&str> = site
+            .0
+            .keys()
+            .map(String::as_str)
+            .filter(|path| is_needed_offline(path))
+            .chain([""])
+            .chain(guides)
+            .collect();
+        let languages = &site.translations();
+        let settings = json!({ "programs": programs, "files": offline, "languages": languages }).to_string();
+        site.add("service-worker.js", read_text(&sources.join("service-worker.js"))?.replace("SITE", &settings));
+        let template = html::Template { page, public_url, programs, languages, compiled, sources };
+        for content in contents {
+            site.add(html::file(content), template.fill(content, contents)?);
+        }
+        Ok((site, programs.clone()))
+    }
+}
+
+/// Returns the files for the site's root, and those for its folder of programs.
+fn collect(page: &Page, compiled: &Path, sources: &Path) -> Result<(Files, Files)> {
+    let (mut site, mut code) = (Files::default(), Files::default());
+    let mut inlined = Files::default();
+    for part in &page.parts {
+        match part {
+            Part::Linked { file, .. } if part.is_style() => inlined.copy(file)?,
+            Part::Linked { file, .. } | Part::Folder(file) => site.copy(file)?,
+            Part::File(script) => code.copy(script)?,
+            Part::Binary(program) => {
+                let files = program.files().map(|file| compiled.join(file));
+                let parts = parts::files(&program.name).map(|file| compiled.join(file));
+                files
+                    .iter()
+                    .chain(parts.iter().filter(|file| file.is_file()))
+                    .chain(&program.initializer)
+                    .try_for_each(|file| code.copy(file))?;
+            }
+        }
+    }
+    // A change to what the pages contain is a new version too.
+    ["start.js", "guide.js", "../index.html"].iter().try_for_each(|file| inlined.copy(&sources.join(file)))?;
+    code.add("pages.hash", inlined.hash());
+    code.copy(&compiled.join("snippets"))?;
+    code.copy(&sources.join("offline.js"))?;
+    ["manifest.json", "icon.png", "previews"].iter().try_for_each(|file| site.copy(&sources.join(file)))?;
+    Ok((site, code))
+}
+
+fn is_needed_offline(path: &str) -> bool {
+    let is_loaded = [".js", ".wasm", ".json", ".md", ".ftl", ".svg", ".css"].iter().any(|end| path.ends_with(end));
+    is_loaded && !path.ends_with(".schema.json")
+}
+
+/// Makes `dist` an empty folder. Fails if it contains anything but an older site.
+fn empty(dist: &Path) -> Result<()> {
+    let taken = fs::read_dir(dist).is_ok_and(|mut entries| entries.next().is_some());
+    if taken && !dist.join("index.html").is_file() {
+        bail!("{} has files that aren’t a built site. Choose another folder, or empty it", dist.display());
+    }
+    if taken {
+        fs::remove_dir_all(dist).with_context(|| format!("cannot delete {}", dist.display()))?;
+    }
+    fs::create_dir_all(dist).with_context(|| format!("cannot create {}", dist.display()))
+}
+
+/// Returns a public URL that ends with a slash, because file names are appended to it.
+fn with_slash(public_url: &str) -> Result<String> {
+    let from_known_place = ["/", "./", "http://", "https://"].iter().any(|start| public_url.starts_with(start));
+    if public_url != "." && !from_known_place {
+        bail!("--public-url {public_url}: write a path such as /quorum/, a whole address, or ./ for any place");
+    }
+    Ok(format!("{}/", public_url.trim_end_matches('/')))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{empty, with_slash};
+
+    #[test]
+    fn only_an_older_site_is_deleted() {
+        let dist = std::env::temp_dir().join(format!("xtask-site-{}", std::process::id()));
+        std::fs::create_dir_all(&dist).expect("a temporary folder");
+        std::fs::write(dist.join("thesis.txt"), "years of work").expect("a temporary file");
+        let refused = empty(&dist);
+        assert!(dist.join("thesis.txt").is_file());
+        std::fs::write(dist.join("index.html"), "").expect("a temporary file");
+        let emptied = empty(&dist);
+        let left = std::fs::read_dir(&dist).map(Iterator::count);
+        std::fs::remove_dir_all(&dist).expect("it was just made");
+        assert!(refused.is_err() && emptied.is_ok());
+        assert_eq!(left.ok(), Some(0));
+    }
+
+    #[test]
+    fn a_public_url_is_a_folder() {
+        for (given, expected) in [
+            ("/lab", "/lab/"),
+            ("/lab/", "/lab/"),
+            ("/", "/"),
+            (".", "./"),
+            ("./", "./"),
+            ("https://a.b/c", "https://a.b/c/"),
+        ] {
+            assert_eq!(with_slash(given).ok().as_deref(), Some(expected), "for {given}");
+        }
+    }
+
+    #[test]
+    fn a_public_url_without_a_prefix_is_rejected() {
+        assert!(with_slash("lab").is_err(), "it could be a folder or a host");
+    }
+}

@@ -1,0 +1,54 @@
+//! Compares the parts of the site with their limits in `www/built/budget.json`.
+
+use super::files::Files;
+use anyhow::{Context, Result};
+use std::collections::BTreeMap;
+
+/// The gzipped size of the files whose paths start with one of `prefixes`, in kilobytes.
+pub fn kilobytes(site: &Files, prefixes: &[String]) -> usize {
+    let counts = |path: &str| path.ends_with(".gz") && prefixes.iter().any(|prefix| path.starts_with(prefix));
+    site.0.iter().filter(|(path, _)| counts(path)).map(|(_, content)| content.len()).sum::<usize>().div_ceil(1000)
+}
+
+/// Prints each part's size next to its limit. Returns a sentence for each part that's too large. A part without a limit
+/// of its own has the limit of the longest pattern that matches, such as `engine-*`.
+pub fn report(sizes: &[(&str, usize)], budget: &str) -> Result<Vec<String>> {
+    let limits: BTreeMap<String, usize> = serde_json::from_str(budget).context("www/built/budget.json")?;
+    let mut problems = Vec::new();
+    println!("KB gzipped  limit");
+    for (part, size) in sizes {
+        let patterns = part.rmatch_indices('-').map(|(dash, _)| format!("{}-*", &part[..dash]));
+        let limit =
+            [(*part).to_owned()].into_iter().chain(patterns).find_map(|key| limits.get(&key).copied()).unwrap_or(0);
+        println!("{size:>10} {limit:>6}  {part}");
+        if *size > limit {
+            problems.push(format!("{part} has grown to {size} KB, and its limit is {limit} KB."));
+        }
+    }
+    Ok(problems)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_part_that_grew_or_has_no_limit_is_named() {
+        let budget = r#"{"page": 10, "engine-*": 5, "engine-search-*": 7}"#;
+        let problems = |sizes| report(sizes, budget).expect("the budget is valid");
+        assert_eq!(problems(&[("page", 10), ("engine-zab", 5), ("engine-search-zab", 7)]), [""; 0]);
+        assert_eq!(
+            problems(&[("page", 10), ("engine-zab", 6), ("new", 1)]),
+            ["engine-zab has grown to 6 KB, and its limit is 5 KB.", "new has grown to 1 KB, and its limit is 0 KB."]
+        );
+    }
+
+    #[test]
+    fn only_the_gzipped_files_of_a_part_count() {
+        let mut site = Files::default();
+        for path in ["a.js", "a.js.gz", "a_bg.wasm.gz", "b.js.gz"] {
+            site.add(path, [0; 1200]);
+        }
+        assert_eq!(kilobytes(&site, &["a".to_owned()]), 3);
+    }
+}

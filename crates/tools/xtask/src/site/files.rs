@@ -1,0 +1,86 @@
+//! The files of a built site, in memory.
+
+use anyhow::{Context, Result};
+use flate2::{Compression, write::GzEncoder};
+use sha2::{Digest, Sha256};
+use std::{collections::BTreeMap, fs, io::Write, path::Path};
+
+/// Each file's content, by its path with slashes.
+#[derive(Default)]
+pub struct Files(pub BTreeMap<String, Vec<u8>>);
+
+impl Files {
+    /// The codes of the site's languages other than English.
+    pub fn translations(&self) -> Vec<String> {
+        self.0.keys().filter_map(|path| language_of(path)).map(str::to_owned).collect()
+    }
+
+    /// Appends the protocols' text to each language's catalog.
+    pub fn complete_translations(&mut self, root: &Path) -> Result<()> {
+        for language in self.translations() {
+            self.add(format!("locales/{language}.ftl"), quorum_families::catalog(root, &language)?);
+        }
+        Ok(())
+    }
+
+    pub fn add(&mut self, path: impl Into<String>, content: impl Into<Vec<u8>>) {
+        self.0.insert(path.into(), content.into());
+    }
+
+    /// Adds a file or a whole folder under its own name.
+    pub fn copy(&mut self, source: &Path) -> Result<()> {
+        self.copy_into("", source).with_context(|| format!("cannot read {}", source.display()))
+    }
+
+    fn copy_into(&mut self, folder: &str, source: &Path) -> Result<()> {
+        let path = format!("{folder}{}", name(source));
+        if source.is_dir() {
+            return fs::read_dir(source)?.try_for_each(|entry| self.copy_into(&format!("{path}/"), &entry?.path()));
+        }
+        self.add(path, fs::read(source)?);
+        Ok(())
+    }
+
+    /// A short text that changes if any file does.
+    pub fn hash(&self) -> String {
+        let all =
+            self.0.iter().fold(Sha256::new(), |all, (path, content)| all.chain_update(path).chain_update(content));
+        all.finalize().iter().take(8).map(|byte| format!("{byte:02x}")).collect()
+    }
+
+    /// Adds a gzipped copy next to each file, for hosts that serve those.
+    pub fn compress(&mut self) -> Result<()> {
+        let mut copies = Vec::new();
+        for (path, content) in self.0.iter().filter(|(path, _)| !path.ends_with(".png")) {
+            let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
+            encoder.write_all(content)?;
+            copies.push((format!("{path}.gz"), encoder.finish()?));
+        }
+        self.0.extend(copies);
+        Ok(())
+    }
+
+    pub fn write(&self, dist: &Path) -> Result<()> {
+        self.0.iter().try_for_each(|(path, content)| {
+            let file = dist.join(path);
+            fs::create_dir_all(file.parent().unwrap_or(dist))
+                .and_then(|()| fs::write(&file, content))
+                .with_context(|| format!("cannot write {}", file.display()))
+        })
+    }
+}
+
+/// The code of a language, if this path in the site is its catalog.
+pub fn language_of(path: &str) -> Option<&str> {
+    let code = path.strip_prefix("locales/")?.strip_suffix(".ftl")?;
+    code.chars().all(|c| c.is_ascii_alphanumeric() || c == '-').then_some(code)
+}
+
+/// The name under which a file or folder is published.
+pub fn name(path: &Path) -> String {
+    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
+}
+
+pub fn read_text(file: &Path) -> Result<String> {
+    fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))
+}

@@ -1,0 +1,31 @@
+try {
+  const site = window.quorumSite;
+  await site?.painted;
+  const downloads = Promise.all([fetch("WASM"), import("SCRIPT"), import("BOOT")]);
+  site?.startDownloads();
+  const [response, bindings, boot] = await downloads;
+  const steps = boot.default();
+  if (!response.ok) throw new Error(`WASM: the server answered ${response.status}`);
+  // `Content-Length` may be the compressed length, so the build fills in the real ones.
+  const sizes = SIZES, entry = site?.entry, total = sizes.core + (sizes[entry] ?? sizes.home + sizes.lesson + sizes.rest);
+  let current = 0;
+  const progress = () => new TransformStream({
+    async transform(bytes, next) {
+      // On a fast network, everything arrives at once. Taking it in would then block the page.
+      for (let at = 0; at < bytes.length; at += 100_000) {
+        next.enqueue(bytes.subarray(at, at + 100_000));
+        await window.scheduler?.yield?.();
+      }
+      current += bytes.length;
+      steps.onProgress({ current, total });
+      if (current > 0.8 * total) site?.almostLoaded();
+    },
+  });
+  const counted = new Response(response.body.pipeThrough(progress()), { headers: { "Content-Type": "application/wasm" } });
+  window.wasmBindings = bindings;
+  // If the program is split, `crates/tools/split/src/parts.js` reads this.
+  window.quorumParts = { folder: site?.programs, entry, later: site?.settled, started: window.quorumHeadStart, progress };
+  await bindings.default({ module_or_path: counted });
+  steps.onComplete();
+  steps.onSuccess();
+} catch (why) { window.quorumBootFailed(why); }

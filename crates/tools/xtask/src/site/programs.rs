@@ -1,0 +1,201 @@
+//! The site's WebAssembly programs: compiled by cargo, connected to JavaScript by wasm-bindgen, shrunk by wasm-opt.
+
+use super::{
+    page::{Binary, Job},
+    parts,
+};
+use crate::project::{Project, cargo_home};
+use crate::shell;
+use anyhow::{Context, Result};
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+const TARGET: &str = "wasm32-unknown-unknown";
+/// The profile of a release.
+const RELEASE: &str = "wasm-release";
+/// The profile of a release's programs that search.
+const SEARCH: &str = "wasm-search";
+/// The profile of `cargo xtask serve` and of the quick tests.
+const DEVELOP: &str = "wasm-dev";
+/// These passes of wasm-opt gain little and are slow, so only the programs of a first visit get them.
+const SLOW_PASSES: [&str; 6] = [
+    "--dae",
+    "--rse",
+    "--simplify-locals-nostructure",
+    "--vacuum",
+    "--reorder-locals",
+    "--duplicate-function-elimination",
+];
+
+/// Compiles programs with little optimization.
+pub fn compile(project: &Project, programs: &[&Binary]) -> Result<()> {
+    shell::run(&mut cargo_build(project, programs, DEVELOP))
+}
+
+/// The folder that [`develop`] writes to.
+pub fn developed(project: &Project) -> PathBuf {
+    project.target.join("serve")
+}
+
+/// Compiles programs with little optimization, and connects them to JavaScript. Returns their folder.
+pub fn develop(project: &Project, programs: &[&Binary]) -> Result<PathBuf> {
+    compile(project, programs)?;
+    let out = developed(project);
+    let changed_at = |file: PathBuf| fs::metadata(file).and_then(|file| file.modified()).ok();
+    shell::side_by_side(programs, |program| {
+        let linked = changed_at(linked_file(project, program, DEVELOP));
+        if program.files().into_iter().all(|file| changed_at(out.join(file)) > linked) {
+            return Ok(());
+        }
+        shell::run(&mut bind(project, program, DEVELOP, &out))
+    })?;
+    Ok(out)
+}
+
+/// Compiles programs for a release. Returns their folder.
+pub fn release(project: &Project, programs: &[&Binary]) -> Result<PathBuf> {
+    let flags = compiler_flags(std::env::var("RUSTFLAGS").ok(), cargo_home());
+    let profile_of = |program: &Binary| if program.job == Job::Search { SEARCH } else { RELEASE };
+    for profile in [RELEASE, SEARCH] {
+        let own: Vec<&Binary> = programs.iter().copied().filter(|program| profile_of(program) == profile).collect();
+        shell::run(cargo_build(project, &own, profile).env("CARGO_ENCODED_RUSTFLAGS", &flags))?;
+    }
+    let out = project.target.join("programs");
+    shell::side_by_side(programs, |program| {
+        shell::run(&mut bind(project, program, profile_of(program), &out))?;
+        // An earlier build may have split the program.
+        let _removed = parts::files(&program.name).map(|file| fs::remove_file(out.join(file)));
+        let [wasm, named] = ["bg", "named"].map(|end| out.join(format!("{}_{end}.wasm", program.name)));
+        // wasm-opt can't handle relocations.
+        copy_without_sections(&wasm, &named, |name| name == b"linking" || name.starts_with(b"reloc."))?;
+        let mut shrink = wasm_opt(project);
+        let is_split = parts::PROGRAMS.contains(&program.name.as_str());
+        if is_split {
+            shrink.args(SLOW_PASSES);
+        }
+        // This puts similar functions next to each other for gzip. `-Oz` is much slower, and its result is larger after
+        // gzip.
+        shrink.args(["--reorder-functions-by-name", "--debuginfo"]).arg(&named).arg("--output").arg(&named);
+        let shrunk = shell::run(&mut shrink).inspect_err(|why| {
+            eprintln!(
+                "\nwarning: {} is a little larger than it could be, because wasm-opt failed: {why:#}",
+                program.name
+            );
+        });
+        copy_without_sections(if shrunk.is_ok() { &named } else { &wasm }, &wasm, |_| true)?;
+        if is_split { Ok(()) } else { Ok(fs::remove_file(named)?) }
+    })?;
+    Ok(out)
+}
+
+/// npm's wasm-opt is WebAssembly itself. It's faster if Node.js doesn't optimize it while it runs.
+fn wasm_opt(project: &Project) -> Command {
+    let script = project.tools().join("node_modules/binaryen/bin/wasm-opt");
+    if !script.is_file() {
+        return project.command("wasm-opt");
+    }
+    let mut node = project.command("node");
+    node.arg("--liftoff-only").arg(script);
+    node
+}
+
+/// Copies a program without the custom sections whose names are unwanted.
+fn copy_without_sections(from: &Path, to: &Path, is_unwanted: fn(&[u8]) -> bool) -> Result<()> {
+    let kept =
+        without_sections(&fs::read(from)?, is_unwanted).with_context(|| format!("{} is broken", from.display()))?;
+    fs::write(to, kept).with_context(|| format!("cannot write {}", to.display()))
+}
+
+fn without_sections(wasm: &[u8], is_unwanted: fn(&[u8]) -> bool) -> Option<Vec<u8>> {
+    let (header, mut sections) = wasm.split_at_checked(8)?;
+    let mut kept = header.to_vec();
+    while let [id, rest @ ..] = sections {
+        let (content, later) = split_counted(rest)?;
+        if *id != 0 || !is_unwanted(split_counted(content)?.0) {
+            kept.extend(&sections[..sections.len() - later.len()]);
+        }
+        sections = later;
+    }
+    Some(kept)
+}
+
+/// Reads a length in LEB128, which has seven bits per byte. Returns that many bytes, and those after them.
+fn split_counted(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
+    let (digits, rest) = bytes.split_at(bytes.iter().position(|byte| *byte < 0x80)? + 1);
+    rest.split_at_checked(digits.iter().rfold(0, |high, byte| high << 7 | usize::from(byte & 0x7f)))
+}
+
+/// The folder with a release's programs as the linker wrote them.
+pub fn linked(project: &Project) -> PathBuf {
+    project.target.join(TARGET).join(RELEASE)
+}
+
+fn cargo_build(project: &Project, programs: &[&Binary], profile: &str) -> Command {
+    let mut command = project.cargo(&["build", "--target", TARGET, "--profile", profile]);
+    // Cargo chooses features for all named packages together. Naming all of them compiles shared crates only once,
+    // whichever program is built. Only the package that needs clang is left out if possible.
+    let needs_clang = programs.contains(&&Binary::node_engine());
+    for id in quorum_families::ids().chain(needs_clang.then_some("javascript")) {
+        command.arg(format!("--package=quorum-{id}")).arg(format!("--features=quorum-{id}/programs"));
+    }
+    command.arg("--package=quorum-web");
+    for program in programs {
+        command.args(["--bin", &program.name]);
+    }
+    command
+}
+
+fn bind(project: &Project, program: &Binary, profile: &str, out: &Path) -> Command {
+    let mut command = project.command("wasm-bindgen");
+    // A worker loads its program with `importScripts`, which doesn't know modules.
+    let target = if program.is_page() { "web" } else { "no-modules" };
+    command.args(["--target", target, "--no-typescript", "--out-name", &program.name, "--out-dir"]).arg(out);
+    command.arg(linked_file(project, program, profile));
+    command
+}
+
+fn linked_file(project: &Project, program: &Binary, profile: &str) -> PathBuf {
+    project.target.join(TARGET).join(profile).join(&program.name).with_extension("wasm")
+}
+
+/// Returns the caller's compiler flags and ours, encoded for `CARGO_ENCODED_RUSTFLAGS` so that they can contain spaces.
+fn compiler_flags(given: Option<String>, cargo_home: Option<PathBuf>) -> String {
+    let mut flags: Vec<String> = given.iter().flat_map(|flags| flags.split_whitespace()).map(str::to_string).collect();
+    // Panics name their source files, and the site shouldn't contain the names of the builder's folders.
+    flags.extend(cargo_home.map(|home| format!("--remap-path-prefix={}=cargo", home.display())));
+    // `crates/tools/split` has to know which numbers are addresses.
+    flags.push("-Clink-arg=--emit-relocs".to_owned());
+    flags.join("\x1f")
+}
+
+/// Returns the script that loads the page's program from the folder at `url`, and shows the progress.
+pub fn loader(url: &str, out: &Path, program: &Binary) -> Result<String> {
+    let file = out.join(format!("{}_bg.wasm", program.name));
+    let size = fs::metadata(&file).with_context(|| format!("cannot read {}", file.display()))?.len();
+    let [home, lesson, rest] =
+        parts::files(&program.name).map(|file| fs::metadata(out.join(file)).map_or(0, |part| part.len()));
+    let boot = program.initializer.as_deref().and_then(Path::file_name);
+    let boot = boot.context("the page's program has no data-initializer")?;
+    let code = include_str!("loader.js")
+        .replace("SCRIPT", &format!("{url}{}.js", program.name))
+        .replace("WASM", &format!("{url}{}_bg.wasm", program.name))
+        .replace("BOOT", &format!("{url}{}", boot.display()))
+        .replace("SIZES", &format!("{{ core: {size}, home: {home}, lesson: {lesson}, rest: {rest} }}"));
+    Ok(format!("<script type=\"module\">{code}</script>"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn build_paths_are_remapped_and_existing_flags_are_kept() {
+        let flags = compiler_flags(Some(" -C  debuginfo=0".to_string()), Some("/home/a b/.cargo".into()));
+        assert_eq!(
+            flags,
+            "-C\x1fdebuginfo=0\x1f--remap-path-prefix=/home/a b/.cargo=cargo\x1f-Clink-arg=--emit-relocs"
+        );
+        assert_eq!(compiler_flags(None, None), "-Clink-arg=--emit-relocs");
+    }
+}

@@ -1,0 +1,115 @@
+//! Tests of every source file, for rules that no compiler checks.
+
+mod import_circles;
+
+use crate::project::Project;
+use std::path::{Path, PathBuf};
+
+/// The maximum number of lines in a file. A longer one usually contains more than one idea.
+const MAX_LINES: usize = 600;
+
+/// Returns the project's files whose names end with one of `ends`, with their text.
+fn sources(ends: &[&str]) -> Vec<(PathBuf, String)> {
+    let root = Project::read().expect("the workspace can be read").root;
+    let mut found = Vec::new();
+    let mut folders: Vec<_> = ["crates", "tests", "www", "lessons"].iter().map(|folder| root.join(folder)).collect();
+    while let Some(folder) = folders.pop() {
+        for entry in std::fs::read_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display())) {
+            let path = entry.expect("a folder can be listed").path();
+            if path.is_dir() {
+                folders.push(path);
+            } else if ends.iter().any(|end| path.to_string_lossy().ends_with(end)) {
+                let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+                found.push((path.strip_prefix(&root).unwrap_or(&path).to_path_buf(), text));
+            }
+        }
+    }
+    assert!(!found.is_empty(), "no file ends with {ends:?}: these rules look in the wrong place");
+    found
+}
+
+#[track_caller]
+fn assert_none(broken: Vec<String>, rule: &str) {
+    assert!(broken.is_empty(), "{rule}:\n{}", broken.join("\n"));
+}
+
+fn name(path: &Path) -> String {
+    path.display().to_string()
+}
+
+#[test]
+fn files_are_short() {
+    let long = sources(&[".rs"]).into_iter().map(|(path, text)| (path, text.lines().count()));
+    let long = long.filter(|(_, lines)| *lines > MAX_LINES);
+    assert_none(
+        long.map(|(path, lines)| format!("{}: {lines} lines", name(&path))).collect(),
+        "split by idea what is longer than 600 lines",
+    );
+}
+
+#[test]
+fn modules_say_what_they_are() {
+    let silent = sources(&[".rs"]).into_iter().filter(|(_, text)| !text.starts_with("//!"));
+    assert_none(silent.map(|(path, _)| name(&path)).collect(), "begin a module with a //! line that says what it is");
+}
+
+#[test]
+fn clippy_sees_the_code_that_differs_in_wasm() {
+    let is_checked = |path: &Path| {
+        let mut folders =
+            crate::test::PACKAGES_WITH_CFG.iter().map(|name| name.replace("quorum-", "crates/protocols/"));
+        !path.iter().any(|part| part == "src")
+            || path.starts_with("tests")
+            || folders.any(|folder| path.starts_with(folder))
+    };
+    let differs = |text: &str| {
+        text.lines()
+            .any(|line| line.trim_start().starts_with('#') && line.contains("cfg(target") && line.contains("\"wasm"))
+    };
+    let missed = sources(&[".rs"]).into_iter().filter(|(path, text)| differs(text) && !is_checked(path));
+    assert_none(missed.map(|(path, _)| name(&path)).collect(), "add the package to PACKAGES_WITH_CFG in test.rs");
+}
+
+#[test]
+fn the_core_and_the_page_depend_on_no_protocol() {
+    let manifests = sources(&["Cargo.toml"]);
+    let package = |text: &str| text.split('"').nth(1).expect("a package starts with its name").to_owned();
+    let above_core = manifests
+        .iter()
+        .filter(|(path, _)| path.starts_with("crates/protocols") || path.starts_with("crates/apps/library"));
+    let above_core: Vec<String> = above_core.map(|(_, text)| package(text)).collect();
+    let mut wrong = Vec::new();
+    for (path, text) in &manifests {
+        let is_core = path.starts_with("crates/core");
+        if !is_core
+            && !["web", "pages", "protocol-list"].iter().any(|app| path.starts_with(format!("crates/apps/{app}")))
+        {
+            continue;
+        }
+        // The page's unit tests run Raft.
+        let lines = text.lines().take_while(|line| is_core || *line != "[dev-dependencies]");
+        let named = lines
+            .filter_map(|line| line.split(['.', ' ']).next())
+            .filter(|name| above_core.iter().any(|above| above == name));
+        wrong.extend(named.map(|named| format!("{}: {named}", name(path))));
+    }
+    assert_none(wrong, "only the command line and the tests link protocols");
+}
+
+#[test]
+fn families_have_no_unit_tests() {
+    let is_in_family =
+        |path: &Path| quorum_families::ids().any(|id| path.starts_with(format!("crates/protocols/{id}/src")));
+    let skipped = sources(&[".rs"]).into_iter().filter(|(path, text)| is_in_family(path) && text.contains("#[test]"));
+    assert_none(
+        skipped.map(|(path, _)| name(&path)).collect(),
+        "these would never run. Move them to the family's tests/",
+    );
+}
+
+#[test]
+fn the_page_loads_nothing_from_elsewhere() {
+    let loads = ["src=\"http", "src=\"//", "@import url(http", "url(http", "rel=\"stylesheet\" href=\"http"];
+    let foreign = sources(&[".html", ".css"]).into_iter().filter(|(_, text)| loads.iter().any(|l| text.contains(l)));
+    assert_none(foreign.map(|(path, _)| name(&path)).collect(), "the site works without any other host");
+}

@@ -1,0 +1,205 @@
+//! Finds the tools that a command needs, and installs those that are missing. It prints what it does.
+
+use crate::install::{apt_install, can_apt, have, installing};
+use crate::pins::{self, Pin};
+use crate::project::{Project, installed_version};
+use crate::{browser, clang, shell};
+use anyhow::{Context, Result, bail};
+use std::path::{Path, PathBuf};
+
+const WASM: &str = "wasm32-unknown-unknown";
+const GET_RUST: &str = "get rustup at https://rustup.rs, then run `rustup update stable`";
+
+/// Installs what compiling the page needs: Rust's wasm target, and the page's dependencies.
+pub fn for_compiling(project: &Project) -> Result<()> {
+    rust()?;
+    wasm_target(project)?;
+    fetch(project)
+}
+
+/// Installs wasm-bindgen, which connects compiled programs to JavaScript.
+pub fn wasm_bindgen(project: &Project) -> Result<()> {
+    cargo_tool(project, &pins::WASM_BINDGEN)
+}
+
+/// Installs what a release build needs: the same, wasm-bindgen, and wasm-opt if that's possible.
+pub fn for_builds(project: &Project) -> Result<()> {
+    for_compiling(project)?;
+    wasm_bindgen(project)?;
+    if let Err(why) = wasm_opt(project) {
+        eprintln!("\nwarning: without wasm-opt, the site is a little larger: {why:#}");
+    }
+    Ok(())
+}
+
+/// Installs what all checks need.
+pub fn for_tests(project: &Project) -> Result<()> {
+    for_lints(project)?;
+    for_site_tests(project)
+}
+
+/// Installs rustfmt, clippy, and what compiling needs.
+pub fn for_lints(project: &Project) -> Result<()> {
+    for_compiling(project)?;
+    components(project)
+}
+
+/// Installs what else it takes to build and test the site: wasm-bindgen, wasm-opt, axe-core, clang, and Chromium with its driver.
+pub fn for_site_tests(project: &Project) -> Result<()> {
+    wasm_bindgen(project)?;
+    wasm_opt(project)?;
+    axe(project)?;
+    clang::install(project)?;
+    browser::find_or_install(project)?.print_versions();
+    Ok(())
+}
+
+/// Installs Trunk, for people who prefer it to `cargo xtask serve`.
+pub fn trunk(project: &Project) -> Result<()> {
+    cargo_tool(project, &pins::TRUNK)
+}
+
+fn rust() -> Result<()> {
+    let found = shell::version(&mut std::process::Command::new("rustc"));
+    let found = found.with_context(|| format!("rustc is missing: {GET_RUST}"))?;
+    if found < pins::RUST {
+        bail!("this is Rust {found} and the project needs {} or later: {GET_RUST}", pins::RUST);
+    }
+    have("Rust", &found);
+    Ok(())
+}
+
+fn components(project: &Project) -> Result<()> {
+    for (component, cargo_command) in [("rustfmt", "fmt"), ("clippy", "clippy")] {
+        if let Some(found) = shell::version(&mut project.cargo(&[cargo_command])) {
+            have(component, &found);
+            continue;
+        }
+        let why = "the checks use it";
+        installing(component, "of this toolchain", why, "a few seconds", || {
+            rustup(project, &["component", "add", component])
+        })?;
+    }
+    Ok(())
+}
+
+fn wasm_target(project: &Project) -> Result<()> {
+    // Ask rustc, because a toolchain from a Linux distribution has no rustup.
+    let mut ask = project.command("rustc");
+    ask.args(["--print", "target-libdir", "--target", WASM]);
+    if shell::stdout(&mut ask).is_some_and(|folder| Path::new(folder.trim()).is_dir()) {
+        have("target", &WASM);
+        return Ok(());
+    }
+    let why = "it is what the browser runs";
+    installing(&format!("target {WASM}"), "of this toolchain", why, "half a minute", || {
+        rustup(project, &["target", "add", WASM])
+    })
+}
+
+fn rustup(project: &Project, args: &[&str]) -> Result<()> {
+    let hint = || format!("rustup could not do it; if there is no rustup, {GET_RUST}");
+    shell::run(project.command("rustup").args(args)).with_context(hint)
+}
+
+/// Installs a program with cargo, at the pinned version.
+pub fn cargo_tool(project: &Project, pin: &Pin) -> Result<()> {
+    let found = installed_version(project, pin.program);
+    if found.is_some_and(|found| found.to_string() == pin.version) {
+        have(pin.program, &pin.version);
+        return Ok(());
+    }
+    if let Some(found) = found {
+        eprintln!("{} is {found}; this project needs {} and replaces it", pin.program, pin.version);
+    }
+    let time = format!("about {} minutes on two cores", pin.minutes);
+    let package = format!("{}@{}", pin.package, pin.version);
+    installing(pin.program, pin.version, pin.why, &time, || {
+        // `--force` replaces other versions. `--locked` is needed because the newest dependencies may not compile.
+        let mut install = project.cargo(&["install", "--locked", "--force", &package]);
+        install.args(pin.options);
+        // These tools only run for seconds a day, so fully optimizing them would take longer than it saves.
+        install.env("CARGO_PROFILE_RELEASE_LTO", "off").env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16");
+        install.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");
+        for name in pin.optimized {
+            install.arg("--config").arg(format!("profile.release.package.{name}.opt-level=1"));
+        }
+        shell::run(&mut install)
+    })?;
+    let found = installed_version(project, pin.program);
+    if found.is_none_or(|found| found.to_string() != pin.version) {
+        let found = found.map_or_else(|| "missing".to_string(), |found| found.to_string());
+        bail!("installed {package}, yet `{} --version` is {found}", pin.program);
+    }
+    Ok(())
+}
+
+fn wasm_opt(project: &Project) -> Result<()> {
+    let wanted = crate::version::Version::find_in(pins::BINARYEN);
+    if wanted.is_some() && installed_version(project, "wasm-opt") == wanted {
+        have("wasm-opt", &pins::BINARYEN);
+        return Ok(());
+    }
+    let why = "it makes the compiled page smaller";
+    npm_package(project, "binaryen", pins::BINARYEN, why, &project.tools())?;
+    if installed_version(project, "wasm-opt") != wanted {
+        bail!("npm installed binaryen {}, yet `wasm-opt --version` says otherwise", pins::BINARYEN);
+    }
+    Ok(())
+}
+
+/// Installs axe-core. Returns the path of its script, which the browser tests run in the page.
+pub fn axe(project: &Project) -> Result<PathBuf> {
+    Ok(npm_tool(project, "axe", "axe-core", pins::AXE, "it checks the page’s accessibility")?.join("axe.min.js"))
+}
+
+/// Installs Lighthouse, and returns the folder of its package.
+pub fn lighthouse(project: &Project) -> Result<PathBuf> {
+    npm_tool(project, "lighthouse", "lighthouse", pins::LIGHTHOUSE, "it measures how fast the page loads")
+}
+
+/// Each tool has its own folder, because npm removes other packages from the folder that it installs into.
+fn npm_tool(project: &Project, folder: &str, name: &str, version: &str, why: &str) -> Result<PathBuf> {
+    let folder = project.tools().join(folder);
+    let package = folder.join("node_modules").join(name);
+    let manifest = std::fs::read_to_string(package.join("package.json")).unwrap_or_default();
+    if manifest.contains(&format!("\"version\": \"{version}\"")) {
+        have(name, &version);
+    } else {
+        npm_package(project, name, version, why, &folder)?;
+    }
+    Ok(package)
+}
+
+/// Installs an npm package into a folder. If npm is missing, installs it first.
+fn npm_package(project: &Project, name: &str, version: &str, why: &str, folder: &Path) -> Result<()> {
+    npm(project)?;
+    installing(name, version, why, "a few seconds", || {
+        std::fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
+        let mut command = project.command("npm");
+        command.args(["install", "--no-save", "--no-audit", "--no-fund", "--prefix"]).arg(folder);
+        shell::run(command.arg(format!("{name}@{version}")))
+    })
+}
+
+fn npm(project: &Project) -> Result<()> {
+    if let Some(found) = installed_version(project, "npm") {
+        have("npm", &found);
+        return Ok(());
+    }
+    let packages = ["nodejs", "npm"];
+    if !can_apt() {
+        bail!(
+            "npm is missing, and wasm-opt and axe-core come from it: install Node.js from https://nodejs.org and try again"
+        );
+    }
+    installing("Node.js and npm", "of this system", "wasm-opt and axe-core come from npm", "a minute", || {
+        apt_install(project, &packages)
+    })
+}
+
+/// Downloads the crates in `Cargo.lock`, so that later builds work offline.
+fn fetch(project: &Project) -> Result<()> {
+    shell::run(&mut project.cargo(&["fetch", "--quiet"]))
+        .context("the crates that this project uses could not be downloaded")
+}
