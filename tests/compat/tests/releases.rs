@@ -21,6 +21,15 @@ fn recordings_and_links_replay_the_same() {
     assert_unchanged(|check| matches!(check, Check::Replay(_) | Check::ReplayEvents(_)));
 }
 
+/// In this run, version 1 forgets c1's newest answer, and starts the same transfer again when c1 repeats its request.
+#[test]
+fn a_run_with_a_corrected_mistake_is_reported_to_differ() {
+    let output = Release::new("f46fea22").quorum(&["replay", "runs/two-phase-commit-mistake.json"]);
+    assert_eq!(output.status.code(), Some(1));
+    let report = String::from_utf8_lossy(&output.stdout);
+    assert!(report.contains("fire n1 votes"), "the events before the mistake still match: {report}");
+}
+
 #[test]
 fn commands_keep_their_flags() {
     assert_unchanged(|check| matches!(check, Check::Flags { .. }));

@@ -6,7 +6,7 @@ use std::{
 };
 
 use anyhow::Result;
-use quorum_scene::i18n::{Entry, english, entries, languages, say};
+use quorum_scene::i18n::{Entry, english, entries, languages, say, with_current_names};
 
 use crate::{Outcome, sources};
 
@@ -50,7 +50,7 @@ fn english_entries() -> BTreeMap<String, Entry> {
 /// Returns how many English messages `text` translates, and its problems with their line numbers, in order.
 fn problems(text: &str) -> (usize, Vec<(u32, String)>) {
     let english = english_entries();
-    let (translated, broken) = entries(text);
+    let (translated, broken) = entries(&with_current_names(text));
     let mut problems: Vec<(u32, String)> = broken.iter().map(|broken| (broken.line, say(&broken.why))).collect();
     let mut seen = BTreeSet::new();
     for Entry { id, line, args, wrong } in &translated {

@@ -1,10 +1,10 @@
 //! What the lab needs from a protocol besides its state machine: settings, views, text, searches and buggy variants.
 
-use core::ops::RangeInclusive;
+use core::{hash::Hash, ops::RangeInclusive};
 
 use crate::{
     BadChoice, Choice, Kinds, Members, Monitor, NodeId, Options, Protocol, ProtocolCondition, SearchPlan, Setting,
-    Spec, Text, TraceEvent, World,
+    Spec, StableHasher, Text, TraceEvent, World,
     inspect::{
         self, Arrangement, Board, Chart, ChartInfo, Face, Field, LanesInfo, Look, Ring, Slot, Stroke, StrokeKind, Tally,
     },
@@ -36,7 +36,7 @@ pub trait LabProtocol: Spec + Inspect {
     /// Its ID, such as `raft`. The text catalog has its name (`raft`) and its mutants' names (`raft-mutant-{id}`).
     const ID: &'static str;
     /// The protocol's version. It has to change whenever the same seed and actions give a different run. Recordings
-    /// store it.
+    /// store it. A new version doesn't change the runs that the change doesn't reach, so their recordings still replay.
     const VERSION: u32 = 1;
     /// Whether its servers run a learner's [`Program`](crate::Program).
     const RUNS_PROGRAMS: bool = false;
@@ -62,6 +62,16 @@ pub trait LabProtocol: Spec + Inspect {
 
     /// Its English text in Fluent syntax: `include_str!("locales/en.ftl")`. The Chinese text is next to it.
     const ENGLISH: &'static str;
+    /// Earlier names in its text, which translations and lessons can still use: `include_str!("locales/renamed.txt")`.
+    /// Each line has one of these forms:
+    ///
+    /// ```text
+    /// old-id -> new-id
+    /// old-id -> new-id, $old-argument -> $new-argument
+    /// old-id -> (removed)
+    /// "Old English name in the legend" -> id
+    /// ```
+    const RENAMED: &'static str = "";
 
     /// The protocol's own conditions for lessons, besides the general ones ([`crate::Condition`]).
     type Predicate: ProtocolCondition<Self>;
@@ -98,6 +108,17 @@ pub trait LabProtocol: Spec + Inspect {
             (mutant.change)(&mut config);
         }
         Ok(config)
+    }
+
+    /// Hashes a request as an earlier [`VERSION`](Self::VERSION) did. A recording's marks depend on these hashes. If you
+    /// change the type of requests, other than by adding a variant at its end, increase the version and override this.
+    fn hash_request(_version: u32, request: &Self::Request, hasher: &mut StableHasher) {
+        request.hash(hasher);
+    }
+
+    /// Like [`LabProtocol::hash_request`], for timers.
+    fn hash_timer(_version: u32, timer: &Self::Timer, hasher: &mut StableHasher) {
+        timer.hash(hasher);
     }
 
     /// By how many millionths a correct clock can be fast or slow, if this configuration relies on such a bound. Sweeps

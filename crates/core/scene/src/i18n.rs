@@ -15,11 +15,13 @@ use quorum_kernel::{Arg, Text};
 mod audit;
 mod catalog;
 mod language;
+mod renamed;
 mod style;
 
 pub use audit::{BYTES_MAX, CatalogError, Entry, entries};
 pub use catalog::Catalog;
 pub use language::{Direction, ENGLISH, Language, languages, pick};
+pub use renamed::{LinkedRenames, add_renames, earlier_legend_names, with_current_names};
 use style::{STYLE, Style};
 
 thread_local! {

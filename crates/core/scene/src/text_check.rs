@@ -5,7 +5,7 @@ use quorum_lesson_core::{Bundle, Glossary, Lesson, prose::Prose};
 
 use crate::{
     Listing,
-    i18n::{ENGLISH, say, say_in_english},
+    i18n::{ENGLISH, earlier_legend_names, say, say_in_english},
 };
 
 /// Returns the problems in a lesson's text, in every language, as `FILE: line N: PROBLEM`. `listing` finds a protocol by
@@ -26,7 +26,10 @@ pub fn check_texts(bundle: &Bundle, glossary: &Glossary, listing: fn(&str) -> Op
                 problems.extend(english.iter().flat_map(|english| prose.check_translation(english)));
                 if let Some(lesson) = &lesson {
                     problems.extend(prose.check(&lesson.words()));
-                    problems.extend(prose.check_kinds(&message_kinds(lesson, listing)));
+                    let legend = legend(lesson, listing);
+                    let names: Vec<String> = legend.iter().map(say_in_english).collect();
+                    let earlier: Vec<String> = legend.iter().flat_map(earlier_legend_names).collect();
+                    problems.extend(prose.check_kinds_allowing(&names, &earlier));
                 }
                 problems
             }
@@ -39,13 +42,9 @@ pub fn check_texts(bundle: &Bundle, glossary: &Glossary, listing: fn(&str) -> Op
     all
 }
 
-/// The names of all message kinds in a lesson, as the legends show them.
-fn message_kinds(lesson: &Lesson, listing: fn(&str) -> Option<Listing>) -> Vec<String> {
+/// The names of all message kinds in a lesson's legends.
+fn legend(lesson: &Lesson, listing: fn(&str) -> Option<Listing>) -> Vec<Text> {
     let comparison = lesson.comparisons.iter().map(|other| &other.protocol);
     let protocols = core::iter::once(&lesson.scenario.protocol).chain(comparison);
-    protocols
-        .filter_map(|id| listing(id))
-        .flat_map(|listing| listing.legend)
-        .map(|name| say_in_english(&name))
-        .collect()
+    protocols.filter_map(|id| listing(id)).flat_map(|listing| listing.legend).collect()
 }

@@ -54,6 +54,11 @@ impl<'a, P: LabProtocol> From<&'a Event<P>> for AnyEvent<'a> {
 pub trait AnyHistory {
     /// The version of the protocol's engine.
     fn version(&self) -> u32;
+    /// The digest of the events up to the cursor, as this version of the protocol computed it. `before` is that digest
+    /// one event earlier.
+    fn chain_in_version(&self, _version: u32, _before: u64) -> u64 {
+        self.run().chain()
+    }
     /// Checks that a text is one of the protocol's actions.
     fn parse(&self, text: &str) -> Result<Label, NotALabel>;
     /// Replaces this history with an empty one.
@@ -131,6 +136,17 @@ impl<P: LabProtocol> AnyRun for Run<P> {
 impl<P: LabProtocol> AnyHistory for History<P> {
     fn version(&self) -> u32 {
         P::VERSION
+    }
+
+    fn chain_in_version(&self, version: u32, before: u64) -> u64 {
+        // The first condition keeps this code out of protocols that have only one version.
+        if P::VERSION > 1
+            && version < P::VERSION
+            && let Some(event) = Self::event(self, self.branch(), self.index())
+        {
+            return crate::earlier_versions::chain(version, before, event);
+        }
+        Self::run(self).chain()
     }
 
     fn parse(&self, text: &str) -> Result<Label, NotALabel> {

@@ -8,6 +8,7 @@ mod causes;
 mod counterfactual;
 pub mod draw;
 mod due;
+mod earlier_versions;
 mod found;
 mod history;
 mod in_transit;

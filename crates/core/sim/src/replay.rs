@@ -102,10 +102,11 @@ impl Recording {
         let (mut agreed, mut actions) = (0, actions.into_iter().peekable());
         // Format 1 had another kind of digest, which can't be compared.
         let mut marks = if self.format == 1 { &[][..] } else { &self.marks[..] }.iter().peekable();
+        let mut chain = history.run().chain();
         loop {
             let here = history.index();
             while let Some((_, mark)) = marks.next_if(|(at, _)| *at <= here) {
-                if !hex(history.run().chain()).starts_with(mark.as_str()) {
+                if !hex(chain).starts_with(mark.as_str()) {
                     return Err(Departure { agreed, departed: here, why: DepartureReason::DifferentEvents });
                 }
                 agreed = here;
@@ -118,6 +119,7 @@ impl Recording {
                 None => forward(history),
             };
             next.map_err(|why| Departure { agreed, departed: here + 1, why })?;
+            chain = history.chain_in_version(self.engine, chain);
         }
     }
 

@@ -22,6 +22,8 @@ pub fn check<F: Family>() {
         protocols.iter().flat_map(Listing::texts).map(|text| message(&all, &text.id)).collect();
     english.sort();
     english.dedup();
-    let json = serde_json::to_string_pretty(&FamilyListing { protocols, english }).expect("plain data");
+    let renamed = F::renamed().into_iter().flat_map(str::lines).filter(|line| line.contains(" -> "));
+    let renamed = renamed.map(str::to_owned).collect();
+    let json = serde_json::to_string_pretty(&FamilyListing { protocols, english, renamed }).expect("plain data");
     crate::files::check_golden("protocols.json", &(json + "\n"), "UPDATE_GOLDENFILES");
 }

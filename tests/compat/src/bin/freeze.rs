@@ -6,7 +6,7 @@ use quorum_compat::{Case, Check, Release};
 use quorum_kernel::LabProtocol;
 use quorum_lesson::{HandIn, Lesson, Move, SavedProgress, StepTask, StepWork, task_digest};
 use quorum_protocols::{IDS, Visitor, visit};
-use quorum_scene::{Command, Lab, LessonSource, Reply, families, i18n};
+use quorum_scene::{Command, Engine, LessonSource, Reply, families, i18n};
 use quorum_sim::{Scenario, link::pack};
 use serde_json::{Value, json};
 
@@ -210,8 +210,8 @@ impl Freezer {
         let lesson = Lesson::parse(&json).expect("a valid lesson");
         let mut work = HandIn { name: name.to_owned(), ..HandIn::new(LESSON) };
         let seed = lesson.has_student_seeds().then(|| work.seed());
-        let mut lab = Lab::of::<families::Raft>();
-        let mut send = |command| lab.handle(command).expect("the engine accepts it");
+        let mut engine = Engine::of::<families::Raft>();
+        let mut send = |command| engine.handle(command).expect("the engine accepts it");
         send(Command::OpenLesson(LessonSource { seed, ..LessonSource::new(LESSON, &json) }));
         for (index, step) in lesson.steps.iter().enumerate() {
             let mut new = StepWork { done: true, hint: !solves, ..StepWork::default() };

@@ -29,6 +29,7 @@ pub mod i18n {
     }
 
     inventory::submit!(LinkedEnglish(protocols_english));
+    inventory::submit!(LinkedRenames(All::renamed));
 }
 
 /// All protocols, in the order of the list of families.

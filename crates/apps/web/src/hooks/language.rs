@@ -126,6 +126,7 @@ async fn load_language(language: Language, dispatch: &UseReducerDispatcher<Langu
     match text {
         _ if CHOICES.get() != turn => {}
         Ok(text) => {
+            quorum_protocol_list::load_renames();
             let (catalog, broken) = Catalog::read(&language.code, language.dir, &[&text]);
             let problem = broken.first().map(|first| {
                 let text = Text::new("words-broken").with("file", file).with("line", first.line);

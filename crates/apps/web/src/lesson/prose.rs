@@ -4,7 +4,7 @@ use quorum_kernel::NodeId;
 use quorum_lesson_core::prose::{Block, Inline, names_kind};
 use quorum_scene_core::{
     LegendItem,
-    i18n::{say, say_in_english},
+    i18n::{earlier_legend_names, say, say_in_english},
 };
 use yew::{Callback, Html, classes, html};
 
@@ -102,16 +102,27 @@ impl ProseRenderer {
     /// Draws a message kind with its shape and color from the legend. `Vote` is the first entry that starts with this
     /// word in English, such as “Vote, granted”. A whole name is translated like in the legend.
     fn kind(&self, kind: &str) -> Html {
-        match self.legend.iter().find(|item| names_kind(kind, &say_in_english(&item.words))) {
+        match legend_item(&self.legend, kind) {
             None => html! { <span class="kind">{ kind.to_owned() }</span> },
-            Some(item) => html! {
+            Some((item, is_whole_name)) => html! {
                 <span class={classes!("kind", "tone-ink", tone_class(item.look.tone))}>
                     { draw_glyph(item.look) }
-                    { if say_in_english(&item.words) == kind { say(&item.words) } else { kind.to_owned() } }
+                    { if is_whole_name { say(&item.words) } else { kind.to_owned() } }
                 </span>
             },
         }
     }
+}
+
+/// The legend's item that `{{kind}}` refers to, and whether `kind` is its whole name. Earlier names count too.
+fn legend_item<'a>(legend: &'a [LegendItem], kind: &str) -> Option<(&'a LegendItem, bool)> {
+    let named = |item, name: &str| names_kind(kind, name).then_some((item, name == kind));
+    let earlier = |item: &'a LegendItem| {
+        quorum_protocol_list::load_renames();
+        earlier_legend_names(&item.words).iter().find_map(|name| named(item, name))
+    };
+    let current = legend.iter().find_map(|item| named(item, &say_in_english(&item.words)));
+    current.or_else(|| legend.iter().find_map(earlier))
 }
 
 /// A part of a line.
@@ -169,6 +180,20 @@ fn term(id: &str, text: &str) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_message_is_found_by_its_current_name_and_by_earlier_ones() {
+        use quorum_kernel::inspect::{Glyph, Look, Tone};
+
+        let look = Look { glyph: Glyph::SquareLines, tone: Tone::Lead };
+        let words = quorum_protocol_list::listing("zab").expect("it's listed").legend;
+        let legend: Vec<LegendItem> = words.into_iter().map(|words| LegendItem { look, words }).collect();
+        let find = |kind| legend_item(&legend, kind).map(|(item, is_whole)| (item.words.id.as_str(), is_whole));
+        assert_eq!(find("Notification"), Some(("zab-look-notification", false)));
+        assert_eq!(find("Notification, of one that looks"), Some(("zab-look-notification", true)));
+        assert_eq!(find("Notification, of one that follows"), Some(("zab-look-settled", false)));
+        assert_eq!(find("Rumor"), None);
+    }
 
     #[test]
     fn a_line_does_not_break_between_a_name_and_what_touches_it() {

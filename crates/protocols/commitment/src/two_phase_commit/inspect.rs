@@ -1,10 +1,11 @@
 //! How two-phase commit is shown: nodes, notes and tallies.
 
-use core::ops::RangeInclusive;
+use core::{hash::Hash, ops::RangeInclusive};
 
 use quorum_common::{client, session::Call};
 use quorum_kernel::{
-    BadChoice, Choice, Inspect, LabProtocol, Members, Mutant, NodeId, SearchPlan, Setting, Text, TraceEvent, World,
+    BadChoice, Choice, Inspect, LabProtocol, Members, Mutant, NodeId, SearchPlan, Setting, StableHasher, Text,
+    TraceEvent, World,
     inspect::{Arrangement, Board, Face, Icon, LaneOwners, LanesInfo, Stroke, Tally, Tone},
     text,
 };
@@ -20,6 +21,7 @@ impl LabProtocol for TwoPhaseCommit {
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
     const SETTINGS: &'static [Setting] = config::SETTINGS;
     const ENGLISH: &'static str = include_str!("locales/en.ftl");
+    const RENAMED: &'static str = include_str!("locales/renamed.txt");
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
     // The smallest cluster has a coordinator and the two participants of a transfer.
@@ -30,6 +32,14 @@ impl LabProtocol for TwoPhaseCommit {
 
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
         Config::correct(choice)
+    }
+
+    fn hash_request(version: u32, request: &Request, hasher: &mut StableHasher) {
+        match request {
+            // In version 1, every request is a transfer, and has that type.
+            Request::Transfer(transfer) if version == 1 => transfer.hash(hasher),
+            _ => request.hash(hasher),
+        }
     }
 
     fn answers(state: &State) -> Option<u32> {

@@ -19,6 +19,7 @@ impl<K: Deployment> LabProtocol for Lock<K> {
     const MUTANTS: &'static [Mutant<Config>] = K::MUTANTS;
     const SETTINGS: &'static [Setting] = K::SETTINGS;
     const ENGLISH: &'static str = K::ENGLISH;
+    const RENAMED: &'static str = include_str!("locales/renamed.txt");
     const SEARCH: SearchPlan = K::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(K::OUTSIDE_FAULT_MODEL);
     const SERVERS: RangeInclusive<u8> = K::SERVERS;

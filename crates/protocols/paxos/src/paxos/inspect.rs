@@ -18,6 +18,7 @@ impl LabProtocol for Paxos {
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
     const SETTINGS: &'static [Setting] = config::SETTINGS;
     const ENGLISH: &'static str = include_str!("locales/en.ftl");
+    const RENAMED: &'static str = include_str!("locales/renamed.txt");
     const SEARCH: SearchPlan = searches::TWO;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
     const DEFAULT_SIZE: Members = Members { servers: 3, clients: 3 };

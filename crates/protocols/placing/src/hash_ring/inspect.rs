@@ -24,6 +24,7 @@ impl LabProtocol for HashRing {
     const SETTINGS: &'static [Setting] = config::SETTINGS;
     const NAMED: &'static [(&'static str, &'static [&'static str])] = config::NAMED;
     const ENGLISH: &'static str = include_str!("locales/en.ftl");
+    const RENAMED: &'static str = include_str!("locales/renamed.txt");
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
     // The smallest cluster has the coordinator, a member, and a server that can join.

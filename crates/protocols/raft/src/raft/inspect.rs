@@ -22,6 +22,7 @@ impl LabProtocol for Raft {
     const ID: &'static str = "raft";
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
     const ENGLISH: &'static str = include_str!("locales/en.ftl");
+    const RENAMED: &'static str = include_str!("locales/renamed.txt");
     const SEARCH: SearchPlan = searches::FIRES_AND_CRASH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
     const DEFAULT_SIZE: Members = Members { servers: 5, clients: 1 };

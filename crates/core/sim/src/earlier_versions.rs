@@ -1,0 +1,39 @@
+//! Digests of events as an earlier version of a protocol computed them.
+//!
+//! A recording's marks are digests of its actions. If a protocol changes the type of its requests or timers, the same
+//! action has another hash, although the run is the same. A replay therefore hashes like the recording's version.
+
+use core::hash::{Hash, Hasher};
+
+use quorum_kernel::{LabProtocol, StableHasher};
+
+use crate::{Event, LabeledAction};
+
+/// Extends the digest of the events before this one, like [`Run::chain`](crate::Run::chain) did in `version`.
+pub(crate) fn chain<P: LabProtocol>(version: u32, before: u64, event: &Event<P>) -> u64 {
+    let mut hasher = StableHasher::default();
+    (before, event.at).hash(&mut hasher);
+    hash_action(version, &event.action, &mut hasher);
+    hasher.finish()
+}
+
+/// The same as the derived `Hash`, except for requests and timers.
+fn hash_action<P: LabProtocol>(version: u32, action: &LabeledAction<P>, hasher: &mut StableHasher) {
+    let variant = core::mem::discriminant(action);
+    match action {
+        LabeledAction::Invoke { client, request } => {
+            (variant, client).hash(hasher);
+            P::hash_request(version, request, hasher);
+        }
+        LabeledAction::Fire { node, timer } => {
+            (variant, node).hash(hasher);
+            P::hash_timer(version, timer, hasher);
+        }
+        LabeledAction::CrashDuring { step, after, keep } => {
+            variant.hash(hasher);
+            hash_action(version, step, hasher);
+            (after, keep).hash(hasher);
+        }
+        other => other.hash(hasher),
+    }
+}
