@@ -245,7 +245,8 @@ impl Freezer {
     }
 
     fn translation(&mut self) {
-        self.copy("www/locales/zh.ftl", "zh.ftl");
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        self.write("zh.ftl", &quorum_families::catalog(&root, "zh").expect("the translation can be read"));
         let entries = i18n::entries(&self.release.read("zh.ftl")).0.into_iter().step_by(60);
         let texts = entries.map(|entry| [entry.id].into_iter().chain(entry.args).collect::<Vec<_>>().join(" "));
         let sentences = Check::Sentences { catalog: "zh.ftl".to_owned(), texts: texts.collect() };
