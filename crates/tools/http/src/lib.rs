@@ -66,6 +66,24 @@ impl Response {
     }
 }
 
+/// Whether browsers can keep a copy of a server's answers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Caching {
+    /// They can, but have to ask the server again before they use it.
+    Revalidate,
+    /// They can't.
+    Never,
+}
+
+impl Caching {
+    fn header(self) -> &'static str {
+        match self {
+            Self::Revalidate => "no-cache",
+            Self::Never => "no-store",
+        }
+    }
+}
+
 /// A running server. It stops when it's dropped.
 pub struct Server {
     address: SocketAddr,
@@ -79,6 +97,19 @@ impl Server {
     /// # Errors
     /// If the port is taken or can't be used.
     pub fn start(port: u16, answer: impl Fn(Request) -> Response + Send + Sync + 'static) -> io::Result<Self> {
+        Self::start_with(port, Caching::Revalidate, move |request| Some(answer(request)))
+    }
+
+    /// Like [`Server::start`], with a choice of caching. If `answer` returns `None`, the server closes the connection
+    /// without an answer, which a browser treats as a network failure.
+    ///
+    /// # Errors
+    /// If the port is taken or can't be used.
+    pub fn start_with(
+        port: u16,
+        caching: Caching,
+        answer: impl Fn(Request) -> Option<Response> + Send + Sync + 'static,
+    ) -> io::Result<Self> {
         let listener = TcpListener::bind(("127.0.0.1", port))?;
         let server = Self { address: listener.local_addr()?, closing: Arc::default() };
         let (closing, answer) = (server.closing.clone(), Arc::new(answer));
@@ -89,7 +120,7 @@ impl Server {
                 }
                 let answer = answer.clone();
                 // A browser that closes its connection early is not an error.
-                thread::spawn(move || reply(stream, &*answer).is_ok());
+                thread::spawn(move || reply(stream, caching, &*answer).is_ok());
             }
         });
         Ok(server)
@@ -109,7 +140,8 @@ impl Drop for Server {
     }
 }
 
-fn reply(mut stream: TcpStream, answer: &dyn Fn(Request) -> Response) -> io::Result<()> {
+fn reply(mut stream: TcpStream, caching: Caching, answer: &dyn Fn(Request) -> Option<Response>) -> io::Result<()> {
+    stream.set_nodelay(true)?;
     let mut lines = BufReader::new(stream.try_clone()?);
     // `GET /lessons/index.json HTTP/1.1`, then headers up to an empty line.
     let first = line(&mut lines)?;
@@ -124,17 +156,19 @@ fn reply(mut stream: TcpStream, answer: &dyn Fn(Request) -> Response) -> io::Res
     }
     let target = first.split(' ').nth(1).unwrap_or_default();
     let (path, query) = target.split_once('?').unwrap_or((target, ""));
-    let Response { status, kind, content } = if is_for_us {
+    let response = if is_for_us {
         answer(Request { path: path.to_owned(), query: query.to_owned() })
     } else {
         let content = format!("This server only answers requests for {}.", HOSTS.join(" and ")).into_bytes();
-        Response { status: "421 Misdirected Request", kind: "text/plain", content }
+        Some(Response { status: "421 Misdirected Request", kind: "text/plain", content })
     };
-    write!(
-        stream,
-        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\nCache-Control: no-cache\r\nConnection: close\r\n\r\n",
-        content.len()
-    )?;
+    let Some(Response { status, kind, content }) = response else { return Ok(()) };
+    let head = format!(
+        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\nCache-Control: {}\r\nConnection: close\r\n\r\n",
+        content.len(),
+        caching.header()
+    );
+    stream.write_all(head.as_bytes())?;
     stream.write_all(&content)
 }
 
@@ -181,6 +215,7 @@ mod tests {
         });
         let answer = ask(&server.expect("a free port"), "GET /a/b?c=d HTTP/1.1\r\nHost: localhost:80\r\n\r\n");
         assert!(answer.starts_with("HTTP/1.1 200 OK\r\nContent-Type: text/css\r\nContent-Length: 8\r\n"), "{answer}");
+        assert!(answer.contains("\r\nCache-Control: no-cache\r\n"), "{answer}");
         assert!(answer.ends_with("\r\n\r\n/a/b c=d"), "{answer}");
     }
 
@@ -193,6 +228,15 @@ mod tests {
         for header in ["", "Host: other.example\r\n", "Host: localhost.example:80\r\n", "X-Host: localhost\r\n"] {
             assert!(!is_answered(header), "{header}");
         }
+    }
+
+    #[test]
+    fn it_can_forbid_caching_and_hang_up() {
+        let answer = |request: Request| (request.path == "/up").then(Response::missing);
+        let server = Server::start_with(0, Caching::Never, answer).expect("a free port");
+        let get = |path: &str| ask(&server, &format!("GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n"));
+        assert!(get("/up").contains("\r\nCache-Control: no-store\r\n"));
+        assert_eq!(get("/down"), "");
     }
 
     #[test]
