@@ -35,7 +35,7 @@ const ARGS: [&str; 17] = [
     "--disable-ipc-flooding-protection",
     "--disable-background-timer-throttling",
     "--disable-backgrounding-occluded-windows",
-    // A new tab reuses the last one's process, so pages load a third faster.
+    // A new tab reuses the last one's process, so pages load faster.
     "--renderer-process-limit=1",
 ];
 /// A test's page is gone before optimizing its code or collecting its garbage pays off. Only long searches use up this budget.
@@ -64,7 +64,7 @@ impl Browser {
         if waits_for_frames {
             // CSS transitions on the compositor's thread would wait for pixels.
             command.args(["--run-all-compositor-stages-before-draw", "--disable-threaded-animation"]);
-            // Messages between the browser's processes would take a tenth of the time.
+            // One process saves the time for messages between several.
             command.arg("--single-process");
             command.arg(SHORT_LIVED_PAGES);
         }

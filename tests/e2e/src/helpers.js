@@ -12,7 +12,8 @@
       for (const kind of ["message", "error"]) this.addEventListener(kind, () => this.answered());
     }
     postMessage(message) {
-      if (this.url.includes("engine.js")) busy.set(this, Promise.withResolvers());
+      // Tests watch a search while it runs, so they don't wait for its answers.
+      if (/engine\.js\?(?!search-)/.test(this.url)) busy.set(this, Promise.withResolvers());
       if (window.engineDelayMs) setTimeout(() => super.postMessage(message), engineDelayMs);
       else super.postMessage(message);
     }
@@ -26,6 +27,24 @@
       await new Promise(done => setTimeout(done));
     }
   };
+})();
+
+// The catalog puts ⟦ ⟧ around a message that's missing or lacks an argument. Reporting that in the console fails the test,
+// even if the text is only there for a moment.
+(() => {
+  const reported = new Set();
+  const check = text => {
+    const missing = text?.match(/⟦[^⟦⟧<]+⟧/)?.[0];
+    if (!missing || reported.has(missing)) return;
+    reported.add(missing);
+    console.error(`A text is missing: ${missing}`);
+  };
+  new MutationObserver(changes => {
+    for (const { target, attributeName, addedNodes } of changes) {
+      check(attributeName ? target.getAttribute(attributeName) : target.data);
+      for (const node of addedNodes) check(node.outerHTML ?? node.data);
+    }
+  }).observe(document, { subtree: true, childList: true, characterData: true, attributeFilter: ["aria-label", "title"] });
 })();
 
 // On a phone, a lesson's text has the room of the controls until the reader asks for less text.

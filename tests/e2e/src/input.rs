@@ -70,11 +70,17 @@ impl Page {
     /// Presses a key, named as in `KeyboardEvent.key`, or `Space`. A `Shift+` prefix holds Shift down.
     #[track_caller]
     pub fn press(&self, key: &str) {
+        self.press_repeatedly(key, 1);
+    }
+
+    /// Presses a key several times, and only waits for the page after the last time.
+    #[track_caller]
+    pub fn press_repeatedly(&self, key: &str, times: u32) {
         self.open();
         let (key, modifiers) = key.strip_prefix("Shift+").map_or((key, 0), |key| (key, SHIFT));
         let key = if key == "Space" { " " } else { key };
         let (code, text) = key_code_and_text(key);
-        for kind in ["keyDown", "keyUp"] {
+        for kind in (0..times).flat_map(|_| ["keyDown", "keyUp"]) {
             let event = json!({ "type": kind, "key": key, "windowsVirtualKeyCode": code, "text": text, "modifiers": modifiers });
             self.driver.devtools("Input.dispatchKeyEvent", event);
         }

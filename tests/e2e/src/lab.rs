@@ -132,7 +132,7 @@ impl Page {
     #[track_caller]
     pub fn digest(&self) -> String {
         self.clock();
-        self.value("one('.clock').dataset.digest", Value::Null).as_str().unwrap_or_default().to_owned()
+        self.value("one('.controls .clock').dataset.digest", Value::Null).as_str().unwrap_or_default().to_owned()
     }
 
     /// Opens the share dialog, reads the link, and closes the dialog.
@@ -154,9 +154,7 @@ impl Page {
 
     /// Chooses the highest speed.
     pub fn full_speed(&self) {
-        for _ in 0..4 {
-            self.press("]");
-        }
+        self.press_repeatedly("]", 4);
     }
 
     /// Starts playback.
@@ -179,7 +177,8 @@ impl Page {
     /// Reads the cursor's position.
     #[track_caller]
     pub fn clock(&self) -> Clock {
-        let data = self.until("the clock", "one('.clock') && { ...one('.clock').dataset }", Value::Null);
+        let data =
+            self.until("the clock", "one('.controls .clock') && { ...one('.controls .clock').dataset }", Value::Null);
         let number = |key: &str| data[key].as_str().and_then(|number| number.parse().ok());
         let read = || Some(Clock { event: number("event")?, events: number("events")?, us: number("us")? });
         read().unwrap_or_else(|| self.fail("a clock with numbers", &data.to_string()))
@@ -264,14 +263,14 @@ impl Page {
     #[track_caller]
     pub fn just_did(&self, label: &str) {
         let what = format!("“{label}” to be the last event and a manual action");
-        self.until(&what, "one('.clock[data-manual=true]')?.dataset.label === arg", label);
+        self.until(&what, "one('.controls .clock[data-manual=true]')?.dataset.label === arg", label);
     }
 
     /// Waits until the last event before the cursor has this label, whether it's manual or not.
     #[track_caller]
     pub fn at_cursor(&self, label: &str) {
         let what = format!("“{label}” to be the last event");
-        self.until(&what, "one('.clock')?.dataset.label === arg", label);
+        self.until(&what, "one('.controls .clock')?.dataset.label === arg", label);
     }
 
     /// The branches, oldest first.

@@ -2,7 +2,7 @@
 //!
 //! `site.rs` serves the site locally, and `driver.rs` controls a tab in Chromium. Tests use both through a
 //! [`Page`], which waits for conditions instead of fixed times. Every test also checks that the console has no warnings
-//! or errors and that every requested file exists. The tests are in `browser/`.
+//! or errors, that no text is missing, and that every requested file exists. The tests are in `browser/`.
 //!
 //! By design, tests don't rely on sleeps, aren't retried, and don't look inside the page's engine. They use only what a
 //! user sees and the `data-` attributes that locate it. A test can open a saved file with its own engine.
@@ -20,6 +20,7 @@ mod site;
 pub use lab::{Branch, Clock, Leader};
 pub use page::{Page, visit};
 pub use palette::palette;
+pub use site::{site_file, site_has};
 
 /// The screen and browser settings that a test emulates.
 #[derive(Clone, Copy, Debug)]

@@ -10,7 +10,11 @@ use std::{
 
 use serde_json::{Value, json};
 
-use crate::{Screen, pool::PooledDriver, site::Site};
+use crate::{
+    Screen,
+    pool::PooledDriver,
+    site::{Site, site_file},
+};
 
 /// The timeout for every wait. The slowest case is a lesson that plays at normal speed.
 const TIMEOUT: Duration = Duration::from_secs(28);
@@ -23,6 +27,8 @@ const PAGE_CHARS: usize = 1600;
 /// A browser tab that shows the site.
 pub struct Page {
     name: String,
+    /// The part of the test that's running. Failures name it.
+    part: RefCell<Option<String>>,
     pub(crate) driver: PooledDriver,
     site: Site,
     /// Whether the test makes loads fail on purpose, so that 404 errors in the console are expected.
@@ -40,6 +46,7 @@ pub fn visit(name: &str, screen: Screen, test: impl FnOnce(&Page)) {
     let site = Site::serve();
     let page = Page {
         name: name.to_owned(),
+        part: RefCell::default(),
         driver: PooledDriver::take(),
         site,
         allows_404s: Cell::new(false),
@@ -64,6 +71,20 @@ impl Page {
     fn prepare_tab(&self) {
         self.driver.look_like(self.screen.get());
         self.driver.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": include_str!("helpers.js") }));
+    }
+
+    /// Runs a part of a test, and then checks the console and the requested files. Failures name this part.
+    #[track_caller]
+    pub fn part(&self, name: &str, test: impl FnOnce()) {
+        self.part.replace(Some(name.to_owned()));
+        test();
+        self.must_be_clean();
+        self.part.take();
+    }
+
+    /// The names of the test and of its running part.
+    fn title(&self) -> String {
+        self.part.borrow().as_ref().map_or_else(|| self.name.clone(), |part| format!("{}, {part}", self.name))
     }
 
     /// Opens the start page, unless the test has gone somewhere else first.
@@ -151,9 +172,14 @@ impl Page {
         self.site.delay(suffix, delay);
     }
 
+    /// The paths that the page and its workers have requested from the host, in order.
+    pub fn requested(&self) -> Vec<String> {
+        self.site.requested()
+    }
+
     /// Reads a file from the built site. `path` is relative to the site's folder.
     pub fn site_file(&self, path: &str) -> String {
-        self.site.file(path)
+        site_file(path)
     }
 
     /// Closes this tab, like the browser's close button, and opens an address in a new one.
@@ -260,6 +286,19 @@ impl Page {
                 Err(error) if UNLOADED.iter().any(|text| error.contains(text)) && Instant::now() < deadline => {}
                 Err(error) => self.fail(what, &error),
             }
+        }
+    }
+
+    /// Waits until nothing matches `running`. That can take longer than one wait, as long as the text of the element
+    /// `progress` keeps changing.
+    #[track_caller]
+    pub fn wait_while(&self, running: &str, progress: &str) {
+        const GOES_ON: &str = "!one(arg[0]) || one(arg[1]).textContent.trim() !== arg[2]";
+        while self.count(running) > 0 {
+            let before = self.text(progress);
+            // Asking after every change would slow the work down.
+            thread::sleep(Duration::from_millis(100));
+            self.until(&format!("{progress} to make progress"), GOES_ON, json!([running, progress, before]));
         }
     }
 
@@ -397,13 +436,13 @@ impl Page {
     #[track_caller]
     fn must_be_clean(&self) {
         let missing = self.site.missing();
-        assert!(missing.is_empty(), "{}: these files are not there: {}", self.name, missing.join(", "));
+        assert!(missing.is_empty(), "{}: these files are not there: {}", self.title(), missing.join(", "));
         let is_expected = |text: &str| {
             let expected = self.expected.borrow();
             self.allows_404s.get() && text.contains("404") || expected.iter().any(|some| text.contains(some))
         };
         let messages: Vec<_> = self.driver.console().into_iter().filter(|text| !is_expected(text)).collect();
-        assert!(messages.is_empty(), "{}: the console is not empty: {messages:#?}", self.name);
+        assert!(messages.is_empty(), "{}: the console is not empty: {messages:#?}", self.title());
     }
 
     /// Fails the test, and reports what it waited for, what went wrong, and the page's text.
@@ -412,7 +451,7 @@ impl Page {
         let text = self.driver.evaluate("location.href + '\\n' + document.body.innerText");
         let text = text.ok().and_then(|text| text.as_str().map(str::to_owned)).unwrap_or_default();
         let shown: String = text.chars().take(PAGE_CHARS).collect();
-        panic!("{}: waited for {what}; {why}\nfocus: {}\n--- the page: {shown}\n---", self.name, self.focus());
+        panic!("{}: waited for {what}; {why}\nfocus: {}\n--- the page: {shown}\n---", self.title(), self.focus());
     }
 }
 

@@ -1,21 +1,20 @@
-//! A local static file server that serves the built site under the subpath it was built for.
+//! Serves the built site under the subpath it was built for, with the failures that a test asks for.
 
 use std::{
     fs,
-    io::{self, BufRead, BufReader, Write},
-    net::{SocketAddr, TcpListener, TcpStream},
     path::{Path, PathBuf},
     sync::{Arc, Mutex, MutexGuard, PoisonError},
     thread,
     time::Duration,
 };
 
-/// Serves a folder until it's dropped, with one thread per connection. Browsers open several
-/// connections at once and read them in any order, so one connection must not block another.
+use quorum_http::{Caching, Response, Server};
+
+/// Serves a folder until it's dropped.
 pub struct Site {
     host: Arc<Host>,
-    listens_at: SocketAddr,
     address: String,
+    _server: Server,
 }
 
 struct Host {
@@ -25,7 +24,7 @@ struct Host {
     state: Mutex<HostState>,
 }
 
-/// The test's settings for the host, and the host's record of missing files.
+/// The test's settings for the host, and the host's record of requests.
 #[derive(Default)]
 struct HostState {
     /// Paths with this suffix get a 404 on purpose.
@@ -34,19 +33,19 @@ struct HostState {
     overrides: Vec<(String, Vec<u8>)>,
     /// Path suffixes, and how long their answers wait.
     delays: Vec<(String, Duration)>,
+    /// All requested paths, in order.
+    requested: Vec<String>,
     /// Requested paths that don't exist.
     missing: Vec<String>,
     /// Whether connections are closed without an answer.
     down: bool,
     /// Whether the programs have moved to another folder, as in a new version.
     updated: bool,
-    /// Whether the host should stop.
-    closing: bool,
 }
 
 /// The built site's folder and subpath, which `cargo xtask test` sets. Panics with instructions if there is no site.
 fn folder() -> (PathBuf, String) {
-    let advice = "build the site with `cargo xtask build --public-url /lab/ --dist target/site` and name its folder in \
+    let advice = "build the site with `cargo xtask build --quick --public-url /lab/ --dist target/site` and name its folder in \
                   QUORUM_SITE; `cargo xtask test` does both";
     let folder = std::env::var_os("QUORUM_SITE").map(PathBuf::from);
     let folder = folder.unwrap_or_else(|| panic!("QUORUM_SITE is not set: {advice}"));
@@ -54,28 +53,27 @@ fn folder() -> (PathBuf, String) {
     (folder, std::env::var("QUORUM_PUBLIC_URL").unwrap_or_else(|_| "/lab/".to_owned()))
 }
 
+/// Reads a file of the built site. `path` is relative to the site's folder.
+pub fn site_file(path: &str) -> String {
+    let file = folder().0.join(path);
+    fs::read_to_string(&file).unwrap_or_else(|why| panic!("{}: {why}", file.display()))
+}
+
+/// Whether the built site has this file. `path` is relative to the site's folder.
+pub fn site_has(path: &str) -> bool {
+    folder().0.join(path).is_file()
+}
+
 impl Site {
     /// Starts serving the built site on a free port.
     pub fn serve() -> Self {
         let (folder, base) = folder();
-        let listening = TcpListener::bind("127.0.0.1:0").and_then(|listener| Ok((listener.local_addr()?, listener)));
-        let (listens_at, listener) = listening.unwrap_or_else(|why| panic!("cannot serve the site: {why}"));
-        let address = format!("http://{listens_at}{base}");
         let host = Arc::new(Host { folder, base, state: Mutex::default() });
-        {
-            let host = host.clone();
-            thread::spawn(move || {
-                for stream in listener.incoming().map_while(Result::ok) {
-                    if host.state().closing {
-                        break;
-                    }
-                    let host = host.clone();
-                    // Ignore errors: the browser can disconnect before it gets the response.
-                    thread::spawn(move || host.serve(&stream).is_ok());
-                }
-            });
-        }
-        Self { host, listens_at, address }
+        let answering = host.clone();
+        // Tests change what the host answers, so the browser mustn't keep it.
+        let server = Server::start_with(0, Caching::Never, move |request| answering.answer(&request.path));
+        let server = server.unwrap_or_else(|why| panic!("can't serve the site: {why}"));
+        Self { address: format!("http://{}{}", server.address(), host.base), host, _server: server }
     }
 
     /// The start page's URL, with a trailing slash.
@@ -110,23 +108,13 @@ impl Site {
         self.host.state().updated = true;
     }
 
-    /// Reads a file. `path` is relative to the site's folder.
-    pub fn file(&self, path: &str) -> String {
-        let file = self.host.folder.join(path);
-        fs::read_to_string(&file).unwrap_or_else(|why| panic!("{}: {why}", file.display()))
+    pub fn requested(&self) -> Vec<String> {
+        self.host.state().requested.clone()
     }
 
     /// Requested paths that don't exist, except for those passed to [`Site::lose`].
     pub fn missing(&self) -> Vec<String> {
         self.host.state().missing.clone()
-    }
-}
-
-impl Drop for Site {
-    fn drop(&mut self) {
-        self.host.state().closing = true;
-        // Connect once more, so that the listener wakes up and sees the flag.
-        let _closed = TcpStream::connect(self.listens_at);
     }
 }
 
@@ -136,80 +124,46 @@ impl Host {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Answers the requests on one connection, until the browser closes it or the host goes down.
-    fn serve(&self, stream: &TcpStream) -> io::Result<()> {
-        stream.set_nodelay(true)?;
-        let mut lines = BufReader::new(stream).lines().map_while(Result::ok);
-        // `GET /lab/index.html HTTP/1.1`, then headers up to an empty line.
-        while let Some(request) = lines.next() {
-            lines.find(String::is_empty);
-            if self.state().down || self.state().closing {
-                break;
-            }
-            let path = request.split(' ').nth(1).unwrap_or_default();
-            self.answer(path.split('?').next().unwrap_or_default(), stream)?;
+    /// Returns `None` while the host is down.
+    fn answer(&self, path: &str) -> Option<Response> {
+        self.state().requested.push(path.to_owned());
+        if self.state().down {
+            return None;
         }
-        Ok(())
-    }
-
-    fn answer(&self, path: &str, mut stream: &TcpStream) -> io::Result<()> {
         let delay = self.state().delays.iter().rfind(|(end, _)| path.ends_with(end.as_str())).map(|(_, delay)| *delay);
         thread::sleep(delay.unwrap_or_default());
         let updated = self.state().updated;
         let found = if updated { self.find_updated(path) } else { self.find(path) };
-        let (status, kind, content) = match found {
-            Some((kind, content)) => ("200 OK", kind, content),
-            None => ("404 Not Found", "text/plain", b"There is no such file.".to_vec()),
-        };
-        let length = content.len();
-        // Tests change what the host answers, so the browser mustn't keep it.
-        let head = format!(
-            "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {length}\r\nCache-Control: no-store\r\n\r\n"
-        );
-        stream.write_all(&[head.as_bytes(), &content].concat())
+        Some(found.unwrap_or_else(Response::missing))
     }
 
     /// Serves the same site with its program folder renamed.
-    fn find_updated(&self, path: &str) -> Option<(&'static str, Vec<u8>)> {
+    fn find_updated(&self, path: &str) -> Option<Response> {
         const NEW: &str = "app-00000";
         if path.contains("/app-") {
             return path.contains(NEW).then(|| self.find(&path.replace(NEW, "app-")))?;
         }
-        let (kind, content) = self.find(path)?;
-        let Ok(text) = str::from_utf8(&content) else { return Some((kind, content)) };
+        let found = self.find(path)?;
+        let Ok(text) = str::from_utf8(&found.content) else { return Some(found) };
         // The policy has the hashes of the old scripts.
         let text = text.replace("Content-Security-Policy", "none");
-        Some((kind, text.replace("/app-", &format!("/{NEW}")).replace("\"app-", &format!("\"{NEW}")).into_bytes()))
+        let text = text.replace("/app-", &format!("/{NEW}")).replace("\"app-", &format!("\"{NEW}"));
+        Some(Response { content: text.into_bytes(), ..found })
     }
 
-    fn find(&self, path: &str) -> Option<(&'static str, Vec<u8>)> {
+    fn find(&self, path: &str) -> Option<Response> {
         let is_missing = self.state().missing_suffix.as_ref().is_some_and(|end| path.ends_with(end));
         if is_missing {
             return None;
         }
         if let Some((_, text)) = self.state().overrides.iter().rfind(|(end, _)| path.ends_with(end.as_str())) {
-            return Some((kind(Path::new(path)), text.clone()));
+            return Some(Response::file(Path::new(path), text.clone()));
         }
-        let file = path.strip_prefix(&self.base).filter(|file| !file.contains(".."));
-        let file = file.map(|file| self.folder.join(file));
-        let file = file.map(|file| if file.is_dir() { file.join("index.html") } else { file });
-        let found = file.and_then(|file| Some((kind(&file), fs::read(file).ok()?)));
+        let file = if path.ends_with('/') { format!("{path}index.html") } else { path.to_owned() };
+        let found = file.strip_prefix(&self.base).and_then(|file| Response::file_in(&self.folder, file));
         if found.is_none() {
             self.state().missing.push(path.to_owned());
         }
         found
-    }
-}
-
-fn kind(file: &Path) -> &'static str {
-    match file.extension().and_then(|end| end.to_str()) {
-        Some("html") => "text/html; charset=utf-8",
-        Some("js") => "text/javascript",
-        Some("css") => "text/css",
-        Some("wasm") => "application/wasm",
-        Some("json") => "application/json",
-        Some("svg") => "image/svg+xml",
-        Some("md") => "text/markdown; charset=utf-8",
-        _ => "application/octet-stream",
     }
 }
