@@ -18,6 +18,7 @@ fn lose_parts(page: &Page, parts: [&str; 2]) {
 }
 
 #[test]
+#[ignore = "needs the optimized site"]
 fn the_demo_elects_a_leader_without_the_other_parts() {
     for screen in SCREENS {
         visit("first-visit-demo", screen, |page| {
@@ -30,6 +31,7 @@ fn the_demo_elects_a_leader_without_the_other_parts() {
 }
 
 #[test]
+#[ignore = "needs the optimized site"]
 fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
     const SHIFTS: &str = "(() => {
         const observer = new PerformanceObserver(() => {});
@@ -54,6 +56,7 @@ fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
 }
 
 #[test]
+#[ignore = "needs the optimized site"]
 fn a_worker_compiles_the_page_and_the_page_also_starts_if_that_fails() {
     visit("first-visit-warm-up", LAPTOP.still(), |page| {
         page.go(LESSON_PAGE);
@@ -68,6 +71,7 @@ fn a_worker_compiles_the_page_and_the_page_also_starts_if_that_fails() {
 }
 
 #[test]
+#[ignore = "needs the optimized site"]
 fn the_page_and_the_engine_wait_for_a_part_that_is_still_on_its_way() {
     visit("first-visit-early", LAPTOP.still(), |page| {
         // This has to last until the first click, also on a busy machine.
@@ -90,6 +94,7 @@ fn the_page_and_the_engine_wait_for_a_part_that_is_still_on_its_way() {
 }
 
 #[test]
+#[ignore = "needs the optimized site"]
 fn a_part_that_cannot_be_downloaded_is_blamed_on_the_connection() {
     for program in ["quorum-web", "engine-raft"] {
         visit("first-visit-lost", LAPTOP.still(), |page| {
@@ -107,6 +112,7 @@ fn a_part_that_cannot_be_downloaded_is_blamed_on_the_connection() {
 }
 
 #[test]
+#[ignore = "needs the optimized site"]
 fn the_other_parts_are_downloaded_once_the_network_is_back() {
     visit("first-visit-online", LAPTOP.still(), |page| {
         page.host_loses(Some("quorum-web_rest.wasm"));
