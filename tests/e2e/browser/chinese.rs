@@ -3,7 +3,7 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
 
-use crate::{languages::choose, lessons::FIRST_LESSON, walk::walk_on};
+use crate::{languages::choose, walk::walk_from_start_page};
 
 /// Fails if the page has text that looks like an English sentence, or an accessibility problem.
 #[track_caller]
@@ -24,7 +24,7 @@ fn the_first_lesson_works_with_a_mouse() {
         visit("chinese-mouse", screen, |page| {
             page.read(".tracks", "选举");
             must_be_chinese(page, "the start page");
-            walk_on(page, screen, "what-can-go-wrong", FIRST_LESSON);
+            walk_from_start_page(page, screen, "what-can-go-wrong");
         });
     }
 }

@@ -37,7 +37,7 @@ pub fn open_as_new_visitor(page: &Page, link: &str) {
     page.in_new_tab(&link[link.find('#').expect("a route")..]);
 }
 
-fn enter_name(page: &Page, name: &str) {
+pub fn enter_name(page: &Page, name: &str) {
     page.click("[name=student]");
     page.type_in(name);
     page.press("Enter");

@@ -4,29 +4,11 @@ use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use quorum_scene::{Command, Engine, LessonSource};
 use serde_json::{Value, json};
 
-use crate::walk::{LearnerAction::*, walk};
-
 const PROTOCOLS: [&str; 3] = ["raft", "paxos", "zab"];
 
 /// Reads a statistic below a protocol's cluster.
 fn figure(page: &Page, protocol: &str, id: &str) -> u64 {
     page.text(&format!("[data-column={protocol}] [data-figure={id}] dd")).replace(',', "").parse().expect("a number")
-}
-
-#[test]
-fn consensus_compared() {
-    walk(
-        "consensus-compared",
-        &[
-            ("before-any-call", &[Play]),
-            ("who-answers", &[Answer("paxos")]),
-            ("n3-crashes", &[Play]),
-            ("how-many-rounds", &[Answer("one")]),
-            ("known-leader", &[Play]),
-            ("n3-comes-back", &[Play]),
-            ("what-they-share", &[Answer("majority")]),
-        ],
-    );
 }
 
 /// Each protocol's messages and forced writes up to this time, computed independently of the page.

@@ -9,6 +9,7 @@ use crate::class::{empty_folder, open_as_new_visitor, quorum};
 
 const SOLUTION: &str = include_str!("../../../lessons/lab-lock/solution.js");
 const STORED: &str = "quorum.code.lab-lock.lock";
+const RUNNING: &str = ".workshop h2[data-status=running]";
 
 fn open_lab(page: &Page) {
     page.go("#/lesson/lab-lock");
@@ -21,33 +22,32 @@ fn wait_for_code(page: &Page, code: &str) {
 }
 
 /// Replaces the code, like pasting does.
-fn write(page: &Page, code: &str) {
-    page.click(".workshop .editor");
-    let paste = "(() => {
+pub fn paste(page: &Page, code: &str) {
+    const PASTE: &str = "(() => {
         const content = one('.workshop .editor').shadowRoot.querySelector('.cm-content'), clipboardData = new DataTransfer();
         clipboardData.setData('text/plain', arg);
         content.dispatchEvent(new KeyboardEvent('keydown', { key: 'a', ctrlKey: true }));
         content.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
     })()";
-    page.value(paste, code);
+    page.click(".workshop .editor");
+    page.value(PASTE, code);
+}
+
+fn write(page: &Page, code: &str) {
+    paste(page, code);
     page.until("the code to be stored", "localStorage[arg[0]] === arg[1]", json!([STORED, code]));
 }
 
 fn test(page: &Page, code: &str, result: &str) {
     write(page, code);
     page.click("[data-action=run-tests]");
-    page.see_no(".workshop h2[data-status=running]");
+    wait_for_results(page);
     page.read(".workshop .results", result);
 }
 
-/// On a busy machine, an attack takes longer than one wait. So this only fails if the attack stops making progress.
-fn wait_for_attack(page: &Page) {
-    const RUNNING: &str = ".workshop h2[data-status=running]";
-    page.see(RUNNING);
-    while page.count(RUNNING) > 0 {
-        let goes_on = "!one(arg[0]) || one('.workshop .results').textContent.trim() !== arg[1]";
-        page.until("the attack to make progress", goes_on, json!([RUNNING, page.text(".workshop .results")]));
-    }
+/// Waits until the tests or the attack have ended.
+pub fn wait_for_results(page: &Page) {
+    page.wait_while(RUNNING, ".workshop .results");
 }
 
 fn choose(page: &Page, action: &str) {
@@ -72,7 +72,8 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
         page.read(".middle", "With your new code, the run on the stage differs");
         page.see("[data-goal=reached]");
         page.click("[data-action=attack]");
-        wait_for_attack(page);
+        page.see(RUNNING);
+        wait_for_results(page);
         page.read(".workshop h2", "survived the attack");
 
         page.reload();

@@ -9,6 +9,7 @@ mod comparison;
 mod crowd;
 mod engines;
 mod failures;
+mod families;
 mod first_visit;
 mod focus;
 mod glossary;

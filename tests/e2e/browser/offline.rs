@@ -3,7 +3,7 @@
 use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::Value;
 
-use crate::{lessons::FIRST_LESSON, walk::walk_on};
+use crate::walk::walk_from_start_page;
 
 /// The manifest is in the site's root, and every page links to it.
 const IS_STORED: &str = "(caches.match(new URL(arg, one('link[rel=manifest]').href))
@@ -27,7 +27,7 @@ fn after_one_visit_a_whole_lesson_works_offline() {
         page.reload();
         page.see("[data-step=a-call]");
         page.click(".brand");
-        walk_on(page, LAPTOP, "what-can-go-wrong", FIRST_LESSON);
+        walk_from_start_page(page, LAPTOP, "what-can-go-wrong");
     });
 }
 

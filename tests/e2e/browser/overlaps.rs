@@ -11,58 +11,71 @@ use std::{
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::{Value, json};
 
+use crate::walk;
+
 /// Checks the stage after each of a step's first events, and lists the text that can't be read.
 const FIND_OVERLAPS: &str = include_str!("overlaps.js");
-const ALL: usize = usize::MAX;
+
+/// Which lessons a test checks.
+#[derive(Clone, Copy)]
+enum Lessons {
+    All,
+    /// The first lesson of each of the first units, up to this many.
+    FirstOfUnits(usize),
+}
 
 #[test]
+fn every_text_in_the_first_lesson_of_each_unit_can_be_read() {
+    check_lessons("overlaps-sample", LAPTOP, Lessons::FirstOfUnits(usize::MAX));
+}
+
+#[test]
+#[ignore = "takes minutes"]
 fn every_text_can_be_read_on_a_laptop() {
-    check_lessons("overlaps-laptop", LAPTOP, ALL);
+    check_lessons("overlaps-laptop", LAPTOP, Lessons::All);
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn every_text_can_be_read_on_a_small_laptop() {
-    check_lessons("overlaps-small-laptop", Screen { width: 1280, height: 720, ..LAPTOP }, ALL);
+    check_lessons("overlaps-small-laptop", Screen { width: 1280, height: 720, ..LAPTOP }, Lessons::All);
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn every_text_can_be_read_on_a_phone() {
-    check_lessons("overlaps-phone", PHONE, ALL);
+    check_lessons("overlaps-phone", PHONE, Lessons::All);
 }
 
 #[test]
 fn every_chinese_text_of_the_first_lessons_can_be_read() {
-    check_lessons("overlaps-chinese-start", LAPTOP.chinese(), 2);
+    check_lessons("overlaps-chinese-start", LAPTOP.chinese(), Lessons::FirstOfUnits(2));
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn every_chinese_text_can_be_read_on_a_laptop() {
-    check_lessons("overlaps-chinese-laptop", LAPTOP.chinese(), ALL);
+    check_lessons("overlaps-chinese-laptop", LAPTOP.chinese(), Lessons::All);
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn every_chinese_text_can_be_read_on_a_phone() {
-    check_lessons("overlaps-chinese-phone", PHONE.chinese(), ALL);
+    check_lessons("overlaps-chinese-phone", PHONE.chinese(), Lessons::All);
 }
 
-/// Checks the first `count` lessons, in two browsers, because this takes longer than any other test.
-fn check_lessons(name: &str, screen: Screen, count: usize) {
+/// Checks lessons in two browsers, because this takes longer than any other test.
+fn check_lessons(name: &str, screen: Screen, which: Lessons) {
+    let curriculum = walk::curriculum();
+    let lessons: Vec<&str> = match which {
+        Lessons::All => curriculum.lessons().collect(),
+        Lessons::FirstOfUnits(count) => curriculum.units.iter().take(count).map(|unit| &*unit.lessons[0]).collect(),
+    };
     let next = AtomicUsize::new(0);
     let problems = Mutex::new(Vec::new());
     let check = |page: &Page| {
-        let read = |path: &str| -> Value { serde_json::from_str(&page.site_file(path)).expect("JSON") };
-        let index = read("lessons/index.json");
-        let units = index["units"].as_array().expect("units").iter();
-        let lessons = units.flat_map(|unit| unit["lessons"].as_array().expect("lessons")).filter_map(Value::as_str);
-        let lessons: Vec<&str> = lessons.take(count).collect();
         while let Some(lesson) = lessons.get(next.fetch_add(1, Ordering::Relaxed)) {
-            let steps = read(&format!("lessons/{lesson}/lesson.json"))["steps"].as_array().expect("steps").clone();
-            let id = |step: &Value| step.as_object()?.values().next()?["id"].as_str().map(str::to_owned);
-            let steps: Vec<String> = steps.iter().map(|step| id(step).expect("a step's id")).collect();
+            let steps: Vec<String> = walk::lesson(lesson).steps.iter().map(|step| step.id().to_owned()).collect();
             for (index, step) in steps.iter().enumerate() {
                 let found = check_step(page, lesson, &steps[..index], step);
                 problems.lock().expect("nothing panics with the lock").extend(found);

@@ -244,3 +244,32 @@ fn a_double_click_only_removes_a_server_once() {
         assert_eq!(page.events().iter().filter(|event| event.contains("invoke c1 join")).count(), 1);
     });
 }
+
+#[test]
+fn clicking_a_server_in_the_boxes_or_on_the_ring_answers_a_prediction() {
+    let before_ring = ["nobody-is-asked", "one-more", "monotone"];
+    for (done, step, server, screen) in
+        [(&[][..], "nobody-is-asked", "rect", LAPTOP), (&before_ring, "the-circle", "text", PHONE)]
+    {
+        visit("ring-answer", screen.still(), |page| {
+            page.open_step("modulo-vs-ring", done, step);
+            page.click(&format!("[data-point=n3] {server}"));
+            page.until("n3 to be the answer", "one('[data-answer=n3] input').checked", Value::Null);
+        });
+    }
+}
+
+#[test]
+fn the_rings_buttons_remove_and_add_servers_until_the_goal_is_reached() {
+    visit("ring-buttons", PHONE.still(), |page| {
+        let done = ["nobody-is-asked", "one-more", "monotone", "the-circle", "leave", "one-more-again"];
+        page.open_step("modulo-vs-ring", &done, "one-less");
+        page.full_speed();
+        page.click("[data-request=n3]");
+        page.read(".goal", "n4 has 7 keys");
+        page.click("[data-request=n3]");
+        page.read(".goal", "servers: 4");
+        page.click("[data-request=n5]");
+        page.see(".lesson[data-done=true]");
+    });
+}

@@ -1,232 +1,188 @@
-//! Walks through a lesson from its first step to its last page, on a laptop and on a phone.
+//! Walks through a lesson from its first step to its last page. All that it knows about a lesson comes from the site's
+//! files, so a new lesson needs no code here.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
-use serde_json::Value;
+mod controls;
+mod plan;
 
-/// Something that a learner does in a step.
-#[derive(Clone, Copy)]
-pub enum LearnerAction {
-    /// Chooses this answer.
-    Answer(&'static str),
-    /// Presses the step's button.
-    Go,
-    /// Starts playback.
-    Play,
-    /// Plays until this selector is visible, then pauses.
-    PlayUntil(&'static str),
-    /// Plays until this hint appears, then pauses.
-    PlayUntilHint(&'static str),
-    /// Sets a server's clock back, from its card.
-    ClockBack(&'static str),
-    /// Drops the message with this name.
-    DropMessage(&'static str),
-    /// Waits until the note with this ID has stopped the run.
-    StopAt(&'static str),
-    /// Crashes a server, from its card.
-    Crash(&'static str),
-    /// Isolates a server from the inspector, because a message can cover its links on a small stage.
-    CutOff(&'static str),
-    /// Restarts a server, from its card.
-    Restart(&'static str),
-    /// Pauses a node, from its card.
-    Pause(&'static str),
-    /// Resumes a paused node, from its card.
-    Resume(&'static str),
-    /// Cuts a link, such as `n1|n3`, in both directions.
-    Cut(&'static str),
-    /// Heals all cut links, from the list of faults.
-    HealAll,
-    /// Sends the first request that a client's card offers.
-    Request(&'static str),
-    /// Sends the nth request on a client's card, counting from 1.
-    NthRequest(&'static str, u8),
-    /// Types a request into a client's card, and sends it.
-    Type(&'static str, &'static str),
-    /// Clicks something on the stage.
-    Click(&'static str),
-    /// Waits until an element shows this text.
-    Read(&'static str, &'static str),
-    /// Starts the step's search, and waits for this result: `found` or `complete`.
-    Search(&'static str),
-    /// Chooses an action from the list in manual mode.
-    Choose(&'static str),
+use quorum_e2e::{Page, Screen, site_file, site_has, visit};
+use quorum_lesson_core::{Curriculum, HandIn, Lesson, StepTask};
+use serde_json::{Value, json};
+
+use crate::labs;
+use plan::{Action, Plan};
+
+/// The name for lessons that give each student their own seed.
+const STUDENT: &str = "Ada";
+/// The button that leaves a finished step.
+const NEXT: &str = ".foot [data-next]";
+
+/// The site's lessons.
+pub fn curriculum() -> Curriculum {
+    Curriculum::parse(&site_file("lessons/index.json")).unwrap_or_else(|fault| panic!("lessons/index.json: {fault}"))
 }
 
-/// Walks through a lesson at both widths. `steps` has each step's ID and the actions to take in it.
-pub fn walk(lesson: &str, steps: &[(&str, &[LearnerAction])]) {
-    for (screen, width) in [(LAPTOP, "wide"), (PHONE, "narrow")] {
-        visit(&format!("{lesson}-{width}"), screen.still(), |page| {
-            page.go(&format!("lessons/{lesson}/"));
-            walk_steps(page, screen, lesson, steps);
-        });
-    }
+/// Reads one of the site's lessons.
+pub fn lesson(id: &str) -> Lesson {
+    Lesson::parse(&site_file(&format!("lessons/{id}/lesson.json"))).unwrap_or_else(|fault| panic!("{id}: {fault}"))
+}
+
+/// The address that links use for a lesson. A development server has no page for it.
+fn address(id: &str) -> String {
+    if site_has(&format!("lessons/{id}/index.html")) { format!("lessons/{id}/") } else { format!("#/lesson/{id}") }
+}
+
+/// Walks through a lesson as a new visitor, so that no other lesson has loaded any engine or text for it.
+pub fn walk(screen: Screen, id: &str) {
+    visit(&format!("{id}-{}px-{}", screen.width, screen.language), screen, |page| {
+        page.go(&address(id));
+        finish_lesson(page, id);
+    });
 }
 
 /// Walks through a lesson, from the start page and back to it.
-pub fn walk_on(page: &Page, screen: Screen, lesson: &str, steps: &[(&str, &[LearnerAction])]) {
-    page.click(&format!(".tracks a[href$='/lessons/{lesson}/']"));
-    walk_steps(page, screen, lesson, steps);
+pub fn walk_from_start_page(page: &Page, screen: Screen, id: &str) {
+    page.click(&format!(".tracks a[href$='/{}']", address(id)));
+    finish_lesson(page, id);
     page.go("#/");
-    page.read(&format!("[data-card='{lesson}']"), if screen.language == "en-US" { "finished" } else { "已完成" });
+    page.read(&format!("[data-card='{id}']"), if screen.language == "en-US" { "finished" } else { "已完成" });
 }
 
-fn walk_steps(page: &Page, screen: Screen, lesson: &str, steps: &[(&str, &[LearnerAction])]) {
+fn finish_lesson(page: &Page, id: &str) {
+    let mut lesson = lesson(id);
+    if lesson.has_student_seeds() {
+        crate::class::enter_name(page, STUDENT);
+        lesson = lesson.with_seed(HandIn { name: STUDENT.to_owned(), ..HandIn::new(id) }.seed());
+    }
     page.see(".lesson");
     page.full_speed();
-    for (step, actions) in steps {
-        page.see(&format!(".lesson[data-step={step}]"));
-        for action in *actions {
-            action.perform(page);
-        }
-        page.until(&format!("{step} to be done"), "one('.lesson').dataset.done === 'true'", "");
-        page.show("Lesson");
-        page.must_fit(&format!("{step}, {} px wide", screen.width));
-        page.click(".foot [data-next]");
+    for (index, (step, plan)) in lesson.steps.iter().zip(plan::plans(&lesson)).enumerate() {
+        page.part(&format!("step {}", step.id()), || {
+            if index > 0 {
+                page.click(NEXT);
+            }
+            page.see(&format!(".lesson[data-step='{}'][data-done=false]", step.id()));
+            finish_step(page, id, &step.ask, &plan);
+            page.until("the step to be done", "one('.lesson').dataset.done === 'true'", Value::Null);
+            page.show("Lesson");
+            if plan.answer.is_some() {
+                page.see(".question [data-verdict=right]");
+            }
+            page.must_fit("the finished step");
+        });
     }
+    page.part("the ending", || check_ending(page, &lesson));
+}
+
+fn finish_step(page: &Page, id: &str, task: &StepTask, plan: &Plan) {
+    if let Some(answer) = &plan.answer {
+        page.show("Lesson");
+        page.click(&format!("[data-answer='{answer}'] input"));
+    }
+    match task {
+        StepTask::Quiz { .. } => {}
+        StepTask::Watch { .. } => play_until_done(page, "[data-play]"),
+        StepTask::Do { .. } | StepTask::Predict { .. } => {
+            page.show("Lesson");
+            play_until_done(page, "[data-go]");
+        }
+        StepTask::Reach { .. } | StepTask::Break { .. } => {
+            solve(page, &plan.actions);
+            if let StepTask::Break { search: Some(search), .. } = task
+                && let Some(shortest) = search.finds
+            {
+                run_search(page, "[data-action=search-step]", "found");
+                page.see(&format!("[data-score='{shortest}']"));
+            }
+        }
+        StepTask::Search { search, .. } => {
+            run_search(page, "[data-go]", if search.finds.is_some() { "found" } else { "complete" });
+        }
+        StepTask::Write { solution, .. } => {
+            let Some(file) = solution else { page.fail("a solution", "the step names none") };
+            page.show("Code");
+            page.until(
+                "the code",
+                "one('.workshop .editor')?.shadowRoot.querySelector('.cm-line') != null",
+                Value::Null,
+            );
+            labs::paste(page, &site_file(&format!("lessons/{id}/{file}")));
+            page.click("[data-action=run-tests]");
+            page.see(".workshop h2:is([data-status=running], [data-status=passed], [data-status=failed])");
+            labs::wait_for_results(page);
+            page.see(".workshop h2[data-status=passed]");
+            page.must_fit("the tests");
+        }
+    }
+}
+
+/// Performs a solution's actions, each after the right number of events. Then plays the rest.
+fn solve(page: &Page, actions: &[Action]) {
+    page.show("Stage");
+    for action in actions {
+        step_forward(page, action.events_before);
+        let before = page.clock().event;
+        controls::perform(page, &action.label);
+        page.until(&format!("“{}” to happen", action.label), "one('.controls .clock').dataset.event > arg", before);
+    }
+    if page.count(".lesson[data-done=true]") == 0 {
+        play_until_done(page, "[data-action=play]");
+    }
+}
+
+fn step_forward(page: &Page, events: u32) {
+    if events == 0 {
+        return;
+    }
+    let target = page.clock().event + u64::from(events);
+    // The click also moves the focus away from anything that has its own use for arrow keys.
+    page.forward();
+    page.press_repeatedly("ArrowRight", events - 1);
+    page.at_event(target);
+}
+
+/// Clicks a button that starts time, and waits for the end of the step. Continues whenever a note has stopped the run.
+fn play_until_done(page: &Page, button: &str) {
+    const OUTCOME: &str = "one('.lesson').dataset.done === 'true' ? 'done'
+        : one('.app[data-playing=false]') && one('[data-play]') && one('[data-note-words]')
+            && Number(one('.controls .clock').dataset.event) > arg && 'note'";
+    let mut button = button;
+    loop {
+        let before = page.clock().event;
+        page.click(button);
+        if page.until("the step to be done", OUTCOME, before) == "done" {
+            return;
+        }
+        button = "[data-play]";
+    }
+}
+
+/// Starts the step's search, and waits until it has this result.
+fn run_search(page: &Page, button: &str, result: &str) {
+    page.show("Lesson");
+    page.click(button);
+    page.see(".lesson [data-search]");
+    page.wait_while(".lesson [data-search=under-way]", ".lesson [data-search]");
+    page.see(&format!(".lesson [data-search={result}]"));
+}
+
+fn check_ending(page: &Page, lesson: &Lesson) {
+    page.click(NEXT);
     page.see("[data-ending]");
-    let answers =
-        steps.iter().flat_map(|(_, actions)| *actions).filter(|action| matches!(action, LearnerAction::Answer(_)));
-    if answers.count() > 1 {
+    let is_question = |task: &StepTask| matches!(task, StepTask::Predict { .. } | StepTask::Quiz { .. });
+    if lesson.steps.iter().filter(|step| is_question(&step.ask)).count() > 1 {
         page.see(".first-answers");
     }
-    if let Some(next) = next_lesson(page, lesson) {
-        page.see(&format!("[data-next-lesson='{next}'][href$='/lessons/{next}/']"));
-        page.must_fit("the end of a lesson");
+    if let Some(next) = curriculum().after(&lesson.id) {
+        page.see(&format!("[data-next-lesson='{next}'][href$='/{}']", address(next)));
     }
+    if !lesson.runs_programs() {
+        page.see(&format!(".ending a[data-sandbox][href$='#/sandbox/{}']", lesson.scenario.protocol));
+    }
+    page.must_fit("the ending");
     // Progress is written a moment after it's shown, and the start page reads it once.
     page.until(
         "all steps to be stored",
         "JSON.parse(localStorage[`quorum.progress.${arg[0]}`] ?? '{}').done?.length === arg[1]",
-        serde_json::json!([lesson, steps.len()]),
+        json!([lesson.id, lesson.steps.len()]),
     );
-    // The ending links to a sandbox for a specific protocol.
-    assert!(
-        page.count(".ending a[data-sandbox][href*='#/sandbox/']") > 0,
-        "{lesson} should link to a protocol's sandbox"
-    );
-}
-
-/// The lesson that comes after this one.
-fn next_lesson(page: &Page, lesson: &str) -> Option<String> {
-    let index: Value = serde_json::from_str(&page.site_file("lessons/index.json")).expect("JSON");
-    let units = index["units"].as_array().expect("units").iter();
-    let lessons = units.flat_map(|unit| unit["lessons"].as_array().expect("lessons")).filter_map(Value::as_str);
-    lessons.skip_while(|id| *id != lesson).nth(1).map(str::to_owned)
-}
-
-impl LearnerAction {
-    fn perform(self, page: &Page) {
-        match self {
-            LearnerAction::Answer(answer) => {
-                page.show("Lesson");
-                page.click(&format!("[data-answer='{answer}'] input"));
-            }
-            LearnerAction::Go => {
-                page.show("Lesson");
-                page.click("[data-go]");
-            }
-            LearnerAction::Click(css) => {
-                page.show("Stage");
-                page.click(css);
-            }
-            LearnerAction::Read(css, text) => page.read(css, text),
-            LearnerAction::Play => {
-                page.show("Stage");
-                page.play();
-            }
-            LearnerAction::PlayUntil(css) => {
-                page.show("Stage");
-                page.play();
-                page.see(css);
-                page.pause();
-            }
-            LearnerAction::PlayUntilHint(hint) => {
-                page.show("Stage");
-                page.play();
-                page.until(&format!("the hint {hint}"), "one(`[data-hint-words='${arg}']`)", hint);
-                page.pause();
-            }
-            LearnerAction::ClockBack(server) => {
-                page.show("Stage");
-                page.open_card(&format!("[data-node='{server}']"));
-                page.press_action('b');
-            }
-            LearnerAction::DropMessage(name) => {
-                page.show("Stage");
-                page.open_card(&format!("[data-message='{name}']"));
-                page.press_action('x');
-            }
-            LearnerAction::StopAt(note) => {
-                page.until(&format!("the note {note}"), "one(`[data-note-words='${arg}']`)", note);
-                page.see(".app[data-playing=false]");
-            }
-            LearnerAction::CutOff(server) => {
-                page.show("Inspector");
-                page.click(&format!("[data-inspect={server}]"));
-                page.click(&format!(".acts [data-act='isolate {server}']"));
-                page.see(&format!(".acts [data-act='rejoin {server}']"));
-            }
-            LearnerAction::Crash(server) => {
-                page.show("Stage");
-                page.open_card(&format!("[data-node='{server}']"));
-                page.press_action('x');
-            }
-            LearnerAction::Restart(server) => {
-                page.show("Stage");
-                page.open_card(&format!("[data-node='{server}']"));
-                page.press_action('r');
-            }
-            LearnerAction::Pause(node) | LearnerAction::Resume(node) => {
-                page.show("Stage");
-                page.open_card(&format!("[data-node='{node}']"));
-                page.press_action('p');
-            }
-            LearnerAction::HealAll => {
-                page.show("Inspector");
-                // The button that repairs everything or, if there is only one fault, that fault's button.
-                page.click("#faults-title ~ button, .faults button");
-            }
-            LearnerAction::Cut(link) => {
-                page.show("Stage");
-                // By keyboard, because a message can cover the link.
-                page.value("one(arg).focus() ?? true", format!("[data-link='{link}']"));
-                page.press("x");
-                page.just_did(&format!("cut {link}"));
-            }
-            LearnerAction::Search(end) => {
-                page.show("Lesson");
-                page.click("[data-go]");
-                page.see(&format!(".lesson [data-search={end}]"));
-            }
-            LearnerAction::Choose(label) => {
-                page.show("Stage");
-                // A group's heading sticks to the top of the list, and can cover the row.
-                let row = format!(".actions [data-choice='{label}']");
-                page.see(&row);
-                page.value("one(arg).scrollIntoView({ block: 'center' }) ?? true", row.as_str());
-                page.click(&row);
-                page.at_cursor(label);
-            }
-            LearnerAction::Request(client) => {
-                page.show("Stage");
-                page.open_card(&format!("[data-node='{client}']"));
-                page.click(".card .samples button");
-                page.see_no(".card");
-            }
-            LearnerAction::Type(client, request) => {
-                page.show("Stage");
-                page.open_card(&format!("[data-node='{client}']"));
-                page.click(".card-request input");
-                page.type_in(request);
-                page.press("Enter");
-                page.see_no(".card");
-            }
-            LearnerAction::NthRequest(client, position) => {
-                page.show("Stage");
-                page.open_card(&format!("[data-node='{client}']"));
-                page.click(&format!(".card .samples button:nth-child({position})"));
-                page.see_no(".card");
-            }
-        }
-    }
 }

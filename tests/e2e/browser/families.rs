@@ -1,0 +1,91 @@
+//! Each family of protocols has its own programs. The page only loads the ones that a task needs.
+
+use quorum_e2e::{LAPTOP, Page, site_file, visit};
+use quorum_kernel::Family;
+use quorum_protocols::families::All;
+use serde_json::{Value, json};
+
+use crate::search;
+
+/// The programs that the page has started, such as `raft` or `search-raft`, in alphabetical order.
+fn programs(page: &Page) -> Value {
+    page.value("[...new Set(workers.map(worker => worker.url.split('?')[1]))].sort()", Value::Null)
+}
+
+#[test]
+fn a_search_only_loads_its_own_familys_programs() {
+    visit("family-search", LAPTOP.still(), |page| {
+        page.go("#/sandbox/zab");
+        page.see("[data-node=n1]");
+        assert_eq!(programs(page), json!(["zab"]));
+        search::open_dialog(page, "delivers-proposals");
+        search::begin(page);
+        page.see("[data-search=found]");
+        let mut files = page.requested();
+        files.retain(|path| path.contains("/engine-"));
+        assert!(files.iter().any(|path| path.ends_with("/engine-search-zab_bg.wasm")), "{files:?}");
+        assert!(
+            files.iter().all(|path| path.contains("/engine-zab") || path.contains("/engine-search-zab")),
+            "{files:?}"
+        );
+    });
+}
+
+/// Drops a changed copy of the lesson that runs Raft, Paxos and Zab side by side. Checks it, and returns its only problem.
+fn problem_after(page: &Page, change: impl FnOnce(&mut Value)) -> String {
+    let file = |name: &str| site_file(&format!("lessons/consensus-compared/{name}"));
+    let mut lesson: Value = serde_json::from_str(&file("lesson.json")).expect("JSON");
+    lesson["text"] = json!({ "en": file("en.md").lines().collect::<Vec<_>>() });
+    change(&mut lesson);
+    page.go("#/nowhere");
+    page.drop_text("changed.json", &lesson.to_string());
+    page.click("[data-action=check-draft], [data-action=check-refused]");
+    page.see("[data-problems='1']");
+    page.text(".problems li")
+}
+
+#[test]
+fn the_lesson_check_asks_the_family_of_each_compared_protocol() {
+    visit("family-check", LAPTOP.still(), |page| {
+        page.go("#/lesson/consensus-compared");
+        page.click("[data-action=teach]");
+        page.click("[data-action=check]");
+        page.see("[data-problems='0']");
+        assert_eq!(programs(page), json!(["paxos", "raft", "search-paxos", "search-raft", "search-zab", "zab"]));
+    });
+}
+
+#[test]
+fn the_lesson_check_reports_a_comparison_that_cannot_run() {
+    visit("family-check-request", LAPTOP.still(), |page| {
+        let problem = problem_after(page, |lesson| lesson["beside"][1]["requests"] = json!({ "put x 1": "dance" }));
+        assert!(problem.contains("beside[1]") && problem.contains("dance"), "{problem}");
+    });
+}
+
+#[test]
+fn the_lesson_check_lists_all_protocols_if_one_is_unknown() {
+    visit("family-check-unknown", LAPTOP.still(), |page| {
+        let problem = problem_after(page, |lesson| lesson["beside"][1]["protocol"] = json!("rumor"));
+        let (what, known) = problem.split_once("Choose from").unwrap_or_else(|| panic!("{problem}"));
+        assert!(what.contains("beside[1].protocol") && what.contains("“rumor”"), "{problem}");
+        let known: Vec<&str> = known.split(|c: char| !c.is_alphanumeric() && c != '-').collect();
+        assert!(All::IDS.len() > 1 && All::IDS.iter().all(|id| known.contains(id)), "{problem}");
+    });
+}
+
+#[test]
+fn the_form_shows_another_familys_settings_and_variants_before_its_engine_loads() {
+    for (screen, setting, variant) in [
+        (LAPTOP, "Fencing by compare-and-set", "half of the servers count as a majority"),
+        (LAPTOP.chinese(), "用“比较并设置”实现隔离", "把半数服务器也算作多数派"),
+    ] {
+        visit("family-form", screen.still(), |page| {
+            page.open_sandbox();
+            page.fill("protocol", "redlock");
+            page.read("form.setup label:has([name=fencing])", setting);
+            page.read("form.setup [name=variant] [value=counts-half]", variant);
+            assert_eq!(programs(page), json!(["raft"]));
+        });
+    }
+}

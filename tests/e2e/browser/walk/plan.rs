@@ -1,0 +1,88 @@
+//! Plays a lesson without a browser, to learn what its file only implies: the right prediction, and how many events a
+//! solution waits for before each action.
+
+use quorum_kernel::{Family, LabProtocol, Visitor};
+use quorum_lesson_core::{AnyProtocol, BoundLesson, BoundMove, BoundStep, Lesson, StepTask, Task, begin_in, play};
+use quorum_protocols::families::All;
+use quorum_sim::AnyHistory;
+
+/// What a learner has to know to finish a step.
+#[derive(Default)]
+pub struct Plan {
+    /// The right answer, if the step has a question.
+    pub answer: Option<String>,
+    /// The actions of the step's solution.
+    pub actions: Vec<Action>,
+}
+
+/// An action of a solution.
+pub struct Action {
+    /// How many events happen between the previous action and this one.
+    pub events_before: u32,
+    /// The action's label, such as `crash n1`.
+    pub label: String,
+}
+
+struct Describe;
+
+impl Visitor for Describe {
+    type Output = AnyProtocol;
+
+    fn visit<P: LabProtocol>(self) -> AnyProtocol {
+        AnyProtocol::of::<P>()
+    }
+}
+
+/// A plan for each step.
+pub fn plans(lesson: &Lesson) -> Vec<Plan> {
+    let id = &lesson.id;
+    if lesson.runs_programs() {
+        // No step of a lab depends on a run.
+        let answer = |task: &StepTask| if let StepTask::Quiz { right, .. } = task { Some(right.clone()) } else { None };
+        return lesson.steps.iter().map(|step| Plan { answer: answer(&step.ask), ..Plan::default() }).collect();
+    }
+    let protocol = All::visit(&lesson.scenario.protocol, Describe).unwrap_or_else(|| panic!("{id}: no such protocol"));
+    let mut history = protocol.start(&lesson.scenario).unwrap_or_else(|why| panic!("{id}: {why:?}"));
+    let bound = BoundLesson::new(protocol, lesson.clone()).unwrap_or_else(|fault| panic!("{id}: {fault}"));
+    let plan =
+        |step: &BoundStep| plan(step, &mut *history).unwrap_or_else(|why| panic!("{id}, step {}: {why}", step.id));
+    bound.steps.iter().map(plan).collect()
+}
+
+fn plan(step: &BoundStep, history: &mut dyn AnyHistory) -> Result<Plan, String> {
+    if let Some(start) = &step.start {
+        begin_in(&step.scenario, history).map_err(|why| format!("{why:?}"))?;
+        play(start, history).map_err(|why| why.to_string())?;
+    }
+    if let Task::Reach { solution, .. } | Task::Break { solution, .. } = &step.task {
+        return Ok(Plan { answer: None, actions: actions(solution, history)? });
+    }
+    play(&step.task.script(), history).map_err(|why| why.to_string())?;
+    let answer = match &step.task {
+        Task::Quiz { right, .. } => Some(right.clone()),
+        Task::Predict { answers, .. } => {
+            let right = answers.iter().find(|(_, when)| when.holds(history.run()));
+            Some(right.ok_or("no answer is right")?.0.clone())
+        }
+        _ => None,
+    };
+    Ok(Plan { answer, ..Plan::default() })
+}
+
+fn actions(solution: &[BoundMove], history: &mut dyn AnyHistory) -> Result<Vec<Action>, String> {
+    let (mut actions, mut waiting_since) = (Vec::new(), (history.index(), history.at()));
+    for next in solution {
+        let (index, at) = waiting_since;
+        if let Some(label) = next.act() {
+            actions.push(Action { events_before: history.index() - index, label: label.to_string() });
+            // A learner who steps forward acts at the last event, and not some time after it.
+            history.seek(history.index());
+            history.set_time(history.at().max(at));
+        }
+        play(std::slice::from_ref(next), history).map_err(|why| why.to_string())?;
+        if next.act().is_some() {
+            waiting_since = (history.index(), history.at());
+        }
+    }
+    Ok(actions)
+}
