@@ -5,6 +5,12 @@
 //! Lindsay and R. Obermarck, “Transaction Management in the R* Distributed Database Management System”, 1986 (“R*”
 //! below). This is the variant of R* called *presumed abort* (§3). We describe it in our own words.
 //!
+//! # Reading the code
+//!
+//! The algorithm is at the top of this folder. Start with `coordinator.rs`, then read `participant.rs`. `spec/` has the
+//! properties, the buggy variants and the searches. `view/` has what the lab shows, and the conditions that lessons can
+//! check.
+//!
 //! # The problem
 //!
 //! A bank stores each account on a different server. To move 30 from A to B, A's server has to subtract 30 and B's
@@ -110,7 +116,7 @@
 //! crash loses no commit. Without a commit record, every earlier attempt was aborted, and trying again is safe. So a
 //! transfer happens once, and a client that is told “aborted” can rely on it.
 //!
-//! # Properties: `spec.rs`, and bugs that break them: `mutants.rs`
+//! # Properties: `spec/mod.rs`, and bugs that break them: `spec/mutants.rs`
 //!
 //! We check BHG's five properties of atomic commitment, AC1 to AC5, and those of a bank: no money is lost or created,
 //! no account is overdrawn, and clients get correct answers.
@@ -135,16 +141,10 @@ mod client;
 mod config;
 mod coordinator;
 mod disk;
-mod explain;
-mod ghost;
-mod inspect;
-mod lanes;
 mod message;
-mod mutants;
 mod participant;
-mod predicate;
-mod searches;
 mod spec;
+mod view;
 
 use quorum_kernel::{Channel, Effects, Input, Members, NodeId, Protocol};
 use serde::Serialize;
@@ -156,10 +156,10 @@ pub use client::Client;
 pub use config::Config;
 pub use coordinator::{Collecting, Coordinator};
 pub use disk::{Disk, Prepared, Record, TransactionState};
-pub use ghost::{Attempt, Ghost};
 pub use message::{Decision, Message, Note, Outcome, Timer, TxId, Vote};
 pub use participant::Participant;
-pub use predicate::Predicate;
+pub use spec::ghost::{Attempt, Ghost};
+pub use view::predicate::Predicate;
 
 /// The coordinator. All other servers are participants.
 pub const COORDINATOR: NodeId = NodeId::server(1);

@@ -5,6 +5,12 @@
 //! - Leslie Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978.
 //! - Kenneth Birman, André Schiper and Pat Stephenson, "Lightweight Causal and Atomic Group Multicast", 1991 (BSS).
 //!
+//! # Reading the code
+//!
+//! The algorithm is at the top of this folder. Start with `chat.rs`, then read `order.rs` and `retransmit.rs`. `spec/`
+//! has the properties, the buggy variants and the searches. `view/` has what the lab shows, and the conditions that
+//! lessons can check.
+//!
 //! # The idea
 //!
 //! A node sends each of its posts to all other nodes. Posts can arrive in any order, so a node puts each one into a
@@ -41,13 +47,11 @@
 mod chat;
 mod config;
 mod disk;
-mod inspect;
-mod lab;
 mod note;
 mod order;
-mod predicate;
 mod retransmit;
 mod spec;
+mod view;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -61,7 +65,7 @@ use serde::Serialize;
 pub use config::Config;
 pub use disk::{Disk, Write};
 pub use note::Note;
-pub use predicate::Predicate;
+pub use view::predicate::Predicate;
 
 /// A chat with ordered broadcast.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -3,6 +3,11 @@
 //! The protocol follows Abhinandan Das, Indranil Gupta and Ashish Motivala, "SWIM: Scalable Weakly-consistent
 //! Infection-style Process Group Membership Protocol", 2002. Section numbers refer to that paper.
 //!
+//! # Reading the code
+//!
+//! The algorithm is at the top of this folder. Start with `probe.rs`, then read `news.rs`. `spec/` has the properties,
+//! the buggy variants and the searches. `view/` has what the lab shows, and the conditions that lessons can check.
+//!
 //! # The idea
 //!
 //! A timeout can't tell a crashed member from one that's slow or cut off. SWIM can't either, but it makes mistakes rare,
@@ -15,7 +20,7 @@
 //! - News needs no messages of its own. It's piggybacked on pings and acks, and spreads like an infection (§4.1).
 //!
 //! So a member sends about two messages per period, and a crash is first noticed after about two periods, no matter how
-//! large the cluster is. With all-to-all heartbeats, each of n members would send n − 1. `measure.rs` measures this in
+//! large the cluster is. With all-to-all heartbeats, each of n members would send n − 1. `spec/measure.rs` measures this in
 //! every run.
 //!
 //! # What it guarantees
@@ -41,30 +46,23 @@
 //! - Clients aren't part of SWIM. Here, they can ask a member for its list.
 
 mod belief;
-mod charts;
 mod client;
 mod config;
-mod incarnations;
-mod inspect;
-mod measure;
 mod message;
-mod mutants;
 mod news;
 mod note;
-mod predicate;
 mod probe;
-mod scaling;
-mod searches;
 mod spec;
 mod state;
+mod view;
 
 use quorum_kernel::{Effects, Input, LabelText, Members, NodeId, Protocol};
 
 pub use belief::{Belief, Health};
 pub use config::Config;
-pub use measure::Measurements;
 pub use message::{Message, News};
 pub use note::Note;
+pub use spec::measure::Measurements;
 pub use state::{Disk, State, Write};
 
 /// Failure detection and membership after SWIM.

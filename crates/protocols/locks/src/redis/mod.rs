@@ -5,6 +5,12 @@
 //! quotation that names no author); Martin Kleppmann, “How to do distributed locking”, 2016; and Salvatore Sanfilippo's
 //! reply, “Is Redlock safe?”, 2016.
 //!
+//! # Reading the code
+//!
+//! The algorithm is at the top of this folder. Start with `client.rs`, then read `server.rs` and `resource.rs`. `spec/`
+//! has the properties, the buggy variants and the searches. `view/` has what the lab shows, and the conditions that
+//! lessons can check.
+//!
 //! # What the lock is for
 //!
 //! Processes on several machines share something that only one of them can use at a time. A mutex doesn't help: it
@@ -23,7 +29,7 @@
 //!  DELEX lock IFEQ c1.1.1         delete the key if it's still ours (before Redis 8.4, a script does the same)
 //! ```
 //!
-//! Each part has a reason, and for each part there's a buggy variant without it (`mutants.rs`):
+//! Each part has a reason, and for each part there's a buggy variant without it (`spec/mutants.rs`):
 //!
 //! - `NX`: if a client looked for the key and set it in two separate commands, another client could set it in between.
 //! - `PX`: without an expiry time, a client that crashes would hold the lock forever.
@@ -76,7 +82,7 @@
 //! never agreed on whether a system has to expect clocks that jump, and so on whether Redlock is good enough when
 //! correctness depends on it.
 //!
-//! # Properties: `spec.rs`
+//! # Properties: `spec/mod.rs`
 //!
 //! - *exclusion*: no client's update is lost. This is checked at the resource. With fencing, it holds in spite of
 //!   pauses and wrong clocks. Without fencing, it only holds if pauses, delays and clock drift fit into `margin`.
@@ -106,32 +112,27 @@
 
 mod client;
 mod config;
-mod explain;
-mod ghost;
-mod inspect;
 mod message;
-mod mutants;
-mod predicate;
 mod resource;
-mod searches;
 mod server;
 mod spec;
 mod state;
 mod store;
-mod symmetry;
+mod view;
 
 use core::{fmt::Debug, hash::Hash, marker::PhantomData, ops::RangeInclusive};
 
 use quorum_kernel::{Effects, Input, Members, Mutant, NodeId, Protocol, SearchPlan, Setting};
 
 pub use config::{Config, Scheme};
-pub use ghost::Ghost;
 pub use message::{Message, Note, Offset, Outcome, Pass, Reply, Request, Set, Snapshot, Timer};
-pub use predicate::Predicate;
+pub use spec::ghost::Ghost;
 pub use state::{Client, Disk, Holding, Phase, Redis, RedisDisk, Resource, Role, Stage, State, Trying, Write};
 pub use store::{Entry, Key, Store, Token, Value};
+pub use view::predicate::Predicate;
 
 use crate::Handler;
+use spec::{mutants, searches};
 
 /// A lock on one or several Redis servers, as chosen by `K`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

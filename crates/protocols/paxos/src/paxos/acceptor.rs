@@ -6,8 +6,8 @@ use super::{
     Message, Note,
     ballot::{Ballot, Proposal},
     disk::Write,
+    dispatch::Handler,
     message::{Nack, Promise},
-    node::Handler,
 };
 
 impl Handler<'_, '_> {

@@ -1,6 +1,6 @@
 //! Learners (§2.3). Every server learns the chosen value, and tells the clients that are waiting for it.
 
-use super::{Message, Note, Phase, Timer, ballot::Value, message::Reply, node::Handler};
+use super::{Message, Note, Phase, Timer, ballot::Value, dispatch::Handler, message::Reply};
 
 impl Handler<'_, '_> {
     /// Learns which value was chosen. That never changes, so only the first time matters.

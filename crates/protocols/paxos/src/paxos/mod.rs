@@ -4,6 +4,12 @@
 //! here and in the code. Its *proposal numbers* are called *ballots* here, as in Lamport's earlier “The Part-Time
 //! Parliament”.
 //!
+//! # Reading the code
+//!
+//! The algorithm is at the top of this folder. Start with `dispatch.rs`, which passes each input to `proposer.rs`,
+//! `acceptor.rs` or `learner.rs`. `spec/` has the properties, the buggy variants and the searches. `view/` has what the
+//! lab shows, and the conditions that lessons can check.
+//!
 //! # What it's for
 //!
 //! Several servers have to agree on one value. Messages can get lost or delayed, and servers can restart. Still, there
@@ -84,7 +90,7 @@
 //! then gives up and *backs off* for a random time, which tends to get longer with every failure. Sooner or later, one
 //! of them has enough time to finish. If you turn off the setting `backoff`, you can watch the duel.
 //!
-//! # What Paxos guarantees: `spec.rs`, `mutants.rs`
+//! # What Paxos guarantees: `spec/mod.rs`, `spec/mutants.rs`
 //!
 //! The safety requirements of §2.1 and the invariants of §2.2 hold under all faults except the loss of a disk. Each
 //! buggy variant (a *mutant*) drops one rule and breaks one of these properties. `tests/paxos/mutants.rs` has a run for
@@ -109,21 +115,15 @@
 
 mod acceptor;
 mod ballot;
-mod board;
 mod config;
 mod disk;
-mod explain;
-mod ghost;
-mod inspect;
+mod dispatch;
 mod learner;
 mod message;
-mod mutants;
-mod node;
-mod predicate;
 mod proposer;
-mod searches;
 mod spec;
 mod state;
+mod view;
 
 use std::sync::Arc;
 
@@ -136,10 +136,10 @@ use quorum_kernel::{After, Effects, Input, Members, NodeId, Protocol};
 pub use ballot::{Ballot, Proposal, Round, Value};
 pub use config::Config;
 pub use disk::{Disk, Write};
-pub use ghost::Ghost;
 pub use message::{Message, Nack, Note, Promise, Propose, Reply, Timer};
-pub use predicate::Predicate;
+pub use spec::ghost::Ghost;
 pub use state::{Accepting, Phase, Preparing, Server, State};
+pub use view::predicate::Predicate;
 
 use crate::Handler;
 

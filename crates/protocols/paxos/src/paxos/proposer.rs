@@ -7,8 +7,8 @@ use super::{
     Message, Note, Phase, Propose, Timer,
     ballot::{Ballot, Proposal},
     disk::Write,
+    dispatch::Handler,
     message::Reply,
-    node::Handler,
     state::Preparing,
 };
 

@@ -4,6 +4,12 @@
 //! Amazon's Highly Available Key-value Store”, 2007 (“Dynamo” below); and Hagit Attiya, Amotz Bar-Noy and Danny Dolev,
 //! “Sharing Memory Robustly in Message-Passing Systems”, 1995 (“ABD” below). We describe their ideas in our own words.
 //!
+//! # Reading the code
+//!
+//! The algorithm is at the top of this folder. Start with `places.rs`, then read `client.rs`, `store.rs` and
+//! `view_coordinator.rs`. `spec/` has the properties, the buggy variants and the searches. `view/` has what the lab
+//! shows, and the conditions that lessons can check.
+//!
 //! # The problem
 //!
 //! There's more data than fits on one machine, so each key is stored on a few of many machines, and every client has to
@@ -45,7 +51,7 @@
 //! node can stand in for an owner. If two versions were written independently, the application has to merge them
 //! (§4.4). Here, reads and writes of a key are linearizable.
 //!
-//! # Views: `view.rs`
+//! # Views: `membership.rs`
 //!
 //! Clients have to know the members to find a key's owners, and the members change. A *view* is a numbered list of
 //! members. Every message contains its sender's view, and a node only serves requests that use the same view as its
@@ -84,7 +90,7 @@
 //! members. Only the amount of copied data differs. The setting `placement` chooses the function: the ring,
 //! `key mod n`, rendezvous hashing, jump hashing or Maglev.
 //!
-//! # Properties: `spec.rs`, and bugs that break them: `mutants.rs`
+//! # Properties: `spec/mod.rs`, and bugs that break them: `spec/mutants.rs`
 //!
 //! - *Linearizable*: no answer is older than what was acknowledged before the question was asked.
 //! - *Acknowledged is kept*: each acknowledged value, or a newer one, is on the disks of enough different nodes for a
@@ -120,23 +126,14 @@
 //! - A server that loses its disk (a wipe) comes back empty, but still counts toward majorities, so the properties
 //!   don't have to hold then.
 
-mod charts;
 mod client;
-mod compared;
 mod config;
 mod disk;
-mod explain;
-mod ghost;
-mod inspect;
-mod lanes;
+mod membership;
 mod message;
-mod mutants;
 mod nodes;
 mod places;
-mod predicate;
 mod request;
-mod ring;
-mod searches;
 mod spec;
 mod store;
 mod view;
@@ -150,13 +147,13 @@ use crate::Handler;
 pub use client::{Call, Client, Phase};
 pub use config::Config;
 pub use disk::{Disk, Item, KeyCopy, Version, Write};
-pub use ghost::Ghost;
+pub use membership::{Epoch, View};
 pub use message::{Message, Note, Timer};
 pub use nodes::Nodes;
 pub use places::{Placement, Places, hash};
-pub use predicate::Predicate;
 pub use request::{Change, Outcome, Reply, Request};
-pub use view::{Epoch, View};
+pub use spec::ghost::Ghost;
+pub use view::predicate::Predicate;
 pub use view_coordinator::ViewCoordinator;
 
 /// The view coordinator. All other servers are storage nodes.

@@ -7,8 +7,8 @@ use quorum_kernel::NodeId;
 use super::{
     Candidate, Message, Note, Role, Timer,
     disk::Write,
+    dispatch::Handler,
     message::{RequestVote, Vote},
-    node::Handler,
 };
 
 impl Handler<'_, '_> {

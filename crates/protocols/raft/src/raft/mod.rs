@@ -4,6 +4,12 @@
 //! Version)”, 2014. Section numbers and quotations refer to that paper, here and in the code. “Figure 2” is its
 //! one-page summary.
 //!
+//! # Reading the code
+//!
+//! The algorithm is at the top of this folder. Start with `dispatch.rs`, which passes each input to `election.rs`,
+//! `replication.rs` or `reads.rs`. `spec/` has the properties, the buggy variants and the searches. `view/` has what
+//! the lab shows, and the conditions that lessons can check.
+//!
 //! # What it's for
 //!
 //! Several servers should act like one server that doesn't fail. If they all start in the same state and execute the
@@ -106,7 +112,7 @@
 //! After a restart, it rebuilds everything else: it learns the commit index from the leader, and applies the log to an
 //! empty state machine.
 //!
-//! # What Raft guarantees: `spec.rs`, `mutants.rs`
+//! # What Raft guarantees: `spec/mod.rs`, `spec/mutants.rs`
 //!
 //! The five properties of figure 3 hold under all faults except the loss of a disk. Each buggy variant (a *mutant*)
 //! drops one rule and breaks a property. `tests/raft/mutants.rs` and `tests/raft/reads.rs` have a run for each.
@@ -130,24 +136,17 @@
 //!   loses its disk reuses its serial numbers, and can get answers to its earlier commands.
 //! - A forced write is either completely on disk or not at all. Torn and corrupt writes aren't modeled.
 
-mod board;
 mod config;
 mod disk;
+mod dispatch;
 mod election;
-mod explain;
-mod ghost;
-mod inspect;
 mod log;
 mod message;
-mod mutants;
-mod node;
-mod predicate;
 mod reads;
 mod replication;
-mod searches;
 mod spec;
 mod state;
-mod symmetry;
+mod view;
 
 use std::sync::Arc;
 
@@ -160,11 +159,11 @@ use quorum_kernel::{After, Effects, Input, Members, NodeId, Protocol};
 
 pub use config::{Config, DRIFT, Reads};
 pub use disk::{Disk, Write};
-pub use ghost::Ghost;
 pub use log::{Entries, Entry, Index, Log, LogEnd, Term};
 pub use message::{AppendEntries, AppendResponse, Appended, Message, Note, ReadCheck, RequestVote, Timer, Vote};
-pub use predicate::Predicate;
+pub use spec::ghost::Ghost;
 pub use state::{Candidate, Follower, IfUsed, Leader, LeaderReads, Progress, Role, Round, Server, State, WaitingRead};
+pub use view::predicate::Predicate;
 
 use crate::Handler;
 

@@ -10,7 +10,7 @@ use quorum_common::{
 };
 use quorum_kernel::NodeId;
 
-use super::{AppendResponse, Message, Note, ReadCheck, Reads, Role, Round, Timer, WaitingRead, node::Handler};
+use super::{AppendResponse, Message, Note, ReadCheck, Reads, Role, Round, Timer, WaitingRead, dispatch::Handler};
 
 impl Handler<'_, '_> {
     /// Handles a client's read. It needs no session, because reading twice does no harm.

@@ -8,9 +8,9 @@ use quorum_kernel::NodeId;
 use super::{
     Disk, Entries, IfUsed, Index, Message, Note, Role, Round, Timer,
     disk::Write,
+    dispatch::Handler,
     log::Entry,
     message::{AppendEntries, AppendResponse, Appended},
-    node::Handler,
 };
 
 impl Handler<'_, '_> {

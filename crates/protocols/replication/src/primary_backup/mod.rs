@@ -3,6 +3,12 @@
 //! The protocol follows Robbert van Renesse and Fred Schneider, "Chain Replication for Supporting High Throughput and
 //! Availability", 2004, which also describes primary-backup replication (§4). Section numbers refer to that paper.
 //!
+//! # Reading the code
+//!
+//! The algorithm is at the top of this folder. Start with `replication.rs`. `server.rs` and `service.rs` change the
+//! views, which `membership.rs` defines. `spec/` has the properties, the buggy variants and the searches. `view/` has
+//! what the lab shows, and the conditions that lessons can check.
+//!
 //! # The idea
 //!
 //! One server, the primary, puts the requests in order. The others copy its log. The setting `replication` says when a
@@ -54,12 +60,9 @@
 mod client;
 mod config;
 mod disk;
-mod inspect;
+mod membership;
 mod message;
-mod mutants;
-mod predicate;
 mod replication;
-mod searches;
 mod server;
 mod service;
 mod spec;
@@ -71,10 +74,10 @@ use quorum_kernel::{Effects, Input, Members, NodeId, Protocol, Text};
 
 pub use config::{Config, Replication};
 pub use disk::{Disk, Write};
+pub use membership::View;
 pub use message::{Answered, Entry, Message, Timer};
-pub use predicate::Predicate;
 pub use state::State;
-pub use view::View;
+pub use view::predicate::Predicate;
 
 /// Primary-backup replication of a key-value store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

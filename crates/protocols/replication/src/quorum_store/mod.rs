@@ -1,6 +1,12 @@
 //! A key-value store without a leader, after Giuseppe DeCandia and others, "Dynamo: Amazon's Highly Available Key-value
 //! Store", 2007. Section numbers refer to that paper.
 //!
+//! # Reading the code
+//!
+//! The algorithm is at the top of this folder. Start with `coordinator.rs`, then read `replica.rs` and `version.rs`.
+//! `spec/` has the properties, the buggy variants and the searches. `view/` has what the lab shows, and the conditions
+//! that lessons can check.
+//!
 //! # The idea
 //!
 //! N servers, the *replicas*, store each key. Any server can *coordinate* a request: it passes the request on to the
@@ -44,13 +50,11 @@ mod client;
 mod config;
 mod coordinator;
 mod disk;
-mod inspect;
 mod message;
-mod predicate;
 mod replica;
-mod searches;
 mod spec;
 mod version;
+mod view;
 
 use quorum_kernel::{Effects, Input, LabelText, Members, NodeId, Protocol, Text};
 use serde::Serialize;
@@ -61,7 +65,7 @@ pub use config::Config;
 pub use coordinator::Server;
 pub use disk::{Disk, Write};
 pub use message::{Message, Reply, Request};
-pub use predicate::Predicate;
+pub use view::predicate::Predicate;
 
 /// A key-value store with quorums and without a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,9 +1,9 @@
 //! Delivery: committed transactions are applied to the state machine, in the order of the history.
 
 use super::{
+    dispatch::Handler,
     history::Zxid,
     message::{Message, Note},
-    node::Handler,
     state::Role,
 };
 use quorum_common::client::Reply;

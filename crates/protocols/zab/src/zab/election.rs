@@ -9,8 +9,8 @@ use core::{cmp::Ordering, mem};
 use quorum_kernel::NodeId;
 
 use super::{
+    dispatch::Handler,
     message::{Message, Note, Notification, PeerState, Timer, Vote},
-    node::Handler,
     state::{Leading, Looking, Role, Server, SettledVote},
 };
 

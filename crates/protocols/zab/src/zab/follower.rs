@@ -4,9 +4,9 @@ use quorum_kernel::NodeId;
 
 use super::{
     disk::Write,
+    dispatch::Handler,
     history::{Epoch, Txn, Zxid},
     message::{AbandonReason, Message, Note, Sync, Timer},
-    node::Handler,
     state::{FollowerPhase, Following, Role},
 };
 

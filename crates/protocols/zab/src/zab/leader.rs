@@ -12,9 +12,9 @@ use quorum_kernel::NodeId;
 
 use super::{
     disk::Write,
+    dispatch::Handler,
     history::{Epoch, Snapshot, Txn, Txns, Zxid},
     message::{AbandonReason, Message, Note, Sync, Timer},
-    node::Handler,
     state::{LeaderPhase, Leading, Learner, Role, Server},
 };
 

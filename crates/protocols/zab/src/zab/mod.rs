@@ -6,6 +6,12 @@
 //! Zab was made for Apache ZooKeeper. Where ZooKeeper differs from the paper, this module does what ZooKeeper does. The
 //! differences are listed below.
 //!
+//! # Reading the code
+//!
+//! The algorithm is at the top of this folder. Start with `dispatch.rs`, which passes each input to `election.rs`,
+//! `leader.rs` or `follower.rs`. `spec/` has the properties, the buggy variants and the searches. `view/` has what the
+//! lab shows, and the conditions that lessons can check.
+//!
 //! # The problem
 //!
 //! One server, the *primary*, executes the clients' requests and sends the resulting changes to the other servers, its
@@ -96,7 +102,7 @@
 //! notices that the connection is lost. A follower without its leader, and a leader without a quorum, start looking for
 //! a leader again.
 //!
-//! # Properties: `spec.rs`, and bugs that break them: `mutants.rs`
+//! # Properties: `spec/mod.rs`, and bugs that break them: `spec/mutants.rs`
 //!
 //! We check the properties of primary order atomic broadcast, under every fault except the loss of a disk. Each buggy
 //! variant drops one rule, and `tests/zab/mutants.rs` has a run in which that breaks a property.
@@ -140,25 +146,18 @@
 //!   properties don't have to hold then.
 //! - A forced write is either on disk or it isn't. Torn and corrupt writes aren't modeled.
 
-mod board;
 mod config;
 mod deliver;
 mod disk;
+mod dispatch;
 mod election;
-mod explain;
 mod follower;
-mod ghost;
 mod history;
-mod inspect;
 mod leader;
 mod message;
-mod mutants;
-mod node;
-mod predicate;
-mod searches;
 mod spec;
 mod state;
-mod tally;
+mod view;
 
 use std::sync::Arc;
 
@@ -171,11 +170,11 @@ use quorum_kernel::{After, Channel, Effects, Input, Members, NodeId, Protocol};
 
 pub use config::Config;
 pub use disk::{Disk, Write};
-pub use ghost::Ghost;
 pub use history::{Epoch, History, Index, Snapshot, Txn, Txns, Zxid};
 pub use message::{AbandonReason, Message, Note, Notification, PeerState, Sync, Timer, Vote};
-pub use predicate::Predicate;
+pub use spec::ghost::Ghost;
 pub use state::{FollowerPhase, Following, LeaderPhase, Leading, Learner, Looking, Role, Server, SettledVote, State};
+pub use view::predicate::Predicate;
 
 use crate::Handler;
 

@@ -1,0 +1,152 @@
+//! Conditions that lessons can check: `{"in-doubt": {"node": "n2"}}`.
+
+use quorum_common::condition::fits;
+use quorum_kernel::{Monitor, NodeId, ProtocolCondition, Text, World, text};
+use serde::Deserialize;
+
+use crate::two_phase_commit::{
+    COORDINATOR, Coordinator, Outcome, Record, State, TwoPhaseCommit, bank::Account, spec::explain,
+};
+
+/// A condition that a lesson can check.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, quorum_kernel::Describe)]
+#[schemars(crate = "quorum_kernel::schemars")]
+#[serde(rename_all = "kebab-case", rename_all_fields = "kebab-case", deny_unknown_fields)]
+pub enum Predicate {
+    /// The coordinator is running and collecting votes.
+    Collecting {
+        /// At least one transaction has this many yes votes (0 if left out).
+        #[serde(default)]
+        yes_at_least: usize,
+    },
+    /// The coordinator is running, and isn't waiting for votes or acknowledgements.
+    Idle {},
+    /// A participant has voted yes and doesn't know the outcome, according to its disk (running or not).
+    InDoubt { node: Option<NodeId> },
+    /// A running participant is in doubt, and has asked for the outcome without learning it.
+    Blocked { node: Option<NodeId> },
+    /// A running participant is in doubt, and the other participant has told it that it's in doubt too.
+    Uncertain { node: NodeId },
+    /// A server's log has this kind of record. Records that aren't on disk yet count while the server is running.
+    Record {
+        node: NodeId,
+        /// The kind of record.
+        kind: RecordKind,
+        /// The minimum number of such records (1 if left out).
+        #[serde(default = "once")]
+        times: u32,
+    },
+    /// A participant's account has this balance.
+    Balance {
+        /// The participant's ID (running or not).
+        node: NodeId,
+        /// The balance.
+        is: i64,
+    },
+    /// A running client's last answer.
+    Told {
+        client: NodeId,
+        /// The answer.
+        outcome: OutcomeName,
+    },
+    /// A running client's last answer is the total of an audit.
+    Audited { client: NodeId, total: Option<i64> },
+}
+
+/// A kind of log record.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, quorum_kernel::Describe)]
+#[schemars(crate = "quorum_kernel::schemars")]
+#[serde(rename_all = "kebab-case")]
+pub enum RecordKind {
+    /// A participant is ready to commit, and votes yes.
+    Prepared,
+    /// A participant has committed.
+    Committed,
+    /// A server has aborted.
+    Aborted,
+    /// The coordinator has committed.
+    Commit,
+    /// The coordinator knows that all participants have committed.
+    End,
+}
+
+/// A client's answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, quorum_kernel::Describe)]
+#[schemars(crate = "quorum_kernel::schemars")]
+#[serde(rename_all = "kebab-case")]
+pub enum OutcomeName {
+    /// The transfer was carried out.
+    Committed,
+    /// The transfer wasn't carried out.
+    Aborted,
+}
+
+fn once() -> u32 {
+    1
+}
+
+impl ProtocolCondition<TwoPhaseCommit> for Predicate {
+    fn holds(&self, world: &World<TwoPhaseCommit>, _: &Monitor<TwoPhaseCommit>) -> bool {
+        match self {
+            Predicate::Collecting { yes_at_least } => coordinator(world)
+                .is_some_and(|memory| memory.collecting.values().any(|voting| voting.yes.len() >= *yes_at_least)),
+            Predicate::Idle {} => {
+                coordinator(world).is_some_and(|memory| memory.collecting.is_empty() && memory.committing.is_empty())
+            }
+            Predicate::InDoubt { node } => explain::in_doubt(world).any(|(id, ..)| fits(node, id)),
+            Predicate::Blocked { node } => explain::blocked(world).any(|(id, ..)| fits(node, id)),
+            Predicate::Uncertain { node } => explain::blocked(world)
+                .any(|(id, tx, memory)| id == *node && memory.asked.get(&tx).is_some_and(|asked| !asked.is_empty())),
+            Predicate::Record { node, kind, times } => {
+                let log = world.servers().find(|server| server.id == *node).map(|server| &server.disk.log);
+                let records = log.into_iter().flat_map(|log| log.iter());
+                records.filter(|record| record.kind() == Some(*kind)).count() >= *times as usize
+            }
+            Predicate::Balance { node, is } => {
+                explain::participants(world).any(|server| server.id == *node && server.disk.balance() == *is)
+            }
+            Predicate::Told { client, outcome } => match last_answer(world, *client) {
+                Some(Outcome::Committed) => *outcome == OutcomeName::Committed,
+                Some(Outcome::Aborted) => *outcome == OutcomeName::Aborted,
+                _ => false,
+            },
+            Predicate::Audited { client, total } => {
+                matches!(last_answer(world, *client), Some(Outcome::Total(found)) if fits(total, found))
+            }
+        }
+    }
+
+    fn progress(&self, world: &World<TwoPhaseCommit>, _: &Monitor<TwoPhaseCommit>) -> Option<Text> {
+        let Predicate::Balance { node, is } = self else { return None };
+        let held = explain::participants(world).find(|server| server.id == *node)?.disk.balance();
+        Some(text!("tpc-balance-so-far", account = Account::of(*node)?, held, wanted = is))
+    }
+}
+
+impl Record {
+    fn kind(&self) -> Option<RecordKind> {
+        match self {
+            Record::Boot => None,
+            Record::Prepared { .. } => Some(RecordKind::Prepared),
+            Record::Committed(_) => Some(RecordKind::Committed),
+            Record::Aborted(_) => Some(RecordKind::Aborted),
+            Record::Commit { .. } => Some(RecordKind::Commit),
+            Record::End(_) => Some(RecordKind::End),
+        }
+    }
+}
+
+fn coordinator(world: &World<TwoPhaseCommit>) -> Option<&Coordinator> {
+    match world.node(COORDINATOR).state {
+        Some(State::Coordinator(coordinator)) => Some(coordinator),
+        _ => None,
+    }
+}
+
+/// A client's last answer.
+fn last_answer(world: &World<TwoPhaseCommit>, id: NodeId) -> Option<Outcome> {
+    match world.nodes().find(|node| node.id == id)?.state {
+        Some(State::Client(client)) => client.last_answer,
+        _ => None,
+    }
+}

@@ -1,0 +1,42 @@
+//! Buggy variants. Each one drops a single rule.
+
+use quorum_kernel::Mutant;
+
+use super::searches;
+use crate::redis::Config;
+
+const DELETES_ANYONES: Mutant<Config> =
+    Mutant::new("deletes-anyones", "owner-releases", searches::DELETES_ANYONES, |config| {
+        config.bugs.deletes_anyones = true;
+    });
+const CHECK_THEN_SET: Mutant<Config> =
+    Mutant::new("check-then-set", "one-holder", searches::CHECK_THEN_SET, |config| config.bugs.check_then_set = true);
+const NO_EXPIRY: Mutant<Config> =
+    Mutant::new("no-expiry", "lock-frees", searches::NO_EXPIRY, |config| config.bugs.no_expiry = true);
+const IGNORES_ELAPSED: Mutant<Config> =
+    Mutant::new("ignores-elapsed", "one-holder", searches::IGNORES_ELAPSED, |config| {
+        config.bugs.ignores_elapsed = true;
+    });
+
+/// The variants of the lock on one Redis server.
+pub const SINGLE: &[Mutant<Config>] = &[
+    DELETES_ANYONES,
+    CHECK_THEN_SET,
+    NO_EXPIRY,
+    Mutant::new("fence-stands-still", "exclusion", searches::FENCE_STANDS_STILL, |config| {
+        config.bugs.fence_stands_still = true;
+    }),
+    IGNORES_ELAPSED,
+];
+
+/// The variants of Redlock.
+pub const MAJORITY: &[Mutant<Config>] = &[
+    DELETES_ANYONES,
+    CHECK_THEN_SET,
+    NO_EXPIRY,
+    IGNORES_ELAPSED,
+    Mutant::new("restarts-at-once", "one-holder", searches::RESTARTS_AT_ONCE, |config| {
+        config.bugs.restarts_at_once = true;
+    }),
+    Mutant::new("counts-half", "one-holder", searches::COUNTS_HALF, |config| config.bugs.counts_half = true),
+];

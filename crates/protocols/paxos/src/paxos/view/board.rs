@@ -1,0 +1,33 @@
+//! The table of acceptors, with what each of them has on disk.
+
+use quorum_kernel::{
+    Inspect, NodeRef, World,
+    inspect::{Board, BoardRow, Cell, Tone},
+    text,
+};
+
+use crate::paxos::{Paxos, Proposal};
+
+pub fn acceptors(world: &World<Paxos>) -> Board {
+    let rows = acceptors_of(world).map(|node| row(world, &node));
+    Board::new(Paxos::TEXTS, "acceptors", &["promised", "accepted", "knows"], rows)
+}
+
+fn acceptors_of(world: &World<Paxos>) -> impl Iterator<Item = NodeRef<'_, Paxos>> {
+    world.servers().filter(|node| world.config().accepts(node.id))
+}
+
+fn row(world: &World<Paxos>, node: &NodeRef<'_, Paxos>) -> BoardRow {
+    let promised = node.disk.promised.map(|ballot| text!("paxos-board-ballot", ballot));
+    let accepted = node.disk.accepted.as_ref().map(|proposal| {
+        let Proposal { ballot, value } = proposal;
+        // A proposal that a majority has accepted is highlighted.
+        let same = acceptors_of(world).filter(|other| other.disk.accepted.as_ref() == Some(proposal)).count();
+        let tone = if same >= world.config().majority() { Tone::Grant } else { Tone::Lead };
+        Cell::toned([text!("paxos-board-proposal", value, ballot)], tone)
+    });
+    let chosen = node.state.and_then(|state| state.server()?.chosen.as_ref());
+    let knows = chosen.map(|value| Cell::toned([text!("paxos-board-value", value)], Tone::Grant));
+    let or_empty = |cell: Option<Cell>| cell.unwrap_or_else(|| Cell::plain([]));
+    BoardRow { node: node.id, cells: vec![Cell::plain(promised), or_empty(accepted), or_empty(knows)] }
+}

@@ -1,0 +1,131 @@
+//! Conditions that lessons can check in a Paxos cluster, such as `{"knows": {"value": "A"}}`.
+
+use quorum_common::{client::running, condition::fits};
+use quorum_kernel::{Monitor, NodeId, ProtocolCondition, Text, World, text};
+use serde::Deserialize;
+
+use crate::paxos::{Ballot, Paxos, Phase, Proposal, Round, Server, spec::explain};
+
+/// A condition that a lesson can check.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, quorum_kernel::Describe)]
+#[schemars(crate = "quorum_kernel::schemars")]
+#[serde(rename_all = "kebab-case", rename_all_fields = "kebab-case", deny_unknown_fields)]
+pub enum Predicate {
+    /// A majority of the acceptors has accepted a value in one ballot, even if no server knows it yet. Empty braces
+    /// match any value.
+    Chosen {
+        value: Option<String>,
+        /// The ballot in which it was first chosen, or any ballot if left out.
+        ballot: Option<Ballot>,
+    },
+    /// A running server has learned the chosen value.
+    Knows { node: Option<NodeId>, value: Option<String> },
+    /// At least this many running servers have learned the chosen value.
+    KnownBy(usize),
+    /// A running proposer is in phase 1, collecting promises.
+    Preparing {
+        node: Option<NodeId>,
+        /// The ballot, such as `2.n1`, or any ballot if left out.
+        ballot: Option<Ballot>,
+        /// The minimum number of promises.
+        promises: Option<usize>,
+    },
+    /// A running proposer is in phase 2, waiting for acceptors to accept its value.
+    Accepting {
+        node: Option<NodeId>,
+        /// The ballot, such as `2.n1`, or any ballot if left out.
+        ballot: Option<Ballot>,
+        value: Option<String>,
+    },
+    /// A running proposer is backing off before its next ballot.
+    BackingOff { node: Option<NodeId> },
+    /// An acceptor has promised this ballot, according to its disk (running or not).
+    Bound {
+        node: NodeId,
+        /// The exact ballot, or `null` if it hasn't promised any.
+        ballot: Option<Ballot>,
+    },
+    /// An acceptor accepted this most recently, according to its disk (running or not).
+    Accepted {
+        node: NodeId,
+        /// The ballot in which it accepted the value, or any ballot if left out.
+        ballot: Option<Ballot>,
+        value: Option<String>,
+    },
+    /// An acceptor has promised a ballot from this round or a later one.
+    RoundAtLeast(Round),
+}
+
+impl ProtocolCondition<Paxos> for Predicate {
+    fn holds(&self, world: &World<Paxos>, monitor: &Monitor<Paxos>) -> bool {
+        match self {
+            Predicate::Chosen { value, ballot } => {
+                let first_chosen = monitor.ghost("chosen-stays").and_then(|ghost| ghost.chosen.as_ref());
+                first_chosen.is_some_and(|chosen| chosen.fits(ballot, value))
+            }
+            Predicate::Knows { node, value } => running(world).any(|(id, _, server)| {
+                fits(node, id) && server.chosen.as_ref().is_some_and(|chosen| fits(value, chosen.to_string()))
+            }),
+            Predicate::KnownBy(needed) => informed_servers(world) >= *needed,
+            Predicate::Preparing { node, ballot, promises } => running(world).any(|(id, _, server)| {
+                let Phase::Preparing(preparing) = &server.phase else { return false };
+                let enough = promises.is_none_or(|needed| preparing.promises.len() >= needed);
+                fits(node, id) && fits(ballot, preparing.ballot) && enough
+            }),
+            Predicate::Accepting { node, ballot, value } => running(world).any(|(id, _, server)| {
+                let Phase::Accepting(accepting) = &server.phase else { return false };
+                fits(node, id) && accepting.proposal.fits(ballot, value)
+            }),
+            Predicate::BackingOff { node } => {
+                running(world).any(|(id, _, server)| fits(node, id) && server.phase == Phase::BackingOff)
+            }
+            Predicate::Bound { node, ballot } => {
+                world.servers().any(|server| server.id == *node && server.disk.promised == *ballot)
+            }
+            Predicate::Accepted { node, ballot, value } => world.servers().any(|server| {
+                let accepted = server.disk.accepted.as_ref();
+                server.id == *node && accepted.is_some_and(|proposal| proposal.fits(ballot, value))
+            }),
+            Predicate::RoundAtLeast(round) => highest_round(world) >= *round,
+        }
+    }
+
+    fn progress(&self, world: &World<Paxos>, monitor: &Monitor<Paxos>) -> Option<Text> {
+        match self {
+            Predicate::Chosen { .. } | Predicate::Knows { .. } if !self.holds(world, monitor) => {
+                let highest = explain::ballots(world).max_by_key(|(ballot, ..)| *ballot);
+                Some(highest.map_or_else(|| text!("paxos-no-ballot"), |highest| so_far(world, highest)))
+            }
+            Predicate::KnownBy(needed) => Some(text!("paxos-known-so-far", count = informed_servers(world), needed)),
+            Predicate::RoundAtLeast(round) => Some(text!("paxos-round-so-far", reached = highest_round(world), round)),
+            _ => None,
+        }
+    }
+}
+
+impl Proposal {
+    /// Whether the proposal has this ballot and value. `None` matches any.
+    fn fits(&self, ballot: &Option<Ballot>, value: &Option<String>) -> bool {
+        fits(ballot, self.ballot) && fits(value, self.value.to_string())
+    }
+}
+
+/// Says how many acceptors have answered a proposer in the current phase of its ballot.
+fn so_far(world: &World<Paxos>, (ballot, node, server): (Ballot, NodeId, &Server)) -> Text {
+    let (id, count) = match &server.phase {
+        Phase::Accepting(accepting) => ("paxos-accepted-so-far", accepting.accepted.len()),
+        Phase::Preparing(preparing) => ("paxos-promised-so-far", preparing.promises.len()),
+        Phase::Idle | Phase::BackingOff => unreachable!("these have no ballot"),
+    };
+    text!(id, node, ballot, count, needed = world.config().quorum())
+}
+
+/// How many running servers know the chosen value.
+fn informed_servers(world: &World<Paxos>) -> usize {
+    running(world).filter(|(.., server)| server.chosen.is_some()).count()
+}
+
+/// The highest round that an acceptor has promised, or 0 if there's none.
+fn highest_round(world: &World<Paxos>) -> Round {
+    world.servers().filter_map(|server| server.disk.promised).map(|ballot| ballot.round).max().unwrap_or(0)
+}

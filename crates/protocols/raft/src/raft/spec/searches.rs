@@ -1,0 +1,65 @@
+//! The searches for violations that are worth running.
+
+use quorum_kernel::{Bounds, Budget, Fault, Method, SearchPlan, Timing};
+
+use crate::raft::{DRIFT, Reads};
+
+/// Two timers expire and one server crashes, at any moment. This is enough to break servers that forget something or
+/// skip a check, and it's the search of the correct protocol.
+pub const FIRES_AND_CRASH: SearchPlan =
+    SearchPlan { budget: Budget::NONE.with(Fault::Fire, 2).with(Fault::Crash, 1), ..SearchPlan::NEW };
+
+/// The same, but looking for a lost entry. A server that answers before it writes can lose more than its vote.
+pub const LOST_ENTRY: SearchPlan = SearchPlan { property: Some("leader-completeness"), ..FIRES_AND_CRASH };
+
+/// Just outside of the fault model: a server loses its disk and votes a second time.
+pub const OUTSIDE_FAULT_MODEL: SearchPlan =
+    SearchPlan { budget: Budget::NONE.with(Fault::Fire, 2).with(Fault::Wipe, 1), ..SearchPlan::NEW };
+
+/// A search from the start can't reach figure 8, which takes five servers and about forty actions. So this one starts
+/// at the figure's state (c).
+pub const FIGURE_8: SearchPlan = SearchPlan {
+    servers: 5,
+    clients: 1,
+    budget: Budget::NONE.with(Fault::Fire, 1),
+    start: "
+        # (a) n1 leads term 1, and copies an entry to n2 only.
+        fire n1 election; settle
+        isolate n3; isolate n4; isolate n5; invoke c1 put x 1; settle
+        # (b) n1 is down. n5 leads term 2, and has another entry.
+        crash n1; rejoin n3; rejoin n4; rejoin n5; fire n5 election; settle
+        cut n5|n2; cut n5|n3; cut n5|n4; fire c1 retry; settle
+        # (c) n5 is down. n1 leads term 3, and copies its entry from term 1 to n3 and n4.
+        crash n5; heal n5|n2; heal n5|n3; heal n5|n4; restart n1; fire n1 election; fire n1 election; settle
+        # n5 is back, and fails to win term 3.
+        restart n5; fire n5 election; settle
+    ",
+    ..SearchPlan::NEW
+};
+
+/// n2 has replaced n1, which doesn't know that yet. Both clients ask n1 first.
+pub const REPLACED_LEADER: SearchPlan = SearchPlan {
+    options: &[("reads", Reads::ReadIndex as u32)],
+    requests: &["c1 put x 1", "c2 get x"],
+    budget: Budget::NONE.with(Fault::Fire, 1),
+    start: "fire n1 election; settle; cut n1|n2; cut n1|n3; fire n2 election; settle",
+    ..SearchPlan::NEW
+};
+
+/// n1 has committed a write, and has crashed before it could tell its followers.
+pub const NEW_LEADER: SearchPlan = SearchPlan {
+    requests: &["c1 get x"],
+    budget: Budget::NONE.with(Fault::Fire, 2),
+    start: "fire n1 election; settle; invoke c1 put x 1; settle; crash n1",
+    ..REPLACED_LEADER
+};
+
+/// Clocks drift as much as leases allow, and three timers expire: two election timers and a promise. Every tick and
+/// every clock multiplies the states, so this search uses random walks.
+pub const DRIFTING_CLOCKS: SearchPlan = SearchPlan {
+    options: &[("reads", Reads::Lease as u32), ("election-timeout", 5)],
+    budget: Budget::NONE.with(Fault::Fire, 3),
+    timing: Timing::Bounded(Bounds { drift: Some(DRIFT), delay: Some(0), pause: None }),
+    method: Method::Walk { walks: 20_000, steps: 100 },
+    ..SearchPlan::NEW
+};

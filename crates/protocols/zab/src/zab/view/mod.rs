@@ -1,0 +1,162 @@
+//! How the lab shows Zab and searches it.
+
+mod board;
+pub mod predicate;
+mod tally;
+
+use quorum_common::machine::{self, Answer, Command};
+use quorum_kernel::{
+    BadChoice, Choice, Inspect, LabProtocol, Mutant, NodeId, SearchPlan, Setting, Text, World,
+    inspect::{Board, Face, Icon, LaneOwners, LanesInfo, Slot, StrokeKind, Tally, Tone},
+    operation::Meaning,
+    text,
+};
+
+use super::{
+    AbandonReason, Config, Disk, FollowerPhase, LeaderPhase, Note, Predicate, Role, State, Zab, config,
+    spec::{explain, mutants, searches},
+};
+
+impl LabProtocol for Zab {
+    const ID: &'static str = "zab";
+    const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
+    const SETTINGS: &'static [Setting] = config::SETTINGS;
+    const ENGLISH: &'static str = include_str!("../locales/en.ftl");
+    const RENAMED: &'static str = include_str!("../locales/renamed.txt");
+    const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
+    const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
+
+    type Predicate = Predicate;
+
+    fn correct(choice: &Choice) -> Result<Config, BadChoice> {
+        Config::correct(choice)
+    }
+
+    fn answers(state: &State) -> Option<u32> {
+        state.answers()
+    }
+
+    fn meaning(_: NodeId, request: &Command, reply: Option<&Answer>) -> Option<Meaning> {
+        Some(machine::meaning(request, reply))
+    }
+}
+
+impl Inspect for Zab {
+    const TEXTS: &'static str = "zab";
+    const LANES: Option<LanesInfo> = Some(LanesInfo { id: "epochs", who: LaneOwners::Servers });
+
+    fn face(config: &Config, _: NodeId, state: &State, disk: &Disk) -> Face {
+        let server = match state {
+            State::Server(server) => server,
+            State::Client(client) => return client.face(),
+        };
+        let needed = config.quorum();
+        let (icon, tone, caption) = match &server.role {
+            Role::Looking(looking) => {
+                let votes = looking.votes.values().filter(|vote| **vote == server.vote).count();
+                (Icon::Candidate, Tone::Ask, text!("zab-looking", leader = server.vote.leader, votes, needed))
+            }
+            Role::Following(following) => {
+                let id = match following.phase {
+                    FollowerPhase::Discovery => "zab-follower-discovers",
+                    FollowerPhase::Synchronization { .. } => "zab-follower-promised",
+                    FollowerPhase::Synchronized => "zab-follower-took-over",
+                    FollowerPhase::Broadcast => "zab-follower-serves",
+                };
+                (Icon::Follower, Tone::Calm, text!(id, leader = following.leader))
+            }
+            Role::Leading(leading) if leading.phase == LeaderPhase::Broadcast => {
+                (Icon::Leader, Tone::Lead, text!("zab-primary", epoch = disk.current_epoch))
+            }
+            Role::Leading(leading) => {
+                let (id, count) = explain::so_far(leading);
+                (Icon::Candidate, Tone::Lead, text!(id, count, needed))
+            }
+        };
+        Face { icon, tone, caption, badge: Some(text!("zab-epoch", epoch = disk.current_epoch)) }
+    }
+
+    fn badge_down(disk: &Disk) -> Option<Text> {
+        // Only clients count their boots, and they have no epoch.
+        (disk.boots == 0).then(|| text!("zab-epoch", epoch = disk.current_epoch))
+    }
+
+    fn keeps(disk: &Disk) -> Text {
+        let Disk { accepted_epoch: accepted, current_epoch: current, history, boots } = disk;
+        match (boots, history.length()) {
+            (0, 0) => text!("zab-keeps-epoch", accepted, current),
+            (0, _) => text!("zab-keeps-history", last = history.last(), accepted, current),
+            _ => text!("zab-keeps-boot-count", boots),
+        }
+    }
+
+    /// The history. A transaction is final once the server has delivered it.
+    fn slots(state: Option<&State>, disk: &Disk) -> Vec<Slot> {
+        let delivered = if let Some(State::Server(server)) = state { server.delivered } else { 0 };
+        Slot::last_of(disk.history.length(), delivered, |index| Some(disk.history.zxid(index)?.to_string()))
+    }
+
+    fn describe_note(note: &Note) -> Text {
+        match note {
+            Note::Looks { round } => text!("zab-note-looks", round),
+            Note::Votes { leader } => text!("zab-note-votes", leader),
+            Note::Elected => text!("zab-note-elected"),
+            Note::Follows { leader } => text!("zab-note-follows", leader),
+            Note::NewEpoch { epoch } => text!("zab-note-new-epoch", epoch),
+            Note::Synchronizes { epoch } => text!("zab-note-synchronizes", epoch),
+            Note::TookOver { epoch } => text!("zab-note-took-over", epoch),
+            Note::Established { epoch } => text!("zab-note-established", epoch),
+            Note::Serves { epoch } => text!("zab-note-serves", epoch),
+            Note::Truncated { keep } => text!("zab-note-truncated", keep),
+            Note::Broadcast { txn, .. } => text!("zab-note-broadcast", txn = explain::txn(txn)),
+            Note::Delivered { txn, .. } => text!("zab-note-delivered", txn = explain::txn(txn)),
+            Note::Abandons { why } => text!(match why {
+                AbandonReason::Silence => "zab-note-abandons-silence",
+                AbandonReason::NoQuorum => "zab-note-abandons-no-quorum",
+                AbandonReason::Behind => "zab-note-abandons-behind",
+                AbandonReason::Disconnected => "zab-note-abandons-disconnected",
+                AbandonReason::LeaderFollows => "zab-note-abandons-leader-follows",
+                AbandonReason::OldEpoch => "zab-note-abandons-old-epoch",
+            }),
+        }
+    }
+
+    fn era(node: NodeId, note: &Note) -> Option<Text> {
+        match note {
+            Note::Established { epoch } => Some(text!("zab-era", epoch, node)),
+            _ => None,
+        }
+    }
+
+    /// A bar for each phase of a server, and marks for votes, histories taken over or truncated, and servers that stop
+    /// leading or following.
+    fn draw(note: &Note) -> Vec<StrokeKind> {
+        let (begin, mark) = (StrokeKind::begin, StrokeKind::mark);
+        vec![match note {
+            Note::Looks { .. } => begin(text!("zab-lane-looks"), Tone::Ask),
+            Note::Votes { leader } => mark(text!("zab-lane-votes", leader), Tone::Ask),
+            Note::Elected => begin(text!("zab-lane-elected"), Tone::Report),
+            Note::Follows { leader } => begin(text!("zab-lane-follows", leader), Tone::Calm),
+            Note::NewEpoch { epoch } => begin(text!("zab-lane-new-epoch", epoch), Tone::Report),
+            Note::Synchronizes { epoch } => begin(text!("zab-lane-synchronizes", epoch), Tone::Report),
+            Note::TookOver { epoch } => mark(text!("zab-lane-took-over", epoch), Tone::Grant),
+            Note::Established { epoch } => begin(text!("zab-lane-primary", epoch), Tone::Lead),
+            Note::Serves { epoch } => begin(text!("zab-lane-serves", epoch), Tone::Grant),
+            Note::Truncated { keep } => mark(text!("zab-lane-truncated", keep), Tone::Refuse),
+            Note::Abandons { .. } => mark(text!("zab-lane-abandons"), Tone::Refuse),
+            Note::Broadcast { .. } | Note::Delivered { .. } => return Vec::new(),
+        }]
+    }
+
+    fn boards(world: &World<Self>) -> Vec<Board> {
+        vec![board::histories(world)]
+    }
+
+    fn tallies(world: &World<Self>) -> Vec<Tally> {
+        tally::tallies(world)
+    }
+
+    fn sample_requests() -> &'static [&'static str] {
+        machine::SAMPLE_REQUESTS
+    }
+}

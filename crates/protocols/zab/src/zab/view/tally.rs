@@ -1,0 +1,75 @@
+//! The counts that decide what happens next: votes, accepted epochs, histories taken over and acknowledgements.
+
+use quorum_kernel::{NodeId, Text, World, inspect::Tally, text};
+
+use crate::zab::{Epoch, LeaderPhase, Leading, Learner, Message, Zab, spec::explain};
+
+/// The leader's progress toward a quorum. If there's no leader, the votes for the candidate that has the most.
+pub fn tallies(world: &World<Zab>) -> Vec<Tally> {
+    let furthest = explain::leading(world).max_by_key(|(epoch, id, leading)| (leading.phase, *epoch, *id));
+    let tally = match furthest {
+        Some((epoch, id, leading)) => progress(world, epoch, id, leading),
+        None => votes(world),
+    };
+    tally.into_iter().collect()
+}
+
+/// The votes that the leading candidate has heard of for itself, in the latest round.
+fn votes(world: &World<Zab>) -> Option<Tally> {
+    let round = explain::looking(world).map(|(_, server, _)| server.round).max()?;
+    let newest = explain::looking(world).filter(|(_, server, _)| server.round == round);
+    let (node, _, looking) = newest.max_by_key(|(id, _, looking)| {
+        let for_itself = looking.votes.values().filter(|vote| vote.leader == *id).count();
+        (for_itself, *id)
+    })?;
+    let counted = |voter| looking.votes.get(&voter).map(|vote| vote.leader == node);
+    let is_vote =
+        |message: &Message| matches!(message, Message::Notification(it) if it.round == round && it.vote.leader == node);
+    Some(tally(world, node, text!("zab-tally-votes", node), counted, is_vote))
+}
+
+/// The servers that have done what an elected leader is waiting for.
+fn progress(world: &World<Zab>, epoch: Epoch, node: NodeId, leading: &Leading) -> Option<Tally> {
+    let open = explain::outstanding(world, node);
+    let title = match leading.phase {
+        LeaderPhase::Discovery => text!("zab-tally-present", node),
+        LeaderPhase::NewEpoch => text!("zab-tally-promises", epoch),
+        LeaderPhase::Synchronization => text!("zab-tally-taken-over", epoch),
+        LeaderPhase::Broadcast => text!("zab-tally-acks", txn = explain::txn(open?)),
+    };
+    let has_open = |acked| open.is_some_and(|txn| acked >= txn.zxid);
+    let given = |learner: &Learner| match (leading.phase, learner) {
+        (LeaderPhase::Discovery, _) => true,
+        (LeaderPhase::NewEpoch, learner) => learner.counts(),
+        (LeaderPhase::Synchronization, learner) => learner.is_synchronized(),
+        (LeaderPhase::Broadcast, learner) => matches!(learner, Learner::Synchronized { acked } if has_open(*acked)),
+    };
+    let is_answer = |message: &Message| match (leading.phase, message) {
+        (LeaderPhase::Discovery, Message::FollowerInfo { .. }) => true,
+        (LeaderPhase::NewEpoch, Message::AckEpoch { current_epoch, .. }) => current_epoch.is_some(),
+        (LeaderPhase::Synchronization, Message::Ack { zxid }) => zxid.counter == 0,
+        (LeaderPhase::Broadcast, Message::Ack { zxid }) => has_open(*zxid),
+        _ => false,
+    };
+    let counted = |id| (id == node || leading.learners.get(&id).is_some_and(given)).then_some(true);
+    Some(tally(world, node, title, counted, is_answer))
+}
+
+fn tally(
+    world: &World<Zab>,
+    node: NodeId,
+    title: Text,
+    counted: impl Fn(NodeId) -> Option<bool>,
+    is_answer: impl Fn(&Message) -> bool,
+) -> Tally {
+    let answer = |message: &Message| is_answer(message).then_some(true);
+    quorum_common::tally::tally(
+        world,
+        node,
+        title,
+        world.config().quorum(),
+        world.members().server_ids(),
+        counted,
+        answer,
+    )
+}
