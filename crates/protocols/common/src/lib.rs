@@ -13,6 +13,7 @@ pub mod session;
 pub mod tally;
 pub mod terms;
 pub mod vector_clock;
+pub mod with_clients;
 
 #[doc(hidden)]
 pub use quorum_jobs::Jobs;

@@ -1,9 +1,10 @@
 //! Passes each input of a server to its handler in `proposer.rs`, `acceptor.rs` or `learner.rs`.
 
-use quorum_kernel::{Input, NodeId};
+use quorum_common::with_clients::Serve;
+use quorum_kernel::NodeId;
 
 use super::{
-    Message, Paxos, Server, Timer,
+    Disk, Message, Paxos, Server, Timer, Write,
     ballot::Ballot,
     message::{Nack, Promise},
 };
@@ -11,15 +12,25 @@ use super::{
 /// A server while it handles one input.
 pub type Handler<'a, 'fx> = crate::Handler<'a, 'fx, Paxos, Server>;
 
-impl Handler<'_, '_> {
-    /// Handles one input.
-    pub fn step(&mut self, input: Input<Paxos>) {
-        match input {
-            Input::Message { from, message } => self.message(from, message),
-            Input::Timer(Timer::Patience) => self.phase_timeout(),
-            Input::Timer(Timer::Backoff) => self.start_ballot(),
-            Input::Timer(Timer::Retry) | Input::Request(_) => unreachable!("only for clients"),
-            Input::Disconnected(_) => unreachable!("these channels are not FIFO"),
+impl Serve<Paxos, Server> for Handler<'_, '_> {
+    fn memory(_: NodeId, _: &Disk) -> Server {
+        Server::default()
+    }
+
+    fn boot(&mut self) {
+        if self.config.bugs.forgets_promise {
+            self.fx.force(Write::Promised(None));
+        }
+        if self.config.bugs.reuses_ballots {
+            self.fx.force(Write::Tried(0));
+        }
+    }
+
+    fn timer(&mut self, timer: Timer) {
+        match timer {
+            Timer::Patience => self.phase_timeout(),
+            Timer::Backoff => self.start_ballot(),
+            Timer::Retry => unreachable!("a server never sets this timer"),
         }
     }
 
@@ -35,7 +46,9 @@ impl Handler<'_, '_> {
             Message::Reply(_) => unreachable!("replies go to clients"),
         }
     }
+}
 
+impl Handler<'_, '_> {
     /// Sends a message. If it's for this server, it's handled immediately, because all of a server's roles run in the
     /// same process.
     pub fn send(&mut self, to: NodeId, message: Message) {

@@ -125,13 +125,8 @@ mod spec;
 mod state;
 mod view;
 
-use std::sync::Arc;
-
-use quorum_common::{
-    client::{self, Client, Replicated},
-    session::Call,
-};
-use quorum_kernel::{After, Effects, Input, Members, NodeId, Protocol};
+use quorum_common::client::{self, Client, Replicated};
+use quorum_kernel::{Effects, Members, NodeId, Protocol};
 
 pub use ballot::{Ballot, Proposal, Round, Value};
 pub use config::Config;
@@ -166,47 +161,25 @@ impl Protocol for Paxos {
         disk.write(write);
     }
 
-    fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
-        if id.is_client() {
-            // After a restart, a client can reuse its serial numbers, because every question has the same answer. So it
-            // doesn't store anything.
-            let first = NodeId::server((id.number() - 1) % config.proposers + 1);
-            return State::Client(Client::new(id, 1, first));
-        }
-        if config.bugs.forgets_promise {
-            fx.force(Write::Promised(None));
-        }
-        if config.bugs.reuses_ballots {
-            fx.force(Write::Tried(0));
-        }
-        State::Server(Server::default())
-    }
+    quorum_common::with_clients!(boot_client);
+}
 
-    fn step(config: &Config, id: NodeId, state: &mut State, input: Input<Self>, fx: &mut Effects<'_, Self>) {
-        match state {
-            State::Server(server) => Handler { config, id, state: server, fx }.step(input),
-            State::Client(client) => client.step(config, input, fx),
-        }
-    }
+/// After a restart, a client can reuse its serial numbers, because every question has the same answer. So it doesn't
+/// store anything.
+fn boot_client(config: &Config, id: NodeId, _: &mut Effects<'_, Paxos>) -> Client<Propose> {
+    Client::new(id, 1, NodeId::server((id.number() - 1) % config.proposers + 1))
 }
 
 impl Replicated for Paxos {
-    const RETRY: Timer = Timer::Retry;
-
-    fn retry_after(config: &Config) -> After {
-        config.retry.clone()
-    }
-
-    fn request(call: Arc<Call<Propose>>) -> Message {
-        Message::Request(call)
-    }
-
-    fn reply(message: Message) -> Option<client::Reply<Value>> {
-        let Message::Reply(Reply { serial, value }) = message else { return None };
-        Some(client::Reply::done(serial, value))
-    }
+    quorum_common::client_messages!();
 
     fn entry_servers(config: &Config) -> u8 {
         config.proposers
+    }
+}
+
+impl From<Reply> for client::Reply<Value> {
+    fn from(Reply { serial, value }: Reply) -> Self {
+        Self::done(serial, value)
     }
 }

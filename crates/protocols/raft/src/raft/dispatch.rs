@@ -1,25 +1,38 @@
 //! Passes each input of a server to its handler in `election.rs`, `replication.rs` or `reads.rs`, and keeps its term
 //! up to date.
 
-use quorum_kernel::{Input, NodeId};
+use quorum_common::with_clients::Serve;
+use quorum_kernel::NodeId;
 
-use super::{Follower, Message, Note, Raft, Reads, Role, Server, Term, Timer, disk::Write};
+use super::{Disk, Follower, Message, Note, Raft, Reads, Role, Server, Term, Timer, disk::Write};
 
 /// A server while it handles one input.
 pub type Handler<'a, 'fx> = crate::Handler<'a, 'fx, Raft, Server>;
 
-impl Handler<'_, '_> {
-    /// Handles one input.
-    pub fn step(&mut self, input: Input<Raft>) {
-        match input {
-            Input::Message { from, message } => self.message(from, message),
-            Input::Timer(Timer::Election) => self.election_timeout(),
-            Input::Timer(Timer::Heartbeat) => self.heartbeat(),
-            Input::Timer(Timer::Lease) => self.lease_expired(),
-            Input::Timer(Timer::Renewal) => self.renewal_expired(),
-            Input::Timer(Timer::Promise) => {}
-            Input::Timer(Timer::Retry) | Input::Request(_) => unreachable!("only for clients"),
-            Input::Disconnected(_) => unreachable!("these channels are not FIFO"),
+impl Serve<Raft, Server> for Handler<'_, '_> {
+    fn memory(_: NodeId, _: &Disk) -> Server {
+        Server::new()
+    }
+
+    fn boot(&mut self) {
+        if self.config.bugs.forgets_vote {
+            self.fx.force(Write::Ballot { term: self.term(), voted_for: None });
+        }
+        self.reset_election_timer();
+        // The server could have made a promise right before it crashed, unless it has never seen a term.
+        if self.term() > 0 {
+            self.promise();
+        }
+    }
+
+    fn timer(&mut self, timer: Timer) {
+        match timer {
+            Timer::Election => self.election_timeout(),
+            Timer::Heartbeat => self.heartbeat(),
+            Timer::Lease => self.lease_expired(),
+            Timer::Renewal => self.renewal_expired(),
+            Timer::Promise => {}
+            Timer::Retry => unreachable!("a server never sets this timer"),
         }
     }
 
@@ -48,7 +61,9 @@ impl Handler<'_, '_> {
             Message::Reply(_) => unreachable!("replies go to clients"),
         }
     }
+}
 
+impl Handler<'_, '_> {
     pub fn term(&self) -> Term {
         self.disk().term
     }

@@ -148,14 +148,11 @@ mod spec;
 mod state;
 mod view;
 
-use std::sync::Arc;
-
 use quorum_common::{
-    client::{Client, Replicated, Reply},
+    client::Replicated,
     machine::{Answer, Command},
-    session::Call,
 };
-use quorum_kernel::{After, Effects, Input, Members, NodeId, Protocol};
+use quorum_kernel::{Members, Protocol};
 
 pub use config::{Config, DRIFT, Reads};
 pub use disk::{Disk, Write};
@@ -190,44 +187,9 @@ impl Protocol for Raft {
         disk.write(write);
     }
 
-    fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
-        if id.is_client() {
-            fx.force(Write::Boot);
-            return State::Client(Client::new(id, fx.disk().boots, NodeId::server(1)));
-        }
-        if config.bugs.forgets_vote {
-            fx.force(Write::Ballot { term: fx.disk().term, voted_for: None });
-        }
-        let mut server = Server::new();
-        let mut node = Handler { config, id, state: &mut server, fx };
-        node.reset_election_timer();
-        // The server could have made a promise right before it crashed, unless it has never seen a term.
-        if node.term() > 0 {
-            node.promise();
-        }
-        State::Server(server)
-    }
-
-    fn step(config: &Config, id: NodeId, state: &mut State, input: Input<Self>, fx: &mut Effects<'_, Self>) {
-        match state {
-            State::Server(server) => Handler { config, id, state: server, fx }.step(input),
-            State::Client(client) => client.step(config, input, fx),
-        }
-    }
+    quorum_common::with_clients!();
 }
 
 impl Replicated for Raft {
-    const RETRY: Timer = Timer::Retry;
-
-    fn retry_after(config: &Config) -> After {
-        config.retry.clone()
-    }
-
-    fn request(call: Arc<Call<Command>>) -> Message {
-        Message::Request(call)
-    }
-
-    fn reply(message: Message) -> Option<Reply<Answer>> {
-        if let Message::Reply(reply) = message { Some(reply) } else { None }
-    }
+    quorum_common::client_messages!();
 }

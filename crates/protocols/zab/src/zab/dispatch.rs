@@ -2,10 +2,11 @@
 
 use core::mem;
 
-use quorum_kernel::{Input, NodeId};
+use quorum_common::with_clients::Serve;
+use quorum_kernel::NodeId;
 
 use super::{
-    Timer, Write, Zab,
+    Disk, Timer, Write, Zab,
     message::{AbandonReason, Message, Note},
     state::{Following, Leading, Looking, Role, Server},
 };
@@ -13,15 +14,21 @@ use super::{
 /// A server while it handles one input.
 pub type Handler<'a, 'fx> = crate::Handler<'a, 'fx, Zab, Server>;
 
-impl Handler<'_, '_> {
-    pub fn step(&mut self, input: Input<Zab>) {
-        match input {
-            Input::Message { from, message } => self.message(from, message),
-            Input::Timer(Timer::Decide) => self.decide(),
-            Input::Timer(Timer::Patience) => self.patience_ran_out(),
-            Input::Timer(Timer::Ping) => self.ping(),
-            Input::Disconnected(peer) => self.disconnected(peer),
-            Input::Timer(Timer::Retry) | Input::Request(_) => unreachable!("only for clients"),
+impl Serve<Zab, Server> for Handler<'_, '_> {
+    fn memory(id: NodeId, disk: &Disk) -> Server {
+        Server::new(id, disk)
+    }
+
+    fn boot(&mut self) {
+        self.start_election();
+    }
+
+    fn timer(&mut self, timer: Timer) {
+        match timer {
+            Timer::Decide => self.decide(),
+            Timer::Patience => self.patience_ran_out(),
+            Timer::Ping => self.ping(),
+            Timer::Retry => unreachable!("a server never sets this timer"),
         }
     }
 
@@ -35,14 +42,6 @@ impl Handler<'_, '_> {
         }
     }
 
-    fn patience_ran_out(&mut self) {
-        match &self.state.role {
-            Role::Looking(_) => self.resend_vote(),
-            Role::Following(_) => self.abandon(AbandonReason::Silence),
-            Role::Leading(_) => self.check_quorum(),
-        }
-    }
-
     /// The connection to a peer is lost, because the peer has crashed, is cut off, or has closed it.
     fn disconnected(&mut self, peer: NodeId) {
         match &mut self.state.role {
@@ -50,6 +49,16 @@ impl Handler<'_, '_> {
             Role::Following(following) if following.leader == peer => self.abandon(AbandonReason::Disconnected),
             Role::Following(_) => {}
             Role::Leading(_) => self.lost_follower(peer),
+        }
+    }
+}
+
+impl Handler<'_, '_> {
+    fn patience_ran_out(&mut self) {
+        match &self.state.role {
+            Role::Looking(_) => self.resend_vote(),
+            Role::Following(_) => self.abandon(AbandonReason::Silence),
+            Role::Leading(_) => self.check_quorum(),
         }
     }
 

@@ -159,14 +159,11 @@ mod spec;
 mod state;
 mod view;
 
-use std::sync::Arc;
-
 use quorum_common::{
-    client::{Client, Replicated, Reply},
+    client::Replicated,
     machine::{Answer, Command},
-    session::Call,
 };
-use quorum_kernel::{After, Channel, Effects, Input, Members, NodeId, Protocol};
+use quorum_kernel::{Channel, Members, NodeId, Protocol};
 
 pub use config::Config;
 pub use disk::{Disk, Write};
@@ -205,36 +202,9 @@ impl Protocol for Zab {
         disk.write(write);
     }
 
-    fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
-        if id.is_client() {
-            fx.force(Write::Boot);
-            return State::Client(Client::new(id, fx.disk().boots, NodeId::server(1)));
-        }
-        let mut server = Server::new(id, fx.disk());
-        Handler { config, id, state: &mut server, fx }.start_election();
-        State::Server(server)
-    }
-
-    fn step(config: &Config, id: NodeId, state: &mut State, input: Input<Self>, fx: &mut Effects<'_, Self>) {
-        match state {
-            State::Server(server) => Handler { config, id, state: server, fx }.step(input),
-            State::Client(client) => client.step(config, input, fx),
-        }
-    }
+    quorum_common::with_clients!();
 }
 
 impl Replicated for Zab {
-    const RETRY: Timer = Timer::Retry;
-
-    fn retry_after(config: &Config) -> After {
-        config.retry.clone()
-    }
-
-    fn request(call: Arc<Call<Command>>) -> Message {
-        Message::Request(call)
-    }
-
-    fn reply(message: Message) -> Option<Reply<Answer>> {
-        if let Message::Reply(reply) = message { Some(reply) } else { None }
-    }
+    quorum_common::client_messages!();
 }
