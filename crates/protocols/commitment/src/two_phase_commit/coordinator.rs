@@ -115,6 +115,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     fn begin(&mut self, call: Call<Request>) {
         self.state.begun += 1;
         let tx = TxId { boot: self.disk().boots, number: self.state.begun };
+        assert!(self.state.committing.last_key_value().is_none_or(|(last, _)| *last < tx), "transaction IDs increase");
         let is_new = !self.state.collecting.is_empty();
         if !is_new {
             self.fx.set_timer(Timer::Votes, self.config.votes.clone());
@@ -199,6 +200,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     /// knows.
     fn abort(&mut self, tx: TxId, refused_by: Option<NodeId>) {
         let Some(Collecting { call, .. }) = self.stop_collecting(tx) else { return };
+        assert!(!self.state.committing.contains_key(&tx), "a committed transaction is never aborted");
         self.fx.write(Record::Aborted(tx));
         self.fx.note(Note::Decided { tx, decision: Decision::Abort });
         let participants = call.command.participants(self.config.members);
@@ -247,6 +249,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     }
 
     fn forget(&mut self, tx: TxId) {
+        assert!(self.disk().committing.contains_key(&tx), "an end record comes after a commit record");
         self.state.committing.remove(&tx);
         self.fx.write(Record::End(tx));
         self.fx.note(Note::Forgot { tx });

@@ -72,6 +72,10 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
         let vote = self.choose_vote(prepared.delta);
         self.fx.note(Note::Voted { tx, vote });
         if vote == Vote::Yes {
+            assert!(
+                !self.is_locked() || prepared.delta == 0 || self.config.bugs.no_locks,
+                "one transfer at a time locks an account"
+            );
             self.write(Record::Prepared { tx, prepared }, !self.config.bugs.forgets_yes);
             self.fx.send(COORDINATOR, Message::Yes(tx));
             self.start_inquire_timer();
@@ -158,6 +162,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
     }
 
     fn finished(&mut self, tx: TxId, decision: Decision) {
+        assert!(!self.disk().in_doubt.contains_key(&tx), "an outcome is logged before the lock is released");
         self.state.asked.remove(&tx);
         self.state.readers.remove(&tx);
         self.fx.note(Note::Decided { tx, decision });

@@ -38,6 +38,10 @@ impl Handler<'_, '_> {
         // Lamport, rule IR2(b): receiving a message is later than sending it.
         let sent_at = if self.config.bugs.ignores_timestamps { 0 } else { post.lamport };
         self.fx.force(Write::Receive { post: post.clone(), lamport: self.disk().lamport.max(sent_at) + 1 });
+        assert!(
+            self.disk().lamport > post.lamport || self.config.bugs.ignores_timestamps,
+            "receiving is later than sending"
+        );
         if let Some(obstacle) = self.obstacle(post) {
             self.fx.note(Note::HoldsBack { post: post.clone(), obstacle, time: self.time_of(Clock::Lamport) });
         } else {
@@ -60,6 +64,10 @@ impl Handler<'_, '_> {
     }
 
     fn show(&mut self, post: &Arc<Post>) {
+        assert!(
+            self.disk().lamport >= post.lamport || self.config.bugs.ignores_timestamps,
+            "a node's clock isn't behind a post that it shows"
+        );
         self.fx.force(Write::Show(post.clone()));
         // Requests from before a crash don't get a reply.
         if post.author == self.id && post.number > self.state.written_at_boot {

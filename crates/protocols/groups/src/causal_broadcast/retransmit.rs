@@ -28,6 +28,7 @@ impl Handler<'_, '_> {
     }
 
     pub(super) fn send_delayed_acks(&mut self) {
+        assert!(!self.state.to_acknowledge.is_empty(), "the timer only runs while an acknowledgement is delayed");
         self.fx.note(Note::Acknowledges);
         std::mem::take(&mut self.state.to_acknowledge).into_iter().for_each(|to| self.send_ack(to));
     }
@@ -50,7 +51,7 @@ impl Handler<'_, '_> {
     }
 
     pub(super) fn retransmit(&mut self) {
-        let up_to = self.state.retry_up_to.take().unwrap_or(0);
+        let up_to = self.state.retry_up_to.take().expect("the timer only runs while the node waits");
         for to in self.config.others(self.id) {
             let mut overdue = self.unacknowledged(to);
             overdue.retain(|post| post.lamport <= up_to);

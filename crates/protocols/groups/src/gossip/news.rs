@@ -23,6 +23,8 @@ impl Handler<'_, '_> {
 
     /// §4.2: The suspect hasn't refuted the suspicion in time.
     pub(super) fn end_suspicion(&mut self, member: NodeId) {
+        let is_suspected = self.state.list[&member].health == Health::Suspected;
+        assert!(is_suspected || self.config.bugs.keeps_timer, "the timer only runs during a suspicion");
         let news = News { member, belief: Belief { health: Health::Dead, ..self.state.list[&member] } };
         self.fx.note(Note::Confirms(news));
         self.believe(news);
@@ -60,7 +62,9 @@ impl Handler<'_, '_> {
 
     /// Changes the list, and starts to spread the news. Every member that lists a suspect runs its own timer.
     fn believe(&mut self, News { member, belief }: News) {
-        self.state.list.insert(member, belief);
+        let known = self.state.list.insert(member, belief);
+        assert!(known.is_some(), "the list has all other members from the start");
+        assert!(Some(belief) > known || self.config.bugs.last_news_wins, "only a greater belief replaces another");
         self.state.recent.insert(member, 0);
         let timeout = self.config.suspicion * self.config.period;
         match belief.health {

@@ -24,6 +24,7 @@ impl Handler<'_, '_> {
         }
         self.state.period += 1;
         let target = self.next_target();
+        assert!(target != self.id, "a member doesn't probe itself");
         let belief = self.state.list[&target];
         let is_dead = belief.health == Health::Dead;
         if is_dead && self.config.bugs.never_pings_dead {

@@ -59,6 +59,8 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
     /// Asks for the lock with a new token. "Ideally the client should try to send the SET commands to the N instances
     /// at the same time" (Retry on Failure).
     fn attempt(&mut self) {
+        assert!(self.state.waiting > 0, "a client only asks for the lock if it has work");
+        assert!(matches!(self.state.phase, Phase::Idle | Phase::Waiting), "a client makes one attempt at a time");
         self.state.number += 1;
         let token = Token { client: self.id, boot: self.disk().boots, number: self.state.number };
         let trying = Trying { token, granted: BTreeSet::new(), refused: BTreeSet::new(), fence: 0 };
@@ -119,6 +121,10 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
     /// Steps 3 and 4: "if and only if the client was able to acquire the lock in the majority of the instances […], and
     /// the total time elapsed to acquire the lock is less than lock validity time".
     fn acquire(&mut self, pass: Pass) {
+        assert!(
+            matches!(&self.state.phase, Phase::Trying(trying) if trying.token == pass.token),
+            "only the current attempt gets the lock"
+        );
         if self.config.bugs.ignores_elapsed {
             self.fx.set_timer(Timer::Valid, self.config.validity());
         } else if !self.has_time() {

@@ -29,6 +29,7 @@ fn read<K: Deployment>(config: &Config, client: NodeId, pass: Pass, fx: &mut Eff
     match value {
         Some(_) => {
             let after = record_pass(config, before, pass);
+            assert!(after.highest >= before.highest, "the highest fencing token never decreases");
             // The disk write comes before the answer, because the resource must not forget which passes it has seen.
             if after != before {
                 fx.force(Write::Resource(after));

@@ -16,6 +16,7 @@ impl Handler<'_, '_> {
     /// less than n and with the highest-numbered proposal (if any) that it has accepted" (§2.2). Here, it also answers
     /// if the number is equal, because only the same proposer can have sent it.
     pub fn prepare(&mut self, from: NodeId, ballot: Ballot) {
+        self.assert_invariants(from, ballot);
         self.remember_ballot(ballot);
         let disk = self.fx.disk();
         if let Some(promised) = disk.promised.filter(|promised| *promised > ballot) {
@@ -35,6 +36,7 @@ impl Handler<'_, '_> {
     /// already responded to a prepare request having a number greater than n" (§2.2).
     pub fn accept(&mut self, from: NodeId, proposal: Proposal) {
         let ballot = proposal.ballot;
+        self.assert_invariants(from, ballot);
         self.remember_ballot(ballot);
         let disk = self.fx.disk();
         if let Some(promised) = disk.promised.filter(|promised| *promised > ballot) {
@@ -59,6 +61,15 @@ impl Handler<'_, '_> {
             self.fx.force(write);
             self.send(to, answer);
         }
+    }
+
+    /// What's true whenever a proposer's request arrives.
+    fn assert_invariants(&self, from: NodeId, ballot: Ballot) {
+        let (bugs, disk) = (&self.config.bugs, self.disk());
+        assert!(self.config.accepts(self.id), "only acceptors are asked");
+        assert!(ballot.proposer == from || bugs.shares_ballots, "a proposer only uses its own ballots");
+        let accepted = disk.accepted.as_ref().map(|proposal| proposal.ballot);
+        assert!(accepted <= disk.promised || bugs.forgets_promise, "accepting a ballot also promises it");
     }
 
     fn refuse(&mut self, from: NodeId, ballot: Ballot, promised: Ballot) {

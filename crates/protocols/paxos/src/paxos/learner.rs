@@ -5,6 +5,9 @@ use super::{Message, Note, Phase, Timer, ballot::Value, dispatch::Handler, messa
 impl Handler<'_, '_> {
     /// Learns which value was chosen. That never changes, so only the first time matters.
     pub fn learn(&mut self, value: Value) {
+        let is_idle = matches!(self.state.phase, Phase::Idle);
+        assert!(is_idle == self.state.waiting.is_empty(), "a proposer is busy exactly while clients wait");
+        assert!(is_idle || self.state.chosen.is_none(), "a server stops proposing once it knows the chosen value");
         if self.state.chosen.is_some() {
             return;
         }

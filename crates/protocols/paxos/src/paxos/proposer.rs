@@ -30,8 +30,13 @@ impl Handler<'_, '_> {
     /// (§2.2). It "begins phase 1 with a higher proposal number than any it has already used" (§2.5), even before a
     /// crash.
     pub fn start_ballot(&mut self) {
+        assert!(self.config.proposes(self.id), "only proposers start ballots");
+        assert!(self.state.chosen.is_none(), "a server that knows the chosen value starts no ballot");
+        assert!(self.state.own.is_some(), "a proposer has a value of its own");
         let proposer = if self.config.bugs.shares_ballots { NodeId::server(1) } else { self.id };
         let ballot = Ballot::next(proposer, self.disk().tried, self.state.heard);
+        assert!(ballot.round > self.disk().tried, "a proposer never uses a round twice");
+        assert!(Some(ballot) > self.state.heard, "a new ballot is higher than any that the proposer knows");
         self.fx.force(Write::Tried(ballot.round));
         self.fx.note(Note::Began { ballot });
         self.state.phase = Phase::Preparing(Preparing::new(ballot));
@@ -41,6 +46,9 @@ impl Handler<'_, '_> {
 
     /// Counts an acceptor's promise, unless it's for a ballot that this proposer has given up.
     pub fn promise(&mut self, from: NodeId, ballot: Ballot, accepted: Option<Proposal>) {
+        assert!(self.config.accepts(from), "only acceptors make promises");
+        let reported = accepted.as_ref().map(|proposal| proposal.ballot);
+        assert!(reported <= Some(ballot) || self.config.bugs.forgets_promise, "a promise reports no higher ballot");
         let quorum = self.config.quorum();
         let Phase::Preparing(preparing) = &mut self.state.phase else { return };
         if preparing.ballot != ballot {
@@ -57,6 +65,8 @@ impl Handler<'_, '_> {
     /// sends an accept request […] for a proposal numbered n with a value v, where v is the value of the
     /// highest-numbered proposal among the responses, or is any value if the responses reported no proposals" (§2.2).
     fn propose(&mut self, preparing: Preparing) {
+        assert!(preparing.promises.len() >= self.config.quorum(), "phase 2 needs promises from a quorum");
+        assert!(preparing.ballot.round == self.disk().tried, "the ballot's round is on disk");
         let accepted = preparing.promises.values().flatten().filter(|_| !self.config.bugs.ignores_accepted);
         let reported = accepted.max_by_key(|proposal| proposal.ballot).cloned();
         let adopted = reported.as_ref().map(|proposal| proposal.ballot);
@@ -73,6 +83,7 @@ impl Handler<'_, '_> {
     /// Counts an acceptor that accepted the proposal, unless it's from a ballot that this proposer has given up. Once a
     /// majority has accepted it, its value is chosen. The proposer is the first to know, and tells the learners (§2.3).
     pub fn accepted(&mut self, from: NodeId, ballot: Ballot) {
+        assert!(self.config.accepts(from), "only acceptors accept");
         let quorum = self.config.quorum();
         let Phase::Accepting(accepting) = &mut self.state.phase else { return };
         if accepting.proposal.ballot != ballot {
@@ -91,8 +102,9 @@ impl Handler<'_, '_> {
 
     /// Gives up the ballot that an acceptor rejected, unless that has already happened.
     pub fn nack(&mut self, ballot: Ballot, promised: Ballot) {
+        assert!(promised > ballot, "an acceptor only rejects a ballot for a higher one");
         self.remember_ballot(promised);
-        if self.state.phase.ballot() == Some(ballot) && promised > ballot {
+        if self.state.phase.ballot() == Some(ballot) {
             self.fx.cancel_timer(Timer::Patience);
             self.give_up(ballot, Some(promised));
         }
@@ -108,6 +120,7 @@ impl Handler<'_, '_> {
     /// all proposers did so at once, they could stop each other forever (§2.4), so each one first waits for a random
     /// time.
     fn give_up(&mut self, ballot: Ballot, promised: Option<Ballot>) {
+        assert!(self.state.phase.ballot() == Some(ballot), "a proposer only gives up its active ballot");
         self.fx.note(Note::GaveUp { ballot, promised });
         self.state.failures = self.state.failures.saturating_add(1);
         match self.config.backoff(self.state.failures) {

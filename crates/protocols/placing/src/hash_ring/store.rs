@@ -79,6 +79,7 @@ impl Handler<'_, '_, HashRing, ()> {
     }
 
     fn adopt(&mut self, view: View) {
+        assert!(view.epoch > self.view().epoch, "a node only moves to newer views");
         let not_ours = |key: &&Arc<str>| !view.owners(&self.config.places, key).has(self.id);
         let drops: Vec<Arc<str>> = self.disk().items.keys().filter(not_ours).cloned().collect();
         let dropped = u32::try_from(drops.len()).unwrap_or(u32::MAX);
@@ -125,6 +126,7 @@ impl Handler<'_, '_, HashRing, ()> {
 
     /// Sends a node the keys that it takes over, and no others.
     fn hand_over(&mut self, view: View, gainer: NodeId) {
+        assert!(view.epoch == self.view().epoch, "a node stops serving the old view before it hands keys over");
         let items: Vec<KeyCopy> = self
             .disk()
             .items

@@ -85,6 +85,7 @@ impl Handler<'_, '_, HashRing, ViewCoordinator> {
     /// Announces the current view to every storage node that isn't ready yet, and sets a timer to repeat that.
     fn announce(&mut self) {
         let view = self.view();
+        assert!(view.is_changing() == view.epoch.is_multiple_of(2), "settled views have odd numbers");
         for node in self.config.storage().minus(self.state.ready).iter() {
             self.fx.send(node, Message::Announce { view });
         }
@@ -108,6 +109,7 @@ impl Handler<'_, '_, HashRing, ViewCoordinator> {
     }
 
     fn settle(&mut self, view: View) {
+        assert!(self.view().is_changing() && !view.is_changing(), "only a change in progress settles");
         let asked_by = self.disk().asked_by;
         self.fx.force(Write::Settled { view });
         self.fx.note(Note::Settles { view });

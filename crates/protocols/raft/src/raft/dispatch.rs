@@ -80,6 +80,9 @@ impl Handler<'_, '_> {
 
     /// Becomes a follower in `term`. `leader` is the term's leader, or `None` if the server doesn't know it yet.
     pub fn become_follower(&mut self, term: Term, leader: Option<NodeId>) {
+        assert!(term >= self.term(), "terms never decrease");
+        assert!(leader != Some(self.id), "a server doesn't follow itself");
+        assert!(leader.is_none() || !self.state.leads(), "only a newer term deposes a leader");
         let follower = Role::Follower(Follower { leader });
         match core::mem::replace(&mut self.state.role, follower) {
             Role::Follower(_) => {}
@@ -97,6 +100,7 @@ impl Handler<'_, '_> {
 
     /// Starts the election timer, or restarts it, with a new random timeout (§5.2).
     pub fn reset_election_timer(&mut self) {
+        assert!(!self.state.leads(), "a leader has no election timer");
         self.fx.set_timer(Timer::Election, self.config.election.clone());
     }
 

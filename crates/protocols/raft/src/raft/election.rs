@@ -18,6 +18,7 @@ impl Handler<'_, '_> {
         assert!(!self.state.leads(), "a leader has no election timer");
         self.state.role = Role::Candidate(Candidate { votes: BTreeSet::from([self.id]), refused: BTreeSet::new() });
         let term = self.term() + 1;
+        assert!(self.disk().log.end().term < term, "a term has no entries before its election");
         // "It increments its current term […] votes for itself and issues RequestVote RPCs" (§5.2). The vote has to be
         // on disk first, so that the server doesn't vote again in this term after a crash.
         self.fx.force(Write::Ballot { term, voted_for: Some(self.id) });
@@ -35,6 +36,7 @@ impl Handler<'_, '_> {
         let disk = self.disk();
         // The server adopts a newer term (§5.1), and hasn't voted in it yet.
         let is_newer = request.term > disk.term;
+        assert!(request.last.term < request.term, "a term has no entries before its election");
         let (term, voted_for) = if is_newer { (request.term, None) } else { (disk.term, disk.voted_for) };
         // "Each server will vote for at most one candidate in a given term, on a first-come-first-served basis" (§5.2).
         let can_vote = request.term == term && voted_for.is_none_or(|candidate| candidate == from);
@@ -44,6 +46,7 @@ impl Handler<'_, '_> {
             self.become_follower(term, None);
         }
         if granted {
+            assert!(matches!(self.state.role, Role::Follower(_)), "candidates and leaders have voted for themselves");
             // "Granting vote to candidate" restarts the election timer (figure 2, “Followers”).
             self.reset_election_timer();
         }
@@ -63,6 +66,7 @@ impl Handler<'_, '_> {
         if vote.term < self.term() {
             return;
         }
+        assert!(vote.term == self.term(), "a newer term is adopted first");
         let Role::Candidate(candidate) = &mut self.state.role else { return };
         if vote.granted {
             candidate.votes.insert(from);
@@ -79,8 +83,9 @@ impl Handler<'_, '_> {
         if candidate.votes.len() < self.config.majority() {
             return;
         }
+        assert!(self.disk().voted_for == Some(self.id), "a leader's own vote is on disk");
         let (term, last) = (self.term(), self.disk().log.last_index());
-        let kept = if self.config.bugs.leader_overwrites { self.state.commit_index } else { last };
+        let kept = if self.config.bugs.leader_overwrites { self.state.commit_index.min(last) } else { last };
         let leader = candidate.clone().into_leader(self.id, self.config.members.servers, kept);
         self.state.role = Role::Leader(leader);
         self.fx.note(Note::BecameLeader { term, log: last });

@@ -77,6 +77,7 @@ impl Handler<'_, '_> {
     }
 
     fn answer_read(&mut self, call: &Call<Command>, check: ReadCheck) {
+        assert!(self.state.last_applied == self.state.commit_index, "entries are applied when they commit");
         let Command::Get { key } = &call.command else { unreachable!("only reads bypass the log") };
         let answer = Answer::Value(self.state.machine.machine().get(key).cloned());
         self.fx.note(Note::Read { client: call.client, answer: answer.clone(), check });
@@ -105,6 +106,7 @@ impl Handler<'_, '_> {
             return;
         }
         leader.reads.0.renewal = None;
+        assert!(self.config.reads == Reads::Lease, "a lease needs followers that make promises");
         let left = self.fx.ticks_left(&Timer::Renewal).unwrap_or(u32::MAX).min(self.config.lease());
         self.fx.cancel_timer(Timer::Renewal);
         self.fx.set_timer(Timer::Lease, left..=left);
@@ -115,6 +117,7 @@ impl Handler<'_, '_> {
 
     pub fn lease_expired(&mut self) {
         let Role::Leader(leader) = &mut self.state.role else { unreachable!("only a leader has a lease") };
+        assert!(leader.reads.0.lease, "the lease timer only runs during a lease");
         leader.reads.0.lease = false;
         self.fx.note(Note::LeaseExpired);
     }
@@ -122,6 +125,7 @@ impl Handler<'_, '_> {
     /// Answers to this round would come too late, so the next heartbeat starts a new one.
     pub fn renewal_expired(&mut self) {
         let Role::Leader(leader) = &mut self.state.role else { unreachable!("only a leader asks for a lease") };
+        assert!(leader.reads.0.renewal.is_some(), "the renewal timer only runs during a round");
         leader.reads.0.renewal = None;
     }
 
@@ -135,6 +139,7 @@ impl Handler<'_, '_> {
 
     /// Promises not to vote during the shortest election timeout. The server's own election can't start earlier either.
     pub fn promise(&mut self) {
+        assert!(!self.state.leads(), "a leader makes no promise");
         if self.config.reads == Reads::Lease {
             let shortest = *self.config.election.start();
             self.fx.set_timer(Timer::Promise, shortest..=shortest);

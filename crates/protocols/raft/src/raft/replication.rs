@@ -18,6 +18,9 @@ impl Handler<'_, '_> {
     /// `None` for a no-op.
     pub fn create_entry(&mut self, keep: Index, call: Option<Arc<Call<Command>>>) {
         let Role::Leader(leader) = &mut self.state.role else { unreachable!("only a leader creates entries") };
+        let log = &self.fx.disk().log;
+        assert!(keep <= log.last_index(), "a log has no gaps");
+        assert!(keep == log.last_index() || self.config.bugs.leader_overwrites, "a leader only appends");
         let index = keep + 1;
         let own = leader.progress_of(self.id);
         (own.match_index, own.next_index) = (index, index + 1);
@@ -42,6 +45,7 @@ impl Handler<'_, '_> {
 
     /// Starts the heartbeat timer, or restarts it.
     pub fn reset_heartbeat_timer(&mut self) {
+        assert!(self.state.leads(), "only a leader sends heartbeats");
         self.fx.set_timer(Timer::Heartbeat, self.config.heartbeat..=self.config.heartbeat);
     }
 
@@ -53,6 +57,8 @@ impl Handler<'_, '_> {
         let progress = leader.progress_of(peer);
         let disk: &Disk = self.fx.disk();
         let first = progress.next_index;
+        assert!(first >= 1, "a log starts at index 1");
+        assert!(progress.match_index <= disk.log.last_index(), "a follower can't match more than the leader has");
         let entries = match newest {
             Some((index, entries)) if index == first => entries.clone(),
             _ => disk.log.after(first - 1).take(self.config.batch).cloned().collect(),
@@ -79,6 +85,11 @@ impl Handler<'_, '_> {
             // This acknowledges no round. The sender could lead the newer term by now, where rounds start at 1 again.
             return self.respond(from, Appended::OldTerm, IfUsed(0));
         }
+        assert!(append.term == term, "a newer term is adopted first");
+        assert!(
+            append.entries.last().is_none_or(|entry| entry.term <= term),
+            "no entry is newer than its leader's term"
+        );
         if self.state.leads() {
             // There are two leaders in one term. Election Safety (§5.2) rules this out, but some buggy variants break
             // it. The property reports that, and both leaders carry on.
@@ -101,6 +112,8 @@ impl Handler<'_, '_> {
             // "If an existing entry conflicts with a new one […], delete the existing entry and all that follow it"
             // (figure 2). Without a conflict, nothing is deleted, because a late message can end before the log does.
             let keep = append.prev_log_index + known as Index;
+            // Whether these entries were committed is a property, not an assertion: a lost disk can break it.
+            assert!(keep <= log.last_index(), "a log has no gaps");
             let removes = keep < log.last_index();
             let outcome = Appended::Upto { match_index: last_new };
             let write = Write::Log { keep, entries: append.entries.skip(known) };
@@ -139,6 +152,7 @@ impl Handler<'_, '_> {
             return;
         }
         let Role::Leader(leader) = &mut self.state.role else { return };
+        assert!(response.term == disk.term, "a newer term is adopted first");
         let progress = leader.progress_of(from);
         match response.outcome {
             Appended::Upto { match_index } => {
@@ -178,6 +192,7 @@ impl Handler<'_, '_> {
         let Some(created) = disk.log.term_at(index).filter(|_| index > self.state.commit_index) else { return };
         // "Only log entries from the leader's current term are committed by counting replicas" (§5.4.2).
         let term = disk.term;
+        assert!(created <= term, "no entry is newer than its leader's term");
         if created == term || self.config.bugs.commits_old_term {
             self.fx.note(Note::Committed { term, index });
             self.commit_up_to(index);
@@ -186,10 +201,11 @@ impl Handler<'_, '_> {
 
     /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (figure 2).
     fn commit_up_to(&mut self, index: Index) {
+        assert!(self.state.last_applied == self.state.commit_index, "entries are applied when they commit");
         self.state.commit_index = self.state.commit_index.max(index);
         while self.state.last_applied < self.state.commit_index {
             let index = self.state.last_applied + 1;
-            let Some(entry) = self.fx.disk().log.get(index).cloned() else { break };
+            let entry = self.fx.disk().log.get(index).cloned().expect("a server only commits entries that it has");
             self.state.last_applied = index;
             let executed = entry.call.as_ref().and_then(|call| {
                 let answer = self.state.machine.apply(call)?;

@@ -38,6 +38,8 @@ impl Handler<'_, '_, Server> {
 
     /// The primary "imposes a sequencing on client requests" and distributes them to the backups (§4).
     fn append(&mut self, call: &Entry) {
+        assert!(self.disk().view.is_primary(self.id), "only the primary orders requests");
+        assert!(self.disk().has_data(self.id), "a primary needs its copy of the log");
         let (keep, client) = (self.disk().log.last_index(), call.client);
         self.fx.force(Write::Log { keep, entries: call.clone().into() });
         let id = match self.config.replication {
@@ -146,6 +148,7 @@ impl Handler<'_, '_, Server> {
     /// Writes the entries that the log lacks, and returns whether there were any. The first message in a view also
     /// removes entries that its sender doesn't have. Later ones can't, because they can arrive out of order.
     fn store(&mut self, after: Index, entries: &[Entry]) -> bool {
+        assert!(after <= self.disk().log.last_index(), "a log has no gaps");
         let (log, synced) = (&self.disk().log, self.disk().synced);
         let known = log.after(after).zip(entries).take_while(|(own, other)| synced || own == other).count();
         let (keep, new) = (after + known as Index, &entries[known..]);
@@ -177,6 +180,7 @@ impl Handler<'_, '_, Server> {
     /// it.
     pub(super) fn advance(&mut self) {
         let (view, last) = (self.disk().view.clone(), self.disk().log.last_index());
+        assert!(self.state.stable <= last, "only entries in the log are stable");
         if !self.disk().has_data(self.id) || !(self.config.is_chain() || view.is_primary(self.id)) {
             return;
         }

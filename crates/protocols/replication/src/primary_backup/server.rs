@@ -126,6 +126,7 @@ impl Handler<'_, '_, Server> {
     }
 
     fn enter(&mut self, view: Arc<View>) {
+        assert!(view.number >= self.disk().view.number, "view numbers never decrease");
         // The view has to be on disk first. After a restart, the server must still reject updates from older views.
         self.fx.force(Write::View(view.clone()));
         self.state.acked.clear();

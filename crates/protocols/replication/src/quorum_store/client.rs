@@ -122,6 +122,7 @@ impl Handler<'_, '_, QuorumStore, Client> {
     }
 
     fn finish(&mut self, reply: Reply) {
+        assert!(!self.state.requests.is_empty(), "every reply belongs to a request");
         if self.is_reading() {
             self.state.last_read = Some(reply.clone());
         }

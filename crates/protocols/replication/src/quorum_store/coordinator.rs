@@ -130,6 +130,11 @@ impl ServerHandler<'_, '_> {
         }
         operation.answers.insert(server, versions);
         operation.count += 1;
+        assert!(operation.answers.len() <= operation.asked.len(), "only servers that were asked answer");
+        assert!(
+            usize::from(operation.count) == operation.answers.len() || bugs.counts_twice,
+            "each server counts once"
+        );
     }
 
     /// Replies to the client once there's a quorum, and keeps the operation if there's more to do.
@@ -152,6 +157,8 @@ impl ServerHandler<'_, '_> {
     }
 
     fn reply(&mut self, operation: &mut Operation) {
+        assert!(!operation.replied, "a client gets one reply");
+        assert!(operation.count >= operation.quorum(self.config), "a reply needs a quorum");
         operation.replied = true;
         let (call, key) = (operation.call, operation.key.clone());
         let (id, result) = match operation.version.clone() {

@@ -11,6 +11,7 @@ use quorum_common::client::Reply;
 impl Handler<'_, '_> {
     /// Delivers all transactions of the history up to this one. If this server is the leader, it answers the clients.
     pub fn deliver_upto(&mut self, zxid: Zxid) {
+        assert!(!matches!(self.state.role, Role::Looking(_)), "a server delivers nothing during an election");
         loop {
             let index = self.state.delivered + 1;
             let next = self.fx.disk().history.get(index).filter(|txn| txn.zxid <= zxid);

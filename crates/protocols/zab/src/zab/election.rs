@@ -17,6 +17,7 @@ use super::{
 impl Handler<'_, '_> {
     /// Starts an election. At first, each server votes for itself.
     pub fn start_election(&mut self) {
+        assert!(matches!(self.state.role, Role::Looking(_)), "a server gives up its role before an election");
         self.state.round += 1;
         self.state.vote = self.own_vote();
         self.state.role = Role::Looking(Looking::default());
@@ -50,6 +51,7 @@ impl Handler<'_, '_> {
 
     /// Sends the vote again. There has been no result for a while, so messages may have been lost.
     pub fn resend_vote(&mut self) {
+        assert!(matches!(self.state.role, Role::Looking(_)), "only a server that looks for a leader repeats its vote");
         self.fx.set_timer(Timer::Patience, self.config.look.clone());
         self.notify_peers();
     }
@@ -100,6 +102,8 @@ impl Handler<'_, '_> {
     }
 
     fn vote_for(&mut self, vote: Vote) {
+        assert!(matches!(self.state.role, Role::Looking(_)), "a vote is final once the server leads or follows");
+        assert!(!self.is_better(self.own_vote(), vote), "a server never votes for a worse server than itself");
         self.state.vote = vote;
         self.fx.note(Note::Votes { leader: vote.leader });
         self.fx.cancel_timer(Timer::Decide);

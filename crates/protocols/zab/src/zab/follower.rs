@@ -13,6 +13,8 @@ use super::{
 impl Handler<'_, '_> {
     /// Phase 1, step f.1.1: introduces this server to its leader, with the latest epoch that it has accepted.
     pub fn follow(&mut self, leader: NodeId) {
+        assert!(matches!(self.state.role, Role::Looking(_)), "a server only chooses a leader in an election");
+        assert!(leader != self.id, "a server doesn't follow itself");
         self.fx.note(Note::Follows { leader });
         self.state.role = Role::Following(Following { leader, phase: FollowerPhase::Discovery });
         let accepted_epoch = self.disk().accepted_epoch;
@@ -56,6 +58,8 @@ impl Handler<'_, '_> {
     fn accept_epoch(&mut self, leader: NodeId, epoch: Epoch) {
         let disk = self.disk();
         let (accepted, current, last) = (disk.accepted_epoch, disk.current_epoch, disk.history.last());
+        assert!(current <= accepted, "a server accepts an epoch before it takes over its history");
+        assert!(last.epoch <= accepted, "no transaction is newer than the accepted epoch");
         if epoch < accepted {
             return self.abandon(AbandonReason::OldEpoch);
         }
@@ -73,6 +77,8 @@ impl Handler<'_, '_> {
     /// Phase 2, step f.2.1: takes over the leader's history. The history is forced to disk first, then the epoch, which
     /// says how recent the history is, and only then is the acknowledgement sent.
     fn take_over(&mut self, leader: NodeId, sync: Option<Sync>, epoch: Epoch) {
+        assert!(epoch == self.disk().accepted_epoch, "a server accepts an epoch before it takes over its history");
+        assert!(epoch >= self.disk().current_epoch, "epochs never decrease");
         let history = &self.fx.disk().history;
         let length = history.length();
         let write = match sync {
@@ -80,7 +86,9 @@ impl Handler<'_, '_> {
             Some(Sync::Diff { txns }) if txns.is_empty() => None,
             Some(Sync::Diff { txns }) => Some(Write::History { keep: length, txns }),
             Some(Sync::Trunc { to, txns }) => {
-                let keep = history.upto(to).expect("what a leader leaves of a history is not below its snapshot");
+                // A leader that has lost committed transactions, through a bug or a lost disk, can ask for a point inside
+                // the snapshot. A snapshot can't be undone, so it stays, and the properties report the damage.
+                let keep = history.upto(to).unwrap_or(history.begins_at());
                 if keep < length {
                     self.fx.note(Note::Truncated { keep });
                 }
@@ -111,6 +119,8 @@ impl Handler<'_, '_> {
     /// Phase 3: accepts a proposed transaction, and acknowledges it once it's on disk.
     fn accept(&mut self, leader: NodeId, txn: Txn) {
         let (keep, zxid): (_, Zxid) = (self.disk().history.length(), txn.zxid);
+        assert!(zxid.epoch == self.disk().current_epoch, "proposals come after their epoch's history");
+        assert!(zxid.counter > 0, "the number 0 is reserved for acknowledging a new leader");
         self.fx.force(Write::History { keep, txns: txn.into() });
         self.fx.send(leader, Message::Ack { zxid });
         if self.config.bugs.delivers_proposals {

@@ -117,7 +117,7 @@ impl History {
     }
 
     /// The number of transactions in the snapshot.
-    fn begins_at(&self) -> Index {
+    pub(super) fn begins_at(&self) -> Index {
         self.snapshot.as_ref().map_or(0, |snapshot| snapshot.length)
     }
 

@@ -51,6 +51,7 @@ impl Handler<'_, '_> {
         if leading.learners.len() + 1 < quorum {
             return;
         }
+        assert!(leading.phase == LeaderPhase::Discovery, "a leader proposes only one epoch");
         let informed = leading.learners.values().filter_map(|learner| match learner {
             Learner::Informed { accepted_epoch } => Some(*accepted_epoch),
             _ => None,
@@ -58,6 +59,7 @@ impl Handler<'_, '_> {
         let epoch = informed.fold(ours, Epoch::max) + 1;
         leading.phase = LeaderPhase::NewEpoch;
         let present = leading.followers_where(|_| true);
+        assert!(epoch > self.disk().history.last().epoch, "a new epoch has no transactions yet");
         // The leader accepts the epoch itself before it announces it. That way, it can't propose the same epoch again
         // after a crash.
         self.write_epoch(Write::AcceptedEpoch(epoch));
@@ -70,6 +72,7 @@ impl Handler<'_, '_> {
         let epoch = self.disk().accepted_epoch;
         self.fx.send(learner, Message::LeaderInfo { epoch });
         if let Some(leading) = self.leading() {
+            assert!(leading.phase != LeaderPhase::Discovery, "a leader chooses its epoch before it proposes it");
             leading.learners.insert(learner, Learner::Invited);
         }
     }
@@ -118,9 +121,11 @@ impl Handler<'_, '_> {
         if leading.count(Learner::counts) < quorum {
             return;
         }
+        assert!(leading.phase == LeaderPhase::NewEpoch, "synchronization comes right after discovery");
         leading.phase = LeaderPhase::Synchronization;
         let promised = leading.followers_where(|learner| matches!(learner, Learner::Promised { .. }));
         let epoch = self.disk().accepted_epoch;
+        assert!(epoch > self.disk().current_epoch, "a leader's epoch is newer than its history");
         self.fx.note(Note::Synchronizes { epoch });
         self.write_epoch(Write::CurrentEpoch(epoch));
         self.fx.note(Note::TookOver { epoch });
@@ -135,6 +140,7 @@ impl Handler<'_, '_> {
         else {
             return;
         };
+        assert!(epoch == self.disk().current_epoch, "a leader takes over its own history first");
         let sync = self.changes_after(last);
         self.fx.send(learner, Message::Sync(sync));
         self.fx.send(learner, Message::NewLeader { epoch });
@@ -186,11 +192,13 @@ impl Handler<'_, '_> {
         if leading.count(Learner::is_synchronized) < config.quorum() && !config.bugs.active_too_early {
             return;
         }
+        assert!(leading.phase == LeaderPhase::Synchronization, "broadcast comes right after synchronization");
         leading.phase = LeaderPhase::Broadcast;
         leading.heard.clear();
         let synchronized = leading.followers_where(Learner::is_synchronized);
         let disk = self.fx.disk();
         let (epoch, committed) = (disk.current_epoch, disk.history.last());
+        assert!(committed.epoch < epoch, "an epoch has no transactions before it is established");
         self.fx.note(Note::Established { epoch });
         self.fx.set_timer(Timer::Patience, self.config.sync.clone());
         self.fx.set_timer(Timer::Ping, self.config.ping..=self.config.ping);
@@ -223,8 +231,11 @@ impl Handler<'_, '_> {
     fn broadcast(&mut self, call: Arc<Call<Command>>) {
         let disk = self.fx.disk();
         let zxid = disk.history.last().next_in(disk.current_epoch);
+        assert!(disk.current_epoch == disk.accepted_epoch, "a primary has accepted no later epoch");
+        assert!(zxid > disk.history.last(), "IDs increase along a history");
         let (keep, txn) = (disk.history.length(), Txn { zxid, call });
         let Some(leading) = self.leading() else { return };
+        assert!(leading.phase == LeaderPhase::Broadcast, "only an established leader broadcasts");
         let receivers = leading.followers_where(Learner::is_sent_proposals);
         self.fx.note(Note::Broadcast { txn: txn.clone(), delivered: self.state.delivered });
         for learner in receivers {
@@ -254,6 +265,7 @@ impl Handler<'_, '_> {
 
     /// Pings the followers, to show that the leader is alive.
     pub fn ping(&mut self) {
+        assert!(self.state.leader(self.id) == Some(self.id), "only an established leader pings");
         self.fx.set_timer(Timer::Ping, self.config.ping..=self.config.ping);
         let Some(leading) = self.leading() else { return };
         for learner in leading.followers_where(Learner::is_synchronized) {
