@@ -1,6 +1,7 @@
 //! The tests that every family gets from [`standard_tests!`], and helpers for its own: small searches ([`search`]) and random numbers ([`random`]).
 #![allow(missing_docs, reason = "a comment that repeats a name helps nobody")]
 
+pub mod chaos;
 pub mod determinism;
 pub mod files;
 pub mod listing;
@@ -30,6 +31,11 @@ macro_rules! standard_tests {
             #[test]
             fn declared_searches_find_every_buggy_variant_and_a_violation_outside_the_fault_model() {
                 $crate::variants::check_searches::<Family>(&jobs());
+            }
+
+            #[test]
+            fn no_fault_makes_a_handler_panic() {
+                $crate::chaos::check::<Family>();
             }
 
             #[test]

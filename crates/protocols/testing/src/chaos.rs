@@ -1,0 +1,205 @@
+//! No handler panics, whatever a learner does. A panic breaks the page, so an assertion has to hold in every buggy
+//! variant, with all settings, and outside the fault model.
+//!
+//! These runs mix all actions that the page offers, and go on after a property is violated. For more of them, set
+//! `CHAOS_RUNS` to the number of runs per variant.
+
+use std::{collections::BTreeSet, env, ops::RangeInclusive, thread};
+
+use quorum_kernel::{Choice, Family, LabProtocol, NodeId, Status, Trace, Visitor};
+use quorum_sim::{LabeledAction, LinkEnds, Origin, Run, Scenario};
+
+use crate::random::Random;
+
+/// The number of runs of each variant, and of the correct protocol.
+const RUNS: u64 = 40;
+
+/// How many actions a run tries.
+const STEPS: usize = 1_500;
+
+/// A run ends when this many messages are in flight, because it gets slow.
+const FLIGHTS_MAX: usize = 300;
+
+/// What can happen next.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Move {
+    Due,
+    Invoke,
+    Restart,
+    Resume,
+    Rejoin,
+    Deliver,
+    Fire,
+    Drop,
+    Duplicate,
+    Delay,
+    Crash,
+    CrashDuring,
+    Wipe,
+    Pause,
+    Cut,
+    Heal,
+    Isolate,
+    StepClock,
+}
+
+/// The moves that make progress, with their weights.
+const PROGRESS: [(Move, usize); 5] =
+    [(Move::Due, 400), (Move::Invoke, 20), (Move::Restart, 40), (Move::Resume, 20), (Move::Rejoin, 10)];
+
+const FAULTS: [Move; 13] = [
+    Move::Deliver,
+    Move::Fire,
+    Move::Drop,
+    Move::Duplicate,
+    Move::Delay,
+    Move::Crash,
+    Move::CrashDuring,
+    Move::Wipe,
+    Move::Pause,
+    Move::Cut,
+    Move::Heal,
+    Move::Isolate,
+    Move::StepClock,
+];
+
+/// Each run gives each fault one of these weights. With all faults at once, a cluster would never get far.
+const FAULT_WEIGHTS: [usize; 6] = [0, 0, 1, 2, 6, 20];
+
+/// Checks a family's protocols and their buggy variants.
+pub fn check<F: Family>() {
+    let runs = env::var("CHAOS_RUNS").map_or(RUNS, |runs| runs.parse().expect("CHAOS_RUNS has to be a number"));
+    for id in F::IDS {
+        F::visit(id, Chaos { runs });
+    }
+}
+
+struct Chaos {
+    runs: u64,
+}
+
+impl Visitor for Chaos {
+    type Output = ();
+
+    fn visit<P: LabProtocol>(self) {
+        let mut made = BTreeSet::new();
+        for seed in 0..self.runs {
+            walk::<P>(None, seed, &mut made);
+            P::MUTANTS.iter().for_each(|mutant| walk::<P>(Some(mutant.id), seed, &mut made));
+        }
+        assert_eq!(made.len(), PROGRESS.len() + FAULTS.len(), "{} refuses all moves except {made:?}", P::ID);
+    }
+}
+
+/// Says which run it was if a handler panics.
+struct Culprit(Scenario);
+
+impl Drop for Culprit {
+    fn drop(&mut self) {
+        if thread::panicking() {
+            let Scenario { protocol, seed, .. } = &self.0;
+            eprintln!("{protocol} panicked with seed {seed} and {:?}", self.0.choice());
+        }
+    }
+}
+
+/// Makes one run, and adds the moves that weren't refused to `made`.
+fn walk<P: LabProtocol>(mutant: Option<&str>, seed: u64, made: &mut BTreeSet<Move>) {
+    let mut random = Random(seed);
+    let culprit = Culprit(Scenario::with::<P>(&choice::<P>(mutant, &mut random), seed));
+    let mut run = Run::<P>::new(culprit.0.clone()).expect("the choice is valid");
+    let moves = weighted_moves(&mut random);
+    let mut trace = Trace::default();
+    for _ in 0..STEPS {
+        let next = moves[random.below(moves.len())];
+        let due = if next == Move::Due { run.next_due() } else { None };
+        let event = due.or_else(|| Some((run.now(), action(&run, next, &mut random)?, Origin::Manual)));
+        if event.is_some_and(|(at, action, origin)| run.perform(at, &action, origin, &mut trace).is_ok()) {
+            made.insert(next);
+        }
+        if run.flights().nth(FLIGHTS_MAX).is_some() {
+            return;
+        }
+    }
+}
+
+/// Draws the faults' weights, and lists each move as often as its weight says.
+fn weighted_moves(random: &mut Random) -> Vec<Move> {
+    let faults = FAULTS.map(|fault| (fault, FAULT_WEIGHTS[random.below(FAULT_WEIGHTS.len())]));
+    PROGRESS.into_iter().chain(faults).flat_map(|(next, weight)| vec![next; weight]).collect()
+}
+
+/// Draws a size and settings that the protocol accepts.
+fn choice<P: LabProtocol>(mutant: Option<&str>, random: &mut Random) -> Choice {
+    let default = P::default_choice();
+    loop {
+        let mut choice = Choice { mutant: mutant.map(str::to_owned), ..default.clone() };
+        choice.servers = size(P::SERVERS, default.servers, random);
+        choice.clients = size(P::CLIENTS, default.clients.max(2), random);
+        for setting in P::SETTINGS {
+            let any = within(setting.min..=setting.max, random);
+            let values = [setting.default, setting.default, setting.min, setting.max, any, any];
+            choice.options.insert(setting.id.to_owned(), values[random.below(values.len())]);
+        }
+        if P::configure(&choice).is_ok() {
+            return choice;
+        }
+    }
+}
+
+/// Mostly the usual size, because a run gets further in a small cluster.
+fn size(allowed: RangeInclusive<u8>, usual: u8, random: &mut Random) -> u8 {
+    let (min, max) = allowed.into_inner();
+    let size = if random.below(3) == 0 { within(min.into()..=max.into(), random) } else { usual.into() };
+    u8::try_from(size).unwrap_or(max).clamp(min, max)
+}
+
+fn within(range: RangeInclusive<u32>, random: &mut Random) -> u32 {
+    let above = random.number() % (u64::from(range.end() - range.start()) + 1);
+    range.start() + u32::try_from(above).expect("it's within the range")
+}
+
+fn any<T>(items: impl Iterator<Item = T>, random: &mut Random) -> Option<T> {
+    let mut items: Vec<T> = items.collect();
+    (!items.is_empty()).then(|| items.swap_remove(random.below(items.len())))
+}
+
+/// Draws an action for a move, or returns `None` if there isn't one. The run can still refuse it.
+fn action<P: LabProtocol>(run: &Run<P>, next: Move, random: &mut Random) -> Option<LabeledAction<P>> {
+    let (world, members) = (run.world(), run.world().members());
+    let node = any(members.iter(), random)?;
+    let flight = |random: &mut Random| any(run.flights().map(|flight| flight.name), random);
+    let link =
+        |random: &mut Random| Some(LinkEnds { a: node, b: any(members.iter(), random)?, both: random.below(2) == 0 });
+    let keep = |node: NodeId, random: &mut Random| u32::try_from(random.below(world.node(node).unforced_writes + 1));
+    Some(match next {
+        Move::Due => return None,
+        Move::Invoke => {
+            let request = any(P::sample_requests_in(world.config()).iter(), random)?.parse().ok()?;
+            LabeledAction::Invoke { client: any(members.client_ids(), random)?, request }
+        }
+        Move::Restart => {
+            LabeledAction::Restart(any(world.nodes().filter(|node| node.status == Status::Down), random)?.id)
+        }
+        Move::Resume => LabeledAction::Resume(node),
+        Move::Rejoin => LabeledAction::Rejoin(node),
+        Move::Deliver => LabeledAction::Deliver(flight(random)?),
+        Move::Fire => LabeledAction::Fire { node, timer: any(world.timers(node), random)?.clone() },
+        Move::Drop => LabeledAction::Drop(flight(random)?),
+        Move::Duplicate => LabeledAction::Duplicate(flight(random)?),
+        Move::Delay => LabeledAction::Delay(flight(random)?, u64::from(within(1..=2_000, random)) * 1_000),
+        Move::Crash => LabeledAction::Crash { node, keep: keep(node, random).ok()? },
+        Move::CrashDuring => {
+            let step = any([Move::Deliver, Move::Deliver, Move::Fire, Move::Invoke, Move::Restart].iter(), random)?;
+            let step = Box::new(action(run, *step, random)?);
+            let most = if random.below(2) == 0 { 3 } else { 12 };
+            LabeledAction::CrashDuring { step, after: within(0..=most, random), keep: within(0..=4, random) / 3 }
+        }
+        Move::Wipe => LabeledAction::Wipe(node),
+        Move::Pause => LabeledAction::Pause(node),
+        Move::Cut => LabeledAction::Cut(link(random)?),
+        Move::Heal => LabeledAction::Heal(link(random)?),
+        Move::Isolate => LabeledAction::Isolate(node),
+        Move::StepClock => LabeledAction::StepClock { node, by_ms: *any([-2_000, -50, 50, 2_000].iter(), random)? },
+    })
+}
