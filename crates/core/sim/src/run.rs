@@ -187,8 +187,14 @@ const LOST_SHOWN: usize = 12;
 impl<P: LabProtocol> Run<P> {
     /// Starts a run at time 0, after the nodes have booted.
     pub fn new(scenario: Scenario) -> Result<Self, BadScenario> {
+        let config = P::configure(&scenario.choice()).map_err(BadScenario::Choice)?;
+        Self::with_config(scenario, config)
+    }
+
+    /// Like [`Run::new`], for tests of a configuration that no setting leads to. It needs the same members as the
+    /// scenario. A recording only stores the scenario, so it can't replay such a run.
+    pub fn with_config(scenario: Scenario, config: P::Config) -> Result<Self, BadScenario> {
         let prepared = Arc::new(PreparedScenario::new(scenario)?);
-        let config = P::configure(&prepared.scenario.choice()).map_err(BadScenario::Choice)?;
         let world = World::new(config, Timing::Asynchronous);
         let members = world.members();
         let rate = |id| prepared.scenario.clocks.get(&id).map_or(0, |clock| clock.fast_ppm);
