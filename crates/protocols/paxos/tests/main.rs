@@ -1,7 +1,5 @@
 //! The standard tests, and each protocol's own.
 
 mod paxos;
-#[path = "../../testing/scripted/mod.rs"]
-mod scripted;
 
 quorum_testing::standard_tests!(quorum_paxos);

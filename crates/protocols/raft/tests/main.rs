@@ -2,7 +2,5 @@
 
 mod raft;
 mod rpc;
-#[path = "../../testing/scripted/mod.rs"]
-mod scripted;
 
 quorum_testing::standard_tests!(quorum_raft);

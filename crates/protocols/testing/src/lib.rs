@@ -1,4 +1,5 @@
-//! The tests that every family gets from [`standard_tests!`], and helpers for its own: small searches ([`search`]) and random numbers ([`random`]).
+//! The tests that every family gets from [`standard_tests!`], and helpers for its own: scripts ([`scripted`]), small
+//! searches ([`search`]) and random numbers ([`random`]).
 #![allow(missing_docs, reason = "a comment that repeats a name helps nobody")]
 
 pub mod chaos;
@@ -6,6 +7,7 @@ pub mod determinism;
 pub mod files;
 pub mod listing;
 pub mod random;
+pub mod scripted;
 pub mod search;
 pub mod texts;
 pub mod variants;

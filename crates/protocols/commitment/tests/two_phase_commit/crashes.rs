@@ -1,49 +1,49 @@
 //! Crashes the coordinator and both participants after every effect of a transfer, and records which participants are
 //! blocked and how the transfer ends. This test generates `docs/two-phase-commit-crashes.md`
-//! (`UPDATE_GOLDENFILES=1 cargo test -p quorum-protocols --test two_phase_commit`).
+//! (`UPDATE_GOLDENFILES=1 cargo xtask test --family commitment`).
 
 use std::{env, fmt::Write as _, fs};
 
 use quorum_commitment::two_phase_commit::{COORDINATOR, Decision, TransactionState, TxId};
 use quorum_kernel::{NodeId, Status};
 
-use crate::two_phase_commit::harness::Harness;
+use crate::two_phase_commit::harness::{Harness, Queries};
 
 const TX: TxId = TxId { boot: 1, number: 1 };
 
 /// A transfer without a crash: the request, and every server step in order.
 struct Run {
     title: &'static str,
-    ask: &'static str,
+    invoke: &'static str,
     steps: &'static [&'static str],
 }
 
 const COMMITS: Run = Run {
     title: "A transfer that all vote yes to",
-    ask: "ask c1 transfer A B 30",
+    invoke: "invoke c1 transfer A B 30",
     steps: &[
-        "deliver c1>n1 Request",
-        "deliver n1>n2 Prepare",
-        "deliver n1>n3 Prepare",
-        "deliver n2>n1 Yes",
-        "deliver n3>n1 Yes",
-        "deliver n1>n2 Commit",
-        "deliver n1>n3 Commit",
-        "deliver n2>n1 Ack",
-        "deliver n3>n1 Ack",
+        "deliver c1>n1 Request#1",
+        "deliver n1>n2 Prepare#1",
+        "deliver n1>n3 Prepare#1",
+        "deliver n2>n1 Yes#1",
+        "deliver n3>n1 Yes#1",
+        "deliver n1>n2 Commit#1",
+        "deliver n1>n3 Commit#1",
+        "deliver n2>n1 Ack#1",
+        "deliver n3>n1 Ack#1",
     ],
 };
 
 const ABORTS: Run = Run {
     title: "A transfer that n2 votes no to",
-    ask: "ask c1 transfer A B 130",
+    invoke: "invoke c1 transfer A B 130",
     steps: &[
-        "deliver c1>n1 Request",
-        "deliver n1>n3 Prepare",
-        "deliver n1>n2 Prepare",
-        "deliver n3>n1 Yes",
-        "deliver n2>n1 No",
-        "deliver n1>n3 Abort",
+        "deliver c1>n1 Request#1",
+        "deliver n1>n3 Prepare#1",
+        "deliver n1>n2 Prepare#1",
+        "deliver n3>n1 Yes#1",
+        "deliver n2>n1 No#1",
+        "deliver n1>n3 Abort#1",
     ],
 };
 
@@ -67,9 +67,9 @@ fn rows(run: &Run) -> Vec<Row> {
     let mut rows: Vec<Row> = Vec::new();
     for (at, step) in run.steps.iter().enumerate() {
         let before = before(run, at);
-        let points = before.world.crash_points(&before.step(step).expect("a step of the run"), None);
+        let points = before.crash_points(&before.action(step));
         let first = rows.len();
-        for (after, unforced) in points.expect("the step is possible").into_iter().enumerate() {
+        for (after, unforced) in points.into_iter().enumerate() {
             for keep in 0..=unforced {
                 let row = crash(run, at, after, (keep, unforced));
                 let same_row = rows[first..].iter().find(|other| (&other.last, other.kept) == (&row.last, row.kept));
@@ -85,43 +85,43 @@ fn rows(run: &Run) -> Vec<Row> {
 
 /// Executes a run up to, but not including, step `at`.
 fn before(run: &Run, at: usize) -> Harness {
-    let mut lab = Harness::of(3, 1);
-    lab.run(run.ask);
-    run.steps[..at].iter().for_each(|step| drop(lab.run(step)));
-    lab
+    let mut cluster = Harness::of(3, 1);
+    cluster.run(run.invoke);
+    run.steps[..at].iter().for_each(|step| drop(cluster.run(step)));
+    cluster
 }
 
 /// Crashes a node during a step, lets the other nodes run, and restarts it.
 fn crash(run: &Run, at: usize, after: usize, kept: (usize, usize)) -> Row {
     let step = run.steps[at];
-    let mut lab = before(run, at);
-    let node = lab.step(step).expect("a step of the run").node();
-    let transcript = lab.run(&format!("crash-during {after} keep {} {step}", kept.0));
+    let mut cluster = before(run, at);
+    let node = cluster.action(step).happens_to().expect("a step happens at a node");
+    let transcript = cluster.run(&format!("crash after {after} keep {} of {step}", kept.0));
     let is_visible_effect =
         |line: &&str| ["  sends ", "  forces ", "  writes "].iter().any(|start| line.starts_with(start));
     let last = transcript.lines().rfind(is_visible_effect).map(|line| strip_details(line.trim()));
-    let votes_yes = !lab.in_flight(&format!("{node}>n1"), "Yes").is_empty();
+    let votes_yes = !cluster.in_flight(&format!("{node}>n1"), "Yes").is_empty();
     // Deliver the messages in flight. Then let every timer expire several times.
-    lab.run("settle");
-    let expected = expects_blocking(&lab, node);
-    fire_timers(&mut lab, node);
-    let meanwhile = survivors(&lab, node).map(|other| state(&lab, other)).collect::<Vec<_>>();
-    assert_eq!(meanwhile.contains(&State::Blocked), expected, "{step}, after {after}: {}", lab.logs());
-    let committed = is_committed(&lab);
-    lab.run(&format!("restart {node}\nsettle"));
-    fire_timers(&mut lab, COORDINATOR);
-    assert_eq!(lab.violated, None, "{step}, after {after}\n{}", lab.logs());
-    let ends: Vec<_> = [2, 3].map(|number| state(&lab, NodeId::server(number))).into();
+    cluster.run("settle");
+    let expected = expects_blocking(&cluster, node);
+    fire_timers(&mut cluster, node);
+    let meanwhile = survivors(&cluster, node).map(|other| state(&cluster, other)).collect::<Vec<_>>();
+    assert_eq!(meanwhile.contains(&State::Blocked), expected, "{step}, after {after}: {}", cluster.logs());
+    let committed = is_committed(&cluster);
+    cluster.run(&format!("restart {node}\nsettle"));
+    fire_timers(&mut cluster, COORDINATOR);
+    assert_eq!(cluster.violated, None, "{step}, after {after}\n{}", cluster.logs());
+    let ends: Vec<_> = [2, 3].map(|number| state(&cluster, NodeId::server(number))).into();
     let outcome = State::Ended(if committed { Decision::Commit } else { Decision::Abort });
     assert!(
         ends.iter().all(|end| *end == outcome || *end == State::Untouched),
         "{step}, after {after}\n{}",
-        lab.logs()
+        cluster.logs()
     );
     // Once a participant has sent its yes vote, crashing can't change the outcome.
     assert!(!votes_yes || committed == (run.title == COMMITS.title), "{step}, after {after}");
     let outcome = if ends == [State::Untouched; 2] { State::Untouched } else { outcome };
-    let others = survivors(&lab, node).zip(meanwhile).map(|(other, state)| format!("{other} {}", state.label()));
+    let others = survivors(&cluster, node).zip(meanwhile).map(|(other, state)| format!("{other} {}", state.label()));
     let meanwhile = others.collect::<Vec<_>>().join(", ");
     Row {
         step,
@@ -134,35 +134,41 @@ fn crash(run: &Run, at: usize, after: usize, kept: (usize, usize)) -> Row {
 
 /// Whether the theory predicts blocking: running participants are blocked exactly if the coordinator is down and all of
 /// them have voted yes without learning the decision (BHG §7.4).
-fn expects_blocking(lab: &Harness, down: NodeId) -> bool {
-    let states = survivors(lab, down).map(|other| lab.world.node(other).disk.state_of(TX));
+fn expects_blocking(cluster: &Harness, down: NodeId) -> bool {
+    let states = survivors(cluster, down).map(|other| cluster.world().node(other).disk.state_of(TX));
     let states: Vec<_> = states.collect();
     down == COORDINATOR && states.iter().all(|state_of| matches!(state_of, Some(TransactionState::InDoubt(_))))
 }
 
 /// All participants except `down`.
-fn survivors(lab: &Harness, down: NodeId) -> impl Iterator<Item = NodeId> + use<> {
-    lab.world.members().server_ids().filter(move |id| *id != COORDINATOR && *id != down).collect::<Vec<_>>().into_iter()
+fn survivors(cluster: &Harness, down: NodeId) -> impl Iterator<Item = NodeId> + use<> {
+    cluster
+        .world()
+        .members()
+        .server_ids()
+        .filter(move |id| *id != COORDINATOR && *id != down)
+        .collect::<Vec<_>>()
+        .into_iter()
 }
 
 /// Fires every server's timers, in three rounds. Skips `except` if it's down.
-fn fire_timers(lab: &mut Harness, except: NodeId) {
+fn fire_timers(cluster: &mut Harness, except: NodeId) {
     for _ in 0..3 {
-        for id in lab.world.members().server_ids() {
-            if id == except && lab.world.node(id).status == Status::Down {
+        for id in cluster.world().members().server_ids() {
+            if id == except && cluster.world().node(id).status == Status::Down {
                 continue;
             }
-            for timer in lab.world.timers(id).copied().collect::<Vec<_>>() {
-                lab.run(&format!("fire {id} {timer}"));
+            for timer in cluster.world().timers(id).copied().collect::<Vec<_>>() {
+                cluster.run(&format!("fire {id} {timer}"));
             }
         }
-        lab.run("settle");
+        cluster.run("settle");
     }
 }
 
 /// Whether the coordinator's log has the commit record.
-fn is_committed(lab: &Harness) -> bool {
-    lab.disk(1).commits().next().is_some()
+fn is_committed(cluster: &Harness) -> bool {
+    cluster.disk(1).commits().next().is_some()
 }
 
 /// A participant's state in the transfer.
@@ -184,8 +190,8 @@ impl State {
     }
 }
 
-fn state(lab: &Harness, id: NodeId) -> State {
-    match lab.world.node(id).disk.state_of(TX) {
+fn state(cluster: &Harness, id: NodeId) -> State {
+    match cluster.world().node(id).disk.state_of(TX) {
         None => State::Untouched,
         Some(TransactionState::InDoubt(_)) => State::Blocked,
         Some(TransactionState::Ended(decision)) => State::Ended(decision),
@@ -213,11 +219,11 @@ decision. The transfer commits exactly if the coordinator has forced its commit 
 ";
 
 fn table(run: &Run) -> String {
-    let mut text = format!("\n## {}: `{}`\n\n", run.title, run.ask.trim_start_matches("ask c1 "));
+    let mut text = format!("\n## {}: `{}`\n\n", run.title, run.invoke.trim_start_matches("invoke c1 "));
     text += "| at | crashes after it | kept | meanwhile | at last |\n|---|---|---|---|---|\n";
     for row in rows(run) {
         let Row { step, last, kept: (kept, of), meanwhile, at_last } = row;
-        let step = step.trim_start_matches("deliver ").replace('>', " → ");
+        let step = step.trim_start_matches("deliver ").trim_end_matches("#1").replace('>', " → ");
         let last = last.unwrap_or("received it".to_owned());
         let kept = if of == 0 { String::new() } else { format!("{kept} of {of}") };
         let _ = writeln!(text, "| {step} | {last} | {kept} | {meanwhile} | {at_last} |");
@@ -242,9 +248,9 @@ fn the_table_in_the_docs_is_up_to_date() {
 #[test]
 fn without_crashes_one_run_commits_and_the_other_aborts() {
     for (run, balances) in [(COMMITS, [70, 130]), (ABORTS, [100, 100])] {
-        let mut lab = before(&run, run.steps.len());
-        assert_eq!(lab.balances(), balances);
-        lab.run("settle");
-        assert_eq!((lab.violated, lab.count_in_flight()), (None, 0));
+        let mut cluster = before(&run, run.steps.len());
+        assert_eq!(cluster.balances(), balances);
+        cluster.run("settle");
+        assert_eq!((cluster.violated, cluster.count_in_flight()), (None, 0));
     }
 }

@@ -6,12 +6,15 @@ use quorum_commitment::two_phase_commit::{
     COORDINATOR, Coordinator, Decision, Disk, Note, Outcome, Participant, Record, State, TwoPhaseCommit, TxId, Vote,
 };
 use quorum_kernel::{NodeId, World};
+use quorum_testing::scripted::{self, Format};
 
-use crate::scripted::harness::{self, Tested};
+pub type Harness = scripted::Harness<TwoPhaseCommitFormat>;
 
-pub type Harness = harness::Harness<TwoPhaseCommit>;
+pub struct TwoPhaseCommitFormat;
 
-impl Tested for TwoPhaseCommit {
+impl Format for TwoPhaseCommitFormat {
+    type Protocol = TwoPhaseCommit;
+
     fn written(record: &Record) -> String {
         match record {
             Record::Boot => "the boot count".to_owned(),
@@ -83,37 +86,46 @@ fn list<'a>(transactions: impl Iterator<Item = &'a TxId>) -> String {
     transactions.map(TxId::to_string).collect::<Vec<_>>().join(" ")
 }
 
-// Helpers for assertions.
-impl Harness {
-    pub fn disk(&self, number: u8) -> &Disk {
-        self.world.node(NodeId::server(number)).disk
-    }
-
+/// Looks up the cluster's state for assertions.
+pub trait Queries {
+    fn disk(&self, number: u8) -> &Disk;
     /// The participants' balances, starting with n2's.
-    pub fn balances(&self) -> Vec<i64> {
-        self.world.servers().skip(1).map(|node| node.disk.balance()).collect()
+    fn balances(&self) -> Vec<i64>;
+    fn coordinator(&self) -> &Coordinator;
+    /// A transaction's outcome according to a participant's log.
+    fn ended(&self, number: u8, tx: &str) -> Option<Decision>;
+    /// Whether a participant has voted yes on a transaction and doesn't know the decision.
+    fn in_doubt(&self, number: u8) -> bool;
+    /// Whether a transfer or an audit still locks an account.
+    fn is_locked(&self, number: u8) -> bool;
+}
+
+impl Queries for Harness {
+    fn disk(&self, number: u8) -> &Disk {
+        self.world().node(NodeId::server(number)).disk
     }
 
-    pub fn coordinator(&self) -> &Coordinator {
-        match self.world.node(COORDINATOR).state {
+    fn balances(&self) -> Vec<i64> {
+        self.world().servers().skip(1).map(|node| node.disk.balance()).collect()
+    }
+
+    fn coordinator(&self) -> &Coordinator {
+        match self.world().node(COORDINATOR).state {
             Some(State::Coordinator(memory)) => memory,
             _ => panic!("n1 is down"),
         }
     }
 
-    /// A transaction's outcome according to a participant's log.
-    pub fn ended(&self, number: u8, tx: &str) -> Option<Decision> {
+    fn ended(&self, number: u8, tx: &str) -> Option<Decision> {
         self.disk(number).ended.iter().find(|(ended, _)| ended.to_string() == tx).map(|(_, decision)| *decision)
     }
 
-    /// Whether a participant has voted yes on a transaction and doesn't know the decision.
-    pub fn in_doubt(&self, number: u8) -> bool {
+    fn in_doubt(&self, number: u8) -> bool {
         !self.disk(number).in_doubt.is_empty()
     }
 
-    /// Whether a transfer or an audit still locks an account.
-    pub fn is_locked(&self, number: u8) -> bool {
-        let reads = match self.world.node(NodeId::server(number)).state {
+    fn is_locked(&self, number: u8) -> bool {
+        let reads = match self.world().node(NodeId::server(number)).state {
             Some(State::Participant(memory)) => !memory.readers.is_empty(),
             _ => false,
         };

@@ -1,13 +1,13 @@
-//! Tests for two-phase commit: scripts with saved transcripts (`golden`), the claims in the sources (`paper`), a crash
-//! after every effect (`crashes`), a script for each mutant (`mutants`), random walks (`walk`), lesson predicates
-//! (`predicates`), and interface text (`texts`).
+//! Tests of two-phase commit: scripts with saved transcripts (`golden`), the sources' claims (`claims`), the buggy
+//! variants (`variants`), random walks (`walks`), conditions for lessons (`predicates`), small searches (`searches`),
+//! the bank (`bank`), and a crash after every effect (`crashes`). `harness` sets up their clusters.
 
 mod bank;
+mod claims;
 mod crashes;
 mod golden;
 mod harness;
-mod mutants;
-mod paper;
 mod predicates;
 mod searches;
-mod walk;
+mod variants;
+mod walks;

@@ -9,43 +9,44 @@ fn predicate(json: &str) -> Condition<TwoPhaseCommit> {
     serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
 }
 
-fn holds(lab: &Harness, json: &str) -> bool {
-    predicate(json).holds(&lab.world, &lab.monitor)
+fn holds(cluster: &Harness, json: &str) -> bool {
+    predicate(json).holds(cluster.world(), cluster.monitor())
 }
 
 /// Checks that the predicate is false after the script `before`, and true after the script `run`.
 fn becomes_true(before: &str, json: &str, run: &str) {
-    let mut lab = Harness::of(3, 1);
-    lab.run(before);
-    assert!(!holds(&lab, json), "{json} before");
-    lab.run(run);
-    assert!(holds(&lab, json), "{json} after\n{}", lab.logs());
+    let mut cluster = Harness::of(3, 1);
+    cluster.run(before);
+    assert!(!holds(&cluster, json), "{json} before");
+    cluster.run(run);
+    assert!(holds(&cluster, json), "{json} after\n{}", cluster.logs());
 }
 
-const REQUESTED: &str = "ask c1 transfer A B 30\ndeliver c1>n1 Request";
-const READY: &str = "ask c1 transfer A B 30\ndeliver c1>n1 Request\ndeliver n1>n2 Prepare\ndeliver n1>n3 Prepare";
+const REQUESTED: &str = "invoke c1 transfer A B 30\ndeliver c1>n1 Request#1";
+const READY: &str =
+    "invoke c1 transfer A B 30\ndeliver c1>n1 Request#1\ndeliver n1>n2 Prepare#1\ndeliver n1>n3 Prepare#1";
 
 #[test]
 fn each_predicate_becomes_true() {
     becomes_true("", r#"{"collecting": {}}"#, REQUESTED);
-    becomes_true(READY, r#"{"collecting": {"yes-at-least": 1}}"#, "deliver n2>n1 Yes");
+    becomes_true(READY, r#"{"collecting": {"yes-at-least": 1}}"#, "deliver n2>n1 Yes#1");
     becomes_true(REQUESTED, r#"{"idle": {}}"#, "settle");
-    becomes_true(REQUESTED, r#"{"in-doubt": {}}"#, "deliver n1>n3 Prepare");
-    becomes_true(REQUESTED, r#"{"in-doubt": {"node": "n2"}}"#, "deliver n1>n2 Prepare\ncrash n2");
+    becomes_true(REQUESTED, r#"{"in-doubt": {}}"#, "deliver n1>n3 Prepare#1");
+    becomes_true(REQUESTED, r#"{"in-doubt": {"node": "n2"}}"#, "deliver n1>n2 Prepare#1\ncrash n2");
     becomes_true(READY, r#"{"blocked": {"node": "n2"}}"#, "fire n2 inquire");
     becomes_true(READY, r#"{"blocked": {}}"#, "crash n3\nrestart n3");
     becomes_true(
         READY,
         r#"{"uncertain": {"node": "n2"}}"#,
-        "fire n2 inquire\ndeliver n2>n3 Inquiry\ndeliver n3>n2 Uncertain",
+        "fire n2 inquire\ndeliver n2>n3 Inquiry#1\ndeliver n3>n2 Uncertain#1",
     );
-    becomes_true(REQUESTED, r#"{"record": {"node": "n2", "kind": "prepared"}}"#, "deliver n1>n2 Prepare\ncrash n2");
-    becomes_true(READY, r#"{"record": {"node": "n1", "kind": "commit"}}"#, "deliver n2>n1 Yes\ndeliver n3>n1 Yes");
+    becomes_true(REQUESTED, r#"{"record": {"node": "n2", "kind": "prepared"}}"#, "deliver n1>n2 Prepare#1\ncrash n2");
+    becomes_true(READY, r#"{"record": {"node": "n1", "kind": "commit"}}"#, "deliver n2>n1 Yes#1\ndeliver n3>n1 Yes#1");
     becomes_true(READY, r#"{"record": {"node": "n3", "kind": "committed"}}"#, "settle");
     becomes_true(READY, r#"{"record": {"node": "n1", "kind": "end"}}"#, "settle");
     becomes_true(READY, r#"{"record": {"node": "n3", "kind": "aborted"}}"#, "fire n1 votes\nsettle");
     becomes_true(
-        "ask c1 transfer A B 30\nsettle\nask c1 transfer A B 30",
+        "invoke c1 transfer A B 30\nsettle\ninvoke c1 transfer A B 30",
         r#"{"record": {"node": "n1", "kind": "commit", "times": 2}}"#,
         "settle",
     );
@@ -53,8 +54,8 @@ fn each_predicate_becomes_true() {
     becomes_true(READY, r#"{"answered": {"client": "c1"}}"#, "settle");
     becomes_true(READY, r#"{"told": {"client": "c1", "outcome": "committed"}}"#, "settle");
     becomes_true(READY, r#"{"told": {"client": "c1", "outcome": "aborted"}}"#, "fire n1 votes\nsettle");
-    becomes_true("ask c1 audit", r#"{"audited": {"client": "c1"}}"#, "settle");
-    becomes_true(READY, r#"{"audited": {"client": "c1", "total": 200}}"#, "settle\nask c1 audit\nsettle");
+    becomes_true("invoke c1 audit", r#"{"audited": {"client": "c1"}}"#, "settle");
+    becomes_true(READY, r#"{"audited": {"client": "c1", "total": 200}}"#, "settle\ninvoke c1 audit\nsettle");
     becomes_true("", r#"{"down": {"node": "n1"}}"#, "crash n1");
     becomes_true("cut n1|n2", r#"{"isolated": {"node": "n1"}}"#, "cut n1|n3");
     becomes_true(READY, r#"{"all": [{"down": {"node": "n3"}}, {"in-doubt": {}}]}"#, "crash n3");
@@ -64,9 +65,9 @@ fn each_predicate_becomes_true() {
 
 #[test]
 fn predicates_are_false_for_nodes_they_do_not_apply_to() {
-    let mut lab = Harness::of(3, 1);
-    lab.run(READY);
-    lab.run("crash n2\ncrash c1");
+    let mut cluster = Harness::of(3, 1);
+    cluster.run(READY);
+    cluster.run("crash n2\ncrash c1");
     for json in [
         r#"{"blocked": {"node": "n2"}}"#,
         r#"{"balance": {"node": "n1", "is": 100}}"#,
@@ -78,7 +79,7 @@ fn predicates_are_false_for_nodes_they_do_not_apply_to() {
         r#"{"isolated": {"node": "c1"}}"#,
         r#"{"record": {"node": "n9", "kind": "end"}}"#,
     ] {
-        assert!(!holds(&lab, json), "{json}");
+        assert!(!holds(&cluster, json), "{json}");
     }
 }
 
@@ -97,8 +98,8 @@ fn a_misspelled_predicate_is_rejected() {
 
 #[test]
 fn progress_shows_the_balance() {
-    let lab = Harness::of(3, 1);
-    let progress = |json: &str| predicate(json).progress(&lab.world, &lab.monitor);
+    let cluster = Harness::of(3, 1);
+    let progress = |json: &str| predicate(json).progress(cluster.world(), cluster.monitor());
     let text = Text::new("tpc-balance-so-far").with("account", "B").with("held", 100_i64).with("wanted", 130_i64);
     assert_eq!(progress(r#"{"balance": {"node": "n3", "is": 130}}"#), Some(text.clone()));
     assert_eq!(progress(r#"{"all": [{"not": {"blocked": {}}}, {"balance": {"node": "n3", "is": 130}}]}"#), Some(text));
@@ -107,14 +108,14 @@ fn progress_shows_the_balance() {
 
 #[test]
 fn a_tally_counts_both_participants_votes() {
-    let mut lab = Harness::of(3, 1);
-    lab.run(READY);
-    lab.run("deliver n2>n1 Yes");
-    let tallies = TwoPhaseCommit::tallies(&lab.world);
+    let mut cluster = Harness::of(3, 1);
+    cluster.run(READY);
+    cluster.run("deliver n2>n1 Yes#1");
+    let tallies = TwoPhaseCommit::tallies(cluster.world());
     let [tally] = tallies.as_slice() else { panic!("expected exactly one transaction in progress") };
     let votes: Vec<_> = tally.votes.iter().map(|vote| (vote.node.to_string(), vote.state)).collect();
     assert_eq!(votes, [("n2".to_owned(), VoteState::Given), ("n3".to_owned(), VoteState::InFlight)]);
     assert_eq!(tally.needed, 2);
-    lab.run("settle");
-    assert_eq!(TwoPhaseCommit::tallies(&lab.world), []);
+    cluster.run("settle");
+    assert_eq!(TwoPhaseCommit::tallies(cluster.world()), []);
 }

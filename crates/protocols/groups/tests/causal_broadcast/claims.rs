@@ -2,17 +2,17 @@
 
 use serde_json::json;
 
-use crate::causal_broadcast::{ANSWER_FIRST, assert_chat, false_properties, holds, run};
+use crate::causal_broadcast::harness::{ANSWER_FIRST, assert_chat, false_properties, holds, run};
 
 #[test]
 fn every_order_keeps_an_authors_posts_in_order() {
     for order in ["fifo", "causal", "total"] {
-        let mut lab = run(order, "ask c1 post A; ask c1 post B; deliver c1>c2 Post#2");
-        assert_chat(&lab, "c2", &[]);
-        assert!(holds(&lab, json!({"holds-back": {"node": "c2", "post": "B"}})));
-        assert!(!holds(&lab, json!({"holds-back": {"node": "c2", "post": "A"}})));
-        lab.run("settle");
-        assert_chat(&lab, "c2", &["A", "B"]);
+        let mut cluster = run(order, "invoke c1 post A; invoke c1 post B; deliver c1>c2 Post#2");
+        assert_chat(&cluster, "c2", &[]);
+        assert!(holds(&cluster, json!({"holds-back": {"node": "c2", "post": "B"}})));
+        assert!(!holds(&cluster, json!({"holds-back": {"node": "c2", "post": "A"}})));
+        cluster.run("settle");
+        assert_chat(&cluster, "c2", &["A", "B"]);
     }
 }
 
@@ -29,34 +29,34 @@ fn only_causal_order_holds_back_an_early_answer() {
 /// BSS §5.1: the vector clock doesn't count a post that's held back.
 #[test]
 fn a_post_that_is_held_back_is_not_a_cause() {
-    let lab = run("causal", &format!("{ANSWER_FIRST}; ask c3 post Hi"));
-    assert_chat(&lab, "c3", &["Hi"]);
-    assert!(holds(&lab, json!({"posted": {"post": "Hi", "vector": [0, 0, 1]}})));
-    assert!(holds(&lab, json!({"concurrent": {"first": "A", "second": "Hi"}})));
+    let cluster = run("causal", &format!("{ANSWER_FIRST}; invoke c3 post Hi"));
+    assert_chat(&cluster, "c3", &["Hi"]);
+    assert!(holds(&cluster, json!({"posted": {"post": "Hi", "vector": [0, 0, 1]}})));
+    assert!(holds(&cluster, json!({"concurrent": {"first": "A", "second": "Hi"}})));
 }
 
 #[test]
 fn happened_before_is_transitive() {
-    let lab = run("fifo", &format!("{ANSWER_FIRST}; ask c3 post Hi"));
-    assert_chat(&lab, "c3", &["A", "Hi"]);
-    assert!(holds(&lab, json!({"happened-before": {"first": "Q", "second": "Hi"}})));
-    assert!(!holds(&lab, json!({"happened-before": {"first": "Hi", "second": "Q"}})));
-    assert!(!holds(&lab, json!({"concurrent": {"first": "Q", "second": "Hi"}})));
+    let cluster = run("fifo", &format!("{ANSWER_FIRST}; invoke c3 post Hi"));
+    assert_chat(&cluster, "c3", &["A", "Hi"]);
+    assert!(holds(&cluster, json!({"happened-before": {"first": "Q", "second": "Hi"}})));
+    assert!(!holds(&cluster, json!({"happened-before": {"first": "Hi", "second": "Q"}})));
+    assert!(!holds(&cluster, json!({"concurrent": {"first": "Q", "second": "Hi"}})));
 }
 
 /// Lamport, "Logical Clocks": the converse of the clock condition doesn't hold.
 #[test]
 fn a_smaller_lamport_timestamp_does_not_prove_happened_before() {
-    let lab = run("fifo", "ask c1 post Q; deliver c1>c2 Post; ask c2 post A; ask c3 post Hi");
-    assert!(holds(&lab, json!({"posted": {"post": "Hi", "lamport": 1}})));
-    assert!(holds(&lab, json!({"posted": {"post": "A", "lamport": 3}})));
-    assert!(holds(&lab, json!({"concurrent": {"first": "Hi", "second": "A"}})));
+    let cluster = run("fifo", "invoke c1 post Q; deliver c1>c2 Post#1; invoke c2 post A; invoke c3 post Hi");
+    assert!(holds(&cluster, json!({"posted": {"post": "Hi", "lamport": 1}})));
+    assert!(holds(&cluster, json!({"posted": {"post": "A", "lamport": 3}})));
+    assert!(holds(&cluster, json!({"concurrent": {"first": "Hi", "second": "A"}})));
 }
 
 /// Lamport, "Ordering the Events Totally": the order of the nodes breaks ties.
 #[test]
 fn only_total_order_sorts_concurrent_posts() {
-    let script = "ask c2 post B; ask c1 post A; settle";
+    let script = "invoke c2 post B; invoke c1 post A; settle";
     let causal = run("causal", script);
     assert_eq!((false_properties(&causal), causal.violated), (vec!["total-order"], None));
     let total = run("total", script);
@@ -66,7 +66,7 @@ fn only_total_order_sorts_concurrent_posts() {
 /// Lamport, "Ordering the Events Totally": one failed process stops all the others.
 #[test]
 fn only_total_order_waits_for_a_crashed_node() {
-    let script = "crash c3; ask c1 post A; settle; fire c1 retry; settle";
+    let script = "crash c3; invoke c1 post A; settle; fire c1 retry; settle";
     assert_chat(&run("causal", script), "c2", &["A"]);
     let mut total = run("total", script);
     assert_chat(&total, "c1", &[]);
@@ -81,29 +81,29 @@ fn only_total_order_waits_for_a_crashed_node() {
 #[test]
 fn a_post_survives_a_crash_at_any_moment_after_its_write() {
     for effects in 1..=5 {
-        let author = format!("crash-during {effects} ask c1 post A; drop-all; restart c1; fire c1 retry; settle");
-        let lab = run("causal", &author);
-        ["c1", "c2", "c3"].iter().for_each(|node| assert_chat(&lab, node, &["A"]));
+        let author = format!("crash after {effects} of invoke c1 post A; drop-all; restart c1; fire c1 retry; settle");
+        let cluster = run("causal", &author);
+        ["c1", "c2", "c3"].iter().for_each(|node| assert_chat(&cluster, node, &["A"]));
     }
     for effects in 0..=3 {
         let receiver =
-            format!("ask c1 post A; crash-during {effects} deliver c1>c2 Post; restart c2; fire c1 retry; settle");
+            format!("invoke c1 post A; crash after {effects} of deliver c1>c2 Post; restart c2; fire c1 retry; settle");
         assert_chat(&run("causal", &receiver), "c2", &["A"]);
     }
 }
 
 #[test]
 fn a_run_without_faults_needs_one_ack_per_author_and_then_goes_quiet() {
-    let mut lab = run("causal", "ask c1 post A; ask c1 post B; settle; fire c2 ack; fire c3 ack");
-    assert_eq!(lab.count_in_flight(), 2);
-    lab.run("settle");
-    assert!(lab.world.nodes().all(|node| lab.world.timers(node.id).next().is_none()));
+    let mut cluster = run("causal", "invoke c1 post A; invoke c1 post B; settle; fire c2 ack; fire c3 ack");
+    assert_eq!(cluster.count_in_flight(), 2);
+    cluster.run("settle");
+    assert!(cluster.world().nodes().all(|node| cluster.world().timers(node.id).next().is_none()));
 }
 
 #[test]
 fn a_post_is_only_resent_after_a_whole_timeout() {
-    let mut lab = run("causal", "ask c1 post A; ask c1 post B; drop-all; fire c1 retry");
-    assert_eq!(lab.in_flight("c1>c2", "Post").len(), 1);
-    lab.run("drop-all\nfire c1 retry");
-    assert_eq!(lab.in_flight("c1>c2", "Post").len(), 2);
+    let mut cluster = run("causal", "invoke c1 post A; invoke c1 post B; drop-all; fire c1 retry");
+    assert_eq!(cluster.in_flight("c1>c2", "Post").len(), 1);
+    cluster.run("drop-all\nfire c1 retry");
+    assert_eq!(cluster.in_flight("c1>c2", "Post").len(), 2);
 }

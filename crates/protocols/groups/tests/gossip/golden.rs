@@ -1,8 +1,10 @@
 //! The scripts in `src/gossip/testscripts/`.
 
-use crate::{gossip::harness::cluster, scripted::golden};
+use quorum_testing::scripted::golden;
+
+use crate::gossip::harness::GossipFormat;
 
 #[test]
 fn scripts() {
-    golden::check("gossip/testscripts", 5, cluster);
+    golden::check::<GossipFormat>("gossip/testscripts", 5, "");
 }

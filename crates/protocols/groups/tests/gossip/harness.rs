@@ -1,15 +1,20 @@
-//! Clusters for the tests: scripted ones, and timed ones on the lab's network.
+//! Clusters for the tests: scripted ones, and timed ones on the simulated network.
 
 use quorum_groups::gossip::{Gossip, Measurements, Note, Write};
-use quorum_kernel::{Choice, Condition, Inspect, LabProtocol, NodeId, Trace, World};
+use quorum_kernel::{Condition, Inspect, NodeId, Trace, World};
 use quorum_sim::{Origin, Run, Scenario};
-
-use crate::scripted::harness::{Harness, Result, Tested};
+use quorum_testing::scripted::{self, Format, choice};
 
 /// The default protocol period, in microseconds.
 pub const PERIOD_US: u64 = 400_000;
 
-impl Tested for Gossip {
+pub type Harness = scripted::Harness<GossipFormat>;
+
+pub struct GossipFormat;
+
+impl Format for GossipFormat {
+    type Protocol = Gossip;
+
     fn written(write: &Write) -> String {
         format!("{write:?}")
     }
@@ -31,33 +36,16 @@ impl Tested for Gossip {
     }
 }
 
-/// Reads a cluster's size, settings and variant: `3 suspicion=0 keeps-timer`.
-fn choice(args: &str) -> Result<Choice> {
-    let mut choice = Gossip::default_choice();
-    for word in args.split_whitespace() {
-        match (word.parse(), word.split_once('=')) {
-            (Ok(servers), _) => choice.servers = servers,
-            (_, Some((setting, value))) => drop(choice.options.insert(setting.to_owned(), value.parse()?)),
-            _ => choice.mutant = Some(word.to_owned()),
-        }
-    }
-    Ok(choice)
+/// A cluster after a script. `args` has its size, settings and variant: `3 suspicion=0 keeps-timer`.
+pub fn after(args: &str, script: &str) -> Harness {
+    let mut cluster = Harness::with(args);
+    cluster.run(script);
+    cluster
 }
 
-pub fn cluster(args: &str) -> Result<Harness<Gossip>> {
-    Ok(Harness::new(Gossip::configure(&choice(args)?)?))
-}
-
-/// A cluster after a script, with semicolons between its commands.
-pub fn after(args: &str, script: &str) -> Harness<Gossip> {
-    let mut lab = cluster(args).expect("a valid cluster");
-    lab.run(&script.replace(';', "\n"));
-    lab
-}
-
-pub fn holds(lab: &Harness<Gossip>, json: &str) -> bool {
+pub fn holds(cluster: &Harness, json: &str) -> bool {
     let condition: Condition<Gossip> = serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"));
-    condition.holds(&lab.world, &lab.monitor)
+    condition.holds(cluster.world(), cluster.monitor())
 }
 
 /// A run in virtual time.
@@ -66,7 +54,7 @@ pub struct Timed(pub Run<Gossip>);
 
 impl Timed {
     pub fn new(args: &str, seed: u64, loss_percent: u32) -> Self {
-        let mut scenario = Scenario::with::<Gossip>(&choice(args).expect("a valid cluster"), seed);
+        let mut scenario = Scenario::with::<Gossip>(&choice::<Gossip>(args), seed);
         scenario.network.default.loss_ppm = loss_percent * 10_000;
         Self(Run::new(scenario).expect("a valid scenario"))
     }

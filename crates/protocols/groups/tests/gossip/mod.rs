@@ -1,9 +1,9 @@
-//! Tests of SWIM: scripts with their transcripts (`golden`), the paper's rules (`paper`), its claims about scale
-//! (`scaling`), the buggy variants (`mutants`), conditions and views (`shown`), and the protocol's text (`texts`).
+//! Tests of SWIM: scripts with saved transcripts (`golden`), the sources' claims (`claims`), the buggy variants
+//! (`variants`), what people see (`display`), and large clusters (`scaling`). `harness` sets up their clusters.
 
+mod claims;
+mod display;
 mod golden;
 mod harness;
-mod mutants;
-mod paper;
 mod scaling;
-mod shown;
+mod variants;

@@ -1,4 +1,4 @@
-//! Measures message load, detection time and false alarms against the cluster's size, on the lab's network. To see the
+//! Measures message load, detection time and false alarms against the cluster's size, in timed runs. To see the
 //! numbers, run these tests with `--nocapture`.
 
 use quorum_groups::gossip::{Gossip, Health, Measurements};
@@ -69,8 +69,8 @@ fn indirect_probes_and_suspicion_each_reduce_false_alarms() {
 
 #[test]
 fn the_charts_by_size_show_the_same_results() {
-    let lab = after("3", "");
-    let values = |id| Gossip::chart(&lab.world, &lab.monitor, id).bars.into_iter().map(|bar| bar.value);
+    let cluster = after("3", "");
+    let values = |id| Gossip::chart(cluster.world(), cluster.monitor(), id).bars.into_iter().map(|bar| bar.value);
     assert_eq!(values("load-by-size").collect::<Vec<_>>(), [20, 20, 20, 40, 20, 60, 20, 80]);
     let alarms: Vec<u64> = values("alarms-by-size").collect();
     println!("wrong suspicions with and without indirect probes: {alarms:?}");

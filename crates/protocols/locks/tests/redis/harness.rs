@@ -1,15 +1,18 @@
 //! Runs the locks from test scripts: transcript formatting and helpers for assertions.
 
-use std::fmt::Write as _;
+use std::{fmt::Write as _, marker::PhantomData};
 
 use quorum_kernel::{Choice, LabProtocol, NodeId, World};
 use quorum_locks::redis::{Client, Deployment, Lock, Note, Phase, Redis, Reply, Resource, Role, State, Write};
+use quorum_testing::scripted::{self, Format};
 
-use crate::scripted::harness::{self, Tested};
+pub type Harness<P> = scripted::Harness<LockFormat<P>>;
 
-pub type Harness<P> = harness::Harness<P>;
+pub struct LockFormat<P>(PhantomData<P>);
 
-impl<K: Deployment> Tested for Lock<K> {
+impl<K: Deployment> Format for LockFormat<Lock<K>> {
+    type Protocol = Lock<K>;
+
     fn written(write: &Write) -> String {
         match write {
             Write::Boot => "the boot count".to_owned(),
@@ -44,7 +47,7 @@ impl<K: Deployment> Tested for Lock<K> {
     }
 
     /// One line per server: the key's owner for a Redis, or the counter for the resource.
-    fn logs(world: &World<Self>) -> String {
+    fn logs(world: &World<Lock<K>>) -> String {
         let mut text = String::new();
         for node in world.servers() {
             let _ = match node.state {
@@ -66,46 +69,46 @@ fn resource_line(resource: &Resource) -> String {
 }
 
 /// Creates a cluster with these settings.
-pub fn with<P: Tested>(servers: u8, mutant: Option<&str>, options: &[(&str, u32)]) -> Harness<P> {
+pub fn with<K: Deployment>(servers: u8, mutant: Option<&str>, options: &[(&str, u32)]) -> Harness<Lock<K>> {
     let options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
-    Harness::chosen(&Choice { servers, mutant: mutant.map(str::to_owned), options, ..P::default_choice() })
+    Harness::chosen(&Choice { servers, mutant: mutant.map(str::to_owned), options, ..Lock::<K>::default_choice() })
 }
 
 // Helpers for assertions.
-pub fn redis<K: Deployment>(lab: &Harness<Lock<K>>, number: u8) -> &Redis {
-    match lab.world.node(NodeId::server(number)).state {
+pub fn redis<K: Deployment>(cluster: &Harness<Lock<K>>, number: u8) -> &Redis {
+    match cluster.world().node(NodeId::server(number)).state {
         Some(State::Redis(redis)) => redis,
         _ => panic!("n{number} isn't a running Redis"),
     }
 }
 
-pub fn client<K: Deployment>(lab: &Harness<Lock<K>>, number: u8) -> &Client {
-    match lab.world.node(NodeId::client(number)).state {
+pub fn client<K: Deployment>(cluster: &Harness<Lock<K>>, number: u8) -> &Client {
+    match cluster.world().node(NodeId::client(number)).state {
         Some(State::Client(client)) => client,
         _ => panic!("c{number} is down"),
     }
 }
 
 /// The owner of a Redis's key, such as `c1.1.1`. Empty if the key isn't set.
-pub fn owner<K: Deployment>(lab: &Harness<Lock<K>>, number: u8) -> String {
-    redis(lab, number).store.owner().map(|owner| owner.to_string()).unwrap_or_default()
+pub fn owner<K: Deployment>(cluster: &Harness<Lock<K>>, number: u8) -> String {
+    redis(cluster, number).store.owner().map(|owner| owner.to_string()).unwrap_or_default()
 }
 
-pub fn is_resting<K: Deployment>(lab: &Harness<Lock<K>>, number: u8) -> bool {
-    redis(lab, number).role == Role::Resting
+pub fn is_resting<K: Deployment>(cluster: &Harness<Lock<K>>, number: u8) -> bool {
+    redis(cluster, number).role == Role::Resting
 }
 
-pub fn holds<K: Deployment>(lab: &Harness<Lock<K>>, number: u8) -> bool {
-    matches!(client(lab, number).phase, Phase::Holding(_))
+pub fn holds<K: Deployment>(cluster: &Harness<Lock<K>>, number: u8) -> bool {
+    matches!(client(cluster, number).phase, Phase::Holding(_))
 }
 
 /// The state on the resource's disk.
-pub fn resource<K: Deployment>(lab: &Harness<Lock<K>>) -> Resource {
-    lab.world.node(lab.world.config().resource()).disk.resource
+pub fn resource<K: Deployment>(cluster: &Harness<Lock<K>>) -> Resource {
+    cluster.world().node(cluster.world().config().resource()).disk.resource
 }
 
-pub fn property_holds<P: Tested>(lab: &Harness<P>, id: &str) -> bool {
-    lab.monitor.broken(&lab.world, |property| property.id == id).is_none()
+pub fn property_holds<K: Deployment>(cluster: &Harness<Lock<K>>, id: &str) -> bool {
+    cluster.monitor().broken(cluster.world(), |property| property.id == id).is_none()
 }
 
 /// The default choice with this number of clients, for random walks.

@@ -1,13 +1,13 @@
-//! Tests for the Redis locks: scripts with saved transcripts (`golden`), the claims in the Redis documentation and the
-//! two articles about it (`document`), timing (`time`), a script for each mutant (`mutants`), random walks (`walk`),
-//! lesson predicates (`predicates`), and interface text (`texts`).
+//! Tests of the Redis locks: scripts with saved transcripts (`golden`), the sources' claims (`claims`), the buggy
+//! variants (`variants`), random walks (`walks`), conditions for lessons (`predicates`), small searches (`searches`),
+//! the key store (`store`), and timing (`time`). `harness` sets up their clusters.
 
-mod document;
+mod claims;
 mod golden;
 mod harness;
-mod mutants;
 mod predicates;
 mod searches;
 mod store;
 mod time;
-mod walk;
+mod variants;
+mod walks;

@@ -9,21 +9,22 @@ fn predicate<K: Deployment>(json: &str) -> Condition<Lock<K>> {
     serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
 }
 
-fn is_true<K: Deployment>(lab: &Harness<Lock<K>>, json: &str) -> bool {
-    predicate(json).holds(&lab.world, &lab.monitor)
+fn is_true<K: Deployment>(cluster: &Harness<Lock<K>>, json: &str) -> bool {
+    predicate(json).holds(cluster.world(), cluster.monitor())
 }
 
 /// Checks that the predicate is false after the script `before`, and true after the script `run`.
 fn becomes_true<K: Deployment>(servers: u8, before: &str, json: &str, run: &str) {
-    let mut lab: Harness<Lock<K>> = harness::with(servers, None, &[]);
-    lab.run(before);
-    assert!(!is_true(&lab, json), "{json} before");
-    lab.run(run);
-    assert!(is_true(&lab, json), "{json} after\n{}", lab.logs());
+    let mut cluster: Harness<Lock<K>> = harness::with(servers, None, &[]);
+    cluster.run(before);
+    assert!(!is_true(&cluster, json), "{json} before");
+    cluster.run(run);
+    assert!(is_true(&cluster, json), "{json} after\n{}", cluster.logs());
 }
 
-const LOCKED: &str = "ask c1 increment\ndeliver c1>n1 Set\ndeliver n1>c1 Answer";
-const READ: &str = "ask c1 increment\ndeliver c1>n1 Set\ndeliver n1>c1 Answer\ndeliver c1>n2 Read\ndeliver n2>c1 Value";
+const LOCKED: &str = "invoke c1 increment\ndeliver c1>n1 Set#1\ndeliver n1>c1 Answer#1";
+const READ: &str =
+    "invoke c1 increment\ndeliver c1>n1 Set#1\ndeliver n1>c1 Answer#1\ndeliver c1>n2 Read#1\ndeliver n2>c1 Value#1";
 
 #[test]
 fn each_predicate_becomes_true() {
@@ -34,13 +35,13 @@ fn each_predicate_becomes_true() {
         2,
         LOCKED,
         r#"{"holders-at-least": 2}"#,
-        "fire n1 expire lock\nask c2 increment\ndeliver c2>n1 Set\ndeliver n1>c2 Answer",
+        "fire n1 expire lock\ninvoke c2 increment\ndeliver c2>n1 Set#1\ndeliver n1>c2 Answer#1",
     );
     let phase = |name: &str| format!(r#"{{"client": {{"client": "c1", "phase": "{name}"}}}}"#);
-    becomes_true::<Single>(2, "", &phase("trying"), "ask c1 increment");
-    becomes_true::<Single>(2, "ask c1 increment", &phase("waiting"), "fire c1 retry");
+    becomes_true::<Single>(2, "", &phase("trying"), "invoke c1 increment");
+    becomes_true::<Single>(2, "invoke c1 increment", &phase("waiting"), "fire c1 retry");
     becomes_true::<Single>(2, "", &phase("reading"), LOCKED);
-    becomes_true::<Single>(2, LOCKED, &phase("working"), "deliver c1>n2 Read\ndeliver n2>c1 Value");
+    becomes_true::<Single>(2, LOCKED, &phase("working"), "deliver c1>n2 Read#1\ndeliver n2>c1 Value#1");
     becomes_true::<Single>(2, READ, &phase("checked"), "fire c1 work");
     becomes_true::<Single>(2, &format!("{READ}\nfire c1 work"), &phase("writing"), "fire c1 use");
     becomes_true::<Single>(2, LOCKED, &phase("idle"), "fire c1 valid");
@@ -56,13 +57,18 @@ fn each_predicate_becomes_true() {
         r#"{"answered": {"client": "c1", "with": "unknown"}}"#,
         "fire c1 work\nfire c1 use\nfire c1 valid",
     );
-    becomes_true::<Single>(2, "", r#"{"key": {"node": "n1", "owner": "c1"}}"#, "ask c1 increment\ndeliver c1>n1 Set");
+    becomes_true::<Single>(
+        2,
+        "",
+        r#"{"key": {"node": "n1", "owner": "c1"}}"#,
+        "invoke c1 increment\ndeliver c1>n1 Set#1",
+    );
     becomes_true::<Single>(2, LOCKED, r#"{"key": {"owner": null}}"#, "fire n1 expire lock");
     becomes_true::<Majority>(
         6,
-        "ask c1 increment\ndeliver c1>n1 Set",
+        "invoke c1 increment\ndeliver c1>n1 Set#1",
         r#"{"keys-at-least": {"owner": "c1", "count": 2}}"#,
-        "deliver c1>n4 Set",
+        "deliver c1>n4 Set#1",
     );
     becomes_true::<Majority>(6, "", r#"{"role": {"node": "n2", "role": "resting"}}"#, "crash n2\nrestart n2");
     becomes_true::<Single>(3, "", r#"{"role": {"node": "n2", "role": "master"}}"#, "fire n2 failover");
@@ -74,10 +80,12 @@ fn each_predicate_becomes_true() {
 
 #[test]
 fn a_rejected_client_gets_a_reply() {
-    let mut lab: Harness<RedisLock> = harness::with(2, None, &[]);
-    lab.run(&format!("{READ}\nfire c1 work\nfire n1 expire lock\nask c2 increment\ndeliver c2>n1 Set"));
-    lab.run("deliver n1>c2 Answer\ndeliver c2>n2 Read\nfire c1 use\ndeliver c1>n2 Write\ndeliver n2>c1 Written");
-    assert!(is_true(&lab, r#"{"answered": {"client": "c1", "with": "refused"}}"#));
+    let mut cluster: Harness<RedisLock> = harness::with(2, None, &[]);
+    cluster.run(&format!("{READ}\nfire c1 work\nfire n1 expire lock\ninvoke c2 increment\ndeliver c2>n1 Set"));
+    cluster.run(
+        "deliver n1>c2 Answer#1\ndeliver c2>n2 Read#1\nfire c1 use\ndeliver c1>n2 Write#1\ndeliver n2>c1 Written#1",
+    );
+    assert!(is_true(&cluster, r#"{"answered": {"client": "c1", "with": "refused"}}"#));
 }
 
 #[test]
@@ -91,9 +99,9 @@ fn a_misspelled_predicate_is_rejected() {
 
 #[test]
 fn progress_counts_the_keys_that_are_set() {
-    let mut lab: Harness<Redlock> = harness::with(6, None, &[]);
-    lab.run("ask c1 increment\ndeliver c1>n1 Set\ndeliver c1>n2 Set\ndeliver n1>c1 Answer");
-    let progress = |json: &str| predicate(json).progress(&lab.world, &lab.monitor);
+    let mut cluster: Harness<Redlock> = harness::with(6, None, &[]);
+    cluster.run("invoke c1 increment\ndeliver c1>n1 Set#1\ndeliver c1>n2 Set#1\ndeliver n1>c1 Answer#1");
+    let progress = |json: &str| predicate(json).progress(cluster.world(), cluster.monitor());
     let keys = Text::new("locks-keys-so-far").with("reached", 2_u32).with("needed", 3_u32).with("owner", "c1");
     assert_eq!(progress(r#"{"keys-at-least": {"owner": "c1", "count": 3}}"#), Some(keys.clone()));
     assert_eq!(progress(r#"{"all": [{"value": 0}, {"keys-at-least": {"owner": "c1", "count": 3}}]}"#), Some(keys));
@@ -102,9 +110,9 @@ fn progress_counts_the_keys_that_are_set() {
 
 #[test]
 fn a_tally_shows_which_masters_have_set_the_key() {
-    let mut lab: Harness<Redlock> = harness::with(6, None, &[]);
-    lab.run("crash n5\nask c1 increment\ndeliver c1>n1 Set\ndeliver c1>n2 Set\ndeliver n1>c1 Answer");
-    let tallies = Redlock::tallies(&lab.world);
+    let mut cluster: Harness<Redlock> = harness::with(6, None, &[]);
+    cluster.run("crash n5\ninvoke c1 increment\ndeliver c1>n1 Set#1\ndeliver c1>n2 Set#1\ndeliver n1>c1 Answer#1");
+    let tallies = Redlock::tallies(cluster.world());
     let [tally] = tallies.as_slice() else { panic!("expected exactly one attempt in progress") };
     let votes: Vec<_> = tally.votes.iter().map(|vote| (vote.node.to_string(), vote.state)).collect();
     let expected = [
@@ -117,8 +125,8 @@ fn a_tally_shows_which_masters_have_set_the_key() {
     assert_eq!(votes, expected.map(|(node, state)| (node.to_owned(), state)));
     assert_eq!(tally.needed, 3);
     let mut one: Harness<RedisLock> = harness::with(2, None, &[]);
-    one.run("ask c1 increment");
-    assert_eq!(RedisLock::tallies(&one.world), [], "a single Redis has no votes to count");
+    one.run("invoke c1 increment");
+    assert_eq!(RedisLock::tallies(one.world()), [], "a single Redis has no votes to count");
 }
 
 #[test]

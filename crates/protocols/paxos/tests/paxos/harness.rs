@@ -4,19 +4,19 @@ use std::fmt::Write as _;
 
 use quorum_kernel::{NodeId, World};
 use quorum_paxos::paxos::{Ballot, Disk, Note, Paxos, Phase, Server, State, Value, Write};
-
-use crate::scripted::{
-    harness::{self, Tested},
-    transcript::variant,
-};
-
-pub type Harness = harness::Harness<Paxos>;
+use quorum_testing::scripted::{self, Format, transcript::variant};
 
 fn or_none(value: Option<impl ToString>) -> String {
     value.map_or("none".to_owned(), |value| value.to_string())
 }
 
-impl Tested for Paxos {
+pub type Harness = scripted::Harness<PaxosFormat>;
+
+pub struct PaxosFormat;
+
+impl Format for PaxosFormat {
+    type Protocol = Paxos;
+
     fn written(write: &Write) -> String {
         match write {
             Write::Promised(promised) => format!("promised {}", or_none(*promised)),
@@ -62,35 +62,44 @@ impl Tested for Paxos {
     }
 }
 
-// Queries for tests.
-impl Harness {
-    pub fn server(&self, number: u8) -> &Server {
-        match self.world.node(NodeId::server(number)).state {
+/// Looks up the cluster's state for assertions.
+pub trait Queries {
+    fn server(&self, number: u8) -> &Server;
+    fn disk(&self, number: u8) -> &Disk;
+    fn promised(&self, number: u8) -> Option<Ballot>;
+    /// The proposal that a server has accepted, such as `A in 1.n1`.
+    fn accepted(&self, number: u8) -> Option<String>;
+    /// The value that a server has learned.
+    fn learned(&self, number: u8) -> Option<String>;
+    /// A proposer's current proposal in phase 2, such as `A in 1.n1`.
+    fn proposed(&self, number: u8) -> Option<String>;
+}
+
+impl Queries for Harness {
+    fn server(&self, number: u8) -> &Server {
+        match self.world().node(NodeId::server(number)).state {
             Some(State::Server(server)) => server,
             _ => panic!("n{number} is down"),
         }
     }
 
-    pub fn disk(&self, number: u8) -> &Disk {
-        self.world.node(NodeId::server(number)).disk
+    fn disk(&self, number: u8) -> &Disk {
+        self.world().node(NodeId::server(number)).disk
     }
 
-    pub fn promised(&self, number: u8) -> Option<Ballot> {
+    fn promised(&self, number: u8) -> Option<Ballot> {
         self.disk(number).promised
     }
 
-    /// The proposal that a server has accepted, such as `A in 1.n1`.
-    pub fn accepted(&self, number: u8) -> Option<String> {
+    fn accepted(&self, number: u8) -> Option<String> {
         self.disk(number).accepted.as_ref().map(ToString::to_string)
     }
 
-    /// The value that a server has learned.
-    pub fn learned(&self, number: u8) -> Option<String> {
+    fn learned(&self, number: u8) -> Option<String> {
         self.server(number).chosen.as_ref().map(ToString::to_string)
     }
 
-    /// A proposer's current proposal in phase 2, such as `A in 1.n1`.
-    pub fn proposed(&self, number: u8) -> Option<String> {
+    fn proposed(&self, number: u8) -> Option<String> {
         match &self.server(number).phase {
             Phase::Accepting(accepting) => Some(accepting.proposal.to_string()),
             _ => None,

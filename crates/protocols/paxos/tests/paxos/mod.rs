@@ -1,12 +1,13 @@
-//! Paxos tests: scripts with saved transcripts (`golden`), the paper's claims (`paper`), buggy variants (`mutants`),
-//! random walks (`walk`), conditions for lessons (`predicates`), and the protocol's text (`texts`).
+//! Tests of Paxos: scripts with saved transcripts (`golden`), the sources' claims (`claims`), the buggy variants
+//! (`variants`), random walks (`walks`), conditions for lessons (`predicates`), small searches (`searches`), ballots
+//! (`ballot`), and the configuration (`config`). `harness` sets up their clusters.
 
 mod ballot;
+mod claims;
 mod config;
 mod golden;
 mod harness;
-mod mutants;
-mod paper;
 mod predicates;
 mod searches;
-mod walk;
+mod variants;
+mod walks;

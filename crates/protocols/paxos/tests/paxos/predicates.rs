@@ -9,51 +9,51 @@ fn predicate(json: &str) -> Condition<Paxos> {
     serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
 }
 
-fn holds(lab: &Harness, json: &str) -> bool {
-    predicate(json).holds(&lab.world, &lab.monitor)
+fn holds(cluster: &Harness, json: &str) -> bool {
+    predicate(json).holds(cluster.world(), cluster.monitor())
 }
 
 /// Asserts that the predicate is false after the script `before`, and true after `run` follows it.
 fn becomes_true(before: &str, json: &str, run: &str) {
-    let mut lab = Harness::of(3, 2);
-    lab.run(before);
-    assert!(!holds(&lab, json), "{json} before");
-    lab.run(run);
-    assert!(holds(&lab, json), "{json} after\n{}", lab.logs());
+    let mut cluster = Harness::of(3, 2);
+    cluster.run(before);
+    assert!(!holds(&cluster, json), "{json} before");
+    cluster.run(run);
+    assert!(holds(&cluster, json), "{json} after\n{}", cluster.logs());
 }
 
-const REQUEST_DELIVERED: &str = "ask c1 propose A\ndeliver c1>n1 Request";
-const PREPARED: &str = "ask c1 propose A\ndeliver c1>n1 Request\ndeliver n1>n2 Prepare\ndeliver n2>n1 Promise";
-const CHOSEN: &str =
-    "ask c1 propose A\ndeliver c1>n1 Request\ndeliver n1>n2 Prepare\ndeliver n2>n1 Promise\ndeliver n1>n2 Accept";
-const DECIDED: &str = "ask c1 propose A\nsettle";
+const REQUEST_DELIVERED: &str = "invoke c1 propose A\ndeliver c1>n1 Request#1";
+const PREPARED: &str = "invoke c1 propose A\ndeliver c1>n1 Request#1\ndeliver n1>n2 Prepare#1\ndeliver n2>n1 Promise#1";
+const CHOSEN: &str = "invoke c1 propose A\ndeliver c1>n1 Request#1\ndeliver n1>n2 Prepare#1
+    deliver n2>n1 Promise#1\ndeliver n1>n2 Accept#1";
+const DECIDED: &str = "invoke c1 propose A\nsettle";
 
 #[test]
 fn chosen_knows_and_preparing_predicates_become_true() {
-    becomes_true(PREPARED, r#"{"chosen": {}}"#, "deliver n1>n2 Accept");
-    becomes_true(PREPARED, r#"{"chosen": {"value": "A", "ballot": "1.n1"}}"#, "deliver n1>n2 Accept");
-    becomes_true(CHOSEN, r#"{"knows": {"node": "n1", "value": "A"}}"#, "deliver n2>n1 Accepted");
+    becomes_true(PREPARED, r#"{"chosen": {}}"#, "deliver n1>n2 Accept#1");
+    becomes_true(PREPARED, r#"{"chosen": {"value": "A", "ballot": "1.n1"}}"#, "deliver n1>n2 Accept#1");
+    becomes_true(CHOSEN, r#"{"knows": {"node": "n1", "value": "A"}}"#, "deliver n2>n1 Accepted#1");
     becomes_true(CHOSEN, r#"{"knows": {}}"#, "settle");
     becomes_true(CHOSEN, r#"{"known-by": 3}"#, "settle");
     becomes_true("", r#"{"preparing": {"node": "n1", "ballot": "1.n1"}}"#, REQUEST_DELIVERED);
     becomes_true("", r#"{"preparing": {}}"#, REQUEST_DELIVERED);
-    becomes_true("ask c1 propose A", r#"{"preparing": {"promises": 1}}"#, "deliver c1>n1 Request");
+    becomes_true("invoke c1 propose A", r#"{"preparing": {"promises": 1}}"#, "deliver c1>n1 Request#1");
 }
 
 #[test]
 fn the_other_predicates_become_true() {
-    let promise = "deliver n1>n2 Prepare\ndeliver n2>n1 Promise";
+    let promise = "deliver n1>n2 Prepare#1\ndeliver n2>n1 Promise#1";
     becomes_true(REQUEST_DELIVERED, r#"{"accepting": {"node": "n1", "ballot": "1.n1", "value": "A"}}"#, promise);
     becomes_true(REQUEST_DELIVERED, r#"{"accepting": {}}"#, promise);
     becomes_true(REQUEST_DELIVERED, r#"{"backing-off": {"node": "n1"}}"#, "fire n1 patience");
-    becomes_true(REQUEST_DELIVERED, r#"{"bound": {"node": "n2", "ballot": "1.n1"}}"#, "deliver n1>n2 Prepare");
-    becomes_true(PREPARED, r#"{"accepted": {"node": "n2", "ballot": "1.n1", "value": "A"}}"#, "deliver n1>n2 Accept");
-    becomes_true(PREPARED, r#"{"accepted": {"node": "n2"}}"#, "deliver n1>n2 Accept\ncrash n2");
+    becomes_true(REQUEST_DELIVERED, r#"{"bound": {"node": "n2", "ballot": "1.n1"}}"#, "deliver n1>n2 Prepare#1");
+    becomes_true(PREPARED, r#"{"accepted": {"node": "n2", "ballot": "1.n1", "value": "A"}}"#, "deliver n1>n2 Accept#1");
+    becomes_true(PREPARED, r#"{"accepted": {"node": "n2"}}"#, "deliver n1>n2 Accept#1\ncrash n2");
     becomes_true(REQUEST_DELIVERED, r#"{"round-at-least": 2}"#, "fire n1 patience\nfire n1 backoff");
     becomes_true("", r#"{"down": {"node": "n1"}}"#, "crash n1");
     becomes_true("crash n1\ncrash c1", r#"{"down-at-least": 2}"#, "crash n3");
     becomes_true(CHOSEN, r#"{"answered": {"client": "c1"}}"#, "settle");
-    becomes_true(DECIDED, r#"{"answered": {"client": "c1", "times": 2}}"#, "ask c1 propose B\nsettle");
+    becomes_true(DECIDED, r#"{"answered": {"client": "c1", "times": 2}}"#, "invoke c1 propose B\nsettle");
     becomes_true(DECIDED, r#"{"all": [{"knows": {}}, {"down": {"node": "n3"}}]}"#, "crash n3");
     becomes_true("", r#"{"any": [{"knows": {}}, {"down": {"node": "n3"}}]}"#, "crash n3");
     becomes_true(DECIDED, r#"{"not": {"known-by": 3}}"#, "crash n1");
@@ -61,8 +61,8 @@ fn the_other_predicates_become_true() {
 
 #[test]
 fn a_predicate_is_false_unless_every_field_matches() {
-    let mut lab = Harness::of(3, 2);
-    lab.run(CHOSEN);
+    let mut cluster = Harness::of(3, 2);
+    cluster.run(CHOSEN);
     for json in [
         r#"{"chosen": {"value": "B"}}"#,
         r#"{"chosen": {"value": "A", "ballot": "1.n2"}}"#,
@@ -79,9 +79,9 @@ fn a_predicate_is_false_unless_every_field_matches() {
         r#"{"answered": {"client": "n1"}}"#,
         r#"{"answered": {"client": "c9"}}"#,
     ] {
-        assert!(!holds(&lab, json), "{json}");
+        assert!(!holds(&cluster, json), "{json}");
     }
-    assert!(holds(&lab, r#"{"bound": {"node": "n3", "ballot": null}}"#));
+    assert!(holds(&cluster, r#"{"bound": {"node": "n3", "ballot": null}}"#));
 }
 
 #[test]
@@ -99,21 +99,21 @@ fn a_misspelled_predicate_is_rejected() {
 
 #[test]
 fn progress_counts_promises_and_acceptances_of_the_highest_ballot() {
-    let progress = |lab: &Harness, json: &str| predicate(json).progress(&lab.world, &lab.monitor);
-    let mut lab = Harness::of(5, 2);
-    assert_eq!(progress(&lab, r#"{"chosen": {}}"#), Some(Text::new("paxos-no-ballot")));
-    lab.run("ask c1 propose A\ndeliver c1>n1 Request\ndeliver n1>n3 Prepare\ndeliver n3>n1 Promise");
+    let progress = |cluster: &Harness, json: &str| predicate(json).progress(cluster.world(), cluster.monitor());
+    let mut cluster = Harness::of(5, 2);
+    assert_eq!(progress(&cluster, r#"{"chosen": {}}"#), Some(Text::new("paxos-no-ballot")));
+    cluster.run("invoke c1 propose A\ndeliver c1>n1 Request#1\ndeliver n1>n3 Prepare#1\ndeliver n3>n1 Promise#1");
     let so_far = |id: &str, node: &str, ballot: &str, count: u32| {
         Text::new(id).with("node", node).with("ballot", ballot).with("count", count).with("needed", 3_u32)
     };
     let promised = so_far("paxos-promised-so-far", "n1", "1.n1", 2);
-    assert_eq!(progress(&lab, r#"{"chosen": {}}"#), Some(promised.clone()));
-    assert_eq!(progress(&lab, r#"{"all": [{"preparing": {}}, {"knows": {}}]}"#), Some(promised));
-    lab.run("deliver n1>n4 Prepare\ndeliver n4>n1 Promise");
-    assert_eq!(progress(&lab, r#"{"knows": {}}"#), Some(so_far("paxos-accepted-so-far", "n1", "1.n1", 1)));
-    lab.run("ask c2 propose B\ndeliver c2>n2 Request");
-    assert_eq!(progress(&lab, r#"{"knows": {}}"#), Some(so_far("paxos-promised-so-far", "n2", "1.n2", 1)));
+    assert_eq!(progress(&cluster, r#"{"chosen": {}}"#), Some(promised.clone()));
+    assert_eq!(progress(&cluster, r#"{"all": [{"preparing": {}}, {"knows": {}}]}"#), Some(promised));
+    cluster.run("deliver n1>n4 Prepare#1\ndeliver n4>n1 Promise#1");
+    assert_eq!(progress(&cluster, r#"{"knows": {}}"#), Some(so_far("paxos-accepted-so-far", "n1", "1.n1", 1)));
+    cluster.run("invoke c2 propose B\ndeliver c2>n2 Request#1");
+    assert_eq!(progress(&cluster, r#"{"knows": {}}"#), Some(so_far("paxos-promised-so-far", "n2", "1.n2", 1)));
     let known = Text::new("paxos-known-so-far").with("count", 0_u32).with("needed", 2_u32);
-    assert_eq!(progress(&lab, r#"{"known-by": 2}"#), Some(known));
-    assert_eq!(progress(&lab, r#"{"accepted": {"node": "n3"}}"#), None);
+    assert_eq!(progress(&cluster, r#"{"known-by": 2}"#), Some(known));
+    assert_eq!(progress(&cluster, r#"{"accepted": {"node": "n3"}}"#), None);
 }

@@ -4,12 +4,15 @@ use std::fmt::Write as _;
 
 use quorum_kernel::{Choice, LabProtocol, NodeId, World};
 use quorum_placing::hash_ring::{Disk, HashRing, Note, Reply, VIEW_COORDINATOR, Write};
+use quorum_testing::scripted::{self, Format};
 
-use crate::scripted::harness::{self, Tested};
+pub type Harness = scripted::Harness<HashRingFormat>;
 
-pub type Harness = harness::Harness<HashRing>;
+pub struct HashRingFormat;
 
-impl Tested for HashRing {
+impl Format for HashRingFormat {
+    type Protocol = HashRing;
+
     fn written(write: &Write) -> String {
         match write {
             Write::Boot => "the boot count".to_owned(),
@@ -62,7 +65,7 @@ impl Tested for HashRing {
 }
 
 /// Creates a cluster with these settings that runs the correct protocol or a mutant.
-pub fn cluster(servers: u8, mutant: Option<&str>, options: &[(&str, u32)]) -> Harness {
+pub fn new_cluster(servers: u8, mutant: Option<&str>, options: &[(&str, u32)]) -> Harness {
     let options = options.iter().map(|(id, value)| ((*id).to_owned(), *value)).collect();
     Harness::chosen(&Choice { servers, clients: 2, mutant: mutant.map(str::to_owned), options, program: None })
 }
@@ -75,25 +78,32 @@ pub fn six() -> Harness {
     Harness::chosen(&HashRing::default_choice())
 }
 
-// Helpers for assertions.
-impl Harness {
-    pub fn disk(&self, number: u8) -> &Disk {
-        self.world.node(NodeId::server(number)).disk
+/// Looks up the cluster's state for assertions.
+pub trait Queries {
+    fn disk(&self, number: u8) -> &Disk;
+    /// The value of a key on a storage node's disk.
+    fn value(&self, number: u8, key: &str) -> Option<String>;
+    /// The numbers of the nodes that store a key.
+    fn holders(&self, key: &str) -> Vec<u8>;
+    /// The number of the view that a server is in.
+    fn epoch(&self, number: u8) -> u32;
+}
+
+impl Queries for Harness {
+    fn disk(&self, number: u8) -> &Disk {
+        self.world().node(NodeId::server(number)).disk
     }
 
-    /// The value of a key on a storage node's disk.
-    pub fn value(&self, number: u8, key: &str) -> Option<String> {
+    fn value(&self, number: u8, key: &str) -> Option<String> {
         self.disk(number).items.get(key).map(|item| item.value.to_string())
     }
 
-    /// The numbers of the nodes that store a key.
-    pub fn holders(&self, key: &str) -> Vec<u8> {
-        let numbers = 2..=self.world.members().servers;
+    fn holders(&self, key: &str) -> Vec<u8> {
+        let numbers = 2..=self.world().members().servers;
         numbers.filter(|number| self.value(*number, key).is_some()).collect()
     }
 
-    /// The number of the view that a server is in.
-    pub fn epoch(&self, number: u8) -> u32 {
-        self.disk(number).view(self.world.config()).epoch
+    fn epoch(&self, number: u8) -> u32 {
+        self.disk(number).view(self.world().config()).epoch
     }
 }

@@ -1,16 +1,16 @@
-//! Tests for consistent hashing: scripts with saved transcripts (`golden`), the claims in the sources (`paper`), which
-//! keys move under each hashing scheme (`placements`), a script for each mutant (`mutants`), random walks (`walk`),
-//! lesson predicates (`predicates`), the display (`shown`), the charts that compare schemes (`compared`), and interface
-//! text (`texts`).
+//! Tests of consistent hashing: scripts with saved transcripts (`golden`), the sources' claims (`claims`), the buggy
+//! variants (`variants`), random walks (`walks`), conditions for lessons (`predicates`), what people see (`display`),
+//! small searches (`searches`), the charts that compare schemes (`compared`), sets of nodes (`nodes`), and which keys
+//! move under each scheme (`placements`). `harness` sets up their clusters.
 
+mod claims;
 mod compared;
+mod display;
 mod golden;
 mod harness;
-mod mutants;
 mod nodes;
-mod paper;
 mod placements;
 mod predicates;
 mod searches;
-mod shown;
-mod walk;
+mod variants;
+mod walks;

@@ -3,7 +3,7 @@
 use quorum_kernel::{LabProtocol, NodeId, Text, Verdict};
 use quorum_placing::hash_ring::{HashRing, Nodes};
 
-use crate::hash_ring::harness::{Harness, cluster};
+use crate::hash_ring::harness::{Harness, Queries, new_cluster};
 
 const KEYS: core::ops::RangeInclusive<char> = 'a'..='z';
 
@@ -13,17 +13,17 @@ fn nodes(numbers: impl IntoIterator<Item = u8>) -> Nodes {
 
 /// Writes all keys to four members with one replica, and then adds a fifth member.
 fn after_join(placement: u32) -> Harness {
-    let mut lab = cluster(6, None, &[("placement", placement), ("replicas", 1), ("virtual-nodes", 64)]);
+    let mut cluster = new_cluster(6, None, &[("placement", placement), ("replicas", 1), ("virtual-nodes", 64)]);
     for key in KEYS {
-        lab.run(&format!("ask c1 put {key} {key}1\nsettle"));
+        cluster.run(&format!("invoke c1 put {key} {key}1\nsettle"));
     }
-    lab.run("ask c2 join n6\nsettle");
-    lab
+    cluster.run("invoke c2 join n6\nsettle");
+    cluster
 }
 
 /// The number of copies that the latest change made according to the chart, and the number that theory predicts.
-fn moved(lab: &Harness) -> (u64, u64) {
-    let chart = HashRing::chart(&lab.world, &lab.monitor, "moved");
+fn moved(cluster: &Harness) -> (u64, u64) {
+    let chart = HashRing::chart(cluster.world(), cluster.monitor(), "moved");
     let bar = chart.bars.last().expect("there was a change");
     (bar.value, bar.expected.expect("the bar has an expected value"))
 }
@@ -31,66 +31,70 @@ fn moved(lab: &Harness) -> (u64, u64) {
 #[test]
 fn each_key_is_stored_only_on_its_owner() {
     for placement in 0..=4 {
-        let mut lab = after_join(placement);
-        let owners = |lab: &Harness, members, key: char| {
-            nodes(lab.world.config().places.owners(members, &key.to_string()).iter().map(|node| node.number()))
+        let mut cluster = after_join(placement);
+        let owners = |cluster: &Harness, members, key: char| {
+            nodes(cluster.world().config().places.owners(members, &key.to_string()).iter().map(|node| node.number()))
         };
         for key in KEYS {
-            assert_eq!(nodes(lab.holders(&key.to_string())), owners(&lab, nodes(2..=6), key), "{key}, {placement}");
-        }
-        lab.run("ask c2 leave n3\nsettle");
-        for key in KEYS {
             assert_eq!(
-                nodes(lab.holders(&key.to_string())),
-                owners(&lab, nodes([2, 4, 5, 6]), key),
+                nodes(cluster.holders(&key.to_string())),
+                owners(&cluster, nodes(2..=6), key),
                 "{key}, {placement}"
             );
-            lab.run(&format!("ask c1 get {key}\nsettle"));
-            assert_eq!(lab.replies.last(), Some(&format!("{key}1")));
         }
-        assert_eq!(lab.violated, None);
+        cluster.run("invoke c2 leave n3\nsettle");
+        for key in KEYS {
+            assert_eq!(
+                nodes(cluster.holders(&key.to_string())),
+                owners(&cluster, nodes([2, 4, 5, 6]), key),
+                "{key}, {placement}"
+            );
+            cluster.run(&format!("invoke c1 get {key}\nsettle"));
+            assert_eq!(cluster.replies.last(), Some(&format!("{key}1")));
+        }
+        assert_eq!(cluster.violated, None);
     }
 }
 
 #[test]
 fn a_key_is_copied_exactly_if_its_owner_changes() {
     for placement in 0..=4 {
-        let lab = after_join(placement);
-        let places = &lab.world.config().places;
+        let cluster = after_join(placement);
+        let places = &cluster.world().config().places;
         let changed = KEYS.filter(|key| {
             let owner = |members| places.owners(members, &key.to_string());
             owner(nodes(2..=5)) != owner(nodes(2..=6))
         });
         let changed = changed.count();
-        let copied = lab.monitor.ghost("only-what-must-move").map_or(0, |ghost| ghost.moved as usize);
-        assert_eq!((copied, moved(&lab).0), (changed, changed as u64), "placement {placement}");
+        let copied = cluster.monitor().ghost("only-what-must-move").map_or(0, |ghost| ghost.moved as usize);
+        assert_eq!((copied, moved(&cluster).0), (changed, changed as u64), "placement {placement}");
     }
 }
 
 /// The property's verdict includes the counts. Only the ring and rendezvous hashing guarantee that it holds.
 #[test]
 fn keys_that_move_between_nodes_that_stay_are_counted() {
-    let only_what_must_move = |lab: &Harness| {
-        let verdicts = lab.monitor.verdicts(&lab.world);
+    let only_what_must_move = |cluster: &Harness| {
+        let verdicts = cluster.monitor().verdicts(cluster.world());
         let found = verdicts.into_iter().find(|(property, _)| property.id == "only-what-must-move");
         let (property, verdict) = found.expect("the property exists");
-        (verdict, (property.fault_model)(lab.world.config()).is_some())
+        (verdict, (property.fault_model)(cluster.world().config()).is_some())
     };
     let (verdict, is_guaranteed) = only_what_must_move(&after_join(1));
     let counts = [("moved", 24_u32), ("keys", 26), ("needed", 5)];
     let detail = counts.into_iter().fold(Text::new("hash-ring-moved-too-many"), |text, (name, n)| text.with(name, n));
     assert_eq!((verdict, is_guaranteed), (Verdict { holds: false, detail }, false));
     for placement in [0, 2] {
-        let mut lab = after_join(placement);
-        lab.run("ask c2 leave n3\nsettle");
-        let (verdict, is_guaranteed) = only_what_must_move(&lab);
+        let mut cluster = after_join(placement);
+        cluster.run("invoke c2 leave n3\nsettle");
+        let (verdict, is_guaranteed) = only_what_must_move(&cluster);
         assert!(verdict.holds && is_guaranteed, "placement {placement}: {verdict:?}");
     }
     // Jump hashing moves only what it has to as long as servers join and leave at the end.
-    let mut lab = after_join(3);
-    assert!(only_what_must_move(&lab).0.holds);
-    lab.run("ask c2 leave n3\nsettle");
-    assert!(!only_what_must_move(&lab).0.holds);
+    let mut cluster = after_join(3);
+    assert!(only_what_must_move(&cluster).0.holds);
+    cluster.run("invoke c2 leave n3\nsettle");
+    assert!(!only_what_must_move(&cluster).0.holds);
 }
 
 /// When a fifth node joins, a fifth of the 26 keys should move: about five. With `key mod n`, four fifths move.
@@ -108,8 +112,8 @@ fn modulo_moves_most_keys_and_the_other_schemes_move_few() {
 #[test]
 fn the_load_bound_holds_for_every_set_of_members() {
     for virtual_nodes in [1, 4, 16, 64] {
-        let lab = cluster(10, None, &[("virtual-nodes", virtual_nodes), ("spare", 0)]);
-        let places = &lab.world.config().places;
+        let cluster = new_cluster(10, None, &[("virtual-nodes", virtual_nodes), ("spare", 0)]);
+        let places = &cluster.world().config().places;
         for set in 1_u16..512 {
             let members = nodes((0..9).filter(|bit| set & (1 << bit) != 0).map(|bit| bit + 2));
             for node in members.iter() {

@@ -3,54 +3,62 @@
 use quorum_kernel::{Condition, Text};
 use quorum_placing::hash_ring::HashRing;
 
-use crate::hash_ring::harness::{Harness, ONE, cluster};
+use crate::hash_ring::harness::{Harness, ONE, new_cluster};
 
 fn predicate(json: &str) -> Condition<HashRing> {
     serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
 }
 
-fn holds(lab: &Harness, json: &str) -> bool {
-    predicate(json).holds(&lab.world, &lab.monitor)
+fn holds(cluster: &Harness, json: &str) -> bool {
+    predicate(json).holds(cluster.world(), cluster.monitor())
 }
 
 /// Checks that the predicate is false after the script `before`, and true after the script `run`.
 fn becomes_true(before: &str, json: &str, run: &str) {
-    let mut lab = cluster(3, None, ONE);
-    lab.run(before);
-    assert!(!holds(&lab, json), "{json} before");
-    lab.run(run);
-    assert!(holds(&lab, json), "{json} after\n{}", lab.logs());
+    let mut cluster = new_cluster(3, None, ONE);
+    cluster.run(before);
+    assert!(!holds(&cluster, json), "{json} before");
+    cluster.run(run);
+    assert!(holds(&cluster, json), "{json} after\n{}", cluster.logs());
 }
 
-const JOINING: &str = "ask c2 join n3\ndeliver c2>n1 Change";
+const JOINING: &str = "invoke c2 join n3\ndeliver c2>n1 Change#1";
 
 #[test]
 fn each_predicate_becomes_true() {
-    becomes_true("ask c2 join n3", r#"{"changing": {}}"#, "deliver c2>n1 Change");
+    becomes_true("invoke c2 join n3", r#"{"changing": {}}"#, "deliver c2>n1 Change#1");
     becomes_true(JOINING, r#"{"member": {"node": "n3"}}"#, "settle");
-    becomes_true("ask c2 join n3\nsettle", r#"{"not": {"member": {"node": "n3"}}}"#, "ask c2 leave n3\nsettle");
-    becomes_true(JOINING, r#"{"view": {"node": "n2", "epoch": 2}}"#, "deliver n1>n2 Announce\ncrash n2");
-    becomes_true("ask c2 join n3\nsettle", r#"{"view": {"node": "c1", "epoch": 3}}"#, "ask c1 get a\nsettle");
-    becomes_true("", r#"{"holds": {"node": "n2", "key": "a"}}"#, "ask c1 put a 1\nsettle");
+    becomes_true("invoke c2 join n3\nsettle", r#"{"not": {"member": {"node": "n3"}}}"#, "invoke c2 leave n3\nsettle");
+    becomes_true(JOINING, r#"{"view": {"node": "n2", "epoch": 2}}"#, "deliver n1>n2 Announce#1\ncrash n2");
+    becomes_true("invoke c2 join n3\nsettle", r#"{"view": {"node": "c1", "epoch": 3}}"#, "invoke c1 get a\nsettle");
+    becomes_true("", r#"{"holds": {"node": "n2", "key": "a"}}"#, "invoke c1 put a 1\nsettle");
     becomes_true(
-        "ask c1 put a 1\nsettle",
+        "invoke c1 put a 1\nsettle",
         r#"{"holds": {"node": "n2", "key": "a", "value": "2"}}"#,
-        "ask c1 put a 2\nsettle\ncrash n2",
+        "invoke c1 put a 2\nsettle\ncrash n2",
     );
-    becomes_true(JOINING, r#"{"heard": {"node": "n3", "at-least": 1}}"#, "deliver n1>n2 Announce\ndeliver n2>n3 Copy");
-    // One of these two keys will move to n3.
-    let two_keys = "ask c1 put a 1\nask c1 put d 1\nsettle";
-    becomes_true(two_keys, r#"{"moved": {"at-least": 1, "at-most": 1}}"#, "ask c2 join n3\nsettle");
-    becomes_true(two_keys, r#"{"moved": {}}"#, "ask c2 join n3\nsettle");
-    becomes_true("", r#"{"owns": {"node": "n3", "percent": 1}}"#, "ask c2 join n3\nsettle");
     becomes_true(
-        "ask c2 join n3\nsettle",
-        r#"{"all": [{"owns": {"node": "n2", "percent": 100}}, {"owns": {"percent": 100}}]}"#,
-        "ask c2 leave n3\nsettle",
+        JOINING,
+        r#"{"heard": {"node": "n3", "at-least": 1}}"#,
+        "deliver n1>n2 Announce#1\ndeliver n2>n3 Copy#1",
     );
-    becomes_true("ask c1 get a", r#"{"answered": {"client": "c1"}}"#, "settle");
-    becomes_true("ask c1 get a", r#"{"told": {"client": "c1", "answer": "nothing"}}"#, "settle");
-    becomes_true("ask c1 put a 1\nsettle", r#"{"told": {"client": "c2", "answer": "1"}}"#, "ask c2 get a\nsettle");
+    // One of these two keys will move to n3.
+    let two_keys = "invoke c1 put a 1\ninvoke c1 put d 1\nsettle";
+    becomes_true(two_keys, r#"{"moved": {"at-least": 1, "at-most": 1}}"#, "invoke c2 join n3\nsettle");
+    becomes_true(two_keys, r#"{"moved": {}}"#, "invoke c2 join n3\nsettle");
+    becomes_true("", r#"{"owns": {"node": "n3", "percent": 1}}"#, "invoke c2 join n3\nsettle");
+    becomes_true(
+        "invoke c2 join n3\nsettle",
+        r#"{"all": [{"owns": {"node": "n2", "percent": 100}}, {"owns": {"percent": 100}}]}"#,
+        "invoke c2 leave n3\nsettle",
+    );
+    becomes_true("invoke c1 get a", r#"{"answered": {"client": "c1"}}"#, "settle");
+    becomes_true("invoke c1 get a", r#"{"told": {"client": "c1", "answer": "nothing"}}"#, "settle");
+    becomes_true(
+        "invoke c1 put a 1\nsettle",
+        r#"{"told": {"client": "c2", "answer": "1"}}"#,
+        "invoke c2 get a\nsettle",
+    );
     becomes_true(JOINING, r#"{"told": {"client": "c2", "answer": "settled"}}"#, "settle");
     becomes_true("", r#"{"down": {"node": "n1"}}"#, "crash n1");
     becomes_true("cut n1|n2", r#"{"isolated": {"node": "n1"}}"#, "cut n1|n3");
@@ -60,8 +68,8 @@ fn each_predicate_becomes_true() {
 
 #[test]
 fn predicates_are_false_for_nodes_they_do_not_apply_to() {
-    let mut lab = cluster(3, None, ONE);
-    lab.run("ask c1 put a 1\nsettle\ncrash c1");
+    let mut cluster = new_cluster(3, None, ONE);
+    cluster.run("invoke c1 put a 1\nsettle\ncrash c1");
     for json in [
         r#"{"view": {"node": "c1", "epoch": 1}}"#,
         r#"{"view": {"node": "n9", "epoch": 0}}"#,
@@ -77,7 +85,7 @@ fn predicates_are_false_for_nodes_they_do_not_apply_to() {
         r#"{"answered": {"client": "c1", "times": 0}}"#,
         r#"{"told": {"client": "n2", "answer": "done"}}"#,
     ] {
-        assert!(!holds(&lab, json), "{json}");
+        assert!(!holds(&cluster, json), "{json}");
     }
 }
 
@@ -90,8 +98,8 @@ fn a_misspelled_predicate_is_rejected() {
 
 #[test]
 fn progress_shows_how_many_nodes_have_sent_their_keys() {
-    let lab = cluster(3, None, ONE);
-    let progress = |json: &str| predicate(json).progress(&lab.world, &lab.monitor);
+    let cluster = new_cluster(3, None, ONE);
+    let progress = |json: &str| predicate(json).progress(cluster.world(), cluster.monitor());
     let text = Text::new("hash-ring-heard-so-far").with("node", "n3").with("heard", 0_u32).with("needed", 1_u32);
     assert_eq!(progress(r#"{"heard": {"node": "n3", "at-least": 1}}"#), Some(text.clone()));
     assert_eq!(

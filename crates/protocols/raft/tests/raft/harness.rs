@@ -3,17 +3,17 @@
 use std::fmt::Write as _;
 
 use quorum_common::machine::Answer;
-use quorum_kernel::{NodeId, World};
-use quorum_raft::raft::{Log, Note, Raft, Role, Server, State, Write};
+use quorum_kernel::{BadChoice, Choice, LabProtocol, NodeId, World};
+use quorum_raft::raft::{Config, Log, Note, Raft, Role, Server, State, Write};
+use quorum_testing::scripted::{self, Format, Result, transcript::variant};
 
-use crate::scripted::{
-    harness::{self, Result, Tested},
-    transcript::variant,
-};
+pub type Harness = scripted::Harness<RaftFormat>;
 
-pub type Harness = harness::Harness<Raft>;
+pub struct RaftFormat;
 
-impl Tested for Raft {
+impl Format for RaftFormat {
+    type Protocol = Raft;
+
     fn written(write: &Write) -> String {
         match write {
             Write::Ballot { term, voted_for: Some(vote) } => format!("term {term}, vote {vote}"),
@@ -67,47 +67,61 @@ impl Tested for Raft {
         output
     }
 
-    fn command(lab: &mut Harness, name: &str, words: &[&str]) -> Option<Result<String>> {
-        match (name, words) {
-            ("elect", [node]) => {
-                Some(lab.command(&format!("fire {node} election")).and_then(|_| lab.command("settle")))
-            }
-            _ => None,
-        }
+    /// `elect n1` stands for `fire n1 election` and `settle`. Its transcript starts after the timer.
+    fn shorthand(cluster: &mut Harness, words: &[&str]) -> Option<Result<String>> {
+        let ["elect", node] = words else { return None };
+        Some(cluster.command(&format!("fire {node} election")).and_then(|_| cluster.command("settle")))
+    }
+
+    /// Tests have one more setting: `batch=1` limits each AppendEntries to one entry.
+    fn configure(choice: &mut Choice) -> core::result::Result<Config, BadChoice> {
+        let batch = choice.options.remove("batch");
+        let config = Raft::configure(choice)?;
+        Ok(Config { batch: batch.map_or(config.batch, |batch| batch as usize), ..config })
     }
 }
 
-// Queries for tests.
-impl Harness {
-    pub fn server(&self, number: u8) -> &Server {
-        match self.world.node(NodeId::server(number)).state {
+/// Looks up the cluster's state for assertions.
+pub trait Queries {
+    fn server(&self, number: u8) -> &Server;
+    fn is_leader(&self, number: u8) -> bool;
+    fn term(&self, number: u8) -> u64;
+    fn voted_for(&self, number: u8) -> Option<NodeId>;
+    fn log(&self, number: u8) -> &Log;
+    /// The term of each entry in a server's log.
+    fn terms(&self, number: u8) -> Vec<u64>;
+    fn value(&self, number: u8, key: &str) -> Option<String>;
+}
+
+impl Queries for Harness {
+    fn server(&self, number: u8) -> &Server {
+        match self.world().node(NodeId::server(number)).state {
             Some(State::Server(server)) => server,
             _ => panic!("n{number} is down"),
         }
     }
 
-    pub fn is_leader(&self, number: u8) -> bool {
+    fn is_leader(&self, number: u8) -> bool {
         matches!(self.server(number).role, Role::Leader(_))
     }
 
-    pub fn term(&self, number: u8) -> u64 {
-        self.world.node(NodeId::server(number)).disk.term
+    fn term(&self, number: u8) -> u64 {
+        self.world().node(NodeId::server(number)).disk.term
     }
 
-    pub fn voted_for(&self, number: u8) -> Option<NodeId> {
-        self.world.node(NodeId::server(number)).disk.voted_for
+    fn voted_for(&self, number: u8) -> Option<NodeId> {
+        self.world().node(NodeId::server(number)).disk.voted_for
     }
 
-    pub fn log(&self, number: u8) -> &Log {
-        &self.world.node(NodeId::server(number)).disk.log
+    fn log(&self, number: u8) -> &Log {
+        &self.world().node(NodeId::server(number)).disk.log
     }
 
-    /// The term of each entry in a server's log.
-    pub fn terms(&self, number: u8) -> Vec<u64> {
+    fn terms(&self, number: u8) -> Vec<u64> {
         self.log(number).iter().map(|entry| entry.term).collect()
     }
 
-    pub fn value(&self, number: u8, key: &str) -> Option<String> {
+    fn value(&self, number: u8, key: &str) -> Option<String> {
         self.server(number).machine.machine().get(key).map(|value| value.to_string())
     }
 }

@@ -1,17 +1,18 @@
-//! Raft tests: scripts with saved transcripts (`golden`), the paper's claims (`paper`), buggy variants (`mutants`),
-//! random walks (`walk`), conditions for lessons (`predicates`), reads that bypass the log (`reads`), and the
-//! protocol's text (`texts`).
+//! Tests of Raft: scripts with saved transcripts (`golden`), the sources' claims (`claims`), the buggy variants
+//! (`variants`), random walks (`walks`), conditions for lessons (`predicates`), small searches (`searches`), reads that
+//! bypass the log (`reads`), search methods (`methods`), searches with symmetry (`symmetry`), linearizability
+//! (`single_copy`), the log (`log`), and a leader's state (`state`). `harness` sets up their clusters.
 
+mod claims;
 mod golden;
 mod harness;
 mod log;
 mod methods;
-mod mutants;
-mod paper;
 mod predicates;
 mod reads;
 mod searches;
 mod single_copy;
 mod state;
 mod symmetry;
-mod walk;
+mod variants;
+mod walks;

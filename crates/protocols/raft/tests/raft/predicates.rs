@@ -9,17 +9,17 @@ fn predicate(json: &str) -> Condition<Raft> {
     serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
 }
 
-fn holds(lab: &Harness, json: &str) -> bool {
-    predicate(json).holds(&lab.world, &lab.monitor)
+fn holds(cluster: &Harness, json: &str) -> bool {
+    predicate(json).holds(cluster.world(), cluster.monitor())
 }
 
 /// Asserts that the predicate is false after the script `before`, and true after `run` follows it.
 fn becomes_true(servers: u8, before: &str, json: &str, run: &str) {
-    let mut lab = Harness::of(servers, 1);
-    lab.run(before);
-    assert!(!holds(&lab, json), "{json} before");
-    lab.run(run);
-    assert!(holds(&lab, json), "{json} after\n{}", lab.logs());
+    let mut cluster = Harness::of(servers, 1);
+    cluster.run(before);
+    assert!(!holds(&cluster, json), "{json} before");
+    cluster.run(run);
+    assert!(holds(&cluster, json), "{json} after\n{}", cluster.logs());
 }
 
 #[test]
@@ -50,25 +50,25 @@ fn each_predicate_becomes_true() {
     becomes_true(3, "cut n1|n2", r#"{"isolated": {"node": "n1"}}"#, "cut n1|n3");
     becomes_true(3, "", r#"{"committed": {"index": 1}}"#, "elect n1");
     becomes_true(3, "elect n1", r#"{"committed": {"index": 1, "node": "n3"}}"#, "fire n1 heartbeat\nsettle");
-    becomes_true(3, "elect n1", r#"{"value": {"node": "n1", "key": "x", "value": "1"}}"#, "ask c1 put x 1\nsettle");
+    becomes_true(3, "elect n1", r#"{"value": {"node": "n1", "key": "x", "value": "1"}}"#, "invoke c1 put x 1\nsettle");
     becomes_true(
         3,
-        "elect n1\nask c1 put x 1\nsettle",
+        "elect n1\ninvoke c1 put x 1\nsettle",
         r#"{"value": {"node": "n1", "key": "x", "value": null}}"#,
-        "ask c1 delete x\nsettle",
+        "invoke c1 delete x\nsettle",
     );
-    becomes_true(3, "elect n1", r#"{"log-length": {"node": "n2", "at-least": 2}}"#, "ask c1 put x 1\nsettle");
+    becomes_true(3, "elect n1", r#"{"log-length": {"node": "n2", "at-least": 2}}"#, "invoke c1 put x 1\nsettle");
     becomes_true(
         3,
         "elect n1",
         r#"{"entry": {"node": "n2", "index": 2, "term": 1, "command": "put x 1"}}"#,
-        "ask c1 put x 1\nsettle",
+        "invoke c1 put x 1\nsettle",
     );
     becomes_true(3, "elect n1", r#"{"entry": {"node": "n1", "index": 2, "term": 2}}"#, "elect n2\nsettle");
-    becomes_true(3, "elect n1\nask c1 put x 1", r#"{"answered": {"client": "c1"}}"#, "settle");
+    becomes_true(3, "elect n1\ninvoke c1 put x 1", r#"{"answered": {"client": "c1"}}"#, "settle");
     becomes_true(
         3,
-        "elect n1\nask c1 put x 1\nsettle\nask c1 put x 2",
+        "elect n1\ninvoke c1 put x 1\nsettle\ninvoke c1 put x 2",
         r#"{"answered": {"client": "c1", "times": 2}}"#,
         "settle",
     );
@@ -79,9 +79,9 @@ fn each_predicate_becomes_true() {
 
 #[test]
 fn a_predicate_is_false_unless_every_field_matches() {
-    let mut lab = Harness::of(3, 1);
-    lab.run("elect n1\nask c1 put x 1\nsettle\ncrash n2");
-    assert!(holds(&lab, r#"{"entry": {"node": "n2", "index": 2}}"#), "the log survives on disk");
+    let mut cluster = Harness::of(3, 1);
+    cluster.run("elect n1\ninvoke c1 put x 1\nsettle\ncrash n2");
+    assert!(holds(&cluster, r#"{"entry": {"node": "n2", "index": 2}}"#), "the log survives on disk");
     for json in [
         r#"{"entry": {"node": "n2", "index": 2, "term": 2}}"#,
         r#"{"entry": {"node": "n2", "index": 2, "command": "put x 2"}}"#,
@@ -92,22 +92,22 @@ fn a_predicate_is_false_unless_every_field_matches() {
         r#"{"answered": {"client": "c9"}}"#,
         r#"{"answered": {"client": "n1"}}"#,
     ] {
-        assert!(!holds(&lab, json), "{json}");
+        assert!(!holds(&cluster, json), "{json}");
     }
-    lab.run("crash c1");
-    assert!(!holds(&lab, r#"{"answered": {"client": "c1"}}"#), "a crashed client has no replies");
+    cluster.run("crash c1");
+    assert!(!holds(&cluster, r#"{"answered": {"client": "c1"}}"#), "a crashed client has no replies");
 }
 
 #[test]
 fn an_isolated_leader_becomes_stale_when_a_successor_is_elected() {
-    let mut lab = Harness::of(5, 0);
-    lab.run("elect n1\nisolate n1");
-    assert!(holds(&lab, r#"{"leader": {"node": "n1"}}"#), "there is no newer leader yet");
-    assert!(!holds(&lab, r#"{"stale-leader": {}}"#));
-    lab.run("elect n2");
-    assert!(holds(&lab, r#"{"leader": {"node": "n2", "followed-by": 3}}"#));
-    assert!(!holds(&lab, r#"{"leader": {"node": "n1"}}"#));
-    assert!(holds(&lab, r#"{"stale-leader": {"node": "n1"}}"#));
+    let mut cluster = Harness::of(5, 0);
+    cluster.run("elect n1\nisolate n1");
+    assert!(holds(&cluster, r#"{"leader": {"node": "n1"}}"#), "there is no newer leader yet");
+    assert!(!holds(&cluster, r#"{"stale-leader": {}}"#));
+    cluster.run("elect n2");
+    assert!(holds(&cluster, r#"{"leader": {"node": "n2", "followed-by": 3}}"#));
+    assert!(!holds(&cluster, r#"{"leader": {"node": "n1"}}"#));
+    assert!(holds(&cluster, r#"{"stale-leader": {"node": "n1"}}"#));
 }
 
 #[test]
@@ -121,9 +121,9 @@ fn a_misspelled_predicate_is_rejected() {
 
 #[test]
 fn progress_counts_votes() {
-    let mut lab = Harness::of(5, 0);
-    lab.run("fire n3 election\ndeliver n3>n4 RequestVote\ndeliver n4>n3 Vote");
-    let progress = |json: &str| predicate(json).progress(&lab.world, &lab.monitor);
+    let mut cluster = Harness::of(5, 0);
+    cluster.run("fire n3 election\ndeliver n3>n4 RequestVote#1\ndeliver n4>n3 Vote#1");
+    let progress = |json: &str| predicate(json).progress(cluster.world(), cluster.monitor());
     let votes = Text::new("raft-votes-so-far").with("node", "n3").with("votes", 2_u32).with("needed", 3_u32);
     assert_eq!(progress(r#"{"leader": {}}"#), Some(votes.clone()));
     assert_eq!(progress(r#"{"all": [{"term-at-least": 1}, {"leader": {"term": 1}}]}"#), Some(votes));
@@ -134,9 +134,9 @@ fn progress_counts_votes() {
 
 #[test]
 fn progress_counts_followers_only_for_a_matching_leader() {
-    let mut lab = Harness::of(5, 0);
-    lab.run("isolate n4\nelect n2\nfire n2 heartbeat\nsettle");
-    let progress = |json: &str| predicate(json).progress(&lab.world, &lab.monitor);
+    let mut cluster = Harness::of(5, 0);
+    cluster.run("isolate n4\nelect n2\nfire n2 heartbeat\nsettle");
+    let progress = |json: &str| predicate(json).progress(cluster.world(), cluster.monitor());
     let followers = Text::new("raft-followers-so-far").with("leader", "n2").with("term", 1_u32);
     let followers = followers.with("followers", 3_u32).with("needed", 4_u32);
     assert_eq!(progress(r#"{"leader": {"followed-by": 4}}"#), Some(followers));
@@ -147,10 +147,11 @@ fn progress_counts_followers_only_for_a_matching_leader() {
 /// This is the state shown in the design mockup.
 #[test]
 fn a_tally_distinguishes_given_in_flight_open_and_down_votes() {
-    let mut lab = Harness::of(5, 0);
-    lab.run("elect n1\nfire n1 heartbeat\nsettle\ncrash n1\ncut n2|n5\nfire n3 election\ndeliver n3>n4 RequestVote");
-    lab.run("deliver n4>n3 Vote\ndrop n3>n1 RequestVote#1\ndeliver n3>n5 RequestVote#1");
-    let tallies = Raft::tallies(&lab.world);
+    let mut cluster = Harness::of(5, 0);
+    cluster
+        .run("elect n1\nfire n1 heartbeat\nsettle\ncrash n1\ncut n2|n5\nfire n3 election\ndeliver n3>n4 RequestVote#1");
+    cluster.run("deliver n4>n3 Vote#1\ndrop n3>n1 RequestVote#1\ndeliver n3>n5 RequestVote#1");
+    let tallies = Raft::tallies(cluster.world());
     let [tally] = tallies.as_slice() else { panic!("expected exactly one election") };
     let votes: Vec<_> = tally.votes.iter().map(|vote| (vote.node.to_string(), vote.state)).collect();
     let expected = [
@@ -162,28 +163,29 @@ fn a_tally_distinguishes_given_in_flight_open_and_down_votes() {
     ];
     assert_eq!(votes, expected.map(|(node, state)| (node.to_owned(), state)));
     assert_eq!(tally.needed, 3);
-    lab.run("settle");
-    assert_eq!(Raft::tallies(&lab.world), [], "the election has ended");
+    cluster.run("settle");
+    assert_eq!(Raft::tallies(cluster.world()), [], "the election has ended");
 }
 
 #[test]
 fn tallies_show_only_candidates_in_the_newest_term() {
-    let mut lab = Harness::of(5, 0);
-    let candidates =
-        |lab: &Harness| Raft::tallies(&lab.world).iter().map(|tally| tally.node.to_string()).collect::<Vec<_>>();
-    lab.run("fire n5 election\nfire n2 election");
-    assert_eq!(candidates(&lab), ["n2", "n5"]);
-    lab.run("fire n1 election\ndeliver n5>n4 RequestVote\ndeliver n4>n5 Vote");
-    assert_eq!(candidates(&lab), ["n1", "n5"], "most votes first, then the lowest ID");
-    lab.run("fire n2 election");
-    assert_eq!(candidates(&lab), ["n2"], "n2 is the only candidate in term 2");
+    let mut cluster = Harness::of(5, 0);
+    let candidates = |cluster: &Harness| {
+        Raft::tallies(cluster.world()).iter().map(|tally| tally.node.to_string()).collect::<Vec<_>>()
+    };
+    cluster.run("fire n5 election\nfire n2 election");
+    assert_eq!(candidates(&cluster), ["n2", "n5"]);
+    cluster.run("fire n1 election\ndeliver n5>n4 RequestVote#1\ndeliver n4>n5 Vote#1");
+    assert_eq!(candidates(&cluster), ["n1", "n5"], "most votes first, then the lowest ID");
+    cluster.run("fire n2 election");
+    assert_eq!(candidates(&cluster), ["n2"], "n2 is the only candidate in term 2");
 }
 
 #[test]
 fn the_verdict_explains_why_there_is_no_leader() {
-    let mut lab = Harness::of(5, 0);
-    lab.run("elect n1\ncrash n1\nfire n3 election\ndeliver n3>n4 RequestVote\ndeliver n4>n3 Vote");
-    let verdicts = lab.monitor.verdicts(&lab.world);
+    let mut cluster = Harness::of(5, 0);
+    cluster.run("elect n1\ncrash n1\nfire n3 election\ndeliver n3>n4 RequestVote#1\ndeliver n4>n3 Vote#1");
+    let verdicts = cluster.monitor().verdicts(cluster.world());
     let (_, verdict) = verdicts.iter().find(|(property, _)| property.id == "live-leader").expect("the property exists");
     let past = Text::new("raft-leader-down").with("leader", "n1").with("term", 1_u32);
     let candidate = Text::new("raft-has-votes").with("node", "n3").with("votes", 2_u32).with("needed", 3_u32);
@@ -196,21 +198,21 @@ fn the_verdict_explains_why_there_is_no_leader() {
 /// An isolated server starts one election after another. That doesn't depose the leader that the others follow.
 #[test]
 fn a_leader_is_live_while_a_majority_can_follow_it() {
-    let live = |lab: &Harness| {
-        let verdicts = lab.monitor.verdicts(&lab.world);
+    let live = |cluster: &Harness| {
+        let verdicts = cluster.monitor().verdicts(cluster.world());
         let found = verdicts.into_iter().find(|(property, _)| property.id == "live-leader");
         found.expect("the property exists").1
     };
     let leads = Text::new("raft-leads").with("leader", "n1").with("term", 1_u32);
-    let mut lab = Harness::of(5, 0);
-    lab.run("elect n1\nsettle\nisolate n5\nfire n5 election\nfire n5 election");
-    assert_eq!(live(&lab), Verdict { holds: true, detail: leads });
+    let mut cluster = Harness::of(5, 0);
+    cluster.run("elect n1\nsettle\nisolate n5\nfire n5 election\nfire n5 election");
+    assert_eq!(live(&cluster), Verdict { holds: true, detail: leads });
     // Two more join n5's side: now a majority is in a newer term, and n1 is outdated.
-    lab.run("fire n4 election\nfire n3 election");
-    assert!(!live(&lab).holds);
-    let mut lab = Harness::of(3, 0);
-    lab.run("elect n1\nsettle\ncrash n2\ncrash n3");
+    cluster.run("fire n4 election\nfire n3 election");
+    assert!(!live(&cluster).holds);
+    let mut cluster = Harness::of(3, 0);
+    cluster.run("elect n1\nsettle\ncrash n2\ncrash n3");
     let past = Text::new("raft-leader-without-majority").with("leader", "n1").with("term", 1_u32);
     let detail = Text::new("raft-no-live-leader").with("past", past).with("present", Text::new("raft-no-candidate"));
-    assert_eq!(live(&lab), Verdict { holds: false, detail });
+    assert_eq!(live(&cluster), Verdict { holds: false, detail });
 }

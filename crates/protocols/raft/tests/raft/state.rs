@@ -3,7 +3,7 @@
 use quorum_kernel::NodeId;
 use quorum_raft::raft::{Index, Role};
 
-use super::harness::Harness;
+use super::harness::{Harness, Queries};
 
 #[test]
 fn finds_the_highest_index_stored_on_a_majority() {

@@ -3,56 +3,56 @@
 use quorum_kernel::Condition;
 use quorum_raft::rpc::Rpc;
 
-use crate::scripted::harness::Harness;
+use crate::rpc::harness::Harness;
 
-fn holds(lab: &Harness<Rpc>, json: &str) -> bool {
+fn holds(cluster: &Harness, json: &str) -> bool {
     let condition: Condition<Rpc> = serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"));
-    condition.holds(&lab.world, &lab.monitor)
+    condition.holds(cluster.world(), cluster.monitor())
 }
 
 /// Runs a script, then asserts the number of tickets sold and the number of requests answered.
 #[track_caller]
-fn expect(mut lab: Harness<Rpc>, script: &str, sold: u32, answered: usize) -> Harness<Rpc> {
-    lab.run(script);
-    assert!(holds(&lab, &format!(r#"{{"sold": {sold}}}"#)), "{}", lab.logs());
-    assert_eq!(lab.replies.len(), answered, "{:?}", lab.replies);
-    lab
+fn expect(mut cluster: Harness, script: &str, sold: u32, answered: usize) -> Harness {
+    cluster.run(script);
+    assert!(holds(&cluster, &format!(r#"{{"sold": {sold}}}"#)), "{}", cluster.logs());
+    assert_eq!(cluster.replies.len(), answered, "{:?}", cluster.replies);
+    cluster
 }
 
-const LOST_REPLY: &str = "ask c1 buy
-    deliver c1>n1 Call
-    drop n1>c1 Reply
+const LOST_REPLY: &str = "invoke c1 buy
+    deliver c1>n1 Call#1
+    drop n1>c1 Reply#1
     fire c1 retry
     settle";
 
 /// §3.1: "If the call returns to the user then the procedure in the server has been invoked precisely once."
 #[test]
 fn an_answered_call_was_executed_once() {
-    expect(Harness::of(1, 1), "ask c1 buy\nsettle", 1, 1);
-    expect(Harness::of(1, 1), "ask c1 buy\ndrop c1>n1 Call\nfire c1 retry\nsettle", 1, 1);
+    expect(Harness::of(1, 1), "invoke c1 buy\nsettle", 1, 1);
+    expect(Harness::of(1, 1), "invoke c1 buy\ndrop c1>n1 Call#1\nfire c1 retry\nsettle", 1, 1);
     expect(Harness::of(1, 1), LOST_REPLY, 1, 1);
-    expect(Harness::of(1, 1), "ask c1 buy\nduplicate c1>n1 Call\nfire c1 retry\nsettle", 1, 1);
+    expect(Harness::of(1, 1), "invoke c1 buy\nduplicate c1>n1 Call#1\nfire c1 retry\nsettle", 1, 1);
 }
 
 /// §3.2: The ID "allows the callee to eliminate duplicate call packets". This server doesn't.
 #[test]
 fn without_ids_a_lost_reply_means_two_tickets() {
-    let lab = expect(Harness::of_mutant(1, 1, "forgets-calls"), LOST_REPLY, 2, 1);
-    assert_eq!(lab.violated, Some("at-most-once"));
+    let cluster = expect(Harness::of_mutant(1, 1, "forgets-calls"), LOST_REPLY, 2, 1);
+    assert_eq!(cluster.violated, Some("at-most-once"));
 }
 
 /// §3.2: The ID "allows the caller to determine that the result packet is truly the result of his current call (not,
 /// for example, a much delayed result of some previous call)".
 #[test]
 fn a_late_reply_does_not_answer_the_next_call() {
-    let late = "ask c1 buy
-        deliver c1>n1 Call
-        duplicate n1>c1 Reply
-        deliver n1>c1 Reply
-        ask c1 buy
-        deliver n1>c1 Reply";
-    let lab = expect(Harness::of(1, 1), late, 1, 1);
-    expect(lab, "settle", 2, 2);
+    let late = "invoke c1 buy
+        deliver c1>n1 Call#1
+        duplicate n1>c1 Reply#1
+        deliver n1>c1 Reply#1
+        invoke c1 buy
+        deliver n1>c1 Reply#1.1";
+    let cluster = expect(Harness::of(1, 1), late, 1, 1);
+    expect(cluster, "settle", 2, 2);
 }
 
 /// Either both the ticket and the reply are on disk, or neither is.
@@ -60,7 +60,7 @@ fn a_late_reply_does_not_answer_the_next_call() {
 fn a_server_that_crashes_at_any_moment_sells_one_ticket() {
     for effects in 0..=3 {
         let script =
-            format!("ask c1 buy\ncrash-during {effects} deliver c1>n1 Call\nrestart n1\nfire c1 retry\nsettle");
+            format!("invoke c1 buy\ncrash after {effects} of deliver c1>n1 Call\nrestart n1\nfire c1 retry\nsettle");
         expect(Harness::of(1, 1), &script, 1, 1);
     }
 }
@@ -68,16 +68,16 @@ fn a_server_that_crashes_at_any_moment_sells_one_ticket() {
 /// A client that crashes forgets what it wanted to buy, but not the ID of its last call.
 #[test]
 fn a_restarted_client_does_not_reuse_an_id() {
-    let lab = expect(Harness::of(1, 1), "ask c1 buy\ndeliver c1>n1 Call\ncrash c1\nrestart c1\nsettle", 1, 0);
-    expect(lab, "ask c1 buy\nsettle", 2, 1);
+    let cluster = expect(Harness::of(1, 1), "invoke c1 buy\ndeliver c1>n1 Call#1\ncrash c1\nrestart c1\nsettle", 1, 0);
+    expect(cluster, "invoke c1 buy\nsettle", 2, 1);
 }
 
 #[test]
 fn a_client_makes_one_call_at_a_time() {
-    let mut lab = Harness::<Rpc>::of(1, 1);
-    lab.run("ask c1 buy\nask c1 buy");
-    assert_eq!(lab.count_in_flight(), 1);
-    assert!(!holds(&lab, r#"{"answered": {"client": "c1"}}"#));
-    let lab = expect(lab, "settle", 2, 2);
-    assert!(holds(&lab, r#"{"answered": {"client": "c1", "times": 2}}"#));
+    let mut cluster = Harness::of(1, 1);
+    cluster.run("invoke c1 buy\ninvoke c1 buy");
+    assert_eq!(cluster.count_in_flight(), 1);
+    assert!(!holds(&cluster, r#"{"answered": {"client": "c1"}}"#));
+    let cluster = expect(cluster, "settle", 2, 2);
+    assert!(holds(&cluster, r#"{"answered": {"client": "c1", "times": 2}}"#));
 }

@@ -1,7 +1,8 @@
-//! Tests for at-most-once remote procedure calls: scripts with their transcripts (`golden`), a test for each claim
-//! (`claims`), the protocol's text (`texts`), and its tutorial (`tutorial`).
+//! Tests of at-most-once remote procedure calls: scripts with saved transcripts (`golden`), the sources' claims
+//! (`claims`), small searches (`searches`), and the tutorial (`tutorial`). `harness` sets up their clusters.
 
 mod claims;
 mod golden;
+mod harness;
 mod searches;
 mod tutorial;

@@ -1,8 +1,10 @@
 //! The scripts in `src/primary_backup/testscripts/`.
 
-use crate::{primary_backup::harness::cluster, scripted::golden};
+use quorum_testing::scripted::golden;
+
+use crate::primary_backup::harness::PrimaryBackupFormat;
 
 #[test]
 fn scripts() {
-    golden::check("primary_backup/testscripts", 6, cluster);
+    golden::check::<PrimaryBackupFormat>("primary_backup/testscripts", 6, "clients=2");
 }

@@ -1,8 +1,10 @@
 //! The scripts in `src/quorum_store/testscripts/`.
 
-use crate::{quorum_store::harness::cluster, scripted::golden};
+use quorum_testing::scripted::golden;
+
+use crate::quorum_store::harness::QuorumStoreFormat;
 
 #[test]
 fn scripts() {
-    golden::check("quorum_store/testscripts", 5, cluster);
+    golden::check::<QuorumStoreFormat>("quorum_store/testscripts", 5, "servers=3");
 }

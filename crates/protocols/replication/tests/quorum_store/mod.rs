@@ -1,8 +1,8 @@
-//! Tests of the quorum store: scripts with their transcripts (`golden`), the paper's claims and their limits (`paper`),
-//! the buggy variants (`mutants`), what lessons and the stage see (`predicates`), and the text (`texts`).
+//! Tests of the quorum store: scripts with saved transcripts (`golden`), the sources' claims (`claims`), the buggy
+//! variants (`variants`), and conditions for lessons (`predicates`). `harness` sets up their clusters.
 
+mod claims;
 mod golden;
 mod harness;
-mod mutants;
-mod paper;
 mod predicates;
+mod variants;

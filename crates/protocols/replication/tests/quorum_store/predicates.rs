@@ -2,15 +2,13 @@
 
 use quorum_kernel::{Inspect, NodeId, inspect::VoteState};
 use quorum_replication::quorum_store::{QuorumStore, Request};
+use quorum_testing::scripted::transcript::plain;
 
-use crate::{
-    quorum_store::harness::{holds, run},
-    scripted::transcript::plain,
-};
+use crate::quorum_store::harness::{holds, run};
 
 #[test]
 fn value_is_about_one_server_and_one_key() {
-    let store = run("", "crash n3; ask c1 put x 1; ask c1 put y 2; settle; crash n1");
+    let store = run("", "crash n3; invoke c1 put x 1; invoke c1 put y 2; settle; crash n1");
     assert!(holds(&store, r#"{"value": {"node": "n1", "key": "x", "value": "1"}}"#));
     assert!(holds(&store, r#"{"value": {"node": "n2", "key": "y", "value": "2"}}"#));
     assert!(holds(&store, r#"{"value": {"node": "n3", "key": "x", "value": null}}"#));
@@ -25,33 +23,33 @@ fn read_is_about_the_last_read() {
         let store = run("", script);
         [nothing, one, r#"{"failed": {"client": "c1"}}"#].map(|condition| holds(&store, condition))
     };
-    assert_eq!(after("ask c1 get x"), [false, false, false]);
-    assert_eq!(after("ask c1 get x; ask c1 put x 1; settle"), [true, false, false]);
-    assert_eq!(after("ask c1 put x 1; ask c1 get x; settle"), [false, true, false]);
-    assert_eq!(after("ask c1 put y 1; ask c1 get y; settle"), [false, false, false]);
-    assert_eq!(after("ask c1 get x; settle; ask c1 get x; fire c1 give-up"), [false, false, true]);
-    assert_eq!(after("ask c1 get x via n9"), [false, false, true]);
+    assert_eq!(after("invoke c1 get x"), [false, false, false]);
+    assert_eq!(after("invoke c1 get x; invoke c1 put x 1; settle"), [true, false, false]);
+    assert_eq!(after("invoke c1 put x 1; invoke c1 get x; settle"), [false, true, false]);
+    assert_eq!(after("invoke c1 put y 1; invoke c1 get y; settle"), [false, false, false]);
+    assert_eq!(after("invoke c1 get x; settle; invoke c1 get x; fire c1 give-up"), [false, false, true]);
+    assert_eq!(after("invoke c1 get x via n9"), [false, false, true]);
 }
 
 #[test]
 fn a_tally_counts_answers_until_there_is_a_quorum() {
-    let mut store = run("w=3", "ask c1 put x 1; deliver c1>n1 Request; deliver n1>n2 Write");
-    let [tally] = &QuorumStore::tallies(&store.world)[..] else { panic!("expected one tally") };
+    let mut store = run("w=3", "invoke c1 put x 1; deliver c1>n1 Request#1; deliver n1>n2 Write#1");
+    let [tally] = &QuorumStore::tallies(store.world())[..] else { panic!("expected one tally") };
     let states: Vec<_> = tally.votes.iter().map(|vote| vote.state).collect();
     assert_eq!((tally.needed, states), (3, vec![VoteState::Given, VoteState::InFlight, VoteState::Open]));
     store.run("settle");
-    assert!(QuorumStore::tallies(&store.world).is_empty());
+    assert!(QuorumStore::tallies(store.world()).is_empty());
 }
 
 #[test]
 fn a_badge_shows_the_data() {
     let badge = |script| {
         let store = run("", script);
-        QuorumStore::badge_down(store.world.node(NodeId::server(1)).disk).map(|badge| plain(&badge))
+        QuorumStore::badge_down(store.world().node(NodeId::server(1)).disk).map(|badge| plain(&badge))
     };
     let expected = |data: &str| Some(format!("quorum-store-badge(data={data})"));
-    assert_eq!(badge("ask c1 put x 1; ask c2 put x 2; ask c1 put y 3; settle"), expected("x=1|2 y=3"));
-    assert_eq!(badge("ask c1 put x abcdefghijkl; settle"), expected("x=abcdefgh…"));
+    assert_eq!(badge("invoke c1 put x 1; invoke c2 put x 2; invoke c1 put y 3; settle"), expected("x=1|2 y=3"));
+    assert_eq!(badge("invoke c1 put x abcdefghijkl; settle"), expected("x=abcdefgh…"));
 }
 
 #[test]

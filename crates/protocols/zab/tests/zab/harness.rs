@@ -3,21 +3,21 @@
 use std::fmt::Write as _;
 
 use quorum_common::machine::Answer;
-use quorum_kernel::{Action, ActionKind, NodeId, World};
+use quorum_kernel::{NodeId, World};
+use quorum_testing::scripted::{self, Format, Result, transcript::variant};
 use quorum_zab::zab::{AbandonReason, Disk, Note, Server, State, Txn, Write, Zab};
-
-use crate::scripted::{
-    harness::{self, Result, Tested},
-    transcript::variant,
-};
-
-pub type Harness = harness::Harness<Zab>;
 
 fn zxids<'a>(txns: impl IntoIterator<Item = &'a Txn>) -> String {
     txns.into_iter().map(|txn| txn.zxid.to_string()).collect::<Vec<_>>().join(" ")
 }
 
-impl Tested for Zab {
+pub type Harness = scripted::Harness<ZabFormat>;
+
+pub struct ZabFormat;
+
+impl Format for ZabFormat {
+    type Protocol = Zab;
+
     fn written(write: &Write) -> String {
         match write {
             Write::AcceptedEpoch(epoch) => format!("accepted epoch {epoch}"),
@@ -86,72 +86,60 @@ impl Tested for Zab {
         output
     }
 
-    fn command(lab: &mut Harness, name: &str, words: &[&str]) -> Option<Result<String>> {
-        match (name, words) {
-            // Settles, fires each listed server's `decide` timer to end its election, and settles again.
-            ("elect", nodes) => Some(
-                nodes
-                    .iter()
-                    .try_fold(lab.command("settle").ok()?, |output, node| {
-                        Ok(output + &lab.command(&format!("fire {node} decide"))?)
-                    })
-                    .and_then(|output| Ok(output + &lab.command("settle")?)),
-            ),
-            _ => None,
-        }
+    /// `elect n1 n2` stands for `settle`, `fire n1 decide`, `fire n2 decide` and `settle`. The timers end the election.
+    fn shorthand(cluster: &mut Harness, words: &[&str]) -> Option<Result<String>> {
+        let ["elect", nodes @ ..] = words else { return None };
+        let timers = nodes.iter().map(|node| format!("fire {node} decide"));
+        let commands = ["settle".to_owned()].into_iter().chain(timers).chain(["settle".to_owned()]);
+        Some(commands.map(|command| cluster.command(&command)).collect())
     }
 }
 
-// Queries for tests.
-impl Harness {
-    /// The next action on a reliable network: a pending disconnect if there is one, or else delivering the oldest
-    /// message.
-    pub fn next_action(&self) -> Option<Action<Zab>> {
-        let disconnects = self.world.enabled_of(|kind| kind == ActionKind::Disconnect);
-        disconnects.into_iter().next().or_else(|| {
-            let oldest = self.deliver_oldest_command()?;
-            Some(Action::Step(self.step(&oldest).expect("the message is in flight")))
-        })
-    }
+/// Looks up the cluster's state for assertions.
+pub trait Queries {
+    fn server(&self, number: u8) -> &Server;
+    fn disk(&self, number: u8) -> &Disk;
+    /// Whether a server considers itself the primary.
+    fn is_primary(&self, number: u8) -> bool;
+    /// A server's role and phase, such as `Following Broadcast`.
+    fn role_and_phase(&self, number: u8) -> String;
+    /// The zxids in a server's history.
+    fn history(&self, number: u8) -> String;
+    /// The last zxid that a server has delivered.
+    fn delivered(&self, number: u8) -> String;
+    fn value(&self, number: u8, key: &str) -> Option<String>;
+}
 
-    fn deliver_oldest_command(&self) -> Option<String> {
-        let first = self.flights_listed().lines().next().map(str::to_owned)?;
-        Some(format!("deliver {first}"))
-    }
-
-    pub fn server(&self, number: u8) -> &Server {
-        match self.world.node(NodeId::server(number)).state {
+impl Queries for Harness {
+    fn server(&self, number: u8) -> &Server {
+        match self.world().node(NodeId::server(number)).state {
             Some(State::Server(server)) => server,
             _ => panic!("n{number} is down"),
         }
     }
 
-    pub fn disk(&self, number: u8) -> &Disk {
-        self.world.node(NodeId::server(number)).disk
+    fn disk(&self, number: u8) -> &Disk {
+        self.world().node(NodeId::server(number)).disk
     }
 
-    /// Whether a server considers itself the primary.
-    pub fn is_primary(&self, number: u8) -> bool {
+    fn is_primary(&self, number: u8) -> bool {
         self.server(number).leader(NodeId::server(number)) == Some(NodeId::server(number))
     }
 
-    /// A server's role and phase, such as `Following Broadcast`.
-    pub fn role_and_phase(&self, number: u8) -> String {
+    fn role_and_phase(&self, number: u8) -> String {
         let role = &self.server(number).role;
         format!("{} {:?}", variant(role), role.phase())
     }
 
-    /// The zxids in a server's history.
-    pub fn history(&self, number: u8) -> String {
+    fn history(&self, number: u8) -> String {
         zxids(self.disk(number).history.iter())
     }
 
-    /// The last zxid that a server has delivered.
-    pub fn delivered(&self, number: u8) -> String {
+    fn delivered(&self, number: u8) -> String {
         self.server(number).last_delivered.to_string()
     }
 
-    pub fn value(&self, number: u8, key: &str) -> Option<String> {
+    fn value(&self, number: u8, key: &str) -> Option<String> {
         self.server(number).machine.machine().get(key).map(|value| value.to_string())
     }
 }

@@ -1,10 +1,11 @@
-//! Zab tests: scripts with saved transcripts (`golden`), the paper's claims (`paper`), buggy variants (`mutants`),
-//! random walks (`walk`), conditions for lessons (`predicates`), and the protocol's text (`texts`).
+//! Tests of Zab: scripts with saved transcripts (`golden`), the sources' claims (`claims`), the buggy variants
+//! (`variants`), random walks (`walks`), conditions for lessons (`predicates`), and histories (`history`). `harness`
+//! sets up their clusters.
 
+mod claims;
 mod golden;
 mod harness;
 mod history;
-mod mutants;
-mod paper;
 mod predicates;
-mod walk;
+mod variants;
+mod walks;

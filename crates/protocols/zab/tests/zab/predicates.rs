@@ -9,17 +9,17 @@ fn predicate(json: &str) -> Condition<Zab> {
     serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"))
 }
 
-fn holds(lab: &Harness, json: &str) -> bool {
-    predicate(json).holds(&lab.world, &lab.monitor)
+fn holds(cluster: &Harness, json: &str) -> bool {
+    predicate(json).holds(cluster.world(), cluster.monitor())
 }
 
 /// Asserts that the predicate is false after the script `before`, and true after `run` follows it.
 fn becomes_true(before: &str, json: &str, run: &str) {
-    let mut lab = Harness::of(3, 1);
-    lab.run(before);
-    assert!(!holds(&lab, json), "{json} before");
-    lab.run(run);
-    assert!(holds(&lab, json), "{json} after\n{}", lab.logs());
+    let mut cluster = Harness::of(3, 1);
+    cluster.run(before);
+    assert!(!holds(&cluster, json), "{json} before");
+    cluster.run(run);
+    assert!(holds(&cluster, json), "{json} after\n{}", cluster.logs());
 }
 
 #[test]
@@ -31,15 +31,15 @@ fn each_predicate_becomes_true() {
     becomes_true("crash n1\nsettle\nfire n2 decide", r#"{"elected": {"node": "n3"}}"#, "fire n3 decide");
     becomes_true("", r#"{"phase": {"node": "n1", "phase": "broadcast"}}"#, "settle");
     becomes_true("settle", r#"{"looking-at-least": 2}"#, "crash n3\nsettle");
-    becomes_true("", r#"{"wants": {"node": "n1", "leader": "n3"}}"#, "deliver n3>n1 Notification");
+    becomes_true("", r#"{"wants": {"node": "n1", "leader": "n3"}}"#, "deliver n3>n1 Notification#1");
     becomes_true("", r#"{"accepted-epoch-at-least": {"node": "n1", "epoch": 1}}"#, "settle");
     becomes_true("", r#"{"current-epoch-at-least": {"node": "n1", "epoch": 1}}"#, "settle");
     for (json, run) in [
-        (r#"{"has": {"node": "n1", "zxid": "1.1", "command": "put x 1"}}"#, "ask c1 put x 1\nsettle"),
-        (r#"{"last": {"node": "n2", "zxid": "1.1"}}"#, "ask c1 put x 1\nsettle"),
-        (r#"{"delivered": {"zxid": "1.1"}}"#, "ask c1 put x 1\nsettle"),
-        (r#"{"value": {"node": "n2", "key": "x", "value": "1"}}"#, "ask c1 put x 1\nsettle"),
-        (r#"{"answered": {"client": "c1"}}"#, "ask c1 put x 1\nsettle"),
+        (r#"{"has": {"node": "n1", "zxid": "1.1", "command": "put x 1"}}"#, "invoke c1 put x 1\nsettle"),
+        (r#"{"last": {"node": "n2", "zxid": "1.1"}}"#, "invoke c1 put x 1\nsettle"),
+        (r#"{"delivered": {"zxid": "1.1"}}"#, "invoke c1 put x 1\nsettle"),
+        (r#"{"value": {"node": "n2", "key": "x", "value": "1"}}"#, "invoke c1 put x 1\nsettle"),
+        (r#"{"answered": {"client": "c1"}}"#, "invoke c1 put x 1\nsettle"),
         (r#"{"down": {"node": "n1"}}"#, "crash n1"),
         (r#"{"down-at-least": 2}"#, "crash n1\ncrash n2"),
         (r#"{"isolated": {"node": "n1"}}"#, "cut n1|n2\ncut n1|n3"),
@@ -53,7 +53,7 @@ fn each_predicate_becomes_true() {
 
 #[test]
 fn a_predicate_about_an_invalid_node_is_false() {
-    let lab = Harness::of(3, 1);
+    let cluster = Harness::of(3, 1);
     for json in [
         r#"{"down": {"node": "n9"}}"#,
         r#"{"has": {"node": "n9", "zxid": "1.1"}}"#,
@@ -61,7 +61,7 @@ fn a_predicate_about_an_invalid_node_is_false() {
         r#"{"answered": {"client": "c9"}}"#,
         r#"{"isolated": {"node": "c1"}}"#,
     ] {
-        assert!(!holds(&lab, json), "{json}");
+        assert!(!holds(&cluster, json), "{json}");
     }
     assert!(serde_json::from_str::<Condition<Zab>>(r#"{"delivered": {"zxid": "1"}}"#).is_err());
 }
@@ -76,19 +76,21 @@ fn the_legend_has_no_duplicates() {
 
 #[test]
 fn goals_report_progress_and_tallies_follow_the_phases() {
-    let mut lab = Harness::of(3, 1);
-    let progress = |lab: &Harness, json: &str| predicate(json).progress(&lab.world, &lab.monitor).map(|text| text.id);
-    let title = |lab: &Harness| Zab::tallies(&lab.world).first().map(|tally| tally.title.id.clone());
-    let mut seen = vec![title(&lab)];
-    assert_eq!(progress(&lab, r#"{"primary": {}}"#).as_deref(), Some("zab-nobody-elected"));
-    while let Some(step) = lab.next_action() {
-        lab.act(&step).expect("the next action succeeds");
-        if seen.last() != Some(&title(&lab)) {
-            seen.push(title(&lab));
+    let mut cluster = Harness::of(3, 1);
+    let progress = |cluster: &Harness, json: &str| {
+        predicate(json).progress(cluster.world(), cluster.monitor()).map(|text| text.id)
+    };
+    let title = |cluster: &Harness| Zab::tallies(cluster.world()).first().map(|tally| tally.title.id.clone());
+    let mut seen = vec![title(&cluster)];
+    assert_eq!(progress(&cluster, r#"{"primary": {}}"#).as_deref(), Some("zab-nobody-elected"));
+    while let Some(step) = cluster.next_in_order() {
+        cluster.perform(&step).expect("the next action succeeds");
+        if seen.last() != Some(&title(&cluster)) {
+            seen.push(title(&cluster));
         }
     }
     let seen: Vec<_> = seen.into_iter().flatten().collect();
     let phases = ["zab-tally-votes", "zab-tally-present", "zab-tally-promises", "zab-tally-taken-over"];
     assert_eq!(seen, phases);
-    assert_eq!(progress(&lab, r#"{"delivered": {"zxid": "1.1"}}"#).as_deref(), Some("zab-delivered-so-far"));
+    assert_eq!(progress(&cluster, r#"{"delivered": {"zxid": "1.1"}}"#).as_deref(), Some("zab-delivered-so-far"));
 }

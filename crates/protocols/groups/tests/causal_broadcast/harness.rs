@@ -1,0 +1,74 @@
+//! Clusters for the tests, how transcripts show them, and helpers for assertions.
+
+use quorum_groups::causal_broadcast::{CausalBroadcast, Note, Write};
+use quorum_kernel::{Choice, Condition, Inspect, LabProtocol, NodeId, Options, World};
+use quorum_testing::scripted::{self, Format, transcript::plain};
+use serde_json::{Value, json};
+
+pub type Harness = scripted::Harness<CausalBroadcastFormat>;
+
+pub struct CausalBroadcastFormat;
+
+impl Format for CausalBroadcastFormat {
+    type Protocol = CausalBroadcast;
+
+    fn written(write: &Write) -> String {
+        match write {
+            Write::Post(post) => format!("post {}", post.text),
+            Write::Receive { post, lamport } => format!("receive {} lamport={lamport}", post.text),
+            Write::Show(post) => format!("show {}", post.text),
+        }
+    }
+
+    fn noted(node: NodeId, note: &Note) -> String {
+        format!("{node} {}", plain(&CausalBroadcast::describe_note(note)).trim_start_matches("causal-broadcast-"))
+    }
+
+    fn replied(number: &u32) -> String {
+        format!("post {number}")
+    }
+
+    fn logs(world: &World<CausalBroadcast>) -> String {
+        let lines = world.nodes().map(|node| {
+            let chat: Vec<_> = node.disk.chat.iter().map(|post| &post.text).collect();
+            let held_back: Vec<_> = node.disk.held_back.iter().map(|post| &post.text).collect();
+            format!("{} shows {chat:?}, holds back {held_back:?}\n", node.id)
+        });
+        lines.collect()
+    }
+}
+
+/// Three nodes with an order (`fifo`, `causal` or `total`), or with a buggy variant.
+pub fn new_cluster(name: &str) -> Harness {
+    let choice = CausalBroadcast::default_choice();
+    Harness::chosen(&match (0..).zip(["fifo", "causal", "total"]).find(|(_, order)| *order == name) {
+        Some((order, _)) => Choice { options: Options::from([("order".to_owned(), order)]), ..choice },
+        None => Choice { mutant: Some(name.to_owned()), ..choice },
+    })
+}
+
+/// Runs a script in a new cluster.
+pub fn run(name: &str, script: &str) -> Harness {
+    let mut cluster = new_cluster(name);
+    cluster.run(script);
+    cluster
+}
+
+pub fn holds(cluster: &Harness, condition: Value) -> bool {
+    let condition: Condition<CausalBroadcast> = serde_json::from_value(condition).expect("a valid condition");
+    condition.holds(cluster.world(), cluster.monitor())
+}
+
+#[track_caller]
+pub fn assert_chat(cluster: &Harness, node: &str, posts: &[&str]) {
+    assert!(holds(cluster, json!({"chat": {"node": node, "posts": posts}})), "{}", cluster.logs());
+}
+
+/// The properties that are false now, whether or not the cluster guarantees them.
+pub fn false_properties(cluster: &Harness) -> Vec<&'static str> {
+    let verdicts = cluster.monitor().verdicts(cluster.world()).into_iter();
+    verdicts.filter(|(_, verdict)| !verdict.holds).map(|(property, _)| property.id).collect()
+}
+
+/// c2 answers c1's question, and the answer reaches c3 first.
+pub const ANSWER_FIRST: &str = "invoke c1 post Q; deliver c1>c2 Post#1; invoke c2 post A; deliver c2>c3 Post#1";

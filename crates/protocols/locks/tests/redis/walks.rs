@@ -1,0 +1,128 @@
+//! Random walks: any enabled action, in any order, at any time. Properties that don't depend on clocks have to hold
+//! after every action. Then all faults are repaired, and every request has to get a reply.
+
+use quorum_kernel::{Action, FaultModel, Inspect, Mode, NodeId, Spec, Status, Step};
+use quorum_locks::redis::{Deployment, Lock, Majority, Phase, Single, State, Timer};
+use quorum_testing::random::Random;
+
+use crate::redis::harness::{self, Harness};
+
+const CLIENTS: u8 = 3;
+
+/// An action's relative probability in a walk. Faults are rarer than normal steps, so that walks make progress.
+fn weight<K: Deployment>(action: &Action<Lock<K>>, fault_model: FaultModel, crowded: bool) -> usize {
+    match action {
+        Action::Duplicate { .. } if crowded || !fault_model.duplication => 0,
+        Action::Drop { .. } if crowded => 40,
+        // Clients don't crash here, because a crashed client forgets its requests and stops waiting for replies.
+        Action::Crash { node, .. } if node.is_client() || !fault_model.crash => 0,
+        Action::Step(Step::Deliver { .. }) => 24,
+        Action::Step(Step::Restart(_)) => 20,
+        Action::Step(Step::Fire { timer: Timer::Work | Timer::Use, .. }) => 8,
+        Action::Step(Step::Fire { .. }) => 2,
+        Action::Step(_) => 4,
+        Action::Drop { .. } | Action::Duplicate { .. } => 2,
+        Action::Crash { .. } => 1,
+        Action::Heal { .. } => 6,
+        Action::Cut { .. } | Action::Pause(_) => 1,
+        Action::Resume(_) => 20,
+        _ => 0,
+    }
+}
+
+/// Runs a random walk within the fault model of the exclusion property. Returns the first violated property among those
+/// that are guaranteed in that model.
+fn walk<K: Deployment>(cluster: &mut Harness<Lock<K>>, seed: u64, steps: u32) -> Option<&'static str> {
+    let mut random = Random(seed);
+    let config = cluster.world().config().clone();
+    let fault_model = (Lock::<K>::properties()[0].fault_model)(&config).expect("exclusion has a fault model");
+    for _ in 0..steps {
+        let client = NodeId::client(1 + u8::try_from(random.below(CLIENTS.into())).expect("a few clients"));
+        let action = if random.below(12) == 0 && cluster.world().node(client).status == Status::Up {
+            let request = Lock::<K>::sample_requests()[0].parse().expect("a sample");
+            Action::Step(Step::Invoke { client, request })
+        } else {
+            let crowded = cluster.count_in_flight() > 40;
+            random
+                .weighed(cluster.world().enabled(), |action| weight(action, fault_model, crowded))
+                .expect("some action is enabled")
+        };
+        cluster.act(&action).expect("the action is enabled");
+        let is_guaranteed = |property: &quorum_kernel::Property<Lock<K>>| {
+            property.mode == Mode::Always
+                && (property.fault_model)(&config).is_some_and(|other| other.covers(fault_model))
+        };
+        if let Some((property, _)) = cluster.monitor().broken(cluster.world(), is_guaranteed) {
+            return Some(property.id);
+        }
+    }
+    None
+}
+
+/// Repairs all faults, then fires each node's timers in turn until every request has a reply.
+fn recover_and_finish<K: Deployment>(cluster: &mut Harness<Lock<K>>, seed: u64) {
+    cluster.repair();
+    cluster.run("settle");
+    let busy = |cluster: &Harness<Lock<K>>| {
+        cluster
+            .world()
+            .nodes()
+            .any(|node| matches!(node.state, Some(State::Client(client)) if client.phase != Phase::Idle))
+    };
+    for _ in 0..1_000 {
+        if !busy(cluster) {
+            return;
+        }
+        let nodes: Vec<_> = cluster.world().members().iter().collect();
+        for node in nodes {
+            let timers: Vec<_> =
+                cluster.world().timers(node).filter(|timer| **timer != Timer::Valid).copied().collect();
+            for timer in timers {
+                cluster.run_what_can(&format!("fire {node} {timer}\nsettle"));
+            }
+        }
+        // A client that's still waiting for the resource times out when its lock's validity ends.
+        for number in 1..=CLIENTS {
+            if let Some(State::Client(client)) = cluster.world().node(NodeId::client(number)).state
+                && client.holding().is_some()
+                && cluster.world().timers(NodeId::client(number)).count() == 1
+            {
+                cluster.run_what_can(&format!("fire c{number} valid\nsettle"));
+            }
+        }
+    }
+    panic!("seed {seed}: no progress after healing\n{}", cluster.logs());
+}
+
+fn check_walks<K: Deployment>(seeds: u64, fencing: u32, steps: u32) -> usize {
+    let mut writes = 0;
+    for seed in 0..seeds {
+        let mut choice = harness::choice::<Lock<K>>(CLIENTS);
+        choice.options.insert("fencing".to_owned(), fencing);
+        let mut cluster = Harness::<Lock<K>>::chosen(&choice);
+        let broken = walk(&mut cluster, seed, steps);
+        assert_eq!(broken, None, "seed {seed}\n{}{}", cluster.command("check").unwrap_or_default(), cluster.logs());
+        recover_and_finish(&mut cluster, seed);
+        writes += cluster.replies.iter().filter(|reply| reply.starts_with("wrote")).count();
+    }
+    writes
+}
+
+#[test]
+fn with_fencing_no_walk_loses_a_write_and_every_walk_recovers() {
+    let writes = check_walks::<Single>(150, 1, 600);
+    assert!(writes > 500, "the walks made too little progress: {writes} writes");
+    let writes = check_walks::<Majority>(60, 1, 900);
+    assert!(writes > 50, "the walks made too little progress: {writes} writes");
+}
+
+#[test]
+fn walks_with_wrong_clocks_lose_writes_if_fencing_is_broken() {
+    // These walks fire timers at any time, which is only safe with fencing.
+    let loses_a_write = |seed| {
+        let mut choice = harness::choice::<Lock<Single>>(CLIENTS);
+        choice.mutant = Some("fence-stands-still".to_owned());
+        walk(&mut Harness::<Lock<Single>>::chosen(&choice), seed, 600) == Some("exclusion")
+    };
+    assert!((0..200).any(loses_a_write));
+}
