@@ -93,7 +93,7 @@
 //! # What Paxos guarantees: `spec/mod.rs`, `spec/mutants.rs`
 //!
 //! The safety requirements of §2.1 and the invariants of §2.2 hold under all faults except the loss of a disk. Each
-//! buggy variant (a *mutant*) drops one rule and breaks one of these properties. `tests/paxos/mutants.rs` has a run for
+//! buggy variant (a *mutant*) drops one rule and breaks one of these properties. `tests/paxos/variants.rs` has a run for
 //! each.
 //!
 //! # Limits

@@ -105,7 +105,7 @@
 //! # Properties: `spec/mod.rs`, and bugs that break them: `spec/mutants.rs`
 //!
 //! We check the properties of primary order atomic broadcast, under every fault except the loss of a disk. Each buggy
-//! variant drops one rule, and `tests/zab/mutants.rs` has a run in which that breaks a property.
+//! variant drops one rule, and `tests/zab/variants.rs` has a run in which that breaks a property.
 //!
 //! # Differences between the paper and ZooKeeper
 //!
