@@ -24,6 +24,14 @@ impl<P: Protocol> Default for Trace<P> {
     }
 }
 
+impl<P: Protocol> Trace<P> {
+    /// Adds an event. It's built where it's stored, because copying a large value right after it was written stalls the
+    /// processor.
+    fn record(&mut self, event: impl FnOnce() -> TraceEvent<P>) {
+        self.happened.extend(core::iter::once_with(event));
+    }
+}
+
 impl<P: Protocol> World<P> {
     /// Starts every member that doesn't start down. Call this once, on a new world.
     pub fn start(&mut self, trace: &mut Trace<P>) {
@@ -222,7 +230,7 @@ impl<P: Protocol> World<P> {
                 let Packet::Message(arrived) = link.flights.remove(at).packet else {
                     unreachable!("find() finds messages")
                 };
-                trace.happened.push(TraceEvent::Delivered { from: *from, to: *to, message: arrived.clone() });
+                trace.record(|| TraceEvent::Delivered { from: *from, to: *to, message: arrived.clone() });
                 Some(Input::Message { from: *from, message: arrived })
             }
             Step::Disconnect { from, to } => {
@@ -254,16 +262,16 @@ impl<P: Protocol> World<P> {
         match effect {
             Effect::Send { to, message } => self.send(node, to, message, trace),
             // Already on the drive, because handlers can read back what they wrote.
-            Effect::Write { write, forced } => trace.happened.push(TraceEvent::Wrote { node, write, forced }),
+            Effect::Write { write, forced } => trace.record(|| TraceEvent::Wrote { node, write, forced }),
             Effect::SetTimer { timer, after } => {
                 let index = self.index(node);
                 let countdown = (self.timing != Timing::Asynchronous).then(|| Countdown::new(&after));
-                let timers = &mut self.node_mut(index).timers;
-                match timers.binary_search_by(|(other, _)| other.cmp(&timer)) {
-                    Ok(at) => timers[at].1 = countdown,
-                    Err(at) => timers.insert(at, (timer.clone(), countdown)),
+                match self.nodes[index].timers.binary_search_by(|(other, _)| other.cmp(&timer)) {
+                    Ok(_) if countdown.is_none() => {}
+                    Ok(at) => self.node_mut(index).timers[at].1 = countdown,
+                    Err(at) => self.node_mut(index).timers.insert(at, (timer.clone(), countdown)),
                 }
-                trace.happened.push(TraceEvent::Armed { node, timer, after });
+                trace.record(|| TraceEvent::Armed { node, timer, after });
             }
             Effect::CancelTimer(timer) => {
                 let index = self.index(node);
@@ -278,14 +286,14 @@ impl<P: Protocol> World<P> {
                 assert!(node.is_client(), "{node} is no client: replies leave at clients only");
                 trace.happened.push(TraceEvent::Replied { client: node, reply });
             }
-            Effect::Note(note) => trace.happened.push(TraceEvent::Noted { node, note }),
+            Effect::Note(note) => trace.record(|| TraceEvent::Noted { node, note }),
         }
     }
 
     fn send(&mut self, from: NodeId, to: NodeId, message: P::Message, trace: &mut Trace<P>) {
         assert!(from != to, "{from} sent a message to itself");
         assert!(self.members().index(to).is_some(), "{from} sent a message to {to}, which is no member");
-        trace.happened.push(TraceEvent::Sent { from, to, message: message.clone() });
+        trace.record(|| TraceEvent::Sent { from, to, message: message.clone() });
         let channel = self.channel(from, to);
         if channel == Channel::Fifo {
             let (sender, receiver) = (self.index(from), self.index(to));

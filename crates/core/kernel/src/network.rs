@@ -100,13 +100,15 @@ impl<M: Clone + Ord> Network<M> {
 impl<M: Clone + Ord> Link<M> {
     /// Puts a message in flight.
     pub(crate) fn push(&mut self, channel: Channel, message: M, left: Option<u32>) {
-        let flight = Flight { packet: Packet::Message(message), left };
-        let at = match channel {
-            Channel::Fifo => self.flights.len(),
-            // Search from the end, because later messages usually sort later.
-            Channel::Unordered => self.flights.iter().rposition(|other| *other < flight).map_or(0, |last| last + 1),
-        };
-        self.flights.insert(at, flight);
+        self.flights.extend(core::iter::once_with(|| Flight { packet: Packet::Message(message), left }));
+        if channel == Channel::Unordered {
+            // Sort it in from the end, because later messages usually sort later.
+            let mut at = self.flights.len() - 1;
+            while at > 0 && self.flights[at - 1] > self.flights[at] {
+                self.flights.swap(at - 1, at);
+                at -= 1;
+            }
+        }
     }
 
     /// The index of a message. If there are several equal ones, it's the one that has to arrive first.
