@@ -9,15 +9,16 @@ use quorum_kernel::{Property, Spec};
 
 use crate::{
     Limit, Limits, Outcome, Space, StateSearch,
+    copies::Copies,
     state_expander::StateExpander,
-    store::{ChangedPart, Store},
+    store::{RowChange, Store},
     table::Table,
     threads::{self, Job},
 };
 
 /// How many states are expanded before the results are merged. It's large enough that starting threads costs next to
-/// nothing.
-const BLOCK: usize = 1_024;
+/// nothing. A browser has one thread, and has to be able to pause between two blocks.
+const BLOCK: usize = if cfg!(target_arch = "wasm32") { 1_024 } else { 4_096 };
 /// The fewest states that are worth a thread.
 const PART: usize = 64;
 /// How many fingerprints a thread remembers. A state that's found twice is usually found again soon.
@@ -52,15 +53,16 @@ struct Trail {
     ordinals: Vec<u16>,
 }
 
-/// The memory and results of one thread.
+/// The memory and results of one thread. It shares no cache line with its neighbors.
 #[derive(Debug)]
+#[repr(align(128))]
 struct Worker<P: Spec> {
     expander: StateExpander<P>,
     recent: Vec<u64>,
     /// New states, up to the first violation.
     found: Vec<NewState>,
     /// What changed in the new states, one state after the other.
-    changes: Vec<ChangedPart<P>>,
+    changes: Vec<RowChange<P>>,
     /// As in [`BreadthFirst::met`].
     met: u64,
     broken: Option<(Transition, &'static Property<P>)>,
@@ -171,6 +173,7 @@ impl<P: Spec> BreadthFirst<P> {
         let parts = rows.div_ceil(part);
         while self.workers.len() < parts {
             self.workers.push(Worker::new(&self.store));
+            self.workers.iter_mut().for_each(|worker| worker.expander.copies = Copies::new(false));
         }
         let (store, seen) = (&self.store, &self.seen);
         let mut jobs: Vec<Job<'_>> = Vec::new();
@@ -282,7 +285,7 @@ impl<P: Spec> Worker<P> {
         self.met |= self.expander.check_new(store)?;
         let changes = self.expander.changes.len();
         self.found.push(NewState { transition, fingerprint, changes, left: self.expander.left });
-        self.changes.extend(self.expander.changes.drain(..).map(|changed| store.look_up(changed)));
+        self.changes.extend(self.expander.changes.drain(..).map(|changed| store.row_change(changed)));
         Ok(())
     }
 }

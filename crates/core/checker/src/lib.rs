@@ -16,6 +16,7 @@
 
 mod breadth_first;
 pub mod consistency;
+mod copies;
 mod depth_first;
 mod fair;
 pub mod linear;

@@ -4,6 +4,7 @@ use quorum_kernel::{Action, Property, Spec, Trace};
 
 use crate::{
     State,
+    copies::Copies,
     fair::FairSchedule,
     store::{ChangedPart, Store},
 };
@@ -20,6 +21,7 @@ pub struct StateExpander<P: Spec> {
     actions: Vec<Action<P>>,
     trace: Trace<P>,
     fair: FairSchedule,
+    pub copies: Copies<P>,
     /// The parts that the last action changed.
     pub changes: Vec<ChangedPart<P>>,
     /// What the last action left of the budget, packed.
@@ -38,6 +40,7 @@ impl<P: Spec> StateExpander<P> {
             actions: Vec::new(),
             trace: Trace::default(),
             fair: FairSchedule::default(),
+            copies: Copies::new(true),
             changes: Vec::new(),
             left: start.left.pack(),
         };
@@ -47,8 +50,7 @@ impl<P: Spec> StateExpander<P> {
 
     /// Makes the state of a row the current one.
     pub fn load(&mut self, store: &Store<P>, row: &[u32]) {
-        store.load(&mut self.state, row, &self.row);
-        store.load(&mut self.next, row, &self.row);
+        store.load(&mut self.state, &mut self.next, row, &self.row, &mut self.copies);
         self.row.copy_from_slice(row);
         store.sums(row, &mut self.sums);
         self.actions.clear();
@@ -96,7 +98,7 @@ impl<P: Spec> StateExpander<P> {
 
     /// Appends the row of the state that the last action led to.
     pub fn append(&mut self, store: &mut Store<P>, row: &mut Vec<u32>) {
-        let changes: Vec<_> = self.changes.drain(..).map(|changed| store.look_up(changed)).collect();
+        let changes: Vec<_> = self.changes.drain(..).map(|changed| store.row_change(changed)).collect();
         store.append(row, &self.row, changes.into_iter(), self.left);
     }
 }

@@ -15,6 +15,7 @@ use quorum_kernel::{
 
 use crate::{
     Space, State,
+    copies::Copies,
     parts::{Parts, digest, summand},
 };
 
@@ -38,6 +39,14 @@ pub struct ChangedPart<P: Spec> {
     pub number: Option<u32>,
     /// Its digest for each other way to rename nodes. Only filled in for new parts.
     pub renamed: Vec<u64>,
+}
+
+/// A changed part of a new state, until the state's row is written.
+#[derive(Debug)]
+pub enum RowChange<P: Spec> {
+    /// The place and number of a part that's already stored. Its copy is freed at once, by the thread that made it.
+    Stored(usize, u32),
+    New(Box<ChangedPart<P>>),
 }
 
 /// One way to rename the nodes.
@@ -206,7 +215,7 @@ impl<P: Spec> Store<P> {
     }
 
     /// Looks up a part's number. If the part is new, computes its digests for all ways to rename nodes.
-    pub fn look_up(&self, mut changed: ChangedPart<P>) -> ChangedPart<P> {
+    fn look_up(&self, mut changed: ChangedPart<P>) -> ChangedPart<P> {
         if changed.number.is_some() || !changed.renamed.is_empty() {
             return changed;
         }
@@ -220,6 +229,15 @@ impl<P: Spec> Store<P> {
             changed.renamed = self.views[1..].iter().map(renamed).collect();
         }
         changed
+    }
+
+    /// Looks up a part, and only keeps it if it's new.
+    pub fn row_change(&self, changed: ChangedPart<P>) -> RowChange<P> {
+        let changed = self.look_up(changed);
+        match changed.number {
+            Some(number) => RowChange::Stored(changed.place, number),
+            None => RowChange::New(Box::new(changed)),
+        }
     }
 
     fn renamed(&self, changed: &ChangedPart<P>, symmetry: &Symmetry<P>, renaming: &Renaming) -> Part<P> {
@@ -263,32 +281,48 @@ impl<P: Spec> Store<P> {
         &mut self,
         rows: &mut Vec<u32>,
         before: &[u32],
-        changes: impl Iterator<Item = ChangedPart<P>>,
+        changes: impl Iterator<Item = RowChange<P>>,
         left: [u32; 2],
     ) {
         let begin = rows.len();
         rows.extend_from_slice(before);
         let row = &mut rows[begin..];
-        changes.for_each(|changed| row[changed.place] = self.intern(&changed));
+        for change in changes {
+            match change {
+                RowChange::Stored(place, number) => row[place] = number,
+                RowChange::New(changed) => row[changed.place] = self.intern(&changed),
+            }
+        }
         let end = row.len();
         row[end - 2..].copy_from_slice(&left);
     }
 
-    /// Changes `state`, which is the state of `old_row`, into the state of `row`.
-    pub fn load(&self, state: &mut State<P>, row: &[u32], old_row: &[u32]) {
+    /// Changes `state` and `next`, which are both the state of `old_row`, into the state of `row`. They share all parts.
+    pub fn load(
+        &self,
+        state: &mut State<P>,
+        next: &mut State<P>,
+        row: &[u32],
+        old_row: &[u32],
+        copies: &mut Copies<P>,
+    ) {
         let [links, ghosts, end] = self.bounds();
-        let (nodes, between) = state.world.parts_mut();
+        let ((nodes, between), (next_nodes, next_between)) = (state.world.parts_mut(), next.world.parts_mut());
         for place in (0..end).filter(|place| row[*place] != old_row[*place]) {
             let number = row[place];
             if place < links {
-                nodes[place].clone_from(self.nodes.get(number));
+                let node = copies.nodes.get(number, self.nodes.get(number), NodePart::unshared);
+                (nodes[place], next_nodes[place]) = (node.clone(), node.clone());
             } else if place < ghosts {
-                between[place - links].clone_from(self.links.get(number));
+                let link = copies.links.get(number, self.links.get(number), Clone::clone);
+                (between[place - links], next_between[place - links]) = (link.clone(), link.clone());
             } else {
-                state.ghosts[place - ghosts] = Shared::from(self.ghosts.get(number).clone());
+                let ghost = Shared::from(copies.ghosts.get(number, self.ghosts.get(number), Clone::clone).clone());
+                (state.ghosts[place - ghosts], next.ghosts[place - ghosts]) = (ghost.clone(), ghost);
             }
         }
         state.left = quorum_kernel::Budget::unpack([row[end], row[end + 1]]);
+        next.left = state.left;
     }
 
     /// Resets `next` to `before`, whose row is `row`, and appends the parts that were different to `changes`.

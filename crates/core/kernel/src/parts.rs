@@ -54,6 +54,15 @@ impl<P: Protocol> World<P> {
 }
 
 impl<P: Protocol> NodePart<P> {
+    /// Returns a copy that shares neither its memory nor its disk with this one.
+    #[must_use]
+    pub fn unshared(&self) -> Self {
+        let mut copy = self.clone();
+        copy.state.as_mut().map(Arc::make_mut);
+        Arc::make_mut(&mut copy.drive.disk);
+        copy
+    }
+
     /// Returns a copy with renamed members in its state, disk and timers. The caller has to move it to its new index.
     pub fn renamed(&self, symmetry: &Symmetry<P>, renaming: &Renaming) -> Self
     where
