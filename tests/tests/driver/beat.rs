@@ -5,12 +5,14 @@
 
 use quorum_kernel::{
     BadChoice, Channel, Choice, Effects, Input, Inspect, LabProtocol, Members, NodeId, Property, Protocol, SearchPlan,
-    Spec, Text,
+    Setting, Spec, Text,
     inspect::{Face, Icon, Tone},
 };
 
 /// How often a node sends, in ticks of its clock.
 pub const INTERVAL: u32 = 20;
+
+const SPARES: Setting = Setting { id: "spares", default: 0, min: 0, max: 2 };
 
 /// What a node has received since it booted: a number from a peer, or `None` for a lost connection.
 pub type Received = Vec<(NodeId, Option<u32>)>;
@@ -89,10 +91,13 @@ impl LabProtocol for Beat {
 
     const DEFAULT_SIZE: Members = Members { servers: 3, clients: 2 };
 
+    /// Servers that the scenario doesn't count.
+    const SETTINGS: &'static [Setting] = &[SPARES];
+
     type Predicate = ();
 
     fn correct(choice: &Choice) -> Result<Members, BadChoice> {
-        Ok(Members { servers: choice.servers, clients: choice.clients })
+        Ok(Members { servers: choice.servers + SPARES.of(&choice.options)? as u8, clients: choice.clients })
     }
 }
 

@@ -239,3 +239,19 @@ fn the_network_loses_and_duplicates_at_its_rates_until_it_settles() {
     assert!(later.iter().all(on_time), "there is no more jitter");
     assert!(!later.iter().any(|(_, label)| label.starts_with("duplicate")));
 }
+
+#[test]
+fn a_spare_server_changes_no_other_messages_delay_or_fate() {
+    let events_with = |spares| {
+        let mut scenario = Scenario::of::<Beat>(9);
+        scenario.network.default =
+            Link { latency_us: 1_000, jitter_us: 30_000, loss_ppm: 100_000, duplication_ppm: 100_000 };
+        scenario.options.insert("spares".to_owned(), spares);
+        let mut history = History::<Beat>::new(scenario).expect("a good scenario");
+        run(&mut history, 300_000);
+        events(&history).into_iter().partition::<Vec<_>, _>(|(_, label)| label.contains("n4"))
+    };
+    let ((none, before), (spares, after)) = (events_with(0), events_with(1));
+    assert!(none.is_empty() && spares.len() > 50 && before.len() > 100);
+    assert_eq!(before, after);
+}

@@ -1,9 +1,9 @@
 //! `#[derive(Kinds)]`.
 
 use proc_macro2::TokenStream;
-use quote::quote;
+use quote::{ToTokens, quote};
 use syn::{
-    Data, DeriveInput, Ident, LitStr, Token,
+    Attribute, Data, DeriveInput, Ident, LitStr, Token, Variant,
     parse::{Parse, ParseStream},
 };
 
@@ -31,31 +31,71 @@ impl Parse for Look {
     }
 }
 
-pub fn derive(input: &DeriveInput) -> syn::Result<TokenStream> {
+fn path(input: &DeriveInput, Variant { ident, .. }: &Variant) -> TokenStream {
+    if matches!(input.data, Data::Struct(_)) { quote!(Self) } else { quote!(Self::#ident) }
+}
+
+/// The `Kinds` of a variant's content, if it has `#[look(inner)]`.
+fn inner(variant: &Variant) -> Option<TokenStream> {
+    let content = variant.fields.iter().map(|field| &field.ty);
+    is_inner(variant, "look").then(|| quote!(<#(#content)* as ::quorum_kernel::Kinds>))
+}
+
+/// Sorts the variants of a `#[repr(isize)]` enum by their numbers. Other variants stay in the order of the source.
+fn in_order<'a>(input: &DeriveInput, variants: &'a [Variant]) -> syn::Result<Vec<&'a Variant>> {
+    let is_repr =
+        |attr: &Attribute| attr.path().is_ident("repr") && attr.parse_args::<Ident>().is_ok_and(|it| it == "isize");
+    if !input.attrs.iter().any(is_repr) {
+        return Ok(variants.iter().collect());
+    }
+    let number = |variant: &Variant| variant.discriminant.as_ref()?.1.to_token_stream().to_string().parse().ok();
+    let with_number = |wanted: usize| {
+        let why = format!(
+            "no variant has the number {wanted}. Stored runs depend on the numbers, so keep them, and give a new variant the next one"
+        );
+        variants
+            .iter()
+            .find(|variant| number(variant) == Some(wanted))
+            .ok_or_else(|| syn::Error::new_spanned(&input.ident, why))
+    };
+    (0..variants.len()).map(with_number).collect()
+}
+
+/// Returns each variant's list of kinds, and the match arms that find a message's index in the joined lists.
+fn kinds(input: &DeriveInput, variants: &[Variant]) -> syn::Result<(Vec<TokenStream>, Vec<TokenStream>)> {
     let (mut kinds, mut kind_of) = (Vec::new(), Vec::new());
-    let (mut looks, mut special_look_of, mut look_of) = (Vec::new(), Vec::new(), Vec::new());
     // The index of the next kind is `own_kinds`, plus the number of kinds in the inner enums so far.
-    let (mut own_kinds, mut inner) = (0_usize, Vec::new());
-    for variant in variants(input)? {
-        let name = &variant.ident;
-        let path = if matches!(input.data, Data::Struct(_)) { quote!(Self) } else { quote!(Self::#name) };
-        let number = quote!(#own_kinds #(+ #inner::KINDS.len())*);
-        if is_inner(&variant, "look") {
-            let content = variant.fields.iter().map(|field| &field.ty);
-            let content = quote!(<#(#content)* as ::quorum_kernel::Kinds>);
+    let (mut own_kinds, mut inner_enums) = (0_usize, Vec::new());
+    for variant in in_order(input, variants)? {
+        let (path, number) = (path(input, variant), quote!(#own_kinds #(+ #inner_enums::KINDS.len())*));
+        if let Some(content) = inner(variant) {
             kinds.push(quote!(#content::KINDS));
             kind_of.push(quote!(#path(inner) => #number + #content::kind(inner)));
+            inner_enums.push(content);
+        } else {
+            let kind = variant.ident.to_string();
+            kinds.push(quote!(&[#kind]));
+            kind_of.push(quote!(#path { .. } => #number));
+            own_kinds += 1;
+        }
+    }
+    Ok((kinds, kind_of))
+}
+
+pub fn derive(input: &DeriveInput) -> syn::Result<TokenStream> {
+    let variants = variants(input)?;
+    let (kinds, kind_of) = kinds(input, &variants)?;
+    let (mut looks, mut special_look_of, mut look_of) = (Vec::new(), Vec::new(), Vec::new());
+    for variant in variants {
+        let name = &variant.ident;
+        let path = path(input, &variant);
+        if let Some(content) = inner(&variant) {
             looks.push(quote!(#content::LOOKS));
             look_of.push(quote!(#path(inner) => #content::look(inner)));
-            inner.push(content);
             continue;
         }
-        let kind = name.to_string();
-        kinds.push(quote!(&[#kind]));
-        kind_of.push(quote!(#path { .. } => #number));
-        own_kinds += 1;
         let attrs = variant.attrs.iter().filter(|attr| attr.path().is_ident("look"));
-        let mut all = attrs.map(syn::Attribute::parse_args).collect::<syn::Result<Vec<Look>>>()?;
+        let mut all = attrs.map(Attribute::parse_args).collect::<syn::Result<Vec<Look>>>()?;
         if all.is_empty() {
             let look = quote!(::quorum_kernel::inspect::Look::PLAIN);
             all.push(Look { look, name: None, pattern: TokenStream::new() });

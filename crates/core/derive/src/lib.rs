@@ -10,18 +10,22 @@ mod label_text;
 ///
 /// ```text
 /// #[derive(Kinds)]
+/// #[repr(isize)]
 /// enum Message {
 ///     #[look(DiamondRing, Ask)]
-///     RequestVote(RequestVote),
+///     RequestVote(RequestVote) = 0,
 ///     #[look(DiscCheck, Grant, "vote-granted")]
 ///     #[look(DiscBar, Refuse, "vote-refused", Message::Vote(vote) if !vote.granted)]
-///     Vote(Vote),
+///     Vote(Vote) = 1,
 /// }
 /// ```
 ///
 /// The legend explains a look in the text `{prefix}-look-{name}`. If the name is left out, it's the variant's:
 /// `request-vote`. A look with a pattern is for the messages that match it. `#[look(inner)]` uses the kinds and looks
 /// of the variant's content.
+///
+/// A message's delay and a recording's checksums depend on its kind's number. With `#[repr(isize)]`, that follows from the
+/// variant's number and not from its place, so a new kind can go anywhere without changing stored runs.
 #[proc_macro_derive(Kinds, attributes(look))]
 pub fn kinds(input: TokenStream) -> TokenStream {
     let input = parse_macro_input!(input as DeriveInput);

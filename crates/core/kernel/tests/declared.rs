@@ -4,7 +4,7 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use quorum_kernel::{
-    Kinds, LabelText, NodeId, ParseLabelTextError, SharedVec,
+    Kinds, LabelText, NodeId, ParseLabelTextError, SharedVec, digest,
     inspect::{Field, FieldValue, Glyph, Look, Tone, fields, newest},
 };
 use serde::Serialize;
@@ -39,6 +39,26 @@ fn every_variant_is_a_kind_and_inner_kinds_are_included() {
         Message::Bye,
     ];
     assert_eq!(all.each_ref().map(Kinds::kind), [0, 1, 2, 3]);
+}
+
+#[test]
+fn a_numbered_kind_can_be_inserted_anywhere_without_changing_the_others() {
+    #[derive(Hash, Kinds)]
+    enum Before {
+        Ask(u8),
+        Tell(u8),
+    }
+    #[derive(Hash, Kinds)]
+    #[repr(isize)]
+    enum After {
+        Ask(u8) = 0,
+        Snapshot = 2,
+        Tell(u8) = 1,
+    }
+    assert_eq!((After::KINDS, After::Snapshot.kind()), (&["Ask", "Tell", "Snapshot"][..], 2));
+    for (before, after) in [(Before::Ask(7), After::Ask(7)), (Before::Tell(7), After::Tell(7))] {
+        assert_eq!((before.kind(), digest(&before)), (after.kind(), digest(&after)));
+    }
 }
 
 #[test]

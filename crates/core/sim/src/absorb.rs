@@ -89,7 +89,8 @@ impl<P: LabProtocol> Run<P> {
         let (seed, now) = (self.prepared.scenario.seed, self.now);
         let settled = self.prepared.scenario.network.settles_at_us.is_some_and(|at| now >= at);
         let kind = u64::from(name.kind.0);
-        let owner = (kind >> 8) << 40 | (link_index as u64) << 16 | (kind & 0xff) << 8 | u64::from(name.copy);
+        let link_key = self.prepared.keys.link(name.from, name.to);
+        let owner = (kind >> 8) << 40 | link_key << 16 | (kind & 0xff) << 8 | u64::from(name.copy);
         let ordinal = u64::from(name.ordinal);
         let jitter = if settled { 0 } else { link.jitter_us };
         let latency = link.latency_us + below(draw(seed, Purpose::Latency, owner, ordinal), jitter + 1);
@@ -175,10 +176,9 @@ impl<P: LabProtocol> Run<P> {
 
     fn armed(&mut self, node: NodeId, timer: &P::Timer, after: &quorum_kernel::After) {
         let index = self.expect_member(node);
-        let seed = self.prepared.scenario.seed;
-        let chance = |key: u64, ordinal, bound| {
-            below(draw(seed, Purpose::Timer, key.wrapping_add(index as u64), ordinal), bound)
-        };
+        let (seed, node_key) = (self.prepared.scenario.seed, self.prepared.keys.node(node));
+        let chance =
+            |key: u64, ordinal, bound| below(draw(seed, Purpose::Timer, key.wrapping_add(node_key), ordinal), bound);
         let (before, due) = self.timers[index].arm(timer, after, self.now, chance);
         if let Some(before) = before {
             self.schedule.remove(before, &Due::Fire { node, timer: timer.clone() });

@@ -25,46 +25,49 @@ pub struct FlightName {
 }
 
 /// An action in a run. Its label looks like `deliver n1>n3 RequestVote#2`.
+///
+/// Recordings' checksums depend on the variants' numbers, so a new variant gets the next one.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[repr(isize)]
 pub enum LabeledAction<P: Protocol> {
     /// A message is delivered.
-    Deliver(FlightName),
+    Deliver(FlightName) = 0,
     /// The network loses a message, by chance or because it can't be delivered when it's due.
-    Lose(FlightName),
+    Lose(FlightName) = 1,
     /// A message is dropped on purpose.
-    Drop(FlightName),
+    Drop(FlightName) = 2,
     /// A message is duplicated.
-    Duplicate(FlightName),
+    Duplicate(FlightName) = 3,
     /// A message is delayed by this many microseconds.
-    Delay(FlightName, Micros),
+    Delay(FlightName, Micros) = 4,
     /// A node learns that a FIFO connection has closed.
     Disconnect {
         /// The other end of the connection.
         from: NodeId,
         /// The node that learns about it.
         to: NodeId,
-    },
+    } = 5,
     /// A timer fires.
     Fire {
         /// The node that set the timer.
         node: NodeId,
         /// The timer that fires.
         timer: P::Timer,
-    },
+    } = 6,
     /// A client gets a request.
     Invoke {
         /// The client that gets the request.
         client: NodeId,
         /// What the client is asked to do.
         request: P::Request,
-    },
+    } = 7,
     /// A node crashes and loses its unforced writes, except for the first `keep`.
     Crash {
         /// The node that crashes.
         node: NodeId,
         /// How many unforced writes survive.
         keep: u32,
-    },
+    } = 8,
     /// A node crashes in the middle of a step, after some of its effects.
     CrashDuring {
         /// The step: `Deliver`, `Disconnect`, `Fire`, `Invoke` or `Restart`.
@@ -73,30 +76,30 @@ pub enum LabeledAction<P: Protocol> {
         after: u32,
         /// How many unforced writes survive.
         keep: u32,
-    },
+    } = 9,
     /// A node crashes and loses its disk.
-    Wipe(NodeId),
+    Wipe(NodeId) = 10,
     /// A node starts from its disk.
-    Restart(NodeId),
+    Restart(NodeId) = 11,
     /// A node's process pauses.
-    Pause(NodeId),
+    Pause(NodeId) = 12,
     /// A paused node continues.
-    Resume(NodeId),
+    Resume(NodeId) = 13,
     /// A link stops delivering messages, in one or both directions.
-    Cut(LinkEnds),
+    Cut(LinkEnds) = 14,
     /// A link delivers messages again, in one or both directions.
-    Heal(LinkEnds),
+    Heal(LinkEnds) = 15,
     /// All links of a node are cut.
-    Isolate(NodeId),
+    Isolate(NodeId) = 16,
     /// All links of a node heal.
-    Rejoin(NodeId),
+    Rejoin(NodeId) = 17,
     /// A node's clock jumps.
     StepClock {
         /// The node whose clock jumps.
         node: NodeId,
         /// How far the clock jumps ahead, in milliseconds. If negative, it jumps back.
         by_ms: i32,
-    },
+    } = 18,
 }
 
 /// A link between two nodes, in one or both directions.

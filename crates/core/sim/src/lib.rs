@@ -7,6 +7,7 @@ mod any_history;
 mod causes;
 mod counterfactual;
 pub mod draw;
+mod draw_keys;
 mod due;
 mod earlier_versions;
 mod found;

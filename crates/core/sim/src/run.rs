@@ -11,6 +11,7 @@ use crate::{
     FlightName, LabeledAction, MessageChange, Micros, Scenario,
     activity_log::ActivityLog,
     draw::{Purpose, below, draw},
+    draw_keys::DrawKeys,
     in_transit::{Fate, FinishedFlight, Flight, MessagesInTransit},
     scenario::Link,
     schedule::{Due, Schedule},
@@ -47,6 +48,7 @@ pub struct Run<P: LabProtocol> {
 pub(crate) struct PreparedScenario<P: LabProtocol> {
     pub scenario: Arc<Scenario>,
     pub links: Vec<Link>,
+    pub keys: DrawKeys,
     pub script: Vec<(Micros, LabeledAction<P>)>,
 }
 
@@ -430,7 +432,8 @@ impl<P: LabProtocol> PreparedScenario<P> {
             script.push((line.at_us, line.action.parse().map_err(BadScenario::Script)?));
         }
         script.compact_sort_by_key(|(at, _)| *at);
-        Ok(Self { scenario: Arc::new(scenario), links, script })
+        let keys = DrawKeys::new(Members { servers: scenario.servers, clients: scenario.clients }, P::members(&config));
+        Ok(Self { scenario: Arc::new(scenario), links, keys, script })
     }
 }
 

@@ -107,6 +107,36 @@ fn families_have_no_unit_tests() {
     );
 }
 
+/// Stored runs depend on the numbers of message kinds, timers and requests. Without explicit numbers, inserting a variant
+/// would change those of the variants after it.
+#[test]
+fn enums_in_stored_runs_number_their_variants() {
+    let mut wrong = Vec::new();
+    for (path, text) in sources(&[".rs"])
+        .iter()
+        .filter(|(path, _)| path.starts_with("crates/protocols") && path.iter().any(|part| part == "src"))
+    {
+        for item in text.split("\n#[derive(").skip(1).filter_map(|rest| rest.split("\n}").next()) {
+            let Some((attributes, body)) = item.split_once(" enum ").filter(|(before, _)| !before.contains(" struct "))
+            else {
+                continue;
+            };
+            let derived = attributes.split(')').next().unwrap_or_default();
+            let variants = body
+                .lines()
+                .filter_map(|line| line.strip_prefix("    "))
+                .filter(|line| line.starts_with(char::is_uppercase));
+            let numbers =
+                body.lines().filter_map(|line| line.rsplit_once(" = ")?.1.strip_suffix(',')?.parse::<u32>().ok());
+            let is_numbered = attributes.contains("#[repr(isize)]") && variants.count() == numbers.count();
+            if (derived.contains("Kinds") || derived.contains("LabelText")) && !is_numbered {
+                wrong.push(format!("{}: {}", name(path), body.split(' ').next().unwrap_or_default()));
+            }
+        }
+    }
+    assert_none(wrong, "add #[repr(isize)] to these enums, and a number to each variant: `Vote(Vote) = 1,`");
+}
+
 #[test]
 fn the_page_loads_nothing_from_elsewhere() {
     let loads = ["src=\"http", "src=\"//", "@import url(http", "url(http", "rel=\"stylesheet\" href=\"http"];
