@@ -13,7 +13,7 @@ use std::{
 use rules::{Finding, Rules};
 
 /// The files to check, relative to the project root. `*` matches within one name. Translations have their own rules.
-const TEXTS: [&str; 12] = [
+const TEXTS: [&str; 13] = [
     "README.md",
     "ARCHITECTURE.md",
     "lessons/README.md",
@@ -25,6 +25,7 @@ const TEXTS: [&str; 12] = [
     "crates/apps/cli/src/*.rs",
     "crates/tools/xtask/src/*.rs",
     "docs/*.md",
+    "docs/architecture/*.md",
     "www/*.html",
 ];
 

@@ -1,4 +1,4 @@
-//! Sorts with little code. Each use of the standard library's sort adds about 5 KB to a WebAssembly program.
+//! Sorts with little code. Each use of the standard library's sort adds kilobytes to a WebAssembly program.
 //! Use that one only where speed matters, such as in searches.
 
 use core::cmp::Ordering;

@@ -1,5 +1,5 @@
 //! Splits a WebAssembly program into parts, so that a first visit only waits for the code that it runs.
-//! ARCHITECTURE.md explains it under "How a built site starts".
+//! `docs/architecture/site.md` explains it under "How a built site starts".
 //!
 //! 1. `coverage` adds probes to the program, and later reads from them which entry pages need which code.
 //! 2. `margin` adds code that could have run too.

@@ -1,6 +1,6 @@
 //! Lets a worker compile a part's functions before the page runs them.
 //!
-//! Chromium compiles a function when it's first called, which is half of the time for which a starting page is blocked.
+//! Chromium compiles a function when it's first called, which blocks a starting page.
 //! Compiled code is shared with workers. So a worker makes its own instance, and calls the export `warm_up`. That calls
 //! every function once, after setting a flag that makes them return at once.
 

@@ -7,7 +7,7 @@ use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// These make jemalloc and glibc ask Linux for huge pages. With them, rustc takes up to an eighth less time.
+/// These make jemalloc and glibc ask Linux for huge pages. rustc is faster with them.
 const HUGE_PAGES: [(&str, &str); 2] =
     [("MALLOC_CONF", "thp:always,metadata_thp:always"), ("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1")];
 

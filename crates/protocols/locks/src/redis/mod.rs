@@ -147,7 +147,7 @@ pub type Redlock = Lock<Majority>;
 pub trait Deployment: Copy + Eq + Ord + Hash + Debug + Send + Sync + 'static {
     /// The protocol's id.
     const ID: &'static str;
-    /// Its texts, as pairs of a language code and a Fluent file.
+    /// Its English text, in Fluent syntax.
     const ENGLISH: &'static str;
     /// How many servers have to grant the lock.
     const SCHEME: Scheme;
