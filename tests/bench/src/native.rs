@@ -15,16 +15,15 @@ use crate::{
     workload::Counts,
 };
 
-/// The throughput of the best-known JavaScript model of Raft. The number comes from the project's first issue and isn't
-/// measured here.
+/// The throughput of the best-known JavaScript model of Raft. It isn't measured here.
 const JAVASCRIPT_MESSAGES_PER_SECOND: f64 = 190_000.0;
 /// The target for recorded runs, as a multiple of the JavaScript model's throughput.
 const JAVASCRIPT_FACTOR: f64 = 10.0;
 /// The throughput of raft-rs on the machine where the target was set (two cores, link-time optimization). It's used if
 /// raft-rs isn't built in.
 const PEER_ENTRIES_PER_SECOND: f64 = 231_000.0;
-/// How long porcupine, the best-known checker, takes on its own histories with 10 and 50 clients. The numbers come from
-/// the issue that asked for this benchmark and aren't measured here.
+/// How long porcupine, the best-known checker, takes on its own histories with 10 and 50 clients. They aren't
+/// measured here.
 const PORCUPINE_10_MS: f64 = 0.5;
 const PORCUPINE_50_MS: f64 = 145.0;
 /// The target for the time to seek to any event of a long history.
@@ -33,6 +32,10 @@ const SEEK_MS: f64 = 16.0;
 const HISTORY_MB: f64 = 64.0;
 /// The target for a single-threaded search, as a multiple of stateright's speed.
 const SEARCH_FACTOR: f64 = 2.0;
+/// The target for a search with two threads, as a multiple of its speed with one.
+const THREADS_FACTOR: f64 = 1.5;
+/// The target for committed entries, as a multiple of raft-rs's speed.
+const PEER_FACTOR: f64 = 1.5;
 /// The target for a search's memory use per state.
 const STATE_BYTES: f64 = 100.0;
 /// The target for a search in the page's worker, as a fraction of native speed.
@@ -89,9 +92,9 @@ fn rates_section(machine: &str, rates: &Rates) -> Section {
     let targets = JAVASCRIPT_FACTOR * JAVASCRIPT_MESSAGES_PER_SECOND;
     let rows = vec![
         row(
-            "committed entries",
+            "committed entries (target: 1.5 × raft-rs)",
             "entries/s",
-            peer.entries_per_second(),
+            PEER_FACTOR * peer.entries_per_second(),
             Relation::AtLeast,
             kernel.entries_per_second(),
         ),
@@ -182,7 +185,13 @@ fn search_section(all: &[(Searcher, usize, SearchStats); 4]) -> Section {
             Relation::AtLeast,
             rate(&one),
         ),
-        row("two threads (target: one thread)", "states/s", rate(&one), Relation::AtLeast, rate(&two)),
+        row(
+            "two threads (target: 1.5 × one thread)",
+            "states/s",
+            THREADS_FACTOR * rate(&one),
+            Relation::AtLeast,
+            rate(&two),
+        ),
         row(
             "two threads (target: stateright with two threads)",
             "states/s",

@@ -25,7 +25,7 @@ pub fn bench(project: &Project, options: Vec<OsString>) -> Result<()> {
     tools::for_tests(project)?;
     let dist = project.target.join("site");
     site::build(project, "/lab/", &dist, site::Solutions::Included)?;
-    if options != ["placements"] {
+    if options != ["placements"] && options != ["engine"] {
         let mut command = project.command("node");
         command.arg("tests/bench/page.mjs").arg(&dist).arg(tools::lighthouse(project)?);
         browser::find_or_install(project)?.configure(&mut command, project)?;

@@ -43,7 +43,7 @@ cargo xtask COMMAND
   fuzz [TARGET] [--minutes N]
                             feed random lessons, recordings, links and hand-ins to the engine, N minutes each (default 10)
   screenshots               update the images in docs/screenshots and www/built/previews
-  bench [page]              measure speed and size; `page` only measures loading and frame times
+  bench [page | engine]     measure speed and size; `page` only measures loading and frame times, `engine` the rest
 ";
 
 fn main() -> ExitCode {
