@@ -5,6 +5,10 @@ use quorum_javascript::{Assignment, Failure, Judge};
 use quorum_kernel::Contract;
 use quorum_scene_core::i18n::say;
 
+inventory::submit!(quorum_scene_core::i18n::LinkedEnglish(
+    <quorum_javascript::JavaScript as quorum_kernel::Family>::english
+));
+
 /// Tests a register with two servers.
 fn failure(code: &str) -> Option<Failure> {
     let tests = Some(vec!["one-client".to_owned()]);

@@ -7,6 +7,10 @@ use quorum_kernel::Contract;
 use quorum_lesson_core::{Bundle, HandIn, Lesson, StepGrade, StepTask, StepWork, student_copy};
 use quorum_scene_core::i18n::say;
 
+inventory::submit!(quorum_scene_core::i18n::LinkedEnglish(
+    <quorum_javascript::JavaScript as quorum_kernel::Family>::english
+));
+
 const LABS: [&str; 4] = ["lab-at-most-once", "lab-lock", "lab-paxos", "lab-raft"];
 
 fn file(lab: &str, name: &str) -> String {

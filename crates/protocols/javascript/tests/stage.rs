@@ -5,6 +5,8 @@ use quorum_kernel::{Choice, Contract, Effect, LabProtocol, NodeId, Program, Prot
 use quorum_scene_core::{Command, Engine, LessonSource, Scene, i18n::say};
 use quorum_sim::{History, Scenario};
 
+inventory::submit!(quorum_scene_core::i18n::LinkedEnglish(<JavaScript as quorum_kernel::Family>::english));
+
 fn code(handler: &str) -> String {
     format!(
         "export default class {{ start() {{ this.disk.log ??= []; }} message() {{}} request(client, op) {{ {handler} }} }}"
