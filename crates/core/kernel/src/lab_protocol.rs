@@ -111,7 +111,7 @@ pub trait LabProtocol: Spec + Inspect {
     }
 
     /// Hashes a request as an earlier [`VERSION`](Self::VERSION) did. A recording's marks depend on these hashes. If you
-    /// change the type of requests, other than by adding a variant at its end, increase the version and override this.
+    /// change the type of requests, other than by adding a variant with a new number, increase the version and override this.
     fn hash_request(_version: u32, request: &Self::Request, hasher: &mut StableHasher) {
         request.hash(hasher);
     }

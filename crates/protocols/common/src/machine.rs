@@ -33,26 +33,27 @@ pub struct KeyValue {
 /// A command for a [`KeyValue`] store. People type `put x 1`, `get x`, `append x 1`, `cas x 1 2` or `delete x`. Keys
 /// and values are single words.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Command {
     /// Reads a key.
     Get {
         /// The key.
         key: Arc<str>,
-    },
+    } = 0,
     /// Sets a key.
     Put {
         /// The key.
         key: Arc<str>,
         /// Its new value.
         value: Arc<str>,
-    },
+    } = 1,
     /// Appends to a key's value. This isn't idempotent, so it shows whether a command was executed twice.
     Append {
         /// The key.
         key: Arc<str>,
         /// The text to append.
         value: Arc<str>,
-    },
+    } = 2,
     /// Sets a key if it has an expected value (compare and swap).
     Cas {
         /// The key.
@@ -61,12 +62,12 @@ pub enum Command {
         old: Arc<str>,
         /// Its new value.
         new: Arc<str>,
-    },
+    } = 3,
     /// Removes a key.
     Delete {
         /// The key.
         key: Arc<str>,
-    },
+    } = 4,
 }
 
 impl Command {

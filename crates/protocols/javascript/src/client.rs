@@ -19,28 +19,29 @@ const HOLD_FOR: After = 40..=80;
 /// What people can ask a client to do.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
 #[allow(missing_docs, reason = "the names are those in the contracts")]
+#[repr(isize)]
 pub enum Request {
-    Read,
+    Read = 0,
     Write {
         value: Arc<str>,
-    },
+    } = 1,
     Get {
         key: Arc<str>,
-    },
+    } = 2,
     Put {
         key: Arc<str>,
         value: Arc<str>,
-    },
+    } = 3,
     Append {
         key: Arc<str>,
         value: Arc<str>,
-    },
+    } = 4,
     /// Acquires the lock, holds it for a while, and releases it.
-    Lock,
+    Lock = 5,
     Propose {
         value: Arc<str>,
-    },
-    FindLeader,
+    } = 6,
+    FindLeader = 7,
 }
 
 impl Request {

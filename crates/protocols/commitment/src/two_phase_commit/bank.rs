@@ -50,12 +50,13 @@ impl FromStr for Account {
 
 /// A client's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Request {
     /// Moves money from one account to another.
     #[label_text(inner)]
-    Transfer(Transfer),
+    Transfer(Transfer) = 0,
     /// `audit`: adds up all accounts.
-    Audit,
+    Audit = 1,
 }
 
 impl Request {

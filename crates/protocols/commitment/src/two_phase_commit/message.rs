@@ -38,13 +38,14 @@ pub enum Decision {
 
 /// The messages. Every message between servers names a transaction.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]
+#[repr(isize)]
 pub enum Message {
     /// A client's request to the coordinator.
     #[look(PillRequest, Client)]
-    Request { serial: Serial, request: Request },
+    Request { serial: Serial, request: Request } = 0,
     /// The coordinator's answer to a client.
     #[look(PillReply, Client)]
-    Reply { serial: Serial, outcome: Outcome },
+    Reply { serial: Serial, outcome: Outcome } = 1,
     /// The coordinator asks a participant for its vote: "can you commit this?"
     #[look(DiamondRing, Ask)]
     Prepare {
@@ -53,37 +54,37 @@ pub enum Message {
         delta: i64,
         /// The other participant, which this one can ask if the coordinator is silent.
         peer: NodeId,
-    },
+    } = 2,
     /// The participant can commit, and will do what the coordinator decides.
     #[look(DiscCheck, Grant)]
-    Yes(TxId),
+    Yes(TxId) = 3,
     /// The participant can't commit, and has aborted.
     #[look(DiscBar, Refuse)]
-    No(TxId),
+    No(TxId) = 4,
     /// The transaction is committed, because every participant voted yes.
     #[look(SquareLines, Lead)]
-    Commit(TxId),
+    Commit(TxId) = 5,
     /// The transaction is aborted.
     #[look(SquareBar, Refuse)]
-    Abort(TxId),
+    Abort(TxId) = 6,
     /// The participant has the commit on its disk, and will never ask about it again.
     #[look(SquareCheck, Report)]
-    Ack(TxId),
+    Ack(TxId) = 7,
     /// A participant in doubt asks for the outcome.
     #[look(SquareEmpty, Ask)]
-    Inquiry(TxId),
+    Inquiry(TxId) = 8,
     /// The answer of a participant that's in doubt itself: "I voted yes too, and I don't know the outcome either."
     #[look(DiscBar, Calm)]
-    Uncertain(TxId),
+    Uncertain(TxId) = 9,
     /// An audit asks for an account's balance, and locks the account against transfers.
     #[look(SquareEmpty, Lead)]
-    Read(TxId),
+    Read(TxId) = 10,
     /// The answer to [`Message::Read`].
     #[look(SquareLines, Report)]
-    Balance { tx: TxId, balance: i64 },
+    Balance { tx: TxId, balance: i64 } = 11,
     /// The audit has read all accounts: "release your lock, and say whether you held it until now."
     #[look(DiamondRing, Lead)]
-    Release(TxId),
+    Release(TxId) = 12,
 }
 
 impl Message {
@@ -124,15 +125,16 @@ quorum_kernel::serialize_as_text!(Outcome, "outcome");
 
 /// The timers. A node has at most one of each, which covers all of its transactions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Timer {
     /// The coordinator stops waiting for votes.
-    Votes,
+    Votes = 0,
     /// The coordinator announces unacknowledged commits again.
-    Resend,
+    Resend = 1,
     /// A participant in doubt asks for the outcome.
-    Inquire,
+    Inquire = 2,
     /// A client that lost its connection repeats its request.
-    Retry,
+    Retry = 3,
 }
 
 /// What nodes report to observers. Notes don't affect the protocol.

@@ -107,26 +107,29 @@ pub struct Ack {
 
 /// A message between two nodes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]
+#[repr(isize)]
 pub enum Message {
     #[look(SquareLines, Lead)]
-    Post(Arc<Post>),
+    Post(Arc<Post>) = 0,
     #[look(SquareCheck, Report)]
-    Ack(Ack),
+    Ack(Ack) = 1,
 }
 
 /// What people can ask a node to do. The node replies with the post's number as soon as it shows the post itself.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Request {
-    Post { text: Arc<str> },
+    Post { text: Arc<str> } = 0,
 }
 
 /// A node's timers. Neither runs while the chat is idle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Timer {
     /// Acknowledges the posts that have arrived.
-    Ack,
+    Ack = 0,
     /// Sends unacknowledged posts again.
-    Retry,
+    Retry = 1,
 }
 
 /// A node's memory, which is lost in a crash.

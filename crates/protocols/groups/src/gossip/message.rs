@@ -21,6 +21,7 @@ impl Serialize for News {
 /// `period` is the period of the member that started the probe. `origin` names that member in messages between a helper
 /// and the target, so that helpers don't have to remember anything.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]
+#[repr(isize)]
 pub enum Message {
     /// Asks whether the receiver is alive.
     #[look(SquareEmpty, Calm)]
@@ -29,7 +30,7 @@ pub enum Message {
         #[serde(skip_serializing_if = "Option::is_none")]
         origin: Option<NodeId>,
         news: Vec<News>,
-    },
+    } = 0,
     /// Says that `target` has answered a ping.
     #[look(DiscCheck, Grant)]
     Ack {
@@ -38,16 +39,16 @@ pub enum Message {
         #[serde(skip_serializing_if = "Option::is_none")]
         origin: Option<NodeId>,
         news: Vec<News>,
-    },
+    } = 1,
     /// Asks the receiver to ping `target`, and to pass on the ack.
     #[look(DiamondRing, Ask)]
-    PingReq { period: u32, target: NodeId, news: Vec<News> },
+    PingReq { period: u32, target: NodeId, news: Vec<News> } = 2,
     /// A client asks for the membership list.
     #[look(PillRequest, Client)]
-    Query,
+    Query = 3,
     /// The members that the sender doesn't list as dead.
     #[look(PillReply, Client)]
-    List { members: Vec<NodeId> },
+    List { members: Vec<NodeId> } = 4,
 }
 
 impl Message {

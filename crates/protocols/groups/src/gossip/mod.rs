@@ -73,21 +73,23 @@ pub enum Gossip {}
 type Handler<'a, 'fx> = crate::Handler<'a, 'fx, Gossip, state::Member>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Timer {
     /// The protocol period ends, and the next one starts.
-    Period,
+    Period = 0,
     /// The ack is late, so it's time to ask other members.
-    Ack,
+    Ack = 1,
     /// The suspect has had enough time to answer.
-    Suspicion { member: NodeId },
+    Suspicion { member: NodeId } = 2,
     /// A client tries the next server.
-    Retry,
+    Retry = 3,
 }
 
 /// What people can ask a client to do: get a member's list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Request {
-    Members,
+    Members = 0,
 }
 
 impl Protocol for Gossip {

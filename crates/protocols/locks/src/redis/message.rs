@@ -10,17 +10,18 @@ use super::store::{Key, Store, Token};
 
 /// The messages that clients, Redis servers and the resource send.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]
+#[repr(isize)]
 pub enum Message {
     /// Client to Redis: `SET lock token NX PX px`. With fencing tokens, the same script also runs `INCR fence`.
     #[look(DiamondRing, Ask)]
-    Set(Set),
+    Set(Set) = 0,
     /// Client to Redis: `GET lock`. Only a buggy variant sends this.
     #[look(DiamondRing, Calm)]
-    Get { token: Token },
+    Get { token: Token } = 1,
     /// Redis to client: the answer to [`Message::Set`] or [`Message::Get`].
     #[look(DiscCheck, Grant, "granted")]
     #[look(DiscBar, Refuse, "taken", Message::Answer { outcome: Outcome::Taken | Outcome::ReadOnly, .. })]
-    Answer { token: Token, outcome: Outcome },
+    Answer { token: Token, outcome: Outcome } = 2,
     /// Client to Redis: deletes the key if it holds this token. There's no answer, because the client doesn't wait for
     /// one.
     #[look(SquareEmpty, Report)]
@@ -28,28 +29,28 @@ pub enum Message {
         token: Token,
         /// Whether a script compares the token first. If not, this is a bare `DEL lock`.
         compare: bool,
-    },
+    } = 3,
     /// Master to replica: all keys, after each change and at regular intervals.
     #[look(SquareLines, Report)]
-    Replicate(Snapshot),
+    Replicate(Snapshot) = 4,
     /// Client to resource: reads the value.
     #[look(PillRequest, Client)]
-    Read(Pass),
+    Read(Pass) = 5,
     /// Resource to client: the value, or `None` if the read was rejected.
     #[look(PillReply, Client)]
     #[look(SquareBar, Client, "value-refused", Message::Value { value: None, .. })]
-    Value { token: Token, value: Option<u32> },
+    Value { token: Token, value: Option<u32> } = 6,
     /// Client to resource: writes the value.
     #[look(SquareLines, Lead)]
     Write {
         #[serde(flatten)]
         pass: Pass,
         value: u32,
-    },
+    } = 7,
     /// Resource to client: the answer to [`Message::Write`].
     #[look(SquareCheck, Lead)]
     #[look(SquareBar, Refuse, "write-refused", Message::Written { accepted: false, .. })]
-    Written { token: Token, accepted: bool },
+    Written { token: Token, accepted: bool } = 8,
 }
 
 /// A request to one Redis server for the lock.
@@ -109,30 +110,32 @@ pub struct Pass {
 
 /// The timers of clients and Redis servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Timer {
     /// A client's lock ends, according to the client's clock.
-    Valid,
+    Valid = 0,
     /// A client stops waiting for answers, or makes its next attempt.
-    Retry,
+    Retry = 1,
     /// A client has finished its work on the value it read.
-    Work,
+    Work = 2,
     /// A client has checked its clock and now writes. This is a step of its own, so that a pause can come in between.
-    Use,
+    Use = 3,
     /// A key expires, according to its server's clock.
-    Expire(Key),
+    Expire(Key) = 4,
     /// A server's delayed restart is over, and it answers again.
-    Rejoin,
+    Rejoin = 5,
     /// A master sends its keys to its replica, which also shows that the master is alive.
-    Ping,
+    Ping = 6,
     /// A replica hasn't heard from its master for too long, and takes over.
-    Failover,
+    Failover = 7,
 }
 
 /// The requests that clients get.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Request {
     /// Get the lock, read the value, add one, and write it back.
-    Increment,
+    Increment = 0,
 }
 
 /// How a client's request ended.

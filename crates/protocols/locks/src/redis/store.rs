@@ -8,11 +8,12 @@ use serde::Serialize;
 
 /// The keys that locks use. It's a fixed set, so that [`Timer::Expire`](super::Timer::Expire) can name a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Key {
     /// The lock. Its value is the holder's token.
-    Lock,
+    Lock = 0,
     /// The number of times the lock was granted, which is also the last fencing token.
-    Fence,
+    Fence = 1,
 }
 
 /// A key's value.

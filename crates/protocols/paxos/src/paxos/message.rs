@@ -12,32 +12,33 @@ use super::ballot::{Ballot, Proposal, Value};
 
 /// A message. Answers contain their ballot "to prevent confusion" (§2.5). The network tells the receiver who sent them.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]
+#[repr(isize)]
 pub enum Message {
     /// Phase 1a: a proposer asks for promises for its ballot. It doesn't send a value yet.
     #[look(DiamondRing, Ask)]
-    Prepare(Ballot),
+    Prepare(Ballot) = 0,
     /// Phase 1b: an acceptor promises the ballot.
     #[look(DiscCheck, Grant)]
-    Promise(Promise),
+    Promise(Promise) = 1,
     /// Phase 2a: a proposer asks acceptors to accept its proposal.
     #[look(SquareLines, Lead)]
-    Accept(Proposal),
+    Accept(Proposal) = 2,
     /// Phase 2b: an acceptor has accepted what was proposed in this ballot.
     #[look(SquareCheck, Report)]
-    Accepted(Ballot),
+    Accepted(Ballot) = 3,
     /// An acceptor rejects a request of either phase: "it should probably inform the proposer, who should then abandon
     /// its proposal" (§2.2).
     #[look(DiscBar, Refuse)]
-    Nack(Nack),
+    Nack(Nack) = 4,
     /// A proposer tells the learners which value was chosen (§2.3).
     #[look(SquareEmpty, Grant)]
-    Chosen(Value),
+    Chosen(Value) = 5,
     /// A client asks a proposer to propose a value.
     #[look(PillRequest, Client)]
-    Request(Arc<Call<Propose>>),
+    Request(Arc<Call<Propose>>) = 6,
     /// The answer to [`Message::Request`]: what was chosen.
     #[look(PillReply, Client)]
-    Reply(Reply),
+    Reply(Reply) = 7,
 }
 
 /// "A promise not to accept any more proposals numbered less than n and […] the highest-numbered proposal (if any) that
@@ -71,13 +72,14 @@ pub struct Propose {
 
 /// The timers that servers and clients set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Timer {
     /// A proposer has waited too long for a majority.
-    Patience,
+    Patience = 0,
     /// A proposer has backed off for long enough, and starts its next ballot.
-    Backoff,
+    Backoff = 1,
     /// A client has waited too long for an answer, and repeats its request.
-    Retry,
+    Retry = 2,
 }
 
 /// What a node tells people who watch the run. Other nodes never see it.

@@ -10,49 +10,51 @@ use super::{Change, Epoch, Item, KeyCopy, Outcome, Request, Version, View};
 
 /// The messages that clients, storage nodes and the view coordinator send.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]
+#[repr(isize)]
 pub enum Message {
     /// A client asks an owner for its value of a key.
     #[look(DiamondRing, Ask)]
-    Query { view: View, serial: Serial, key: Arc<str> },
+    Query { view: View, serial: Serial, key: Arc<str> } = 0,
     /// An owner's answer to [`Message::Query`].
     #[look(DiscCheck, Grant)]
-    Value { epoch: Epoch, serial: Serial, item: Option<Item> },
+    Value { epoch: Epoch, serial: Serial, item: Option<Item> } = 1,
     /// A client asks an owner to store a value, unless the owner has a newer one.
     #[look(SquareLines, Client)]
-    Store { view: View, serial: Serial, key: Arc<str>, item: Item },
+    Store { view: View, serial: Serial, key: Arc<str>, item: Item } = 2,
     /// An owner has stored the value on disk, or already had a newer one.
     #[look(SquareCheck, Report)]
-    Stored { epoch: Epoch, serial: Serial },
+    Stored { epoch: Epoch, serial: Serial } = 3,
     /// A node rejects a request because the client's view is old, and sends a newer one.
     #[look(DiscBar, Refuse)]
-    Stale { view: View },
+    Stale { view: View } = 4,
     /// A client asks the view coordinator to change the members.
     #[look(PillRequest, Client)]
-    Change { serial: Serial, change: Change },
+    Change { serial: Serial, change: Change } = 5,
     /// The view coordinator's answer to [`Message::Change`].
     #[look(PillReply, Client)]
-    Changed { serial: Serial, outcome: Outcome },
+    Changed { serial: Serial, outcome: Outcome } = 6,
     /// The coordinator announces a view.
     #[look(SquareEmpty, Lead)]
-    Announce { view: View },
+    Announce { view: View } = 7,
     /// A node has switched to this view, and has all keys that it takes over in it.
     #[look(DiscCheck, Report)]
-    Ready { epoch: Epoch },
+    Ready { epoch: Epoch } = 8,
     /// A node that takes over keys asks a member to send them again.
     #[look(SquareBar, Ask)]
-    Pull { view: View },
+    Pull { view: View } = 9,
     /// A member sends the receiver the keys that the receiver takes over.
     #[look(SquareLines, Lead)]
-    Copy { view: View, items: Vec<KeyCopy> },
+    Copy { view: View, items: Vec<KeyCopy> } = 10,
 }
 
 /// The timers of clients and the view coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Timer {
     /// A client sends its request again.
-    Retry,
+    Retry = 0,
     /// The coordinator announces the view again to every node that hasn't said it's ready.
-    Resend,
+    Resend = 1,
 }
 
 /// What nodes report to observers. Notes don't affect the protocol.

@@ -9,23 +9,25 @@ use quorum_kernel::{
 
 /// A client's request. As text, it's `put x 1`, `get x`, `join n6` or `leave n2`. Keys and values are single words.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Request {
     /// Sets a key.
-    Put { key: Arc<str>, value: Arc<str> },
+    Put { key: Arc<str>, value: Arc<str> } = 0,
     /// Reads a key.
-    Get { key: Arc<str> },
+    Get { key: Arc<str> } = 1,
     /// Changes the members.
     #[label_text(inner)]
-    Change(Change),
+    Change(Change) = 2,
 }
 
 /// A change of the members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Change {
     /// This node joins and takes over keys.
-    Join(NodeId),
+    Join(NodeId) = 0,
     /// This node leaves and gives up its keys.
-    Leave(NodeId),
+    Leave(NodeId) = 1,
 }
 
 impl Request {

@@ -18,28 +18,29 @@ use super::{
 
 /// A message. The network tells the receiver who sent it, so the paper's `candidateId` and `leaderId` aren't needed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]
+#[repr(isize)]
 pub enum Message {
     /// "Invoked by candidates to gather votes" (figure 2).
     #[look(DiamondRing, Ask)]
-    RequestVote(RequestVote),
+    RequestVote(RequestVote) = 0,
     /// The answer to [`Message::RequestVote`].
     #[look(DiscCheck, Grant, "vote-granted")]
     #[look(DiscBar, Refuse, "vote-refused", Message::Vote(vote) if !vote.granted)]
-    Vote(Vote),
+    Vote(Vote) = 1,
     /// "Invoked by leader to replicate log entries; also used as heartbeat" (figure 2).
     #[look(SquareLines, Lead)]
     #[look(SquareEmpty, Lead, "heartbeat", Message::AppendEntries(append) if append.entries.is_empty())]
-    AppendEntries(AppendEntries),
+    AppendEntries(AppendEntries) = 2,
     /// The answer to [`Message::AppendEntries`].
     #[look(SquareCheck, Report)]
     #[look(SquareBar, Refuse, "append-refused", Message::AppendResponse(response) if !response.outcome.is_success())]
-    AppendResponse(AppendResponse),
+    AppendResponse(AppendResponse) = 3,
     /// A client's command.
     #[look(PillRequest, Client)]
-    Request(Arc<Call<Command>>),
+    Request(Arc<Call<Command>>) = 4,
     /// The answer to [`Message::Request`].
     #[look(PillReply, Client)]
-    Reply(Reply<Answer>),
+    Reply(Reply<Answer>) = 5,
 }
 
 /// A candidate asks for a vote.
@@ -123,19 +124,20 @@ impl Appended {
 
 /// The timers that servers and clients set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Timer {
     /// A follower or candidate hasn't heard from a leader for too long (§5.2).
-    Election,
+    Election = 0,
     /// It's time for a leader's next heartbeat (§5.2).
-    Heartbeat,
+    Heartbeat = 1,
     /// A client has waited too long for an answer, and repeats its command (§8).
-    Retry,
+    Retry = 2,
     /// A leader's lease expires.
-    Lease,
+    Lease = 3,
     /// The lease that a leader has asked for would expire now, and a majority still hasn't acknowledged it.
-    Renewal,
+    Renewal = 4,
     /// A follower can vote again, because any lease that it has acknowledged has expired.
-    Promise,
+    Promise = 5,
 }
 
 /// What a node tells people who watch the run. Other nodes never see it.

@@ -39,16 +39,17 @@ pub struct Config {
 
 /// A message between a client and the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]
+#[repr(isize)]
 pub enum Message {
     /// A client asks for a ticket.
     #[look(PillRequest, Client)]
     Call {
         /// The client's number for this call, which stays the same when the client repeats it.
         id: u32,
-    },
+    } = 0,
     /// The server has sold the client a ticket.
     #[look(PillReply, Client)]
-    Reply(Reply),
+    Reply(Reply) = 1,
 }
 
 /// The server's reply to the call with this ID.

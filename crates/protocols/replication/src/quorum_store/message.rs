@@ -86,6 +86,7 @@ impl fmt::Display for Call {
 serialize_as_text!(Call, "call");
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]
+#[repr(isize)]
 pub enum Message {
     /// A client asks a coordinator to write this version, or to read if there is none.
     #[look(PillRequest, Client)]
@@ -94,10 +95,10 @@ pub enum Message {
         key: Key,
         #[serde(skip_serializing_if = "Option::is_none")]
         version: Option<Arc<Version>>,
-    },
+    } = 0,
     #[look(PillReply, Client)]
     #[look(PillReply, Refuse, "error", Message::Reply { result: Reply::Failed, .. })]
-    Reply { call: Call, result: Reply },
+    Reply { call: Call, result: Reply } = 1,
     /// A coordinator asks a server to store a version. For a substitute, `hint` names the replica that it's meant for.
     #[look(SquareLines, Lead)]
     Write {
@@ -106,28 +107,28 @@ pub enum Message {
         version: Arc<Version>,
         #[serde(skip_serializing_if = "Option::is_none")]
         hint: Option<NodeId>,
-    },
+    } = 2,
     /// A server has stored the version with this timestamp, or has a newer one.
     #[look(DiscCheck, Grant)]
     Ack {
         call: Call,
         #[serde(skip_serializing_if = "Option::is_none")]
         timestamp: Option<u32>,
-    },
+    } = 3,
     #[look(DiamondRing, Ask)]
-    Read { call: Call, key: Key },
+    Read { call: Call, key: Key } = 4,
     /// A server's answer to a read.
     #[look(SquareLines, Report)]
-    Value { call: Call, versions: Versions },
+    Value { call: Call, versions: Versions } = 5,
     /// A coordinator updates a replica whose answer to a read was stale.
     #[look(SquareLines, Grant)]
-    Repair { key: Key, versions: Versions },
+    Repair { key: Key, versions: Versions } = 6,
     /// A substitute hands over what it has kept for a replica.
     #[look(SquareLines, Ask)]
-    Handoff { key: Key, versions: Versions },
+    Handoff { key: Key, versions: Versions } = 7,
     #[look(SquareCheck, Report)]
-    HandoffAck { key: Key, versions: Versions },
+    HandoffAck { key: Key, versions: Versions } = 8,
     /// A replica sends all its data to the next one.
     #[look(SquareEmpty, Calm)]
-    Sync { data: Data },
+    Sync { data: Data } = 9,
 }

@@ -80,15 +80,16 @@ pub enum State {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Timer {
     /// A client stops waiting for its coordinator.
-    GiveUp,
+    GiveUp = 0,
     /// A coordinator stops waiting for the replicas that it has asked for this client.
-    Timeout(NodeId),
+    Timeout(NodeId) = 1,
     /// A server offers its hinted writes to the replicas that they're meant for.
-    Handoff,
+    Handoff = 2,
     /// A replica sends its data to the next one.
-    Sync,
+    Sync = 3,
 }
 
 type ServerHandler<'a, 'fx> = Handler<'a, 'fx, QuorumStore, Server>;

@@ -15,17 +15,18 @@ use super::history::{Epoch, Index, Snapshot, Txn, Txns, Zxid};
 
 /// The messages. Between servers, they're delivered in order. Messages from and to clients aren't.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]
+#[repr(isize)]
 pub enum Message {
     /// The sender's vote, or the leader that it follows.
     #[look(DiamondRing, Ask)]
     #[look(DiamondRing, Calm, "settled", Message::Notification(it) if it.peer_state != PeerState::Looking)]
-    Notification(Notification),
+    Notification(Notification) = 0,
     /// A follower introduces itself to its leader: "CEPOCH".
     #[look(DiamondRing, Report)]
-    FollowerInfo { accepted_epoch: Epoch },
+    FollowerInfo { accepted_epoch: Epoch } = 1,
     /// An elected leader proposes an epoch: "NEWEPOCH".
     #[look(DiamondRing, Lead)]
-    LeaderInfo { epoch: Epoch },
+    LeaderInfo { epoch: Epoch } = 2,
     /// A follower accepts the epoch: "ACK-E".
     #[look(DiscCheck, Grant)]
     AckEpoch {
@@ -33,38 +34,38 @@ pub enum Message {
         /// it had already accepted the same epoch from another leader.
         current_epoch: Option<Epoch>,
         last: Zxid,
-    },
+    } = 3,
     /// The changes that turn a follower's history into the leader's.
     #[look(inner)]
-    Sync(Sync),
+    Sync(Sync) = 4,
     /// The follower now has the whole history, and should take it over: "NEWLEADER".
     #[look(SquareEmpty, Ask)]
-    NewLeader { epoch: Epoch },
+    NewLeader { epoch: Epoch } = 5,
     /// The epoch is established, and the follower can serve clients: "COMMIT-LD".
     #[look(DiscCheck, Lead)]
-    UpToDate { committed: Zxid },
+    UpToDate { committed: Zxid } = 6,
     /// The primary broadcasts a transaction: "PROPOSE".
     #[look(SquareLines, Lead)]
-    Proposal(Txn),
+    Proposal(Txn) = 7,
     /// A follower has this transaction, and all earlier ones, on disk: "ACK". If its number is 0, the follower
     /// acknowledges [`Message::NewLeader`]: "ACK-LD".
     #[look(SquareCheck, Report)]
-    Ack { zxid: Zxid },
+    Ack { zxid: Zxid } = 8,
     /// A quorum has this transaction, so the follower should deliver it: "COMMIT".
     #[look(SquareCheck, Lead)]
-    Commit { zxid: Zxid },
+    Commit { zxid: Zxid } = 9,
     /// The leader is alive.
     #[look(SquareEmpty, Lead)]
-    Ping,
+    Ping = 10,
     /// The follower is alive.
     #[look(SquareEmpty, Report)]
-    Pong,
+    Pong = 11,
     /// A client's command.
     #[look(PillRequest, Client)]
-    Request(Arc<Call<Command>>),
+    Request(Arc<Call<Command>>) = 12,
     /// The answer to [`Message::Request`].
     #[look(PillReply, Client)]
-    Reply(Reply<Answer>),
+    Reply(Reply<Answer>) = 13,
 }
 
 /// A server's vote, or its leader if it's no longer looking for one.
@@ -105,30 +106,35 @@ pub enum PeerState {
 
 /// The changes that turn a follower's history into the leader's.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Kinds)]
+#[repr(isize)]
 pub enum Sync {
     /// The follower only lacks the end.
     #[look(SquareLines, Report)]
-    Diff { txns: Txns },
+    Diff { txns: Txns } = 0,
     /// The follower has transactions that the leader doesn't have, and drops them first.
     #[look(SquareBar, Refuse)]
-    Trunc { to: Zxid, txns: Txns },
+    Trunc { to: Zxid, txns: Txns } = 1,
     /// The follower is too far behind, and replaces its whole history.
     #[look(SquareLines, Calm)]
-    Snap { snapshot: Arc<Snapshot>, txns: Txns },
+    Snap { snapshot: Arc<Snapshot>, txns: Txns } = 2,
 }
+
+const _: () =
+    assert!(Sync::KINDS.len() == 3, "another kind here would renumber `Message`'s later kinds, so add it there");
 
 /// The timers of servers and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[repr(isize)]
 pub enum Timer {
     /// A quorum agrees with a server's vote, and the time to wait for a better one is over.
-    Decide,
+    Decide = 0,
     /// Nothing happened for too long. A server that's looking for a leader sends its vote again. Other servers stop
     /// leading or following, unless a leader has heard from a quorum.
-    Patience,
+    Patience = 1,
     /// A leader pings its followers.
-    Ping,
+    Ping = 2,
     /// A client repeats its request.
-    Retry,
+    Retry = 3,
 }
 
 /// What nodes report to observers. Notes don't affect the protocol.
