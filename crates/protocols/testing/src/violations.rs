@@ -28,13 +28,14 @@ impl Visitor for CheckViolation<'_> {
         let (before, after) = (history.run_at(history.len() - 1), history.run_at(history.len()));
         assert_ne!(broken(&after), broken(&before), "{file}: its last event no longer violates a property");
         if recording.scenario.mutant.is_some() {
-            survives::<P>(file, &recording);
+            survives::<P>(file, &recording, &broken(&before));
         }
     }
 }
 
-/// Checks that the correct protocol stays safe under the same actions, skipping those that aren't possible.
-fn survives<P: LabProtocol>(file: &str, recording: &Recording) {
+/// Checks that the correct protocol stays safe under the same actions, skipping those that aren't possible. A run can
+/// leave another property's fault model on its way, so `broken_earlier` has the properties that don't count.
+fn survives<P: LabProtocol>(file: &str, recording: &Recording, broken_earlier: &[&str]) {
     let mut scenario = recording.scenario.clone();
     scenario.mutant = None;
     let mut history = History::<P>::new(scenario).expect("the correct cluster");
@@ -43,7 +44,9 @@ fn survives<P: LabProtocol>(file: &str, recording: &Recording) {
         // An action can be impossible here, because the correct protocol behaved differently earlier.
         let _may_fail = history.act_in_turn(act);
     }
-    assert_eq!(broken(history.run()), Vec::<&str>::new(), "{file}: the correct protocol breaks in the same run");
+    let mut broken = broken(history.run());
+    broken.retain(|id| !broken_earlier.contains(id));
+    assert_eq!(broken, Vec::<&str>::new(), "{file}: the correct protocol breaks in the same run");
 }
 
 /// Replays the family's recordings, and checks that each buggy variant that breaks a safety property has one.
