@@ -1,4 +1,4 @@
-# Runs every check, and publishes the site to GitHub Pages.
+# Runs the quick checks, and publishes the site to GitHub Pages.
 # In your fork, choose "GitHub Actions" under Settings → Pages → Source.
 name: Check and publish
 

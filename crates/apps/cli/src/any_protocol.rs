@@ -1,4 +1,4 @@
-//! Picks between the registered protocols and the one that runs learners' code, which isn't in the registry.
+//! Picks between the families' protocols and the one that runs learners' code, which isn't in their list.
 
 use std::{sync::mpsc, thread, time::Duration};
 

@@ -1,5 +1,5 @@
 //! For each buggy variant, a script that exposes the bug. The correct protocol runs the same script. Once the two runs
-//! diverge, commands that no longer apply are skipped. Longer runs are in `tests/violations`.
+//! diverge, commands that no longer apply are skipped. Longer runs are in `violations/`.
 
 use crate::zab::harness::{Harness, Queries};
 
