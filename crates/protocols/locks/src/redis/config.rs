@@ -2,8 +2,6 @@
 
 use quorum_kernel::{After, BadChoice, Choice, Members, NodeId, Setting};
 
-use super::Deployment;
-
 /// How many Redis servers have to grant the lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scheme {
@@ -70,17 +68,17 @@ fn exactly(ticks: u32) -> After {
 }
 
 impl Config {
-    /// The correct cluster for the chosen size and settings.
-    pub fn correct<K: Deployment>(choice: &Choice) -> Result<Self, BadChoice> {
+    /// The correct cluster of a scheme that has these settings.
+    pub(super) fn of(scheme: Scheme, settings: &[Setting], choice: &Choice) -> Result<Self, BadChoice> {
         let ttl = TTL.of(&choice.options)?;
         // With a margin as long as the time to live, no client could ever get the lock.
         let margin = Setting { max: ttl - 1, default: MARGIN.default.min(ttl / 2), ..MARGIN }.of(&choice.options)?;
         let on = |id: &str| {
-            let setting = K::SETTINGS.iter().find(|setting| setting.id == id);
+            let setting = settings.iter().find(|setting| setting.id == id);
             setting.map_or(Ok(false), |setting| Ok(setting.of(&choice.options)? == 1))
         };
         Ok(Self {
-            scheme: K::SCHEME,
+            scheme,
             members: Members { servers: choice.servers, clients: choice.clients },
             ttl,
             margin,

@@ -122,7 +122,7 @@ mod view;
 
 use core::{fmt::Debug, hash::Hash, marker::PhantomData, ops::RangeInclusive};
 
-use quorum_kernel::{Effects, Input, Members, Mutant, NodeId, Protocol, SearchPlan, Setting};
+use quorum_kernel::{BadChoice, Choice, Effects, Input, Members, Mutant, NodeId, Protocol, SearchPlan, Setting};
 
 pub use config::{Config, Scheme};
 pub use message::{Message, Note, Offset, Outcome, Pass, Reply, Request, Set, Snapshot, Timer};
@@ -209,6 +209,13 @@ impl Deployment for Majority {
     const MUTANTS: &'static [Mutant<Config>] = mutants::MAJORITY;
     const SEARCH: SearchPlan = searches::REDLOCK_WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: SearchPlan = searches::REDLOCK_OUTSIDE_FAULT_MODEL;
+}
+
+impl Config {
+    /// The correct cluster for the chosen size and settings.
+    pub fn correct<K: Deployment>(choice: &Choice) -> Result<Self, BadChoice> {
+        Self::of(K::SCHEME, K::SETTINGS, choice)
+    }
 }
 
 impl<K: Deployment> Protocol for Lock<K> {
