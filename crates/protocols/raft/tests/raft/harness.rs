@@ -67,7 +67,7 @@ impl Format for RaftFormat {
         output
     }
 
-    /// `elect n1` stands for `fire n1 election` and `settle`. Its transcript starts after the timer.
+    /// `elect n1` is short for `fire n1 election` and `settle`. Its transcript starts after the timer.
     fn shorthand(cluster: &mut Harness, words: &[&str]) -> Option<Result<String>> {
         let ["elect", node] = words else { return None };
         Some(cluster.command(&format!("fire {node} election")).and_then(|_| cluster.command("settle")))
