@@ -131,6 +131,10 @@ fn a_challenge_has_the_score_but_not_the_solution() {
     }
 }
 
+/// Whether nothing hides the middle of any fix. Their order is random.
+const FIXES_IN_VIEW: &str = "all('[data-answer]').every(fix => (({ x, y, width, height }) =>
+    fix.contains(document.elementFromPoint(x + width / 2, y + height / 2)))(fix.getBoundingClientRect()))";
+
 #[test]
 fn wrong_fixes_fall_and_the_right_one_holds() {
     for (name, screen, input) in
@@ -150,6 +154,7 @@ fn wrong_fixes_fall_and_the_right_one_holds() {
             page.click(".steps [data-go-step=fix-the-shop]");
             page.full_speed();
             page.read("[data-fix]", "Your own attack");
+            page.until("all fixes to be in view", FIXES_IN_VIEW, Value::Null);
             input(page, "[data-answer=wait-longer]");
             page.read("[data-fix=fell-to-attack]", "your attack still works");
             page.see("[data-stake=wallet].broken");

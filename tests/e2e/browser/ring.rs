@@ -265,10 +265,13 @@ fn the_rings_buttons_remove_and_add_servers_until_the_goal_is_reached() {
         let done = ["nobody-is-asked", "one-more", "monotone", "the-circle", "leave", "one-more-again"];
         page.open_step("modulo-vs-ring", &done, "one-less");
         page.full_speed();
-        page.click("[data-request=n3]");
-        page.read(".goal", "n4 has 7 keys");
-        page.click("[data-request=n3]");
-        page.read(".goal", "servers: 4");
+        for (button, goal) in [("Add n3", "n4 has 7 keys"), ("Remove n3", "servers: 4")] {
+            page.click("[data-request=n3]");
+            // The goal changes before the change has settled.
+            page.read("[data-request=n3]", button);
+            page.see(".app[data-playing=false]");
+            page.read(".goal", goal);
+        }
         page.click("[data-request=n5]");
         page.see(".lesson[data-done=true]");
     });

@@ -78,9 +78,9 @@ impl Page {
         if pane == "Inspector" {
             toggle("details", true);
         }
-        // The stage's tab is also found by its icon, because tests in other languages need it.
+        // Two tabs are also found by their icons, because tests in other languages need them.
         let find_tab = "all('.tab-bar button').findIndex(tab => tab.checkVisibility()
-            && (tab.textContent.trim() === arg || arg === 'Stage' && tab.innerHTML.includes('#i-cluster')))";
+            && (tab.textContent.trim() === arg || tab.innerHTML.includes({ Stage: '#i-cluster', Code: '#i-client' }[arg])))";
         let Ok(index) = usize::try_from(self.value(find_tab, pane).as_i64().unwrap_or(-1)) else { return };
         let tab = format!(".tab-bar button:nth-child({})", index + 1);
         self.click(&tab);
