@@ -1,7 +1,7 @@
 //! `quorum`: everything the page can do, on the command line.
 //!
 //! Exit codes: 0 success; 1 a problem was found (a property is violated, a replay differs from its recording, a lesson's
-//! claim is false, a history isn't linearizable); 2 wrong usage or an unreadable file; 3 a search hit a limit.
+//! claim is false, a history isn't linearizable); 2 wrong usage or an unreadable file; 3 a search or a test hit a limit.
 
 mod any_protocol;
 mod consistency;
@@ -20,6 +20,7 @@ mod report;
 mod run;
 mod sources;
 mod sweep;
+mod timed_judge;
 mod translation;
 mod why;
 
@@ -204,7 +205,7 @@ enum Outcome {
     Good,
     /// A problem was found and printed.
     Wrong,
-    /// A limit stopped the search before it found a problem.
+    /// A limit stopped the search or the tests before it found a problem.
     Stopped,
 }
 

@@ -1,15 +1,21 @@
 //! `quorum node test` and `quorum node attack`.
 
-use std::path::PathBuf;
+use std::{path::PathBuf, time::Duration};
 
 use anyhow::{Context, Result, anyhow};
 use indicatif::ProgressBar;
 use quorum_javascript::{Assignment, Failure, Judge, TestReport, TestStatus};
 use quorum_kernel::Contract;
-use quorum_lesson::Lesson;
+use quorum_lesson::{GRADING_MS_MAX, Lesson};
 use quorum_scene::i18n::say;
 
-use crate::{Outcome, sources};
+use crate::{
+    Outcome, sources,
+    timed_judge::{TimeLimit, TimedJudge},
+};
+
+/// The highest time limit, in seconds.
+const SECONDS_MAX: i64 = 24 * 60 * 60;
 
 #[derive(clap::Subcommand)]
 pub enum NodeCommand {
@@ -47,6 +53,10 @@ pub struct Target {
     /// Where to save the recording of a run that fails.
     #[arg(long, default_value = "violation.json")]
     out: PathBuf,
+    /// How long all tests together can take, as in the grader. An attack only stops after this long without progress.
+    #[arg(long, value_name = "SECONDS", default_value_t = GRADING_MS_MAX / 1_000)]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..=SECONDS_MAX))]
+    time_limit: u32,
 }
 
 fn parse_contract(name: &str) -> Result<Contract, String> {
@@ -72,17 +82,22 @@ impl Target {
 pub fn run(command: &NodeCommand) -> Result<Outcome> {
     let (NodeCommand::Test(target) | NodeCommand::Attack { target, .. }) = command;
     let (assignment, code) = (target.assignment()?, sources::text(&target.file)?);
-    let judge = match command {
-        NodeCommand::Test(_) => Judge::tests(&assignment, &code),
-        NodeCommand::Attack { seeds, from, .. } => {
-            Judge::attack(&assignment, &code, *from..from.saturating_add(*seeds))
-        }
+    let limit = Duration::from_secs(target.time_limit.into());
+    let judge = match *command {
+        NodeCommand::Test(_) => TimedJudge::start(TimeLimit::Total(limit), move || Judge::tests(&assignment, &code)),
+        NodeCommand::Attack { seeds, from, .. } => TimedJudge::start(TimeLimit::WithoutProgress(limit), move || {
+            Judge::attack(&assignment, &code, from..from.saturating_add(seeds))
+        }),
     };
     let mut judge = judge.map_err(|why| anyhow!(say(&why)))?;
     for index in 0..judge.report().tests.len() {
         let spinner = ProgressBar::new_spinner();
         while !judge.report().is_finished && judge.report().tests[index].status != TestStatus::Passed {
-            judge.advance();
+            if !judge.advance() {
+                spinner.finish_and_clear();
+                print_timeout(command, &judge.report().tests[index]);
+                return Ok(Outcome::Stopped);
+            }
             spinner.set_message(describe(&judge.report().tests[index]));
         }
         spinner.finish_and_clear();
@@ -102,6 +117,16 @@ fn describe(test: &TestReport) -> String {
     };
     let progress = test.progress.as_ref().map(|progress| format!(" ({})", say(progress))).unwrap_or_default();
     format!("{status:<8} {:<16} {}{progress}", test.id, say(&test.title))
+}
+
+fn print_timeout(command: &NodeCommand, test: &TestReport) {
+    let (what, Target { file, time_limit, .. }) = match command {
+        NodeCommand::Test(target) => ("the tests didn’t finish", target),
+        NodeCommand::Attack { target, .. } => ("the attack made no progress", target),
+    };
+    println!("{:<8} {:<16} {}\n", "TOO SLOW", test.id, say(&test.title));
+    println!("{}: {what} within the time limit of {time_limit} s.", file.display());
+    println!("Look for long loops and for data that keeps growing, or allow more seconds with --time-limit.");
 }
 
 fn print(failure: &Failure, Target { file, out, .. }: &Target) -> Result<()> {
