@@ -6,12 +6,12 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 use quorum_kernel::Text;
-use quorum_lesson::{HAND_IN_BYTES_MAX, HandIn, Lesson, edition_folder};
+use quorum_lesson::{HAND_IN_BYTES_MAX, HandIn, Lesson};
 use quorum_scene::{Gradebook, GradedFile, edition_of, editions_of, link, most_common_lesson};
 
-use crate::{Outcome, sources};
+use crate::{Outcome, lesson_source::LessonSource, sources};
 
 /// Each file's hand-in as JSON, or why it can't be read.
 type HandIns = BTreeMap<String, Result<String, Text>>;
@@ -20,7 +20,7 @@ type HandIns = BTreeMap<String, Result<String, Text>>;
 pub struct Grade {
     /// The folder with the students' files. Its subfolders are read too.
     folder: PathBuf,
-    /// The lesson's folder or file [default: the lesson in ./lessons that most submissions are for].
+    /// The lesson's folder, file or ID [default: the lesson that most submissions are for].
     #[arg(long)]
     lesson: Option<PathBuf>,
     /// The folder for grades.csv, and for each student's results.json.
@@ -33,9 +33,15 @@ pub struct Grade {
 
 pub fn grade(Grade { folder, lesson, out, gradescope }: Grade) -> Result<Outcome> {
     let mut hand_ins = HandIns::new();
-    let skipped: Vec<PathBuf> = lesson.iter().chain([&out]).flat_map(|path| path.canonicalize()).collect();
+    let lesson = lesson.as_deref().map(LessonSource::find).transpose()?;
+    let skipped = lesson.iter().filter_map(LessonSource::path).chain([&*out]);
+    let skipped: Vec<PathBuf> = skipped.flat_map(Path::canonicalize).collect();
     read_folder(&folder, "", &skipped, &mut hand_ins).with_context(|| format!("{} can’t be read", folder.display()))?;
-    let editions = editions(&lesson.map_or_else(|| find_lesson(&hand_ins), Ok)?, &hand_ins)?;
+    let lesson = lesson.map_or_else(|| find_lesson(&hand_ins), Ok)?;
+    let editions = editions(&lesson, &hand_ins)?;
+    if lesson.path().is_none() {
+        println!("Grading with the built-in lesson “{}”. For your own copy, give --lesson its path.", editions[0].0.id);
+    }
     let mut graded = vec![Vec::new(); editions.len()];
     for (file, hand_in) in hand_ins {
         let is_own = |(lesson, _): &(Lesson, String)| {
@@ -68,18 +74,17 @@ pub fn grade(Grade { folder, lesson, out, gradescope }: Grade) -> Result<Outcome
 }
 
 /// The editions of a lesson that the hand-ins need, each with its JSON. The most common comes first, and there's at least one.
-fn editions(path: &Path, hand_ins: &HandIns) -> Result<Vec<(Lesson, String)>> {
-    let read = |path: &Path| -> Result<(Lesson, String)> {
-        let json = sources::bundle(path)?.json;
+fn editions(source: &LessonSource, hand_ins: &HandIns) -> Result<Vec<(Lesson, String)>> {
+    let read = |source: &LessonSource| -> Result<(Lesson, String)> {
+        let json = source.bundle()?.json;
         Ok((Lesson::parse(&json)?, json))
     };
-    let current = read(path)?;
+    let current = read(source)?;
     let mut editions = Vec::new();
     for edition in editions_of(&current.0.id, hand_ins.values().flatten()) {
-        let earlier = path.join("..").join(edition_folder(&current.0.id, edition));
         if edition == current.0.edition() {
             editions.push(current.clone());
-        } else if earlier.is_dir() {
+        } else if let Some(earlier) = source.edition(&current.0.id, edition) {
             editions.push(read(&earlier)?);
         }
     }
@@ -98,14 +103,13 @@ fn print(book: &Gradebook<'_>, graded: &GradedFile) {
     }
 }
 
-fn find_lesson(hand_ins: &HandIns) -> Result<PathBuf> {
+fn find_lesson(hand_ins: &HandIns) -> Result<LessonSource> {
     let id = most_common_lesson(hand_ins.values().flatten()).context("the folder has no valid submission")?;
-    let path = Path::new("lessons").join(&id);
-    ensure!(
-        path.is_dir(),
-        "the submissions are for “{id}”, which isn’t in ./lessons. Add --lesson with its folder or file"
-    );
-    Ok(path)
+    LessonSource::with_id(&id).with_context(|| {
+        format!(
+            "the submissions are for “{id}”, which isn’t built in or in ./lessons. Add --lesson with its folder or file"
+        )
+    })
 }
 
 /// Reads all files but hidden ones. Doesn't follow symbolic links, which could lead out of the folder.

@@ -10,7 +10,7 @@ use quorum_kernel::Text;
 use quorum_lesson::{Curriculum, Glossary, Lesson, LessonFault, Requires, Unit, edition_folder, is_id, student_copy};
 use quorum_scene::i18n::{english, entries, say};
 
-use crate::{Outcome, sources};
+use crate::{Outcome, lesson_source::LessonSource, sources};
 
 const GLOSSARY: &str = include_str!("../../../../lessons/glossary/en.json");
 /// The files of a new lesson. The guide offers the same ones for download.
@@ -33,7 +33,7 @@ pub fn new(folder: &Path) -> Result<Outcome> {
 
 /// Prints a lesson as a single file.
 pub fn pack(path: &Path, for_students: bool) -> Result<Outcome> {
-    let bundle = sources::bundle(path)?;
+    let bundle = LessonSource::find(path)?.bundle()?;
     Lesson::parse(&bundle.json)?;
     let file = bundle.single_file();
     // With the text inside, the file can be over the size limit.
@@ -44,8 +44,8 @@ pub fn pack(path: &Path, for_students: bool) -> Result<Outcome> {
 
 /// Checks one lesson, or all lessons in a folder and their `index.json`.
 pub fn check(path: &Path) -> Result<Outcome> {
-    let is_lesson = path.is_file() || path.join("lesson.json").is_file();
-    let lesson_index = if is_lesson { None } else { Some(LessonIndex::read(path)?) };
+    let is_index = !path.join("lesson.json").is_file() && path.join("index.json").is_file();
+    let lesson_index = is_index.then(|| LessonIndex::read(path)).transpose()?;
     let folders = lesson_index.as_ref().map_or_else(|| vec![path.to_owned()], |index| index.folders.clone());
     let mut count = 0;
     let mut report = |file: &Path, problems: &[String]| {
@@ -152,7 +152,8 @@ fn broken_index(fault: &LessonFault) -> anyhow::Error {
 /// The problems of a lesson, as `FILE: PLACE: PROBLEM`. If all lessons are checked, the lessons that this one requires
 /// have to come before it.
 fn problems(path: &Path, lesson_index: Option<&LessonIndex>) -> Result<Vec<String>> {
-    let bundle = sources::bundle(path)?;
+    let source = LessonSource::find(path)?;
+    let (bundle, path) = (source.bundle()?, source.path().unwrap_or(path));
     let mut problems = Vec::new();
     if let Ok(Lesson { id, earlier_editions, .. }) = Lesson::parse_outline(&bundle.json) {
         for (edition, steps) in (1..).zip(&earlier_editions).filter(|_| lesson_index.is_some()) {
@@ -167,7 +168,7 @@ fn problems(path: &Path, lesson_index: Option<&LessonIndex>) -> Result<Vec<Strin
                 ));
             }
         }
-        if path.is_dir() && !path.canonicalize()?.ends_with(&id) {
+        if path.join("lesson.json").is_file() && !path.canonicalize()?.ends_with(&id) {
             problems.push(format!("id: “{id}” doesn’t match the folder’s name"));
         }
         let misplaced = lesson_index.into_iter().flat_map(|index| index.curriculum.misplaced(&id, &index.requires));

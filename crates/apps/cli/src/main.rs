@@ -10,6 +10,7 @@ mod explore;
 mod grade;
 mod history_file;
 mod lesson;
+mod lesson_source;
 mod linearizable;
 mod node;
 mod predicates;
@@ -18,6 +19,7 @@ mod record;
 mod replay;
 mod report;
 mod run;
+mod scenario;
 mod sources;
 mod sweep;
 mod timed_judge;
@@ -181,13 +183,13 @@ enum LessonCommand {
     },
     /// Play every step of a lesson, or of all lessons in a folder, and report what doesn't work.
     Check {
-        /// A lesson's folder or file, or a folder of lessons.
+        /// A lesson's folder, file or ID, or a folder of lessons.
         #[arg(default_value = "lessons")]
         path: PathBuf,
     },
     /// Print a lesson as one JSON file with its text inside.
     Pack {
-        /// The lesson's folder.
+        /// The lesson's folder or ID.
         path: PathBuf,
         /// Leave out the solutions.
         #[arg(long)]

@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, time::Duration};
 
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Context, Result, anyhow, ensure};
 use indicatif::ProgressBar;
 use quorum_javascript::{Assignment, Failure, Judge, TestReport, TestStatus};
 use quorum_kernel::Contract;
@@ -10,7 +10,9 @@ use quorum_lesson::{GRADING_MS_MAX, Lesson};
 use quorum_scene::i18n::say;
 
 use crate::{
-    Outcome, sources,
+    Outcome,
+    lesson_source::LessonSource,
+    sources,
     timed_judge::{TimeLimit, TimedJudge},
 };
 
@@ -44,7 +46,7 @@ pub struct Target {
     /// The number of servers [default: 3 for consensus and election, otherwise 1].
     #[arg(long)]
     servers: Option<u8>,
-    /// Take the contract, the servers and the tests from this lesson's folder or file.
+    /// Take the contract, the servers and the tests from this lesson: a folder, a file, or an ID such as lab-raft.
     #[arg(long, conflicts_with_all = ["contract", "servers"])]
     lesson: Option<PathBuf>,
     /// The ID of the lesson's step [default: its first `write` step].
@@ -70,12 +72,15 @@ impl Target {
             let usual = if matches!(contract, Contract::Consensus | Contract::Election) { 3 } else { 1 };
             return Ok(Assignment { contract, servers: self.servers.unwrap_or(usual), tests: None, budget: None });
         };
-        let lesson = Lesson::parse(&sources::bundle(path)?.json)?;
-        let mut steps =
-            (0..lesson.steps.len()).filter(|index| self.step.as_ref().is_none_or(|id| id == lesson.steps[*index].id()));
-        steps
-            .find_map(|index| quorum_javascript::assignment(&lesson, index))
-            .context("the lesson has no such `write` step")
+        let lesson = Lesson::parse(&LessonSource::find(path)?.bundle()?.json)?;
+        let steps = || {
+            let all = lesson.steps.iter().enumerate();
+            all.filter_map(|(index, step)| Some((step.id(), quorum_javascript::assignment(&lesson, index)?)))
+        };
+        let ids: Vec<&str> = steps().map(|(id, _)| id).collect();
+        ensure!(!ids.is_empty(), "the lesson has no `write` step. Choose a lab, such as lab-lock");
+        let step = steps().find(|(id, _)| self.step.as_ref().is_none_or(|wanted| wanted == id));
+        Ok(step.with_context(|| format!("the lesson has no such `write` step. Choose from {}", ids.join(", ")))?.1)
     }
 }
 

@@ -7,7 +7,7 @@ use quorum_kernel::LabProtocol;
 use quorum_protocols::{IDS, Visitor, visit};
 use quorum_sim::{History, LabeledAction, Recording, Scenario};
 
-use crate::{Outcome, run::parse_span, sources};
+use crate::{Outcome, run::parse_span};
 
 /// A manual action and its time. The label is only parsed once the protocol is known.
 #[derive(Clone, Debug)]
@@ -47,7 +47,7 @@ impl Visitor for Record {
 
 /// Runs a scenario with manual actions, and saves the recording.
 pub fn record(name: &str, seed: Option<u64>, until: u64, acts: Vec<TimedAction>, out: &Path) -> Result<Outcome> {
-    let mut scenario = sources::scenario(name)?;
+    let mut scenario = crate::scenario::find(name)?;
     scenario.seed = seed.unwrap_or(scenario.seed);
     let id = scenario.protocol.clone();
     let unknown = || anyhow!("there’s no protocol `{id}`. Available protocols: {}", IDS.join(", "));

@@ -5,7 +5,7 @@ use quorum_kernel::LabProtocol;
 use quorum_protocols::{IDS, Visitor, visit};
 use quorum_sim::{History, Scenario};
 
-use crate::{Outcome, report::Report, sources};
+use crate::{Outcome, report::Report};
 
 /// Parses a span of virtual time, such as `5s`, `300ms` or `700us`. Returns microseconds.
 pub fn parse_span(text: &str) -> Result<u64, String> {
@@ -42,7 +42,7 @@ impl Visitor for RunTo {
 }
 
 pub fn run(name: &str, seed: Option<u64>, mutant: Option<String>, until: u64, json: bool) -> Result<Outcome> {
-    let mut scenario = sources::scenario(name)?;
+    let mut scenario = crate::scenario::find(name)?;
     scenario.seed = seed.unwrap_or(scenario.seed);
     scenario.mutant = mutant.or(scenario.mutant);
     let id = scenario.protocol.clone();

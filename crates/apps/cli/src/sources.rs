@@ -1,50 +1,12 @@
 //! Reads and writes the files that the commands name.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::{Context, Result, bail};
-use quorum_kernel::LabProtocol;
-use quorum_lesson::{Bundle, Lesson};
-use quorum_protocols::{IDS, Visitor, visit};
-use quorum_sim::Scenario;
+use quorum_lesson::Bundle;
 
 /// The maximum size of a file, in bytes.
 const BYTES_MAX: u64 = 16 * 1024 * 1024;
-
-/// The seed of a protocol's default cluster, if none is given.
-const SEED: u64 = 42;
-
-struct DefaultScenario;
-
-impl Visitor for DefaultScenario {
-    type Output = Scenario;
-
-    fn visit<P: LabProtocol>(self) -> Scenario {
-        Scenario::of::<P>(SEED)
-    }
-}
-
-/// Returns a scenario by name: the default cluster of a protocol, the scenario of a lesson, or a scenario file.
-pub fn scenario(name: &str) -> Result<Scenario> {
-    if let Some(scenario) = visit(name, DefaultScenario) {
-        return Ok(scenario);
-    }
-    let lesson = Path::new("lessons").join(name).join("lesson.json");
-    if !name.contains(['/', '\\', '.']) && lesson.is_file() {
-        return Ok(self::lesson(&lesson)?.scenario);
-    }
-    let path = PathBuf::from(name);
-    if !path.is_file() {
-        bail!("`{name}` isn’t a protocol ({}), a lesson in ./lessons, or a file", IDS.join(", "));
-    }
-    serde_json::from_str(&text(&path)?).with_context(|| format!("{name} isn’t a valid scenario"))
-}
-
-/// Reads a lesson's `lesson.json`.
-pub fn lesson(path: &Path) -> Result<Lesson> {
-    let json = text(path)?;
-    Lesson::parse(&json).with_context(|| path.display().to_string())
-}
 
 /// Reads a text file, unless it's too large.
 pub fn text(path: &Path) -> Result<String> {

@@ -1,0 +1,34 @@
+//! Lists the files of the site's lessons and their earlier editions, for `src/lesson_source.rs`.
+
+use std::{
+    env, fs, io,
+    path::{Path, PathBuf},
+};
+
+fn main() -> io::Result<()> {
+    let lessons = Path::new("../../../lessons");
+    println!("cargo::rerun-if-changed={}", lessons.display());
+    let mut folders = entries(lessons)?;
+    for edition in entries(&lessons.join("editions"))?.iter().filter(|edition| edition.is_dir()) {
+        folders.extend(entries(edition)?);
+    }
+    let mut table = String::new();
+    for folder in folders.iter().filter(|folder| folder.join("lesson.json").is_file()) {
+        let name = folder.strip_prefix(lessons).expect("it's in that folder").to_string_lossy().replace('\\', "/");
+        table += &format!("({name:?}, &[");
+        for file in entries(folder)? {
+            if file.extension().is_some_and(|end| end == "json" || end == "md" || end == "js") {
+                let (name, path) = (file.file_name().unwrap_or_default(), format!("/{}", file.display()));
+                table += &format!("({name:?}, include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), {path:?}))),");
+            }
+        }
+        table += "]),\n";
+    }
+    fs::write(Path::new(&env::var_os("OUT_DIR").expect("cargo sets it")).join("lessons.rs"), format!("&[{table}]"))
+}
+
+fn entries(folder: &Path) -> io::Result<Vec<PathBuf>> {
+    let mut paths = fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
+    paths.sort();
+    Ok(paths)
+}

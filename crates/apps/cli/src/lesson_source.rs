@@ -1,0 +1,76 @@
+//! Finds the lesson that a command names: on the disk, or among those that are built into the program.
+
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result};
+use quorum_lesson::{Bundle, edition_folder, is_id};
+
+use crate::sources;
+
+/// The name and the content of each file in a lesson's folder.
+type Files = &'static [(&'static str, &'static str)];
+
+/// The site's lessons, each with its folder below `lessons/`.
+static BUILT_IN: &[(&str, Files)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+
+pub enum LessonSource {
+    /// A lesson's folder, or a lesson in a single file.
+    Path(PathBuf),
+    BuiltIn(Files),
+}
+
+impl LessonSource {
+    /// Takes a path or an ID. A lesson at that path comes first.
+    pub fn find(name: &Path) -> Result<Self> {
+        let is_lesson = if name.is_dir() { name.join("lesson.json").exists() } else { name.exists() };
+        match name.to_str().filter(|id| !is_lesson && is_id(id)) {
+            None => Ok(Self::Path(name.to_owned())),
+            Some(id) => Self::with_id(id).with_context(|| {
+                format!(
+                    "{id} can’t be read, because it isn’t a lesson’s folder, file or ID. The built-in lessons are {}",
+                    built_in_ids()
+                )
+            }),
+        }
+    }
+
+    /// The lesson in `./lessons`, or else the built-in one.
+    pub fn with_id(id: &str) -> Option<Self> {
+        let folder = is_id(id).then(|| Path::new("lessons").join(id))?;
+        if folder.join("lesson.json").is_file() { Some(Self::Path(folder)) } else { Self::built_in(id) }
+    }
+
+    fn built_in(folder: &str) -> Option<Self> {
+        BUILT_IN.iter().find(|(name, _)| *name == folder).map(|(_, files)| Self::BuiltIn(files))
+    }
+
+    /// An earlier edition of this lesson, from the same place.
+    pub fn edition(&self, id: &str, edition: usize) -> Option<Self> {
+        let folder = edition_folder(id, edition);
+        match self {
+            Self::Path(path) => Some(path.join("..").join(folder)).filter(|path| path.is_dir()).map(Self::Path),
+            Self::BuiltIn(_) => Self::built_in(&folder),
+        }
+    }
+
+    pub fn path(&self) -> Option<&Path> {
+        if let Self::Path(path) = self { Some(path) } else { None }
+    }
+
+    pub fn bundle(&self) -> Result<Bundle> {
+        let files = match self {
+            Self::Path(path) => return sources::bundle(path),
+            Self::BuiltIn(files) => files,
+        };
+        let read = |name: &str| files.iter().find(|(file, _)| *file == name).map(|(_, text)| (*text).to_owned());
+        let mut bundle = Bundle::new(read("lesson.json").expect("only such folders are built in"));
+        bundle.attach(read);
+        files.iter().for_each(|(name, text)| bundle.add_text(name, text));
+        Ok(bundle)
+    }
+}
+
+/// The built-in lessons' IDs, with commas between them.
+pub fn built_in_ids() -> String {
+    BUILT_IN.iter().map(|(folder, _)| *folder).filter(|folder| is_id(folder)).collect::<Vec<_>>().join(", ")
+}

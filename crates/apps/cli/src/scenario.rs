@@ -1,0 +1,41 @@
+//! Finds the scenario that a command names.
+
+use std::path::Path;
+
+use anyhow::{Context, Result, ensure};
+use quorum_kernel::LabProtocol;
+use quorum_lesson::Lesson;
+use quorum_protocols::{IDS, Visitor, visit};
+use quorum_sim::Scenario;
+
+use crate::{
+    lesson_source::{LessonSource, built_in_ids},
+    sources,
+};
+
+/// The seed of a protocol's default cluster, if none is given.
+const SEED: u64 = 42;
+
+struct DefaultScenario;
+
+impl Visitor for DefaultScenario {
+    type Output = Scenario;
+
+    fn visit<P: LabProtocol>(self) -> Scenario {
+        Scenario::of::<P>(SEED)
+    }
+}
+
+/// Returns a scenario by name: the default cluster of a protocol, the scenario of a lesson, or a scenario file.
+pub fn find(name: &str) -> Result<Scenario> {
+    if let Some(scenario) = visit(name, DefaultScenario) {
+        return Ok(scenario);
+    }
+    let path = Path::new(name);
+    if let Some(lesson) = LessonSource::with_id(name).filter(|lesson| lesson.path().is_some() || !path.is_file()) {
+        let file = || lesson.path().unwrap_or(path).join("lesson.json").display().to_string();
+        return Ok(Lesson::parse(&lesson.bundle()?.json).with_context(file)?.scenario);
+    }
+    ensure!(path.is_file(), "`{name}` isn’t a protocol ({}), a lesson ({}), or a file", IDS.join(", "), built_in_ids());
+    serde_json::from_str(&sources::text(path)?).with_context(|| format!("{name} isn’t a valid scenario"))
+}

@@ -1,0 +1,60 @@
+//! Commands find the site's lessons by their IDs, in any folder.
+
+use std::{fs, path::Path};
+
+use assert_cmd::Command;
+
+const LESSONS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../lessons");
+
+fn quorum(folder: impl AsRef<Path>, args: &str, code: i32) -> String {
+    let mut command = Command::cargo_bin("quorum").expect("built with the tests");
+    let output = command.current_dir(folder).args(args.split(' ')).assert().code(code).get_output().clone();
+    String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned()
+}
+
+#[test]
+fn a_built_in_lesson_is_the_same_as_its_folder() {
+    let empty = tempfile::tempdir().expect("a folder");
+    for command in ["lesson pack lab-raft", "lesson pack quorums", "lesson check raft-election"] {
+        assert_eq!(quorum(&empty, command, 0), quorum(LESSONS, command, 0), "{command}");
+    }
+    assert!(quorum(&empty, "run raft-election --until 700ms", 0).contains("leads term 1"));
+}
+
+#[test]
+fn a_lab_is_found_by_its_id_and_wrong_names_list_the_right_ones() {
+    let folder = tempfile::tempdir().expect("a folder");
+    // A student's own folder can have the lab's name.
+    fs::create_dir(folder.path().join("lab-raft")).expect("created");
+    fs::write(folder.path().join("my.js"), "export default class {}").expect("written");
+    let test = |args: &str, code| quorum(&folder, &format!("node test my.js --lesson {args}"), code);
+    assert!(test("lab-raft --step log", 1).contains("stale-server"));
+    assert!(test("lab-raft --step logs", 2).contains("Choose from election, log"));
+    assert!(test("lab-rafts", 2).contains("lab-paxos, lab-raft, "));
+    assert!(test("quorums", 2).contains("Choose a lab"));
+}
+
+#[test]
+fn a_lesson_on_the_disk_comes_first() {
+    for path in ["lab-raft", "lessons/lab-raft"] {
+        let folder = tempfile::tempdir().expect("a folder");
+        quorum(&folder, &format!("lesson new {path}"), 0);
+        assert!(quorum(&folder, "lesson pack lab-raft", 0).contains("bring-it-back"), "{path}");
+    }
+}
+
+#[test]
+fn the_grader_has_every_edition_and_ignores_a_students_copy() {
+    let folder = tempfile::tempdir().expect("a folder");
+    quorum(&folder, "lesson new what-can-go-wrong", 0);
+    for edition in [1, 2] {
+        let json = format!(
+            r#"{{"hand-in": 1, "lesson": "what-can-go-wrong", "edition": {edition}, "name": "A", "steps": {{}}}}"#
+        );
+        fs::write(folder.path().join(format!("{edition}.json")), json).expect("written");
+    }
+    let printed = quorum(&folder, "lesson grade .", 0);
+    for expected in ["the built-in lesson", "1.json: A, 0 of", "2.json: A, 0 of"] {
+        assert!(printed.contains(expected), "{printed}");
+    }
+}
