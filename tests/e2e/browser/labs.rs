@@ -103,6 +103,23 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
 }
 
 #[test]
+fn the_grades_page_gives_partial_credit() {
+    let code = SOLUTION.replace("this.disk", "this.memory");
+    let hand_in = json!({ "hand-in": 1, "lesson": "lab-lock", "name": "Ada", "steps": { "lock": { "code": code } } });
+    visit("lab-partial-credit", LAPTOP.still(), |page| {
+        let mut lab: Value = serde_json::from_str(&page.site_file("lessons/lab-lock/lesson.json")).expect("JSON");
+        let step = &mut lab["steps"][0]["write"];
+        (step["tests"], step["partial-credit"]) = (json!(["several-clients", "restart"]), json!({ "restart": 3 }));
+        page.host_gives("lessons/lab-lock/lesson.json", &lab.to_string());
+        page.go("#/grade");
+        page.see(".grades");
+        page.drop_text("ada.json", &hand_in.to_string());
+        page.read("[data-file='ada.json']", "partly solved (0.25)");
+        page.read("[data-file='ada.json']", "Failed tests: restart.");
+    });
+}
+
+#[test]
 fn the_page_and_the_command_line_find_the_same_run() {
     let (root, code) =
         (empty_folder("lab-digest"), SOLUTION.replace("op.id > (lastId[client] ?? 0)", "op.id !== lastId[client]"));

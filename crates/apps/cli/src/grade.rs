@@ -61,7 +61,7 @@ pub fn grade(Grade { folder, lesson, out, gradescope }: Grade) -> Result<Outcome
     let files = books.iter().flat_map(|book| book.files.iter().map(move |graded| (book, graded)));
     if gradescope {
         let nothing = GradedFile { file: String::new(), grade: Err(Text::new("hand-in-none")) };
-        let best = files.max_by_key(|(_, graded)| (graded.points(), graded.grade.is_ok()));
+        let best = files.max_by_key(|(_, graded)| (graded.hundredths(), graded.grade.is_ok()));
         let (book, graded) = best.unwrap_or((&books[0], &nothing));
         sources::write(&out.join("results.json"), &book.gradescope(graded))?;
     } else {
@@ -95,7 +95,7 @@ fn print(book: &Gradebook<'_>, graded: &GradedFile) {
     let result = graded
         .grade
         .as_ref()
-        .map_or("not graded".to_owned(), |grade| format!("{}, {} of {}", grade.name, graded.points(), book.points()));
+        .map_or("not graded".to_owned(), |grade| format!("{}, {} of {}", grade.name, graded.score(), book.points()));
     let notes = book.notes(graded).into_iter().map(|note| format!("    {note}"));
     for line in [format!("{}: {result}", graded.file)].into_iter().chain(notes) {
         // Part of this text comes from students.

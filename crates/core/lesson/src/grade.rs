@@ -43,12 +43,30 @@ pub enum StepGrade {
     Done,
     /// The hand-in has nothing for this step.
     Missing,
+    /// The step gives partial credit, and the code fails some of its tests.
+    PartlySolved {
+        /// The share of the point in hundredths, rounded down.
+        hundredths: u8,
+        /// The IDs of the tests that fail.
+        failed: Vec<String>,
+        /// Why the first of them fails.
+        why: Text,
+    },
 }
 
 impl StepGrade {
     /// Whether the step was solved, done or answered correctly.
     pub fn is_passed(&self) -> bool {
         matches!(self, Self::Solved | Self::RightAnswer | Self::Done)
+    }
+
+    /// The share of a point that this result earns, in hundredths.
+    pub fn hundredths(&self) -> usize {
+        match self {
+            Self::Solved => 100,
+            Self::PartlySolved { hundredths, .. } => usize::from(*hundredths),
+            _ => 0,
+        }
     }
 }
 

@@ -1,8 +1,8 @@
 //! The grades of a class, as a table, as CSV, and for Gradescope. The page and the command line share it.
 
-use quorum_kernel::{CompactSort, Text};
+use quorum_kernel::{Arg, CompactSort, Text};
 use quorum_lesson_core::{Grade, HandIn, Lesson, Step, StepGrade};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::i18n::say;
 
@@ -16,9 +16,19 @@ pub struct GradedFile {
 }
 
 impl GradedFile {
-    /// The number of steps that a replayed run solves.
+    /// The number of steps that a replayed run solves. It leaves out partial credit.
     pub fn points(&self) -> usize {
         self.grade.as_ref().map_or(0, |grade| grade.count(&StepGrade::Solved))
+    }
+
+    /// The points with partial credit, in hundredths.
+    pub fn hundredths(&self) -> usize {
+        self.grade.iter().flat_map(|grade| &grade.steps).map(StepGrade::hundredths).sum()
+    }
+
+    /// The points with partial credit, as the table shows them: `2` or `1.75`.
+    pub fn score(&self) -> String {
+        decimal(self.hundredths())
     }
 }
 
@@ -77,7 +87,7 @@ impl Gradebook<'_> {
             return cells.into_iter().chain(self.lesson.steps.iter().map(|_| String::new())).collect();
         };
         let answers = grade.count(&StepGrade::RightAnswer).to_string();
-        let cells = [grade.name.clone(), file, graded.points().to_string(), answers, grade.hints.join(" "), notes];
+        let cells = [grade.name.clone(), file, graded.score(), answers, grade.hints.join(" "), notes];
         cells.into_iter().chain(grade.steps.iter().map(result)).collect()
     }
 
@@ -105,7 +115,7 @@ impl Gradebook<'_> {
         let test = |(step, grade): (&Step, &StepGrade)| {
             json!({
                 "name": title(step),
-                "score": u8::from(*grade == StepGrade::Solved),
+                "score": number(grade.hundredths()),
                 "max_score": u8::from(step.is_graded()),
                 "status": if grade.is_passed() { "passed" } else { "failed" },
                 "output": reason(grade).unwrap_or_else(|| result(grade)),
@@ -116,7 +126,7 @@ impl Gradebook<'_> {
             Err(why) => (say(why), Vec::new()),
         };
         let results = json!({
-            "score": graded.points(), "output": output, "tests": tests,
+            "score": number(graded.hundredths()), "output": output, "tests": tests,
             "output_format": "text", "test_output_format": "text",
         });
         format!("{results:#}\n")
@@ -131,6 +141,7 @@ fn title(step: &Step) -> String {
 fn result(grade: &StepGrade) -> String {
     say(&match grade {
         StepGrade::Solved => Text::new("grades-solved"),
+        StepGrade::PartlySolved { .. } => Text::new("grades-partly-solved").with("share", decimal(grade.hundredths())),
         StepGrade::NotSolved(_) => Text::new("grades-not-solved"),
         StepGrade::NoReplay(_) => Text::new("grades-no-replay"),
         StepGrade::RightAnswer => Text::new("grades-right"),
@@ -142,7 +153,26 @@ fn result(grade: &StepGrade) -> String {
 }
 
 fn reason(grade: &StepGrade) -> Option<String> {
-    if let StepGrade::NotSolved(why) | StepGrade::NoReplay(why) = grade { Some(say(why)) } else { None }
+    match grade {
+        StepGrade::NotSolved(why) | StepGrade::NoReplay(why) => Some(say(why)),
+        StepGrade::PartlySolved { failed, why, .. } => {
+            let tests: Arg = failed.iter().map(String::as_str).collect();
+            Some(say(&Text::new("grades-failed-tests").with("tests", tests).with("why", why.clone())))
+        }
+        _ => None,
+    }
+}
+
+fn decimal(hundredths: usize) -> String {
+    match (hundredths / 100, hundredths % 100) {
+        (whole, 0) => whole.to_string(),
+        (whole, rest) => format!("{whole}.{rest:02}"),
+    }
+}
+
+/// Whole points stay integers in JSON.
+fn number(hundredths: usize) -> Value {
+    if hundredths.is_multiple_of(100) { json!(hundredths / 100) } else { json!(hundredths as f64 / 100.0) }
 }
 
 /// Quotes a cell. An apostrophe keeps spreadsheets from running a student's text as a formula.

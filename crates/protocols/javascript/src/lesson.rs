@@ -1,10 +1,13 @@
 //! Checks and grades lessons with `write` steps. `quorum-lesson-core` does everything that doesn't need to run code.
 
+mod partial_credit;
+
 use quorum_checker::search_job;
 use quorum_kernel::{Budget, Text, text};
 use quorum_lesson_core::{AnyProtocol, Grade, HandIn, Lesson, LessonFault, StepGrade, StepTask, WrongSolution};
 
-use crate::{Assignment, Failure, JavaScript, Judge};
+use crate::{Assignment, JavaScript, Judge};
+use partial_credit::{PartialCredit, explain};
 
 /// What the step with this index asks for. `None` if it isn't a `write` step.
 pub fn assignment(lesson: &Lesson, index: usize) -> Option<Assignment> {
@@ -35,14 +38,7 @@ fn check_step(lesson: &Lesson, index: usize) -> Result<(), LessonFault> {
         return Ok(());
     };
     let fault = |name: &str, problem| LessonFault::new(format!("{}.{name}", lesson.place_of(index)), problem);
-    let file = |field: &str, name: Option<&String>| {
-        let name = name.ok_or_else(|| fault(field, text!("node-check-required", field)))?;
-        lesson
-            .files
-            .get(name)
-            .map(|lines| lines.join("\n"))
-            .ok_or_else(|| fault(field, text!("node-check-no-file", name)))
-    };
+    let file = |field: &str, name: Option<&String>| file(lesson, field, name).map_err(|why| fault(field, why));
     let judge = |code: &str| Judge::tests(&assignment, code).map_err(|why| fault("tests", why));
     let tests = judge("")?.report().tests.clone();
     if let Some(id) = test_hints.iter().flatten().find(|id| tests.iter().all(|test| test.id != **id)) {
@@ -52,8 +48,14 @@ fn check_step(lesson: &Lesson, index: usize) -> Result<(), LessonFault> {
         StepTask::Write { solution, .. } => solution.as_ref(),
         _ => None,
     });
-    if judge(&file("starter", starter.as_ref().or(earlier_solution))?)?.finish().failure.is_none() {
+    let starter = file("starter", starter.as_ref().or(earlier_solution))?;
+    if judge(&starter)?.finish().failure.is_none() {
         return Err(fault("starter", text!("node-check-starter")));
+    }
+    if let Some(weights) = lesson.steps[index].partial_credit() {
+        PartialCredit::new(&assignment, weights)
+            .and_then(|credit| credit.check(&starter))
+            .map_err(|why| fault("partial-credit", why))?;
     }
     let solution = file("solution", solution.as_ref())?;
     if let Some(failure) = judge(&solution)?.finish().failure {
@@ -71,11 +73,14 @@ fn check_step(lesson: &Lesson, index: usize) -> Result<(), LessonFault> {
     Ok(())
 }
 
-fn explain(Failure { test, why, .. }: Failure) -> Text {
-    text!("node-fails", test, why)
+/// The code in the file that a step's field names.
+fn file(lesson: &Lesson, field: &str, name: Option<&String>) -> Result<String, Text> {
+    let name = name.ok_or_else(|| text!("node-check-required", field))?;
+    lesson.files.get(name).map(|lines| lines.join("\n")).ok_or_else(|| text!("node-check-no-file", name))
 }
 
-/// Grades a hand-in by testing its code. The lesson has to come from the instructor.
+/// Grades a hand-in by testing its code. The lesson has to come from the instructor. For partial credit, its files
+/// have to be attached.
 ///
 /// # Errors
 /// If either can't be read, or if the hand-in is for another lesson.
@@ -85,9 +90,13 @@ pub fn grade(lesson: &str, hand_in: &str) -> Result<Grade, Text> {
         .map_err(LessonFault::into_problem)?;
     for (index, (step, result)) in lesson.steps.iter().zip(&mut grade.steps).enumerate() {
         let Some(assignment) = assignment(&lesson, index) else { continue };
-        *result = match hand_in.steps.get(step.id()).and_then(|work| work.code.as_ref()) {
-            None => StepGrade::Missing,
-            Some(code) => {
+        *result = match (hand_in.steps.get(step.id()).and_then(|work| work.code.as_ref()), &step.ask) {
+            (None, _) => StepGrade::Missing,
+            (Some(code), StepTask::Write { partial_credit: Some(weights), starter, .. }) => {
+                let starter = starter.as_ref().map(|name| file(&lesson, "starter", Some(name))).transpose()?;
+                PartialCredit::new(&assignment, weights)?.grade(code, starter.as_deref())?
+            }
+            (Some(code), _) => {
                 let failure = Judge::tests(&assignment, code)?.finish().failure;
                 failure.map_or(StepGrade::Solved, |failure| StepGrade::NotSolved(explain(failure)))
             }

@@ -11,7 +11,7 @@ use crate::{
     components::{Crumb, FilePicker, Header, when_loaded},
     hooks::{LessonFiles, LessonOrigin, OpenedFiles, use_task, use_title, use_translation},
     t,
-    teach::{Tools, download_button},
+    teach::{Tools, download_button, with_code},
 };
 
 #[derive(Properties, PartialEq)]
@@ -67,15 +67,20 @@ async fn grade_all(opened: OpenedFiles, language: Language) -> Result<Rc<Vec<(Le
             books.push((lesson, Vec::new()));
         }
     }
+    let mut jsons = Vec::new();
+    for (LessonFiles { lesson, bundle, .. }, _) in &books {
+        // Partial credit depends on the starting code.
+        let needs_code = lesson.steps.iter().any(|step| step.partial_credit().is_some());
+        jsons.push(if needs_code { with_code(bundle).await } else { bundle.json.clone() });
+    }
     for (file, hand_in) in opened.hand_ins.iter().cloned() {
         let edition = hand_in.as_ref().ok().and_then(|json| edition_of(&id, json));
-        let own = books.iter().position(|(lesson, _)| Some(lesson.lesson.edition()) == edition);
-        let (lesson, files) = &mut books[own.unwrap_or(0)];
+        let own = books.iter().position(|(lesson, _)| Some(lesson.lesson.edition()) == edition).unwrap_or(0);
         let grade = match hand_in {
-            Ok(hand_in) => tools.ask(&ToolRequest::Grade { lesson: lesson.bundle.json.clone(), hand_in }).await,
+            Ok(hand_in) => tools.ask(&ToolRequest::Grade { lesson: jsons[own].clone(), hand_in }).await,
             Err(why) => Err(why),
         };
-        files.push(GradedFile { file, grade });
+        books[own].1.push(GradedFile { file, grade });
     }
     Ok(Rc::new(books))
 }
@@ -123,7 +128,7 @@ fn row(book: &Gradebook<'_>, graded: &GradedFile) -> Html {
     let first_step = cells.len() - book.lesson.steps.len();
     let class = |column: usize| match graded.grade.as_ref().ok()?.steps.get(column.checked_sub(first_step)?)? {
         StepGrade::Solved => Some("solved"),
-        StepGrade::NotSolved(_) => Some("not-solved"),
+        StepGrade::NotSolved(_) | StepGrade::PartlySolved { .. } => Some("not-solved"),
         StepGrade::NoReplay(_) => Some("no-replay"),
         _ => None,
     };

@@ -68,7 +68,7 @@ async fn check_steps(json: String) -> Result<Vec<Text>, Text> {
 }
 
 /// The lesson's JSON with its JavaScript files. A lesson on this site doesn't load them until they're needed.
-async fn with_code(bundle: &Bundle) -> String {
+pub async fn with_code(bundle: &Bundle) -> String {
     let (mut bundle, mut files) = (bundle.clone(), Vec::new());
     if let Some(lesson) = Lesson::parse(&bundle.json).ok().filter(|lesson| lesson.files.is_empty()) {
         for name in lesson.file_names() {

@@ -6,7 +6,7 @@ mod dialog;
 mod tools;
 
 pub use capture::CaptureDialog;
-pub use check::CheckDialog;
+pub use check::{CheckDialog, with_code};
 pub use dialog::{TeachDialog, guide_href};
 pub use tools::Tools;
 

@@ -22,6 +22,8 @@ const DEPTH_MAX: usize = 16;
 /// The maximum number of values in a condition. Conditions can be checked after every event, so they have to stay
 /// small.
 const VALUES_MAX: usize = 200;
+/// The maximum weight of a test in `partial-credit`.
+const WEIGHT_MAX: u32 = 100;
 
 pub(super) type CheckResult = Result<(), LessonFault>;
 
@@ -152,7 +154,14 @@ impl StepTask {
                 let problem = Text::new("json-no-answer").with("answer", quoted(right));
                 Err(fault(&at("right"), problem.with("answers", answers.iter().map(String::as_str).collect::<Arg>())))
             }
-            StepTask::Write { starter, solution, .. } => {
+            StepTask::Write { starter, solution, partial_credit, .. } => {
+                for (id, weight) in partial_credit.iter().flatten() {
+                    check_id(&at("partial-credit"), id)?;
+                    if *weight > WEIGHT_MAX {
+                        let problem = out_of_range(0, WEIGHT_MAX as usize, *weight as usize);
+                        return Err(fault(&at(&format!("partial-credit.{id}")), problem));
+                    }
+                }
                 // The names become paths and addresses.
                 let is_valid = |name: &&String| name.strip_suffix(".js").is_some_and(is_id);
                 match starter.iter().chain(solution).find(|name| !is_valid(name)) {

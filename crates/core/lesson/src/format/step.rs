@@ -223,6 +223,9 @@ steps! {
         tests: Option<Vec<String>>,
         /// The IDs of the tests that have a hint below `#### Hint (id)`. It appears if that test is the first to fail.
         test_hints: Option<Vec<String>>,
+        /// Gives a share of the point for each test that passes. Lists weights from 0 to 100 by test ID: `{"restart": 3}`.
+        /// The default weight is 1. If left out, the point needs all tests.
+        partial_credit: Option<BTreeMap<String, u32>>,
         /// The faults that Attack's search can use: `{"crashes": 1, "fires": 2}`. If left out, the contract decides.
         budget: Option<BTreeMap<Fault, u8>>,
         /// The file with code that passes the tests. Only a copy for students can leave it out.
@@ -365,6 +368,11 @@ impl Step {
     /// Whether the step earns a point, because the grader can verify the learner's run or code.
     pub fn is_graded(&self) -> bool {
         self.is_replayed() || matches!(self.ask, StepTask::Write { .. })
+    }
+
+    /// The weights that the step lists for its tests. `None` if it gives no partial credit.
+    pub fn partial_credit(&self) -> Option<&BTreeMap<String, u32>> {
+        if let StepTask::Write { partial_credit, .. } = &self.ask { partial_credit.as_ref() } else { None }
     }
 
     /// The step's moves or its solution, with the name of the field.
