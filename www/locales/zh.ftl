@@ -417,6 +417,11 @@ call-time = 从请求到回复的耗时
 # Progress, stored on this device
 progress-damaged = 无法读取你在这一课的学习进度，只能从头开始。原因：{ $why }。旧数据仍留在浏览器的存储中。
 progress-not-kept = 浏览器不允许本页面存储数据，或存储空间已满。你可以继续学习，但关闭标签页后进度会丢失。
+progress-export = 导出进度
+progress-import = 导入进度…
+progress-file-added = 文件中的进度和代码已添加到这个浏览器。
+progress-file-versions = 文件中的进度和代码已添加。有的实验现在保存了你的多个代码版本。要查看它们，请在该实验中点击“更多”，再选择“切换到你的另一个版本”。
+progress-file-not-stored = 浏览器不允许本页面存储数据，或存储空间已满，所以部分进度没有导入。请保留这个文件。
 start-over = 从头开始
 start-over-title = 从头开始学习“{ $title }”？
 start-over-words = 这会删除这一课的进度、尚未提交的作业，以及当前运行和它的所有分支，且无法撤销。
@@ -1348,6 +1353,10 @@ kept-too-many = 保存的数据中步骤太多：共 { $steps } 个，上限是 
 kept-no-id = “{ $id }”不是有效的步骤 ID
 kept-format = 保存的数据格式是 { $format }，但当前版本的 Quorum Lab 最高只能读取格式 { $known }
 kept-numbers = 保存的数据有误。记录显示：共 { $of } 步，已完成 { $done } 步，当前步骤为 { $step }（从 0 开始编号）
+progress-file-damaged = 这个进度文件已损坏，或者来自更新版本的网站。没有导入任何内容。请重新导出进度。
+progress-file-too-much = 没有导入任何内容，因为导入后某一课的作业会过大，或某个实验的其他代码版本会超过 { $max } 个。请在另一个浏览器中打开这个文件。
+progress-switch-code = 切换到你的另一个版本
+progress-code-switched = 这是你的代码的另一个版本。继续切换就能回到刚才的版本。
 
 # Errors in a language file.
 words-long = 文件太长：共 { $bytes } 字节，上限是 { $max }。请精简文件内容

@@ -43,6 +43,30 @@ class Step {
   store(code) {
     try { return localStorage.setItem(this.key, code), true; } catch { return false; }
   }
+
+  /** @returns {string[]} The other versions of the code, which came from progress files (`progress_file.rs`). */
+  versions() {
+    try {
+      return JSON.parse(localStorage.getItem(`${this.key}.versions`)).filter(/** @param {unknown} code */ code => typeof code === "string");
+    } catch { return []; }
+  }
+
+  /**
+   * Stores the next version as the step's code, and keeps the current code as the last version.
+   * @param {string} current
+   * @returns {string | undefined} The next version, unless it couldn't be stored.
+   */
+  switchVersion(current) {
+    const [next = current, ...rest] = this.versions();
+    const keep = /** @param {string[]} all */ all => localStorage.setItem(`${this.key}.versions`, JSON.stringify(all));
+    try {
+      // In this order, a full storage can't lose a version.
+      keep([next, ...rest, current]);
+      localStorage.setItem(this.key, next);
+      keep([...new Set([...rest, current])].filter(code => code !== next));
+      return next;
+    } catch { return undefined; }
+  }
 }
 
 class Workshop {
@@ -71,6 +95,7 @@ class Workshop {
       menu: element("div", { class: "menu", popover: "" },
         item("save-code", "workshop-save", () => page.saveText(`${step.lesson.id}.js`, this.#editor.code)),
         item("open-code", "workshop-open", () => picker.click()),
+        step.versions().length > 0 && item("switch-code", "progress-switch-code", () => this.#switchVersion()),
         item("reset-code", "workshop-reset", () => this.#load(step.startingCode(), code => this.#replace(code))),
         step.task.solution && item("show-solution", "workshop-solution", () =>
           this.#load(step.file(step.task.solution), code => this.#showOther(code, "workshop-viewing-solution")))),
@@ -171,6 +196,13 @@ class Workshop {
   #replace(code) {
     this.#editor.replace(code);
     if (this.#step.stored() === this.#editor.code) this.#notify("workshop-replaced");
+  }
+
+  #switchVersion() {
+    this.#editor.showOwn();
+    const code = this.#step.switchVersion(this.#editor.code);
+    if (code !== undefined) this.#editor.replace(code);
+    this.#notify(code === undefined ? "workshop-not-saved" : "progress-code-switched");
   }
 
   #showOther(code, notice) {

@@ -103,6 +103,40 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
 }
 
 #[test]
+fn exported_progress_brings_back_code_and_keeps_newer_code() {
+    let folder = empty_folder("lab-export");
+    let file = folder.join("quorum-progress.json");
+    visit("lab-export", LAPTOP.still(), |page| {
+        open_lab(page);
+        write(page, "// exported");
+        page.go("#/");
+        page.download_into(&folder);
+        page.click("[data-action=export-progress]");
+        let json = page.downloaded(&file);
+
+        page.value("localStorage.clear()", Value::Null);
+        page.drop_text("cut.json", &json[..json.len() - 2]);
+        page.read("[data-refused=true]", "Nothing was imported");
+        page.pick(".progress-file input", &[&file]);
+        page.read("[data-imported]", "added to this browser");
+        page.click("[data-imported] button");
+        page.go("#/lesson/lab-lock");
+        wait_for_code(page, "// exported");
+
+        write(page, "// newer");
+        page.drop_paths(&[&file]);
+        page.read("[data-imported]", "several versions");
+        page.click("[data-imported] button");
+        page.go("#/lesson/lab-lock");
+        wait_for_code(page, "// newer");
+        for code in ["// exported", "// newer"] {
+            choose(page, "switch-code");
+            wait_for_code(page, code);
+        }
+    });
+}
+
+#[test]
 fn the_grades_page_gives_partial_credit() {
     let code = SOLUTION.replace("this.disk", "this.memory");
     let hand_in = json!({ "hand-in": 1, "lesson": "lab-lock", "name": "Ada", "steps": { "lock": { "code": code } } });

@@ -5,7 +5,7 @@ use quorum_scene_core::{Problem, Text};
 use yew::{Callback, ContextProvider, Html, component, html, use_callback};
 
 use crate::{
-    components::{drop_veil, toast, toast_with},
+    components::{drop_veil, success_toast, toast, toast_with},
     hooks::{CurrentLanguage, Files, LanguageAction, OpenFiles, Outcome, choose, use_files, use_languages},
     pages::{GlossaryPage, GradesPage, HomePage, LessonPage, MissingPage, PackedPage, SandboxPage, SharedPage},
     query::Query,
@@ -47,7 +47,7 @@ fn page(route: &Route, query: &Query, files: &Files) -> Html {
     let key = format!("{}{} {}", route.href(), query.suffix(), opened.count);
     let run = opened.run_at(route);
     match route {
-        Route::Home => html! { <HomePage /> },
+        Route::Home => html! { <HomePage key={opened.count} /> },
         Route::Sandbox(protocol) => html! { <SandboxPage {key} protocol={protocol.clone()} {run} /> },
         Route::Lesson(id) => html! { <LessonPage {key} id={id.clone()} files={opened.lesson(id).cloned()} {run} /> },
         Route::Glossary(term) => html! { <GlossaryPage term={term.clone()} /> },
@@ -66,7 +66,7 @@ fn page(route: &Route, query: &Query, files: &Files) -> Html {
 /// Says whether the last files could be opened. While files are dragged over the page, says that they can be dropped.
 fn file_messages(files: &Files) -> Html {
     let (opened, problem) = match &*files.outcome {
-        None | Some(Outcome::Checking(_)) => (String::new(), None),
+        None | Some(Outcome::Checking(_) | Outcome::Imported(_)) => (String::new(), None),
         Some(Outcome::Unconfirmed(file, _)) => {
             (String::new(), Some(Problem { text: Text::new("grades-confirm").with("file", file.as_str()) }))
         }
@@ -93,6 +93,7 @@ fn file_messages(files: &Files) -> Html {
             if let Some(Outcome::Checking(bundle)) = &*files.outcome { <CheckDialog bundle={bundle.clone()} on_close={dismiss.clone()} /> }
             <p class="sr" role="status">{ opened }</p>
             <div class="page-toast" data-refused={problem.is_some().to_string()}>{ toast_with(problem.as_ref(), button, &dismiss) }</div>
+            if let Some(Outcome::Imported(text)) = &*files.outcome { <div class="page-toast" data-imported="">{ success_toast(text, &dismiss) }</div> }
             if files.dragging { { drop_veil() } }
         </>
     }

@@ -424,6 +424,11 @@ call-time = time from request to reply
 # Progress, stored on this device
 progress-damaged = Your saved progress in this lesson can’t be read, because { $why }. You’ll start from the beginning, but the old data stays in your browser’s storage.
 progress-not-kept = Your progress can’t be saved, because your browser’s storage is blocked or full. You can continue, but your progress will be lost when you close this tab.
+progress-export = Export progress
+progress-import = Import progress…
+progress-file-added = The file’s progress and code were added to this browser.
+progress-file-versions = The file’s progress and code were added. A lab now has several versions of your code. To see them, choose “More” in that lab, and then “Switch to your other version”.
+progress-file-not-stored = Some of your progress couldn’t be imported, because your browser’s storage is blocked or full. Keep the file.
 start-over = Start over
 start-over-title = Start “{ $title }” over?
 start-over-words = This deletes your progress in this lesson, any work that you haven’t handed in, and the current run with all its branches. You can’t undo this.

@@ -11,6 +11,9 @@ pub struct FilePickerProps {
     /// Called when files were chosen.
     #[prop_or_default]
     pub on_pick: Callback<()>,
+    /// Replaces the button's usual text.
+    #[prop_or_default]
+    pub label: Option<String>,
 }
 
 #[component]
@@ -27,7 +30,7 @@ pub fn FilePicker(props: &FilePickerProps) -> Html {
         }
     };
     html! {
-        <label class="btn">{ draw_icon("open") }{ t!("open-file") }
+        <label class="btn">{ draw_icon("open") }{ props.label.clone().unwrap_or_else(|| t!("open-file")) }
             <input class="sr" type="file" name="recording" multiple=true accept=".json,.md,.js,.txt,.html" {onchange} />
         </label>
     }

@@ -50,5 +50,5 @@ pub use seed::draw_seed;
 pub use share::Share;
 pub use single_click::on_single_click;
 pub use timeline::TimelineView;
-pub use toast::{departed, drop_veil, replaced_toast, toast, toast_with};
+pub use toast::{departed, drop_veil, replaced_toast, success_toast, toast, toast_with};
 pub use transport::{Details, Transport};

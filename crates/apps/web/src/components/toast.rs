@@ -31,6 +31,18 @@ pub fn toast_with(problem: Option<&Problem>, button: Html, on_dismiss: &Callback
     }
 }
 
+/// Says that something has worked.
+pub fn success_toast(text: &Text, on_dismiss: &Callback<()>) -> Html {
+    html! {
+        <div class="toast-place" role="alert">
+            <div class="toast">
+                <p>{ say(text) }</p>
+                <button class="icon-btn" aria-label={t!("dismiss")} onclick={on_dismiss.reform(|_| ())}>{ draw_icon("close") }</button>
+            </div>
+        </div>
+    }
+}
+
 /// Offers to go back to the run that a new cluster has replaced.
 pub fn replaced_toast(on_undo: &Callback<()>, on_dismiss: &Callback<()>) -> Html {
     html! {

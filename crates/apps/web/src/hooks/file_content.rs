@@ -1,9 +1,9 @@
-//! Finds out what dropped or picked files are: hand-ins, a lesson or a recording.
+//! Finds out what dropped or picked files are: hand-ins, a lesson, a recording or a learner's progress.
 
 use std::rc::Rc;
 
 use quorum_kernel::Text;
-use quorum_lesson_core::{Bundle, HandIn};
+use quorum_lesson_core::{Bundle, HandIn, ProgressFile};
 use quorum_scene_core::{Command, LessonSource, RECORDING_BYTES_MAX, recorded_lesson};
 
 use super::{LessonFiles, LessonOrigin, unpack};
@@ -24,6 +24,7 @@ pub enum FileContent {
     },
     Lesson(LessonFiles),
     HandIns(Vec<HandInFile>),
+    Progress(ProgressFile),
 }
 
 /// Why files can't be opened. If they're a lesson, it can still be checked.
@@ -38,6 +39,12 @@ impl From<Text> for Refusal {
 /// Returns the path of the main file, and the content. A separate engine opens the content first, so that a broken file
 /// doesn't close the current run.
 pub async fn read_content(files: &[GivenFile], is_grading: bool) -> Result<(String, FileContent), Refusal> {
+    if let [GivenFile { path, text: Some(text) }] = files
+        && !is_grading
+        && ProgressFile::is_in(text)
+    {
+        return Ok((path.clone(), FileContent::Progress(ProgressFile::parse(text)?)));
+    }
     let lesson = files.iter().find(|file| name_of(file) == "lesson.json").or(files.iter().find(|file| is_lesson(file)));
     // If there's any hand-in, all files are. Otherwise, a student could hand in an easier lesson to be graded with.
     let has_hand_in = files.iter().any(|file| file.text.as_deref().is_some_and(HandIn::is_in));

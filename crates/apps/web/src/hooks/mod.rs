@@ -30,8 +30,8 @@ pub use lesson_files::{LessonFiles, LessonOrigin, Loaded, fetch_curriculum, use_
 pub use opened::{Files, OpenFiles, OpenedFiles, Outcome, use_files};
 pub use packing::{pack, unpack};
 pub use progress::{
-    DeletedProgress, EarlierProgress, earlier_progress, forget_progress, is_first_warning, load_progress,
-    restore_progress, save_progress, stored_name, use_storage_changes,
+    DeletedProgress, EarlierProgress, earlier_progress, export_progress, forget_progress, is_first_warning,
+    load_progress, restore_progress, save_progress, stored_name, use_storage_changes,
 };
 pub use search::{SearchHandle, SearchState, use_search};
 pub use session::{Session, use_inspected_node, use_session};

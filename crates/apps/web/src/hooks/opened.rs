@@ -1,5 +1,5 @@
-//! Opens runs, lessons and hand-ins from files, which can be dropped anywhere or chosen in a file picker. If a file
-//! can't be opened, the page says why and the current run stays open.
+//! Opens runs, lessons, hand-ins and progress from files, which can be dropped anywhere or chosen in a file picker. If a
+//! file can't be opened, the page says why and the current run stays open.
 
 use std::rc::Rc;
 
@@ -14,6 +14,7 @@ use yew::{Callback, UseStateHandle, hook, use_callback, use_effect_with, use_mut
 use super::{
     LessonFiles,
     file_content::{FILE_MAX, FileContent, HandInFile, Refusal, read_content},
+    progress::import_progress,
 };
 use crate::{
     browser::{GivenFile, Source, has_files, read_files},
@@ -68,6 +69,7 @@ impl OpenedFiles {
                 files.into_iter().for_each(|file| self.add_hand_in(file));
                 Route::Grades(None)
             }
+            FileContent::Progress(_) => Route::Home,
         };
         (self, route)
     }
@@ -86,6 +88,8 @@ impl OpenedFiles {
 pub enum Outcome {
     /// They're open. This is the path of the main file.
     Opened(String),
+    /// A file's progress was added. This is the message for the learner.
+    Imported(Text),
     /// They couldn't be opened, for this reason. If they're a lesson, it can still be checked.
     Refused(Text, Option<Rc<Bundle>>),
     /// The reader asked for all problems in a lesson that couldn't be opened.
@@ -127,7 +131,13 @@ pub fn use_files(route: &Route) -> Files {
                 match read_content(&files, is_grading).await {
                     Ok((name, content)) => {
                         let needs_confirmation = is_grading && matches!(content, FileContent::Lesson(_));
-                        let (setter, done) = (outcome.setter(), Outcome::Opened(name.clone()));
+                        let done = match &content {
+                            FileContent::Progress(file) => {
+                                import_progress(file).map_or_else(|why| Outcome::Refused(why, None), Outcome::Imported)
+                            }
+                            _ => Outcome::Opened(name.clone()),
+                        };
+                        let setter = outcome.setter();
                         let open = Callback::from(move |()| {
                             let (next, route) = latest.take().with(content.clone());
                             latest.replace(next.clone());

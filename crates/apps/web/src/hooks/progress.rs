@@ -8,7 +8,7 @@ use std::cell::Cell;
 
 use gloo::{events::EventListener, utils::window};
 use quorum_kernel::Text;
-use quorum_lesson_core::{HandIn, SavedProgress};
+use quorum_lesson_core::{HandIn, ProgressFile, SavedProgress, StorageChange};
 use web_sys::Storage;
 use yew::{hook, use_effect_with, use_state_eq};
 
@@ -124,6 +124,28 @@ fn back_up(key: &str) -> Result<(), NotSaved> {
         }
     }
     Err(NotSaved)
+}
+
+/// The progress, work and code in all lessons.
+pub fn export_progress() -> ProgressFile {
+    let keys = storage().into_iter().flat_map(|storage| {
+        (0..storage.length().unwrap_or(0)).filter_map(move |index| storage.key(index).ok().flatten())
+    });
+    ProgressFile::new(keys.filter_map(|key| stored(&key).map(|text| (key, text))))
+}
+
+/// Adds a file's content to the storage. Returns the message for the learner.
+///
+/// # Errors
+/// If it doesn't fit. Nothing is lost if only a part of it was added.
+pub fn import_progress(file: &ProgressFile) -> Result<Text, Text> {
+    let changes = file.changes(stored)?;
+    for StorageChange { key, text, replaces_damaged } in &changes {
+        let copied = if *replaces_damaged { back_up(key) } else { Ok(()) };
+        copied.and_then(|()| put(key, text)).map_err(|NotSaved| Text::new("progress-file-not-stored"))?;
+    }
+    let has_versions = changes.iter().any(StorageChange::adds_version);
+    Ok(if has_versions { Text::new("progress-file-versions") } else { Text::new("progress-file-added") })
 }
 
 /// The keys and values of deleted entries.

@@ -9,8 +9,8 @@ use super::{
     map::{LessonMap, LessonStatus, Plan, draw_incidents, draw_path},
 };
 use crate::{
-    components::{Crumb, Header, Offline, draw_icon},
-    hooks::{Loaded, use_storage_changes, use_title},
+    components::{Crumb, FilePicker, Header, Offline, draw_icon},
+    hooks::{Loaded, export_progress, use_storage_changes, use_title},
     route::Route,
     t,
 };
@@ -69,8 +69,19 @@ pub fn HomePage() -> Html {
                     </div>
                 </section>
             </main>
-            <footer class="page-foot"><p>{ t!("foot") }</p><Offline /></footer>
+            <footer class="page-foot"><p>{ t!("foot") }</p>{ progress_buttons() }<Offline /></footer>
         </div>
+    }
+}
+
+/// The buttons that take a learner's progress to another browser.
+fn progress_buttons() -> Html {
+    let onclick = |_| crate::browser::save_text("quorum-progress.json", &export_progress().write());
+    html! {
+        <p class="progress-file">
+            <button class="btn" data-action="export-progress" {onclick}>{ draw_icon("download") }{ t!("progress-export") }</button>
+            <FilePicker label={t!("progress-import")} />
+        </p>
     }
 }
 

@@ -1,0 +1,195 @@
+//! A file that takes a learner's progress, work and code to another browser. Opening it only adds to what's there.
+
+use std::collections::BTreeMap;
+
+use quorum_kernel::Text;
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    format::is_id,
+    hand_in::{HAND_IN_BYTES_MAX, HandIn},
+    saved_progress::SavedProgress,
+};
+
+const FORMAT: u32 = 1;
+const ENTRIES_MAX: usize = 2_000;
+/// The maximum number of versions of a step's code, besides the one in the editor.
+const VERSIONS_MAX: usize = 20;
+/// Follows the key of a step's code. That entry is a JSON list of other versions, which `www/workshop` offers.
+const VERSIONS_SUFFIX: &str = ".versions";
+
+/// The entries of the browser's storage that hold a learner's work.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ProgressFile {
+    /// The version of the format. The field's name tells these files from others.
+    #[serde(rename = "quorum-progress")]
+    format: u32,
+    entries: BTreeMap<String, String>,
+}
+
+/// An entry to write to the browser's storage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StorageChange {
+    /// The entry's key.
+    pub key: String,
+    /// The entry's new content.
+    pub text: String,
+    /// Whether the stored entry can't be read, so that it has to be copied first.
+    pub replaces_damaged: bool,
+}
+
+impl StorageChange {
+    /// Whether it keeps code from the file next to other code for the same step.
+    pub fn adds_version(&self) -> bool {
+        matches!(Kind::of(&self.key), Some(Kind::Versions(_)))
+    }
+}
+
+enum Kind<'a> {
+    Progress,
+    Work,
+    Code,
+    /// Contains the key of the code.
+    Versions(&'a str),
+}
+
+impl<'a> Kind<'a> {
+    fn of(key: &'a str) -> Option<Self> {
+        let parts: Vec<&str> = key.split('.').take(6).collect();
+        let is_edition = |rest: &[&str]| rest.len() < 2 && rest.iter().all(|number| number.parse::<u8>().is_ok());
+        match parts[..] {
+            _ if !parts.iter().all(|part| is_id(part)) => None,
+            ["quorum", "progress", _, ref rest @ ..] if is_edition(rest) => Some(Self::Progress),
+            ["quorum", "work", _, ref rest @ ..] if is_edition(rest) => Some(Self::Work),
+            ["quorum", "code" | "other-code", _, _] => Some(Self::Code),
+            ["quorum", "code" | "other-code", _, _, _] => key.strip_suffix(VERSIONS_SUFFIX).map(Self::Versions),
+            _ => None,
+        }
+    }
+
+    fn accepts(&self, text: &str) -> bool {
+        match self {
+            Self::Progress => SavedProgress::parse(text, &[]).is_ok(),
+            Self::Work => HandIn::parse(text).is_ok(),
+            Self::Code => text.len() <= HAND_IN_BYTES_MAX,
+            Self::Versions(_) => versions(text).is_some_and(|all| all.iter().all(|code| Self::Code.accepts(code))),
+        }
+    }
+}
+
+fn is_valid(key: &str, text: &str) -> bool {
+    Kind::of(key).is_some_and(|kind| kind.accepts(text))
+}
+
+fn versions(text: &str) -> Option<Vec<String>> {
+    serde_json::from_str(text).ok().filter(|all: &Vec<String>| all.len() <= VERSIONS_MAX)
+}
+
+impl ProgressFile {
+    /// Takes the browser's entries. Leaves out settings, and entries that can't be read.
+    pub fn new(stored: impl IntoIterator<Item = (String, String)>) -> Self {
+        let mut entries = BTreeMap::new();
+        entries.extend(stored.into_iter().filter(|(key, text)| is_valid(key, text)));
+        Self { format: FORMAT, entries }
+    }
+
+    /// Whether a text is meant as such a file, even if it's damaged.
+    pub fn is_in(text: &str) -> bool {
+        text.contains("\"quorum-progress\":")
+    }
+
+    /// Reads a file. The caller limits its size.
+    ///
+    /// # Errors
+    /// If any part of it isn't valid.
+    pub fn parse(json: &str) -> Result<Self, Text> {
+        let is_whole = |file: &Self| {
+            file.format == FORMAT
+                && file.entries.len() <= ENTRIES_MAX
+                && file.entries.iter().all(|(key, text)| is_valid(key, text))
+        };
+        serde_json::from_str(json).ok().filter(is_whole).ok_or_else(|| Text::new("progress-file-damaged"))
+    }
+
+    /// Returns the JSON.
+    pub fn write(&self) -> String {
+        serde_json::to_string(self).unwrap_or_else(|bug| panic!("strings and a number are JSON: {bug}"))
+    }
+
+    /// The changes that add this file to the browser's storage. `stored` reads an entry.
+    ///
+    /// # Errors
+    /// If a step would have too many versions of its code, or a lesson too much work.
+    pub fn changes(&self, stored: impl Fn(&str) -> Option<String>) -> Result<Vec<StorageChange>, Text> {
+        let mut changed = BTreeMap::<String, String>::new();
+        // The order of the keys puts a step's code before its other versions.
+        for (key, new) in &self.entries {
+            let read = |key: &str| changed.get(key).cloned().or_else(|| stored(key));
+            let entries = match Kind::of(key) {
+                Some(Kind::Progress) => vec![(key.clone(), add_progress(read(key), new))],
+                Some(Kind::Work) => vec![(key.clone(), add_work(read(key), new))],
+                Some(Kind::Code) => add_code(key, vec![new.clone()], read),
+                Some(Kind::Versions(code_key)) => add_code(code_key, versions(new).unwrap_or_default(), read),
+                None => Vec::new(),
+            };
+            for (key, text) in entries.into_iter().filter(|(key, text)| stored(key).as_ref() != Some(text)) {
+                if !is_valid(&key, &text) {
+                    return Err(Text::new("progress-file-too-much").with("max", VERSIONS_MAX));
+                }
+                changed.insert(key, text);
+            }
+        }
+        let change = |(key, text): (String, String)| {
+            let replaces_damaged = stored(&key).is_some_and(|old| !is_valid(&key, &old));
+            StorageChange { key, text, replaces_damaged }
+        };
+        Ok(changed.into_iter().map(change).collect())
+    }
+}
+
+fn add_progress(own: Option<String>, new: &str) -> String {
+    let parse = |text: &str| SavedProgress::parse(text, &[]).ok();
+    let Some((mut progress, own)) = own.and_then(|own| Some((parse(&own)?, own))) else { return new.to_owned() };
+    // The first format only has numbers, which can't be merged without the lesson.
+    if progress.is_empty() {
+        return own;
+    }
+    let (open, done) = (progress.open.clone(), progress.done.clone());
+    let steps: Vec<&str> = done.iter().map(String::as_str).collect();
+    progress.add(SavedProgress { open, ..parse(new).unwrap_or_default() }, &steps);
+    progress.write()
+}
+
+/// A step's own work is only replaced if it's unfinished, and the file's is finished.
+fn add_work(own: Option<String>, new: &str) -> String {
+    let (Some(Ok(mut work)), Ok(other)) = (own.as_deref().map(HandIn::parse), HandIn::parse(new)) else {
+        return new.to_owned();
+    };
+    if work.name.is_empty() {
+        work.name = other.name;
+    }
+    for (id, step) in other.steps {
+        if work.steps.get(&id).is_none_or(|own| step.done && !own.done) {
+            work.add(&id, step);
+        }
+    }
+    work.write()
+}
+
+/// Code in the editor stays there. Code that differs from it becomes another version.
+fn add_code(key: &str, new: Vec<String>, read: impl Fn(&str) -> Option<String>) -> Vec<(String, String)> {
+    let Some(own) = read(key).or_else(|| new.first().cloned()) else { return Vec::new() };
+    let versions_key = format!("{key}{VERSIONS_SUFFIX}");
+    let mut others = read(&versions_key).and_then(|text| versions(&text)).unwrap_or_default();
+    let before = others.len();
+    for code in new {
+        if code != own && !others.contains(&code) {
+            others.push(code);
+        }
+    }
+    let list = (others.len() > before).then(|| (versions_key, serde_json::Value::from(others).to_string()));
+    [(key.to_owned(), own)].into_iter().chain(list).collect()
+}
+
+#[cfg(test)]
+mod tests;
