@@ -1,14 +1,16 @@
 //! Runs untrusted JavaScript in QuickJS, with limits on time and memory. Only strings go in and out.
 //!
-//! This is the only crate with unsafe code. It needs it for three things: an allocator with a limit, telling QuickJS where
-//! the stack is, and giving QuickJS a clock in WebAssembly.
+//! This is the only crate with unsafe code. It needs it for four things: an allocator with a limit, telling QuickJS where
+//! the stack is, asking for an object's class, and giving QuickJS a clock in WebAssembly.
 
 mod heap;
+mod host;
+mod json;
 
 use std::{cell::Cell, rc::Rc};
 
 use rquickjs::{
-    Coerced, Context, Ctx, Error, FromJs, Function, Module, Persistent, Runtime,
+    Coerced, Context, Ctx, Error, FromJs, Function, Module, Persistent, Runtime, Value,
     context::{EvalOptions, intrinsic},
     function::Rest,
     qjs,
@@ -75,7 +77,8 @@ pub struct Sandbox {
 
 impl Sandbox {
     /// Evaluates two scripts, and calls the value of `harness` with the value of `untrusted`. The result is the
-    /// sandbox's function. `module` is what `untrusted` was made from, and only its syntax is checked.
+    /// sandbox's function. `harness` also gets an object with the functions of `host.rs`.
+    /// `module` is what `untrusted` was made from, and only its syntax is checked.
     ///
     /// # Errors
     /// If any of this fails.
@@ -85,8 +88,9 @@ impl Sandbox {
             Module::declare(ctx.clone(), FILE, module)?;
             let mut options = EvalOptions::default();
             options.filename = Some(FILE.to_owned());
-            let untrusted: Function<'_> = ctx.eval_with_options(untrusted, options)?;
-            let function: Function<'_> = ctx.eval::<Function<'_>, _>(harness)?.call((untrusted,))?;
+            let untrusted: Value<'_> = ctx.eval_with_options(untrusted, options)?;
+            let function: Function<'_> =
+                ctx.eval::<Function<'_>, _>(harness)?.call((untrusted, host::functions(ctx)?))?;
             Ok(Persistent::save(ctx, function))
         })?;
         Ok(Self { function, interpreter })
@@ -113,6 +117,8 @@ struct Interpreter {
     context: Context,
     ticks_left: Rc<Cell<u32>>,
     is_heap_exhausted: Rc<Cell<bool>>,
+    /// The first exception that an `async` function has turned into a rejected promise.
+    rejection: Rc<Cell<Option<Failure>>>,
 }
 
 impl Interpreter {
@@ -126,7 +132,14 @@ impl Interpreter {
             ticks.set(ticks.get().saturating_sub(1));
             ticks.get() == 0
         })));
-        Ok(Self { context: Context::custom::<Builtins>(&runtime)?, ticks_left, is_heap_exhausted })
+        let rejection = Rc::new(Cell::new(None));
+        let first = rejection.clone();
+        runtime.set_host_promise_rejection_tracker(Some(Box::new(move |ctx, _, reason, _| {
+            // Describing the exception can run code that rejects another promise.
+            let earlier = first.replace(Some(Cause::Async.into()));
+            first.set(earlier.or_else(|| Some(describe_thrown(&ctx, reason))));
+        })));
+        Ok(Self { context: Context::custom::<Builtins>(&runtime)?, ticks_left, is_heap_exhausted, rejection })
     }
 
     fn run<T>(&self, ticks: u32, work: impl FnOnce(&Ctx<'_>) -> rquickjs::Result<T>) -> Result<T, Failure> {
@@ -134,9 +147,11 @@ impl Interpreter {
         // SAFETY: the runtime lives as long as the context, and belongs to this thread.
         unsafe { qjs::JS_UpdateStackTop(self.context.get_runtime_ptr()) };
         let result = self.context.with(|ctx| work(&ctx).map_err(|error| describe(&ctx, &error)));
+        let rejection = self.rejection.take();
         let cause = match () {
             () if self.is_heap_exhausted.get() => Cause::Memory,
             () if self.ticks_left.get() == 0 => Cause::Time,
+            () if let Some(failure) = rejection => return Err(failure),
             () if self.context.runtime().is_job_pending() => Cause::Async,
             () => return result,
         };
@@ -148,7 +163,10 @@ fn describe(ctx: &Ctx<'_>, error: &Error) -> Failure {
     if !error.is_exception() {
         return Cause::Exception(error.to_string()).into();
     }
-    let thrown = ctx.catch();
+    describe_thrown(ctx, ctx.catch())
+}
+
+fn describe_thrown<'js>(ctx: &Ctx<'js>, thrown: Value<'js>) -> Failure {
     let stack = thrown.as_exception().and_then(rquickjs::Exception::stack).unwrap_or_default();
     let line = stack.split(FILE).skip(1).find_map(|rest| rest.split([':', ')', '\n']).nth(1)?.parse().ok());
     let message = Coerced::<String>::from_js(ctx, thrown).map(|text| text.0).unwrap_or_default();
