@@ -100,7 +100,7 @@ pub fn name_of(kind: Kind) -> String {
     NAMES.lock().unwrap_or_else(PoisonError::into_inner).get(&kind).cloned().unwrap_or_default()
 }
 
-/// Whether a text can be the name of a kind or a timer. `harness.js` has the same rule.
+/// Whether a text can be the name of a kind or a timer. `harness/api.js` has the same rule.
 pub fn is_name(name: &str) -> bool {
     (1..=32).contains(&name.len()) && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-:.".contains(&byte))
 }

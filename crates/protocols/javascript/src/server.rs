@@ -1,8 +1,11 @@
 //! A learner's server. Each step calls a handler with the memory and the disk, and gets back the new memory and the effects.
 
 mod interpreter;
+mod locals;
 mod mistake;
+mod outline;
 mod source;
+mod tokens;
 
 use std::{collections::VecDeque, sync::Arc};
 

@@ -47,7 +47,7 @@ fn each_mistake_is_explained_at_its_line() {
         ("globalThis.count = 1;", "only this.memory and this.disk can change"),
         ("Object.getPrototypeOf([].values()).count = 1;", "only this.memory and this.disk can change"),
         ("this.count = 1;", "only this.memory and this.disk can change"),
-        ("$freeze.count = 1;", "only this.memory and this.disk can change"),
+        ("$watch.count = 1;", "only this.memory and this.disk can change"),
         ("for (const _ of Array(10)) this.reply(client, { data: 'x'.repeat(6e4) });", "512 KB"),
         ("Date.now();", "Date isn’t available"),
         ("setTimeout(() => {}, 1);", "Use this.setTimer()"),
@@ -101,13 +101,13 @@ fn a_broken_file_is_explained() {
     assert_fails(&class("async request() {}"), None, "can’t be async");
     assert_fails(&class("constructor() { this.memory = {}; }"), None, "Use start()");
     assert_fails(&class("memory = {};"), None, "Use start()");
-    assert_fails(&format!("\nlet count = 0;\n{}", class("")), Some(2), "top-level variable");
+    assert_fails(&format!("\nlet count = 0;\n{}", class("start() { count++; }")), Some(2), "top-level variable");
     assert_fails(
         &format!("const seen = {{}};\n{}", class("start() { seen.x = 1; }")),
         Some(3),
         "keep your state there",
     );
-    assert_fails(&class("#seen = [];"), Some(2), "private field");
+    assert_fails(&class("#seen = [];\nstart() { this.#seen = []; }"), Some(2), "private field");
     assert_fails(
         &format!("const seen = new Set();\n{}", class("start() { seen.add(1); }")),
         Some(3),
@@ -130,6 +130,33 @@ fn ordinary_javascript_works() {
         "const cycle = { text: 'x'.repeat(9e6) }; cycle.self = cycle;",
     ] {
         assert_eq!(failure(&(top.to_owned() + &with_statement(statement))).map(|it| say(&it.why)), None, "{statement}");
+    }
+}
+
+/// Each of these defines a counter, `next`, in a place that's hard to see. It either gets an error or starts at 0 every time.
+#[test]
+fn no_state_survives_a_handler() {
+    for top in [
+        "class A { n = 0; next = () => this.n++; } const { next } = new A();",
+        "const { next } = class A { static n = 0; static next() { return A.n++; } };",
+        "class A { static n = 0; static next() { return A.n++; } } const { next } = A; A = null;",
+        "const { next } = { __proto__: { box: [0] }, next() { return super.box[0]++; } };",
+        "const next = Function('let n = 0; return () => n++')();",
+        "const next = function (box) { return box[0]++; }.bind(null, [0]);",
+        "const all = new Set(), next = () => Set.prototype.add.call(all, {}).size - 1;",
+        "const next = ((n, f = () => n++) => f)(0);",
+        "let next; for (let n = 0; !next; ) next = () => n++;",
+        "let next; try { throw 0; } catch (n) { next = () => n++; }",
+        "let \\u006e = 0; const next = () => \\u006e++;",
+        "const a = {} / 1; let n = 0; const next = () => n++; 1 / 1;",
+        "class A { class\n static(n) { return () => n++; } } const next = new A().static(0);",
+        "class A extends function () { return Math; } { #n = 0; static next() { return (#n in Math ? Math : new A()).#n++; } }
+         const { next } = A;",
+        "let n = 0; const next = () => { const old = n++; for (let i = 0; i < 2e5; i++); n = old; return old; };",
+    ] {
+        let code = format!("{top}\n{}", with_statement("if (next() !== 0) throw 'it survived';"));
+        let why = failure(&code).map(|failure| say(&failure.why));
+        assert!(why.as_ref().is_none_or(|why| why.contains("wouldn’t keep its value")), "{top}\n{why:?}");
     }
 }
 

@@ -7,7 +7,7 @@ use quorum_quickjs::{Cause, Sandbox};
 
 use super::{
     mistake::{Problem, explain, printable},
-    source::as_function,
+    source::Source,
 };
 use crate::{
     Disk, JavaScript, Write,
@@ -22,6 +22,22 @@ pub(super) enum Handler {
     Message(NodeId, Json),
     Timer(Timer),
 }
+
+/// The JavaScript around a learner's code.
+const HARNESS: &str = concat!(
+    "((file, host) => { 'use strict';",
+    include_str!("harness/data.js"),
+    include_str!("harness/step.js"),
+    include_str!("harness/fields.js"),
+    include_str!("harness/disk.js"),
+    include_str!("harness/api.js"),
+    include_str!("harness/console.js"),
+    include_str!("harness/definition.js"),
+    include_str!("harness/diagnosis.js"),
+    include_str!("harness/handler.js"),
+    include_str!("harness/builtins.js"),
+    "return handle; })"
+);
 
 /// How many results are remembered. A search makes the same few calls in very many states.
 const RESULTS: usize = 1 << 13;
@@ -99,7 +115,7 @@ impl LoadedProgram {
         let is_fresh = self.sandbox.is_none();
         let sandbox = match self.sandbox.take() {
             Some(sandbox) => sandbox,
-            None => Sandbox::new(include_str!("harness.js"), &self.code, &as_function(&self.code)?).map_err(explain)?,
+            None => load(&self.code)?,
         };
         let (handler, first, second) = match &call.handler {
             Handler::Start => ("start", String::new(), ""),
@@ -114,14 +130,23 @@ impl LoadedProgram {
         let output = match sandbox.call(&arguments) {
             // The garbage of earlier calls must not count.
             Err(failure) if failure.cause == Cause::Memory && !is_fresh => return self.output(call),
-            result => result.map_err(explain)?,
+            result => result.map_err(|failure| explain(failure, &self.code))?,
         };
         self.sandbox = Some(sandbox);
         Ok(output)
     }
 }
 
-/// Reads the output of `harness.js`: four strings per effect, and then the memory. The harness has already checked all of
+/// Creates a sandbox for the code. Watching closures takes time, so that's only done in a file that isn't plain.
+fn load(code: &str) -> Result<Sandbox, Problem> {
+    let source = Source::new(code)?;
+    let create = |watches_closures| Sandbox::new(HARNESS, code, &source.script(watches_closures));
+    create(false)
+        .and_then(|sandbox| if sandbox.call(&[])? == ["plain"] { Ok(sandbox) } else { create(true) })
+        .map_err(|failure| explain(failure, code))
+}
+
+/// Reads the output of the harness: four strings per effect, and then the memory. The harness has already checked all of
 /// it, but a bug in QuickJS must not become a panic.
 fn read(call: &Call, output: &[String]) -> Option<Arc<Outcome>> {
     let (effects, [memory]) = output.as_chunks::<4>() else { return None };

@@ -4,11 +4,18 @@ use quorum_kernel::{NodeId, Text, text};
 use quorum_quickjs::{Cause, Failure};
 use serde::Serialize;
 
+use super::tokens::Tokens;
+
 /// What's wrong, and the line if it's known.
 pub type Problem = (Text, Option<u32>);
 
-/// The rules that `harness.js` enforces. Each has a text, `node-mistake-RULE`.
-pub const RULES: [&str; 19] = [
+/// The rules that the harness enforces. Each has a text, `node-mistake-RULE`.
+pub const RULES: [&str; 24] = [
+    "variable",
+    "closure",
+    "private",
+    "read-only",
+    "lost-class",
     "no-class",
     "constructor",
     "no-handler",
@@ -29,6 +36,9 @@ pub const RULES: [&str; 19] = [
     "unavailable",
     "async",
 ];
+
+/// How QuickJS's errors end when code changes a frozen object.
+const FROZEN: [&str; 4] = ["is not extensible", "is read-only", "could not delete property", "is not configurable"];
 
 /// The most characters of an error message that are shown.
 const MESSAGE_MAX: usize = 200;
@@ -54,25 +64,35 @@ impl Mistake {
     }
 }
 
-pub fn explain(Failure { cause, line }: Failure) -> Problem {
-    let text = match cause {
-        Cause::Time => text!("node-mistake-time"),
-        Cause::Memory => text!("node-mistake-memory"),
-        Cause::Recursion => text!("node-mistake-recursion"),
-        Cause::Async => text!("node-mistake-async"),
-        Cause::Exception(message) => exception(printable(&message)),
+pub fn explain(Failure { cause, line }: Failure, code: &str) -> Problem {
+    let (text, declared) = match cause {
+        Cause::Time => (text!("node-mistake-time"), None),
+        Cause::Memory => (text!("node-mistake-memory"), None),
+        Cause::Recursion => (text!("node-mistake-recursion"), None),
+        Cause::Async => (text!("node-mistake-async"), line_of(code, "await").or_else(|| line_of(code, "async"))),
+        Cause::Exception(message) => exception(printable(&message), code),
     };
-    (text, line)
+    (text, line.or(declared))
 }
 
-fn exception(error: String) -> Text {
-    let rule = error.strip_prefix("Error: rule ").and_then(|rest| rest.split_once(':'));
-    match rule {
-        Some((rule, what)) if RULES.contains(&rule) => text!(format!("node-mistake-{rule}"), what),
-        _ if error.ends_with("is not extensible") || error.ends_with("is read-only") => {
-            text!("node-mistake-constant", error)
+/// The first line with this keyword.
+fn line_of(code: &str, keyword: &str) -> Option<u32> {
+    Tokens::new(code).all.iter().find(|token| token.is(keyword)).map(|token| token.line)
+}
+
+fn exception(error: String, code: &str) -> Problem {
+    let rule = error.strip_prefix("Error: rule ").map(|rest| rest.splitn(3, ':').collect::<Vec<_>>());
+    match rule.as_deref() {
+        Some(&[rule, line, what]) if RULES.contains(&rule) => {
+            let line = match rule {
+                "async" => line_of(code, "async"),
+                "no-class" => line_of(code, "export").or_else(|| line_of(code, "class")),
+                _ => line.parse().ok(),
+            };
+            (text!(format!("node-mistake-{rule}"), what), line)
         }
-        _ => text!("node-mistake-exception", error),
+        _ if FROZEN.iter().any(|ending| error.ends_with(ending)) => (text!("node-mistake-constant", error), None),
+        _ => (text!("node-mistake-exception", error), None),
     }
 }
 
