@@ -1355,8 +1355,6 @@ kept-format = 保存的数据格式是 { $format }，但当前版本的 Quorum L
 kept-numbers = 保存的数据有误。记录显示：共 { $of } 步，已完成 { $done } 步，当前步骤为 { $step }（从 0 开始编号）
 progress-file-damaged = 这个进度文件已损坏，或者来自更新版本的网站。没有导入任何内容。请重新导出进度。
 progress-file-too-much = 没有导入任何内容，因为导入后某一课的作业会过大，或某个实验的其他代码版本会超过 { $max } 个。请在另一个浏览器中打开这个文件。
-progress-switch-code = 切换到你的另一个版本
-progress-code-switched = 这是你的代码的另一个版本。继续切换就能回到刚才的版本。
 
 # Errors in a language file.
 words-long = 文件太长：共 { $bytes } 字节，上限是 { $max }。请精简文件内容

@@ -95,7 +95,7 @@ class Workshop {
       menu: element("div", { class: "menu", popover: "" },
         item("save-code", "workshop-save", () => page.saveText(`${step.lesson.id}.js`, this.#editor.code)),
         item("open-code", "workshop-open", () => picker.click()),
-        step.versions().length > 0 && item("switch-code", "progress-switch-code", () => this.#switchVersion()),
+        step.versions().length > 0 && item("switch-code", "workshop-switch-code", () => this.#switchVersion()),
         item("reset-code", "workshop-reset", () => this.#load(step.startingCode(), code => this.#replace(code))),
         step.task.solution && item("show-solution", "workshop-solution", () =>
           this.#load(step.file(step.task.solution), code => this.#showOther(code, "workshop-viewing-solution")))),
@@ -202,7 +202,7 @@ class Workshop {
     this.#editor.showOwn();
     const code = this.#step.switchVersion(this.#editor.code);
     if (code !== undefined) this.#editor.replace(code);
-    this.#notify(code === undefined ? "workshop-not-saved" : "progress-code-switched");
+    this.#notify(code === undefined ? "workshop-not-saved" : "workshop-code-switched");
   }
 
   #showOther(code, notice) {

@@ -45,6 +45,17 @@ pub fn contents<P: LabProtocol>(history: &History<P>) -> Vec<Contents> {
     all
 }
 
+/// For each event up to the cursor, the fields of the message that it delivered, if its protocol wants them told.
+pub fn delivered<P: LabProtocol>(history: &History<P>) -> impl Iterator<Item = Option<String>> {
+    let (mut run, mut trace) = (history.run_at(0), Trace::default());
+    history.events_of(history.branch()).take(history.index() as usize).map(move |event| {
+        run.perform(event.at, &event.action, event.origin, &mut trace).expect("the event has happened before");
+        let TraceEvent::Delivered { message, .. } = trace.happened.first()? else { return None };
+        // This text comes from a learner's code.
+        Some(P::contents(message)?.replace(char::is_control, " "))
+    })
+}
+
 impl Contents {
     fn of<P: LabProtocol>(trace: &Trace<P>, changes: &[MessageChange]) -> Self {
         // A copy isn't sent by its node.

@@ -5,7 +5,7 @@ use quorum_scene::i18n::say;
 use quorum_sim::{Event, History, Origin, Run};
 use serde::Serialize;
 
-use crate::contents::{Contents, contents};
+use crate::contents::{Contents, contents, delivered};
 
 /// The events of a run and its final state.
 #[derive(Serialize)]
@@ -59,12 +59,16 @@ impl Report {
     pub fn of<P: LabProtocol>(history: &History<P>) -> Self {
         let run = history.run();
         let event = |index| history.event(history.branch(), index).map(|event| line(index, event));
+        let mut events: Vec<_> = (1..=history.index()).filter_map(event).collect();
+        if P::RUNS_PROGRAMS {
+            events.iter_mut().zip(delivered(history)).for_each(|(line, fields)| drop(line.notes.splice(..0, fields)));
+        }
         Self {
             protocol: P::ID,
             mutant: run.scenario().mutant.clone(),
             seed: run.scenario().seed.to_string(),
             start: None,
-            events: (1..=history.index()).filter_map(event).collect(),
+            events,
             nodes: nodes(run),
             properties: properties(run),
             digest: hex(run.world_digest()),

@@ -209,6 +209,11 @@ pub trait Inspect: Protocol {
         None
     }
 
+    /// A message's fields on one line, for the caption of its delivery. Only needed if no note says what they meant.
+    fn contents(_message: &Self::Message) -> Option<String> {
+        None
+    }
+
     /// The logical time of the event that a note reports. The space-time diagram shows it on the node's lane.
     fn logical_time(_config: &Self::Config, _note: &Self::Note) -> Option<String> {
         None

@@ -185,8 +185,6 @@ kept-format = the saved data uses format { $format }, but this version of Quorum
 kept-numbers = the numbers in the saved data don’t add up. They say that { $done } of { $of } steps are done, and that step { $step } (counting from 0) is open
 progress-file-damaged = This progress file is damaged, or it’s from a newer version of the site. Nothing was imported. Export your progress again.
 progress-file-too-much = Nothing was imported, because a lesson would have too much work, or a lab more than { $max } other versions of your code. Open the file in another browser.
-progress-switch-code = Switch to your other version
-progress-code-switched = This is another version of your code. Switch again to get back to the one you had.
 
 # Errors in a language file.
 words-long = the file is too long: it has { $bytes } bytes, and the limit is { $max }. Shorten it

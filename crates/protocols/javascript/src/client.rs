@@ -55,6 +55,27 @@ impl Request {
         }
     }
 
+    /// A request that changes something. Each `nth` gives another value, up to 26.
+    pub(crate) fn writing(contract: Contract, nth: u8) -> Self {
+        let value = char::from(b'a' + nth % 26).to_string().into();
+        match contract {
+            Contract::Register => Self::Write { value },
+            Contract::Kv => Self::Append { key: "x".into(), value },
+            Contract::Lock => Self::Lock,
+            Contract::Consensus => Self::Propose { value },
+            Contract::Election => Self::FindLeader,
+        }
+    }
+
+    /// A request that shows what earlier ones did.
+    pub(crate) fn reading(contract: Contract, nth: u8) -> Self {
+        match contract {
+            Contract::Register => Self::Read,
+            Contract::Kv => Self::Get { key: "x".into() },
+            Contract::Lock | Contract::Consensus | Contract::Election => Self::writing(contract, nth),
+        }
+    }
+
     /// What the server's handler gets as `op`, without the ID.
     fn op(&self, stage: Stage) -> Value {
         match self {

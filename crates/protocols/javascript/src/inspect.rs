@@ -119,6 +119,18 @@ impl Inspect for JavaScript {
         (!parts.is_empty()).then(|| parts.join(": "))
     }
 
+    /// Requests and replies have notes of their own.
+    fn contents(message: &Message) -> Option<String> {
+        let (Purpose::Message(_) | Purpose::Response(_)) = message.purpose else { return None };
+        let Value::Object(mut fields) = message.body.parse() else { return None };
+        fields.remove("kind");
+        // Lists can be long, so they come last and are the ones to be cut.
+        let mut fields: Vec<_> = fields.iter().collect();
+        fields.sort_by_key(|(_, value)| value.is_array() || value.is_object());
+        let fields: Vec<_> = fields.into_iter().map(|(name, value)| format!("{name}: {}", brief(value))).collect();
+        (!fields.is_empty()).then(|| format!("{{{}}}", cut(&fields.join(", "), VALUE_MAX)))
+    }
+
     fn slots(state: Option<&State>, disk: &Disk) -> Vec<Slot> {
         let Some(Value::Array(log)) = disk.get("log").map(Json::parse) else { return Vec::new() };
         let memory = if let Some(State::Server(server)) = state { server.memory.parse() } else { Value::Null };

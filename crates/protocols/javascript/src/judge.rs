@@ -1,5 +1,6 @@
 //! Tests and attacks a learner's code. The page, the command line, the lesson check and the grader all use [`Judge`].
 
+mod aim;
 mod attack;
 mod tests;
 mod trial;
@@ -99,6 +100,7 @@ pub struct Judge {
     /// The index of the running test.
     current: usize,
     search: Option<Box<dyn RunningSearch>>,
+    corpus: aim::Corpus,
     report: Report,
 }
 
@@ -124,12 +126,14 @@ impl Judge {
         Self::new(assignment, code, tests.map(|test| (test, 0..test.seeds)).collect())
     }
 
-    /// Prepares an attack: the first test, a search for the shortest run that fails, and a sweep of these seeds.
+    /// Prepares an attack: the first test, a search for the shortest run that fails, a sweep of these seeds, and
+    /// about as much of the tests that aim.
     ///
     /// # Errors
     /// If the assignment isn't valid.
     pub fn attack(assignment: &Assignment, code: &str, seeds: Range<u64>) -> Result<Self, Text> {
-        Self::new(assignment, code, vec![(&TESTS[0], 0..1), (&attack::SEARCH, 0..1), (&attack::SWEEP, seeds)])
+        let aimed = (&attack::AIMED, attack::aimed_steps(&seeds));
+        Self::new(assignment, code, vec![(&TESTS[0], 0..1), (&attack::SEARCH, 0..1), (&attack::SWEEP, seeds), aimed])
     }
 
     fn new(assignment: &Assignment, code: &str, tests: Vec<(&'static Test, Range<u64>)>) -> Result<Self, Text> {
@@ -146,7 +150,7 @@ impl Judge {
             progress: None,
         };
         let report = Report { tests: tests.iter().map(waiting).collect(), failure: None, is_finished: false };
-        Ok(Self { choice, contract, budget, tests, current: 0, search: None, report })
+        Ok(Self { choice, contract, budget, tests, current: 0, search: None, corpus: aim::Corpus::default(), report })
     }
 
     /// The results so far.
@@ -171,9 +175,16 @@ impl Judge {
                 seeds.next().and_then(|seed| Trial::run(&self.choice, self.contract, seed, script))
             }
             Method::Sweep(faults) => seeds.next().and_then(|seed| {
-                shown.progress = Some(text!("node-seeds-left", seeds = seeds.end - seeds.start));
                 let finding = sweep_seed_within::<JavaScript>(&self.choice, seed, faults)?;
                 Some((finding.detail, finding.recording))
+            }),
+            Method::Aim(_) | Method::Explore | Method::Mixed => spend(seeds, |seed| {
+                let is_mixed = matches!(test.method, Method::Mixed);
+                let test = if is_mixed { attack::any_aim(self.contract, self.choice.servers, seed) } else { test };
+                match test.method {
+                    Method::Aim(plan) => aim::run(&self.choice, plan, seed),
+                    _ => self.corpus.run(&self.choice, seed),
+                }
             }),
             Method::Search => {
                 let search = self.search.get_or_insert_with(|| attack::begin(&self.choice, self.contract, self.budget));
@@ -190,13 +201,26 @@ impl Judge {
             None if seeds.is_empty() => TestStatus::Passed,
             None => TestStatus::Running,
         };
-        if matches!(test.method, Method::Sweep(_)) && shown.status != TestStatus::Running {
-            shown.progress = None;
+        if !matches!(test.method, Method::Search) {
+            let left = seeds.end.saturating_sub(seeds.start);
+            let left = if test.method.aims() {
+                text!("node-events-left", events = left)
+            } else {
+                text!("node-seeds-left", seeds = left)
+            };
+            shown.progress = (shown.status == TestStatus::Running).then_some(left);
         }
         self.current += usize::from(shown.status == TestStatus::Passed);
         self.report.is_finished = failure.is_some() || self.current == self.tests.len();
         self.report.failure = failure.map(|(why, recording)| Failure::of(test.id, why, recording));
     }
+}
+
+/// Plays an aimed run. Such a test has a number of steps instead of seeds, so that cheap runs are repeated more often.
+fn spend(steps: &mut Range<u64>, run: impl FnOnce(u64) -> aim::Verdict) -> Option<(Text, Recording)> {
+    let verdict = run(steps.start);
+    steps.start = steps.end.min(steps.start + verdict.as_ref().map_or(0, |taken| *taken as u64).max(1));
+    verdict.err().map(|failure| *failure)
 }
 
 impl Failure {

@@ -103,3 +103,16 @@ fn new_code_repeats_the_run_and_marks_the_first_difference() {
     let restarted = ask(Command::Retry);
     assert_eq!(restarted.scenario.program, other.scenario.program, "restarting the step keeps the code");
 }
+
+#[test]
+fn a_caption_says_what_a_message_between_servers_contains() {
+    let mut lab = Engine::of::<JavaScript>();
+    let mut ask = |command| lab.handle(command).ok().and_then(|reply| reply.into_scene()).expect("a scene");
+    let json = include_str!("../../../../lessons/lab-paxos/lesson.json");
+    ask(Command::OpenLesson(LessonSource::new("lab-paxos", json)));
+    ask(Command::SetCode(code("this.send('n2', { kind: 'Ask', entries: [1], term: 3 });")));
+    ask(Command::Act { label: "deliver c1>n1 Request#1".to_owned() });
+    let caption = ask(Command::Act { label: "deliver n1>n2 Ask#1".to_owned() }).caption;
+    let words: String = caption.lead.iter().chain(&caption.detail).map(say).collect();
+    assert!(words.contains("Ask {term: 3, entries: [1]}"), "{words}");
+}

@@ -10,7 +10,7 @@ use serde_json::Value;
 const SEEDS: &str = "300000";
 /// How many seeds each lab's solution has to survive.
 const LAB_SEEDS: &str = "100000";
-/// The labs' solutions: the lesson, the step and the file. The slowest come first.
+/// The labs' solutions: the lesson, the step and the file. `tests/labs/right` has others, named after their steps.
 const LAB_SOLUTIONS: [[&str; 3]; 5] = [
     ["lab-raft", "log", "solution.js"],
     ["lab-paxos", "paxos", "solution.js"],
@@ -68,9 +68,16 @@ pub fn sweeps(project: &Project) -> Result<()> {
     println!("no violation in {} protocols ({SEEDS} seeds each), and all {mutants} variants caught", protocols.len());
     shell::side_by_side(&LAB_SOLUTIONS, |[lab, step, file]| {
         let folder = project.root.join("lessons").join(lab);
-        let mut attack = project.command(&quorum);
-        attack.args(["node", "attack", "--seeds", LAB_SEEDS, "--step", step, "--lesson"]);
-        shell::run(attack.arg(&folder).arg(folder.join(file)))
+        let mut files = vec![folder.join(file)];
+        for other in std::fs::read_dir(project.root.join("tests/labs/right"))? {
+            let other = other?;
+            files.extend(other.file_name().to_string_lossy().starts_with(step).then(|| other.path()));
+        }
+        files.iter().try_for_each(|file| {
+            let mut attack = project.command(&quorum);
+            attack.args(["node", "attack", "--seeds", LAB_SEEDS, "--step", step, "--lesson"]);
+            shell::run(attack.arg(&folder).arg(file))
+        })
     })
 }
 

@@ -138,8 +138,8 @@ pub fn caption<P: LabProtocol>(
 ) -> Caption {
     let event = history.event(history.branch(), history.index());
     let first = sentences.remove(0);
-    let mut what =
-        partition(history).or_else(|| changed_links(history)).or_else(|| event.map(short_sentence)).unwrap_or(first);
+    let links = partition(history).or_else(|| changed_links(history));
+    let mut what = links.or_else(|| with_contents(history)).or_else(|| event.map(short_sentence)).unwrap_or(first);
     let count = event.zip(before).and_then(|(event, before)| count(event, tallies, before));
     let node = event.and_then(|event| event.action.happens_to());
     let refuses = event.and_then(|event| event.look).is_some_and(|look| look.tone == Tone::Refuse);
@@ -283,7 +283,7 @@ fn count_text(tally: &Tally, given: usize) -> Text {
 
 /// Says what an event did.
 pub fn sentence<P: LabProtocol>(event: &Event<P>) -> Text {
-    describe(event, |name| name.short::<P>())
+    describe(event, &|name| name.short::<P>())
 }
 
 /// The same without the message's number. A refusal has its name from the legend, such as “Vote, refused”.
@@ -295,10 +295,17 @@ fn short_sentence<P: LabProtocol>(event: &Event<P>) -> Text {
     {
         return Text::new("happened-refusal").with("message", title).with("from", name.from).with("to", name.to);
     }
-    describe(event, |name| P::kind_name(name.kind))
+    describe(event, &|name| P::kind_name(name.kind))
 }
 
-fn describe<P: LabProtocol>(event: &Event<P>, message_name: fn(&FlightName) -> String) -> Text {
+/// The same with the message's fields, if the event at the cursor delivered a message whose protocol wants them told.
+fn with_contents<P: LabProtocol>(history: &History<P>) -> Option<Text> {
+    let TraceEvent::Delivered { message, .. } = history.trace().happened.first()? else { return None };
+    let (contents, event) = (P::contents(message)?, history.event(history.branch(), history.index())?);
+    Some(describe(event, &|name| format!("{} {contents}", P::kind_name(name.kind))))
+}
+
+fn describe<P: LabProtocol>(event: &Event<P>, message_name: &dyn Fn(&FlightName) -> String) -> Text {
     let node = |id: &str, node: NodeId| Text::new(id).with("node", node);
     let message = |id: &str, name: &FlightName| {
         Text::new(id).with("message", message_name(name)).with("from", name.from).with("to", name.to)

@@ -1,4 +1,6 @@
-//! An attack: a search through every order of events, and then a long sweep.
+//! An attack: a search through every order of events, a long sweep, and then faults that aim.
+
+use std::ops::Range;
 
 use quorum_checker::{
     Limits,
@@ -7,7 +9,10 @@ use quorum_checker::{
 use quorum_kernel::{Budget, Choice, Contract, Fault, FaultModel, Method, Text, Timing, text};
 use quorum_sim::{History, Recording, Scenario};
 
-use super::tests::{self, Test};
+use super::{
+    aim::Dice,
+    tests::{self, TESTS, Test},
+};
 use crate::JavaScript;
 
 /// The search stops after this many states. That takes a few seconds in a browser.
@@ -15,6 +20,20 @@ const STATES_MAX: u32 = 200_000;
 
 pub const SEARCH: Test = Test { id: "search", fits: |_, _| true, seeds: 1, method: tests::Method::Search };
 pub const SWEEP: Test = Test { id: "sweep", method: tests::Method::Sweep(FaultModel::ALL_BUT_WIPE), ..SEARCH };
+pub const AIMED: Test = Test { id: "aimed", method: tests::Method::Mixed, ..SEARCH };
+
+/// The aimed part has 100 steps for each seed of the sweep. Their numbers come after those of the tests, so that its
+/// runs are new.
+pub fn aimed_steps(seeds: &Range<u64>) -> Range<u64> {
+    let start = seeds.start.wrapping_mul(100) % (1 << 62) + 1_000_000;
+    start..start.saturating_add(seeds.end.saturating_sub(seeds.start).saturating_mul(100))
+}
+
+/// Chooses one of the tests that aim.
+pub fn any_aim(contract: Contract, servers: u8, seed: u64) -> &'static Test {
+    let aims: Vec<_> = TESTS.iter().filter(|test| test.method.aims() && (test.fits)(contract, servers)).collect();
+    Dice::new(!seed).pick(&aims)
+}
 
 /// Starts the search. The servers must have started without a mistake.
 pub fn begin(choice: &Choice, contract: Contract, budget: Option<Budget>) -> Box<dyn RunningSearch> {

@@ -5,7 +5,10 @@ use std::collections::BTreeSet;
 use quorum_kernel::{Contract, FaultModel, NodeId, digest, text};
 use quorum_sim::LabeledAction;
 
-use super::trial::{CLIENTS, Outcome, Trial};
+use super::{
+    aim::plans::{self, Plan},
+    trial::{CLIENTS, Outcome, Trial},
+};
 
 pub struct Test {
     pub id: &'static str,
@@ -22,18 +25,37 @@ pub enum Method {
     /// Random faults of these kinds.
     Sweep(FaultModel),
     Search,
+    /// Servers take turns as the plan says.
+    Aim(Plan),
+    /// Servers take turns, starting from states of a new kind.
+    Explore,
+    /// Each run is one of any test that aims.
+    Mixed,
+}
+
+impl Method {
+    pub fn aims(&self) -> bool {
+        matches!(self, Self::Aim(_) | Self::Explore | Self::Mixed)
+    }
 }
 
 const ALWAYS: fn(Contract, u8) -> bool = |_, _| true;
 /// Three servers are the fewest that can survive the loss of one.
 const REPLICATED: fn(Contract, u8) -> bool = |_, servers| servers >= 3;
+/// The servers have to agree on a sequence of requests.
+const LOGGED: fn(Contract, u8) -> bool =
+    |contract, servers| servers >= 3 && !matches!(contract, Contract::Election | Contract::Consensus);
 const NETWORK: FaultModel = FaultModel { loss: true, duplication: true, crash: false, wipe: false, timing: false };
 
 const fn script(id: &'static str, fits: fn(Contract, u8) -> bool, seeds: u64, run: fn(&mut Trial) -> Outcome) -> Test {
     Test { id, fits, seeds, method: Method::Script(run) }
 }
 
-pub static TESTS: [Test; 19] = [
+const fn aim(id: &'static str, fits: fn(Contract, u8) -> bool, seeds: u64, plan: Plan) -> Test {
+    Test { id, fits, seeds, method: Method::Aim(plan) }
+}
+
+pub static TESTS: [Test; 26] = [
     script("one-client", ALWAYS, 3, one_client),
     script("steady-leader", |contract, _| contract == Contract::Election, 5, steady_leader),
     script("same-timeout", |contract, _| contract == Contract::Election, 10, same_timeout),
@@ -59,6 +81,13 @@ pub static TESTS: [Test; 19] = [
         method: Method::Sweep(FaultModel { crash: true, loss: false, duplication: false, ..NETWORK }),
     },
     Test { id: "random-faults", fits: ALWAYS, seeds: 144, method: Method::Sweep(FaultModel::ALL_BUT_WIPE) },
+    aim("lost-memory", ALWAYS, 60_000, plans::lost_memory),
+    aim("unsaved", ALWAYS, 60_000, plans::unsaved),
+    aim("late-answers", REPLICATED, 60_000, plans::late_answers),
+    aim("two-leaders", REPLICATED, 30_000, plans::two_leaders),
+    aim("figure-8", LOGGED, 15_000, plans::figure_8),
+    aim("unchecked-commit", LOGGED, 10_000, plans::unchecked_commit),
+    Test { id: "explore", fits: ALWAYS, seeds: 100_000, method: Method::Explore },
 ];
 
 fn one_client(trial: &mut Trial) -> Outcome {

@@ -87,16 +87,9 @@ impl Trial {
 
     /// Gives a client a request that changes something. Each has a new value.
     pub fn write(&mut self, client: u8) -> Outcome {
-        let value = char::from(b'a' + self.values % 26);
+        let request = Request::writing(self.contract, self.values);
         self.values += 1;
-        let request = match self.contract {
-            Contract::Register => format!("write {value}"),
-            Contract::Kv => format!("append x {value}"),
-            Contract::Lock => Request::Lock.to_string(),
-            Contract::Consensus => format!("propose {value}"),
-            Contract::Election => Request::FindLeader.to_string(),
-        };
-        self.ask(client, &request)
+        self.act(Action::Invoke { client: NodeId::client(client), request })
     }
 
     /// Gives a client a request that shows what earlier ones did, and waits for all replies.
