@@ -2,7 +2,8 @@
 //! smoke test (`tests/hostile.rs`) call these functions. For any input, they have to return quickly, and every message
 //! has to come from the catalog.
 
-use quorum_kernel::Text;
+use quorum_javascript::{Assignment, Judge};
+use quorum_kernel::{Contract, Text};
 use quorum_lesson::{Bundle, Lesson, SavedProgress, prose::Prose, student_copy};
 use quorum_scene::{
     Command, DiagramOptions, Engine, Gradebook, GradedFile, LessonSource, Problem, Reply, Scene, ViewBody, i18n::say,
@@ -73,6 +74,27 @@ pub fn hand_in(data: &[u8]) {
     let book = Gradebook { lesson: &Lesson::parse(LESSON).expect("it's valid"), files: &files };
     book.notes(&files[0]).iter().for_each(|note| assert_displayable(note));
     assert_eq!(book.row(&files[0]).len(), book.header().len());
+}
+
+/// Tests a learner's code. The interpreter reuses its work, so the result has to be the same in a new one.
+pub fn code(data: &[u8]) {
+    let test = |servers: &[u8]| {
+        let tests = Some(vec!["one-client".to_owned()]);
+        let mut report = None;
+        for &servers in servers {
+            let assignment = Assignment { contract: Contract::Kv, servers, tests: tests.clone(), budget: None };
+            let mut judge = Judge::tests(&assignment, &String::from_utf8_lossy(data)).ok()?;
+            judge.advance();
+            report = Some(judge.report().clone());
+        }
+        report
+    };
+    let report = test(&[1, 2]);
+    // Each thread has its own interpreter.
+    assert_eq!(report, std::thread::scope(|scope| scope.spawn(|| test(&[2])).join().expect("no panic")));
+    if let Some(failure) = report.and_then(|report| report.failure) {
+        assert_displayable(&say(&failure.why));
+    }
 }
 
 fn save(lab: &mut Engine) -> String {

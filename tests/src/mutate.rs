@@ -1,6 +1,9 @@
 //! Makes random changes to a text, based on a seed. JSON is changed structurally, so that most results still parse. Any
 //! text can be changed by lines and words. The fuzz targets and the smoke test use this to mutate files.
 
+mod code;
+
+pub use code::mutate_code;
 use quorum_sim::link;
 use serde_json::{Map, Value, json};
 

@@ -8,7 +8,7 @@ use std::{
 
 use quorum_tests::{
     hostile,
-    mutate::{mutate, mutate_link},
+    mutate::{mutate, mutate_code, mutate_link},
 };
 
 fn project() -> PathBuf {
@@ -74,6 +74,11 @@ fn mutated_hand_ins_do_not_panic() {
 fn mutated_links_do_not_panic() {
     let files = files(&["tests/fuzz/seeds/links", "tests/malformed/links"], &[".txt"]);
     fuzz(hostile::link, mutate_link, &files, 1_500);
+}
+
+#[test]
+fn mutated_code_does_not_panic() {
+    fuzz(hostile::code, mutate_code, &files(&["tests/labs/right"], &[".js"]), 200);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 //! and by [`mutate`], which knows that they are JSON or Markdown.
 
 use libfuzzer_sys::fuzzer_mutate;
-pub use quorum_tests::mutate::{mutate, mutate_link};
+pub use quorum_tests::mutate::{mutate, mutate_code, mutate_link};
 
 /// Changes the first `size` bytes of a file in place, in half of the cases by [`mutate`] or its like for links; returns
 /// how many it has now, at most `size_max`.

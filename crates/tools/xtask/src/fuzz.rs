@@ -6,7 +6,8 @@ use anyhow::{Context, Result, bail};
 use std::path::Path;
 
 /// The fuzz targets, each with the folders of the inputs it starts with.
-const TARGETS: [(&str, &[&str]); 4] = [
+const TARGETS: [(&str, &[&str]); 5] = [
+    ("code", &["tests/labs/right"]),
     ("hand_ins", &["tests/fuzz/seeds/hand-ins"]),
     ("lessons", &["lessons", "tests/malformed/lessons", "tests/malformed/prose"]),
     ("recordings", &["tests/fuzz/seeds/recordings", "tests/malformed/recordings"]),
@@ -40,7 +41,7 @@ fn run(project: &Project, target: &str, seeds: &[&str], minutes: u32) -> Result<
     // The fuzzer adds interesting inputs to this folder and uses them again next time.
     let corpus = work.join("corpus").join(target);
     std::fs::create_dir_all(&corpus).with_context(|| format!("cannot make {}", corpus.display()))?;
-    // The engine has no unsafe code, so it needs no sanitizer. Without one, a stable compiler is enough.
+    // Without a sanitizer, a stable compiler is enough. So a memory error in QuickJS only shows if it crashes.
     let mut command = project.cargo(&["fuzz", "run", "--sanitizer", "none", "--fuzz-dir", ".", "--target-dir"]);
     command.current_dir(&home).arg(work.join("build")).arg(target).arg(&corpus);
     command.args(seeds.iter().map(|seed| project.root.join(seed)).filter(|folder| folder.is_dir()));
