@@ -68,7 +68,7 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
         page.click("[data-action=watch]");
         page.read(".broke-line", "both hold the lock");
 
-        test(page, SOLUTION, "All 10 tests passed");
+        test(page, SOLUTION, "All 13 tests passed");
         page.read(".middle", "With your new code, the run on the stage differs");
         page.see("[data-goal=reached]");
         page.click("[data-action=attack]");
@@ -77,7 +77,7 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
         page.read(".workshop h2", "survived the attack");
 
         page.reload();
-        page.read(".workshop h2", "All 10 tests passed");
+        page.read(".workshop h2", "All 13 tests passed");
         choose(page, "reset-code");
         wait_for_code(page, "TODO");
         page.click("[data-action=run-tests]");
@@ -198,7 +198,7 @@ fn bad_code_shows_an_error_and_the_page_keeps_working() {
         // This overflows the browser's own stack, which ends the worker.
         test(page, &format!("JSON.parse('['.repeat(1e6));\n{SOLUTION}"), "stopped responding");
         let recursive = format!("const down = n => n && 1 + down(n - 1); down(100);\n{SOLUTION}");
-        test(page, &recursive, "All 10 tests passed");
+        test(page, &recursive, "All 13 tests passed");
     });
 }
 
@@ -215,7 +215,7 @@ fn the_editor_autocompletes_the_api_and_ignores_page_shortcuts() {
         choose(page, "show-solution");
         wait_for_code(page, "queue[0] holds the lock");
         page.click("[data-action=run-tests]");
-        page.read(".workshop h2", "All 10 tests passed");
+        page.read(".workshop h2", "All 13 tests passed");
         page.see("[data-goal=open]");
         page.click("[data-action=own-code]");
         wait_for_code(page, "this.setTimer(name, ms)");
@@ -226,7 +226,7 @@ fn the_editor_autocompletes_the_api_and_ignores_page_shortcuts() {
 fn shared_code_is_shown_before_it_runs_and_does_not_replace_your_own() {
     visit("lab-link", PHONE.still(), |page| {
         open_lab(page);
-        test(page, &format!("// From Ada\n{SOLUTION}"), "All 10 tests passed");
+        test(page, &format!("// From Ada\n{SOLUTION}"), "All 13 tests passed");
         page.must_fit("the workshop");
         page.must_be_accessible("the workshop");
         let link = page.link();
