@@ -2,6 +2,10 @@
 //! smoke test (`tests/hostile.rs`) call these functions. For any input, they have to return quickly, and every message
 //! has to come from the catalog.
 
+use quorum_files::{
+    hand_ins::HandIns,
+    history::{HistoryFile, view},
+};
 use quorum_javascript::{Assignment, Judge};
 use quorum_kernel::{Contract, Text};
 use quorum_lesson::{Bundle, Lesson, SavedProgress, prose::Prose, student_copy};
@@ -74,6 +78,30 @@ pub fn hand_in(data: &[u8]) {
     let book = Gradebook { lesson: &Lesson::parse(LESSON).expect("it's valid"), files: &files };
     book.notes(&files[0]).iter().for_each(|note| assert_displayable(note));
     assert_eq!(book.row(&files[0]).len(), book.header().len());
+}
+
+/// Tests a history from another system. Making its JSON strict mustn't change what valid JSON means.
+pub fn history(data: &[u8]) {
+    match HistoryFile::read(data, None) {
+        // The search has its own limit, which a long history could take seconds to reach.
+        Ok(file) if file.calls.len() > 12 => {}
+        read => assert_displayable(&say(&read
+            .and_then(|file| view(&file))
+            .map_or_else(|why| why, |view| view.finding.words))),
+    }
+    let text = String::from_utf8_lossy(data);
+    let strict = quorum_sim::saved::strict_json(&text);
+    assert!(text.contains(".0") || text.parse::<serde_json::Value>().is_err() || strict == text);
+}
+
+/// Tests a file from a course system.
+pub fn upload(data: &[u8]) {
+    let mut class = HandIns::default();
+    let added = class.add(if data.starts_with(b"PK") { "a.zip" } else { "a.txt" }, "", std::io::Cursor::new(data));
+    for (path, found) in class.files {
+        assert!(path.split('/').all(|part| !["", ".", ".."].contains(&part)), "{path}");
+        found.err().iter().chain(added.as_ref().err()).for_each(|why| assert_displayable(&say(why)));
+    }
 }
 
 /// Tests a learner's code. The interpreter reuses its work, so the result has to be the same in a new one.

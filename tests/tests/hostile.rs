@@ -82,6 +82,12 @@ fn mutated_code_does_not_panic() {
 }
 
 #[test]
+fn mutated_histories_and_uploads_do_not_panic() {
+    fuzz(hostile::history, mutate, &files(&["tests/histories"], &[".json", ".edn"]), 2_000);
+    fuzz(hostile::upload, mutate, &files(&["tests/fuzz/seeds/uploads"], &[".txt"]), 500);
+}
+
+#[test]
 fn most_mutations_change_the_file_and_keep_it_valid_json() {
     let (_, text) = files(&["lessons"], &["lesson.json"]).remove(0);
     let changed: Vec<String> = (0..200).map(|seed| mutate(&text, seed)).collect();

@@ -212,7 +212,8 @@ type LogEntry = (String, BTreeMap<String, u32>, String);
 
 fn log(lab: &mut Engine) -> Vec<LogEntry> {
     let Ok(Reply::Log(text)) = lab.handle(Command::Log) else { panic!("expected a log") };
-    let lines: Vec<&str> = text.lines().collect();
+    assert_eq!(text.lines().take(2).collect::<Vec<_>>(), [r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)", ""]);
+    let lines: Vec<&str> = text.lines().skip(2).collect();
     let parse_entry = |pair: &[&str]| {
         let (node, clock) = pair[0].split_once(' ').expect("a node and its clock");
         (node.to_owned(), serde_json::from_str(clock).expect("JSON"), pair[1].to_owned())

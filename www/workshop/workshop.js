@@ -98,7 +98,10 @@ class Workshop {
         step.versions().length > 0 && item("switch-code", "workshop-switch-code", () => this.#switchVersion()),
         item("reset-code", "workshop-reset", () => this.#load(step.startingCode(), code => this.#replace(code))),
         step.task.solution && item("show-solution", "workshop-solution", () =>
-          this.#load(step.file(step.task.solution), code => this.#showOther(code, "workshop-viewing-solution")))),
+          this.#load(step.file(step.task.solution), code => {
+            page.solutionShown();
+            this.#showOther(code, "workshop-viewing-solution");
+          }))),
       back: button("small", "own-code", "workshop-back", () => this.#showOwn()),
       notice: element("div", { class: "banner", role: "status" }),
       editor: element("div", { class: "editor" }),
@@ -177,8 +180,9 @@ class Workshop {
   }
 
   #changed() {
-    if (this.#isFollowing || this.#step.store(this.#editor.code)) this.#notify();
-    else this.#notify("workshop-not-saved");
+    const isStored = this.#isFollowing || this.#step.store(this.#editor.code);
+    this.#page.unsaved(isStored ? "" : this.#editor.code);
+    this.#notify(isStored ? undefined : "workshop-not-saved");
     this.#drawSummary();
   }
 

@@ -67,7 +67,6 @@ fn write_lesson(page: &Page, root: &Path) -> String {
     );
     page.press("Escape");
     open(&LESSON.replace("\"controls\"", "\"any-seed\": true, \"controls\""), TEXT);
-    enter_name(page, "T");
     page.click("[data-action=check-draft]");
     page.see("[data-problems='0']");
     page.press("Escape");
@@ -111,6 +110,8 @@ fn a_lesson_goes_from_the_instructor_to_the_students_and_back() {
         page.read("[data-work=bring-it-back]", "solved");
         page.must_be_accessible("handing in");
         page.download_into(&hand_ins);
+        page.click("[name=student-id]");
+        page.type_in("s1815");
         page.click("[data-action=download-hand-in]");
         let ada = page.downloaded(&hand_ins.join("my-lesson-Ada.json"));
 
@@ -122,7 +123,8 @@ fn a_lesson_goes_from_the_instructor_to_the_students_and_back() {
         page.must_fit("handing in");
         let bob = field(page, "hand-in-link");
         fs::write(hand_ins.join("bob.txt"), format!("Here it is: {bob}.")).expect("written");
-        fs::write(hand_ins.join("tampered.json"), ada.replace("restart n1", "restart n2")).expect("written");
+        fs::write(hand_ins.join("tampered.json"), ada.replace("restart n1", "restart n2").replace("s1815", "s2"))
+            .expect("written");
         // A student must not be able to choose the lesson.
         fs::write(hand_ins.join("lesson.json"), LESSON).expect("written");
 
@@ -152,8 +154,18 @@ fn compare_grades(page: &Page, root: &Path) {
     assert_eq!(csv, written("grades.csv"));
     assert!(csv.contains(r#""Bob","bob.txt","0","0","bring-it-back""#) && csv.contains("wrong (no-leader)"), "{csv}");
     assert!(csv.contains(r#""Ada","my-lesson-Ada.json","1","1","","#), "{csv}");
-    page.click("[data-file='my-lesson-Ada.json'] [data-action=download-results]");
-    assert_eq!(page.downloaded(&root.join("results.json")), written("gradescope/my-lesson-Ada.json/results.json"));
+    page.click("[data-action=download-import]");
+    let import = page.downloaded(&root.join("my-lesson-import.csv"));
+    assert!(import == written("import.csv") && import.contains(r#""Ada","","s1815","s1815","","1""#), "{import}");
+
+    page.click("[data-action=clear]");
+    page.drop_paths(&[Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../fuzz/seeds/uploads/moodle.zip"))]);
+    page.see("[data-file='Bob_2_assignsubmission_onlinetext/onlinetext.html']");
+    page.click("[data-file='Ada_1_assignsubmission_file/work.zip/work.json'] [data-action=open-work]");
+    let run = page.until("the link", "one('[data-action=watch-run]')?.href", Value::Null);
+    page.must_be_accessible("a student's work");
+    open_as_new_visitor(page, run.as_str().expect("an address"));
+    page.node_is("n3", "up");
 }
 
 #[test]

@@ -89,17 +89,39 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
         page.download_into(&hand_ins);
         page.click("[data-action=download-hand-in]");
         let ada = page.downloaded(&hand_ins.join("lab-lock-Ada.json"));
-        fs::write(hand_ins.join("bob.json"), ada.replace("this.disk", "this.memory")).expect("written");
+        fs::write(hand_ins.join("bob.json"), ada.replace("this.disk", "this.memory").replace("Ada", "Bob"))
+            .expect("written");
 
         open_as_new_visitor(page, "#/grade");
         page.drop_paths(&[&hand_ins]);
         page.see("[data-file='lab-lock-Ada.json'] .solved");
-        page.see("[data-file='bob.json'] .not-solved");
         page.read(".grades", "The test “restart” fails");
+        page.click("[data-file='bob.json'] .not-solved button");
+        page.read("dialog .listing", "this.memory.lock");
     });
     let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons/lab-lock");
     let printed = quorum(&root, &["lesson", "grade", "hand-ins", "--lesson", lesson]);
-    assert!(printed.contains("Ada.json: Ada, 1 of 1") && printed.contains("bob.json: Ada, 0 of 1"), "{printed}");
+    assert!(printed.contains("Ada.json: Ada, 1 of 1") && printed.contains("bob.json: Bob, 0 of 1"), "{printed}");
+}
+
+#[test]
+fn a_hand_in_has_untested_code_and_the_help_that_was_used() {
+    let folder = empty_folder("lab-untested");
+    visit("lab-untested", LAPTOP.still(), |page| {
+        open_lab(page);
+        page.click("[data-action=run-tests]");
+        page.click(".lesson .hint summary");
+        choose(page, "show-solution");
+        page.click("[data-action=own-code]");
+        write(page, SOLUTION);
+        page.click("[data-action=lesson-menu]");
+        page.click("[data-action=hand-in]");
+        page.read("[data-work=lock]", "with the code in your editor");
+        page.download_into(&folder);
+        crate::class::enter_name(page, "Ada");
+        let work = &page.downloaded(&folder.join("lab-lock-Ada.json")).parse::<Value>().expect("JSON")["steps"]["lock"];
+        assert_eq!([&work["code"], &work["hint"], &work["solution"]], [&json!(SOLUTION), &json!(true), &json!(true)]);
+    });
 }
 
 #[test]

@@ -273,9 +273,9 @@ fn the_diagram_can_be_saved_as_a_picture_and_as_a_log() {
         assert!(png.starts_with(b"\x89PNG") && png.len() > 10_000, "{} bytes", png.len());
         page.click("[data-export=shiviz]");
         let log = page.downloaded(&file("log"));
-        assert!(log.starts_with("n1 {\"n1\":1}\nstart n1\n"), "{log}");
+        assert!(log.contains("(?<event>.*)\n\nn1 {\"n1\":1}\nstart n1\n"), "{log}");
         let events = page.clock().events as usize;
-        assert_eq!(log.lines().count(), 2 * (events + 4), "three servers and a client start, then each event");
+        assert_eq!(log.lines().skip(2).count(), 2 * (events + 4), "three servers and a client start, then each event");
         let _ignored = std::fs::remove_dir_all(&folder);
     });
 }

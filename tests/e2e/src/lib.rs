@@ -12,15 +12,17 @@ mod devtools;
 mod driver;
 mod input;
 mod lab;
+mod other_browsers;
 mod page;
 mod palette;
 mod pool;
 mod site;
 
 pub use lab::{Branch, Clock, Leader};
+pub use other_browsers::OtherBrowser;
 pub use page::{Page, visit};
 pub use palette::palette;
-pub use site::{site_file, site_has};
+pub use site::{Site, site_file, site_has};
 
 /// The screen and browser settings that a test emulates.
 #[derive(Clone, Copy, Debug)]

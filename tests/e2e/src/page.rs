@@ -110,6 +110,11 @@ impl Page {
         self.value("localStorage.setItem(...arg)", json!([key, value]));
     }
 
+    /// Runs a script before those of each page that's loaded from now on.
+    pub fn before_each_page(&self, source: &str) {
+        self.driver.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }));
+    }
+
     /// Lets the site install its service worker, from the next load on.
     pub fn allow_service_worker(&self) {
         self.site.take_back("/offline.js");

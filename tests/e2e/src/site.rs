@@ -96,18 +96,22 @@ impl Site {
         self.host.state().overrides.retain(|(suffix, _)| suffix != end);
     }
 
+    /// Delays the answers for paths with this suffix.
     pub fn delay(&self, end: &str, delay: Duration) {
         self.host.state().delays.push((end.to_owned(), delay));
     }
 
+    /// Turns the host off or on again.
     pub fn set_down(&self, down: bool) {
         self.host.state().down = down;
     }
 
+    /// Serves a new version from now on.
     pub fn update(&self) {
         self.host.state().updated = true;
     }
 
+    /// All paths that were requested.
     pub fn requested(&self) -> Vec<String> {
         self.host.state().requested.clone()
     }

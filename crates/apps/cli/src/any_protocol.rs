@@ -22,7 +22,7 @@ pub fn grade(lesson: &str, hand_in: &str) -> Result<Grade, Text> {
     // One student's code must not block the whole class. A thread can't be stopped, so it runs until the program ends.
     let (sender, result) = mpsc::channel();
     let (lesson, hand_in) = (lesson.to_owned(), hand_in.to_owned());
-    thread::spawn(move || sender.send(quorum_javascript::grade(&lesson, &hand_in)));
+    thread::spawn(move || sender.send(quorum_javascript::grade(&lesson, &hand_in)).is_ok());
     result
         .recv_timeout(Duration::from_millis(GRADING_MS_MAX.into()))
         .unwrap_or_else(|_| Err(Text::new("node-too-slow")))

@@ -1,19 +1,17 @@
 //! `quorum consistency`.
 
-use std::path::PathBuf;
-
 use anyhow::{Context, Result};
 use quorum_checker::{
     consistency::{CALLS_MAX, Judgment, Model, judge},
-    linear::{MachineCall, PartVerdict, Verdict, check_calls, verdict},
+    linear::{MachineCall, Part, PartVerdict, Verdict, verdict},
 };
+use quorum_files::history::HistoryFile;
 use serde_json::{Value, json};
 
 use crate::{
     Outcome,
-    history_file::{self, FORMAT, ModelName},
+    history_file::{FORMAT, HistoryArgs},
     linearizable::operation_line,
-    sources,
 };
 
 const LINEARIZABLE: &str = "linearizable";
@@ -23,11 +21,8 @@ const LINEARIZABLE: &str = "linearizable";
 #[derive(clap::Args)]
 #[command(after_help = FORMAT)]
 pub struct Consistency {
-    /// The history: a JSON file in the format described below.
-    file: PathBuf,
-    /// The kind of machine, if the file doesn't name one.
-    #[arg(long, value_enum)]
-    model: Option<ModelName>,
+    #[command(flatten)]
+    history: HistoryArgs,
     /// The consistency model that decides the exit code: 1 if it forbids the history, and 3 if it's undecided.
     #[arg(long, value_parser = model_ids())]
     require: Option<String>,
@@ -44,13 +39,16 @@ fn model_ids() -> Vec<&'static str> {
 }
 
 pub fn consistency(args: &Consistency) -> Result<Outcome> {
-    let name = || args.file.display().to_string();
-    let calls = history_file::parse(&sources::text(&args.file)?, args.model).with_context(name)?.calls;
-    let judgments = judgments(&calls, args.steps).with_context(name)?;
+    let (file, parts) = args.history.check(args.steps)?;
+    let judgments =
+        judgments(&file.calls, &parts, args.steps).with_context(|| args.history.file.display().to_string())?;
     if args.json {
-        println!("{}", serde_json::to_string_pretty(&judgments.iter().map(as_json).collect::<Value>())?);
+        println!(
+            "{}",
+            serde_json::to_string_pretty(&judgments.iter().map(|judged| as_json(&file, judged)).collect::<Value>())?
+        );
     } else {
-        judgments.iter().for_each(|(model, judgment)| println!("{model:<21}{}", describe(judgment, &calls)));
+        judgments.iter().for_each(|(model, judgment)| println!("{model:<21}{}", describe(judgment, &file)));
     }
     Ok(match judgments.iter().find(|(model, _)| args.require.as_deref() == Some(model)) {
         None | Some((_, Judgment::Allowed(_))) => Outcome::Good,
@@ -59,8 +57,7 @@ pub fn consistency(args: &Consistency) -> Result<Outcome> {
     })
 }
 
-fn judgments(calls: &[MachineCall], steps: u64) -> Result<Vec<(&'static str, Judgment)>> {
-    let parts = check_calls(calls, steps).map_err(|why| history_file::invalid_history(&why))?;
+fn judgments(calls: &[MachineCall], parts: &[Part], steps: u64) -> Result<Vec<(&'static str, Judgment)>> {
     let weaker = judge(calls, steps).context(
         "these models only apply to registers and key-value stores. For a lock or a counter, use `quorum linearizable`",
     )?;
@@ -70,7 +67,7 @@ fn judgments(calls: &[MachineCall], steps: u64) -> Result<Vec<(&'static str, Jud
     });
     let linearizable = match misfits.min_by_key(|at| calls[*at].returned) {
         Some(first) => Judgment::Forbidden(first),
-        None if verdict(&parts) == Verdict::Linearizable => Judgment::Allowed(None),
+        None if verdict(parts) == Verdict::Linearizable => Judgment::Allowed(None),
         None => Judgment::Undecided,
     };
     // Linearizability implies all other models, and its search copes with much longer histories.
@@ -83,21 +80,23 @@ fn judgments(calls: &[MachineCall], steps: u64) -> Result<Vec<(&'static str, Jud
     Ok([(LINEARIZABLE, linearizable.clone())].into_iter().chain(weaker).collect())
 }
 
-fn describe(judgment: &Judgment, calls: &[MachineCall]) -> String {
+fn describe(judgment: &Judgment, file: &HistoryFile) -> String {
     match judgment {
         Judgment::Allowed(_) => "yes".to_owned(),
-        Judgment::Forbidden(at) => format!("no: it can't explain {}", operation_line(*at, &calls[*at], true)),
-        Judgment::Undecided if calls.len() > CALLS_MAX => format!("undecided: more than {CALLS_MAX} operations"),
+        Judgment::Forbidden(at) => format!("no: it can't explain {}", operation_line(file, *at, true)),
+        Judgment::Undecided if file.calls.len() > CALLS_MAX => format!("undecided: more than {CALLS_MAX} operations"),
         Judgment::Undecided => "undecided: out of steps. Try again with a higher --steps".to_owned(),
         Judgment::Undefined => "not defined for append and cas".to_owned(),
     }
 }
 
-fn as_json((model, judgment): &(&str, Judgment)) -> Value {
+fn as_json(file: &HistoryFile, (model, judgment): &(&str, Judgment)) -> Value {
     match judgment {
-        Judgment::Allowed(Some(order)) => json!({ "model": model, "verdict": "yes", "order": order }),
+        Judgment::Allowed(Some(order)) => {
+            json!({ "model": model, "verdict": "yes", "order": order.iter().map(|at| file.position(*at)).collect::<Value>() })
+        }
         Judgment::Allowed(None) => json!({ "model": model, "verdict": "yes" }),
-        Judgment::Forbidden(at) => json!({ "model": model, "verdict": "no", "breaks": at }),
+        Judgment::Forbidden(at) => json!({ "model": model, "verdict": "no", "breaks": file.position(*at) }),
         Judgment::Undecided => json!({ "model": model, "verdict": "undecided" }),
         Judgment::Undefined => json!({ "model": model, "verdict": "undefined" }),
     }

@@ -1,29 +1,35 @@
 //! `quorum lesson grade`.
 
+mod uploads;
+
 use std::{
-    collections::BTreeMap,
-    fs,
+    io::IsTerminal,
     path::{Path, PathBuf},
+    sync::{Mutex, mpsc},
+    thread,
+    time::{Duration, Instant},
 };
 
 use anyhow::{Context, Result};
+use indicatif::ProgressBar;
+use quorum_files::hand_ins::HandInFile;
 use quorum_kernel::Text;
-use quorum_lesson::{HAND_IN_BYTES_MAX, HandIn, Lesson};
-use quorum_scene::{Gradebook, GradedFile, edition_of, editions_of, link, most_common_lesson};
+use quorum_lesson::Lesson;
+use quorum_scene::{Gradebook, GradedFile, Student, edition_of, editions_of, i18n::say, most_common_lesson};
 
-use crate::{Outcome, lesson_source::LessonSource, sources};
+use crate::{Outcome, gradescope::Uploaders, lesson_source::LessonSource, sources};
 
-/// Each file's hand-in as JSON, or why it can't be read.
-type HandIns = BTreeMap<String, Result<String, Text>>;
+/// The time between two lines of progress, if there's no terminal for a bar.
+const REPORT_EVERY: Duration = Duration::from_secs(5);
 
 #[derive(clap::Args)]
 pub struct Grade {
-    /// The folder with the students' files. Its subfolders are read too.
+    /// The students' files: a folder with any subfolders, or the zip from Moodle or Canvas.
     folder: PathBuf,
     /// The lesson's folder, file or ID [default: the lesson that most submissions are for].
     #[arg(long)]
     lesson: Option<PathBuf>,
-    /// The folder for grades.csv, and for each student's results.json.
+    /// The folder for grades.csv, and for import.csv, which Moodle and Canvas can read.
     #[arg(long, default_value = "grades")]
     out: PathBuf,
     /// Run as a Gradescope autograder: FOLDER has one student's upload, and the grade goes to OUT/results.json.
@@ -32,56 +38,87 @@ pub struct Grade {
 }
 
 pub fn grade(Grade { folder, lesson, out, gradescope }: Grade) -> Result<Outcome> {
-    let mut hand_ins = HandIns::new();
     let lesson = lesson.as_deref().map(LessonSource::find).transpose()?;
     let skipped = lesson.iter().filter_map(LessonSource::path).chain([&*out]);
     let skipped: Vec<PathBuf> = skipped.flat_map(Path::canonicalize).collect();
-    read_folder(&folder, "", &skipped, &mut hand_ins).with_context(|| format!("{} can’t be read", folder.display()))?;
+    let hand_ins = uploads::read(&folder, &skipped)?;
     let lesson = lesson.map_or_else(|| find_lesson(&hand_ins), Ok)?;
     let editions = editions(&lesson, &hand_ins)?;
     if lesson.path().is_none() {
         println!("Grading with the built-in lesson “{}”. For your own copy, give --lesson its path.", editions[0].0.id);
     }
+    let uploaders = if gradescope { Uploaders::beside(&folder)? } else { None };
     let mut graded = vec![Vec::new(); editions.len()];
-    for (file, hand_in) in hand_ins {
-        let is_own = |(lesson, _): &(Lesson, String)| {
-            hand_in.as_ref().is_ok_and(|json| edition_of(&lesson.id, json) == Some(lesson.edition()))
-        };
-        let own = editions.iter().position(is_own).unwrap_or(0);
-        let grade = hand_in.and_then(|hand_in| crate::any_protocol::grade(&editions[own].1, &hand_in));
-        graded[own].push(GradedFile { file, grade });
+    for (edition, GradedFile { file, grade }) in grade_all(hand_ins, &editions) {
+        let grade =
+            if let Some(uploaders) = &uploaders { grade.and_then(|grade| uploaders.check(grade)) } else { grade };
+        graded[edition].push(GradedFile { file, grade });
     }
     let books: Vec<_> = editions.iter().zip(&graded).map(|((lesson, _), files)| Gradebook { lesson, files }).collect();
     for (index, book) in books.iter().enumerate() {
-        book.files.iter().for_each(|graded| print(book, graded));
-        let table =
-            if index == 0 { "grades.csv".to_owned() } else { format!("grades-edition-{}.csv", book.lesson.edition()) };
-        sources::write(&out.join(table), &book.csv())?;
+        book.students().iter().for_each(|student| print(book, student));
+        let edition = if index == 0 { String::new() } else { format!("-edition-{}", book.lesson.edition()) };
+        sources::write(&out.join(format!("grades{edition}.csv")), &book.csv())?;
+        sources::write(&out.join(format!("import{edition}.csv")), &book.import_csv())?;
     }
     let files = books.iter().flat_map(|book| book.files.iter().map(move |graded| (book, graded)));
     if gradescope {
         let nothing = GradedFile { file: String::new(), grade: Err(Text::new("hand-in-none")) };
-        let best = files.max_by_key(|(_, graded)| (graded.hundredths(), graded.grade.is_ok()));
+        let is_hand_in =
+            |graded: &GradedFile| graded.grade.as_ref().is_err_and(|why| why.id == "hand-in-other-student");
+        let best = files.max_by_key(|(_, graded)| (graded.hundredths(), graded.grade.is_ok(), is_hand_in(graded)));
         let (book, graded) = best.unwrap_or((&books[0], &nothing));
         sources::write(&out.join("results.json"), &book.gradescope(graded))?;
     } else {
         for (book, graded) in files {
-            sources::write(&out.join("gradescope").join(&graded.file).join("results.json"), &book.gradescope(graded))?;
+            // A name from a zip may be impossible on this system. That mustn't stop the others.
+            let file = out.join("gradescope").join(&graded.file).join("results.json");
+            let _reported = sources::write(&file, &book.gradescope(graded)).inspect_err(|why| eprintln!("{why}"));
         }
     }
     println!("The grades are in {}.", out.display());
     Ok(Outcome::Good)
 }
 
+/// Grades on all cores. Returns the files in their order, each with the index of its edition.
+fn grade_all(hand_ins: Vec<HandInFile>, editions: &[(Lesson, String)]) -> Vec<(usize, GradedFile)> {
+    let grade = |(file, hand_in): HandInFile| {
+        let edition = hand_in.as_ref().ok().and_then(|json| edition_of(&editions[0].0.id, json));
+        let own = editions.iter().position(|(lesson, _)| Some(lesson.edition()) == edition).unwrap_or(0);
+        (own, GradedFile { file, grade: hand_in.and_then(|json| crate::any_protocol::grade(&editions[own].1, &json)) })
+    };
+    let (all, waiting) = (hand_ins.len(), Mutex::new(hand_ins.into_iter().enumerate()));
+    let next = || waiting.lock().expect("no thread has failed").next();
+    let (sender, results) = mpsc::channel();
+    let (bar, mut reported, mut graded) = (ProgressBar::new(all as u64), Instant::now(), Vec::new());
+    thread::scope(|scope| {
+        for sender in vec![sender; thread::available_parallelism().map_or(1, usize::from)] {
+            scope
+                .spawn(move || std::iter::from_fn(next).try_for_each(|(at, file)| sender.send((at, grade(file))).ok()));
+        }
+        for result in results {
+            graded.push(result);
+            bar.inc(1);
+            if !std::io::stderr().is_terminal() && reported.elapsed() > REPORT_EVERY {
+                eprintln!("graded {} of {all} files", graded.len());
+                reported = Instant::now();
+            }
+        }
+    });
+    bar.finish_and_clear();
+    graded.sort_by_key(|(at, _)| *at);
+    graded.into_iter().map(|(_, result)| result).collect()
+}
+
 /// The editions of a lesson that the hand-ins need, each with its JSON. The most common comes first, and there's at least one.
-fn editions(source: &LessonSource, hand_ins: &HandIns) -> Result<Vec<(Lesson, String)>> {
+fn editions(source: &LessonSource, hand_ins: &[HandInFile]) -> Result<Vec<(Lesson, String)>> {
     let read = |source: &LessonSource| -> Result<(Lesson, String)> {
         let json = source.bundle()?.json;
         Ok((Lesson::parse(&json)?, json))
     };
     let current = read(source)?;
     let mut editions = Vec::new();
-    for edition in editions_of(&current.0.id, hand_ins.values().flatten()) {
+    for edition in editions_of(&current.0.id, hand_ins.iter().flat_map(|(_, json)| json)) {
         if edition == current.0.edition() {
             editions.push(current.clone());
         } else if let Some(earlier) = source.edition(&current.0.id, edition) {
@@ -91,53 +128,26 @@ fn editions(source: &LessonSource, hand_ins: &HandIns) -> Result<Vec<(Lesson, St
     Ok(if editions.is_empty() { vec![current] } else { editions })
 }
 
-fn print(book: &Gradebook<'_>, graded: &GradedFile) {
+fn print(book: &Gradebook<'_>, Student { best: graded, notes }: &Student<'_>) {
     let result = graded
         .grade
         .as_ref()
         .map_or("not graded".to_owned(), |grade| format!("{}, {} of {}", grade.name, graded.score(), book.points()));
-    let notes = book.notes(graded).into_iter().map(|note| format!("    {note}"));
+    let notes = notes.iter().map(|note| format!("    {note}"));
     for line in [format!("{}: {result}", graded.file)].into_iter().chain(notes) {
         // Part of this text comes from students.
         println!("{}", line.replace(char::is_control, " "));
     }
 }
 
-fn find_lesson(hand_ins: &HandIns) -> Result<LessonSource> {
-    let id = most_common_lesson(hand_ins.values().flatten()).context("the folder has no valid submission")?;
+fn find_lesson(hand_ins: &[HandInFile]) -> Result<LessonSource> {
+    let id = most_common_lesson(hand_ins.iter().flat_map(|(_, json)| json)).with_context(|| {
+        let first = hand_ins.iter().find_map(|(file, json)| Some(format!(". {file}: {}", say(json.as_ref().err()?))));
+        format!("there’s no valid submission{}", first.unwrap_or_default().replace(char::is_control, " "))
+    })?;
     LessonSource::with_id(&id).with_context(|| {
         format!(
             "the submissions are for “{id}”, which isn’t built in or in ./lessons. Add --lesson with its folder or file"
         )
     })
-}
-
-/// Reads all files but hidden ones. Doesn't follow symbolic links, which could lead out of the folder.
-fn read_folder(folder: &Path, prefix: &str, skipped: &[PathBuf], found: &mut HandIns) -> Result<()> {
-    for entry in fs::read_dir(folder.canonicalize()?)? {
-        let entry = entry?;
-        let (name, about) = (entry.file_name().to_string_lossy().into_owned(), entry.metadata()?);
-        if name.starts_with('.') || skipped.contains(&entry.path()) {
-            continue;
-        }
-        let file = format!("{prefix}{name}");
-        let unreadable = || Text::new("hand-in-unreadable");
-        let content = match about.is_dir().then(|| read_folder(&entry.path(), &format!("{file}/"), skipped, found)) {
-            Some(Ok(())) => continue,
-            _ if !about.is_file() => Err(unreadable()),
-            _ if about.len() > HAND_IN_BYTES_MAX as u64 => Err(Text::new("hand-in-too-large")),
-            _ => fs::read(entry.path()).map_err(|_| unreadable()),
-        };
-        found.insert(file, content.and_then(|bytes| hand_in(&String::from_utf8_lossy(&bytes))));
-    }
-    Ok(())
-}
-
-fn hand_in(text: &str) -> Result<String, Text> {
-    // Some editors add a byte order mark.
-    let text = text.trim_start_matches('\u{feff}');
-    match HandIn::link_in(text) {
-        Some(payload) => link::unpack(payload).map_err(|_| Text::new("hand-in-bad-link")),
-        None => Ok(text.to_owned()),
-    }
 }

@@ -1,20 +1,18 @@
 //! `quorum linearizable`.
 
-use std::path::{Path, PathBuf};
-
-use anyhow::{Context, Result};
-use quorum_checker::linear::{MachineCall, OrderConflict, Part, PartVerdict, Verdict, check_calls, verdict};
-use quorum_kernel::operation::{AnswerValue, KeyValueVerb, LockVerb, Meaning};
+use anyhow::Result;
+use quorum_checker::linear::{MachineCall, OrderConflict, Part, PartVerdict, Verdict, verdict};
+use quorum_files::history::{self, HistoryFile};
+use quorum_kernel::operation::{AnswerValue, KeyValueCall, KeyValueVerb, Meaning};
 use quorum_kernel::shorten;
 use serde_json::{Value, json};
 
 use crate::{
     Outcome,
-    history_file::{self, FORMAT, ModelName},
-    sources,
+    history_file::{FORMAT, HistoryArgs},
 };
 
-/// The maximum number of operations that are printed in a list.
+/// The maximum number of operations in a printed list, and of printed parts.
 const SHOWN: usize = 30;
 
 /// Check whether a history of client operations is linearizable: whether one machine, doing one thing at a time,
@@ -22,31 +20,24 @@ const SHOWN: usize = 30;
 #[derive(clap::Args)]
 #[command(after_help = FORMAT)]
 pub struct Linearizable {
-    /// The history: a JSON file in the format described below.
-    file: PathBuf,
-    /// The model to check against, if the file doesn't name one.
-    #[arg(long, value_enum)]
-    model: Option<ModelName>,
+    #[command(flatten)]
+    history: HistoryArgs,
     /// The maximum number of search steps for each key, lock or counter.
     #[arg(long, default_value_t = 10_000_000)]
     steps: u64,
     /// Print one JSON object with the verdict and, for each part, a valid order or the operations that break it.
-    /// Operations are numbered from 0, as in the file.
+    /// Operations are numbered from 0, as in the file. In a list of events, an operation has the number of its `invoke`.
     #[arg(long)]
     json: bool,
 }
 
 pub fn linearizable(args: &Linearizable) -> Result<Outcome> {
-    let name = || file_name(&args.file);
-    let text = sources::text(&args.file)?;
-    let read = history_file::parse(&text, args.model).with_context(name)?;
-    let parts = check_calls(&read.calls, args.steps);
-    let parts = parts.map_err(|why| history_file::invalid_history(&why)).with_context(name)?;
+    let (file, parts) = args.history.check(args.steps)?;
     let verdict = verdict(&parts);
     if args.json {
-        println!("{}", serde_json::to_string_pretty(&as_json(read.model, &read.calls, &parts, verdict))?);
+        println!("{}", serde_json::to_string_pretty(&as_json(&file, &parts, verdict))?);
     } else {
-        print_result(&read.calls, &parts, verdict, args.steps);
+        print_result(&file, &parts, verdict, args.steps);
     }
     Ok(match verdict {
         Verdict::Linearizable => Outcome::Good,
@@ -55,15 +46,13 @@ pub fn linearizable(args: &Linearizable) -> Result<Outcome> {
     })
 }
 
-fn file_name(file: &Path) -> String {
-    file.display().to_string()
-}
-
-fn as_json(model: ModelName, calls: &[MachineCall], parts: &[Part], verdict: Verdict) -> Value {
+fn as_json(file: &HistoryFile, parts: &[Part], verdict: Verdict) -> Value {
+    let all = |indexes: &[usize]| indexes.iter().map(|index| file.position(*index)).collect::<Value>();
     let part = |Part { name, found }: &Part| match found {
-        PartVerdict::Order(order) => json!({ "part": name, "found": "order", "order": order }),
+        PartVerdict::Order(order) => json!({ "part": name, "found": "order", "order": all(order) }),
         PartVerdict::OrderConflict(OrderConflict { breaks, longest, stuck }) => {
-            json!({ "part": name, "found": "misfit", "breaks": breaks, "stuck": stuck, "longest": longest })
+            let breaks = file.position(*breaks);
+            json!({ "part": name, "found": "misfit", "breaks": breaks, "stuck": all(stuck), "longest": all(longest) })
         }
         PartVerdict::Undecided => json!({ "part": name, "found": "undecided" }),
     };
@@ -73,53 +62,65 @@ fn as_json(model: ModelName, calls: &[MachineCall], parts: &[Part], verdict: Ver
         Verdict::Undecided => "undecided",
     };
     let parts: Vec<Value> = parts.iter().map(part).collect();
-    json!({ "verdict": verdict, "model": model, "operations": calls.len(), "parts": parts })
+    json!({ "verdict": verdict, "model": file.machine, "operations": file.calls.len(), "parts": parts })
 }
 
-fn print_result(calls: &[MachineCall], parts: &[Part], verdict: Verdict, steps: u64) {
+fn print_result(file: &HistoryFile, parts: &[Part], verdict: Verdict, steps: u64) {
     match verdict {
         Verdict::Linearizable => {
-            println!("linearizable: one machine could have executed all {} operations", calls.len())
+            println!("linearizable: one machine could have executed all {} operations", file.calls.len())
         }
         Verdict::Not => println!("not linearizable: no machine that does one thing at a time gives these answers"),
         Verdict::Undecided => println!("undecided after {steps} steps. Try again with a higher --steps"),
     }
-    for Part { name, found } in parts {
+    let mut shown: Vec<_> = parts.iter().collect();
+    if shown.len() > SHOWN {
+        shown.sort_by_key(|part| match &part.found {
+            PartVerdict::OrderConflict(conflict) => (0, file.calls[conflict.breaks].returned),
+            PartVerdict::Undecided => (1, None),
+            PartVerdict::Order(_) => (2, None),
+        });
+        println!(
+            "There are {} keys. These are the first {SHOWN}, starting with any problems. --json has all.",
+            parts.len()
+        );
+    }
+    for Part { name, found } in shown.into_iter().take(SHOWN) {
         let part =
             if name.is_empty() { String::new() } else { format!("{}: ", shorten(name.escape_debug().to_string())) };
         match found {
             PartVerdict::Order(order) => {
                 println!("\n{part}in this order:");
-                print_operations(calls, order);
+                print_operations(file, order);
             }
-            PartVerdict::OrderConflict(order_conflict) => print_order_conflict(calls, &part, order_conflict),
+            PartVerdict::OrderConflict(order_conflict) => print_order_conflict(file, &part, order_conflict),
             PartVerdict::Undecided => println!("\n{part}undecided"),
         }
     }
 }
 
-fn print_order_conflict(calls: &[MachineCall], part: &str, OrderConflict { breaks, longest, stuck }: &OrderConflict) {
-    println!("\n{part}this operation breaks it; without it, there was a valid order:");
-    print_operations(calls, &[*breaks]);
+fn print_order_conflict(file: &HistoryFile, part: &str, OrderConflict { breaks, longest, stuck }: &OrderConflict) {
+    println!("\n{part}no valid order is left once this operation returns:");
+    print_operations(file, &[*breaks]);
     println!("the longest valid order, {} operations:", longest.len());
-    print_operations(calls, longest);
+    print_operations(file, longest);
     println!("one of these has to come next, but none of them fits:");
-    print_operations(calls, stuck);
+    print_operations(file, stuck);
 }
 
-fn print_operations(calls: &[MachineCall], places: &[usize]) {
+fn print_operations(file: &HistoryFile, places: &[usize]) {
     let hidden = places.len().saturating_sub(SHOWN);
     if hidden > 0 {
         println!("  … {hidden} earlier");
     }
     for place in &places[hidden..] {
-        println!("  {}", operation_line(*place, &calls[*place], false));
+        println!("  {}", operation_line(file, *place, false));
     }
 }
 
 /// Describes an operation in one line, with or without its key.
-pub fn operation_line(place: usize, operation: &MachineCall, with_key: bool) -> String {
-    let MachineCall { client, call, returned, meaning } = operation;
+pub fn operation_line(file: &HistoryFile, index: usize, with_key: bool) -> String {
+    let MachineCall { client, call, returned, meaning } = &file.calls[index];
     let key =
         if with_key && !meaning.part().is_empty() { format!("{}: ", quoted(meaning.part())) } else { String::new() };
     let when = match returned {
@@ -133,28 +134,19 @@ pub fn operation_line(place: usize, operation: &MachineCall, with_key: bool) -> 
         Some(AnswerValue::Yes) => " → yes".to_owned(),
         Some(AnswerValue::No) => " → no".to_owned(),
     };
-    format!("operations[{place}]  {}  {key}{}{answer}  ({when})", client.escape_debug(), request(meaning))
+    format!("{}  {}  {key}{}{answer}  ({when})", file.place(index), client.escape_debug(), request(meaning))
 }
 
 fn request(meaning: &Meaning) -> String {
     match meaning {
-        Meaning::KeyValue(call, _) => match &call.verb {
-            KeyValueVerb::Get => "read".to_owned(),
-            KeyValueVerb::Put(value) => format!("write {}", quoted(value)),
-            KeyValueVerb::Append(value) => format!("append {}", quoted(value)),
-            KeyValueVerb::Cas { old, new } => format!("write {} if it is {}", quoted(new), quoted(old)),
-            KeyValueVerb::Delete => "delete".to_owned(),
-        },
-        Meaning::Counter(call, _) if call.add == 0 => "read".to_owned(),
-        Meaning::Counter(call, _) => format!("add {}", call.add),
-        Meaning::Lock(call, _) => match call.verb {
-            LockVerb::Acquire => "acquire".to_owned(),
-            LockVerb::Release => "release".to_owned(),
-        },
+        Meaning::KeyValue(KeyValueCall { verb: KeyValueVerb::Cas { old, new }, .. }, _) => {
+            format!("write {} if it is {}", quoted(new), quoted(old))
+        }
+        _ => history::request(meaning, quoted),
     }
 }
 
 /// A value in quotes, shortened if it's long.
 fn quoted(value: &str) -> String {
-    format!("{:?}", shorten(value.to_owned()))
+    if value == KeyValueVerb::MISSING { "nothing".to_owned() } else { format!("{:?}", shorten(value.to_owned())) }
 }

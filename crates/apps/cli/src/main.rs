@@ -8,6 +8,7 @@ mod consistency;
 mod contents;
 mod explore;
 mod grade;
+mod gradescope;
 mod history_file;
 mod lesson;
 mod lesson_source;
@@ -20,6 +21,7 @@ mod replay;
 mod report;
 mod run;
 mod scenario;
+mod site;
 mod sources;
 mod sweep;
 mod timed_judge;
@@ -172,6 +174,21 @@ enum Command {
         #[command(subcommand)]
         command: LessonCommand,
     },
+    /// Serve the site on this machine, without a network.
+    Serve {
+        /// The port, or 0 for any free one.
+        #[arg(long, default_value_t = 8080)]
+        port: u16,
+        #[command(flatten)]
+        contents: site::Contents,
+    },
+    /// Write the site as files for any web host.
+    Site {
+        /// The new folder.
+        out: PathBuf,
+        #[command(flatten)]
+        contents: site::Contents,
+    },
 }
 
 #[derive(Subcommand)]
@@ -195,8 +212,10 @@ enum LessonCommand {
         #[arg(long)]
         for_students: bool,
     },
-    /// Replay the runs that students handed in, and write their grades as CSV and for Gradescope.
+    /// Replay the runs that students handed in, and write their grades as CSV.
     Grade(grade::Grade),
+    /// Write a lesson's autograder for Gradescope.
+    Autograder(gradescope::Autograder),
     /// Print the JSON Schema of lesson.json (also in lessons/lesson.schema.json).
     Schema,
 }
@@ -243,6 +262,9 @@ fn main() -> ExitCode {
         Command::Lesson { command: LessonCommand::New { folder } } => lesson::new(&folder),
         Command::Lesson { command: LessonCommand::Pack { path, for_students } } => lesson::pack(&path, for_students),
         Command::Lesson { command: LessonCommand::Grade(what) } => grade::grade(what),
+        Command::Lesson { command: LessonCommand::Autograder(what) } => gradescope::autograder(what),
+        Command::Serve { port, contents } => site::serve(port, contents),
+        Command::Site { out, contents } => site::write(&out, &contents),
         Command::Lesson { command: LessonCommand::Schema } => lesson::schema(),
     };
     match outcome {
@@ -250,15 +272,18 @@ fn main() -> ExitCode {
         Ok(Outcome::Wrong) => ExitCode::from(1),
         Ok(Outcome::Stopped) => ExitCode::from(3),
         Err(error) => {
-            let texts: Vec<String> = error.chain().map(error_text).collect();
-            eprintln!("quorum: {}", texts.join(": "));
+            eprintln!("quorum: {}", error_text(&error));
             ExitCode::from(2)
         }
     }
 }
 
+fn error_text(error: &anyhow::Error) -> String {
+    error.chain().map(cause_text).collect::<Vec<_>>().join(": ")
+}
+
 /// Returns an error as readable text. The engine's own errors only contain message IDs.
-fn error_text(error: &(dyn std::error::Error + 'static)) -> String {
+fn cause_text(error: &(dyn std::error::Error + 'static)) -> String {
     let text = None
         .or_else(|| error.downcast_ref().map(BadScenario::text))
         .or_else(|| error.downcast_ref().map(BadChoice::text))

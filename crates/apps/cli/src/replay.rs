@@ -43,7 +43,9 @@ pub fn visit_recording<V: Visitor<Output = Result<Outcome>>>(
     source: &str,
     visitor: impl FnOnce(Recording) -> V,
 ) -> Result<Outcome> {
-    let recording = match linked(source) {
+    // A link can be too long for a command, so it can be in a file too.
+    let text = sources::text(Path::new(source)).ok().filter(|text| !text.trim_start().starts_with('{'));
+    let recording = match linked(text.as_deref().unwrap_or(source).trim()) {
         Some(link) => {
             let json =
                 unpack(link.payload).map_err(|error| anyhow!("this link can’t be opened. {}", say(&error.text())))?;

@@ -37,5 +37,6 @@ pub fn find(name: &str) -> Result<Scenario> {
         return Ok(Lesson::parse(&lesson.bundle()?.json).with_context(file)?.scenario);
     }
     ensure!(path.is_file(), "`{name}` isn’t a protocol ({}), a lesson ({}), or a file", IDS.join(", "), built_in_ids());
-    serde_json::from_str(&sources::text(path)?).with_context(|| format!("{name} isn’t a valid scenario"))
+    serde_json::from_str(&quorum_sim::saved::strict_json(&sources::text(path)?))
+        .with_context(|| format!("{name} isn’t a valid scenario"))
 }

@@ -2,19 +2,26 @@
 
 use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, anyhow, bail};
 use quorum_lesson::Bundle;
+use quorum_scene::i18n::say;
+use quorum_sim::saved::decode;
 
-/// The maximum size of a file, in bytes.
-const BYTES_MAX: u64 = 16 * 1024 * 1024;
+/// The maximum size of a text file, in bytes.
+const BYTES_MAX: usize = 16 * 1024 * 1024;
 
-/// Reads a text file, unless it's too large.
-pub fn text(path: &Path) -> Result<String> {
+/// Reads a file, unless it's too large.
+pub fn bytes(path: &Path, max: usize) -> Result<Vec<u8>> {
     let size = std::fs::metadata(path).with_context(|| format!("{} can’t be read", path.display()))?.len();
-    if size > BYTES_MAX {
-        bail!("{} is {size} bytes long, and the limit is {BYTES_MAX}", path.display());
+    if size > max as u64 {
+        bail!("{} is {size} bytes long, and the limit is {max}", path.display());
     }
-    std::fs::read_to_string(path).with_context(|| format!("{} can’t be read", path.display()))
+    std::fs::read(path).with_context(|| format!("{} can’t be read", path.display()))
+}
+
+/// Reads a text file in UTF-8 or UTF-16.
+pub fn text(path: &Path) -> Result<String> {
+    decode(&bytes(path, BYTES_MAX)?).map(String::from).map_err(|why| anyhow!("{}: {}", path.display(), say(&why)))
 }
 
 /// Reads a lesson's folder, or a lesson in a single file.
@@ -33,8 +40,8 @@ pub fn bundle(path: &Path) -> Result<Bundle> {
     Ok(bundle)
 }
 
-/// Writes a text file, and creates its folder if necessary.
-pub fn write(path: &Path, content: &str) -> Result<()> {
+/// Writes a file, and creates its folder if necessary.
+pub fn write(path: &Path, content: &(impl AsRef<[u8]> + ?Sized)) -> Result<()> {
     let created = path.parent().map_or(Ok(()), std::fs::create_dir_all);
     created.and_then(|()| std::fs::write(path, content)).with_context(|| format!("{} can’t be written", path.display()))
 }

@@ -25,8 +25,10 @@ fn result_of(name: &str, code: i32) -> Value {
 fn a_stale_read_is_reported_with_the_longest_valid_order() {
     let output = output_of(&[&example("stale-read")], 1);
     assert!(output.starts_with("not linearizable"), "{output}");
-    let [_, breaks] =
-        output.split_once("a valid order:\n").map(|(a, b)| [a, b]).expect("the output names the offending operation");
+    let [_, breaks] = output
+        .split_once("operation returns:\n")
+        .map(|(a, b)| [a, b])
+        .expect("the output names the offending operation");
     assert!(breaks.starts_with("  operations[2]  b  read → \"1\"  (4 to 5)\n"), "{output}");
     assert!(
         output.contains("the longest valid order, 2 operations:\n  operations[0]  a  write \"1\"  (0 to 1)\n"),
@@ -104,12 +106,15 @@ fn the_model_is_named_in_the_file_or_in_the_command() {
 #[test]
 fn errors_say_where_the_problem_is_and_how_to_fix_it() {
     for (model, fields, expected) in [
-        ("kv", r#""op": "get""#, "operations[0]: has no \"key\". Add the key"),
+        ("kv", r#""op": "get""#, "operations[0]: has no \"key\". Add it"),
         ("kv", r#""op": "fetch", "key": "x""#, "this model has no \"op\" \"fetch\". Use get, put"),
         ("kv", r#""op": "get", "key": "x", "return": 2"#, "needs a \"result\": the value as text, or null"),
         ("kv", r#""op": "get", "key": "x", "result": "1""#, "has a \"result\" but no \"return\""),
-        ("kv", r#""op": "put", "key": "x", "value": 1"#, "\"value\" isn’t text. Put it in quotes"),
-        ("kv", r#""op": "put", "key": "x", "value": "1", "return": 2, "result": "1""#, "has no \"result\". Remove it"),
+        (
+            "kv",
+            r#""op": "put", "key": "x", "value": "1", "return": 2, "result": "1""#,
+            "\"result\" isn’t used by a put",
+        ),
         ("kv", r#""op": "cas", "key": "x", "value": "1""#, "has no \"old\". Add"),
         ("kv", r#""op": "get", "key": "x", "return": 0, "result": null"#, "operations[0]: returns before it’s called"),
         ("kv", r#""op": "get", "key": "x", "cal": 0"#, "unknown field `cal`"),
@@ -124,7 +129,7 @@ fn errors_say_where_the_problem_is_and_how_to_fix_it() {
     }
     let long = "k".repeat(201);
     for (content, expected) in [
-        ("[", "line 1, column 1"),
+        ("[", "line 1, column 2: the file ends too early"),
         ("{ \"operations\": 7 }", "expected a list, […]"),
         (&operation(&format!(r#""op": "delete", "key": "{long}""#)), "\"key\" is 201 bytes long, and the limit is 200"),
     ] {

@@ -90,5 +90,6 @@ impl LessonText {
 }
 
 pub fn read(file: &str) -> Result<String> {
-    std::fs::read_to_string(file).with_context(|| format!("cannot read {file}"))
+    let bytes = std::fs::read(file).with_context(|| format!("cannot read {file}"))?;
+    quorum_scene_core::saved::decode(&bytes).map(String::from).map_err(|why| anyhow!("{file}: {}", say(&why)))
 }

@@ -7,7 +7,9 @@ use yew::{Callback, ContextProvider, Html, component, html, use_callback};
 use crate::{
     components::{drop_veil, success_toast, toast, toast_with},
     hooks::{CurrentLanguage, Files, LanguageAction, OpenFiles, Outcome, choose, use_files, use_languages},
-    pages::{GlossaryPage, GradesPage, HomePage, LessonPage, MissingPage, PackedPage, SandboxPage, SharedPage},
+    pages::{
+        GlossaryPage, GradesPage, HistoryPage, HomePage, LessonPage, MissingPage, PackedPage, SandboxPage, SharedPage,
+    },
     query::Query,
     route::{Route, use_route},
     t,
@@ -59,6 +61,7 @@ fn page(route: &Route, query: &Query, files: &Files) -> Html {
         Route::Grades(_) => {
             html! { <GradesPage opened={(**opened).clone()} on_clear={files.clear_hand_ins.clone()} /> }
         }
+        Route::History => html! { <HistoryPage {key} file={opened.history.clone()} /> },
         Route::Missing => html! { <MissingPage /> },
     }
 }

@@ -22,11 +22,11 @@ export const can_pack = () => typeof CompressionStream === "function" && typeof 
 export const deflate = async bytes => pipe_bytes(new CompressionStream("deflate-raw"), bytes, Infinity);
 export const inflate = async (bytes, max_bytes) => pipe_bytes(new DecompressionStream("deflate-raw"), bytes, max_bytes);
 
-const FILES_MAX = 2000, TOTAL_BYTES_MAX = 200 << 20;
+const FILES_MAX = 50_000, TOTAL_BYTES_MAX = 500 << 20;
 
-// Adds the files in a folder and its subfolders to `found`, as [path, file]. Skips hidden ones.
+// Adds the files in a folder and its subfolders to `found`, as [path, file]. Skips junk, as `is_junk` in `hand_ins.rs` does.
 async function add_entry(entry, found) {
-  if (entry.name.startsWith(".") || found.length > FILES_MAX) return;
+  if (/^([.~]|(__macosx|thumbs\.db|desktop\.ini)$)/i.test(entry.name) || found.length > FILES_MAX) return;
   if (entry.isFile) return found.push([entry.fullPath.slice(1), await new Promise(entry.file.bind(entry))]);
   // Each call returns only some of the entries.
   const reader = entry.createReader(), next = () => new Promise(reader.readEntries.bind(reader));
@@ -44,12 +44,35 @@ async function dropped(transfer) {
   return found;
 }
 
-// Reads dropped or picked files as [path, text]. The text is null if the file is longer than `max_bytes`.
+// Reads dropped or picked files as [path, the first `max_bytes` bytes, file].
 export async function read_files(source, max_bytes) {
   const files = source.items ? await dropped(source) : [...source].map(file => [file.name, file]);
-  const bytes = files.reduce((sum, [, file]) => sum + (file.size > max_bytes ? 0 : file.size), 0);
-  if (files.length > FILES_MAX || bytes > TOTAL_BYTES_MAX) throw new RangeError("too many files");
-  return Promise.all(files.map(async ([path, file]) => [path, file.size > max_bytes ? null : await file.text()]));
+  if (files.length > FILES_MAX || files.reduce((sum, [, file]) => sum + file.size, 0) > TOTAL_BYTES_MAX) throw new RangeError("too many files");
+  return Promise.all(files.map(async ([path, file]) => [path, await bytes_of(file.slice(0, max_bytes)), file]));
+}
+
+/** @type {(file: Blob) => Promise<Uint8Array>} */
+const bytes_of = async file => new Uint8Array(await file.arrayBuffer());
+
+/**
+ * The message for the worker in `crates/core/files`.
+ * @type {(is_history: boolean, paths: string[], files: (Blob | string)[]) => Promise<object>}
+ */
+export const files_request = async (is_history, paths, files) =>
+  ({ is_history, paths, contents: await Promise.all(files.map(file => bytes_of(new Blob([file])))) });
+
+/** @type {(page: Element | undefined) => void} */
+export const show_fault = page => page?.querySelector(".history .faulty")?.scrollIntoView({ block: "nearest", inline: "center" });
+
+/**
+ * Asks the browser to keep the storage. WebKit deletes a frame's when it quits, and a tab's after a week without a visit:
+ * https://webkit.org/tracking-prevention/. Its promise to keep it only covers a full disk, so it doesn't count.
+ * @returns {Promise<"frame" | "week" | undefined>}
+ */
+export async function storage_risk() {
+  navigator.storage?.persist?.().catch(() => {});
+  if (!navigator.vendor.startsWith("Apple") || navigator.standalone) return undefined;
+  return top === self ? "week" : "frame";
 }
 
 export function select_text(field) {

@@ -1,11 +1,13 @@
 //! Browser features that are called through `browser.js`: compression, files and the clipboard.
 
 use js_sys::{Array, Uint8Array};
+use quorum_kernel::Text;
+use quorum_scene_core::saved::decode;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure, prelude::wasm_bindgen};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, Element, FileList};
 
-pub use script::{char_width, clear_canvas, keep_in_view, select_text, stamp_glyph};
+pub use script::{char_width, clear_canvas, keep_in_view, select_text, show_fault, stamp_glyph};
 
 mod script {
     use js_sys::Promise;
@@ -18,6 +20,10 @@ mod script {
         pub fn deflate(bytes: &[u8]) -> Promise;
         pub fn inflate(bytes: &[u8], max_bytes: f64) -> Promise;
         pub fn read_files(source: &JsValue, max_bytes: f64) -> Promise;
+        pub fn files_request(is_history: bool, paths: js_sys::Array, files: js_sys::Array) -> Promise;
+        /// Scrolls to the operation that a history can't explain.
+        pub fn show_fault(page: Option<web_sys::Node>);
+        pub fn storage_risk() -> Promise;
         pub fn has_files(transfer: &JsValue) -> bool;
         pub fn copy(text: &str) -> Promise;
         /// The width of a character in the page's font, in pixels.
@@ -98,12 +104,15 @@ fn to_bytes(answer: Result<JsValue, JsValue>) -> Result<Vec<u8>, StreamFault> {
 }
 
 /// A file that was dropped or picked.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct GivenFile {
     /// The file's name. If a folder was dropped, its name comes first, as in `folder/lesson.json`.
     pub path: String,
-    /// The text, or `None` if the file is over the size limit.
-    pub text: Option<String>,
+    /// The text, or why the file isn't text. If it's over the size limit, this is only its start.
+    pub text: Result<String, Text>,
+    pub is_too_long: bool,
+    /// The whole file, as a `Blob` or a string.
+    pub source: JsValue,
 }
 
 /// Where files come from.
@@ -121,12 +130,29 @@ pub fn read_files(source: &Source, max_bytes: usize) -> impl Future<Output = Opt
         Source::Drop(transfer) => transfer,
         Source::Picker(files) => files,
     };
-    let read = JsFuture::from(script::read_files(source, max_bytes as f64));
-    let to_file = |pair: JsValue| {
-        let pair: Array = pair.dyn_into().ok()?;
-        Some(GivenFile { path: pair.get(0).as_string()?, text: pair.get(1).as_string() })
+    // An even length doesn't cut a unit of UTF-16.
+    let read = JsFuture::from(script::read_files(source, (max_bytes + 2) as f64));
+    let to_file = move |parts: JsValue| {
+        let parts: Array = parts.dyn_into().ok()?;
+        let bytes = parts.get(1).dyn_into::<Uint8Array>().ok()?.to_vec();
+        let is_too_long = bytes.len() > max_bytes;
+        let start = decode(&bytes).map(String::from);
+        let text =
+            if is_too_long { start.or_else(|_| Ok(String::from_utf8_lossy(&bytes[..1024]).into())) } else { start };
+        Some(GivenFile { path: parts.get(0).as_string()?, text, is_too_long, source: parts.get(2) })
     };
     async move { read.await.ok()?.dyn_into::<Array>().ok()?.iter().map(to_file).collect() }
+}
+
+/// Reads whole files into a message for the worker that opens them.
+pub async fn files_request(is_history: bool, files: &[GivenFile]) -> Option<JsValue> {
+    let paths = files.iter().map(|file| JsValue::from_str(&file.path)).collect();
+    JsFuture::from(script::files_request(is_history, paths, files.iter().map(|file| &file.source).collect())).await.ok()
+}
+
+/// Asks the browser to keep the storage. Returns `frame` or `week` if it deletes it anyway.
+pub async fn storage_risk() -> Option<String> {
+    JsFuture::from(script::storage_risk()).await.ok()?.as_string()
 }
 
 /// Whether files are being dragged, not text or a link.

@@ -5,6 +5,7 @@ mod browser;
 mod components;
 mod controls;
 mod engine;
+mod files_worker;
 mod game;
 mod hooks;
 mod i18n;

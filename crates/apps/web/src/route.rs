@@ -34,6 +34,8 @@ pub enum Route {
     },
     /// The page that grades hand-ins, with a compressed one if the link has it.
     Grades(Option<String>),
+    /// The page that checks a history from another system.
+    History,
     /// An address that doesn't exist.
     Missing,
 }
@@ -82,6 +84,7 @@ impl Route {
             ("lesson", Some(id), Some(run)) if is_id(id) => Self::shared(Some(id), run),
             ("open", Some(lesson), run) => Self::Packed { lesson: lesson.to_owned(), run: run.map(str::to_owned) },
             ("grade", hand_in, None) => Self::Grades(hand_in.map(str::to_owned)),
+            ("history", None, None) => Self::History,
             ("run", Some(run), None) => Self::shared(None, run),
             _ => Self::Missing,
         }
@@ -110,6 +113,7 @@ impl Route {
             Self::Glossary(Some(id)) => format!("#/glossary/{id}"),
             Self::Packed { lesson, run: None } => format!("#/open/{lesson}"),
             Self::Packed { lesson, run: Some(run) } => format!("#/open/{lesson}/{run}"),
+            Self::History => "#/history".to_owned(),
             Self::Grades(None) => "#/grade".to_owned(),
             Self::Grades(Some(hand_in)) => format!("#/grade/{hand_in}"),
             Self::Shared { lesson: None, run } => format!("#/run/{run}"),

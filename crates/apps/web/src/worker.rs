@@ -53,7 +53,11 @@ impl Worker {
 
     /// Sends a message to the program.
     pub fn send(&self, json: &str) {
+        self.send_value(&JsValue::from_str(json));
+    }
+
+    pub fn send_value(&self, value: &JsValue) {
         // If the worker is broken, its error handler has already reported it.
-        let _broken = self.worker.post_message(&JsValue::from_str(json));
+        let _broken = self.worker.post_message(value);
     }
 }

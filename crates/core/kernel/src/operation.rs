@@ -95,6 +95,9 @@ pub enum KeyValueVerb {
 }
 
 impl KeyValueVerb {
+    /// In a compare-and-swap, this stands for a key without a value.
+    pub const MISSING: &str = "\0";
+
     /// Does this with a key's value, and returns the answer.
     pub fn apply(&self, value: &mut Option<Arc<str>>) -> KeyValueAnswer {
         match self {
@@ -102,9 +105,9 @@ impl KeyValueVerb {
             KeyValueVerb::Put(new) => *value = Some(new.clone()),
             KeyValueVerb::Append(end) => *value = Some(format!("{}{end}", value.as_deref().unwrap_or("")).into()),
             KeyValueVerb::Cas { old, new } => {
-                let swaps = value.as_ref() == Some(old);
+                let swaps = value.as_deref().unwrap_or(Self::MISSING) == &**old;
                 if swaps {
-                    *value = Some(new.clone());
+                    *value = (&**new != Self::MISSING).then(|| new.clone());
                 }
                 return KeyValueAnswer::Swapped(swaps);
             }

@@ -62,7 +62,22 @@ impl AnyProtocol {
     /// # Errors
     /// If it's neither one of the protocol's conditions nor a general one.
     pub fn condition(&self, json: &Value) -> serde_json::Result<AnyCondition> {
-        (self.parse_condition)(json)
+        (self.parse_condition)(json).or_else(|error| (self.parse_condition)(&with_quotes(json)).map_err(|_| error))
+    }
+}
+
+/// Puts quotes around keys and values that were written as numbers.
+fn with_quotes(json: &Value) -> Value {
+    let field = |(name, value): (&String, &Value)| match value {
+        Value::Number(number) if ["key", "value", "command", "post"].contains(&name.as_str()) => {
+            (name.clone(), number.to_string().into())
+        }
+        _ => (name.clone(), with_quotes(value)),
+    };
+    match json {
+        Value::Array(items) => items.iter().map(with_quotes).collect(),
+        Value::Object(fields) => Value::Object(fields.iter().map(field).collect()),
+        _ => json.clone(),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use quorum_sim::saved::strict_json;
 use serde_json::{Value, json};
 
 use crate::format::Lesson;
@@ -18,7 +19,7 @@ pub struct Bundle {
 impl Bundle {
     /// Takes a `lesson.json`, and any text that's inside it.
     pub fn new(json: String) -> Self {
-        let mut texts = BTreeMap::new();
+        let (json, mut texts) = (strict_json(&json).into_owned(), BTreeMap::new());
         // The start page reads every lesson, so don't parse them without a reason.
         let lesson = json.contains("\"text\"").then(|| Lesson::parse_outline(&json).ok()).flatten();
         for (language, lines) in lesson.map(|lesson| lesson.text).unwrap_or_default() {
@@ -89,7 +90,7 @@ pub fn student_copy(json: &str) -> String {
 
 /// Changes a `lesson.json`. An invalid one becomes empty, so that it can't give its solutions away.
 fn edit(json: &str, change: impl FnOnce(&mut Value)) -> String {
-    let lesson = serde_json::from_str(json).ok().filter(Value::is_object);
+    let lesson = serde_json::from_str(&strict_json(json)).ok().filter(Value::is_object);
     let Some(mut lesson) = lesson.filter(|_| Lesson::parse_outline(json).is_ok()) else { return String::new() };
     change(&mut lesson);
     format!("{lesson:#}\n")

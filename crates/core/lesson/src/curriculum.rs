@@ -62,7 +62,7 @@ impl Curriculum {
             let problem = Text::new("index-bytes").with("bytes", json.len()).with("max", INDEX_BYTES_MAX);
             return Err(LessonFault::new("the file", problem));
         }
-        let curriculum: Self = serde_json::from_str(json).map_err(unreadable)?;
+        let curriculum: Self = serde_json::from_str(&quorum_sim::saved::strict_json(json)).map_err(unreadable)?;
         curriculum.check_shape().map_err(|fault| fault.in_text(json))?;
         Ok(curriculum)
     }

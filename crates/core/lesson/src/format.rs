@@ -119,7 +119,7 @@ impl LessonFault {
     /// Adds the line number to the place: `line 12, steps[2].predict.until`. `json` is the text of the lesson.
     #[must_use]
     pub fn in_text(self, json: &str) -> Self {
-        match locate::line_of(json, &self.place) {
+        match locate::line_of(&quorum_sim::saved::strict_json(json), &self.place) {
             Some(line) => Self { place: format!("line {line}, {}", self.place), ..self },
             None => self,
         }
@@ -156,6 +156,7 @@ impl Lesson {
             let problem = Text::new("json-bytes").with("bytes", json.len()).with("max", BYTES_MAX);
             return Err(LessonFault::new("the file", problem));
         }
+        let json = &*quorum_sim::saved::strict_json(json);
         check_version(json)?;
         let lesson: Self = serde_json::from_str(json).map_err(unreadable)?;
         lesson.check_outline().and_then(|()| lesson.check_game_outline()).map_err(|fault| fault.in_text(json))?;

@@ -16,7 +16,7 @@ use crate::{
 pub const GRADING_MS_MAX: u32 = 120_000;
 
 /// One student's results.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Grade {
     /// The name that the student entered.
     pub name: String,
@@ -24,6 +24,15 @@ pub struct Grade {
     pub steps: Vec<StepGrade>,
     /// The IDs of the steps in which the student opened the hint.
     pub hints: Vec<String>,
+    /// The student ID or email address that they entered. It can be empty.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub student: String,
+    /// The IDs of the steps in which the student looked at the solution.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub solutions: Vec<String>,
+    /// The steps in which code has earned points, each with a digest of that code.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub code: Vec<(String, u64)>,
 }
 
 /// The result of one step.
@@ -83,11 +92,12 @@ impl Grade {
 /// Returns a fault in the lesson.
 pub fn grade(protocol: &AnyProtocol, lesson: &Lesson, hand_in: &HandIn) -> Result<Grade, LessonFault> {
     let lesson = lesson.clone().with_seed(hand_in.seed());
-    let mut grade = Grade { name: hand_in.name.clone(), steps: Vec::new(), hints: Vec::new() };
+    let mut grade = Grade { name: hand_in.name.clone(), student: hand_in.student.clone(), ..Grade::default() };
     let nothing = StepWork::default();
     for (index, step) in lesson.steps.iter().enumerate() {
         let work = hand_in.steps.get(step.id()).unwrap_or(&nothing);
         grade.hints.extend(work.hint.then(|| step.id().to_owned()));
+        grade.solutions.extend(work.solution.then(|| step.id().to_owned()));
         grade.steps.push(match (step.is_replayed(), &work.run) {
             (true, Some(run)) => grade_run(protocol, &BoundStep::new(protocol, &lesson, index)?, &run.to_string())
                 .unwrap_or_else(StepGrade::NoReplay),

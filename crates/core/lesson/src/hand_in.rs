@@ -32,6 +32,9 @@ pub struct HandIn {
     pub edition: usize,
     /// The name that the student entered.
     pub name: String,
+    /// The student ID or email address that they entered, if any.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub student: String,
     /// The work in each step, by the step's ID.
     pub steps: BTreeMap<String, StepWork>,
 }
@@ -58,13 +61,19 @@ pub struct StepWork {
     pub right: Option<bool>,
     /// Whether the student opened the hint before finishing the step.
     pub hint: bool,
+    /// Whether the student looked at the solution before finishing the step.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub solution: bool,
     /// The latest recording that solved the step, or else the latest one. It's parsed later, so that a damaged run only
     /// affects its own step.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub run: Option<Value>,
-    /// The latest code that passed the step's tests, or else the latest that was tested.
+    /// The latest code that passed the step's tests, or else the latest code.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<String>,
+    /// The code in the editor, if it has changed since it passed. The better of the two counts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub later_code: Option<String>,
     /// The [`task_digest`] when the run was made. It tells the student's page that the task has changed since.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub task: Option<u32>,
@@ -84,6 +93,7 @@ impl HandIn {
             lesson: lesson.to_owned(),
             edition: first_edition(),
             name: String::new(),
+            student: String::new(),
             steps: BTreeMap::new(),
         }
     }
@@ -97,7 +107,7 @@ impl HandIn {
             return Err(Text::new("hand-in-too-large"));
         }
         let damaged = |error| Text::new("hand-in-damaged").with("why", unreadable(error).text());
-        let hand_in: Self = serde_json::from_str(json).map_err(damaged)?;
+        let hand_in: Self = serde_json::from_str(&quorum_sim::saved::strict_json(json)).map_err(damaged)?;
         if hand_in.format != FORMAT {
             return Err(Text::new("hand-in-format").with("format", hand_in.format));
         }
@@ -105,7 +115,7 @@ impl HandIn {
         if !answers.chain(hand_in.steps.keys()).chain([&hand_in.lesson]).all(|id| is_id(id)) {
             return Err(Text::new("hand-in-bad-id"));
         }
-        Ok(Self { name: clean_name(&hand_in.name), ..hand_in })
+        Ok(Self { name: clean_name(&hand_in.name), student: clean_name(&hand_in.student), ..hand_in })
     }
 
     /// Reads a `lesson.json`, and a hand-in for that lesson.
@@ -125,7 +135,8 @@ impl HandIn {
 
     /// Whether a file is meant as a hand-in, even if it's damaged.
     pub fn is_in(text: &str) -> bool {
-        text.contains("\"hand-in\":") || Self::link_in(text).is_some()
+        text.split("\"hand-in\"").skip(1).any(|rest| rest.trim_start().starts_with(':'))
+            || Self::link_in(text).is_some()
     }
 
     /// The payload of a hand-in's link, in a text that isn't JSON. Course platforms export links as text or HTML files.
@@ -150,9 +161,20 @@ impl HandIn {
         }
         if new.done || !work.done {
             work.hint |= new.hint;
+            work.solution |= new.solution;
             work.run = new.run.or(work.run.take());
             work.code = new.code.or(work.code.take());
             work.done = new.done;
+        }
+    }
+
+    /// Adds the code that's in a step's editor, whether or not it was tested.
+    pub fn add_code(&mut self, step: &str, code: String) {
+        let work = self.steps.entry(step.to_owned()).or_default();
+        if work.done && work.code.is_some() {
+            work.later_code = Some(code).filter(|code| work.code.as_ref() != Some(code));
+        } else {
+            work.code = Some(code);
         }
     }
 

@@ -32,3 +32,5 @@ track-databases = Inside databases
 track-consensus = Consensus
 track-operations = I’m on call
 track-code = Write code
+unit-own = Your course
+unit-own-about = Lessons from your instructor.

@@ -1,10 +1,14 @@
 //! The grades of a class, as a table, as CSV, and for Gradescope. The page and the command line share it.
 
+mod students;
+
 use quorum_kernel::{Arg, CompactSort, Text};
 use quorum_lesson_core::{Grade, HandIn, Lesson, Step, StepGrade};
 use serde_json::{Value, json};
 
 use crate::i18n::say;
+pub use students::{Student, is_same_person};
+use students::{canvas_id, count};
 
 /// A file that was handed in.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,22 +40,21 @@ impl GradedFile {
 pub struct Gradebook<'a> {
     /// The instructor's lesson.
     pub lesson: &'a Lesson,
-    /// One row per file.
+    /// The files that were handed in.
     pub files: &'a [GradedFile],
 }
 
 /// The ID of the lesson that most of these hand-ins are for.
 pub fn most_common_lesson<'a>(hand_ins: impl Iterator<Item = &'a String>) -> Option<String> {
-    let ids: Vec<String> = hand_ins.filter_map(|json| Some(HandIn::parse(json).ok()?.lesson)).collect();
-    ids.iter().max_by_key(|id| ids.iter().filter(|other| other == id).count()).cloned()
+    let ids = count(hand_ins.filter_map(|json| Some(HandIn::parse(json).ok()?.lesson)));
+    ids.into_iter().max_by_key(|(_, times)| *times).map(|(id, _)| id)
 }
 
 /// The editions of a lesson that these hand-ins are for. The most common one comes first.
 pub fn editions_of<'a>(lesson: &str, hand_ins: impl Iterator<Item = &'a String>) -> Vec<usize> {
-    let all: Vec<usize> = hand_ins.filter_map(|json| edition_of(lesson, json)).collect();
-    let mut editions = all.clone();
-    editions.compact_sort_by_key(|edition| (all.iter().filter(|other| *other != edition).count(), *edition));
-    editions.dedup();
+    let counts = count(hand_ins.filter_map(|json| edition_of(lesson, json)));
+    let mut editions: Vec<usize> = counts.keys().copied().collect();
+    editions.compact_sort_by_key(|edition| (usize::MAX - counts[edition], *edition));
     editions
 }
 
@@ -61,6 +64,9 @@ pub fn edition_of(lesson: &str, hand_in: &str) -> Option<usize> {
 }
 
 impl Gradebook<'_> {
+    /// The index of the first step's column.
+    pub const FIRST_STEP: usize = 6;
+
     /// The highest possible number of points.
     pub fn points(&self) -> usize {
         self.lesson.steps.iter().filter(|step| step.is_graded()).count()
@@ -76,38 +82,77 @@ impl Gradebook<'_> {
             Text::new("grades-hints"),
             Text::new("grades-notes"),
         ];
-        first.iter().map(say).chain(self.lesson.steps.iter().map(title)).collect()
+        let id = self.has_ids().then(|| say(&Text::new("grades-student-id")));
+        first.iter().map(say).chain(self.lesson.steps.iter().map(title)).chain(id).collect()
+    }
+
+    /// The IDs come last, so that the other columns are always in the same places.
+    fn has_ids(&self) -> bool {
+        self.files.iter().flat_map(|graded| &graded.grade).any(|grade| !grade.student.is_empty())
     }
 
     /// A file's cell for each column.
     pub fn row(&self, graded: &GradedFile) -> Vec<String> {
-        let (file, notes) = (graded.file.clone(), self.notes(graded).join("\n"));
-        let Ok(grade) = &graded.grade else {
-            let cells = [String::new(), file, String::new(), String::new(), String::new(), notes];
-            return cells.into_iter().chain(self.lesson.steps.iter().map(|_| String::new())).collect();
+        Self::cells(graded, &self.notes(graded), self.header().len())
+    }
+
+    /// Each student, with a cell for each column.
+    pub fn rows(&self) -> Vec<(&GradedFile, Vec<String>)> {
+        let columns = self.header().len();
+        self.students().into_iter().map(|Student { best, notes }| (best, Self::cells(best, &notes, columns))).collect()
+    }
+
+    fn cells(graded: &GradedFile, notes: &[String], columns: usize) -> Vec<String> {
+        let (file, notes) = (graded.file.clone(), notes.join("\n"));
+        let mut cells: Vec<_> = match &graded.grade {
+            Err(_) => [String::new(), file, String::new(), String::new(), String::new(), notes].into(),
+            Ok(grade) => {
+                let answers = grade.count(&StepGrade::RightAnswer).to_string();
+                let cells = [grade.name.clone(), file, graded.score(), answers, grade.hints.join(" "), notes];
+                cells.into_iter().chain(grade.steps.iter().map(result)).chain([grade.student.clone()]).collect()
+            }
         };
-        let answers = grade.count(&StepGrade::RightAnswer).to_string();
-        let cells = [grade.name.clone(), file, graded.score(), answers, grade.hints.join(" "), notes];
-        cells.into_iter().chain(grade.steps.iter().map(result)).collect()
+        cells.resize(columns, String::new());
+        cells
     }
 
     /// Why a file or its runs earn no points, and whether another file has the same name in it.
     pub fn notes(&self, graded: &GradedFile) -> Vec<String> {
+        let grades = self.files.iter().flat_map(|other| &other.grade);
+        let namesakes = grades.filter(|other| graded.grade.as_ref().is_ok_and(|grade| other.name == grade.name));
+        let repeated = (namesakes.count() > 1).then(|| say(&Text::new("grades-same-name")));
+        self.own_notes(graded).into_iter().chain(repeated).collect()
+    }
+
+    /// The notes that don't depend on other files.
+    fn own_notes(&self, graded: &GradedFile) -> Vec<String> {
         let grade = match &graded.grade {
             Ok(grade) => grade,
             Err(why) => return vec![say(why)],
         };
-        let namesakes = self.files.iter().flat_map(|other| &other.grade).filter(|other| other.name == grade.name);
-        let repeated = (namesakes.count() > 1).then(|| say(&Text::new("grades-same-name")));
+        let looked = grade.solutions.iter().map(|step| say(&Text::new("grades-solution").with("step", step.as_str())));
         let steps = self.lesson.steps.iter().zip(&grade.steps);
-        steps.filter_map(|(step, grade)| Some(format!("{}: {}", step.id(), reason(grade)?))).chain(repeated).collect()
+        steps.filter_map(|(step, grade)| Some(format!("{}: {}", step.id(), reason(grade)?))).chain(looked).collect()
     }
 
-    /// The table as CSV (RFC 4180). The byte order mark tells Excel that it's UTF-8.
+    /// The table as CSV (RFC 4180), with one row per student. The byte order mark tells Excel that it's UTF-8.
     pub fn csv(&self) -> String {
-        let line = |cells: Vec<String>| cells.iter().map(|cell| csv_cell(cell)).collect::<Vec<_>>().join(",") + "\r\n";
-        let rows: String = self.files.iter().map(|graded| line(self.row(graded))).collect();
-        format!("\u{feff}{}{rows}", line(self.header()))
+        let rows: String = self.rows().iter().map(|(_, cells)| csv_line(cells)).collect();
+        format!("\u{feff}{}{rows}", csv_line(&self.header()))
+    }
+
+    /// The points as a CSV file that Canvas and Moodle can import. Canvas demands these titles (`header?` in its
+    /// `gradebook_importer.rb`), and tries each kind of ID and then the name. Moodle lets you choose the columns.
+    pub fn import_csv(&self) -> String {
+        let header = ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", &self.lesson.id].map(str::to_owned);
+        let row = |Student { best, .. }: &Student<'_>| {
+            let Grade { name, student, .. } = best.grade.as_ref().ok()?;
+            // Canvas would read such a row as the assignment's maximum.
+            let name = name.replace("Points Possible", "Points_Possible");
+            let id = canvas_id(&best.file).unwrap_or_default().to_owned();
+            Some(csv_line(&[name, id, student.clone(), student.clone(), String::new(), best.score()]))
+        };
+        [csv_line(&header)].into_iter().chain(self.students().iter().filter_map(row)).collect()
     }
 
     /// One student's `results.json`. See <https://gradescope-autograders.readthedocs.io/en/latest/specs/>.
@@ -173,6 +218,10 @@ fn decimal(hundredths: usize) -> String {
 /// Whole points stay integers in JSON.
 fn number(hundredths: usize) -> Value {
     if hundredths.is_multiple_of(100) { json!(hundredths / 100) } else { json!(hundredths as f64 / 100.0) }
+}
+
+fn csv_line(cells: &[String]) -> String {
+    cells.iter().map(|cell| csv_cell(cell)).collect::<Vec<_>>().join(",") + "\r\n"
 }
 
 /// Quotes a cell. An apostrophe keeps spreadsheets from running a student's text as a formula.

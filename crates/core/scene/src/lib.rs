@@ -26,7 +26,7 @@ mod wire;
 
 pub use command::{Answer, Command, LessonSource, Reply};
 pub use engine::{Engine, recorded_code, recorded_lesson};
-pub use gradebook::{Gradebook, GradedFile, edition_of, editions_of, most_common_lesson};
+pub use gradebook::{Gradebook, GradedFile, Student, edition_of, editions_of, is_same_person, most_common_lesson};
 pub use lazy::Lazy;
 pub use lesson_files::read_lesson;
 pub use listing::{FamilyListing, Listing, ProtocolView, SettingView};
@@ -36,6 +36,7 @@ pub use problem::Problem;
 pub use quorum_checker::search_job;
 pub use quorum_checker::{Limit, Limits};
 pub use quorum_kernel::{Family, Text};
-pub use quorum_sim::{ClockRate, Link, Network, RECORDING_BYTES_MAX, Recording, Scenario, ScriptedAction, link};
+pub use quorum_sim::{ClockRate, Link, Network, RECORDING_BYTES_MAX, Recording, Scenario, ScriptedAction, link, saved};
 pub use text_check::check_texts;
+pub use view::views::{answered, model_verdicts};
 pub use wire::WorkerMessage;

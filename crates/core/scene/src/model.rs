@@ -11,12 +11,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::Lazy;
 
+mod history;
 mod lesson;
 mod plot;
 mod space_time;
 mod views;
 mod why;
 
+pub use history::*;
 pub use lesson::*;
 pub use plot::*;
 pub use space_time::*;

@@ -1,8 +1,7 @@
 //! Writes a run as a log for [ShiViz](https://bestchai.bitbucket.io/shiviz/), which draws it from vector clocks.
 //!
-//! Each event has two lines: `n3 {"n1":2, "n3":5}` with its node and that node's clock, and the event's label. That's
-//! the format that ShiViz expects by default. Cut links and lost messages belong to an extra node called `network`. It
-//! hears from senders, but no node hears from it.
+//! Each event has two lines: `n3 {"n1":2, "n3":5}` with its node and that node's clock, and the event's label. Cut links and
+//! lost messages belong to an extra node called `network`. It hears from senders, but no node hears from it.
 
 use std::collections::BTreeMap;
 
@@ -13,6 +12,9 @@ use crate::Problem;
 
 /// The most events in a log. ShiViz gets slow long before.
 const EVENTS_MAX: u32 = 100_000;
+
+/// ShiViz reads a file's first line as the expression for an event, and its second as the delimiter between runs.
+const HEADER: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
 
 /// Writes the current branch.
 pub fn log<P: LabProtocol>(history: &History<P>) -> Result<String, Problem> {
@@ -52,7 +54,7 @@ impl Log {
     fn new(members: Members) -> Self {
         let names: Vec<String> = members.iter().map(|node| node.to_string()).chain(["network".to_owned()]).collect();
         let clocks = vec![vec![0; names.len()]; names.len()];
-        Self { members, names, clocks, in_transit: BTreeMap::new(), text: String::new() }
+        Self { members, names, clocks, in_transit: BTreeMap::new(), text: HEADER.to_owned() }
     }
 
     /// The index of a node, or of the network.

@@ -25,6 +25,7 @@ mod replay;
 mod request_cost;
 mod rerun;
 mod run;
+pub mod saved;
 mod scenario;
 mod schedule;
 mod sweep;
@@ -46,6 +47,6 @@ pub use recording::{ACTIONS_MAX, BadRecording, FORMAT, FORMATS, RECORDING_BYTES_
 pub use replay::{Departure, DepartureReason, Replay};
 pub use request_cost::RequestCost;
 pub use run::{ActionError, BadScenario, Costs, Mark, Origin, Run};
-pub use scenario::{ClockRate, Link, Micros, Network, Scenario, ScriptedAction};
+pub use scenario::{ClockRate, Link, Micros, Network, Scenario, ScriptedAction, decimal};
 pub use sweep::{Finding, sweep_seed, sweep_seed_within, swept_run};
 pub use timers::TICK_US;

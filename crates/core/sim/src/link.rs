@@ -108,7 +108,9 @@ pub fn unframe(payload: &str) -> Result<Vec<u8>, BadLink> {
     if payload.len() > PAYLOAD_MAX {
         return Err(BadLink::TooLong(payload.len()));
     }
-    let mut characters = payload.char_indices();
+    // Mail programs wrap and quote a long link, and a browser's address bar turns the line breaks into spaces.
+    let payload = ["%20", "%0D", "%0A", "%3E"].iter().fold(payload.to_owned(), |payload, gap| payload.replace(gap, ""));
+    let mut characters = payload.char_indices().filter(|(_, found)| !found.is_whitespace() && *found != '>');
     let version = characters.next().map(|(_, version)| version);
     if version != Some(LINK_VERSION) {
         return Err(BadLink::Version(version));
@@ -174,6 +176,13 @@ mod tests {
         for length in 0..200_u8 {
             let bytes: Vec<u8> = (0..length).map(|byte| byte.wrapping_mul(73)).collect();
             assert_eq!(unframe(&frame(&bytes)).as_ref(), Ok(&bytes));
+        }
+    }
+
+    #[test]
+    fn a_wrapped_payload_is_whole() {
+        for wrapped in ["1Zm9v\r\nYmE\n", "1Zm\n> 9vYmE", "1Zm9v%20%3E%20Ym%0D%0AE"] {
+            assert_eq!(unframe(wrapped), Ok(b"fooba".to_vec()));
         }
     }
 

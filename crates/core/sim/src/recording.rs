@@ -252,6 +252,7 @@ impl Recording {
         if json.len() > RECORDING_BYTES_MAX {
             return Err(BadRecording::Bytes(json.len()));
         }
+        let json = &*crate::saved::strict_json(json);
         let wrong = |error: serde_json::Error| BadRecording::Json {
             line: error.line(),
             column: error.column(),

@@ -30,9 +30,9 @@ pub struct Scenario {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(skip))]
     pub program: Option<Program>,
-    /// The random seed: a whole number in quotes.
+    /// The random seed: a whole number, with or without quotes.
     #[serde(with = "decimal")]
-    #[cfg_attr(feature = "schema", schemars(with = "String", regex(pattern = "^[0-9]{1,20}$")))]
+    #[cfg_attr(feature = "schema", schemars(with = "String", regex(pattern = "^[0-9]{1,20}$"), extend("type" = ["string", "integer"])))]
     pub seed: u64,
     /// Latency, message loss and duplication.
     #[serde(default)]
@@ -138,15 +138,39 @@ pub struct ScriptedAction {
 }
 
 /// Stores a number as a decimal string, because JavaScript would round large numbers.
-pub(crate) mod decimal {
-    use serde::{Deserialize, Deserializer, Serializer, de};
+pub mod decimal {
+    use serde::{Deserializer, Serializer, de};
 
+    /// Writes the number in quotes.
     pub fn serialize<S: Serializer>(value: &u64, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(value)
     }
 
+    /// Reads the number, with or without quotes.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
-        let text = std::borrow::Cow::<str>::deserialize(deserializer)?;
-        text.parse().map_err(|_| de::Error::custom(format!("“{text}” is not a seed: write a whole number in quotes")))
+        // Binary formats don't say what kind of value comes next.
+        if deserializer.is_human_readable() {
+            deserializer.deserialize_any(Seed)
+        } else {
+            deserializer.deserialize_str(Seed)
+        }
+    }
+
+    struct Seed;
+
+    impl de::Visitor<'_> for Seed {
+        type Value = u64;
+
+        fn expecting(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+            f.write_str("a seed: a whole number, 0 or more")
+        }
+
+        fn visit_u64<E>(self, seed: u64) -> Result<u64, E> {
+            Ok(seed)
+        }
+
+        fn visit_str<E: de::Error>(self, text: &str) -> Result<u64, E> {
+            text.parse().map_err(|_| E::custom(format!("“{text}” is not a seed: write a whole number")))
+        }
     }
 }

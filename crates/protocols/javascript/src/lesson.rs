@@ -3,7 +3,7 @@
 mod partial_credit;
 
 use quorum_checker::search_job;
-use quorum_kernel::{Budget, Text, text};
+use quorum_kernel::{Budget, Text, digest, text};
 use quorum_lesson_core::{AnyProtocol, Grade, HandIn, Lesson, LessonFault, StepGrade, StepTask, WrongSolution};
 
 use crate::{Assignment, JavaScript, Judge};
@@ -90,17 +90,32 @@ pub fn grade(lesson: &str, hand_in: &str) -> Result<Grade, Text> {
         .map_err(LessonFault::into_problem)?;
     for (index, (step, result)) in lesson.steps.iter().zip(&mut grade.steps).enumerate() {
         let Some(assignment) = assignment(&lesson, index) else { continue };
-        *result = match (hand_in.steps.get(step.id()).and_then(|work| work.code.as_ref()), &step.ask) {
-            (None, _) => StepGrade::Missing,
-            (Some(code), StepTask::Write { partial_credit: Some(weights), starter, .. }) => {
-                let starter = starter.as_ref().map(|name| file(&lesson, "starter", Some(name))).transpose()?;
-                PartialCredit::new(&assignment, weights)?.grade(code, starter.as_deref())?
+        *result = StepGrade::Missing;
+        let versions =
+            hand_in.steps.get(step.id()).into_iter().flat_map(|work| work.code.iter().chain(&work.later_code));
+        let mut counted = None;
+        for code in versions {
+            let new = grade_code(&lesson, &step.ask, &assignment, code)?;
+            if counted.is_none() || new.hundredths() > result.hundredths() {
+                (*result, counted) = (new, Some(code));
             }
-            (Some(code), _) => {
-                let failure = Judge::tests(&assignment, code)?.finish().failure;
-                failure.map_or(StepGrade::Solved, |failure| StepGrade::NotSolved(explain(failure)))
+            if *result == StepGrade::Solved {
+                break;
             }
-        };
+        }
+        let without_spaces = |code: &String| digest(&code.split_whitespace().collect::<String>());
+        grade.code.extend(
+            counted.filter(|_| result.hundredths() > 0).map(|code| (step.id().to_owned(), without_spaces(code))),
+        );
     }
     Ok(grade)
+}
+
+fn grade_code(lesson: &Lesson, task: &StepTask, assignment: &Assignment, code: &str) -> Result<StepGrade, Text> {
+    if let StepTask::Write { partial_credit: Some(weights), starter, .. } = task {
+        let starter = starter.as_ref().map(|name| file(lesson, "starter", Some(name))).transpose()?;
+        return PartialCredit::new(assignment, weights)?.grade(code, starter.as_deref());
+    }
+    let failure = Judge::tests(assignment, code)?.finish().failure;
+    Ok(failure.map_or(StepGrade::Solved, |failure| StepGrade::NotSolved(explain(failure))))
 }

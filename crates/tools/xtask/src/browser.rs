@@ -11,12 +11,17 @@ use std::process::Command;
 
 /// The headless shell comes first, because it's faster. Debian's script for it would leave the browser running when
 /// chromedriver stops it, so this names the program itself.
-const CHROMIUM_NAMES: [&str; 5] = [
+const CHROMIUM_NAMES: [&str; 10] = [
     "/usr/lib/chromium/chromium-headless-shell",
     "chromium",
     "chromium-browser",
     "google-chrome",
     "google-chrome-stable",
+    "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+    "/Applications/Chromium.app/Contents/MacOS/Chromium",
+    r"C:\Program Files\Google\Chrome\Application\chrome",
+    r"C:\Program Files (x86)\Google\Chrome\Application\chrome",
+    "chrome",
 ];
 
 /// The browser's options: no window, no sandbox (it doesn't work for root or in containers), and no network traffic of
@@ -109,8 +114,29 @@ fn find(project: &Project) -> Option<Browser> {
 
 fn locate(project: &Project, variable: &str, names: &[&str]) -> Option<(PathBuf, Version)> {
     let file = std::env::var_os(variable).map(PathBuf::from).or_else(|| shell::find(names))?;
-    let version = installed_version(project, file.to_str()?)?;
+    // On Windows, `chrome --version` opens a window and prints nothing.
+    let is_silent = cfg!(windows) && variable == "CHROME";
+    let version = if is_silent { version_beside(&file) } else { installed_version(project, file.to_str()?) }?;
     Some((file, version))
+}
+
+/// Next to `chrome.exe`, there's a folder or a manifest that's named after its version.
+fn version_beside(program: &Path) -> Option<Version> {
+    let entries = std::fs::read_dir(program.parent()?).ok()?.flatten();
+    entries.filter_map(|entry| Version::find_in(entry.file_name().to_str()?.trim_end_matches(".manifest"))).max()
+}
+
+/// Installs Firefox and WebKit with its driver, unless they're there.
+pub fn install_others(project: &Project) -> Result<()> {
+    let programs = [&["firefox-esr", "firefox"][..], &["WebKitWebDriver"], &["Xvfb"]];
+    if programs.iter().all(|names| shell::find(names).is_some()) {
+        return Ok(());
+    }
+    let packages = ["firefox-esr", "webkit2gtk-driver", "xvfb"];
+    anyhow::ensure!(can_apt(), "this check needs Linux. On Debian, run `apt-get install {}`", packages.join(" "));
+    installing(&packages.join(", "), "of this system", "the full checks use them", "two minutes", || {
+        apt_install(project, &packages)
+    })
 }
 
 fn check_versions(browser: Browser) -> Result<Browser> {
@@ -124,4 +150,20 @@ fn check_versions(browser: Browser) -> Result<Browser> {
 fn is_ubuntu() -> bool {
     let release = std::fs::read_to_string("/etc/os-release").unwrap_or_default();
     release.lines().any(|line| line == "ID=ubuntu")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn chromes_version_on_windows_is_the_newest_beside_it() {
+        let folder = std::env::temp_dir().join(format!("xtask-chrome-{}", std::process::id()));
+        for name in ["99.0.4844.51", "131.0.6778.86", "SetupMetrics"] {
+            std::fs::create_dir_all(folder.join(name)).expect("a temporary folder");
+        }
+        let found = version_beside(&folder.join("chrome.exe"));
+        std::fs::remove_dir_all(&folder).expect("it was just made");
+        assert_eq!(found.map(|version| version.major), Some(131));
+    }
 }

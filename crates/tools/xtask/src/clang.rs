@@ -6,10 +6,13 @@ use crate::shell;
 use anyhow::{Result, ensure};
 
 const GET_CLANG: &str = "Install it with `apt-get install clang` on Debian and Ubuntu. On macOS, run `brew install llvm` \
-                         and put it first on PATH, because Apple's clang can't compile to WebAssembly";
+                         and put it first on PATH, because Apple's clang can't compile to WebAssembly. On Windows, use WSL";
 
 fn is_installed(project: &Project) -> bool {
-    shell::stdout(project.command("clang").arg("--print-targets")).is_some_and(|targets| targets.contains("wasm32"))
+    // On Windows, QuickJS's build script gives clang a path that it can't read.
+    !cfg!(windows)
+        && shell::stdout(project.command("clang").arg("--print-targets"))
+            .is_some_and(|targets| targets.contains("wasm32"))
 }
 
 /// Returns whether clang is installed. If it isn't, says what won't work.

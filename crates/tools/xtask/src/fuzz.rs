@@ -6,9 +6,11 @@ use anyhow::{Context, Result, bail};
 use std::path::Path;
 
 /// The fuzz targets, each with the folders of the inputs it starts with.
-const TARGETS: [(&str, &[&str]); 5] = [
+const TARGETS: [(&str, &[&str]); 7] = [
     ("code", &["tests/labs/right"]),
     ("hand_ins", &["tests/fuzz/seeds/hand-ins"]),
+    ("histories", &["tests/histories"]),
+    ("uploads", &["tests/fuzz/seeds/uploads", "tests/fuzz/seeds/hand-ins"]),
     ("lessons", &["lessons", "tests/malformed/lessons", "tests/malformed/prose"]),
     ("recordings", &["tests/fuzz/seeds/recordings", "tests/malformed/recordings"]),
     ("links", &["tests/fuzz/seeds/links", "tests/malformed/links"]),

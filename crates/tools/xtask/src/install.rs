@@ -35,8 +35,18 @@ pub fn can_apt() -> bool {
 
 /// Installs system packages, after updating the list of packages.
 pub fn apt_install(project: &Project, packages: &[&str]) -> Result<()> {
-    let apt =
-        |args: &[&str]| shell::run(project.command("apt-get").args(args).env("DEBIAN_FRONTEND", "noninteractive"));
-    apt(&["update", "--quiet"])?;
+    // A new machine often runs its own updates at first, and those hold apt's locks.
+    let apt = |args: &[&str]| {
+        let mut command = project.command("apt-get");
+        shell::run(command.args(["-o", "DPkg::Lock::Timeout=600"]).args(args).env("DEBIAN_FRONTEND", "noninteractive"))
+    };
+    // That option doesn't cover the lock on the lists.
+    let update = || apt(&["update", "--quiet"]);
+    (0..20).fold(update(), |updated, _| {
+        updated.or_else(|_| {
+            std::thread::sleep(std::time::Duration::from_secs(6));
+            update()
+        })
+    })?;
     apt(&[&["install", "--quiet", "--yes", "--no-install-recommends"], packages].concat())
 }

@@ -1,4 +1,4 @@
-//! The commands of this workspace: `cargo xtask setup | serve | build | test | fuzz | screenshots | bench`.
+//! The commands of this workspace: `cargo xtask setup | serve | build | package | test | fuzz | screenshots | bench`.
 //!
 //! Each command first installs any missing tools, at the versions pinned in [`pins`]. Tools go into cargo's bin folder and
 //! `target/tools`. On Debian and Ubuntu, Chromium comes from apt.
@@ -11,6 +11,7 @@ mod full;
 mod fuzz;
 mod install;
 mod lints;
+mod package;
 mod pins;
 mod project;
 mod screenshots;
@@ -38,10 +39,11 @@ cargo xtask COMMAND
   build [--public-url URL] [--dist DIR] [--class] [--quick]
                             build the site into DIR (default dist); link previews need its whole URL;
                             --class leaves out the solutions; --quick doesn't optimize, as in the quick checks
+  package [--site DIR]      make an archive with the command line and the site; --site takes one that is already built
   test [--full]             run the quick checks; --full adds the optimized site and the long checks
   test --family NAME        only check one family of protocols
   fuzz [TARGET] [--minutes N]
-                            feed random lessons, recordings, links and hand-ins to the engine, N minutes each (default 10)
+                            feed random files of each kind to the engine, N minutes each (default 10)
   screenshots               update the images in docs/screenshots and www/built/previews
   bench [page | engine]     measure speed and size; `page` only measures loading and frame times, `engine` the rest
 ";
@@ -71,11 +73,13 @@ fn run() -> Result<()> {
     match command.as_str() {
         "setup" => {
             nothing_left(args)?;
-            tools::for_tests(&project)?;
+            tools::for_builds(&project)?;
             tools::trunk(&project)?;
-            println!(
-                "Every tool is installed. Use `cargo xtask serve` to serve the site and `cargo xtask test` to run the checks."
-            );
+            println!("\n`cargo xtask serve` and `trunk serve` are ready.");
+            match tools::for_tests(&project) {
+                Ok(()) => println!("`cargo xtask test` is ready too."),
+                Err(why) => eprintln!("\nwarning: `cargo xtask test` can’t run yet: {why:#}"),
+            }
         }
         "serve" => serve::serve(&project, args)?,
         "build" => {
@@ -86,6 +90,11 @@ fn run() -> Result<()> {
             nothing_left(args)?;
             tools::for_builds(&project)?;
             build(&project, &public_url, &dist, solutions)?;
+        }
+        "package" => {
+            let site = args.opt_value_from_str("--site")?;
+            nothing_left(args)?;
+            package::package(&project, site)?;
         }
         "test" => {
             let full = args.contains("--full");

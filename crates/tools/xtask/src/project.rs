@@ -51,7 +51,7 @@ impl Project {
     /// `cargo test`, so nothing is compiled twice.
     pub fn build_with_test(&self, program: &str, test: &str) -> Result<PathBuf> {
         shell::run(&mut self.cargo(&["build", "--workspace", "--test", test]))?;
-        Ok(self.target.join("debug").join(program))
+        Ok(self.target.join("debug").join(program).with_extension(std::env::consts::EXE_EXTENSION))
     }
 
     /// The folder for npm packages and for settings of tools.
@@ -64,7 +64,8 @@ impl Project {
         let mut folders = vec![self.tools().join("node_modules/.bin")];
         folders.extend(cargo_bin());
         folders.extend(std::env::split_paths(&std::env::var_os("PATH").unwrap_or_default()));
-        let mut command = Command::new(program);
+        let script = cfg!(windows).then(|| windows_script(Path::new(&program), &folders)).flatten();
+        let mut command = Command::new(script.as_ref().map_or(program.as_ref(), |script| script.as_os_str()));
         // This only fails if a folder's name contains PATH's separator.
         if let Ok(path) = std::env::join_paths(folders) {
             command.env("PATH", path);
@@ -102,6 +103,12 @@ impl Package {
     }
 }
 
+/// On Windows, npm and its packages' programs are scripts, but Rust only looks for `.exe`.
+fn windows_script(program: &Path, folders: &[PathBuf]) -> Option<PathBuf> {
+    let files = folders.iter().flat_map(|folder| ["exe", "cmd"].map(|end| folder.join(program).with_extension(end)));
+    files.into_iter().find(|file| file.is_file()).filter(|file| file.extension().is_some_and(|end| end == "cmd"))
+}
+
 /// The cargo that started this program, or the one in PATH.
 fn cargo() -> OsString {
     std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into())
@@ -124,4 +131,21 @@ pub fn cargo_home() -> Option<PathBuf> {
 /// Returns the version of a program, which is looked up as in [`Project::command`].
 pub fn installed_version(project: &Project, program: &str) -> Option<crate::version::Version> {
     shell::version(&mut project.command(program))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_script_is_used_if_no_program_comes_first() {
+        let folder = std::env::temp_dir().join(format!("xtask-scripts-{}", std::process::id()));
+        std::fs::create_dir_all(&folder).expect("a temporary folder");
+        for file in ["npm", "npm.cmd", "node.exe", "node.cmd"] {
+            std::fs::write(folder.join(file), "").expect("a temporary file");
+        }
+        let found = ["npm", "node", "cargo"].map(|name| windows_script(Path::new(name), std::slice::from_ref(&folder)));
+        std::fs::remove_dir_all(&folder).expect("it was just made");
+        assert_eq!(found, [Some(folder.join("npm.cmd")), None, None]);
+    }
 }

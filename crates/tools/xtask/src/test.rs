@@ -42,7 +42,10 @@ const FULL_PHASES: [Phase; 3] = [
             site::build_and_check(project, PUBLIC_URL, &site_folder(project))
         })],
     ],
-    &[&[("all browser tests on the optimized build", |project| browser_tests(project, &["--include-ignored"]))]],
+    &[&[
+        ("Firefox and WebKit", browser::install_others),
+        ("all browser tests on the optimized build", |project| browser_tests(project, &["--include-ignored"])),
+    ]],
     &[
         &[("long random walks", |project| native_tests(project, &["--ignored"])), ("build with trunk", full::trunk)],
         &[

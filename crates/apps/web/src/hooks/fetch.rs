@@ -15,6 +15,7 @@ pub async fn fetch_text(path: &str) -> Result<String, Text> {
     if !response.ok() {
         return Err(Text::new("fetch-missing").with("file", path).with("status", u32::from(response.status())));
     }
-    let text = JsFuture::from(response.text().map_err(failed)?).await.map_err(failed)?;
-    Ok(text.as_string().unwrap_or_default())
+    let bytes = JsFuture::from(response.array_buffer().map_err(failed)?).await.map_err(failed)?;
+    let text = quorum_scene_core::saved::decode(&js_sys::Uint8Array::new(&bytes).to_vec()).map(String::from);
+    text.map_err(|why| Text::new("grades-unreadable").with("file", path).with("why", why))
 }

@@ -1,13 +1,13 @@
-//! Finds out what dropped or picked files are: hand-ins, a lesson, a recording or a learner's progress.
+//! Finds out what dropped or picked files are: hand-ins, a lesson, a recording, a history or a learner's progress.
 
 use std::rc::Rc;
 
 use quorum_kernel::Text;
 use quorum_lesson_core::{Bundle, HandIn, ProgressFile};
-use quorum_scene_core::{Command, LessonSource, RECORDING_BYTES_MAX, recorded_lesson};
+use quorum_scene_core::{Command, LessonSource, RECORDING_BYTES_MAX, recorded_lesson, saved::strict_json};
 
-use super::{LessonFiles, LessonOrigin, unpack};
-use crate::{browser::GivenFile, engine::EngineClient};
+use super::{LessonFiles, LessonOrigin};
+use crate::{browser::GivenFile, engine::EngineClient, files_worker::find_hand_ins};
 
 /// The maximum size of a file, in bytes. Lessons and hand-ins have lower limits, which are checked when they're parsed.
 pub const FILE_MAX: usize = RECORDING_BYTES_MAX;
@@ -25,6 +25,7 @@ pub enum FileContent {
     Lesson(LessonFiles),
     HandIns(Vec<HandInFile>),
     Progress(ProgressFile),
+    History(GivenFile),
 }
 
 /// Why files can't be opened. If they're a lesson, it can still be checked.
@@ -39,7 +40,7 @@ impl From<Text> for Refusal {
 /// Returns the path of the main file, and the content. A separate engine opens the content first, so that a broken file
 /// doesn't close the current run.
 pub async fn read_content(files: &[GivenFile], is_grading: bool) -> Result<(String, FileContent), Refusal> {
-    if let [GivenFile { path, text: Some(text) }] = files
+    if let [GivenFile { path, text: Ok(text), is_too_long: false, .. }] = files
         && !is_grading
         && ProgressFile::is_in(text)
     {
@@ -47,25 +48,37 @@ pub async fn read_content(files: &[GivenFile], is_grading: bool) -> Result<(Stri
     }
     let lesson = files.iter().find(|file| name_of(file) == "lesson.json").or(files.iter().find(|file| is_lesson(file)));
     // If there's any hand-in, all files are. Otherwise, a student could hand in an easier lesson to be graded with.
-    let has_hand_in = files.iter().any(|file| file.text.as_deref().is_some_and(HandIn::is_in));
-    if let Some(first) = files.first().filter(|_| has_hand_in || is_grading && lesson.is_none()) {
-        return Ok((first.path.clone(), FileContent::HandIns(hand_ins(files).await)));
+    let is_hand_in = |file: &GivenFile| file.text.as_deref().is_ok_and(HandIn::is_in);
+    let has_zip = files.iter().any(|file| file.path.to_lowercase().ends_with(".zip"));
+    if let Some(first) =
+        files.first().filter(|_| files.iter().any(is_hand_in) || (is_grading || has_zip) && lesson.is_none())
+    {
+        return Ok((first.path.clone(), FileContent::HandIns(hand_ins(files).await?)));
     }
     let main = lesson.or(files.iter().find(|file| !file.path.contains('/'))).ok_or_else(|| Text::new("file-none"))?;
-    let json = text_of(main)?.to_owned();
+    if lesson.is_none() && is_history(main) {
+        return Ok((main.path.clone(), FileContent::History(main.clone())));
+    }
+    if main.path.ends_with(".js") {
+        return Err(Text::new("file-is-code").with("file", main.path.as_str()).into());
+    }
+    let json = strict_json(text_of(main)?).into_owned();
     let bundle = lesson.map(|main| bundle(main, files)).transpose()?;
     let refused = |why: Text| {
-        Refusal(Text::new("file-refused").with("file", main.path.as_str()).with("why", why), bundle.clone())
+        // The message would say twice that the lesson can't be opened.
+        let inner = why.args.iter().find(|_| why.id == "problem-lesson").map(|(_, inner)| inner.clone());
+        let refusal = Text::new("file-refused").with("file", main.path.as_str());
+        Refusal(refusal.with("why", inner.unwrap_or_else(|| why.into())), bundle.clone())
     };
     let (command, content) = if let Some(bundle) = &bundle {
         let files = LessonFiles::unhosted(bundle.clone(), LessonOrigin::File).map_err(refused)?;
-        (Command::OpenLesson(LessonSource::new(&files.id, json)), FileContent::Lesson(files))
+        (Command::OpenLesson(LessonSource::new(&files.id, &json)), FileContent::Lesson(files))
     } else {
         let lesson = recorded_lesson(&json);
-        (Command::OpenRecording { json: json.clone(), lesson: None }, FileContent::Run { lesson, json })
+        (Command::OpenRecording { json: json.clone(), lesson: None }, FileContent::Run { lesson, json: json.clone() })
     };
     // Code only runs after the reader has seen it.
-    if quorum_scene_core::recorded_code(text_of(main)?).is_none() {
+    if quorum_scene_core::recorded_code(&json).is_none() {
         EngineClient::default().ask(command).await.map_err(|problem| refused(problem.text))?;
     }
     Ok((main.path.clone(), content))
@@ -77,7 +90,20 @@ fn name_of(file: &GivenFile) -> &str {
 
 /// Whether a file is meant as a lesson, even if it isn't valid JSON.
 fn is_lesson(file: &GivenFile) -> bool {
-    file.path.ends_with(".json") && file.text.as_ref().is_some_and(|text| text.contains("\"steps\":"))
+    file.path.ends_with(".json") && file.text.as_deref().is_ok_and(|text| has_field(text, "\"steps\""))
+}
+
+/// Whether a file is meant as a history, even if it's damaged.
+fn is_history(file: &GivenFile) -> bool {
+    let has_history = |text: &str| {
+        ["\"operations\"", "\"process\""].iter().any(|name| has_field(text, name)) || text.contains(":process ")
+    };
+    file.path.ends_with(".edn")
+        || file.text.as_deref().is_ok_and(|text| has_history(text) && !has_field(text, "\"scenario\""))
+}
+
+fn has_field(json: &str, name: &str) -> bool {
+    json.split(name).skip(1).any(|rest| rest.trim_start().starts_with(':'))
 }
 
 /// A lesson with the texts and the code next to it.
@@ -88,27 +114,23 @@ fn bundle(main: &GivenFile, files: &[GivenFile]) -> Result<Rc<Bundle>, Text> {
     for file in beside().filter(|file| file.path.ends_with(".md")) {
         bundle.add_text(name_of(file), text_of(file)?);
     }
-    bundle.attach(|name| beside().find(|file| name_of(file) == name)?.text.clone());
+    bundle.attach(|name| text_of(beside().find(|file| name_of(file) == name)?).ok().map(str::to_owned));
     Ok(Rc::new(bundle))
 }
 
-async fn hand_ins(files: &[GivenFile]) -> Vec<HandInFile> {
+async fn hand_ins(files: &[GivenFile]) -> Result<Vec<HandInFile>, Text> {
     // Names don't include the folder that all files are in, as on the command line.
     let folder = files.first().and_then(|file| file.path.get(..=file.path.find('/')?));
     let folder = folder.filter(|folder| files.iter().all(|file| file.path.starts_with(folder))).unwrap_or_default();
-    let mut all = Vec::new();
-    for GivenFile { path, text } in files {
-        let json = match text.as_deref().and_then(HandIn::link_in) {
-            Some(payload) => unpack(payload).await.map_err(|_| Text::new("hand-in-bad-link")),
-            None => text.clone().ok_or_else(|| Text::new("hand-in-too-large")),
-        };
-        all.push((path[folder.len()..].to_owned(), json));
-    }
-    all
+    let inside = |file: &GivenFile| GivenFile { path: file.path[folder.len()..].to_owned(), ..file.clone() };
+    find_hand_ins(&files.iter().map(inside).collect::<Vec<_>>()).await
 }
 
 fn text_of(file: &GivenFile) -> Result<&str, Text> {
-    let mb = (FILE_MAX >> 20) as u32;
-    let too_long = || Text::new("file-too-long").with("file", file.path.as_str()).with("mb", mb);
-    file.text.as_deref().ok_or_else(too_long)
+    if file.is_too_long {
+        return Err(Text::new("file-too-long").with("file", file.path.as_str()).with("mb", (FILE_MAX >> 20) as u32));
+    }
+    file.text
+        .as_deref()
+        .map_err(|why| Text::new("file-refused").with("file", file.path.as_str()).with("why", why.clone()))
 }

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use gloo::events::{EventListener, EventListenerOptions};
-use quorum_kernel::Text;
+use quorum_kernel::{CompactSort, Text};
 use quorum_lesson_core::Bundle;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -36,6 +36,7 @@ pub struct OpenedFiles {
     lessons: Vec<LessonFiles>,
     /// The files to grade, ordered by name.
     pub hand_ins: Rc<Vec<HandInFile>>,
+    pub history: Option<GivenFile>,
 }
 
 impl OpenedFiles {
@@ -66,20 +67,20 @@ impl OpenedFiles {
                 route
             }
             FileContent::HandIns(files) => {
-                files.into_iter().for_each(|file| self.add_hand_in(file));
+                let all = Rc::make_mut(&mut self.hand_ins);
+                all.extend(files);
+                // Two students' files can have the same name, so only an equal file is left out.
+                all.compact_sort_by_key(|(name, json)| (name.clone(), json.as_ref().ok().map(quorum_kernel::digest)));
+                all.dedup();
                 Route::Grades(None)
             }
             FileContent::Progress(_) => Route::Home,
+            FileContent::History(file) => {
+                self.history = Some(file);
+                Route::History
+            }
         };
         (self, route)
-    }
-
-    /// Adds a file, unless it's already there. Two students' files can have the same name.
-    fn add_hand_in(&mut self, file: HandInFile) {
-        let all = Rc::make_mut(&mut self.hand_ins);
-        if !all.contains(&file) {
-            all.insert(all.partition_point(|(name, _)| *name <= file.0), file);
-        }
     }
 }
 
@@ -178,7 +179,13 @@ pub fn use_files(route: &Route) -> Files {
         use_effect_with(route.clone(), move |route| {
             let before = current.replace(route.clone());
             if let Route::Grades(Some(_)) = route {
-                on_files.emit(Some(vec![GivenFile { path: crate::t!("grades-link"), text: Some(route.href()) }]));
+                let (path, link) = (crate::t!("grades-link"), route.href().replace("%20", ""));
+                on_files.emit(Some(vec![GivenFile {
+                    path,
+                    source: link.as_str().into(),
+                    text: Ok(link),
+                    is_too_long: false,
+                }]));
             }
             if before != *route && latest.borrow().run_at(&before).is_some() {
                 latest.borrow_mut().run = None;

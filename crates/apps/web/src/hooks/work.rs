@@ -8,8 +8,11 @@ use yew::{Callback, hook, use_effect_with, use_force_update, use_mut_ref, use_st
 
 use super::{
     LessonFiles, Session,
-    progress::{load_work, save_work},
+    progress::{load_work, save_work, storage},
 };
+
+/// Longer code can't be tested, and could make a hand-in too large.
+const CODE_BYTES_MAX: usize = 64 << 10;
 
 /// A student's work in one lesson. It's always read from the browser's storage, so that all tabs add to it.
 #[derive(Clone, PartialEq)]
@@ -18,6 +21,8 @@ pub struct Work {
     edition: usize,
     /// The work, if it couldn't be stored. It can still be handed in until the student leaves the lesson.
     unsaved: Rc<RefCell<Option<HandIn>>>,
+    /// The code in each step's editor, if it couldn't be stored.
+    unsaved_code: Rc<RefCell<Vec<(String, String)>>>,
     on_change: Callback<()>,
 }
 
@@ -40,6 +45,24 @@ impl Work {
         self.set(HandIn { name, ..self.get() });
     }
 
+    pub fn set_student(&self, student: String) {
+        self.set(HandIn { student, ..self.get() });
+    }
+
+    /// Remembers code that the editor couldn't store, or forgets it.
+    pub fn set_unsaved_code(&self, step: &str, code: Option<String>) {
+        let mut all = self.unsaved_code.borrow_mut();
+        all.retain(|(other, _)| other != step);
+        all.extend(code.map(|code| (step.to_owned(), code)));
+    }
+
+    /// The code in a step's editor, if the student has written any. The key is that of `www/workshop/workshop.js`.
+    pub fn code(&self, files: &LessonFiles, step: &str) -> Option<String> {
+        let unsaved = self.unsaved_code.borrow().iter().find(|(other, _)| other == step).map(|(_, code)| code.clone());
+        let key = format!("quorum.{}.{}.{step}", if files.is_hosted() { "code" } else { "other-code" }, self.lesson);
+        unsaved.or_else(|| storage()?.get_item(&key).ok()?).filter(|code| code.len() <= CODE_BYTES_MAX)
+    }
+
     /// Call this after the lesson's stored progress was deleted.
     pub fn forget(&self) {
         self.unsaved.take();
@@ -57,7 +80,8 @@ impl Work {
 pub fn use_work(files: &LessonFiles) -> Work {
     let redraw = use_force_update();
     let on_change = Callback::from(move |()| redraw.force_update());
-    Work { lesson: files.id.clone(), edition: files.lesson.edition(), unsaved: use_mut_ref(|| None), on_change }
+    let (unsaved, unsaved_code) = (use_mut_ref(|| None), use_mut_ref(Vec::new));
+    Work { lesson: files.id.clone(), edition: files.lesson.edition(), unsaved, unsaved_code, on_change }
 }
 
 /// Adds answers when they're graded, and runs when they reach their goal or pause. Returns true if the open step

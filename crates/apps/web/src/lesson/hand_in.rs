@@ -28,7 +28,8 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
     crate::hooks::use_translation();
     let HandInDialogProps { files, work, marks, on_close } = props;
     let typed = use_state(|| work.get().name);
-    let mut hand_in = HandIn { name: clean_name(&typed), ..work.get() };
+    let student = use_state(|| work.get().student);
+    let mut hand_in = HandIn { name: clean_name(&typed), student: clean_name(&student), ..work.get() };
     let steps = || files.lesson.steps.iter().zip(marks);
     let seed = files.lesson.has_student_seeds().then(|| hand_in.seed());
     for (index, (step, mark)) in steps().enumerate() {
@@ -40,22 +41,27 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
             StepWork { done: mark.done, right: mark.right, ..StepWork::default() }
         };
         hand_in.add(step.id(), current);
+        work.code(files, step.id()).into_iter().for_each(|code| hand_in.add_code(step.id(), code));
     }
     let json = hand_in.write();
     let link = {
         let json = json.clone();
         use_task(json.clone(), async move { Ok(Route::Grades(Some(pack(&json).await?)).href()) })
     };
-    let (has_name, is_name_fixed) = (!hand_in.name.is_empty(), files.lesson.has_student_seeds());
+    let (has_name, is_name_fixed) =
+        (!hand_in.name.is_empty(), files.lesson.has_student_seeds() && !work.get().name.is_empty());
     let onsubmit = {
-        let (work, name) = (work.clone(), hand_in.name.clone());
+        let (work, name, student) = (work.clone(), hand_in.name.clone(), hand_in.student.clone());
         let file = format!("{}-{}.json", files.id, name.replace(|c: char| !c.is_alphanumeric(), "-"));
         move |event: SubmitEvent| {
             event.prevent_default();
             work.set_name(name.clone());
+            work.set_student(student.clone());
             crate::browser::save_text(&file, &json);
         }
     };
+    let setter = student.setter();
+    let oninput = move |event: InputEvent| setter.set(event.target_unchecked_into::<HtmlInputElement>().value());
     html! {
         <Modal title={t!("hand-in")} on_close={on_close.clone()}>
             <div class="share">
@@ -64,6 +70,7 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
                 <ul class="work">{ for steps().map(|(step, mark)| row(files, step, mark, hand_in.steps.get(step.id()))) }</ul>
                 <form class="name-form" {onsubmit}>
                     { name_field(&typed, is_name_fixed) }
+                    <label>{ t!("hand-in-student") }<input name="student-id" maxlength={NAME_MAX.to_string()} value={(*student).clone()} {oninput} /></label>
                     <button class="btn primary" data-action="download-hand-in" disabled={!has_name}>{ draw_icon("download") }{ t!("hand-in-download") }</button>
                 </form>
                 if is_name_fixed { <p>{ t!("hand-in-name-fixed") }</p> }
@@ -80,7 +87,11 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
 
 fn row(files: &LessonFiles, step: &Step, mark: &StepMark, work: Option<&StepWork>) -> Html {
     let done = work.is_some_and(|work| work.done);
+    let has_code = work.is_some_and(|work| work.code.is_some());
     let status = match (done, mark.right) {
+        (true, _) if work.is_some_and(|work| work.later_code.is_some()) => t!("hand-in-code-changed"),
+        (true, _) if has_code => t!("hand-in-code-solved"),
+        (false, _) if has_code => t!("hand-in-code-open"),
         (_, Some(true)) => t!("hand-in-right"),
         (_, Some(false)) => t!("hand-in-wrong"),
         (true, _) if step.is_graded() => t!("hand-in-solved"),

@@ -45,13 +45,18 @@ fn place_text(at: Option<&NoteAnchor>) -> String {
 }
 
 /// The hints that fit what the learner has done. They start closed, because they can give away the solution.
-pub fn hint_list(lesson: &LessonView, section: &Section, renderer: &ProseRenderer) -> Html {
+pub fn hint_list(
+    lesson: &LessonView,
+    section: &Section,
+    renderer: &ProseRenderer,
+    on_open: &yew::Callback<()>,
+) -> Html {
     let words = lesson.hints.iter().filter(|_| !lesson.settled).filter_map(|id| section.hint(id));
     words
         .map(|hint| {
             html! {
                 <details key={hint.id.clone()} class="hint earned" data-hint-words={hint.id.clone()}>
-                    <summary>{ t!("task-hint-new") }</summary>{ renderer.blocks(&hint.text) }
+                    <summary onclick={on_open.reform(|_| ())}>{ t!("task-hint-new") }</summary>{ renderer.blocks(&hint.text) }
                 </details>
             }
         })

@@ -305,7 +305,7 @@ fn body(
     section: &Section,
     renderer: &ProseRenderer,
     hint_open: bool,
-    LessonPaneProps { scene, source, on_command, search, .. }: &LessonPaneProps,
+    LessonPaneProps { scene, source, on_command, on_hint, search, .. }: &LessonPaneProps,
     title: &NodeRef,
 ) -> Html {
     let on_choose = on_command.reform(|answer| Command::Choose { answer });
@@ -331,7 +331,7 @@ fn body(
                     { if is_puzzle { hint_by_hint(&section.hint, renderer) } else { renderer.blocks(&section.hint) } }
                 </div>
             }
-            { notes::hint_list(lesson, section, renderer) }
+            { notes::hint_list(lesson, section, renderer, on_hint) }
             { notes::note_list(lesson, section, renderer) }
             if !section.then.is_empty() {
                 if lesson.settled {

@@ -53,13 +53,15 @@ pub fn Workshop(props: &WorkshopProps) -> Html {
 /// Handles a call from the workshop. `site.js` lists them.
 fn handle(props: &WorkshopProps, what: &str, text: String, id: Option<String>) -> Option<String> {
     let WorkshopProps { files, step, session, work, .. } = props;
+    let step = files.lesson.steps[*step as usize].id().to_owned();
     match what {
+        "unsaved" => work.set_unsaved_code(&step, Some(text).filter(|code| !code.is_empty())),
+        "solution-shown" => work.add(&step, StepWork { solution: true, ..StepWork::default() }),
         "say" => return Some(say(&serde_json::from_str(&text).ok()?)),
         "save-text" => crate::browser::save_text(&id?, &text),
         "set-code" => session.jump(Command::SetCode(text)),
         "watch" => session.play_found(text, id.unwrap_or_default(), 0),
         "tested" => {
-            let step = files.lesson.steps[*step as usize].id().to_owned();
             work.add(&step, StepWork { done: id.is_none(), code: Some(text), ..StepWork::default() });
             session.ask(Command::TestsEnded { step, failed: id });
         }

@@ -99,11 +99,10 @@ fn LoadedLesson(props: &LoadedLessonProps) -> Html {
         (Layout::Handout | Layout::AnswerKey, _) => {
             html! { <PrintPage {files} with_answers={layout == Layout::AnswerKey} /> }
         }
-        (_, Some(student)) if student.name.is_empty() => notice(
-            files.prose.title.clone(),
-            if files.is_draft() { t!("name-about-draft") } else { t!("name-about") },
-            html! { <NameForm {work} /> },
-        ),
+        // An author doesn't need a name, and gets the seed of an empty one.
+        (_, Some(student)) if student.name.is_empty() && !files.is_draft() => {
+            notice(files.prose.title.clone(), t!("name-about"), html! { <NameForm {work} /> })
+        }
         (_, student) => {
             html! { <OpenLesson {files} run={props.run.clone()} {work} seed={student.map(|student| student.seed())} /> }
         }
@@ -161,6 +160,11 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
     };
     let is_draft = files.is_draft() && query.layout == Layout::Normal;
     let banner = if is_draft { draft_banner(&open(Some(Dialog::Check))) } else { edition_banner(files, &query) };
+    // Firefox asks the reader before it keeps the storage, so a casual visit doesn't request that.
+    let is_assigned = query.assigned || files.lesson.student_copy || seed.is_some();
+    let has_work = is_assigned || files.lesson.runs_programs() || query.layout == Layout::Embed;
+    let href = files.route().href() + &Query { assigned: query.assigned, ..files.query(None) }.suffix();
+    let banner = html! { <>{ banner }if has_work { <crate::lesson::StorageRisk {href} /> }</> };
     let confirming = use_state_eq(|| false);
     // How often the lesson was started over.
     let turn = use_state_eq(|| 0_u32);
@@ -244,7 +248,7 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
             <Workbench game={game.unwrap_or_default()} session={session.clone()} lesson={files.clone()} crumb={Crumb { words: files.prose.title.clone(), detail }} left_tab={(t!("lesson"), "book")} split={workshop.is_none()} {workshop} {notes}
                 fallback={fallback_link(Some(files.route()))}>
                 if let Some(scene) = scene {
-                    <LessonPane {scene} source={files.lesson.clone()} is_assigned={query.assigned || files.lesson.student_copy || seed.is_some()} prose={text.0.clone()} terms={text.1.clone()} {lang} {playing} {on_command} {on_play} {notices} on_forget={set_confirming(true)} turn={*turn} {search}
+                    <LessonPane {scene} source={files.lesson.clone()} {is_assigned} prose={text.0.clone()} terms={text.1.clone()} {lang} {playing} {on_command} {on_play} {notices} on_forget={set_confirming(true)} turn={*turn} {search}
                         unlocked={files.lesson.student_copy || query.layout == Layout::Lecture} {banner} {uncounted} {on_hint} on_hand_in={open(Some(Dialog::HandIn))} />
                 }
             </Workbench>

@@ -4,6 +4,7 @@ mod catalog;
 mod first_puzzle;
 mod glossary;
 mod grades;
+mod history;
 mod home;
 mod lesson;
 mod map;
@@ -17,6 +18,7 @@ mod workbench;
 
 pub use glossary::GlossaryPage;
 pub use grades::GradesPage;
+pub use history::HistoryPage;
 pub use home::HomePage;
 pub use lesson::LessonPage;
 pub use missing::MissingPage;

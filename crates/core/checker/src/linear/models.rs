@@ -68,7 +68,8 @@ impl Model for KeyValue {
     }
 
     fn read(&mut self, call: &KeyValueCall, answer: Option<&KeyValueAnswer>) -> KeyValueStep {
-        let mut number = |text: &Arc<str>| self.texts.number(text);
+        let mut number =
+            |text: &Arc<str>| if &**text == KeyValueVerb::MISSING { NOTHING } else { self.texts.number(text) };
         match (&call.verb, answer) {
             (KeyValueVerb::Get, None) => KeyValueStep::Get(None),
             (KeyValueVerb::Get, Some(KeyValueAnswer::Value(value))) => {

@@ -205,6 +205,8 @@ struct Search<M: Model> {
     /// The latest return at which the search couldn't continue.
     breaks: usize,
     longest: Option<DeadEnd>,
+    /// How many placed calls are still the same as in `longest`.
+    unchanged: usize,
 }
 
 /// The head of the list, which isn't an event.
@@ -241,10 +243,11 @@ impl<M: Model> Search<M> {
             at: HEAD,
             state: 0,
             placed: Vec::new(),
-            tried: Memory::new(&set),
+            tried: Memory::new(),
             set,
             breaks: 0,
             longest: None,
+            unchanged: 0,
         }
     }
 
@@ -270,7 +273,7 @@ impl<M: Model> Search<M> {
                 None => return self.order_conflict(),
             }
         }
-        PartVerdict::Order(self.order())
+        PartVerdict::Order(self.order_from(0))
     }
 
     /// Places a call that can change the state, and the quiet operations that fit after it. Returns `false` if the call
@@ -326,7 +329,7 @@ impl<M: Model> Search<M> {
     fn unplace(&mut self) -> Option<usize> {
         let PlacedCall { call, state } = self.placed.pop()?;
         let Entry { operation, pair, .. } = self.entries[call];
-        self.state = state;
+        (self.state, self.unchanged) = (state, self.unchanged.min(self.placed.len()));
         self.set.remove(operation);
         self.to_place += usize::from(pair != END);
         self.relink(call);
@@ -347,7 +350,11 @@ impl<M: Model> Search<M> {
     fn dead_end(&mut self, at: usize) {
         self.breaks = self.breaks.max(at);
         if self.longest.as_ref().is_none_or(|longest| (longest.order.len(), longest.at) < (self.placed.len(), at)) {
-            self.longest = Some(DeadEnd { at, order: self.order(), stuck: self.waiting(at) });
+            // Copying the whole order each time would take quadratic time.
+            let mut order = self.longest.take().map(|longest| longest.order).unwrap_or_default();
+            order.truncate(self.unchanged);
+            order.extend(self.order_from(self.unchanged));
+            (self.longest, self.unchanged) = (Some(DeadEnd { at, order, stuck: self.waiting(at) }), self.placed.len());
         }
     }
 
@@ -360,9 +367,9 @@ impl<M: Model> Search<M> {
         })
     }
 
-    /// The placed operations, in order.
-    fn order(&self) -> Vec<usize> {
-        self.placed.iter().map(|placed| self.members[self.entries[placed.call].operation]).collect()
+    /// The placed operations, in order, without the first few.
+    fn order_from(&self, first: usize) -> Vec<usize> {
+        self.placed[first..].iter().map(|placed| self.members[self.entries[placed.call].operation]).collect()
     }
 
     /// The operations that were called before the entry `end` and haven't been placed.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use quorum_sim::{Network, Scenario};
-use serde::{Deserialize, Deserializer, de};
+use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
 /// How the cluster differs in one step. Fields you leave out stay as in the lesson's scenario.
@@ -21,9 +21,9 @@ pub struct Cluster {
     pub mutant: Option<Option<String>>,
     /// Protocol settings that differ in this step, by ID. Switches are 0 or 1.
     pub options: BTreeMap<String, u32>,
-    /// The random seed: a whole number in quotes.
+    /// The random seed: a whole number, with or without quotes.
     #[serde(deserialize_with = "seed")]
-    #[cfg_attr(feature = "schema", schemars(with = "Option<String>", regex(pattern = "^[0-9]{1,20}$")))]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<String>", regex(pattern = "^[0-9]{1,20}$"), extend("type" = ["string", "integer"])))]
     pub seed: Option<u64>,
     /// Latency, message loss and duplication.
     pub network: Option<Network>,
@@ -35,8 +35,7 @@ fn nullable<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Option<
 }
 
 fn seed<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<u64>, D::Error> {
-    let text = std::borrow::Cow::<str>::deserialize(deserializer)?;
-    text.parse().map(Some).map_err(|_| de::Error::custom("a seed is a whole number in quotes: \"42\""))
+    quorum_sim::decimal::deserialize(deserializer).map(Some)
 }
 
 impl Cluster {

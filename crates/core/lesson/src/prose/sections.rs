@@ -50,7 +50,7 @@ pub(super) fn read(markdown: &str) -> Result<(Prose, Vec<ProseProblem>), Vec<Pro
         return Err(vec![ProseFault::TooLong(markdown.len()).at(1)]);
     }
     let mut splitter = Splitter::default();
-    for (number, line) in (1..).zip(markdown.lines()) {
+    for (number, line) in (1..).zip(markdown.trim_start_matches('\u{feff}').lines()) {
         splitter.line(number, line);
     }
     let Splitter { title, summary, names, raw, problems, .. } = splitter;
@@ -159,7 +159,7 @@ impl Splitter {
 fn heading(line: &str) -> Option<(usize, &str)> {
     let text = line.trim_start_matches('#');
     let level = line.len() - text.len();
-    (level > 0 && (text.is_empty() || text.starts_with(' '))).then(|| (level, text.trim()))
+    (level > 0 && (text.is_empty() || text.starts_with(char::is_whitespace))).then(|| (level, text.trim()))
 }
 
 impl RawSection {

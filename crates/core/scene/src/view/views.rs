@@ -13,6 +13,8 @@ use quorum_kernel::{
 use super::plot;
 use crate::{OpenView, ViewBody, ViewTab, open_run::OpenRun};
 
+pub use calls::answered;
+pub use consistency::verdicts as model_verdicts;
 pub use quorum_lesson_core::views::{OPERATIONS, RING, SPACE_TIME};
 
 /// The views that this run has, in the order of their tabs.

@@ -43,7 +43,7 @@
 //! | chain | always | if only crashed servers are removed |
 //! | asynchronous, or without a view service | no | no |
 //!
-//! "Always" means unless a disk is lost. The chain's condition is the paper's fail-stop assumption (§3.2): a tail that
+//! "Always" means unless a disk is lost. The chain's condition is the paper's fail-stop assumption (§3): a tail that
 //! was removed by mistake keeps answering reads. A cut link between two servers of a view blocks synchronous writes
 //! until it's healed, because the service still hears from both.
 //!

@@ -138,7 +138,7 @@ impl Handler<'_, '_, Server> {
             self.replicate();
         }
         self.advance();
-        // In a chain, acknowledgements start at the tail and travel back to the head (§3.2).
+        // In a chain, acknowledgements start at the tail and travel back to the head (§3).
         if !self.config.is_chain() || self.state.stable == last {
             let position = if self.config.is_chain() { last } else { after + entries.len() as Index };
             self.fx.send(from, Message::Ack { view, position });

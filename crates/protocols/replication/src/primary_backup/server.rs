@@ -18,7 +18,7 @@ use super::{
 /// A server's memory.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Server {
-    /// All servers with data have the log up to here. The entries after it are the paper's *Sent* list (§3.2).
+    /// All servers with data have the log up to here. The entries after it are the paper's *Sent* list (§3).
     pub(super) stable: Index,
     /// The position that each receiver has acknowledged in this view.
     pub(super) acked: BTreeMap<NodeId, Index>,
@@ -140,7 +140,7 @@ impl Handler<'_, '_, Server> {
     }
 
     /// Brings the receivers up to date. This is how a chain is repaired: a server sends its new successor the requests
-    /// that may not have reached it (§3.2).
+    /// that may not have reached it (§3).
     fn start_replicating(&mut self) {
         self.state.needs_transfer = self.disk().view.joining.iter().copied().collect();
         self.replicate();

@@ -1,4 +1,4 @@
-//! The view service. Like the paper's master, it "detects failures of servers" and tells each server its place (§3.2).
+//! The view service. Like the paper's master, it "detects failures of servers" and tells each server its place (§3).
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -63,7 +63,7 @@ impl Handler<'_, '_, Service> {
         let (mut servers, mut joining): (Vec<_>, Vec<_>) =
             alive.partition(|server| !old.joining.contains(server) || self.state.caught_up.contains(server));
         let is_complete = servers.len() + joining.len() == old.servers.len();
-        // "Adding a server […] to the very end of a chain" keeps the others in order (§3.2).
+        // "Adding a server […] to the very end of a chain" keeps the others in order (§3).
         let newcomer = heard.filter(|server| !old.servers.contains(server));
         joining.extend(newcomer);
         if servers.is_empty() && !joining.is_empty() && self.config.bugs.promotes_any_server {

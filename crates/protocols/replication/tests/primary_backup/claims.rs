@@ -59,7 +59,7 @@ fn a_read_does_not_see_a_write_that_has_not_reached_the_tail() {
     assert_eq!(run("4 chain", &format!("cut n2>n3; {WRITE}; invoke c2 get x; settle")).replies, ["nothing"]);
 }
 
-/// §3.2: Removing the head drops the requests "not yet forwarded to a successor". Their clients retry.
+/// §3: Removing the head drops the requests "not yet forwarded to a successor". Their clients retry.
 #[test]
 fn the_successor_of_a_failed_head_takes_over() {
     let mut cluster = run("4 chain", &format!("cut n1>n2; {WRITE}; crash n1; fire n4 silence n1; settle"));
@@ -68,7 +68,7 @@ fn the_successor_of_a_failed_head_takes_over() {
     assert_eq!(cluster.replies, ["ok"]);
 }
 
-/// §3.2: A new tail completes the requests that it has. §4: If a middle server fails, "update requests are not lost".
+/// §3: A new tail completes the requests that it has. §4: If a middle server fails, "update requests are not lost".
 #[test]
 fn a_write_finishes_without_a_retry_if_the_middle_or_the_tail_fails() {
     for server in ["n2", "n3"] {
@@ -79,7 +79,7 @@ fn a_write_finishes_without_a_retry_if_the_middle_or_the_tail_fails() {
     }
 }
 
-/// §3.2: A chain is extended at its end, and the old tail sends the new one its data.
+/// §3: A chain is extended at its end, and the old tail sends the new one its data.
 #[test]
 fn a_server_that_comes_back_becomes_the_tail() {
     let away = "crash n1; fire n4 silence n1; settle; invoke c1 put x 1; fire c1 retry; settle";
@@ -89,7 +89,7 @@ fn a_server_that_comes_back_becomes_the_tail() {
     assert!(broken(&cluster).is_empty());
 }
 
-/// §3.2 assumes fail-stop servers. A tail that's removed while it runs answers with old values, but not after a
+/// §3 assumes fail-stop servers. A tail that's removed while it runs answers with old values, but not after a
 /// restart.
 #[test]
 fn a_chain_needs_a_failure_detector_that_is_never_wrong() {

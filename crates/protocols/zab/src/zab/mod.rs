@@ -3,8 +3,8 @@
 //!
 //! Based on Flavio Junqueira, Benjamin Reed and Marco Serafini, “Zab: High-performance broadcast for primary-backup
 //! systems”, DSN 2011. Phases and steps are numbered as in the paper: f.1.1 is a follower's step, and l.1.1 a leader's.
-//! Zab was made for Apache ZooKeeper. Where ZooKeeper differs from the paper, this module does what ZooKeeper does. The
-//! differences are listed below.
+//! Zab was made for Apache ZooKeeper. Where ZooKeeper differs from the paper, this module mostly does what ZooKeeper
+//! does. The differences are listed below.
 //!
 //! # Reading the code
 //!
@@ -111,13 +111,14 @@
 //!
 //! - In the paper, any server can be elected, and it takes over the most recent history of its quorum (step l.1.2).
 //!   Here, the election looks for the server that has this history, and a leader that turns out to be behind steps
-//!   down.
+//!   down. Ours does that at the first follower that's ahead. ZooKeeper's only drops that follower, and gives up if
+//!   it has no quorum without it.
 //! - A follower doesn't get the whole history, only what it lacks (Diff, Trunc or Snap). It can therefore have an
 //!   epoch's history on disk without the epoch itself. In the paper, both are written in one step. The order of the two
 //!   writes matters, and ZooKeeper had it wrong for years (ZOOKEEPER-4643).
 //! - Truncating a history has to be as durable as writing it, and it has to affect the state from which the server
-//!   answers clients. ZOOKEEPER-2845 and similar bugs came from a database in memory that survived an election,
-//!   although the next leader had truncated the log. Here, the state machine only contains delivered transactions.
+//!   answers clients. In ZOOKEEPER-2845, a database in memory survived an election although it was behind the log. So
+//!   an uncommitted entry stayed in the log, and came back after a restart. Here, a follower reports its log's end.
 //! - A follower can acknowledge proposals before it hears that the epoch is established. It only serves clients
 //!   afterwards.
 //!

@@ -29,16 +29,19 @@ impl Files {
 
     /// Adds a file or a whole folder under its own name.
     pub fn copy(&mut self, source: &Path) -> Result<()> {
-        self.copy_into("", source).with_context(|| format!("cannot read {}", source.display()))
+        self.copy_into(&name(source), source).with_context(|| format!("cannot read {}", source.display()))
     }
 
-    fn copy_into(&mut self, folder: &str, source: &Path) -> Result<()> {
-        let path = format!("{folder}{}", name(source));
-        if source.is_dir() {
-            return fs::read_dir(source)?.try_for_each(|entry| self.copy_into(&format!("{path}/"), &entry?.path()));
+    /// Adds a file or a whole folder at this path.
+    pub fn copy_into(&mut self, path: &str, source: &Path) -> Result<()> {
+        if !source.is_dir() {
+            self.add(path, fs::read(source)?);
+            return Ok(());
         }
-        self.add(path, fs::read(source)?);
-        Ok(())
+        fs::read_dir(source)?.try_for_each(|entry| {
+            let file = entry?.path();
+            self.copy_into(&format!("{path}/{}", name(&file)), &file)
+        })
     }
 
     /// A short text that changes if any file does.

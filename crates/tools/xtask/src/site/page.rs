@@ -59,7 +59,7 @@ impl Binary {
     fn of_families() -> impl Iterator<Item = Self> {
         let engines = quorum_families::ids().map(|id| Self::worker(format!("engine-{id}"), Job::Engine));
         let searches = quorum_families::ids().map(|id| Self::worker(format!("engine-search-{id}"), Job::Search));
-        engines.chain([Self::node_engine()]).chain(searches)
+        engines.chain([Self::node_engine(), Self::worker("engine-files".to_owned(), Job::Engine)]).chain(searches)
     }
 
     pub fn worker(name: String, job: Job) -> Self {

@@ -136,7 +136,7 @@ fn cargo_build(project: &Project, programs: &[&Binary], profile: &str) -> Comman
     // Cargo chooses features for all named packages together. Naming all of them compiles shared crates only once,
     // whichever program is built. Only the package that needs clang is left out if possible.
     let needs_clang = programs.contains(&&Binary::node_engine());
-    for id in quorum_families::ids().chain(needs_clang.then_some("javascript")) {
+    for id in quorum_families::ids().chain(["files"]).chain(needs_clang.then_some("javascript")) {
         command.arg(format!("--package=quorum-{id}")).arg(format!("--features=quorum-{id}/programs"));
     }
     command.arg("--package=quorum-web");

@@ -140,8 +140,12 @@ fn moments(spans: &[(Micros, Micros)]) -> Vec<Micros> {
     from.zip(to).map(|(from, to)| from + to.saturating_sub(from) / 2).collect()
 }
 
-/// A request with its reply: “get x → 1”.
 fn label<P: LabProtocol>(call: &ClientCall<P>, meaning: &Meaning) -> Text {
+    answered(call.request.to_string(), meaning)
+}
+
+/// A request with its reply: “get x → 1”.
+pub fn answered(request: String, meaning: &Meaning) -> Text {
     let text = match meaning.answer_value() {
         None => Text::new("operations-call"),
         Some(AnswerValue::Nothing) => Text::new("operations-call-nothing"),
@@ -149,7 +153,7 @@ fn label<P: LabProtocol>(call: &ClientCall<P>, meaning: &Meaning) -> Text {
         Some(AnswerValue::Yes) => Text::new("operations-call-yes"),
         Some(AnswerValue::No) => Text::new("operations-call-no"),
     };
-    text.with("call", call.request.to_string())
+    text.with("call", request)
 }
 
 #[cfg(test)]

@@ -107,7 +107,7 @@ fn linearizable(ghost: &mut Shared<Ghost>, _: &World<PrimaryBackup>, happened: &
     linearizable::fold(ghost, happened, |facts| &mut facts.single_copy);
 }
 
-/// The Update Propagation Invariant (§3.2): within a view, a server's log is a prefix of its sender's. In a chain, this
+/// The Update Propagation Invariant (§3): within a view, a server's log is a prefix of its sender's. In a chain, this
 /// is true from the start of the view. A backup first has to get an update from its new primary.
 fn update_propagation(ghost: &mut Shared<Ghost>, world: &World<PrimaryBackup>, happened: &[Event]) {
     let config = world.config();

@@ -1,0 +1,117 @@
+//! `quorum lesson autograder`, and the check of who has uploaded a hand-in.
+//!
+//! The files and folders are those of <https://gradescope-autograders.readthedocs.io/en/latest/specs/>.
+
+use std::{
+    fs,
+    io::{Cursor, Write},
+    path::{Path, PathBuf},
+};
+
+use anyhow::{Context, Result, ensure};
+use quorum_kernel::{Arg, Text};
+use quorum_lesson::{Grade, Lesson, edition_folder};
+use quorum_scene::is_same_person;
+use serde::Deserialize;
+use zip::{ZipWriter, write::SimpleFileOptions};
+
+use crate::{Outcome, lesson_source::LessonSource, sources};
+
+/// A zip can lose the executable bit. If the program can't start, the instructor sees that while the image is built.
+const SETUP: &str = "#!/usr/bin/env bash\nset -e\ncd \"$(dirname \"$0\")\"\nchmod +x quorum\n./quorum --version\n";
+/// Gradescope moves this script to `/autograder`, and keeps the other files in `/autograder/source`.
+const RUN: &str = "#!/usr/bin/env bash\nset -e\ncd \"$(dirname \"$0\")\"\n\
+                   source/quorum lesson grade submission --gradescope --lesson source/lessons/LESSON --out results\n";
+
+#[derive(clap::Args)]
+pub struct Autograder {
+    /// The lesson's folder, file or ID.
+    lesson: PathBuf,
+    /// The zip to write.
+    #[arg(long, default_value = "autograder.zip")]
+    out: PathBuf,
+    /// The `quorum` program for Linux on x86-64, from a release [default: this program].
+    #[arg(long)]
+    program: Option<PathBuf>,
+}
+
+pub fn autograder(Autograder { lesson, out, program }: Autograder) -> Result<Outcome> {
+    let source = LessonSource::find(&lesson)?;
+    let json = source.bundle()?.json;
+    let lesson = Lesson::parse(&json)?;
+    let program = program.map_or_else(std::env::current_exe, Ok)?;
+    let code = fs::read(&program).with_context(|| format!("{} can’t be read", program.display()))?;
+    ensure!(
+        code.starts_with(b"\x7fELF") && code.get(18..20) == Some(&[0x3e, 0]),
+        "Gradescope runs Linux on x86-64, and {} isn’t built for that. Unpack the release for Linux, and name its \
+         `quorum` with --program",
+        program.display()
+    );
+    if code.windows(9).take(4096).any(|bytes| bytes == b"/ld-linux") {
+        eprintln!(
+            "This program needs this system’s C library. If it doesn’t start on Gradescope, give --program the one from a release."
+        );
+    }
+    let mut files = vec![
+        ("setup.sh".to_owned(), SETUP.into()),
+        ("run_autograder".to_owned(), RUN.replace("LESSON", &lesson.id).into()),
+        ("quorum".to_owned(), code),
+        (format!("lessons/{}/lesson.json", lesson.id), json.into()),
+    ];
+    for edition in 1..lesson.edition() {
+        let Some(earlier) = source.edition(&lesson.id, edition) else { continue };
+        files.push((
+            format!("lessons/{}/lesson.json", edition_folder(&lesson.id, edition)),
+            earlier.bundle()?.json.into(),
+        ));
+    }
+    let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, content) in files {
+        zip.start_file(name, SimpleFileOptions::default().unix_permissions(0o755))?;
+        zip.write_all(&content)?;
+    }
+    sources::write(&out, zip.finish()?.get_ref())?;
+    let points = lesson.steps.iter().filter(|step| step.is_graded()).count();
+    println!("Upload {} to a programming assignment, and set its autograder points to {points}.", out.display());
+    Ok(Outcome::Good)
+}
+
+/// The students who have uploaded a submission. There are several in a group.
+#[derive(Deserialize)]
+pub struct Uploaders {
+    users: Vec<User>,
+}
+
+#[derive(Deserialize)]
+struct User {
+    name: String,
+    email: Option<String>,
+}
+
+impl Uploaders {
+    /// Reads the file that Gradescope puts next to the submission's folder. It's `None` in an instructor's own trial.
+    pub fn beside(submission: &Path) -> Result<Option<Self>> {
+        let file = submission.canonicalize()?.with_file_name("submission_metadata.json");
+        if !file.exists() {
+            eprintln!("{} is missing, so the student’s name isn’t checked.", file.display());
+            return Ok(None);
+        }
+        // It contains the results of all earlier submissions, so it can be large.
+        let json = sources::bytes(&file, 1 << 30)?;
+        let all: Self = serde_json::from_slice(&json).with_context(|| format!("{} is damaged", file.display()))?;
+        Ok(Some(all).filter(|all| !all.users.is_empty()))
+    }
+
+    /// Refuses a classmate's file. Only the name counts, because it's what a student's seed depends on.
+    pub fn check(&self, grade: Grade) -> Result<Grade, Text> {
+        let is_own = |User { name, email }: &User| {
+            is_same_person(name, &grade.name)
+                || email.as_ref().is_some_and(|email| email.eq_ignore_ascii_case(&grade.name))
+        };
+        if self.users.iter().any(is_own) {
+            return Ok(grade);
+        }
+        let uploaders: Arg = self.users.iter().map(|user| user.name.as_str()).collect();
+        Err(Text::new("hand-in-other-student").with("name", grade.name).with("uploader", uploaders))
+    }
+}

@@ -1,0 +1,99 @@
+//! `quorum site` and `quorum serve`: the built site, with an instructor's own lessons.
+
+mod files;
+
+use std::{
+    fs,
+    path::{Path, PathBuf},
+    sync::Mutex,
+};
+
+use anyhow::{Context, Result, ensure};
+use quorum_http::{Response, Server};
+
+use crate::{Outcome, sources};
+use files::Site;
+
+#[derive(clap::Args)]
+pub struct Contents {
+    /// Your own lessons: one lesson's folder or file, or a folder of those.
+    #[arg(long)]
+    lessons: Option<PathBuf>,
+    /// Leave out all solutions, for graded work.
+    #[arg(long)]
+    class: bool,
+    /// The built site [default: the folder `site` next to this program].
+    #[arg(long)]
+    site: Option<PathBuf>,
+}
+
+impl Contents {
+    fn built(&self) -> Result<Site> {
+        let beside = || Ok::<_, std::io::Error>(std::env::current_exe()?.canonicalize()?.with_file_name("site"));
+        let folder = self.site.clone().map_or_else(beside, Ok)?;
+        ensure!(
+            is_site(&folder),
+            "there’s no site in {}. Get one in either way, and name its folder with --site:\n  \
+             - Unpack a release of Quorum Lab. It has the folder `site`.\n  \
+             - Run `cargo xtask build` in the source code. It writes the folder `dist`.",
+            folder.display()
+        );
+        Site::read(&folder)
+    }
+
+    fn apply(&self, mut site: Site) -> Result<Site> {
+        self.lessons.iter().try_for_each(|folder| site.add_lessons(folder))?;
+        if self.class {
+            site.remove_solutions();
+        }
+        site.update_offline_list()?;
+        Ok(site)
+    }
+}
+
+fn is_site(folder: &Path) -> bool {
+    ["index.html", "service-worker.js", "lessons/index.json"].iter().all(|file| folder.join(file).is_file())
+}
+
+/// Writes the site into a folder.
+pub fn write(out: &Path, contents: &Contents) -> Result<Outcome> {
+    let site = contents.apply(contents.built()?)?;
+    // Files from an earlier run could be solutions, so they have to go. Only a folder that this command wrote is emptied.
+    let mark = out.join(".quorum-site");
+    let earlier = fs::read_to_string(&mark).ok();
+    let is_empty = fs::read_dir(out).map_or(true, |mut entries| entries.next().is_none());
+    ensure!(is_empty || earlier.is_some(), "{} already has files. Choose a new folder", out.display());
+    let is_inside =
+        |path: &&str| Path::new(path).components().all(|part| matches!(part, std::path::Component::Normal(_)));
+    for path in earlier.iter().flat_map(|list| list.lines()).filter(is_inside) {
+        let _missing = fs::remove_file(out.join(path));
+    }
+    sources::write(&mark, &site.files().map(|(path, _)| format!("{path}\n")).collect::<String>())?;
+    site.files().try_for_each(|(path, content)| sources::write(&out.join(path), content))?;
+    println!("The site is in {}. Copy that folder to any web host.", out.display());
+    Ok(Outcome::Good)
+}
+
+/// Serves the site until the program is stopped.
+pub fn serve(port: u16, contents: Contents) -> Result<Outcome> {
+    let built = contents.built()?;
+    let site = Mutex::new(contents.apply(built.clone())?);
+    let server = Server::start(port, move |request| {
+        let (path, mut site) = (request.path.trim_start_matches('/'), site.lock().expect("no request has panicked"));
+        let is_page = !path.contains('.');
+        // A reload shows the latest version of the instructor's lessons.
+        if is_page {
+            match contents.apply(built.clone()) {
+                Ok(latest) => *site = latest,
+                Err(why) => eprintln!("The lessons haven’t changed: {}", crate::error_text(&why)),
+            }
+        }
+        let file = if is_page { format!("{path}index.html") } else { path.to_owned() };
+        site.get(&file).map_or_else(Response::missing, |content| Response::file(Path::new(&file), content.to_vec()))
+    });
+    let server = server.with_context(|| format!("port {port} can’t be used. Choose another with --port"))?;
+    println!("Quorum Lab is at http://{}/ (Ctrl-C stops it)", server.address());
+    loop {
+        std::thread::park();
+    }
+}

@@ -1,0 +1,163 @@
+//! A built site in memory, and the changes that an instructor can make to it.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fs,
+    path::Path,
+    sync::Arc,
+};
+
+use anyhow::{Context, Result, anyhow, ensure};
+use quorum_lesson::{Bundle, Curriculum, Lesson, edition_folder, student_copy};
+use quorum_scene::{i18n::say, read_lesson};
+use serde_json::{Value, json};
+
+use crate::lesson_source::LessonSource;
+
+const INDEX: &str = "lessons/index.json";
+const SERVICE_WORKER: &str = "service-worker.js";
+/// The unit of an instructor's own lessons.
+const UNIT: &str = "own";
+
+/// Each file's content, by its path with slashes.
+#[derive(Clone, Default)]
+pub struct Site(BTreeMap<String, Arc<[u8]>>);
+
+impl Site {
+    pub fn read(folder: &Path) -> Result<Self> {
+        let (mut site, mut open) = (Self::default(), vec![String::new()]);
+        while let Some(prefix) = open.pop() {
+            for entry in fs::read_dir(folder.join(&prefix))? {
+                let entry = entry?;
+                let path = format!("{prefix}{}", entry.file_name().to_string_lossy());
+                if entry.file_type()?.is_dir() {
+                    open.push(path + "/");
+                } else if !path.starts_with('.') {
+                    site.0.insert(path, fs::read(entry.path())?.into());
+                }
+            }
+        }
+        Ok(site)
+    }
+
+    pub fn files(&self) -> impl Iterator<Item = (&str, &[u8])> {
+        self.0.iter().map(|(path, content)| (path.as_str(), &**content))
+    }
+
+    pub fn get(&self, path: &str) -> Option<&[u8]> {
+        self.0.get(path).map(|content| &**content)
+    }
+
+    fn text(&self, path: &str) -> String {
+        String::from_utf8_lossy(self.get(path).unwrap_or_default()).into_owned()
+    }
+
+    /// A host could prefer the compressed copy, so that's removed.
+    fn set(&mut self, path: &str, content: &str) {
+        self.0.remove(&format!("{path}.gz"));
+        self.0.insert(path.to_owned(), content.as_bytes().into());
+    }
+
+    /// Adds one lesson, or all lessons in a folder. A lesson replaces the site's own with the same ID.
+    pub fn add_lessons(&mut self, path: &Path) -> Result<()> {
+        let mut lessons = vec![path.to_owned()];
+        if !path.is_file() && !path.join("lesson.json").is_file() {
+            let entries = fs::read_dir(path).with_context(|| format!("{} can’t be read", path.display()))?;
+            let is_packed = |path: &Path| {
+                path.extension().is_some_and(|end| end == "json")
+                    && crate::sources::bundle(path).is_ok_and(|bundle| !bundle.texts.is_empty())
+            };
+            let paths = entries.flatten().map(|entry| entry.path());
+            lessons = paths.filter(|path| path.join("lesson.json").is_file() || is_packed(path)).collect();
+            lessons.sort();
+        }
+        ensure!(!lessons.is_empty(), "{} has no lesson. Each lesson is a folder with a lesson.json", path.display());
+        let mut ids = Vec::new();
+        for path in lessons {
+            let id = self.add_lesson(&LessonSource::Path(path.clone())).with_context(|| path.display().to_string())?;
+            ensure!(!ids.contains(&id), "{} has the same ID as another lesson, “{id}”. Change it", path.display());
+            ids.push(id);
+        }
+        self.list(&ids)
+    }
+
+    /// Returns its ID.
+    fn add_lesson(&mut self, source: &LessonSource) -> Result<String> {
+        let bundle = source.bundle()?;
+        let id = Lesson::parse(&bundle.json)?.id;
+        let english = bundle.texts.get("en").context("en.md is missing. Add the lesson’s text")?;
+        let (lesson, ..) = read_lesson(&id, &bundle.json, "en", english).map_err(|why| anyhow!(say(&why)))?;
+        let is_free = self.0.contains_key(&format!("lessons/{id}/lesson.json"))
+            || !self.0.keys().any(|path| path.starts_with(&format!("lessons/{id}/")));
+        ensure!(is_free, "the site uses the name “{id}” for something else. Choose another ID");
+        self.add_bundle(&id, &bundle);
+        for edition in 1..lesson.edition() {
+            if let Some(earlier) = source.edition(&id, edition) {
+                self.add_bundle(&edition_folder(&id, edition), &earlier.bundle()?);
+            }
+        }
+        Ok(id)
+    }
+
+    /// Only publishes what the lesson uses, because notes and backups can have solutions too.
+    fn add_bundle(&mut self, folder: &str, bundle: &Bundle) {
+        let folder = format!("lessons/{folder}/");
+        self.0.retain(|path, _| !path.starts_with(&folder) || path.ends_with("index.html"));
+        self.set(&format!("{folder}lesson.json"), &bundle.json);
+        bundle.texts.iter().for_each(|(language, text)| self.set(&format!("{folder}{language}.md"), text));
+    }
+
+    /// Puts new lessons on the start page. It reads a lesson's own files if there's no summary.
+    fn list(&mut self, ids: &[String]) -> Result<()> {
+        let (listed, mut index) = (Curriculum::parse(&self.text(INDEX))?, self.text(INDEX).parse::<Value>()?);
+        let new: Vec<_> =
+            ids.iter().filter(|id| listed.lessons().all(|other| other != *id)).map(|id| json!(id)).collect();
+        let units = index["units"].as_array_mut().context("the site’s index.json has no units")?;
+        match units.iter_mut().find(|unit| unit["id"] == UNIT).and_then(|unit| unit["lessons"].as_array_mut()) {
+            Some(own) => own.extend(new),
+            None if new.is_empty() => {}
+            None => units.insert(0, json!({ "id": UNIT, "lessons": new })),
+        }
+        self.set(INDEX, &index.to_string());
+        for path in self.paths(|path| path.starts_with("lessons/summaries/") && path.ends_with(".json")) {
+            let mut summaries: Vec<Value> = serde_json::from_str(&self.text(&path))?;
+            summaries.retain(|summary| ids.iter().all(|id| summary["id"] != **id));
+            self.set(&path, &Value::from(summaries).to_string());
+        }
+        Ok(())
+    }
+
+    fn paths(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<String> {
+        self.0.keys().filter(|path| is_wanted(path)).cloned().collect()
+    }
+
+    /// Replaces each lesson with its copy for students. The guide's example stays.
+    pub fn remove_solutions(&mut self) {
+        for path in self.paths(|path| path.ends_with("/lesson.json") && !path.starts_with("lessons/starter/")) {
+            let (copy, folder) = (student_copy(&self.text(&path)), path.trim_end_matches("lesson.json"));
+            // The copy only names the starter files.
+            self.0.retain(|path, _| {
+                let code = path.strip_prefix(folder).map(|name| name.trim_end_matches(".gz"));
+                code.is_none_or(|name| !name.ends_with(".js") || copy.contains(&format!("\"{name}\"")))
+            });
+            self.set(&path, &copy);
+        }
+    }
+
+    /// Tells the service worker which files there are now. With a missing one, it would store nothing.
+    pub fn update_offline_list(&mut self) -> Result<()> {
+        let script = self.text(SERVICE_WORKER);
+        let old = script.lines().find_map(|line| line.strip_prefix("const { programs, files, languages } = "));
+        let old = old.context("the site is from another version of Quorum Lab")?.trim_end_matches(';');
+        let mut settings: Value = old.parse()?;
+        let listed = settings["files"].as_array().into_iter().flatten().filter_map(Value::as_str);
+        let mut files: BTreeSet<_> = listed.filter(|path| !path.starts_with("lessons/")).map(str::to_owned).collect();
+        let is_loaded = |path: &str| [".json", ".md", ".js"].iter().any(|end| path.ends_with(end));
+        files.extend(
+            self.paths(|path| path.starts_with("lessons/") && is_loaded(path) && !path.ends_with(".schema.json")),
+        );
+        settings["files"] = json!(files);
+        self.set(SERVICE_WORKER, &script.replacen(old, &settings.to_string(), 1));
+        Ok(())
+    }
+}

@@ -1,0 +1,330 @@
+//! The command line in a folder outside of the source code, with the files that other tools and people make.
+
+use std::{
+    fs,
+    io::{BufRead, BufReader, Cursor, Read, Write},
+    net::TcpStream,
+    path::PathBuf,
+    process::{Command, Stdio},
+};
+
+use quorum_sim::link::pack;
+use serde_json::{Value, json};
+use zip::{ZipArchive, ZipWriter, write::SimpleFileOptions};
+
+const QUORUM: &str = env!("CARGO_BIN_EXE_quorum");
+const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../..");
+
+/// A folder with the lesson `my-lesson`.
+struct Folder(tempfile::TempDir);
+
+impl Folder {
+    fn new() -> Self {
+        let folder = Self(tempfile::tempdir().expect("a folder"));
+        folder.run("lesson new my-lesson", 0);
+        folder
+    }
+
+    fn path(&self, name: &str) -> PathBuf {
+        self.0.path().join(name)
+    }
+
+    fn write(&self, name: &str, content: impl AsRef<[u8]>) {
+        let file = self.path(name);
+        fs::create_dir_all(file.parent().expect("a folder")).and_then(|()| fs::write(file, content)).expect(name);
+    }
+
+    fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.path(name)).expect(name)
+    }
+
+    #[track_caller]
+    fn run(&self, line: &str, code: i32) -> String {
+        let output = Command::new(QUORUM).current_dir(&self.0).args(line.split(' ')).output().expect("it starts");
+        let printed = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        assert_eq!(output.status.code(), Some(code), "{line}: {printed}");
+        printed
+    }
+}
+
+fn ours(file: &str) -> String {
+    fs::read_to_string(format!("{ROOT}/{file}")).expect(file)
+}
+
+fn utf16(text: &str) -> Vec<u8> {
+    format!("\u{feff}{}", text.replace('\n', "\r\n")).encode_utf16().flat_map(u16::to_le_bytes).collect()
+}
+
+fn zip<'a>(files: impl IntoIterator<Item = (&'a str, Vec<u8>)>) -> Vec<u8> {
+    let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, content) in files {
+        zip.start_file(name, SimpleFileOptions::default()).expect(name);
+        zip.write_all(&content).expect(name);
+    }
+    zip.finish().expect("it's in memory").into_inner()
+}
+
+fn hand_in(name: &str, student: &str, solves: bool) -> String {
+    let mut work: Value = ours("tests/fuzz/seeds/hand-ins/solved.json").parse().expect("JSON");
+    (work["name"], work["student"]) = (name.into(), student.into());
+    if !solves {
+        work["steps"] = json!({});
+    }
+    work.to_string()
+}
+
+fn link(json: &str) -> String {
+    format!("https://example.org/lab/#/grade/{}", pack(json))
+}
+
+fn wrapped(link: &str, gap: &str) -> String {
+    link.as_bytes().chunks(28).map(String::from_utf8_lossy).collect::<Vec<_>>().join(gap)
+}
+
+#[test]
+fn histories_have_the_same_verdict_in_every_encoding() {
+    let folder = Folder::new();
+    for (file, code, expected) in [
+        ("stale-read.edn", 1, "once this operation returns:\n  events[5]  1  read → \"1\"  (5 to 6)"),
+        ("timeout-took-effect.edn", 0, "events[0]  0  write \"3\"  (0, never returned)"),
+        ("two-holders-events.json", 1, "returns:\n  events[2]  1  acquire"),
+        ("cas-from-nothing.json", 0, "write \"v1\" if it is nothing → yes"),
+        ("two-faults.json", 1, "no valid order is left once this operation returns:\n  operations[1]"),
+    ] {
+        let text = ours(&format!("tests/histories/{file}"));
+        for bytes in [text.clone().into(), format!("\u{feff}{text}").into(), utf16(&text)] {
+            folder.write(file, bytes);
+            let printed = folder.run(&format!("linearizable {file}"), code);
+            assert!(printed.contains(expected), "{file}: {printed}");
+        }
+    }
+    assert!(folder.run("consistency stale-read.edn --require sequential", 0).contains("can't explain events[5]"));
+    assert_eq!(
+        folder.run("linearizable stale-read.edn --json", 1).parse::<Value>().expect("JSON")["parts"][0]["breaks"],
+        5
+    );
+}
+
+#[test]
+fn a_lesson_as_people_type_it_is_the_clean_lesson() {
+    let folder = Folder::new();
+    let (json, text) = (folder.read("my-lesson/lesson.json"), folder.read("my-lesson/en.md"));
+    let typed = json
+        .replace("\"seed\": \"4\"", "\"seed\": 4, /* n1 wins */")
+        .replace("\"servers\": 3", "\"servers\": 3.0 // odd\n");
+    assert!(typed.contains("n1 wins") && typed.contains("odd"), "{json}");
+    folder.write("my-lesson/lesson.json", utf16(&typed));
+    folder.write("my-lesson/en.md", utf16(&text.replace("# ", "#\u{a0}")));
+    assert!(folder.run("lesson check my-lesson", 0).contains("0 problems"));
+    assert!(!folder.run("lesson pack my-lesson --for-students", 0).contains("restart n2"));
+    folder.write("my-lesson/en.md", b"# Title\n\ncaf\xe9");
+    assert!(folder.run("lesson check my-lesson", 2).contains("en.md: Line 3 has a character that isn’t valid UTF-8"));
+}
+
+#[test]
+fn a_value_in_a_condition_needs_no_quotes() {
+    let folder = Folder::new();
+    let lesson = folder.run("lesson pack stale-reads", 0);
+    assert!(lesson.contains("\"value\": \"1\""));
+    folder.write("typed.json", lesson.replace("\"value\": \"1\"", "\"value\": 1"));
+    folder.run("lesson check typed.json", 0);
+}
+
+#[test]
+fn a_wrapped_link_replays() {
+    let folder = Folder::new();
+    folder.run("record raft --until 1s", 0);
+    let link = folder.run("link run.json", 0);
+    folder.write("mail.txt", utf16(&wrapped(link.trim(), "\n> ")));
+    assert_eq!(folder.run("replay mail.txt", 0), folder.run("replay run.json", 0));
+}
+
+#[test]
+fn moodles_zip_gives_one_row_per_student() {
+    let folder = Folder::new();
+    let solved = |name: &str| hand_in(name, &format!("{name}@example.org"), true);
+    let corrected = format!(
+        "{}\nSorry, use this one:\n{}\nThanks",
+        link(&hand_in("Bob", "", false)),
+        wrapped(&link(&solved("Bob")), "\n> ")
+    );
+    let files = [
+        ("Ada_1_assignsubmission_file/first.json", hand_in("Ada", "", false).into()),
+        ("Ada_1_assignsubmission_file/second.json", utf16(&solved("Ada"))),
+        ("Ada_1_assignsubmission_file/.DS_Store", vec![0]),
+        ("__MACOSX/Ada_1_assignsubmission_file/._first.json", vec![0]),
+        ("Bob_2_assignsubmission_onlinetext/onlinetext.html", utf16(&corrected)),
+        (
+            "Cy_3_assignsubmission_file/work.zip",
+            zip([("../../work.json", solved("Cy").into()), ("Thumbs.db", vec![0])]),
+        ),
+        ("Di_4_assignsubmission_file/copied.json", solved("Cy").into()),
+        ("Ed_5_assignsubmission_file/report.pdf", b"%PDF-1.7".into()),
+        ("Flo_6_assignsubmission_file/lock.js", b"export default class {}".into()),
+        ("Gus_7_assignsubmission_file/a.json", folder.run("lesson pack my-lesson --for-students", 0).into()),
+        ("Hal_8_assignsubmission_file/bomb.json", vec![b' '; 3 << 20]),
+    ];
+    folder.write("moodle.zip", zip(files));
+    let printed = folder.run("lesson grade moodle.zip --lesson my-lesson", 0);
+    let results: Vec<_> =
+        printed.lines().filter_map(|line| line.split_once("submission_")?.1.split_once(": ")).collect();
+    let (graded, others) = results.split_at(4);
+    assert_eq!(
+        graded,
+        [
+            ("file/second.json", "Ada, 1 of 1"),
+            ("onlinetext/onlinetext.html (2)", "Bob, 1 of 1"),
+            ("file/work.zip/work.json", "Cy, 1 of 1"),
+            ("file/copied.json", "Cy, 1 of 1"),
+        ]
+    );
+    assert_eq!(others.len(), 4, "{printed}");
+    for note in [
+        "The others: Ada_1",
+        "same student name",
+        "a PDF file",
+        "JavaScript code",
+        "copy of a lesson",
+        "larger than 1 MB",
+    ] {
+        assert!(printed.contains(note), "{note}: {printed}");
+    }
+    assert!(folder.read("grades/grades.csv").contains(r#""solved","Ada@example.org""#));
+    assert_eq!(folder.read("grades/import.csv").lines().count(), 5);
+}
+
+#[test]
+fn canvas_gets_back_its_own_ids() {
+    let folder = Folder::new();
+    let files = [
+        ("lovelaceada_LATE_1815_77_my-lesson.json", hand_in("=Ada", "s1", true).into()),
+        ("smithbob_42_text.html", format!("<a href=\"{0}\">{0}</a>", link(&hand_in("Bob", "", false))).into()),
+    ];
+    folder.write("downloads/submissions.zip", zip(files));
+    assert!(!folder.run("lesson grade downloads --lesson my-lesson", 0).contains("The others"));
+    assert_eq!(
+        folder.read("grades/import.csv").replace('"', ""),
+        "Student,ID,SIS User ID,SIS Login ID,Section,my-lesson\r\n'=Ada,1815,s1,s1,,1\r\nBob,42,,,,0\r\n"
+    );
+}
+
+#[test]
+fn a_zip_beyond_the_limits_is_refused() {
+    let folder = Folder::new();
+    let nested = (0..3).fold(hand_in("Ada", "", true).into_bytes(), |inner, _| zip([("a.zip", inner)]));
+    for (content, expected) in [(nested, "inside three others"), (b"PK\x03\x04 cut".into(), "is damaged")] {
+        folder.write("class.zip", content);
+        assert!(folder.run("lesson grade class.zip", 2).contains(expected));
+    }
+    let mut many = ZipWriter::new(Cursor::new(Vec::new()));
+    (0..50_001).for_each(|nth| many.add_directory(nth.to_string(), SimpleFileOptions::default()).expect("a name"));
+    folder.write("class.zip", many.finish().expect("it's in memory").into_inner());
+    assert!(folder.run("lesson grade class.zip", 2).contains("more than 50,000 files"));
+}
+
+#[test]
+fn the_editors_code_counts_and_equal_code_is_noted() {
+    let folder = Folder::new();
+    let (right, wrong) = (ours("lessons/lab-lock/solution.js"), ours("lessons/lab-lock/starter.js"));
+    for (name, work) in [
+        ("Ada", json!({ "code": wrong, "later-code": right, "solution": true })),
+        ("Bob", json!({ "code": right.replace("  ", "\t"), "later-code": wrong })),
+    ] {
+        let json = json!({ "hand-in": 1, "lesson": "lab-lock", "name": name, "steps": { "lock": work } });
+        folder.write(&format!("class/{name}.json"), json.to_string());
+    }
+    let printed = folder.run("lesson grade class", 0);
+    let times = ["1 of 1", "2 students have handed in this same code", "looked at the solution"]
+        .map(|it| printed.matches(it).count());
+    assert_eq!(times, [2, 2, 1], "{printed}");
+}
+
+#[test]
+#[cfg(all(target_os = "linux", target_arch = "x86_64"))]
+fn the_autograder_refuses_a_classmates_file() {
+    let folder = Folder::new();
+    // Compressing the real program would take long in a test build.
+    folder.write("program", &fs::read(QUORUM).expect("the program")[..4096]);
+    assert!(folder.run("lesson autograder my-lesson --program my-lesson/en.md", 2).contains("isn’t built for that"));
+    assert!(folder.run("lesson autograder my-lesson --program program", 0).contains("points to 1."));
+    let mut zip = ZipArchive::new(fs::File::open(folder.path("autograder.zip")).expect("a zip")).expect("a zip");
+    zip.extract(folder.path("autograder/source")).expect("unpacked");
+    fs::remove_file(folder.path("autograder/source/quorum")).expect("it's in the zip");
+    std::os::unix::fs::symlink(QUORUM, folder.path("autograder/source/quorum")).expect("a link");
+    fs::rename(folder.path("autograder/source/run_autograder"), folder.path("autograder/run_autograder"))
+        .expect("moved");
+    let script =
+        |name| assert!(Command::new("bash").arg(folder.path(name)).output().expect("it starts").status.success());
+    script("autograder/source/setup.sh");
+    folder.write("autograder/submission/work.json", hand_in("Ada Lovelace", "", true));
+    folder.write("autograder/submission/z.pdf", "%PDF");
+    for (uploader, score, output) in [("Lovelace, Ada", 1, "Ada Lovelace"), ("Bob Smith", 0, "uploaded by Bob Smith")] {
+        folder.write(
+            "autograder/submission_metadata.json",
+            json!({ "users": [{ "name": uploader, "id": 1 }] }).to_string(),
+        );
+        script("autograder/run_autograder");
+        let results: Value = folder.read("autograder/results/results.json").parse().expect("JSON");
+        assert!(results["score"] == score && results["output"].to_string().contains(output), "{results}");
+    }
+}
+
+/// The browser tests open a real site.
+fn small_site(folder: &Folder) {
+    folder.write("built/index.html", "the start page");
+    folder.write(
+        "built/service-worker.js",
+        r#"const { programs, files, languages } = {"files":["","lessons/lab-lock/solution.js"]};"#,
+    );
+    folder.write("built/lessons/index.json", r#"{"units": [{"id": "labs", "lessons": ["lab-lock"]}]}"#);
+    for file in ["lesson.json", "solution.js", "starter.js"] {
+        for end in ["", ".gz"] {
+            folder.write(&format!("built/lessons/lab-lock/{file}{end}"), ours(&format!("lessons/lab-lock/{file}")));
+        }
+    }
+}
+
+#[test]
+fn a_class_site_has_no_solution_left() {
+    let folder = Folder::new();
+    small_site(&folder);
+    folder.write("my-lesson/key.md", "restart n2");
+    assert!(folder.run("site out", 2).contains("Unpack a release"));
+    assert!(folder.run("site my-lesson --site built", 2).contains("already has files"));
+    folder.run("site out --site built --lessons .", 0);
+    assert!(
+        folder.read("out/lessons/my-lesson/lesson.json").contains("restart n2")
+            && folder.path("out/lessons/lab-lock/solution.js").exists()
+    );
+    folder.run("site out --site built --lessons my-lesson --class", 0);
+    let files = |lesson: &str| fs::read_dir(folder.path(lesson)).expect(lesson).count();
+    assert_eq!([files("out/lessons/lab-lock"), files("out/lessons/my-lesson")], [3, 2]);
+    assert!(!folder.read("out/lessons/my-lesson/lesson.json").contains("restart n2"));
+    assert!(folder.read("out/lessons/index.json").contains("my-lesson"));
+    let offline = folder.read("out/service-worker.js");
+    assert!(offline.contains("my-lesson/en.md") && !offline.contains("solution.js"), "{offline}");
+}
+
+#[test]
+fn a_reload_shows_a_changed_lesson() {
+    let folder = Folder::new();
+    small_site(&folder);
+    let args = "serve --port 0 --site built --lessons my-lesson".split(' ');
+    let mut server =
+        Command::new(QUORUM).current_dir(&folder.0).args(args).stdout(Stdio::piped()).spawn().expect("it starts");
+    let line = BufReader::new(server.stdout.take().expect("it's piped")).lines().next().expect("a line").expect("text");
+    let get = |path: &str| {
+        let (mut stream, mut answer) = (TcpStream::connect(line.split('/').nth(2)?).ok()?, String::new());
+        write!(stream, "GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n")
+            .and_then(|()| stream.read_to_string(&mut answer))
+            .ok()?;
+        Some(answer.split_once("\r\n\r\n")?.1.lines().next()?.to_owned())
+    };
+    folder.write(
+        "my-lesson/en.md",
+        format!("# Changed\n{}", folder.read("my-lesson/en.md").split_once('\n').expect("a title").1),
+    );
+    let answers = ["/", "/lessons/my-lesson/en.md", "/../my-lesson/en.md"].map(|path| get(path).unwrap_or_default());
+    server.kill().and_then(|()| server.wait()).expect("it ends");
+    assert_eq!(answers, ["the start page", "# Changed", "This file doesn't exist."]);
+}

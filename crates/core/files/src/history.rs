@@ -1,0 +1,178 @@
+//! Histories of client operations: our own list of operations, or Jepsen's events in EDN or JSON.
+
+mod events;
+mod jepsen;
+mod operations;
+mod view;
+
+use quorum_checker::linear::{BadHistory, MachineCall};
+use quorum_kernel::{
+    Text,
+    operation::{KeyValueVerb, LockVerb, Meaning},
+    shorten, text,
+};
+use quorum_sim::saved::decode;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+pub use view::view;
+
+/// The largest file, in bytes.
+pub const BYTES_MAX: usize = 1 << 30;
+/// The most operations in a file.
+const OPERATIONS_MAX: usize = 5_000_000;
+/// The longest name of a client or a key, in bytes.
+const NAME_MAX: usize = 200;
+
+/// The machines that histories are compared with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Machine {
+    /// One value that is read and written.
+    Register,
+    /// A store of values by key.
+    Kv,
+    /// A number that goes up and down.
+    Counter,
+    /// A lock that one client holds at a time.
+    Lock,
+}
+
+impl Machine {
+    /// Its name in a file.
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Register => "register",
+            Self::Kv => "kv",
+            Self::Counter => "counter",
+            Self::Lock => "lock",
+        }
+    }
+}
+
+/// The content of a history file.
+#[derive(Debug, PartialEq, Eq)]
+pub struct HistoryFile {
+    /// What the clients have used.
+    pub machine: Machine,
+    /// The operations that may have had an effect, or that got an answer.
+    pub calls: Vec<MachineCall>,
+    /// Whether the file lists events. Then a call's times are the positions of its events, from 0.
+    pub has_events: bool,
+}
+
+impl HistoryFile {
+    /// Reads a history in any of the formats. `wanted` is the machine that the user has named, if any.
+    ///
+    /// # Errors
+    /// Says what's wrong, where, and how to fix it.
+    pub fn read(bytes: &[u8], wanted: Option<Machine>) -> Result<Self, Text> {
+        let text = decode(bytes)?;
+        let file = match events::Events::of(&text) {
+            Some(events) => jepsen::read(events),
+            None => operations::read(&text, wanted),
+        }?;
+        match wanted {
+            // Independent registers are a key-value store.
+            Some(Machine::Register | Machine::Kv) if file.has_events && file.is_store() => Ok(file),
+            Some(wanted) if wanted != file.machine => Err(other_machine(file.machine, wanted)),
+            _ => Ok(file),
+        }
+    }
+
+    fn is_store(&self) -> bool {
+        matches!(self.machine, Machine::Register | Machine::Kv)
+    }
+
+    /// The position in the file of the call with this index.
+    pub fn position(&self, index: usize) -> usize {
+        if self.has_events { self.calls[index].call as usize } else { index }
+    }
+
+    /// The same as people read it: `operations[3]`.
+    pub fn place(&self, index: usize) -> String {
+        format!("{}[{}]", if self.has_events { "events" } else { "operations" }, self.position(index))
+    }
+
+    /// Says why the checker has refused the history.
+    pub fn explain(&self, why: &BadHistory) -> Text {
+        match *why {
+            BadHistory::ReturnsBeforeCall(at) => fault(self.place(at), text!("history-backwards")),
+            BadHistory::Overlaps(first, second) => {
+                fault(self.place(second), text!("history-overlaps", first = self.place(first)))
+            }
+        }
+    }
+
+    /// Treats `value` as the value that each key has at the start. It then appears as “nothing”.
+    pub fn start_with(&mut self, value: &str) {
+        // Swapping the two names keeps apart everything that differed before.
+        let swapped = |text: &str| match text {
+            KeyValueVerb::MISSING => value.into(),
+            _ if text == value => KeyValueVerb::MISSING.into(),
+            _ => std::sync::Arc::<str>::from(text),
+        };
+        let stored = |text: Option<&str>| {
+            Some(swapped(text.unwrap_or(KeyValueVerb::MISSING))).filter(|text| &**text != KeyValueVerb::MISSING)
+        };
+        for call in &mut self.calls {
+            let Meaning::KeyValue(call, answer) = &mut call.meaning else { continue };
+            let write = |text| stored(text).map_or(KeyValueVerb::Delete, KeyValueVerb::Put);
+            call.verb = match &call.verb {
+                KeyValueVerb::Put(text) => write(Some(text)),
+                KeyValueVerb::Delete => write(None),
+                KeyValueVerb::Cas { old, new } => KeyValueVerb::Cas { old: swapped(old), new: swapped(new) },
+                other => other.clone(),
+            };
+            if let Some(quorum_kernel::operation::KeyValueAnswer::Value(read)) = answer {
+                *read = stored(read.as_deref());
+            }
+        }
+    }
+}
+
+/// What a client asked for, in the words of the file format. `show` writes a value.
+pub fn request(meaning: &Meaning, show: fn(&str) -> String) -> String {
+    let show = |value: &str| if value == KeyValueVerb::MISSING { "null".to_owned() } else { show(value) };
+    match meaning {
+        Meaning::KeyValue(call, _) => match &call.verb {
+            KeyValueVerb::Get => "read".to_owned(),
+            KeyValueVerb::Put(value) => format!("write {}", show(value)),
+            KeyValueVerb::Append(value) => format!("append {}", show(value)),
+            KeyValueVerb::Cas { old, new } => format!("cas {} {}", show(old), show(new)),
+            KeyValueVerb::Delete => "delete".to_owned(),
+        },
+        Meaning::Counter(call, _) if call.add == 0 => "read".to_owned(),
+        Meaning::Counter(call, _) => format!("add {}", call.add),
+        Meaning::Lock(call, _) => if call.verb == LockVerb::Acquire { "acquire" } else { "release" }.to_owned(),
+    }
+}
+
+fn fault(place: String, why: Text) -> Text {
+    text!("history-fault", place, why)
+}
+
+fn other_machine(named: Machine, wanted: Machine) -> Text {
+    text!("history-other-model", named = named.word(), wanted = wanted.word())
+}
+
+/// Any JSON value as the text that the checker compares.
+fn as_text(value: &Value) -> std::sync::Arc<str> {
+    match value {
+        Value::String(text) => text.as_str().into(),
+        Value::Null => KeyValueVerb::MISSING.into(),
+        other => other.to_string().into(),
+    }
+}
+
+fn check_name(field: &str, name: &str) -> Result<(), Text> {
+    if name.len() <= NAME_MAX {
+        Ok(())
+    } else {
+        Err(text!("history-long-name", field, bytes = name.len(), max = NAME_MAX))
+    }
+}
+
+fn unknown(field: &str, op: &str, known: &str) -> Text {
+    text!("history-unknown-op", field, op = shorten(op.to_owned()), known)
+}

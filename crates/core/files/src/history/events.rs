@@ -1,0 +1,161 @@
+//! Reads Jepsen's events one at a time, from EDN or JSON. They're in one list, or simply follow each other.
+
+use clojure_reader::{
+    edn::{self, Edn},
+    error::Code,
+};
+use quorum_kernel::{Text, shorten, text};
+use quorum_sim::json_words;
+use serde::Deserialize;
+use serde_json::Value;
+
+/// The longest event, in bytes. A parser only sees this much at a time, which limits its memory.
+const EVENT_BYTES_MAX: usize = 1 << 20;
+/// How deeply a value can be nested.
+const DEPTH_MAX: usize = 64;
+
+/// The fields that matter. A keyword is a string without its colon, as in the JSON form.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct Event {
+    #[serde(rename = "type")]
+    pub kind: Value,
+    pub process: Value,
+    pub f: Value,
+    pub key: Value,
+    pub value: Value,
+}
+
+pub struct Events<'a> {
+    whole: &'a str,
+    rest: &'a str,
+    /// The bracket that has to come at the end.
+    closing: Option<char>,
+}
+
+impl<'a> Events<'a> {
+    /// `None` if the text is one JSON object that isn't an event, or isn't EDN or JSON at all.
+    pub fn of(whole: &'a str) -> Option<Self> {
+        let rest = skip_blanks(whole);
+        match rest.chars().next()? {
+            '[' => Some(Self { whole, rest: &rest[1..], closing: Some(']') }),
+            '(' => Some(Self { whole, rest: &rest[1..], closing: Some(')') }),
+            '{' if is_json(rest) && !json(window(rest)).is_ok_and(|(event, _)| event.kind.is_string()) => None,
+            '{' if rest[1..].trim_start().starts_with(['/', '}']) => None,
+            '{' | '#' => Some(Self { whole, rest, closing: None }),
+            _ => None,
+        }
+    }
+
+    /// The next event, with the byte at which it starts.
+    pub fn next(&mut self) -> Result<Option<(usize, Event)>, Text> {
+        self.rest = skip_blanks(self.rest);
+        let start = self.whole.len() - self.rest.len();
+        let (event, length) = match self.closing {
+            None if self.rest.is_empty() => return Ok(None),
+            Some(end) if self.rest.strip_prefix(end).is_some_and(|rest| skip_blanks(rest).is_empty()) => {
+                return Ok(None);
+            }
+            _ if self.rest.is_empty() => Err((0, text!("history-cut"))),
+            _ if is_json(self.rest) => json(window(self.rest)),
+            _ => edn(window(self.rest)),
+        }
+        .map_err(|(offset, why)| self.at(start + offset, why))?;
+        self.rest = &self.rest[length..];
+        Ok(Some((start, event)))
+    }
+
+    /// Adds the line and the column of a byte to a problem.
+    pub fn at(&self, byte: usize, why: Text) -> Text {
+        let before = &self.whole[..self.whole.floor_char_boundary(byte)];
+        let column = before.chars().rev().take_while(|c| *c != '\n').count() + 1;
+        text!("history-syntax", line = before.split('\n').count(), column, why)
+    }
+}
+
+/// Skips white space, commas and comments.
+fn skip_blanks(mut text: &str) -> &str {
+    loop {
+        text = text.trim_start_matches(|c: char| c.is_whitespace() || c == ',');
+        if !text.starts_with(';') && !text.starts_with("//") {
+            return text;
+        }
+        text = text.split_once('\n').map_or("", |(_, rest)| rest);
+    }
+}
+
+fn is_json(event: &str) -> bool {
+    event.strip_prefix('{').is_some_and(|fields| fields.trim_start().starts_with('"'))
+}
+
+fn window(text: &str) -> &str {
+    &text[..text.floor_char_boundary(EVENT_BYTES_MAX)]
+}
+
+/// An event and its length, or the offset of a problem.
+type Parsed = Result<(Event, usize), (usize, Text)>;
+
+fn json(text: &str) -> Parsed {
+    let mut values = serde_json::Deserializer::from_str(text).into_iter::<Event>();
+    match values.next() {
+        Some(Ok(mut event)) => {
+            [&mut event.process, &mut event.key, &mut event.value].into_iter().for_each(drop_zero_fractions);
+            Ok((event, values.byte_offset()))
+        }
+        Some(Err(error)) if !error.is_eof() => {
+            let lines: usize = text.split_inclusive('\n').take(error.line().saturating_sub(1)).map(str::len).sum();
+            Err((lines + error.column().saturating_sub(1), text!("json-words", why = shorten(json_words(&error)))))
+        }
+        _ => Err((0, text!("history-cut"))),
+    }
+}
+
+/// Some tools write 1 as `1.0`.
+fn drop_zero_fractions(value: &mut Value) {
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(drop_zero_fractions),
+        Value::Number(number) if number.is_f64() => *value = float(number.as_f64().unwrap_or_default()),
+        _ => {}
+    }
+}
+
+fn float(number: f64) -> Value {
+    if number.fract() == 0.0 && number.abs() < 1e15 { (number as i64).into() } else { number.into() }
+}
+
+fn edn(text: &str) -> Parsed {
+    let (form, rest) = edn::read(text).map_err(|error| match error.code {
+        Code::UnexpectedEOF => (0, text!("history-cut")),
+        code => (error.ptr.unwrap_or(0), text!("history-not-edn", why = format!("{code:?}"))),
+    })?;
+    // Newer versions of Jepsen write records: `#jepsen.history.Op{…}`.
+    let form = if let Edn::Tagged(_, fields) = &form { fields } else { &form };
+    let Edn::Map(fields) = form else { return Err((0, text!("history-not-an-event"))) };
+    let field = |name: &'static str| match fields.get(&Edn::Key(name.into())) {
+        Some(form) => value(form, 0).ok_or_else(|| (0, text!("history-too-deep", max = DEPTH_MAX))),
+        None => Ok(Value::Null),
+    };
+    let (kind, process, f) = (field("type")?, field("process")?, field("f")?);
+    Ok((Event { kind, process, f, key: field("key")?, value: field("value")? }, text.len() - rest.len()))
+}
+
+/// `None` if it's nested too deeply.
+fn value(form: &Edn<'_>, depth: usize) -> Option<Value> {
+    let inner = |form| value(form, depth + 1);
+    Some(match form {
+        _ if depth > DEPTH_MAX => return None,
+        Edn::Nil => Value::Null,
+        Edn::Bool(truth) => (*truth).into(),
+        Edn::Int(number) => (*number).into(),
+        Edn::Double(number) => float(number.0),
+        Edn::Str(text) | Edn::Key(text) | Edn::Symbol(text) => (**text).into(),
+        Edn::Vector(items) | Edn::List(items) => items.iter().map(inner).collect::<Option<_>>()?,
+        Edn::Set(items) => items.iter().map(inner).collect::<Option<_>>()?,
+        Edn::Map(fields) => {
+            let pair = |(key, item)| Some(Value::from([inner(key)?, inner(item)?]));
+            fields.iter().map(pair).collect::<Option<_>>()?
+        }
+        Edn::Tagged(_, form) => inner(form)?,
+        other => other.to_string().into(),
+    })
+}

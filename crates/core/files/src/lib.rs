@@ -1,0 +1,4 @@
+//! Reads files from other tools: histories of operations, and a class's hand-ins. The page and the command line share it.
+
+pub mod hand_ins;
+pub mod history;

@@ -1,0 +1,111 @@
+//! Jepsen's events in their several styles, and the errors for broken ones.
+
+use quorum_checker::linear::{Verdict, check_calls, verdict};
+use quorum_files::history::{HistoryFile, view};
+use quorum_scene_core::i18n::say;
+
+/// Writes `0 invoke read nil; …` as EDN.
+fn edn(events: &str) -> String {
+    let event = |event: &str| {
+        let [process, kind, f, value] = event.splitn(4, ' ').collect::<Vec<_>>()[..] else { panic!("{event}") };
+        format!("{{:process {process}, :type :{kind}, :f :{f}, :value {value}}}\n")
+    };
+    events.split("; ").map(event).collect()
+}
+
+fn read(text: &str) -> HistoryFile {
+    HistoryFile::read(text.as_bytes(), None).unwrap_or_else(|why| panic!("{}: {text}", say(&why)))
+}
+
+fn fits(file: &HistoryFile) -> bool {
+    verdict(&check_calls(&file.calls, 1_000).expect("valid times")) == Verdict::Linearizable
+}
+
+#[test]
+fn each_kind_of_ending_means_what_it_means_in_jepsen() {
+    let read_1 = "; 1 invoke read nil; 1 ok read 1";
+    for (events, expected) in [
+        (format!("0 invoke write 1; 0 ok write 1{read_1}"), true),
+        (format!("0 invoke write 1; 0 fail write 1{read_1}"), false),
+        (format!("0 invoke write 1; 0 info write :timeout; 2 invoke read nil; 2 ok read nil{read_1}"), true),
+        (format!("0 invoke write 1{read_1}"), true),
+        (format!("0 invoke write \"1\"; 0 ok write \"1\"{read_1}"), false),
+        (format!("0 invoke write 1.0; 0 ok write 1.0{read_1}"), true),
+        (format!("0 invoke cas [nil 1]; 0 ok cas [nil 1]{read_1}"), true),
+        ("0 invoke write 2; 0 ok write 2; 0 invoke cas [nil 1]; 0 ok cas [nil 1]".into(), false),
+        ("0 invoke write [1 2]; 0 ok write [1 2]; 0 invoke read nil; 0 ok read [1 2]".into(), true),
+        ("0 invoke cas [7 [nil 1]]; 0 ok cas [7 [nil 1]]; 0 invoke read [8 nil]; 0 ok read [8 1]".into(), false),
+        ("0 invoke acquire nil; 0 info acquire nil; 5 invoke release nil; 5 ok release nil".into(), true),
+        (format!("0 invoke add 2; 0 ok add 2{read_1}"), false),
+        ("0 invoke get nil; 0 ok get \"\"; 0 invoke append \"a\"; 0 ok append \"a\"; 0 invoke get nil; 0 ok get \"a\"".into(), true),
+    ] {
+        assert_eq!(fits(&read(&edn(&events))), expected, "{events}");
+    }
+}
+
+#[test]
+fn every_form_gives_the_same_operations() {
+    let lines = edn("0 invoke write [:a 1]; :nemesis info start #{\"n1\"}; 0 ok write [:a 1]");
+    let json = r#"{"process": 0, "type": "invoke", "f": "write", "value": ["a", 1.0]}
+        {"process": "nemesis", "type": "invoke", "f": "start"}
+        {"process": 0, "type": "ok", "f": "write", "value": ["a", 1]}"#;
+    for form in [
+        format!("; A comment\n[{lines}]\n"),
+        format!("({lines})"),
+        lines.replace("{:p", "#jepsen.history.Op{:error #object[a.B 0x1f \"c\"], :p"),
+        lines.replace(":value [:a 1]", ":key :a, :value 1"),
+        json.to_owned(),
+        format!("[{},]", json.replace('\n', ",")),
+    ] {
+        assert_eq!(read(&form), read(&lines), "{form}");
+    }
+}
+
+#[test]
+fn a_register_can_start_with_a_value() {
+    for (value, expected) in [("0", true), ("nil", false), ("1", false)] {
+        let mut file = read(&edn(&format!("0 invoke read nil; 0 ok read {value}; 0 invoke cas [0 1]; 0 ok cas [0 1]")));
+        assert!(!fits(&file));
+        file.start_with("0");
+        assert_eq!(fits(&file), expected, "{value}");
+    }
+}
+
+#[test]
+fn an_error_names_its_line_and_its_cause() {
+    let start = edn("0 invoke read nil");
+    for (next, expected) in [
+        (edn("0 invoke read nil"), "before its last one has ended"),
+        (edn("1 ok read 1"), "that it hasn’t invoked"),
+        (edn("1 done read 1"), "isn’t an event"),
+        (edn("1 invoke txn [[:r 1 nil]]"), "Use Elle"),
+        (edn("1 invoke cas 1"), "[old new]"),
+        (edn("1 invoke enqueue 1"), "no \"f\" \"enqueue\""),
+        (edn(&format!("1 invoke write {}{}", "[".repeat(100), "]".repeat(100))), "more than 64 levels"),
+        ("[".repeat(2 << 20), "longer than 1 MB"),
+        ("{:a 1]".into(), "isn’t valid EDN"),
+        ("{\"type\" 1}".into(), "expected `:`"),
+    ] {
+        let why = say(&HistoryFile::read(format!("{start}{next}").as_bytes(), None).expect_err(expected));
+        assert!(why.starts_with("line 2, column ") && why.contains(expected), "{why}");
+    }
+}
+
+#[test]
+fn the_view_shows_the_earliest_fault_of_any_key() {
+    let fine = "0 invoke write [:b 1]; 0 ok write [:b 1]; ".repeat(50);
+    let events =
+        format!("{fine}1 invoke read [:b nil]; 1 ok read [:b 2]; {fine}1 invoke read [:a nil]; 1 ok read [:a 3]");
+    let shown = view(&read(&edn(&events))).expect("valid times");
+    assert!(say(&shown.finding.words).ends_with("events[100]: read → 2"), "{shown:?}");
+    let bars: Vec<_> = shown.lanes.iter().flat_map(|(_, bars)| bars).collect();
+    assert_eq!((shown.key.as_str(), bars.len(), bars.iter().filter(|bar| bar.faulty).count()), ("b", 17, 1));
+}
+
+#[test]
+fn a_long_history_of_one_register_is_decided() {
+    // The first order that's tried is wrong in each round.
+    let round = edn("0 invoke write 1; 1 invoke write 2; 0 ok write 1; 1 ok write 2; 0 invoke read nil; 0 ok read 1");
+    let file = read(&(round.repeat(40_000) + &edn("0 invoke read nil; 0 ok read 2")));
+    assert!(say(&view(&file).expect("valid times").finding.words).ends_with("events[240000]: read → 2"));
+}

@@ -1,0 +1,142 @@
+//! Text files as people save them: in several encodings, and with the liberties that editors allow in JSON.
+
+use std::borrow::Cow;
+
+use quorum_kernel::Text;
+
+/// Reads UTF-8 or UTF-16, with or without a byte order mark.
+///
+/// # Errors
+/// If the file is of another kind, or in another encoding. The error says which.
+pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, Text> {
+    let utf16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
+        let (units, rest) = bytes.as_chunks::<2>();
+        let text: Result<String, _> = char::decode_utf16(units.iter().copied().map(unit)).collect();
+        text.ok().filter(|_| rest.is_empty()).map(Cow::Owned).ok_or_else(|| Text::new("saved-binary"))
+    };
+    let text = match bytes {
+        [b'%', b'P', b'D', b'F', ..] => Err(Text::new("saved-pdf")),
+        [b'P', b'K', 3, 4, ..] | [b'P', b'K', 5, 6, ..] => Err(Text::new("saved-zip")),
+        [b'{', b'\\', b'r', b't', b'f', ..] => Err(Text::new("saved-rich-text")),
+        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
+        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
+        [1..=0x7f, 0, ..] => utf16(bytes, u16::from_le_bytes),
+        [0, 1..=0x7f, ..] => utf16(bytes, u16::from_be_bytes),
+        _ if bytes.contains(&0) => Err(Text::new("saved-binary")),
+        _ => str::from_utf8(bytes).map(|text| text.trim_start_matches('\u{feff}').into()).map_err(|error| {
+            let line = bytes[..error.valid_up_to()].split(|byte| *byte == b'\n').count();
+            Text::new("saved-encoding").with("line", line)
+        }),
+    }?;
+    if text.contains('\0') { Err(Text::new("saved-binary")) } else { Ok(text) }
+}
+
+/// Turns comments, trailing commas, unusual spaces and the zeros in `1.0` into spaces, so that a strict parser can read
+/// the JSON and its errors still name the right lines.
+pub fn strict_json(json: &str) -> Cow<'_, str> {
+    let json = json.trim_start_matches('\u{feff}');
+    let (bytes, mut strict) = (json.as_bytes(), Cow::Borrowed(json.as_bytes()));
+    let mut blank = |from: usize, length: usize| {
+        strict.to_mut()[from..from + length].iter_mut().filter(|byte| **byte != b'\n').for_each(|byte| *byte = b' ');
+    };
+    // The last character that was part of the JSON, and the position of a comma after a value, if that was the last.
+    let (mut at, mut last, mut comma) = (0, b'[', None);
+    while let Some(first) = json[at..].chars().next() {
+        let rest = &json[at..];
+        let ignored = match rest.as_bytes() {
+            [b' ' | b'\t' | b'\r' | b'\n', ..] => {
+                at += 1;
+                continue;
+            }
+            [b'/', b'/', ..] => rest.find('\n').unwrap_or(rest.len()),
+            // Without its end, it's left for the parser to report.
+            [b'/', b'*', ..] => match rest[2..].find("*/") {
+                Some(end) => end + 4,
+                None => break,
+            },
+            [b'.', b'0', digits @ ..] if at > 0 && bytes[at - 1].is_ascii_digit() => {
+                let zeros = digits.iter().take_while(|digit| **digit == b'0').count();
+                if matches!(digits.get(zeros), Some(b'1'..=b'9' | b'e' | b'E')) { 0 } else { zeros + 2 }
+            }
+            _ if first.is_whitespace() => first.len_utf8(),
+            _ => 0,
+        };
+        if ignored > 0 {
+            blank(at, ignored);
+            at += ignored;
+            continue;
+        }
+        if let (Some(comma), ']' | '}') = (comma, first) {
+            blank(comma, 1);
+        }
+        comma = (first == ',' && !matches!(last, b'[' | b'{' | b',')).then_some(at);
+        last = bytes[at];
+        at += if first == '"' { string_length(rest) } else { first.len_utf8() };
+    }
+    match strict {
+        Cow::Borrowed(_) => json.into(),
+        Cow::Owned(strict) => String::from_utf8(strict).expect("only whole characters were replaced").into(),
+    }
+}
+
+/// The length of the string in quotes at the start of `json`.
+fn string_length(json: &str) -> usize {
+    let mut is_escaped = false;
+    let end = json.bytes().skip(1).position(|byte| {
+        let ends = byte == b'"' && !is_escaped;
+        is_escaped = byte == b'\\' && !is_escaped;
+        ends
+    });
+    end.map_or(json.len(), |end| end + 2)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::Value;
+
+    use super::*;
+
+    #[test]
+    fn each_encoding_gives_the_same_text() {
+        let text = "{\"名\": \"é😀\"}\r\n";
+        for mark in ["", "\u{feff}"] {
+            let marked = format!("{mark}{text}");
+            let utf16 = |bytes: fn(u16) -> [u8; 2]| marked.encode_utf16().flat_map(bytes).collect::<Vec<_>>();
+            for bytes in [marked.as_bytes(), &utf16(u16::to_le_bytes), &utf16(u16::to_be_bytes)] {
+                assert_eq!(decode(bytes).as_deref(), Ok(text));
+            }
+        }
+    }
+
+    #[test]
+    fn other_files_are_named() {
+        assert_eq!(decode(b"a\nb\ncaf\xe9"), Err(Text::new("saved-encoding").with("line", 3_usize)));
+        for (bytes, id) in [
+            (&b"%PDF-1.7"[..], "saved-pdf"),
+            (b"PK\x03\x04", "saved-zip"),
+            (b"{\\rtf1", "saved-rich-text"),
+            (b"\x89PNG\r\n\x1a\n\0", "saved-binary"),
+            (b"\xff\xfe{\0\0\0", "saved-binary"),
+            (b"\xff\xfe{", "saved-binary"),
+        ] {
+            assert_eq!(decode(bytes), Err(Text::new(id)));
+        }
+    }
+
+    #[test]
+    fn liberties_give_the_strict_value_on_the_same_lines() {
+        for (loose, strict) in [
+            ("\u{feff}[1, // \"one\n 2, /* a\n] */ ]", "[1, 2]"),
+            ("{\u{a0}\"a\":\u{3000}[1.0, -20.00, 1.05, 1.0e2,],}", r#"{"a": [1, -20, 1.05, 1.0e2]}"#),
+            (r#"["http://a/*b*/ 1.0,]", "\\", "\"//"] // end"#, r#"["http://a/*b*/ 1.0,]", "\\", "\"//"]"#),
+        ] {
+            let made = strict_json(loose);
+            assert_eq!(made.parse::<Value>().ok(), strict.parse::<Value>().ok(), "{made}");
+            assert_eq!(made.lines().count(), loose.lines().count());
+            assert!(matches!(strict_json(strict), Cow::Borrowed(_)));
+        }
+        for broken in ["[,]", "[1,,]", "[1 /* a", "[1.]", "\"a"] {
+            assert!(strict_json(broken).parse::<Value>().is_err(), "{broken}");
+        }
+    }
+}

@@ -1,0 +1,30 @@
+//! A history from another system opens in the page.
+
+use quorum_e2e::{LAPTOP, PHONE, visit};
+
+const STALE_READ: &str = include_str!("../../histories/stale-read.edn");
+
+#[test]
+fn a_history_opens_at_the_first_answer_that_cannot_be_explained() {
+    for (name, screen) in [("history", LAPTOP), ("history-phone", PHONE)] {
+        visit(name, screen.still(), |page| {
+            page.go("#/history");
+            page.read("main", "Drop a history");
+            page.drop_text("history.edn", STALE_READ);
+            page.read("main > .finding.faulty", "events[5]: read → 1");
+            page.until(
+                "the operation to be in view",
+                "one(arg)?.getBoundingClientRect().right <= innerWidth",
+                ".history .faulty",
+            );
+            assert_eq!(page.count(".history li"), 3);
+            page.read("[data-model=consistency-sequential]", "read → 1");
+            page.must_fit("a history");
+            page.must_be_accessible("a history");
+            page.drop_text("events.json", include_str!("../../histories/timeout-took-effect.edn"));
+            page.read("main > .finding", "These 3 requests are linearizable");
+            page.drop_text("cut.edn", &STALE_READ[..STALE_READ.len() - 5]);
+            page.read("main [role=alert]", "cut.edn: line 8, column 1: the file ends too early");
+        });
+    }
+}

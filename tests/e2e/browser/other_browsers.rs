@@ -1,0 +1,91 @@
+//! A short walk in Firefox and WebKit, and the message for browsers that are too old.
+
+use quorum_e2e::{LAPTOP, OtherBrowser, Site, visit};
+use serde_json::{Value, json};
+
+const SOLUTION: &str = include_str!("../../../lessons/lab-lock/solution.js");
+
+fn walk(browser: &mut OtherBrowser) {
+    let site = Site::serve();
+    let at = |path: &str| format!("{}{path}", site.address());
+    browser.go(&at(""));
+    browser
+        .until("!one('#static') && one('#app .drawing [data-node]') && !('old' in document.documentElement.dataset)");
+    browser.picture("start");
+
+    // A lesson, and a link to its run.
+    browser.go(&at("#/lesson/raft-election?edition=1"));
+    browser.click("#app [data-go]");
+    browser.until("one('[data-goal=reached]')");
+    browser.picture("lesson");
+    browser.click("[data-action=share]");
+    let link = browser.until("one('dialog [name=link]')?.value");
+    browser.go(&link);
+    browser.until("one('#app .drawing [data-node]') && one('#app .drawing').textContent.includes('leader')");
+
+    browser.go(&at("#/sandbox/raft"));
+    browser.click("[data-action=search]");
+    browser.until(
+        "(field => field && (field.value = 'forgets-vote') && field.dispatchEvent(new Event('change', { bubbles: true })))\
+         (one('[name=search-variant]'))",
+    );
+    browser.click("[data-action=begin-search]");
+    browser.until("one('[data-action=show-found]')");
+
+    // Endless recursion has to end before the browser's own stack does.
+    let endless = SOLUTION.replace("const isNew", "const again = () => again() + 1; again(); const isNew");
+    for (code, result) in [(endless.as_str(), "endless recursion"), (SOLUTION, "tests passed")] {
+        browser.until(&format!("localStorage['quorum.code.lab-lock.lock'] = {}", json!(code)));
+        browser.go(&at("lessons/lab-lock/"));
+        browser.until(&format!("one('.workshop .results')?.textContent.includes('{result}')"));
+    }
+    browser.picture("lab");
+
+    browser
+        .until("navigator.serviceWorker.controller && await caches.match(quorumSite.programs + 'engine-raft_bg.wasm')");
+    site.set_down(true);
+    browser.go(&at("#/lesson/raft-figure-8"));
+    browser.until("one('#app [data-step]') && one('#app .drawing [data-node]')");
+}
+
+#[test]
+#[ignore = "it needs Firefox"]
+fn the_site_works_in_firefox() {
+    walk(&mut OtherBrowser::firefox());
+}
+
+#[test]
+#[ignore = "it needs WebKit"]
+fn the_site_works_in_webkit() {
+    walk(&mut OtherBrowser::webkit());
+}
+
+#[test]
+fn an_old_browser_is_told_what_it_lacks() {
+    visit("old-browser", LAPTOP.still(), |page| {
+        page.before_each_page("CSS.supports = () => false");
+        page.go("");
+        page.read("#old", "Safari 17.5");
+        assert_eq!(
+            page.value("[one('#old'), one('#app')].map(it => it.checkVisibility())", Value::Null),
+            json!([true, false])
+        );
+    });
+}
+
+#[test]
+fn safari_warns_that_it_deletes_assigned_work() {
+    visit("storage-risk", LAPTOP.still(), |page| {
+        page.before_each_page(
+            "Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' });
+             navigator.storage.persist = async () => { window.asked = true; }",
+        );
+        page.go("#/lesson/raft-election");
+        page.see("[data-step]");
+        assert_eq!(page.value("[window.asked, one('[data-storage-risk]')].some(Boolean)", Value::Null), false);
+        page.go("#/lesson/raft-election?assigned");
+        page.read("[data-storage-risk=week]", "Download a copy");
+        assert_eq!(page.value("window.asked", Value::Null), true);
+        page.must_be_accessible("the warning");
+    });
+}
