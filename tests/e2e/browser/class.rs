@@ -159,7 +159,7 @@ fn compare_grades(page: &Page, root: &Path) {
     assert!(import == written("import.csv") && import.contains(r#""Ada","","s1815","s1815","","1""#), "{import}");
 
     page.click("[data-action=clear]");
-    page.drop_paths(&[Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../fuzz/seeds/uploads/moodle.zip"))]);
+    page.drop_paths(&[&Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("fuzz").join("seeds/uploads/moodle.zip")]);
     page.see("[data-file='Bob_2_assignsubmission_onlinetext/onlinetext.html']");
     page.click("[data-file='Ada_1_assignsubmission_file/work.zip/work.json'] [data-action=open-work]");
     let run = page.until("the link", "one('[data-action=watch-run]')?.href", Value::Null);

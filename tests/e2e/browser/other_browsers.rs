@@ -15,13 +15,13 @@ fn walk(browser: &mut OtherBrowser) {
 
     // A lesson, and a link to its run.
     browser.go(&at("#/lesson/raft-election?edition=1"));
-    browser.click("#app [data-go]");
+    browser.click("#app [data-play]");
     browser.until("one('[data-goal=reached]')");
     browser.picture("lesson");
     browser.click("[data-action=share]");
     let link = browser.until("one('dialog [name=link]')?.value");
     browser.go(&link);
-    browser.until("one('#app .drawing [data-node]') && one('#app .drawing').textContent.includes('leader')");
+    browser.until("one('#app .drawing [data-node]') && one('#app .drawing').textContent.includes('leads term 1')");
 
     browser.go(&at("#/sandbox/raft"));
     browser.click("[data-action=search]");
@@ -29,6 +29,7 @@ fn walk(browser: &mut OtherBrowser) {
         "(field => field && (field.value = 'forgets-vote') && field.dispatchEvent(new Event('change', { bubbles: true })))\
          (one('[name=search-variant]'))",
     );
+    browser.until("await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))");
     browser.click("[data-action=begin-search]");
     browser.until("one('[data-action=show-found]')");
 
@@ -43,6 +44,18 @@ fn walk(browser: &mut OtherBrowser) {
 
     browser
         .until("navigator.serviceWorker.controller && await caches.match(quorumSite.programs + 'engine-raft_bg.wasm')");
+
+    // These stages are zoomed. Nodes have to be on the screen, at the positions that the page compares with the pointer's.
+    for path in ["#/lesson/raft-election?lecture", "#/lesson/what-can-go-wrong"] {
+        browser.go(&at(path));
+        browser.until(
+            "one('#app .node') && [...document.querySelectorAll('#app .drawing .node')].every(node => (box =>
+                node.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2))
+            )(node.querySelector('circle').getBoundingClientRect()))",
+        );
+    }
+    browser.picture("puzzle");
+
     site.set_down(true);
     browser.go(&at("#/lesson/raft-figure-8"));
     browser.until("one('#app [data-step]') && one('#app .drawing [data-node]')");

@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use tungstenite::{Message, WebSocket};
 
 /// How long the page can take for anything.
-const PATIENCE: Duration = Duration::from_secs(120);
+const PATIENCE: Duration = Duration::from_secs(45);
 /// These keep Firefox from calling its maker's services.
 const FIREFOX_SETTINGS: &str = r#"user_pref("network.proxy.type", 1); user_pref("network.proxy.failover_direct", false);
 user_pref("network.dns.disabled", true); user_pref("network.captive-portal-service.enabled", false);
@@ -116,7 +116,7 @@ impl OtherBrowser {
         let display = BufReader::new(output).lines().next().and_then(Result::ok).expect("Xvfb starts");
         let mut driver = Command::new("WebKitWebDriver");
         driver.arg(format!("--port={port}")).env("DISPLAY", format!(":{display}")).stdout(Stdio::null());
-        processes.start(driver.env("WEBKIT_DISABLE_COMPOSITING_MODE", "1")).expect("WebKitWebDriver is installed");
+        processes.start(&mut driver).expect("WebKitWebDriver is installed");
         let url = format!("http://127.0.0.1:{port}/session");
         let session = eventually(|| classic(&url, Some(json!({ "capabilities": {} })))).expect("WebKit starts");
         let url = format!("{url}/{}", session["sessionId"].as_str().expect("a session"));

@@ -15,7 +15,7 @@ use super::{
     geometry::{Point, Rect, point},
     layout::Layout,
     node::whole_ms,
-    painter::{Painters, translate_style, use_painters, write},
+    painter::{Painters, translate, use_painters, write},
     place::{CAPTION_LINES, Place, Side},
     text::{text_width, wrap},
     tray,
@@ -292,7 +292,7 @@ pub fn CaptionMark(CaptionMarkProps { node, caption, paused_at_us }: &CaptionMar
     let timer = timer.map(|timer| timer_label(timer, x.clone(), line_at(caption.text.lines() - 1), &mut painters));
     use_painters(painters);
     html! {
-        <g {class} style={translate_style(caption.node_at)} text-anchor={caption.anchor} aria-hidden="true"
+        <g {class} transform={translate(caption.node_at)} text-anchor={caption.anchor} aria-hidden="true"
             data-caption-of={node.id.to_string()}>
             { for lines.enumerate().map(|(index, (class, line))| html! {
                 <text {class} x={x.clone()} y={line_at(index)}>{ line }</text>

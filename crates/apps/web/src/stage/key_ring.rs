@@ -8,7 +8,7 @@ use yew::{Html, classes, hook, html, use_mut_ref};
 
 use super::{
     geometry::Point,
-    painter::translate_style,
+    painter::translate,
     picture::{KeyMark, Picture},
 };
 
@@ -55,7 +55,7 @@ pub fn key_marks(picture: &Picture, moved: &[String]) -> Html {
         let (corner, size) = ((-size / 2.0).to_string(), size.to_string());
         let class = classes!("ring-key-mark", moved.contains(name).then_some("moved"));
         html! {
-            <g key={name.clone()} {class} style={translate_style(*at)} data-key={name.clone()}>
+            <g key={name.clone()} {class} transform={translate(*at)} data-key={name.clone()}>
                 <title>{ name }</title>
                 <rect x={corner.clone()} y={corner} width={size.clone()} height={size} rx="2" />
                 if *is_named { <text y="3.5">{ name }</text> }

@@ -13,7 +13,7 @@ use crate::{
 
 use super::{
     geometry::{Rect, point},
-    painter::{Painters, set, translate_style, use_painters},
+    painter::{Painters, set, translate, use_painters},
     place::Place,
     text::text_width,
 };
@@ -84,7 +84,7 @@ pub fn NodeMark(props: &NodeMarkProps) -> Html {
     });
     html! {
         <g
-            {class} style={translate_style(place.at)}
+            {class} transform={translate(place.at)}
             tabindex="0" role="button" aria-label={aria_label(node)} aria-expanded={open} aria-pressed={chosen}
             data-node={node.id.to_string()} data-status={status} data-role={role_word(node)}
         >

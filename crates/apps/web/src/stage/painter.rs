@@ -81,12 +81,7 @@ pub fn write(target: &NodeRef, words: &str) {
     }
 }
 
-/// The value of the SVG attribute `transform` that moves an element to `at`.
+/// The value of a `transform` attribute. WebKit would zoom a CSS transform twice.
 pub fn translate(at: Point) -> String {
     format!("translate({:.1} {:.1})", at.x, at.y)
-}
-
-/// The same as a CSS style. With it, elements move to a new place smoothly.
-pub fn translate_style(at: Point) -> String {
-    format!("transform:translate({:.1}px,{:.1}px)", at.x, at.y)
 }
