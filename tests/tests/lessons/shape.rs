@@ -50,10 +50,10 @@ fn a_missing_start_is_reported() {
 fn an_invalid_cluster_is_reported_with_its_location() {
     let step = with(with(watch(), "start", json!([])), "cluster", json!({"servers": 99}));
     assert_eq!(check_error(step), "steps[0].watch.cluster: this protocol allows 1 to 9 servers");
-    let step = with(with(watch(), "start", json!([])), "cluster", json!({"seed": 7}));
-    assert!(check_error(step).contains("expected a"), "a seed is a string");
+    let step = with(with(watch(), "start", json!([])), "cluster", json!({"seed": -7}));
+    assert!(check_error(step).contains("expected a seed"));
     let step = with(with(watch(), "start", json!([])), "cluster", json!({"seed": "x"}));
-    assert!(check_error(step).contains("a seed is a whole number in quotes"));
+    assert!(check_error(step).contains("is not a seed"));
 }
 
 #[test]

@@ -128,7 +128,7 @@ fn editions(source: &LessonSource, hand_ins: &[HandInFile]) -> Result<Vec<(Lesso
     Ok(if editions.is_empty() { vec![current] } else { editions })
 }
 
-fn print(book: &Gradebook<'_>, Student { best: graded, notes }: &Student<'_>) {
+fn print(book: &Gradebook<'_>, Student { best: graded, notes, .. }: &Student<'_>) {
     let result = graded
         .grade
         .as_ref()

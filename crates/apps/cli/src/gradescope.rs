@@ -13,6 +13,7 @@ use quorum_kernel::{Arg, Text};
 use quorum_lesson::{Grade, Lesson, edition_folder};
 use quorum_scene::is_same_person;
 use serde::Deserialize;
+use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 use zip::{ZipWriter, write::SimpleFileOptions};
 
 use crate::{Outcome, lesson_source::LessonSource, sources};
@@ -105,7 +106,7 @@ impl Uploaders {
     /// Refuses a classmate's file. Only the name counts, because it's what a student's seed depends on.
     pub fn check(&self, grade: Grade) -> Result<Grade, Text> {
         let is_own = |User { name, email }: &User| {
-            is_same_person(name, &grade.name)
+            is_same_person(&without_accents(name), &without_accents(&grade.name))
                 || email.as_ref().is_some_and(|email| email.eq_ignore_ascii_case(&grade.name))
         };
         if self.users.iter().any(is_own) {
@@ -114,4 +115,8 @@ impl Uploaders {
         let uploaders: Arg = self.users.iter().map(|user| user.name.as_str()).collect();
         Err(Text::new("hand-in-other-student").with("name", grade.name).with("uploader", uploaders))
     }
+}
+
+fn without_accents(name: &str) -> String {
+    name.nfkd().filter(|c| !is_combining_mark(*c)).collect()
 }

@@ -73,6 +73,9 @@ fn print_result(file: &HistoryFile, parts: &[Part], verdict: Verdict, steps: u64
         Verdict::Not => println!("not linearizable: no machine that does one thing at a time gives these answers"),
         Verdict::Undecided => println!("undecided after {steps} steps. Try again with a higher --steps"),
     }
+    if file.calls.is_empty() {
+        println!("That says nothing, because no client’s operation may have had an effect.");
+    }
     let mut shown: Vec<_> = parts.iter().collect();
     if shown.len() > SHOWN {
         shown.sort_by_key(|part| match &part.found {
@@ -106,6 +109,9 @@ fn print_order_conflict(file: &HistoryFile, part: &str, OrderConflict { breaks, 
     print_operations(file, longest);
     println!("one of these has to come next, but none of them fits:");
     print_operations(file, stuck);
+    if longest.is_empty() && matches!(file.calls[*breaks].meaning, Meaning::KeyValue(..)) {
+        println!("If there was a value at the start, name it with --initial.");
+    }
 }
 
 fn print_operations(file: &HistoryFile, places: &[usize]) {

@@ -258,7 +258,8 @@ fn the_autograder_refuses_a_classmates_file() {
     script("autograder/source/setup.sh");
     folder.write("autograder/submission/work.json", hand_in("Ada Lovelace", "", true));
     folder.write("autograder/submission/z.pdf", "%PDF");
-    for (uploader, score, output) in [("Lovelace, Ada", 1, "Ada Lovelace"), ("Bob Smith", 0, "uploaded by Bob Smith")] {
+    for (uploader, score, output) in [("Lovélace, Ada", 1, "Ada Lovelace"), ("Bob Smith", 0, "uploaded by Bob Smith")]
+    {
         folder.write(
             "autograder/submission_metadata.json",
             json!({ "users": [{ "name": uploader, "id": 1 }] }).to_string(),

@@ -9,9 +9,11 @@ use serde::de::DeserializeOwned;
 
 use crate::{
     browser::{GivenFile, files_request},
-    hooks::HandInFile,
     worker::Worker,
 };
+
+/// A file's name, and the hand-in as JSON or why it can't be read.
+pub type HandInFile = (String, Result<String, Text>);
 
 pub async fn check_history(file: &GivenFile) -> Result<HistoryView, Text> {
     ask(true, std::slice::from_ref(file)).await

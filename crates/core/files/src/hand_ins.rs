@@ -165,8 +165,8 @@ fn other_json(json: &str) -> Text {
 
 fn links(text: &str) -> Vec<Result<String, Text>> {
     // Mail programs and editors break a long link, and put quotation marks or tags at the breaks.
-    let gaps = ["<br>", "<br/>", "<br />", "<wbr>", "&gt;"];
-    let text = gaps.iter().fold(text.to_owned(), |text, gap| text.replace(gap, ""));
+    let gaps = ["<br>", "<br/>", "<br />", "<wbr>", "<p>", "</p>", "&gt;"];
+    let text = gaps.iter().fold(text.replace("%23%2Fgrade%2F", "#/grade/"), |text, gap| text.replace(gap, ""));
     let joined: String = text.lines().map(|line| line.trim_matches([' ', '\t', '>', '=', '\\'])).collect();
     let mut found = Vec::new();
     for rest in joined.split("#/grade/").skip(1).take(LINKS_MAX) {

@@ -54,6 +54,7 @@ fn every_form_gives_the_same_operations() {
         format!("({lines})"),
         lines.replace("{:p", "#jepsen.history.Op{:error #object[a.B 0x1f \"c\"], :p"),
         lines.replace(":value [:a 1]", ":key :a, :value 1"),
+        lines.replace(":a 1]}", r#":a 1N], :error [##NaN ##-Inf 1.5M #"\d" #'a/b "\u0000\f\\"]}"#),
         json.to_owned(),
         format!("[{},]", json.replace('\n', ",")),
     ] {

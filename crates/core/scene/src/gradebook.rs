@@ -1,5 +1,6 @@
 //! The grades of a class, as a table, as CSV, and for Gradescope. The page and the command line share it.
 
+mod graded_file;
 mod students;
 
 use quorum_kernel::{Arg, CompactSort, Text};
@@ -7,34 +8,10 @@ use quorum_lesson_core::{Grade, HandIn, Lesson, Step, StepGrade};
 use serde_json::{Value, json};
 
 use crate::i18n::say;
+pub use graded_file::GradedFile;
+use graded_file::decimal;
 pub use students::{Student, is_same_person};
-use students::{canvas_id, count};
-
-/// A file that was handed in.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct GradedFile {
-    /// The file's path below the folder that's graded.
-    pub file: String,
-    /// Its grade, or why it has none.
-    pub grade: Result<Grade, Text>,
-}
-
-impl GradedFile {
-    /// The number of steps that a replayed run solves. It leaves out partial credit.
-    pub fn points(&self) -> usize {
-        self.grade.as_ref().map_or(0, |grade| grade.count(&StepGrade::Solved))
-    }
-
-    /// The points with partial credit, in hundredths.
-    pub fn hundredths(&self) -> usize {
-        self.grade.iter().flat_map(|grade| &grade.steps).map(StepGrade::hundredths).sum()
-    }
-
-    /// The points with partial credit, as the table shows them: `2` or `1.75`.
-    pub fn score(&self) -> String {
-        decimal(self.hundredths())
-    }
-}
+use students::{count, students};
 
 /// The grades for one lesson.
 pub struct Gradebook<'a> {
@@ -96,10 +73,20 @@ impl Gradebook<'_> {
         Self::cells(graded, &self.notes(graded), self.header().len())
     }
 
+    /// One entry per student, in the order of their first files.
+    pub fn students(&self) -> Vec<Student<'_>> {
+        let mut all = students(self.files);
+        all.iter_mut().for_each(|student| drop(student.notes.splice(..0, self.own_notes(student.best))));
+        all
+    }
+
     /// Each student, with a cell for each column.
     pub fn rows(&self) -> Vec<(&GradedFile, Vec<String>)> {
         let columns = self.header().len();
-        self.students().into_iter().map(|Student { best, notes }| (best, Self::cells(best, &notes, columns))).collect()
+        self.students()
+            .into_iter()
+            .map(|Student { best, notes, .. }| (best, Self::cells(best, &notes, columns)))
+            .collect()
     }
 
     fn cells(graded: &GradedFile, notes: &[String], columns: usize) -> Vec<String> {
@@ -145,11 +132,11 @@ impl Gradebook<'_> {
     /// `gradebook_importer.rb`), and tries each kind of ID and then the name. Moodle lets you choose the columns.
     pub fn import_csv(&self) -> String {
         let header = ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", &self.lesson.id].map(str::to_owned);
-        let row = |Student { best, .. }: &Student<'_>| {
+        let row = |Student { best, canvas_id, .. }: &Student<'_>| {
             let Grade { name, student, .. } = best.grade.as_ref().ok()?;
             // Canvas would read such a row as the assignment's maximum.
             let name = name.replace("Points Possible", "Points_Possible");
-            let id = canvas_id(&best.file).unwrap_or_default().to_owned();
+            let id = canvas_id.unwrap_or_default().to_owned();
             Some(csv_line(&[name, id, student.clone(), student.clone(), String::new(), best.score()]))
         };
         [csv_line(&header)].into_iter().chain(self.students().iter().filter_map(row)).collect()
@@ -205,13 +192,6 @@ fn reason(grade: &StepGrade) -> Option<String> {
             Some(say(&Text::new("grades-failed-tests").with("tests", tests).with("why", why.clone())))
         }
         _ => None,
-    }
-}
-
-fn decimal(hundredths: usize) -> String {
-    match (hundredths / 100, hundredths % 100) {
-        (whole, 0) => whole.to_string(),
-        (whole, rest) => format!("{whole}.{rest:02}"),
     }
 }
 

@@ -228,7 +228,7 @@ impl<P: Protocol> core::str::FromStr for LabeledAction<P> {
         if text.len() > LABEL_MAX {
             return Err(wrong());
         }
-        parse(text, true).ok_or_else(wrong)
+        parse(&text.replace('\u{a0}', " "), true).ok_or_else(wrong)
     }
 }
 

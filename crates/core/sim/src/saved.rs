@@ -4,6 +4,9 @@ use std::borrow::Cow;
 
 use quorum_kernel::Text;
 
+/// The quotes that word processors write. Each has three bytes.
+const CURLY: [char; 2] = ['“', '”'];
+
 /// Reads UTF-8 or UTF-16, with or without a byte order mark.
 ///
 /// # Errors
@@ -31,12 +34,12 @@ pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, Text> {
     if text.contains('\0') { Err(Text::new("saved-binary")) } else { Ok(text) }
 }
 
-/// Turns comments, trailing commas, unusual spaces and the zeros in `1.0` into spaces, so that a strict parser can read
-/// the JSON and its errors still name the right lines.
+/// Turns comments, trailing commas, unusual spaces and the zeros in `1.0` into spaces, and curly quotes into straight
+/// ones. A strict parser can then read the JSON, and its errors still name the right lines.
 pub fn strict_json(json: &str) -> Cow<'_, str> {
     let json = json.trim_start_matches('\u{feff}');
     let (bytes, mut strict) = (json.as_bytes(), Cow::Borrowed(json.as_bytes()));
-    let mut blank = |from: usize, length: usize| {
+    let blank = |strict: &mut Cow<'_, [u8]>, from: usize, length: usize| {
         strict.to_mut()[from..from + length].iter_mut().filter(|byte| **byte != b'\n').for_each(|byte| *byte = b' ');
     };
     // The last character that was part of the JSON, and the position of a comma after a value, if that was the last.
@@ -62,15 +65,24 @@ pub fn strict_json(json: &str) -> Cow<'_, str> {
             _ => 0,
         };
         if ignored > 0 {
-            blank(at, ignored);
+            blank(&mut strict, at, ignored);
             at += ignored;
             continue;
         }
         if let (Some(comma), ']' | '}') = (comma, first) {
-            blank(comma, 1);
+            blank(&mut strict, comma, 1);
         }
         comma = (first == ',' && !matches!(last, b'[' | b'{' | b',')).then_some(at);
         last = bytes[at];
+        if CURLY.contains(&first) {
+            let Some((length, end)) = rest[3..].char_indices().find(|(_, c)| *c == '"' || CURLY.contains(c)) else {
+                break;
+            };
+            strict.to_mut()[at..at + 3].copy_from_slice(b"  \"");
+            strict.to_mut()[at + 3 + length..][..end.len_utf8()].copy_from_slice(&b"\"  "[..end.len_utf8()]);
+            at += 3 + length + end.len_utf8();
+            continue;
+        }
         at += if first == '"' { string_length(rest) } else { first.len_utf8() };
     }
     match strict {
@@ -127,6 +139,7 @@ mod tests {
     fn liberties_give_the_strict_value_on_the_same_lines() {
         for (loose, strict) in [
             ("\u{feff}[1, // \"one\n 2, /* a\n] */ ]", "[1, 2]"),
+            ("{“a”: [“b\", \"“c”\"]}", r#"{"a": ["b", "“c”"]}"#),
             ("{\u{a0}\"a\":\u{3000}[1.0, -20.00, 1.05, 1.0e2,],}", r#"{"a": [1, -20, 1.05, 1.0e2]}"#),
             (r#"["http://a/*b*/ 1.0,]", "\\", "\"//"] // end"#, r#"["http://a/*b*/ 1.0,]", "\\", "\"//"]"#),
         ] {

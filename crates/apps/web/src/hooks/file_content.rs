@@ -7,13 +7,14 @@ use quorum_lesson_core::{Bundle, HandIn, ProgressFile};
 use quorum_scene_core::{Command, LessonSource, RECORDING_BYTES_MAX, recorded_lesson, saved::strict_json};
 
 use super::{LessonFiles, LessonOrigin};
-use crate::{browser::GivenFile, engine::EngineClient, files_worker::find_hand_ins};
+use crate::{
+    browser::GivenFile,
+    engine::EngineClient,
+    files_worker::{HandInFile, find_hand_ins},
+};
 
 /// The maximum size of a file, in bytes. Lessons and hand-ins have lower limits, which are checked when they're parsed.
 pub const FILE_MAX: usize = RECORDING_BYTES_MAX;
-
-/// A file's name, and the hand-in as JSON or why it can't be read.
-pub type HandInFile = (String, Result<String, Text>);
 
 #[derive(Clone)]
 pub enum FileContent {

@@ -22,7 +22,6 @@ mod work;
 
 pub use after_layout::use_after_layout;
 pub use fetch::fetch_text;
-pub use file_content::HandInFile;
 pub use focus::{keep_focus, move_focus, use_focus_if_lost};
 pub use glossary::{fetch_glossary, use_glossary};
 pub use keys::use_keys;

@@ -13,11 +13,12 @@ use yew::{Callback, UseStateHandle, hook, use_callback, use_effect_with, use_mut
 
 use super::{
     LessonFiles,
-    file_content::{FILE_MAX, FileContent, HandInFile, Refusal, read_content},
+    file_content::{FILE_MAX, FileContent, Refusal, read_content},
     progress::import_progress,
 };
 use crate::{
     browser::{GivenFile, Source, has_files, read_files},
+    files_worker::HandInFile,
     route::Route,
 };
 

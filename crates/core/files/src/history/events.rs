@@ -40,7 +40,7 @@ impl<'a> Events<'a> {
         match rest.chars().next()? {
             '[' => Some(Self { whole, rest: &rest[1..], closing: Some(']') }),
             '(' => Some(Self { whole, rest: &rest[1..], closing: Some(')') }),
-            '{' if is_json(rest) && !json(window(rest)).is_ok_and(|(event, _)| event.kind.is_string()) => None,
+            '{' if is_json(rest) && !is_event(rest) => None,
             '{' if rest[1..].trim_start().starts_with(['/', '}']) => None,
             '{' | '#' => Some(Self { whole, rest, closing: None }),
             _ => None,
@@ -58,7 +58,7 @@ impl<'a> Events<'a> {
             }
             _ if self.rest.is_empty() => Err((0, text!("history-cut"))),
             _ if is_json(self.rest) => json(window(self.rest)),
-            _ => edn(window(self.rest)),
+            _ => edn(window(self.rest)).or_else(|error| edn(&without_clojure(window(self.rest))).map_err(|_| error)),
         }
         .map_err(|(offset, why)| self.at(start + offset, why))?;
         self.rest = &self.rest[length..];
@@ -86,6 +86,11 @@ fn skip_blanks(mut text: &str) -> &str {
 
 fn is_json(event: &str) -> bool {
     event.strip_prefix('{').is_some_and(|fields| fields.trim_start().starts_with('"'))
+}
+
+fn is_event(json_text: &str) -> bool {
+    let is_broken_event = || window(json_text).lines().next().is_some_and(|line| line.contains("\"process\""));
+    json(window(json_text)).map_or_else(|_| is_broken_event(), |(event, _)| event.kind.is_string())
 }
 
 fn window(text: &str) -> &str {
@@ -137,6 +142,26 @@ fn edn(text: &str) -> Parsed {
     };
     let (kind, process, f) = (field("type")?, field("process")?, field("f")?);
     Ok((Event { kind, process, f, key: field("key")?, value: field("value")? }, text.len() - rest.len()))
+}
+
+/// The first line, with the forms that only Clojure can read changed to harmless ones of the same length. They're mostly in
+/// errors, which don't matter.
+fn without_clojure(text: &str) -> String {
+    let line = text.lines().next().unwrap_or_default();
+    let mut chars: Vec<char> = line.chars().collect();
+    let mut at = 0;
+    while at + 1 < chars.len() {
+        let ends_after = chars.get(at + 2).is_none_or(|next| " ,]})".contains(*next));
+        match (chars[at], chars[at + 1]) {
+            ('\\', '\\' | '"' | 'n' | 'r' | 't') => at += 1,
+            ('\\', _) | ('#', '#' | '\'') => chars[at] = '_',
+            ('#', '"') => chars[at] = ' ',
+            ('0'..='9', 'N' | 'M') if ends_after => chars[at + 1] = ' ',
+            _ => {}
+        }
+        at += 1;
+    }
+    chars.into_iter().collect()
 }
 
 /// `None` if it's nested too deeply.

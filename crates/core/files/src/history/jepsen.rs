@@ -114,6 +114,9 @@ impl Style {
         let Event { process, key, value, .. } = &operation.invoke;
         let (returned, result) = operation.ok.as_ref().map(|(at, result)| (*at, result)).unzip();
         let (key, value) = pair(value).filter(|_| self.is_independent).unwrap_or((key, value));
+        if self.is_independent && result.and_then(pair).is_some_and(|(other, _)| other != key) {
+            return Err(text!("history-other-key"));
+        }
         let result = result.map(|result| pair(result).filter(|_| self.is_independent).map_or(result, |(_, it)| it));
         let (client, key) = (as_text(process).to_string(), if key.is_null() { "".into() } else { as_text(key) });
         check_name("process", &client)?;

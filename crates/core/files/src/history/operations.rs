@@ -51,7 +51,11 @@ pub fn read(json: &str, wanted: Option<Machine>) -> Result<HistoryFile> {
         let why = text!("json-words", why = shorten(json_words(&error)));
         text!("history-syntax", line = error.line(), column = error.column(), why)
     };
-    let file: File = serde_json::from_str(&strict_json(json)).map_err(wrong)?;
+    let json = strict_json(json);
+    if !json.trim_start().starts_with('{') {
+        return Err(text!("history-unknown-format"));
+    }
+    let file: File = serde_json::from_str(&json).map_err(wrong)?;
     let machine = match (file.model, wanted) {
         (Some(named), Some(wanted)) if named != wanted => return Err(other_machine(named, wanted)),
         (named, wanted) => named.or(wanted).ok_or_else(|| text!("history-no-model"))?,

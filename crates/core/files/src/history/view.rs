@@ -27,8 +27,9 @@ pub fn view(file: &HistoryFile) -> Result<HistoryView, Text> {
         PartVerdict::OrderConflict(conflict) => calls[conflict.breaks].returned.unwrap_or(0),
         _ => u64::MAX,
     };
-    let label =
-        |at: usize| answered(request(&calls[at].meaning, |value| shorten(value.to_owned())), &calls[at].meaning);
+    let label = |at: usize| {
+        answered(request(&calls[at].meaning, |value| shorten(value.to_owned())), &calls[at].meaning).shortened()
+    };
     let name = |at: usize| text!("operations-call-of", client = file.place(at), call = label(at));
     let Some(part) = parts.iter().min_by_key(broken_at) else { return Err(text!("history-empty")) };
     let (order, stuck, breaks) = match &part.found {

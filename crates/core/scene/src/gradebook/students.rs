@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use quorum_kernel::{Arg, Text};
 use quorum_lesson_core::Grade;
 
-use super::{Gradebook, GradedFile};
+use super::graded_file::GradedFile;
 use crate::i18n::say;
 
 /// How many of a student's other files a note names.
@@ -17,6 +17,8 @@ pub struct Student<'a> {
     pub best: &'a GradedFile,
     /// What the instructor should know about it.
     pub notes: Vec<String>,
+    /// The student's number in Canvas, if the files are from there.
+    pub canvas_id: Option<&'a str>,
 }
 
 /// What identifies a student, from the most to the least reliable.
@@ -28,20 +30,38 @@ enum Identity<'a> {
     File(usize),
 }
 
-/// The ID in a file from Canvas's zip: `lovelaceada_LATE_1815_93211_my-lesson.json`.
-pub(super) fn canvas_id(file: &str) -> Option<&str> {
-    let is_number = |part: &&str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
-    file.split('/').filter(|name| !name.contains("_assignsubmission_")).find_map(|name| {
-        let mut parts = name.split('_').skip(1).skip_while(|part| part.eq_ignore_ascii_case("late"));
-        let (id, next) = (parts.next().filter(is_number)?, parts.next()?);
-        (["text.html", "link.html"].contains(&next) || is_number(&next) && parts.next().is_some()).then_some(id)
-    })
+/// The student's name and ID, and the file's ID, in a name from Canvas: `lovelaceada_LATE_1815_93211_my-lesson.json`.
+fn canvas_name(name: &str) -> Option<[&str; 3]> {
+    let is_number = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+    let mut parts = name.split('_');
+    let (student, id, next) = (parts.next()?, parts.find(|part| is_number(part))?, parts.next()?);
+    let is_typed = next.starts_with("text.html") || next.starts_with("link.html");
+    (is_typed || is_number(next) && parts.next().is_some()).then_some([student, id, if is_typed { "" } else { next }])
 }
 
-/// Who has uploaded a file, according to the course system. Moodle writes `Ada Lovelace_1815_assignsubmission_file`.
-fn uploader(file: &str) -> Option<&str> {
-    let moodle = file.split('/').find_map(|name| Some(name.split_once("_assignsubmission_")?.0));
-    moodle.or_else(|| canvas_id(file))
+/// Each file's student ID in Canvas. People choose similar names too, so they only count if most files have one, and
+/// if they don't contradict each other.
+fn canvas_ids(files: &[GradedFile]) -> Vec<Option<&str>> {
+    let found: Vec<_> = files
+        .iter()
+        .map(|graded| {
+            let mut names = graded.file.split('/').filter(|_| moodle_folder(&graded.file).is_none());
+            // Each link in a file after the first has a number: `a.txt (2)`.
+            names.find_map(|name| Some((name.split(" (").next()?, canvas_name(name)?)))
+        })
+        .collect();
+    let (mut students, mut uploads) = (BTreeMap::new(), BTreeMap::new());
+    let agree = found.iter().flatten().all(|(name, [student, id, upload])| {
+        *students.entry(id).or_insert(student) == student
+            && (upload.is_empty() || *uploads.entry(upload).or_insert(name) == name)
+    });
+    let is_canvas = agree && 2 * found.iter().flatten().count() > files.len();
+    found.iter().map(|found| found.filter(|_| is_canvas).map(|(_, [_, id, _])| id)).collect()
+}
+
+/// Moodle puts a student's files into a folder such as `Ada Lovelace_1815_assignsubmission_file`.
+fn moodle_folder(file: &str) -> Option<&str> {
+    file.split('/').find_map(|name| Some(name.split_once("_assignsubmission_")?.0))
 }
 
 fn words(name: &str) -> Vec<String> {
@@ -59,58 +79,72 @@ pub fn is_same_person(one: &str, other: &str) -> bool {
     contains(&one, &other) || contains(&other, &one)
 }
 
-impl<'a> Gradebook<'a> {
-    /// One entry per student, in the order of their first files.
-    pub fn students(&self) -> Vec<Student<'a>> {
-        let groups = self.groups();
-        let best = |files: &Vec<&'a GradedFile>| {
-            *files.iter().max_by_key(|graded| (graded.hundredths(), graded.grade.is_ok())).expect("it has a file")
-        };
-        let grades = || groups.iter().flat_map(|files| &best(files).grade);
-        let names = count(grades().map(|grade| words(&grade.name)));
-        let code = count(grades().flat_map(|grade| &grade.code));
-        let student = |files: &Vec<&'a GradedFile>| {
-            let (best, mut notes) = (best(files), Vec::new());
-            if files.len() > 1 {
-                let others = files.iter().filter(|other| !std::ptr::eq(**other, best)).take(NAMED_MAX);
-                let others: Arg = others.map(|other| other.file.as_str()).collect();
-                notes.push(Text::new("grades-other-files").with("files", others));
+/// One entry per student. Its notes are only those that depend on other files.
+pub(super) fn students<'a>(files: &'a [GradedFile]) -> Vec<Student<'a>> {
+    let groups = groups(files);
+    let best = |files: &[&'a GradedFile]| {
+        *files.iter().max_by_key(|graded| (graded.hundredths(), graded.grade.is_ok())).expect("it has a file")
+    };
+    let grades = || groups.iter().flat_map(|(_, files)| &best(files).grade);
+    let names = count(grades().map(|grade| words(&grade.name)));
+    let code = count(grades().flat_map(|grade| &grade.code));
+    let student = |(canvas_id, files): &Group<'a>| {
+        let best = best(files);
+        let mut notes = about_others(best, files);
+        if let Ok(grade) = &best.grade {
+            notes.extend((names[&words(&grade.name)] > 1).then(|| Text::new("grades-same-name")));
+            for shared in grade.code.iter().filter(|own| code[own] > 1) {
+                notes.push(Text::new("grades-same-code").with("step", shared.0.as_str()).with("n", code[&shared]));
             }
-            if let Ok(grade) = &best.grade {
-                notes.extend((names[&words(&grade.name)] > 1).then(|| Text::new("grades-same-name")));
-                for shared in grade.code.iter().filter(|own| code[own] > 1) {
-                    notes.push(Text::new("grades-same-code").with("step", shared.0.as_str()).with("n", code[&shared]));
-                }
-            }
-            Student { best, notes: self.own_notes(best).into_iter().chain(notes.iter().map(say)).collect() }
-        };
-        groups.iter().map(student).collect()
-    }
+        }
+        Student { best, notes: notes.iter().map(say).collect(), canvas_id: *canvas_id }
+    };
+    groups.iter().map(student).collect()
+}
 
-    fn groups(&self) -> Vec<Vec<&'a GradedFile>> {
-        // A student may have entered their ID in only one of their files.
-        let mut ids = BTreeMap::<_, BTreeSet<_>>::new();
-        for grade in self.files.iter().flat_map(|graded| &graded.grade).filter(|grade| !grade.student.is_empty()) {
-            ids.entry(words(&grade.name)).or_default().insert(grade.student.to_lowercase());
-        }
-        let id_of = |grade: &Grade| match ids.get(&words(&grade.name)) {
-            _ if !grade.student.is_empty() => Some(grade.student.to_lowercase()),
-            only => only.filter(|ids| ids.len() == 1)?.first().cloned(),
-        };
-        let (mut places, mut groups) = (BTreeMap::new(), Vec::<Vec<_>>::new());
-        for (index, graded) in self.files.iter().enumerate() {
-            let identity = match (uploader(&graded.file), &graded.grade) {
-                (Some(uploader), _) => Identity::Uploader(uploader),
-                (_, Ok(grade)) if let Some(id) = id_of(grade) => Identity::Id(id),
-                (_, Ok(grade)) if !words(&grade.name).is_empty() => Identity::Name(words(&grade.name).join(" ")),
-                _ => Identity::File(index),
-            };
-            let place = *places.entry(identity).or_insert(groups.len());
-            groups.resize_with(groups.len().max(place + 1), Vec::new);
-            groups[place].push(graded);
-        }
-        groups
+/// The notes about a student's files that don't count.
+fn about_others(best: &GradedFile, files: &[&GradedFile]) -> Vec<Text> {
+    let others = || files.iter().filter(|other| !std::ptr::eq(**other, best)).take(NAMED_MAX);
+    let paths: Arg = others().map(|other| other.file.as_str()).collect();
+    let mut notes = Vec::from_iter((files.len() > 1).then(|| Text::new("grades-other-files").with("files", paths)));
+    for other in others() {
+        let Err(why) = &other.grade else { continue };
+        notes.push(Text::new("grades-unreadable").with("file", other.file.as_str()).with("why", why.clone()));
     }
+    let names: BTreeMap<_, _> =
+        files.iter().flat_map(|graded| &graded.grade).map(|it| (words(&it.name), &*it.name)).collect();
+    if names.len() > 1 {
+        notes.push(Text::new("grades-other-names").with("names", names.into_values().take(NAMED_MAX).collect::<Arg>()));
+    }
+    notes
+}
+
+/// A student's ID in Canvas, and their files.
+type Group<'a> = (Option<&'a str>, Vec<&'a GradedFile>);
+
+fn groups(files: &[GradedFile]) -> Vec<Group<'_>> {
+    // A student may have entered their ID in only one of their files.
+    let mut ids = BTreeMap::<_, BTreeSet<_>>::new();
+    for grade in files.iter().flat_map(|graded| &graded.grade).filter(|grade| !grade.student.is_empty()) {
+        ids.entry(words(&grade.name)).or_default().insert(grade.student.to_lowercase());
+    }
+    let id_of = |grade: &Grade| match ids.get(&words(&grade.name)) {
+        _ if !grade.student.is_empty() => Some(grade.student.to_lowercase()),
+        only => only.filter(|ids| ids.len() == 1)?.first().cloned(),
+    };
+    let (mut places, mut groups) = (BTreeMap::new(), Vec::<Group<'_>>::new());
+    for (index, (graded, canvas_id)) in files.iter().zip(canvas_ids(files)).enumerate() {
+        let identity = match (canvas_id.or(moodle_folder(&graded.file)), &graded.grade) {
+            (Some(uploader), _) => Identity::Uploader(uploader),
+            (_, Ok(grade)) if let Some(id) = id_of(grade) => Identity::Id(id),
+            (_, Ok(grade)) if !words(&grade.name).is_empty() => Identity::Name(words(&grade.name).join(" ")),
+            _ => Identity::File(index),
+        };
+        let place = *places.entry(identity).or_insert(groups.len());
+        groups.resize(groups.len().max(place + 1), (canvas_id, Vec::new()));
+        groups[place].1.push(graded);
+    }
+    groups
 }
 
 pub(super) fn count<T: Ord>(items: impl Iterator<Item = T>) -> BTreeMap<T, usize> {
@@ -124,16 +158,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_uploader_is_in_the_path() {
-        for (file, expected) in [
-            ("Ada Lovelace_1815_assignsubmission_file_/a.json", Some("Ada Lovelace_1815")),
-            ("Group 1/Ada Lovelace_1815_assignsubmission_onlinetext/onlinetext.html", Some("Ada Lovelace_1815")),
-            ("lovelaceada_1815_93211_my-lesson.json", Some("1815")),
-            ("all.zip/lovelaceada_LATE_1815_93211_work.zip/b_1_2_c.json", Some("1815")),
-            ("lovelaceada_1815_text.html", Some("1815")),
-            ("lesson_2_ada.json", None),
+    fn only_a_class_from_canvas_has_its_ids() {
+        for (names, expected) in [
+            ("all.zip/van_berg_LATE_15_932_work.zip/b_1_2_c.json, bob_7_text.html (2), mail.txt", "15, 7, -"),
+            ("ada_15_932_a.txt, ada_15_932_a.txt (2), ada_15_933_a.txt", "15, 15, 15"),
+            ("hw_1_2026_ada.json, hw_1_2026_bob.json", "-, -"),
+            ("ada_20261012_1530_hw.json, bob_20261012_1611_hw.json", "-, -"),
+            ("bo_2024_10_hw.json, ada.json", "-, -"),
+            ("Bo_3_assignsubmission_file/bo_2024_10_hw.json", "-"),
         ] {
-            assert_eq!(uploader(file), expected, "{file}");
+            let files: Vec<_> =
+                names.split(", ").map(|file| GradedFile { file: file.into(), grade: Err(Text::new("")) }).collect();
+            assert_eq!(canvas_ids(&files).iter().map(|id| id.unwrap_or("-")).collect::<Vec<_>>().join(", "), expected);
         }
     }
 

@@ -81,13 +81,13 @@ pub static TESTS: [Test; 26] = [
         method: Method::Sweep(FaultModel { crash: true, loss: false, duplication: false, ..NETWORK }),
     },
     Test { id: "random-faults", fits: ALWAYS, seeds: 144, method: Method::Sweep(FaultModel::ALL_BUT_WIPE) },
-    aim("late-answers", REPLICATED, 60_000, plans::late_answers),
+    aim("late-answers", REPLICATED, 80_000, plans::late_answers),
     aim("two-leaders", REPLICATED, 30_000, plans::two_leaders),
     aim("figure-8", LOGGED, 15_000, plans::figure_8),
     aim("unchecked-commit", LOGGED, 10_000, plans::unchecked_commit),
     // These come later, because they'd also find bugs that need no crash.
     aim("lost-memory", ALWAYS, 60_000, plans::lost_memory),
-    aim("unsaved", ALWAYS, 60_000, plans::unsaved),
+    aim("unsaved", ALWAYS, 70_000, plans::unsaved),
     Test { id: "explore", fits: ALWAYS, seeds: 100_000, method: Method::Explore },
 ];
 

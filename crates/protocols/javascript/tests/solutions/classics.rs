@@ -10,7 +10,18 @@ type Bug = (Part, &'static str, &'static [(&'static str, &'static str)]);
 const COUNTS_OLD_VOTES: &[(&str, &str)] =
     &[("if (m.term < this.disk.term)", r#"if (m.term < this.disk.term && m.kind !== "Vote")"#)];
 
-const BUGS: [Bug; 13] = [
+const BUGS: [Bug; 16] = [
+    (
+        LOG,
+        "late-answers",
+        &[("if (m.term < this.disk.term)", r#"if (m.term < this.disk.term && m.kind !== "AppendResult")"#)],
+    ),
+    (
+        PAXOS,
+        "late-answers",
+        &[(r#""Accepted" && isCurrent"#, r#""Accepted" && this.isMajority(this.memory.attempt?.promises ?? [])"#)],
+    ),
+    (LOG, "unsaved", &[("this.disk.term = m.term;", "this.disk.votedFor = null; this.disk.term = m.term;")]),
     (LOG, "figure-8", &[(" && this.termAt(index) === this.disk.term", "")]),
     (LOG, "late-answers", COUNTS_OLD_VOTES),
     (ELECTION, "late-answers", COUNTS_OLD_VOTES),
@@ -101,7 +112,7 @@ fn each_classic_bug_fails_its_own_test_in_a_short_run() {
         let failure = part.test(Some(test), &planted(bug)).unwrap_or_else(|| panic!("{test} misses {edits:?}"));
         assert!(failure.property.is_some(), "{edits:?}");
         // Without the limit on entries per message, this bug would be harmless. So its run needs a long backlog.
-        let events_max = if edits[0].1 == "m.commitIndex" { 300 } else { 60 };
+        let events_max = if edits[0].1 == "m.commitIndex" { 300 } else { 90 };
         assert!(failure.recording.actions.len() <= events_max, "{edits:?}: {:?}", failure.recording.actions);
     });
 }

@@ -22,6 +22,10 @@ pub struct Flight {
 }
 
 impl Flight {
+    pub fn is_answer(&self) -> bool {
+        matches!(self.message.purpose, Purpose::Response(_))
+    }
+
     pub fn delivery(self) -> Step<JavaScript> {
         Step::Deliver { from: self.from, to: self.to, message: self.message }
     }
@@ -126,8 +130,7 @@ impl Cluster {
 
     /// Delivers the answers that were held back, and the replies to clients that follow from them.
     pub fn release_answers(&mut self) -> Outcome {
-        let is_answer = |flight: &mut Flight| matches!(flight.message.purpose, Purpose::Response(_));
-        let answers: Vec<_> = self.held.extract_if(.., is_answer).collect();
+        let answers: Vec<_> = self.held.extract_if(.., |flight| flight.is_answer()).collect();
         answers.into_iter().try_for_each(|flight| self.act(Action::Step(flight.delivery())).map(drop))?;
         self.deliver_replies()
     }

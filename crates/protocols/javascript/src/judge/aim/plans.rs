@@ -60,12 +60,14 @@ fn duel(dice: &mut Dice, members: Members, first_ends: &[End], faults: [Faults; 
 /// A server stalls in the middle of its turn. A rival overtakes it, and then it goes on as if nothing had happened.
 fn overtaken(dice: &mut Dice, members: Members, faults: Faults) -> Vec<Turn> {
     let [one, mut other] = rivals(dice, members);
-    if dice.chance(40) {
+    // If the rival begins with the server's help, the helper only hears from it later.
+    let helps_rival = dice.chance(50);
+    if helps_rival {
         other[1] = one[0];
     }
     vec![
-        turn(&one, dice.pick(&[End::Heard, End::Unheard]), Faults::default()),
-        turn(&other, End::Answered, Faults { switch: 60, ..faults }),
+        turn(&one, if helps_rival || dice.chance(30) { End::Unheard } else { End::Heard }, Faults::default()),
+        turn(&other, End::Answered, Faults { switch: if helps_rival { 90 } else { 40 }, ..faults }),
         turn(&one, dice.pick(&[End::Answered, End::Ready]), Faults { resume: 100, ..Faults::default() }),
     ]
 }
@@ -93,6 +95,23 @@ pub fn lost_memory(dice: &mut Dice, members: Members) -> Vec<Turn> {
 /// A server crashes after it has sent something, but before it has saved what that depends on.
 pub fn unsaved(dice: &mut Dice, members: Members) -> Vec<Turn> {
     let tears = |tear| Faults { tear, ..Faults::default() };
+    if members.servers > 1 && dice.chance(20) {
+        // A helper moves on to a later term or ballot, but only saves a part of that. Then an old request reaches it.
+        let [one, other] = rivals(dice, members);
+        return vec![
+            turn(&other, End::Asked, Faults::default()),
+            turn(&one, dice.pick(&[End::Taken, End::Taken, End::Answered]), Faults::default()),
+            turn(&one, End::Torn, Faults { restart: 100, ..tears(70) }),
+            turn(&other, End::Answered, Faults { resume: 100, ..Faults::default() }),
+            turn(&one, End::Answered, Faults::default()),
+        ];
+    }
+    if members.servers > 1 && dice.chance(20) {
+        // Only the first helper knows what the server has sent. The server then starts over with another one.
+        let [one, other] = rivals(dice, members);
+        let again = [&one[..1], &other[..1], &one[2..]].concat();
+        return vec![turn(&one, End::Unheard, tears(70)), turn(&again, End::Answered, Faults::default())];
+    }
     if members.servers > 1 && dice.chance(40) {
         return overtaken(dice, members, tears(90));
     }
@@ -102,12 +121,42 @@ pub fn unsaved(dice: &mut Dice, members: Members) -> Vec<Turn> {
 
 /// Answers are held back while another server takes over. They arrive when their receiver tries again.
 pub fn late_answers(dice: &mut Dice, members: Members) -> Vec<Turn> {
+    if dice.chance(40) {
+        return late_confirmation(dice, members);
+    }
     if dice.chance(30) {
         return overtaken(dice, members, Faults::default());
     }
     let copy = dice.pick(&[0, 70]);
     let faults = [(copy, 0), (copy, 0), (0, 80)].map(|(copy, late)| Faults { late, copy, ..Faults::default() });
     duel(dice, members, &[End::Unheard, End::Unheard, End::Anywhere, End::Answered], faults)
+}
+
+/// A helper confirms something that a rival then replaces. Its confirmation arrives again when the server needs another.
+fn late_confirmation(dice: &mut Dice, members: Members) -> Vec<Turn> {
+    let [one, other] = rivals(dice, members);
+    let (none, copies) = (Faults::default(), Faults { copy: 100, ..Faults::default() });
+    let with_server = [&other[..1], &one[..1], &one[2..]].concat();
+    let mut turns = if dice.chance(50) {
+        // In a log, the rival has to be ahead as in Figure 8, with fewer entries.
+        let mut turns = vec![turn(&one, End::Taken, none); 2 + usize::from(dice.chance(25))];
+        turns.extend([
+            turn(&other, End::Taken, none),
+            turn(&one, End::Ready, copies),
+            turn(&with_server, End::Ready, none),
+        ]);
+        turns.push(turn(&one, End::Replied, Faults { late: 100, ..copies }));
+        turns
+    } else {
+        vec![
+            turn(&one, dice.pick(&[End::Asked, End::Unheard]), none),
+            turn(&with_server, End::Heard, none),
+            turn(&one, End::Resumed, Faults { resume: 100, ..copies }),
+            turn(&one, End::Replied, Faults { late: 100, ..copies }),
+        ]
+    };
+    turns.push(turn(&other, End::Answered, none));
+    turns
 }
 
 /// Two servers campaign at the same time, and may ask each other. Then both act as if they had won.

@@ -37,6 +37,14 @@ pub struct Turn {
 pub enum End {
     /// The client has its reply.
     Answered,
+    /// The server has sent its first messages, and nobody has got them.
+    Asked,
+    /// A helper has just crashed between two writes.
+    Torn,
+    /// An earlier turn has gone on with its old messages, and the new one hasn't begun.
+    Resumed,
+    /// A server has just sent a reply, and nothing else of that step has arrived.
+    Replied,
     /// The server is ready for the request, but doesn't get it.
     Ready,
     /// The server has taken the request, but nobody else has heard of it.
@@ -130,9 +138,15 @@ impl Play<'_> {
             }
         }
         if self.dice.chance(self.turn.faults.resume) {
-            let receivers = self.dice.pick(&[1, 1, self.group.len()]);
-            self.turn.group[..receivers].iter().try_for_each(|server| self.deliver_late(*server, 100))?;
+            // If no answer is waiting for the server, its requests haven't arrived yet.
+            let has_answer = self.cluster.held.iter().any(|flight| flight.to == self.server && flight.is_answer());
+            let receivers = if has_answer { 0..self.dice.pick(&[1, 1, self.group.len()]) } else { 1..self.group.len() };
+            let receivers = if self.group.len() == 1 { 0..1 } else { receivers };
+            self.turn.group[receivers].iter().try_for_each(|server| self.deliver_late(*server, 100))?;
             self.deliver_all()?;
+        }
+        if self.turn.end == End::Resumed {
+            return Ok(());
         }
         let asks_first = self.dice.chance(30);
         let mut waiting = None;
@@ -227,7 +241,7 @@ impl Play<'_> {
         // They're most dangerous to a server that has just lost something, or has just begun to wait for answers.
         let percent = match () {
             () if self.crashes > crashes => 50,
-            () if begins && !self.cluster.fresh.is_empty() => self.turn.faults.late,
+            () if (begins || server == self.server) && !self.cluster.fresh.is_empty() => self.turn.faults.late,
             () => self.turn.faults.late / 5,
         };
         self.deliver_late(server, percent)
@@ -239,10 +253,14 @@ impl Play<'_> {
         }
         // Other messages would often tell the server that it's behind, before the answers could mislead it.
         let only_answers = server == self.server && self.dice.chance(70);
+        let only_group = self.dice.chance(80);
         let share = self.dice.pick(&[40, 100, 100]);
         let is_late = |flight: &mut Flight| {
-            let is_answer = matches!(flight.message.purpose, Purpose::Response(_));
-            flight.to == server && (is_answer || !only_answers) && self.dice.chance(share)
+            let is_near = flight.from.is_client() || self.group.contains(&flight.from);
+            flight.to == server
+                && (flight.is_answer() || !only_answers)
+                && (is_near || !only_group)
+                && self.dice.chance(share)
         };
         let mut late: Vec<_> = self.cluster.held.extract_if(.., is_late).take(LATE_MAX).collect();
         if self.dice.chance(30) {
@@ -272,6 +290,7 @@ impl Play<'_> {
         })?;
         let happened = &self.cluster.trace.happened;
         let sends = happened.iter().any(|event| matches!(event, TraceEvent::Sent { .. }));
+        let replies = happened.iter().any(|event| matches!(event, TraceEvent::Sent { to, .. } if to.is_client()));
         let writes = happened.iter().any(|event| matches!(event, TraceEvent::Wrote { .. }));
         if tear.is_some()
             || (sends && server == self.victim && self.dice.chance(self.turn.faults.forget >> self.crashes))
@@ -290,7 +309,10 @@ impl Play<'_> {
             End::Heard => is_from_peer && server == self.server,
             End::Unheard => sends && server != self.server,
             End::Anywhere => sends || writes,
-            End::Answered | End::Ready | End::Taken => false,
+            End::Asked => sends && self.cut.is_none(),
+            End::Torn => tear.is_some() && self.cut.is_none(),
+            End::Replied => replies && self.cut.is_none(),
+            End::Answered | End::Resumed | End::Ready | End::Taken => false,
         };
         self.cuts += usize::from(is_candidate);
         // Reservoir sampling: in the end, each candidate has had the same chance.
@@ -312,7 +334,8 @@ impl Play<'_> {
 
     /// After how many of a step's effects the server crashes, if it does.
     fn tear(&mut self, step: &Step<JavaScript>) -> Option<usize> {
-        let percent = self.turn.faults.tear;
+        let is_spared = self.turn.end == End::Torn && step.node() == self.server;
+        let percent = if is_spared { 0 } else { self.turn.faults.tear };
         let effects = self.cluster.world.preview_effects(step, None).filter(|_| percent > 0)?;
         let writes_after = |is_earlier: &dyn Fn(&Effect<JavaScript>) -> bool| -> Vec<usize> {
             let first = effects.iter().position(is_earlier).unwrap_or(effects.len());
@@ -324,7 +347,10 @@ impl Play<'_> {
         let moments = [
             (writes_after(&is_answer), if step.node() == self.server { rarely } else { percent }),
             (writes_after(&|effect| matches!(effect, Effect::Send { .. })), rarely),
-            (writes_after(&|effect| matches!(effect, Effect::Write { .. })), rarely / 3),
+            (
+                writes_after(&|effect| matches!(effect, Effect::Write { .. })),
+                if self.turn.end == End::Torn { percent } else { rarely / 3 },
+            ),
         ];
         let (moments, percent) = moments.into_iter().find(|(moments, _)| !moments.is_empty())?;
         self.dice.chance(percent).then(|| self.dice.pick(&moments))
