@@ -63,7 +63,7 @@ const until = async test => {
   const together = () => all('.compared .column').every(column => column.dataset.us === one('.clock').dataset.us);
   do await new Promise(next => setTimeout(next)).then(settled); while (!(test() && together()) && performance.now() < end);
   // The stage is redrawn after it's resized.
-  const fits = svg => Math.abs(svg.viewBox.baseVal.height - svg.clientHeight) + Math.abs(svg.viewBox.baseVal.width - svg.clientWidth) < 2;
+  const fits = svg => Math.abs(svg.viewBox.baseVal.height - svg.parentElement.clientHeight) + Math.abs(svg.viewBox.baseVal.width - svg.parentElement.clientWidth) < 2;
   while (!all('.drawing').every(fits) && performance.now() < end) await new Promise(requestAnimationFrame);
 };
 

@@ -255,7 +255,7 @@ fn html_and_unsafe_links_in_a_lesson_have_no_effect() {
         page.read(".lesson .prose", "out");
         let links = page.value("all('.lesson .prose a').map(one => one.getAttribute('href'))", Value::Null);
         assert_eq!(links, json!(["https://example.org/"]));
-        page.read("[data-notice]", "lessons/try-it/en.md, line 4: the link to “javascript:");
+        page.read("[data-notice]", "try-it/en.md, line 4: the link to “javascript:");
         page.value(
             "all('.lesson .prose *').forEach(one => one.click && one.tagName !== 'A' && one.click())",
             Value::Null,

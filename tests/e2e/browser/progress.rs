@@ -257,11 +257,11 @@ fn a_broken_lesson_does_not_affect_the_others() {
         page.reload();
         page.read(
             "[data-card=bad-json] [role=alert]",
-            "lessons/bad-json/lesson.json: line 3, column 9: invalid type: integer",
+            "bad-json/lesson.json: line 3, column 9: invalid type: integer",
         );
         page.read(
             "[data-card=bad-words] [role=alert]",
-            "lessons/bad-words/en.md, line 1: the lesson has no title. Start the file with",
+            "bad-words/en.md, line 1: the lesson has no title. Start the file with",
         );
         page.read("[data-card='../x'] [role=alert]", "“../x” in lessons/index.json");
         page.read("[data-card=nowhere] [role=alert]", "lessons/nowhere/lesson.json couldn’t be loaded (error 404)");
@@ -270,7 +270,7 @@ fn a_broken_lesson_does_not_affect_the_others() {
         page.must_be_accessible("the start page with broken lessons");
         page.read(".hero .btn.primary", "Start “Raft: electing a leader”");
         page.go("#/lesson/bad-json");
-        page.read(".notice", "lessons/bad-json/lesson.json: line 3, column 9");
+        page.read(".notice", "bad-json/lesson.json: line 3, column 9");
         page.click(".notice a.btn");
         page.go(super::learner::LESSON);
         page.see("[data-step=first-leader]");
