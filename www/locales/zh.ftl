@@ -786,6 +786,7 @@ hand-in-open = 尚未完成
 hand-in-solve-again = 没有有效的运行：请重做本步骤，再解一次
 hand-in-uncounted = 这次运行是通过分享得到的，或者起点被改动过，因此不能作为作业提交。请重做本步骤，从起点开始解题。
 name-about = 这一课的部分任务因人而异。请输入你在教师那里登记的姓名。交作业之前，姓名只保存在本设备上。
+name-about-draft = 这一课按姓名给每个学生分配随机种子。输入姓名即可打开。
 name-begin = 开始学习
 
 ## For instructors

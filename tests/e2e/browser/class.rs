@@ -70,6 +70,7 @@ fn write_lesson(page: &Page, root: &Path) -> String {
     page.click("[data-action=check-draft]");
     page.see("[data-problems='0']");
     page.press("Escape");
+    enter_name(page, "T");
     page.click("[data-action=teach]");
     let link = field(page, "lesson-link");
     page.must_be_accessible("the tools for instructors");

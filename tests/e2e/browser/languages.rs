@@ -150,7 +150,10 @@ fn an_untranslated_lesson_says_that_it_is_in_english() {
         choose(page, "en");
         page.host_gives("/raft-election/eo.md", "# Terminoj\n\n## Bad Id\n");
         choose(page, "eo");
-        page.read(".lesson", "‹This lesson is shown in English, because its translation has an error. ‹raft-election/eo.md, line 3:");
+        page.read(
+            ".lesson",
+            "‹This lesson is shown in English, because its translation has an error. ‹raft-election/eo.md, line 3:",
+        );
         assert_eq!(page.clock(), clock);
     });
 }

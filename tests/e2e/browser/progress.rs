@@ -255,10 +255,7 @@ fn a_broken_lesson_does_not_affect_the_others() {
         page.host_gives("/bad-words/en.md", "## first-leader\n### A title\n");
         page.host_loses(Some("/nowhere/lesson.json"));
         page.reload();
-        page.read(
-            "[data-card=bad-json] [role=alert]",
-            "bad-json/lesson.json: line 3, column 9: invalid type: integer",
-        );
+        page.read("[data-card=bad-json] [role=alert]", "bad-json/lesson.json: line 3, column 9: invalid type: integer");
         page.read(
             "[data-card=bad-words] [role=alert]",
             "bad-words/en.md, line 1: the lesson has no title. Start the file with",

@@ -797,6 +797,7 @@ hand-in-open = not done yet
 hand-in-solve-again = no valid run: restart this step and solve it again
 hand-in-uncounted = You can’t hand in this run, because it was shared with you, or because you changed how it starts. Restart this step and solve it from the beginning.
 name-about = Some tasks in this lesson differ from student to student. Enter the name that your instructor knows you by. Your name stays on this device until you hand in your work.
+name-about-draft = In this lesson, each student gets their own random seed, based on their name. Enter a name to open the lesson.
 name-begin = Start the lesson
 
 ## For instructors

@@ -48,8 +48,7 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
         let json = json.clone();
         use_task(json.clone(), async move { Ok(Route::Grades(Some(pack(&json).await?)).href()) })
     };
-    let (has_name, is_name_fixed) =
-        (!hand_in.name.is_empty(), files.lesson.has_student_seeds() && !work.get().name.is_empty());
+    let (has_name, is_name_fixed) = (!hand_in.name.is_empty(), files.lesson.has_student_seeds());
     let onsubmit = {
         let (work, name, student) = (work.clone(), hand_in.name.clone(), hand_in.student.clone());
         let file = format!("{}-{}.json", files.id, name.replace(|c: char| !c.is_alphanumeric(), "-"));

@@ -29,6 +29,7 @@ use crate::{
     search::search_status,
     state::{AppAction, Dialog},
     t,
+    teach::CheckDialog,
 };
 
 #[derive(Properties, PartialEq)]
@@ -94,15 +95,25 @@ fn LoadedLesson(props: &LoadedLessonProps) -> Html {
     let work = use_work(&files);
     use_title(&files.prose.title);
     let student = (files.lesson.has_student_seeds() && layout != Layout::Lecture).then(|| work.get());
+    let is_checking = use_state_eq(|| false);
+    let setter = is_checking.setter();
+    let check = Callback::from(move |is_open| setter.set(is_open));
     match (layout, student) {
         (Layout::AnswerKey, _) if files.lesson.student_copy => lesson_failed(&Text::new("print-no-key")),
         (Layout::Handout | Layout::AnswerKey, _) => {
             html! { <PrintPage {files} with_answers={layout == Layout::AnswerKey} /> }
         }
-        // An author doesn't need a name, and gets the seed of an empty one.
-        (_, Some(student)) if student.name.is_empty() && !files.is_draft() => {
-            notice(files.prose.title.clone(), t!("name-about"), html! { <NameForm {work} /> })
-        }
+        (_, Some(student)) if student.name.is_empty() => notice(
+            files.prose.title.clone(),
+            if files.is_draft() { t!("name-about-draft") } else { t!("name-about") },
+            html! {
+                <>
+                    <NameForm {work} />
+                    if files.is_draft() { { draft_banner(&check.reform(|()| true)) } }
+                    if *is_checking { <CheckDialog bundle={files.bundle.clone()} on_close={check.reform(|()| false)} /> }
+                </>
+            },
+        ),
         (_, student) => {
             html! { <OpenLesson {files} run={props.run.clone()} {work} seed={student.map(|student| student.seed())} /> }
         }
