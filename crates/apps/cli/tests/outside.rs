@@ -145,7 +145,7 @@ fn moodles_zip_gives_one_row_per_student() {
     let solved = |name: &str| hand_in(name, &format!("{name}@example.org"), true);
     let corrected = format!(
         "{}\nSorry, use this one:\n{}\nThanks",
-        link(&hand_in("Bob", "", false)),
+        (link(&hand_in("Bob", "", false)) + " and ").repeat(12),
         wrapped(&link(&solved("Bob")), "\n> ")
     );
     let files = [

@@ -15,7 +15,7 @@ pub const BYTES_MAX: usize = 1 << 30;
 const NESTING_MAX: usize = 3;
 /// The limits of a zip inside a zip, so that one student can't use up those of the class.
 const INNER_ZIP: Budget = Budget { files: 1_000, bytes: 32 << 20 };
-/// The most links in a file.
+/// The most links that are read from a file. The last ones count, because they're the corrections.
 const LINKS_MAX: usize = 10;
 /// The longest name of a file or folder, in characters.
 const NAME_MAX: usize = 200;
@@ -51,7 +51,7 @@ impl HandIns {
     /// Adds a file. If it's a zip, the paths of its files start with `folder`.
     ///
     /// # Errors
-    /// If the class is over the limits. A problem with one file only becomes that file's result.
+    /// If the class is over the limits. A problem with a single file is stored with that file.
     pub fn add(&mut self, path: &str, folder: &str, mut file: impl Read + Seek) -> Result<(), Text> {
         if is_zip(path) {
             return self.add_zip(path, folder, file, 1);
@@ -169,7 +169,8 @@ fn links(text: &str) -> Vec<Result<String, Text>> {
     let text = gaps.iter().fold(text.replace("%23%2Fgrade%2F", "#/grade/"), |text, gap| text.replace(gap, ""));
     let joined: String = text.lines().map(|line| line.trim_matches([' ', '\t', '>', '=', '\\'])).collect();
     let mut found = Vec::new();
-    for rest in joined.split("#/grade/").skip(1).take(LINKS_MAX) {
+    let skipped = joined.matches("#/grade/").count().saturating_sub(LINKS_MAX);
+    for rest in joined.split("#/grade/").skip(1 + skipped) {
         let payload =
             rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_').next().unwrap_or_default();
         // The next line's first word can be stuck to the end. Compressed data says where it ends, so that does no harm.

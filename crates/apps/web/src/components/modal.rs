@@ -39,7 +39,10 @@ pub fn Modal(props: &ModalProps) -> Html {
         let (place, close) = (place.clone(), close.clone());
         move |event: web_sys::MouseEvent| {
             // The content fills the dialog, so a click on the dialog itself is a click on its backdrop.
-            if event.target().is_some_and(|target| place.get().is_some_and(|node| *node == target)) {
+            // The second half of a double click was meant for the button that opened the dialog.
+            if event.detail() < 2
+                && event.target().is_some_and(|target| place.get().is_some_and(|node| *node == target))
+            {
                 close.emit(());
             }
         }

@@ -56,7 +56,7 @@ pub fn mutants(code: &str) -> Vec<Mutant> {
     mutants
 }
 
-/// Each part of a condition becomes true, and false.
+/// Replaces each part of a condition with true, and with false.
 fn conditions(line: &str) -> impl Iterator<Item = (&str, String)> {
     let joined = line.split_once(" = ").filter(|_| line.contains(" || ")).map(|(_, value)| value.trim_end_matches(';'));
     let parts = inside(line, "if (").or(joined).into_iter().flat_map(|all| all.split(" && "));
@@ -70,7 +70,7 @@ fn bounds(line: &str) -> impl Iterator<Item = (&str, String)> {
     swaps.into_iter().filter(move |(old, _)| part.contains(old)).map(move |(old, new)| (part, part.replace(old, new)))
 }
 
-/// A minimum or a maximum becomes each of its two arguments.
+/// Replaces a minimum or a maximum with each of its two arguments.
 fn limits(line: &str) -> impl Iterator<Item = (&str, String)> {
     ["Math.min(", "Math.max("].into_iter().flat_map(move |function| {
         let both = inside(line, function).unwrap_or_default();

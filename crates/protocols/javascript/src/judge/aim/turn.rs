@@ -1,4 +1,4 @@
-//! A turn: one server tries to answer one request, with the help of some others. Everybody else stands still.
+//! A turn: one server tries to answer one request, with the help of some others. All other servers wait.
 //!
 //! In Raft, that's a term of office, and in Paxos, it's a ballot. A turn knows neither. It only sees sends, writes and
 //! replies.
@@ -37,7 +37,7 @@ pub struct Turn {
 pub enum End {
     /// The client has its reply.
     Answered,
-    /// The server has sent its first messages, and nobody has got them.
+    /// The server has sent its first messages, and they haven't arrived.
     Asked,
     /// A helper has just crashed between two writes.
     Torn,
@@ -47,7 +47,7 @@ pub enum End {
     Replied,
     /// The server is ready for the request, but doesn't get it.
     Ready,
-    /// The server has taken the request, but nobody else has heard of it.
+    /// The server has taken the request, but no other server has heard of it.
     Taken,
     /// The server has just heard from another one, perhaps from the last that it needs for a majority.
     Heard,
