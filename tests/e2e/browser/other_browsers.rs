@@ -34,19 +34,6 @@ fn walk(browser: &mut OtherBrowser) {
     browser.click("[data-action=begin-search]");
     browser.until("one('[data-action=show-found]')");
 
-    // Endless recursion has to end before the browser's own stack does.
-    let endless = SOLUTION.replace("const isNew", "const again = () => again() + 1; again(); const isNew");
-    for (code, result) in [(endless.as_str(), "endless recursion"), (SOLUTION, "tests passed")] {
-        browser.until(&format!("localStorage['quorum.code.lab-lock.lock'] = {}", json!(code)));
-        browser.go(&at("lessons/lab-lock/"));
-        // On a busy machine, the tests take minutes. They only have to keep making progress.
-        let mut shown = String::new();
-        while !shown.contains(result) {
-            shown = browser.until(&format!("(now => now !== {} && now)({RESULTS})", json!(shown)));
-        }
-    }
-    browser.picture("lab");
-
     browser
         .until("navigator.serviceWorker.controller && await caches.match(quorumSite.programs + 'engine-raft_bg.wasm')");
 
@@ -64,6 +51,21 @@ fn walk(browser: &mut OtherBrowser) {
     site.set_down(true);
     browser.go(&at("#/lesson/raft-figure-8"));
     browser.until("one('#app [data-step]') && one('#app .drawing [data-node]')");
+    site.set_down(false);
+
+    // The lab comes last, because WebKit loads pages slowly after it.
+    // Endless recursion has to end before the browser's own stack does.
+    let endless = SOLUTION.replace("const isNew", "const again = () => again() + 1; again(); const isNew");
+    for (code, result) in [(endless.as_str(), "endless recursion"), (SOLUTION, "tests passed")] {
+        browser.until(&format!("localStorage['quorum.code.lab-lock.lock'] = {}", json!(code)));
+        browser.go(&at("lessons/lab-lock/"));
+        // On a busy machine, the tests take minutes. They only have to keep making progress.
+        let mut shown = String::new();
+        while !shown.contains(result) {
+            shown = browser.until(&format!("(now => now !== {} && now)({RESULTS})", json!(shown)));
+        }
+    }
+    browser.picture("lab");
 }
 
 #[test]

@@ -1,10 +1,11 @@
 // Steps through the current lesson step's run, and lists the labels on the stage that can't be read.
+// It runs in the background, and reports in `window.overlaps`.
 const EVENTS_MAX = 60;
-const [done] = arguments;
+const [started] = arguments;
 const one = css => document.querySelector(css), all = css => [...document.querySelectorAll(css)];
 const seen = element => element.checkVisibility({ visibilityProperty: true, opacityProperty: true });
 const problems = new Map();
-let looks = 0;
+const report = window.overlaps = { looks: 0, problems: null };
 
 // The glyphs in a line of text are shorter than its box, and it's fine if two boxes touch.
 const ink = element => {
@@ -47,7 +48,7 @@ const unreadable = () => {
 };
 
 const look = async () => {
-  looks += 1;
+  report.looks += 1;
   let found = unreadable();
   if (found.some(problem => !problems.has(problem))) {
     // Messages can be a frame ahead of the rest of the picture, so only count overlaps that last.
@@ -87,5 +88,6 @@ const until = async test => {
     await until(() => moment() !== before);
     await look();
   }
-  done({ looks, problems: [...problems].map(([problem, at]) => `${at}: ${problem}`) });
+  report.problems = [...problems].map(([problem, at]) => `${at}: ${problem}`);
 })();
+started(true);

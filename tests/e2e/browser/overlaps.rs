@@ -105,11 +105,22 @@ fn check_step(page: &Page, lesson: &str, done: &[String], step: &str) -> Vec<Str
     page.show("Stage");
     page.value("one('[data-view=cluster]')?.click()", Value::Null);
     page.see(".drawing [data-node]");
-    let found = page.run(FIND_OVERLAPS);
+    let found = find_overlaps(page);
     assert!(found["looks"].as_u64() > Some(0), "{lesson}, {step}: nothing was checked");
     // Progress is only read when a lesson opens, so leave the lesson. This page is the fastest to load.
     page.go("#/nowhere");
     page.see_no(".lesson");
     let problems = found["problems"].as_array().map_or(&[][..], Vec::as_slice);
     problems.iter().filter_map(Value::as_str).map(|problem| format!("{lesson}, {step}, {problem}")).collect()
+}
+
+/// On a busy machine, a step under load takes longer than one command may. So the search only has to keep making progress.
+fn find_overlaps(page: &Page) -> Value {
+    page.run(FIND_OVERLAPS);
+    let mut report = json!({ "looks": 0 });
+    while report["problems"].is_null() {
+        page.until("more events", "overlaps.problems != null || overlaps.looks >= arg + 5", report["looks"].take());
+        report = page.value("overlaps", Value::Null);
+    }
+    report
 }
