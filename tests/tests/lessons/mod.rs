@@ -12,6 +12,7 @@ mod puzzles;
 mod reference;
 mod schema;
 mod shape;
+mod shortcuts;
 mod systems;
 mod text_claims;
 
