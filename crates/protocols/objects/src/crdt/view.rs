@@ -23,7 +23,11 @@ pub enum Predicate {
     /// A peer's cart has this item.
     Has { peer: NodeId, item: String },
     /// A peer's stock has this value.
-    Stock { peer: NodeId, is: i64 },
+    Stock {
+        peer: NodeId,
+        /// The value.
+        is: i64,
+    },
     /// A peer's sign has this value.
     Sign { peer: NodeId, value: String },
     /// All peers have the same data.

@@ -29,7 +29,11 @@ const SKEW: Setting = Setting { id: "skew", min: 0, max: 500, default: 40 };
 #[serde(rename_all = "kebab-case", rename_all_fields = "kebab-case", deny_unknown_fields)]
 pub enum Predicate {
     /// A server's newest version has this value.
-    Value { node: NodeId, is: i64 },
+    Value {
+        node: NodeId,
+        /// The value.
+        is: i64,
+    },
     /// A transaction has a lock on this server.
     Locked(NodeId),
     /// This server has a prepared write.
@@ -39,7 +43,12 @@ pub enum Predicate {
     /// This server leads its group.
     Leads(NodeId),
     /// A client's last `read` has returned these values.
-    Saw { x: i64, y: i64 },
+    Saw {
+        /// The value of `x`.
+        x: i64,
+        /// The value of `y`.
+        y: i64,
+    },
     /// A transaction of this client was aborted.
     Aborted(NodeId),
 }

@@ -30,7 +30,11 @@ pub enum Predicate {
     /// A running server has applied its log up to this index.
     Applied { node: NodeId, at_least: u32 },
     /// A client's last answer is of this kind.
-    Result { client: NodeId, is: ResultKind },
+    Result {
+        client: NodeId,
+        /// The kind.
+        is: ResultKind,
+    },
     /// A client's last answer has this value.
     Read { client: NodeId, value: String },
     /// A client has a watch that it was asked for, and that hasn't ended.
