@@ -1,7 +1,10 @@
 //! Captions during playback: each event has one, and playback pauses whenever there's something new to read.
 
-use quorum_kernel::LabProtocol;
-use quorum_protocols::{IDS, Visitor, raft::Raft, redis::Redlock, visit};
+use quorum_kernel::{LabProtocol, NodeId, inspect::TimerPurpose};
+use quorum_protocols::{
+    IDS, Visitor, orchestrator::Orchestrator, raft::Raft, redis::Redlock, sharding::Sharding, spanner::Spanner,
+    three_phase_commit::ThreePhaseCommit, visit,
+};
 use quorum_scene::{Caption, Command, Engine, LessonSource, Scenario, i18n::say};
 use quorum_tests::Ask;
 
@@ -188,4 +191,20 @@ fn why_says_that_the_last_vote_made_a_majority() {
     let event = u32::try_from(wins.expect("a server wins") + 1).expect("it's early");
     let words = say(&lab.ask(Command::Why { event }).expect("it has happened").why.expect("an answer").words);
     assert!(words.starts_with("The trigger was Vote") && words.ends_with("3 of 5. That’s a majority."), "{words}");
+}
+
+#[test]
+fn timers_say_what_they_are_for() {
+    fn purpose<P: LabProtocol>(label: &str) -> TimerPurpose {
+        P::describe_timer(&label.parse().ok().expect("the protocol has this timer"))
+    }
+    let named = |name: &str| TimerPurpose::Named(name.to_owned());
+    assert_eq!(purpose::<Raft>("election"), named("election"));
+    assert_eq!(purpose::<Redlock>("expire lock"), TimerPurpose::ExpiresKey);
+    assert_eq!(purpose::<Redlock>("valid"), named("valid"));
+    assert_eq!(purpose::<ThreePhaseCommit>("patience 12"), named("patience"));
+    assert_eq!(purpose::<Orchestrator>("silence n2"), TimerPurpose::AwaitsNode(NodeId::server(2)));
+    for embedded in [purpose::<Orchestrator>, purpose::<Sharding>, purpose::<Spanner>] {
+        assert_eq!(embedded("raft election"), named("election"));
+    }
 }

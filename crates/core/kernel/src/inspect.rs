@@ -10,6 +10,7 @@ mod fields;
 mod lanes;
 mod load;
 mod ring;
+mod timer;
 
 pub use arrangement::{Arrangement, KeyOwner, NodeRow};
 pub use chart::{Chart, ChartBar, ChartInfo};
@@ -17,6 +18,7 @@ pub use fields::{fields, newest};
 pub use lanes::{Board, BoardRow, Cell, LaneOwners, LanesInfo, Stroke, StrokeKind, view_about, view_title};
 pub use load::{Dial, Load, QUEUE_SHOWN, Queue, QueueItem, Sample};
 pub use ring::{Ring, RingArc, RingKey, RingPoint};
+pub use timer::TimerPurpose;
 
 /// The color of something on the stage. The style sheet defines a light and a dark version of each.
 ///

@@ -7,7 +7,7 @@ use crate::{
     Setting, Spec, StableHasher, Text, TraceEvent, World,
     inspect::{
         self, Arrangement, Board, Chart, ChartInfo, Face, Field, LanesInfo, Load, Look, Ring, Slot, Stroke, StrokeKind,
-        Tally,
+        Tally, TimerPurpose,
     },
     operation::Meaning,
 };
@@ -247,6 +247,11 @@ pub trait Inspect: Protocol {
 
     /// Describes a note for the transcript. The text also gets the argument `node`.
     fn describe_note(note: &Self::Note) -> Text;
+
+    /// What a timer is for. The stage and the transcript choose their words by it.
+    fn describe_timer(timer: &Self::Timer) -> TimerPurpose {
+        TimerPurpose::of_label(&timer.to_string())
+    }
 
     /// Whether a note is too unimportant for Play to rest on it.
     fn is_routine(_note: &Self::Note) -> bool {

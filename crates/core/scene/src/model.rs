@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use quorum_kernel::{
     NodeId, Text,
-    inspect::{Arrangement, Field, Icon, Look, Queue, Slot, Tally, Tone},
+    inspect::{Arrangement, Field, Icon, Look, Queue, Slot, Tally, TimerPurpose, Tone},
 };
 use quorum_sim::Scenario;
 use serde::{Deserialize, Serialize};
@@ -181,11 +181,13 @@ pub enum NodeStatus {
 }
 
 /// The node that a timer waits for, if it's named after one: n2 for `silence n2`.
+#[deprecated = "use `TimerView::purpose` or `Inspect::describe_timer`"]
 pub fn awaited_node(timer: &str) -> Option<NodeId> {
     timer.split_once(' ')?.1.parse().ok()
 }
 
 /// Whether a timer says when a key expires, such as `expire lock`.
+#[deprecated = "use `TimerView::purpose` or `Inspect::describe_timer`"]
 pub fn is_key_timer(timer: &str) -> bool {
     timer.starts_with("expire ")
 }
@@ -195,6 +197,8 @@ pub fn is_key_timer(timer: &str) -> bool {
 pub struct TimerView {
     /// The timer's name: `election`.
     pub name: String,
+    /// What the timer is for.
+    pub purpose: TimerPurpose,
     /// When the timer was set, in microseconds.
     pub set_us: u64,
     /// When the timer fires, in microseconds.

@@ -5,7 +5,10 @@
 
 use std::{cell::Cell, collections::BTreeMap};
 
-use quorum_kernel::{CompactCollect, NodeId, inspect::Slot};
+use quorum_kernel::{
+    CompactCollect, NodeId,
+    inspect::{Slot, TimerPurpose},
+};
 use quorum_scene_core::{NodeStatus, NodeView, TimerView, i18n::say};
 use yew::{Html, NodeRef, Properties, classes, component, html};
 
@@ -229,7 +232,7 @@ impl Lines {
         // The ring around the node shows the timer too.
         let has_room = detail == Detail::All && !compact && rows < CAPTION_LINES;
         let timer = node.timers.first().filter(|_| has_room && node.status == NodeStatus::Up);
-        let timer = timer.map(|timer| timer_text(&timer.name, whole_ms(timer.due_us as f64 - timer.set_us as f64)));
+        let timer = timer.map(|timer| timer_text(&timer.purpose, whole_ms(timer.due_us as f64 - timer.set_us as f64)));
         let widths = strong.iter().map(|line| text_width(line, font_size, !compact));
         let widths = widths.chain(small.iter().chain(&timer).map(|line| text_width(line, 11.0, false)));
         let has_timer = timer.is_some();
@@ -331,23 +334,22 @@ fn timer_label(timer: &TimerView, x: String, y: String, painters: &mut Painters)
     let words = NodeRef::default();
     let painted = words.clone();
     let shown = Cell::new(None);
-    let (due_us, name) = (timer.due_us, timer.name.clone());
+    let (due_us, purpose) = (timer.due_us, timer.purpose.clone());
     painters.add(move |now| {
         let left_us = whole_ms(due_us as f64 - now);
         if shown.replace(Some(left_us)) != Some(left_us) {
-            write(&painted, &timer_text(&name, left_us));
+            write(&painted, &timer_text(&purpose, left_us));
         }
     });
-    let first = timer_text(&timer.name, whole_ms(due_us as f64 - painters.now()));
+    let first = timer_text(&timer.purpose, whole_ms(due_us as f64 - painters.now()));
     html! { <text class="small" ref={words} {x} {y}>{ first }</text> }
 }
 
 /// Says when a timer expires.
-fn timer_text(name: &str, us: u64) -> String {
-    let is_number = |letter: char| letter == ' ' || letter.is_ascii_digit();
-    match quorum_scene_core::awaited_node(name) {
-        Some(node) => t!("stage-timer-for", node = node, us = us),
-        None if quorum_scene_core::is_key_timer(name) => t!("stage-timer-key", us = us),
-        None => t!("stage-timer", timer = name.trim_start_matches("raft ").trim_end_matches(is_number), us = us),
+fn timer_text(purpose: &TimerPurpose, us: u64) -> String {
+    match purpose {
+        TimerPurpose::AwaitsNode(node) => t!("stage-timer-for", node = *node, us = us),
+        TimerPurpose::ExpiresKey => t!("stage-timer-key", us = us),
+        TimerPurpose::Named(name) => t!("stage-timer", timer = name.as_str(), us = us),
     }
 }

@@ -2,7 +2,7 @@
 
 use quorum_kernel::{
     Arg, CompactSort, LabProtocol, LossReason, NodeId, Text, TraceEvent, World,
-    inspect::{Tally, Tone, VoteState},
+    inspect::{Tally, TimerPurpose, Tone, VoteState},
     text,
 };
 use quorum_sim::{Event, FlightName, History, LabeledAction, MessageStatus, Origin};
@@ -326,14 +326,11 @@ fn describe<P: LabProtocol>(event: &Event<P>, message_name: &dyn Fn(&FlightName)
         LabeledAction::Disconnect { from, to } => {
             Text::new("happened-disconnected").with("from", *from).with("to", *to)
         }
-        LabeledAction::Fire { node: id, timer } => {
-            let timer = timer.to_string();
-            match crate::awaited_node(&timer) {
-                Some(other) => node("happened-fired-for", *id).with("other", other),
-                None if crate::is_key_timer(&timer) => node("happened-key-expired", *id),
-                None => node("happened-fired", *id).with("timer", timer),
-            }
-        }
+        LabeledAction::Fire { node: id, timer } => match P::describe_timer(timer) {
+            TimerPurpose::AwaitsNode(other) => node("happened-fired-for", *id).with("other", other),
+            TimerPurpose::ExpiresKey => node("happened-key-expired", *id),
+            TimerPurpose::Named(_) => node("happened-fired", *id).with("timer", timer.to_string()),
+        },
         LabeledAction::Invoke { client, request } => {
             node("happened-invoked", *client).with("request", request.to_string())
         }

@@ -37,7 +37,7 @@ fn view<P: LabProtocol>(history: &History<P>, node: &NodeRef<'_, P>) -> NodeView
         .filter(|(timer, ..)| !Run::<P>::is_one_off(timer))
         .map(|(timer, set_us, due_us)| {
             let fire = LabeledAction::<P>::Fire { node: node.id, timer: timer.clone() }.to_string();
-            TimerView { name: timer.to_string(), set_us, due_us, fire }
+            TimerView { name: timer.to_string(), purpose: P::describe_timer(&timer), set_us, due_us, fire }
         })
         .collect();
     timers.compact_sort_by_key(|timer| timer.due_us);

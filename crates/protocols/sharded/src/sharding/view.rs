@@ -9,14 +9,14 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition, SearchPlan,
     Setting, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, Slot, Tone},
+    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, Slot, TimerPurpose, Tone},
     operation::Meaning,
     text,
 };
 use serde::Deserialize;
 
 use super::{
-    Answer, Body, Bugs, Client, Config, DIRECTORY, Machine, Map, Message, Placement, Request, Sharding, State,
+    Answer, Body, Bugs, Client, Config, DIRECTORY, Machine, Map, Message, Placement, Request, Sharding, State, Timer,
     spec::{self, machine},
 };
 use crate::group::{Disk, Layout};
@@ -175,6 +175,13 @@ impl Inspect for Sharding {
             Message::Own(Body::Request { command, .. }) => Some(command.key().chars().take(8).collect()),
             Message::Own(Body::Map(map)) => Some(format!("v{}", map.version)),
             _ => None,
+        }
+    }
+
+    fn describe_timer(timer: &Timer) -> TimerPurpose {
+        match timer {
+            Timer::Raft(inner) => TimerPurpose::Named(inner.to_string()),
+            own => TimerPurpose::of_label(&own.to_string()),
         }
     }
 

@@ -9,13 +9,13 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition, SearchPlan,
     Setting, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, LaneOwners, LanesInfo, StrokeKind, Tone},
+    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, LaneOwners, LanesInfo, StrokeKind, TimerPurpose, Tone},
     text,
 };
 use serde::Deserialize;
 
 use super::{
-    Body, Bugs, Client, Config, Key, Message, Note, Spanner, State, Tablet,
+    Body, Bugs, Client, Config, Key, Message, Note, Spanner, State, Tablet, Timer,
     spec::{self, tablet},
 };
 use crate::group::{Disk, Layout};
@@ -155,6 +155,13 @@ impl Inspect for Spanner {
             }
             Message::Own(Body::Value { version, .. }) => Some(version.value.to_string()),
             _ => None,
+        }
+    }
+
+    fn describe_timer(timer: &Timer) -> TimerPurpose {
+        match timer {
+            Timer::Raft(inner) => TimerPurpose::Named(inner.to_string()),
+            own => TimerPurpose::of_label(&own.to_string()),
         }
     }
 

@@ -6,14 +6,16 @@ use core::ops::RangeInclusive;
 
 use quorum_kernel::{
     BadChoice, Choice, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text, World,
-    inspect::{self, Arrangement, Face, Field, Icon, LaneOwners, LanesInfo, NodeRow, StrokeKind, Tally, Tone},
+    inspect::{
+        self, Arrangement, Face, Field, Icon, LaneOwners, LanesInfo, NodeRow, StrokeKind, Tally, TimerPurpose, Tone,
+    },
     operation::{CounterCall, Meaning},
     text,
 };
 
 use super::{
     Client, Config, Deployment, Disk, Lock, Message, Note, Outcome, Pass, Phase, Predicate, Redis, Reply, Request,
-    Role, Scheme, Stage, State, Trying, spec::explain,
+    Role, Scheme, Stage, State, Timer, Trying, spec::explain,
 };
 
 impl<K: Deployment> LabProtocol for Lock<K> {
@@ -92,6 +94,13 @@ impl<K: Deployment> Inspect for Lock<K> {
             id if id == config.resource() => inspect::fields(&disk.resource),
             id if id.is_client() => vec![Field::one("boots", disk.boots)],
             _ => inspect::fields(&disk.redis),
+        }
+    }
+
+    fn describe_timer(timer: &Timer) -> TimerPurpose {
+        match timer {
+            Timer::Expire(_) => TimerPurpose::ExpiresKey,
+            other => TimerPurpose::of_label(&other.to_string()),
         }
     }
 

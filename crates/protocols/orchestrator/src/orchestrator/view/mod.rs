@@ -7,7 +7,7 @@ use core::ops::RangeInclusive;
 
 use quorum_kernel::{
     BadChoice, Choice, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Board, Face, Field, Slot, fields},
+    inspect::{Arrangement, Board, Face, Field, Slot, TimerPurpose, fields},
     text,
 };
 
@@ -17,7 +17,7 @@ use super::{
     message::Message,
     objects::{PodName, Set},
     searches,
-    state::{Disk, State},
+    state::{Disk, State, Timer},
 };
 
 const EVICTION: Setting = Setting { id: "eviction", min: 500, max: 60_000, default: 600 };
@@ -102,6 +102,13 @@ impl Inspect for Orchestrator {
             Message::Items { objects, .. } | Message::Snapshot { objects, .. } => Some(format!("v{}", objects.version)),
             Message::Delete { name, .. } | Message::Create { name: Some(name), .. } => Some(name.to_string()),
             _ => None,
+        }
+    }
+
+    fn describe_timer(timer: &Timer) -> TimerPurpose {
+        match timer {
+            Timer::Raft(inner) => TimerPurpose::Named(inner.to_string()),
+            own => TimerPurpose::of_label(&own.to_string()),
         }
     }
 
