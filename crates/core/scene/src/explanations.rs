@@ -8,11 +8,9 @@ use quorum_sim::{CausalPast, Causes, Counterfactual, Event, History, LabeledActi
 use crate::{
     CausalPastView, CausalRole, CauseView, CounterfactualView, DifferenceView, MomentView, Problem, PropertyDifference,
     SideView,
+    events::{self, headline, icon},
     manual_action::is_manual,
-    view::{
-        events::{self, headline, icon},
-        timeline::{letter, mark_view},
-    },
+    timeline::{letter, mark_view},
 };
 
 /// The maximum number of causes that a scene lists.

@@ -4,7 +4,9 @@ mod any_open_run;
 mod as_json;
 mod command;
 mod comparison;
+mod diagram;
 mod engine;
+mod events;
 mod explanations;
 mod gradebook;
 pub mod i18n;
@@ -21,6 +23,7 @@ mod questions;
 mod saving;
 mod shiviz;
 mod text_check;
+mod timeline;
 mod view;
 mod wire;
 

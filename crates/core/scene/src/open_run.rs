@@ -6,11 +6,12 @@ use quorum_sim::{AnyHistory, History, LabeledAction, Micros, Scenario};
 
 use crate::{
     CallCost, Command, ManualAction, Problem,
+    diagram::Diagram,
     explanations::Explanations,
     manual_action::is_manual,
     operations::Operations,
     problem::{refused, script},
-    view::{timeline::Marks, views::space_time::Diagram},
+    timeline::Marks,
 };
 
 /// The maximum number of events in one command, so that the page stays responsive. It then sends the command again.

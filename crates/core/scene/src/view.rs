@@ -1,13 +1,11 @@
 //! Turns the open run into a scene.
 
 mod actions;
-pub(crate) mod events;
 mod lesson;
 mod load;
 mod plot;
 mod stage;
 mod state;
-pub(crate) mod timeline;
 pub(crate) mod views;
 
 use std::sync::Arc;
@@ -15,7 +13,10 @@ use std::sync::Arc;
 use quorum_kernel::{LabProtocol, Mode, Monitor, NodeRef, Text, World, hex, inspect::Tone};
 use quorum_sim::{History, RequestCost};
 
-use crate::{CallCost, Clock, LegendItem, Meters, PropertyMode, PropertyView, Scene, ViolationView, open_run::OpenRun};
+use crate::{
+    CallCost, Clock, LegendItem, Meters, PropertyMode, PropertyView, Scene, ViolationView, events, open_run::OpenRun,
+    timeline,
+};
 
 /// The maximum number of scheduled events that a scene lists.
 const NEXT_SHOWN: usize = 8;

@@ -3,9 +3,7 @@
 use quorum_kernel::{CompactSort, Effect, LabProtocol, NodeId, Text};
 use quorum_sim::{Availability as Possible, LabeledAction, Micros, Offer, Run};
 
-use crate::{ActionView, Availability, open_run::OpenRun};
-
-use super::events::icon;
+use crate::{ActionView, Availability, events::icon, open_run::OpenRun};
 
 /// The maximum number of actions that a scene lists.
 const ACTIONS_MAX: usize = 300;

@@ -3,7 +3,7 @@
 mod calls;
 mod consistency;
 mod lanes;
-pub(crate) mod space_time;
+mod space_time;
 
 use quorum_kernel::{
     LabProtocol, Text, World,
