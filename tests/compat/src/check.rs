@@ -3,7 +3,10 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::{command_line, facts::differences, program_546e71d8, release::Release, stored, texts};
+use crate::{
+    command_line, facts::differences, grades, program_7aadd8ec, program_546e71d8, puzzles, release::Release, stored,
+    texts,
+};
 
 /// One line of a release's `cases.jsonl`.
 #[derive(Debug, Serialize, Deserialize)]
@@ -15,7 +18,7 @@ pub struct Case {
 }
 
 /// Something to open. Paths are relative to the release's folder.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 #[allow(missing_docs, reason = "each variant explains its fields")]
 pub enum Check {
@@ -31,8 +34,19 @@ pub enum Check {
     Schema,
     /// Reads a file with the entries of a browser's storage.
     Storage(String),
+    /// Opens exported progress in a browser that has the entries in `storage`, and reads the entries that change.
+    Import { file: String, storage: Option<String> },
     /// Grades a hand-in, which is a file or a link, for a lesson's folder.
     Grade { lesson: String, hand_in: String },
+    /// Grades a folder of hand-ins with the command line, and reads both CSV files of each edition. Without a frozen
+    /// `lesson`, the command uses today's built-in one.
+    Gradebook { hand_ins: String, lesson: Option<String> },
+    /// The variation of each step that these students get in a problem set.
+    Variations { lesson: String, names: Vec<String> },
+    /// Solves a lesson's puzzles and tries its fixes: scores, pars, digests and the fate of each fix.
+    Play(String),
+    /// Follows a challenge link to its puzzle.
+    Challenge(String),
     /// Unpacks the lesson in a link.
     LessonLink(String),
     /// Checks a lesson's folder with another protocol, and with a text that names these messages.
@@ -55,7 +69,12 @@ impl Check {
             Self::Command { args, writes } => command_line::command(release, args, writes.as_deref()),
             Self::Schema => command_line::schema(release),
             Self::Storage(file) => stored::storage(release, file),
-            Self::Grade { lesson, hand_in } => stored::grade(release, lesson, hand_in),
+            Self::Import { file, storage } => stored::import(release, file, storage.as_deref()),
+            Self::Grade { lesson, hand_in } => grades::grade(release, lesson, hand_in),
+            Self::Gradebook { hand_ins, lesson } => grades::gradebook(release, hand_ins, lesson.as_deref()),
+            Self::Variations { lesson, names } => puzzles::variations(release, lesson, names),
+            Self::Play(lesson) => puzzles::play(release, lesson),
+            Self::Challenge(file) => puzzles::challenge(release, file),
             Self::LessonLink(file) => stored::lesson_link(release, file),
             Self::Legend { lesson, protocol, names } => texts::legend(release, lesson, protocol, names),
             Self::Catalog(file) => texts::catalog(release, file),
@@ -66,6 +85,7 @@ impl Check {
                     &release.read("lessons/lab-at-most-once/starter.js"),
                     texts::GLOSSARY,
                 ),
+                "7aadd8ec" => program_7aadd8ec::run(&|file| release.read(file)),
                 other => panic!("add the program of {other} to lib.rs and check.rs"),
             },
         }

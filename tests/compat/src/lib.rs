@@ -3,13 +3,20 @@
 mod check;
 mod command_line;
 mod facts;
+mod grades;
+mod learner;
+mod page;
+mod puzzles;
 mod release;
 mod stored;
 mod texts;
 
 #[path = "../releases/546e71d8/program.rs"]
 mod program_546e71d8;
+#[path = "../releases/7aadd8ec/program.rs"]
+mod program_7aadd8ec;
 
 pub use check::{Case, Check};
 pub use facts::differences;
-pub use release::Release;
+pub use learner::Learner;
+pub use release::{Release, repository};

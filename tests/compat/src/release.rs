@@ -6,6 +6,8 @@ use std::{
     process::{Command, Output},
 };
 
+use quorum_lesson::Bundle;
+
 /// The frozen files of one release.
 pub struct Release {
     /// The release's commit, which is also the name of its folder.
@@ -36,6 +38,14 @@ impl Release {
         fs::read_to_string(self.folder.join(file)).unwrap_or_else(|why| panic!("{}/{file}: {why}", self.commit))
     }
 
+    /// Reads a frozen lesson's folder, with its English text.
+    pub fn bundle(&self, folder: &str) -> Bundle {
+        let mut bundle = Bundle::new(self.read(&format!("{folder}/lesson.json")));
+        bundle.attach(|name| fs::read_to_string(self.folder.join(folder).join(name)).ok());
+        bundle.add_text("en.md", &self.read(&format!("{folder}/en.md")));
+        bundle
+    }
+
     /// Runs today's `quorum` in the release's folder.
     pub fn quorum(&self, args: &[impl AsRef<str>]) -> Output {
         let program = self.target.join(format!("quorum{}", env::consts::EXE_SUFFIX));
@@ -50,6 +60,11 @@ impl Release {
         fs::create_dir_all(&folder).expect("cargo's output folder is writable");
         folder
     }
+}
+
+/// A path in today's source code.
+pub fn repository(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
 }
 
 fn releases() -> PathBuf {

@@ -10,12 +10,12 @@ use quorum_scene::{
 };
 use serde_json::{Value, json};
 
-use crate::{release::Release, stored::bundle};
+use crate::release::Release;
 
 pub const GLOSSARY: &str = include_str!("../../../lessons/glossary/en.json");
 
 pub fn legend(release: &Release, lesson: &str, protocol: &str, names: &[String]) -> Value {
-    let mut bundle = bundle(release, lesson);
+    let mut bundle = release.bundle(lesson);
     let mut json: Value = serde_json::from_str(&bundle.json).expect("a lesson is JSON");
     json["scenario"]["protocol"] = json!(protocol);
     bundle.json = json.to_string();

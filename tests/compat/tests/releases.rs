@@ -41,8 +41,23 @@ fn commands_keep_their_exit_codes_and_json() {
 }
 
 #[test]
-fn stored_work_opens_and_gets_the_same_grades() {
-    assert_unchanged(|check| matches!(check, Check::Storage(_) | Check::Grade { .. } | Check::LessonLink(_)));
+fn stored_and_exported_work_opens_whole() {
+    assert_unchanged(|check| matches!(check, Check::Storage(_) | Check::Import { .. } | Check::LessonLink(_)));
+}
+
+#[test]
+fn hand_ins_get_the_same_grades() {
+    assert_unchanged(|check| matches!(check, Check::Grade { .. } | Check::Gradebook { .. }));
+}
+
+#[test]
+fn a_students_name_picks_the_same_problems() {
+    assert_unchanged(|check| matches!(check, Check::Variations { .. }));
+}
+
+#[test]
+fn puzzles_fixes_and_challenges_play_the_same() {
+    assert_unchanged(|check| matches!(check, Check::Play(_) | Check::Challenge(_)));
 }
 
 #[test]

@@ -1,0 +1,68 @@
+//! Freezes lessons, and links to them.
+
+use quorum_compat::Check;
+use quorum_lesson::student_copy;
+use quorum_sim::link::pack;
+use serde_json::{Value, json};
+
+use crate::freezer::Freezer;
+
+/// A lesson with puzzles, fixes and an earlier edition.
+pub const PUZZLES: &str = "what-can-go-wrong";
+pub const PROBLEM_SET: &str = "problems-remote-calls";
+pub const LAB: &str = "lab-at-most-once";
+/// The same lab with partial credit.
+pub const PARTIAL_CREDIT: &str = "partial-credit";
+/// The smallest lesson.
+pub const STARTER: &str = "my-lesson";
+/// Lessons with other parts of the format: comparisons, incidents, dials, and a fix in another family.
+const OTHERS: [&str; 3] = ["consensus-compared", "tail-latency", "wrong-answer"];
+
+pub fn freeze(freezer: &mut Freezer) {
+    let copy = |from: &str, to: &str, files: &[&str]| {
+        files.iter().for_each(|file| freezer.copy(&format!("lessons/{from}/{file}"), &format!("lessons/{to}/{file}")));
+    };
+    let edition = format!("editions/1/{PUZZLES}");
+    for folder in [PUZZLES, &edition, PROBLEM_SET, LAB].into_iter().chain(OTHERS) {
+        copy(folder, folder, &["lesson.json", "en.md"]);
+    }
+    copy(PUZZLES, PUZZLES, &["zh.md"]);
+    copy(LAB, LAB, &["starter.js", "solution.js"]);
+    copy(LAB, PARTIAL_CREDIT, &["en.md", "starter.js", "solution.js"]);
+    copy(&format!("starter/{STARTER}"), STARTER, &["lesson.json", "en.md"]);
+    partial_credit(freezer);
+    for id in [PUZZLES, PROBLEM_SET].into_iter().chain(OTHERS) {
+        freezer.command(&format!("lesson check lessons/{id}"));
+    }
+    freezer.checks.extend([PUZZLES, PROBLEM_SET].map(|id| Check::Play(format!("lessons/{id}"))));
+    links(freezer);
+}
+
+fn partial_credit(freezer: &Freezer) {
+    let mut lab: Value =
+        serde_json::from_str(&freezer.release.read(&format!("lessons/{LAB}/lesson.json"))).expect("JSON");
+    lab["id"] = json!(PARTIAL_CREDIT);
+    let step = &mut lab["steps"][0]["write"];
+    step["tests"] = json!(["one-client", "lost-reply", "restart"]);
+    step["partial-credit"] = json!({ "restart": 3 });
+    (step["wrong"], step["test-hints"]) = (json!([]), json!([]));
+    freezer.write(&format!("lessons/{PARTIAL_CREDIT}/lesson.json"), &format!("{lab:#}\n"));
+}
+
+/// The challenges have the three forms that the page's `ChallengeDialog` writes.
+fn links(freezer: &mut Freezer) {
+    let packed = freezer.print(&["lesson", "pack", "lessons/wrong-answer"]);
+    freezer.write("lessons/packed.json", &packed);
+    freezer.write("lessons/packed.link", &format!("#/open/{}\n", pack(&packed)));
+    freezer.checks.push(Check::LessonLink("lessons/packed.link".to_owned()));
+    let own = student_copy(&freezer.release.bundle(&format!("lessons/{PUZZLES}")).single_file());
+    for (name, address) in [
+        ("page", format!("lessons/{PUZZLES}/")),
+        ("fragment", format!("#/lesson/{PUZZLES}")),
+        ("packed", format!("#/open/{}", pack(&own))),
+    ] {
+        let file = format!("challenges/{name}.link");
+        freezer.write(&file, &format!("{address}?step=amnesia&beat=2\n"));
+        freezer.checks.push(Check::Challenge(file));
+    }
+}
