@@ -1,5 +1,5 @@
 //! Tests for the engine, the lessons and related files. They're all in one binary, because each separate binary would
-//! compile the engine for every protocol again.
+//! link every protocol again.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod answers;
@@ -19,6 +19,7 @@ mod lessons;
 mod malformed;
 mod request_cost;
 mod saving;
+mod seam;
 mod services;
 mod sizes;
 mod space_time;

@@ -1,6 +1,6 @@
 //! The measured cost of a call matches the theory.
 
-use quorum_kernel::{LabProtocol, Protocol};
+use quorum_kernel::Protocol;
 use quorum_protocols::raft::Raft;
 use quorum_sim::{History, RequestCost, Scenario};
 
@@ -58,26 +58,21 @@ fn the_cost_is_for_the_last_call_before_the_cursor() {
 
 #[test]
 fn every_protocol_counts_its_calls() {
-    struct CheckCost;
-    impl quorum_protocols::Visitor for CheckCost {
-        type Output = ();
-        fn visit<P: LabProtocol>(self) {
-            let mut history = History::<P>::new(Scenario::of::<P>(3)).expect("a cluster");
-            history.advance(1_000_000, 50_000).expect("room");
-            let request = P::sample_requests().first().expect("a sample request");
-            history.act(format!("invoke c1 {request}").parse().expect("an action")).expect("the client is up");
-            history.advance(6_000_000, 50_000).expect("room");
-            let request_cost = history.request_cost().unwrap_or_else(|| panic!("{}: {request} is not answered", P::ID));
-            // A stream's source only adds an order to its own log before it answers.
-            if P::ID == "stream" {
-                return assert_eq!((request_cost.hops, request_cost.forced_writes), (0, 1));
-            }
-            // Without servers, a client can answer without waiting for a message.
-            let hops_min = if P::default_choice().servers == 0 { 0 } else { 2 };
-            assert!(request_cost.hops >= hops_min && request_cost.bytes > 0, "{}: {request_cost:?}", P::ID);
+    for protocol in quorum_testing::protocols::of::<quorum_protocols::families::All>() {
+        let (id, choice) = (protocol.id, (protocol.default_choice)());
+        let mut history = History::of(protocol, Scenario::with_id(id, &choice, 3)).expect("a cluster");
+        history.advance(1_000_000, 50_000).expect("room");
+        let request = (protocol.sample_requests)().first().expect("a sample request");
+        history.act(protocol.parse(&format!("invoke c1 {request}")).expect("an action")).expect("the client is up");
+        history.advance(6_000_000, 50_000).expect("room");
+        let request_cost = history.request_cost().unwrap_or_else(|| panic!("{id}: {request} is not answered"));
+        // A stream's source only adds an order to its own log before it answers.
+        if id == "stream" {
+            assert_eq!((request_cost.hops, request_cost.forced_writes), (0, 1));
+            continue;
         }
-    }
-    for id in quorum_protocols::IDS {
-        quorum_protocols::visit(id, CheckCost).expect("a registered protocol");
+        // Without servers, a client can answer without waiting for a message.
+        let hops_min = if choice.servers == 0 { 0 } else { 2 };
+        assert!(request_cost.hops >= hops_min && request_cost.bytes > 0, "{id}: {request_cost:?}");
     }
 }

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_kernel::{LabProtocol, NodeId, inspect::Look};
-use quorum_protocols::{Visitor, raft::Raft};
+use quorum_kernel::{NodeId, inspect::Look};
+use quorum_protocols::{families::All, raft::Raft};
 use quorum_scene::{
     Command, DiagramEvent, DiagramFate, DiagramMessage, DiagramOptions, DiagramPlace, Engine, Reply, Scenario, Scene,
     SpaceTime, ViewBody, i18n::say,
@@ -45,37 +45,27 @@ fn events(scene: &Scene) -> Vec<&DiagramEvent> {
 
 #[test]
 fn every_event_records_the_messages_it_sent_delivered_or_lost() {
-    struct Check;
-    impl Visitor for Check {
-        type Output = usize;
-
-        fn visit<P: LabProtocol>(self) -> usize {
-            let scenario = quorum_testing::determinism::scenario::<P>("stormy", 7);
-            let mut history = History::<P>::new(scenario).expect("a good scenario");
-            let in_transit = |history: &History<P>| -> BTreeSet<FlightName> {
-                history.run().flights().map(|flight| flight.name).collect()
-            };
-            let mut known = in_transit(&history);
-            let sent: BTreeSet<FlightName> = history.sent_at_start().iter().map(|change| change.name).collect();
-            assert_eq!(sent, known, "{}: sent at the start", P::ID);
-            let mut moved = 0;
-            while history.at() < 2_000_000 && history.forward().expect("room for more") {
-                let event = history.event(0, history.index()).expect("it just happened");
-                for change in &event.messages {
-                    moved += 1;
-                    let new = match change.status {
-                        MessageStatus::Sent => known.insert(change.name),
-                        MessageStatus::Delivered | MessageStatus::Lost(_) => known.remove(&change.name),
-                    };
-                    assert!(new, "{}: {} and {change:?}", P::ID, event.action);
-                }
-                assert_eq!(known, in_transit(&history), "{}: {}", P::ID, event.action);
+    for protocol in quorum_testing::protocols::of::<All>() {
+        let (id, scenario) = (protocol.id, quorum_testing::determinism::scenario_of(protocol, "stormy", 7));
+        let mut history = History::of(protocol, scenario).expect("a good scenario");
+        let in_transit =
+            |history: &History| -> BTreeSet<FlightName> { history.run().flights().map(|flight| flight.name).collect() };
+        let mut known = in_transit(&history);
+        let sent: BTreeSet<FlightName> = history.sent_at_start().iter().map(|change| change.name).collect();
+        assert_eq!(sent, known, "{id}: sent at the start");
+        let mut moved = 0;
+        while history.at() < 2_000_000 && history.forward().expect("room for more") {
+            let event = history.event(0, history.index()).expect("it just happened");
+            for change in &event.messages {
+                moved += 1;
+                let new = match change.status {
+                    MessageStatus::Sent => known.insert(change.name),
+                    MessageStatus::Delivered | MessageStatus::Lost(_) => known.remove(&change.name),
+                };
+                assert!(new, "{id}: {} and {change:?}", protocol.label(&event.action));
             }
-            moved
+            assert_eq!(known, in_transit(&history), "{id}: {}", protocol.label(&event.action));
         }
-    }
-    for id in quorum_protocols::IDS {
-        let moved = quorum_protocols::visit(id, Check).expect("a registered protocol");
         assert!(moved >= 4, "{id} sends something: {moved}");
     }
 }

@@ -2,13 +2,20 @@
 
 use std::{sync::mpsc, thread, time::Duration};
 
-use quorum_javascript::JavaScript;
+use anyhow::{Context, Result};
 use quorum_kernel::{Program, Text};
-use quorum_lesson::{GRADING_MS_MAX, Grade, Lesson};
-use quorum_protocols::Visitor;
+use quorum_lesson::{AnyProtocol, GRADING_MS_MAX, Grade, Lesson};
+use quorum_protocols::{IDS, jobs};
 
-pub fn visit<V: Visitor>(id: &str, visitor: V) -> Option<V::Output> {
-    if id == Program::PROTOCOL { Some(visitor.visit::<JavaScript>()) } else { quorum_protocols::visit(id, visitor) }
+/// The families' protocol with this ID.
+pub fn listed(id: &str) -> Result<AnyProtocol> {
+    let found = jobs().protocol(id).cloned();
+    found.with_context(|| format!("there’s no protocol `{id}`. Available protocols: {}", IDS.join(", ")))
+}
+
+/// The same, or the one that runs learners' code.
+pub fn find(id: &str) -> Result<AnyProtocol> {
+    if id == Program::PROTOCOL { Ok(quorum_javascript::protocol()) } else { listed(id) }
 }
 
 pub fn check_json(lesson: &str) -> Vec<Text> {

@@ -1,7 +1,7 @@
 //! What the events of a run sent and wrote, for `quorum run --json`. Other tools can check a run with it.
 
-use quorum_kernel::{LabProtocol, Timing, Trace, TraceEvent, World};
-use quorum_sim::{History, MessageChange, MessageStatus};
+use quorum_kernel::{Trace, TraceEvent};
+use quorum_sim::{Erased, History, MessageChange, MessageStatus, ProtocolInfo};
 use serde::Serialize;
 use serde_json::Value;
 
@@ -32,44 +32,46 @@ struct DiskWrite {
 }
 
 /// What happened when the nodes started, followed by the same for each event up to the cursor.
-pub fn contents<P: LabProtocol>(history: &History<P>) -> Vec<Contents> {
+pub fn contents(history: &History) -> Vec<Contents> {
     let mut run = history.run_at(0);
-    let mut trace = Trace::default();
-    // The run has already started, so its nodes are started once more to see what they do.
-    World::<P>::new(run.world().config().clone(), Timing::Asynchronous).start(&mut trace);
-    let mut all = vec![Contents::of(&trace, history.sent_at_start())];
+    let mut trace = run.trace_of_start();
+    let mut all = vec![Contents::of(history.protocol(), &trace, history.sent_at_start())];
     for event in history.events_of(history.branch()).take(history.index() as usize) {
         run.perform(event.at, &event.action, event.origin, &mut trace).expect("the event has happened before");
-        all.push(Contents::of(&trace, &event.messages));
+        all.push(Contents::of(history.protocol(), &trace, &event.messages));
     }
     all
 }
 
 /// For each event up to the cursor, the fields of the message that it delivered, if its protocol wants them told.
-pub fn delivered<P: LabProtocol>(history: &History<P>) -> impl Iterator<Item = Option<String>> {
+pub fn delivered(history: &History) -> impl Iterator<Item = Option<String>> {
     let (mut run, mut trace) = (history.run_at(0), Trace::default());
     history.events_of(history.branch()).take(history.index() as usize).map(move |event| {
         run.perform(event.at, &event.action, event.origin, &mut trace).expect("the event has happened before");
         let TraceEvent::Delivered { message, .. } = trace.happened.first()? else { return None };
         // This text comes from a learner's code.
-        Some(P::contents(message)?.replace(char::is_control, " "))
+        Some((history.protocol().contents)(message)?.replace(char::is_control, " "))
     })
 }
 
 impl Contents {
-    fn of<P: LabProtocol>(trace: &Trace<P>, changes: &[MessageChange]) -> Self {
+    fn of(protocol: &ProtocolInfo, trace: &Trace<Erased>, changes: &[MessageChange]) -> Self {
         // A copy isn't sent by its node.
         let sent = changes.iter().filter(|change| change.status == MessageStatus::Sent && change.name.copy == 0);
-        let mut names = sent.map(|change| change.name.label::<P>());
+        let mut names = sent.map(|change| protocol.message_label(change.name));
         let mut contents = Self::default();
         for trace_event in &trace.happened {
             match trace_event {
                 TraceEvent::Sent { message, .. } => {
                     let name = names.next().expect("each message that's sent has a name");
-                    contents.sent.push(SentMessage { message: name, content: json(message) });
+                    contents.sent.push(SentMessage { message: name, content: json(&(protocol.message_json)(message)) });
                 }
                 TraceEvent::Wrote { node, write, forced } => {
-                    contents.written.push(DiskWrite { node: node.to_string(), forced: *forced, change: json(write) });
+                    contents.written.push(DiskWrite {
+                        node: node.to_string(),
+                        forced: *forced,
+                        change: json(&(protocol.write_json)(write)),
+                    });
                 }
                 _ => {}
             }
@@ -78,6 +80,6 @@ impl Contents {
     }
 }
 
-fn json(value: &impl Serialize) -> Value {
-    serde_json::to_value(value).expect("messages and writes are plain data")
+fn json(text: &str) -> Value {
+    serde_json::from_str(text).expect("messages and writes are plain data")
 }

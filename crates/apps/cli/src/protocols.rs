@@ -1,38 +1,34 @@
 //! `quorum protocols`.
 
 use anyhow::Result;
-use quorum_kernel::{LabProtocol, Text};
-use quorum_protocols::{IDS, Visitor, visit};
+use quorum_kernel::Text;
+use quorum_protocols::{IDS, jobs};
 use quorum_scene::i18n::say;
+use quorum_sim::ProtocolInfo;
 use serde::Serialize;
 
 use crate::Outcome;
 
 #[derive(Serialize)]
-struct ProtocolInfo {
+struct Summary {
     id: &'static str,
     title: String,
     properties: Vec<&'static str>,
     mutants: Vec<&'static str>,
 }
 
-struct Describe;
-
-impl Visitor for Describe {
-    type Output = ProtocolInfo;
-
-    fn visit<P: LabProtocol>(self) -> ProtocolInfo {
-        ProtocolInfo {
-            id: P::ID,
-            title: say(&Text::new(P::ID)),
-            properties: P::properties().iter().map(|property| property.id).collect(),
-            mutants: P::MUTANTS.iter().map(|mutant| mutant.id).collect(),
-        }
+fn summary(protocol: &ProtocolInfo) -> Summary {
+    Summary {
+        id: protocol.id,
+        title: say(&Text::new(protocol.id)),
+        properties: (protocol.properties)().into_iter().map(|(id, _)| id).collect(),
+        mutants: (protocol.mutants)().into_iter().map(|mutant| mutant.id).collect(),
     }
 }
 
 pub fn list(json: bool) -> Result<Outcome> {
-    let all: Vec<ProtocolInfo> = IDS.iter().filter_map(|id| visit(id, Describe)).collect();
+    let jobs = jobs();
+    let all: Vec<Summary> = IDS.iter().filter_map(|id| Some(summary(jobs.protocol(id)?.info))).collect();
     if json {
         println!("{}", serde_json::to_string_pretty(&all)?);
         return Ok(Outcome::Good);

@@ -2,12 +2,10 @@
 
 use std::path::Path;
 
-use anyhow::{Context, Result, anyhow};
-use quorum_kernel::LabProtocol;
-use quorum_protocols::{IDS, Visitor, visit};
-use quorum_sim::{History, LabeledAction, Recording, Scenario};
+use anyhow::{Context, Result};
+use quorum_sim::{History, Recording};
 
-use crate::{Outcome, run::parse_span};
+use crate::{Outcome, any_protocol, run::parse_span};
 
 /// A manual action and its time. The label is only parsed once the protocol is known.
 #[derive(Clone, Debug)]
@@ -23,35 +21,20 @@ pub fn parse_timed(text: &str) -> Result<TimedAction, String> {
     Ok(TimedAction { at_us: parse_span(at).map_err(|_| wrong())?, label: label.to_owned() })
 }
 
-struct Record {
-    scenario: Scenario,
-    acts: Vec<TimedAction>,
-    until: u64,
-}
-
-impl Visitor for Record {
-    type Output = Result<Recording>;
-
-    fn visit<P: LabProtocol>(mut self) -> Self::Output {
-        let mut history = History::<P>::new(self.scenario)?;
-        self.acts.sort_by_key(|act| act.at_us);
-        for TimedAction { at_us, label } in &self.acts {
-            let act: LabeledAction<P> = label.parse()?;
-            history.advance(*at_us, quorum_sim::EVENTS_MAX)?;
-            history.act(act).with_context(|| format!("`{label}` isn’t possible at {at_us} µs"))?;
-        }
-        history.advance(self.until, quorum_sim::EVENTS_MAX)?;
-        Ok(Recording::of(&history))
-    }
-}
-
 /// Runs a scenario with manual actions, and saves the recording.
-pub fn record(name: &str, seed: Option<u64>, until: u64, acts: Vec<TimedAction>, out: &Path) -> Result<Outcome> {
+pub fn record(name: &str, seed: Option<u64>, until: u64, mut acts: Vec<TimedAction>, out: &Path) -> Result<Outcome> {
     let mut scenario = crate::scenario::find(name)?;
     scenario.seed = seed.unwrap_or(scenario.seed);
-    let id = scenario.protocol.clone();
-    let unknown = || anyhow!("there’s no protocol `{id}`. Available protocols: {}", IDS.join(", "));
-    let recording = visit(&id, Record { scenario, acts, until }).ok_or_else(unknown)??;
+    let protocol = any_protocol::listed(&scenario.protocol)?.info;
+    let mut history = History::of(protocol, scenario)?;
+    acts.sort_by_key(|act| act.at_us);
+    for TimedAction { at_us, label } in &acts {
+        let act = protocol.parse(label)?;
+        history.advance(*at_us, quorum_sim::EVENTS_MAX)?;
+        history.act(act).with_context(|| format!("`{label}` isn’t possible at {at_us} µs"))?;
+    }
+    history.advance(until, quorum_sim::EVENTS_MAX)?;
+    let recording = Recording::of(&history);
     let json = serde_json::to_string_pretty(&recording)?;
     std::fs::write(out, json + "\n").with_context(|| format!("{} can’t be written", out.display()))?;
     println!("{} events and {} manual actions, saved to {}", recording.events, recording.actions.len(), out.display());

@@ -3,46 +3,32 @@
 use std::path::Path;
 
 use anyhow::{Result, anyhow};
-use quorum_kernel::LabProtocol;
-use quorum_protocols::{IDS, Visitor};
 use quorum_scene::i18n::say;
 use quorum_sim::{
-    Recording,
+    Recording, Replay,
     link::{ADDRESS_SAFE, linked, pack, route, unpack},
 };
 
-use crate::{Outcome, any_protocol::visit, report::Report, sources};
+use crate::{Outcome, any_protocol, report::Report, sources};
 
-struct Replay(Recording);
-
-impl Visitor for Replay {
-    type Output = Result<Outcome>;
-
-    fn visit<P: LabProtocol>(self) -> Self::Output {
-        let replay = self.0.replay::<P>().map_err(|error| anyhow!("{}", say(&error.text())))?;
-        Report::of(&replay.history).print();
-        if self.0.engine != P::VERSION {
-            println!("recorded with version {} of this protocol; this is version {}", self.0.engine, P::VERSION);
-        }
-        let Some(departure) = replay.departure else {
-            println!("the recording replays to the same state");
-            return Ok(Outcome::Good);
-        };
-        println!("{}", say(&departure.text()));
-        Ok(Outcome::Wrong)
-    }
-}
-
-/// Replays a recording, from a file or a link.
+/// Replays a recording, from a file or a link, and prints the run.
 pub fn replay(source: &str) -> Result<Outcome> {
-    visit_recording(source, Replay)
+    let (recording, replay) = replayed(source)?;
+    Report::of(&replay.history).print();
+    let version = replay.history.protocol().version;
+    if recording.engine != version {
+        println!("recorded with version {} of this protocol; this is version {version}", recording.engine);
+    }
+    let Some(departure) = replay.departure else {
+        println!("the recording replays to the same state");
+        return Ok(Outcome::Good);
+    };
+    println!("{}", say(&departure.text()));
+    Ok(Outcome::Wrong)
 }
 
-/// Reads a recording from a file or a link, and runs a visitor with the type of its protocol.
-pub fn visit_recording<V: Visitor<Output = Result<Outcome>>>(
-    source: &str,
-    visitor: impl FnOnce(Recording) -> V,
-) -> Result<Outcome> {
+/// Reads a recording from a file or a link, and replays it.
+pub fn replayed(source: &str) -> Result<(Recording, Replay)> {
     // A link can be too long for a command, so it can be in a file too.
     let text = sources::text(Path::new(source)).ok().filter(|text| !text.trim_start().starts_with('{'));
     let recording = match linked(text.as_deref().unwrap_or(source).trim()) {
@@ -53,9 +39,9 @@ pub fn visit_recording<V: Visitor<Output = Result<Outcome>>>(
         }
         None => read(Path::new(source))?,
     };
-    let id = recording.scenario.protocol.clone();
-    visit(&id, visitor(recording))
-        .ok_or_else(|| anyhow!("there’s no protocol `{id}`. Available protocols: {}", IDS.join(", ")))?
+    let protocol = any_protocol::find(&recording.scenario.protocol)?.info;
+    let replay = recording.replay_with(protocol).map_err(|error| anyhow!("{}", say(&error.text())))?;
+    Ok((recording, replay))
 }
 
 /// Prints a link that opens a recording.

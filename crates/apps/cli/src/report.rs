@@ -1,8 +1,8 @@
 //! Reports on runs, as text and as JSON.
 
-use quorum_kernel::{LabProtocol, Mode, hex, inspect};
+use quorum_kernel::{Mode, hex, inspect};
 use quorum_scene::i18n::say;
-use quorum_sim::{Event, History, Origin, Run};
+use quorum_sim::{Event, History, Origin, ProtocolInfo, Run};
 use serde::Serialize;
 
 use crate::contents::{Contents, contents, delivered};
@@ -56,15 +56,15 @@ struct PropertyLine {
 }
 
 impl Report {
-    pub fn of<P: LabProtocol>(history: &History<P>) -> Self {
-        let run = history.run();
-        let event = |index| history.event(history.branch(), index).map(|event| line(index, event));
+    pub fn of(history: &History) -> Self {
+        let (protocol, run) = (history.protocol(), history.run());
+        let event = |index| history.event(history.branch(), index).map(|event| line(protocol, index, event));
         let mut events: Vec<_> = (1..=history.index()).filter_map(event).collect();
-        if P::RUNS_PROGRAMS {
+        if protocol.runs_programs {
             events.iter_mut().zip(delivered(history)).for_each(|(line, fields)| drop(line.notes.splice(..0, fields)));
         }
         Self {
-            protocol: P::ID,
+            protocol: protocol.id,
             mutant: run.scenario().mutant.clone(),
             seed: run.scenario().seed.to_string(),
             start: None,
@@ -77,7 +77,7 @@ impl Report {
     }
 
     /// Adds the content of messages and disk writes, which takes as long as the run itself.
-    pub fn with_contents<P: LabProtocol>(mut self, history: &History<P>) -> Self {
+    pub fn with_contents(mut self, history: &History) -> Self {
         let mut contents = contents(history).into_iter();
         self.start = contents.next();
         self.events.iter_mut().zip(contents).for_each(|(event, contents)| event.contents = Some(contents));
@@ -116,36 +116,33 @@ fn seconds(us: u64) -> f64 {
     us as f64 / 1e6
 }
 
-fn line<P: LabProtocol>(index: u32, event: &Event<P>) -> EventLine {
+fn line(protocol: &ProtocolInfo, index: u32, event: &Event) -> EventLine {
     EventLine {
         index,
         time_us: event.at,
-        label: event.action.to_string(),
+        label: protocol.label(&event.action),
         by_hand: event.origin == Origin::Manual,
-        notes: event.notes.iter().map(|(node, note)| say(&P::describe_note(note).with("node", *node))).collect(),
+        notes: event
+            .notes
+            .iter()
+            .map(|(node, note)| say(&(protocol.describe_note)(note).with("node", *node)))
+            .collect(),
         contents: None,
     }
 }
 
-fn nodes<P: LabProtocol>(run: &Run<P>) -> Vec<NodeLine> {
+fn nodes(run: &Run) -> Vec<NodeLine> {
     let world = run.world();
-    world
-        .nodes()
-        .map(|node| {
-            let caption = match node.state {
-                Some(state) => P::face(world.config(), node.id, state, node.disk).caption,
-                None => P::keeps(node.disk),
-            };
-            NodeLine {
-                id: node.id.to_string(),
-                status: format!("{} · {}", status(node.status), say(&caption)),
-                memory: node
-                    .state
-                    .map_or(serde_json::Value::Null, |state| tree(&P::memory(world.config(), node.id, state))),
-                disk: tree(&P::durable(world.config(), node.id, node.disk)),
-            }
-        })
-        .collect()
+    let line = |id| {
+        let caption = world.face(id).map_or_else(|| world.keeps(id), |face| face.caption);
+        NodeLine {
+            id: id.to_string(),
+            status: format!("{} · {}", status(world.status(id)), say(&caption)),
+            memory: world.memory(id).map_or(serde_json::Value::Null, |memory| tree(&memory)),
+            disk: tree(&world.durable(id)),
+        }
+    };
+    world.members().iter().map(line).collect()
 }
 
 fn status(status: quorum_kernel::Status) -> &'static str {
@@ -165,9 +162,8 @@ fn tree(fields: &[inspect::Field]) -> serde_json::Value {
     fields.iter().map(|field| (field.name.clone(), value(&field.value))).collect::<serde_json::Map<_, _>>().into()
 }
 
-fn properties<P: LabProtocol>(run: &Run<P>) -> Vec<PropertyLine> {
-    let verdicts = run.monitor().verdicts(run.world());
-    verdicts
+fn properties(run: &Run) -> Vec<PropertyLine> {
+    run.verdicts()
         .into_iter()
         .map(|(property, verdict)| PropertyLine {
             id: property.id,

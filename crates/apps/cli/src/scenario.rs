@@ -3,12 +3,12 @@
 use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
-use quorum_kernel::LabProtocol;
 use quorum_lesson::Lesson;
-use quorum_protocols::{IDS, Visitor, visit};
+use quorum_protocols::IDS;
 use quorum_sim::Scenario;
 
 use crate::{
+    any_protocol,
     lesson_source::{LessonSource, built_in_ids},
     sources,
 };
@@ -16,20 +16,10 @@ use crate::{
 /// The seed of a protocol's default cluster, if none is given.
 const SEED: u64 = 42;
 
-struct DefaultScenario;
-
-impl Visitor for DefaultScenario {
-    type Output = Scenario;
-
-    fn visit<P: LabProtocol>(self) -> Scenario {
-        Scenario::of::<P>(SEED)
-    }
-}
-
 /// Returns a scenario by name: the default cluster of a protocol, the scenario of a lesson, or a scenario file.
 pub fn find(name: &str) -> Result<Scenario> {
-    if let Some(scenario) = visit(name, DefaultScenario) {
-        return Ok(scenario);
+    if let Ok(protocol) = any_protocol::listed(name) {
+        return Ok(Scenario::with_id(name, &(protocol.info.default_choice)(), SEED));
     }
     let path = Path::new(name);
     let folder = path.join("lesson.json").is_file().then(|| LessonSource::Path(path.to_owned()));

@@ -1,15 +1,19 @@
 //! Breadth-first search, in slices.
 //!
-//! Each level is expanded block by block. Threads look for new states behind parts of a block, and their results are
-//! merged in the order of the block. So the number of threads changes nothing but the time it takes.
+//! Each level is expanded block by block. Threads take turns picking the next few rows of a block and look for new states
+//! behind them. Their results are merged in the order of the block, so the number of threads only changes the time.
 
-use std::collections::VecDeque;
-
-use quorum_kernel::{Property, Spec};
+use std::{
+    collections::VecDeque,
+    sync::{
+        Arc,
+        atomic::{AtomicUsize, Ordering},
+    },
+};
 
 use crate::{
-    Limit, Limits, Outcome, Space, StateSearch,
-    copies::Copies,
+    Limit, Limits,
+    any_space::{AnySearch, AnySpace, End, Found, check_start, short_ordinal},
     state_expander::StateExpander,
     store::{RowChange, Store},
     table::Table,
@@ -19,15 +23,15 @@ use crate::{
 /// How many states are expanded before the results are merged. It's large enough that starting threads costs next to
 /// nothing. A browser has one thread, and has to be able to pause between two blocks.
 const BLOCK: usize = if cfg!(target_arch = "wasm32") { 1_024 } else { 4_096 };
-/// The fewest states that are worth a thread.
-const PART: usize = 64;
+/// How many rows a thread takes at a time. Some rows take far longer than others, so fixed shares would leave threads idle.
+const CHUNK: usize = 64;
 /// How many fingerprints a thread remembers. A state that's found twice is usually found again soon.
 const RECENT: usize = 1 << 12;
 
-/// A breadth-first search. It finds a shortest run that violates a property.
+/// The state of a [`BreadthFirst`](crate::BreadthFirst) search.
 #[derive(Debug)]
-pub struct BreadthFirst<P: Spec> {
-    store: Store<P>,
+pub struct Levels {
+    store: Store,
     limits: Limits,
     seen: Table,
     trail: Trail,
@@ -40,9 +44,9 @@ pub struct BreadthFirst<P: Spec> {
     depth: u32,
     /// One bit for each [`Sometimes`](quorum_kernel::Mode::Sometimes) property that was true in some state.
     met: u64,
-    /// The property that the start violates, if any.
-    broken_at_start: Option<&'static Property<P>>,
-    workers: Vec<Worker<P>>,
+    /// The violation at the start, if any.
+    broken_at_start: Option<Found>,
+    workers: Vec<Worker>,
 }
 
 /// How each state was found: the number of the state before it, and the index of the action taken there. States are in
@@ -56,16 +60,15 @@ struct Trail {
 /// The memory and results of one thread. It shares no cache line with its neighbors.
 #[derive(Debug)]
 #[repr(align(128))]
-struct Worker<P: Spec> {
-    expander: StateExpander<P>,
+struct Worker {
+    expander: StateExpander,
     recent: Vec<u64>,
-    /// New states, up to the first violation.
-    found: Vec<NewState>,
+    /// New states in the order of the block, up to the first violation.
+    found: VecDeque<NewState>,
     /// What changed in the new states, one state after the other.
-    changes: Vec<RowChange<P>>,
-    /// As in [`BreadthFirst::met`].
-    met: u64,
-    broken: Option<(Transition, &'static Property<P>)>,
+    changes: VecDeque<RowChange>,
+    /// The first violation, with its property.
+    broken: Option<(Transition, usize)>,
 }
 
 /// A transition from a state: the index of its row in the block, and the index of the action.
@@ -79,17 +82,16 @@ struct NewState {
     /// How many parts changed: this state's share of [`Worker::changes`].
     changes: usize,
     left: [u32; 2],
+    /// As in [`Levels::met`].
+    met: u64,
 }
 
-impl<P: Spec> BreadthFirst<P> {
+impl Levels {
     /// Creates a search. The start counts as its first state.
-    pub fn new(space: Space<P>, limits: Limits) -> Self {
+    pub fn new(space: Arc<dyn AnySpace>, limits: Limits) -> Self {
         let store = Store::new(space);
-        let worker = Worker::new(&store);
-        let (broken_at_start, met) = match store.space.broken_at_start() {
-            Some(property) => (Some(property), 0),
-            None => (None, store.space.met(store.space.start())),
-        };
+        let mut worker = Worker::new(&store);
+        let start = check_start(&mut *worker.expander.cursor);
         let mut seen = Table::default();
         seen.insert(worker.expander.fingerprint());
         Self {
@@ -100,118 +102,50 @@ impl<P: Spec> BreadthFirst<P> {
             first_state: 0,
             next: VecDeque::new(),
             depth: 0,
-            met,
-            broken_at_start,
+            met: *start.as_ref().unwrap_or(&0),
+            broken_at_start: start.err(),
             workers: vec![worker],
             store,
         }
     }
 
-    /// The number of states found so far.
-    pub fn states(&self) -> u32 {
-        u32::try_from(self.trail.from.len() + 1).expect("limited")
-    }
-
-    /// The number of actions that lead to the level that's being expanded.
-    pub fn depth(&self) -> u32 {
-        self.depth
-    }
-
-    /// The number of states that still have to be expanded.
-    pub fn waiting(&self) -> usize {
-        let rows = |level: &VecDeque<Vec<u32>>| level.iter().map(Vec::len).sum::<usize>();
-        (rows(&self.frontier) + rows(&self.next)) / self.store.width()
-    }
-
-    /// The checked [`Sometimes`](quorum_kernel::Mode::Sometimes) properties, and whether each was true in some state so
-    /// far.
-    pub fn sometimes(&self) -> impl Iterator<Item = (&'static Property<P>, bool)> + '_ {
-        self.store.space.sometimes(self.met)
-    }
-
-    /// The memory used for states, in bytes: fingerprints, the trail and the frontier.
-    pub fn bytes(&self) -> usize {
-        let blocks = self.frontier.iter().chain(&self.next);
-        let rows = blocks.map(|block| block.capacity() * size_of::<u32>()).sum::<usize>();
-        self.seen.bytes() + self.trail.bytes() + rows
-    }
-
-    /// Expands about `states` more states. Returns `None` if there's more to do. The outcome depends neither on the
-    /// size of the slices nor on the number of threads.
-    pub fn advance(&mut self, states: usize, threads: usize) -> Option<Outcome<P>> {
-        if let Some(property) = self.broken_at_start {
-            return Some(Outcome::Broken(self.store.space.violation(property, Vec::new())));
-        }
-        let mut left = states;
-        while left > 0 {
-            let Some(block) = self.frontier.pop_front() else {
-                if self.next.is_empty() {
-                    return Some(Outcome::Complete);
-                }
-                if self.depth == self.limits.depth {
-                    return Some(Outcome::Limit(Limit::Depth));
-                }
-                self.frontier = core::mem::take(&mut self.next);
-                self.depth += 1;
-                continue;
-            };
-            let rows = block.len() / self.store.width();
-            left = left.saturating_sub(rows);
-            let workers = self.expand(&block, rows, threads);
-            if let Some(outcome) = self.merge(&block, workers) {
-                return Some(outcome);
-            }
-            self.first_state += u32::try_from(rows).expect("limited");
-        }
-        None
-    }
-
-    /// Looks for new states behind each row of a block, with several threads if that's worth it. Returns how many
-    /// workers took part.
-    fn expand(&mut self, block: &[u32], rows: usize, threads: usize) -> usize {
-        let part = rows.div_ceil(threads.max(1)).max(PART);
-        let parts = rows.div_ceil(part);
-        while self.workers.len() < parts {
+    /// Looks for new states behind each row of a block, with several threads if that's worth it.
+    fn expand(&mut self, block: &[u32], rows: usize, threads: usize) {
+        let threads = threads.clamp(1, rows.div_ceil(CHUNK));
+        while self.workers.len() < threads {
             self.workers.push(Worker::new(&self.store));
-            self.workers.iter_mut().for_each(|worker| worker.expander.copies = Copies::new(false));
+            self.workers.iter_mut().for_each(|worker| worker.expander.share());
         }
-        let (store, seen) = (&self.store, &self.seen);
-        let mut jobs: Vec<Job<'_>> = Vec::new();
-        for (index, worker) in self.workers[..parts].iter_mut().enumerate() {
-            let rows = index * part..rows.min((index + 1) * part);
-            jobs.push(Box::new(move || worker.expand(store, seen, block, rows)));
-        }
-        threads::run_all(jobs);
-        parts
+        let (store, seen, next_row) = (&self.store, &self.seen, &AtomicUsize::new(0));
+        let job = |worker| Box::new(move || Worker::expand(worker, store, seen, block, next_row)) as Job<'_>;
+        threads::run_all(self.workers[..threads].iter_mut().map(job).collect());
     }
 
     /// Merges what the workers found, in the order of the block.
-    fn merge(&mut self, block: &[u32], workers: usize) -> Option<Outcome<P>> {
+    fn merge(&mut self, block: &[u32]) -> Option<End> {
         let width = self.store.width();
-        for worker in &mut self.workers[..workers] {
-            self.met |= worker.met;
-            let mut changes = worker.changes.drain(..);
-            for new_state in worker.found.drain(..) {
-                let changes = changes.by_ref().take(new_state.changes);
-                if !self.seen.insert(new_state.fingerprint) {
-                    changes.for_each(drop);
-                    continue;
-                }
-                if self.trail.from.len() + 1 >= self.limits.states as usize {
-                    return Some(Outcome::Limit(Limit::States));
-                }
-                let (at, ordinal) = new_state.transition;
-                let before = &block[at * width..(at + 1) * width];
-                self.store.append(last_block(&mut self.next, width), before, changes, new_state.left);
-                self.trail.push(self.first_state + u32::try_from(at).expect("limited"), ordinal);
+        loop {
+            let next = self.workers.iter_mut().filter_map(|worker| Some((worker.next_transition()?, worker)));
+            let Some(((at, ordinal), worker)) = next.min_by_key(|(transition, _)| *transition) else { break };
+            let from = self.first_state + u32::try_from(at).expect("limited");
+            let Some(new_state) = worker.found.pop_front() else {
+                let (_, property) = worker.broken.expect("nothing else is left");
+                let ordinals = self.trail.actions_to(from).chain([ordinal]).collect();
+                return Some(End::Broken(Found { property, ordinals, is_shortest: true }));
+            };
+            let changes = worker.changes.drain(..new_state.changes);
+            if !self.seen.insert(new_state.fingerprint) {
+                continue;
             }
-            if let Some(((at, ordinal), property)) = worker.broken.take() {
-                let from = self.first_state + u32::try_from(at).expect("limited");
-                let run = self.store.run(self.trail.actions_to(from).chain([ordinal]));
-                return Some(Outcome::Broken(self.store.space.violation(property, run)));
+            if self.trail.from.len() + 1 >= self.limits.states as usize {
+                return Some(End::Limit(Limit::States));
             }
+            let before = &block[at * width..(at + 1) * width];
+            self.store.append(last_block(&mut self.next, width), before, changes, new_state.left);
+            self.trail.push(from, ordinal);
+            self.met |= new_state.met;
         }
-        (self.bytes() as u64 > self.limits.bytes).then_some(Outcome::Limit(Limit::Bytes))
+        (self.bytes() as u64 > self.limits.bytes).then_some(End::Limit(Limit::Bytes))
     }
 }
 
@@ -246,21 +180,22 @@ impl Trail {
     }
 }
 
-impl<P: Spec> Worker<P> {
-    fn new(store: &Store<P>) -> Self {
+impl Worker {
+    fn new(store: &Store) -> Self {
         let expander = StateExpander::new(store);
         // Fill each place with a number that can't belong there.
         let recent = (1..=RECENT as u64).collect();
-        Self { expander, recent, found: Vec::new(), changes: Vec::new(), met: 0, broken: None }
+        Self { expander, recent, found: VecDeque::new(), changes: VecDeque::new(), broken: None }
     }
 
-    /// Looks for new states behind some rows of a block.
-    fn expand(&mut self, store: &Store<P>, seen: &Table, block: &[u32], rows: core::ops::Range<usize>) {
-        let width = store.width();
-        for at in rows {
+    /// Looks for new states behind the rows of a block that no other thread has taken.
+    fn expand(&mut self, store: &Store, seen: &Table, block: &[u32], next_row: &AtomicUsize) {
+        let (width, rows) = (store.width(), block.len() / store.width());
+        let firsts = core::iter::repeat_with(|| next_row.fetch_add(CHUNK, Ordering::Relaxed));
+        for at in firsts.take_while(|first| *first < rows).flat_map(|first| first..rows.min(first + CHUNK)) {
             self.expander.load(store, &block[at * width..(at + 1) * width]);
             for ordinal in 0..self.expander.action_count() {
-                let transition = (at, u16::try_from(ordinal).expect("a state has fewer actions than 65,536"));
+                let transition = (at, short_ordinal(ordinal));
                 if let Err(property) = self.try_action(store, seen, transition) {
                     self.broken = Some((transition, property));
                     return;
@@ -270,33 +205,57 @@ impl<P: Spec> Worker<P> {
     }
 
     /// Takes one action, and keeps the resulting state if it's new.
-    fn try_action(
-        &mut self,
-        store: &Store<P>,
-        seen: &Table,
-        transition: Transition,
-    ) -> Result<(), &'static Property<P>> {
+    fn try_action(&mut self, store: &Store, seen: &Table, transition: Transition) -> Result<(), usize> {
         let fingerprint = self.expander.apply(store, transition.1.into())?;
         let recent = &mut self.recent[fingerprint as usize % RECENT];
         if *recent == fingerprint || seen.contains(fingerprint) {
             return Ok(());
         }
         *recent = fingerprint;
-        self.met |= self.expander.check_new(store)?;
-        let changes = self.expander.changes.len();
-        self.found.push(NewState { transition, fingerprint, changes, left: self.expander.left });
-        self.changes.extend(self.expander.changes.drain(..).map(|changed| store.row_change(changed)));
+        let (met, left) = (self.expander.check_new(store)?, self.expander.left);
+        let changes = self.expander.row_changes(store);
+        self.found.push_back(NewState { transition, fingerprint, changes: changes.len(), left, met });
+        self.changes.extend(changes);
         Ok(())
+    }
+
+    /// The transition of the first result that hasn't been merged.
+    fn next_transition(&self) -> Option<Transition> {
+        self.found.front().map(|state| state.transition).or(self.broken.map(|(transition, _)| transition))
     }
 }
 
-impl<P: Spec> StateSearch<P> for BreadthFirst<P> {
-    fn advance(&mut self, states: usize, threads: usize) -> Option<Outcome<P>> {
-        Self::advance(self, states, threads)
+impl AnySearch for Levels {
+    fn advance(&mut self, states: usize, threads: usize) -> Option<End> {
+        if let Some(found) = &self.broken_at_start {
+            return Some(End::Broken(found.clone()));
+        }
+        let mut left = states;
+        while left > 0 {
+            let Some(block) = self.frontier.pop_front() else {
+                if self.next.is_empty() {
+                    return Some(End::Complete);
+                }
+                if self.depth == self.limits.depth {
+                    return Some(End::Limit(Limit::Depth));
+                }
+                self.frontier = core::mem::take(&mut self.next);
+                self.depth += 1;
+                continue;
+            };
+            let rows = block.len() / self.store.width();
+            left = left.saturating_sub(rows);
+            self.expand(&block, rows, threads);
+            if let Some(end) = self.merge(&block) {
+                return Some(end);
+            }
+            self.first_state += u32::try_from(rows).expect("limited");
+        }
+        None
     }
 
     fn states(&self) -> u64 {
-        Self::states(self).into()
+        self.trail.from.len() as u64 + 1
     }
 
     fn depth(&self) -> u32 {
@@ -304,14 +263,16 @@ impl<P: Spec> StateSearch<P> for BreadthFirst<P> {
     }
 
     fn waiting(&self) -> u64 {
-        Self::waiting(self) as u64
+        (self.frontier.iter().chain(&self.next).map(Vec::len).sum::<usize>() / self.store.width()) as u64
     }
 
     fn bytes(&self) -> usize {
-        Self::bytes(self)
+        let blocks = self.frontier.iter().chain(&self.next);
+        let rows = blocks.map(|block| block.capacity() * size_of::<u32>()).sum::<usize>();
+        self.seen.bytes() + self.trail.bytes() + rows
     }
 
-    fn sometimes(&self) -> Vec<(&'static Property<P>, bool)> {
-        Self::sometimes(self).collect()
+    fn met(&self) -> u64 {
+        self.met
     }
 }

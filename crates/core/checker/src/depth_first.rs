@@ -1,17 +1,22 @@
 //! Depth-first search, in slices: it follows one path to its end before the next. It only stores the rows of the
 //! current path. The runs it finds are long, so they're shortened.
 
-use quorum_kernel::{Property, Spec};
+use std::sync::Arc;
 
-use crate::{Limit, Limits, Outcome, Space, StateSearch, state_expander::StateExpander, store::Store, table::Table};
+use crate::{
+    Limit, Limits,
+    any_space::{AnySearch, AnySpace, End, Found, check_start},
+    state_expander::StateExpander,
+    store::Store,
+    table::Table,
+};
 
-/// A depth-first search. Every state is expanded only once, when it's first reached. If that happens at the depth
-/// limit, the search misses the states behind it, even if a shorter path leads there.
+/// The state of a [`DepthFirst`](crate::DepthFirst) search.
 #[derive(Debug)]
-pub struct DepthFirst<P: Spec> {
-    store: Store<P>,
+pub struct Paths {
+    store: Store,
     limits: Limits,
-    expander: StateExpander<P>,
+    expander: StateExpander,
     seen: Table,
     states: u32,
     /// The rows of the states on the current path.
@@ -24,17 +29,17 @@ pub struct DepthFirst<P: Spec> {
     /// Whether a path was cut off at the depth limit.
     cut: bool,
     met: u64,
-    broken_at_start: Option<&'static Property<P>>,
+    broken_at_start: Option<Found>,
 }
 
-impl<P: Spec> DepthFirst<P> {
+impl Paths {
     /// Creates a search. The start counts as its first state.
-    pub fn new(space: Space<P>, limits: Limits) -> Self {
+    pub fn new(space: Arc<dyn AnySpace>, limits: Limits) -> Self {
         let store = Store::new(space);
-        let expander = StateExpander::new(&store);
+        let mut expander = StateExpander::new(&store);
         let mut seen = Table::default();
         seen.insert(expander.fingerprint());
-        let broken_at_start = store.space.broken_at_start();
+        let start = check_start(&mut *expander.cursor);
         Self {
             limits,
             seen,
@@ -44,8 +49,8 @@ impl<P: Spec> DepthFirst<P> {
             is_loaded: true,
             deepest: 0,
             cut: false,
-            met: if broken_at_start.is_some() { 0 } else { store.space.met(store.space.start()) },
-            broken_at_start,
+            met: *start.as_ref().unwrap_or(&0),
+            broken_at_start: start.err(),
             expander,
             store,
         }
@@ -53,7 +58,7 @@ impl<P: Spec> DepthFirst<P> {
 
     /// Takes the next action of the last state on the path, or goes back if there is none. Returns whether that led to
     /// a new state.
-    fn advance_one(&mut self) -> Result<bool, Outcome<P>> {
+    fn advance_one(&mut self) -> Result<bool, End> {
         let depth = self.next_actions.len() - 1;
         if !self.is_loaded {
             let width = self.store.width();
@@ -92,9 +97,9 @@ impl<P: Spec> DepthFirst<P> {
     }
 
     /// The outcome if the last action of the current path violates a property.
-    fn violation(&self, property: &'static Property<P>) -> Outcome<P> {
-        let run = self.store.run(self.next_actions.iter().map(|next| next - 1));
-        Outcome::Broken(self.store.space.shrunk(property, run))
+    fn violation(&self, property: usize) -> End {
+        let ordinals = self.next_actions.iter().map(|next| next - 1).collect();
+        End::Broken(Found { property, ordinals, is_shortest: false })
     }
 
     fn limit(&self) -> Option<Limit> {
@@ -105,16 +110,16 @@ impl<P: Spec> DepthFirst<P> {
     }
 }
 
-impl<P: Spec> StateSearch<P> for DepthFirst<P> {
+impl AnySearch for Paths {
     /// Uses only one thread, because each path depends on the states that earlier paths have reached.
-    fn advance(&mut self, states: usize, _threads: usize) -> Option<Outcome<P>> {
-        if let Some(property) = self.broken_at_start {
-            return Some(Outcome::Broken(self.store.space.violation(property, Vec::new())));
+    fn advance(&mut self, states: usize, _threads: usize) -> Option<End> {
+        if let Some(found) = &self.broken_at_start {
+            return Some(End::Broken(found.clone()));
         }
         let mut left = states;
         while left > 0 {
             if self.next_actions.is_empty() {
-                return Some(if self.cut { Outcome::Limit(Limit::Depth) } else { Outcome::Complete });
+                return Some(if self.cut { End::Limit(Limit::Depth) } else { End::Complete });
             }
             match self.advance_one() {
                 Err(outcome) => return Some(outcome),
@@ -122,7 +127,7 @@ impl<P: Spec> StateSearch<P> for DepthFirst<P> {
                 Ok(true) => {
                     left -= 1;
                     if let Some(limit) = self.limit() {
-                        return Some(Outcome::Limit(limit));
+                        return Some(End::Limit(limit));
                     }
                 }
             }
@@ -146,7 +151,7 @@ impl<P: Spec> StateSearch<P> for DepthFirst<P> {
         self.seen.bytes() + self.rows.capacity() * size_of::<u32>() + self.next_actions.capacity() * size_of::<u16>()
     }
 
-    fn sometimes(&self) -> Vec<(&'static Property<P>, bool)> {
-        self.store.space.sometimes(self.met).collect()
+    fn met(&self) -> u64 {
+        self.met
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::{Action, ActionKind, Property, Spec, Status, Timing, Trace};
+use quorum_kernel::{Action, ActionKind, InFlight, Property, Spec, Status, Timing, Trace};
 
 use crate::{State, parts::digest, timer_order::TimerOrder};
 
@@ -30,16 +30,25 @@ impl FairSchedule {
         let mut visited = Vec::new();
         let held = driver.run(steps, &mut |driver| {
             let state = digest(&(at, &driver.state.world, &driver.state.ghosts[at]));
-            let known = self.remembered.get(&state).copied();
+            let known = self.recall(state);
             visited.push((state, driver.taken));
             known
         })?;
+        self.remember(&visited, held);
+        (held <= steps).then_some(held)
+    }
+
+    fn recall(&self, state: u64) -> Option<u32> {
+        self.remembered.get(&state).copied()
+    }
+
+    /// `visited` has digests of states, each with the number of actions that led there.
+    fn remember(&mut self, visited: &[(u64, u32)], held: u32) {
         for (state, taken) in visited {
             if self.remembered.len() < REMEMBERED_MAX {
-                self.remembered.insert(state, held - taken);
+                self.remembered.insert(*state, held - taken);
             }
         }
-        (held <= steps).then_some(held)
     }
 }
 
@@ -113,10 +122,14 @@ impl<'a, P: Spec> Driver<'a, P> {
     fn arrivals(&self) -> Vec<Action<P>> {
         let world = &self.state.world;
         let mut due = world.enabled_of(|kind| matches!(kind, ActionKind::Deliver | ActionKind::Disconnect));
-        let lost =
-            world.in_flight().filter(|it| world.is_cut(it.from, it.to) || world.node(it.to).status == Status::Down);
-        let drops = lost.map(|it| Action::Drop { from: it.from, to: it.to, message: it.message.clone() });
-        due.extend(drops.filter(|drop| world.refusal(drop).is_none()));
+        for InFlight { from, to, message, .. } in world.in_flight() {
+            if world.is_cut(from, to) || world.node(to).status == Status::Down {
+                let drop = Action::Drop { from, to, message: message.clone() };
+                if world.refusal(&drop).is_none() {
+                    due.push(drop);
+                }
+            }
+        }
         due
     }
 
@@ -136,7 +149,7 @@ impl<'a, P: Spec> Driver<'a, P> {
     /// Takes one action. Returns whether the property is true afterwards.
     fn take(&mut self, action: &Action<P>) -> bool {
         if let Err(refusal) = self.state.world.apply(action, &mut self.trace) {
-            panic!("{action:?} was offered and refused: {refusal}");
+            panic!("{:?} was offered and refused: {refusal}", action.kind());
         }
         self.taken += 1;
         if self.records {

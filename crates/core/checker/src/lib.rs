@@ -14,9 +14,11 @@
 //!
 //! The same search gives the same result and the same counts on every machine, with any number of threads.
 
+mod any_space;
 mod breadth_first;
 pub mod consistency;
 mod copies;
+mod cursor;
 mod depth_first;
 mod fair;
 pub mod linear;
@@ -24,6 +26,7 @@ mod outcome;
 mod parts;
 mod random_walks;
 pub mod search_job;
+mod searches;
 mod shrink;
 mod space;
 mod state;
@@ -34,28 +37,7 @@ mod threads;
 mod timer_order;
 pub mod transactions;
 
-pub use breadth_first::BreadthFirst;
-pub use depth_first::DepthFirst;
 pub use outcome::{Limit, Limits, Outcome, StateSearch, Violation};
-pub use random_walks::RandomWalks;
+pub use searches::{BreadthFirst, DepthFirst, RandomWalks, state_search};
 pub use space::Space;
 pub use state::State;
-
-use quorum_kernel::{Method, Spec};
-
-/// Starts a search with the given method. Returns `None` for [`Method::Sweep`], which doesn't search states. Only
-/// random walks use the seed.
-pub fn state_search<P: Spec>(
-    method: Method,
-    space: Space<P>,
-    limits: Limits,
-    seed: u64,
-) -> Option<Box<dyn StateSearch<P>>> {
-    let up_to = |depth: u32| Limits { depth: limits.depth.min(depth), ..limits };
-    Some(match method {
-        Method::BreadthFirst => Box::new(BreadthFirst::new(space, limits)),
-        Method::DepthFirst { depth } => Box::new(DepthFirst::new(space, up_to(depth))),
-        Method::Walk { walks, steps } => Box::new(RandomWalks::new(space, up_to(steps), walks, seed)),
-        Method::Sweep { .. } => return None,
-    })
-}

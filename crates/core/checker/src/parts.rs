@@ -1,7 +1,5 @@
 //! Interns the parts that many states share: each part is stored once and has a number.
 
-use std::sync::Arc;
-
 use core::hash::{BuildHasher, Hash};
 
 /// Returns a part's digest. Digests are fast to compute and are only compared within one search, so don't store them.
@@ -25,10 +23,10 @@ pub fn summand(digest: u64, place: usize) -> u64 {
 /// Marks an empty slot in [`Parts::slots`].
 const EMPTY: u32 = u32::MAX;
 
-/// The parts of one kind, such as all nodes.
+/// Parts with their numbers.
 #[derive(Debug)]
 pub struct Parts<T> {
-    parts: Vec<Arc<T>>,
+    parts: Vec<T>,
     /// The digests of all parts. Each part has `views` digests: first its own, then one for each way to rename nodes.
     digests: Vec<u64>,
     views: usize,
@@ -36,13 +34,13 @@ pub struct Parts<T> {
     slots: Vec<u32>,
 }
 
-impl<T: Eq> Parts<T> {
+impl<T> Parts<T> {
     /// Creates an empty collection whose parts have `views` digests each.
     pub fn new(views: usize) -> Self {
         Self { parts: Vec::new(), digests: Vec::new(), views, slots: vec![EMPTY; 64] }
     }
 
-    pub fn get(&self, number: u32) -> &Arc<T> {
+    pub fn get(&self, number: u32) -> &T {
         &self.parts[number as usize]
     }
 
@@ -66,23 +64,20 @@ impl<T: Eq> Parts<T> {
     /// # Panics
     /// If another part has the same digest. With a million parts, that happens once in thirty million searches, and
     /// continuing would give wrong results.
-    pub fn find(&self, part: &T, digest: u64) -> Option<u32> {
+    pub fn find(&self, digest: u64, is_equal: impl FnOnce(&T) -> bool) -> Option<u32> {
         let number = self.slots[self.slot(digest)];
         if number == EMPTY {
             return None;
         }
-        assert!(**self.get(number) == *part, "two parts have the digest {digest:016x}");
+        assert!(is_equal(self.get(number)), "two parts have the digest {digest:016x}");
         Some(number)
     }
 
-    /// Returns a part's number, and adds the part if it's new.
-    pub fn intern(&mut self, part: &Arc<T>, digests: &[u64]) -> u32 {
-        if let Some(number) = self.find(part, digests[0]) {
-            return number;
-        }
+    /// Adds a part that [`Parts::find`] doesn't know, and returns its number.
+    pub fn add(&mut self, part: T, digests: &[u64]) -> u32 {
         let number =
             u32::try_from(self.parts.len()).expect("fewer parts than states, and these are counted in 32 bits");
-        self.parts.push(part.clone());
+        self.parts.push(part);
         self.digests.extend_from_slice(digests);
         if self.parts.len() * 2 > self.slots.len() {
             self.slots = vec![EMPTY; self.slots.len() * 2];
@@ -106,15 +101,12 @@ mod tests {
         let mut parts = Parts::new(2);
         let digests = |n: u32| [digest(&n), u64::from(n)];
         for n in 0..1_000 {
-            assert_eq!(parts.find(&n, digests(n)[0]), None);
-            assert_eq!(parts.intern(&Arc::new(n), &digests(n)), n);
+            assert_eq!(parts.find(digests(n)[0], |other| *other == n), None);
+            assert_eq!(parts.add(n, &digests(n)), n);
         }
         for n in 0..1_000 {
-            assert_eq!(parts.intern(&Arc::new(n), &digests(n)), n);
-            assert_eq!(
-                (parts.find(&n, digests(n)[0]), **parts.get(n), parts.digests(n)),
-                (Some(n), n, &digests(n)[..])
-            );
+            let found = parts.find(digests(n)[0], |other| *other == n);
+            assert_eq!((found, *parts.get(n), parts.digests(n)), (Some(n), n, &digests(n)[..]));
         }
     }
 }

@@ -1,11 +1,13 @@
 //! Random walks, for spaces that are too large to search. Each walk depends only on the seed and its own number, so
 //! neither threads nor slices change the result. The first violation is shortened and returned.
 
-use quorum_kernel::{Action, ActionKind, Budget, Property, Spec, Trace, digest};
+use std::sync::Arc;
+
+use quorum_kernel::{ActionKind, Budget, digest};
 
 use crate::{
-    Limit, Limits, Outcome, Space, StateSearch,
-    fair::FairSchedule,
+    Limit, Limits,
+    any_space::{AnySearch, AnySpace, End, Found, check_start, short_ordinal},
     threads::{self, Job},
 };
 
@@ -13,10 +15,10 @@ use crate::{
 /// and a small budget for them, so they would otherwise all happen in the first few steps.
 const FREE_IN_FOUR: u64 = 3;
 
-/// A search by random walks.
+/// The state of a search by [`RandomWalks`](crate::RandomWalks).
 #[derive(Debug)]
-pub struct RandomWalks<P: Spec> {
-    space: Space<P>,
+pub struct Walks {
+    space: Arc<dyn AnySpace>,
     limits: Limits,
     walks: u32,
     seed: u64,
@@ -25,59 +27,43 @@ pub struct RandomWalks<P: Spec> {
     states: u64,
     deepest: u32,
     met: u64,
-    broken_at_start: Option<&'static Property<P>>,
+    broken_at_start: Option<Found>,
 }
 
 /// The result of one random walk.
-struct WalkResult<P: Spec> {
-    steps: u32,
+#[derive(Clone, Default)]
+struct WalkResult {
+    /// Its actions.
+    ordinals: Vec<u16>,
     met: u64,
-    broken: Option<(&'static Property<P>, Vec<Action<P>>)>,
+    broken: Option<usize>,
 }
 
-impl<P: Spec> WalkResult<P> {
-    fn new() -> Self {
-        Self { steps: 0, met: 0, broken: None }
-    }
-}
-
-impl<P: Spec> RandomWalks<P> {
-    /// Creates a search with this many random walks, each from the start and with at most [`Limits::depth`] actions.
-    /// Eventual properties are checked at the end of each walk.
-    pub fn new(space: Space<P>, limits: Limits, walks: u32, seed: u64) -> Self {
-        let broken_at_start = space.broken_at_start();
-        let met = if broken_at_start.is_some() { 0 } else { space.met(space.start()) };
-        Self { limits, walks, seed, ended: 0, states: 1, deepest: 0, met, broken_at_start, space }
+impl Walks {
+    pub fn new(space: Arc<dyn AnySpace>, limits: Limits, walks: u32, seed: u64) -> Self {
+        let start = check_start(&mut *space.clone().cursor());
+        let met = *start.as_ref().unwrap_or(&0);
+        Self { limits, walks, seed, ended: 0, states: 1, deepest: 0, met, broken_at_start: start.err(), space }
     }
 
-    fn walk(&self, number: u32) -> WalkResult<P> {
-        let (mut state, mut trace, mut run) = (self.space.start().clone(), Trace::default(), Vec::new());
-        let mut result = WalkResult::new();
-        let mut actions = Vec::new();
-        while result.steps < self.limits.depth {
-            actions.clear();
-            self.space.offer(&state, &mut actions);
-            let kinds: Vec<_> = actions.iter().map(Action::kind).collect();
-            let Some(index) = choose(&kinds, state.left, digest(&(self.seed, number, result.steps))) else { break };
-            let action = actions.swap_remove(index);
-            let broken = self.space.take(&mut state, &action, &mut trace);
-            result.steps += 1;
-            run.push(action);
-            if let Some(property) = broken {
-                result.broken = Some((property, run));
+    fn walk(&self, number: u32) -> WalkResult {
+        let (mut cursor, mut result) = (self.space.clone().cursor(), WalkResult::default());
+        for step in 0..self.limits.depth {
+            let kinds: Vec<_> = (0..cursor.offer()).map(|ordinal| cursor.kind(ordinal)).collect();
+            let Some(ordinal) = choose(&kinds, cursor.left(), digest(&(self.seed, number, step))) else { break };
+            result.ordinals.push(short_ordinal(ordinal));
+            result.broken = cursor.take(ordinal);
+            if result.broken.is_some() {
                 return result;
             }
-            result.met |= self.space.met(&state);
+            result.met |= cursor.met();
         }
-        let never = self.space.never_settles(&state, &mut FairSchedule::default());
-        result.broken = never.map(|property| (property, run));
-        result
+        WalkResult { broken: cursor.never_settles(), ..result }
     }
 
     /// Does the next `count` walks, and returns their results in order.
-    fn walk_all(&self, count: u32, threads: usize) -> Vec<WalkResult<P>> {
-        let mut results = Vec::new();
-        results.resize_with(count as usize, WalkResult::new);
+    fn walk_all(&self, count: u32, threads: usize) -> Vec<WalkResult> {
+        let mut results = vec![WalkResult::default(); count as usize];
         let (mut jobs, mut first): (Vec<Job<'_>>, _) = (Vec::new(), self.ended);
         for part in results.chunks_mut((count as usize).div_ceil(threads.max(1))) {
             let numbers = first..;
@@ -110,28 +96,29 @@ fn choose(actions: &[ActionKind], left: Budget, draw: u64) -> Option<usize> {
     of_kind.nth(usize::try_from(at).ok()?)
 }
 
-impl<P: Spec> StateSearch<P> for RandomWalks<P> {
-    fn advance(&mut self, states: usize, threads: usize) -> Option<Outcome<P>> {
-        if let Some(property) = self.broken_at_start {
-            return Some(Outcome::Broken(self.space.violation(property, Vec::new())));
+impl AnySearch for Walks {
+    fn advance(&mut self, states: usize, threads: usize) -> Option<End> {
+        if let Some(found) = &self.broken_at_start {
+            return Some(End::Broken(found.clone()));
         }
         let begin = self.states;
         while self.states - begin < states as u64 {
             if self.ended == self.walks {
-                return Some(Outcome::Limit(Limit::Walks));
+                return Some(End::Limit(Limit::Walks));
             }
             // Several walks for each thread, because starting a thread takes time.
             let batch = u32::try_from(threads.max(1) * 16).unwrap_or(u32::MAX).min(self.walks - self.ended);
-            for result in self.walk_all(batch, threads) {
+            for WalkResult { ordinals, met, broken } in self.walk_all(batch, threads) {
+                let steps = u32::try_from(ordinals.len()).expect("at most the limit");
                 self.ended += 1;
-                self.states += u64::from(result.steps);
-                self.deepest = self.deepest.max(result.steps);
-                self.met |= result.met;
-                if let Some((property, run)) = result.broken {
-                    return Some(Outcome::Broken(self.space.shrunk(property, run)));
+                self.states += u64::from(steps);
+                self.deepest = self.deepest.max(steps);
+                self.met |= met;
+                if let Some(property) = broken {
+                    return Some(End::Broken(Found { property, ordinals, is_shortest: false }));
                 }
                 if self.states >= self.limits.states.into() {
-                    return Some(Outcome::Limit(Limit::States));
+                    return Some(End::Limit(Limit::States));
                 }
             }
         }
@@ -155,7 +142,7 @@ impl<P: Spec> StateSearch<P> for RandomWalks<P> {
         0
     }
 
-    fn sometimes(&self) -> Vec<(&'static Property<P>, bool)> {
-        self.space.sometimes(self.met).collect()
+    fn met(&self) -> u64 {
+        self.met
     }
 }

@@ -1,7 +1,7 @@
 //! Defines a search: where it starts, what can happen next, and which properties are checked.
 
 use quorum_kernel::{
-    Action, Budget, Fault, Mode, Monitor, NodeId, Property, Renaming, Shared, Spec, Step, Symmetry, Trace, World,
+    Action, Budget, Fault, Mode, Monitor, NodeId, Property, Renaming, Shared, Spec, Step, Trace, World,
 };
 
 use crate::{
@@ -171,7 +171,7 @@ impl<P: Spec> Space<P> {
     /// If the action isn't one of [`Space::actions`].
     pub fn take(&self, state: &mut State<P>, action: &Action<P>, trace: &mut Trace<P>) -> Option<&'static Property<P>> {
         if let Err(refusal) = state.world.apply(action, trace) {
-            panic!("{action:?} was offered and refused: {refusal}");
+            panic!("{:?} was offered and refused: {refusal}", action.kind());
         }
         state.left = state.left.after(action.kind()).expect("offered within the budget");
         for (ghost, property) in state.ghosts.iter_mut().zip(&self.checked) {
@@ -181,7 +181,7 @@ impl<P: Spec> Space<P> {
     }
 
     /// The first `Always` property that's false in a state.
-    fn broken_in(&self, state: &State<P>) -> Option<&'static Property<P>> {
+    pub(crate) fn broken_in(&self, state: &State<P>) -> Option<&'static Property<P>> {
         let broken = |(ghost, property): &(&Shared<P::Ghost>, &&'static Property<P>)| {
             property.mode == Mode::Always && !(property.holds)(ghost, &state.world)
         };
@@ -207,13 +207,13 @@ impl<P: Spec> Space<P> {
     }
 
     /// A property's index among the checked ones.
-    fn index_of(&self, property: &Property<P>) -> usize {
+    pub(crate) fn index_of(&self, property: &Property<P>) -> usize {
         self.checked.iter().position(|checked| checked.id == property.id).expect("it is checked")
     }
 
-    /// The property that the start violates, if any.
-    pub(crate) fn broken_at_start(&self) -> Option<&'static Property<P>> {
-        self.broken_in(&self.start).or_else(|| self.never_settles(&self.start, &mut FairSchedule::default()))
+    /// The checked property with this index.
+    pub(crate) fn property(&self, index: usize) -> &'static Property<P> {
+        self.checked[index]
     }
 
     /// Describes a violation. For an `Eventually` property, adds the actions of the fair schedule after the run.
@@ -235,25 +235,19 @@ impl<P: Spec> Space<P> {
         self.checked.iter().enumerate().map(met).filter(|(property, _)| property.mode == Mode::Sometimes)
     }
 
-    /// All ways to rename the nodes, first the one that changes nothing. If there are others, also how to rename the
-    /// protocol's values.
+    /// All ways to rename the nodes, first the one that changes nothing.
     ///
     /// Returns only the first way if there are too many, or if the others could hide a violation. That's the case if a
     /// node can crash within a step, unless the protocol says that this is safe; if an interchangeable client has
     /// requests, because requests name their client; and if there's an `Eventually` property, because the fair schedule
     /// takes nodes in the order of their numbers.
-    pub(crate) fn symmetry(&self) -> (Option<Symmetry<P>>, Vec<Renaming>) {
-        let none = || (None, vec![Renaming::default()]);
-        let Some(symmetry) = P::symmetry().filter(|_| self.up_to_names) else { return none() };
+    pub(crate) fn renamings(&self) -> Vec<Renaming> {
+        let Some(symmetry) = P::symmetry().filter(|_| self.up_to_names) else { return renamings(&[]) };
         let sets = (symmetry.sets)(self.start.world.config());
         let within_steps = self.within_steps && self.start.left.left(Fault::Crash) > 0;
         let asked = self.requests.iter().any(|(client, _)| sets.iter().any(|set| set.contains(client)));
         let at_last = self.checked.iter().any(|property| property.mode == Mode::Eventually);
-        let ways = sets.iter().flat_map(|set| 1..=set.len()).fold(1, usize::saturating_mul);
-        if (within_steps && !symmetry.within_steps) || asked || at_last || ways == 1 || ways > RENAMINGS {
-            return none();
-        }
-        (Some(symmetry), Renaming::all(&sets))
+        renamings(if (within_steps && !symmetry.within_steps) || asked || at_last { &[] } else { &sets })
     }
 
     /// One bit for each checked property, set if it's a `Sometimes` property that's true in a state.
@@ -264,6 +258,12 @@ impl<P: Spec> Space<P> {
         };
         state.ghosts.iter().zip(&self.checked).enumerate().map(met).sum()
     }
+}
+
+/// All ways to rename the nodes within these sets, or only the one that changes nothing if there are too many.
+fn renamings(sets: &[Vec<NodeId>]) -> Vec<Renaming> {
+    let ways = sets.iter().flat_map(|set| 1..=set.len()).fold(1, usize::saturating_mul);
+    if ways == 1 || ways > RENAMINGS { vec![Renaming::default()] } else { Renaming::all(sets) }
 }
 
 /// Appends the crashes within a step: after 0, 1, … of its effects, but not after all of them, because that's a crash after the

@@ -1,65 +1,71 @@
 //! Finds the successors of one state after another.
 
-use quorum_kernel::{Action, Property, Spec, Trace};
+use quorum_kernel::Budget;
 
 use crate::{
-    State,
+    any_space::{Cursor, Part},
     copies::Copies,
-    fair::FairSchedule,
-    store::{ChangedPart, Store},
+    store::{ChangedPart, RowChange, Store},
 };
 
 /// Finds the states that a state's actions lead to. It reuses its memory from one state to the next.
 #[derive(Debug)]
-pub struct StateExpander<P: Spec> {
+pub struct StateExpander {
+    pub cursor: Box<dyn Cursor>,
+    copies: Copies,
     /// The row of the current state.
     row: Vec<u32>,
     sums: Vec<u64>,
-    state: State<P>,
-    /// A copy of `state` that actions are applied to. They're undone afterwards.
-    next: State<P>,
-    actions: Vec<Action<P>>,
-    trace: Trace<P>,
-    fair: FairSchedule,
-    pub copies: Copies<P>,
+    action_count: usize,
+    loading: Vec<(usize, Part)>,
     /// The parts that the last action changed.
-    pub changes: Vec<ChangedPart<P>>,
+    changes: Vec<ChangedPart>,
     /// What the last action left of the budget, packed.
     pub left: [u32; 2],
 }
 
-impl<P: Spec> StateExpander<P> {
+impl StateExpander {
     /// Creates an expander whose current state is the start.
-    pub fn new(store: &Store<P>) -> Self {
-        let start = store.space.start();
+    pub fn new(store: &Store) -> Self {
         let mut expander = Self {
+            cursor: store.cursor(),
+            copies: Copies::new(true),
             row: store.start_row.clone(),
             sums: Vec::new(),
-            state: start.clone(),
-            next: start.clone(),
-            actions: Vec::new(),
-            trace: Trace::default(),
-            fair: FairSchedule::default(),
-            copies: Copies::new(true),
+            action_count: 0,
+            loading: Vec::new(),
             changes: Vec::new(),
-            left: start.left.pack(),
+            left: [0; 2],
         };
         expander.load(store, &store.start_row);
         expander
     }
 
+    /// From now on, other threads expand states of the same store.
+    pub fn share(&mut self) {
+        self.copies = Copies::new(false);
+        // No part has this number, so the next state replaces all originals, even those that never change.
+        self.row.fill(u32::MAX);
+    }
+
     /// Makes the state of a row the current one.
-    pub fn load(&mut self, store: &Store<P>, row: &[u32]) {
-        store.load(&mut self.state, &mut self.next, row, &self.row, &mut self.copies);
+    pub fn load(&mut self, store: &Store, row: &[u32]) {
+        let (parts, left) = row.split_last_chunk().expect("a row ends with the budget");
+        for (place, (number, old)) in parts.iter().zip(&self.row).enumerate() {
+            if number != old {
+                self.loading.push((place, self.copies.get(store, place, *number)));
+            }
+        }
+        self.cursor.undo();
+        self.cursor.load(&mut self.loading, Budget::unpack(*left));
         self.row.copy_from_slice(row);
         store.sums(row, &mut self.sums);
-        self.actions.clear();
-        store.space.offer(&self.state, &mut self.actions);
+        self.action_count = self.cursor.offer();
     }
 
     /// The number of actions that are possible in the current state.
     pub fn action_count(&self) -> usize {
-        self.actions.len()
+        self.action_count
     }
 
     /// The fingerprint of the current state.
@@ -69,11 +75,17 @@ impl<P: Spec> StateExpander<P> {
 
     /// Applies an action to the current state. Returns the fingerprint of the next state, or the safety property that's
     /// false there. The current state stays the same.
-    pub fn apply(&mut self, store: &Store<P>, ordinal: usize) -> Result<u64, &'static Property<P>> {
-        let broken = store.space.take(&mut self.next, &self.actions[ordinal], &mut self.trace);
-        self.left = self.next.left.pack();
+    pub fn apply(&mut self, store: &Store, ordinal: usize) -> Result<u64, usize> {
+        self.cursor.undo();
+        let broken = self.cursor.take(ordinal);
+        self.left = self.cursor.left().pack();
         self.changes.clear();
-        store.put_back(&mut self.next, &self.state, &self.row, &mut self.changes);
+        for (place, digest) in self.cursor.touched() {
+            self.changes.extend(store.changed(*place, *digest, self.row[*place]));
+        }
+        if store.has_symmetry() {
+            self.changes.iter_mut().for_each(|changed| store.look_up(changed, &*self.cursor));
+        }
         match broken {
             Some(property) => Err(property),
             None => Ok(store.fingerprint(&self.row, &self.sums, &self.changes, self.left)),
@@ -83,22 +95,21 @@ impl<P: Spec> StateExpander<P> {
     /// Checks what only has to be checked once per state, in the state that the last action led to. Returns the
     /// eventual property that never becomes true from there. If there is none, returns a bit for each
     /// [`Sometimes`](quorum_kernel::Mode::Sometimes) property that's true.
-    pub fn check_new(&mut self, store: &Store<P>) -> Result<u64, &'static Property<P>> {
-        if !store.space.checks_more_than_safety() {
+    pub fn check_new(&mut self, store: &Store) -> Result<u64, usize> {
+        if !store.checks_more_than_safety {
             return Ok(0);
         }
-        let mut next = self.state.clone();
-        store.put(&mut next, &self.changes);
-        next.left = quorum_kernel::Budget::unpack(self.left);
-        match store.space.never_settles(&next, &mut self.fair) {
-            Some(property) => Err(property),
-            None => Ok(store.space.met(&next)),
-        }
+        self.cursor.never_settles().map_or_else(|| Ok(self.cursor.met()), Err)
+    }
+
+    /// What the last action changed in the row.
+    pub fn row_changes(&mut self, store: &Store) -> impl ExactSizeIterator<Item = RowChange> {
+        self.changes.drain(..).map(|changed| store.row_change(changed, &*self.cursor))
     }
 
     /// Appends the row of the state that the last action led to.
-    pub fn append(&mut self, store: &mut Store<P>, row: &mut Vec<u32>) {
-        let changes: Vec<_> = self.changes.drain(..).map(|changed| store.row_change(changed)).collect();
+    pub fn append(&mut self, store: &mut Store, row: &mut Vec<u32>) {
+        let changes: Vec<_> = self.row_changes(store).collect();
         store.append(row, &self.row, changes.into_iter(), self.left);
     }
 }

@@ -1,4 +1,4 @@
-//! Runs jobs on threads. This isn't generic, so that the code for threads is only compiled once.
+//! Runs jobs on threads.
 
 /// Work for one thread.
 pub type Job<'a> = Box<dyn FnOnce() + Send + 'a>;

@@ -3,21 +3,20 @@
 //! A search lets any timer expire at any moment, but the fair schedule must not. If a failure detector's timer expired
 //! although heartbeats keep arriving, the failover could repair a cluster that would really be stuck forever.
 
-use std::collections::BTreeMap;
-
 use quorum_kernel::{Action, Effect, NodeId, Protocol, Step, TraceEvent, World, digest};
 
 /// A clock for a world that has none. Messages take no time, and timers take as long as they were set for.
 pub struct TimerOrder<P: Protocol> {
     now: u64,
-    due: BTreeMap<(NodeId, P::Timer), u64>,
+    /// The timers that are set, each with the time at which it's due.
+    due: Vec<(u64, NodeId, P::Timer)>,
 }
 
 impl<P: Protocol> TimerOrder<P> {
     /// Starts the clock. The world doesn't say how long its timers run. But a timer that repeats shows its period when it
     /// expires, and the others wait until all of those have had their turn.
     pub fn of(world: &World<P>) -> Self {
-        let mut periods = BTreeMap::new();
+        let (mut due, mut late) = (Vec::new(), 0);
         for node in world.members().iter() {
             for timer in world.timers(node) {
                 let effects =
@@ -26,12 +25,13 @@ impl<P: Protocol> TimerOrder<P> {
                     Effect::SetTimer { timer: set, after } if set == *timer => Some(u64::from(*after.end())),
                     _ => None,
                 });
-                periods.insert((node, timer.clone()), period);
+                late = late.max(period.map_or(0, |period| period + 1));
+                due.push((period.unwrap_or(u64::MAX), node, timer.clone()));
             }
         }
-        let late = periods.values().flatten().max().map_or(0, |longest| longest + 1);
-        let mut due = BTreeMap::new();
-        due.extend(periods.into_iter().map(|(timer, period)| (timer, period.unwrap_or(late))));
+        for (at, ..) in &mut due {
+            *at = late.min(*at);
+        }
         Self { now: 0, due }
     }
 
@@ -43,19 +43,26 @@ impl<P: Protocol> TimerOrder<P> {
                     // Protocols rely on random timeouts to break ties.
                     let (least, most) = (u64::from(*after.start()), u64::from(*after.end()));
                     let ticks = least + digest(&(self.now, node)) % (most - least + 1);
-                    self.due.insert((*node, timer.clone()), self.now + ticks);
+                    self.disarm(*node, timer);
+                    self.due.push((self.now + ticks, *node, timer.clone()));
                 }
-                TraceEvent::Disarmed { node, timer } => drop(self.due.remove(&(*node, timer.clone()))),
+                TraceEvent::Disarmed { node, timer } => self.disarm(*node, timer),
                 _ => {}
             }
         }
     }
 
+    fn disarm(&mut self, node: NodeId, timer: &P::Timer) {
+        if let Some(at) = self.due.iter().position(|(_, owner, other)| *owner == node && other == timer) {
+            self.due.swap_remove(at);
+        }
+    }
+
     /// Advances the clock to the next timer, and returns the action that lets it expire.
     pub fn next(&mut self) -> Option<Action<P>> {
-        let (next, at) = self.due.iter().min_by_key(|(_, at)| **at).map(|(timer, at)| (timer.clone(), *at))?;
-        self.due.remove(&next);
+        let first = (0..self.due.len()).min_by_key(|at| &self.due[*at])?;
+        let (at, node, timer) = self.due.swap_remove(first);
         self.now = at;
-        Some(Action::Step(Step::Fire { node: next.0, timer: next.1 }))
+        Some(Action::Step(Step::Fire { node, timer }))
     }
 }

@@ -5,18 +5,15 @@ use quorum_kernel::{BadChoice, Family, LabProtocol, Visitor};
 use quorum_lesson_core::{AnyProtocol, BeginSearch};
 use quorum_sim::Finding;
 
-use crate::sweep::{SweepJob, SweepTarget};
+use crate::sweep::SweepJob;
 
 /// The work that can be done with some protocols. Collect several families' jobs to get all of their protocols.
 pub struct Jobs(Vec<Entry>);
 
 /// One protocol's functions.
 pub(crate) struct Entry {
-    id: &'static str,
-    pub protocol: fn() -> AnyProtocol,
+    pub protocol: AnyProtocol,
     pub begin: BeginSearch,
-    declared: fn(Option<&str>, u64) -> Result<SearchJob, BadSearchJob>,
-    sweep_target: fn() -> SweepTarget,
 }
 
 struct Describe;
@@ -25,13 +22,7 @@ impl Visitor for Describe {
     type Output = Entry;
 
     fn visit<P: LabProtocol>(self) -> Entry {
-        Entry {
-            id: P::ID,
-            protocol: AnyProtocol::of::<P>,
-            begin: search_job::begin::<P>,
-            declared: SearchJob::of::<P>,
-            sweep_target: SweepTarget::of::<P>,
-        }
+        Entry { protocol: AnyProtocol::of::<P>(), begin: search_job::begin::<P> }
     }
 }
 
@@ -55,20 +46,32 @@ impl Jobs {
     /// # Errors
     /// If there's no such protocol or variant.
     pub fn declared(&self, protocol: &str, mutant: Option<&str>, seed: u64) -> Result<SearchJob, BadSearchJob> {
-        (self.entry(protocol).ok_or_else(|| BadSearchJob::Protocol(protocol.to_owned()))?.declared)(mutant, seed)
+        let found = self.protocol(protocol).ok_or_else(|| BadSearchJob::Protocol(protocol.to_owned()))?;
+        SearchJob::main(found.info, mutant, seed)
     }
 
     /// Looks for the lowest seed with a violation. `None` if there's no such protocol.
     pub fn sweep(&self, protocol: &str, job: &SweepJob) -> Option<Result<Option<Finding>, BadChoice>> {
-        Some(job.run(&(self.entry(protocol)?.sweep_target)()))
+        let protocol = self.protocol(protocol)?.info;
+        Some(job.run(protocol).map(|first| first.and_then(|(choice, seed)| protocol.sweep_seed(&choice, seed))))
+    }
+
+    /// Like [`sweep`](Self::sweep), but only returns the seed. That saves shortening the run.
+    pub fn first_bad_seed(&self, protocol: &str, job: &SweepJob) -> Option<Result<Option<u64>, BadChoice>> {
+        Some(job.run(self.protocol(protocol)?.info).map(|first| Some(first?.1)))
+    }
+
+    /// The protocol with this ID.
+    pub fn protocol(&self, id: &str) -> Option<&AnyProtocol> {
+        Some(&self.entry(id)?.protocol)
     }
 
     pub(crate) fn entry(&self, id: &str) -> Option<&Entry> {
-        self.0.iter().find(|entry| entry.id == id)
+        self.0.iter().find(|entry| entry.protocol.id == id)
     }
 
     pub(crate) fn ids(&self) -> Vec<&'static str> {
-        self.0.iter().map(|entry| entry.id).collect()
+        self.0.iter().map(|entry| entry.protocol.id).collect()
     }
 }
 

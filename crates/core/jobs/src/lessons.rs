@@ -19,13 +19,13 @@ impl Jobs {
     pub fn check_own_part(&self, lesson: &Lesson) -> Vec<LessonFault> {
         for (index, comparison) in lesson.comparisons.iter().enumerate() {
             if let Some(entry) = self.entry(&comparison.protocol)
-                && let Err(wrong) = (entry.protocol)().start(&comparison.scenario(&lesson.scenario))
+                && let Err(wrong) = entry.protocol.start(&comparison.scenario(&lesson.scenario))
             {
                 return vec![LessonFault { place: format!("beside[{index}]"), problem: wrong.text() }];
             }
         }
         let Some(entry) = self.entry(&lesson.scenario.protocol) else { return Vec::new() };
-        quorum_lesson_core::check(&(entry.protocol)(), entry.begin, lesson).unwrap_or_else(|fault| vec![fault])
+        quorum_lesson_core::check(&entry.protocol, entry.begin, lesson).unwrap_or_else(|fault| vec![fault])
     }
 
     /// Grades a student's file with the instructor's `lesson.json`.
@@ -35,7 +35,7 @@ impl Jobs {
     pub fn grade(&self, lesson: &str, hand_in: &str) -> Result<Grade, Text> {
         let (lesson, hand_in) = HandIn::parse_for(lesson, hand_in)?;
         let graded =
-            self.entry_of(&lesson).and_then(|entry| quorum_lesson_core::grade(&(entry.protocol)(), &lesson, &hand_in));
+            self.entry_of(&lesson).and_then(|entry| quorum_lesson_core::grade(&entry.protocol, &lesson, &hand_in));
         graded.map_err(LessonFault::into_problem)
     }
 
@@ -47,7 +47,7 @@ impl Jobs {
         let recording = Recording::parse(json).map_err(|bad| bad.text())?;
         let id = &recording.scenario.protocol;
         let entry = self.entry(id).ok_or_else(|| BadRecording::Protocol(id.clone()).text())?;
-        quorum_lesson_core::capture(&(entry.protocol)(), &recording)
+        quorum_lesson_core::capture(&entry.protocol, &recording)
     }
 
     fn entry_of(&self, lesson: &Lesson) -> Result<&Entry, LessonFault> {

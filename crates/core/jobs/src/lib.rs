@@ -1,7 +1,6 @@
 //! Searches, sweeps, the lesson check and grading, for protocols that are picked by their IDs.
 //!
-//! This work is generic, so it's compiled once per protocol. Each family does that in its own package, and hands out
-//! its [`Jobs`] without their types.
+//! Each family compiles its protocols' side of this work in its own package, and hands it out as [`Jobs`].
 
 mod jobs;
 mod lessons;

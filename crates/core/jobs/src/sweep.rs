@@ -6,8 +6,8 @@ use std::{
     thread,
 };
 
-use quorum_kernel::{BadChoice, Choice, LabProtocol, Options};
-use quorum_sim::{Finding, sweep_seed};
+use quorum_kernel::{BadChoice, Choice, Options};
+use quorum_sim::ProtocolInfo;
 
 /// What to sweep.
 #[derive(Clone, Debug, Default)]
@@ -22,28 +22,11 @@ pub struct SweepJob {
     pub servers: Option<u8>,
 }
 
-/// A protocol's settings and functions, for a sweep.
-pub struct SweepTarget {
-    default: Choice,
-    other_options: &'static [&'static [(&'static str, u32)]],
-    check: fn(&Choice) -> Result<(), BadChoice>,
-    sweep_seed: fn(&Choice, u64) -> Option<Finding>,
-}
-
-impl SweepTarget {
-    pub fn of<P: LabProtocol>() -> Self {
-        Self {
-            default: P::default_choice(),
-            other_options: P::SWEPT_OPTIONS,
-            check: |choice| P::configure(choice).map(drop),
-            sweep_seed: sweep_seed::<P>,
-        }
-    }
-}
-
 impl SweepJob {
-    pub(crate) fn run(&self, protocol: &SweepTarget) -> Result<Option<Finding>, BadChoice> {
-        let SweepTarget { default, other_options, check, sweep_seed } = protocol;
+    /// Returns the lowest seed with a violation, and its cluster.
+    pub(crate) fn run(&self, protocol: &'static ProtocolInfo) -> Result<Option<(Choice, u64)>, BadChoice> {
+        let (default, other_options) = ((protocol.default_choice)(), protocol.swept_options);
+        let check = |choice: &Choice| protocol.check(choice);
         // With one client, requests would never be concurrent.
         let clients = default.clients.max(2);
         let sized = |servers| Choice {
@@ -70,26 +53,21 @@ impl SweepJob {
         // the result doesn't depend on the number of threads.
         let (next, stop) = (AtomicU64::new(self.seeds.start), AtomicU64::new(self.seeds.end));
         let work = || {
-            let mut found: Option<Finding> = None;
-            loop {
-                let seed = next.fetch_add(1, Ordering::Relaxed);
-                if seed >= stop.load(Ordering::Relaxed) {
-                    return found;
-                }
-                if let Some(finding) = sweep_seed(choice_of(seed), seed) {
+            let seeds = core::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
+            for seed in seeds.take_while(|seed| *seed < stop.load(Ordering::Relaxed)) {
+                if protocol.violated_in_seed(choice_of(seed), seed).is_some() {
                     stop.fetch_min(seed, Ordering::Relaxed);
-                    found = Some(found.filter(|other| other.seed < seed).unwrap_or(finding));
                 }
             }
         };
         let threads = thread::available_parallelism().map_or(1, usize::from);
-        let found: Vec<Option<Finding>> = thread::scope(|scope| {
+        thread::scope(|scope| {
             let workers: Vec<_> = (0..threads).map(|_| scope.spawn(work)).collect();
-            workers
-                .into_iter()
-                .map(|worker| worker.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
-                .collect()
+            for worker in workers {
+                worker.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
+            }
         });
-        Ok(found.into_iter().flatten().min_by_key(|finding| finding.seed))
+        let seed = stop.into_inner();
+        Ok((seed < self.seeds.end).then(|| (choice_of(seed).clone(), seed)))
     }
 }

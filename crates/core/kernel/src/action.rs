@@ -2,12 +2,12 @@
 
 use core::fmt;
 
-use crate::{After, ClockSlip, LossReason, NodeId, Protocol, Text};
+use crate::{After, ClockSlip, LossReason, NodeId, Text, Vocabulary};
 
 /// One thing that can be done to a world. Actions name a message by its content, so that equal worlds offer equal
 /// actions.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Action<P: Protocol> {
+pub enum Action<P: Vocabulary> {
     /// A node takes a step.
     Step(Step<P>),
     /// A node starts a step, performs its first `after` effects, and crashes. The first `keep` of its unforced writes
@@ -95,7 +95,7 @@ pub enum ActionKind {
     Heal,
 }
 
-impl<P: Protocol> Action<P> {
+impl<P: Vocabulary> Action<P> {
     /// The action's kind.
     pub fn kind(&self) -> ActionKind {
         match self {
@@ -120,7 +120,7 @@ impl<P: Protocol> Action<P> {
 
 /// One step of one node, which runs its handler.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Step<P: Protocol> {
+pub enum Step<P: Vocabulary> {
     /// A message arrives. On a FIFO channel, it has to be the first one.
     Deliver {
         /// Its sender.
@@ -155,7 +155,7 @@ pub enum Step<P: Protocol> {
     Restart(NodeId),
 }
 
-impl<P: Protocol> Step<P> {
+impl<P: Vocabulary> Step<P> {
     /// The node whose handler runs.
     pub fn node(&self) -> NodeId {
         match self {
@@ -168,7 +168,7 @@ impl<P: Protocol> Step<P> {
 
 /// One thing that happened during an action. A [`Trace`](crate::Trace) lists them in order.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TraceEvent<P: Protocol> {
+pub enum TraceEvent<P: Vocabulary> {
     /// A node started. Its effects follow.
     Booted(NodeId),
     /// A message was delivered. The receiver's effects follow.

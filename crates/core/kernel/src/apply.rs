@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::{
     Action, Bounds, Channel, Clock, ClockSlip, Effect, Input, LossReason, NodeId, Protocol, Refusal, Status, Step,
-    Timing, TraceEvent, World,
+    Timing, TraceEvent, Vocabulary, World,
     network::{Flight, Packet},
     timing::Countdown,
     world::Node,
@@ -12,13 +12,13 @@ use crate::{
 
 /// What an action did, in order. Use the same trace for many actions, so that its buffers are reused.
 #[derive(Clone, Debug)]
-pub struct Trace<P: Protocol> {
+pub struct Trace<P: Vocabulary> {
     /// What happened, in order.
     pub happened: Vec<TraceEvent<P>>,
     effects: Vec<Effect<P>>,
 }
 
-impl<P: Protocol> Default for Trace<P> {
+impl<P: Vocabulary> Default for Trace<P> {
     fn default() -> Self {
         Self { happened: Vec::new(), effects: Vec::new() }
     }
@@ -446,8 +446,8 @@ impl<P: Protocol> World<P> {
     }
 }
 
-/// How many unforced writes there are after 0, 1, … all effects of a step.
-fn crash_points<P: Protocol>(mut unforced: usize, effects: &[Effect<P>]) -> impl Iterator<Item = usize> {
+/// How many unforced writes there are after 0, 1, … all effects of a step, if there were `unforced` before it.
+pub fn crash_points<P: Vocabulary>(mut unforced: usize, effects: &[Effect<P>]) -> impl Iterator<Item = usize> {
     let after = effects.iter().map(move |effect| {
         if let Effect::Write { forced, .. } = effect {
             unforced = if *forced { 0 } else { unforced + 1 };

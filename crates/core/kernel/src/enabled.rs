@@ -39,7 +39,7 @@ impl<P: Protocol> World<P> {
             }
         }
         // This function takes shortcuts, so make sure that `check` agrees with it.
-        debug_assert!(actions[begin..].iter().all(|action| self.check(action).is_ok()), "{actions:?}");
+        debug_assert!(actions[begin..].iter().all(|action| self.check(action).is_ok()));
     }
 
     fn offer_messages(&self, wanted: &dyn Fn(ActionKind) -> bool, actions: &mut Vec<Action<P>>) {

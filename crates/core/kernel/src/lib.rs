@@ -34,10 +34,11 @@ mod sort;
 mod text;
 mod timing;
 mod value;
+mod vocabulary;
 mod world;
 
 pub use action::{Action, ActionKind, Refusal, Step, TraceEvent};
-pub use apply::Trace;
+pub use apply::{Trace, crash_points};
 pub use budget::{Budget, Fault, UNLIMITED};
 pub use choice::{BadChoice, Choice, Options, Setting};
 pub use condition::{CommonCondition, Condition};
@@ -66,4 +67,5 @@ pub use sort::{CompactCollect, CompactSort};
 pub use text::{Arg, Text, ToArg};
 pub use timing::{Bounds, Clock, ClockSlip, Timing};
 pub use value::Value;
+pub use vocabulary::Vocabulary;
 pub use world::{NodeRef, Status, World};

@@ -198,6 +198,11 @@ impl<P: Spec> Monitor<P> {
         index.map(|index| self.ghosts[index].clone()).unwrap_or_default()
     }
 
+    /// The ghost state of the property with this index in [`Spec::properties`].
+    pub fn ghost_at(&self, index: usize) -> &P::Ghost {
+        &self.ghosts[index]
+    }
+
     /// The ghost state of the property with this ID, if there is one.
     pub fn ghost(&self, id: &str) -> Option<&P::Ghost> {
         P::properties().iter().zip(&self.ghosts).find(|(property, _)| property.id == id).map(|(_, ghost)| &**ghost)

@@ -2,7 +2,7 @@
 
 use core::{fmt::Debug, hash::Hash, ops::RangeInclusive};
 
-use crate::{Kind, Kinds, LabelText, NodeId, Value};
+use crate::{Kind, Kinds, LabelText, NodeId, Value, Vocabulary};
 
 /// A protocol as a pure state machine, without randomness or I/O. A handler gets an [`Input`] and responds
 /// through [`Effects`].
@@ -74,6 +74,15 @@ pub trait Protocol: Copy + Eq + Ord + Hash + Debug + Send + Sync + 'static {
 
     /// Handles one input.
     fn step(config: &Self::Config, id: NodeId, state: &mut Self::State, input: Input<Self>, fx: &mut Effects<'_, Self>);
+}
+
+impl<P: Protocol> Vocabulary for P {
+    type Write = P::Write;
+    type Message = P::Message;
+    type Timer = P::Timer;
+    type Request = P::Request;
+    type Reply = P::Reply;
+    type Note = P::Note;
 }
 
 /// One input for a node's handler.
@@ -199,7 +208,7 @@ pub type After = RangeInclusive<u32>;
 /// One effect of a step. Effects happen in the order in which the handler requested them, and a crash can happen
 /// between any two.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Effect<P: Protocol> {
+pub enum Effect<P: Vocabulary> {
     /// Sends a message.
     Send {
         /// The receiver. A node can't send messages to itself.

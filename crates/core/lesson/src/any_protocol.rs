@@ -1,10 +1,10 @@
-//! Protocols and conditions without their types. Apart from the schema, facts and the list of views, nothing else in this crate is generic.
+//! Protocols and conditions without their types. Apart from the schema, nothing else in this crate is compiled per protocol.
 
 use core::{any::Any, fmt};
 use std::rc::Rc;
 
-use quorum_kernel::{Condition, LabProtocol, Mode, NodeId, Text};
-use quorum_sim::{AnyHistory, AnyRun, BadScenario, History, Run, Scenario};
+use quorum_kernel::{Condition, LabProtocol, Monitor, Text, World};
+use quorum_sim::{AnyHistory, AnyRun, BadScenario, History, ProtocolInfo, Run, Scenario};
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -13,44 +13,17 @@ use serde_json::Value;
 pub struct AnyProtocol {
     /// The protocol's ID.
     pub id: &'static str,
-    /// The names of its kinds of message.
-    pub(crate) kinds: &'static [&'static str],
-    /// The IDs of the properties that always have to hold. Only these can be broken at a specific moment.
-    pub(crate) safety_properties: Vec<&'static str>,
-    pub(crate) is_timer: fn(&str) -> bool,
-    pub(crate) is_request: fn(&str) -> bool,
-    /// The IDs of the views that a run has.
-    pub(crate) views: fn(&dyn AnyRun) -> Vec<String>,
-    /// The IDs of the dials that a run has.
-    pub(crate) dials: fn(&dyn AnyRun) -> Vec<String>,
-    /// The names of the facts that stakes can show.
-    pub(crate) facts: Vec<&'static str>,
-    pub(crate) fact: fn(&dyn AnyRun, NodeId, &str, &str) -> Vec<String>,
-    start: fn(Scenario) -> Result<Box<dyn AnyHistory>, BadScenario>,
+    /// What it declares.
+    pub info: &'static ProtocolInfo,
     parse_condition: fn(&Value) -> serde_json::Result<AnyCondition>,
 }
 
 impl AnyProtocol {
     /// Describes the protocol `P`.
     pub fn of<P: LabProtocol>() -> Self {
-        let mut safety_properties = Vec::new();
-        for property in P::properties() {
-            safety_properties.extend((property.mode == Mode::Always).then_some(property.id));
-        }
         Self {
             id: P::ID,
-            kinds: P::KINDS,
-            safety_properties,
-            is_timer: |text| text.parse::<P::Timer>().is_ok(),
-            is_request: |text| text.parse::<P::Request>().is_ok(),
-            views: |run| crate::views::ids(downcast::<P>(run).world()),
-            dials: |run| {
-                let dials = P::LOAD.map(|load| (load.dials)(downcast::<P>(run).world()));
-                dials.into_iter().flatten().map(|dial| dial.id).collect()
-            },
-            facts: crate::facts::of::<P>().map(|(name, _)| name).collect(),
-            fact: |run, node, name, key| crate::facts::read(downcast::<P>(run), node, name, key),
-            start: |scenario| Ok(Box::new(History::<P>::new(scenario)?)),
+            info: ProtocolInfo::of::<P>(),
             parse_condition: |json| Ok(AnyCondition(Rc::new(Condition::<P>::deserialize(json)?))),
         }
     }
@@ -60,7 +33,7 @@ impl AnyProtocol {
     /// # Errors
     /// If the scenario isn't valid.
     pub fn start(&self, scenario: &Scenario) -> Result<Box<dyn AnyHistory>, BadScenario> {
-        (self.start)(scenario.clone())
+        Ok(Box::new(History::of(self.info, scenario.clone())?))
     }
 
     /// Parses a condition, such as `{"down": {"node": "n1"}}`.
@@ -116,16 +89,19 @@ trait RunCondition {
 
 impl<P: LabProtocol> RunCondition for Condition<P> {
     fn holds_in(&self, run: &dyn AnyRun) -> bool {
-        let run = downcast::<P>(run);
-        self.holds(run.world(), run.monitor())
+        let (world, monitor) = downcast::<P>(run);
+        self.holds(world, monitor)
     }
 
     fn progress_in(&self, run: &dyn AnyRun) -> Option<Text> {
-        let run = downcast::<P>(run);
-        self.progress(run.world(), run.monitor())
+        let (world, monitor) = downcast::<P>(run);
+        self.progress(world, monitor)
     }
 }
 
-fn downcast<P: LabProtocol>(run: &dyn AnyRun) -> &Run<P> {
-    <dyn Any>::downcast_ref(run).expect("a lesson only runs its own protocol")
+/// The state of a run, whether its types are erased or not.
+fn downcast<P: LabProtocol>(run: &dyn AnyRun) -> (&World<P>, &Monitor<P>) {
+    let erased = <dyn Any>::downcast_ref::<Run>(run).and_then(Run::downcast);
+    let typed = || <dyn Any>::downcast_ref::<Run<P>>(run).map(|run| (run.world(), run.monitor()));
+    erased.or_else(typed).expect("a lesson only runs its own protocol")
 }

@@ -5,7 +5,7 @@ mod game;
 use std::collections::BTreeMap;
 
 use quorum_kernel::{Arg, Members, Text};
-use quorum_sim::{AnyHistory, AnyRun, Label, Scenario};
+use quorum_sim::{AnyHistory, AnyRun, History, Label, Scenario};
 
 use crate::{
     any_protocol::{AnyCondition, AnyProtocol},
@@ -14,6 +14,7 @@ use crate::{
     },
     pattern::{Anchor, Pattern},
     stakes::BoundStake,
+    views,
 };
 
 pub use game::{BoundFix, BoundPuzzle};
@@ -258,31 +259,32 @@ impl BoundLesson {
 /// A step's cluster. Its history is only used to check that the scenario is valid, and to look up nodes and actions.
 struct BoundCluster<'a> {
     protocol: &'a AnyProtocol,
-    history: Box<dyn AnyHistory>,
+    history: History,
 }
 
 impl<'a> BoundCluster<'a> {
     fn new(protocol: &'a AnyProtocol, place: &str, scenario: &Scenario) -> Result<Self, LessonFault> {
-        let history = protocol.start(scenario).map_err(|error| LessonFault::new(place, error.text()))?;
+        let history =
+            History::of(protocol.info, scenario.clone()).map_err(|error| LessonFault::new(place, error.text()))?;
         Ok(Self { protocol, history })
     }
 
     fn members(&self) -> Members {
-        self.history.run().members()
+        self.history.run().world().members()
     }
 
     fn bind_step(&self, lesson: &Lesson, index: usize) -> Result<BoundStep, LessonFault> {
         let (step, place) = (&lesson.steps[index], lesson.place_of(index));
         let at = |name: &str| format!("{place}.{name}");
         let frame = &step.frame;
-        let views = (self.protocol.views)(self.history.run());
+        let views = views::ids(self.protocol.info, self.history.run().world());
         if let Some(unknown) = frame.views.iter().find(|id| !views.contains(id)) {
             let problem = Text::new("json-view").with("id", unknown.as_str()).with("known", views.join(", "));
             return Err(LessonFault::new(at("views"), problem));
         }
         let can_invoke = frame.controls.as_ref().is_none_or(|verbs| verbs.iter().any(|verb| verb == "invoke"));
         for id in &frame.dials {
-            let known = (self.protocol.dials)(self.history.run());
+            let known: Vec<_> = self.history.run().world().dials().into_iter().map(|dial| dial.id).collect();
             let problem = match () {
                 () if !known.contains(id) => {
                     Text::new("json-dial").with("count", known.len()).with("known", known.join(", "))
@@ -296,7 +298,7 @@ impl<'a> BoundCluster<'a> {
             frame.notes.iter().enumerate().map(|(index, note)| self.bind_note(&at(&format!("notes[{index}]")), note));
         Ok(BoundStep {
             id: frame.id.clone(),
-            scenario: self.history.run().scenario().clone(),
+            scenario: Scenario::clone(self.history.run().scenario()),
             start: frame.start.as_ref().map(|moves| self.bind_moves(&at("start"), moves)).transpose()?,
             controls: frame.controls.clone(),
             mode: frame.mode,
@@ -371,7 +373,7 @@ impl<'a> BoundCluster<'a> {
     }
 
     fn bind_property(&self, place: &str, id: &str) -> Result<&'static str, LessonFault> {
-        let known = self.protocol.safety_properties.iter().copied();
+        let known = self.protocol.info.safety_properties().into_iter();
         if let Some(property) = known.clone().find(|property| *property == id) {
             return Ok(property);
         }

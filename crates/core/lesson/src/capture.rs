@@ -60,7 +60,7 @@ pub fn capture(protocol: &AnyProtocol, recording: &Recording) -> Result<Captured
     if after.is_empty() {
         return Err(Text::new("capture-nothing"));
     }
-    let mut safety = protocol.safety_properties.iter().copied();
+    let mut safety = protocol.info.safety_properties().into_iter();
     let broken = safety.find(|id| verdict(id, &*history.run_at(start)).0 && !verdict(id, history.run()).0);
     write(&recording.scenario, &before, &after, broken.map(|property| (property, budget)))
 }

@@ -4,7 +4,7 @@ use quorum_kernel::{
     LabProtocol, NodeId,
     operation::{AnswerValue, KeyValueVerb, Meaning},
 };
-use quorum_sim::Run;
+use quorum_sim::AnyRun;
 
 /// The facts that come from a client's requests, in every protocol that has keys and values.
 pub const OF_CLIENTS: [(&str, &str); 2] = [
@@ -18,13 +18,11 @@ pub fn of<P: LabProtocol>() -> impl Iterator<Item = (&'static str, &'static str)
 }
 
 /// A fact about a node in a run. It has no items if the run doesn't have this node.
-pub(crate) fn read<P: LabProtocol>(run: &Run<P>, id: NodeId, name: &str, key: &str) -> Vec<String> {
+pub(crate) fn read(run: &dyn AnyRun, id: NodeId, name: &str, key: &str) -> Vec<String> {
     if !matches!(name, "read" | "wrote") {
-        let node = run.world().nodes().find(|node| node.id == id);
-        return node.map(|node| P::fact(&node, name, key)).unwrap_or_default();
+        return run.fact(id, name, key);
     }
-    let calls = run.activity_log().calls().into_iter().rev().filter(|call| call.client == id);
-    let mut answered = calls.filter_map(|call| P::meaning(id, &call.request, Some(&call.reply?.1)));
+    let mut answered = run.answers().into_iter().rev().filter(|(client, _)| *client == id).map(|(_, meaning)| meaning);
     let value = answered.find_map(|meaning| match &meaning {
         Meaning::KeyValue(call, Some(_)) if *call.key == *key => match (name, &call.verb, meaning.answer_value()) {
             ("read", KeyValueVerb::Get, Some(AnswerValue::Value(value))) => Some(value.to_string()),

@@ -46,15 +46,15 @@ impl Pattern {
         match &pattern.rest {
             Some(rest) if pattern.has_message() => {
                 let kind = rest.split_once('#').map_or(rest.as_str(), |(kind, _)| kind);
-                if !protocol.kinds.contains(&kind) {
-                    let kinds = protocol.kinds.iter().copied().collect::<Arg>();
+                if !protocol.info.kinds.contains(&kind) {
+                    let kinds = protocol.info.kinds.iter().copied().collect::<Arg>();
                     return Err(Text::new("json-no-kind").with("kind", quoted(rest)).with("kinds", kinds));
                 }
             }
-            Some(rest) if pattern.verb == "fire" && !(protocol.is_timer)(rest) => {
+            Some(rest) if pattern.verb == "fire" && protocol.info.parse_timer(rest).is_none() => {
                 return Err(Text::new("json-no-timer").with("timer", quoted(rest)));
             }
-            Some(rest) if pattern.verb == "invoke" && !(protocol.is_request)(rest) => {
+            Some(rest) if pattern.verb == "invoke" && protocol.info.parse_request(rest).is_none() => {
                 return Err(Text::new("json-no-request").with("request", quoted(rest)));
             }
             _ => {}

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     any_protocol::{AnyCondition, AnyProtocol},
+    facts,
     format::{Stake, StakeStyle},
 };
 
@@ -58,9 +59,9 @@ pub enum StakeContent {
 
 impl BoundStake {
     /// The stake in a run of its protocol.
-    pub fn view(&self, protocol: &AnyProtocol, run: &dyn AnyRun) -> StakeView {
+    pub fn view(&self, _protocol: &AnyProtocol, run: &dyn AnyRun) -> StakeView {
         let mut values = match &self.fact {
-            Some((node, name, key)) => (protocol.fact)(run, *node, name, key),
+            Some((node, name, key)) => facts::read(run, *node, name, key),
             None => self.cases.iter().find(|(_, when)| when.holds(run)).map(|(id, _)| id.clone()).into_iter().collect(),
         };
         let content = match self.source.style {

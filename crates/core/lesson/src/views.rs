@@ -1,9 +1,7 @@
 //! The IDs of the views that a step can show.
 
-use quorum_kernel::{
-    LabProtocol, NodeId, World,
-    inspect::{Board, ChartInfo},
-};
+use quorum_kernel::{LabProtocol, NodeId, World};
+use quorum_sim::{AnyWorld, ProtocolInfo};
 
 /// The nodes and their messages.
 pub const CLUSTER: &str = "cluster";
@@ -16,21 +14,21 @@ pub const RING: &str = "ring";
 
 /// Whether a run has clients whose requests the linearizability check understands.
 pub fn has_operations<P: LabProtocol>(world: &World<P>) -> bool {
-    let client = NodeId::client(1);
-    let means = |request: &&str| request.parse().is_ok_and(|request| P::meaning(client, &request, None).is_some());
-    world.members().clients > 0 && P::sample_requests_in(world.config()).iter().any(means)
+    has_operations_in(ProtocolInfo::of::<P>(), world)
+}
+
+/// Like [`has_operations`], for any protocol.
+pub fn has_operations_in(protocol: &ProtocolInfo, world: &dyn AnyWorld) -> bool {
+    let meaning = |request: &&str| (protocol.meaning)(NodeId::client(1), &protocol.parse_request(request)?, None);
+    world.members().clients > 0 && world.sample_requests().iter().any(|request| meaning(request).is_some())
 }
 
 /// The general views, and those that the protocol declares.
-pub(crate) fn ids<P: LabProtocol>(world: &World<P>) -> Vec<String> {
+pub(crate) fn ids(protocol: &ProtocolInfo, world: &dyn AnyWorld) -> Vec<String> {
     let mut ids = vec![CLUSTER, SPACE_TIME];
-    ids.extend(has_operations(world).then_some(OPERATIONS));
-    ids.extend(P::RING.then_some(RING));
-    ids.extend(P::LANES.map(|lanes| lanes.id));
-    with_charts_and_boards(ids, P::CHARTS, P::boards(world))
-}
-
-fn with_charts_and_boards(mut ids: Vec<&str>, charts: &[ChartInfo], boards: Vec<Board>) -> Vec<String> {
-    ids.extend(charts.iter().map(|chart| chart.id));
-    ids.into_iter().map(str::to_owned).chain(boards.into_iter().map(|board| board.id)).collect()
+    ids.extend(has_operations_in(protocol, world).then_some(OPERATIONS));
+    ids.extend(protocol.has_ring.then_some(RING));
+    ids.extend(protocol.lanes.map(|lanes| lanes.id));
+    ids.extend(protocol.charts.iter().map(|chart| chart.id));
+    ids.into_iter().map(str::to_owned).chain(world.boards().into_iter().map(|board| board.id)).collect()
 }

@@ -1,11 +1,10 @@
 //! Runs that are shown side by side with another one and repeat its manual actions.
 
-use quorum_kernel::LabProtocol;
 use quorum_sim::Micros;
 
 use crate::{ManualAction, Problem, open_run::OpenRun, problem::refused};
 
-impl<P: LabProtocol> OpenRun<P> {
+impl OpenRun {
     /// Repeats the manual actions of the run that this one follows, and puts the cursor at `to`. If the other run has
     /// gone back and taken another path, this one goes back too. Actions that aren't possible here are skipped, because
     /// the protocols differ.
@@ -19,7 +18,7 @@ impl<P: LabProtocol> OpenRun<P> {
         let result = manual_actions.into_iter().skip(same).try_for_each(|action| {
             self.go_to_time(action.at_us)?;
             let before = self.history.index();
-            if let Ok(action) = action.label.parse() {
+            if let Ok(action) = self.history.protocol().parse(&action.label) {
                 // A refused action changes nothing, so it can be ignored.
                 let _ = self.history.act(action);
             }

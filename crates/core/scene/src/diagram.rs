@@ -2,7 +2,6 @@
 
 pub(crate) mod track;
 
-use quorum_kernel::LabProtocol;
 use quorum_sim::{Event, History, LabeledAction, Origin};
 
 use crate::DiagramOptions;
@@ -31,8 +30,8 @@ pub struct BranchTrack {
 
 impl Diagram {
     /// Sets what the reader wants to see. Ignores looks that the protocol doesn't have, and branches that don't exist.
-    pub fn set<P: LabProtocol>(&mut self, options: DiagramOptions, history: &History<P>) {
-        let mut hidden: Vec<_> = P::legend().into_iter().map(|(look, _)| look).collect();
+    pub fn set(&mut self, options: DiagramOptions, history: &History) {
+        let mut hidden: Vec<_> = (history.protocol().legend)().into_iter().map(|(look, _)| look).collect();
         hidden.retain(|look| options.hidden.contains(look));
         hidden.dedup();
         let compared = options.compared.filter(|branch| (*branch as usize) < history.branches().len());
@@ -47,7 +46,7 @@ impl Diagram {
     }
 
     /// Takes in the events that are new since the last scene.
-    pub fn update<P: LabProtocol>(&mut self, history: &History<P>) {
+    pub fn update(&mut self, history: &History) {
         let current = history.branch();
         let other = self.compared_branch(history);
         let known = (self.current.take(), self.compared.take());
@@ -61,16 +60,16 @@ impl Diagram {
     }
 
     /// The branch to compare with, unless it's the current one.
-    fn compared_branch<P: LabProtocol>(&self, history: &History<P>) -> Option<usize> {
+    fn compared_branch(&self, history: &History) -> Option<usize> {
         let other = self.options.compared.map(|branch| branch as usize);
         other.filter(|other| *other != history.branch() && *other < history.branches().len())
     }
 
     /// Continues a track, or starts again if it belongs to something else.
-    fn track<P: LabProtocol>(
+    fn track(
         &self,
         known: Option<BranchTrack>,
-        history: &History<P>,
+        history: &History,
         branch: usize,
         aligned_with: Option<usize>,
     ) -> BranchTrack {
@@ -95,7 +94,7 @@ impl Diagram {
 }
 
 /// What matters about an event, whatever the protocol.
-fn facts<P: LabProtocol>(event: &Event<P>) -> EventFacts<'_> {
+fn facts(event: &Event) -> EventFacts<'_> {
     let kind = match &event.action {
         LabeledAction::Crash { node, .. } | LabeledAction::Wipe(node) => EventKind::Outage { node: *node, down: true },
         LabeledAction::CrashDuring { step, .. } => {

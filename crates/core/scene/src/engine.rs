@@ -1,21 +1,19 @@
 //! The engine's entry point, which handles commands for any protocol.
 
-use quorum_kernel::{Arg, Family, LabProtocol, Text, Visitor};
-use quorum_lesson_core::{AnyProtocol, BoundLesson, Lesson, LessonFault, SavedProgress};
-use quorum_sim::{Recording, Scenario};
+use quorum_kernel::{Family, LabProtocol, Text, Visitor};
+use quorum_lesson_core::AnyProtocol;
+use quorum_sim::Recording;
 
-use crate::{
-    Answer, Command, LessonSource, Problem, Reply, any_open_run::AnyOpenRun, lesson_files::broken_structure,
-    open_run::OpenRun, problem::bad_recording,
-};
+use crate::{Answer, Command, Problem, Reply, open_run::OpenRun, opening::RunSource, shiviz};
 
 /// The engine, with at most one open run. It supports the protocols of one family, so that a program doesn't contain
 /// the code of the others.
 pub struct Engine {
-    open_run: Option<Box<dyn AnyOpenRun>>,
+    open_run: Option<OpenRun>,
     /// The run that the last [`Command::Open`] replaced, so that the learner can go back to it.
-    replaced: Option<Box<dyn AnyOpenRun>>,
-    open: fn(&str, RunSource) -> Option<OpenResult>,
+    replaced: Option<OpenRun>,
+    /// Returns the protocol with an ID.
+    protocol: fn(&str) -> Option<AnyProtocol>,
     /// The IDs that errors suggest.
     known: &'static [&'static str],
 }
@@ -23,7 +21,7 @@ pub struct Engine {
 impl Engine {
     /// Creates an engine for a protocol family. No run is open yet.
     pub fn of<F: Family>() -> Self {
-        Self { open_run: None, replaced: None, open: F::visit, known: F::IDS }
+        Self { open_run: None, replaced: None, protocol: |id| F::visit(id, Describe), known: F::IDS }
     }
 
     /// Says what's wrong with a command that opens a run, but names none of the `known` protocols.
@@ -31,7 +29,8 @@ impl Engine {
     /// # Errors
     /// Always.
     pub fn refuse(command: Command, known: &'static [&'static str]) -> Answer {
-        Self { open_run: None, replaced: None, open: |_, _| None, known }.handle(command)
+        // This doesn't go through `handle`, so that the page doesn't contain an engine.
+        Err(RunSource::of(command)?.unknown_protocol(known))
     }
 
     /// Handles a command and returns the result, which usually is the new scene.
@@ -40,8 +39,8 @@ impl Engine {
     /// Returns a problem if the command fails. The run is then unchanged.
     pub fn handle(&mut self, command: Command) -> Answer {
         match command {
-            Command::Open(scenario) => {
-                let opened = self.open_scenario(*scenario, RunSource::Run)?;
+            Command::Open(_) => {
+                let opened = self.open(command)?;
                 self.replaced = self.open_run.replace(opened);
             }
             Command::Reopen => {
@@ -49,57 +48,28 @@ impl Engine {
                     self.replaced.take().ok_or_else(|| Problem { text: Text::new("problem-nothing-open") })?;
                 self.open_run.insert(replaced).handle(Command::Look)?;
             }
-            Command::OpenComparison(scenario) => {
-                self.open_run = Some(self.open_scenario(*scenario, RunSource::Comparison)?)
+            Command::OpenComparison(_) | Command::OpenLesson(_) | Command::OpenRecording { .. } => {
+                self.open_run = Some(self.open(command)?);
             }
-            Command::OpenLesson(source) => {
-                let parsed = ParsedLesson::of(source)?;
-                let Lesson { id, scenario: Scenario { protocol, .. }, .. } = &parsed.lesson;
-                let unknown = LessonFault::unknown_protocol("scenario.protocol", protocol, self.known);
-                let (id, protocol, json) = (id.clone(), protocol.clone(), parsed.source.json.clone());
-                let opened = (self.open)(&protocol, RunSource::Lesson(parsed));
-                self.open_run = Some(opened.ok_or_else(|| bad_lesson(&id, &unknown.in_text(&json)))??);
-            }
-            Command::OpenRecording { json, lesson } => self.open_run = Some(self.open_recording(&json, lesson)?),
             Command::DeclaredSearch { mutant } => {
                 return Ok(Reply::SearchJob(Box::new(self.open_run()?.declared(mutant.as_deref())?)));
             }
             Command::StepSearch => return Ok(Reply::SearchJob(Box::new(self.open_run()?.search_job()?))),
-            Command::Save => return Ok(Reply::Recording(self.open_run()?.save()?)),
+            Command::Save => return Ok(Reply::Recording(self.open_run()?.saved()?)),
             Command::Attempt => return Ok(Reply::Attempt(self.open_run()?.attempt())),
-            Command::Log => return Ok(Reply::Log(self.open_run()?.log()?)),
+            Command::Log => return Ok(Reply::Log(shiviz::log(&self.open_run()?.history)?)),
             command => self.open_run()?.handle(command)?,
         }
         Ok(Reply::Scene(Box::new(self.open_run()?.scene())))
     }
 
-    fn open_scenario(&self, scenario: Scenario, source: impl FnOnce(Scenario) -> RunSource) -> OpenResult {
-        let id = scenario.protocol.clone();
-        let known: Arg = self.known.iter().copied().collect();
-        let unknown =
-            || Err(Problem { text: Text::new("problem-protocol").with("id", quoted(&id)).with("known", known) });
-        (self.open)(&id, source(scenario)).unwrap_or_else(unknown)
+    fn open(&self, command: Command) -> Result<OpenRun, Problem> {
+        let source = RunSource::of(command)?;
+        let protocol = (self.protocol)(source.protocol()).ok_or_else(|| source.unknown_protocol(self.known))?;
+        source.open(protocol)
     }
 
-    fn open_recording(&self, json: &str, source: Option<LessonSource>) -> OpenResult {
-        let recording = Recording::parse(json).map_err(|error| bad_recording(&error))?;
-        let lesson = source.map(ParsedLesson::of).transpose()?;
-        if let Some(ParsedLesson { lesson, .. }) = &lesson
-            && (recording.lesson.as_ref() != Some(&lesson.id)
-                || recording.scenario.protocol != lesson.scenario.protocol)
-        {
-            let text = match &recording.lesson {
-                Some(made_in) => Text::new("problem-recording-lesson").with("lesson", made_in.as_str()),
-                None => Text::new("problem-recording-no-lesson"),
-            };
-            return Err(Problem { text: text.with("opened", lesson.id.as_str()) });
-        }
-        let id = recording.scenario.protocol.clone();
-        let unknown = || Err(Problem { text: Text::new("problem-recording-protocol").with("id", quoted(&id)) });
-        (self.open)(&id, RunSource::Recording(Box::new(recording), lesson)).unwrap_or_else(unknown)
-    }
-
-    fn open_run(&mut self) -> Result<&mut Box<dyn AnyOpenRun>, Problem> {
+    fn open_run(&mut self) -> Result<&mut OpenRun, Problem> {
         self.open_run.as_mut().ok_or_else(|| Problem { text: Text::new("problem-nothing-open") })
     }
 }
@@ -115,78 +85,12 @@ pub fn recorded_code(json: &str) -> Option<String> {
     Some(Recording::parse(json).ok()?.scenario.program?.code.to_string()).filter(|code| !code.is_empty())
 }
 
-/// What to open a run from.
-enum RunSource {
-    /// A scenario.
-    Run(Scenario),
-    /// The scenario of a run that follows another one.
-    Comparison(Scenario),
-    /// A lesson.
-    Lesson(ParsedLesson),
-    /// A recording, and the lesson in which it was made if that should be opened too.
-    Recording(Box<Recording>, Option<ParsedLesson>),
-}
+struct Describe;
 
-type OpenResult = Result<Box<dyn AnyOpenRun>, Problem>;
+impl Visitor for Describe {
+    type Output = AnyProtocol;
 
-impl Visitor for RunSource {
-    type Output = OpenResult;
-
-    fn visit<P: LabProtocol>(self) -> OpenResult {
-        let open_run = match self {
-            RunSource::Run(scenario) => OpenRun::<P>::new(scenario, None, &SavedProgress::default())?,
-            RunSource::Comparison(scenario) => {
-                OpenRun { followed: Some(Vec::new()), ..OpenRun::<P>::new(scenario, None, &SavedProgress::default())? }
-            }
-            RunSource::Lesson(parsed) => {
-                let scenario = parsed.lesson.scenario.clone();
-                let (lesson, saved) = bind(AnyProtocol::of::<P>(), parsed)?;
-                OpenRun::<P>::new(scenario, Some(lesson), &saved)?
-            }
-            RunSource::Recording(recording, None) => {
-                OpenRun::<P>::of_recording(&recording, None, &SavedProgress::default())?
-            }
-            RunSource::Recording(recording, Some(parsed)) => {
-                let (lesson, saved) = bind(AnyProtocol::of::<P>(), parsed)?;
-                OpenRun::<P>::of_recording(&recording, Some(lesson), &saved)?
-            }
-        };
-        Ok(Box::new(open_run))
+    fn visit<P: LabProtocol>(self) -> AnyProtocol {
+        AnyProtocol::of::<P>()
     }
-}
-
-/// A lesson and its source, which is needed to find the line of an error.
-struct ParsedLesson {
-    lesson: Lesson,
-    source: LessonSource,
-}
-
-impl ParsedLesson {
-    fn of(source: LessonSource) -> Result<Self, Problem> {
-        let lesson = Lesson::parse(&source.json).map_err(|fault| bad_lesson(&source.id, &fault))?;
-        if lesson.id != source.id {
-            let text = Text::new("problem-lesson-id").with("id", lesson.id).with("folder", source.id.as_str());
-            return Err(Problem { text });
-        }
-        let lesson = if let Some(seed) = source.seed { lesson.with_seed(seed) } else { lesson };
-        Ok(Self { lesson, source })
-    }
-}
-
-/// Parses the lesson's actions and conditions for its protocol, and returns it with the learner's progress.
-fn bind(
-    protocol: AnyProtocol,
-    ParsedLesson { lesson, source }: ParsedLesson,
-) -> Result<(BoundLesson, SavedProgress), Problem> {
-    let bound =
-        BoundLesson::new(protocol, lesson).map_err(|fault| bad_lesson(&source.id, &fault.in_text(&source.json)))?;
-    Ok((bound, source.saved))
-}
-
-fn quoted(id: &str) -> String {
-    id.chars().take(60).collect()
-}
-
-fn bad_lesson(id: &str, fault: &LessonFault) -> Problem {
-    Problem::because("problem-lesson", broken_structure(id, fault))
 }

@@ -1,11 +1,11 @@
 //! The event list, the next scheduled events, and descriptions of the last event.
 
 use quorum_kernel::{
-    Arg, CompactSort, LabProtocol, LossReason, NodeId, Text, TraceEvent, World,
+    Arg, CompactSort, LossReason, NodeId, Text, TraceEvent,
     inspect::{Tally, TimerPurpose, Tone, VoteState},
     text,
 };
-use quorum_sim::{Event, FlightName, History, LabeledAction, MessageStatus, Origin};
+use quorum_sim::{AnyWorld, Event, FlightName, History, LabeledAction, MessageStatus, Origin, ProtocolInfo};
 
 use crate::{Caption, CausalRole, EventIcon, EventView, NextView};
 
@@ -21,7 +21,7 @@ const BEAT_US_MAX: u64 = 50_000;
 /// How many events back a beat can begin.
 const BEAT_EVENTS_MAX: usize = 64;
 
-pub fn window<P: LabProtocol>(history: &History<P>, causal_role: impl Fn(u32) -> Option<CausalRole>) -> Vec<EventView> {
+pub fn window(history: &History, causal_role: impl Fn(u32) -> Option<CausalRole>) -> Vec<EventView> {
     let cursor = history.index();
     let first = cursor.saturating_sub(BEFORE) + 1;
     let last = cursor.saturating_add(AFTER).min(history.len());
@@ -31,8 +31,8 @@ pub fn window<P: LabProtocol>(history: &History<P>, causal_role: impl Fn(u32) ->
             Some(EventView {
                 index,
                 time_us: event.at,
-                label: event.action.to_string(),
-                headline: headline(event).into(),
+                label: history.protocol().label(&event.action),
+                headline: headline(history.protocol(), event).into(),
                 icon: icon(&event.action),
                 look: event.look,
                 is_manual: event.origin == Origin::Manual,
@@ -46,7 +46,7 @@ pub fn window<P: LabProtocol>(history: &History<P>, causal_role: impl Fn(u32) ->
 }
 
 /// Whether an action is a fault. Normal events and repairs aren’t.
-fn is_fault<P: LabProtocol>(action: &LabeledAction<P>) -> bool {
+fn is_fault(action: &LabeledAction) -> bool {
     match action {
         LabeledAction::Drop(_)
         | LabeledAction::Duplicate(_)
@@ -70,10 +70,10 @@ fn is_fault<P: LabProtocol>(action: &LabeledAction<P>) -> bool {
 
 /// Lists what is due next, except events that this branch has already recorded: those are in the event list. Also
 /// returns how many more there are.
-pub fn next<P: LabProtocol>(history: &History<P>, shown: usize) -> (Vec<NextView>, u32) {
+pub fn next(history: &History, shown: usize) -> (Vec<NextView>, u32) {
     let run = history.run();
     let ahead = (1..=AFTER).filter_map(|after| history.event(history.branch(), history.index() + after));
-    let ahead: Vec<&LabeledAction<P>> = ahead.map(|event| &event.action).collect();
+    let ahead: Vec<&LabeledAction> = ahead.map(|event| &event.action).collect();
     let mut upcoming = run.upcoming().filter(|(_, action, _)| !ahead.contains(&action));
     let next = upcoming
         .by_ref()
@@ -81,7 +81,7 @@ pub fn next<P: LabProtocol>(history: &History<P>, shown: usize) -> (Vec<NextView
         .map(|(time_us, action, _)| NextView {
             time_us,
             // A message that will be lost can still be delivered by hand, which loses it now.
-            label: action.to_string(),
+            label: history.protocol().label(&action),
             icon: icon(&action),
             look: run.look_of(&action),
         })
@@ -89,7 +89,7 @@ pub fn next<P: LabProtocol>(history: &History<P>, shown: usize) -> (Vec<NextView
     (next, u32::try_from(upcoming.count()).unwrap_or(u32::MAX))
 }
 
-pub fn icon<P: LabProtocol>(action: &LabeledAction<P>) -> EventIcon {
+pub fn icon(action: &LabeledAction) -> EventIcon {
     match action {
         LabeledAction::Deliver(_) => EventIcon::Deliver,
         LabeledAction::Lose(_) | LabeledAction::Drop(_) => EventIcon::Lost,
@@ -108,14 +108,16 @@ pub fn icon<P: LabProtocol>(action: &LabeledAction<P>) -> EventIcon {
 }
 
 /// Describes the event at the cursor in sentences.
-pub fn happened<P: LabProtocol>(history: &History<P>) -> Vec<Text> {
+pub fn happened(history: &History) -> Vec<Text> {
     let Some(event) = history.event(history.branch(), history.index()) else {
         return vec![Text::new("happened-start")];
     };
-    let mut sentences = vec![sentence(event)];
+    let mut sentences = vec![sentence(history.protocol(), event)];
     for trace_event in &history.trace().happened {
         match trace_event {
-            TraceEvent::Noted { node, note } => sentences.push(P::describe_note(note).with("node", *node)),
+            TraceEvent::Noted { node, note } => {
+                sentences.push((history.protocol().describe_note)(note).with("node", *node))
+            }
             TraceEvent::Crashed { node, lost_writes, .. } if *lost_writes > 0 => {
                 sentences.push(Text::new("happened-lost-writes").with("node", *node).with("n", *lost_writes));
             }
@@ -129,23 +131,26 @@ pub fn happened<P: LabProtocol>(history: &History<P>) -> Vec<Text> {
 /// The caption for the event at the cursor. `sentences` is what [`happened`] returned, and `stores` says whether a node
 /// has stored something. Play also rests if the protocol noted something, if a vote counts, if a message refuses
 /// something, and after a manual action.
-pub fn caption<P: LabProtocol>(
-    history: &History<P>,
+pub fn caption(
+    history: &History,
     mut sentences: Vec<Text>,
     tallies: &[Tally],
-    before: Option<&World<P>>,
+    before: Option<&dyn AnyWorld>,
     stores: bool,
 ) -> Caption {
     let event = history.event(history.branch(), history.index());
     let first = sentences.remove(0);
     let links = partition(history).or_else(|| changed_links(history));
-    let mut what = links.or_else(|| with_contents(history)).or_else(|| event.map(short_sentence)).unwrap_or(first);
+    let mut what = links
+        .or_else(|| with_contents(history))
+        .or_else(|| event.map(|event| short_sentence(history.protocol(), event)))
+        .unwrap_or(first);
     let count = event.zip(before).and_then(|(event, before)| count(event, tallies, before));
     let node = event.and_then(|event| event.action.happens_to());
     let refuses = event.and_then(|event| event.look).is_some_and(|look| look.tone == Tone::Refuse);
     let is_manual = event.is_some_and(|event| event.origin == Origin::Manual);
     let notes = event.map_or(&[][..], |event| &event.notes[..]);
-    let is_routine = !notes.is_empty() && notes.iter().all(|(_, note)| P::is_routine(note));
+    let is_routine = !notes.is_empty() && notes.iter().all(|(_, note)| (history.protocol().is_routine)(note));
     let is_news = !is_routine && (!sentences.is_empty() || stores);
     let rests = is_news || count.is_some() || refuses || is_manual;
     // A partition is told once, after its last link.
@@ -164,20 +169,20 @@ pub fn caption<P: LabProtocol>(
 }
 
 /// What an event meant, in the protocol's own words if it has any.
-pub fn headline<P: LabProtocol>(event: &Event<P>) -> Vec<Text> {
+pub fn headline(protocol: &ProtocolInfo, event: &Event) -> Vec<Text> {
     if event.notes.is_empty() {
-        return vec![short_sentence(event)];
+        return vec![short_sentence(protocol, event)];
     }
-    event.notes.iter().take(LEADS).map(|(node, note)| P::describe_note(note).with("node", *node)).collect()
+    event.notes.iter().take(LEADS).map(|(node, note)| (protocol.describe_note)(note).with("node", *node)).collect()
 }
 
 /// If the event at the cursor delivered part of a broadcast: the nodes that got it earlier and reacted in the same way.
-fn earlier_receivers<P: LabProtocol>(history: &History<P>) -> Option<Vec<NodeId>> {
+fn earlier_receivers(history: &History) -> Option<Vec<NodeId>> {
     let mut events = (1..=history.index()).rev().map_while(|index| history.event(history.branch(), index));
     let last = events.next()?;
     let LabeledAction::Deliver(name) = &last.action else { return None };
     let events = events.take(BEAT_EVENTS_MAX);
-    let touches = |event: &Event<P>, name: &FlightName| event.messages.iter().any(|change| change.name == *name);
+    let touches = |event: &Event, name: &FlightName| event.messages.iter().any(|change| change.name == *name);
     let broadcast = events.clone().filter(|event| touches(event, name)).last()?;
     let is_sibling = |other: &FlightName| {
         (other.from, other.kind) == (name.from, name.kind) && other.to != name.to && touches(broadcast, other)
@@ -190,7 +195,7 @@ fn earlier_receivers<P: LabProtocol>(history: &History<P>) -> Option<Vec<NodeId>
 }
 
 /// If the event at the cursor is a timer that sent nothing: the other nodes whose timers just had the same result.
-fn earlier_timers<P: LabProtocol>(history: &History<P>) -> Option<Vec<NodeId>> {
+fn earlier_timers(history: &History) -> Option<Vec<NodeId>> {
     let mut events = (1..=history.index()).rev().map_while(|index| history.event(history.branch(), index));
     let last = events.next().filter(|last| last.messages.is_empty() && !last.notes.is_empty())?;
     let LabeledAction::Fire { node: own, timer: own_timer } = &last.action else { return None };
@@ -202,7 +207,7 @@ fn earlier_timers<P: LabProtocol>(history: &History<P>) -> Option<Vec<NodeId>> {
     Some(sorted_set(nodes.collect()))
 }
 
-fn have_same_notes<P: LabProtocol>(one: &Event<P>, other: &Event<P>) -> bool {
+fn have_same_notes(one: &Event, other: &Event) -> bool {
     one.notes.iter().map(|(_, note)| note).eq(other.notes.iter().map(|(_, note)| note))
 }
 
@@ -213,13 +218,13 @@ fn sorted_set(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
 }
 
 /// Whether two events both change links at the same moment.
-fn change_links_together<P: LabProtocol>(one: &Event<P>, other: &Event<P>) -> bool {
+fn change_links_together(one: &Event, other: &Event) -> bool {
     use LabeledAction::{Cut, Heal};
     one.at == other.at && matches!((&one.action, &other.action), (Cut(_) | Heal(_), Cut(_) | Heal(_)))
 }
 
 /// Names the two sides of the network, if the event at the cursor changed a link and the servers are now split in two.
-fn partition<P: LabProtocol>(history: &History<P>) -> Option<Text> {
+fn partition(history: &History) -> Option<Text> {
     let last = history.event(history.branch(), history.index())?;
     let (LabeledAction::Cut(ends) | LabeledAction::Heal(ends)) = &last.action else { return None };
     let world = history.run().world();
@@ -238,7 +243,7 @@ fn two_sides(servers: &[NodeId], is_cut: &dyn Fn(NodeId, NodeId) -> bool) -> Opt
 }
 
 /// Describes several links that were cut or healed at the same moment.
-fn changed_links<P: LabProtocol>(history: &History<P>) -> Option<Text> {
+fn changed_links(history: &History) -> Option<Text> {
     let last = history.event(history.branch(), history.index())?;
     let id = match last.action {
         LabeledAction::Cut(_) => "caption-cut",
@@ -252,7 +257,7 @@ fn changed_links<P: LabProtocol>(history: &History<P>) -> Option<Text> {
 
 /// How many votes have been counted, if this event delivered one of them. `tallies` are the counts after the event, and
 /// `before` is the world before it.
-pub fn count<P: LabProtocol>(event: &Event<P>, tallies: &[Tally], before: &World<P>) -> Option<Text> {
+pub fn count(event: &Event, tallies: &[Tally], before: &dyn AnyWorld) -> Option<Text> {
     let LabeledAction::Deliver(name) = &event.action else { return None };
     let voters = |tally: &Tally| -> Vec<NodeId> {
         tally.votes.iter().filter(|vote| vote.state == VoteState::Given).map(|vote| vote.node).collect()
@@ -264,7 +269,7 @@ pub fn count<P: LabProtocol>(event: &Event<P>, tallies: &[Tally], before: &World
     // A node stops counting once it has enough votes, so the deciding vote is in no count. A client can have enough
     // answers and still give up, because they came too late.
     event.look.filter(|look| look.tone == Tone::Grant && !name.to.is_client())?;
-    let tally = P::tallies(before).into_iter().find(|tally| tally.node == name.to)?;
+    let tally = before.tallies().into_iter().find(|tally| tally.node == name.to)?;
     let voters = voters(&tally);
     let decides = !voters.contains(&name.from) && voters.len() + 1 == tally.needed as usize;
     decides.then(|| count_text(&tally, voters.len() + 1))
@@ -282,30 +287,31 @@ fn count_text(tally: &Tally, given: usize) -> Text {
 }
 
 /// Says what an event did.
-pub fn sentence<P: LabProtocol>(event: &Event<P>) -> Text {
-    describe(event, &|name| name.short::<P>())
+pub fn sentence(protocol: &ProtocolInfo, event: &Event) -> Text {
+    describe(protocol, event, &|name| protocol.short_label(*name))
 }
 
 /// The same without the message's number. A refusal has its name from the legend, such as “Vote, refused”.
-fn short_sentence<P: LabProtocol>(event: &Event<P>) -> Text {
+fn short_sentence(protocol: &ProtocolInfo, event: &Event) -> Text {
     // A learner's kinds share a few looks, so the legend's names would hide them.
-    let refusal = event.look.filter(|look| look.tone == Tone::Refuse && !P::RUNS_PROGRAMS);
+    let refusal = event.look.filter(|look| look.tone == Tone::Refuse && !protocol.runs_programs);
     if let (Some(look), LabeledAction::Deliver(name)) = (refusal, &event.action)
-        && let Some((_, title)) = P::legend().into_iter().find(|(listed, _)| *listed == look)
+        && let Some((_, title)) = (protocol.legend)().into_iter().find(|(listed, _)| *listed == look)
     {
         return Text::new("happened-refusal").with("message", title).with("from", name.from).with("to", name.to);
     }
-    describe(event, &|name| P::kind_name(name.kind))
+    describe(protocol, event, &|name| protocol.kind_name(name.kind))
 }
 
 /// The same with the message's fields, if the event at the cursor delivered a message whose protocol wants them told.
-fn with_contents<P: LabProtocol>(history: &History<P>) -> Option<Text> {
+fn with_contents(history: &History) -> Option<Text> {
     let TraceEvent::Delivered { message, .. } = history.trace().happened.first()? else { return None };
-    let (contents, event) = (P::contents(message)?, history.event(history.branch(), history.index())?);
-    Some(describe(event, &|name| format!("{} {contents}", P::kind_name(name.kind))))
+    let protocol = history.protocol();
+    let (contents, event) = ((protocol.contents)(message)?, history.event(history.branch(), history.index())?);
+    Some(describe(protocol, event, &|name| format!("{} {contents}", protocol.kind_name(name.kind))))
 }
 
-fn describe<P: LabProtocol>(event: &Event<P>, message_name: &dyn Fn(&FlightName) -> String) -> Text {
+fn describe(protocol: &ProtocolInfo, event: &Event, message_name: &dyn Fn(&FlightName) -> String) -> Text {
     let node = |id: &str, node: NodeId| Text::new(id).with("node", node);
     let message = |id: &str, name: &FlightName| {
         Text::new(id).with("message", message_name(name)).with("from", name.from).with("to", name.to)
@@ -326,7 +332,7 @@ fn describe<P: LabProtocol>(event: &Event<P>, message_name: &dyn Fn(&FlightName)
         LabeledAction::Disconnect { from, to } => {
             Text::new("happened-disconnected").with("from", *from).with("to", *to)
         }
-        LabeledAction::Fire { node: id, timer } => match P::describe_timer(timer) {
+        LabeledAction::Fire { node: id, timer } => match (protocol.describe_timer)(timer) {
             TimerPurpose::AwaitsNode(other) => node("happened-fired-for", *id).with("other", other),
             TimerPurpose::ExpiresKey => node("happened-key-expired", *id),
             TimerPurpose::Named(_) => node("happened-fired", *id).with("timer", timer.to_string()),

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use quorum_kernel::{CompactSort, LabProtocol, NodeId, Text, text};
-use quorum_sim::{CausalPast, Causes, Counterfactual, Event, History, LabeledAction};
+use quorum_kernel::{CompactSort, NodeId, Text, text};
+use quorum_sim::{CausalPast, Causes, Counterfactual, Event, History, LabeledAction, ProtocolInfo};
 
 use crate::{
     CausalPastView, CausalRole, CauseView, CounterfactualView, DifferenceView, MomentView, Problem, PropertyDifference,
@@ -21,8 +21,9 @@ const MARKS: usize = 400;
 const PASSED_OVER: usize = 8;
 
 /// The answers that the page shows to “why?” and “did it matter?”.
-pub(crate) struct Explanations<P: LabProtocol> {
-    causes: Causes<P>,
+#[derive(Default)]
+pub(crate) struct Explanations {
+    causes: Causes,
     count: u32,
     why: Option<ShownPast>,
     without: Option<Arc<CounterfactualView>>,
@@ -36,15 +37,9 @@ struct ShownPast {
     view: Arc<CausalPastView>,
 }
 
-impl<P: LabProtocol> Default for Explanations<P> {
-    fn default() -> Self {
-        Self { causes: Causes::default(), count: 0, why: None, without: None }
-    }
-}
-
-impl<P: LabProtocol> Explanations<P> {
+impl Explanations {
     /// The causal past that's shown, if its event is on the current branch.
-    pub fn why(&self, history: &History<P>) -> Option<&Arc<CausalPastView>> {
+    pub fn why(&self, history: &History) -> Option<&Arc<CausalPastView>> {
         self.shown_past(history).map(|why| &why.view)
     }
 
@@ -54,7 +49,7 @@ impl<P: LabProtocol> Explanations<P> {
     }
 
     /// Returns the role that each event of the current branch has in the causal past that's shown.
-    pub fn causal_roles(&self, history: &History<P>) -> impl Fn(u32) -> Option<CausalRole> + '_ {
+    pub fn causal_roles(&self, history: &History) -> impl Fn(u32) -> Option<CausalRole> + '_ {
         let why = self.shown_past(history);
         move |event| {
             let CausalPast { effect, direct, events, .. } = &why?.past;
@@ -64,7 +59,7 @@ impl<P: LabProtocol> Explanations<P> {
         }
     }
 
-    fn shown_past(&self, history: &History<P>) -> Option<&ShownPast> {
+    fn shown_past(&self, history: &History) -> Option<&ShownPast> {
         let same = |why: &&ShownPast| {
             history.event(history.branch(), why.past.effect).is_some_and(|event| event.chain == why.chain)
         };
@@ -84,7 +79,7 @@ impl<P: LabProtocol> Explanations<P> {
 
     /// Finds the causal past of an event on the current branch. `property` is the name of the property that the event
     /// made false, if the question was about that.
-    pub fn ask_why(&mut self, history: &History<P>, event: u32, property: Option<Text>) -> Result<(), Problem> {
+    pub fn ask_why(&mut self, history: &History, event: u32, property: Option<Text>) -> Result<(), Problem> {
         let Some(effect) = history.event(history.branch(), event).cloned() else {
             return Err(Problem {
                 text: Text::new("problem-no-event").with("event", event).with("events", history.len()),
@@ -99,26 +94,27 @@ impl<P: LabProtocol> Explanations<P> {
     }
 
     /// Shows the result of leaving out a manual action.
-    pub fn show_without(&mut self, without: Counterfactual) {
+    pub fn show_without(&mut self, protocol: &ProtocolInfo, without: Counterfactual) {
         self.count += 1;
-        let view = Arc::new(without_view::<P>(without, self.count));
+        let view = Arc::new(without_view(protocol, without, self.count));
         (self.why, self.without) = (None, Some(view));
     }
 
     fn why_view(
         &mut self,
-        history: &History<P>,
+        history: &History,
         past: &CausalPast,
-        effect: &Event<P>,
+        effect: &Event,
         property: Option<Text>,
     ) -> CausalPastView {
+        let protocol = history.protocol();
         let event = |index: u32| history.event(history.branch(), index).expect("a past lies on its branch");
         let row = |explained: quorum_sim::ExplainedCause| {
             let cause = event(explained.event);
             CauseView {
                 event: explained.event,
                 time_us: cause.at,
-                headline: headline(cause),
+                headline: headline(protocol, cause),
                 icon: icon(&cause.action),
                 look: cause.look,
                 is_manual: is_manual(cause),
@@ -137,12 +133,13 @@ impl<P: LabProtocol> Explanations<P> {
         nodes.dedup();
         let words = match &property {
             _ if past.events.is_empty() => Text::new("why-nothing"),
-            None => main_cause(effect, &rows).unwrap_or_else(|| Text::new("why-event").with("n", past.events.len())),
+            None => main_cause(protocol, effect, &rows)
+                .unwrap_or_else(|| Text::new("why-event").with("n", past.events.len())),
             Some(property) => Text::new("why-property").with("property", property.clone()).with("n", past.events.len()),
         };
         let words = words.with("event", past.effect);
-        let [before, after] = [past.effect - 1, past.effect].map(|event| history.world_at(event));
-        let votes = events::count(effect, &P::tallies(&after), &before);
+        let [before, after] = [past.effect - 1, past.effect].map(|event| history.run_at(event));
+        let votes = events::count(effect, &after.world().tallies(), before.world());
         let words = match votes.filter(|_| property.is_none()) {
             Some(count) => text!("why-count", trigger = words, count),
             None => words,
@@ -151,7 +148,7 @@ impl<P: LabProtocol> Explanations<P> {
             question: self.count,
             event: past.effect,
             time_us: effect.at,
-            headline: headline(effect),
+            headline: headline(protocol, effect),
             property,
             words,
             hidden: count(past.events.len() - rows.len()),
@@ -164,10 +161,10 @@ impl<P: LabProtocol> Explanations<P> {
 }
 
 /// A sentence about the message or the timer that triggered an event. `None` for other events.
-fn main_cause<P: LabProtocol>(effect: &Event<P>, rows: &[CauseView]) -> Option<Text> {
+fn main_cause(protocol: &ProtocolInfo, effect: &Event, rows: &[CauseView]) -> Option<Text> {
     let (cause, sentence) = match &effect.action {
         LabeledAction::Deliver(name) => {
-            let message = P::kind_name(name.kind);
+            let message = protocol.kind_name(name.kind);
             ("cause-sent", text!("why-message", from = name.from, message))
         }
         LabeledAction::Fire { node, .. } if !is_manual(effect) => ("cause-armed", text!("why-timer", node)),
@@ -177,7 +174,7 @@ fn main_cause<P: LabProtocol>(effect: &Event<P>, rows: &[CauseView]) -> Option<T
     Some(sentence.with("us", effect.at - row.time_us))
 }
 
-fn without_view<P: LabProtocol>(without: Counterfactual, question: u32) -> CounterfactualView {
+fn without_view(protocol: &ProtocolInfo, without: Counterfactual, question: u32) -> CounterfactualView {
     let moment =
         |moment: quorum_sim::Moment| MomentView { event: moment.event, time_us: moment.at, label: moment.label };
     let side = |side: quorum_sim::Side| SideView { messages: side.messages, lost: side.lost, answered: side.answered };
@@ -192,7 +189,7 @@ fn without_view<P: LabProtocol>(without: Counterfactual, question: u32) -> Count
         (false, _) => Text::new("without-other-end"),
     };
     let property = |(id, with, without): (&'static str, bool, bool)| PropertyDifference {
-        title: property_title::<P>(id),
+        title: property_title(protocol, id),
         with,
         without,
     };
@@ -218,8 +215,8 @@ fn without_view<P: LabProtocol>(without: Counterfactual, question: u32) -> Count
 }
 
 /// The name of the property with this ID.
-pub(crate) fn property_title<P: LabProtocol>(property: &str) -> Text {
-    Text::new(format!("{}-{property}", P::ID))
+pub(crate) fn property_title(protocol: &ProtocolInfo, property: &str) -> Text {
+    Text::new(format!("{}-{property}", protocol.id))
 }
 
 fn count(n: usize) -> u32 {

@@ -1,6 +1,5 @@
 //! The engine as the page sees it: commands that control a run, and scenes to draw.
 
-mod any_open_run;
 mod as_json;
 mod command;
 mod comparison;
@@ -9,6 +8,7 @@ mod engine;
 mod events;
 mod explanations;
 mod gradebook;
+mod handle;
 pub mod i18n;
 mod lazy;
 mod lesson_files;
@@ -17,6 +17,7 @@ mod manual_action;
 mod model;
 mod new_code;
 mod open_run;
+mod opening;
 mod operations;
 mod problem;
 mod questions;

@@ -1,6 +1,5 @@
 //! Manual actions: what a person did in a run, or a lesson did for them.
 
-use quorum_kernel::LabProtocol;
 use quorum_lesson_core::Comparison;
 use quorum_sim::{AnyHistory, Event, Origin};
 use serde::{Deserialize, Serialize};
@@ -14,7 +13,7 @@ pub struct ManualAction {
     pub label: String,
 }
 
-pub(crate) fn is_manual<P: LabProtocol>(event: &Event<P>) -> bool {
+pub(crate) fn is_manual(event: &Event) -> bool {
     event.origin == Origin::Manual
 }
 

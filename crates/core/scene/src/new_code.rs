@@ -1,11 +1,11 @@
 //! Gives the open run a learner's new code.
 
-use quorum_kernel::{LabProtocol, Program, Text};
+use quorum_kernel::{Program, Text};
 use quorum_sim::{LabeledAction, Scenario};
 
 use crate::{Problem, open_run::OpenRun};
 
-impl<P: LabProtocol> OpenRun<P> {
+impl OpenRun {
     /// Repeats the run with this code, and puts the cursor at the first difference.
     pub(crate) fn set_code(&mut self, code: &str) -> Result<(), Problem> {
         let old = &self.history;

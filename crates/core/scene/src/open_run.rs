@@ -1,8 +1,8 @@
 //! The open run: its history, the lesson if there is one, and what the page is looking at.
 
-use quorum_kernel::{Arg, LabProtocol, Mode, NodeId, Text, World};
+use quorum_kernel::{Arg, NodeId, Text};
 use quorum_lesson_core::{BoundLesson, Player, SavedProgress, ScriptError, Task};
-use quorum_sim::{AnyHistory, History, LabeledAction, Micros, Scenario};
+use quorum_sim::{AnyHistory, AnyWorld, History, LabeledAction, Micros, ProtocolInfo, Scenario};
 
 use crate::{
     CallCost, Command, ManualAction, Problem,
@@ -31,23 +31,23 @@ pub(crate) type FollowedActions = Vec<(ManualAction, u32)>;
 /// When the last black box was made: the branch, the number of manual actions, and the lesson's step.
 pub(crate) type BlackBoxVersion = (usize, u32, Option<usize>);
 
-/// An open run of the protocol `P`.
-pub(crate) struct OpenRun<P: LabProtocol> {
-    pub history: History<P>,
+/// An open run of any protocol.
+pub(crate) struct OpenRun {
+    pub history: History,
     pub player: Option<Player>,
     pub inspected: Option<NodeId>,
     /// The ID of the view that's open instead of the cluster. Ignored if the run doesn't have this view.
     pub view: Option<String>,
     pub diagram: Diagram,
-    pub operations: Operations<P>,
+    pub operations: Operations,
     /// The world before the last event, to find what it changed. `None` at the start of the run.
-    pub before: Option<World<P>>,
+    pub before: Option<Box<dyn AnyWorld>>,
     /// The number of the last manual action before the cursor, and the world before it. 0 and the first world if there
     /// is none.
-    pub since: (u32, World<P>),
+    pub since: (u32, Box<dyn AnyWorld>),
     pub marks: Marks,
     /// The answers to the learner's questions about the run.
-    pub explanations: Explanations<P>,
+    pub explanations: Explanations,
     /// The cost of the last client request, with the branch and the number of client events for which it was computed.
     pub call_cost: (Option<(usize, usize)>, Option<CallCost>),
     /// The event that made a property false, if the learner asked for it.
@@ -62,17 +62,23 @@ pub(crate) struct OpenRun<P: LabProtocol> {
     pub followed: Option<FollowedActions>,
 }
 
-impl<P: LabProtocol> OpenRun<P> {
-    pub fn new(scenario: Scenario, lesson: Option<BoundLesson>, saved: &SavedProgress) -> Result<Self, Problem> {
-        let history = History::new(scenario).map_err(|error| Problem::because("problem-scenario", error.text()))?;
+impl OpenRun {
+    pub fn new(
+        protocol: &'static ProtocolInfo,
+        scenario: Scenario,
+        lesson: Option<BoundLesson>,
+        saved: &SavedProgress,
+    ) -> Result<Self, Problem> {
+        let history =
+            History::of(protocol, scenario).map_err(|error| Problem::because("problem-scenario", error.text()))?;
         let mut open_run = Self::of(history, lesson, saved);
         open_run.open_step(0)?;
         Ok(open_run)
     }
 
     /// Creates an open run. The lesson's first step isn't opened yet.
-    pub(crate) fn of(history: History<P>, lesson: Option<BoundLesson>, saved: &SavedProgress) -> Self {
-        let since = (0, history.run().world().clone());
+    pub(crate) fn of(history: History, lesson: Option<BoundLesson>, saved: &SavedProgress) -> Self {
+        let since = (0, history.run().world().boxed());
         Self {
             history,
             player: lesson.map(|lesson| Player::new(lesson, saved)),
@@ -112,7 +118,7 @@ impl<P: LabProtocol> OpenRun<P> {
     pub(crate) fn start_at(&mut self, step: usize) -> Result<(), Problem> {
         if let Some(player) = &self.player
             && let Some(own) = player.lesson().steps.get(step)
-            && let Ok(mut history) = History::new(own.scenario.clone())
+            && let Ok(mut history) = History::of(self.history.protocol(), own.scenario.clone())
         {
             // A copy for students has no solutions, so this may only get part of the way.
             let _incomplete = player.catch_up(step, &mut history);
@@ -157,14 +163,15 @@ impl<P: LabProtocol> OpenRun<P> {
 
     fn replace(&mut self, scenario: Scenario) -> Result<(), Problem> {
         self.replace_history(
-            History::new(scenario).map_err(|error| Problem::because("problem-scenario", error.text()))?,
+            History::of(self.history.protocol(), scenario)
+                .map_err(|error| Problem::because("problem-scenario", error.text()))?,
         );
         Ok(())
     }
 
     /// Replaces the history, and forgets everything that was computed from the old one.
-    pub(crate) fn replace_history(&mut self, history: History<P>) {
-        self.since = (0, history.run_at(0).world().clone());
+    pub(crate) fn replace_history(&mut self, history: History) {
+        self.since = (0, history.run_at(0).world().boxed());
         (self.history, self.before, self.marks) = (history, None, Marks::default());
         (self.departure, self.last_black_box, self.call_cost, self.broke) = (None, None, (None, None), None);
         self.explanations.forget();
@@ -173,7 +180,7 @@ impl<P: LabProtocol> OpenRun<P> {
 
     /// Goes forward by one event, and continues the lesson's pending moves.
     pub(crate) fn forward(&mut self) -> Result<bool, Problem> {
-        let before = self.history.run().world().clone();
+        let before = self.history.run().world().boxed();
         if let Some(deadline) = self.deadline()
             && self.next_at().is_none_or(|next| next > deadline)
         {
@@ -218,14 +225,14 @@ impl<P: LabProtocol> OpenRun<P> {
         let index = self.history.index();
         let is_manual = self.history.event(self.history.branch(), index).is_some_and(is_manual);
         if is_manual && let Some(before) = &self.before {
-            self.since = (index, before.clone());
+            self.since = (index, before.boxed());
         }
     }
 
     pub(crate) fn observe(&mut self) -> Result<(), Problem> {
         let Some(player) = &mut self.player else { return Ok(()) };
         let index = self.history.index();
-        let before = self.history.run().world().clone();
+        let before = self.history.run().world().boxed();
         player.observe(&mut self.history).map_err(script)?;
         if self.history.index() == index + 1 {
             self.before = Some(before);
@@ -282,11 +289,11 @@ impl<P: LabProtocol> OpenRun<P> {
     /// Finds the earlier worlds to compare with, after the cursor has jumped.
     fn after_jump(&mut self) {
         let (branch, index) = (self.history.branch(), self.history.index());
-        self.before = index.checked_sub(1).map(|before| self.history.world_at(before));
+        self.before = index.checked_sub(1).map(|before| self.history.run_at(before).world().boxed());
         let event = |index: &u32| self.history.event(branch, *index).is_some_and(is_manual);
         let last = (1..=index).rev().find(event).unwrap_or(0);
         if self.since.0 != last || last == 0 {
-            self.since = (last, self.history.world_at(last.saturating_sub(1)));
+            self.since = (last, self.history.run_at(last.saturating_sub(1)).world().boxed());
         }
     }
 
@@ -303,10 +310,9 @@ impl<P: LabProtocol> OpenRun<P> {
 
     /// Remembers that the event at the cursor made this property false, if it's a safety property.
     pub(crate) fn remember_broken(&mut self, property: &str) {
-        let property = P::properties().iter().find(|known| known.id == property && known.mode == Mode::Always);
+        let property = self.history.protocol().safety_properties().into_iter().find(|known| *known == property);
         let event = self.history.event(self.history.branch(), self.history.index());
-        self.broke =
-            property.zip(event).map(|(property, event)| BrokenProperty { property: property.id, chain: event.chain });
+        self.broke = property.zip(event).map(|(property, event)| BrokenProperty { property, chain: event.chain });
     }
 
     /// Replays the last event after a jump to a time, so that the scene can say what it did.
@@ -318,12 +324,12 @@ impl<P: LabProtocol> OpenRun<P> {
 
     pub(crate) fn act(&mut self, label: &str) -> Result<(), Problem> {
         let action =
-            label.parse::<LabeledAction<P>>().map_err(|error| Problem::because("problem-label", error.text()))?;
+            self.history.protocol().parse(label).map_err(|error| Problem::because("problem-label", error.text()))?;
         if let Some(text) = self.why_not_allowed(&action) {
             return Err(Problem { text });
         }
         let due = if self.manual { self.due_with(&action) } else { None };
-        let before = self.history.run().world().clone();
+        let before = self.history.run().world().boxed();
         if let Some(due) = due {
             if self.deadline().is_some_and(|deadline| deadline < due) {
                 // The lesson's pending moves come first, and can change what is scheduled.
@@ -348,9 +354,9 @@ impl<P: LabProtocol> OpenRun<P> {
 
     /// Why the lesson's open step doesn't allow an action, or `None` if it does. In manual mode, the next scheduled
     /// event is always allowed, because it would happen anyway.
-    pub fn why_not_allowed(&self, action: &LabeledAction<P>) -> Option<Text> {
+    pub fn why_not_allowed(&self, action: &LabeledAction) -> Option<Text> {
         let player = self.player.as_ref()?;
-        let Err(allowed) = player.check_allowed(&action.label()) else {
+        let Err(allowed) = player.check_allowed(&self.history.protocol().label_of(action)) else {
             let is_affordable = player.puzzle(&self.history)?.can_afford([action.verb()]);
             return (!is_affordable).then(|| Text::new("problem-no-moves"));
         };
@@ -365,7 +371,7 @@ impl<P: LabProtocol> OpenRun<P> {
     }
 
     /// Lets time pass until the next scheduled event. Then performs it, or crashes its node in the middle of it.
-    fn perform_due(&mut self, due: Micros, action: LabeledAction<P>) -> Result<(), Problem> {
+    fn perform_due(&mut self, due: Micros, action: LabeledAction) -> Result<(), Problem> {
         let LabeledAction::CrashDuring { .. } = action else {
             return self.history.forward_due().map(|_| ()).map_err(refused);
         };
@@ -378,7 +384,7 @@ impl<P: LabProtocol> OpenRun<P> {
     }
 
     /// The time of the next scheduled event, if the action is that event or a crash in the middle of it.
-    fn due_with(&self, action: &LabeledAction<P>) -> Option<Micros> {
+    fn due_with(&self, action: &LabeledAction) -> Option<Micros> {
         let (at, due, _) = self.history.run().next_due()?;
         match action {
             action if *action == due => Some(at),
@@ -414,7 +420,7 @@ impl<P: LabProtocol> OpenRun<P> {
                     }
                 }
                 let Some(player) = &mut self.player else { return Ok(()) };
-                let before = self.history.run().world().clone();
+                let before = self.history.run().world().boxed();
                 let index = self.history.index();
                 player.go(&mut self.history).map_err(script)?;
                 if self.history.index() == index + 1 {

@@ -7,8 +7,8 @@ use quorum_checker::{
     consistency::{Judgment, Model, judge},
     linear::{MachineCall, Part, Verdict, check_calls, verdict},
 };
-use quorum_kernel::{LabProtocol, operation::Meaning};
-use quorum_sim::{ActivityLog, ClientCall};
+use quorum_kernel::operation::Meaning;
+use quorum_sim::{ActivityLog, ClientCall, ProtocolInfo};
 
 /// The maximum number of requests to check. With more, a check would take longer than one frame.
 pub const CALLS_MAX: usize = 2_000;
@@ -18,32 +18,32 @@ const STEPS_MAX: u64 = 100_000;
 /// The client requests of a run up to the cursor, and the result of the check. Most events don't change either, so
 /// they're kept from scene to scene.
 #[derive(Debug)]
-pub struct Operations<P: LabProtocol> {
+pub struct Operations {
     /// The log for which the result was computed.
-    log: Option<ActivityLog<P>>,
+    log: Option<ActivityLog>,
     /// The requests that can be checked, with their meaning.
-    pub calls: Vec<(ClientCall<P>, Meaning)>,
+    pub calls: Vec<(ClientCall, Meaning)>,
     /// The result for each key, lock or counter. `None` if there are too many requests.
     pub parts: Option<Vec<Part>>,
     /// What weaker consistency models say. It's only computed when the view is open.
     judgments: OnceCell<Vec<(Model, Judgment)>>,
 }
 
-impl<P: LabProtocol> Default for Operations<P> {
+impl Default for Operations {
     fn default() -> Self {
         Self { log: None, calls: Vec::new(), parts: Some(Vec::new()), judgments: OnceCell::new() }
     }
 }
 
-impl<P: LabProtocol> Operations<P> {
+impl Operations {
     /// Checks the requests again if they have changed.
-    pub fn update(&mut self, log: &ActivityLog<P>) {
+    pub fn update(&mut self, protocol: &ProtocolInfo, log: &ActivityLog) {
         if self.log.as_ref().is_some_and(|known| known.same_calls(log)) {
             return;
         }
         self.log = Some(log.clone());
-        let with_meaning = |call: ClientCall<P>| {
-            let meaning = P::meaning(call.client, &call.request, call.reply.as_ref().map(|(_, reply)| reply))?;
+        let with_meaning = |call: ClientCall| {
+            let meaning = (protocol.meaning)(call.client, &call.request, call.reply.as_ref().map(|(_, reply)| reply))?;
             Some((call, meaning))
         };
         self.calls = log.calls().into_iter().filter_map(with_meaning).collect();
@@ -63,7 +63,7 @@ impl<P: LabProtocol> Operations<P> {
     }
 
     fn history(&self) -> Vec<MachineCall> {
-        let machine_call = |(call, meaning): &(ClientCall<P>, Meaning)| MachineCall {
+        let machine_call = |(call, meaning): &(ClientCall, Meaning)| MachineCall {
             client: call.client.to_string(),
             call: call.positions.0,
             returned: call.positions.1,

@@ -1,8 +1,8 @@
 //! Saves runs, opens recordings, and keeps a black box in case the engine breaks.
 
-use quorum_kernel::{LabProtocol, Mode, Text};
+use quorum_kernel::Text;
 use quorum_lesson_core::{BoundLesson, SavedProgress};
-use quorum_sim::{ACTIONS_MAX, RECORDING_BYTES_MAX, Recording, Replay};
+use quorum_sim::{ACTIONS_MAX, ProtocolInfo, RECORDING_BYTES_MAX, Recording, Replay};
 
 use crate::{
     Problem,
@@ -10,18 +10,19 @@ use crate::{
     problem::bad_recording,
 };
 
-impl<P: LabProtocol> OpenRun<P> {
+impl OpenRun {
     /// Replays a recording. If it comes with a lesson, the step that was open is opened again.
     pub fn of_recording(
+        protocol: &'static ProtocolInfo,
         recording: &Recording,
         lesson: Option<BoundLesson>,
         saved: &SavedProgress,
     ) -> Result<Self, Problem> {
-        let Replay { history, departure } = recording.replay::<P>().map_err(|error| bad_recording(&error))?;
+        let Replay { history, departure } = recording.replay_with(protocol).map_err(|error| bad_recording(&error))?;
         let departure = departure.map(|departure| departure.text());
-        let versions = |id: &str| Text::new(id).with("made", recording.engine).with("here", P::VERSION);
+        let versions = |id: &str| Text::new(id).with("made", recording.engine).with("here", protocol.version);
         let mut message = match departure {
-            departure if recording.engine == P::VERSION => departure,
+            departure if recording.engine == protocol.version => departure,
             None => Some(versions("departure-same")),
             Some(what) => Some(versions("departure-made").with("what", what)),
         };
@@ -45,14 +46,15 @@ impl<P: LabProtocol> OpenRun<P> {
     /// Replaces the open run with a recording. If `property` is a safety property, the cursor goes to the event that
     /// makes it false.
     pub fn show(&mut self, json: &str, property: Option<&str>) -> Result<(), Problem> {
+        let protocol = self.history.protocol();
         let recording = Recording::parse(json).map_err(|error| bad_recording(&error))?;
-        let Replay { history, departure } = recording.replay::<P>().map_err(|error| bad_recording(&error))?;
+        let Replay { history, departure } = recording.replay_with(protocol).map_err(|error| bad_recording(&error))?;
         self.replace_history(history);
         self.departure = departure.map(|departure| departure.text());
         if let Some(player) = &mut self.player {
             player.show(&self.history);
         }
-        let always = |id: &&str| P::properties().iter().any(|known| known.id == *id && known.mode == Mode::Always);
+        let always = |id: &&str| protocol.safety_properties().contains(id);
         let broke = property.filter(always).and_then(|property| {
             let event = self.history.broke_at(property, self.history.len()).filter(|event| *event > 0)?;
             Some((property, event))

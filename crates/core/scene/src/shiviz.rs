@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::{LabProtocol, Members, NodeId, Status, Text};
+use quorum_kernel::{Members, NodeId, Status, Text};
 use quorum_sim::{Event, FlightName, History, LabeledAction, MessageChange, MessageStatus};
 
 use crate::Problem;
@@ -17,21 +17,21 @@ const EVENTS_MAX: u32 = 100_000;
 const HEADER: &str = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
 
 /// Writes the current branch.
-pub fn log<P: LabProtocol>(history: &History<P>) -> Result<String, Problem> {
+pub fn log(history: &History) -> Result<String, Problem> {
     if history.len() > EVENTS_MAX {
         let text = Text::new("problem-long-log").with("events", history.len()).with("max", EVENTS_MAX);
         return Err(Problem { text });
     }
     let start = history.run_at(0);
     let mut log = Log::new(start.world().members());
-    let up = start.world().nodes().filter(|node| node.status != Status::Down).map(|node| node.id);
+    let up = start.world().members().iter().filter(|id| start.world().status(*id) != Status::Down);
     for node in up {
         let host = log.index(Some(node));
         log.write(host, None, &format!("start {node}"));
     }
     log.follow_messages(None, history.sent_at_start());
     for event in history.events_of(history.branch()) {
-        log.add(event);
+        log.add(event, &history.protocol().label(&event.action));
     }
     Ok(log.text)
 }
@@ -62,7 +62,7 @@ impl Log {
         node.and_then(|node| self.members.index(node)).unwrap_or(self.members.count())
     }
 
-    fn add<P: LabProtocol>(&mut self, event: &Event<P>) {
+    fn add(&mut self, event: &Event, label: &str) {
         let node = match &event.action {
             LabeledAction::Lose(_)
             | LabeledAction::Drop(_)
@@ -73,7 +73,7 @@ impl Log {
             action => action.happens_to(),
         };
         let (host, message) = (self.index(node), event.action.flight());
-        self.write(host, message, &event.action.to_string());
+        self.write(host, message, label);
         self.follow_messages(message, &event.messages);
     }
 

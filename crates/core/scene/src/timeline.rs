@@ -1,6 +1,6 @@
 //! The branches of the history, with marks for their events.
 
-use quorum_kernel::{LabProtocol, Text};
+use quorum_kernel::Text;
 use quorum_sim::{Branch, Event, History};
 
 use crate::{BranchView, Era, MarkView, Timeline, manual_action::is_manual};
@@ -24,7 +24,7 @@ struct BranchMarks {
 }
 
 impl BranchMarks {
-    fn update<P: LabProtocol>(&mut self, branch: &Branch<P>) {
+    fn update(&mut self, branch: &Branch) {
         for (at, event) in branch.events.iter().enumerate().skip(self.seen) {
             if at.is_multiple_of(self.stride) || is_manual(event) {
                 let index = branch.base() + 1 + u32::try_from(at).unwrap_or(u32::MAX);
@@ -41,11 +41,11 @@ impl BranchMarks {
 }
 
 /// The mark for an event. `index` is the event's number.
-pub fn mark_view<P: LabProtocol>(index: u32, event: &Event<P>) -> MarkView {
+pub fn mark_view(index: u32, event: &Event) -> MarkView {
     MarkView { time_us: event.at, event: index, tone: event.look.map(|look| look.tone), is_manual: is_manual(event) }
 }
 
-pub fn timeline<P: LabProtocol>(history: &History<P>, marks: &mut Marks) -> Timeline {
+pub fn timeline(history: &History, marks: &mut Marks) -> Timeline {
     let branches = history.branches();
     marks.0.truncate(branches.len());
     marks.0.resize_with(branches.len(), || BranchMarks { marks: Vec::new(), seen: 0, stride: 1 });
@@ -62,7 +62,7 @@ pub fn timeline<P: LabProtocol>(history: &History<P>, marks: &mut Marks) -> Time
             to_us: branch.events.last().map_or(branch.from, |event| event.at),
             events: branch.len(),
             without: branch.without.clone(),
-            first_action: branch.parent.and(first).map(|event| event.action.to_string()),
+            first_action: branch.parent.and(first).map(|event| history.protocol().label(&event.action)),
             marks: marks.marks.clone(),
         });
     }

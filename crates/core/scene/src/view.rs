@@ -10,20 +10,21 @@ pub(crate) mod views;
 
 use std::sync::Arc;
 
-use quorum_kernel::{LabProtocol, Mode, Monitor, NodeRef, Text, World, hex, inspect::Tone};
-use quorum_sim::{History, RequestCost};
+use quorum_kernel::{Mode, Text, Verdict, hex, inspect::Tone};
+use quorum_sim::{AnyWorld, History, PropertyInfo, ProtocolInfo, RequestCost, Run};
 
 use crate::{
-    CallCost, Clock, LegendItem, Meters, PropertyMode, PropertyView, Scene, ViolationView, events, open_run::OpenRun,
-    timeline,
+    CallCost, Clock, LegendItem, Meters, PropertyMode, PropertyView, Scene, ViolationView, events,
+    explanations::property_title, open_run::OpenRun, timeline,
 };
 
 /// The maximum number of scheduled events that a scene lists.
 const NEXT_SHOWN: usize = 8;
 
 /// Everything that the page draws.
-pub(crate) fn scene<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Scene {
-    open_run.operations.update(open_run.history.run().activity_log());
+pub(crate) fn scene(open_run: &mut OpenRun) -> Scene {
+    let protocol = open_run.history.protocol();
+    open_run.operations.update(protocol, open_run.history.run().activity_log());
     if open_run.view.as_deref() == Some(views::SPACE_TIME) {
         open_run.diagram.update(&open_run.history);
     }
@@ -35,9 +36,9 @@ pub(crate) fn scene<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Scene {
     let (next, next_hidden) = events::next(history, NEXT_SHOWN);
     let (actions, actions_hidden) = if open_run.manual { actions::list(open_run) } else { (None, 0) };
     let scenario = run.scenario();
-    let properties = properties(run.monitor(), run.world());
-    let tallies = P::tallies(run.world());
-    let before = open_run.before.as_ref();
+    let properties = properties(run);
+    let tallies = run.world().tallies();
+    let before = open_run.before.as_deref();
     let happened = events::happened(history);
     let mut flights = stage::flights(run);
     // The learner didn't see the last delivery that set up a step.
@@ -45,25 +46,25 @@ pub(crate) fn scene<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Scene {
         flights.retain(|flight| flight.fate != crate::Fate::Delivered);
     }
     Scene {
-        protocol: P::ID.to_owned(),
-        title: Text::new(P::ID),
+        protocol: protocol.id.to_owned(),
+        title: Text::new(protocol.id),
         mutant: scenario.mutant.clone(),
         seed: scenario.seed.to_string(),
         scenario: scenario.clone(),
         clock: clock(history, open_run.next_stop()),
         nodes: stage::nodes(&open_run.history),
-        arrangement: P::arrangement(run.world()),
+        arrangement: run.world().arrangement(),
         links: stage::links(run.world()),
         flights: flights.into_iter().map(Arc::new).collect(),
         caption: events::caption(history, happened.clone(), &tallies, before, stores(run.world(), before)),
         happened,
         tallies,
-        legend: legend::<P>(run.world()),
+        legend: legend(run),
         inspector: open_run
             .inspected
             // A lesson's next step can have a smaller cluster.
             .filter(|id| run.world().members().index(*id).is_some())
-            .map(|id| state::inspector(id, run.world(), open_run.before.as_ref(), &open_run.since)),
+            .map(|id| state::inspector(id, run.world(), open_run.before.as_deref(), &open_run.since)),
         broke: broke(open_run, &properties),
         properties,
         events: events::window(history, open_run.explanations.causal_roles(history)),
@@ -72,13 +73,10 @@ pub(crate) fn scene<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Scene {
         actions,
         actions_hidden,
         meters: meters(history, call),
-        sample_requests: P::sample_requests_in(run.world().config())
-            .iter()
-            .map(|request| (*request).to_owned())
-            .collect(),
+        sample_requests: run.world().sample_requests().iter().map(|request| (*request).to_owned()).collect(),
         views,
         view,
-        load: if const { P::LOAD.is_some() } { load::view(open_run).map(Arc::new) } else { None },
+        load: protocol.has_load.then(|| load::view(open_run)).flatten().map(Arc::new),
         lesson: open_run.player.as_ref().map(|player| lesson::lesson(player, history)),
         departure: open_run.departure.clone(),
         black_box: None,
@@ -90,14 +88,14 @@ pub(crate) fn scene<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Scene {
 }
 
 /// Whether a node has stored something since the world before the last event.
-fn stores<P: LabProtocol>(world: &World<P>, before: Option<&World<P>>) -> bool {
-    let stored = |node: NodeRef<'_, P>| -> Vec<(u64, String)> {
-        stage::slots(world, &node).into_iter().map(|slot| (slot.position, slot.text)).collect()
+fn stores(world: &dyn AnyWorld, before: Option<&dyn AnyWorld>) -> bool {
+    let stored = |world: &dyn AnyWorld, id| -> Vec<(u64, String)> {
+        stage::slots(world, id).into_iter().map(|slot| (slot.position, slot.text)).collect()
     };
-    before.is_some_and(|before| world.servers().any(|node| stored(before.node(node.id)) != stored(node)))
+    before.is_some_and(|before| world.members().server_ids().any(|id| stored(before, id) != stored(world, id)))
 }
 
-fn clock<P: LabProtocol>(history: &History<P>, next_us: Option<u64>) -> Clock {
+fn clock(history: &History, next_us: Option<u64>) -> Clock {
     Clock {
         now_us: history.at(),
         event_us: history.run().now(),
@@ -110,16 +108,16 @@ fn clock<P: LabProtocol>(history: &History<P>, next_us: Option<u64>) -> Clock {
 }
 
 /// The message kinds that can appear in this cluster. Without clients, theirs are left out.
-fn legend<P: LabProtocol>(world: &World<P>) -> Vec<LegendItem> {
-    let clients = world.members().clients > 0;
-    let shown = P::legend().into_iter().filter(|(look, _)| clients || look.tone != Tone::Client);
+fn legend(run: &Run) -> Vec<LegendItem> {
+    let clients = run.world().members().clients > 0;
+    let shown = (run.protocol().legend)().into_iter().filter(|(look, _)| clients || look.tone != Tone::Client);
     shown.map(|(look, words)| LegendItem { look, words }).collect()
 }
 
-fn properties<P: LabProtocol>(monitor: &Monitor<P>, world: &World<P>) -> Vec<PropertyView> {
-    let view = |(property, verdict): (&quorum_kernel::Property<P>, quorum_kernel::Verdict)| PropertyView {
+fn properties(run: &Run) -> Vec<PropertyView> {
+    let view = |(property, verdict): (PropertyInfo, Verdict)| PropertyView {
         id: property.id.to_owned(),
-        title: Text::new(format!("{}-{}", P::ID, property.id)),
+        title: property_title(run.protocol(), property.id),
         mode: match property.mode {
             Mode::Always => PropertyMode::Always,
             Mode::Eventually => PropertyMode::Eventually,
@@ -127,13 +125,13 @@ fn properties<P: LabProtocol>(monitor: &Monitor<P>, world: &World<P>) -> Vec<Pro
         },
         holds: verdict.holds,
         detail: verdict.detail,
-        fault_model: fault_model((property.fault_model)(world.config())),
+        fault_model: fault_model(property.fault_model),
     };
-    monitor.verdicts(world).into_iter().map(view).collect()
+    run.verdicts().into_iter().map(view).collect()
 }
 
 /// The property that the learner asked about, if the event at the cursor made it false.
-fn broke<P: LabProtocol>(open_run: &OpenRun<P>, properties: &[PropertyView]) -> Option<ViolationView> {
+fn broke(open_run: &OpenRun, properties: &[PropertyView]) -> Option<ViolationView> {
     let broke = open_run.broke.as_ref()?;
     let event = open_run.history.event(open_run.history.branch(), open_run.history.index())?;
     let property = properties.iter().find(|property| property.id == broke.property && event.chain == broke.chain)?;
@@ -157,18 +155,18 @@ fn fault_model(fault_model: Option<quorum_kernel::FaultModel>) -> Text {
 }
 
 /// The cost of the last client request. Only computed again after a client has sent a request or received a reply.
-fn call_cost<P: LabProtocol>(open_run: &mut OpenRun<P>) -> Option<CallCost> {
+fn call_cost(open_run: &mut OpenRun) -> Option<CallCost> {
     let history = &open_run.history;
     let key = (history.branch(), history.run().activity_log().at_clients());
     if open_run.call_cost.0 != Some(key) {
-        open_run.call_cost = (Some(key), history.request_cost().map(cost));
+        open_run.call_cost = (Some(key), history.request_cost().map(|it| cost(history.protocol(), it)));
     }
     open_run.call_cost.1.clone()
 }
 
-fn cost<P: LabProtocol>(request_cost: RequestCost<P>) -> CallCost {
+fn cost(protocol: &ProtocolInfo, request_cost: RequestCost) -> CallCost {
     let RequestCost { call, messages, bytes, hops, forced_writes } = request_cost;
-    let kind = |(kind, count)| (P::kind_name(kind), count);
+    let kind = |(kind, count)| (protocol.kind_name(kind), count);
     CallCost {
         client: call.client,
         request: call.request.to_string(),
@@ -180,7 +178,7 @@ fn cost<P: LabProtocol>(request_cost: RequestCost<P>) -> CallCost {
     }
 }
 
-fn meters<P: LabProtocol>(history: &History<P>, call: Option<CallCost>) -> Meters {
+fn meters(history: &History, call: Option<CallCost>) -> Meters {
     let run = history.run();
     let (costs, mark) = (run.costs(), run.mark());
     let since = match &mark.action {

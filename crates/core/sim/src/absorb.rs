@@ -1,21 +1,21 @@
 //! Updates a run after its world has changed: schedules messages and timers, and counts costs.
 
-use quorum_kernel::{Channel, LabProtocol, LossReason, NodeId, Trace, TraceEvent};
+use quorum_kernel::{Channel, LossReason, NodeId, Trace, TraceEvent};
 
 use crate::{
-    FlightName, MessageChange, MessageStatus, Run,
+    AnyWorld, FlightName, MessageChange, MessageStatus, Run, Runnable,
     draw::{Purpose, below, draw},
     in_transit::{Fate, FinishedFlight, Flight},
     schedule::Due,
 };
 
-impl<P: LabProtocol> Run<P> {
-    /// Takes in what one action did: names new messages and draws their delays, schedules timers, and updates the
-    /// properties. `action_flight` is the message that the action was about, if any.
+impl<P: Runnable> Run<P> {
+    /// Takes in what one action did: names new messages, draws their delays, and schedules timers.
+    /// `action_flight` is the message that the action was about, if any.
     pub(crate) fn absorb(&mut self, trace: &Trace<P>, action_flight: Option<FlightName>) {
         self.delivered = None;
         for event in &trace.happened {
-            self.activity_log.note(self.now, &self.world, event);
+            self.activity_log.note(self.now, event);
             match event {
                 TraceEvent::Sent { from, to, message } => self.sent(*from, *to, message),
                 TraceEvent::Delivered { from, to, message } => {
@@ -37,8 +37,8 @@ impl<P: LabProtocol> Run<P> {
                 TraceEvent::Fired { node, timer } | TraceEvent::Disarmed { node, timer } => {
                     let index = self.expect_member(*node);
                     let timers = &mut self.timers[index];
-                    if let Some(due) = if Self::is_one_off(timer) { timers.forget(timer) } else { timers.disarm(timer) }
-                    {
+                    let is_one_off = (self.protocol.is_one_off)(timer);
+                    if let Some(due) = if is_one_off { timers.forget(timer) } else { timers.disarm(timer) } {
                         self.schedule.remove(due, &Due::Fire { node: *node, timer: timer.clone() });
                     }
                 }
@@ -52,7 +52,7 @@ impl<P: LabProtocol> Run<P> {
                 }
                 TraceEvent::Wrote { forced, .. } => self.costs.forced_writes += u32::from(*forced),
                 TraceEvent::Noted { node, note } => {
-                    if let Some(era) = P::era(*node, note) {
+                    if let Some(era) = (self.protocol.era)(*node, note) {
                         self.eras.push((self.now, era));
                     }
                 }
@@ -65,17 +65,10 @@ impl<P: LabProtocol> Run<P> {
                 | TraceEvent::Healed { .. } => {}
             }
         }
-        self.activity_log.measure(self.now, &self.world, &trace.happened);
-        self.monitor.observe(&self.world, &trace.happened);
-    }
-
-    /// Whether a timer belongs to one request, see [`Load::is_one_off`](quorum_kernel::inspect::Load::is_one_off).
-    pub fn is_one_off(timer: &P::Timer) -> bool {
-        P::LOAD.is_some_and(|load| (load.is_one_off)(timer))
     }
 
     fn expect_member(&self, id: NodeId) -> usize {
-        self.world.members().index(id).expect("the kernel speaks of members only")
+        self.world().members().index(id).expect("the kernel speaks of members only")
     }
 
     fn link_index(&self, from: NodeId, to: NodeId) -> usize {
@@ -85,7 +78,7 @@ impl<P: LabProtocol> Run<P> {
     fn sent(&mut self, from: NodeId, to: NodeId, message: &P::Message) {
         self.costs.messages += 1;
         let link_index = self.link_index(from, to);
-        let kind = P::kind(message);
+        let kind = (self.protocol.kind)(message);
         let ordinal = self.in_transit.next_ordinal(link_index, kind);
         self.launch(link_index, FlightName { from, to, kind, ordinal, copy: 0 }, message.clone());
     }
@@ -102,7 +95,7 @@ impl<P: LabProtocol> Run<P> {
         let ordinal = u64::from(name.ordinal);
         let jitter = if settled { 0 } else { link.jitter_us };
         let latency = link.latency_us + below(draw(seed, Purpose::Latency, owner, ordinal), jitter + 1);
-        let fifo = self.world.channel(name.from, name.to) == Channel::Fifo;
+        let fifo = self.world().channel(name.from, name.to) == Channel::Fifo;
         let (mut due, halfway) = (now.saturating_add(latency), now.saturating_add(latency / 2));
         if fifo {
             due = due.max(self.in_transit.last_due[link_index]);
@@ -130,8 +123,8 @@ impl<P: LabProtocol> Run<P> {
     }
 
     fn note_message(&mut self, name: FlightName, message: &P::Message, status: MessageStatus) {
-        let tag = (status == MessageStatus::Sent).then(|| P::tag(self.world.config(), message)).flatten();
-        self.message_changes.push(MessageChange { name, look: P::look(message), tag, status });
+        let tag = (status == MessageStatus::Sent).then(|| self.tag(message)).flatten();
+        self.message_changes.push(MessageChange { name, look: (self.protocol.look)(message), tag, status });
     }
 
     /// Removes a message from its link, and its events from the schedule.
@@ -187,7 +180,7 @@ impl<P: LabProtocol> Run<P> {
         let (seed, node_key) = (self.prepared.scenario.seed, self.prepared.keys.node(node));
         let chance =
             |key: u64, ordinal, bound| below(draw(seed, Purpose::Timer, key.wrapping_add(node_key), ordinal), bound);
-        let (before, due) = if Self::is_one_off(timer) {
+        let (before, due) = if (self.protocol.is_one_off)(timer) {
             self.timers[index].arm_once(timer, *after.end(), self.now)
         } else {
             self.timers[index].arm(timer, after, self.now, chance)

@@ -3,22 +3,19 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use quorum_kernel::{
-    LabProtocol, NodeId, SharedVec, Status, TraceEvent, World,
+    NodeId, SharedVec, Status, TraceEvent,
     inspect::{Sample, Stroke},
 };
 
-use crate::Micros;
+use crate::{AnyWorld, Erased, Micros, Runnable, seam::Drawings};
 
 /// The data for views over time: client calls, the protocol's strokes, and outages. Clones share their memory.
 #[derive(Clone, Debug)]
-pub struct ActivityLog<P: LabProtocol> {
+pub struct ActivityLog<P: Runnable = Erased> {
     /// Requests, replies and crashes at clients, with their times.
     calls: SharedVec<(Micros, ClientEvent<P>)>,
-    strokes: SharedVec<(Micros, Stroke)>,
     outages: SharedVec<Outage>,
-    samples: SharedVec<(Micros, Sample)>,
-    /// The last [`Sample::Waiting`].
-    waiting: u32,
+    pub(crate) drawings: Drawings,
 }
 
 /// A change of a node's status: it went down or came back.
@@ -33,7 +30,7 @@ pub struct Outage {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum ClientEvent<P: LabProtocol> {
+enum ClientEvent<P: Runnable> {
     Asked(NodeId, P::Request),
     Answered(NodeId, P::Reply),
     Crashed(NodeId),
@@ -41,7 +38,7 @@ enum ClientEvent<P: LabProtocol> {
 
 /// A client's call, with its reply if there is one.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ClientCall<P: LabProtocol> {
+pub struct ClientCall<P: Runnable = Erased> {
     /// The client that made the call.
     pub client: NodeId,
     /// When the call began. If the client was busy, that's when its previous call ended.
@@ -54,25 +51,19 @@ pub struct ClientCall<P: LabProtocol> {
     pub positions: (u64, Option<u64>),
 }
 
-impl<P: LabProtocol> ActivityLog<P> {
+impl<P: Runnable> ActivityLog<P> {
     /// An empty log, for a new run.
     pub(crate) fn new() -> Self {
-        Self {
-            calls: SharedVec::default(),
-            strokes: SharedVec::default(),
-            outages: SharedVec::default(),
-            samples: SharedVec::default(),
-            waiting: 0,
-        }
+        Self { calls: SharedVec::default(), outages: SharedVec::default(), drawings: Drawings::default() }
     }
 
     /// Records which nodes are down from the start. Call this after the nodes have booted.
-    pub(crate) fn begin(&mut self, world: &World<P>) {
-        let down = world.nodes().filter(|node| node.status == Status::Down);
-        self.outages = down.map(|node| Outage { at: 0, node: node.id, down: true }).collect();
+    pub(crate) fn begin(&mut self, world: &P::World) {
+        let down = world.members().iter().filter(|id| world.status(*id) == Status::Down);
+        self.outages = down.map(|node| Outage { at: 0, node, down: true }).collect();
     }
 
-    pub(crate) fn note(&mut self, at: Micros, world: &World<P>, event: &TraceEvent<P>) {
+    pub(crate) fn note(&mut self, at: Micros, event: &TraceEvent<P>) {
         match event {
             TraceEvent::Invoked { client, request } => {
                 self.calls.push((at, ClientEvent::Asked(*client, request.clone())));
@@ -89,28 +80,11 @@ impl<P: LabProtocol> ActivityLog<P> {
             TraceEvent::Booted(node) => self.outages.push(Outage { at, node: *node, down: false }),
             _ => {}
         }
-        P::strokes(world, event).into_iter().for_each(|stroke| self.strokes.push((at, stroke)));
-    }
-
-    /// Measures one action of a protocol under load. `world` is the state after it.
-    pub(crate) fn measure(&mut self, at: Micros, world: &World<P>, happened: &[TraceEvent<P>]) {
-        let Some(load) = P::LOAD else { return };
-        for event in happened {
-            if let TraceEvent::Noted { note, .. } = event
-                && let Some(sample) = (load.sample)(note)
-            {
-                self.samples.push((at, sample));
-            }
-        }
-        let waiting = world.servers().filter_map(|node| node.state).map(load.waiting).sum();
-        if core::mem::replace(&mut self.waiting, waiting) != waiting {
-            self.samples.push((at, Sample::Waiting(waiting)));
-        }
     }
 
     /// The measurements of a protocol under load, in order.
     pub fn samples(&self) -> &SharedVec<(Micros, Sample)> {
-        &self.samples
+        &self.drawings.samples
     }
 
     /// The number of requests, replies and crashes at clients. It never decreases during a run.
@@ -125,7 +99,7 @@ impl<P: LabProtocol> ActivityLog<P> {
 
     /// The protocol's strokes with their times, in order.
     pub fn strokes(&self) -> &SharedVec<(Micros, Stroke)> {
-        &self.strokes
+        &self.drawings.strokes
     }
 
     /// When nodes went down and came back, in order.

@@ -1,13 +1,14 @@
 //! A history of any protocol.
 //!
-//! Generic code is compiled once per protocol. Lessons and recordings only need the traits here, so they're compiled once.
+//! Lessons and recordings only need the traits here, so they work with erased histories and with typed ones.
 
-use core::{any::Any, fmt};
+use core::any::Any;
 
-use quorum_kernel::{LabProtocol, Members, Status, Trace, Verdict};
+use quorum_kernel::{LabProtocol, Members, NodeId, Status, Trace, Verdict, Vocabulary, operation::Meaning};
 
 use crate::{
-    ActionError, BadScenario, Event, Flight, History, Label, LabeledAction, Micros, NotALabel, Origin, Run, Scenario,
+    ActionError, AnyWorld, BadScenario, ClientCall, Event, Flight, History, Label, LabeledAction, Micros, NotALabel,
+    Origin, Run, Runnable, Scenario, seam::Machine, spelling::KindName,
 };
 
 /// A [`Run`] of any protocol.
@@ -26,6 +27,14 @@ pub trait AnyRun: Any {
     fn verdict(&self, property: &str) -> Option<Verdict>;
     /// When each message in flight is in the middle of its way. Leaves out those that can't arrive.
     fn midways(&self) -> Vec<Midway> {
+        Vec::new()
+    }
+    /// See [`AnyWorld::fact`]. It has no items if the run doesn't have this node.
+    fn fact(&self, _id: NodeId, _name: &str, _key: &str) -> Vec<String> {
+        Vec::new()
+    }
+    /// What the answered calls meant, in order, each with its client. See [`LabProtocol::meaning`].
+    fn answers(&self) -> Vec<(NodeId, Meaning)> {
         Vec::new()
     }
 }
@@ -48,19 +57,35 @@ pub struct AnyEvent<'a> {
     pub origin: Origin,
     /// A digest of all events up to and including this one.
     pub chain: u64,
-    action: &'a dyn fmt::Display,
+    action: &'a dyn AnyAction,
+    kind_name: KindName,
 }
 
-impl AnyEvent<'_> {
+/// A [`LabeledAction`] of any protocol.
+trait AnyAction {
+    fn label(&self, kind_name: KindName) -> Label;
+}
+
+impl<P: Vocabulary> AnyAction for LabeledAction<P> {
+    fn label(&self, kind_name: KindName) -> Label {
+        Label(self.spelled(kind_name))
+    }
+}
+
+impl<'a> AnyEvent<'a> {
+    pub(crate) fn new<P: Runnable>(event: &'a Event<P>, kind_name: KindName) -> Self {
+        Self { at: event.at, origin: event.origin, chain: event.chain, action: &event.action, kind_name }
+    }
+
     /// The action that was performed.
     pub fn label(&self) -> Label {
-        Label(self.action.to_string())
+        self.action.label(self.kind_name)
     }
 }
 
 impl<'a, P: LabProtocol> From<&'a Event<P>> for AnyEvent<'a> {
     fn from(event: &'a Event<P>) -> Self {
-        Self { at: event.at, origin: event.origin, chain: event.chain, action: &event.action }
+        Self::new(event, P::kind_name)
     }
 }
 
@@ -121,7 +146,7 @@ pub trait AnyHistory {
     fn go(&mut self, branch: usize) -> bool;
 }
 
-impl<P: LabProtocol> AnyRun for Run<P> {
+impl<P: Runnable> AnyRun for Run<P> {
     fn scenario(&self) -> &Scenario {
         &self.prepared.scenario
     }
@@ -135,7 +160,7 @@ impl<P: LabProtocol> AnyRun for Run<P> {
     }
 
     fn members(&self) -> Members {
-        self.world.members()
+        self.world().members()
     }
 
     fn due_at(&self) -> Option<Micros> {
@@ -143,45 +168,53 @@ impl<P: LabProtocol> AnyRun for Run<P> {
     }
 
     fn verdict(&self, property: &str) -> Option<Verdict> {
-        let ghost = self.monitor.ghost(property)?;
-        Some(P::properties().iter().find(|other| other.id == property)?.verdict(ghost, &self.world))
+        Some(self.machine.verdict(self.property_index(property)?))
     }
 
     fn midways(&self) -> Vec<Midway> {
-        let (world, members) = (&self.world, self.world.members());
+        let (world, members) = (self.world(), self.world().members());
         let midway = |&Flight { name, sent, due, .. }: &Flight<P::Message>| {
             let link = members.index(name.from)? * members.count() + members.index(name.to)?;
             let rank = 4 * link as Micros + Micros::from((name.kind.0 ^ name.ordinal ^ u32::from(name.copy)) % 4);
             let at = sent.midpoint(due) + rank.min(due.saturating_sub(sent) / 4);
-            let can_arrive = world.node(name.to).status != Status::Down && !world.is_cut(name.from, name.to);
-            can_arrive.then(|| Midway { at, delivery: LabeledAction::<P>::Deliver(name).label() })
+            let can_arrive = world.status(name.to) != Status::Down && !world.is_cut(name.from, name.to);
+            can_arrive.then(|| Midway { at, delivery: self.protocol.label_of(&LabeledAction::Deliver(name)) })
         };
         self.flights().filter_map(midway).collect()
     }
+
+    fn fact(&self, id: NodeId, name: &str, key: &str) -> Vec<String> {
+        self.world().members().index(id).map(|_| self.world().fact(id, name, key)).unwrap_or_default()
+    }
+
+    fn answers(&self) -> Vec<(NodeId, Meaning)> {
+        let answer = |ClientCall { client, request, reply, .. }| {
+            Some((client, (self.protocol.meaning)(client, &request, Some(&reply?.1))?))
+        };
+        self.activity_log.calls().into_iter().filter_map(answer).collect()
+    }
 }
 
-impl<P: LabProtocol> AnyHistory for History<P> {
+impl<P: Runnable> AnyHistory for History<P> {
     fn version(&self) -> u32 {
-        P::VERSION
+        self.protocol().version
     }
 
     fn chain_in_version(&self, version: u32, before: u64) -> u64 {
-        // The first condition keeps this code out of protocols that have only one version.
-        if P::VERSION > 1
-            && version < P::VERSION
+        if version < self.protocol().version
             && let Some(event) = Self::event(self, self.branch(), self.index())
         {
-            return crate::earlier_versions::chain(version, before, event);
+            return crate::earlier_versions::chain(self.protocol(), version, before, event);
         }
         Self::run(self).chain()
     }
 
     fn parse(&self, text: &str) -> Result<Label, NotALabel> {
-        Ok(text.parse::<LabeledAction<P>>()?.label())
+        Ok(self.protocol().label_of(&self.protocol().parse(text)?))
     }
 
     fn restart(&mut self, scenario: Scenario) -> Result<(), BadScenario> {
-        *self = Self::new(scenario)?;
+        *self = Self::of(self.protocol(), scenario)?;
         Ok(())
     }
 
@@ -194,11 +227,11 @@ impl<P: LabProtocol> AnyHistory for History<P> {
     }
 
     fn event(&self, branch: usize, index: u32) -> Option<AnyEvent<'_>> {
-        Some(Self::event(self, branch, index)?.into())
+        Some(AnyEvent::new(Self::event(self, branch, index)?, self.protocol().spelling.kind_name))
     }
 
     fn events_of(&self, branch: usize) -> Box<dyn Iterator<Item = AnyEvent<'_>> + '_> {
-        Box::new(Self::events_of(self, branch).map(AnyEvent::from))
+        Box::new(Self::events_of(self, branch).map(|event| AnyEvent::new(event, self.protocol().spelling.kind_name)))
     }
 
     fn replay(&self, start: u32, end: u32, visit: &mut dyn FnMut(u32, &dyn AnyRun) -> bool) {
@@ -214,7 +247,9 @@ impl<P: LabProtocol> AnyHistory for History<P> {
 
     fn act_at(&mut self, at: Micros, action: &Label) -> Result<(), ActionError> {
         // This only fails for a label of another protocol.
-        let Ok(parsed) = action.as_str().parse() else { return Err(ActionError::Nothing(action.to_string())) };
+        let Ok(parsed) = self.protocol().parse(action.as_str()) else {
+            return Err(ActionError::Nothing(action.to_string()));
+        };
         Self::act_at(self, at, parsed)
     }
 

@@ -15,9 +15,7 @@ mod explain;
 mod ledger;
 mod reason;
 
-use quorum_kernel::LabProtocol;
-
-use crate::{History, Run};
+use crate::{Erased, History, Run, Runnable};
 
 use ledger::Ledger;
 
@@ -31,18 +29,18 @@ pub const WINDOW: u32 = 100_000;
 ///
 /// Keep this value between questions. If the run has continued since the last one, only the new events are replayed.
 #[derive(Debug)]
-pub struct Causes<P: LabProtocol> {
+pub struct Causes<P: Runnable = Erased> {
     computed: Option<ComputedCauses<P>>,
 }
 
-impl<P: LabProtocol> Default for Causes<P> {
+impl<P: Runnable> Default for Causes<P> {
     fn default() -> Self {
         Self { computed: None }
     }
 }
 
 #[derive(Debug)]
-struct ComputedCauses<P: LabProtocol> {
+struct ComputedCauses<P: Runnable> {
     /// The number of events before the first replayed one.
     first: u32,
     run: Run<P>,
@@ -65,7 +63,7 @@ pub struct CausalPast {
     pub older: bool,
 }
 
-impl<P: LabProtocol> Causes<P> {
+impl<P: Runnable> Causes<P> {
     /// Returns what an event of the current branch depends on directly, oldest first. Causes before the [`WINDOW`] are
     /// left out.
     ///
@@ -120,7 +118,7 @@ impl<P: LabProtocol> Causes<P> {
     }
 }
 
-impl<P: LabProtocol> ComputedCauses<P> {
+impl<P: Runnable> ComputedCauses<P> {
     fn starting_after(history: &History<P>, first: u32) -> Self {
         let run = history.run_at(first);
         let ledger = Ledger::new(&run, (first > 0).then_some(first));

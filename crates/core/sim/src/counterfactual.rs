@@ -6,9 +6,9 @@
 
 use core::ops::RangeInclusive;
 
-use quorum_kernel::{LabProtocol, NodeId, Text, Trace, TraceEvent};
+use quorum_kernel::{NodeId, Text, Trace, TraceEvent};
 
-use crate::{ActionError, Event, History, LabeledAction, Micros, Origin, Run};
+use crate::{ActionError, AnyWorld, Differences, Event, History, LabeledAction, Micros, Origin, Run, Runnable};
 
 /// The most events that are replayed without the action.
 const EVENTS_REPLAYED_MAX: u32 = 100_000;
@@ -101,7 +101,7 @@ impl CounterfactualError {
     }
 }
 
-impl<P: LabProtocol> History<P> {
+impl<P: Runnable> History<P> {
     /// Replays the run without one manual action, on a new branch, and compares the two.
     ///
     /// The replay ends at the cursor's time, or at the end of the branch if the cursor is before the action. Later
@@ -113,7 +113,7 @@ impl<P: LabProtocol> History<P> {
     pub fn without(&mut self, event: u32) -> Result<Counterfactual, CounterfactualError> {
         let home = (self.branch(), self.index(), self.at());
         let omitted = self.event(home.0, event).ok_or(CounterfactualError::NoEvent(event))?;
-        let label = omitted.action.to_string();
+        let label = self.protocol().label(&omitted.action);
         if omitted.origin != Origin::Manual {
             return Err(CounterfactualError::NotManual(label));
         }
@@ -161,7 +161,7 @@ impl<P: LabProtocol> History<P> {
         }
         for index in event + 1..=last {
             let Event { at, origin, action, .. } = self.event(home, index).expect("within the branch").clone();
-            let (is_manual, label) = (origin == Origin::Manual, action.to_string());
+            let (is_manual, label) = (origin == Origin::Manual, self.protocol().label(&action));
             if is_in_time_order && !is_manual {
                 continue;
             }
@@ -239,12 +239,16 @@ impl<P: LabProtocol> History<P> {
                 (None, None) => return None,
                 (Some(one), Some(other)) if (one.at, &one.action) == (other.at, &other.action) => {}
                 (with_event, without_event) => {
-                    let with = with_event.zip(with_index).map(|(event, index)| Moment::of(index, event));
-                    let without = without_event.zip(without_index).map(|(event, index)| Moment::of(index, event));
+                    let with = with_event.zip(with_index).map(|(event, index)| self.moment(index, event));
+                    let without = without_event.zip(without_index).map(|(event, index)| self.moment(index, event));
                     return Some(Difference { with, without });
                 }
             }
         }
+    }
+
+    fn moment(&self, index: u32, event: &Event<P>) -> Moment {
+        Moment { event: index, at: event.at, label: self.protocol().label(&event.action) }
     }
 
     /// Replays the current branch from one event to another. Returns what happened, and the run at the end.
@@ -270,20 +274,16 @@ struct ReplayExtent {
     cut_short: bool,
 }
 
-impl Moment {
-    fn of<P: LabProtocol>(index: u32, event: &Event<P>) -> Self {
-        Self { event: index, at: event.at, label: event.action.to_string() }
-    }
-}
-
 type Verdicts = Vec<(&'static str, bool, bool)>;
 
-fn compare<P: LabProtocol>(one: &Run<P>, other: &Run<P>) -> (Vec<NodeId>, Verdicts) {
-    let nodes = one.world().nodes().zip(other.world().nodes());
-    let differ = nodes.filter(|(a, b)| (a.status, a.state, a.disk) != (b.status, b.state, b.disk));
-    let nodes = differ.map(|(node, _)| node.id).collect();
-    let verdicts = |run: &Run<P>| run.monitor().verdicts(run.world());
-    let both = verdicts(one).into_iter().zip(verdicts(other));
+fn compare<P: Runnable>(one: &Run<P>, other: &Run<P>) -> (Vec<NodeId>, Verdicts) {
+    let (ours, theirs) = (one.world(), other.world().boxed());
+    let differs = |id: &NodeId| {
+        let Differences { memory, disk } = ours.differences(&*theirs, *id);
+        memory || disk || ours.status(*id) != theirs.status(*id)
+    };
+    let nodes = ours.members().iter().filter(differs).collect();
+    let both = one.verdicts().into_iter().zip(other.verdicts());
     let properties = both.map(|((property, a), (_, b))| (property.id, a.holds, b.holds));
     (nodes, properties.filter(|(_, with, without)| with != without).collect())
 }

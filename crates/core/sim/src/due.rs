@@ -1,17 +1,19 @@
 //! Finds out what's due next in a run, and turns it into actions.
 
-use quorum_kernel::{Action, Channel, LabProtocol, NodeId, Status, Step};
+use quorum_kernel::{Action, Channel, NodeId, Status, Step};
 
-use crate::{FlightName, LabeledAction, Micros, Origin, Run, run::FLIGHTS_FULL, schedule::Due};
+use crate::{
+    AnyWorld, FlightName, LabeledAction, Micros, Origin, Run, Runnable, run::FLIGHTS_FULL, schedule::Due, seam::Machine,
+};
 
-impl<P: LabProtocol> Run<P> {
+impl<P: Runnable> Run<P> {
     /// Returns what's due next, and when. Skips scripted actions that aren't possible.
     pub fn next_due(&self) -> Option<(Micros, LabeledAction<P>, Origin)> {
         let (at, action, origin) = self
             .merged(usize::MAX)
             .find(|(at, action, origin)| *origin != Origin::Script || self.refusal(*at, action).is_none())?;
         // Load never stops, so a full network has to lose something before the run can continue.
-        if const { P::LOAD.is_some() } && self.in_transit.count() >= FLIGHTS_FULL && origin == Origin::Due {
+        if self.protocol.has_load && self.in_transit.count() >= FLIGHTS_FULL && origin == Origin::Due {
             return Some((at, LabeledAction::Lose(self.in_transit.last_on_fullest_link()?), origin));
         }
         Some((at, action, origin))
@@ -39,11 +41,11 @@ impl<P: LabProtocol> Run<P> {
     }
 
     fn action_of(&self, due: &Due<P>) -> Option<LabeledAction<P>> {
-        let status = |id| self.world.node(id).status;
+        let status = |id| self.world().status(id);
         let is_paused = |id| matches!(status(id), Status::Paused { .. });
         Some(match due {
             Due::Arrive(name) if is_paused(name.to) => return None,
-            Due::Arrive(name) if status(name.to) == Status::Down || self.world.is_cut(name.from, name.to) => {
+            Due::Arrive(name) if status(name.to) == Status::Down || self.world().is_cut(name.from, name.to) => {
                 LabeledAction::Lose(*name)
             }
             // A FIFO channel only delivers its first message, even if later ones are overdue.
@@ -54,7 +56,7 @@ impl<P: LabProtocol> Run<P> {
             Due::Disconnect { to, .. } if is_paused(*to) => return None,
             Due::Disconnect { from, to, .. } => {
                 let step = Action::Step(Step::Disconnect { from: *from, to: *to });
-                if self.world.refusal(&step).is_some() {
+                if self.machine.refusal(step).is_some() {
                     return None;
                 }
                 LabeledAction::Disconnect { from: *from, to: *to }
@@ -65,7 +67,7 @@ impl<P: LabProtocol> Run<P> {
     }
 
     fn at_head(&self, name: FlightName) -> bool {
-        self.world.channel(name.from, name.to) == Channel::Unordered
+        self.world().channel(name.from, name.to) == Channel::Unordered
             || self.refusal(self.now, &LabeledAction::Deliver(name)).is_none()
     }
 

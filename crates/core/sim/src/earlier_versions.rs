@@ -5,33 +5,38 @@
 
 use core::hash::{Hash, Hasher};
 
-use quorum_kernel::{LabProtocol, StableHasher};
+use quorum_kernel::StableHasher;
 
-use crate::{Event, LabeledAction};
+use crate::{Event, LabeledAction, ProtocolInfo, Runnable};
 
 /// Extends the digest of the events before this one, like [`Run::chain`](crate::Run::chain) did in `version`.
-pub(crate) fn chain<P: LabProtocol>(version: u32, before: u64, event: &Event<P>) -> u64 {
+pub(crate) fn chain<P: Runnable>(protocol: &ProtocolInfo<P>, version: u32, before: u64, event: &Event<P>) -> u64 {
     let mut hasher = StableHasher::default();
     (before, event.at).hash(&mut hasher);
-    hash_action(version, &event.action, &mut hasher);
+    hash_action(protocol, version, &event.action, &mut hasher);
     hasher.finish()
 }
 
 /// The same as the derived `Hash`, except for requests and timers.
-fn hash_action<P: LabProtocol>(version: u32, action: &LabeledAction<P>, hasher: &mut StableHasher) {
+fn hash_action<P: Runnable>(
+    protocol: &ProtocolInfo<P>,
+    version: u32,
+    action: &LabeledAction<P>,
+    hasher: &mut StableHasher,
+) {
     let variant = core::mem::discriminant(action);
     match action {
         LabeledAction::Invoke { client, request } => {
             (variant, client).hash(hasher);
-            P::hash_request(version, request, hasher);
+            (protocol.hash_request)(version, request, hasher);
         }
         LabeledAction::Fire { node, timer } => {
             (variant, node).hash(hasher);
-            P::hash_timer(version, timer, hasher);
+            (protocol.hash_timer)(version, timer, hasher);
         }
         LabeledAction::CrashDuring { step, after, keep } => {
             variant.hash(hasher);
-            hash_action(version, step, hasher);
+            hash_action(protocol, version, step, hasher);
             (after, keep).hash(hasher);
         }
         other => other.hash(hasher),

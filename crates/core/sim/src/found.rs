@@ -3,7 +3,8 @@
 use quorum_kernel::{Action, ClockSlip, LabProtocol, NodeId, Refusal, Step, Timing};
 
 use crate::{
-    ActionError, BadScenario, Flight, FlightName, History, LabeledAction, LinkEnds, Micros, Run, Scenario, TICK_US,
+    ActionError, BadScenario, Flight, FlightName, History, LabeledAction, LinkEnds, Micros, Run, Runnable, Scenario,
+    TICK_US,
 };
 
 /// How much time passes before an action that has no due time.
@@ -28,7 +29,9 @@ impl<P: LabProtocol> History<P> {
         history.follow(Timing::Asynchronous, actions)?;
         Ok(history)
     }
+}
 
+impl<P: Runnable> History<P> {
     /// Continues from the cursor with the actions of a run that a search found. `timing` is the one that the search
     /// used.
     ///
@@ -83,7 +86,7 @@ impl<P: LabProtocol> History<P> {
     }
 }
 
-impl<P: LabProtocol> Run<P> {
+impl<P: Runnable> Run<P> {
     /// Converts a kernel action to a labeled action of this run. Also returns when it's due, if it happens by itself.
     /// If several messages are equal, this picks the one that was sent first.
     ///

@@ -2,7 +2,10 @@
 
 use quorum_kernel::{LabProtocol, NodeId, SharedVec, Text, Trace, TraceEvent, World, inspect::Look};
 
-use crate::{ActionError, BadScenario, LabeledAction, MessageChange, Micros, Origin, Run, Scenario};
+use crate::{
+    ActionError, BadScenario, Erased, LabeledAction, MessageChange, Micros, Origin, ProtocolInfo, Run, Runnable,
+    Scenario,
+};
 
 /// The number of events between keyframes. Seeking replays fewer events than this.
 const KEYFRAME_EVERY: u32 = 1_024;
@@ -15,7 +18,7 @@ pub const TIME_MAX: Micros = 1_000_000_000_000_000;
 
 /// An event in a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Event<P: LabProtocol> {
+pub struct Event<P: Runnable = Erased> {
     /// When it happened.
     pub at: Micros,
     /// Whether it happened by itself, by the script or by hand.
@@ -34,7 +37,7 @@ pub struct Event<P: LabProtocol> {
 
 /// A branch of a history, with the events since it left its parent.
 #[derive(Debug)]
-pub struct Branch<P: LabProtocol> {
+pub struct Branch<P: Runnable = Erased> {
     /// The index of the parent, and the number of events before the branch left it. `None` for the trunk.
     pub parent: Option<(usize, u32)>,
     /// The time at which it left its parent.
@@ -49,7 +52,7 @@ pub struct Branch<P: LabProtocol> {
     keyframes: Vec<(u32, Run<P>)>,
 }
 
-impl<P: LabProtocol> Branch<P> {
+impl<P: Runnable> Branch<P> {
     /// The number of events before its own.
     pub fn base(&self) -> u32 {
         self.parent.map_or(0, |(_, base)| base)
@@ -68,7 +71,7 @@ impl<P: LabProtocol> Branch<P> {
 
 /// Everything that happened in one scenario, on every branch, and a cursor.
 #[derive(Debug)]
-pub struct History<P: LabProtocol> {
+pub struct History<P: Runnable = Erased> {
     /// What nodes sent as they started, before the first event.
     sent_at_start: Box<[MessageChange]>,
     branches: Vec<Branch<P>>,
@@ -90,7 +93,19 @@ pub struct History<P: LabProtocol> {
 impl<P: LabProtocol> History<P> {
     /// Creates a history without events.
     pub fn new(scenario: Scenario) -> Result<Self, BadScenario> {
-        let run = Run::new(scenario)?;
+        Self::of(ProtocolInfo::typed(), scenario)
+    }
+
+    /// Returns the world after the first `index` events of the current branch. The cursor stays where it is.
+    pub fn world_at(&self, index: u32) -> World<P> {
+        self.run_at(index).world().clone()
+    }
+}
+
+impl<P: Runnable> History<P> {
+    /// Like [`History::new`], for a protocol that's given as a value.
+    pub fn of(protocol: &'static ProtocolInfo<P>, scenario: Scenario) -> Result<Self, BadScenario> {
+        let run = Run::of(protocol, scenario)?;
         let eras = run.eras().clone();
         let sent_at_start = run.message_changes().into();
         let keyframes = vec![(0, run.clone())];
@@ -107,6 +122,11 @@ impl<P: LabProtocol> History<P> {
             manual_actions: 0,
             is_in_time_order: true,
         })
+    }
+
+    /// The protocol that runs.
+    pub fn protocol(&self) -> &'static ProtocolInfo<P> {
+        self.run.protocol()
     }
 
     /// The run at the cursor.
@@ -225,7 +245,7 @@ impl<P: LabProtocol> History<P> {
             return Err(ActionError::Crowded);
         }
         let done = self.run.perform(at, &action, origin, &mut self.trace);
-        assert!(done.is_ok(), "{action} was due and refused: {done:?}");
+        assert!(done.is_ok(), "{} was due and refused: {done:?}", self.protocol().label(&action));
         self.record(at, origin, action);
         Ok(true)
     }
@@ -296,7 +316,7 @@ impl<P: LabProtocol> History<P> {
         let owner = &self.branches[self.owning_branch(self.branch, self.index)];
         let event = &owner.events[(self.index - owner.base() - 1) as usize];
         let replayed = self.run.perform(event.at, &event.action, event.origin, &mut self.trace);
-        assert!(replayed.is_ok(), "replay departed at {}: {replayed:?}", event.action);
+        assert!(replayed.is_ok(), "replay departed at {}: {replayed:?}", self.protocol().label(&event.action));
     }
 
     fn record(&mut self, at: Micros, origin: Origin, action: LabeledAction<P>) {
@@ -328,11 +348,6 @@ impl<P: LabProtocol> History<P> {
         }
         self.seek(self.index - 1);
         true
-    }
-
-    /// Returns the world after the first `index` events of the current branch. The cursor stays where it is.
-    pub fn world_at(&self, index: u32) -> World<P> {
-        self.run_at(index).world().clone()
     }
 
     /// Returns the run after the first `index` events of the current branch. The cursor stays where it is.

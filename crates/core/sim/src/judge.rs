@@ -1,11 +1,11 @@
 //! Decides which actions are possible in a run, and why others aren't. The kernel has the rules, and this module
 //! translates between its actions and labeled ones.
 
-use quorum_kernel::{Action, Clock, Effect, LabProtocol, Members, NodeId, Refusal, Step, World};
+use quorum_kernel::{Action, Effect, Members, NodeId, Refusal, Step, crash_points};
 
-use crate::{ActionError, FlightName, LabeledAction, LinkEnds, Micros, Run};
+use crate::{ActionError, AnyWorld, FlightName, LabeledAction, LinkEnds, Micros, Run, Runnable, seam::Machine};
 
-impl<P: LabProtocol> Run<P> {
+impl<P: Runnable> Run<P> {
     /// Returns why an action isn't possible at this time, assuming that nothing happens before. `None` if it's
     /// possible.
     pub fn refusal(&self, at: Micros, action: &LabeledAction<P>) -> Option<ActionError> {
@@ -22,14 +22,14 @@ impl<P: LabProtocol> Run<P> {
             LabeledAction::CrashDuring { step, after, keep } => {
                 self.check(at, step)?;
                 let Action::Step(kernel_step) = self.kernel_action(step)? else {
-                    return Err(ActionError::Nothing(action.to_string()));
+                    return Err(ActionError::Nothing(self.protocol.label(action)));
                 };
                 let points = self.crash_points(at, step).unwrap_or_default();
                 let unforced = points.get(*after as usize);
                 let possible = unforced.is_some_and(|unforced| *keep as usize <= *unforced);
                 if possible { Ok(()) } else { Err(Refusal::BeyondEnd(kernel_step.node()).into()) }
             }
-            action => self.world.refusal(&self.kernel_action(action)?).map_or(Ok(()), |refusal| Err(refusal.into())),
+            action => self.machine.refusal(self.kernel_action(action)?).map_or(Ok(()), |refusal| Err(refusal.into())),
         }
     }
 
@@ -41,7 +41,7 @@ impl<P: LabProtocol> Run<P> {
     pub fn clock_fault(&self, at: Micros, action: &LabeledAction<P>) -> bool {
         match action {
             LabeledAction::Fire { node, timer } => {
-                self.world.members().index(*node).is_some_and(|index| self.timers[index].too_early(timer, at))
+                self.world().members().index(*node).is_some_and(|index| self.timers[index].too_early(timer, at))
             }
             LabeledAction::CrashDuring { step, .. } => self.clock_fault(at, step),
             _ => false,
@@ -56,34 +56,24 @@ impl<P: LabProtocol> Run<P> {
 
     /// Returns the effects that a step would have at this time. `None` if the action isn't possible or isn't a step.
     pub fn preview_effects(&self, at: Micros, action: &LabeledAction<P>) -> Option<Vec<Effect<P>>> {
-        self.ask_about_step(at, action, |world, step, clock| world.preview_effects(step, Some(clock)))
+        let step = action.is_step().then(|| self.kernel_action(action))?.ok()?;
+        let (timers, members) = (&self.timers, self.world().members());
+        self.machine.preview_effects(step, &|id, timer| timers[members.index(id)?].read(timer, at))
     }
 
     /// How many writes a crash could lose after 0, 1, … all effects of a step at this time.
     fn crash_points(&self, at: Micros, action: &LabeledAction<P>) -> Option<Vec<usize>> {
-        self.ask_about_step(at, action, |world, step, clock| world.crash_points(step, Some(clock)))
-    }
-
-    /// Asks the world about a step, with the clocks as they are at this time. `None` if the action isn't a step.
-    fn ask_about_step<T>(
-        &self,
-        at: Micros,
-        action: &LabeledAction<P>,
-        ask: impl FnOnce(&World<P>, &Step<P>, Clock<'_, P>) -> Option<T>,
-    ) -> Option<T> {
-        let Ok(Action::Step(step)) = self.kernel_action(action) else { return None };
-        let (timers, members) = (&self.timers, self.world.members());
-        let clock = |id: NodeId, timer: &P::Timer| timers[members.index(id)?].read::<P>(timer, at);
-        ask(&self.world, &step, &clock)
+        let effects = self.preview_effects(at, action)?;
+        Some(crash_points(self.world().unforced_writes(action.happens_to()?), &effects).collect())
     }
 
     pub(crate) fn find_member(&self, id: NodeId) -> Result<usize, ActionError> {
-        Ok(self.world.members().index(id).ok_or(Refusal::NoSuchNode(id))?)
+        Ok(self.world().members().index(id).ok_or(Refusal::NoSuchNode(id))?)
     }
 
     fn links_around(&self, id: NodeId) -> Result<Vec<(NodeId, NodeId)>, ActionError> {
         self.find_member(id)?;
-        Ok(directions_around(self.world.members(), id))
+        Ok(directions_around(self.world().members(), id))
     }
 
     /// The cuts or heals that an action on links consists of, without those that have already happened.
@@ -102,15 +92,15 @@ impl<P: LabProtocol> Run<P> {
             if from == to {
                 return Err(Refusal::SameNode(from).into());
             }
-            if self.world.is_cut(from, to) != cut {
+            if self.world().is_cut(from, to) != cut {
                 changes.push(if cut { Action::Cut { from, to } } else { Action::Heal { from, to } });
             }
         }
-        if changes.is_empty() { Err(ActionError::Nothing(action.to_string())) } else { Ok(changes) }
+        if changes.is_empty() { Err(ActionError::Nothing(self.protocol.label(action))) } else { Ok(changes) }
     }
 
     pub(crate) fn find_flight(&self, name: FlightName) -> Result<&crate::Flight<P::Message>, ActionError> {
-        self.in_transit.get(name).ok_or_else(|| ActionError::NoSuchMessage(name.label::<P>()))
+        self.in_transit.get(name).ok_or_else(|| ActionError::NoSuchMessage(self.protocol.message_label(name)))
     }
 
     /// Converts a labeled action to the kernel's action.
@@ -134,7 +124,7 @@ impl<P: LabProtocol> Run<P> {
             LabeledAction::Crash { node, keep } => Action::Crash { node: *node, keep: *keep as usize },
             LabeledAction::CrashDuring { step, after, keep } => {
                 let Action::Step(step) = self.kernel_action(step)? else {
-                    return Err(ActionError::Nothing(action.to_string()));
+                    return Err(ActionError::Nothing(self.protocol.label(action)));
                 };
                 Action::CrashDuring { step, after: *after as usize, keep: *keep as usize }
             }

@@ -1,5 +1,7 @@
 //! The timed driver. It runs a world with a virtual clock, a network and faults, all determined by a seed, and keeps
 //! the branching history.
+//!
+//! `Run<Raft>` has Raft's own types. A plain `Run` is [`Erased`]: it works with any protocol, and is only compiled once.
 
 mod absorb;
 mod activity_log;
@@ -28,6 +30,8 @@ mod run;
 pub mod saved;
 mod scenario;
 mod schedule;
+mod seam;
+mod spelling;
 mod sweep;
 mod timers;
 
@@ -40,7 +44,7 @@ pub use history::{BRANCHES_MAX, Branch, EVENTS_MAX, Event, History, TIME_MAX};
 pub use in_transit::{FinishedFlight, Flight};
 pub use json::json_words;
 pub use label::{Label, MESSAGE_VERBS};
-pub use labeled_action::{FlightName, LABEL_MAX, LabeledAction, LinkEnds, NotALabel, VERBS, parse_span};
+pub use labeled_action::{FlightName, LabeledAction, LinkEnds, VERBS};
 pub use message_change::{MessageChange, MessageStatus};
 pub use offers::{Availability, Offer};
 pub use recording::{ACTIONS_MAX, BadRecording, FORMAT, FORMATS, RECORDING_BYTES_MAX, RecordedAction, Recording};
@@ -48,5 +52,10 @@ pub use replay::{Departure, DepartureReason, Replay};
 pub use request_cost::RequestCost;
 pub use run::{ActionError, BadScenario, Costs, Mark, Origin, Run};
 pub use scenario::{ClockRate, Link, Micros, Network, Scenario, ScriptedAction, decimal};
+pub use seam::{
+    AnyWorld, Differences, Erased, ErasedLabel, ErasedValue, MutantInfo, PropertyInfo, ProtocolInfo, Runnable,
+    erase_action,
+};
+pub use spelling::{LABEL_MAX, NotALabel, parse_span};
 pub use sweep::{Finding, sweep_seed, sweep_seed_within, swept_run};
 pub use timers::TICK_US;

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_kernel::{CompactCollect, CompactSort, LabProtocol, NodeId, Status};
+use quorum_kernel::{CompactCollect, CompactSort, NodeId, Status};
 
-use crate::{ActionError, LabeledAction, LinkEnds, Micros, Origin, Run};
+use crate::{ActionError, AnyWorld, Erased, LabeledAction, LinkEnds, Micros, Origin, Run, Runnable};
 
 /// The message delay that's offered, in microseconds.
 const DELAY_US: Micros = 50_000;
@@ -15,7 +15,7 @@ const CRASH_VARIANTS_MAX: u32 = 8;
 
 /// An action to choose from, and whether it's possible.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Offer<P: LabProtocol> {
+pub struct Offer<P: Runnable = Erased> {
     /// The action to choose.
     pub action: LabeledAction<P>,
     /// The node that the action affects, or `None` for the network.
@@ -45,7 +45,7 @@ enum Listing {
     IfPossible,
 }
 
-impl<P: LabProtocol> Run<P> {
+impl<P: Runnable> Run<P> {
     /// Lists the actions to choose from at a given time: by node, with the network last, and then by due time. This
     /// includes actions that would make sense but aren't possible now, for example because of a cut or a pause.
     ///
@@ -105,8 +105,7 @@ impl<P: LabProtocol> Run<P> {
     }
 
     fn offer_nodes(&self, actions: &mut Vec<(Listing, LabeledAction<P>)>) {
-        for node in self.world().nodes() {
-            let id = node.id;
+        for id in self.world().members().iter() {
             let mut offer = |action| actions.push((Listing::IfPossible, action));
             offer(LabeledAction::Restart(id));
             offer(LabeledAction::Resume(id));
@@ -115,18 +114,18 @@ impl<P: LabProtocol> Run<P> {
             }
             if id.is_client() {
                 let requests =
-                    P::sample_requests_in(self.world().config()).iter().filter_map(|request| request.parse().ok());
+                    self.world().sample_requests().iter().filter_map(|request| self.protocol.parse_request(request));
                 actions
                     .extend(requests.map(|request| (Listing::Always, LabeledAction::Invoke { client: id, request })));
             }
-            let unforced = u32::try_from(node.unforced_writes).unwrap_or(u32::MAX).min(CRASH_VARIANTS_MAX);
+            let unforced = u32::try_from(self.world().unforced_writes(id)).unwrap_or(u32::MAX).min(CRASH_VARIANTS_MAX);
             let mut offer = |action| actions.push((Listing::IfPossible, action));
             (0..=unforced).for_each(|keep| offer(LabeledAction::Crash { node: id, keep }));
             offer(LabeledAction::Wipe(id));
             offer(LabeledAction::Pause(id));
             offer(LabeledAction::Isolate(id));
             offer(LabeledAction::Rejoin(id));
-            if node.status != Status::Down {
+            if self.world().status(id) != Status::Down {
                 offer(LabeledAction::StepClock { node: id, by_ms: CLOCK_MS });
                 offer(LabeledAction::StepClock { node: id, by_ms: -CLOCK_MS });
             }
@@ -174,7 +173,7 @@ impl<P: LabProtocol> Run<P> {
 }
 
 /// The node that an action affects, or `None` for the network.
-fn affected_node<P: LabProtocol>(action: &LabeledAction<P>) -> Option<NodeId> {
+fn affected_node<P: Runnable>(action: &LabeledAction<P>) -> Option<NodeId> {
     match action {
         LabeledAction::Deliver(name) => Some(name.to),
         LabeledAction::Disconnect { to, .. } => Some(*to),

@@ -2,11 +2,11 @@
 
 use quorum_kernel::{LabProtocol, Text, hex};
 
-use crate::{ActionError, AnyHistory, BadRecording, History, Label, Micros, Recording};
+use crate::{ActionError, AnyHistory, BadRecording, Erased, History, Label, Micros, ProtocolInfo, Recording, Runnable};
 
 /// A replayed recording.
 #[derive(Debug)]
-pub struct Replay<P: LabProtocol> {
+pub struct Replay<P: Runnable = Erased> {
     /// The replayed history. The cursor is where it was recorded, or at the last event that's known to match if that
     /// comes first.
     pub history: History<P>,
@@ -72,10 +72,18 @@ impl Recording {
     /// If the recording is for another protocol, or if its scenario or one of its labels isn't valid. There's no run at
     /// all then.
     pub fn replay<P: LabProtocol>(&self) -> Result<Replay<P>, BadRecording> {
-        if self.scenario.protocol != P::ID {
+        self.replay_with(ProtocolInfo::typed())
+    }
+
+    /// Like [`Recording::replay`], for a protocol that's given as a value.
+    ///
+    /// # Errors
+    /// The same.
+    pub fn replay_with<P: Runnable>(&self, protocol: &'static ProtocolInfo<P>) -> Result<Replay<P>, BadRecording> {
+        if self.scenario.protocol != protocol.id {
             return Err(BadRecording::Protocol(self.scenario.protocol.clone()));
         }
-        let mut history = History::new(self.scenario.clone()).map_err(BadRecording::Scenario)?;
+        let mut history = History::of(protocol, self.scenario.clone()).map_err(BadRecording::Scenario)?;
         let departure = self.replay_in(&mut history)?;
         Ok(Replay { history, departure })
     }

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::{Kind, LabProtocol, NodeId, Trace, TraceEvent};
+use quorum_kernel::{Kind, NodeId, Trace, TraceEvent};
 
-use crate::{ClientCall, History, Micros};
+use crate::{ClientCall, Erased, History, Micros, ProtocolInfo, Runnable};
 
 /// The most events that are replayed for one call.
 const EVENTS_MAX: u32 = 5_000;
@@ -13,7 +13,7 @@ const EVENTS_MAX: u32 = 5_000;
 /// What a call cost, from the request to the reply. Messages that the client didn't wait for count too, if they were
 /// sent before the reply.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RequestCost<P: LabProtocol> {
+pub struct RequestCost<P: Runnable = Erased> {
     /// The call, with its reply.
     pub call: ClientCall<P>,
     /// How many messages of each kind were sent. Only counts messages from nodes that the call had already reached.
@@ -26,7 +26,7 @@ pub struct RequestCost<P: LabProtocol> {
     pub forced_writes: u32,
 }
 
-impl<P: LabProtocol> History<P> {
+impl<P: Runnable> History<P> {
     /// Returns what the last answered call cost. `None` if no call has been answered yet, or if it took too many
     /// events.
     pub fn request_cost(&self) -> Option<RequestCost<P>> {
@@ -35,7 +35,7 @@ impl<P: LabProtocol> History<P> {
         let (until, call) = answered.max_by_key(|(at, _)| *at)?;
         let first = self.first_at(call.call);
         let mut run = self.run_at(first - 1);
-        let (mut trace, mut counter) = (Trace::default(), CostCounter::<P>::new(call.client));
+        let (mut trace, mut counter) = (Trace::default(), CostCounter::new(self.protocol(), call.client));
         for index in first..=self.index().min(first.saturating_add(EVENTS_MAX)) {
             let event = self.event(self.branch(), index)?;
             run.perform(event.at, &event.action, event.origin, &mut trace).expect("the event has happened before");
@@ -62,7 +62,8 @@ impl<P: LabProtocol> History<P> {
 }
 
 /// Counts the costs of a call while its events are replayed.
-struct CostCounter<P: LabProtocol> {
+struct CostCounter<P: Runnable> {
+    protocol: &'static ProtocolInfo<P>,
     client: NodeId,
     /// The nodes that the call has reached, and how many messages, one after the other, it took to get there.
     heard: BTreeMap<NodeId, u32>,
@@ -74,9 +75,10 @@ struct CostCounter<P: LabProtocol> {
     forced_writes: u32,
 }
 
-impl<P: LabProtocol> CostCounter<P> {
-    fn new(client: NodeId) -> Self {
+impl<P: Runnable> CostCounter<P> {
+    fn new(protocol: &'static ProtocolInfo<P>, client: NodeId) -> Self {
         Self {
+            protocol,
             client,
             heard: BTreeMap::new(),
             in_flight: Vec::new(),
@@ -101,8 +103,8 @@ impl<P: LabProtocol> CostCounter<P> {
             },
             TraceEvent::Sent { from, to, message } => {
                 if let Some(hops) = self.heard.get(from).copied() {
-                    *self.messages.entry(P::kind(message)).or_default() += 1;
-                    self.bytes += serde_json::to_string(message).map_or(0, |json| json.len() as u64);
+                    *self.messages.entry((self.protocol.kind)(message)).or_default() += 1;
+                    self.bytes += (self.protocol.message_json)(message).len() as u64;
                     self.in_flight.push((*from, *to, message.clone(), hops + 1));
                 }
             }

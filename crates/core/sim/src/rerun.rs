@@ -1,19 +1,19 @@
 //! Repeats a run with a learner's new code, and finds where it first differs.
 
-use quorum_kernel::{LabProtocol, Trace};
+use quorum_kernel::Trace;
 
-use crate::{BadScenario, Event, History, Micros, Origin, Run, Scenario};
+use crate::{BadScenario, Event, History, Micros, Origin, Run, Runnable, Scenario};
 
 /// The most events that are repeated.
 const EVENTS_MAX: u32 = 20_000;
 
-impl<P: LabProtocol> History<P> {
+impl<P: Runnable> History<P> {
     /// Repeats the current branch's manual actions in another scenario, at the same times, as far as they're possible.
     ///
     /// # Errors
     /// If the scenario isn't valid.
     pub fn rerun(&self, scenario: Scenario) -> Result<Self, BadScenario> {
-        let mut again = Self::new(scenario)?;
+        let mut again = Self::of(self.protocol(), scenario)?;
         for event in self.events_of(self.branch()).take(EVENTS_MAX as usize) {
             if self.is_in_time_order() {
                 again.run_before(event.at + Micros::from(event.origin != Origin::Manual));

@@ -1,30 +1,34 @@
 //! A run: a world with a virtual clock, and a schedule of what's due.
 
+use core::any::Any;
 use std::sync::Arc;
 
 use quorum_kernel::{
-    Action, CompactSort, Effect, LabProtocol, Members, Monitor, NodeId, NotANode, Refusal, SharedVec, Text, Timing,
-    Trace, World, digest, inspect::Look, shorten,
+    Action, CompactSort, Effect, LabProtocol, Members, Monitor, NodeId, NotANode, Refusal, SharedVec, Text, Trace,
+    Verdict, World, digest,
+    inspect::{Chart, Look},
+    shorten,
 };
 
 use crate::{
-    FlightName, LabeledAction, MessageChange, Micros, Scenario,
+    AnyWorld, Erased, FlightName, LabeledAction, MessageChange, Micros, PropertyInfo, ProtocolInfo, Runnable, Scenario,
     activity_log::ActivityLog,
     draw::{Purpose, below, draw},
     draw_keys::DrawKeys,
     in_transit::{Fate, FinishedFlight, Flight, MessagesInTransit},
     scenario::Link,
     schedule::{Due, Schedule},
+    seam::{Drawings, Machine, Monitored},
     timers::Timers,
 };
 
 /// A world with a virtual clock. The scenario and the actions determine everything that happens. Clones share memory
 /// where they can, so they can serve as keyframes.
 #[derive(Clone, Debug)]
-pub struct Run<P: LabProtocol> {
+pub struct Run<P: Runnable = Erased> {
     pub(crate) prepared: Arc<PreparedScenario<P>>,
-    pub(crate) world: World<P>,
-    pub(crate) monitor: Monitor<P>,
+    pub(crate) protocol: &'static ProtocolInfo<P>,
+    pub(crate) machine: P::Machine,
     pub(crate) now: Micros,
     pub(crate) in_transit: MessagesInTransit<P::Message>,
     pub(crate) timers: Vec<Timers<P::Timer>>,
@@ -45,10 +49,11 @@ pub struct Run<P: LabProtocol> {
 
 /// A scenario that has been checked and parsed, once per run.
 #[derive(Debug)]
-pub(crate) struct PreparedScenario<P: LabProtocol> {
+pub(crate) struct PreparedScenario<P: Runnable> {
     pub scenario: Arc<Scenario>,
     pub links: Vec<Link>,
     pub keys: DrawKeys,
+    pub properties: Vec<PropertyInfo>,
     pub script: Vec<(Micros, LabeledAction<P>)>,
 }
 
@@ -191,22 +196,49 @@ const LOST_SHOWN: usize = 12;
 impl<P: LabProtocol> Run<P> {
     /// Starts a run at time 0, after the nodes have booted.
     pub fn new(scenario: Scenario) -> Result<Self, BadScenario> {
-        let config = P::configure(&scenario.choice()).map_err(BadScenario::Choice)?;
-        Self::with_config(scenario, config)
+        Self::of(ProtocolInfo::typed(), scenario)
     }
 
     /// Like [`Run::new`], for tests of a configuration that no setting leads to. It needs the same members as the
     /// scenario. A recording only stores the scenario, so it can't replay such a run.
-    pub fn with_config(scenario: Scenario, mut config: P::Config) -> Result<Self, BadScenario> {
-        P::set_seed(&mut config, scenario.seed);
-        let prepared = Arc::new(PreparedScenario::new(scenario)?);
-        let world = World::new(config, Timing::Asynchronous);
-        let members = world.members();
+    pub fn with_config(scenario: Scenario, config: P::Config) -> Result<Self, BadScenario> {
+        P::configure(&scenario.choice()).map_err(BadScenario::Choice)?;
+        Self::start(ProtocolInfo::typed(), Box::new(Monitored::new(config, scenario.seed)), scenario)
+    }
+
+    /// What the properties remember about this run.
+    pub fn monitor(&self) -> &Monitor<P> {
+        &self.machine.monitor
+    }
+
+    /// Whether a timer belongs to one request, see [`Load::is_one_off`](quorum_kernel::inspect::Load::is_one_off).
+    pub fn is_one_off(timer: &P::Timer) -> bool {
+        (ProtocolInfo::<P>::typed().is_one_off)(timer)
+    }
+}
+
+impl Run {
+    /// The world and what the properties remember, with their types. `None` if this is a run of another protocol.
+    pub fn downcast<P: LabProtocol>(&self) -> Option<(&World<P>, &Monitor<P>)> {
+        let Monitored { world, monitor, .. } = <dyn Any>::downcast_ref(&*self.machine)?;
+        Some((world, monitor))
+    }
+}
+
+impl<P: Runnable> Run<P> {
+    /// Like [`Run::new`], for a protocol that's given as a value.
+    pub fn of(protocol: &'static ProtocolInfo<P>, scenario: Scenario) -> Result<Self, BadScenario> {
+        let machine = (protocol.machine)(&scenario.choice(), scenario.seed).map_err(BadScenario::Choice)?;
+        Self::start(protocol, machine, scenario)
+    }
+
+    fn start(protocol: &'static ProtocolInfo<P>, machine: P::Machine, scenario: Scenario) -> Result<Self, BadScenario> {
+        let prepared = Arc::new(PreparedScenario::new(protocol, machine.world(), scenario)?);
+        let members = machine.world().members();
         let rate = |id| prepared.scenario.clocks.get(&id).map_or(0, |clock| clock.fast_ppm);
         let mut run = Self {
             timers: members.iter().map(|id| Timers::new(rate(id))).collect(),
             in_transit: MessagesInTransit::new(members),
-            monitor: Monitor::default(),
             now: 0,
             schedule: Schedule::new(),
             script_position: 0,
@@ -219,13 +251,14 @@ impl<P: LabProtocol> Run<P> {
             message_changes: Vec::new(),
             eras: SharedVec::default(),
             activity_log: ActivityLog::new(),
-            world,
+            protocol,
+            machine,
             prepared,
         };
         let mut trace = Trace::default();
-        run.world.start(&mut trace);
+        run.machine.start(&mut trace, &mut run.activity_log.drawings);
         run.absorb(&trace, None);
-        run.activity_log.begin(&run.world);
+        run.activity_log.begin(run.machine.world());
         // What nodes write while they're set up doesn't count as a cost.
         run.mark.costs.forced_writes = run.costs.forced_writes;
         Ok(run)
@@ -236,14 +269,47 @@ impl<P: LabProtocol> Run<P> {
         &self.prepared.scenario
     }
 
-    /// The current state of the world.
-    pub fn world(&self) -> &World<P> {
-        &self.world
+    /// What the nodes did as they started. The run doesn't keep that, so they're started once more.
+    pub fn trace_of_start(&self) -> Trace<P> {
+        let (scenario, mut trace) = (self.scenario(), Trace::default());
+        let mut machine = (self.protocol.machine)(&scenario.choice(), scenario.seed).expect("it has started before");
+        machine.start(&mut trace, &mut Drawings::default());
+        trace
     }
 
-    /// What the properties remember about this run.
-    pub fn monitor(&self) -> &Monitor<P> {
-        &self.monitor
+    /// The protocol that runs.
+    pub fn protocol(&self) -> &'static ProtocolInfo<P> {
+        self.protocol
+    }
+
+    /// The current state of the world.
+    pub fn world(&self) -> &P::World {
+        self.machine.world()
+    }
+
+    /// All of the protocol's properties, including those that this cluster doesn't check.
+    pub fn properties(&self) -> &[PropertyInfo] {
+        &self.prepared.properties
+    }
+
+    /// The properties that this cluster checks, with their verdicts.
+    pub fn verdicts(&self) -> Vec<(PropertyInfo, Verdict)> {
+        let checked = self.properties().iter().enumerate().filter(|(_, property)| property.is_checked);
+        checked.map(|(index, property)| (*property, self.machine.verdict(index))).collect()
+    }
+
+    pub(crate) fn property_index(&self, id: &str) -> Option<usize> {
+        self.properties().iter().position(|property| property.id == id)
+    }
+
+    /// The chart with this ID, which has to be one of the protocol's.
+    pub fn chart(&self, id: &str) -> Chart {
+        self.machine.chart(id)
+    }
+
+    /// See [`Inspect::tag`](quorum_kernel::Inspect::tag).
+    pub fn tag(&self, message: &P::Message) -> Option<String> {
+        self.machine.tag(message)
     }
 
     /// The time of the last event.
@@ -263,7 +329,7 @@ impl<P: LabProtocol> Run<P> {
 
     /// A digest of the world's current state.
     pub fn world_digest(&self) -> u64 {
-        digest(&self.world)
+        self.world().digest()
     }
 
     /// What the run has cost since its start.
@@ -324,7 +390,7 @@ impl<P: LabProtocol> Run<P> {
 
     /// The armed timers of a node, each with the time it was set and the time it's due.
     pub fn timers(&self, id: NodeId) -> Vec<(P::Timer, Micros, Micros)> {
-        let index = self.world.members().index(id);
+        let index = self.world().members().index(id);
         index.map(|index| self.timers[index].armed().collect()).unwrap_or_default()
     }
 
@@ -350,7 +416,7 @@ impl<P: LabProtocol> Run<P> {
         self.chain = digest(&(self.chain, at, action));
         if origin == Origin::Manual {
             // Everything that happens from now on counts as this action's cost.
-            self.mark = Mark { costs, at, action: Some(action.to_string().into()) };
+            self.mark = Mark { costs, at, action: Some(self.protocol.label(action).into()) };
         }
         Ok(())
     }
@@ -381,14 +447,14 @@ impl<P: LabProtocol> Run<P> {
             }
             LabeledAction::Cut(_) | LabeledAction::Heal(_) | LabeledAction::Isolate(_) | LabeledAction::Rejoin(_) => {
                 for change in self.link_changes(action)? {
-                    self.apply(&change, None, trace)?;
+                    self.apply(change, None, trace)?;
                 }
                 Ok(())
             }
             _ => {
                 let kernel_action = self.kernel_action(action)?;
                 let early = self.clock_fault(self.now, action);
-                self.apply(&kernel_action, action.flight(), trace)?;
+                self.apply(kernel_action, action.flight(), trace)?;
                 self.clock_faults += u32::from(early);
                 Ok(())
             }
@@ -398,13 +464,13 @@ impl<P: LabProtocol> Run<P> {
     /// Applies an action of the kernel. Nothing else changes the world once the run has started.
     fn apply(
         &mut self,
-        action: &Action<P>,
+        action: Action<P>,
         flight: Option<FlightName>,
         trace: &mut Trace<P>,
     ) -> Result<(), ActionError> {
-        let (timers, members, now) = (&self.timers, self.world.members(), self.now);
-        let clock = |id: NodeId, timer: &P::Timer| timers[members.index(id)?].read::<P>(timer, now);
-        self.world.apply_timed(action, Some(&clock), trace)?;
+        let (timers, members, now) = (&self.timers, self.world().members(), self.now);
+        let clocks = |id: NodeId, timer: Option<&P::Timer>| timers[members.index(id)?].read(timer, now);
+        self.machine.apply(now, action, &clocks, trace, &mut self.activity_log.drawings)?;
         self.absorb(trace, flight);
         Ok(())
     }
@@ -416,7 +482,7 @@ impl<P: LabProtocol> Run<P> {
         let delivered = self.delivered.as_ref().filter(|delivered| delivered.flight.name == name);
         let delivered = delivered.map(|delivered| &delivered.flight.message);
         let message = delivered.or_else(|| Some(&self.in_transit.get(name)?.message)).or_else(lost)?;
-        Some(P::look(message))
+        Some((self.protocol.look)(message))
     }
 
     pub(crate) fn chance(&self, purpose: Purpose, owner: u64, ordinal: u64, ppm: u32) -> bool {
@@ -431,17 +497,16 @@ impl<P: LabProtocol> Run<P> {
     }
 }
 
-impl<P: LabProtocol> PreparedScenario<P> {
-    fn new(scenario: Scenario) -> Result<Self, BadScenario> {
-        let config = P::configure(&scenario.choice()).map_err(BadScenario::Choice)?;
-        let links = checked_links(&scenario, P::members(&config))?;
+impl<P: Runnable> PreparedScenario<P> {
+    fn new(protocol: &ProtocolInfo<P>, world: &P::World, scenario: Scenario) -> Result<Self, BadScenario> {
+        let links = checked_links(&scenario, world.members())?;
         let mut script: Vec<(Micros, LabeledAction<P>)> = Vec::new();
         for line in &scenario.script {
-            script.push((line.at_us, line.action.parse().map_err(BadScenario::Script)?));
+            script.push((line.at_us, protocol.parse(&line.action).map_err(BadScenario::Script)?));
         }
         script.compact_sort_by_key(|(at, _)| *at);
-        let keys = DrawKeys::new(Members { servers: scenario.servers, clients: scenario.clients }, P::members(&config));
-        Ok(Self { scenario: Arc::new(scenario), links, keys, script })
+        let keys = DrawKeys::new(Members { servers: scenario.servers, clients: scenario.clients }, world.members());
+        Ok(Self { scenario: Arc::new(scenario), links, keys, properties: world.properties(), script })
     }
 }
 

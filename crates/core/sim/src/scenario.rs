@@ -53,8 +53,13 @@ impl Scenario {
 
     /// Creates a scenario with a given cluster and the default network.
     pub fn with<P: LabProtocol>(choice: &Choice, seed: u64) -> Self {
+        Self::with_id(P::ID, choice, seed)
+    }
+
+    /// Like [`Scenario::with`], for the protocol with this ID.
+    pub fn with_id(protocol: &str, choice: &Choice, seed: u64) -> Self {
         Self {
-            protocol: P::ID.to_owned(),
+            protocol: protocol.to_owned(),
             servers: choice.servers,
             clients: choice.clients,
             mutant: choice.mutant.clone(),

@@ -1,12 +1,12 @@
 //! A schedule: what's due, and when.
 
-use quorum_kernel::{LabProtocol, NodeId};
+use quorum_kernel::NodeId;
 
-use crate::{FlightName, Micros};
+use crate::{FlightName, Micros, Runnable};
 
 /// Something that's due. If several things are due at the same time, the smallest comes first.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Due<P: LabProtocol> {
+pub(crate) enum Due<P: Runnable> {
     Arrive(FlightName),
     Lose(FlightName),
     Duplicate(FlightName),

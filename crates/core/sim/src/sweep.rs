@@ -9,8 +9,10 @@ mod turns;
 use quorum_kernel::{Choice, CompactSort, FaultModel, LabProtocol, Members, Mode, Text, shrink};
 
 use crate::{
-    AnyEvent, ClockRate, Event, LabeledAction, Link, Micros, Network, Recording, Run, Scenario, ScriptedAction,
+    AnyEvent, AnyWorld, ClockRate, Erased, Event, Link, Micros, Network, PropertyInfo, ProtocolInfo, Recording, Run,
+    Runnable, Scenario, ScriptedAction,
     draw::{Purpose, below, draw},
+    seam::Machine,
 };
 use fault_injector::{ActionSource, FaultInjector, Violation};
 use fault_mix::FaultMix;
@@ -33,52 +35,67 @@ pub struct Finding {
 
 /// Runs one seed. Returns the violation if there is one.
 pub fn sweep_seed<P: LabProtocol>(choice: &Choice, seed: u64) -> Option<Finding> {
-    sweep_seed_within::<P>(choice, seed, fault_model::<P>(choice, seed))
+    ProtocolInfo::of::<P>().sweep_seed(choice, seed)
 }
 
 /// Runs one seed with only these faults.
 pub fn sweep_seed_within<P: LabProtocol>(choice: &Choice, seed: u64, fault_model: FaultModel) -> Option<Finding> {
-    let scenario = faulty_scenario::<P>(choice, seed, fault_model);
-    let mut injector = FaultInjector::<P>::new(scenario.clone(), fault_model, ActionSource::Drawn { seed });
-    let violation = injector.run()?;
-    let actions = injector.manual_actions();
-    let (events, violation) = minimize::<P>(&scenario, fault_model, actions, violation, injector.events);
-    let events: Vec<AnyEvent<'_>> = events.iter().map(AnyEvent::from).collect();
-    let recording = Recording::from_events(P::VERSION, scenario, &events);
-    Some(Finding { seed, property: violation.0, detail: violation.1, recording })
+    finding(ProtocolInfo::of::<P>(), choice, seed, Some(fault_model))
 }
 
 /// Runs one seed, and returns the run after its faults. Use this for checks that a sweep doesn't make itself.
 pub fn swept_run<P: LabProtocol>(choice: &Choice, seed: u64) -> Run<P> {
-    let fault_model = fault_model::<P>(choice, seed);
-    let mut injector = FaultInjector::<P>::new(
-        faulty_scenario::<P>(choice, seed, fault_model),
-        fault_model,
-        ActionSource::Drawn { seed },
-    );
+    let mut injector = injector(ProtocolInfo::typed(), choice, seed, None);
     injector.run();
     injector.run
 }
 
+impl ProtocolInfo {
+    /// See [`sweep_seed`].
+    pub fn sweep_seed(&'static self, choice: &Choice, seed: u64) -> Option<Finding> {
+        finding(self, choice, seed, None)
+    }
+
+    /// Runs one seed, and returns the ID of the violated property. It doesn't shorten the run, which takes far longer.
+    pub fn violated_in_seed(&'static self, choice: &Choice, seed: u64) -> Option<&'static str> {
+        Some(injector(self, choice, seed, None).run()?.0)
+    }
+}
+
+fn finding(protocol: &'static ProtocolInfo, choice: &Choice, seed: u64, faults: Option<FaultModel>) -> Option<Finding> {
+    let mut injector = injector(protocol, choice, seed, faults);
+    let violation = injector.run()?;
+    let scenario = Scenario::clone(injector.run.scenario());
+    let (events, (property, detail)) = minimize(injector, violation);
+    let events: Vec<_> = events.iter().map(|event| AnyEvent::new(event, protocol.spelling.kind_name)).collect();
+    Some(Finding { seed, property, detail, recording: Recording::from_events(protocol.version, scenario, &events) })
+}
+
+/// Sets up a run with a faulty network. The seed also picks the fault model, unless one is given.
+fn injector<P: Runnable>(
+    protocol: &'static ProtocolInfo<P>,
+    choice: &Choice,
+    seed: u64,
+    faults: Option<FaultModel>,
+) -> FaultInjector<P> {
+    let machine = (protocol.machine)(choice, seed).expect("a valid choice");
+    let world = machine.world();
+    let fault_model = faults.unwrap_or_else(|| fault_model(&world.properties(), seed));
+    let network = faulty_network(seed, fault_model, world.sweep_percent());
+    let mut scenario = Scenario { network, ..Scenario::with_id(protocol.id, choice, seed) };
+    add_drift(&mut scenario, world.members(), world.max_drift_ppm(), fault_model);
+    FaultInjector::new(protocol, scenario, fault_model, ActionSource::Drawn { seed })
+}
+
 /// Picks the fault model for a seed: that of one of the properties that must always hold. Over many seeds, each
 /// property is tested up to the limits of its own fault model.
-fn fault_model<P: LabProtocol>(choice: &Choice, seed: u64) -> FaultModel {
-    let config = P::configure(choice).expect("a valid choice");
-    let always = P::properties().iter().filter(|property| property.mode == Mode::Always);
-    let mut fault_models: Vec<FaultModel> = always.filter_map(|property| (property.fault_model)(&config)).collect();
+fn fault_model(properties: &[PropertyInfo], seed: u64) -> FaultModel {
+    let always = properties.iter().filter(|property| property.mode == Mode::Always);
+    let mut fault_models: Vec<FaultModel> = always.filter_map(|property| property.fault_model).collect();
     fault_models.dedup();
     let pick = below(draw(seed, Purpose::Fault, u64::MAX, 50), fault_models.len().max(1) as u64);
     let picked = usize::try_from(pick).ok().and_then(|pick| fault_models.get(pick)).copied();
     picked.unwrap_or(FaultModel { wipe: true, ..FaultModel::ALL_BUT_WIPE })
-}
-
-/// A scenario with a faulty network, drawn from the seed.
-fn faulty_scenario<P: LabProtocol>(choice: &Choice, seed: u64, fault_model: FaultModel) -> Scenario {
-    let config = P::configure(choice).expect("a valid choice");
-    let network = faulty_network(seed, fault_model, P::sweep_percent(&config));
-    let mut scenario = Scenario { network, ..Scenario::with::<P>(choice, seed) };
-    add_drift(&mut scenario, P::members(&config), P::max_drift_ppm(&config), fault_model);
-    scenario
 }
 
 /// `percent` scales how long the faults last.
@@ -116,20 +133,13 @@ fn add_drift(scenario: &mut Scenario, members: Members, max_drift_ppm: u32, faul
 }
 
 /// Removes as many actions as possible while the run still violates the same property.
-fn minimize<P: LabProtocol>(
-    scenario: &Scenario,
-    fault_model: FaultModel,
-    actions: Vec<(Micros, LabeledAction<P>)>,
-    violation: Violation,
-    events: Vec<Event<P>>,
-) -> (Vec<Event<P>>, Violation) {
-    let mut best = (events, violation);
+fn minimize(found: FaultInjector<Erased>, violation: Violation) -> (Vec<Event>, Violation) {
+    let actions = found.manual_actions();
+    let mut best = (found.events, violation);
     shrink(actions, |fewer| {
-        let mut injector = FaultInjector::<P>::new(
-            scenario.clone(),
-            fault_model,
-            ActionSource::Given { actions: fewer.to_vec(), next: 0 },
-        );
+        let (scenario, source) =
+            (Scenario::clone(found.run.scenario()), ActionSource::Given { actions: fewer.to_vec(), next: 0 });
+        let mut injector = FaultInjector::new(found.run.protocol(), scenario, found.fault_model, source);
         let violation = injector.run().filter(|violation| violation.0 == best.1.0)?;
         best = (injector.events, violation);
         Some(fewer.to_vec())

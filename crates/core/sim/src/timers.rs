@@ -1,6 +1,8 @@
 //! The timers of one node, on its own clock.
 
-use quorum_kernel::{After, LabelText, Protocol, digest};
+use core::fmt::Display;
+
+use quorum_kernel::{After, digest};
 
 use crate::Micros;
 
@@ -49,7 +51,7 @@ impl ArmedTimer {
     }
 }
 
-impl<T: LabelText> Timers<T> {
+impl<T: Clone + Eq + Display> Timers<T> {
     pub fn new(fast_ppm: i32) -> Self {
         Self { fast_ppm, offset: 0, slots: Vec::new() }
     }
@@ -133,9 +135,9 @@ impl<T: LabelText> Timers<T> {
         u32::try_from(own / u128::from(TICK_US)).ok()
     }
 
-    /// Answers a handler's question about a timer, or about the protocol's clock.
-    pub fn read<P: Protocol<Timer = T>>(&self, timer: &T, now: Micros) -> Option<u32> {
-        if P::CLOCK.as_ref() != Some(timer) {
+    /// Answers a handler's question about a timer, or about the clock itself if there's none.
+    pub fn read(&self, timer: Option<&T>, now: Micros) -> Option<u32> {
+        if let Some(timer) = timer {
             return self.ticks_left(timer, now);
         }
         let own = (u128::from(now) * speed(self.fast_ppm) / 1_000_000).saturating_add_signed(self.offset.into());

@@ -22,10 +22,8 @@ macro_rules! family {
         }
 
         /// Searches, sweeps, the lesson check and grading for this package's protocols.
-        // Natively, they're compiled here, once for all tests and the command line. For the browser, only the program
-        // that searches has to compile them.
-        #[cfg_attr(target_arch = "wasm32", inline)]
-        #[cfg_attr(not(target_arch = "wasm32"), inline(never))]
+        // They're compiled here, once for the tests, the command line and the page's programs.
+        #[inline(never)]
         pub fn jobs() -> $crate::Jobs {
             $crate::Jobs::of::<Family>()
         }

@@ -18,6 +18,7 @@ mod spec;
 use std::{collections::BTreeMap, sync::Arc};
 
 use quorum_kernel::{Contract, Effects, Family, Input, Kind, Members, NodeId, Protocol, Text, Visitor};
+use quorum_lesson_core::AnyProtocol;
 use serde::Serialize;
 
 pub use client::{Answer, Client, Request};
@@ -29,6 +30,11 @@ pub use server::{CODE_BYTES_MAX, Mistake, Server};
 /// The protocol whose servers run a learner's code. It's also its own [`Family`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum JavaScript {}
+
+/// [`JavaScript`] without its types. Other packages use this, so that its side of the seam is only compiled here.
+pub fn protocol() -> AnyProtocol {
+    AnyProtocol::of::<JavaScript>()
+}
 
 /// A cluster's configuration.
 #[derive(Clone, Debug)]

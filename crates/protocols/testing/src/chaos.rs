@@ -6,10 +6,10 @@
 
 use std::{collections::BTreeSet, env, ops::RangeInclusive, thread};
 
-use quorum_kernel::{Choice, Family, LabProtocol, NodeId, Status, Trace, Visitor};
-use quorum_sim::{LabeledAction, LinkEnds, Origin, Run, Scenario};
+use quorum_kernel::{Channel, Choice, Family, NodeId, Status, Trace};
+use quorum_sim::{LabeledAction, LinkEnds, Origin, ProtocolInfo, Run, Scenario};
 
-use crate::random::Random;
+use crate::{protocols, random::Random};
 
 /// The number of runs of each variant, and of the correct protocol.
 const RUNS: u64 = 40;
@@ -69,35 +69,22 @@ const FAULT_WEIGHTS: [usize; 6] = [0, 0, 1, 2, 6, 20];
 /// Checks a family's protocols and their buggy variants.
 pub fn check<F: Family>() {
     let runs = env::var("CHAOS_RUNS").map_or(RUNS, |runs| runs.parse().expect("CHAOS_RUNS has to be a number"));
-    for id in F::IDS {
-        F::visit(id, Chaos { runs });
-    }
+    protocols::of::<F>().into_iter().for_each(|protocol| check_protocol(protocol, runs));
 }
 
-struct Chaos {
-    runs: u64,
-}
-
-impl Visitor for Chaos {
-    type Output = ();
-
-    fn visit<P: LabProtocol>(self) {
-        let mut made = BTreeSet::new();
-        for seed in 0..self.runs {
-            walk::<P>(None, seed, &mut made);
-            P::MUTANTS.iter().for_each(|mutant| walk::<P>(Some(mutant.id), seed, &mut made));
-        }
-        let config = P::configure(&P::default_choice()).expect("the default is valid");
-        // Connections never duplicate a message.
-        if P::members(&config)
-            .pairs()
-            .into_iter()
-            .all(|(a, b)| P::channel(&config, a, b) == quorum_kernel::Channel::Fifo)
-        {
-            made.insert(Move::Duplicate);
-        }
-        assert_eq!(made.len(), PROGRESS.len() + FAULTS.len(), "{} refuses all moves except {made:?}", P::ID);
+fn check_protocol(protocol: &'static ProtocolInfo, runs: u64) {
+    let mut made = BTreeSet::new();
+    for seed in 0..runs {
+        walk(protocol, None, seed, &mut made);
+        (protocol.mutants)().iter().for_each(|mutant| walk(protocol, Some(mutant.id), seed, &mut made));
     }
+    let default = Scenario::with_id(protocol.id, &(protocol.default_choice)(), 0);
+    let run = Run::of(protocol, default).expect("the default is valid");
+    // Connections never duplicate a message.
+    if run.world().members().pairs().into_iter().all(|(a, b)| run.world().channel(a, b) == Channel::Fifo) {
+        made.insert(Move::Duplicate);
+    }
+    assert_eq!(made.len(), PROGRESS.len() + FAULTS.len(), "{} refuses all moves except {made:?}", protocol.id);
 }
 
 /// Says which run it was if a handler panics.
@@ -113,10 +100,10 @@ impl Drop for Culprit {
 }
 
 /// Makes one run, and adds the moves that weren't refused to `made`.
-fn walk<P: LabProtocol>(mutant: Option<&str>, seed: u64, made: &mut BTreeSet<Move>) {
+fn walk(protocol: &'static ProtocolInfo, mutant: Option<&str>, seed: u64, made: &mut BTreeSet<Move>) {
     let mut random = Random(seed);
-    let culprit = Culprit(Scenario::with::<P>(&choice::<P>(mutant, &mut random), seed));
-    let mut run = Run::<P>::new(culprit.0.clone()).expect("the choice is valid");
+    let culprit = Culprit(Scenario::with_id(protocol.id, &choice(protocol, mutant, &mut random), seed));
+    let mut run = Run::of(protocol, culprit.0.clone()).expect("the choice is valid");
     let moves = weighted_moves(&mut random);
     let mut trace = Trace::default();
     for _ in 0..STEPS {
@@ -139,18 +126,18 @@ fn weighted_moves(random: &mut Random) -> Vec<Move> {
 }
 
 /// Draws a size and settings that the protocol accepts.
-fn choice<P: LabProtocol>(mutant: Option<&str>, random: &mut Random) -> Choice {
-    let default = P::default_choice();
+fn choice(protocol: &ProtocolInfo, mutant: Option<&str>, random: &mut Random) -> Choice {
+    let default = (protocol.default_choice)();
     loop {
         let mut choice = Choice { mutant: mutant.map(str::to_owned), ..default.clone() };
-        choice.servers = size(P::SERVERS, default.servers, random);
-        choice.clients = size(P::CLIENTS, default.clients.max(2), random);
-        for setting in P::SETTINGS {
+        choice.servers = size(protocol.servers.clone(), default.servers, random);
+        choice.clients = size(protocol.clients.clone(), default.clients.max(2), random);
+        for setting in protocol.settings {
             let any = within(setting.min..=setting.max, random);
             let values = [setting.default, setting.default, setting.min, setting.max, any, any];
             choice.options.insert(setting.id.to_owned(), values[random.below(values.len())]);
         }
-        if P::configure(&choice).is_ok() {
+        if protocol.check(&choice).is_ok() {
             return choice;
         }
     }
@@ -174,26 +161,26 @@ fn any<T>(items: impl Iterator<Item = T>, random: &mut Random) -> Option<T> {
 }
 
 /// Draws an action for a move, or returns `None` if there isn't one. The run can still refuse it.
-fn action<P: LabProtocol>(run: &Run<P>, next: Move, random: &mut Random) -> Option<LabeledAction<P>> {
+fn action(run: &Run, next: Move, random: &mut Random) -> Option<LabeledAction> {
     let (world, members) = (run.world(), run.world().members());
     let node = any(members.iter(), random)?;
     let flight = |random: &mut Random| any(run.flights().map(|flight| flight.name), random);
     let link =
         |random: &mut Random| Some(LinkEnds { a: node, b: any(members.iter(), random)?, both: random.below(2) == 0 });
-    let keep = |node: NodeId, random: &mut Random| u32::try_from(random.below(world.node(node).unforced_writes + 1));
+    let keep = |node: NodeId, random: &mut Random| u32::try_from(random.below(world.unforced_writes(node) + 1));
     Some(match next {
         Move::Due => return None,
         Move::Invoke => {
-            let request = any(P::sample_requests_in(world.config()).iter(), random)?.parse().ok()?;
+            let request = run.protocol().parse_request(any(world.sample_requests().iter(), random)?)?;
             LabeledAction::Invoke { client: any(members.client_ids(), random)?, request }
         }
         Move::Restart => {
-            LabeledAction::Restart(any(world.nodes().filter(|node| node.status == Status::Down), random)?.id)
+            LabeledAction::Restart(any(members.iter().filter(|id| world.status(*id) == Status::Down), random)?)
         }
         Move::Resume => LabeledAction::Resume(node),
         Move::Rejoin => LabeledAction::Rejoin(node),
         Move::Deliver => LabeledAction::Deliver(flight(random)?),
-        Move::Fire => LabeledAction::Fire { node, timer: any(world.timers(node), random)?.clone() },
+        Move::Fire => LabeledAction::Fire { node, timer: any(run.timers(node).into_iter(), random)?.0 },
         Move::Drop => LabeledAction::Drop(flight(random)?),
         Move::Duplicate => LabeledAction::Duplicate(flight(random)?),
         Move::Delay => LabeledAction::Delay(flight(random)?, u64::from(within(1..=2_000, random)) * 1_000),

@@ -7,6 +7,7 @@ pub mod determinism;
 pub mod files;
 pub mod listing;
 pub mod process;
+pub mod protocols;
 pub mod random;
 pub mod scripted;
 pub mod search;

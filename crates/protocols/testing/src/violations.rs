@@ -3,44 +3,36 @@
 
 use std::fs;
 
-use quorum_kernel::{Family, LabProtocol, Mode, Visitor};
-use quorum_sim::{History, LabeledAction, Recording, Replay, Run};
+use quorum_kernel::{Family, Mode};
+use quorum_sim::{History, ProtocolInfo, Recording, Replay, Run};
 
-struct CheckViolation<'a> {
-    file: &'a str,
-    recording: Recording,
-}
+use crate::protocols;
 
 /// The safety properties that are false.
-fn broken<P: LabProtocol>(run: &Run<P>) -> Vec<&'static str> {
-    let verdicts = run.monitor().verdicts(run.world()).into_iter();
+fn broken(run: &Run) -> Vec<&'static str> {
+    let verdicts = run.verdicts().into_iter();
     let broken = verdicts.filter(|(property, verdict)| property.mode == Mode::Always && !verdict.holds);
     broken.map(|(property, _)| property.id).collect()
 }
 
-impl Visitor for CheckViolation<'_> {
-    type Output = ();
-
-    fn visit<P: LabProtocol>(self) {
-        let Self { file, recording } = self;
-        let Replay { history, departure } = recording.replay::<P>().unwrap_or_else(|bad| panic!("{file}: {bad:?}"));
-        assert_eq!(departure, None, "{file}: the replay diverges from the recording");
-        let (before, after) = (history.run_at(history.len() - 1), history.run_at(history.len()));
-        assert_ne!(broken(&after), broken(&before), "{file}: its last event no longer violates a property");
-        if recording.scenario.mutant.is_some() {
-            survives::<P>(file, &recording, &broken(&before));
-        }
+fn check_violation(protocol: &'static ProtocolInfo, file: &str, recording: &Recording) {
+    let Replay { history, departure } = recording.replay_with(protocol).unwrap_or_else(|bad| panic!("{file}: {bad:?}"));
+    assert_eq!(departure, None, "{file}: the replay diverges from the recording");
+    let (before, after) = (history.run_at(history.len() - 1), history.run_at(history.len()));
+    assert_ne!(broken(&after), broken(&before), "{file}: its last event no longer violates a property");
+    if recording.scenario.mutant.is_some() {
+        survives(protocol, file, recording, &broken(&before));
     }
 }
 
 /// Checks that the correct protocol stays safe under the same actions, skipping those that aren't possible. A run can
 /// leave another property's fault model on its way, so `broken_earlier` has the properties that don't count.
-fn survives<P: LabProtocol>(file: &str, recording: &Recording, broken_earlier: &[&str]) {
+fn survives(protocol: &'static ProtocolInfo, file: &str, recording: &Recording, broken_earlier: &[&str]) {
     let mut scenario = recording.scenario.clone();
     scenario.mutant = None;
-    let mut history = History::<P>::new(scenario).expect("the correct cluster");
+    let mut history = History::of(protocol, scenario).expect("the correct cluster");
     for act in &recording.actions {
-        let act: LabeledAction<P> = act.action.parse().expect("it was replayed");
+        let act = protocol.parse(&act.action).expect("it was replayed");
         // An action can be impossible here, because the correct protocol behaved differently earlier.
         let _may_fail = history.act_in_turn(act);
     }
@@ -51,6 +43,10 @@ fn survives<P: LabProtocol>(file: &str, recording: &Recording, broken_earlier: &
 
 /// Replays the family's recordings, and checks that each buggy variant that breaks a safety property has one.
 pub fn check<F: Family>() {
+    check_protocols(&protocols::of::<F>());
+}
+
+fn check_protocols(protocols: &[&'static ProtocolInfo]) {
     let mut recorded = Vec::new();
     for entry in fs::read_dir(crate::files::path("violations")).into_iter().flatten() {
         let path = entry.expect("a file").path();
@@ -62,25 +58,16 @@ pub fn check<F: Family>() {
         let recording = Recording::parse(&json).unwrap_or_else(|bad| panic!("{file}: {bad:?}"));
         let id = recording.scenario.protocol.clone();
         recorded.extend(recording.scenario.mutant.clone().map(|mutant| (id.clone(), mutant)));
-        F::visit(&id, CheckViolation { file: &file, recording }).unwrap_or_else(|| panic!("{file}: no protocol {id}"));
+        let protocol = protocols.iter().find(|protocol| protocol.id == id);
+        check_violation(protocol.unwrap_or_else(|| panic!("{file}: no protocol {id}")), &file, &recording);
     }
-    for id in F::IDS {
-        for mutant in F::visit(id, UnsafeVariants).into_iter().flatten() {
+    for protocol in protocols {
+        let (id, safety) = (protocol.id, protocol.safety_properties());
+        // A finite run can't show that something never happens.
+        for mutant in (protocol.mutants)().iter().filter(|it| safety.contains(&it.breaks)).map(|it| it.id) {
             let command = format!("quorum explore {id} --mutant {mutant} --out violations/{id}-{mutant}.json");
             let is_recorded = recorded.iter().any(|(protocol, variant)| protocol == id && variant == mutant);
             assert!(is_recorded, "a variant has no recording. Write one with: {command}");
         }
-    }
-}
-
-/// Lists the variants that break a safety property. A finite run can't show that something never happens.
-struct UnsafeVariants;
-
-impl Visitor for UnsafeVariants {
-    type Output = Vec<&'static str>;
-
-    fn visit<P: LabProtocol>(self) -> Self::Output {
-        let is_safety = |id| P::properties().iter().any(|property| property.id == id && property.mode == Mode::Always);
-        P::MUTANTS.iter().filter(|mutant| is_safety(mutant.breaks)).map(|mutant| mutant.id).collect()
     }
 }

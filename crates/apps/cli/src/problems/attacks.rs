@@ -1,9 +1,8 @@
 //! Finds short attacks on a buggy variant: a few actions that a learner could make, on a network without other faults.
 
-use quorum_kernel::{LabProtocol, digest, shrink};
+use quorum_kernel::{digest, shrink};
 use quorum_lesson::{AnyProtocol, BoundMove, play};
-use quorum_protocols::Visitor;
-use quorum_sim::{AnyHistory, Scenario};
+use quorum_sim::{AnyHistory, ProtocolInfo, Run, Scenario};
 
 /// How long a run continues after its last action, in milliseconds.
 pub const TAIL_MS: u64 = 1_000;
@@ -14,18 +13,15 @@ const VERBS: [&str; 10] =
 /// Actions, each with its time in milliseconds.
 pub type Plan = Vec<(u64, String)>;
 
-/// A protocol's buggy variants, each with the property that it breaks, and its sample requests in this scenario.
-pub struct Describe<'a>(pub &'a Scenario);
+/// A protocol's buggy variants that break a safety property, each with that property.
+pub fn bugs(protocol: &ProtocolInfo) -> Vec<(&'static str, &'static str)> {
+    let (safety, mutants) = (protocol.safety_properties(), (protocol.mutants)());
+    mutants.iter().filter(|mutant| safety.contains(&mutant.breaks)).map(|mutant| (mutant.id, mutant.breaks)).collect()
+}
 
-impl Visitor for Describe<'_> {
-    type Output = (AnyProtocol, Vec<(&'static str, &'static str)>, &'static [&'static str]);
-
-    fn visit<P: LabProtocol>(self) -> Self::Output {
-        let is_safety = |id| P::properties().iter().any(|it| it.id == id && it.mode == quorum_kernel::Mode::Always);
-        let bugs = P::MUTANTS.iter().filter(|mutant| is_safety(mutant.breaks)).map(|mutant| (mutant.id, mutant.breaks));
-        let requests = P::configure(&self.0.choice()).map_or(&[][..], |config| P::sample_requests_in(&config));
-        (AnyProtocol::of::<P>(), bugs.collect(), requests)
-    }
+/// A protocol's sample requests in this scenario.
+pub fn requests(protocol: &'static ProtocolInfo, scenario: &Scenario) -> &'static [&'static str] {
+    Run::of(protocol, scenario.clone()).map_or(&[], |run| run.world().sample_requests())
 }
 
 /// A cluster, and the property to break in it.

@@ -10,7 +10,7 @@ use quorum_sim::saved::strict_json;
 use serde_json::{Value, json};
 
 use crate::{Outcome, sources};
-use attacks::{Describe, Plan, TAIL_MS, Target};
+use attacks::{Plan, TAIL_MS, Target};
 
 /// How many different attacks on each variant are enough.
 const ATTACKS: usize = 10;
@@ -27,8 +27,8 @@ pub fn write(folder: &Path, runs: u64) -> Result<Outcome> {
         .with_context(|| format!("{} isn't valid JSON", file.display()))?;
     let scenario: quorum_sim::Scenario = serde_json::from_value(lesson["scenario"].clone())
         .with_context(|| format!("{} needs a valid “scenario”", file.display()))?;
-    let (protocol, bugs, requests) = quorum_protocols::visit(&scenario.protocol, Describe(&scenario))
-        .with_context(|| format!("there's no protocol called “{}”", scenario.protocol))?;
+    let protocol = crate::any_protocol::listed(&scenario.protocol)?;
+    let (bugs, requests) = (attacks::bugs(protocol.info), attacks::requests(protocol.info, &scenario));
 
     let mut attacks = Vec::new();
     for (bug, property) in &bugs {

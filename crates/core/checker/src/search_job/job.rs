@@ -2,7 +2,8 @@
 
 use quorum_kernel::{Budget, Choice, CompactCollect, Fault, LabProtocol, Method, SearchPlan, Text, Timing};
 use quorum_sim::{
-    ActionError, BadRecording, BadScenario, History, LabeledAction, NotALabel, NotARun, Recording, Scenario,
+    ActionError, BadRecording, BadScenario, History, LabeledAction, NotALabel, NotARun, ProtocolInfo, Recording,
+    Scenario,
 };
 use serde::{Deserialize, Serialize};
 
@@ -133,7 +134,20 @@ impl SearchJob {
     /// # Errors
     /// If the actions that lead to its start aren't possible. This is a bug in the protocol's declaration.
     pub fn declared<P: LabProtocol>(plan: &SearchPlan, mutant: Option<&str>, seed: u64) -> Result<Self, BadSearchJob> {
-        let start = start::<P>(Scenario::with::<P>(&cluster_of(plan, mutant), seed), plan.start)?;
+        Self::planned(ProtocolInfo::of::<P>(), plan, mutant, seed)
+    }
+
+    /// Like [`SearchJob::declared`], for a protocol that's given as a value.
+    ///
+    /// # Errors
+    /// The same.
+    pub fn planned(
+        protocol: &'static ProtocolInfo,
+        plan: &SearchPlan,
+        mutant: Option<&str>,
+        seed: u64,
+    ) -> Result<Self, BadSearchJob> {
+        let start = start(protocol, Scenario::with_id(protocol.id, &cluster_of(plan, mutant), seed), plan.start)?;
         Ok(Self::from_plan(plan, start))
     }
 
@@ -156,10 +170,17 @@ impl SearchJob {
     /// # Errors
     /// If there's no such variant, or its start can't be reached.
     pub fn of<P: LabProtocol>(mutant: Option<&str>, seed: u64) -> Result<Self, BadSearchJob> {
-        let declared = mutant.and_then(|id| P::MUTANTS.iter().find(|other| other.id == id));
+        Self::main(ProtocolInfo::of::<P>(), mutant, seed)
+    }
+
+    /// Like [`SearchJob::of`], for a protocol that's given as a value.
+    ///
+    /// # Errors
+    /// The same.
+    pub fn main(protocol: &'static ProtocolInfo, mutant: Option<&str>, seed: u64) -> Result<Self, BadSearchJob> {
+        let declared = (protocol.mutants)().into_iter().find(|other| Some(other.id) == mutant);
         // An unknown variant is rejected later, when its cluster is created.
-        let plan = declared.map_or(&P::SEARCH, |mutant| &mutant.search);
-        Self::declared::<P>(plan, mutant, seed)
+        Self::planned(protocol, &declared.map_or(protocol.search, |mutant| mutant.search), mutant, seed)
     }
 }
 
@@ -181,15 +202,15 @@ fn actions_of(script: &str) -> Vec<&str> {
 }
 
 /// Records the run that leads to where a search starts. [`SearchPlan::start`] describes the script.
-fn start<P: LabProtocol>(scenario: Scenario, script: &str) -> Result<Recording, BadSearchJob> {
-    let mut history = History::<P>::new(scenario).map_err(BadSearchJob::Scenario)?;
-    let act = |history: &mut History<P>, action: LabeledAction<P>| {
-        let label = action.to_string();
+fn start(protocol: &'static ProtocolInfo, scenario: Scenario, script: &str) -> Result<Recording, BadSearchJob> {
+    let mut history = History::of(protocol, scenario).map_err(BadSearchJob::Scenario)?;
+    let act = |history: &mut History, action: LabeledAction| {
+        let label = protocol.label(&action);
         history.act_in_turn(action).map_err(|why| BadSearchJob::Start(label, why))
     };
     for action in actions_of(script) {
         if action != "settle" {
-            act(&mut history, action.parse().map_err(BadSearchJob::Label)?)?;
+            act(&mut history, protocol.parse(action).map_err(BadSearchJob::Label)?)?;
             continue;
         }
         // In the order of their names, because the schedule depends on the seed.
@@ -200,6 +221,6 @@ fn start<P: LabProtocol>(scenario: Scenario, script: &str) -> Result<Recording, 
     Ok(Recording::of(&history))
 }
 
-fn is_of_network<P: LabProtocol>(action: &LabeledAction<P>) -> bool {
+fn is_of_network(action: &LabeledAction) -> bool {
     matches!(action, LabeledAction::Deliver(_) | LabeledAction::Lose(_) | LabeledAction::Disconnect { .. })
 }

@@ -7,6 +7,7 @@
 mod job;
 mod messages;
 mod running;
+mod space;
 
 pub use job::{BadSearchJob, REQUESTS_MAX, SearchJob};
 pub use messages::{SearchReply, SearchRequest};

@@ -1,11 +1,20 @@
 //! Runs search jobs.
 
-use quorum_kernel::{LabProtocol, Method, Mode, NodeId, Property, Text, Timing, Trace, World};
-use quorum_sim::{History, Recording, Replay, Scenario, sweep_seed};
+use std::sync::Arc;
+
+use quorum_kernel::{LabProtocol, Method, Text, Timing};
+use quorum_sim::{History, ProtocolInfo, Recording, Replay, Run, Scenario};
 use serde::{Deserialize, Serialize};
 
-use super::job::{BadSearchJob, REQUESTS_MAX, SearchJob};
-use crate::{Limit, Outcome, Space, StateSearch, Violation, state_search};
+use super::{
+    job::{BadSearchJob, SearchJob},
+    space::space,
+};
+use crate::{
+    Limit,
+    any_space::{AnySearch, AnySpace, End, ErasedViolation, Found},
+    searches::any_search,
+};
 
 /// A search in progress, for any protocol.
 pub trait RunningSearch {
@@ -66,95 +75,56 @@ pub struct FoundViolation {
 
 /// Starts a search of the protocol `P`.
 pub fn begin<P: LabProtocol>(job: &SearchJob) -> Result<Box<dyn RunningSearch>, BadSearchJob> {
+    begin_with(ProtocolInfo::of::<P>(), space::<P>, job)
+}
+
+/// Creates a job's space, which starts at the end of a run.
+type CreateSpace = fn(&SearchJob, &Run) -> Result<Arc<dyn AnySpace>, BadSearchJob>;
+
+fn begin_with(
+    protocol: &'static ProtocolInfo,
+    space: CreateSpace,
+    job: &SearchJob,
+) -> Result<Box<dyn RunningSearch>, BadSearchJob> {
     if let Method::Sweep { seeds } = job.method {
-        let scenario = job.start.scenario.clone();
-        return Ok(Box::new(RunningSweep::<P> { scenario, next: 1, last: seeds, protocol: core::marker::PhantomData }));
+        return Ok(Box::new(RunningSweep { protocol, scenario: job.start.scenario.clone(), next: 1, last: seeds }));
     }
-    let history = replayed::<P>(&job.start)?;
-    let seed = job.start.scenario.seed;
-    let space = space(job, &history)?;
-    for (property, ghost) in space.checked().zip(&space.start().ghosts) {
-        if property.mode == Mode::Always && !(property.holds)(ghost, &space.start().world) {
-            return Err(BadSearchJob::Broken(property.id));
-        }
+    let history = replayed(protocol, &job.start)?;
+    if job.timing != Timing::Asynchronous && history.index() > 0 {
+        return Err(BadSearchJob::Timed);
     }
+    let space = space(job, history.run())?;
+    let search = any_search(job.method, space.clone(), job.limits, job.start.scenario.seed);
+    let search = search.expect("no sweep: it has begun above");
     let shortest = job.method == Method::BreadthFirst;
-    let search = state_search(job.method, space, job.limits, seed).expect("no sweep: it has begun above");
-    Ok(Box::new(RunningStateSearch { search, shortest, timing: job.timing, history }))
+    Ok(Box::new(RunningStateSearch { space, search, shortest, timing: job.timing, history }))
 }
 
 /// Replays the run that leads to where a search starts, and leaves the cursor there.
-fn replayed<P: LabProtocol>(start: &Recording) -> Result<History<P>, BadSearchJob> {
-    let Replay { history, departure } = start.replay::<P>().map_err(BadSearchJob::Recording)?;
+fn replayed(protocol: &'static ProtocolInfo, start: &Recording) -> Result<History, BadSearchJob> {
+    let Replay { history, departure } = start.replay_with(protocol).map_err(BadSearchJob::Recording)?;
     if departure.is_some() { Err(BadSearchJob::Departs) } else { Ok(history) }
 }
 
-fn space<P: LabProtocol>(job: &SearchJob, history: &History<P>) -> Result<Space<P>, BadSearchJob> {
-    let run = history.run();
-    let world = match job.timing {
-        Timing::Asynchronous => run.world().clone(),
-        Timing::Bounded(_) if history.index() > 0 => return Err(BadSearchJob::Timed),
-        bounded @ Timing::Bounded(_) => {
-            let mut world = World::new(run.world().config().clone(), bounded);
-            world.start(&mut Trace::default());
-            world
-        }
-    };
-    if job.requests.len() > REQUESTS_MAX {
-        return Err(BadSearchJob::Requests);
-    }
-    let requests = job.requests.iter().map(|text| request::<P>(&world, text)).collect::<Result<Vec<_>, _>>()?;
-    let space = Space::new(world, job.budget).remembering(run.monitor().clone()).asking(requests);
-    let space = if job.within_steps { space } else { space.crashing_between_steps() };
-    let space = if job.up_to_names { space.up_to_names() } else { space };
-    Ok(match &job.property {
-        None => space.checking_all(),
-        Some(id) => space.checking(property::<P>(run.world().config(), id)?),
-    })
-}
-
-fn property<P: LabProtocol>(config: &P::Config, id: &str) -> Result<&'static Property<P>, BadSearchJob> {
-    let properties = P::properties_in(config);
-    let found = properties.iter().find(|property| property.id == id);
-    found.ok_or_else(|| BadSearchJob::Property {
-        id: id.to_owned(),
-        known: properties.iter().map(|property| property.id).collect(),
-    })
-}
-
-/// Parses a client and its request, such as `c1 put x 1`.
-fn request<P: LabProtocol>(world: &World<P>, text: &str) -> Result<(NodeId, P::Request), BadSearchJob> {
-    let read = || {
-        let (client, request) = text.split_once(' ')?;
-        let client = client.parse::<NodeId>().ok().filter(|client| client.is_client())?;
-        world.members().index(client)?;
-        Some((client, request.parse().ok()?))
-    };
-    let sample = P::sample_requests_in(world.config()).first().copied().unwrap_or_default();
-    read().ok_or_else(|| BadSearchJob::Request { request: text.to_owned(), sample })
-}
-
-struct RunningStateSearch<P: LabProtocol> {
-    search: Box<dyn StateSearch<P>>,
+struct RunningStateSearch {
+    space: Arc<dyn AnySpace>,
+    search: Box<dyn AnySearch>,
     /// Whether the search finds shortest runs.
     shortest: bool,
     timing: Timing,
     /// The run that leads to where the search starts.
-    history: History<P>,
+    history: History,
 }
 
-impl<P: LabProtocol> RunningSearch for RunningStateSearch<P> {
+impl RunningSearch for RunningStateSearch {
     fn advance(&mut self, slice: usize, threads: usize) -> Result<Option<SearchResult>, BadSearchJob> {
         Ok(match self.search.advance(slice, threads) {
             None => None,
-            Some(Outcome::Complete) => {
-                let sometimes = self.search.sometimes().into_iter();
-                Some(SearchResult::Complete {
-                    sometimes: sometimes.map(|(property, met)| (property.id.to_owned(), met)).collect(),
-                })
+            Some(End::Complete) => {
+                Some(SearchResult::Complete { sometimes: self.space.sometimes_ids(self.search.met()) })
             }
-            Some(Outcome::Limit(limit)) => Some(SearchResult::Stopped(limit)),
-            Some(Outcome::Broken(broken)) => Some(SearchResult::Found(Box::new(self.found(&broken)?))),
+            Some(End::Limit(limit)) => Some(SearchResult::Stopped(limit)),
+            Some(End::Broken(found)) => Some(SearchResult::Found(Box::new(self.found(&found)?))),
         })
     }
 
@@ -168,27 +138,25 @@ impl<P: LabProtocol> RunningSearch for RunningStateSearch<P> {
     }
 }
 
-impl<P: LabProtocol> RunningStateSearch<P> {
-    fn found(&mut self, broken: &Violation<P>) -> Result<FoundViolation, BadSearchJob> {
+impl RunningStateSearch {
+    fn found(&mut self, found: &Found) -> Result<FoundViolation, BadSearchJob> {
         // For an `Eventually` property, the recording also contains the fair schedule, so that people can see it
         // doesn't help.
-        let all: Vec<_> = broken.run.iter().chain(&broken.fair).cloned().collect();
+        let ErasedViolation { property, actions, run_length } = self.space.erased_violation(found);
         let start = Recording::of(&self.history);
-        match self.history.follow(self.timing, &all) {
+        match self.history.follow(self.timing, &actions) {
             Err(_) if self.timing == Timing::Asynchronous => {
-                self.history = replayed(&start)?;
-                self.history.follow_at_once(&all)
+                self.history = replayed(self.history.protocol(), &start)?;
+                self.history.follow_at_once(&actions)
             }
             followed => followed,
         }
         .map_err(BadSearchJob::NotARun)?;
-        let run = self.history.run();
-        let verdicts = run.monitor().verdicts(run.world());
-        let verdict = verdicts.into_iter().find(|(property, _)| property.id == broken.property.id);
+        let verdict = self.history.run().verdicts().into_iter().find(|(other, _)| other.id == property);
         Ok(FoundViolation {
-            property: broken.property.id.to_owned(),
+            property: property.to_owned(),
             detail: verdict.map(|(_, verdict)| verdict.detail).expect("a property of this protocol"),
-            actions: u32::try_from(broken.run.len()).unwrap_or(u32::MAX),
+            actions: u32::try_from(run_length).unwrap_or(u32::MAX),
             shortest: self.shortest,
             recording: Recording::of(&self.history),
         })
@@ -196,20 +164,20 @@ impl<P: LabProtocol> RunningStateSearch<P> {
 }
 
 /// A sweep: timed runs, one per seed.
-struct RunningSweep<P> {
+struct RunningSweep {
     scenario: Scenario,
     next: u64,
     last: u64,
-    protocol: core::marker::PhantomData<P>,
+    protocol: &'static ProtocolInfo,
 }
 
-impl<P: LabProtocol> RunningSearch for RunningSweep<P> {
+impl RunningSearch for RunningSweep {
     fn advance(&mut self, slice: usize, _threads: usize) -> Result<Option<SearchResult>, BadSearchJob> {
         for _ in 0..slice {
             if self.next > self.last {
                 return Ok(Some(SearchResult::Complete { sometimes: Vec::new() }));
             }
-            let finding = sweep_seed::<P>(&self.scenario.choice(), self.next);
+            let finding = self.protocol.sweep_seed(&self.scenario.choice(), self.next);
             self.next += 1;
             if let Some(finding) = finding {
                 return Ok(Some(SearchResult::Found(Box::new(FoundViolation {

@@ -1,11 +1,12 @@
 //! Parses puzzles, fixes and stakes for their protocol.
 
 use quorum_kernel::{Arg, Text};
-use quorum_sim::{Label, Micros, Scenario};
+use quorum_sim::{AnyHistory, Label, Micros, Scenario};
 
 use super::{BoundCluster, BoundMove, Task};
 use crate::{
     any_protocol::AnyCondition,
+    facts,
     format::{Button, FixChoice, Hint, Lesson, LessonFault, Move, Puzzle, Stake, StepSearch, StepTask, quoted},
     pattern::{Pattern, parse_node},
     stakes::BoundStake,
@@ -89,8 +90,9 @@ impl BoundCluster<'_> {
             let (id, fact) = shows.split_once(' ').unwrap_or((shows, ""));
             let (name, key) = fact.split_once(' ').unwrap_or((fact, ""));
             let form = if key.is_empty() { name.to_owned() } else { format!("{name} KEY") };
-            if !self.protocol.facts.contains(&form.as_str()) {
-                let known: Arg = self.protocol.facts.iter().copied().collect();
+            let known = self.protocol.info.facts.iter().chain(&facts::OF_CLIENTS).map(|(name, _)| *name);
+            if !known.clone().any(|name| name == form) {
+                let known: Arg = known.collect();
                 let problem = Text::new("json-fact").with("fact", quoted(shows)).with("known", known);
                 return Err(LessonFault::new(at("shows"), problem));
             }
@@ -125,7 +127,7 @@ impl BoundCluster<'_> {
             let start = fix.start.as_deref().or(lesson.steps[attack].frame.start.as_deref()).unwrap_or_default();
             Ok(BoundFix {
                 id: fix.id.clone(),
-                scenario: cluster.history.run().scenario().clone(),
+                scenario: Scenario::clone(cluster.history.run().scenario()),
                 start: cluster.bind_moves(&at("start"), start)?,
                 search_from: cluster.bind_moves(&format!("{place}.search-from"), search_from)?,
                 holds: fix.holds,

@@ -1,7 +1,7 @@
 //! Lists the actions for manual mode.
 
-use quorum_kernel::{CompactSort, Effect, LabProtocol, NodeId, Text};
-use quorum_sim::{Availability as Possible, LabeledAction, Micros, Offer, Run};
+use quorum_kernel::{CompactSort, Effect, NodeId, Text};
+use quorum_sim::{Availability as Possible, Erased, LabeledAction, Micros, Offer, Run};
 
 use crate::{ActionView, Availability, events::icon, open_run::OpenRun};
 
@@ -11,7 +11,7 @@ const ACTIONS_MAX: usize = 300;
 const FIRST_RARE_RANK: u8 = 2;
 
 /// The actions at the cursor, and how many were left out. If there are too many, the least important are left out.
-pub fn list<P: LabProtocol>(open_run: &OpenRun<P>) -> (Option<Vec<ActionView>>, u32) {
+pub fn list(open_run: &OpenRun) -> (Option<Vec<ActionView>>, u32) {
     let (run, at) = (open_run.history.run(), open_run.history.at());
     let mut crashes = Crashes { run, at, cached_effects: None };
     let offers = run.offers(at).into_iter().filter_map(|offer| {
@@ -21,7 +21,7 @@ pub fn list<P: LabProtocol>(open_run: &OpenRun<P>) -> (Option<Vec<ActionView>>, 
         };
         Some((offer, words))
     });
-    let offers: Vec<(Offer<P>, Option<Text>)> = offers.collect();
+    let offers: Vec<(Offer, Option<Text>)> = offers.collect();
     let mut listed: Vec<usize> = (0..offers.len()).collect();
     listed.compact_sort_by_key(|at| rank(&offers[*at].0));
     let hidden = listed.split_off(listed.len().min(ACTIONS_MAX)).len();
@@ -31,7 +31,7 @@ pub fn list<P: LabProtocol>(open_run: &OpenRun<P>) -> (Option<Vec<ActionView>>, 
         let not_allowed = open_run.why_not_allowed(&offer.action);
         ActionView {
             rare: offer.due.is_none() && (not_allowed.is_some() || rank(offer).0 >= FIRST_RARE_RANK),
-            label: offer.action.to_string(),
+            label: run.protocol().label(&offer.action),
             words: words.clone(),
             node: offer.node,
             icon: icon(&offer.action),
@@ -49,17 +49,18 @@ pub fn list<P: LabProtocol>(open_run: &OpenRun<P>) -> (Option<Vec<ActionView>>, 
 }
 
 /// Describes crashes in the middle of a step.
-struct Crashes<'a, P: LabProtocol> {
-    run: &'a Run<P>,
+struct Crashes<'a> {
+    run: &'a Run,
     at: Micros,
     /// The last step that was described, and its effects.
-    cached_effects: Option<(LabeledAction<P>, Vec<Effect<P>>)>,
+    cached_effects: Option<(LabeledAction, Vec<Effect<Erased>>)>,
 }
 
-impl<P: LabProtocol> Crashes<'_, P> {
+impl Crashes<'_> {
     /// Says after which effect of a step the node crashes. `None` if the last effect only sets or cancels a timer: a
     /// crash stops all timers, so crashing one effect earlier has the same result.
-    fn words(&mut self, node: NodeId, step: &LabeledAction<P>, after: u32) -> Option<Text> {
+    fn words(&mut self, node: NodeId, step: &LabeledAction, after: u32) -> Option<Text> {
+        let protocol = self.run.protocol();
         let effects = self.effects(step);
         let done = &effects[..effects.len().min(after as usize)];
         let text = match done.last() {
@@ -69,19 +70,19 @@ impl<P: LabProtocol> Crashes<'_, P> {
                 let writes = done.iter().filter(|effect| matches!(effect, Effect::Write { .. })).count();
                 Text::new("action-crash-after-write").with("n", writes)
             }
-            Some(Effect::Send { to, message }) => {
-                Text::new("action-crash-after-send").with("message", P::kind_name(P::kind(message))).with("to", *to)
-            }
+            Some(Effect::Send { to, message }) => Text::new("action-crash-after-send")
+                .with("message", protocol.kind_name((protocol.kind)(message)))
+                .with("to", *to),
             Some(Effect::Reply(_)) => Text::new("action-crash-after-reply"),
             Some(Effect::Close(peer)) => Text::new("action-crash-after-close").with("to", *peer),
             Some(Effect::Note(note)) => {
-                Text::new("action-crash-after-note").with("note", P::describe_note(note).with("node", node))
+                Text::new("action-crash-after-note").with("note", (protocol.describe_note)(note).with("node", node))
             }
         };
-        Some(text.with("node", node).with("step", step.to_string()))
+        Some(text.with("node", node).with("step", protocol.label(step)))
     }
 
-    fn effects(&mut self, step: &LabeledAction<P>) -> &[Effect<P>] {
+    fn effects(&mut self, step: &LabeledAction) -> &[Effect<Erased>] {
         if self.cached_effects.as_ref().is_none_or(|(known, _)| known != step) {
             // The next scheduled event happens at its time, and everything else now.
             let due = self.run.next_due().filter(|(_, next, _)| next == step).map_or(0, |(due, ..)| due);
@@ -94,7 +95,7 @@ impl<P: LabProtocol> Crashes<'_, P> {
 
 /// The order of importance, most important first: normal events and repairs, then simple faults, then subtle ones.
 /// Within a group, what is due soonest comes first.
-fn rank<P: LabProtocol>(offer: &Offer<P>) -> (u8, bool, Option<u64>) {
+fn rank(offer: &Offer) -> (u8, bool, Option<u64>) {
     let class = match &offer.action {
         LabeledAction::Deliver(_)
         | LabeledAction::Lose(_)

@@ -1,6 +1,6 @@
 //! Turns the open lesson into plain data for the page.
 
-use quorum_kernel::{LabProtocol, Text};
+use quorum_kernel::Text;
 use quorum_lesson_core::{
     Anchor, BoundMove, BreakProgress, BudgetLine, Miss, Mode, Player, PuzzleState, ShownNote, StepProgress, Task,
 };
@@ -11,14 +11,13 @@ use crate::{
     manual_action::{manual_actions, translated},
 };
 
-pub fn lesson<P: LabProtocol>(player: &Player, history: &History<P>) -> LessonView {
+pub fn lesson(player: &Player, history: &History) -> LessonView {
     let is_possible = |label: &Label| {
-        label.as_str().parse().is_ok_and(|action| history.run().refusal(history.at(), &action).is_none())
+        history
+            .protocol()
+            .parse(label.as_str())
+            .is_ok_and(|action| history.run().refusal(history.at(), &action).is_none())
     };
-    of_any_protocol(player, history, &is_possible)
-}
-
-fn of_any_protocol(player: &Player, history: &dyn AnyHistory, is_possible: &dyn Fn(&Label) -> bool) -> LessonView {
     let lesson = player.lesson();
     let steps =
         lesson.lesson.steps.iter().zip(player.marks()).map(|(step, &StepProgress { done, right, best, .. })| {
@@ -48,7 +47,7 @@ fn of_any_protocol(player: &Player, history: &dyn AnyHistory, is_possible: &dyn 
         manual_actions,
         puzzle: player
             .puzzle(history)
-            .map(|state| puzzle(state, player.is_learners_turn(), !frame.dials.is_empty(), is_possible)),
+            .map(|state| puzzle(state, player.is_learners_turn(), !frame.dials.is_empty(), &is_possible)),
         stakes: step.stakes.iter().map(|stake| stake.view(&lesson.protocol, history.run())).collect(),
     }
 }

@@ -1,10 +1,10 @@
 //! The queues, dials and charts of a protocol under load.
 
 use quorum_kernel::{
-    LabProtocol, NodeId, SharedVec, Text, World,
+    NodeId, SharedVec, Text,
     inspect::{Queue, QueueItem, Sample, Tone},
 };
-use quorum_sim::Micros;
+use quorum_sim::{AnyWorld, ErasedLabel, Micros};
 
 use crate::{LoadView, Trend, TrendLine, open_run::OpenRun};
 
@@ -16,23 +16,23 @@ const POINTS: u64 = 41;
 const WINDOW_US: Micros = 1_000_000;
 
 /// A node's queue. `timers` are its armed timers, with their times.
-pub fn queue<P: LabProtocol>(
-    world: &World<P>,
+pub fn queue(
+    world: &dyn AnyWorld,
     id: NodeId,
-    timers: &[(P::Timer, Micros, Micros)],
+    timers: &[(ErasedLabel, Micros, Micros)],
 ) -> Option<Queue<(Micros, Micros)>> {
-    let Queue { items, length, lost } = (P::LOAD?.queue)(world, id)?;
+    let Queue { items, length, lost } = world.queue(id)?;
     let times = |timer| timers.iter().find(|(armed, ..)| *armed == timer).map(|(_, set, due)| (*set, *due));
     let item = |QueueItem { timer, is_wasted }| QueueItem { timer: timer.and_then(times), is_wasted };
     Some(Queue { items: items.into_iter().map(item).collect(), length, lost })
 }
 
-pub fn view<P: LabProtocol>(open_run: &OpenRun<P>) -> Option<LoadView> {
+pub fn view(open_run: &OpenRun) -> Option<LoadView> {
     let (run, player) = (open_run.history.run(), open_run.player.as_ref());
     let frame = player.map(|player| &player.lesson().lesson.steps[player.step()].frame);
     let can_turn =
         player.and_then(|player| player.puzzle(&open_run.history)).is_none_or(|it| it.can_afford(["invoke"]));
-    let mut dials = (P::LOAD?.dials)(run.world());
+    let mut dials = run.world().dials();
     dials.retain(|dial| frame.is_none_or(|frame| frame.dials.contains(&dial.id)));
     if !can_turn {
         dials.iter_mut().for_each(|dial| dial.stops.clear());

@@ -1,31 +1,25 @@
 //! The state of one node as a tree, with what has changed.
 
 use quorum_kernel::{
-    LabProtocol, NodeId, World,
+    NodeId,
     inspect::{Field, FieldValue},
 };
+use quorum_sim::AnyWorld;
 
 use crate::{Change, Inspector, Mark, Piece, Row};
 
-pub fn inspector<P: LabProtocol>(
+pub fn inspector(
     id: NodeId,
-    now: &World<P>,
-    before: Option<&World<P>>,
-    since: &(u32, World<P>),
+    now: &dyn AnyWorld,
+    before: Option<&dyn AnyWorld>,
+    since: &(u32, Box<dyn AnyWorld>),
 ) -> Inspector {
-    let trees = |fields: fn(&World<P>, NodeId) -> Vec<Field>| {
+    let trees = |fields: fn(&dyn AnyWorld, NodeId) -> Vec<Field>| {
         let before = before.map(|world| fields(world, id));
-        compare(&fields(now, id), before.as_deref(), &fields(&since.1, id))
+        compare(&fields(now, id), before.as_deref(), &fields(&*since.1, id))
     };
-    Inspector { node: id, memory: trees(memory::<P>), durable: trees(durable::<P>), since_event: since.0 }
-}
-
-fn memory<P: LabProtocol>(world: &World<P>, id: NodeId) -> Vec<Field> {
-    world.node(id).state.map(|state| P::memory(world.config(), id, state)).unwrap_or_default()
-}
-
-fn durable<P: LabProtocol>(world: &World<P>, id: NodeId) -> Vec<Field> {
-    P::durable(world.config(), id, world.node(id).disk)
+    let memory = trees(|world, id| world.memory(id).unwrap_or_default());
+    Inspector { node: id, memory, durable: trees(|world, id| world.durable(id)), since_event: since.0 }
 }
 
 /// Returns one row per field. A change by the last step hides an earlier change.

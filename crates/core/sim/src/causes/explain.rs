@@ -1,11 +1,11 @@
 //! Explains the causes of an event: what each earlier event did that matters.
 
 use quorum_kernel::{
-    Arg, CompactSort, LabProtocol, NodeId, Text, Trace,
+    Arg, CompactSort, NodeId, Text, Trace,
     inspect::{Field, FieldValue},
 };
 
-use crate::{History, LabeledAction, Run};
+use crate::{AnyWorld, History, LabeledAction, ProtocolInfo, Run, Runnable};
 
 use super::{CausalPast, Causes, Reason, ledger::actor};
 
@@ -30,7 +30,7 @@ pub struct ExplainedCause {
     pub leads_to: Vec<u32>,
 }
 
-impl<P: LabProtocol> Causes<P> {
+impl<P: Runnable> Causes<P> {
     /// Explains `most` events of a causal past, newest first: the direct causes, and the latest of the others.
     pub fn explain(&mut self, history: &History<P>, past: &CausalPast, most: usize) -> Vec<ExplainedCause> {
         let indirect = past.events.iter().filter(|event| !past.direct.contains(event));
@@ -58,7 +58,7 @@ impl<P: LabProtocol> Causes<P> {
 }
 
 /// Explains one event. `links` has its links to later events: its own number, the reason, and the later event.
-fn explain_event<P: LabProtocol>(
+fn explain_event<P: Runnable>(
     event: u32,
     direct: bool,
     links: &[(u32, Reason, u32)],
@@ -72,7 +72,7 @@ fn explain_event<P: LabProtocol>(
             Reason::Remembered | Reason::Wrote => {
                 subject(effect).map(|node| change_text(*why, node, replayer.around(event)))
             }
-            why => reason_text(*why, effect),
+            why => reason_text(history.protocol(), *why, effect),
         };
         because.extend(text.filter(|text| !because.contains(text)));
     }
@@ -83,10 +83,10 @@ fn explain_event<P: LabProtocol>(
     ExplainedCause { event, direct, because, leads_to }
 }
 
-fn reason_text<P: LabProtocol>(why: Reason, effect: &LabeledAction<P>) -> Option<Text> {
+fn reason_text<P: Runnable>(protocol: &ProtocolInfo<P>, why: Reason, effect: &LabeledAction<P>) -> Option<Text> {
     let message = |id: &str| {
         let name = effect.flight()?;
-        Some(Text::new(id).with("message", name.short::<P>()).with("from", name.from).with("to", name.to))
+        Some(Text::new(id).with("message", protocol.short_label(name)).with("from", name.from).with("to", name.to))
     };
     let node = |id: &str| Some(Text::new(id).with("node", subject(effect)?));
     let link = |id: &str| Some(Text::new(id).with("link", link(effect)?));
@@ -109,7 +109,7 @@ fn reason_text<P: LabProtocol>(why: Reason, effect: &LabeledAction<P>) -> Option
 }
 
 /// The node that an action is about.
-fn subject<P: LabProtocol>(action: &LabeledAction<P>) -> Option<NodeId> {
+fn subject<P: Runnable>(action: &LabeledAction<P>) -> Option<NodeId> {
     match action {
         LabeledAction::Lose(name)
         | LabeledAction::Drop(name)
@@ -121,7 +121,7 @@ fn subject<P: LabProtocol>(action: &LabeledAction<P>) -> Option<NodeId> {
     }
 }
 
-fn timer<P: LabProtocol>(action: &LabeledAction<P>) -> Option<String> {
+fn timer<P: Runnable>(action: &LabeledAction<P>) -> Option<String> {
     match action {
         LabeledAction::Fire { timer, .. } => Some(timer.to_string()),
         LabeledAction::CrashDuring { step, .. } => timer(step),
@@ -129,7 +129,7 @@ fn timer<P: LabProtocol>(action: &LabeledAction<P>) -> Option<String> {
     }
 }
 
-fn link<P: LabProtocol>(action: &LabeledAction<P>) -> Option<String> {
+fn link<P: Runnable>(action: &LabeledAction<P>) -> Option<String> {
     match action {
         LabeledAction::Cut(ends) | LabeledAction::Heal(ends) => Some(ends.to_string()),
         LabeledAction::Isolate(node) | LabeledAction::Rejoin(node) => Some(node.to_string()),
@@ -140,13 +140,10 @@ fn link<P: LabProtocol>(action: &LabeledAction<P>) -> Option<String> {
 }
 
 /// Describes what an event changed in a node's memory or on its disk.
-fn change_text<P: LabProtocol>(why: Reason, id: NodeId, (before, after): (&Run<P>, &Run<P>)) -> Text {
-    let fields = |run: &Run<P>| {
-        let (config, node) = (run.world().config(), run.world().node(id));
-        match why {
-            Reason::Wrote => P::durable(config, id, node.disk),
-            _ => node.state.map(|state| P::memory(config, id, state)).unwrap_or_default(),
-        }
+fn change_text<P: Runnable>(why: Reason, id: NodeId, (before, after): (&Run<P>, &Run<P>)) -> Text {
+    let fields = |run: &Run<P>| match why {
+        Reason::Wrote => run.world().durable(id),
+        _ => run.world().memory(id).unwrap_or_default(),
     };
     let mut changes = Vec::new();
     list_changes("", &fields(before), &fields(after), &mut changes);
@@ -197,13 +194,13 @@ fn shortened(change: String) -> String {
 }
 
 /// Replays a branch to get the run before and after events. Ask for the events in ascending order.
-struct Replayer<'a, P: LabProtocol> {
+struct Replayer<'a, P: Runnable> {
     history: &'a History<P>,
     /// The last event that was asked for, with the run before and after it.
     last: Option<(u32, Run<P>, Run<P>)>,
 }
 
-impl<P: LabProtocol> Replayer<'_, P> {
+impl<P: Runnable> Replayer<'_, P> {
     fn around(&mut self, event: u32) -> (&Run<P>, &Run<P>) {
         let history = self.history;
         if self.last.as_ref().is_none_or(|(at, ..)| *at != event) {

@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use quorum_kernel::{Action, Channel, CompactCollect, CompactSort, LabProtocol, NodeId, Status, Trace, TraceEvent};
+use quorum_kernel::{Action, Channel, CompactCollect, CompactSort, NodeId, Status, Trace, TraceEvent};
 
-use crate::{Event, FlightName, LabeledAction, Run, in_transit::Fate};
+use crate::{AnyWorld, Differences, Event, FlightName, LabeledAction, Run, Runnable, in_transit::Fate};
 
 use super::{Cause, Reason};
 
 /// The numbers of the events that last changed each node, timer, message and link. `None` means that nothing has
 /// changed since the run started.
 #[derive(Debug)]
-pub(super) struct Ledger<P: LabProtocol> {
+pub(super) struct Ledger<P: Runnable> {
     /// The number that represents all events before the ledger began. `None` if it began with the run.
     before: Option<u32>,
     nodes: BTreeMap<NodeId, NodeEvents>,
@@ -52,7 +52,7 @@ struct LinkEvents {
     closes: VecDeque<Option<u32>>,
 }
 
-impl<P: LabProtocol> Ledger<P> {
+impl<P: Runnable> Ledger<P> {
     /// Starts a ledger at the current state of a run. `before` represents all earlier events.
     pub fn new(run: &Run<P>, before: Option<u32>) -> Self {
         let node = || NodeEvents {
@@ -88,8 +88,7 @@ impl<P: LabProtocol> Ledger<P> {
         found.dedup();
         causes.append(&mut found);
         let changes = Self::link_changes(run, action);
-        let actor = actor(action);
-        let before = actor.map(|id| run.world().node(id)).map(|node| (node.state.cloned(), node.disk.clone()));
+        let before = actor(action).map(|id| (id, run.world().boxed()));
         let mut trace = core::mem::take(&mut self.trace);
         run.perform(event.at, action, event.origin, &mut trace).expect("the event has happened before");
         self.record_links(&changes, index);
@@ -104,8 +103,8 @@ impl<P: LabProtocol> Ledger<P> {
             LabeledAction::StepClock { node, .. } => self.node_mut(*node).clock_steps.push(index),
             _ => {}
         }
-        if let (Some(id), Some((memory, disk))) = (actor, before) {
-            self.record_node(run, id, memory.as_ref(), &disk, index);
+        if let Some((id, before)) = before {
+            self.record_node(run, id, &*before, index);
         }
         self.trace = trace;
     }
@@ -157,7 +156,7 @@ impl<P: LabProtocol> Ledger<P> {
                     causes.add(node.disk, Reason::Wrote);
                 }
             }
-            LabeledAction::Wipe(node) if run.world().node(*node).status == Status::Down => {
+            LabeledAction::Wipe(node) if run.world().status(*node) == Status::Down => {
                 causes.add(self.node(*node).and_then(|node| node.crashed), Reason::Crashed);
             }
             LabeledAction::Wipe(node) | LabeledAction::Pause(node) => self.add_running(*node, &mut causes),
@@ -192,7 +191,7 @@ impl<P: LabProtocol> Ledger<P> {
 
     /// Adds the reason why a message that's due can't arrive.
     fn add_obstacle(&self, run: &Run<P>, name: FlightName, causes: &mut CauseList) {
-        if run.world().node(name.to).status == Status::Down {
+        if run.world().status(name.to) == Status::Down {
             causes.add(self.node(name.to).and_then(|node| node.crashed), Reason::Crashed);
         } else if run.world().is_cut(name.from, name.to) {
             let link = self.links.get(&(name.from, name.to));
@@ -302,9 +301,9 @@ impl<P: LabProtocol> Ledger<P> {
 
     /// Records whether an event changed its node's memory or disk. If it changed neither, it isn't a cause of later
     /// events.
-    fn record_node(&mut self, run: &Run<P>, id: NodeId, memory: Option<&P::State>, disk: &P::Disk, index: u32) {
-        let now = run.world().node(id);
-        let (memory_changed, disk_changed) = (now.state.is_some() && now.state != memory, now.disk != disk);
+    fn record_node(&mut self, run: &Run<P>, id: NodeId, before: &dyn AnyWorld, index: u32) {
+        let Differences { memory, disk: disk_changed } = run.world().differences(before, id);
+        let memory_changed = memory && run.world().status(id) != Status::Down;
         let node = self.node_mut(id);
         if memory_changed {
             node.memory = Some(index);
@@ -338,7 +337,7 @@ struct LinkChange {
 }
 
 /// The node whose handler an action runs.
-pub(super) fn actor<P: LabProtocol>(action: &LabeledAction<P>) -> Option<NodeId> {
+pub(super) fn actor<P: Runnable>(action: &LabeledAction<P>) -> Option<NodeId> {
     match action {
         LabeledAction::Deliver(name) => Some(name.to),
         LabeledAction::Disconnect { to, .. } => Some(*to),
@@ -349,7 +348,7 @@ pub(super) fn actor<P: LabProtocol>(action: &LabeledAction<P>) -> Option<NodeId>
     }
 }
 
-fn moves_messages<P: LabProtocol>(trace_event: &TraceEvent<P>) -> bool {
+fn moves_messages<P: Runnable>(trace_event: &TraceEvent<P>) -> bool {
     matches!(
         trace_event,
         TraceEvent::Sent { .. }

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::{FaultModel, LabProtocol, Mode, NodeId, Property, Status, Text, Trace, TraceEvent};
+use quorum_kernel::{FaultModel, Mode, NodeId, Status, Text, Trace, TraceEvent};
 
 use super::fault_mix::FaultDraws;
-use crate::{Event, LabeledAction, Micros, Origin, Run, Scenario};
+use crate::{
+    AnyWorld, Event, LabeledAction, Micros, Origin, PropertyInfo, ProtocolInfo, Run, Runnable, Scenario, seam::Machine,
+};
 
 /// How long a healed cluster can take to make progress.
 const RECOVERY_US: Micros = 10_000_000;
@@ -16,7 +18,7 @@ const EVENTS_CAP: usize = 200_000;
 pub(super) type Violation = (&'static str, Text);
 
 /// Where manual actions come from.
-pub(super) enum ActionSource<P: LabProtocol> {
+pub(super) enum ActionSource<P: Runnable> {
     /// Drawn during the run.
     Drawn { seed: u64 },
     /// A given list, with times. Actions that aren't possible are skipped.
@@ -24,11 +26,13 @@ pub(super) enum ActionSource<P: LabProtocol> {
 }
 
 /// Runs a cluster, injects faults, heals it, and checks its properties.
-pub(super) struct FaultInjector<P: LabProtocol> {
+pub(super) struct FaultInjector<P: Runnable> {
     pub(super) run: Run<P>,
     /// When the faults end.
     ends_at: Micros,
     pub(super) fault_model: FaultModel,
+    /// The properties that have to hold under these faults, with their indexes.
+    guaranteed: Vec<(usize, PropertyInfo)>,
     pub(super) source: ActionSource<P>,
     pub(super) next_fault: Micros,
     /// Actions that follow earlier faults, such as restarts, soonest first.
@@ -48,11 +52,20 @@ pub(super) struct FaultInjector<P: LabProtocol> {
     pub(super) trace: Trace<P>,
 }
 
-impl<P: LabProtocol> FaultInjector<P> {
-    pub fn new(scenario: Scenario, fault_model: FaultModel, source: ActionSource<P>) -> Self {
+impl<P: Runnable> FaultInjector<P> {
+    pub fn new(
+        protocol: &'static ProtocolInfo<P>,
+        scenario: Scenario,
+        fault_model: FaultModel,
+        source: ActionSource<P>,
+    ) -> Self {
         let ends_at = scenario.network.settles_at_us.unwrap_or(0);
-        let run = Run::new(scenario).expect("a scenario made for a valid choice");
+        let run = Run::of(protocol, scenario).expect("a scenario made for a valid choice");
+        let is_guaranteed = |(_, property): &(usize, PropertyInfo)| {
+            property.is_checked && property.fault_model.is_some_and(|own| own.covers(fault_model))
+        };
         Self {
+            guaranteed: run.properties().iter().copied().enumerate().filter(is_guaranteed).collect(),
             run,
             ends_at,
             fault_model,
@@ -127,10 +140,8 @@ impl<P: LabProtocol> FaultInjector<P> {
     }
 
     fn missing_progress_with_faults(&self) -> Option<Violation> {
-        let is_due = |property: &Property<P>| {
-            P::WHILE_FAULTS_LAST.contains(&property.id) && self.applies(property, Mode::Eventually)
-        };
-        self.run.monitor().broken(self.run.world(), is_due).map(|(property, detail)| (property.id, detail))
+        let due = self.run.protocol().while_faults_last;
+        self.broken(|property| property.mode == Mode::Eventually && due.contains(&property.id))
     }
 
     /// Returns a violation if a request is still unanswered, or if a liveness property doesn't hold yet.
@@ -139,18 +150,18 @@ impl<P: LabProtocol> FaultInjector<P> {
         if open > 0 {
             return Some(("requests-answered", Text::new("sweep-open-requests").with("count", open)));
         }
-        let broken = self.run.monitor().broken(self.run.world(), |property| self.applies(property, Mode::Eventually));
-        broken.map(|(property, detail)| (property.id, detail))
+        self.broken(|property| property.mode == Mode::Eventually)
     }
 
     pub fn open_requests(&self) -> u32 {
         self.open_requests.values().sum()
     }
 
-    /// Whether a property has this mode, and has to hold under the faults of this run.
-    fn applies(&self, property: &Property<P>, mode: Mode) -> bool {
-        let fault_model = (property.fault_model)(self.run.world().config());
-        property.mode == mode && fault_model.is_some_and(|fault_model| fault_model.covers(self.fault_model))
+    /// The first of these properties that's false, although it has to hold under the faults of this run.
+    fn broken(&self, include: impl Fn(&PropertyInfo) -> bool) -> Option<Violation> {
+        let machine = &self.run.machine;
+        let (index, property) = self.guaranteed.iter().find(|(index, it)| include(it) && !machine.holds(*index))?;
+        Some((property.id, machine.verdict(*index).detail))
     }
 
     fn perform(&mut self, at: Micros, action: LabeledAction<P>, origin: Origin) -> Option<Violation> {
@@ -179,20 +190,19 @@ impl<P: LabProtocol> FaultInjector<P> {
             notes: Box::default(),
             chain: self.run.chain(),
         });
-        let broken = self.run.monitor().broken(self.run.world(), |property| self.applies(property, Mode::Always));
-        broken.map(|(property, detail)| (property.id, detail))
+        self.broken(|property| property.mode == Mode::Always)
     }
 
     /// The actions that restart, resume and reconnect all nodes.
     fn repairs(&self) -> Vec<LabeledAction<P>> {
         let mut actions = Vec::new();
-        for node in self.run.world().nodes() {
-            match node.status {
+        for id in self.run.world().members().iter() {
+            match self.run.world().status(id) {
                 Status::Up => {}
-                Status::Paused { .. } => actions.push(LabeledAction::Resume(node.id)),
-                Status::Down => actions.push(LabeledAction::Restart(node.id)),
+                Status::Paused { .. } => actions.push(LabeledAction::Resume(id)),
+                Status::Down => actions.push(LabeledAction::Restart(id)),
             }
-            actions.push(LabeledAction::Rejoin(node.id));
+            actions.push(LabeledAction::Rejoin(id));
         }
         actions
     }

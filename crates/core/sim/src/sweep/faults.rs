@@ -1,7 +1,7 @@
 //! Draws the faults of a run: when they happen, where, and what follows.
 
 use quorum_kernel::{
-    Effect, Inspect, LabProtocol, NodeId, Status,
+    Effect, NodeId, Status,
     operation::{KeyValueVerb, Meaning},
 };
 
@@ -9,12 +9,12 @@ use super::{
     fault_injector::{ActionSource, FaultInjector},
     fault_mix::{Fault, FaultDraws, FaultMix},
 };
-use crate::{FlightName, LabeledAction, LinkEnds, Micros};
+use crate::{AnyWorld, FlightName, LabeledAction, LinkEnds, Micros, Runnable};
 
 /// The most requests that are unanswered at the same time.
 const OPEN_MAX: u32 = 8;
 
-impl<P: LabProtocol> FaultInjector<P> {
+impl<P: Runnable> FaultInjector<P> {
     /// Returns the next manual action, unless it comes after `due`.
     pub fn next_action(&mut self, due: Micros) -> Option<(Micros, LabeledAction<P>)> {
         let ActionSource::Drawn { seed } = self.source else { return self.next_given(due) };
@@ -76,7 +76,7 @@ impl<P: LabProtocol> FaultInjector<P> {
     /// If the protocol has local reads, heals the clients' links to a server right after it's isolated.
     fn keep_clients_connected(&mut self, at: Micros, action: &LabeledAction<P>) {
         let LabeledAction::Isolate(server) = *action else { return };
-        if P::has_local_reads(self.run.world().config()) && !server.is_client() {
+        if self.run.world().has_local_reads() && !server.is_client() {
             for client in self.run.world().members().client_ids() {
                 self.follow_up(at, LabeledAction::Heal(LinkEnds { a: server, b: client, both: true }));
             }
@@ -100,7 +100,7 @@ impl<P: LabProtocol> FaultInjector<P> {
         let peer = self.server(draws, 2)?;
         // Crashes and pauses affect either servers or clients.
         let target = if fault_mix.clients { self.client(draws)? } else { server };
-        let up = world.node(target).status == Status::Up;
+        let up = world.status(target) == Status::Up;
         let ends = LinkEnds { a: server, b: peer, both: draws.roll(3, 2) == 0 };
         let flight = || draws.one_of(4, &self.flight_names()).copied();
         match fault_mix.pick(draws.roll(5, 1 << 32)) {
@@ -116,8 +116,7 @@ impl<P: LabProtocol> FaultInjector<P> {
                 None
             }
             Fault::Restart => {
-                let down: Vec<NodeId> =
-                    world.members().iter().filter(|id| world.node(*id).status == Status::Down).collect();
+                let down: Vec<NodeId> = world.members().iter().filter(|id| world.status(*id) == Status::Down).collect();
                 draws.one_of(17, &down).map(|node| LabeledAction::Restart(*node))
             }
             Fault::Wipe if fault_model.wipe && up => Some(LabeledAction::Wipe(target)),
@@ -126,7 +125,7 @@ impl<P: LabProtocol> FaultInjector<P> {
             Fault::Cut if fault_model.loss && server != peer => Some(LabeledAction::Cut(ends)),
             Fault::Heal if server != peer => Some(LabeledAction::Heal(ends)),
             Fault::Pause if fault_model.timing && up => Some(LabeledAction::Pause(target)),
-            Fault::Resume if matches!(world.node(target).status, Status::Paused { .. }) => {
+            Fault::Resume if matches!(world.status(target), Status::Paused { .. }) => {
                 Some(LabeledAction::Resume(target))
             }
             Fault::Clock if fault_model.timing => {
@@ -167,17 +166,17 @@ impl<P: LabProtocol> FaultInjector<P> {
     /// Picks a request. If the protocol has local reads, c1 prefers reads in some runs, because a client that writes
     /// soon leaves a server whose data is stale.
     fn request(&self, client: NodeId, draws: FaultDraws) -> Option<LabeledAction<P>> {
-        let samples = <P as Inspect>::sample_requests_in(self.run.world().config());
-        if P::has_local_reads(self.run.world().config()) && client.number() == 1 && draws.biased_coin(32) {
-            let is_read = |request: &P::Request| match P::meaning(client, request, None) {
+        let (protocol, samples) = (self.run.protocol(), self.run.world().sample_requests());
+        if self.run.world().has_local_reads() && client.number() == 1 && draws.biased_coin(32) {
+            let is_read = |request: &P::Request| match (protocol.meaning)(client, request, None) {
                 Some(Meaning::KeyValue(call, _)) => call.verb == KeyValueVerb::Get,
                 _ => false,
             };
-            let request = samples.iter().filter_map(|sample| sample.parse().ok()).find(is_read)?;
+            let request = samples.iter().filter_map(|sample| protocol.parse_request(sample)).find(is_read)?;
             return Some(LabeledAction::Invoke { client, request });
         }
         let sample = draws.one_of(8, samples)?;
-        Some(LabeledAction::Invoke { client, request: sample.parse().ok()? })
+        Some(LabeledAction::Invoke { client, request: protocol.parse_request(sample)? })
     }
 
     /// A crash in the middle of one of the next steps, either of a server or of a client.
@@ -222,13 +221,13 @@ fn sender(flights: &[FlightName], draws: FaultDraws) -> Option<NodeId> {
 
 /// The positions of the writes among these effects, from 1. A crash after that many effects comes right after the
 /// write.
-pub(super) fn writes<P: LabProtocol>(effects: &[Effect<P>]) -> Vec<u32> {
+pub(super) fn writes<P: Runnable>(effects: &[Effect<P>]) -> Vec<u32> {
     let writes = (1..).zip(effects).filter(|(_, effect)| matches!(effect, Effect::Write { .. }));
     writes.map(|(nth, _)| nth).collect()
 }
 
 /// The node that performs this step. `None` if the action isn't a step that happens by itself.
-pub(super) fn actor<P: LabProtocol>(action: &LabeledAction<P>) -> Option<NodeId> {
+pub(super) fn actor<P: Runnable>(action: &LabeledAction<P>) -> Option<NodeId> {
     match action {
         LabeledAction::Deliver(name) => Some(name.to),
         LabeledAction::Disconnect { to, .. } => Some(*to),
@@ -238,7 +237,7 @@ pub(super) fn actor<P: LabProtocol>(action: &LabeledAction<P>) -> Option<NodeId>
 }
 
 /// The node that an action crashes without wiping its disk.
-fn crashed_node<P: LabProtocol>(action: &LabeledAction<P>) -> Option<NodeId> {
+fn crashed_node<P: Runnable>(action: &LabeledAction<P>) -> Option<NodeId> {
     match action {
         LabeledAction::Crash { node, .. } => Some(*node),
         LabeledAction::CrashDuring { step, .. } => actor(step),

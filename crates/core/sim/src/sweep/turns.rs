@@ -7,16 +7,16 @@
 //! That's why each fault here waits for a step with certain effects. The protocol's own handler says what a step is
 //! about to do, so this code doesn't depend on any protocol.
 
-use quorum_kernel::{Effect, LabProtocol, NodeId, Status};
+use quorum_kernel::{Effect, NodeId, Status};
 
 use super::{
     fault_injector::FaultInjector,
     fault_mix::FaultDraws,
     faults::{actor, writes},
 };
-use crate::{LabeledAction, Micros};
+use crate::{AnyWorld, LabeledAction, Micros, Runnable};
 
-impl<P: LabProtocol> FaultInjector<P> {
+impl<P: Runnable> FaultInjector<P> {
     /// Makes one server go away, and brings back all servers that were away. In some runs, this waits for the next
     /// server that gets a client's request, and interrupts its work.
     pub fn take_turns(&mut self, at: Micros, server: NodeId, draws: FaultDraws) {
@@ -38,7 +38,7 @@ impl<P: LabProtocol> FaultInjector<P> {
     fn is_away(&self, id: NodeId) -> bool {
         let world = self.run.world();
         let cut_off = |peer: NodeId| world.is_cut(id, peer) && world.is_cut(peer, id);
-        world.node(id).status == Status::Down || world.members().peers().all(|peer| peer == id || cut_off(peer))
+        world.status(id) == Status::Down || world.members().peers().all(|peer| peer == id || cut_off(peer))
     }
 
     /// Brings back all servers that are away. This has to happen before the next one is cut off, because rejoining a
@@ -47,7 +47,7 @@ impl<P: LabProtocol> FaultInjector<P> {
         let late = draws.roll(20, 2) * draws.roll(21, 100_000);
         let away: Vec<NodeId> = self.run.world().members().peers().filter(|id| self.is_away(*id)).collect();
         for id in away {
-            match self.run.world().node(id).status {
+            match self.run.world().status(id) {
                 Status::Down => self.follow_up(at + late, LabeledAction::Restart(id)),
                 _ => self.follow_up(at, LabeledAction::Rejoin(id)),
             }

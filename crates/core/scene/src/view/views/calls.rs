@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_checker::linear::{OrderConflict, PartVerdict, Verdict, verdict};
 use quorum_kernel::{
-    Arg, LabProtocol, Text,
+    Arg, Text,
     inspect::{LaneOwners, Tone},
     operation::{AnswerValue, Meaning},
 };
@@ -22,13 +22,13 @@ const CALLS_SHOWN: usize = 200;
 const NAMED: usize = 6;
 
 /// The warning in the tab if the requests aren't linearizable.
-pub fn alarm<P: LabProtocol>(operations: &Operations<P>) -> Option<Text> {
+pub fn alarm(operations: &Operations) -> Option<Text> {
     let parts = operations.parts.as_ref()?;
     (verdict(parts) == Verdict::Not).then(|| Text::new("operations-alarm"))
 }
 
 /// The result of the check, in sentences.
-pub fn findings<P: LabProtocol>(operations: &Operations<P>) -> Vec<Finding> {
+pub fn findings(operations: &Operations) -> Vec<Finding> {
     let fine = |words| vec![Finding { words, faulty: false }];
     let calls = operations.calls.len();
     let Some(parts) = &operations.parts else {
@@ -51,11 +51,7 @@ pub fn findings<P: LabProtocol>(operations: &Operations<P>) -> Vec<Finding> {
 }
 
 /// Says which reply no valid order explains, and which requests don't fit.
-fn explain_order_conflict<P: LabProtocol>(
-    operations: &Operations<P>,
-    part: &str,
-    order_conflict: &OrderConflict,
-) -> Vec<Finding> {
+fn explain_order_conflict(operations: &Operations, part: &str, order_conflict: &OrderConflict) -> Vec<Finding> {
     let faulty = |words| Finding { words, faulty: true };
     let named = |place: &usize| name(operations, *place);
     let broken = Text::new("operations-broken").with("call", named(&order_conflict.breaks)).with("part", part);
@@ -69,13 +65,13 @@ fn explain_order_conflict<P: LabProtocol>(
 }
 
 /// A request with its client and its reply: “c1: get x → 1”.
-pub fn name<P: LabProtocol>(operations: &Operations<P>, place: usize) -> Text {
+pub fn name(operations: &Operations, place: usize) -> Text {
     let (call, meaning) = &operations.calls[place];
     Text::new("operations-call-of").with("client", call.client).with("call", label(call, meaning))
 }
 
 /// The requests in the lanes of their clients.
-pub fn lanes<P: LabProtocol>(operations: &Operations<P>, run: &Run<P>, now: Micros) -> LanesView {
+pub fn lanes(operations: &Operations, run: &Run, now: Micros) -> LanesView {
     let (ticks, faulty) = ticks_and_faults(operations, now);
     let first = operations.calls.len().saturating_sub(CALLS_SHOWN);
     let mut lanes = empty(run, LaneOwners::Clients);
@@ -102,10 +98,7 @@ pub fn lanes<P: LabProtocol>(operations: &Operations<P>, run: &Run<P>, now: Micr
 
 /// Returns the time and number of each request's tick, and the requests that are part of a problem. If there is no
 /// valid order, the ticks show the longest one that could be found.
-fn ticks_and_faults<P: LabProtocol>(
-    operations: &Operations<P>,
-    now: Micros,
-) -> (BTreeMap<usize, (Micros, u32)>, BTreeSet<usize>) {
+fn ticks_and_faults(operations: &Operations, now: Micros) -> (BTreeMap<usize, (Micros, u32)>, BTreeSet<usize>) {
     let (mut ticks, mut faulty) = (BTreeMap::new(), BTreeSet::new());
     for part in operations.parts.iter().flatten() {
         let order = match &part.found {
@@ -140,7 +133,7 @@ fn moments(spans: &[(Micros, Micros)]) -> Vec<Micros> {
     from.zip(to).map(|(from, to)| from + to.saturating_sub(from) / 2).collect()
 }
 
-fn label<P: LabProtocol>(call: &ClientCall<P>, meaning: &Meaning) -> Text {
+fn label(call: &ClientCall, meaning: &Meaning) -> Text {
     answered(call.request.to_string(), meaning)
 }
 

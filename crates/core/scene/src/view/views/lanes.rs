@@ -2,10 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::{
-    LabProtocol,
-    inspect::{LaneOwners, StrokeKind},
-};
+use quorum_kernel::inspect::{LaneOwners, StrokeKind};
 use quorum_sim::{Micros, Run};
 
 use crate::{BarView, LaneView, LanesView, PointView};
@@ -16,7 +13,7 @@ const STROKES_MAX: usize = 600;
 const OUTAGES_MAX: usize = 600;
 
 /// An empty lane for each of these nodes, with the periods when it was down.
-pub fn empty<P: LabProtocol>(run: &Run<P>, who: LaneOwners) -> Vec<LaneView> {
+pub fn empty(run: &Run, who: LaneOwners) -> Vec<LaneView> {
     let owners = run.world().members().iter().filter(|node| who.include(*node));
     let mut lanes: Vec<LaneView> =
         owners.map(|node| LaneView { node, bars: Vec::new(), points: Vec::new(), down: Vec::new() }).collect();
@@ -34,7 +31,7 @@ pub fn empty<P: LabProtocol>(run: &Run<P>, who: LaneOwners) -> Vec<LaneView> {
 }
 
 /// Draws the protocol's view with lanes.
-pub fn draw<P: LabProtocol>(run: &Run<P>, who: LaneOwners) -> LanesView {
+pub fn draw(run: &Run, who: LaneOwners) -> LanesView {
     let strokes = run.activity_log().strokes();
     let first = strokes.len().saturating_sub(STROKES_MAX);
     let mut lanes = empty(run, who);

@@ -3,8 +3,8 @@
 
 use std::sync::Arc;
 
-use quorum_kernel::{Arg, LabProtocol, LossReason, Text};
-use quorum_sim::{FlightName, History, LabeledAction, Run};
+use quorum_kernel::{Arg, LossReason, Text};
+use quorum_sim::{FlightName, History, LabeledAction, ProtocolInfo, Run};
 
 use super::lanes;
 use crate::{
@@ -35,7 +35,7 @@ const SCHEDULED_MAX: usize = 16;
 const END: u32 = 240;
 
 /// Draws the diagram. [`Diagram::update`] has to be called first.
-pub fn draw<P: LabProtocol>(diagram: &Diagram, history: &History<P>) -> Option<Arc<SpaceTime>> {
+pub fn draw(diagram: &Diagram, history: &History) -> Option<Arc<SpaceTime>> {
     let BranchTrack { branch, track, .. } = diagram.current.as_ref()?;
     let run = history.run();
     let moved = diagram.scrolled_at != (history.branch(), history.index());
@@ -100,8 +100,8 @@ fn cursor(track: &Track, index: u32, scheduled: &Scheduled) -> DiagramCursor {
 }
 
 /// What the protocol draws in the lanes of its own view, up to the cursor.
-fn bars<P: LabProtocol>(run: &Run<P>, track: &Track, (from, to): (u32, u32)) -> Vec<DiagramBar> {
-    let lanes = P::LANES.iter().flat_map(|info| lanes::draw(run, info.who).lanes);
+fn bars(run: &Run, track: &Track, (from, to): (u32, u32)) -> Vec<DiagramBar> {
+    let lanes = run.protocol().lanes.iter().flat_map(|info| lanes::draw(run, info.who).lanes);
     let bars = lanes.flat_map(|lane| lane.bars.into_iter().map(move |bar| (lane.node, bar)));
     let bars = bars.map(|(node, bar)| DiagramBar {
         node,
@@ -122,13 +122,13 @@ struct Scheduled {
 }
 
 /// One branch, as it's drawn.
-struct Picture<'a, P: LabProtocol> {
-    history: &'a History<P>,
+struct Picture<'a> {
+    history: &'a History,
     branch: usize,
     track: &'a Track,
 }
 
-impl<P: LabProtocol> Picture<'_, P> {
+impl Picture<'_> {
     /// Draws the events between two positions that come after event `after`, and the messages that they're about.
     fn draw(&self, (from, to): (u32, u32), after: u32, scheduled: Scheduled) -> DiagramBranch {
         let Self { history, track, .. } = self;
@@ -142,8 +142,8 @@ impl<P: LabProtocol> Picture<'_, P> {
         let in_view = track.journeys(from, to).filter(|journey| journey.ended.is_none_or(|(end, _)| end > after));
         let mut messages: Vec<_> = in_view.map(|journey| self.message(journey, &scheduled.arrivals)).collect();
         messages.drain(..messages.len().saturating_sub(MESSAGES_MAX));
-        let config = history.run().world().config();
-        let starts_down = history.run().world().members().iter().filter(|node| P::starts_down(config, *node)).collect();
+        let world = history.run().world();
+        let starts_down = world.members().iter().filter(|node| world.starts_down(*node)).collect();
         let mut down = track.outages(starts_down);
         down.retain(|(_, begin, end)| *begin <= to && end.is_none_or(|end| end >= from));
         events.extend(scheduled.events.into_iter().filter(|event| event.x <= to));
@@ -151,7 +151,7 @@ impl<P: LabProtocol> Picture<'_, P> {
     }
 
     fn event(&self, index: u32, before: u32) -> Option<DiagramEvent> {
-        let event = self.history.event(self.branch, index)?;
+        let (protocol, event) = (self.history.protocol(), self.history.event(self.branch, index)?);
         let waited = event.at - self.track.at(before);
         // Links that were cut or healed at the same time are drawn as one event.
         let joined = core::iter::successors(Some(index), |index| self.track.joined(*index));
@@ -165,16 +165,15 @@ impl<P: LabProtocol> Picture<'_, P> {
             LabeledAction::Cut(_) | LabeledAction::Heal(_) => {
                 DiagramPlace::Links(links.iter().map(|ends| (ends.a, ends.b)).collect())
             }
-            action => place(action)?,
+            action => place(protocol, action)?,
         };
         let words = if links.len() > 1 {
             let links = links.iter().rev().map(ToString::to_string).collect::<Arg>();
             let cut = matches!(event.action, LabeledAction::Cut(_));
             Text::new(if cut { "happened-cut-many" } else { "happened-healed-many" }).with("links", links)
         } else {
-            events::sentence(event)
+            events::sentence(protocol, event)
         };
-        let config = self.history.run().world().config();
         Some(DiagramEvent {
             event: Some(index),
             x: self.track.x(index),
@@ -182,23 +181,23 @@ impl<P: LabProtocol> Picture<'_, P> {
             place,
             icon: events::icon(&event.action),
             look: event.look,
-            label: event.action.to_string(),
+            label: protocol.label(&event.action),
             words: words.into(),
-            logical_time: event.notes.iter().rev().find_map(|(_, note)| P::logical_time(config, note)),
-            cut: event.notes.iter().rev().find_map(|(_, note)| P::cut(note)),
+            logical_time: event.notes.iter().rev().find_map(|(_, note)| self.history.run().world().logical_time(note)),
+            cut: event.notes.iter().rev().find_map(|(_, note)| (protocol.cut)(note)),
             is_manual: is_manual(event),
             folded_us: self.track.folds(waited).then_some(waited),
         })
     }
 
     /// The next scheduled events, at the end of the branch.
-    fn scheduled(&self, run: &Run<P>) -> Scheduled {
+    fn scheduled(&self, run: &Run) -> Scheduled {
         let last = self.track.last_drawn();
         let (mut at, mut x) = (self.track.at(last), self.track.x(last));
         let mut scheduled = Scheduled::default();
         for (time_us, action, _) in run.upcoming() {
             let look = run.look_of(&action);
-            let Some(place) = place(&action) else { continue };
+            let Some(place) = place(run.protocol(), &action) else { continue };
             if look.is_some_and(|look| self.track.hidden().contains(&look)) {
                 continue;
             }
@@ -211,7 +210,7 @@ impl<P: LabProtocol> Picture<'_, P> {
             if let LabeledAction::Deliver(name) | LabeledAction::Lose(name) = &action {
                 scheduled.arrivals.push((*name, x));
             }
-            let label = action.to_string();
+            let label = run.protocol().label(&action);
             scheduled.events.push(DiagramEvent {
                 event: None,
                 x,
@@ -231,7 +230,7 @@ impl<P: LabProtocol> Picture<'_, P> {
     }
 
     fn message(&self, journey: &Journey, arrivals: &[(FlightName, u32)]) -> DiagramMessage {
-        let name = journey.name;
+        let (protocol, name) = (self.history.protocol(), journey.name);
         let fate = match journey.ended {
             None => DiagramFate::InTransit,
             Some((_, None)) => DiagramFate::Delivered,
@@ -241,14 +240,14 @@ impl<P: LabProtocol> Picture<'_, P> {
         };
         let arrival = || arrivals.iter().find(|(other, _)| *other == name).map(|(_, x)| *x);
         DiagramMessage {
-            id: name.label::<P>(),
+            id: protocol.message_label(name),
             from: name.from,
             to: name.to,
             look: journey.look,
             tag: journey.tag.clone(),
             sent: journey.sent,
             sent_x: self.track.x(journey.sent),
-            copy_of: (name.copy > 0).then(|| FlightName { copy: 0, ..name }.label::<P>()),
+            copy_of: (name.copy > 0).then(|| protocol.message_label(FlightName { copy: 0, ..name })),
             ended: journey.ended.map(|(event, _)| event),
             end_x: journey.ended.map_or_else(arrival, |(event, _)| Some(self.track.x(event))),
             fate,
@@ -257,12 +256,12 @@ impl<P: LabProtocol> Picture<'_, P> {
 }
 
 /// Where an action is drawn.
-fn place<P: LabProtocol>(action: &LabeledAction<P>) -> Option<DiagramPlace> {
+fn place(protocol: &ProtocolInfo, action: &LabeledAction) -> Option<DiagramPlace> {
     match action {
         LabeledAction::Lose(name)
         | LabeledAction::Drop(name)
         | LabeledAction::Duplicate(name)
-        | LabeledAction::Delay(name, _) => Some(DiagramPlace::Message(name.label::<P>())),
+        | LabeledAction::Delay(name, _) => Some(DiagramPlace::Message(protocol.message_label(*name))),
         LabeledAction::Cut(ends) | LabeledAction::Heal(ends) => Some(DiagramPlace::Links(vec![(ends.a, ends.b)])),
         action => action.happens_to().map(DiagramPlace::Node),
     }

@@ -1,24 +1,13 @@
-//! Passes commands to an open run, whatever its protocol is.
+//! Passes commands to the open run.
 
 use quorum_checker::search_job::SearchJob;
-use quorum_kernel::{LabProtocol, Text};
+use quorum_kernel::Text;
 use quorum_lesson_core::Attempt;
 
-use crate::{Command, Problem, Scene, open_run::OpenRun, shiviz, view};
+use crate::{Command, Problem, Scene, open_run::OpenRun, view};
 
-/// An open run of any protocol.
-pub(crate) trait AnyOpenRun {
-    fn handle(&mut self, command: Command) -> Result<(), Problem>;
-    fn scene(&mut self) -> Scene;
-    fn save(&self) -> Result<String, Problem>;
-    fn log(&self) -> Result<String, Problem>;
-    fn attempt(&self) -> Option<Attempt>;
-    fn search_job(&self) -> Result<SearchJob, Problem>;
-    fn declared(&self, mutant: Option<&str>) -> Result<SearchJob, Problem>;
-}
-
-impl<P: LabProtocol> AnyOpenRun for OpenRun<P> {
-    fn handle(&mut self, command: Command) -> Result<(), Problem> {
+impl OpenRun {
+    pub fn handle(&mut self, command: Command) -> Result<(), Problem> {
         match command {
             Command::Open(_)
             | Command::OpenComparison(_)
@@ -37,14 +26,7 @@ impl<P: LabProtocol> AnyOpenRun for OpenRun<P> {
                 }
                 Ok(())
             }
-            // The condition is a constant, so other engines don't contain this code.
-            Command::SetCode(code) => {
-                if P::RUNS_PROGRAMS {
-                    self.set_code(&code)
-                } else {
-                    Ok(())
-                }
-            }
+            Command::SetCode(code) => self.set_code(&code),
             Command::TestsEnded { step, failed } => {
                 if let Some(player) = &mut self.player {
                     player.tests_ended(&step, failed);
@@ -118,31 +100,23 @@ impl<P: LabProtocol> AnyOpenRun for OpenRun<P> {
         }
     }
 
-    fn scene(&mut self) -> Scene {
+    pub fn scene(&mut self) -> Scene {
         // If the engine breaks, the page saves the run that this one follows.
         let black_box = if self.followed.is_some() { None } else { self.black_box() };
         Scene { black_box, ..view::scene(self) }
     }
 
-    fn save(&self) -> Result<String, Problem> {
-        self.saved()
-    }
-
-    fn attempt(&self) -> Option<Attempt> {
+    pub fn attempt(&self) -> Option<Attempt> {
         self.player.as_ref()?.attempt(&self.history)
     }
 
-    fn log(&self) -> Result<String, Problem> {
-        shiviz::log(&self.history)
-    }
-
-    fn search_job(&self) -> Result<SearchJob, Problem> {
+    pub fn search_job(&self) -> Result<SearchJob, Problem> {
         let job = self.player.as_ref().and_then(|player| player.search_job(&self.history));
         job.ok_or_else(|| Problem { text: Text::new("problem-no-search") })
     }
 
-    fn declared(&self, mutant: Option<&str>) -> Result<SearchJob, Problem> {
+    pub fn declared(&self, mutant: Option<&str>) -> Result<SearchJob, Problem> {
         // The declared search has its own small cluster, independent of the open run.
-        SearchJob::of::<P>(mutant, 1).map_err(|bad| Problem { text: bad.text() })
+        SearchJob::main(self.history.protocol(), mutant, 1).map_err(|bad| Problem { text: bad.text() })
     }
 }

@@ -1,0 +1,57 @@
+//! Creates the space that a job describes.
+
+use std::sync::Arc;
+
+use quorum_kernel::{LabProtocol, Members, NodeId, Timing, Trace, World};
+use quorum_sim::Run;
+
+use super::job::{BadSearchJob, REQUESTS_MAX, SearchJob};
+use crate::{Space, any_space::AnySpace};
+
+/// The space of a job for the protocol `P`. It starts at the end of a run.
+pub fn space<P: LabProtocol>(job: &SearchJob, run: &Run) -> Result<Arc<dyn AnySpace>, BadSearchJob> {
+    let (world, monitor) = run.downcast::<P>().expect("the job's recording has just been replayed");
+    let mut world = world.clone();
+    if job.timing != Timing::Asynchronous {
+        world = World::new(world.config().clone(), job.timing);
+        world.start(&mut Trace::default());
+    }
+    if job.requests.len() > REQUESTS_MAX {
+        return Err(BadSearchJob::Requests);
+    }
+    let mut requests = Vec::new();
+    for text in &job.requests {
+        let parsed =
+            with_client(world.members(), text).and_then(|(client, request)| Some((client, request.parse().ok()?)));
+        requests.push(parsed.ok_or_else(|| bad_request(run, text))?);
+    }
+    let space = Space::new(world, job.budget).remembering(monitor.clone()).asking(requests);
+    let space = if job.within_steps { space } else { space.crashing_between_steps() };
+    let space = if job.up_to_names { space.up_to_names() } else { space };
+    let space = match &job.property {
+        None => space.checking_all(),
+        Some(id) => space.checking(&P::properties()[property(run, id)?]),
+    };
+    match space.broken_in(space.start()) {
+        Some(property) => Err(BadSearchJob::Broken(property.id)),
+        None => Ok(Arc::new(space)),
+    }
+}
+
+/// The index of a property that the run's cluster checks.
+fn property(run: &Run, id: &str) -> Result<usize, BadSearchJob> {
+    let known: Vec<_> = run.properties().iter().filter(|it| it.is_checked).map(|property| property.id).collect();
+    known.iter().position(|other| *other == id).ok_or_else(|| BadSearchJob::Property { id: id.to_owned(), known })
+}
+
+/// Splits a text such as `c1 put x 1` into a client and its request.
+fn with_client(members: Members, text: &str) -> Option<(NodeId, &str)> {
+    let (client, request) = text.split_once(' ')?;
+    let client = client.parse::<NodeId>().ok().filter(|client| client.is_client())?;
+    members.index(client).map(|_| (client, request))
+}
+
+fn bad_request(run: &Run, text: &str) -> BadSearchJob {
+    let sample = run.world().sample_requests().first().copied().unwrap_or_default();
+    BadSearchJob::Request { request: text.to_owned(), sample }
+}
