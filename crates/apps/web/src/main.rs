@@ -12,6 +12,7 @@ mod i18n;
 mod lesson;
 mod pages;
 mod playback;
+mod primitives;
 mod query;
 mod route;
 mod search;

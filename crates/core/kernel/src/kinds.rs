@@ -2,7 +2,7 @@
 
 use core::hash::{Hash, Hasher};
 
-use crate::inspect::Look;
+use crate::look::Look;
 
 /// The number of a kind of message, see [`Protocol::kind`](crate::Protocol::kind).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -17,6 +17,7 @@ pub mod inspect;
 mod kinds;
 mod lab_protocol;
 mod label_text;
+mod look;
 mod network;
 pub mod operation;
 pub mod parts;

@@ -4,7 +4,7 @@ use std::io::Write;
 
 use rquickjs::{Atom, Coerced, Filter, Object, Result, Type, Value, atom::PredefinedAtom};
 
-use crate::host::class_of;
+use crate::class::class_of;
 
 /// QuickJS's number for the class of `{}`.
 const PLAIN_OBJECT: u32 = 1;

@@ -6,8 +6,12 @@ use quorum_scene_core::{ActionView, Availability, i18n::say};
 use web_sys::{HtmlInputElement, KeyboardEvent};
 use yew::{AttrValue, Callback, Html, InputEvent, Properties, TargetCast, component, html, use_node_ref, use_state_eq};
 
-use super::{draw_event, draw_icon};
-use crate::{hooks::move_focus, stage_props::Selection, t};
+use crate::{
+    hooks::move_focus,
+    primitives::{draw_event, draw_icon},
+    stage_props::Selection,
+    t,
+};
 
 /// A list longer than this can be filtered.
 const FILTER_FROM: usize = 12;

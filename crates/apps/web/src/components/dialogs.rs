@@ -2,8 +2,8 @@
 
 use yew::{Callback, Html, html};
 
-use super::{Modal, draw_icon};
-use crate::{route::Route, t};
+use super::Modal;
+use crate::{primitives::draw_icon, route::Route, t};
 
 fn keys(keys: &[&'static str], words: String) -> Html {
     html! { <div><dt>{ for keys.iter().map(|key| html! { <kbd>{ *key }</kbd> }) }</dt><dd>{ words }</dd></div> }

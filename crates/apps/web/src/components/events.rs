@@ -10,13 +10,11 @@ use yew::{
     use_node_ref, use_state_eq,
 };
 
-use super::{
-    caption::{draw_headline, headline},
-    draw_event, draw_icon,
-};
+use super::caption::{draw_headline, headline};
 use crate::{
     controls::{allowed_actions_text, allowed_verbs, allows},
     hooks::{move_focus, use_stable},
+    primitives::{draw_event, draw_icon},
     state::Motion,
     t,
 };

@@ -5,8 +5,12 @@ use std::rc::Rc;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::{Callback, Html, NodeRef, Properties, classes, component, html, use_effect_with, use_mut_ref, use_node_ref};
 
-use super::{caption::draw_headline, draw_event, draw_icon, events::seconds};
-use crate::{hooks::move_focus, t};
+use super::{caption::draw_headline, events::seconds};
+use crate::{
+    hooks::move_focus,
+    primitives::{draw_event, draw_icon},
+    t,
+};
 
 #[derive(Properties, PartialEq)]
 pub struct ExplanationsProps {

@@ -4,9 +4,9 @@ use quorum_kernel::NodeId;
 use quorum_scene_core::{LinkView, NodeStatus, NodeView, Scene};
 use yew::{Callback, Html, html};
 
-use super::draw_icon;
 use crate::{
     controls::{allowed_verbs, allows},
+    primitives::draw_icon,
     t,
 };
 

@@ -3,8 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html, use_context};
 
-use super::draw_icon;
-use crate::{hooks::OpenFiles, t};
+use crate::{hooks::OpenFiles, primitives::draw_icon, t};
 
 #[derive(Properties, PartialEq)]
 pub struct FilePickerProps {

@@ -4,9 +4,9 @@ use quorum_scene_core::i18n::Language;
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
 
-use super::draw_icon;
 use crate::{
     hooks::{CurrentLanguage, use_theme, use_translation},
+    primitives::draw_icon,
     query::{Layout, use_query},
     route::Route,
     state::Dialog,

@@ -5,9 +5,10 @@ use quorum_scene_core::{NodeStatus, NodeView, Scene};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 
-use super::{draw_icon, role_icon, tone_class, tree::state_tree};
+use super::tree::state_tree;
 use crate::{
     controls::{allowed_actions_text, allowed_verbs, allows},
+    primitives::{draw_icon, role_icon, tone_class},
     t,
 };
 

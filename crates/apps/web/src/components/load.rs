@@ -7,8 +7,7 @@ use quorum_scene_core::{LoadView, Trend, TrendLine, i18n::say};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, InputEvent, Properties, TargetCast, classes, component, html, use_state_eq};
 
-use super::tone_class;
-use crate::t;
+use crate::{primitives::tone_class, t};
 
 /// The height of a chart in its own units.
 const HEIGHT: u64 = 100;

@@ -3,8 +3,7 @@
 use web_sys::HtmlDialogElement;
 use yew::{Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_node_ref};
 
-use super::draw_icon;
-use crate::t;
+use crate::{primitives::draw_icon, t};
 
 #[derive(Properties, PartialEq)]
 pub struct ModalProps {

@@ -4,8 +4,7 @@
 use gloo::{events::EventListener, utils::window};
 use yew::{Html, component, html, use_effect_with, use_force_update};
 
-use super::draw_icon;
-use crate::{site, t};
+use crate::{primitives::draw_icon, site, t};
 
 #[component]
 pub fn Offline() -> Html {

@@ -3,8 +3,7 @@
 use quorum_scene_core::{PropertyMode, PropertyView, i18n::say};
 use yew::{Callback, Html, html};
 
-use super::draw_icon;
-use crate::t;
+use crate::{primitives::draw_icon, t};
 
 /// Draws the properties at the cursor. False ones show their details, and the others can be expanded.
 pub fn property_list(properties: &[PropertyView], on_why: &Callback<String>) -> Html {

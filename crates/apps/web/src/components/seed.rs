@@ -3,8 +3,7 @@
 use web_sys::{HtmlElement, HtmlInputElement, KeyboardEvent};
 use yew::{Callback, Html, Properties, SubmitEvent, component, html, use_effect_with, use_node_ref, use_state_eq};
 
-use super::draw_icon;
-use crate::t;
+use crate::{primitives::draw_icon, t};
 
 #[derive(Properties, PartialEq)]
 pub struct SeedButtonProps {

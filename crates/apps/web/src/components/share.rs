@@ -4,10 +4,11 @@ use quorum_kernel::Text;
 use quorum_scene_core::i18n::say;
 use yew::{Callback, Html, Properties, component, html};
 
-use super::{FilePicker, Modal, draw_icon, link_field, when_loaded};
+use super::{FilePicker, Modal, link_field, when_loaded};
 use crate::{
     browser::save_file,
     hooks::{LessonFiles, Session, pack, use_task},
+    primitives::draw_icon,
     route::Route,
     t,
 };

@@ -4,8 +4,7 @@ use quorum_kernel::Text;
 use quorum_scene_core::{Problem, i18n::say};
 use yew::{Callback, Html, html};
 
-use super::draw_icon;
-use crate::t;
+use crate::{primitives::draw_icon, t};
 
 /// Shows an error at the bottom of the stage, if there is one. The region is always there, so that screen readers
 /// announce new errors.

@@ -6,8 +6,9 @@ use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, NodeRef, Properties, TargetCast, component, html};
 
-use super::{draw_icon, seed::SeedButton};
+use super::seed::SeedButton;
 use crate::{
+    primitives::draw_icon,
     stage::{Painters, use_painters, write},
     state::{REAL_TIME, SPEED_START, SPEEDS},
     t,

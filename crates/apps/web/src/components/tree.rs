@@ -10,7 +10,7 @@ pub fn state_tree(title: &str, rows: &[Row]) -> Html {
     }
     html! {
         <details class="tree" open=true>
-            <summary class="grp">{ super::draw_icon("chevron-down") }{ title }</summary>
+            <summary class="grp">{ crate::primitives::draw_icon("chevron-down") }{ title }</summary>
             <dl>{ for rows.iter().enumerate().map(|(i, line)| row(i, line, has_children(rows, i))) }</dl>
         </details>
     }

@@ -5,8 +5,8 @@ use yew::{Html, Properties, classes, component, html, use_effect_with};
 
 use super::outcome::confetti;
 use crate::{
-    components::{draw_icon, draw_picture},
     hooks::{SearchState, Session},
+    primitives::{draw_icon, draw_picture},
     search::allowed,
     t,
 };

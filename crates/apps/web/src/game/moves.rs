@@ -4,9 +4,9 @@ use quorum_scene_core::{ButtonView, Command, LessonView, PuzzleOutcome, i18n::na
 use yew::{Callback, Html, Properties, classes, component, html};
 
 use crate::{
-    components::{draw_icon, on_single_click},
     controls::{allows, budget_label},
     hooks::{Session, use_focus_if_lost},
+    primitives::{draw_icon, on_single_click},
     t,
 };
 

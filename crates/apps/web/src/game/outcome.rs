@@ -5,8 +5,8 @@ use yew::{Callback, Html, Properties, component, html};
 
 use super::medal::{Medal, draw_medal};
 use crate::{
-    components::{draw_icon, on_single_click},
     hooks::{Session, use_focus_if_lost},
+    primitives::{draw_icon, on_single_click},
     t,
 };
 

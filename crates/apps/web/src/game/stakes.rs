@@ -7,8 +7,8 @@ use quorum_scene_core::{
 use yew::{Html, classes, html};
 
 use crate::{
-    components::{draw_picture, face},
     controls::is_real_time,
+    primitives::{draw_picture, face},
     t,
 };
 

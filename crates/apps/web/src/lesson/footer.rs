@@ -4,7 +4,7 @@ use quorum_scene_core::{Command, LessonView, TaskView};
 use yew::{Callback, Html, classes, html};
 
 use crate::{
-    components::{draw_icon, on_single_click},
+    primitives::{draw_icon, on_single_click},
     t,
 };
 

@@ -9,9 +9,10 @@ use yew::{Callback, Html, Properties, component, html};
 
 use super::prose::ProseRenderer;
 use crate::{
-    components::{Modal, draw_icon, link_field, when_loaded},
+    components::{Modal, link_field, when_loaded},
     game::{Medal, draw_medal},
     hooks::{LessonFiles, use_task},
+    primitives::draw_icon,
     query::Query,
     t,
 };

@@ -8,8 +8,9 @@ use yew::{
 };
 
 use crate::{
-    components::{CopyField, Modal, draw_icon},
+    components::{CopyField, Modal},
     hooks::{LessonFiles, Loaded, Work, pack, use_task},
+    primitives::draw_icon,
     route::Route,
     t,
 };

@@ -3,7 +3,7 @@
 use web_sys::Element;
 use yew::{Callback, Event, Html, NodeRef, hook, html, use_effect_with, use_node_ref, use_state_eq};
 
-use crate::{components::draw_icon, t};
+use crate::{primitives::draw_icon, t};
 
 /// If fewer pixels than this are out of view, they're only padding.
 const PADDING: f64 = 20.0;

@@ -5,7 +5,7 @@ use quorum_lesson_core::prose::{Aside, Prose, Section, plain};
 use quorum_scene_core::{LessonView, NoteAnchor, NoteView};
 use yew::{Html, html};
 
-use crate::{components::draw_icon, stage::Bubble, t};
+use crate::{primitives::draw_icon, stage::Bubble, t};
 
 use super::prose::ProseRenderer;
 

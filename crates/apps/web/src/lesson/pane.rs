@@ -15,8 +15,8 @@ use yew::{
 };
 
 use crate::{
-    components::draw_icon,
     controls::{has_request_buttons, is_game},
+    primitives::draw_icon,
     query::{Layout, use_query},
     route::Route,
     stage::all_can_cross,

@@ -10,7 +10,7 @@ use yew::{Callback, Html, classes, html};
 
 use super::terms::definition_id;
 use crate::{
-    components::{draw_glyph, tone_class},
+    primitives::{draw_glyph, tone_class},
     route::Route,
     t,
     typography::separates_words,

@@ -5,7 +5,7 @@ use quorum_lesson_core::prose::{Choice, Question, Section};
 use quorum_scene_core::{FixStatus, TaskView};
 use yew::{Callback, Html, classes, html};
 
-use crate::{components::draw_icon, t};
+use crate::{primitives::draw_icon, t};
 
 use super::prose::ProseRenderer;
 

@@ -6,7 +6,7 @@ use quorum_lesson_core::prose::Section;
 use quorum_scene_core::{BudgetView, Command, LessonView, Scene, TaskView, Text, i18n::say};
 use yew::{Callback, Html, classes, html};
 
-use crate::{components::draw_icon, controls::allowed_actions_text, search::allowed, t};
+use crate::{controls::allowed_actions_text, primitives::draw_icon, search::allowed, t};
 
 use super::prose::ProseRenderer;
 

@@ -5,11 +5,12 @@ use yew::{Callback, ContextProvider, Html, Properties, component, html, use_effe
 
 use super::progress::{use_saved_progress, use_saving};
 use crate::{
-    components::{StoryCaption, draw_icon, toast, use_names},
+    components::{StoryCaption, toast},
     game::{MoveBar, Outcome, draw_stakes, goal_bar},
     hooks::{LessonFiles, Loaded, use_lesson_files, use_session, use_work, use_work_tracking},
     lesson::{ProseRenderer, miss_text},
     playback::Frames,
+    primitives::{draw_icon, use_names},
     query::Query,
     stage::Cluster,
     state::AppAction,

@@ -5,9 +5,10 @@ use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 
 use crate::{
     browser::GivenFile,
-    components::{Crumb, FilePicker, Header, draw_icon, when_loaded},
+    components::{Crumb, FilePicker, Header, when_loaded},
     files_worker::check_history,
     hooks::{Loaded, use_task, use_title, use_translation},
+    primitives::draw_icon,
     t,
     views::consistency,
 };

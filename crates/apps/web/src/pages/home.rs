@@ -9,8 +9,9 @@ use super::{
     map::{LessonMap, LessonStatus, Plan, draw_incidents, draw_path},
 };
 use crate::{
-    components::{Crumb, FilePicker, Header, Offline, draw_icon},
+    components::{Crumb, FilePicker, Header, Offline},
     hooks::{Loaded, export_progress, use_storage_changes, use_title},
+    primitives::draw_icon,
     route::Route,
     t,
     teach::{guide_href, page_href},

@@ -16,7 +16,7 @@ use super::{
     workbench::{Workbench, fallback_link},
 };
 use crate::{
-    components::{Crumb, Header, Modal, draw_icon},
+    components::{Crumb, Header, Modal},
     game::{Outcome, goal_bar},
     hooks::{
         LessonFiles, LessonOrigin, Loaded, Session, Work, earlier_progress, forget_progress, use_glossary,
@@ -25,6 +25,7 @@ use crate::{
     lesson::{
         ChallengeDialog, HandInDialog, LessonPane, NameForm, ProseRenderer, Workshop, bubbles, miss_text, spoken,
     },
+    primitives::draw_icon,
     query::{Layout, Query, use_query},
     search::search_status,
     state::{AppAction, Dialog},
@@ -154,7 +155,7 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
     let scene = session.scene();
     let text = use_terms(files, scene.is_some() || review.is_some() || session.state.problem.is_some());
     let lesson = scene.as_ref().and_then(|scene| scene.lesson.clone());
-    crate::components::use_names(files, session.step_id());
+    crate::primitives::use_names(files, session.step_id());
     use_stored_attack(files, work, &session, lesson.as_ref());
     use_stored_search(files);
     use_resumed(files, &saved.0, &session, lesson.is_some() && props.run.is_none());

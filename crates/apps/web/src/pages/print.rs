@@ -39,7 +39,7 @@ pub fn PrintPage(props: &PrintPageProps) -> Html {
     crate::hooks::use_translation();
     let PrintPageProps { files, with_answers } = props;
     let played = use_task((), play_all(files.clone()));
-    crate::components::use_names(files, None);
+    crate::primitives::use_names(files, None);
     let steps = when_loaded(&played, t!("lesson-loading"), |played| {
         let steps = (1..).zip(&files.lesson.steps).zip(played);
         steps

@@ -8,14 +8,15 @@ use yew::{Callback, ContextProvider, Html, Properties, UseStateHandle, component
 
 use crate::{
     components::{
-        Actions, Comparison, Crumb, Deferred, Details, Events, Explanations, Header, LoadPanel, Share, StoryCaption,
-        TimelineView, Transport, column, departed, draw_icon, fault_list, headline, help_dialog, inspector,
-        keys_dialog, meter_row, property_list, replaced_toast, toast,
+        Actions, Comparison, Crumb, Details, Events, Explanations, Header, LoadPanel, Share, StoryCaption,
+        TimelineView, Transport, column, departed, fault_list, headline, help_dialog, inspector, keys_dialog,
+        meter_row, property_list, replaced_toast, toast,
     },
     controls::{is_game, puzzle_of},
     game::{FixBar, MoveBar, draw_stakes},
     hooks::{LessonFiles, Session, use_inspected_node, use_keys, use_stable},
     playback::{Frames, Turn},
+    primitives::{Deferred, draw_icon},
     query::{Layout, use_query},
     route::Route,
     search::{SearchDialog, search_status},

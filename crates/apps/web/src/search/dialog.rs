@@ -12,8 +12,9 @@ use yew::{
 };
 
 use crate::{
-    components::{Modal, draw_icon},
+    components::Modal,
     hooks::Session,
+    primitives::draw_icon,
     setup::Variant,
     state::{AppAction, Pane},
     t,

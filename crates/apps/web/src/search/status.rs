@@ -10,8 +10,8 @@ use web_sys::{HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::{Callback, Html, Properties, classes, component, html, use_effect_with, use_node_ref};
 
 use crate::{
-    components::draw_icon,
     hooks::{SearchState, Session},
+    primitives::draw_icon,
     t,
 };
 

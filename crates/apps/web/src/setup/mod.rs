@@ -12,10 +12,7 @@ use yew::{
     html, use_effect_with, use_memo, use_mut_ref, use_node_ref, use_state,
 };
 
-use crate::{
-    components::{draw_icon, draw_seed},
-    t,
-};
+use crate::{components::draw_seed, primitives::draw_icon, t};
 use form::{Field, Form, PRESETS};
 
 /// The cluster to start with: the default one of this protocol, or of the first protocol if there's none with this ID.

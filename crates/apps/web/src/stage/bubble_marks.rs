@@ -4,7 +4,7 @@ use quorum_scene_core::Scene;
 use std::rc::Rc;
 use yew::{Callback, Html, NodeRef, UseStateHandle, hook, html, use_effect_with, use_mut_ref};
 
-use crate::{components::draw_icon, stage_props::Selection, t};
+use crate::{primitives::draw_icon, stage_props::Selection, t};
 
 use super::{
     bubble::Bubble,

@@ -12,12 +12,12 @@ use quorum_kernel::{
 use quorum_scene_core::{NodeStatus, NodeView, TimerView, i18n::say};
 use yew::{Html, NodeRef, Properties, classes, component, html};
 
-use crate::{components::tone_class, t};
+use crate::{primitives::tone_class, t};
 
 use super::{
+    countdown::whole_ms,
     geometry::{Point, Rect, point},
     layout::Layout,
-    node::whole_ms,
     painter::{Painters, translate, use_painters, write},
     place::{CAPTION_LINES, Place, Side},
     text::{text_width, wrap},

@@ -14,8 +14,8 @@ use yew::{
 };
 
 use crate::{
-    components::{draw_icon, tone_class},
     controls::{allowed_actions_text, allows},
+    primitives::{draw_icon, tone_class},
     stage_props::Selection,
     t,
 };

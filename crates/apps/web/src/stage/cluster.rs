@@ -13,9 +13,9 @@ use yew::{
 };
 
 use crate::{
-    components::Deferred,
     controls::{allowed_verbs, allows, answer_class, answer_nodes, in_hand, puzzle_of},
     playback::{Frames, Turn},
+    primitives::Deferred,
     stage_props::Selection,
     state::Motion,
     t,

@@ -10,17 +10,17 @@ use quorum_scene_core::{
 use yew::{Html, NodeRef, Properties, classes, component, html, use_context};
 
 use crate::{
-    components::{own_picture, stage_picture, tone_class},
     playback::Frames,
+    primitives::{own_picture, stage_picture, tone_class},
     t,
 };
 
 use super::{
+    countdown::whole_ms,
     geometry::Point,
     glyphs,
     labels::Spot,
     layout::START_GAP,
-    node::whole_ms,
     painter::{Painters, set, translate, use_painters, write},
     route::Route,
     text::text_width,

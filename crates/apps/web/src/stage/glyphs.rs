@@ -3,7 +3,7 @@
 use quorum_kernel::inspect::Glyph;
 use yew::{Html, html};
 
-use crate::components::glyph_id;
+use crate::primitives::glyph_id;
 
 /// A message's glyph, centered at the origin, in the current text color.
 pub fn shape(glyph: Glyph) -> Html {

@@ -16,9 +16,9 @@ use super::{
     picture::Picture,
 };
 use crate::{
-    components::draw_icon,
     controls::{allows, puzzle_of},
     hooks::use_focus_if_lost,
+    primitives::draw_icon,
     stage_props::Selection,
     t,
 };

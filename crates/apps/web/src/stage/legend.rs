@@ -3,7 +3,7 @@
 use quorum_scene_core::{LegendItem, i18n::say};
 use yew::{Html, Properties, component, html};
 
-use crate::{components::draw_glyph, t};
+use crate::{primitives::draw_glyph, t};
 
 #[derive(Properties, PartialEq)]
 pub struct LegendProps {

@@ -10,6 +10,7 @@ mod caption;
 mod card;
 mod circle;
 mod cluster;
+mod countdown;
 mod crossing;
 mod drag;
 mod flight;

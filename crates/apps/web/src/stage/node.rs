@@ -7,11 +7,12 @@ use quorum_scene_core::{NodeStatus, NodeView, TimerView, i18n::say};
 use yew::{Classes, Html, NodeRef, Properties, classes, component, html};
 
 use crate::{
-    components::{face, own_picture, role_icon, stage_picture, tone_class},
+    primitives::{face, own_picture, role_icon, stage_picture, tone_class},
     t,
 };
 
 use super::{
+    countdown::time_left,
     geometry::{Rect, point},
     painter::{Painters, set, translate, use_painters},
     place::Place,
@@ -199,35 +200,5 @@ fn timer_arc(timer: &TimerView, radius: f64, warns: bool, painters: &mut Painter
             <circle class="arc-track" r={radius.clone()} />
             <circle ref={arc} r={radius} fill="none" pathLength="1" transform="rotate(-90)" />
         </>
-    }
-}
-
-/// The share of a timer's time that's left.
-pub fn time_left(set_us: u64, due_us: u64, now_us: f64) -> f64 {
-    let span = due_us.saturating_sub(set_us) as f64;
-    if span > 0.0 { ((due_us as f64 - now_us) / span).clamp(0.0, 1.0) } else { 0.0 }
-}
-
-/// Microseconds rounded up to whole milliseconds. Only whole milliseconds are shown.
-pub fn whole_ms(us: f64) -> u64 {
-    (us.max(0.0) / 1000.0).ceil() as u64 * 1000
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_timer_drains_from_full_to_empty() {
-        assert_eq!(time_left(100, 200, 100.0), 1.0);
-        assert_eq!(time_left(100, 200, 175.0), 0.25);
-        assert_eq!(time_left(100, 200, 900.0), 0.0);
-        assert_eq!(time_left(100, 100, 100.0), 0.0, "a timer without time is empty");
-    }
-
-    #[test]
-    fn the_remaining_time_is_rounded_up() {
-        assert_eq!(whole_ms(22_001.0), 23_000);
-        assert_eq!(whole_ms(-5.0), 0);
     }
 }

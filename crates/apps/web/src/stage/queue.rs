@@ -6,6 +6,7 @@ use quorum_kernel::inspect::{Queue, QueueItem};
 use yew::{Html, NodeRef, classes, html};
 
 use super::{
+    countdown::time_left,
     geometry::{Rect, point},
     painter::{Painters, set, translate},
     place::{Place, Side},
@@ -73,7 +74,7 @@ pub fn queue_mark(queue: &Queue<(u64, u64)>, are_users: bool, place: &Place, pai
 fn shrink(fill: &NodeRef, timer: Option<(u64, u64)>, painters: &mut Painters) {
     let (fill, drawn) = (fill.clone(), Cell::new(None));
     painters.add(move |now| {
-        let left = timer.map_or(1.0, |(set_us, due_us)| super::node::time_left(set_us, due_us, now));
+        let left = timer.map_or(1.0, |(set_us, due_us)| time_left(set_us, due_us, now));
         let left = (left * SHRINK_STEPS).ceil() / SHRINK_STEPS;
         if drawn.replace(Some(left)) != Some(left) {
             set(&fill, "transform", &format!("scale(1 {left:.2})"));

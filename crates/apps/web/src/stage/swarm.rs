@@ -8,7 +8,7 @@ use yew::{Html, NodeRef, html};
 
 use crate::{
     browser::{clear_canvas, stamp_glyph},
-    components::{glyph_id, tone_class},
+    primitives::{glyph_id, tone_class},
 };
 
 use super::{geometry::Point, painter::Painters, picture::Picture, route::position};

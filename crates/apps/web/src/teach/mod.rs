@@ -15,5 +15,5 @@ use yew::{Html, html};
 /// A button that downloads a text file.
 pub fn download_button(action: &'static str, label: String, file: String, text: String) -> Html {
     let onclick = move |_| crate::browser::save_text(&file, &text);
-    html! { <button class="btn" data-action={action} {onclick}>{ crate::components::draw_icon("download") }{ label }</button> }
+    html! { <button class="btn" data-action={action} {onclick}>{ crate::primitives::draw_icon("download") }{ label }</button> }
 }

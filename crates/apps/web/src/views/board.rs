@@ -5,7 +5,7 @@ use quorum_scene_core::{NodeStatus, Scene, i18n::say};
 use yew::{Html, html};
 
 use crate::{
-    components::{draw_icon, role_icon, tone_class},
+    primitives::{draw_icon, role_icon, tone_class},
     t,
 };
 

@@ -3,7 +3,7 @@
 use quorum_scene_core::{Anchor, Ink, Plot, PlotRow, Shape, i18n::say};
 use yew::{Html, html};
 
-use crate::{components::tone_class, t};
+use crate::{primitives::tone_class, t};
 
 /// The chart and its table. If there are no bars yet, a text explains why.
 pub fn chart(plot: &Plot) -> Html {

@@ -3,7 +3,7 @@
 use quorum_scene_core::{ModelVerdict, i18n::say};
 use yew::{Html, html};
 
-use crate::{components::draw_icon, t};
+use crate::{primitives::draw_icon, t};
 
 pub fn consistency(verdicts: &[ModelVerdict]) -> Html {
     html! {

@@ -12,8 +12,8 @@ use super::{
     rows::{PlacedBar, place},
 };
 use crate::{
-    components::tone_class,
     hooks::use_width,
+    primitives::tone_class,
     stage::{Painters, Segment, point, set, use_painters},
     state::Motion,
     t,

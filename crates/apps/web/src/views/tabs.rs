@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::{Callback, Html, NodeRef, html};
 
-use crate::{components::draw_icon, t};
+use crate::{primitives::draw_icon, t};
 
 /// The views that have a tab. Unless the details are shown, a lesson only has those that its step uses.
 pub fn open_tabs(scene: &Scene, shows_details: bool) -> Vec<&ViewTab> {

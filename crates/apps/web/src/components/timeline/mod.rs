@@ -11,9 +11,9 @@ use quorum_scene_core::{BranchView, Command, Scene, i18n};
 use web_sys::{Element, PointerEvent};
 use yew::{Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_node_ref};
 
-use super::tone_class;
 use crate::{
     hooks::use_width,
+    primitives::tone_class,
     stage::{Painters, set, use_painters},
     t,
     views::{Axis, Scale, draw_axis},

@@ -4,11 +4,8 @@ use quorum_kernel::inspect::Tone;
 use quorum_scene_core::{CausalPastView, MarkView};
 use yew::{Html, html};
 
-use super::{
-    super::tone_class,
-    branch_rows::{BranchRows, TONES},
-};
-use crate::views::Scale;
+use super::branch_rows::{BranchRows, TONES};
+use crate::{primitives::tone_class, views::Scale};
 
 /// Draws the marks of the causal past, and a ring around the event that it led to.
 pub fn draw_past(why: &CausalPastView, rows: &BranchRows<'_>, scale: &Scale) -> Html {

@@ -11,9 +11,9 @@ use yew::{
 
 use super::plan::{LessonStatus, Stop};
 use crate::{
-    components::{draw_icon, draw_picture},
     game::draw_medal,
     hooks::{DeletedProgress, Loaded, forget_progress, restore_progress, use_translation},
+    primitives::{draw_icon, draw_picture},
     route::Route,
     t,
 };

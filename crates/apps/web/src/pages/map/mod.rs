@@ -12,7 +12,7 @@ use yew::{Callback, Html, InputEvent, Properties, TargetCast, component, html, u
 pub use plan::{LessonStatus, Plan, Stop};
 
 use self::card::{LessonCard, path_card};
-use crate::{components::draw_icon, hooks::use_translation, lesson::incident_kind, route::Route, t};
+use crate::{hooks::use_translation, lesson::incident_kind, primitives::draw_icon, route::Route, t};
 
 /// The beginner's path. Empty if the site has none.
 pub fn draw_path(plan: &Plan) -> Html {

@@ -9,11 +9,12 @@ use quorum_kernel::{
 };
 use yew::{Html, html};
 
+use crate::primitives::tone_class;
+
 use super::{
     descriptions::RingItem,
     places::{Angle, Drawing, angle, fitting_labels, point_at, span},
 };
-use crate::components::tone_class;
 
 /// The width of a node's name in the band.
 const NAME_WIDTH: f64 = 20.0;

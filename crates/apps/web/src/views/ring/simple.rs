@@ -14,8 +14,8 @@ use super::{
     places::{Angle, Drawing, angle, arc_len, nodes, point_at, span},
 };
 use crate::{
-    components::on_single_click,
     controls::{answer_class, answer_nodes, has_request_buttons},
+    primitives::on_single_click,
     t,
 };
 

@@ -12,7 +12,7 @@ use super::{
     picture::color,
     places::arc_len,
 };
-use crate::{components::tone_class, t};
+use crate::{primitives::tone_class, t};
 
 /// The largest number of rows in a table. The picture shows everything.
 const ROWS_MAX: usize = 200;

@@ -5,7 +5,7 @@ use quorum_scene_core::EventIcon;
 use yew::{Html, Properties, classes, component, html};
 
 use crate::{
-    components::{event_icon, glyph_id, tone_class},
+    primitives::{event_icon, glyph_id, tone_class},
     stage::Point,
 };
 

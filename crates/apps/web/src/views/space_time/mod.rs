@@ -34,9 +34,9 @@ use self::{
 };
 use crate::{
     browser,
-    components::Deferred,
     hooks::{Session, use_width},
     playback::{Frames, Turn},
+    primitives::Deferred,
     stage::{Painters, use_painters, use_size},
     state::Motion,
     t,

@@ -8,7 +8,7 @@ use yew::{Html, html};
 
 use super::paper::{Paper, Side};
 use crate::{
-    components::{role_icon, tone_class},
+    primitives::{role_icon, tone_class},
     t,
 };
 

@@ -16,7 +16,7 @@ use super::{
     paper::{AXIS, Paper, Side, at_x},
 };
 use crate::{
-    components::tone_class,
+    primitives::tone_class,
     stage::{CROWD_ABOVE, Painters, Point, Rect, Segment, point, set},
     state::Motion,
     t,

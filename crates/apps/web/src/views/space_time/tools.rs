@@ -6,7 +6,7 @@ use web_sys::{Event, HtmlElement, HtmlSelectElement, KeyboardEvent};
 use yew::{Callback, Html, Properties, TargetCast, component, html, use_node_ref, use_state_eq};
 
 use crate::{
-    components::{draw_glyph, draw_icon},
+    primitives::{draw_glyph, draw_icon},
     t,
 };
 

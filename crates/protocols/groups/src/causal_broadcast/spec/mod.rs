@@ -1,8 +1,6 @@
 //! What the protocol guarantees. The properties work out what happened before what from the order in which nodes write
 //! and show posts. They don't trust the timestamps.
 
-mod lab;
-
 use std::{collections::BTreeMap, sync::Arc};
 
 use quorum_common::{

@@ -1,5 +1,6 @@
 //! How the lab shows the chat: clocks in badges, posts in slots, and a table of all chats.
 
+mod lab;
 pub mod predicate;
 
 use std::sync::Arc;

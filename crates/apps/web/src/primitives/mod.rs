@@ -1,0 +1,11 @@
+//! The small parts that the stage, the views and the components all use, such as icons.
+
+mod deferred;
+mod icon;
+mod names;
+mod single_click;
+
+pub use deferred::Deferred;
+pub use icon::{draw_event, draw_glyph, draw_icon, draw_picture, event_icon, face, glyph_id, role_icon, tone_class};
+pub use names::{own_picture, stage_picture, use_names};
+pub use single_click::on_single_click;
