@@ -7,6 +7,7 @@ mod html;
 mod page;
 mod parts;
 mod programs;
+mod sections;
 mod split;
 
 use crate::{browser, clang, project::Project};

@@ -3,6 +3,7 @@
 use super::{
     page::{Binary, Job},
     parts,
+    sections::without_sections,
 };
 use crate::project::{Project, cargo_home};
 use crate::shell;
@@ -68,7 +69,7 @@ pub fn release(project: &Project, programs: &[&Binary]) -> Result<PathBuf> {
         let _removed = parts::files(&program.name).map(|file| fs::remove_file(out.join(file)));
         let [wasm, named] = ["bg", "named"].map(|end| out.join(format!("{}_{end}.wasm", program.name)));
         // wasm-opt can't handle relocations.
-        copy_without_sections(&wasm, &named, |name| name == b"linking" || name.starts_with(b"reloc."))?;
+        copy_without_sections(&wasm, &named, |name| name == "linking" || name.starts_with("reloc."))?;
         let mut shrink = wasm_opt(project);
         let is_split = parts::PROGRAMS.contains(&program.name.as_str());
         if is_split {
@@ -101,29 +102,10 @@ fn wasm_opt(project: &Project) -> Command {
 }
 
 /// Copies a program without the custom sections whose names are unwanted.
-fn copy_without_sections(from: &Path, to: &Path, is_unwanted: fn(&[u8]) -> bool) -> Result<()> {
+fn copy_without_sections(from: &Path, to: &Path, is_unwanted: fn(&str) -> bool) -> Result<()> {
     let kept =
         without_sections(&fs::read(from)?, is_unwanted).with_context(|| format!("{} is broken", from.display()))?;
     fs::write(to, kept).with_context(|| format!("cannot write {}", to.display()))
-}
-
-fn without_sections(wasm: &[u8], is_unwanted: fn(&[u8]) -> bool) -> Option<Vec<u8>> {
-    let (header, mut sections) = wasm.split_at_checked(8)?;
-    let mut kept = header.to_vec();
-    while let [id, rest @ ..] = sections {
-        let (content, later) = split_counted(rest)?;
-        if *id != 0 || !is_unwanted(split_counted(content)?.0) {
-            kept.extend(&sections[..sections.len() - later.len()]);
-        }
-        sections = later;
-    }
-    Some(kept)
-}
-
-/// Reads a length in LEB128, which has seven bits per byte. Returns that many bytes, and those after them.
-fn split_counted(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
-    let (digits, rest) = bytes.split_at(bytes.iter().position(|byte| *byte < 0x80)? + 1);
-    rest.split_at_checked(digits.iter().rfold(0, |high, byte| high << 7 | usize::from(byte & 0x7f)))
 }
 
 /// The folder with a release's programs as the linker wrote them.
