@@ -8,7 +8,7 @@ use std::{
     env, fs,
     io::{BufRead, BufReader, Write},
     net::TcpStream,
-    process::{Command, Stdio},
+    process::Command,
 };
 
 use quorum_messaging::work_queue::{Message, WorkQueue};
@@ -39,8 +39,7 @@ fn start_rabbitmq() -> Process {
             )
             .env("RABBITMQ_ENABLED_PLUGINS_FILE", file("plugins", "[rabbitmq_stomp]."))
             .envs([("RABBITMQ_NODENAME", "quorum@localhost"), ("RABBITMQ_DIST_PORT", &cluster_port)])
-            .envs([("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", flags.as_str()), ("RUNNING_UNDER_SYSTEMD", "true")])
-            .stdout(Stdio::null());
+            .envs([("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", flags.as_str()), ("RUNNING_UNDER_SYSTEMD", "true")]);
         command
     })
 }

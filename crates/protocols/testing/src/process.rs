@@ -5,9 +5,15 @@ use std::{
     net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream},
     path::{Path, PathBuf},
     process::{self, Child, Command},
+    sync::Mutex,
     thread,
-    time::Duration,
+    time::{Duration, Instant},
 };
+
+/// The file in a server's folder that gets everything it prints.
+const OUTPUT: &str = "output.txt";
+/// A running server that isn't ready after this time is stuck, even on a busy machine.
+const START_MAX: Duration = Duration::from_secs(600);
 
 /// A port on loopback that nothing listens on.
 pub fn free_address() -> SocketAddr {
@@ -36,16 +42,45 @@ impl Process {
 
     /// Runs a command in a new temporary folder, and waits until it listens on a free address.
     pub fn run(name: &str, command: impl FnOnce(&Path, SocketAddr) -> Command) -> Self {
-        let (address, folder) = (free_address(), env::temp_dir().join(format!("quorum-{name}-{}", process::id())));
+        Self::run_until(name, command, |address| TcpStream::connect(address).is_ok())
+    }
+
+    /// Like [`Self::run`], for a server that listens before it's ready.
+    ///
+    /// # Panics
+    /// If the server stops or never gets ready. The message has its output.
+    pub fn run_until(
+        name: &str,
+        command: impl FnOnce(&Path, SocketAddr) -> Command,
+        is_ready: impl Fn(SocketAddr) -> bool,
+    ) -> Self {
+        // One server starts at a time, so that two can't pick the same free port.
+        static STARTING: Mutex<()> = Mutex::new(());
+        let _turn = STARTING.lock();
+        let address = free_address();
+        let folder = env::temp_dir().join(format!("quorum-{name}-{}-{}", process::id(), address.port()));
         fs::create_dir(&folder).expect("a new temporary folder");
-        let child = command(&folder, address).current_dir(&folder).spawn();
-        let server = Self { address, child: child.unwrap_or_else(|why| panic!("{name} didn't start: {why}")), folder };
-        let is_listening = |_| {
-            thread::sleep(Duration::from_millis(100));
-            TcpStream::connect(address).is_ok()
-        };
-        assert!((0..1_200).any(is_listening), "{name} doesn't listen on {address}");
+        let output = fs::File::create(folder.join(OUTPUT)).expect("the folder is writable");
+        let errors = output.try_clone().expect("a second handle");
+        let child = command(&folder, address).current_dir(&folder).stdout(output).stderr(errors).spawn();
+        let child = child.unwrap_or_else(|why| {
+            let _ = fs::remove_dir_all(&folder);
+            panic!("{name} can't be started: {why}. `cargo xtask test --only 'real servers'` installs it")
+        });
+        let (mut server, start) = (Self { address, child, folder }, Instant::now());
+        while !is_ready(address) {
+            let is_running = matches!(server.child.try_wait(), Ok(None));
+            if !is_running || start.elapsed() > START_MAX {
+                let output = fs::read_to_string(server.folder.join(OUTPUT)).unwrap_or_default();
+                panic!("{name} {}:\n{output}", if is_running { "isn't ready" } else { "has stopped" });
+            }
+            thread::sleep(Duration::from_millis(20));
+        }
         server
+    }
+
+    pub fn address(&self) -> SocketAddr {
+        self.address
     }
 
     pub fn connect(&self) -> TcpStream {
@@ -61,5 +96,39 @@ impl Drop for Process {
         let _ = self.child.kill();
         let _ = self.child.wait();
         let _ = fs::remove_dir_all(&self.folder);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn this_program(arguments: &[&str]) -> Command {
+        let mut command = Command::new(env::current_exe().expect("a test is a program"));
+        command.args(arguments);
+        command
+    }
+
+    #[test]
+    fn a_server_listens_until_it_is_dropped() {
+        // The server is this test, in a second process.
+        if let Ok(address) = env::var("QUORUM_LISTEN") {
+            return TcpListener::bind(address).expect("a free port").incoming().for_each(drop);
+        }
+        let server = Process::run("listener", |_, address| {
+            let mut command = this_program(&["a_server_listens_until_it_is_dropped"]);
+            command.env("QUORUM_LISTEN", address.to_string());
+            command
+        });
+        let (address, folder) = (server.address(), server.folder.clone());
+        server.connect();
+        drop(server);
+        assert!(TcpStream::connect(address).is_err() && !folder.exists());
+    }
+
+    #[test]
+    #[should_panic(expected = "no-such-option")]
+    fn a_server_that_stops_is_reported_with_its_output() {
+        Process::run_until("broken", |_, _| this_program(&["--no-such-option"]), |_| false);
     }
 }

@@ -1,61 +1,45 @@
 //! A real etcd server in a temporary folder, and a client for its JSON gateway.
 
 use std::{
-    env, fs,
+    env,
     io::{BufRead, BufReader, ErrorKind, Write},
-    net::{SocketAddr, TcpListener, TcpStream},
-    path::PathBuf,
-    process::{self, Child, Command, Stdio},
-    sync::Mutex,
+    iter,
+    net::TcpStream,
+    process::Command,
     thread,
     time::{Duration, Instant},
 };
 
+use quorum_testing::process::{Process, free_address};
 use serde_json::{Value, json};
 
 const PATIENCE: Duration = Duration::from_secs(60);
 const BASE64: &[u8] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
 /// A cluster of one server on loopback. Dropping it stops the server and deletes its folder.
-pub struct Server {
-    process: Child,
-    folder: PathBuf,
-    address: SocketAddr,
-}
+pub struct Server(Process);
 
 impl Server {
     /// Runs the program that `ETCD` names, or else the one on the path.
     pub fn start() -> Self {
-        // One server starts at a time, so that two can't pick the same free port.
-        static STARTING: Mutex<()> = Mutex::new(());
-        let _turn = STARTING.lock();
-        let free = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").expect("a port is free"));
-        let [address, peer] = free.map(|listener| listener.local_addr().expect("it's bound"));
-        let folder = env::temp_dir().join(format!("quorum-etcd-{}-{}", process::id(), address.port()));
-        let process = Command::new(env::var_os("ETCD").unwrap_or_else(|| "etcd".into()))
-            .env_clear()
-            .envs(env::var_os("PATH").map(|path| ("PATH", path)))
-            .args(["--name=test", "--unsafe-no-fsync", "--data-dir"])
-            .arg(&folder)
-            .args(["listen-client", "advertise-client"].map(|flag| format!("--{flag}-urls=http://{address}")))
-            .args(["listen-peer", "initial-advertise-peer"].map(|flag| format!("--{flag}-urls=http://{peer}")))
-            .arg(format!("--initial-cluster=test=http://{peer}"))
-            .stdout(Stdio::null())
-            .stderr(Stdio::null())
-            .spawn()
-            .expect("this test needs `etcd`, from Debian's package etcd-server, on the path or in ETCD");
-        let mut server = Self { process, folder, address };
-        wait_until("etcd listens", || {
-            assert_eq!(server.process.try_wait().expect("it was started"), None, "etcd has stopped");
-            TcpStream::connect(address).is_ok()
-        });
+        let server = Self(Process::run("etcd", |_, address| {
+            let peer = iter::repeat_with(free_address).find(|peer| *peer != address).expect("a second free port");
+            let mut etcd = Command::new(env::var_os("ETCD").unwrap_or_else(|| "etcd".into()));
+            etcd.env_clear()
+                .envs(env::var_os("PATH").map(|path| ("PATH", path)))
+                .args(["--name=test", "--unsafe-no-fsync", "--data-dir=data"])
+                .args(["listen-client", "advertise-client"].map(|flag| format!("--{flag}-urls=http://{address}")))
+                .args(["listen-peer", "initial-advertise-peer"].map(|flag| format!("--{flag}-urls=http://{peer}")))
+                .arg(format!("--initial-cluster=test=http://{peer}"));
+            etcd
+        }));
         assert_eq!(server.revision(), 1, "an empty store has revision 1");
         server
     }
 
     /// Sends a request without waiting for its answer. With HTTP/1.0, the answer isn't split into chunks.
     pub fn open(&self, path: &str, body: &Value) -> Response {
-        let (mut stream, body) = (TcpStream::connect(self.address).expect("etcd listens"), body.to_string());
+        let (mut stream, body) = (self.0.connect(), body.to_string());
         stream.set_read_timeout(Some(PATIENCE)).expect("the timeout isn't zero");
         let request = format!("POST /v3/{path} HTTP/1.0\r\nContent-Length: {}\r\n\r\n{body}", body.len());
         stream.write_all(request.as_bytes()).expect("etcd reads the request");
@@ -73,12 +57,6 @@ impl Server {
     /// Grants a lease that outlasts the test, and returns its ID.
     pub fn grant(&self) -> Value {
         self.post("lease/grant", &json!({ "TTL": 3_600 }))["ID"].clone()
-    }
-}
-
-impl Drop for Server {
-    fn drop(&mut self) {
-        drop((self.process.kill(), self.process.wait(), fs::remove_dir_all(&self.folder)));
     }
 }
 

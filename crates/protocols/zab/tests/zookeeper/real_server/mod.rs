@@ -1,16 +1,15 @@
 //! Sends the same random requests to Apache ZooKeeper and to our clients and ensemble, and compares all answers and events.
 //! This needs Debian's package `zookeeper`.
 
-mod process;
+mod server;
 mod wire;
 
 use std::collections::BTreeSet;
 
-use quorum_testing::random::Random;
+use quorum_testing::{process::Process, random::Random};
 use quorum_zab::zookeeper::Op;
 
 use super::harness::{Cluster, events};
-use process::Process;
 use wire::Client;
 
 const SEQUENCES: u64 = 1_000;
@@ -88,7 +87,7 @@ fn ours(steps: &[Step]) -> Vec<Observed> {
 }
 
 fn theirs(server: &Process, steps: &[Step]) -> Vec<Observed> {
-    let mut clients = [(); 3].map(|()| Client::new(server.address));
+    let mut clients = [(); 3].map(|()| Client::new(server.address()));
     let observe = |(number, action): &Step| {
         let (client, mut answer) = (&mut clients[number - 1], None);
         match action {
@@ -133,7 +132,7 @@ fn kinds((_, action): &Step, (answer, events): &Observed) -> Vec<String> {
 #[test]
 #[ignore = "needs Debian's zookeeper; runs in the full test suite"]
 fn apache_zookeeper_gives_the_same_answers_and_events() {
-    let (server, mut seen, mut noticed) = (Process::start(), BTreeSet::new(), 0);
+    let (server, mut seen, mut noticed) = (server::start(), BTreeSet::new(), 0);
     for seed in 0..SEQUENCES {
         let mut steps = sequence(seed);
         let (ours_observed, expected) = (ours(&steps), theirs(&server, &steps));

@@ -1,74 +1,43 @@
-//! Runs one real server on loopback, in a temporary folder.
+//! Starts one real ZooKeeper server.
 
 use std::{
-    env, fs,
+    fs,
     io::{Read, Write},
-    net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream},
-    path::{Path, PathBuf},
-    process::{self, Child, Command},
-    thread,
+    net::{SocketAddr, TcpStream},
+    path::Path,
+    process::Command,
     time::Duration,
 };
 
+use quorum_testing::process::Process;
+
 const JAR: &str = "/usr/share/java/zookeeper.jar";
 
-/// A running server. Dropping it ends the process and removes its folder.
-pub struct Process {
-    pub address: SocketAddr,
-    child: Child,
-    folder: PathBuf,
+pub fn start() -> Process {
+    assert!(Path::new(JAR).exists(), "{JAR} is missing. Install it with: apt-get install zookeeper");
+    let is_ready = |address| status(address).is_some_and(|status| status.contains("Mode: standalone"));
+    Process::run_until("zookeeper", command, is_ready)
 }
 
-impl Process {
-    pub fn start() -> Self {
-        assert!(Path::new(JAR).exists(), "{JAR} is missing. Install it with: apt-get install zookeeper");
-        let address = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).and_then(|it| it.local_addr()).expect("a free port");
-        let folder = env::temp_dir().join(format!("quorum-zookeeper-{}", process::id()));
-        fs::create_dir(&folder).expect("a new temporary folder");
-        let config = format!(
-            "dataDir=data\nclientPortAddress={}\nclientPort={}\ntickTime=3000\nmaxClientCnxns=0\nforceSync=no\n\
-            admin.enableServer=false\n",
-            address.ip(),
-            address.port()
-        );
-        fs::write(folder.join("zoo.cfg"), config).expect("the folder is writable");
-        let log = fs::File::create(folder.join("log")).expect("the folder is writable");
-        let child = Command::new("java")
-            .args(["-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", JAR])
-            .args(["org.apache.zookeeper.server.ZooKeeperServerMain", "zoo.cfg"])
-            .current_dir(&folder)
-            .stdout(log.try_clone().expect("a second handle"))
-            .stderr(log)
-            .spawn()
-            .expect("java starts");
-        let mut server = Self { address, child, folder };
-        for _ in 0..600 {
-            thread::sleep(Duration::from_millis(100));
-            if !matches!(server.child.try_wait(), Ok(None)) {
-                break;
-            }
-            if server.status().is_some_and(|status| status.contains("Mode: standalone")) {
-                return server;
-            }
-        }
-        panic!("ZooKeeper didn't start:\n{}", fs::read_to_string(server.folder.join("log")).unwrap_or_default());
-    }
-
-    /// The answer to the command `srvr`.
-    fn status(&self) -> Option<String> {
-        let (mut stream, mut status) = (TcpStream::connect(self.address).ok()?, String::new());
-        stream.set_read_timeout(Some(Duration::from_secs(2))).ok()?;
-        stream.write_all(b"srvr").ok()?;
-        stream.read_to_string(&mut status).ok()?;
-        Some(status)
-    }
+fn command(folder: &Path, address: SocketAddr) -> Command {
+    let config = format!(
+        "dataDir=data\nclientPortAddress={}\nclientPort={}\ntickTime=3000\nmaxClientCnxns=0\nforceSync=no\n\
+        admin.enableServer=false\n",
+        address.ip(),
+        address.port()
+    );
+    fs::write(folder.join("zoo.cfg"), config).expect("the folder is writable");
+    let mut java = Command::new("java");
+    java.args(["-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", JAR]);
+    java.args(["org.apache.zookeeper.server.ZooKeeperServerMain", "zoo.cfg"]);
+    java
 }
 
-impl Drop for Process {
-    fn drop(&mut self) {
-        // Errors don't matter here, and a second panic would hide the first one.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-        let _ = fs::remove_dir_all(&self.folder);
-    }
+/// The answer to the command `srvr`.
+fn status(address: SocketAddr) -> Option<String> {
+    let (mut stream, mut status) = (TcpStream::connect(address).ok()?, String::new());
+    stream.set_read_timeout(Some(Duration::from_secs(2))).ok()?;
+    stream.write_all(b"srvr").ok()?;
+    stream.read_to_string(&mut status).ok()?;
+    Some(status)
 }
