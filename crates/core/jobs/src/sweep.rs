@@ -48,7 +48,7 @@ impl SweepJob {
             let both = [0, 1].map(|size| Choice { options: options.clone(), ..choices[size].clone() });
             choices.extend(both.into_iter().filter(|choice| check(choice).is_ok()));
         }
-        let choice_of = |seed: u64| &choices[(seed / 16 % choices.len() as u64) as usize];
+        let choice_of = |seed: u64| &choices[turn(seed, choices.len() as u64) as usize];
         // Each thread takes the next seed. If several threads find a violation, the one with the lowest seed counts, so
         // the result doesn't depend on the number of threads.
         let (next, stop) = (AtomicU64::new(self.seeds.start), AtomicU64::new(self.seeds.end));
@@ -69,5 +69,38 @@ impl SweepJob {
         });
         let seed = stop.into_inner();
         Ok((seed < self.seeds.end).then(|| (choice_of(seed).clone(), seed)))
+    }
+}
+
+/// Which of several clusters a seed runs. They take turns, with 16 seeds each.
+///
+/// The seeds' fault mixes repeat after three turns. If the number of clusters is a multiple of three, each round
+/// therefore starts one cluster later. Otherwise, a cluster would always get the same mixes.
+fn turn(seed: u64, clusters: u64) -> u64 {
+    let group = seed / 16;
+    let shift = if clusters.is_multiple_of(3) { group / clusters } else { 0 };
+    (group + shift) % clusters
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::turn;
+
+    /// A seed's fault mix and pace repeat after this many seeds (`quorum_sim`'s `FaultMix::of`).
+    const FAULT_PERIOD: u64 = 24;
+
+    #[test]
+    fn every_cluster_gets_every_fault_mix() {
+        for clusters in 2..=24 {
+            let met: BTreeSet<_> = (0..2_000).map(|seed| (turn(seed, clusters), seed % FAULT_PERIOD)).collect();
+            assert_eq!(met.len() as u64, clusters * FAULT_PERIOD, "{clusters} clusters");
+        }
+    }
+
+    #[test]
+    fn the_seeds_of_buggy_variants_keep_their_clusters() {
+        assert!((0..2_000).all(|seed| turn(seed, 2) == seed / 16 % 2));
     }
 }
