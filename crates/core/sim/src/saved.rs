@@ -36,6 +36,8 @@ pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, Text> {
 
 /// Turns comments, trailing commas, unusual spaces and the zeros in `1.0` into spaces, and curly quotes into straight
 /// ones. A strict parser can then read the JSON, and its errors still name the right lines.
+///
+/// Libraries for JSON with comments don't know curly quotes, and would take the `//` in “https://…” as a comment.
 pub fn strict_json(json: &str) -> Cow<'_, str> {
     let json = json.trim_start_matches('\u{feff}');
     let (bytes, mut strict) = (json.as_bytes(), Cow::Borrowed(json.as_bytes()));
@@ -141,6 +143,7 @@ mod tests {
             ("\u{feff}[1, // \"one\n 2, /* a\n] */ ]", "[1, 2]"),
             ("{“a”: [“b\", \"“c”\"]}", r#"{"a": ["b", "“c”"]}"#),
             ("{\u{a0}\"a\":\u{3000}[1.0, -20.00, 1.05, 1.0e2,],}", r#"{"a": [1, -20, 1.05, 1.0e2]}"#),
+            ("[“https://a/#b”, /* “ */ 1] // ”", r#"["https://a/#b", 1]"#),
             (r#"["http://a/*b*/ 1.0,]", "\\", "\"//"] // end"#, r#"["http://a/*b*/ 1.0,]", "\\", "\"//"]"#),
         ] {
             let made = strict_json(loose);
@@ -148,7 +151,7 @@ mod tests {
             assert_eq!(made.lines().count(), loose.lines().count());
             assert!(matches!(strict_json(strict), Cow::Borrowed(_)));
         }
-        for broken in ["[,]", "[1,,]", "[1 /* a", "[1.]", "\"a"] {
+        for broken in ["[,]", "[1,,]", "[1 /* a", "[1.]", "\"a", "[1] # a"] {
             assert!(strict_json(broken).parse::<Value>().is_err(), "{broken}");
         }
     }
