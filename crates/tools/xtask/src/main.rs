@@ -29,7 +29,7 @@ mod version;
 use anyhow::{Result, bail};
 use pico_args::Arguments;
 use project::Project;
-use std::process::ExitCode;
+use std::{path::PathBuf, process::ExitCode};
 
 const USAGE: &str = "\
 cargo xtask COMMAND
@@ -37,9 +37,10 @@ cargo xtask COMMAND
   setup                     install every tool that the other commands use
   serve [--port PORT] [--open]
                             serve the site locally and rebuild it when a file changes (default port 8080)
-  build [--public-url URL] [--dist DIR] [--class] [--quick]
+  build [--public-url URL] [--dist DIR] [--class] [--quick | --from SITE]
                             build the site into DIR (default dist); link previews need its whole URL;
-                            --class leaves out the solutions; --quick doesn't optimize, as in the quick checks
+                            --class leaves out the solutions; --quick doesn't optimize, as in the quick checks;
+                            --from takes the programs of a site that was tested, such as target/site
   package [--site DIR]      make an archive with the command line and the site; --site takes one that is already built
   test [--full]             run the quick checks; --full adds the optimized site and the long checks
   test --only TEXT          only run the stages that have TEXT in their names, such as sweeps
@@ -88,6 +89,11 @@ fn run() -> Result<()> {
             let public_url = args.opt_value_from_str("--public-url")?.unwrap_or_else(|| "./".to_string());
             let solutions = if args.contains("--class") { site::Solutions::Removed } else { site::Solutions::Included };
             let dist = args.opt_value_from_str("--dist")?.unwrap_or_else(|| project.root.join("dist"));
+            let from: Option<PathBuf> = args.opt_value_from_str("--from")?;
+            if let Some(from) = from {
+                nothing_left(args)?;
+                return site::build_from(&project, &from, &public_url, &dist, solutions);
+            }
             let build = if args.contains("--quick") { site::build_quickly } else { site::build };
             nothing_left(args)?;
             tools::for_builds(&project)?;

@@ -9,6 +9,7 @@ mod parts;
 mod programs;
 mod sections;
 mod split;
+mod tested;
 
 use crate::{browser, clang, project::Project};
 use anyhow::{Context, Result, bail, ensure};
@@ -22,6 +23,7 @@ pub use files::{Files, language_of, name};
 pub use page::Job;
 pub use page::{Binary, Page, Part};
 pub use programs::{compile, develop, developed, loader, release};
+pub use tested::build_from;
 
 /// Whether the site has the solutions to its lessons.
 #[derive(PartialEq)]
@@ -90,7 +92,7 @@ impl<'a> Builder<'a> {
         project: &'a Project,
         public_url: &str,
         solutions: Solutions,
-        compile: fn(&Project, &[&Binary]) -> Result<PathBuf>,
+        compile: impl FnOnce(&Project, &[&Binary]) -> Result<PathBuf>,
     ) -> Result<Self> {
         let (public_url, page) = (with_slash(public_url)?, read_page(project)?);
         let compiled = compile(project, &page.programs())?;

@@ -1,0 +1,130 @@
+//! `cargo xtask build --from`: the site for another address or for a class, with the programs of a site that was tested.
+
+use super::{Builder, Files, Solutions, empty};
+use crate::project::Project;
+use anyhow::{Context, Result, ensure};
+use std::{fs, path::Path};
+
+/// The start of the only line in a page that depends on the site's address.
+const PREVIEW: &[u8] = b"<meta property=\"og:image\"";
+
+/// Writes the site into `dist` without compiling its programs. Fails if it isn't the site in `from`, apart from the link
+/// previews and the solutions.
+pub fn build_from(project: &Project, from: &Path, public_url: &str, dist: &Path, solutions: Solutions) -> Result<()> {
+    ensure!(from.join("index.html").is_file(), "{} isn’t a built site", from.display());
+    let mut tested = Files::default();
+    tested.copy_into("", from).with_context(|| format!("cannot read {}", from.display()))?;
+    let tested = Files(tested.0.into_iter().map(|(path, content)| (path[1..].to_owned(), content)).collect());
+
+    let compiled = project.target.join("tested-programs");
+    // It's missing the first time.
+    let _removed = fs::remove_dir_all(&compiled);
+    programs(&tested).write(&compiled)?;
+    let builder = Builder::new(project, public_url, solutions, |_, _| Ok(compiled))?;
+    let (mut site, _) = builder.assemble().with_context(|| format!("cannot use the programs of {}", from.display()))?;
+    let untested = differences(&site, &tested, &builder.solutions);
+    ensure!(
+        untested.is_empty(),
+        "{} was built from other sources, or with --class. Build and test it again. {} files differ, such as {}",
+        from.display(),
+        untested.len(),
+        untested[..untested.len().min(5)].join(", ")
+    );
+    site.compress()?;
+    empty(dist)?;
+    site.write(dist)?;
+    println!("\nWrote {}, with the programs of {}", dist.display(), from.display());
+    Ok(())
+}
+
+/// The files in a site's folder of programs, without their compressed copies.
+fn programs(site: &Files) -> Files {
+    let inside = site.0.iter().filter(|(path, _)| !path.ends_with(".gz")).filter_map(|(path, content)| {
+        let (_, file) = path.strip_prefix("app-")?.split_once('/')?;
+        Some((file.to_owned(), content.clone()))
+    });
+    Files(inside.collect())
+}
+
+/// The files that are new, changed or missing, unless the address or the missing solutions explain it.
+fn differences<'a>(site: &'a Files, tested: &'a Files, solutions: &Solutions) -> Vec<&'a str> {
+    let is_class = *solutions == Solutions::Removed;
+    let is_same = |path: &str, new: &[u8], old: &[u8]| {
+        // The service worker lists the site's files.
+        let is_rewritten = is_class && (path.ends_with("/lesson.json") || path == "service-worker.js");
+        is_rewritten || new == old || path.ends_with(".html") && without_preview(new).eq(without_preview(old))
+    };
+    let changed = site.0.iter().filter(|(path, new)| tested.0.get(*path).is_none_or(|old| !is_same(path, new, old)));
+    let can_be_missing = |path: &str| path.ends_with(".gz") || is_class && path.starts_with("lessons/");
+    let missing = tested.0.iter().filter(|(path, _)| !site.0.contains_key(*path) && !can_be_missing(path));
+    changed.chain(missing).map(|(path, _)| path.as_str()).collect()
+}
+
+fn without_preview(page: &[u8]) -> impl Iterator<Item = &[u8]> {
+    page.split(|byte| *byte == b'\n').filter(|line| !line.starts_with(PREVIEW))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const TESTED: [(&str, &str); 6] = [
+        ("app-1/snippets/a.js", "script"),
+        ("app-1/web_bg.wasm", "program"),
+        ("index.html", "<head>\n<meta property=\"og:image\" content=\"/lab/a.png\">\n</head>"),
+        ("lessons/a/lesson.json", "with solutions"),
+        ("lessons/a/solution.js", "solution"),
+        ("service-worker.js", "all files"),
+    ];
+
+    fn files(list: &[(&str, &str)]) -> Files {
+        Files(list.iter().map(|(path, content)| (path.to_string(), content.as_bytes().to_vec())).collect())
+    }
+
+    fn tested() -> Files {
+        let mut tested = files(&TESTED);
+        tested.compress().expect("it's in memory");
+        tested
+    }
+
+    /// The differences after one file is written or removed.
+    fn after(path: &str, content: Option<&str>, solutions: &Solutions) -> Vec<String> {
+        let mut site = files(&TESTED);
+        site.0.remove(path);
+        content.into_iter().for_each(|content| site.add(path, content));
+        differences(&site, &tested(), solutions).into_iter().map(str::to_owned).collect()
+    }
+
+    #[test]
+    fn the_programs_are_taken_without_their_compressed_copies() {
+        assert_eq!(programs(&tested()).0, files(&[("snippets/a.js", "script"), ("web_bg.wasm", "program")]).0);
+    }
+
+    #[test]
+    fn only_the_link_previews_can_differ() {
+        let moved = TESTED[2].1.replace("/lab/", "https://example.org/");
+        for solutions in [Solutions::Included, Solutions::Removed] {
+            assert_eq!(after("index.html", Some(&moved), &solutions), [""; 0]);
+            for (path, content) in [
+                ("index.html", Some(&*moved.replace("<head>", "<head><script>"))),
+                ("app-1/web_bg.wasm", Some("another program")),
+                ("app-1/web_bg.wasm", None),
+                ("lessons/b/lesson.json", Some("new")),
+            ] {
+                assert_eq!(after(path, content, &solutions), [path]);
+            }
+        }
+    }
+
+    #[test]
+    fn only_a_class_can_lose_its_solutions() {
+        for (path, content) in [
+            ("lessons/a/lesson.json", Some("for students")),
+            ("lessons/a/solution.js", None),
+            ("service-worker.js", Some("fewer files")),
+        ] {
+            assert_eq!(after(path, content, &Solutions::Removed), [""; 0]);
+            assert_eq!(after(path, content, &Solutions::Included), [path]);
+        }
+    }
+}
