@@ -3,6 +3,7 @@
 //! Each command first installs any missing tools, at the versions pinned in [`pins`]. Tools go into cargo's bin folder and
 //! `target/tools`. On Debian and Ubuntu, Chromium comes from apt.
 
+mod archive_check;
 mod bench;
 mod browser;
 mod clang;
@@ -41,7 +42,7 @@ cargo xtask COMMAND
                             build the site into DIR (default dist); link previews need its whole URL;
                             --class leaves out the solutions; --quick doesn't optimize, as in the quick checks;
                             --from takes the programs of a site that was tested, such as target/site
-  package [--site DIR]      make an archive with the command line and the site; --site takes one that is already built
+  package [--site DIR]      make and try an archive with the command line and the site; --site takes a built one
   test [--full]             run the quick checks; --full adds the optimized site and the long checks
   test --only TEXT          only run the stages that have TEXT in their names, such as sweeps
   test --family NAME        only check one family of protocols

@@ -2,13 +2,13 @@
 
 use crate::project::Project;
 use crate::site::{self, Files};
-use crate::{clang, shell, tools};
+use crate::{archive_check, clang, shell, tools};
 use anyhow::{Context, Result, ensure};
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Writes the archive for this system into `target/package`. `built` is a site that doesn't have to be built again.
+/// Writes the archive for this system into `target/package`, and tries it. `built` is a site that doesn't have to be built again.
 pub fn package(project: &Project, built: Option<PathBuf>) -> Result<()> {
     let (out, name) = (project.target.join("package"), format!("quorum-lab-{OS}-{ARCH}"));
     let folder = out.join(&name);
@@ -32,8 +32,9 @@ pub fn package(project: &Project, built: Option<PathBuf>) -> Result<()> {
     // Every system has `tar`. The one in Windows can write a zip.
     let archive = format!("{name}.{}", if cfg!(windows) { "zip" } else { "tar.gz" });
     let system = std::env::var_os("SystemRoot").map(|windows| Path::new(&windows).join("System32/tar.exe"));
-    let mut tar = project.command(system.unwrap_or_else(|| "tar".into()));
-    shell::run(tar.current_dir(&out).args(["-a", "-c", "-f", &archive, &name]))?;
+    let tar = || project.command(system.as_deref().unwrap_or(Path::new("tar")));
+    shell::run(tar().current_dir(&out).args(["-a", "-c", "-f", &archive, &name]))?;
+    archive_check::check(project, tar(), &out.join(&archive), &name)?;
     println!("\nWrote {}", out.join(archive).display());
     Ok(())
 }
