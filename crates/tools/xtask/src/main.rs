@@ -1,4 +1,4 @@
-//! The commands of this workspace: `cargo xtask setup | serve | build | package | test | fuzz | screenshots | bench`.
+//! The commands of this workspace: `cargo xtask setup | serve | build | package | test | semver | fuzz | screenshots | bench`.
 //!
 //! Each command first installs any missing tools, at the versions pinned in [`pins`]. Tools go into cargo's bin folder and
 //! `target/tools`. On Debian and Ubuntu, Chromium comes from apt.
@@ -17,6 +17,7 @@ mod pins;
 mod project;
 mod real_servers;
 mod screenshots;
+mod semver;
 mod serve;
 mod shell;
 mod site;
@@ -46,6 +47,7 @@ cargo xtask COMMAND
   test [--full]             run the quick checks; --full adds the optimized site and the long checks
   test --only TEXT          only run the stages that have TEXT in their names, such as sweeps
   test --family NAME        only check one family of protocols
+  semver [PACKAGE…]         check that the libraries still have the public items of the last release
   fuzz [TARGET] [--minutes N]
                             feed random files of each kind to the engine, N minutes each (default 10)
   screenshots               update the images in docs/screenshots and www/built/previews
@@ -116,6 +118,10 @@ fn run() -> Result<()> {
                 (Some(family), None) if !full => test::test_family(&project, &family)?,
                 _ => bail!("--family can’t be combined with --full or --only"),
             }
+        }
+        "semver" => {
+            let packages: Vec<String> = args.finish().iter().map(|name| name.to_string_lossy().into_owned()).collect();
+            semver::semver(&project, &packages)?;
         }
         "fuzz" => {
             let minutes = args.opt_value_from_str("--minutes")?.unwrap_or(10);
