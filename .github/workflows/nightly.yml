@@ -1,6 +1,7 @@
-# Runs a million seeds with random faults for each protocol. Seeds are independent, so each job takes a part of them.
+# Runs all checks, compares the crates with the last release, and runs the long sweeps: a million seeds for each protocol,
+# and 100,000 for each solution of a lab. Seeds are independent, so each job takes a part of them.
 # If a property is violated, the job fails and keeps the recording. Replay it with: quorum replay violation.json
-name: Nightly sweep
+name: Nightly
 
 on:
   schedule:
@@ -11,21 +12,43 @@ permissions:
   contents: read
 
 jobs:
+  full:
+    uses: ./.github/workflows/full.yml
+
+  semver:
+    runs-on: ubuntu-latest
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - run: rustup default 1.95.0
+      - uses: Swatinem/rust-cache@v2
+        with:
+          cache-bin: true
+          cache-targets: false
+      - run: cargo xtask semver
+
   build:
     runs-on: ubuntu-latest
     outputs:
       protocols: ${{ steps.list.outputs.protocols }}
+      solutions: ${{ steps.list.outputs.solutions }}
     steps:
       - uses: actions/checkout@v5
       - run: rustup default 1.95.0
       - uses: Swatinem/rust-cache@v2
-      - run: cargo build --profile fast --package quorum-cli
+      - run: cargo build --release --locked --package quorum-cli
       - id: list
-        run: echo "protocols=$(target/fast/quorum protocols --json | jq --compact-output 'map(.id)')" >> "$GITHUB_OUTPUT"
+        shell: bash
+        run: |
+          protocols=$(target/release/quorum protocols --json | jq --compact-output 'map(.id)')
+          solutions=$(cargo xtask lab-solutions | jq --compact-output 'map({lesson: .[0], step: .[1], file: .[2]})')
+          printf 'protocols=%s\nsolutions=%s\n' "$protocols" "$solutions" >> "$GITHUB_OUTPUT"
       - uses: actions/upload-artifact@v6
         with:
           name: quorum
-          path: target/fast/quorum
+          path: target/release/quorum
 
   sweep:
     needs: build
@@ -45,4 +68,30 @@ jobs:
         uses: actions/upload-artifact@v6
         with:
           name: violation-${{ matrix.protocol }}-${{ matrix.from }}
+          path: violation.json
+
+  attack:
+    name: attack (${{ matrix.solution.file }}, ${{ matrix.from }})
+    needs: build
+    runs-on: ubuntu-latest
+    timeout-minutes: 350
+    strategy:
+      fail-fast: false
+      matrix:
+        solution: ${{ fromJson(needs.build.outputs.solutions) }}
+        from: [0, 50000]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/download-artifact@v7
+        with:
+          name: quorum
+      - run: chmod +x quorum && ./quorum node attack "$FILE" --lesson "$LESSON" --step "$STEP" --from ${{ matrix.from }} --seeds 50000
+        env:
+          FILE: ${{ matrix.solution.file }}
+          LESSON: ${{ matrix.solution.lesson }}
+          STEP: ${{ matrix.solution.step }}
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: violation-${{ matrix.solution.step }}-${{ strategy.job-index }}
           path: violation.json

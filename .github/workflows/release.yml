@@ -1,30 +1,25 @@
-# Publishes the command line with the built site, for each system, when a tag such as v0.2.0 is pushed.
+# Publishes the command line with the site that passed all checks, for each system, when a tag such as v0.2.0 is pushed.
+# You can also start it by hand. For a branch, it then only keeps the archives as artifacts.
 name: Release
 
 on:
   push:
     tags: ["v*"]
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 jobs:
-  site:
-    runs-on: ubuntu-latest
-    steps:
-      - uses: actions/checkout@v5
-      - run: rustup default 1.95.0
-      - run: cargo xtask build
-      - uses: actions/upload-artifact@v6
-        with:
-          name: site
-          path: dist
+  full:
+    uses: ./.github/workflows/full.yml
 
   package:
-    needs: site
+    needs: full
     strategy:
+      fail-fast: false
       matrix:
-        system: [ubuntu-latest, macos-latest, windows-latest]
+        system: [ubuntu-latest, macos-latest, macos-15-intel, windows-latest]
     runs-on: ${{ matrix.system }}
     steps:
       - uses: actions/checkout@v5
@@ -33,16 +28,15 @@ jobs:
         with:
           name: site
           path: dist
+      # This also unpacks the archive, and sweeps, searches, grades and writes a site with it.
       - run: cargo xtask package --site dist
-      - name: Try the program with its site
-        shell: bash
-        run: target/package/*/quorum site "$RUNNER_TEMP/site" --class --lessons lessons/starter
       - uses: actions/upload-artifact@v6
         with:
           name: archive-${{ matrix.system }}
           path: target/package/quorum-lab-*.*
 
   publish:
+    if: github.ref_type == 'tag'
     needs: package
     runs-on: ubuntu-latest
     permissions:

@@ -52,19 +52,25 @@ pub fn sweeps(project: &Project) -> Result<()> {
         bail!("these protocols have a violation: {}", broken.join(", "));
     }
     println!("no violation in {} protocols ({seeds} seeds each)", protocols.len());
-    shell::side_by_side(&LAB_SOLUTIONS, |[lab, step, file]| {
-        let folder = project.root.join("lessons").join(lab);
-        let mut files = vec![folder.join(file)];
-        for other in std::fs::read_dir(project.root.join("tests/labs/right"))? {
-            let other = other?;
-            files.extend(other.file_name().to_string_lossy().starts_with(step).then(|| other.path()));
-        }
-        files.iter().try_for_each(|file| {
-            let mut attack = project.command(&quorum);
-            attack.args(["node", "attack", "--seeds", &lab_seeds, "--step", step, "--lesson"]);
-            shell::run(attack.arg(&folder).arg(file))
-        })
+    shell::side_by_side(&lab_solutions(project)?, |[lab, step, file]| {
+        let mut attack = project.command(&quorum);
+        shell::run(attack.args(["node", "attack", "--seeds", &lab_seeds, "--step", step, "--lesson", lab, file]))
     })
+}
+
+/// Every solution of a lab: the lesson's folder, the step and the file. The paths start at the root.
+pub fn lab_solutions(project: &Project) -> Result<Vec<[String; 3]>> {
+    const OTHERS: &str = "tests/labs/right";
+    let mut solutions = Vec::new();
+    for [lab, step, file] in LAB_SOLUTIONS {
+        let mut files = vec![format!("lessons/{lab}/{file}")];
+        for other in std::fs::read_dir(project.root.join(OTHERS))? {
+            let name = other?.file_name().to_string_lossy().into_owned();
+            files.extend(name.starts_with(step).then(|| format!("{OTHERS}/{name}")));
+        }
+        solutions.extend(files.into_iter().map(|file| [format!("lessons/{lab}"), step.to_owned(), file]));
+    }
+    Ok(solutions)
 }
 
 fn parse_protocols(json: &str) -> Result<Vec<String>> {
@@ -87,6 +93,15 @@ mod tests {
     fn protocols_are_read() {
         let json = r#"[{"id":"raft","title":"Raft","properties":[]},{"id":"zab"}]"#;
         assert_eq!(parse_protocols(json).expect("the JSON has the expected format"), ["raft", "zab"]);
+    }
+
+    #[test]
+    fn every_solution_of_a_lab_is_listed() {
+        let project = Project::read().expect("the workspace can be read");
+        let solutions = lab_solutions(&project).expect("their folder can be read");
+        let others = std::fs::read_dir(project.root.join("tests/labs/right")).expect("it was just read").count();
+        assert_eq!(solutions.len(), LAB_SOLUTIONS.len() + others);
+        assert!(solutions.iter().all(|[.., file]| project.root.join(file).is_file()), "{solutions:?}");
     }
 
     #[test]

@@ -131,6 +131,8 @@ fn run() -> Result<()> {
         }
         // Only `Trunk.toml` uses this.
         "trunk-hook" => trunk_hook::build_for_trunk(&project)?,
+        // Only the nightly workflow uses this.
+        "lab-solutions" => println!("{}", serde_json::json!(full::lab_solutions(&project)?)),
         "screenshots" => {
             nothing_left(args)?;
             screenshots::screenshots(&project)?;

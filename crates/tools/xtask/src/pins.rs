@@ -116,7 +116,7 @@ mod tests {
 
     #[test]
     fn the_workflows_use_the_same_rust() {
-        for workflow in ["check", "nightly"] {
+        for workflow in ["check", "full", "nightly", "release"] {
             let steps = read(&format!(".github/workflows/{workflow}.yml"));
             let rustup: Vec<_> = steps.lines().filter(|line| line.contains("rustup")).collect();
             let is_pinned = |line: &&str| line.ends_with(&format!("rustup default {RUST}"));
