@@ -4,6 +4,7 @@
 //! (`single_copy`), the log (`log`), and a leader's state (`state`). `harness` sets up their clusters.
 
 mod claims;
+mod first_program;
 mod golden;
 mod harness;
 mod log;
