@@ -13,9 +13,11 @@ use std::{
 use rules::{Finding, Rules};
 
 /// The files to check, relative to the project root. `*` matches within one name. Translations have their own rules.
-const TEXTS: [&str; 13] = [
+const TEXTS: [&str; 15] = [
     "README.md",
     "ARCHITECTURE.md",
+    "CHANGELOG.md",
+    "CONTRIBUTING.md",
     "lessons/README.md",
     "lessons/*/en.md",
     "lessons/glossary/en.json",
