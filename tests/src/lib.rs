@@ -6,6 +6,8 @@ mod ask;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod hostile;
 pub mod mutate;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod plan;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use ask::{Ask, engine};

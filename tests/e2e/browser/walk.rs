@@ -2,25 +2,29 @@
 //! files, so a new lesson needs no code here.
 
 mod controls;
-mod plan;
 mod puzzle;
 
 use quorum_e2e::{Page, Screen, site_file, site_has, visit};
 use quorum_lesson_core::{Curriculum, HandIn, Lesson, StepTask};
+use quorum_tests::plan::{self, Action, Plan};
 use serde_json::{Value, json};
 
 use crate::labs;
 pub use controls::turn_dial;
-use plan::{Action, Plan};
 
 /// The name for lessons that give each student their own seed.
 const STUDENT: &str = "Ada";
 /// The button that leaves a finished step.
 const NEXT: &str = ".foot [data-next]";
 
+/// The IDs in `QUORUM_LESSON`, if it's set.
+pub fn named_lessons() -> Option<Vec<String>> {
+    Some(std::env::var("QUORUM_LESSON").ok()?.split(',').map(str::to_owned).collect())
+}
+
 /// Whether `QUORUM_LESSON` is unset, or lists this lesson.
 pub fn is_wanted(id: &str) -> bool {
-    std::env::var("QUORUM_LESSON").ok().is_none_or(|only| only.split(',').any(|wanted| wanted == id))
+    named_lessons().is_none_or(|named| named.iter().any(|wanted| wanted == id))
 }
 
 /// The site's lessons.

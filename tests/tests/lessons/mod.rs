@@ -15,6 +15,7 @@ mod shape;
 mod shortcuts;
 mod systems;
 mod text_claims;
+mod walk;
 
 use std::{fs, path::PathBuf};
 

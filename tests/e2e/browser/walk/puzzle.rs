@@ -1,51 +1,11 @@
 //! Plays a puzzle's solution as a learner does: lets time continue until it waits at the right moment, and makes the move.
 
 use quorum_e2e::Page;
-use quorum_lesson_core::{BoundMove, BoundPuzzle, play};
-use quorum_sim::{AnyHistory, MESSAGE_VERBS};
+use quorum_sim::MESSAGE_VERBS;
+use quorum_tests::plan::PuzzleMove;
 use serde_json::json;
 
 use super::controls;
-
-/// A move of a solution.
-pub struct PuzzleMove {
-    /// The number of events before it.
-    event: u32,
-    /// Its time, in microseconds.
-    at: u64,
-    /// Its actions. Only a button can have several.
-    labels: Vec<String>,
-    /// The ID of the button that makes it, if there is one.
-    button: Option<String>,
-}
-
-/// Plays a solution, and returns its moves.
-pub fn moves(
-    rules: &BoundPuzzle,
-    solution: &[BoundMove],
-    history: &mut dyn AnyHistory,
-) -> Result<Vec<PuzzleMove>, String> {
-    let (mut moves, mut rest) = (Vec::new(), solution);
-    while !rest.is_empty() {
-        let comes_next = |(_, actions): &&(String, Vec<_>)| {
-            rest.iter().take(actions.len()).map(BoundMove::act).eq(actions.iter().map(Some))
-        };
-        let button = rules.buttons.iter().filter(comes_next).max_by_key(|(_, actions)| actions.len());
-        let (next, later) = rest.split_at(button.map_or(1, |(_, actions)| actions.len()));
-        let labels: Vec<String> = next.iter().filter_map(BoundMove::act).map(ToString::to_string).collect();
-        if !labels.is_empty() {
-            // Time stops at the last event if nothing else is due.
-            if !moves.is_empty() && history.due_at().is_none() {
-                history.seek(history.index());
-            }
-            let button = button.map(|(id, _)| id.clone());
-            moves.push(PuzzleMove { event: history.index(), at: history.at(), labels, button });
-        }
-        play(next, history).map_err(|why| why.to_string())?;
-        rest = later;
-    }
-    Ok(moves)
-}
 
 /// Makes the moves, and waits for the win.
 pub fn solve(page: &Page, moves: &[PuzzleMove]) {

@@ -1,12 +1,12 @@
 //! Plays a lesson without a browser, to learn what its file only implies: the right prediction, and how many events a
-//! solution waits for before each action.
+//! solution waits for before each action. The walk in the browser and the walk through the engine both follow these plans.
 
 use quorum_kernel::{Family, LabProtocol, Visitor};
-use quorum_lesson_core::{AnyProtocol, BoundLesson, BoundMove, BoundStep, Lesson, StepTask, Task, begin_in, play};
+use quorum_lesson::{
+    AnyProtocol, BoundLesson, BoundMove, BoundPuzzle, BoundStep, Lesson, StepTask, Task, begin_in, play,
+};
 use quorum_protocols::families::All;
 use quorum_sim::AnyHistory;
-
-use super::puzzle::{self, PuzzleMove};
 
 /// What a learner has to know to finish a step.
 #[derive(Default)]
@@ -25,6 +25,18 @@ pub struct Action {
     pub events_before: u32,
     /// The action's label, such as `crash n1`.
     pub label: String,
+}
+
+/// A move of a solution.
+pub struct PuzzleMove {
+    /// The number of events before it.
+    pub event: u32,
+    /// Its time, in microseconds.
+    pub at: u64,
+    /// Its actions. Only a button can have several.
+    pub labels: Vec<String>,
+    /// The ID of the button that makes it, if there is one.
+    pub button: Option<String>,
 }
 
 struct Describe;
@@ -60,7 +72,7 @@ fn plan(step: &BoundStep, history: &mut dyn AnyHistory) -> Result<Plan, String> 
     }
     if let Task::Reach { solution, .. } | Task::Break { solution, .. } = &step.task {
         return Ok(match &step.puzzle {
-            Some(rules) => Plan { moves: Some(puzzle::moves(rules, solution, history)?), ..Plan::default() },
+            Some(rules) => Plan { moves: Some(puzzle_moves(rules, solution, history)?), ..Plan::default() },
             None => Plan { actions: actions(solution, history)?, ..Plan::default() },
         });
     }
@@ -93,4 +105,32 @@ fn actions(solution: &[BoundMove], history: &mut dyn AnyHistory) -> Result<Vec<A
         }
     }
     Ok(actions)
+}
+
+/// Plays a puzzle's solution, and returns its moves.
+fn puzzle_moves(
+    rules: &BoundPuzzle,
+    solution: &[BoundMove],
+    history: &mut dyn AnyHistory,
+) -> Result<Vec<PuzzleMove>, String> {
+    let (mut moves, mut rest) = (Vec::new(), solution);
+    while !rest.is_empty() {
+        let comes_next = |(_, actions): &&(String, Vec<_>)| {
+            rest.iter().take(actions.len()).map(BoundMove::act).eq(actions.iter().map(Some))
+        };
+        let button = rules.buttons.iter().filter(comes_next).max_by_key(|(_, actions)| actions.len());
+        let (next, later) = rest.split_at(button.map_or(1, |(_, actions)| actions.len()));
+        let labels: Vec<String> = next.iter().filter_map(BoundMove::act).map(ToString::to_string).collect();
+        if !labels.is_empty() {
+            // Time stops at the last event if nothing else is due.
+            if !moves.is_empty() && history.due_at().is_none() {
+                history.seek(history.index());
+            }
+            let button = button.map(|(id, _)| id.clone());
+            moves.push(PuzzleMove { event: history.index(), at: history.at(), labels, button });
+        }
+        play(next, history).map_err(|why| why.to_string())?;
+        rest = later;
+    }
+    Ok(moves)
 }

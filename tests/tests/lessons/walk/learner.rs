@@ -1,0 +1,141 @@
+//! A learner who follows a step's plan, and only sends the commands that the page would send.
+
+use quorum_lesson::{StepSearchResult, StepTask};
+use quorum_scene::{Command, Engine, FixStatus, LessonSource, LessonView, PuzzleOutcome, Scene, TaskView, i18n::say};
+use quorum_tests::{
+    Ask,
+    plan::{Action, Plan, PuzzleMove},
+};
+
+use super::controls::is_offered;
+
+/// The most virtual time that the page lets pass in one frame.
+const FRAME_US: u64 = 400_000;
+/// How long the learner waits for anything, in frames. Each has at least one event.
+const FRAMES_MAX: u32 = 300;
+
+/// The error says why a learner can't do this in the page.
+type Outcome = Result<(), String>;
+
+pub struct Learner {
+    engine: Engine,
+    scene: Scene,
+    /// Whether the last command came from Play. If so, time only stands still where a puzzle waits.
+    has_played: bool,
+}
+
+impl Learner {
+    pub fn open(source: LessonSource) -> Self {
+        let mut engine = quorum_tests::engine();
+        let scene = engine.ask(Command::OpenLesson(source)).unwrap_or_else(|problem| panic!("{}", say(&problem.text)));
+        Self { engine, scene, has_played: false }
+    }
+
+    pub fn ask(&mut self, command: Command) -> Outcome {
+        self.has_played = matches!(command, Command::Advance { .. });
+        self.scene = self.engine.ask(command).map_err(|problem| say(&problem.text))?;
+        Ok(())
+    }
+
+    fn lesson(&self) -> &LessonView {
+        self.scene.lesson.as_ref().expect("a lesson is open")
+    }
+
+    /// Finishes the open step.
+    pub fn finish(&mut self, task: &StepTask, plan: &Plan) -> Outcome {
+        if self.lesson().done {
+            return Err("the step is done before the learner has done anything".to_owned());
+        }
+        if let Some(on) = self.lesson().manual {
+            self.ask(Command::Manual { on })?;
+        }
+        if let Some(answer) = plan.answer.clone() {
+            self.ask(Command::Choose { answer })?;
+        }
+        match (task, &plan.moves) {
+            (_, Some(moves)) => moves.iter().try_for_each(|next| self.make_move(next))?,
+            (StepTask::Reach { .. } | StepTask::Break { .. }, None) => self.solve(&plan.actions)?,
+            (StepTask::Watch { .. }, None) => self.check_play_button()?,
+            (StepTask::Do { .. } | StepTask::Predict { .. }, None) => self.ask(Command::Go)?,
+            (StepTask::Fix { .. }, None) => {
+                let status = |it: &Self| {
+                    if let TaskView::Fix { chosen, .. } = &it.lesson().task { chosen.clone() } else { None }
+                };
+                let is_searching = |it: &Self| matches!(status(it), Some((_, FixStatus::Searching)));
+                self.play_until("the fix to survive the learner's attack", is_searching)?;
+                self.end_search(None)?;
+            }
+            (StepTask::Search { search, .. }, None) => self.end_search(search.finds)?,
+            (StepTask::Quiz { .. } | StepTask::Write { .. }, None) => {}
+        }
+        self.play_until("the step to be done", |it| it.lesson().done)?;
+        match &self.lesson().task {
+            TaskView::Predict { verdict: Some(verdict), .. } if !verdict.right => {
+                Err(format!("the page says that the right answer is “{}”", verdict.correct_answer))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// The lesson check has run the search, so this only reports its result.
+    fn end_search(&mut self, found: Option<u32>) -> Outcome {
+        let step = self.lesson().steps[self.lesson().step as usize].id.clone();
+        let search_result = StepSearchResult { found, states: 1, complete: found.is_none() };
+        self.ask(Command::SearchEnded { step, search_result })
+    }
+
+    /// Steps forward to each action of a step that isn't a puzzle.
+    fn solve(&mut self, actions: &[Action]) -> Outcome {
+        for Action { events_before, label } in actions {
+            (0..*events_before).try_for_each(|_| self.ask(Command::Forward))?;
+            self.use_control(label)?;
+        }
+        if self.lesson().done { Ok(()) } else { self.check_play_button() }
+    }
+
+    fn check_play_button(&self) -> Outcome {
+        self.scene.actions.as_ref().map_or(Ok(()), |_| Err("the step needs Play, which manual mode lacks".to_owned()))
+    }
+
+    fn use_control(&mut self, label: &str) -> Outcome {
+        if !is_offered(&self.scene, label) {
+            return Err(format!("the page has no control for “{label}” after event {}", self.scene.clock.event));
+        }
+        self.ask(Command::Act { label: label.to_owned() })
+    }
+
+    fn make_move(&mut self, PuzzleMove { event, at, labels, button }: &PuzzleMove) -> Outcome {
+        self.play_until(&format!("time to wait for “{}”", labels[0]), |it| {
+            let (clock, puzzle) = (&it.scene.clock, it.lesson().puzzle.as_ref().expect("it's a puzzle"));
+            let is_paused = puzzle.waits || !(it.has_played || puzzle.continues);
+            is_paused && puzzle.outcome == PuzzleOutcome::Open && clock.event == *event && clock.now_us >= *at
+        })?;
+        let Some(id) = button else { return self.use_control(&labels[0]) };
+        let mut buttons = self.lesson().puzzle.iter().flat_map(|puzzle| &puzzle.buttons);
+        if !buttons.any(|button| button.id == *id && button.actions == *labels) {
+            return Err(format!("the button “{id}” can't do all of its actions after event {event}"));
+        }
+        labels.iter().try_for_each(|label| self.ask(Command::Act { label: label.clone() }))
+    }
+
+    /// Presses Play, and continues after every stop, until the condition is true.
+    fn play_until(&mut self, what: &str, condition: impl Fn(&Self) -> bool) -> Outcome {
+        for _ in 0..FRAMES_MAX {
+            if condition(self) {
+                return Ok(());
+            }
+            let is_decided = self.lesson().puzzle.as_ref().is_some_and(|it| it.outcome != PuzzleOutcome::Open);
+            let Some(next_us) = self.scene.clock.next_us.filter(|_| !is_decided) else { break };
+            let to_us = next_us.max(self.scene.clock.now_us + FRAME_US);
+            self.ask(Command::Advance { to_us })?;
+            let clock = &self.scene.clock;
+            if clock.next_us.is_none() && clock.now_us == to_us {
+                // At the default speed, Play stops at the last event if nothing else is due.
+                self.ask(Command::Seek { event: clock.event })?;
+            }
+        }
+        let outcome = self.lesson().puzzle.as_ref().map(|puzzle| format!(", with the outcome {:?}", puzzle.outcome));
+        let event = self.scene.clock.event;
+        Err(format!("the learner waits for {what}, and gives up after event {event}{}", outcome.unwrap_or_default()))
+    }
+}

@@ -1,0 +1,79 @@
+//! Finishes every lesson through the engine, with only the controls that the page offers at each moment.
+//!
+//! The lesson check plays a solution as a script, which can do more than a learner. It can't reject such solutions,
+//! because it has accepted them in a release. The lessons on the site have to pass both.
+
+mod controls;
+mod learner;
+mod mistakes;
+
+use std::collections::BTreeSet;
+
+use quorum_lesson::{Lesson, Step};
+use quorum_scene::{Command, LessonSource};
+use quorum_tests::plan::plans;
+
+use super::{curriculum, file, lesson};
+use learner::Learner;
+
+/// Variations whose solution needs a control that the stage doesn't have. Students have been given them, so they stay.
+const WITHOUT_CONTROL: [(&str, &str); 5] = [
+    // The client's card doesn't open, so the learner has to use the inspector or the keyboard.
+    ("problems-time", "crash c1"),
+    ("problems-time", "crash c2"),
+    ("problems-streams", "crash c1"),
+    ("problems-streams", "crash c2"),
+    // These nodes have no link. The first move wins without this one.
+    ("problems-orchestration", "cut n1|n6"),
+];
+
+/// Walks through the steps that `is_wanted` accepts, and returns what went wrong in each. `seed` is the student's.
+fn walk(json: &str, seed: Option<u64>, mut is_wanted: impl FnMut(&Step) -> bool) -> Vec<String> {
+    let lesson = Lesson::parse(json).unwrap_or_else(|fault| panic!("{fault}"));
+    let lesson = seed.into_iter().fold(lesson, Lesson::with_seed);
+    let mut learner = Learner::open(LessonSource { seed, ..LessonSource::new(&lesson.id, json) });
+    let mut failures = Vec::new();
+    for (index, (step, plan)) in (0..).zip(lesson.steps.iter().zip(plans(&lesson))) {
+        if is_wanted(step) {
+            let opened = if index > 0 { learner.ask(Command::Step { index }) } else { Ok(()) };
+            let why = opened.and_then(|()| learner.finish(&step.ask, &plan)).err();
+            failures.extend(why.map(|why| format!("{}, step {}: {why}", lesson.id, step.id())));
+        }
+    }
+    failures
+}
+
+fn source(lesson: &Lesson) -> String {
+    file(&format!("{}/lesson.json", lesson.id))
+}
+
+#[test]
+fn a_learner_can_finish_every_lesson() {
+    let curriculum = curriculum();
+    // The lesson check runs the labs' solutions.
+    let lessons = curriculum.lessons().map(lesson).filter(|lesson| !lesson.runs_programs() && !lesson.has_variations());
+    let failures = |lesson: Lesson| walk(&source(&lesson), lesson.has_student_seeds().then_some(0), |_| true);
+    let failures: Vec<String> = lessons.flat_map(failures).collect();
+    assert!(failures.is_empty(), "{failures:#?}");
+}
+
+#[test]
+fn a_learner_can_finish_the_problem_sets_of_many_students() {
+    let mut failures = Vec::new();
+    for set in curriculum().lessons().map(lesson).filter(Lesson::has_variations) {
+        let (json, mut seen) = (source(&set), BTreeSet::new());
+        let name = |step: &Step| format!("{} {:?} {:?}", step.id(), step.frame.start, step.ask);
+        for seed in 0..200 {
+            if set.clone().with_seed(seed).steps.iter().any(|step| !seen.contains(&name(step))) {
+                failures.extend(walk(&json, Some(seed), |step| seen.insert(name(step))));
+            }
+        }
+    }
+    for (set, action) in WITHOUT_CONTROL {
+        let (before, known) =
+            (failures.len(), format!("{set}, step two-moves: the page has no control for “{action}”"));
+        failures.retain(|failure| !failure.starts_with(&known));
+        assert!(failures.len() < before, "{set} no longer fails at “{action}”, so remove it from the list");
+    }
+    assert!(failures.is_empty(), "{failures:#?}");
+}
