@@ -3,6 +3,8 @@
 use std::{
     collections::BTreeSet,
     path::{Path, PathBuf},
+    sync::{Mutex, mpsc},
+    thread,
 };
 
 use anyhow::{Result, anyhow, bail, ensure};
@@ -18,6 +20,8 @@ const STARTER: [(&str, &str); 2] = [
     ("lesson.json", include_str!("../../../../lessons/starter/my-lesson/lesson.json")),
     ("en.md", include_str!("../../../../lessons/starter/my-lesson/en.md")),
 ];
+/// The same as a main thread's stack, in bytes. The labs' interpreter needs it.
+const STACK_BYTES: usize = 8 << 20;
 
 /// Creates a folder with a lesson that works.
 pub fn new(folder: &Path) -> Result<Outcome> {
@@ -59,17 +63,38 @@ pub fn check(path: &Path) -> Result<Outcome> {
         count += problems.len();
         problems.is_empty()
     };
-    for folder in &folders {
-        if report(folder, &problems(folder, lesson_index.as_ref())?) {
+    check_on_all_cores(&folders, lesson_index.as_ref(), |folder, problems| {
+        if report(folder, problems) {
             println!("{}: every claim is true", folder.display());
         }
-    }
+    })?;
     if let Some(lesson_index) = &lesson_index {
         report(path, &lesson_index.unnamed_units());
         report_missing_translations(&folders)?;
     }
     println!("{} lessons checked, {count} problems", folders.len());
     Ok(if count == 0 { Outcome::Good } else { Outcome::Wrong })
+}
+
+/// Passes each lesson's problems to `report`, in the order of `folders`. Stops at the first lesson that can't be read.
+fn check_on_all_cores(
+    folders: &[PathBuf],
+    lesson_index: Option<&LessonIndex>,
+    mut report: impl FnMut(&Path, &[String]),
+) -> Result<()> {
+    let (senders, results): (Vec<_>, Vec<_>) = folders.iter().map(|_| mpsc::channel()).unzip();
+    let waiting = Mutex::new(folders.iter().zip(senders));
+    let next = || waiting.lock().expect("nothing panics with the lock").next();
+    let work = || std::iter::from_fn(next).all(|(folder, sender)| sender.send(problems(folder, lesson_index)).is_ok());
+    thread::scope(|scope| {
+        for _ in 0..thread::available_parallelism().map_or(1, usize::from).min(folders.len()) {
+            thread::Builder::new().stack_size(STACK_BYTES).spawn_scoped(scope, work)?;
+        }
+        for (folder, result) in folders.iter().zip(results) {
+            report(folder, &result.recv()??);
+        }
+        Ok(())
+    })
 }
 
 /// Names the lessons that lack a language that other lessons have. This doesn't fail the check, because the page can show

@@ -258,6 +258,15 @@ fn check_curriculum(index: &str, lessons: &[(&str, &[&str])], exit: i32) -> Stri
 }
 
 #[test]
+fn lessons_are_reported_in_the_order_of_the_index() {
+    let ids = ["f", "b", "e", "a", "d", "c"];
+    let index = format!(r#"{{"units": [{{"id": "locks", "lessons": {ids:?}}}]}}"#);
+    let found = check_curriculum(&index, &ids.map(|id| (id, &[][..])), 0);
+    let folders = found.lines().filter_map(|line| line.strip_suffix(": every claim is true"));
+    assert_eq!(Vec::from_iter(folders.map(|folder| &folder[folder.len() - 1..])), ids, "{found}");
+}
+
+#[test]
 fn a_lesson_has_to_come_after_those_it_requires() {
     let index = r#"{"units": [{"id": "locks", "lessons": ["first", "second", "third"]}]}"#;
     let found = check_curriculum(index, &[("first", &["second"]), ("second", &["first"]), ("third", &["nowhere"])], 1);
