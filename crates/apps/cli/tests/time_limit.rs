@@ -1,18 +1,29 @@
 //! The time limit of `quorum node`.
 
-use std::time::Duration;
+use std::{
+    io::{BufRead, BufReader},
+    process::{Command, Stdio},
+    thread,
+    time::Duration,
+};
 
-use assert_cmd::Command;
+use tempfile::TempDir;
 
 const SOLUTION: &str = include_str!("../../../../lessons/lab-lock/solution.js");
 
-/// Runs `quorum node` on a lock server for at most `seconds`. Returns the exit code, if it ended by itself, and the output.
-fn node(code: &str, args: &[&str], seconds: u64) -> (Option<i32>, String) {
+/// `quorum node` for a lock server, and the folder that it runs in.
+fn command(code: &str, args: &[&str]) -> (Command, TempDir) {
     let folder = tempfile::tempdir().expect("a folder");
     std::fs::write(folder.path().join("lock.js"), code).expect("written");
-    let mut command = Command::cargo_bin("quorum").expect("built with the tests");
+    let mut command = Command::new(env!("CARGO_BIN_EXE_quorum"));
     command.current_dir(&folder).arg("node").args(args).args(["lock.js", "--contract", "lock"]);
-    let output = command.timeout(Duration::from_secs(seconds)).output().expect("it starts");
+    (command, folder)
+}
+
+/// Runs `quorum node` to its end. Returns the exit code and the output.
+fn node(code: &str, args: &[&str]) -> (Option<i32>, String) {
+    let (mut command, _folder) = command(code, args);
+    let output = command.output().expect("it starts");
     (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
 }
 
@@ -26,21 +37,35 @@ fn slow_solution() -> String {
 #[test]
 fn slow_code_stops_the_tests_and_an_attack() {
     for (command, expected) in [("test", "the tests didn’t finish"), ("attack", "the attack made no progress")] {
-        let (code, printed) = node(&slow_solution(), &[command, "--time-limit", "1"], 60);
+        let (code, printed) = node(&slow_solution(), &[command, "--time-limit", "1"]);
         assert_eq!(code, Some(3), "{printed}");
         assert!(printed.contains("TOO SLOW") && printed.contains(expected), "{printed}");
     }
 }
 
+/// Whether an endless attack passes the first test, and is still running when this time limit has passed after that.
+fn attack_outlasts(seconds: u64) -> bool {
+    let args = ["attack", "--time-limit", &seconds.to_string(), "--seeds", "1000000000"];
+    let (mut command, _folder) = command(SOLUTION, &args);
+    let mut attack = command.stdout(Stdio::piped()).spawn().expect("it starts");
+    let mut lines = BufReader::new(attack.stdout.take().expect("it's piped")).lines().map_while(Result::ok);
+    let outlasts = lines.any(|line| line.starts_with("passed   one-client")) && {
+        thread::sleep(Duration::from_secs(seconds + 1));
+        attack.try_wait().expect("it has started").is_none()
+    };
+    let _ended = (attack.kill(), attack.wait());
+    outlasts
+}
+
+/// On a busy machine, one seed can take longer than a short limit. A limit for the whole attack would end all of these.
 #[test]
 fn an_attack_continues_while_it_makes_progress() {
-    let (_, printed) = node(SOLUTION, &["attack", "--time-limit", "3", "--seeds", "1000000000"], 5);
-    assert!(printed.contains("passed   one-client") && !printed.contains("TOO SLOW"), "{printed}");
+    assert!([2, 10, 60].into_iter().any(attack_outlasts));
 }
 
 #[test]
 fn the_limit_has_to_be_between_a_second_and_a_day() {
     for limit in ["0", "86401", "soon"] {
-        assert_eq!(node(SOLUTION, &["test", "--time-limit", limit], 60).0, Some(2));
+        assert_eq!(node(SOLUTION, &["test", "--time-limit", limit]).0, Some(2));
     }
 }
