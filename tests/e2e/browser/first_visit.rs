@@ -76,9 +76,16 @@ fn a_worker_compiles_the_page_and_the_page_also_starts_if_that_fails() {
 #[test]
 #[ignore = "needs the optimized site"]
 fn the_page_and_the_engine_wait_for_a_part_that_is_still_on_its_way() {
+    // However late the first click comes, the page's download in the background only starts after its blocking one.
+    const HOLD_BACK: &str = "(() => {
+        const needed = Promise.withResolvers(), { send } = XMLHttpRequest.prototype, download = fetch;
+        XMLHttpRequest.prototype.send = function (...args) { needed.resolve(); return send.apply(this, args); };
+        window.fetch = (url, ...args) =>
+            String(url).endsWith('_rest.wasm') ? needed.promise.then(() => download(url, ...args)) : download(url, ...args);
+    })()";
     visit("first-visit-early", LAPTOP.still(), |page| {
-        // This has to last until the first click, also on a busy machine.
-        page.host_delays("_rest.wasm", Duration::from_secs(6));
+        page.before_each_page(HOLD_BACK);
+        page.host_delays("_rest.wasm", Duration::from_secs(3));
         page.go(LESSON_PAGE);
         page.click("[data-action=tools]");
         page.click("[data-node=n1]");

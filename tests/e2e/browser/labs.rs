@@ -47,7 +47,7 @@ fn test(page: &Page, code: &str, result: &str) {
 
 /// Waits until the tests or the attack have ended.
 pub fn wait_for_results(page: &Page) {
-    page.wait_while(RUNNING, ".workshop .results");
+    page.wait_while(RUNNING);
 }
 
 fn choose(page: &Page, action: &str) {

@@ -42,5 +42,6 @@ mod space_time;
 mod story;
 mod transport;
 mod views;
+mod waiting;
 mod walk;
 mod why;

@@ -1,11 +1,10 @@
 // Steps through the current lesson step's run, and lists the labels on the stage that can't be read.
-// It runs in the background, and reports in `window.overlaps`.
 const EVENTS_MAX = 60;
-const [started] = arguments;
+const [done] = arguments;
 const one = css => document.querySelector(css), all = css => [...document.querySelectorAll(css)];
 const seen = element => element.checkVisibility({ visibilityProperty: true, opacityProperty: true });
 const problems = new Map();
-const report = window.overlaps = { looks: 0, problems: null };
+let looks = 0;
 
 // The glyphs in a line of text are shorter than its box, and it's fine if two boxes touch.
 const ink = element => {
@@ -48,7 +47,8 @@ const unreadable = () => {
 };
 
 const look = async () => {
-  report.looks += 1;
+  looks += 1;
+  reportProgress('work');
   let found = unreadable();
   if (found.some(problem => !problems.has(problem))) {
     // Messages can be a frame ahead of the rest of the picture, so only count overlaps that last.
@@ -59,13 +59,14 @@ const look = async () => {
   for (const problem of found) if (!problems.has(problem)) problems.set(problem, at);
 };
 
+// This counts rounds and frames, and not time, so that a busy machine gets as many as an idle one.
 const until = async test => {
-  const end = performance.now() + 5000;
+  let rounds = 1000, frames = 150;
   const together = () => all('.compared .column').every(column => column.dataset.us === one('.clock').dataset.us);
-  do await new Promise(next => setTimeout(next)).then(settled); while (!(test() && together()) && performance.now() < end);
+  do await new Promise(next => setTimeout(next)).then(settled); while (!(test() && together()) && --rounds);
   // The stage is redrawn after it's resized.
   const fits = svg => Math.abs(svg.viewBox.baseVal.height - svg.parentElement.clientHeight) + Math.abs(svg.viewBox.baseVal.width - svg.parentElement.clientWidth) < 2;
-  while (!all('.drawing').every(fits) && performance.now() < end) await new Promise(requestAnimationFrame);
+  while (!all('.drawing').every(fits) && --frames) await new Promise(requestAnimationFrame);
 };
 
 (async () => {
@@ -88,6 +89,5 @@ const until = async test => {
     await until(() => moment() !== before);
     await look();
   }
-  report.problems = [...problems].map(([problem, at]) => `${at}: ${problem}`);
-})();
-started(true);
+  return [...problems].map(([problem, at]) => `${at}: ${problem}`);
+})().then(found => done({ looks, problems: found }), error => done({ error: String(error) }));

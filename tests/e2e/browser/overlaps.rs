@@ -22,6 +22,8 @@ enum Lessons {
     All,
     /// The first lesson of each of the first units, up to this many.
     FirstOfUnits(usize),
+    /// All but the first lesson of each unit, unless `QUORUM_LESSON` names some.
+    RestOfUnits,
 }
 
 #[test]
@@ -31,8 +33,8 @@ fn every_text_in_the_first_lesson_of_each_unit_can_be_read() {
 
 #[test]
 #[ignore = "takes minutes"]
-fn every_text_can_be_read_on_a_laptop() {
-    check_lessons("overlaps-laptop", LAPTOP, Lessons::All);
+fn every_other_text_can_be_read_on_a_laptop() {
+    check_lessons("overlaps-laptop", LAPTOP, Lessons::RestOfUnits);
 }
 
 #[test]
@@ -68,7 +70,10 @@ fn every_chinese_text_can_be_read_on_a_phone() {
 fn check_lessons(name: &str, screen: Screen, which: Lessons) {
     let curriculum = walk::curriculum();
     let lessons: Vec<&str> = match which {
-        Lessons::All => curriculum.lessons().filter(|id| walk::is_wanted(id)).collect(),
+        Lessons::RestOfUnits if walk::named_lessons().is_none() => {
+            curriculum.units.iter().flat_map(|unit| &unit.lessons[1..]).map(String::as_str).collect()
+        }
+        Lessons::All | Lessons::RestOfUnits => curriculum.lessons().filter(|id| walk::is_wanted(id)).collect(),
         Lessons::FirstOfUnits(count) => curriculum.units.iter().take(count).map(|unit| &*unit.lessons[0]).collect(),
     };
     let next = AtomicUsize::new(0);
@@ -105,22 +110,11 @@ fn check_step(page: &Page, lesson: &str, done: &[String], step: &str) -> Vec<Str
     page.show("Stage");
     page.value("one('[data-view=cluster]')?.click()", Value::Null);
     page.see(".drawing [data-node]");
-    let found = find_overlaps(page);
-    assert!(found["looks"].as_u64() > Some(0), "{lesson}, {step}: nothing was checked");
+    let found = page.run(FIND_OVERLAPS);
+    assert!(found["looks"].as_u64() > Some(0), "{lesson}, {step}: nothing was checked: {found}");
     // Progress is only read when a lesson opens, so leave the lesson. This page is the fastest to load.
     page.go("#/nowhere");
     page.see_no(".lesson");
     let problems = found["problems"].as_array().map_or(&[][..], Vec::as_slice);
     problems.iter().filter_map(Value::as_str).map(|problem| format!("{lesson}, {step}, {problem}")).collect()
-}
-
-/// On a busy machine, a step under load takes longer than one command may. So the search only has to keep making progress.
-fn find_overlaps(page: &Page) -> Value {
-    page.run(FIND_OVERLAPS);
-    let mut report = json!({ "looks": 0 });
-    while report["problems"].is_null() {
-        page.until("more events", "overlaps.problems != null || overlaps.looks >= arg + 5", report["looks"].take());
-        report = page.value("overlaps", Value::Null);
-    }
-    report
 }

@@ -148,11 +148,6 @@ fn a_search_without_a_violation_reports_its_size_and_fault_model() {
 /// A search of millions of states.
 #[test]
 fn a_long_search_keeps_the_page_responsive_and_can_be_paused_and_canceled() {
-    const LAG: &str =
-        "const done = arguments[arguments.length - 1]; let worst = 0, last = performance.now(), left = 60;
-        const tick = () => { const now = performance.now(); worst = Math.max(worst, now - last); last = now;
-            if (--left) requestAnimationFrame(tick); else done(worst); };
-        requestAnimationFrame(tick);";
     visit("search-long", LAPTOP, |page| {
         page.open_sandbox();
         open_dialog(page, "");
@@ -160,8 +155,9 @@ fn a_long_search_keeps_the_page_responsive_and_can_be_paused_and_canceled() {
         begin(page);
         page.until("two levels", "Number(one('[data-figure=depth] dd')?.textContent) > 2", Value::Null);
         // Frames continue during the search. If the search blocked the page, it would freeze for many seconds.
-        let worst = page.run(LAG).as_f64().unwrap_or(f64::MAX);
-        assert!(worst < 3_000.0, "a frame took {worst} ms");
+        let frame = |_| page.time(|| drop(page.run("requestAnimationFrame(arguments[0])")));
+        let worst = (0..60).map(frame).max().unwrap_or_default();
+        assert!(worst < Duration::from_secs(3), "a frame took {worst:?}");
         page.click("[data-action=pause-search]");
         page.see("[data-search=paused]");
         // Work that was in progress before the pause can still finish, which takes a while on a busy machine.

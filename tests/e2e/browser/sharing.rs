@@ -1,6 +1,6 @@
 //! Sharing runs as links and files, and opening them in a fresh profile and in the native engine.
 
-use std::{collections::BTreeSet, fs, path::PathBuf};
+use std::{collections::BTreeSet, fs, ops::RangeInclusive, path::PathBuf};
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use quorum_scene::{Command, Scene, link, link::LinkTarget, recorded_lesson};
@@ -333,13 +333,12 @@ const PLAY: &str = "
     };
     const one = css => document.querySelector(css), all = css => [...document.querySelectorAll(css)];
     const until = async look => {
-        for (let i = 0; i < 2000; i++) {
+        for (;;) {
             await window.settled();
             const found = look();
             if (found) return found;
             await new Promise(next => setTimeout(next, 5));
         }
-        throw new Error('timed out waiting for ' + look);
     };
     const fill = (name, value) => {
         const field = one(`form.setup [name=${name}]`);
@@ -387,19 +386,19 @@ const PLAY: &str = "
 
 #[test]
 fn links_to_random_sessions_reproduce_their_digests() {
-    check_session_links(10);
+    check_session_links(1..=10);
 }
 
 #[test]
 #[ignore = "takes a minute: `cargo xtask test --full` runs it"]
-fn links_to_fifty_random_sessions_reproduce_their_digests() {
-    check_session_links(50);
+fn links_to_forty_more_random_sessions_reproduce_their_digests() {
+    check_session_links(11..=50);
 }
 
-fn check_session_links(sessions: u32) {
+fn check_session_links(seeds: RangeInclusive<u32>) {
     let mut played = Vec::new();
     visit("sessions", LAPTOP.still(), |page| {
-        for seed in 1..=sessions {
+        for seed in seeds.clone() {
             page.open_sandbox();
             let session = page.run(&PLAY.replace("SEED", &seed.to_string()));
             assert!(session["link"].is_string(), "session {seed}: {session}");
@@ -408,14 +407,14 @@ fn check_session_links(sessions: u32) {
         }
     });
     let digests: BTreeSet<_> = played.iter().map(|session| session["digest"].to_string()).collect();
-    let most = sessions as usize * 4 / 5;
+    let most = played.len() * 4 / 5;
     assert!(digests.len() >= most, "the sessions are too similar: only {} digests", digests.len());
     let acts =
         played.iter().filter(|session| unpack_link(session["link"].as_str().unwrap_or_default()).contains("\"act\""));
     assert!(acts.count() >= most, "most sessions have a manual action");
     // A fresh profile, with its storage cleared before each link.
     visit("sessions-shared", LAPTOP.still(), |page| {
-        for (seed, session) in (1..).zip(&played) {
+        for (seed, session) in seeds.zip(&played) {
             let link = session["link"].as_str().unwrap_or_default();
             let path = link.split_once('#').map(|(_, path)| format!("#{path}")).unwrap_or_default();
             page.value("localStorage.clear()", Value::Null);

@@ -105,7 +105,7 @@ fn finish_step(page: &Page, id: &str, task: &StepTask, plan: &Plan) {
         StepTask::Quiz { .. } => {}
         StepTask::Fix { .. } => {
             page.see("[data-fix=searching], [data-fix=holds]");
-            page.wait_while("[data-fix=searching]", "[data-fix]");
+            page.wait_while("[data-fix=searching]");
         }
         StepTask::Watch { .. } => play_until_done(page, "[data-play]"),
         StepTask::Do { .. } | StepTask::Predict { .. } => {
@@ -188,7 +188,7 @@ fn run_search(page: &Page, button: &str, result: &str) {
     page.show("Lesson");
     page.click(button);
     page.see(".lesson [data-search]");
-    page.wait_while(".lesson [data-search=under-way]", ".lesson [data-search]");
+    page.wait_while(".lesson [data-search=under-way]");
     page.see(&format!(".lesson [data-search={result}]"));
 }
 

@@ -82,6 +82,11 @@ impl Browser {
         self.waits_for_frames
     }
 
+    /// The ID of the browser's main process.
+    pub fn process(&self) -> u32 {
+        self.process.id()
+    }
+
     /// Sends a command to a tab's session or to the browser itself. Returns the ID that its answer will have.
     pub fn send(&mut self, session: Option<&str>, method: &str, params: Value) -> Result<u64, String> {
         self.last_id += 1;

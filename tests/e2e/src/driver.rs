@@ -8,10 +8,16 @@ use std::{
 use base64::{Engine, engine::general_purpose::STANDARD};
 use serde_json::{Value, json};
 
-use crate::{Screen, devtools::Browser};
+use crate::{
+    Screen,
+    devtools::Browser,
+    patience::{CHECK_EVERY, Patience, Progress, QUIET_MAX},
+};
 
-/// The timeout for one command. Waiting for a condition has its own, shorter timeout.
-const COMMAND_TIMEOUT: Duration = Duration::from_secs(40);
+/// The error of a command whose wait has failed.
+pub const STUCK: &str = "the page makes no progress";
+/// The function with which scripts in the page report `"work"` or a `"scene"`. See [`Progress`].
+const REPORT_PROGRESS: &str = "reportProgress";
 /// The time between two frames that the driver starts.
 const FRAME: Duration = Duration::from_millis(33);
 
@@ -23,6 +29,8 @@ struct Connection {
     tab: Tab,
     /// The console's warnings and errors that haven't been taken yet.
     console: Vec<String>,
+    /// How long a command can go without progress.
+    quiet_max: Duration,
 }
 
 #[derive(Default)]
@@ -51,9 +59,25 @@ enum Frames {
 impl Driver {
     /// Starts a browser.
     pub fn start() -> Self {
-        let mut connection = Connection { browser: Browser::start(), tab: Tab::default(), console: Vec::new() };
+        let (browser, tab) = (Browser::start(), Tab::default());
+        let mut connection = Connection { browser, tab, console: Vec::new(), quiet_max: QUIET_MAX };
         connection.open_tab().unwrap_or_else(|error| panic!("can't open a tab: {error}"));
         Self(RefCell::new(connection))
+    }
+
+    /// Sets how long a command can go without progress.
+    pub fn set_quiet_max(&self, quiet_max: Duration) {
+        self.0.borrow_mut().quiet_max = quiet_max;
+    }
+
+    /// Begins a wait for this browser.
+    pub fn patience(&self) -> Patience {
+        self.0.borrow().patience()
+    }
+
+    /// The ID of the browser's main process.
+    pub fn process(&self) -> u32 {
+        self.0.borrow().browser.process()
     }
 
     /// Emulates this screen's size and settings.
@@ -123,11 +147,11 @@ impl Driver {
     pub fn screenshot(&self) -> Option<Vec<u8>> {
         let mut connection = self.0.borrow_mut();
         let picture = if connection.browser.waits_for_frames() {
-            let deadline = Instant::now() + COMMAND_TIMEOUT;
+            let mut patience = connection.patience();
             while let Frames::Running(..) = connection.tab.frames {
-                connection.receive(deadline).ok()?;
+                connection.receive(&mut patience).ok()?;
             }
-            connection.tab.frames = Frames::Due(deadline);
+            connection.tab.frames = Frames::Automatic;
             let frame = connection.call_tab("HeadlessExperimental.beginFrame", json!({ "screenshot": {} }));
             connection.tab.frames = Frames::Due(Instant::now());
             frame.ok()?["screenshotData"].take()
@@ -139,6 +163,10 @@ impl Driver {
 }
 
 impl Connection {
+    fn patience(&self) -> Patience {
+        Patience::new(self.browser.process(), self.quiet_max)
+    }
+
     fn open_tab(&mut self) -> Result<(), String> {
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         let waits = self.browser.waits_for_frames();
@@ -150,7 +178,7 @@ impl Connection {
         for method in ["Page.enable", "Runtime.enable", "Log.enable"] {
             self.call_tab(method, json!({}))?;
         }
-        Ok(())
+        self.call_tab("Runtime.addBinding", json!({ "name": REPORT_PROGRESS })).map(|_| ())
     }
 
     fn call_tab(&mut self, method: &str, params: Value) -> Result<Value, String> {
@@ -160,9 +188,9 @@ impl Connection {
 
     fn call(&mut self, session: Option<&str>, method: &str, params: Value) -> Result<Value, String> {
         let id = self.browser.send(session, method, params)?;
-        let deadline = Instant::now() + COMMAND_TIMEOUT;
+        let mut patience = self.patience();
         loop {
-            let mut message = self.receive(deadline)?;
+            let mut message = self.receive(&mut patience)?;
             if message["id"] == id {
                 let error = message["error"]["message"].as_str().map(str::to_owned);
                 return error.map_or_else(|| Ok(message["result"].take()), Err);
@@ -171,29 +199,29 @@ impl Connection {
     }
 
     fn wait_for_load(&mut self) -> Result<(), String> {
-        let deadline = Instant::now() + COMMAND_TIMEOUT;
+        let mut patience = self.patience();
         while self.tab.is_loading {
-            self.receive(deadline)?;
+            self.receive(&mut patience)?;
         }
         Ok(())
     }
 
     /// Returns the next answer or event, after taking note of what it says about the tab. Starts frames while it waits.
-    fn receive(&mut self, deadline: Instant) -> Result<Value, String> {
+    fn receive(&mut self, patience: &mut Patience) -> Result<Value, String> {
         loop {
-            let now = Instant::now();
-            if now > deadline {
-                return Err("the browser didn't answer".to_owned());
+            if patience.is_over() {
+                return Err(STUCK.to_owned());
             }
+            let now = Instant::now();
             let wake_up = match self.tab.frames {
                 Frames::Due(due) if due <= now => {
                     let frame = json!({ "interval": FRAME.as_millis(), "noDisplayUpdates": !self.tab.is_touched });
                     let id = self.browser.send(Some(&self.tab.session), "HeadlessExperimental.beginFrame", frame)?;
                     self.tab.frames = Frames::Running(id, now);
-                    deadline
+                    now + CHECK_EVERY
                 }
                 Frames::Due(due) => due,
-                Frames::Automatic | Frames::Running(..) => deadline,
+                Frames::Automatic | Frames::Running(..) => now + CHECK_EVERY,
             };
             let Some(message) = self.browser.receive(wake_up - now)? else { continue };
             if let Frames::Running(id, start) = self.tab.frames
@@ -202,18 +230,20 @@ impl Connection {
                 self.tab.frames = Frames::Due(start + FRAME);
             }
             if message["sessionId"] == self.tab.session {
-                self.note(message["method"].as_str().unwrap_or_default(), &message["params"]);
+                self.note(message["method"].as_str().unwrap_or_default(), &message["params"], patience);
             }
             return Ok(message);
         }
     }
 
-    fn note(&mut self, event: &str, params: &Value) {
+    fn note(&mut self, event: &str, params: &Value, patience: &mut Patience) {
         let is_problem = |level: &Value| matches!(level.as_str(), Some("warning" | "error" | "assert"));
         let is_main_frame = params["frameId"] == self.tab.target;
         match event {
             "Page.frameStartedLoading" if is_main_frame => self.tab.is_loading = true,
             "Page.frameStoppedLoading" if is_main_frame => self.tab.is_loading = false,
+            "Runtime.bindingCalled" if params["payload"] == "scene" => patience.note(Progress::Scene),
+            "Runtime.bindingCalled" => patience.note(Progress::Work),
             "Runtime.exceptionThrown" => self.console.push(exception(&params["exceptionDetails"])),
             "Runtime.consoleAPICalled" if is_problem(&params["type"]) => {
                 let args: Vec<_> = params["args"].as_array().into_iter().flatten().map(describe).collect();

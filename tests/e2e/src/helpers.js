@@ -2,6 +2,14 @@
 // test doesn't look at the page between a click and its result.
 (() => {
   const busy = new Map();
+  // A wait goes on while the page makes progress (`patience.rs`).
+  let workReported = -Infinity;
+  const reportWork = () => {
+    if (performance.now() - workReported < 100) return;
+    workReported = performance.now();
+    reportProgress("work");
+  };
+  new PerformanceObserver(reportWork).observe({ type: "resource" });
   window.workers = [];
   window.Worker = class extends Worker {
     constructor(url, options) {
@@ -9,6 +17,7 @@
       this.url = url;
       if (url.startsWith("blob:")) this.addEventListener("message", () => { window.isWarmedUp = true; });
       else workers.push(this);
+      this.addEventListener("message", () => busy.has(this) ? reportProgress("scene") : reportWork());
       for (const kind of ["message", "error"]) this.addEventListener(kind, () => this.answered());
     }
     postMessage(message) {
@@ -27,6 +36,13 @@
       await new Promise(done => setTimeout(done));
     }
   };
+})();
+
+// The page stops a learner's code after 20 seconds of silence or two minutes of grading. A busy machine can take that long
+// for correct code, and the tests notice by themselves when a worker is stuck.
+(() => {
+  const set = setTimeout;
+  window.setTimeout = (callback, ms, ...args) => set(callback, ms >= 20_000 ? 20 * ms : ms, ...args);
 })();
 
 // The catalog puts ⟦ ⟧ around a message that's missing or lacks an argument. Reporting that in the console fails the test,

@@ -1,8 +1,8 @@
 //! Drives the built site in a real browser.
 //!
 //! `site.rs` serves the site locally, and `driver.rs` controls a tab in Chromium. Tests use both through a
-//! [`Page`], which waits for conditions instead of fixed times. Every test also checks that the console has no warnings
-//! or errors, that no text is missing, and that every requested file exists. The tests are in `browser/`.
+//! [`Page`], which waits for conditions while there's progress (`patience.rs`). Every test also checks that the console
+//! has no warnings or errors, that no text is missing, and that every requested file exists. The tests are in `browser/`.
 //!
 //! By design, tests don't rely on sleeps, aren't retried, and don't look inside the page's engine. They use only what a
 //! user sees and the `data-` attributes that locate it. A test can open a saved file with its own engine.
@@ -15,13 +15,16 @@ mod lab;
 mod other_browsers;
 mod page;
 mod palette;
+mod patience;
 mod pool;
 mod site;
+mod stopwatch;
 
 pub use lab::{Branch, Clock, Leader};
 pub use other_browsers::OtherBrowser;
 pub use page::{Page, visit};
 pub use palette::palette;
+pub use pool::{BrowserLease, keep_browsers};
 pub use site::{Site, site_file, site_has};
 
 /// The screen and browser settings that a test emulates.

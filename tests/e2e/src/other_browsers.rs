@@ -2,20 +2,23 @@
 
 use std::{
     env, fs,
-    io::{BufRead, BufReader},
+    io::{BufRead, BufReader, ErrorKind},
     net::{TcpListener, TcpStream},
     path::PathBuf,
     process::{self, Child, Command, Stdio},
+    sync::mpsc::{self, RecvTimeoutError},
     thread,
-    time::{Duration, Instant},
+    time::Duration,
 };
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use serde_json::{Value, json};
 use tungstenite::{Message, WebSocket};
 
-/// How long the page can take for anything.
-const PATIENCE: Duration = Duration::from_secs(45);
+use crate::patience::{CHECK_EVERY, Patience, Progress};
+
+/// How long the page can go without progress. These browsers don't report their workers' progress, and they draw.
+const QUIET_MAX: Duration = Duration::from_secs(45);
 /// These keep Firefox from calling its maker's services.
 const FIREFOX_SETTINGS: &str = r#"user_pref("network.proxy.type", 1); user_pref("network.proxy.failover_direct", false);
 user_pref("network.dns.disabled", true); user_pref("network.captive-portal-service.enabled", false);
@@ -25,7 +28,7 @@ user_pref("network.connectivity-service.enabled", false); user_pref("intl.accept
 pub struct OtherBrowser {
     name: &'static str,
     connection: Connection,
-    _processes: Processes,
+    processes: Processes,
 }
 
 enum Connection {
@@ -49,6 +52,11 @@ impl Processes {
         self.0.push(command.env("HOME", &self.1).stderr(Stdio::null()).spawn()?);
         Ok(self.0.last_mut().expect("it was just added"))
     }
+
+    /// Begins a wait for the program that was started last, which is the browser or its parent.
+    fn patience(&self) -> Patience {
+        Patience::new(self.0.last().expect("a program was started").id(), QUIET_MAX)
+    }
 }
 
 impl Drop for Processes {
@@ -64,25 +72,48 @@ fn free_port() -> u16 {
     TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr()).expect("a free port").port()
 }
 
-fn eventually<T>(mut attempt: impl FnMut() -> Option<T>) -> Option<T> {
-    let start = Instant::now();
-    std::iter::repeat_with(|| attempt().ok_or_else(|| thread::sleep(Duration::from_millis(100))))
-        .take_while(|_| start.elapsed() < PATIENCE)
-        .find_map(Result::ok)
+/// Repeats an attempt until it works, or until the wait fails.
+fn eventually<T>(mut patience: Patience, mut attempt: impl FnMut(&mut Patience) -> Option<T>) -> Option<T> {
+    while !patience.is_over() {
+        if let Some(found) = attempt(&mut patience) {
+            return Some(found);
+        }
+        thread::sleep(Duration::from_millis(100));
+    }
+    None
 }
 
-fn bidi(socket: &mut WebSocket<TcpStream>, method: &str, params: Value) -> Value {
+fn bidi(socket: &mut WebSocket<TcpStream>, mut patience: Patience, method: &str, params: Value) -> Value {
     socket.send(Message::text(json!({ "id": 1, "method": method, "params": params }).to_string())).expect("it listens");
-    let mut messages =
-        std::iter::repeat_with(|| serde_json::from_slice(&socket.read().expect("it answers").into_data()));
-    messages.find_map(|message| message.ok().filter(|it: &Value| it["id"] == 1)).expect("it's endless")["result"].take()
+    while !patience.is_over() {
+        let mut message: Value = match socket.read() {
+            Err(tungstenite::Error::Io(why)) if matches!(why.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut) => {
+                continue;
+            }
+            message => serde_json::from_slice(&message.expect("it answers").into_data()).unwrap_or_default(),
+        };
+        if message["id"] == 1 {
+            return message["result"].take();
+        }
+    }
+    panic!("Firefox doesn't answer {method}");
 }
 
-fn classic(url: &str, body: Option<Value>) -> Option<Value> {
-    let agent = ureq::Agent::from(ureq::Agent::config_builder().proxy(None).timeout_global(Some(PATIENCE)).build());
-    let mut response =
-        body.map_or_else(|| agent.get(url).call(), |body| agent.post(url).send(body.to_string())).ok()?;
-    Some(response.body_mut().read_to_string().ok()?.parse::<Value>().ok()?["value"].take())
+fn classic(url: &str, mut patience: Patience, body: Option<Value>) -> Option<Value> {
+    let (url, (sender, answer)) = (url.to_owned(), mpsc::channel());
+    // A request can't be continued after a timeout, so it has none.
+    thread::spawn(move || {
+        let agent = ureq::Agent::from(ureq::Agent::config_builder().proxy(None).build());
+        let mut response =
+            body.map_or_else(|| agent.get(&url).call(), |body| agent.post(&url).send(body.to_string())).ok()?;
+        sender.send(response.body_mut().read_to_string().ok()?.parse::<Value>().ok()?["value"].take()).ok()
+    });
+    loop {
+        match answer.recv_timeout(CHECK_EVERY) {
+            Err(RecvTimeoutError::Timeout) if !patience.is_over() => {}
+            result => return result.ok(),
+        }
+    }
 }
 
 impl OtherBrowser {
@@ -96,15 +127,17 @@ impl OtherBrowser {
         let mut start =
             |name| processes.start(Command::new(name).args(args).arg(&profile).stdout(Stdio::null())).is_ok();
         assert!(start("firefox-esr") || start("firefox"), "Firefox isn't installed");
-        let connect = || {
+        let connect = |_: &mut Patience| {
             tungstenite::client(format!("ws://127.0.0.1:{port}/session"), TcpStream::connect(("127.0.0.1", port)).ok()?)
                 .ok()
         };
-        let (mut socket, _) = eventually(connect).expect("Firefox starts");
-        socket.get_ref().set_read_timeout(Some(PATIENCE)).expect("a socket");
-        bidi(&mut socket, "session.new", json!({ "capabilities": {} }));
-        let tab = bidi(&mut socket, "browsingContext.getTree", json!({}))["contexts"][0]["context"].take();
-        Self { name: "firefox", connection: Connection::Bidi(socket.into(), tab), _processes: processes }
+        let (mut socket, _) = eventually(processes.patience(), connect).expect("Firefox starts");
+        socket.get_ref().set_read_timeout(Some(CHECK_EVERY)).expect("a socket");
+        bidi(&mut socket, processes.patience(), "session.new", json!({ "capabilities": {} }));
+        let tab =
+            bidi(&mut socket, processes.patience(), "browsingContext.getTree", json!({}))["contexts"][0]["context"]
+                .take();
+        Self { name: "firefox", connection: Connection::Bidi(socket.into(), tab), processes }
     }
 
     /// Starts WebKitGTK on a virtual screen.
@@ -118,24 +151,29 @@ impl OtherBrowser {
         driver.arg(format!("--port={port}")).env("DISPLAY", format!(":{display}")).stdout(Stdio::null());
         processes.start(&mut driver).expect("WebKitWebDriver is installed");
         let url = format!("http://127.0.0.1:{port}/session");
-        let session = eventually(|| classic(&url, Some(json!({ "capabilities": {} })))).expect("WebKit starts");
+        let connect = |_: &mut Patience| classic(&url, processes.patience(), Some(json!({ "capabilities": {} })));
+        let session = eventually(processes.patience(), connect).expect("WebKit starts");
         let url = format!("{url}/{}", session["sessionId"].as_str().expect("a session"));
-        classic(&format!("{url}/window/rect"), Some(json!({ "width": 1440, "height": 940 })));
-        Self { name: "webkit", connection: Connection::Classic(url), _processes: processes }
+        classic(&format!("{url}/window/rect"), processes.patience(), Some(json!({ "width": 1440, "height": 940 })));
+        Self { name: "webkit", connection: Connection::Classic(url), processes }
     }
 
     /// Loads a page, even if only the fragment differs.
     pub fn go(&mut self, address: &str) {
         for address in ["about:blank", address] {
+            let patience = self.processes.patience();
             match &mut self.connection {
                 Connection::Bidi(socket, tab) => {
                     bidi(
                         socket,
+                        patience,
                         "browsingContext.navigate",
                         json!({ "context": tab, "url": address, "wait": "complete" }),
                     );
                 }
-                Connection::Classic(url) => drop(classic(&format!("{url}/url"), Some(json!({ "url": address })))),
+                Connection::Classic(url) => {
+                    drop(classic(&format!("{url}/url"), patience, Some(json!({ "url": address }))))
+                }
             }
         }
     }
@@ -143,22 +181,35 @@ impl OtherBrowser {
     /// Waits until an expression is truthy, and returns it as a string. It can use `one(css)` and `await`.
     #[track_caller]
     pub fn until(&mut self, expression: &str) -> String {
-        let code = format!("(async one => String(({expression}) || ''))(css => document.querySelector(css))");
-        let found = eventually(|| {
-            let value = match &mut self.connection {
-                Connection::Bidi(socket, tab) => {
-                    let params = json!({ "expression": code, "target": { "context": tab }, "awaitPromise": true });
-                    bidi(socket, "script.evaluate", params)["result"]["value"].take()
-                }
-                Connection::Classic(url) => classic(
-                    &format!("{url}/execute/sync"),
-                    Some(json!({ "script": format!("return {code}"), "args": [] })),
-                )?,
-            };
-            value.as_str().filter(|text| !text.is_empty()).map(str::to_owned)
+        let code = format!(
+            "(async one => JSON.stringify([String(({expression}) || ''), one('#app')?.textContent]))\
+             (css => document.querySelector(css))"
+        );
+        let mut shown = Value::Null;
+        let found = eventually(self.processes.patience(), |patience| {
+            let mut answer: Value = self.evaluate(&code)?.as_str()?.parse().ok()?;
+            if shown != answer[1] {
+                shown = answer[1].take();
+                patience.note(Progress::Scene);
+            }
+            answer[0].as_str().filter(|text| !text.is_empty()).map(str::to_owned)
         });
         let name = self.name;
         found.unwrap_or_else(|| panic!("{name} never had {expression}. See {}", self.picture("failed").display()))
+    }
+
+    fn evaluate(&mut self, code: &str) -> Option<Value> {
+        let patience = self.processes.patience();
+        match &mut self.connection {
+            Connection::Bidi(socket, tab) => {
+                let params = json!({ "expression": code, "target": { "context": tab }, "awaitPromise": true });
+                Some(bidi(socket, patience, "script.evaluate", params)["result"]["value"].take())
+            }
+            Connection::Classic(url) => {
+                let script = json!({ "script": format!("return {code}"), "args": [] });
+                classic(&format!("{url}/execute/sync"), patience, Some(script))
+            }
+        }
     }
 
     /// Waits for an element, and clicks it.
@@ -169,11 +220,12 @@ impl OtherBrowser {
 
     /// Saves a screenshot, and returns its path.
     pub fn picture(&mut self, name: &str) -> PathBuf {
+        let patience = self.processes.patience();
         let data = match &mut self.connection {
             Connection::Bidi(socket, tab) => {
-                bidi(socket, "browsingContext.captureScreenshot", json!({ "context": tab }))["data"].take()
+                bidi(socket, patience, "browsingContext.captureScreenshot", json!({ "context": tab }))["data"].take()
             }
-            Connection::Classic(url) => classic(&format!("{url}/screenshot"), None).unwrap_or_default(),
+            Connection::Classic(url) => classic(&format!("{url}/screenshot"), patience, None).unwrap_or_default(),
         };
         let file = env::temp_dir().join(format!("quorum-{}-{name}.png", self.name));
         fs::write(&file, STANDARD.decode(data.as_str().unwrap_or_default()).unwrap_or_default())
@@ -186,7 +238,7 @@ impl Drop for OtherBrowser {
     fn drop(&mut self) {
         // Killing the driver would leave its browser behind.
         if let Connection::Classic(url) = &self.connection {
-            let _closed = ureq::delete(url).config().proxy(None).timeout_global(Some(PATIENCE)).build().call();
+            let _closed = ureq::delete(url).config().proxy(None).timeout_global(Some(QUIET_MAX)).build().call();
         }
     }
 }

@@ -1,23 +1,32 @@
-//! Actions and checks on a page. Checks wait for their condition, up to a timeout.
+//! Actions and checks on a page. Checks wait for their condition, as long as the page makes progress.
 
 use std::{
     cell::{Cell, RefCell},
     fs,
     path::{Path, PathBuf},
     thread,
-    time::{Duration, Instant},
+    time::Duration,
 };
 
 use serde_json::{Value, json};
 
 use crate::{
     Screen,
+    driver::STUCK,
+    patience::QUIET_MAX,
     pool::PooledDriver,
     site::{Site, site_file},
+    stopwatch::Stopwatch,
 };
 
-/// The timeout for every wait. The slowest case is a lesson that plays at normal speed.
-const TIMEOUT: Duration = Duration::from_secs(28);
+/// How long a test that has failed waits for the page's text and picture.
+const QUIET_MAX_AFTER_FAILURE: Duration = Duration::from_secs(3);
+/// Describes the focused element: its tag, main attributes and name.
+const FOCUS: &str = "(element => element.tagName.toLowerCase()
+    + [...element.attributes].filter(one => /^(data-|href|id|class)/.test(one.name))
+        .map(one => ` ${one.name}=${one.value}`).join('')
+    + ` “${element.getAttribute('aria-label') ?? element.textContent.trim().slice(0, 40)}”`)
+    (document.activeElement ?? document.body)";
 /// What the browser says if a link or a reload unloads the page while a script runs.
 const UNLOADED: [&str; 4] =
     ["context was destroyed", "navigated or closed", "execution context", "Promise was collected"];
@@ -64,6 +73,7 @@ pub fn visit(name: &str, screen: Screen, test: impl FnOnce(&Page)) {
     // Most tests change what the host answers, and a service worker would hide that.
     page.host_gives("/offline.js", "");
     test(&page);
+    page.set_patience(QUIET_MAX);
     page.must_be_clean();
 }
 
@@ -71,6 +81,18 @@ impl Page {
     fn prepare_tab(&self) {
         self.driver.look_like(self.screen.get());
         self.driver.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": include_str!("helpers.js") }));
+    }
+
+    /// Sets how long the page can go without progress before a wait fails.
+    pub fn set_patience(&self, quiet_max: Duration) {
+        self.driver.set_quiet_max(quiet_max);
+    }
+
+    /// How long something takes, without the time in which the browser waits for a core.
+    pub fn time(&self, action: impl FnOnce()) -> Duration {
+        let watch = Stopwatch::start(self.driver.process());
+        action();
+        watch.elapsed()
     }
 
     /// Runs a part of a test, and then checks the console and the requested files. Failures name this part.
@@ -219,8 +241,8 @@ impl Page {
     /// Waits for a download and returns its bytes.
     #[track_caller]
     pub fn downloaded_bytes(&self, file: &Path) -> Vec<u8> {
-        let deadline = Instant::now() + TIMEOUT;
-        while Instant::now() < deadline {
+        let mut patience = self.driver.patience();
+        while !patience.is_over() {
             if let Some(bytes) = fs::read(file).ok().filter(|bytes| !bytes.is_empty()) {
                 return bytes;
             }
@@ -271,40 +293,33 @@ impl Page {
     #[track_caller]
     pub fn until(&self, what: &str, expression: &str, arg: impl Into<Value>) -> Value {
         const WAIT: &str = "new Promise(done => {
-            const end = performance.now() + TIMEOUT;
             const look = () => {
-                let value = null, error = null;
-                try { value = EXPRESSION; } catch (problem) { error = String(problem); }
-                if (value) done({ value });
-                else if (performance.now() > end) done({ late: error ?? String(value) });
+                let value = null;
+                try { window.lastResult = value = EXPRESSION; } catch (problem) { window.lastResult = problem; }
+                if (value) done(value);
                 else setTimeout(look, 20);
             };
             look();
         })";
-        let arg = arg.into();
-        let deadline = Instant::now() + TIMEOUT;
+        let (script, arg) = (WAIT.replace("EXPRESSION", expression), arg.into());
+        let mut patience = self.driver.patience();
         loop {
-            let left = deadline.saturating_duration_since(Instant::now()).as_millis().to_string();
-            match self.evaluate(&WAIT.replace("TIMEOUT", &left).replace("EXPRESSION", expression), &arg) {
-                Ok(found) if found.get("late").is_none() => return found["value"].clone(),
-                Ok(found) => self.fail(what, &format!("the last result was {}", found["late"])),
-                Err(error) if UNLOADED.iter().any(|text| error.contains(text)) && Instant::now() < deadline => {}
+            match self.evaluate(&script, &arg) {
+                Ok(value) => return value,
+                Err(error) if UNLOADED.iter().any(|text| error.contains(text)) && !patience.is_over() => {}
+                Err(error) if error == STUCK => {
+                    let last = self.after_failure("String(window.lastResult)");
+                    self.fail(what, &format!("{STUCK}, and the last result was {last}"))
+                }
                 Err(error) => self.fail(what, &error),
             }
         }
     }
 
-    /// Waits until nothing matches `running`. That can take longer than one wait, as long as the text of the element
-    /// `progress` keeps changing.
+    /// Waits until nothing matches `running`, visible or not.
     #[track_caller]
-    pub fn wait_while(&self, running: &str, progress: &str) {
-        const GOES_ON: &str = "!one(arg[0]) || one(arg[1]).textContent.trim() !== arg[2]";
-        while self.count(running) > 0 {
-            let before = self.text(progress);
-            // Asking after every change would slow the work down.
-            thread::sleep(Duration::from_millis(100));
-            self.until(&format!("{progress} to make progress"), GOES_ON, json!([running, progress, before]));
-        }
+    pub fn wait_while(&self, running: &str) {
+        self.until(&format!("the end of {running}"), "!one(arg)", running);
     }
 
     /// Evaluates a JavaScript expression once. It can use the same names as in [`Page::until`].
@@ -325,7 +340,7 @@ impl Page {
         ))
     }
 
-    /// Runs a long script that calls its last argument with its result.
+    /// Runs a long script that calls its last argument with its result. To get more time, it calls `reportProgress('work')`.
     #[track_caller]
     pub fn run(&self, script: &str) -> Value {
         self.open();
@@ -390,15 +405,7 @@ impl Page {
 
     /// Describes the focused element for failure messages: its tag, main attributes and name.
     pub fn focus(&self) -> String {
-        let described = self.value(
-            "(element => element.tagName.toLowerCase()
-                + [...element.attributes].filter(one => /^(data-|href|id|class)/.test(one.name))
-                    .map(one => ` ${one.name}=${one.value}`).join('')
-                + ` “${element.getAttribute('aria-label') ?? element.textContent.trim().slice(0, 40)}”`)
-             (document.activeElement ?? document.body)",
-            Value::Null,
-        );
-        described.as_str().unwrap_or_default().to_owned()
+        self.value(FOCUS, Value::Null).as_str().unwrap_or_default().to_owned()
     }
 
     /// Waits until a matching element has the focus.
@@ -453,10 +460,15 @@ impl Page {
     /// Fails the test, and reports what it waited for, what went wrong, and the page's text.
     #[track_caller]
     pub fn fail(&self, what: &str, why: &str) -> ! {
-        let text = self.driver.evaluate("location.href + '\\n' + document.body.innerText");
-        let text = text.ok().and_then(|text| text.as_str().map(str::to_owned)).unwrap_or_default();
-        let shown: String = text.chars().take(PAGE_CHARS).collect();
-        panic!("{}: waited for {what}; {why}\nfocus: {}\n--- the page: {shown}\n---", self.title(), self.focus());
+        let text = self.after_failure("location.href + '\\n' + document.body.innerText");
+        let (shown, focus) = (String::from_iter(text.chars().take(PAGE_CHARS)), self.after_failure(FOCUS));
+        panic!("{}: waited for {what}; {why}\nfocus: {focus}\n--- the page: {shown}\n---", self.title());
+    }
+
+    /// Evaluates a string for a failure's message. The page may hang.
+    fn after_failure(&self, expression: &str) -> String {
+        self.set_patience(QUIET_MAX_AFTER_FAILURE);
+        self.driver.evaluate(expression).ok().as_ref().and_then(Value::as_str).unwrap_or("unknown").to_owned()
     }
 }
 
