@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// The error of a command whose wait has failed.
-pub const STUCK: &str = "the page makes no progress";
+const STUCK: &str = "the page makes no progress";
 /// The function with which scripts in the page report `"work"` or a `"scene"`. See [`Progress`].
 const REPORT_PROGRESS: &str = "reportProgress";
 /// The time between two frames that the driver starts.

@@ -12,7 +12,6 @@ use serde_json::{Value, json};
 
 use crate::{
     Screen,
-    driver::STUCK,
     patience::QUIET_MAX,
     pool::PooledDriver,
     site::{Site, site_file},
@@ -20,7 +19,7 @@ use crate::{
 };
 
 /// How long a test that has failed waits for the page's text and picture.
-const QUIET_MAX_AFTER_FAILURE: Duration = Duration::from_secs(3);
+const QUIET_MAX_AFTER_FAILURE: Duration = Duration::from_secs(2);
 /// Describes the focused element: its tag, main attributes and name.
 const FOCUS: &str = "(element => element.tagName.toLowerCase()
     + [...element.attributes].filter(one => /^(data-|href|id|class)/.test(one.name))
@@ -296,8 +295,9 @@ impl Page {
             const look = () => {
                 let value = null;
                 try { window.lastResult = value = EXPRESSION; } catch (problem) { window.lastResult = problem; }
-                if (value) done(value);
-                else setTimeout(look, 20);
+                if (!value) return setTimeout(look, 20);
+                delete window.lastResult;
+                done(value);
             };
             look();
         })";
@@ -307,10 +307,6 @@ impl Page {
             match self.evaluate(&script, &arg) {
                 Ok(value) => return value,
                 Err(error) if UNLOADED.iter().any(|text| error.contains(text)) && !patience.is_over() => {}
-                Err(error) if error == STUCK => {
-                    let last = self.after_failure("String(window.lastResult)");
-                    self.fail(what, &format!("{STUCK}, and the last result was {last}"))
-                }
                 Err(error) => self.fail(what, &error),
             }
         }
@@ -460,15 +456,14 @@ impl Page {
     /// Fails the test, and reports what it waited for, what went wrong, and the page's text.
     #[track_caller]
     pub fn fail(&self, what: &str, why: &str) -> ! {
-        let text = self.after_failure("location.href + '\\n' + document.body.innerText");
-        let (shown, focus) = (String::from_iter(text.chars().take(PAGE_CHARS)), self.after_failure(FOCUS));
-        panic!("{}: waited for {what}; {why}\nfocus: {focus}\n--- the page: {shown}\n---", self.title());
-    }
-
-    /// Evaluates a string for a failure's message. The page may hang.
-    fn after_failure(&self, expression: &str) -> String {
+        // The page may hang, so this only asks it once.
         self.set_patience(QUIET_MAX_AFTER_FAILURE);
-        self.driver.evaluate(expression).ok().as_ref().and_then(Value::as_str).unwrap_or("unknown").to_owned()
+        let state = self.driver.evaluate(&format!(
+            "('lastResult' in window ? `, and the last result was ${{String(lastResult)}}` : '')
+                + `\\nfocus: ${{{FOCUS}}}\\n--- the page: ${{location.href}}\\n`
+                + [...document.body.innerText].slice(0, {PAGE_CHARS}).join('') + '\\n---'"
+        ));
+        panic!("{}: waited for {what}; {why}{}", self.title(), state.unwrap_or_default().as_str().unwrap_or_default());
     }
 }
 

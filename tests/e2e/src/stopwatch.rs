@@ -14,33 +14,46 @@ const SLOWDOWN_MAX: u32 = 20;
 pub struct Stopwatch {
     process: u32,
     start: Instant,
-    delays_at_start: Delays,
+    threads_at_start: BTreeMap<String, ThreadTimes>,
 }
 
-/// How long each thread has waited for a core, in nanoseconds.
-type Delays = BTreeMap<String, u64>;
+/// How long a thread has run, and how long it has waited for a core.
+#[derive(Clone, Copy, Default)]
+struct ThreadTimes {
+    running: Duration,
+    waiting: Duration,
+}
 
 impl Stopwatch {
     pub fn start(process: u32) -> Self {
-        Self { process, start: Instant::now(), delays_at_start: delays(process) }
+        Self { process, start: Instant::now(), threads_at_start: threads(process) }
     }
 
     pub fn elapsed(&self) -> Duration {
-        let since_start =
-            |(thread, ns): (String, u64)| ns.saturating_sub(self.delays_at_start.get(&thread).copied().unwrap_or(0));
-        let delay = Duration::from_nanos(delays(self.process).into_iter().map(since_start).sum());
+        let (mut longest_run, mut waiting) = (Duration::ZERO, Duration::ZERO);
+        for (id, now) in threads(self.process) {
+            let before = self.threads_at_start.get(&id).copied().unwrap_or_default();
+            longest_run = longest_run.max(now.running.saturating_sub(before.running));
+            waiting += now.waiting.saturating_sub(before.waiting);
+        }
         let elapsed = self.start.elapsed();
-        elapsed.saturating_sub(delay).max(elapsed / SLOWDOWN_MAX)
+        elapsed.saturating_sub(waiting).max(longest_run).max(elapsed / SLOWDOWN_MAX)
     }
 }
 
-fn delays(process: u32) -> Delays {
-    let mut found = Delays::new();
+/// The threads of a process and its children, by their IDs.
+fn threads(process: u32) -> BTreeMap<String, ThreadTimes> {
+    let mut found = BTreeMap::new();
     for thread in fs::read_dir(format!("/proc/{process}/task")).into_iter().flatten().flatten() {
-        let read = |name: &str| fs::read_to_string(thread.path().join(name)).unwrap_or_default();
-        let delay = read("schedstat").split(' ').nth(1).and_then(|ns| ns.parse().ok());
-        found.extend(delay.map(|ns| (thread.file_name().to_string_lossy().into_owned(), ns)));
-        found.extend(read("children").split(' ').filter_map(|child| child.parse().ok()).flat_map(delays));
+        let numbers = |file: &str| -> Vec<u64> {
+            let text = fs::read_to_string(thread.path().join(file)).unwrap_or_default();
+            text.split_whitespace().filter_map(|number| number.parse().ok()).collect()
+        };
+        if let [running, waiting, ..] = numbers("schedstat")[..] {
+            let [running, waiting] = [running, waiting].map(Duration::from_nanos);
+            found.insert(thread.file_name().to_string_lossy().into_owned(), ThreadTimes { running, waiting });
+        }
+        found.extend(numbers("children").into_iter().filter_map(|child| child.try_into().ok()).flat_map(threads));
     }
     found
 }
@@ -53,7 +66,7 @@ mod tests {
 
     #[test]
     fn time_on_a_busy_machine_counts_less() {
-        if delays(process::id()).values().all(|ns| *ns == 0) {
+        if threads(process::id()).values().all(|times| times.waiting.is_zero()) {
             return eprintln!("this system doesn't say how long threads wait for a core");
         }
         let (start, watch) = (Instant::now(), Stopwatch::start(process::id()));
