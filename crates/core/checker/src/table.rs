@@ -44,12 +44,7 @@ impl Table {
     /// Adds a fingerprint. Returns `false` if it was already there.
     pub fn insert(&mut self, fingerprint: u64) -> bool {
         let fingerprint = stored(fingerprint);
-        let shard = &mut self.shards[Self::shard(fingerprint)];
-        if shard.find(fingerprint).is_ok() {
-            return false;
-        }
-        shard.insert(fingerprint);
-        true
+        self.shards[Self::shard(fingerprint)].insert(fingerprint)
     }
 
     /// The memory used, in bytes.
@@ -72,9 +67,12 @@ impl Shard {
         }
     }
 
-    fn insert(&mut self, fingerprint: u64) {
+    fn insert(&mut self, fingerprint: u64) -> bool {
+        let Err(at) = self.find(fingerprint) else { return false };
+        self.slots[at] = fingerprint;
+        self.len += 1;
         // Beyond three quarters, runs of full slots get long and lookups get slow.
-        if (self.len + 1) * 4 > self.slots.len() * 3 {
+        if self.len * 4 > self.slots.len() * 3 {
             let bigger = vec![0; self.slots.len() * 2];
             for moved in core::mem::replace(&mut self.slots, bigger).into_iter().filter(|slot| *slot != 0) {
                 if let Err(at) = self.find(moved) {
@@ -82,10 +80,7 @@ impl Shard {
                 }
             }
         }
-        if let Err(at) = self.find(fingerprint) {
-            self.slots[at] = fingerprint;
-            self.len += 1;
-        }
+        true
     }
 }
 

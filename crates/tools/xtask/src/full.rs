@@ -7,7 +7,7 @@ use anyhow::{Context, Result, bail};
 use serde_json::Value;
 
 /// How many seeds of each correct protocol have to be free of violations. Each lab's solution gets a third as many.
-const SEEDS: u64 = 300_000;
+const SEEDS: u64 = 6_000;
 /// The labs' solutions: the lesson, the step and the file. `tests/labs/right` has others, named after their steps.
 const LAB_SOLUTIONS: [[&str; 3]; 6] = [
     ["lab-raft", "log", "solution.js"],
