@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use crate::class::{empty_folder, open_as_new_visitor, quorum};
 
 const SOLUTION: &str = include_str!("../../../lessons/lab-lock/solution.js");
+const LAB: &str = "lessons/lab-lock/lesson.json";
 const STORED: &str = "quorum.code.lab-lock.lock";
 const RUNNING: &str = ".workshop h2[data-status=running]";
 
@@ -15,6 +16,20 @@ fn open_lab(page: &Page) {
     page.go("#/lesson/lab-lock");
     page.show("Code");
     wait_for_code(page, "TODO");
+}
+
+/// Makes the host serve the lab with only these tests, and returns it.
+fn keep_tests(page: &Page, tests: [&str; 2]) -> Value {
+    let mut lab: Value = serde_json::from_str(&page.site_file(LAB)).expect("JSON");
+    lab["steps"][0]["write"]["tests"] = json!(tests);
+    page.host_gives(LAB, &lab.to_string());
+    lab
+}
+
+/// Opens the lab with two of its tests, for when it only matters that correct code passes.
+fn open_short_lab(page: &Page) {
+    keep_tests(page, ["one-client", "several-clients"]);
+    open_lab(page);
 }
 
 fn wait_for_code(page: &Page, code: &str) {
@@ -163,10 +178,9 @@ fn the_grades_page_gives_partial_credit() {
     let code = SOLUTION.replace("this.disk", "this.memory");
     let hand_in = json!({ "hand-in": 1, "lesson": "lab-lock", "name": "Ada", "steps": { "lock": { "code": code } } });
     visit("lab-partial-credit", LAPTOP.still(), |page| {
-        let mut lab: Value = serde_json::from_str(&page.site_file("lessons/lab-lock/lesson.json")).expect("JSON");
-        let step = &mut lab["steps"][0]["write"];
-        (step["tests"], step["partial-credit"]) = (json!(["several-clients", "restart"]), json!({ "restart": 3 }));
-        page.host_gives("lessons/lab-lock/lesson.json", &lab.to_string());
+        let mut lab = keep_tests(page, ["several-clients", "restart"]);
+        lab["steps"][0]["write"]["partial-credit"] = json!({ "restart": 3 });
+        page.host_gives(LAB, &lab.to_string());
         page.go("#/grade");
         page.see(".grades");
         page.drop_text("ada.json", &hand_in.to_string());
@@ -200,7 +214,7 @@ fn the_page_and_the_command_line_find_the_same_run() {
 #[test]
 fn bad_code_shows_an_error_and_the_page_keeps_working() {
     visit("lab-bad-code", LAPTOP.still(), |page| {
-        open_lab(page);
+        open_short_lab(page);
         for (statement, message) in [
             ("for (;;) op.id++;", "endless loop"),
             ("const again = () => again() + 1; again();", "endless recursion"),
@@ -220,14 +234,14 @@ fn bad_code_shows_an_error_and_the_page_keeps_working() {
         // This overflows the browser's own stack, which ends the worker.
         test(page, &format!("JSON.parse('['.repeat(1e6));\n{SOLUTION}"), "stopped responding");
         let recursive = format!("const down = n => n && 1 + down(n - 1); down(100);\n{SOLUTION}");
-        test(page, &recursive, "All 13 tests passed");
+        test(page, &recursive, "All 2 tests passed");
     });
 }
 
 #[test]
 fn the_editor_autocompletes_the_api_and_ignores_page_shortcuts() {
     visit("lab-editor", LAPTOP.still(), |page| {
-        open_lab(page);
+        open_short_lab(page);
         write(page, "// Mine\n");
         page.type_in("m; this.setT");
         wait_for_code(page, "Calls timer(name) once");
@@ -237,7 +251,7 @@ fn the_editor_autocompletes_the_api_and_ignores_page_shortcuts() {
         choose(page, "show-solution");
         wait_for_code(page, "queue[0] holds the lock");
         page.click("[data-action=run-tests]");
-        page.read(".workshop h2", "All 13 tests passed");
+        page.read(".workshop h2", "All 2 tests passed");
         page.see("[data-goal=open]");
         page.click("[data-action=own-code]");
         wait_for_code(page, "this.setTimer(name, ms)");
@@ -247,8 +261,8 @@ fn the_editor_autocompletes_the_api_and_ignores_page_shortcuts() {
 #[test]
 fn shared_code_is_shown_before_it_runs_and_does_not_replace_your_own() {
     visit("lab-link", PHONE.still(), |page| {
-        open_lab(page);
-        test(page, &format!("// From Ada\n{SOLUTION}"), "All 13 tests passed");
+        open_short_lab(page);
+        test(page, &format!("// From Ada\n{SOLUTION}"), "All 2 tests passed");
         page.must_fit("the workshop");
         page.must_be_accessible("the workshop");
         let link = page.link();

@@ -75,6 +75,7 @@ fn finish_lesson(page: &Page, id: &str) {
     }
     page.see(".lesson");
     page.full_speed();
+    page.hurry();
     for (index, (step, plan)) in lesson.steps.iter().zip(plan::plans(&lesson)).enumerate() {
         page.part(&format!("step {}", step.id()), || {
             if index > 0 {
