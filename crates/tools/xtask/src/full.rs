@@ -5,8 +5,10 @@ use crate::project::Project;
 use crate::{shell, tools};
 use anyhow::{Context, Result, bail};
 use serde_json::Value;
+use std::path::PathBuf;
 
-/// How many seeds of each correct protocol have to be free of violations. Each lab's solution gets a third as many.
+/// How many seeds of each correct protocol have to be free of violations. Each lab's solution gets a tenth as many.
+/// The nightly workflow runs far more, in shards.
 const SEEDS: u64 = 6_000;
 /// The labs' solutions: the lesson, the step and the file. `tests/labs/right` has others, named after their steps.
 const LAB_SOLUTIONS: [[&str; 3]; 6] = [
@@ -28,18 +30,23 @@ pub fn trunk(project: &Project) -> Result<()> {
     shell::run(&mut command)
 }
 
-/// `QUORUM_SEEDS` replaces the usual number, because the sweeps take hours on a small machine.
+/// `QUORUM_SEEDS` replaces the usual number.
 pub fn seeds() -> Result<u64> {
     let Ok(text) = std::env::var("QUORUM_SEEDS") else { return Ok(SEEDS) };
     let seeds = text.parse().ok().filter(|seeds| *seeds >= 3);
     seeds.with_context(|| format!("QUORUM_SEEDS is `{text}`. Set it to a whole number of at least 3, such as 30000"))
 }
 
+/// Builds the command line as `cargo install` does, and returns its path.
+pub fn command_line(project: &Project) -> Result<PathBuf> {
+    shell::run(&mut project.cargo(&["build", "--release", "--package", "quorum-cli"]))?;
+    Ok(project.target.join("release").join("quorum").with_extension(std::env::consts::EXE_EXTENSION))
+}
+
 /// Sweeps each correct protocol, and then attacks the labs' solutions. The quick tier sweeps the buggy variants.
 pub fn sweeps(project: &Project) -> Result<()> {
-    let (seeds, lab_seeds) = seeds().map(|seeds| (seeds.to_string(), (seeds / 3).to_string()))?;
-    shell::run(&mut project.cargo(&["build", "--profile", "fast", "--package", "quorum-cli"]))?;
-    let quorum = project.target.join("fast").join("quorum").with_extension(std::env::consts::EXE_EXTENSION);
+    let (seeds, lab_seeds) = seeds().map(|seeds| (seeds.to_string(), seeds.div_ceil(10).to_string()))?;
+    let quorum = command_line(project)?;
     let protocols = shell::stdout(project.command(&quorum).args(["protocols", "--json"]));
     let protocols = parse_protocols(&protocols.context("`quorum protocols --json` fails")?)?;
     let mut broken = Vec::new();

@@ -20,6 +20,8 @@ use std::time::Instant;
 use watch::Watch;
 
 const PORT: u16 = 8080;
+/// How many programs are built together. One alone leaves cores idle, and a change or a request has to wait for all of them.
+const BATCH: usize = 4;
 /// The path at which `reload.js` asks for progress. Only pages from this server contain that script.
 const PROGRESS_PATH: &str = "/serve-progress";
 
@@ -89,15 +91,22 @@ pub fn serve(project: &Project, mut options: Arguments) -> Result<()> {
         if !changed.is_empty() {
             site.progress.reload();
         }
-        // Build one program at a time, so that a change or a request doesn't have to wait for all of them.
         if !queue.is_empty() {
-            let program = queue.remove(queue.iter().position(|program| site.progress.is_awaited(program)).unwrap_or(0));
-            let built = site::develop(project, &[program]).inspect_err(|why| eprintln!("\n{why:#}"));
-            site.progress.set(&[program], if built.is_ok() { State::Ready } else { State::Failed });
+            let batch = next_batch(&mut queue, |program| site.progress.is_awaited(program));
+            let built = site::develop(project, &batch).inspect_err(|why| eprintln!("\n{why:#}"));
+            site.progress.set(&batch, if built.is_ok() { State::Ready } else { State::Failed });
             if queue.is_empty() {
                 eprintln!("\nEverything is built. The page reloads when a file changes.");
             }
         }
+    }
+}
+
+/// Takes the programs to build next: one that the page waits for, or else a few.
+fn next_batch<'a>(queue: &mut Vec<&'a Binary>, is_awaited: impl Fn(&Binary) -> bool) -> Vec<&'a Binary> {
+    match queue.iter().position(|program| is_awaited(program)) {
+        Some(awaited) => vec![queue.remove(awaited)],
+        None => queue.drain(..BATCH.min(queue.len())).collect(),
     }
 }
 
@@ -182,6 +191,16 @@ impl Site {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_program_that_the_page_waits_for_is_built_first_and_alone() {
+        let programs = ["a", "b", "c", "d", "e", "f"].map(|name| Binary::worker(name.to_owned(), site::Job::Engine));
+        let mut queue: Vec<_> = programs.iter().collect();
+        let mut next = || -> String {
+            next_batch(&mut queue, |program| program.name == "e").iter().map(|program| &*program.name).collect()
+        };
+        assert_eq!([next(), next(), next(), next()], ["e", "abcd", "f", ""]);
+    }
 
     #[test]
     fn only_files_inside_the_sites_folders_are_served() {

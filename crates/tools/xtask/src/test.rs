@@ -13,6 +13,9 @@ const PUBLIC_URL: &str = "/lab/";
 /// The packages with code that's only compiled for the browser. Clippy checks them and their dependencies for wasm too.
 pub const PACKAGES_WITH_CFG: [&str; 1] = ["quorum-quickjs"];
 
+/// The start of the names in `standard_tests!`. Cargo runs one test program at a time, so two lists keep both cores busy.
+const STANDARD_TESTS: &str = "standard::";
+
 /// A check, with its name.
 type Stage = (&'static str, fn(&Project) -> Result<()>);
 /// Lists of stages that run side by side. Many stages spend much of their time on one core or on the network.
@@ -29,39 +32,38 @@ const PHASES: [Phase; 3] = [
         ],
     ],
     &[
-        &[("unit tests, golden scripts, sweeps, replays, lessons", |project| native_tests(project, &[]))],
-        &[("quick build", |project| {
-            site::build_quickly(project, PUBLIC_URL, &site_folder(project), site::Solutions::Included)
-        })],
+        &[("unit tests, golden scripts, lessons", |project| native_tests(project, &["--skip", STANDARD_TESTS]))],
+        &[
+            ("quick build", |project| {
+                site::build_quickly(project, PUBLIC_URL, &site_folder(project), site::Solutions::Included)
+            }),
+            ("the families' sweeps, searches and replays", |project| native_tests(project, &[STANDARD_TESTS])),
+        ],
     ],
-    // These run alone, because they'd time out on a busy machine.
     &[&[("browser tests", |project| browser_tests(project, &[]))]],
 ];
 
 /// What `--full` adds. Tests that take minutes, or that need the optimized site, are marked as ignored.
-const FULL_PHASES: [Phase; 3] = [
+const FULL_PHASES: [Phase; 4] = [
     &[
-        &[("documentation", documentation), ("wasm tests in a browser", wasm_tests)],
+        &[
+            ("Firefox and WebKit", browser::install_others),
+            ("real servers", real_servers::install),
+            ("documentation", documentation),
+            ("wasm tests in a browser", wasm_tests),
+            ("clippy for all of the wasm", |project| {
+                clippy_wasm(project, &["quorum-web", "quorum-engine", "quorum-javascript", "quorum-protocols"])
+            }),
+        ],
         &[("optimized build and its sizes", |project| {
             site::build_and_check(project, PUBLIC_URL, &site_folder(project))
         })],
     ],
-    &[&[
-        ("Firefox and WebKit", browser::install_others),
-        ("real servers", real_servers::install),
-        ("all browser tests on the optimized build", |project| browser_tests(project, &["--include-ignored"])),
-    ]],
+    &[&[("optimized command line", |project| full::command_line(project).map(drop))]],
+    &[&[("all browser tests on the optimized build", |project| browser_tests(project, &["--include-ignored"]))]],
     &[
-        &[
-            ("long random walks, and real servers", |project| native_tests(project, &["--ignored"])),
-            ("build with trunk", full::trunk),
-        ],
-        &[
-            ("clippy for all of the wasm", |project| {
-                clippy_wasm(project, &["quorum-web", "quorum-engine", "quorum-javascript", "quorum-protocols"])
-            }),
-            ("long sweeps", full::sweeps),
-        ],
+        &[("long random walks, and real servers", |project| native_tests(project, &["--ignored"]))],
+        &[("build with trunk", full::trunk), ("long sweeps", full::sweeps)],
     ],
 ];
 
