@@ -12,6 +12,7 @@ pub mod draw;
 mod draw_keys;
 mod due;
 mod earlier_versions;
+mod erased;
 mod found;
 mod history;
 mod in_transit;
@@ -39,6 +40,7 @@ pub use activity_log::{ActivityLog, ClientCall, Outage};
 pub use any_history::{AnyEvent, AnyHistory, AnyRun, Midway};
 pub use causes::{CausalPast, Cause, Causes, ExplainedCause, Reason, WINDOW};
 pub use counterfactual::{Counterfactual, CounterfactualError, Difference, Moment, Side};
+pub use erased::{Erased, ErasedLabel, ErasedValue};
 pub use found::NotARun;
 pub use history::{BRANCHES_MAX, Branch, EVENTS_MAX, Event, History, TIME_MAX};
 pub use in_transit::{FinishedFlight, Flight};
@@ -52,10 +54,7 @@ pub use replay::{Departure, DepartureReason, Replay};
 pub use request_cost::RequestCost;
 pub use run::{ActionError, BadScenario, Costs, Mark, Origin, Run};
 pub use scenario::{ClockRate, Link, Micros, Network, Scenario, ScriptedAction, decimal};
-pub use seam::{
-    AnyWorld, Differences, Erased, ErasedLabel, ErasedValue, MutantInfo, PropertyInfo, ProtocolInfo, Runnable,
-    erase_action,
-};
+pub use seam::{AnyWorld, Differences, MutantInfo, PropertyInfo, ProtocolInfo, Runnable, erase_action};
 pub use spelling::{LABEL_MAX, NotALabel, parse_span};
 pub use sweep::{Finding, sweep_seed, sweep_seed_within, swept_run};
 pub use timers::TICK_US;

@@ -1,8 +1,8 @@
 //! The seam between a protocol and the code that runs it.
 //!
 //! Generic code is compiled again for each type that it's used with. So our own programs use [`Run`](crate::Run),
-//! [`History`](crate::History) and everything above them with only one type, [`Erased`], which stands in for any protocol.
-//! Behind it, each protocol compiles three things:
+//! [`History`](crate::History) and everything above them with only one type, [`Erased`](crate::Erased), which stands in
+//! for any protocol. Behind it, each protocol compiles three things:
 //!
 //! - its [`ProtocolInfo`]: what it declares, and what it says about its messages, timers and notes
 //! - its world as an [`AnyWorld`]: what nodes and views show
@@ -13,14 +13,12 @@
 mod any_world;
 mod convert;
 mod drawings;
-mod erased;
 mod monitored;
 mod runnable;
 
 pub use any_world::{AnyWorld, Differences, PropertyInfo};
 pub use convert::erase_action;
 pub(crate) use drawings::Drawings;
-pub use erased::{Erased, ErasedLabel, ErasedValue};
 pub(crate) use monitored::Monitored;
 pub(crate) use runnable::Machine;
 pub use runnable::{MutantInfo, ProtocolInfo, Runnable};

@@ -7,7 +7,7 @@ use quorum_kernel::{
     inspect::{Arrangement, Board, Dial, Face, Field, Queue, QueueItem, Ring, Slot, Tally},
 };
 
-use super::erased::{ErasedLabel, ErasedValue, downcast};
+use crate::erased::{ErasedLabel, ErasedValue, downcast};
 
 /// A property in a cluster with a certain configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

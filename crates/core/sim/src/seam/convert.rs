@@ -2,7 +2,7 @@
 
 use quorum_kernel::{Action, Effect, Protocol, Step, TraceEvent, Vocabulary};
 
-use super::erased::{Erased, ErasedLabel, ErasedValue};
+use crate::erased::{Erased, ErasedLabel, ErasedValue};
 
 /// Converts the values in an action from one vocabulary to another.
 struct Conversion<A: Vocabulary, B: Vocabulary> {

@@ -10,10 +10,9 @@ use super::{
     any_world::AnyWorld,
     convert::{erase_effect, erase_event, restore_action},
     drawings::Drawings,
-    erased::{Erased, ErasedLabel, ErasedValue},
     runnable::{Clocks, Machine, MutantInfo, ProtocolInfo, Runnable},
 };
-use crate::{Micros, spelling::Spelling};
+use crate::{Erased, ErasedLabel, ErasedValue, Micros, spelling::Spelling};
 
 /// A world together with what its properties remember.
 #[derive(Debug)]

@@ -13,8 +13,8 @@ use quorum_kernel::{
     operation::Meaning,
 };
 
-use super::{any_world::AnyWorld, drawings::Drawings, erased::Erased};
-use crate::{FlightName, Label, LabeledAction, Micros, NotALabel, spelling::Spelling};
+use super::{any_world::AnyWorld, drawings::Drawings};
+use crate::{Erased, FlightName, Label, LabeledAction, Micros, NotALabel, spelling::Spelling};
 
 /// What a [`Run`](crate::Run) can be generic over: any [`LabProtocol`](quorum_kernel::LabProtocol), or [`Erased`].
 pub trait Runnable: Vocabulary {

@@ -58,26 +58,26 @@ impl<T: Any + Ord + Hash + Display> Sortable for T {
     }
 }
 
-pub(super) fn downcast<T: Any>(value: &dyn Any) -> &T {
+pub(crate) fn downcast<T: Any>(value: &dyn Any) -> &T {
     value.downcast_ref().expect("a run only has values of its own protocol")
 }
 
 impl ErasedValue {
-    pub(super) fn new(value: impl Any + Eq) -> Self {
+    pub(crate) fn new(value: impl Any + Eq) -> Self {
         Self(Rc::new(value))
     }
 
-    pub(super) fn get<T: Any>(&self) -> &T {
+    pub(crate) fn get<T: Any>(&self) -> &T {
         downcast(&*self.0)
     }
 }
 
 impl ErasedLabel {
-    pub(super) fn new(value: impl Any + Ord + Hash + Display) -> Self {
+    pub(crate) fn new(value: impl Any + Ord + Hash + Display) -> Self {
         Self(Rc::new(value))
     }
 
-    pub(super) fn get<T: Any>(&self) -> &T {
+    pub(crate) fn get<T: Any>(&self) -> &T {
         downcast(&*self.0)
     }
 }
