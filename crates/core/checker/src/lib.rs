@@ -5,7 +5,8 @@
 //! the properties to check. [`BreadthFirst`] searches it level by level, so the first violation it finds is a shortest
 //! one. It keeps an eight-byte fingerprint of each state, and how the state was reached. Only the frontier is stored in
 //! full, as rows of numbers that refer to shared parts. [`DepthFirst`] and [`RandomWalks`] are for spaces that are too
-//! large for this. All three implement [`StateSearch`], and [`state_search`] starts one by its [`Method`].
+//! large for this. All three implement [`StateSearch`], and [`state_search`] starts one by its
+//! [`Method`](quorum_kernel::Method).
 //!
 //! If a protocol declares that some nodes are interchangeable, states that only differ in their names can count as one
 //! ([`Space::up_to_names`]).
