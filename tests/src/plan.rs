@@ -45,7 +45,7 @@ impl Visitor for Describe {
     type Output = AnyProtocol;
 
     fn visit<P: LabProtocol>(self) -> AnyProtocol {
-        AnyProtocol::of::<P>()
+        AnyProtocol::erased::<P>()
     }
 }
 

@@ -143,7 +143,7 @@ fn until(json: &Value) -> Move {
 }
 
 fn condition<P: LabProtocol>(json: &Value) -> AnyCondition {
-    AnyProtocol::of::<P>().condition(json).unwrap_or_else(|error| panic!("{json}: {error}"))
+    AnyProtocol::erased::<P>().condition(json).unwrap_or_else(|error| panic!("{json}: {error}"))
 }
 
 fn holds<P: LabProtocol>(json: &Value, history: &History<P>) -> bool {
@@ -163,7 +163,7 @@ fn read_lesson<P: LabProtocol>(id: &str) -> BoundLesson {
     let path =
         PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../lessons/editions/1")).join(id).join("lesson.json");
     let json = fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-    let lesson = Lesson::parse(&json).and_then(|lesson| BoundLesson::new(AnyProtocol::of::<P>(), lesson));
+    let lesson = Lesson::parse(&json).and_then(|lesson| BoundLesson::new(AnyProtocol::erased::<P>(), lesson));
     lesson.unwrap_or_else(|fault| panic!("{id}: {fault}"))
 }
 

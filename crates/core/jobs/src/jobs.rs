@@ -22,7 +22,7 @@ impl Visitor for Describe {
     type Output = Entry;
 
     fn visit<P: LabProtocol>(self) -> Entry {
-        Entry { protocol: AnyProtocol::of::<P>(), begin: search_job::begin::<P> }
+        Entry { protocol: AnyProtocol::erased::<P>(), begin: search_job::begin::<P> }
     }
 }
 

@@ -15,15 +15,28 @@ pub struct AnyProtocol {
     pub id: &'static str,
     /// What it declares.
     pub info: &'static ProtocolInfo,
+    start: Start,
     parse_condition: fn(&Value) -> serde_json::Result<AnyCondition>,
 }
 
+type Start = fn(&'static ProtocolInfo, Scenario) -> Result<Box<dyn AnyHistory>, BadScenario>;
+
+fn start_erased(protocol: &'static ProtocolInfo, scenario: Scenario) -> Result<Box<dyn AnyHistory>, BadScenario> {
+    Ok(Box::new(History::of(protocol, scenario)?))
+}
+
 impl AnyProtocol {
-    /// Describes the protocol `P`.
+    /// Describes the protocol `P`. Its runs keep their types, so you can downcast them to `Run<P>`.
     pub fn of<P: LabProtocol>() -> Self {
+        Self { start: |_, scenario| Ok(Box::new(History::<P>::new(scenario)?)), ..Self::erased::<P>() }
+    }
+
+    /// The same with plain [`Run`]s, which compiles far less code for `P`.
+    pub fn erased<P: LabProtocol>() -> Self {
         Self {
             id: P::ID,
             info: ProtocolInfo::of::<P>(),
+            start: start_erased,
             parse_condition: |json| Ok(AnyCondition(Rc::new(Condition::<P>::deserialize(json)?))),
         }
     }
@@ -33,7 +46,7 @@ impl AnyProtocol {
     /// # Errors
     /// If the scenario isn't valid.
     pub fn start(&self, scenario: &Scenario) -> Result<Box<dyn AnyHistory>, BadScenario> {
-        Ok(Box::new(History::of(self.info, scenario.clone())?))
+        (self.start)(self.info, scenario.clone())
     }
 
     /// Parses a condition, such as `{"down": {"node": "n1"}}`.

@@ -22,7 +22,7 @@ pub fn assignment(lesson: &Lesson, index: usize) -> Option<Assignment> {
 pub fn check_json(json: &str) -> Vec<Text> {
     let faults = Lesson::parse_outline(json).and_then(|lesson| {
         let mut faults =
-            quorum_lesson_core::check(&AnyProtocol::of::<JavaScript>(), search_job::begin::<JavaScript>, &lesson)?;
+            quorum_lesson_core::check(&AnyProtocol::erased::<JavaScript>(), search_job::begin::<JavaScript>, &lesson)?;
         if faults.is_empty() {
             faults.extend((0..lesson.steps.len()).filter_map(|index| check_step(&lesson, index).err()));
         }
@@ -86,7 +86,7 @@ fn file(lesson: &Lesson, field: &str, name: Option<&String>) -> Result<String, T
 /// If either can't be read, or if the hand-in is for another lesson.
 pub fn grade(lesson: &str, hand_in: &str) -> Result<Grade, Text> {
     let (lesson, hand_in) = HandIn::parse_for(lesson, hand_in)?;
-    let mut grade = quorum_lesson_core::grade(&AnyProtocol::of::<JavaScript>(), &lesson, &hand_in)
+    let mut grade = quorum_lesson_core::grade(&AnyProtocol::erased::<JavaScript>(), &lesson, &hand_in)
         .map_err(LessonFault::into_problem)?;
     for (index, (step, result)) in lesson.steps.iter().zip(&mut grade.steps).enumerate() {
         let Some(assignment) = assignment(&lesson, index) else { continue };

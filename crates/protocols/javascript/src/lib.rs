@@ -33,7 +33,7 @@ pub enum JavaScript {}
 
 /// [`JavaScript`] without its types. Other packages use this, so that its side of the seam is only compiled here.
 pub fn protocol() -> AnyProtocol {
-    AnyProtocol::of::<JavaScript>()
+    AnyProtocol::erased::<JavaScript>()
 }
 
 /// A cluster's configuration.
