@@ -10,7 +10,7 @@ use std::ops::Range;
 
 use quorum_checker::search_job::{RunningSearch, SearchResult};
 use quorum_kernel::{Budget, Choice, Contract, LabProtocol, Options, Program, Text, hex, text};
-use quorum_sim::{Recording, sweep_seed_within};
+use quorum_sim::{ProtocolInfo, Recording, sweep_seed_within};
 use serde::Serialize;
 
 use crate::{JavaScript, State, inspect::cut, spec};
@@ -226,8 +226,9 @@ fn spend(steps: &mut Range<u64>, run: impl FnOnce(u64) -> aim::Verdict) -> Optio
 
 impl Failure {
     fn of(test: &'static str, why: Text, recording: Recording) -> Self {
-        let history = recording.replay::<JavaScript>().expect("the run was just recorded").history;
-        let (run, world) = (history.run(), history.run().world());
+        let history =
+            recording.replay_with(ProtocolInfo::of::<JavaScript>()).expect("the run was just recorded").history;
+        let (world, monitor) = history.run().downcast::<JavaScript>().expect("it runs a learner's code");
         let mistake = spec::mistake(world);
         let context = mistake.and_then(|(server, mistake)| {
             let node = world.node(server);
@@ -235,8 +236,8 @@ impl Failure {
             let disk = serde_json::to_string(node.disk).ok()?;
             Some([&mistake.handler, &*state.memory.0, &disk].map(|data| cut(data, DATA_MAX)))
         });
-        let property = run.monitor().violation(world).map(|(property, _)| property.id);
+        let property = monitor.violation(world).map(|(property, _)| property.id);
         let line = mistake.and_then(|(_, mistake)| mistake.line);
-        Self { test, why, line, context, property, digest: hex(run.world_digest()), recording }
+        Self { test, why, line, context, property, digest: hex(history.run().world_digest()), recording }
     }
 }

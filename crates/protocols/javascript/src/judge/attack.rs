@@ -7,7 +7,7 @@ use quorum_checker::{
     search_job::{self, RunningSearch, SearchJob, SearchProgress, SearchResult},
 };
 use quorum_kernel::{Budget, Choice, Contract, Fault, FaultModel, Method, Text, Timing, text};
-use quorum_sim::{History, Recording, Scenario};
+use quorum_sim::{History, ProtocolInfo, Recording, Scenario};
 
 use super::{
     aim::Dice,
@@ -55,7 +55,7 @@ pub fn begin(choice: &Choice, contract: Contract, budget: Option<Budget>) -> Box
         (Contract::Register | Contract::Kv, _) => Budget::NONE.with(Fault::Fire, 1),
         (Contract::Lock | Contract::Election, _) => Budget::NONE.with(Fault::Fire, 2),
     };
-    let start = History::<JavaScript>::new(Scenario::with::<JavaScript>(choice, 0));
+    let start = History::of(ProtocolInfo::of::<JavaScript>(), Scenario::with::<JavaScript>(choice, 0));
     let job = SearchJob {
         start: Recording::of(&start.expect("the cluster was checked")),
         property: None,

@@ -1,9 +1,12 @@
 //! Drives one run of a scripted test. It only uses what it can see from outside, such as which server replied last.
 
-use quorum_kernel::{Choice, Contract, Effect, NodeId, Status, Text, TraceEvent, text};
-use quorum_sim::{FlightName, History, LabeledAction, LinkEnds, Micros, Recording, Scenario};
+use quorum_kernel::{Choice, Contract, Effect, NodeId, Status, Text, TraceEvent, World, text};
+use quorum_sim::{
+    Erased, ErasedValue, Flight, FlightName, History, LabeledAction, LinkEnds, Micros, ProtocolInfo, Recording,
+    Scenario,
+};
 
-use crate::{Answer, JavaScript, Request, client::Stage, spec};
+use crate::{Answer, JavaScript, Message, Request, client::Stage, spec};
 
 /// The number of clients in every test.
 pub const CLIENTS: u8 = 3;
@@ -16,10 +19,10 @@ const EVENTS_MAX: u32 = 20_000;
 
 /// The error says why the test fails.
 pub type Outcome<T = ()> = Result<T, Text>;
-type Action = LabeledAction<JavaScript>;
+type Action = LabeledAction;
 
 pub struct Trial {
-    history: History<JavaScript>,
+    history: History,
     pub contract: Contract,
     pub seed: u64,
     /// How many values have been written.
@@ -40,7 +43,8 @@ impl Trial {
         seed: u64,
         script: fn(&mut Self) -> Outcome,
     ) -> Option<(Text, Recording)> {
-        let history = History::new(Scenario::with::<JavaScript>(choice, seed)).expect("the cluster was checked");
+        let history = History::of(ProtocolInfo::of::<JavaScript>(), Scenario::with::<JavaScript>(choice, seed))
+            .expect("the cluster was checked");
         let mut trial = Self {
             history,
             contract,
@@ -54,8 +58,12 @@ impl Trial {
         Some((why, Recording::of(&trial.history)))
     }
 
+    fn world(&self) -> &World<JavaScript> {
+        self.history.run().downcast().expect("it runs a learner's code").0
+    }
+
     pub fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
-        self.history.run().world().members().server_ids()
+        self.world().members().server_ids()
     }
 
     /// Performs an action, if it's possible.
@@ -64,15 +72,15 @@ impl Trial {
     }
 
     fn check(&mut self) -> Outcome {
-        let run = self.history.run();
+        let (world, monitor) = self.history.run().downcast::<JavaScript>().expect("it runs a learner's code");
         for event in &self.history.trace().happened {
             if let TraceEvent::Replied { client, reply } = event {
                 self.responder =
-                    spec::clients(run.world()).find(|(id, _)| id == client).map_or(self.responder, |(_, it)| it.server);
-                self.answer = Some(reply.clone());
+                    spec::clients(world).find(|(id, _)| id == client).map_or(self.responder, |(_, it)| it.server);
+                self.answer = reply.downcast().cloned();
             }
         }
-        match run.monitor().violation(run.world()) {
+        match monitor.violation(world) {
             Some((_, why)) => Err(why),
             None if self.history.len() > EVENTS_MAX => Err(text!("node-too-busy", max = EVENTS_MAX)),
             None => Ok(()),
@@ -81,7 +89,7 @@ impl Trial {
 
     /// Gives a client a request, written as people type it.
     pub fn ask(&mut self, client: u8, request: &str) -> Outcome {
-        let request = request.parse().expect("the tests use valid requests");
+        let request = self.history.protocol().parse_request(request).expect("the tests use valid requests");
         self.act(Action::Invoke { client: NodeId::client(client), request })
     }
 
@@ -89,7 +97,7 @@ impl Trial {
     pub fn write(&mut self, client: u8) -> Outcome {
         let request = Request::writing(self.contract, self.values);
         self.values += 1;
-        self.act(Action::Invoke { client: NodeId::client(client), request })
+        self.ask(client, &request.to_string())
     }
 
     /// Gives a client a request that shows what earlier ones did, and waits for all replies.
@@ -110,7 +118,7 @@ impl Trial {
 
     /// Names a request that has no reply yet. Paused clients don't count.
     pub fn unanswered(&self) -> Option<Text> {
-        let world = self.history.run().world();
+        let world = self.world();
         spec::clients(world).filter(|(id, _)| world.node(*id).status == Status::Up).find_map(|(client, state)| {
             let request = match (state.requests.front()?, state.stage) {
                 (Request::Lock, Stage::Releasing) => "release".to_owned(),
@@ -124,7 +132,7 @@ impl Trial {
     }
 
     pub fn stage(&self, client: u8) -> Stage {
-        let mut clients = spec::clients(self.history.run().world());
+        let mut clients = spec::clients(self.world());
         clients.find(|(id, _)| id.number() == client).map_or(Stage::Idle, |(_, state)| state.stage)
     }
 
@@ -158,7 +166,7 @@ impl Trial {
             let run = trial.history.run();
             run.preview_effects(trial.history.due_at().unwrap_or(run.now()), step).unwrap_or_default()
         };
-        let matters = |effect: &Effect<JavaScript>| match effect {
+        let matters = |effect: &Effect<Erased>| match effect {
             Effect::Send { to, .. } => to.is_client(),
             effect => matches!(effect, Effect::Write { .. }),
         };
@@ -190,7 +198,7 @@ impl Trial {
     }
 
     pub fn restart_all(&mut self) -> Outcome {
-        let is_down = |server: &NodeId| self.history.run().world().node(*server).status == Status::Down;
+        let is_down = |server: &NodeId| self.world().node(*server).status == Status::Down;
         let down: Vec<_> = self.servers().filter(is_down).collect();
         down.into_iter().try_for_each(|server| self.act(Action::Restart(server)))
     }
@@ -234,11 +242,10 @@ impl Trial {
 
     /// Delivers the copies of the requests with this ID.
     pub fn deliver_copies(&mut self, id: u64) -> Outcome {
-        let copies = self
-            .history
-            .run()
-            .flights()
-            .filter(|flight| flight.name.copy > 0 && flight.message.body.parse()["id"] == id);
+        let has_id = |flight: &&Flight<ErasedValue>| {
+            flight.message.downcast::<Message>().is_some_and(|message| message.body.parse()["id"] == id)
+        };
+        let copies = self.history.run().flights().filter(|flight| flight.name.copy > 0).filter(has_id);
         let names: Vec<_> = copies.map(|flight| flight.name).collect();
         names.into_iter().try_for_each(|name| self.act(Action::Deliver(name)))
     }

@@ -1,7 +1,7 @@
 //! Makes a failing run as short as it can, and records it.
 
-use quorum_kernel::{Choice, Step, Text, shrink};
-use quorum_sim::{History, Recording, Scenario};
+use quorum_kernel::{Choice, Step, Text, Timing, shrink};
+use quorum_sim::{History, ProtocolInfo, Recording, Scenario, erase_action};
 
 use super::cluster::{Action, Cluster};
 use crate::{JavaScript, Message};
@@ -14,9 +14,12 @@ pub fn shorten(choice: &Choice, mut actions: Vec<Action>) -> Box<(Text, Recordin
         actions.retain(|action| !matches!(action, Action::Drop { .. }));
         actions = shrink(actions, reproduce);
     }
-    let history =
-        History::of_actions(Scenario::with::<JavaScript>(choice, 0), &actions).expect("the run was just played");
-    let (_, why) = history.run().monitor().violation(history.run().world()).expect("the run has just failed");
+    let scenario = Scenario::with::<JavaScript>(choice, 0);
+    let mut history = History::of(ProtocolInfo::of::<JavaScript>(), scenario).expect("the cluster was checked");
+    let actions: Vec<_> = actions.into_iter().map(erase_action).collect();
+    history.follow(Timing::Asynchronous, &actions).expect("the run was just played");
+    let violation = history.run().downcast::<JavaScript>().and_then(|(world, monitor)| monitor.violation(world));
+    let (_, why) = violation.expect("the run has just failed");
     Box::new((why, Recording::of(&history)))
 }
 
