@@ -1,5 +1,5 @@
 # Publishes the command line with the site that passed all checks, for each system, when a tag such as v0.2.0 is pushed.
-# You can also start it by hand. For a branch, it then only keeps the archives as artifacts.
+# You can also start it manually. For a branch, it then only keeps the archives as artifacts.
 name: Release
 
 on:

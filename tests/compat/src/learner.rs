@@ -51,7 +51,7 @@ impl Learner {
         json
     }
 
-    /// Opens a puzzle, and makes the moves of its solution by hand, so that they count as the learner's.
+    /// Opens a puzzle, and makes the moves of its solution manually, so that they count as the learner's.
     pub fn solve(&mut self, index: u32) {
         let mut teacher = Self::new(self.source.clone());
         teacher.send(Command::StartAt { index });

@@ -27,7 +27,7 @@ pub struct Patience {
     quiet_max: Duration,
     /// Reading the stopwatch takes a moment, so it isn't read before this time.
     next_check: Instant,
-    /// Most waits are over at once, so this only starts after a quiet moment.
+    /// Most waits end at once, so this only starts after a quiet moment.
     quiet: Option<Stopwatch>,
     scenes_left: u32,
 }

@@ -32,12 +32,16 @@ const PHASES: [Phase; 3] = [
         ],
     ],
     &[
-        &[("unit tests, golden scripts, lessons", |project| native_tests(project, &["--skip", STANDARD_TESTS]))],
+        &[("unit tests, golden scripts, sweeps, replays, lessons: all but the standard tests", |project| {
+            native_tests(project, &["--skip", STANDARD_TESTS])
+        })],
         &[
             ("quick build", |project| {
                 site::build_quickly(project, PUBLIC_URL, &site_folder(project), site::Solutions::Included)
             }),
-            ("the families' sweeps, searches and replays", |project| native_tests(project, &[STANDARD_TESTS])),
+            ("unit tests, golden scripts, sweeps, replays, lessons: the standard tests", |project| {
+                native_tests(project, &[STANDARD_TESTS])
+            }),
         ],
     ],
     &[&[("browser tests", |project| browser_tests(project, &[]))]],
