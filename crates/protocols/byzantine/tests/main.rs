@@ -1,5 +1,6 @@
 //! The standard tests, and PBFT's own.
 
+mod golden;
 mod pbft;
 
 use quorum_testing::audit::{Audit, verbs};

@@ -47,6 +47,7 @@ impl Handler<'_, '_, Pbft, Replica> {
 
     fn receive(&mut self, from: NodeId, message: Message) {
         let (signer, disk) = (self.config.signer(from), self.fx.disk());
+        assert_ne!(signer, self.name(), "twins never hear of each other");
         let is_open = |proposal: &Proposal| proposal.view >= disk.view && proposal.sequence > disk.settled();
         let counts_repeats = self.config.bugs.counts_repeats;
         match message {
@@ -65,6 +66,7 @@ impl Handler<'_, '_, Pbft, Replica> {
                 }
             }
             Message::Prepare(proposal) if is_open(&proposal) => {
+                assert_ne!(signer, self.config.primary(proposal.view), "a primary's only vote is its pre-prepare");
                 vote(&mut self.state.prepares, proposal, signer, counts_repeats)
             }
             Message::Commit(proposal) if is_open(&proposal) => {
@@ -108,6 +110,9 @@ impl Handler<'_, '_, Pbft, Replica> {
     }
 
     fn accept(&mut self, sequence: u32, operation: Operation) {
+        assert!(!self.disk().is_changing, "a replica accepts no proposal during a view change");
+        assert!(sequence > self.disk().settled(), "a committed sequence number gets no other proposal");
+        assert!(!self.disk().accepted.contains_key(&sequence), "a view has one proposal per sequence number");
         self.fx.force(Write::Accept(sequence, operation.clone()));
         self.fx.note(text!(if self.is_primary() { "pbft-proposes" } else { "pbft-accepts" }, operation, sequence));
         if let Some(call) = operation.0.as_ref().filter(|_| self.config.lies && self.config.is_traitor(self.id))
@@ -120,6 +125,8 @@ impl Handler<'_, '_, Pbft, Replica> {
 
     /// Sends its votes for a proposal that it has accepted.
     pub(super) fn announce(&mut self, proposal: Proposal) {
+        let accepted = self.disk().accepted.get(&proposal.sequence);
+        assert!(accepted == Some(&proposal.operation), "a replica only votes for an operation that it has accepted");
         let first = if self.is_primary() { Message::PrePrepare } else { Message::Prepare };
         self.broadcast(&first(proposal.clone()));
         if self.disk().is_prepared(proposal.sequence) || self.config.is_traitor(self.id) {

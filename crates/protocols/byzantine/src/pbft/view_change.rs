@@ -64,6 +64,8 @@ impl Handler<'_, '_, Pbft, Replica> {
     }
 
     pub(super) fn enter(&mut self, view: u32, reports: Reports) {
+        assert!(self.is_ahead(view), "a replica enters each view at most once, and never an earlier one");
+        assert!(reports.len() >= self.config.quorum(), "a new view needs reports from a quorum");
         let repeated = if self.config.bugs.ignores_certificates { BTreeMap::new() } else { repeated(&reports) };
         self.fx.force(Write::Enter(view, reports.clone(), repeated));
         self.fx.note(text!("pbft-enters", view, primary = self.config.primary(view)));
