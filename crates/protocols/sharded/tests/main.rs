@@ -1,5 +1,6 @@
 //! The standard tests, and each protocol's own. `redis` has an outside judge.
 
+mod golden;
 mod redis;
 mod sharding;
 mod spanner;

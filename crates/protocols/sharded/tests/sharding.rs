@@ -3,6 +3,7 @@
 use quorum_jobs::SweepJob;
 use quorum_kernel::NodeId;
 use quorum_sharded::sharding::{Sharding, hash_slot};
+use quorum_testing::scripted::{Harness, StandardFormat};
 
 type Cluster = quorum_testing::timed::Cluster<Sharding>;
 
@@ -72,4 +73,12 @@ fn sweeps_with_three_shards_and_a_replicated_directory_are_clean() {
 fn a_scan_that_counts_a_deleted_key_isnt_exact() {
     let mut cluster = quorum_testing::timed::Cluster::<Sharding>::from_file("sharding-scan-counts-deleted-key.json");
     assert_eq!(cluster.play("2000").broken(), Some("exact-scans"));
+}
+
+/// The reply to the `put` has the same call number as the `count`.
+#[test]
+fn a_client_with_a_new_disk_answers_a_request_only_once() {
+    let mut cluster = Harness::<StandardFormat<Sharding>>::with("3");
+    cluster.run("invoke c1 put apple 1; deliver c1>n2 Request; wipe c1; restart c1; invoke c1 count; settle");
+    assert_eq!(cluster.replies.len(), 1);
 }

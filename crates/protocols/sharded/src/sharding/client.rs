@@ -144,6 +144,8 @@ impl Handler<'_, '_, Sharding, Client> {
     }
 
     fn finish(&mut self, answer: Answer) {
+        // A client with a new disk reuses its call numbers, so an old reply can end a scan early.
+        self.state.unanswered.clear();
         self.fx.cancel_timer(Timer::Retry);
         if self.state.requests.answer_with(answer, self.fx) {
             self.begin();

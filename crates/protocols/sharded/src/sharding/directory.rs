@@ -60,6 +60,8 @@ impl Directory {
             (Body::CommitMove { number }, Some(Moving { plan, unreleased: unreleased @ None, .. }))
                 if plan.number == *number =>
             {
+                let is_unchanged = self.map.ranges_of(plan.donor).any(|range| range == plan.range);
+                assert!(is_unchanged, "the donor owns the whole range until the move is committed");
                 self.map.assign(&plan.range, plan.recipient);
                 self.map.version += 1;
                 *unreleased = Some([plan.donor, plan.recipient].into());
@@ -82,6 +84,7 @@ impl Directory {
     }
 
     fn begin(&mut self, call: (NodeId, u32), key: &str, recipient: NodeId, out: &mut Vec<Output>) {
+        assert!(self.moving.is_none(), "there's one move at a time");
         let (range, donor) = self.map.find(key);
         if donor == recipient {
             out.push(Output::Note(text!("sharding-already-there", range, shard = donor)));

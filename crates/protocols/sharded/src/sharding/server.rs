@@ -80,6 +80,7 @@ impl Handler<'_, '_, Sharding, Server> {
             Input::Timer(Timer::Cleanup) => member.submit(config, self.id, Entry::Cleanup, self.fx),
             _ => member.machine(self.fx.disk()).directory().map_or(Vec::new(), Directory::reminders),
         };
+        assert!(outputs.is_empty() || self.state.member.leads(), "only the leader speaks for its group");
         for output in outputs {
             match output {
                 Output::Send(to, body) => config.layout.send(to, Message::Own(body), self.fx),

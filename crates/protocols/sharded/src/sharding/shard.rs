@@ -89,6 +89,7 @@ impl Shard {
         match body {
             Body::Request { call, command } => self.serve(from, *call, command, out),
             Body::Scan { call, ranges, between } => {
+                assert!(!ranges.is_empty(), "a scan only goes to the shards that it concerns");
                 let is_foreign = |range| self.map.ranges().any(|(it, owner)| owner != self.id && it.overlaps(range));
                 if ranges.iter().any(is_foreign) && !self.bugs.scans_trust_map {
                     return refuse(from, *call, out);
@@ -137,6 +138,7 @@ impl Shard {
             self.last_move = Some((plan.clone(), Stage::Copying));
             self.changed.clear();
             if let Body::Copy { rows, .. } = body {
+                assert!(rows.keys().all(|key| self.is_in(&plan.range, key)), "a copy only has keys from its range");
                 // Its orphans from an earlier move could be out of date.
                 let placement = self.map.placement;
                 self.rows.retain(|key, _| !plan.range.contains(&placement.position(key)));
@@ -146,6 +148,7 @@ impl Shard {
         }
         let Some((plan, stage)) = self.last_move.clone() else { return };
         let (number, range) = (plan.number, &plan.range);
+        assert!((plan.donor == self.id) != (plan.recipient == self.id), "a shard is either the donor or the recipient");
         let next = match body {
             Body::Donate(other) | Body::Copy { moving: other, .. } if *other == plan => stage,
             Body::Copied { number: other } if *other == number && stage == Stage::Copying => {
@@ -173,6 +176,7 @@ impl Shard {
             }
             _ => return,
         };
+        assert!(next >= stage, "a move never returns to an earlier stage");
         out.push(self.progress(&plan, next));
         self.last_move = Some((plan, next));
     }

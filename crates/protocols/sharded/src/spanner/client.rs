@@ -112,6 +112,8 @@ impl Handler<'_, '_, Spanner, Client> {
 
     fn commit(&mut self, request: Request) {
         let reads = self.state.reads;
+        let is_blind = matches!(request, Request::Put { .. });
+        assert!(is_blind || reads.iter().all(Option::is_some), "a transaction finishes its reads before it commits");
         let balance = |key: Key| reads[key as usize].map_or(0, |version| version.value);
         let (coordinator, writes) = match request {
             Request::Read => {

@@ -89,6 +89,7 @@ impl Handler<'_, '_, Spanner, Server> {
             Input::Message { message: Message::Own(body), .. } => self.submit(body),
             Input::Timer(Timer::CommitWait) => {
                 let timestamp = self.state.waits_for.take().expect("the timer is set for a timestamp");
+                assert!(timestamp > self.state.passed, "a server never waits for a timestamp that has passed");
                 self.state.passed = timestamp;
                 self.fx.note(Note::HasWaited { timestamp });
             }

@@ -104,6 +104,7 @@ impl Tablet {
                 }
             }
             Body::Commit { tx, part } => {
+                assert!(part.key == self.key, "a group only gets its own part of a transaction");
                 let open = self.open(tx, part.age, out);
                 match open.stage {
                     Stage::Prepared(part, timestamp) => self.vote(tx, part, timestamp, out),
@@ -148,6 +149,7 @@ impl Tablet {
             if let Stage::WantsToPrepare(part) = open.stage {
                 self.prepare(tx, part, out);
             } else {
+                assert!(self.locks.prepared_write().is_none(), "a write lock rules out new read locks");
                 *self.locks.open(tx, open.age) = Open { stage: Stage::Reading, has_read_lock: true, ..open };
                 out.push(Output::Send(Address::Client(tx.client), Body::Value { tx, version: self.newest() }));
             }
@@ -155,6 +157,9 @@ impl Tablet {
     }
 
     fn prepare(&mut self, tx: TxId, part: Part, out: &mut Vec<Output>) {
+        let has_lock = |open: Open| open.has_read_lock || open.has_write_lock();
+        let is_alone = self.locks.iter().all(|(other, open)| other == tx || !has_lock(open));
+        assert!(part.write.is_none() || is_alone, "a write lock is exclusive");
         // A read lock rules this out. Without one, the first transaction to commit wins.
         if part.write.is_some() && part.read.is_some_and(|read| read != self.newest()) && !self.bugs.no_conflict_check {
             out.push(Output::Note(text!("spanner-finds-conflict", key = self.key, client = tx.client)));
@@ -176,13 +181,15 @@ impl Tablet {
     /// Commits the transactions that it coordinates, and for which all groups are prepared.
     fn decide(&mut self, Interval { earliest, latest }: Interval, out: &mut Vec<Output>) {
         for (tx, open) in Vec::from_iter(self.locks.iter()) {
-            let Stage::Prepared(part, _) = open.stage else { continue };
+            let Stage::Prepared(part, prepared) = open.stage else { continue };
             let vote = if part.is_shared { self.votes.get(&tx).copied() } else { Some(0) };
             let Some(vote) = vote.filter(|_| part.coordinator == self.key && !self.outcomes.contains_key(&tx)) else {
                 continue;
             };
             // §4.2.1: at least the prepare timestamps and `TT.now().latest`, and above everything that it has assigned.
             let timestamp = vote.max(latest).max(self.last_timestamp + 1);
+            assert!(timestamp > prepared, "a commit's timestamp is above the coordinator's prepare timestamp");
+            assert!(timestamp > self.newest().timestamp, "a commit's timestamp is above the newest version's");
             self.last_timestamp = timestamp;
             self.outcomes.insert(tx, Some(timestamp));
             out.push(Output::Note(text!("spanner-picks", earliest, latest, timestamp)));
