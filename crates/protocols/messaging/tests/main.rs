@@ -1,6 +1,7 @@
 //! The standard tests, and each protocol's own. `rabbitmq` has an outside judge.
 
 mod audit;
+mod golden;
 mod kafka;
 mod rabbitmq;
 mod work_queue;

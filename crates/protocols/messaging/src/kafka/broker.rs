@@ -190,6 +190,7 @@ impl Handler<'_, '_, Kafka, Broker> {
 
     fn fetch(&mut self, partition: u8) {
         if let Some((leader, fetch)) = self.next_fetch(partition) {
+            assert!(fetch.high_watermark <= fetch.end.offset, "a follower's high watermark is within its log");
             self.fx.send(leader, Message::Fetch(fetch));
         }
     }

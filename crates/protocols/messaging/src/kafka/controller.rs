@@ -136,6 +136,9 @@ impl Handler<'_, '_, Kafka, Controller> {
         let best = ends.max_by_key(|(_, ends)| ends[usize::from(partition)]).map(|(id, _)| *id).filter(is_alive);
         let any = self.config.brokers().find(is_alive).filter(|_| self.config.bugs.unclean_election);
         let Some(leader) = clean.or(best).or(any) else { return };
+        assert!(is_alive(&leader), "a fenced broker is never elected");
+        let is_allowed = clean.is_some() || is_hopeless || self.config.bugs.unclean_election;
+        assert!(is_allowed, "an election is only unclean if no replica is known to be complete");
         if clean.is_none() {
             self.fx.note(text!("kafka-elects-unclean", leader));
             metadata.elr.clear();
@@ -155,7 +158,10 @@ impl Handler<'_, '_, Kafka, Controller> {
             Some(_) => (metadata.isr != before.isr).then(|| text!("kafka-sets-isr", isr)),
         };
         assert!(epoch >= before.epoch, "epochs never go down");
+        assert!(metadata.leader == before.leader || epoch > before.epoch, "an epoch has at most one leader");
         assert!(metadata.isr.is_disjoint(&metadata.elr), "a replica is only eligible once it has left the ISR");
+        let is_too_small = metadata.isr.len() < self.config.min_isr;
+        assert!(metadata.elr.is_empty() || is_too_small, "the ELR is empty while records can be committed");
         metadata.version += 1;
         self.fx.force(Write::Partition(partition, metadata));
         note.into_iter().for_each(|note| self.fx.note(note));

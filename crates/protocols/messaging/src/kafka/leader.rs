@@ -89,6 +89,7 @@ impl Handler<'_, '_, Kafka, Broker> {
             return self.fx.send(from, Message::Diverged { fetch, end });
         }
         let goal = self.fx.disk().log(partition).len() as u32;
+        assert!(end.offset <= goal, "a follower that hasn't diverged is never ahead of its leader");
         let before = lead.followers.insert(from, Follower { offset: end.offset, boot, goal, waiting: Some(fetch) });
         // KIP-16: fetching isn't enough. The follower has to get as far as the log was at its last fetch.
         if before.is_none_or(|before| end.offset >= before.goal) {
