@@ -41,6 +41,8 @@ impl Handler<'_, '_, Chubby, Client> {
             _ => unreachable!("that's a replica's input"),
         }
         self.start_requests();
+        assert!(self.state.is_safe() || self.state.cache.is_empty(), "a client without a lease caches nothing");
+        assert!(self.state.session.is_some() || self.state.sequencer.is_none(), "a lock ends with its session");
     }
 
     fn on_rpc(&mut self, from: NodeId, rpc: Rpc) {

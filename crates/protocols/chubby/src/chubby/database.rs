@@ -214,6 +214,10 @@ impl Service for Database {
     type Deadline = Expiry;
 
     fn execute(&mut self, call: &Call<Command>, _: &mut Vec<Never>) -> Option<Change> {
+        if let Some(holder) = self.lock.holder {
+            assert!(self.sessions.contains_key(&holder), "the lock's holder has an open session");
+            assert!(!self.lock.is_delayed, "the lock has no holder during its lock-delay");
+        }
         match &call.command {
             Command::NewEpoch => {
                 self.new_epoch();

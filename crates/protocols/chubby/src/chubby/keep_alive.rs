@@ -61,6 +61,7 @@ impl Handler<'_, '_, Chubby, Server> {
         }
         let invalidated = master.invalidations(&master.clients[&session]);
         let peer = master.clients.entry(session).or_default();
+        assert!(peer.hold.is_some(), "a KeepAlive gets at most one answer");
         (peer.hold, peer.told) = (None, Some((peer.newest, invalidated.clone())));
         // Step 5 of a failover: it "emits a fail-over event to each session".
         let lease = Rpc::Lease { session, number: peer.newest, held, invalidated, failover: peer.must_flush };

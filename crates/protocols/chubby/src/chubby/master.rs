@@ -138,6 +138,7 @@ impl Handler<'_, '_, Chubby, Server> {
 
     fn on_call(&mut self, session: SessionId, number: u32, operation: Operation) {
         let Server { role: Role::Master(master), replica } = &mut *self.state else { return };
+        assert!(replica.leads(), "a master only takes calls while it has the master lease");
         let (database, wait) = (replica.service(), Rpc::Wait { session, number });
         let Some(last_call) = database.sessions.get(&session) else { return };
         let reply = |answer| Rpc::Reply { session, number, answer };
@@ -178,6 +179,7 @@ impl Handler<'_, '_, Chubby, Server> {
         let Some(next) = master.pending.iter().position(|call| !call.is_proposed && is_free(call)) else {
             return false;
         };
+        assert!(master.is_serving, "a master proposes no call until its failover is complete");
         master.pending[next].is_proposed = true;
         let Pending { session, number, operation, .. } = master.pending[next].clone();
         let (serial, command) = (Serial { boot: session.number, number }, Command::Call(epoch, operation));

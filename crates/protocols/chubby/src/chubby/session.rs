@@ -60,6 +60,7 @@ impl Handler<'_, '_, Chubby, Client> {
     /// "The client empties and disables its cache, and we say that its session is in jeopardy" (§2.8).
     pub(super) fn enter_jeopardy(&mut self) {
         let Some(session) = &mut self.state.session else { unreachable!("only a session has a lease") };
+        assert!(session.status == Status::Safe, "only a safe session has a lease that can end");
         session.status = Status::Jeopardy;
         self.state.invalidate(|_| true);
         self.fx.set_timer(Timer::Grace, self.config.grace..=self.config.grace);

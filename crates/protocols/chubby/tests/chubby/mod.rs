@@ -27,7 +27,7 @@ fn cell(args: &str) -> Harness {
 
 #[test]
 fn scripts() {
-    golden::check::<Plain<Chubby>>("chubby/testscripts", 2, "servers=2 clients=2");
+    golden::check::<Plain<Chubby>>("chubby/testscripts", 5, "servers=2 clients=2");
 }
 
 #[test]

@@ -22,7 +22,7 @@ fn chosen(cluster: &Harness, server: u8, slots: std::ops::RangeInclusive<u64>) -
 
 #[test]
 fn scripts() {
-    golden::check::<Plain<MultiPaxos>>("multi_paxos/testscripts", 2, "servers=3 clients=2");
+    golden::check::<Plain<MultiPaxos>>("multi_paxos/testscripts", 5, "servers=3 clients=2");
 }
 
 #[test]

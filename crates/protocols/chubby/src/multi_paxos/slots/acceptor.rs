@@ -43,6 +43,8 @@ impl<S: Service> Handler<'_, '_, S> {
             return self.fx.send(ballot.proposer, Message::Chosen { chosen: BTreeMap::from([(slot, entry)]) });
         }
         if self.disk().accepted.get(&slot) != Some(&proposal) {
+            let is_promised = self.disk().promised == Some(ballot) || self.config.bugs.accept_does_not_promise;
+            assert!(is_promised, "an acceptor only accepts a proposal from the ballot that it has promised");
             let entry = proposal.entry.to_string();
             self.fx.force(Write::Accept(slot, proposal));
             self.fx.note(text!("multi-paxos-accepts", slot, entry));

@@ -15,6 +15,8 @@ impl<S: Service> Handler<'_, '_, S> {
     /// Starts phase 1. Any server can do that, however little it knows.
     pub(super) fn start_ballot(&mut self) {
         let ballot = Ballot::next(self.id, self.disk().tried, self.disk().promised.max(self.state.rival.take()));
+        assert!(ballot.round > self.disk().tried, "a server never uses a round twice");
+        assert!(Some(ballot) > self.disk().promised, "a new ballot is higher than the server's own promise");
         let first_open = self.disk().first_open();
         let accepted = self.reports(first_open);
         self.fx.force(Write::Try(ballot.round));
@@ -41,6 +43,8 @@ impl<S: Service> Handler<'_, '_, S> {
             return;
         }
         for (slot, proposal) in accepted {
+            let is_covered = proposal.ballot <= ballot || self.config.bugs.accept_does_not_promise;
+            assert!(is_covered, "a promise reports no higher ballot");
             if candidate.reported.get(&slot).is_none_or(|other| other.ballot < proposal.ballot) {
                 candidate.reported.insert(slot, proposal);
             }
@@ -100,6 +104,11 @@ impl<S: Service> Handler<'_, '_, S> {
         let (ballot, proposal) = (leader.ballot, Proposal { ballot: leader.ballot, entry: entry.clone() });
         let earlier = leader.open.insert(slot, OpenSlot { entry, accepted_by: Servers::NONE, is_overdue: false });
         assert!(earlier.is_none(), "a ballot has one proposal per slot");
+        assert!(self.disk().promised == Some(ballot), "a leader steps down when it promises a higher ballot");
+        assert!(
+            self.disk().chosen_in(slot).is_none(),
+            "a leader proposes nothing in a slot that it knows to be chosen"
+        );
         self.fx.force(Write::Accept(slot, proposal.clone()));
         for peer in self.peers() {
             self.fx.send(peer, Message::Accept { slot, proposal: proposal.clone() });

@@ -37,5 +37,7 @@ impl<S: Service> Handler<'_, '_, S> {
                 self.fx.reply(executed);
             }
         }
+        let is_at_gap = self.state.executed + 1 == self.disk().first_open();
+        assert!(is_at_gap || self.config.bugs.skips_gaps, "a server executes exactly the slots before its first gap");
     }
 }
