@@ -48,6 +48,7 @@ fn audits() -> Vec<Audit> {
                 ("watches-catch-up", Planted::Variant("compaction-drops-delete")),
             ],
             states: 517_067,
+            ..Audit::default()
         },
     ]
 }

@@ -133,6 +133,7 @@ impl Database {
 
     /// Answers a transaction that only reads.
     pub fn query(&self, txn: &Txn) -> Answer {
+        assert!(txn.only_reads(), "only a read can bypass the log");
         Answer { revision: self.store.revision, result: self.store.clone().execute(txn, |_| true) }
     }
 }
@@ -168,6 +169,9 @@ impl Service for Database {
             Command::Compact { revision } => self.store.compact(revision, self.compaction_drops_delete),
             Command::ReadIndex { .. } => return None,
         };
+        assert!(self.store.revision <= next, "a call makes at most one revision");
+        let mut leases = self.store.keys.values().filter_map(|it| it.lease);
+        assert!(leases.all(|lease| self.leases.contains_key(&lease)), "no key outlives its lease");
         events.extend(self.store.since(next).cloned());
         Some(Finished::Applied(Answer { revision: self.store.revision, result }))
     }

@@ -101,6 +101,7 @@ impl Handler<'_, '_, Etcd, Server> {
             if pending.read_index.is_some() || pending.sent_to.is_some_and(|told| told == leader || !is_read) {
                 continue;
             }
+            assert!(is_read || pending.sent_to.is_none(), "a server passes a write on only once");
             pending.sent_to = Some(leader);
             let command = if is_read { Command::ReadIndex { server: self.id } } else { pending.command.clone() };
             let call = Arc::new(Call { client, serial: pending.serial, command });

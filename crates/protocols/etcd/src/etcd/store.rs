@@ -159,6 +159,10 @@ impl Store {
         let mut kept = Log::default();
         self.history.iter().filter(|event| is_watched(event) || is_read(event)).for_each(|it| kept.push(it.clone()));
         (self.history, self.compacted) = (kept, Some(revision));
+        let is_kept = |it: &Arc<KeyValue>| {
+            self.last_change(&it.key, self.revision).is_some_and(|last| last.revision == it.mod_revision)
+        };
+        assert!(self.keys.values().all(is_kept), "a compaction keeps each key's current value");
         Ok(Outcome::default())
     }
 
@@ -177,6 +181,8 @@ impl Store {
     }
 
     fn put(&mut self, revision: Revision, key: &Word, value: &Word, lease: Option<SessionId>) {
+        let is_first = self.keys.get(key).is_none_or(|it| it.mod_revision < revision);
+        assert!(is_first, "a key is put at most once per revision");
         let (version, create_revision) =
             self.keys.get(key).map_or((1, revision), |it| (it.version + 1, it.create_revision));
         let (key, value) = (key.clone(), value.clone());
@@ -194,6 +200,7 @@ impl Store {
     }
 
     fn record(&mut self, event: Event) {
+        assert!((self.revision..=self.revision + 1).contains(&event.revision), "revisions rise one at a time");
         self.revision = event.revision;
         self.history.push(event);
     }

@@ -11,6 +11,7 @@ use super::{Answer, Handler, Message, RaftComplete, Request, Server, Timer};
 impl Handler<'_, '_, RaftComplete, Server> {
     pub(super) fn step(&mut self, input: Input<RaftComplete>) {
         let led = self.state.leads();
+        let (term, applied) = (self.disk().log.raft.term, self.state.applied());
         match input {
             Input::Message { message: Message::Request(call), .. } => self.request(&call),
             Input::Message { from, message: Message::Raft(message) } => {
@@ -29,6 +30,21 @@ impl Handler<'_, '_, RaftComplete, Server> {
             let answer = if task.stage == Stage::Done { Answer::Done } else { Answer::Refused };
             self.fx.send(task.client, Message::Reply(Reply::done(task.serial, answer)));
         }
+        assert!(self.disk().log.raft.term >= term, "a server's term never goes down");
+        assert!(self.state.applied() >= applied, "not even a snapshot takes the store back to an earlier entry");
+        self.assert_invariants();
+    }
+
+    /// The conditions that are true between any two steps.
+    fn assert_invariants(&self) {
+        let (server, disk) = (&self.state.log, &self.disk().log);
+        assert!(disk.snapshot_index() <= self.state.applied(), "a snapshot only covers applied entries");
+        assert!(
+            disk.raft.log.compacted() <= disk.snapshot_index(),
+            "a server only discards entries that its snapshot covers"
+        );
+        assert!(server.leading.is_some() || server.tasks.is_empty(), "only a leader has unfinished changes");
+        assert!(server.leading.is_none() || server.pre_votes.is_none(), "a leader collects no pre-votes");
     }
 
     fn request(&mut self, &Call { client, serial, ref command }: &Call<Request>) {

@@ -6,5 +6,5 @@ use crate::etcd::harness::EtcdFormat;
 
 #[test]
 fn scripts() {
-    golden::check::<EtcdFormat>("etcd/testscripts", 3, "servers=4 clients=2");
+    golden::check::<EtcdFormat>("etcd/testscripts", 6, "servers=4 clients=2");
 }

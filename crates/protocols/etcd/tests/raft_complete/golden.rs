@@ -6,5 +6,5 @@ use super::harness::RaftFormat;
 
 #[test]
 fn scripts() {
-    golden::check::<RaftFormat>("raft_complete/testscripts", 3, "servers=3");
+    golden::check::<RaftFormat>("raft_complete/testscripts", 6, "servers=3");
 }
