@@ -3,7 +3,7 @@
 
 use quorum_commitment::{three_phase_commit::ThreePhaseCommit, two_phase_commit::TwoPhaseCommit};
 use quorum_kernel::{LabProtocol, Status};
-use quorum_testing::timed::Cluster;
+use quorum_testing::{scripted::golden::check_standard, timed::Cluster};
 
 const TRANSFER: &str = "invoke c1 transfer A B 30";
 
@@ -60,4 +60,9 @@ fn after_all_have_crashed_they_wait_for_the_last_one() {
         after::<ThreePhaseCommit>("4; crash n1; crash n2; crash n3; crash n4; restart n2; restart n3; restart n4");
     assert!(cluster.holds(r#"{"pre-committed": "n2"}"#));
     assert!(cluster.play("restart n1; 500").holds(r#"{"all": [{"aborted": "n1"}, {"aborted": "n2"}]}"#));
+}
+
+#[test]
+fn golden_scripts() {
+    check_standard::<ThreePhaseCommit>("three_phase_commit", 5, "3 clients=1");
 }

@@ -41,6 +41,7 @@ impl Handler<'_, '_, ThreePhaseCommit, Server> {
     }
 
     fn begin(&mut self, client: NodeId, call: u32, transfer: Transfer) {
+        assert!(self.id == COORDINATOR, "only n1 begins transactions");
         if let Some(&(_, tx)) = self.disk().calls.get(&client).filter(|(latest, _)| *latest >= call) {
             return self.reply(tx);
         }
@@ -61,6 +62,8 @@ impl Handler<'_, '_, ThreePhaseCommit, Server> {
             return self.fx.send(COORDINATOR, Message::No { tx });
         }
         self.fx.force(Write::VoteYes(tx, change));
+        let locks = self.disk().open.values().filter(|(_, change)| *change != 0).count();
+        assert!(locks <= 1, "at most one transaction has the account's lock");
         self.fx.note(text!("three-pc-votes-yes"));
         self.state.running.insert(tx, Running { turn: 1, follows: COORDINATOR, collects: None });
         self.fx.send(COORDINATOR, Message::Yes { tx });
@@ -90,6 +93,8 @@ impl Handler<'_, '_, ThreePhaseCommit, Server> {
     /// All have answered, or the time is up.
     fn end_round(&mut self, tx: u32) {
         let Some((round, silent)) = self.state.running.get(&tx).and_then(|running| running.collects) else { return };
+        let is_uncertain = self.disk().phase(tx) == Some(Phase::Uncertain);
+        assert!(round != Round::Acks || !is_uncertain, "a coordinator pre-commits before it asks the others to");
         if !silent.is_empty() {
             self.fx.note(text!("three-pc-assumes-crash", servers = silent));
         }
@@ -117,10 +122,12 @@ impl Handler<'_, '_, ThreePhaseCommit, Server> {
 
     /// A decision is final, so a second one is ignored.
     pub(super) fn decide(&mut self, tx: u32, outcome: Phase) {
+        assert!(outcome.is_decided(), "a decision is a commit or an abort");
         if self.disk().decided.contains_key(&tx) {
             return;
         }
         self.fx.force(Write::Decide(tx, outcome));
+        assert!(self.disk().balance() >= 0, "no decision overdraws an account");
         self.fx.note(text!(if outcome == Phase::Committed { "three-pc-commits" } else { "three-pc-aborts" }));
         if let Some(running) = self.state.running.remove(&tx) {
             self.fx.cancel_timer(if running.collects.is_some() { Timer::Patience(tx) } else { Timer::Failover(tx) });

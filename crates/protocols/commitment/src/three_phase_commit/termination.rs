@@ -19,6 +19,7 @@ impl Handler<'_, '_, ThreePhaseCommit, Server> {
         }
         let running = self.state.running.get_mut(&tx).expect("a decision cancels the timer");
         running.turn += 1;
+        assert!(running.turn <= self.id.number(), "a server takes over at most once per transaction");
         if running.turn < self.id.number() {
             return self.wait_one_turn(tx);
         }
@@ -42,6 +43,7 @@ impl Handler<'_, '_, ThreePhaseCommit, Server> {
     }
 
     pub(super) fn hear_state(&mut self, tx: u32, from: NodeId, phase: Phase, has_restarted: bool) {
+        assert!(!phase.is_decided(), "a server that has decided sends its decision instead of its state");
         if let Some(restarted) = self.state.restarted.get_mut(&tx).filter(|_| has_restarted) {
             *restarted = restarted.with(from);
             if restarted.len() + 1 == usize::from(self.config.members.servers) {
@@ -69,6 +71,10 @@ impl Handler<'_, '_, ThreePhaseCommit, Server> {
 
     pub(super) fn inquire(&mut self) {
         for tx in self.state.restarted.keys() {
+            assert!(
+                !self.state.running.contains_key(tx),
+                "a restarted server only asks about its earlier transactions"
+            );
             self.peers().for_each(|peer| self.fx.send(peer, Message::Inquiry { tx: *tx }));
         }
         if !self.state.restarted.is_empty() {
