@@ -89,9 +89,11 @@ impl ProtocolInfo {
         faults.map(|fault| (fault, machine.world().limit(fault))).collect()
     }
 
-    /// Runs one seed with a fault that lasts, even if a limit covers it. Returns the ID of the violated property.
+    /// Runs one seed with a fault that lasts, even if a limit covers it. Returns the ID of the violated property, even if
+    /// the fault is outside that property's fault model.
     pub fn violated_by(&'static self, fault: LastingFault, choice: &Choice, seed: u64) -> Option<&'static str> {
-        Some(Trial::lasting(self, choice, seed, fault).run()?.0)
+        let (scenario, fault_model) = scenario_before(self, choice, seed, fault);
+        Some(Trial::lasting(self, scenario, fault_model, fault).run()?.0)
     }
 
     /// The runs of a seed.
@@ -100,7 +102,8 @@ impl ProtocolInfo {
             let endurance =
                 self.endurance.as_ref().filter(|_| FaultDraws::lasting(seed, 0).roll(3, LASTING_EVERY) == 0)?;
             let fault = lasting::draw_fault((self.machine)(choice, seed).ok()?.world(), endurance, seed)?;
-            Some(Trial::lasting(self, choice, seed, fault))
+            let (scenario, fault_model) = scenario_before(self, choice, seed, fault);
+            Some(Trial::lasting(self, scenario, lasting::allowing(fault_model, fault), fault))
         };
         core::iter::once(Trial::passing(self, choice, seed, None)).chain(core::iter::once_with(second).flatten())
     }
@@ -122,17 +125,13 @@ impl<P: Runnable> Trial<P> {
         }
     }
 
-    /// Half of these runs start with a few other faults, so that servers have already restarted or changed their roles.
-    fn lasting(protocol: &'static ProtocolInfo<P>, choice: &Choice, seed: u64, fault: LastingFault) -> Self {
-        let (mut scenario, mut fault_model) = (Scenario::with_id(protocol.id, choice, seed), NO_FAULTS);
-        if let LastingFault::Slow(ms) = fault {
-            let half_us = u64::from(ms) * 500;
-            scenario.network.default = Link { latency_us: half_us, jitter_us: half_us, ..Link::default() };
-        } else if FaultDraws::lasting(seed, 0).roll(4, 2) == 0 {
-            (scenario, fault_model) = faulty_scenario(protocol, choice, seed, None);
-            scenario.network.settles_at_us = scenario.network.settles_at_us.map(|at| at / 4);
-        }
-        let (fault_model, source) = (lasting::allowing(fault_model, fault), ActionSource::Drawn { seed });
+    fn lasting(
+        protocol: &'static ProtocolInfo<P>,
+        scenario: Scenario,
+        fault_model: FaultModel,
+        fault: LastingFault,
+    ) -> Self {
+        let source = ActionSource::Drawn { seed: scenario.seed };
         let mut injector = FaultInjector::new(protocol, scenario, fault_model, source);
         // Other requests could change what the cluster survives, for example by removing a member.
         injector.requests = protocol.endurance.iter().flat_map(|endurance| endurance.requests).copied().collect();
@@ -173,6 +172,20 @@ impl Trial<Erased> {
         });
         best
     }
+}
+
+/// The scenario in which a lasting fault strikes, and the model of its other faults. Half of these runs start with a few
+/// of those, so that servers have already restarted or changed their roles.
+fn scenario_before(protocol: &ProtocolInfo, choice: &Choice, seed: u64, fault: LastingFault) -> (Scenario, FaultModel) {
+    let (mut scenario, mut fault_model) = (Scenario::with_id(protocol.id, choice, seed), NO_FAULTS);
+    if let LastingFault::Slow(ms) = fault {
+        let half_us = u64::from(ms) * 500;
+        scenario.network.default = Link { latency_us: half_us, jitter_us: half_us, ..Link::default() };
+    } else if FaultDraws::lasting(seed, 0).roll(4, 2) == 0 {
+        (scenario, fault_model) = faulty_scenario(protocol, choice, seed, None);
+        scenario.network.settles_at_us = scenario.network.settles_at_us.map(|at| at / 4);
+    }
+    (scenario, fault_model)
 }
 
 /// A scenario with a faulty network and drifting clocks, and its fault model.

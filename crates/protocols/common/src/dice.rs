@@ -11,7 +11,7 @@ use quorum_kernel::digest;
 pub struct Dice(pub u64);
 
 /// The number of bits after the point in a logarithm.
-const FRACTION_BITS: u32 = 20;
+pub const FRACTION_BITS: u32 = 20;
 /// The natural logarithm of 2, with as many bits after the point.
 const LN_2: u128 = 726_817;
 
@@ -30,6 +30,11 @@ impl Dice {
             (u128::from(minus_log2) * LN_2 * u128::from(total) / u128::from(count)) >> (2 * FRACTION_BITS - 1);
         u32::try_from(doubled.div_ceil(2)).unwrap_or(u32::MAX)
     }
+}
+
+/// The natural logarithm of a fraction that's at least 1, in fixed point. Unlike `f64::ln`, it's the same on every machine.
+pub fn ln(numerator: u32, denominator: u32) -> u64 {
+    ((log2(numerator) - log2(denominator)) * LN_2 as u64) >> FRACTION_BITS
 }
 
 /// The binary logarithm in fixed point. Squaring a number doubles its logarithm, which shows the next bit.

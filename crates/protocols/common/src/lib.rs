@@ -22,6 +22,7 @@ pub mod vector_clock;
 pub mod view;
 pub mod voters;
 pub mod with_clients;
+pub mod words;
 
 #[doc(hidden)]
 pub use quorum_jobs::Jobs;

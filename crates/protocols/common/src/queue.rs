@@ -56,6 +56,13 @@ impl<J> Queue<J> {
         job
     }
 
+    /// Removes these jobs, unless they've started. Returns whether there was one.
+    pub fn cancel(&mut self, is_canceled: impl Fn(&J) -> bool) -> bool {
+        let (before, mut positions) = (self.len(), 0..);
+        self.jobs.retain(|(job, _)| positions.next() == Some(0) || !is_canceled(job));
+        self.len() < before
+    }
+
     /// The jobs, oldest first.
     pub fn iter(&self) -> impl Iterator<Item = &J> {
         self.jobs.iter().map(|(job, _)| job)

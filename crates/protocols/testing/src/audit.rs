@@ -5,11 +5,12 @@ use std::{collections::BTreeSet, str::FromStr};
 
 use quorum_checker::search_job::SearchResult;
 use quorum_jobs::{Jobs, SweepJob};
-use quorum_kernel::{Choice, Family, LastingFault, Mode, ParseLabelTextError};
+use quorum_kernel::{Choice, Family, LabProtocol, LastingFault, Mode, Monitor, ParseLabelTextError, TraceEvent};
 use quorum_sim::{AnyRun, Coverage, EVENTS_MAX, Finding, History, ProtocolInfo, Scenario, ScriptedAction};
 
 use crate::{
     scripted::changed,
+    timed::Cluster,
     variants::{info, search_and_count, sweep},
 };
 
@@ -26,6 +27,8 @@ pub struct Audit {
     pub requests: Vec<&'static str>,
     /// The kinds of messages that no sweep of the correct protocol delivers. Say why in a comment.
     pub unreached: &'static [&'static str],
+    /// The properties that no setting guarantees. They're only there to be broken.
+    pub never_guaranteed: &'static [&'static str],
     /// What breaks each property that no buggy variant names.
     pub planted: &'static [(&'static str, Planted)],
     /// Limits, each with a kind of fault, whose harm is too rare for random runs. Name the test that shows it in a comment.
@@ -41,6 +44,23 @@ pub enum Planted {
     Variant(&'static str),
     /// [A cluster's arguments](crate::scripted::choice), and [actions and waits](crate::timed::Cluster::play).
     Script(&'static str, &'static str),
+    /// Events that no handler and no fault can cause. The function passes the property's ID on to [`forged`].
+    Forged(fn(&str) -> bool),
+}
+
+/// Plays a script in the default cluster. Returns whether a property is true of its events, and false once `forge` has
+/// changed them.
+pub fn forged<P: LabProtocol>(property: &str, script: &str, forge: fn(&mut Vec<TraceEvent<P>>)) -> bool {
+    let mut cluster = Cluster::<P>::with(&P::default_choice().servers.to_string());
+    let mut events = cluster.play(script).happened.take().unwrap_or_default();
+    let holds = |events: &[TraceEvent<P>]| {
+        let (world, mut monitor) = (cluster.run.world(), Monitor::<P>::default());
+        monitor.observe(world, events);
+        monitor.verdicts(world).iter().any(|(it, verdict)| it.id == property && verdict.holds)
+    };
+    let held = holds(&events);
+    forge(&mut events);
+    held && !holds(&events)
 }
 
 /// The first words of a type's requests. List the types of its `#[label_text(inner)]` variants too.
@@ -71,7 +91,7 @@ pub fn check_sweeps<F: Family>(jobs: &Jobs, audits: &[Audit]) {
         let problems = match (report.first_bad, audit) {
             (Some((choice, seed)), _) => vec![describe(protocol, &choice, seed)],
             (None, Some(audit)) => gaps(protocol, audit, &report.coverage),
-            (None, None) => Vec::new(),
+            (None, None) => Vec::from_iter(protocol.endurance.as_ref().map(|_| "it has no audit".to_owned())),
         };
         problems.into_iter().map(move |problem| format!("{id}: {problem}"))
     }));
@@ -95,7 +115,9 @@ pub fn gaps(protocol: &ProtocolInfo, audit: &Audit, coverage: &Coverage) -> Vec<
     for (id, mode) in (protocol.properties)() {
         let counts = coverage.properties.get(id).copied().unwrap_or_default();
         let unsure = counts.excused + coverage.cut_short;
-        if counts.checked == 0 || mode == Mode::Sometimes && counts.met == 0 {
+        if audit.never_guaranteed.contains(&id) {
+            gaps.extend((counts.checked > 0).then(|| format!("a run checks {id}, so a setting guarantees it")));
+        } else if counts.checked == 0 || mode == Mode::Sometimes && counts.met == 0 {
             gaps.push(format!("no run checks or reaches {id}"));
         } else if 100 * unsure > EXCUSED_PERCENT * counts.checked {
             gaps.push(format!("{id} is excused or undecided in {unsure} of {} runs", counts.checked));
@@ -140,6 +162,7 @@ fn breaks(protocol: &'static ProtocolInfo, property: &str, planted: Planted) -> 
     let (args, script) = match planted {
         Planted::Variant(mutant) => return sweep(protocol, Some(mutant), Some(property)).first_bad.is_some(),
         Planted::Script(args, script) => (args, script),
+        Planted::Forged(breaks) => return breaks(property),
     };
     let (mut scenario, mut at_us) = (Scenario::with_id(protocol.id, &changed((protocol.default_choice)(), args), 1), 0);
     for part in script.split(';').map(str::trim) {

@@ -8,7 +8,12 @@
 
 use std::fs;
 
-use super::harness::{Format, Harness};
+use quorum_kernel::LabProtocol;
+
+use super::{
+    StandardFormat,
+    harness::{Format, Harness},
+};
 use crate::files;
 
 /// Runs a script and returns it with up-to-date transcripts.
@@ -31,6 +36,11 @@ fn transcribe<F: Format>(script: &str, defaults: &str) -> String {
         blocks.push(format!("{}\n---\n{}", commands.join("\n"), if output.is_empty() { "ok\n" } else { &output }));
     }
     blocks.join("\n")
+}
+
+/// Runs a protocol's scripts in `src/<module>/testscripts`, in the [`StandardFormat`].
+pub fn check_standard<P: LabProtocol>(module: &str, at_least: usize, defaults: &str) {
+    check::<StandardFormat<P>>(&format!("{module}/testscripts"), at_least, defaults);
 }
 
 /// Runs all scripts in `src/<folder>`. Fails if there are fewer than `at_least`. Each `cluster` command starts with the

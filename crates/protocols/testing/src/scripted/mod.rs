@@ -28,8 +28,10 @@
 mod cluster;
 pub mod golden;
 mod harness;
+mod standard_format;
 pub mod transcript;
 
 pub(crate) use cluster::changed;
 pub use cluster::choice;
 pub use harness::{Format, Harness, Result, SETTLE_EVENTS_MAX};
+pub use standard_format::StandardFormat;

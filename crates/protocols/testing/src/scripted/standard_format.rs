@@ -1,0 +1,44 @@
+//! Transcripts for any protocol, made of what the lab shows about it.
+
+use std::marker::PhantomData;
+
+use quorum_kernel::{LabProtocol, NodeId, NodeRef, World};
+
+use super::Format;
+
+/// Notes are their texts' IDs, and `logs` lists each node's [facts](quorum_kernel::Inspect::FACTS).
+pub struct StandardFormat<P>(PhantomData<P>);
+
+fn compact(json: serde_json::Result<String>) -> String {
+    json.expect("it's plain data").replace('"', "")
+}
+
+impl<P: LabProtocol> Format for StandardFormat<P> {
+    type Protocol = P;
+
+    fn written(write: &P::Write) -> String {
+        compact(serde_json::to_string(write))
+    }
+
+    fn noted(node: NodeId, note: &P::Note) -> String {
+        format!("{node} notes {}", P::describe_note(note))
+    }
+
+    fn replied(reply: &P::Reply) -> String {
+        compact(serde_json::to_string(reply))
+    }
+
+    /// A fact that needs a key gets `x`.
+    fn logs(world: &World<P>) -> String {
+        let line = |node: NodeRef<'_, P>| {
+            let facts = P::FACTS.iter().filter_map(|(form, _)| {
+                let (name, key) = form.split_once(' ').map_or((*form, ""), |(name, _)| (name, "x"));
+                let values = P::fact(&node, name, key);
+                (!values.is_empty()).then(|| format!(" {name}=[{}]", values.join(", ")))
+            });
+            let facts: String = facts.collect();
+            (!facts.is_empty()).then(|| format!("{}{facts}\n", node.id))
+        };
+        world.nodes().filter_map(line).collect()
+    }
+}
