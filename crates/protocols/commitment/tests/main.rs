@@ -1,6 +1,37 @@
 //! The standard tests, and each protocol's own.
 
+mod forgeries;
 mod three_phase_commit;
 mod two_phase_commit;
 
-quorum_testing::standard_tests!(quorum_commitment, too_deep_for_sweeps: "decides-on-timeout", "skips-second-precommit");
+use quorum_testing::audit::{Audit, Planted, verbs};
+
+fn audits() -> Vec<Audit> {
+    vec![
+        Audit {
+            protocol: "two-phase-commit",
+            requests: verbs::<quorum_commitment::two_phase_commit::Transfer>(),
+            planted: &[
+                ("no-reversal", Planted::Variant("commit-before-record")),
+                ("commit-needs-every-yes", Planted::Variant("commits-without-record")),
+                ("all-well-commits", Planted::Forged(forgeries::abort_instead)),
+                ("all-decide", Planted::Script("", "cut n2>n1; invoke c1 transfer A B 30; 60; crash n1; 5000")),
+            ],
+            states: 2_450_748,
+            ..Audit::default()
+        },
+        Audit {
+            protocol: "three-phase-commit",
+            requests: vec!["transfer"],
+            planted: &[
+                ("unanimous", Planted::Forged(forgeries::hide_votes)),
+                ("non-blocking", Planted::Script("", "cut n2>n1; invoke c1 transfer A B 30; 60; pause n2; 5000")),
+                ("all-decide", Planted::Script("", "cut n2>n1; invoke c1 transfer A B 30; 60; crash n2; 5000")),
+            ],
+            states: 201_425,
+            ..Audit::default()
+        },
+    ]
+}
+
+quorum_testing::standard_tests!(quorum_commitment, audits: audits, too_deep_for_sweeps: "decides-on-timeout", "skips-second-precommit");

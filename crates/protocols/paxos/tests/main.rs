@@ -2,4 +2,30 @@
 
 mod paxos;
 
-quorum_testing::standard_tests!(quorum_paxos);
+use quorum_kernel::TraceEvent;
+use quorum_paxos::paxos::{Paxos, Propose};
+use quorum_testing::audit::{Audit, Planted, forged, verbs};
+
+fn audits() -> Vec<Audit> {
+    vec![Audit {
+        protocol: "paxos",
+        requests: verbs::<Propose>(),
+        planted: &[
+            ("agreement", Planted::Variant("ignores-accepted")),
+            ("validity", Planted::Forged(hide_requests)),
+            ("promise-kept", Planted::Variant("forgets-promise")),
+            ("ballot-once", Planted::Variant("shares-ballots")),
+            ("decided", Planted::Script("", "crash n2; crash n3; invoke c1 propose A; 5000")),
+        ],
+        states: 972_981,
+        ..Audit::default()
+    }]
+}
+
+fn hide_requests(property: &str) -> bool {
+    forged::<Paxos>(property, "invoke c1 propose A; 100", |events| {
+        events.retain(|event| !matches!(event, TraceEvent::Invoked { .. }))
+    })
+}
+
+quorum_testing::standard_tests!(quorum_paxos, audits: audits);

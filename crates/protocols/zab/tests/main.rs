@@ -1,6 +1,49 @@
 //! The standard tests, and each protocol's own.
 
+mod forgeries;
 mod zab;
 mod zookeeper;
 
-quorum_testing::standard_tests!(quorum_zab, too_deep_for_sweeps: "accepts-newer-client");
+use quorum_testing::audit::{Audit, Planted, verbs};
+
+fn audits() -> Vec<Audit> {
+    vec![
+        Audit {
+            protocol: "zab",
+            requests: verbs::<quorum_common::machine::Command>(),
+            // The search outside the fault model shows it.
+            rare: &[("zab-limit-disk", "new-disk")],
+            planted: &[
+                ("integrity", Planted::Forged(forgeries::hide_broadcasts)),
+                ("agreement", Planted::Variant("ignores-epoch")),
+                ("local-primary-order", Planted::Variant("active-too-early")),
+                ("global-primary-order", Planted::Forged(forgeries::deliver_after_later_epoch)),
+            ],
+            states: 109_302,
+            ..Audit::default()
+        },
+        Audit {
+            protocol: "zookeeper",
+            requests: [verbs::<quorum_zab::zookeeper::Request>(), verbs::<quorum_zab::zookeeper::Op>()].concat(),
+            // Two are for Zab's own clients. The third is rare: see `only_fencing_stops_a_holder_whose_session_has_expired`.
+            unreached: &["Request", "Reply", "Fenced"],
+            // The search outside the fault model shows it.
+            rare: &[("zookeeper-limit-disk", "new-disk")],
+            planted: &[
+                ("events-first", Planted::Forged(forgeries::hide_events)),
+                ("write-order", Planted::Forged(forgeries::move_last_write_to_start)),
+                (
+                    "no-lost-update",
+                    Planted::Script(
+                        "fencing=0 work=500",
+                        "1000; invoke c1 increment; 400; pause c1; invoke c2 increment; 3000; resume c1; 500",
+                    ),
+                ),
+            ],
+            states: 207_922,
+            ..Audit::default()
+        },
+    ]
+}
+
+quorum_testing::standard_tests!(quorum_zab, audits: audits, too_deep_for_sweeps: "accepts-newer-client");

@@ -27,6 +27,7 @@
 //! Audits, forgetting old transactions, and the later versions of the protocol that use quorums.
 
 mod client;
+mod endurance;
 mod server;
 mod spec;
 mod termination;

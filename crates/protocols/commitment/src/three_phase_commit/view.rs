@@ -7,8 +7,8 @@ use quorum_common::{
     view::{face, member},
 };
 use quorum_kernel::{
-    BadChoice, Choice, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition, SearchPlan,
-    Setting, Text, World,
+    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
+    SearchPlan, Setting, Text, World,
     inspect::{Arrangement, Face, Icon, Tone},
     text,
 };
@@ -55,6 +55,7 @@ impl LabProtocol for ThreePhaseCommit {
     const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const MUTANTS: &'static [Mutant<Config>] = spec::MUTANTS;
     const SETTINGS: &'static [Setting] = &[TIMEOUT];
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::LATE_MESSAGES);
 

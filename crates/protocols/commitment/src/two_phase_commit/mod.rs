@@ -141,6 +141,7 @@ mod client;
 mod config;
 mod coordinator;
 mod disk;
+mod endurance;
 mod message;
 mod participant;
 mod spec;

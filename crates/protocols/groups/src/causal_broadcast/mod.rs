@@ -47,6 +47,7 @@
 mod chat;
 mod config;
 mod disk;
+mod endurance;
 mod note;
 mod order;
 mod retransmit;

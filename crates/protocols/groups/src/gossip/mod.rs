@@ -48,6 +48,7 @@
 mod belief;
 mod client;
 mod config;
+mod endurance;
 mod message;
 mod news;
 mod note;

@@ -112,6 +112,7 @@
 
 mod client;
 mod config;
+mod endurance;
 mod message;
 mod resource;
 mod server;

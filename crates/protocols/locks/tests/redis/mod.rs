@@ -5,6 +5,7 @@
 mod claims;
 mod golden;
 mod harness;
+mod lasting;
 mod predicates;
 mod searches;
 mod store;

@@ -118,6 +118,7 @@ mod ballot;
 mod config;
 mod disk;
 mod dispatch;
+mod endurance;
 mod learner;
 mod message;
 mod proposer;

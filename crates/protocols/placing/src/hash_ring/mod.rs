@@ -129,6 +129,7 @@
 mod client;
 mod config;
 mod disk;
+mod endurance;
 mod membership;
 mod message;
 mod nodes;

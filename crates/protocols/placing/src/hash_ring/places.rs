@@ -62,6 +62,8 @@ pub struct Places {
     /// What's wrong with a buggy variant: the next points on the ring choose the owners, even if several of them belong
     /// to the same node.
     pub same_node: bool,
+    /// How many different points each node has. That's its number of virtual nodes, except in a buggy variant.
+    points: u16,
     cache: Arc<Vec<OnceLock<MemberPlacement>>>,
 }
 
@@ -95,7 +97,12 @@ impl Places {
     /// The placements for a cluster whose highest server number is `servers`.
     pub fn new(placement: Placement, virtual_nodes: u16, replicas: u32, servers: u8) -> Self {
         let cache = (0..1_usize << servers).map(|_| OnceLock::new()).collect();
-        Self { placement, virtual_nodes, replicas, same_node: false, cache: Arc::new(cache) }
+        Self { placement, virtual_nodes, replicas, same_node: false, points: virtual_nodes, cache: Arc::new(cache) }
+    }
+
+    /// A buggy ring that hashes a virtual node without its number. It has at least 64 of them, to no effect.
+    pub(super) fn collapse_virtual_nodes(&mut self) {
+        (self.placement, self.virtual_nodes, self.points) = (Placement::Ring, self.virtual_nodes.max(64), 1);
     }
 
     /// The function that chooses a key's owners.
@@ -116,9 +123,9 @@ impl Places {
     fn placement_on(&self, nodes: Nodes) -> &MemberPlacement {
         self.cache[nodes.bits()].get_or_init(|| {
             let members = members(nodes);
-            let owners = members.as_ref().map(|members| self.placement.on(members, self.virtual_nodes));
+            let owners = members.as_ref().map(|members| self.placement.on(members, self.points));
             let ring = members.filter(|_| self.placement == Placement::Ring);
-            let ring = ring.map(|members| Ring::new(&members, self.virtual_nodes));
+            let ring = ring.map(|members| Ring::new(&members, self.points));
             let mut share = vec![0; 17];
             if let Some(owners) = &owners {
                 for probe in 0..PROBES {

@@ -139,6 +139,7 @@ mod config;
 mod disk;
 pub(crate) mod dispatch;
 mod election;
+mod endurance;
 pub mod generic;
 mod log;
 mod message;

@@ -2,8 +2,8 @@
 
 use quorum_common::client;
 use quorum_kernel::{
-    BadChoice, Budget, Choice, Fault, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef,
-    ProtocolCondition, SearchPlan, Setting, Text, World,
+    BadChoice, Budget, Choice, Endurance, Fault, Inspect, LabProtocol, LastingFault, Limit, Members, Monitor, Mutant,
+    NodeId, NodeRef, ProtocolCondition, SearchPlan, Setting, Text, World,
     inspect::{Face, Icon, Tone},
     text,
 };
@@ -40,6 +40,12 @@ impl LabProtocol for Rpc {
         Mutant::new("forgets-in-crash", "at-most-once", Self::SEARCH, |config| config.calls_survive_crash = false),
     ];
     const SETTINGS: &'static [Setting] = &[TIMEOUT];
+    /// A call works through a slow network, but through no other fault that lasts.
+    const ENDURANCE: Option<Endurance<Self>> = Some(Endurance {
+        requests: &["buy"],
+        limits: &[Limit { id: "rpc-limit-server", covers: |_, fault| !matches!(fault, LastingFault::Slow(_)) }],
+        ..Endurance::NEW
+    });
     /// Two clients buy a ticket each. One message arrives twice, two calls are repeated, and a node crashes.
     const SEARCH: SearchPlan = SearchPlan {
         servers: 1,

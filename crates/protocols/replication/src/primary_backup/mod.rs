@@ -60,6 +60,7 @@
 mod client;
 mod config;
 mod disk;
+mod endurance;
 mod membership;
 mod message;
 mod replication;

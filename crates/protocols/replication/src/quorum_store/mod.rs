@@ -50,6 +50,7 @@ mod client;
 mod config;
 mod coordinator;
 mod disk;
+mod endurance;
 mod message;
 mod replica;
 mod spec;

@@ -157,6 +157,7 @@ mod deployment;
 mod disk;
 mod dispatch;
 mod election;
+mod endurance;
 mod follower;
 mod history;
 mod leader;

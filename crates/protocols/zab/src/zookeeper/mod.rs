@@ -51,6 +51,7 @@
 mod api;
 mod client;
 mod config;
+mod endurance;
 mod message;
 mod server;
 mod spec;

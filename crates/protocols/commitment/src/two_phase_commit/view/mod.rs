@@ -7,8 +7,8 @@ use core::{hash::Hash, ops::RangeInclusive};
 
 use quorum_common::{client, session::Call};
 use quorum_kernel::{
-    BadChoice, Choice, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, StableHasher, Text,
-    TraceEvent, World,
+    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting,
+    StableHasher, Text, TraceEvent, World,
     inspect::{Arrangement, Board, Face, Icon, LaneOwners, LanesInfo, Stroke, Tally, Tone},
     text,
 };
@@ -28,6 +28,7 @@ impl LabProtocol for TwoPhaseCommit {
     const SETTINGS: &'static [Setting] = config::SETTINGS;
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");
     const RENAMED: &'static str = include_str!("../locales/renamed.txt");
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
     // The smallest cluster has a coordinator and the two participants of a transfer.

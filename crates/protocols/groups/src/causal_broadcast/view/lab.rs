@@ -2,7 +2,7 @@
 
 use core::ops::RangeInclusive;
 
-use quorum_kernel::{BadChoice, Budget, Choice, Fault, LabProtocol, Members, Mutant, SearchPlan, Setting};
+use quorum_kernel::{BadChoice, Budget, Choice, Endurance, Fault, LabProtocol, Members, Mutant, SearchPlan, Setting};
 
 use crate::causal_broadcast::{
     CausalBroadcast, Config, Predicate, State,
@@ -52,6 +52,7 @@ impl LabProtocol for CausalBroadcast {
             config.bugs.trusts_early_acks = true;
         }),
     ];
+    const ENDURANCE: Option<Endurance<Self>> = Some(crate::causal_broadcast::endurance::ENDURANCE);
     /// Two of three nodes write a post. A node crashes, and one timer expires, so posts can arrive twice.
     const SEARCH: SearchPlan =
         SearchPlan { budget: Budget::NONE.with(Fault::Fire, 1).with(Fault::Crash, 1), ..TWO_AUTHORS };

@@ -13,6 +13,8 @@ gossip-mutant-clears-suspects = a server that hears from a suspect raises the su
 gossip-mutant-keeps-timer = the suspicion timer keeps running after the suspect has answered
 gossip-mutant-blames-new-incarnation = a server that has restarted is blamed for a ping that it missed while it was down (suspicion is off)
 gossip-mutant-never-pings-dead = servers never ping a server that they list as dead
+gossip-limit-silent = A deaf or mute member is declared dead, and its own list is wrong.
+gossip-limit-indirect = Without indirect probes, one cut link keeps causing false alarms.
 
 # Properties
 gossip-own-incarnation = Only a server itself raises its incarnation

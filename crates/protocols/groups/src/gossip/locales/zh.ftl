@@ -13,6 +13,8 @@ gossip-mutant-clears-suspects = 服务器收到被怀疑者的消息后，擅自
 gossip-mutant-keeps-timer = 被怀疑者已经回应，怀疑计时器却仍在计时
 gossip-mutant-blames-new-incarnation = 服务器已经重启，却因宕机期间错过的 Ping 而被宣告死亡（怀疑机制关闭时）
 gossip-mutant-never-pings-dead = 服务器从不探测已被自己标为死亡的服务器
+gossip-limit-silent = 收不到或发不出消息的成员会被判定为死亡，它自己的列表也是错的。
+gossip-limit-indirect = 没有间接探测时，一条断开的链路就会不断引起误报。
 
 # Properties
 gossip-own-incarnation = 化身号只能由服务器自己增大

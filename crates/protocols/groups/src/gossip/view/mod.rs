@@ -6,7 +6,8 @@ mod scaling;
 
 use quorum_common::client;
 use quorum_kernel::{
-    Arg, BadChoice, Choice, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, SearchPlan, Setting, Text, World,
+    Arg, BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, SearchPlan, Setting,
+    Text, World,
     inspect::{Board, BoardRow, Cell, Chart, ChartInfo, Face, Icon, Tone},
     text,
 };
@@ -27,6 +28,7 @@ impl LabProtocol for Gossip {
         &[&[("indirect", 0), ("suspicion", 0)], &[("indirect", 1), ("suspicion", 1)], &[("suspicion", 0)]];
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
 

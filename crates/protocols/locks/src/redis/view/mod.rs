@@ -5,7 +5,8 @@ pub mod predicate;
 use core::ops::RangeInclusive;
 
 use quorum_kernel::{
-    BadChoice, Choice, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text, World,
+    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text,
+    World,
     inspect::{
         self, Arrangement, Face, Field, Icon, LaneOwners, LanesInfo, NodeRow, StrokeKind, Tally, TimerPurpose, Tone,
     },
@@ -24,6 +25,7 @@ impl<K: Deployment> LabProtocol for Lock<K> {
     const SETTINGS: &'static [Setting] = K::SETTINGS;
     const ENGLISH: &'static str = K::ENGLISH;
     const RENAMED: &'static str = include_str!("../locales/renamed.txt");
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::endurance());
     const SEARCH: SearchPlan = K::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(K::OUTSIDE_FAULT_MODEL);
     const SERVERS: RangeInclusive<u8> = K::SERVERS;

@@ -10,6 +10,7 @@ paxos-mutant-shares-ballots = two proposers can use the same ballot number, so a
 paxos-mutant-prefers-larger-value = an acceptor says it has accepted a new value, but keeps its old value if the old one comes later in the alphabet
 paxos-mutant-sends-before-write = an acceptor replies before writing to disk, so a crash can erase data that was already confirmed
 paxos-mutant-reuses-ballots = a proposer reuses its ballot numbers after a restart, so a ballot can have two values
+paxos-limit-disk = An acceptor with a new disk has forgotten its promise and its value.
 
 # Things to try.
 paxos-try-1 = Tell c1 to propose A and c2 to propose B at the same time. Which value is chosen, and what answer does each client get?

@@ -10,6 +10,7 @@ paxos-mutant-shares-ballots = 两个提议者可能使用同一个提案编号�
 paxos-mutant-prefers-larger-value = 接受者声称接受了新值，但如果旧值按字母顺序排在新值之后，实际保留的仍是旧值
 paxos-mutant-sends-before-write = 接受者先回复再写盘，因此已确认的数据可能在崩溃时丢失
 paxos-mutant-reuses-ballots = 提议者重启后会重复使用提案编号，因此一个编号可能对应两个值
+paxos-limit-disk = 换了新磁盘的接受者会忘记自己的承诺和接受过的值。
 
 # Things to try.
 paxos-try-1 = 同时让 c1 提议 A、c2 提议 B。最后哪个值会被选定？两个客户端各得到什么回复？

@@ -6,8 +6,8 @@ pub mod predicate;
 use core::cmp::Reverse;
 
 use quorum_kernel::{
-    BadChoice, Choice, CompactSort, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text,
-    World,
+    BadChoice, Choice, CompactSort, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan,
+    Setting, Text, World,
     inspect::{Arrangement, Board, Face, Icon, LaneOwners, LanesInfo, NodeRow, StrokeKind, Tally, Tone},
     text,
 };
@@ -23,6 +23,7 @@ impl LabProtocol for Paxos {
     const SETTINGS: &'static [Setting] = config::SETTINGS;
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");
     const RENAMED: &'static str = include_str!("../locales/renamed.txt");
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = searches::TWO;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
     const DEFAULT_SIZE: Members = Members { servers: 3, clients: 3 };

@@ -17,4 +17,5 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("copy-overwrites", "acknowledged-kept", searches::TWO_WRITES, |config| {
         config.bugs.copy_overwrites = true;
     }),
+    Mutant::new("same-point", "even-load", searches::FOURTH_JOINS, |config| config.places.collapse_virtual_nodes()),
 ];

@@ -29,5 +29,8 @@ pub const SAME_NODE: SearchPlan = SearchPlan {
     ..JOIN
 };
 
+/// A fourth node joins. With one point each, n2 then has far more than a quarter of the ring.
+pub(super) const FOURTH_JOINS: SearchPlan = SearchPlan { servers: 5, requests: &["c1 join n5"], ..JOIN };
+
 /// A write overtakes the copy of an older value.
 pub const TWO_WRITES: SearchPlan = SearchPlan { requests: &["c1 put a 1", "c2 join n3", "c1 put a 2"], ..JOIN };

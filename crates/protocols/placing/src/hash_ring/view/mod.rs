@@ -9,8 +9,8 @@ mod ring;
 use core::ops::RangeInclusive;
 
 use quorum_kernel::{
-    BadChoice, Choice, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text,
-    TraceEvent, World,
+    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, SearchPlan, Setting,
+    Text, TraceEvent, World,
     inspect::{Arrangement, Board, Chart, ChartInfo, Face, Icon, LaneOwners, LanesInfo, Ring, Stroke, Tally, Tone},
     operation::Meaning,
     text,
@@ -32,6 +32,7 @@ impl LabProtocol for HashRing {
     const NAMED: &'static [(&'static str, &'static [&'static str])] = config::NAMED;
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");
     const RENAMED: &'static str = include_str!("../locales/renamed.txt");
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
     // The smallest cluster has the coordinator, a member, and a server that can join.

@@ -9,6 +9,9 @@ raft-mutant-counts-half = half of the servers count as a majority, so one term c
 raft-mutant-skips-confirmation = a leader answers reads without checking that it’s still the leader, so its answers can be stale
 raft-mutant-reads-before-commit = a new leader answers reads before it has committed an entry from its term, so it can miss the latest writes
 raft-mutant-lease-ignores-drift = a lease isn’t shortened to allow for clock drift, so a leader with a slow clock can still hold it after a new election
+raft-limit-clients = Followers don’t pass requests on, so a client has to reach the leader.
+raft-limit-deaf = Without CheckQuorum and PreVote, a deaf leader stays the leader, and a deaf follower keeps deposing it.
+raft-limit-disk = A server with a new disk has forgotten its vote and its log.
 
 # Settings.
 raft-setting-reads = Reads

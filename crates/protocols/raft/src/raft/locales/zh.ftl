@@ -9,6 +9,9 @@ raft-mutant-counts-half = 把半数服务器也算作多数派，因此同一任
 raft-mutant-skips-confirmation = 领导者不确认自己是否仍是领导者就回复读请求，因此可能返回旧数据
 raft-mutant-reads-before-commit = 新领导者还没提交本任期的条目就回复读请求，因此可能漏掉最新的写入
 raft-mutant-lease-ignores-drift = 租约没有为时钟漂移留出余量，因此时钟偏慢的领导者在新的选举之后可能仍持有租约
+raft-limit-clients = 跟随者不转发请求，所以客户端必须能连上领导者。
+raft-limit-deaf = 没有 CheckQuorum 和 PreVote，收不到消息的领导者会一直当下去，收不到消息的跟随者则会不断把它赶下台。
+raft-limit-disk = 换了新磁盘的服务器会忘记自己的投票和日志。
 
 # Settings.
 raft-setting-reads = 读取方式

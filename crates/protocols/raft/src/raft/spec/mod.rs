@@ -20,6 +20,10 @@ use symmetry::SYMMETRY;
 impl Spec for Raft {
     type Ghost = Ghost;
 
+    fn is_excused(ghost: &Self::Ghost) -> bool {
+        ghost.copy.is_undecided()
+    }
+
     fn properties() -> &'static [Property<Self>] {
         PROPERTIES
     }

@@ -10,8 +10,8 @@ use quorum_common::{
     tally::tally,
 };
 use quorum_kernel::{
-    BadChoice, Choice, CompactSort, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text,
-    World,
+    BadChoice, Choice, CompactSort, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan,
+    Setting, Text, World,
     inspect::{Board, Face, Icon, LaneOwners, LanesInfo, Slot, StrokeKind, Tally, Tone},
     operation::Meaning,
     text,
@@ -27,6 +27,7 @@ impl LabProtocol for Raft {
     const MUTANTS: &'static [Mutant<Config>] = mutants::MUTANTS;
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");
     const RENAMED: &'static str = include_str!("../locales/renamed.txt");
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = searches::FIRES_AND_CRASH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
     const DEFAULT_SIZE: Members = Members { servers: 5, clients: 1 };

@@ -6,6 +6,7 @@ rpc-try-3 = Crash the server right after it has sold a ticket, and drop its repl
 rpc-mutant-forgets-calls = the server doesn’t recognize repeated calls, so it executes them again
 rpc-mutant-never-retries = clients never repeat a call, so the server doesn’t look for repeated ones
 rpc-mutant-forgets-in-crash = the server recognizes repeated calls, but forgets them in a crash
+rpc-limit-server = There’s one server, so it has to be reachable, and has to keep its disk.
 rpc-setting-timeout = Timeout for a reply (ms)
 rpc-at-most-once = No call is executed twice
 rpc-executed-once = { $calls ->

@@ -6,6 +6,7 @@ rpc-try-3 = 等服务器卖出一张票，立即让它崩溃，并丢弃它的�
 rpc-mutant-forgets-calls = 服务器无法识别重复的调用，因此会再执行一遍
 rpc-mutant-never-retries = 客户端从不重发调用，所以服务器也不检查重复
 rpc-mutant-forgets-in-crash = 服务器能识别重复的调用，但崩溃后就忘了
+rpc-limit-server = 只有一台服务器，所以它必须可达，而且不能丢失磁盘。
 rpc-setting-timeout = 等待回复的超时时间（毫秒）
 rpc-at-most-once = 调用不会被执行两次
 rpc-executed-once = { $calls ->

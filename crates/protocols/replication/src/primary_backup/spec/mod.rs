@@ -35,6 +35,10 @@ const FAIL_STOP: FaultModel = FaultModel { loss: false, timing: false, ..FaultMo
 impl Spec for PrimaryBackup {
     type Ghost = Ghost;
 
+    fn is_excused(ghost: &Self::Ghost) -> bool {
+        ghost.single_copy.is_undecided()
+    }
+
     fn properties() -> &'static [Property<Self>] {
         const {
             &[

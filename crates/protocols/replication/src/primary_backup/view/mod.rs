@@ -10,7 +10,8 @@ use quorum_common::{
     tally::tally,
 };
 use quorum_kernel::{
-    BadChoice, Choice, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text, World,
+    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text,
+    World,
     inspect::{self, Arrangement, Face, Field, Icon, NodeRow, Slot, Tally, Tone},
     operation::Meaning,
     text,
@@ -41,6 +42,7 @@ impl LabProtocol for PrimaryBackup {
         &[("replication", 2)],
     ];
     const MUTANTS: &'static [Mutant<Config>] = mutants::ALL;
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");

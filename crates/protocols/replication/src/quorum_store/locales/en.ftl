@@ -21,6 +21,9 @@ quorum-store-mutant-counts-twice = a duplicated Ack counts twice (with R = 1 and
 quorum-store-mutant-skips-flush = replicas acknowledge writes without flushing them to disk (with last write wins)
 quorum-store-mutant-overwrites = each write overwrites a replica’s data, without comparing versions (with R = W = 1)
 quorum-store-mutant-drops-hint = a substitute deletes a hinted write before the replica has acknowledged it (with N = 1 and sloppy quorums)
+quorum-store-limit-coordinator = A client doesn’t look for another coordinator by itself. To choose one, add “via n3” to its request.
+quorum-store-limit-quorum = If R or W equals N, a strict quorum needs every replica.
+quorum-store-limit-disk = A replica with a new disk counts toward quorums before it has caught up.
 
 ## Properties
 

@@ -19,6 +19,9 @@ quorum-store-mutant-counts-twice = 重复的 Ack 会被计两次（R = 1、W = N
 quorum-store-mutant-skips-flush = 副本不刷盘就确认写入（最后写入获胜时）
 quorum-store-mutant-overwrites = 每次写入都不比较版本，直接覆盖副本的数据（R = W = 1 时）
 quorum-store-mutant-drops-hint = 替补节点不等副本确认，就删除代存的写入（N = 1 且使用宽松法定人数时）
+quorum-store-limit-coordinator = 客户端不会自己去找别的协调者。要另选一个，可以在请求后加上“via n3”。
+quorum-store-limit-quorum = 如果 R 或 W 等于 N，严格法定人数就需要每一个副本。
+quorum-store-limit-disk = 换了新磁盘的副本还没追上数据，就已经计入法定人数。
 
 # Properties
 quorum-store-fresh-reads = 读取能看到所有已完成的写入

@@ -57,6 +57,10 @@ const CONVERGES: Property<QuorumStore> = Property {
 impl Spec for QuorumStore {
     type Ghost = Ghost;
 
+    fn is_excused(ghost: &Self::Ghost) -> bool {
+        ghost.single_copy.is_undecided()
+    }
+
     fn properties() -> &'static [Property<Self>] {
         &[FRESH_READS, NO_LOST_WRITES, LINEARIZABLE, CONVERGES]
     }

@@ -4,7 +4,8 @@ pub mod predicate;
 
 use quorum_common::tally::tally;
 use quorum_kernel::{
-    Arg, BadChoice, Choice, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text, World,
+    Arg, BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting,
+    Text, World,
     inspect::{Face, Icon, Tally, Tone},
     operation::{KeyValueAnswer, KeyValueCall, KeyValueVerb, Meaning},
     text,
@@ -32,6 +33,7 @@ impl LabProtocol for QuorumStore {
         &[("r", 1), ("w", 1), ("siblings", 0), ("sloppy", 1)],
     ];
     const MUTANTS: &'static [Mutant<Config>] = searches::MUTANTS;
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = searches::WRITE_AND_TWO_READS;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::NOT_LINEARIZABLE);
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");

@@ -9,6 +9,8 @@ zab-mutant-skips-synchronization = a follower that comes back doesn’t get the 
 zab-mutant-epoch-not-forced = servers don’t flush epochs to disk, so a crash can erase them
 zab-mutant-epoch-before-history = a follower saves the new epoch before the new history, so a crash can make its old history look new
 zab-mutant-delivers-proposals = followers deliver transactions that aren’t committed yet and can still be lost
+zab-limit-clients = Followers don’t pass requests on here, so a client has to reach the primary.
+zab-limit-disk = A server with a new disk has forgotten its epoch and its history.
 
 # Things to try.
 zab-try-1 = Press Play, wait for a primary and crash it. Which server becomes the next primary, and in which epoch?

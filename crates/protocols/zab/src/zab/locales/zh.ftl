@@ -9,6 +9,8 @@ zab-mutant-skips-synchronization = 跟随者重新加入后，收不到之前错
 zab-mutant-epoch-not-forced = 服务器保存纪元时不刷盘，因此纪元可能在崩溃时丢失
 zab-mutant-epoch-before-history = 跟随者先保存新纪元，再保存新历史；如果中途崩溃，旧历史就可能被误认为新历史
 zab-mutant-delivers-proposals = 跟随者会交付尚未提交的事务，而这些事务仍可能丢失
+zab-limit-clients = 这里的跟随者不转发请求，所以客户端必须能连上主节点。
+zab-limit-disk = 换了新磁盘的服务器会忘记自己的纪元和历史。
 
 # Things to try.
 zab-try-1 = 点击“播放”，等主节点产生后，让它崩溃。哪台服务器会成为下一个主节点？那时是哪个纪元？

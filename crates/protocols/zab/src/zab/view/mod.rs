@@ -7,7 +7,7 @@ mod tally;
 
 use quorum_common::machine::{self, Answer, Command};
 use quorum_kernel::{
-    BadChoice, Choice, Inspect, LabProtocol, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text, World,
+    BadChoice, Choice, Endurance, Inspect, LabProtocol, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text, World,
     inspect::{Board, Face, LaneOwners, LanesInfo, Slot, StrokeKind, Tally, Tone},
     operation::Meaning,
     text,
@@ -24,6 +24,7 @@ impl LabProtocol for Zab {
     const SETTINGS: &'static [Setting] = config::SETTINGS;
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");
     const RENAMED: &'static str = include_str!("../locales/renamed.txt");
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
 

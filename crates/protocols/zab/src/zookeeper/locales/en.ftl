@@ -8,6 +8,9 @@ zookeeper-mutant-sorts-whole-name = clients sort the lock’s queue by name inst
 zookeeper-mutant-creates-after-close = a session that’s ending can still create an ephemeral znode, which then stays forever
 zookeeper-mutant-retries-create = a client repeats its create after a lost connection, so it can wait behind its own znode
 zookeeper-mutant-accepts-newer-client = a server accepts a client that has seen newer data, so the client’s reads can go back in time
+zookeeper-limit-counter = The counter that the lock protects is one server.
+zookeeper-limit-disk = A server with a new disk has forgotten its epoch and its history.
+zookeeper-limit-majority = With fewer than three ZooKeeper servers, every one of them is needed.
 
 # Things to try.
 zookeeper-try-1 = Tell both clients to send “increment”, and open the Znodes view. Which znode does the second client watch?

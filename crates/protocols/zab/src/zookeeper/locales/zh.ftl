@@ -8,6 +8,9 @@ zookeeper-mutant-sorts-whole-name = 客户端按名字而不是按序号给锁�
 zookeeper-mutant-creates-after-close = 正在结束的会话仍能创建临时节点，这个节点会永远留下
 zookeeper-mutant-retries-create = 客户端在连接断开后重发 create，于是可能排在自己的节点后面
 zookeeper-mutant-accepts-newer-client = 服务器接受见过更新数据的客户端，于是客户端读到的数据可能倒退
+zookeeper-limit-counter = 锁所保护的计数器只有一台服务器。
+zookeeper-limit-disk = 换了新磁盘的服务器会忘记自己的纪元和历史。
+zookeeper-limit-majority = ZooKeeper 服务器少于三台时，每一台都不可缺少。
 
 # 可以试试。
 zookeeper-try-1 = 让两个客户端都发送“increment”，再打开“节点树”视图。第二个客户端监听的是哪个节点？

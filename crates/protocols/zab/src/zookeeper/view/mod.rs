@@ -6,7 +6,8 @@ use std::ops::RangeInclusive;
 
 use quorum_common::{client, coordination};
 use quorum_kernel::{
-    BadChoice, Choice, Inspect, Kinds, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text, World,
+    BadChoice, Choice, Endurance, Inspect, Kinds, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting,
+    Text, World,
     inspect::{self, Arrangement, Board, BoardRow, Cell, Face, Field, Icon, Look, Slot, Tone},
     text,
 };
@@ -27,6 +28,17 @@ impl LabProtocol for ZooKeeper {
     const MUTANTS: &'static [Mutant<Config>] = searches::MUTANTS;
     const SETTINGS: &'static [Setting] = config::SETTINGS;
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");
+    /// Long work gives a session time to expire while its client has the lock.
+    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[&[("work", 400)]];
+    const SWEPT_REQUESTS: &'static [&'static str] = &[
+        "lock; unlock",
+        "lead; resign",
+        "create-sequential /s 1; create-ephemeral-sequential /e 1; children /",
+        "exists-watch /x",
+        "get /x; set-if /x 3 0",
+        "exists /x; delete-if /x 1",
+    ];
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = searches::WITHIN_FAULT_MODEL;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::OUTSIDE_FAULT_MODEL);
 
