@@ -58,6 +58,7 @@ impl Handler<'_, '_, Abd, Client> {
     }
 
     fn store(&mut self) {
+        assert!(!self.state.is_storing, "a request has one second phase");
         let call = self.disk().calls;
         match self.state.requests.current() {
             Some(Request::Put { value, .. }) => {
@@ -89,6 +90,7 @@ impl Handler<'_, '_, Abd, Client> {
     }
 
     fn finish(&mut self) {
+        assert!(2 * self.state.answered.len() > usize::from(self.config.members.servers), "an answer needs a majority");
         let mut answer = KeyValueAnswer::Done;
         if let Some(Request::Get { .. }) = self.state.requests.current() {
             answer = KeyValueAnswer::Value(self.state.version.take().map(|version| version.value));

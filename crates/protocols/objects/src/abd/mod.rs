@@ -16,6 +16,7 @@
 //! Changes of members, and skipping a read's second phase when a majority already has the version.
 
 mod client;
+mod endurance;
 mod spec;
 mod view;
 

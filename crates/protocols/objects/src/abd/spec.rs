@@ -11,6 +11,10 @@ use super::{Abd, Config, Request};
 impl Spec for Abd {
     type Ghost = property::Ghost<SingleCopy<Request>>;
 
+    fn is_excused(ghost: &Self::Ghost) -> bool {
+        ghost.is_undecided()
+    }
+
     fn properties() -> &'static [Property<Self>] {
         const {
             &[always(

@@ -7,8 +7,8 @@ use quorum_common::{
     view::{face, group, member},
 };
 use quorum_kernel::{
-    BadChoice, Choice, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition, SearchPlan,
-    Text, World,
+    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
+    SearchPlan, Text, World,
     inspect::{Arrangement, Face, Icon, Tally, Tone},
     operation::{KeyValueAnswer, KeyValueCall, KeyValueVerb, Meaning},
     text,
@@ -49,6 +49,7 @@ impl LabProtocol for Abd {
     const DEFAULT_SIZE: Members = Members { servers: 3, clients: 2 };
     const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const MUTANTS: &'static [Mutant<Config>] = spec::MUTANTS;
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::WIPE);
 

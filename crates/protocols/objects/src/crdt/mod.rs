@@ -17,6 +17,7 @@
 //!
 //! Deltas, nested maps and text. A peer that loses its disk would need a new name.
 
+mod endurance;
 mod spec;
 mod types;
 mod view;
@@ -30,6 +31,8 @@ pub use types::{Cart, Counter, Merge, Register, Vector};
 pub use view::Predicate;
 
 const SYNC_MS: After = 400..=400;
+/// How long a buggy peer remembers a removal.
+const GRACE_MS: After = 1_000..=1_000;
 
 /// A counter, a register and a cart that merge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -42,6 +45,8 @@ pub struct Config {
     syncs: bool,
     merge: Merge,
     trusts_clocks: bool,
+    reuses_dots: bool,
+    forgets_removes: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
@@ -109,6 +114,7 @@ pub enum Message {
 pub enum Timer {
     Clock = 0,
     Resync = 1,
+    Forget = 2,
 }
 
 /// A peer's memory.
@@ -138,7 +144,10 @@ impl Protocol for Crdt {
         disk.clone_from(shop);
     }
 
-    fn boot(config: &Config, _: NodeId, fx: &mut Effects<'_, Self>) -> Peer {
+    fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> Peer {
+        if config.reuses_dots {
+            forget_removed_adds(|peer| peer == id, fx);
+        }
         if config.syncs {
             fx.set_timer(Timer::Resync, SYNC_MS);
         }
@@ -155,11 +164,13 @@ impl Protocol for Crdt {
             Input::Message { from, message: Message::State(theirs) } => {
                 let mut shop = fx.disk().clone();
                 shop.merge(&theirs, config.merge);
+                assert!(shop.sign >= fx.disk().sign.clone().max(theirs.sign.clone()), "a merge keeps the later write");
                 if shop != *fx.disk() {
                     fx.force(Write(Arc::new(shop), None));
                     fx.note(text!("crdt-merges", from));
                 }
             }
+            Input::Timer(Timer::Forget) => forget_removed_adds(|peer| peer != id, fx),
             Input::Timer(_) | Input::Disconnected(_) => {
                 send(id, config.members.iter(), fx);
                 fx.set_timer(Timer::Resync, SYNC_MS);
@@ -172,7 +183,12 @@ fn handle(config: &Config, id: NodeId, request: Request, fx: &mut Effects<'_, Cr
     let mut shop = fx.disk().clone();
     match &request {
         Request::Add { item } => shop.cart.add(id, item.clone()),
-        Request::Remove { item } => drop(shop.cart.items.remove(item)),
+        Request::Remove { item } => {
+            shop.cart.items.remove(item);
+            if config.forgets_removes {
+                fx.set_timer(Timer::Forget, GRACE_MS);
+            }
+        }
         Request::Restock => drop(shop.stock.added.increase(id)),
         Request::Sell if shop.stock.value() <= 0 => return fx.note(text!("crdt-sold-out")),
         Request::Sell => drop(shop.stock.subtracted.increase(id)),
@@ -188,6 +204,16 @@ fn handle(config: &Config, id: NodeId, request: Request, fx: &mut Effects<'_, Cr
     shop.seen.increase(id);
     fx.force(Write(Arc::new(shop), Some(request)));
     send(id, config.members.iter().filter(|_| config.syncs), fx);
+}
+
+/// What two buggy variants do: they only keep the numbers of these peers' adds that are still in the cart.
+fn forget_removed_adds(is_affected: impl Fn(NodeId) -> bool, fx: &mut Effects<'_, Crdt>) {
+    let mut shop = fx.disk().clone();
+    shop.cart.forget_removed_adds(is_affected);
+    if shop != *fx.disk() {
+        fx.force(Write(Arc::new(shop), None));
+        fx.note(text!("crdt-forgets"));
+    }
 }
 
 fn send(id: NodeId, peers: impl Iterator<Item = NodeId>, fx: &mut Effects<'_, Crdt>) {

@@ -29,6 +29,12 @@ impl Spec for Crdt {
                         |_, world| text!(if has_converged(world) { "crdt-agree" } else { "crdt-differ" }),
                     )
                 },
+                of_state(
+                    Mode::Sometimes,
+                    "oversold",
+                    |_, world| is_oversold(world),
+                    |_, world| text!(if is_oversold(world) { "crdt-below-zero" } else { "crdt-not-below-zero" }),
+                ),
             ]
         }
     }
@@ -36,6 +42,10 @@ impl Spec for Crdt {
 
 pub fn has_converged(world: &World<Crdt>) -> bool {
     world.nodes().all(|node| node.disk == world.node(NodeId::client(1)).disk)
+}
+
+fn is_oversold(world: &World<Crdt>) -> bool {
+    world.nodes().any(|node| node.disk.stock.value() < 0)
 }
 
 fn check_meaning(ghost: &mut Shared<Ghost>, _: &World<Crdt>, happened: &[TraceEvent<Crdt>]) {
@@ -147,5 +157,27 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         |config| {
             config.trusts_clocks = true;
         },
+    ),
+    // After automerge-classic's issue 145: a document that was loaded again reused the IDs of its elements.
+    Mutant::new(
+        "reuses-dots",
+        "matches-meaning",
+        SearchPlan {
+            budget: Budget::NONE.with(Fault::Crash, 1),
+            ..plan("matches-meaning", &["c1 add book", "c1 remove book", "c1 add pen"])
+        },
+        |config| config.reuses_dots = true,
+    ),
+    // As with Cassandra's tombstones, if a replica is away for longer than their grace period.
+    Mutant::new(
+        "forgets-removes",
+        "matches-meaning",
+        SearchPlan {
+            options: &[("syncs", 0)],
+            start: "invoke c1 add book; invoke c1 sync c2; settle",
+            budget: Budget::NONE.with(Fault::Fire, 1),
+            ..plan("matches-meaning", &["c2 remove book", "c1 sync c2"])
+        },
+        |config| config.forgets_removes = true,
     ),
 ];

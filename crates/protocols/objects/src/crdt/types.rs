@@ -88,6 +88,11 @@ impl Cart {
         self.items.insert(item, [self.adds.increase(peer)].into());
     }
 
+    pub(super) fn forget_removed_adds(&mut self, is_affected: impl Fn(NodeId) -> bool) {
+        self.adds.0.retain(|peer, _| !is_affected(*peer));
+        self.items.values().flatten().for_each(|dot| self.adds.merge(&Vector([*dot].into())));
+    }
+
     pub fn merge(&mut self, other: &Self, merge: Merge) {
         if merge == Merge::SkipsEqualVectors
             && other.adds.0.iter().all(|(peer, number)| self.adds.covers((*peer, *number)))
@@ -107,5 +112,9 @@ impl Cart {
         }
         self.items = items;
         self.adds.merge(&other.adds);
+        assert!(
+            self.items.values().flatten().all(|dot| self.adds.covers(*dot)),
+            "a cart has seen the adds of its items"
+        );
     }
 }

@@ -4,8 +4,8 @@ use core::ops::RangeInclusive;
 
 use quorum_common::view::{face, member, slots};
 use quorum_kernel::{
-    Arg, BadChoice, Choice, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
-    SearchPlan, Setting, Text, World,
+    Arg, BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef,
+    ProtocolCondition, SearchPlan, Setting, Text, World,
     inspect::{Board, BoardRow, Cell, Face, Icon, Slot, Tone},
     text,
 };
@@ -54,6 +54,8 @@ impl LabProtocol for Crdt {
     const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const MUTANTS: &'static [Mutant<Config>] = spec::MUTANTS;
     const SETTINGS: &'static [Setting] = &[SYNCS];
+    const SWEPT_REQUESTS: &'static [&'static str] = &["sync c2"];
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::WIPE);
 
@@ -61,7 +63,14 @@ impl LabProtocol for Crdt {
 
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
         let (members, syncs) = (Members { servers: 0, clients: choice.clients }, SYNCS.of(&choice.options)? == 1);
-        Ok(Config { members, syncs, merge: Merge::default(), trusts_clocks: false })
+        Ok(Config {
+            members,
+            syncs,
+            merge: Merge::default(),
+            trusts_clocks: false,
+            reuses_dots: false,
+            forgets_removes: false,
+        })
     }
 
     fn answers(peer: &Peer) -> Option<u32> {

@@ -89,6 +89,7 @@ impl Handler<'_, '_, Snapshot, Bank> {
 
     /// §3.2, the marker-sending rule.
     fn record(&mut self, number: u32) {
+        assert!(number > self.state.recorded, "a bank records its balance once per snapshot");
         let (balance, open) = (self.state.balance, self.others().collect());
         (self.state.recorded, self.state.photo) = (number, Some(balance));
         self.state.recordings.insert(number, Recording { balance, channels: BTreeMap::new(), open });

@@ -4,8 +4,8 @@ use core::ops::RangeInclusive;
 
 use quorum_common::view::{face, member};
 use quorum_kernel::{
-    BadChoice, Choice, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition, SearchPlan,
-    Text, World,
+    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
+    SearchPlan, Text, World,
     inspect::{Face, Icon, Tone},
     text,
 };
@@ -53,6 +53,7 @@ impl LabProtocol for Snapshot {
     const DEFAULT_SIZE: Members = Members { servers: 0, clients: 3 };
     const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const MUTANTS: &'static [Mutant<Config>] = spec::MUTANTS;
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::DROP);
 

@@ -98,6 +98,10 @@ impl Handler<'_, '_, Stream, Coordinator> {
         let has_sources = parts.offsets.len() == usize::from(self.config.members.clients);
         if let Some(checkpoint) = open.take_if(|parts| has_sources && parts.count.is_some() && parts.prepared.is_some())
         {
+            assert!(
+                self.disk().checkpoint.as_ref().is_none_or(|last| last.number < checkpoint.number),
+                "checkpoints complete in order"
+            );
             self.fx.force(Write::Checkpoint(checkpoint));
             self.fx.note(text!("stream-completes", number = part.number).into());
             self.fx.send(SINK, Message::Complete { number: part.number });

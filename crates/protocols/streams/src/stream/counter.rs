@@ -55,6 +55,7 @@ impl Handler<'_, '_, Stream, Task<Counter>> {
                     return self.fx.note(text!("stream-has-barrier", from).into());
                 }
                 let (number, count) = (ahead.values().copied().fold(number, u32::min), *count);
+                assert!(number >= *aligned, "barriers never go back within an attempt");
                 *aligned = number;
                 ahead.retain(|_, other| *other > number);
                 self.fx.send(SINK, Message::Barrier { attempt, number });

@@ -23,11 +23,12 @@
 //!
 //! # What it leaves out
 //!
-//! Windows, watermarks, keys, rescaling, cycles and unaligned checkpoints. Transactions never expire, while Kafka's do. The
+//! Windows, watermarks, keys, rescaling, cycles and unaligned checkpoints. Only a variant's transactions expire, as Kafka's do. The
 //! coordinator's disk stands for both the checkpoint storage and the service that makes the coordinator highly available.
 
 mod coordinator;
 mod counter;
+mod endurance;
 mod sink;
 mod source;
 mod spec;
@@ -66,6 +67,7 @@ pub struct Config {
     uses_transactions: bool,
     has_unique_ids: bool,
     commits_earlier_ones: bool,
+    transactions_expire: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -147,6 +149,8 @@ pub enum Message {
 pub enum Timer {
     Checkpoint = 0,
     Restart = 1,
+    /// In a buggy variant, the outside system aborts the prepared transactions.
+    Expiry = 2,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -191,6 +195,7 @@ pub enum Write {
     Commit(Transaction),
     AbortAll,
     Output(Record),
+    Abort(Transaction),
 }
 
 impl Protocol for Stream {
@@ -221,6 +226,7 @@ impl Protocol for Stream {
             Write::Add(transaction, record) => disk.transactions.entry(*transaction).or_default().push(*record),
             Write::Commit(transaction) => disk.output.extend(disk.transactions.remove(transaction).unwrap_or_default()),
             Write::AbortAll => disk.transactions.clear(),
+            Write::Abort(transaction) => drop(disk.transactions.remove(transaction)),
             Write::Output(record) => disk.output.push(*record),
         }
     }

@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use quorum_kernel::{Input, text};
+use quorum_kernel::{After, Input, text};
 use serde::Serialize;
 
-use super::{Checkpoint, Message, Stream, Transaction, Write, task::Task};
+use super::{Checkpoint, Message, Stream, Timer, Transaction, Write, task::Task};
 use crate::Handler;
+
+const EXPIRY_MS: After = 600..=600;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Sink {
@@ -18,6 +20,9 @@ pub struct Sink {
 
 impl Handler<'_, '_, Stream, Task<Sink>> {
     pub(super) fn step(&mut self, input: Input<Stream>) {
+        if input == Input::Timer(Timer::Expiry) {
+            return self.expire();
+        }
         let Some((_, message, attempt)) = self.accept(input) else { return };
         let next = self.state.own.barrier + 1;
         let open = if self.config.has_unique_ids { Transaction(attempt, next) } else { Transaction(0, next % 2) };
@@ -31,6 +36,10 @@ impl Handler<'_, '_, Stream, Task<Sink>> {
                 self.fx.note(text!("stream-writes-at-once", order = record).into());
             }
             Message::Barrier { number, .. } => {
+                assert!(number >= next, "barriers arrive in order");
+                if self.config.transactions_expire && self.state.own.prepared.is_empty() {
+                    self.fx.set_timer(Timer::Expiry, EXPIRY_MS);
+                }
                 self.state.own.barrier = number;
                 self.state.own.prepared.insert(number, open);
                 let prepared = Some(self.state.own.prepared.values().copied().collect());
@@ -63,6 +72,15 @@ impl Handler<'_, '_, Stream, Task<Sink>> {
                 self.report_ready(attempt, text!("stream-aborts", receipts));
             }
             _ => unreachable!("the sink got {message:?}"),
+        }
+    }
+
+    fn expire(&mut self) {
+        for transaction in core::mem::take(&mut self.state.own.prepared).into_values() {
+            if let Some(receipts) = self.disk().transactions.get(&transaction).map(Vec::len) {
+                self.fx.force(Write::Abort(transaction));
+                self.fx.note(text!("stream-expires", receipts).into());
+            }
         }
     }
 

@@ -113,4 +113,11 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         |config| config.commits_earlier_ones = false,
     ),
     Mutant::new("no-transactions", "output-once", plan(&["c1 order"], 1, 1), |config| config.uses_transactions = false),
+    // Flink's pull request 4910: Kafka aborts a transaction that isn't committed in time, although its checkpoint is complete.
+    Mutant::new(
+        "transactions-expire",
+        "all-output",
+        SearchPlan { property: Some("all-output"), ..plan(&["c1 order"], 0, 2) },
+        |config| config.transactions_expire = true,
+    ),
 ];

@@ -4,8 +4,8 @@ use core::ops::RangeInclusive;
 
 use quorum_common::view::{face, group, slots};
 use quorum_kernel::{
-    BadChoice, Choice, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition, SearchPlan,
-    Setting, Text, World,
+    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
+    SearchPlan, Setting, Text, World,
     inspect::{Arrangement, Face, Icon, Slot, Tone},
     text,
 };
@@ -58,6 +58,7 @@ impl LabProtocol for Stream {
     const MUTANTS: &'static [Mutant<Config>] = spec::MUTANTS;
     const SETTINGS: &'static [Setting] = &[INTERVAL];
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[&[("interval", 50)]];
+    const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(spec::WIPE);
 
@@ -71,6 +72,7 @@ impl LabProtocol for Stream {
             uses_transactions: true,
             has_unique_ids: true,
             commits_earlier_ones: true,
+            transactions_expire: false,
         })
     }
 

@@ -6,6 +6,7 @@ snapshot-try-3 = Start a snapshot at two banks at once. How many snapshots do yo
 snapshot-mutant-ignores-channels = banks only record their balances, and not the coins in transit
 snapshot-mutant-records-after-marker = a bank keeps recording a channel after its marker
 snapshot-mutant-late-markers = a bank waits before it sends its markers, so a transfer can overtake them
+snapshot-limit-reliable = A snapshot needs every bank and every channel, and nothing is on disk.
 snapshot-consistent-cut = Every cut is consistent
 snapshot-all-consistent = no snapshot has a transfer’s arrival without its departure
 snapshot-from-the-future = in snapshot { $number }, { $to } has coins that { $from } hasn’t sent yet

@@ -6,6 +6,7 @@ snapshot-try-3 = 让两家银行同时发起快照。最后得到几个快照？
 snapshot-mutant-ignores-channels = 银行只记录余额，不记录在途的硬币
 snapshot-mutant-records-after-marker = 收到某条通道的标记后，银行仍继续记录这条通道
 snapshot-mutant-late-markers = 银行过一会儿才发出标记，转账可能抢在前面
+snapshot-limit-reliable = 快照需要每家银行和每条通道都正常，而且没有任何数据存在磁盘上。
 snapshot-consistent-cut = 每个割都是一致的
 snapshot-all-consistent = 没有哪个快照包含一笔转账的到账，却不包含它的发出
 snapshot-from-the-future = 在快照 { $number } 中，{ $to } 有一些 { $from } 还没发出的硬币

@@ -7,6 +7,9 @@ stream-mutant-reuses-transaction-id = the sink takes turns with two transaction 
 stream-mutant-skips-alignment = the counter doesn’t hold an input back after its barrier
 stream-mutant-commits-only-notified = the sink never commits the transaction of an abandoned checkpoint
 stream-mutant-no-transactions = the sink publishes each receipt at once
+stream-mutant-transactions-expire = a prepared transaction expires if it isn’t committed in time, although its orders are never replayed
+stream-limit-standby = There are no spare nodes here, so the job waits until every node and its links are back.
+stream-limit-disk = The checkpoints and the receipts are on one disk each.
 stream-setting-interval = Time between checkpoints (ms)
 stream-counted-once = Each order is counted once
 stream-counts-match = each checkpoint’s count has matched its orders
@@ -60,6 +63,7 @@ stream-commits = { $node } commits { $receipts ->
     [one] 1 receipt
    *[other] { $receipts } receipts
 }
+stream-expires = A prepared transaction expires at { $node }. Lost receipts: { $receipts }
 stream-stops = { $node } has lost its connection to { $peer }, and stops
 stream-fails = { $node } notices a failure, so every node has to go back
 stream-restores = { $node } sends every node back to { $number ->
