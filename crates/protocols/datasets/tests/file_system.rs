@@ -1,6 +1,7 @@
 //! The paper's claims about appends, stale copies and repairs.
 
 use quorum_datasets::file_system::{FileSystem, Message};
+use quorum_kernel::NodeId;
 
 type Cluster = quorum_testing::timed::Cluster<FileSystem>;
 
@@ -92,4 +93,16 @@ fn an_append_on_a_single_copy_makes_the_master_delete_the_others() {
     cluster.play("invoke c1 append a; 50; isolate n3; isolate n4; 1000; invoke c1 append b; 500");
     cluster.play("crash n2; rejoin n3; rejoin n4; 500");
     assert_eq!(["n2", "n3", "n4"].map(|server| cluster.fact(server, "records").concat()), ["ab", "", ""]);
+}
+
+#[test]
+fn needless_repairs_fill_the_disks_and_stop_appends_until_the_partition_ends() {
+    const THIRD: &str = r#"{"answered": {"client": "c1", "times": 3}}"#;
+    for (capacity, has_room) in [(0, true), (2, false)] {
+        let mut cluster = Cluster::with(&format!("6 copies=2 chunk-size=1 capacity={capacity}"));
+        cluster.play("invoke c1 append a; invoke c1 append b; 500; isolate n3; isolate n5; isolate n6; 2000");
+        assert_eq!([2, 4].map(|server| cluster.run.world().node(NodeId::server(server)).disk.chunks.len()), [2, 2]);
+        assert_eq!(cluster.play("invoke c1 append c; 2000").holds(THIRD), has_room);
+        assert!(cluster.play("rejoin n3; rejoin n5; rejoin n6; 1000").holds(THIRD));
+    }
 }

@@ -1,6 +1,7 @@
 //! The standard tests, and each protocol's own.
 
 mod file_system;
+mod golden;
 mod map_reduce;
 
 use quorum_datasets::map_reduce::{Request, words::Words};

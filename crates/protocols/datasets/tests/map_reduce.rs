@@ -2,8 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use quorum_datasets::map_reduce::{MapReduce, Message, Request};
-use quorum_testing::random::Random;
+use quorum_datasets::map_reduce::{MapReduce, Message, Request, State};
+use quorum_kernel::{NodeId, Trace, TraceEvent::Sent};
+use quorum_sim::{Origin, Run};
+use quorum_testing::{random::Random, timed::scenario};
 
 type Cluster = quorum_testing::timed::Cluster<MapReduce>;
 
@@ -96,4 +98,37 @@ fn a_client_that_has_waited_goes_before_the_next_job_of_another() {
     );
     clients.dedup();
     assert_eq!(clients, ["c1", "c2", "c1"]);
+}
+
+/// The last of n exponential tasks ends after 1 + 1/2 + … + 1/n times their mean.
+#[test]
+fn four_maps_of_random_lengths_take_as_long_as_the_formula_says() {
+    let until_first_reduce =
+        |seed| {
+            let scenario = scenario::<MapReduce>("6 maps=4 backups=0 random-lengths=1", seed, 0);
+            let mut run = Run::<MapReduce>::new(scenario).expect("a valid scenario");
+            let (mut next, mut trace) = ((0, JOB.parse().expect("a label"), Origin::Manual), Trace::default());
+            while !trace.happened.iter().any(
+                |event| matches!(event, Sent { message: Message::Assign { sources, .. }, .. } if !sources.is_empty()),
+            ) {
+                run.perform(next.0, &next.1, next.2, &mut trace).expect("it's due");
+                next = run.next_due().expect("there are always heartbeats");
+            }
+            run.now() as f64 / 100_000.0
+        };
+    let mean = (0..10_000).map(until_first_reduce).sum::<f64>() / 10_000.0;
+    assert!((mean / (1.0 + 1.0 / 2.0 + 1.0 / 3.0 + 1.0 / 4.0) - 1.0).abs() < 0.03, "{mean}");
+}
+
+#[test]
+fn with_pieces_the_network_picks_the_order_that_a_buggy_split_depends_on() {
+    let shares = |variant: &str, fault: &str| {
+        let mut cluster = Cluster::with(&format!("3 maps=1 pieces=1 {variant}"));
+        cluster.play("invoke c1 count to be; 1").play(fault).play("150");
+        let Some(State::Worker(worker)) = cluster.run.world().node(NodeId::server(3)).state else { panic!("n3 works") };
+        worker.output[&1].clone()
+    };
+    for (variant, is_same) in [("", true), ("order-dependent-split", false)] {
+        assert_eq!(shares(variant, "0") == shares(variant, "delay n1>n3 Assign#1 10ms"), is_same, "{variant}");
+    }
 }

@@ -65,12 +65,18 @@ impl Handler<'_, '_, FileSystem, Chunkserver> {
                 let replica = Replica::clone(&self.disk().chunks[&handle.chunk]);
                 self.fx.send(target, Message::Chunk { chunk: handle.chunk, replica });
             }
-            Message::Delete(Handle { chunk, version }) if (1..version).contains(&self.disk().version(chunk)) => {
+            Message::Delete(handle @ Handle { chunk, .. }) if self.can_delete(handle) => {
                 self.replace(chunk, Write::Delete(chunk));
                 self.fx.note(text!("file-system-deletes", chunk));
             }
             _ => {}
         }
+    }
+
+    /// The master's order can rest on an old heartbeat, so the server checks that its copy is still stale.
+    fn can_delete(&self, Handle { chunk, version }: Handle) -> bool {
+        let own = self.disk().version(chunk);
+        own > 0 && (own < version || self.config.bugs.trusts_old_reports)
     }
 
     /// §4.5
@@ -134,6 +140,7 @@ impl Handler<'_, '_, FileSystem, Chunkserver> {
         let Some(secondaries) = self.state.leases.get(&chunk).cloned().flatten().filter(|_| self.has(handle)) else {
             return self.fx.send(id.0, Message::Refused { handle, is_full: false });
         };
+        assert!(!secondaries.contains(&self.id), "a primary isn't its own secondary");
         let offset = self.disk().chunks[&chunk].records.len() as u32;
         if offset as usize >= self.config.chunk_size {
             self.fx.note(text!("file-system-is-full", chunk));

@@ -105,6 +105,15 @@ impl Handler<'_, '_, FileSystem, Master> {
             .collect()
     }
 
+    /// The live servers that have room for a copy of a chunk. A stale copy's room counts.
+    fn with_room(&self, chunk: u32) -> impl Iterator<Item = (NodeId, usize)> {
+        let capacity = self.config.capacity;
+        let servers = self.state.servers.iter();
+        servers
+            .filter(move |(_, chunks)| capacity == 0 || chunks.len() < capacity || chunks.contains_key(&chunk))
+            .map(|(id, chunks)| (*id, chunks.len()))
+    }
+
     fn has_confirmed(&self, server: NodeId, chunk: u32) -> bool {
         self.state.servers.get(&server).and_then(|versions| versions.get(&chunk))
             == Some(&self.disk().versions[&chunk].proposed)
@@ -162,7 +171,7 @@ impl Handler<'_, '_, FileSystem, Master> {
             let mut servers = self.holders(chunk);
             if self.disk().current(chunk) == 0 {
                 // New chunks take turns with the servers.
-                servers = self.state.servers.keys().copied().collect();
+                servers = self.with_room(chunk).map(|(id, _)| id).collect();
                 let first = (chunk as usize - 1).checked_rem(servers.len()).unwrap_or(0);
                 servers.rotate_left(first);
             }
@@ -184,12 +193,12 @@ impl Handler<'_, '_, FileSystem, Master> {
         {
             return;
         }
-        let wanted = self.config.copies.min(self.state.servers.len());
+        let wanted = |chunk| self.config.copies.min(self.with_room(chunk).count());
         let idle =
             self.disk().versions.iter().filter(|(chunk, it)| it.current > 0 && !self.state.phases.contains_key(chunk));
         let damaged = idle
             .map(|(chunk, _)| (*chunk, self.holders(*chunk)))
-            .filter(|(_, holders)| (1..wanted).contains(&holders.len()));
+            .filter(|(chunk, holders)| (1..wanted(*chunk)).contains(&holders.len()));
         if let Some((chunk, holders)) = damaged.min_by_key(|(_, holders)| holders.len()) {
             self.fx.note(text!("file-system-repairs", chunk, copies = holders.len()));
             self.raise(chunk, holders, false);
@@ -234,6 +243,8 @@ impl Handler<'_, '_, FileSystem, Master> {
     }
 
     fn grant(&mut self, handle @ Handle { chunk, version }: Handle, servers: Vec<NodeId>) {
+        assert!(version == self.disk().current(chunk), "a lease's version is on the master's disk");
+        assert!((1..=self.config.copies).contains(&servers.len()), "a lease covers at most the wanted copies");
         self.fx.note(text!("file-system-grants", primary = servers[0], chunk, version));
         self.fx.send(servers[0], Message::Grant { handle, secondaries: servers[1..].to_vec() });
         self.fx.set_timer(Timer::Lease(chunk), LEASE_MS..=LEASE_MS);
@@ -245,9 +256,8 @@ impl Handler<'_, '_, FileSystem, Master> {
 
     /// No lease will ever have this version, so the clone can't miss an append. The emptiest server gets it.
     fn start_clone(&mut self, handle @ Handle { chunk, version }: Handle, sources: &[NodeId]) {
-        let spare = self.state.servers.iter().filter(|(id, _)| !sources.contains(id));
-        let spare =
-            BTreeSet::from_iter(spare.map(|(id, versions)| (Some(*id) == self.state.suspect, versions.len(), *id)));
+        let spare = self.with_room(chunk).filter(|(id, _)| !sources.contains(id));
+        let spare = BTreeSet::from_iter(spare.map(|(id, chunks)| (Some(id) == self.state.suspect, chunks, id)));
         // After two failures, the next server gets its turn.
         let Some(&(.., target)) = spare.iter().cycle().nth(self.state.failed_clones as usize / 2) else { return };
         // Each try has another version, and so another source.

@@ -23,7 +23,8 @@
 //! # Re-replication
 //!
 //! The master clones the chunks with the fewest copies first. Unlike in the paper, it also raises the version before that,
-//! which ends all appends.
+//! which ends all appends. It can't tell a silent server from a dead one. So with the setting `capacity`, a partition can start
+//! a *repair storm* that fills the remaining disks, and leaves no room for new chunks.
 //!
 //! # What it guarantees: `spec.rs`
 //!
@@ -72,6 +73,8 @@ pub struct Config {
     copies: usize,
     /// How many records fit into a chunk.
     chunk_size: usize,
+    /// How many chunks the master puts on a server. With 0, there's no limit.
+    capacity: usize,
     bugs: Bugs,
 }
 
@@ -81,6 +84,7 @@ struct Bugs {
     version_goes_back: bool,
     ignores_versions: bool,
     forgets_lease: bool,
+    trusts_old_reports: bool,
 }
 
 impl Config {

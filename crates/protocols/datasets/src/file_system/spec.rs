@@ -9,7 +9,7 @@ use quorum_kernel::{
 };
 use serde::Serialize;
 
-use super::{Config, FileSystem, Handle, MASTER, Message, RecordId, State, Write};
+use super::{Config, FileSystem, Handle, MASTER, Message, RecordId, Replica, State, Write};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Facts {
@@ -19,6 +19,7 @@ pub struct Facts {
     versions: BTreeMap<(NodeId, u32), u32>,
     /// The version under which each record was acknowledged, by chunk and offset.
     acknowledged_in: BTreeMap<(u32, u32), (u32, RecordId)>,
+    has_happened: bool,
 }
 
 type Ghost = property::Ghost<Facts>;
@@ -44,7 +45,63 @@ impl Spec for FileSystem {
                     |_, world| text!("file-system-damaged", count = damaged(world)),
                 ),
                 always("complete-reads", check_reads, |_, _| text!("file-system-reads-complete")),
+                always("one-copy-left", check_deletions, |_, _| text!("file-system-only-stale-deleted")),
+                sometimes("has-duplicate", see_duplicates),
+                sometimes("has-gap", see_gaps),
+                sometimes("stale-read", see_stale_reads),
             ]
+        }
+    }
+}
+
+/// Something that the paper allows (§2.7).
+const fn sometimes(
+    id: &'static str,
+    fold: fn(&mut Shared<Ghost>, &World<FileSystem>, &Events),
+) -> Property<FileSystem> {
+    let detail = |ghost: &Ghost, _: &World<FileSystem>| {
+        text!(if ghost.has_happened { "file-system-has-happened" } else { "file-system-not-yet" })
+    };
+    property::property(Mode::Sometimes, id, fold, |ghost, _| ghost.has_happened, detail)
+}
+
+/// The copies that have just got a record.
+fn grown<'a>(world: &'a World<FileSystem>, happened: &Events) -> impl Iterator<Item = &'a Replica> {
+    happened.iter().filter_map(move |event| {
+        let TraceEvent::Wrote { node, write: Write::Put { chunk, .. }, .. } = event else { return None };
+        world.node(*node).disk.chunks.get(chunk).map(|replica| &**replica)
+    })
+}
+
+fn see_duplicates(ghost: &mut Shared<Ghost>, world: &World<FileSystem>, happened: &Events) {
+    if grown(world, happened).any(|copy| matches!(&copy.records[..], [earlier @ .., last] if earlier.contains(last))) {
+        ghost.has_happened = true;
+    }
+}
+
+fn see_gaps(ghost: &mut Shared<Ghost>, world: &World<FileSystem>, happened: &Events) {
+    if grown(world, happened).any(|copy| copy.records.contains(&None)) {
+        ghost.has_happened = true;
+    }
+}
+
+/// A read misses a record that was acknowledged before it arrived.
+fn see_stale_reads(ghost: &mut Shared<Ghost>, world: &World<FileSystem>, happened: &Events) {
+    at_risk(ghost, happened);
+    if let Some(TraceEvent::Delivered { to, message: Message::Read { handle, .. }, .. }) = happened.first()
+        && happened.iter().any(|event| matches!(event, TraceEvent::Sent { .. }))
+        && ghost.acknowledged.range((handle.chunk, 0)..=(handle.chunk, u32::MAX)).any(|record| !has(world, *to, record))
+    {
+        ghost.has_happened = true;
+    }
+}
+
+fn check_deletions(ghost: &mut Shared<Ghost>, world: &World<FileSystem>, happened: &Events) {
+    for event in happened {
+        if let TraceEvent::Wrote { node: server, write: Write::Delete(chunk), .. } = *event
+            && holders(world, chunk).next().is_none()
+        {
+            ghost.break_with(text!("file-system-deleted-last", server, chunk));
         }
     }
 }
@@ -201,8 +258,18 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         },
         |config| config.bugs.forgets_lease = true,
     ),
+    // Modeled on HDFS-1972: after a failover, the master deletes copies because of reports that are no longer true.
+    Mutant::new(
+        "trusts-old-reports",
+        "one-copy-left",
+        SearchPlan { servers: 2, start: OLD_HEARTBEAT, requests: &["c1 append b"], ..plan("one-copy-left", 1, 0) },
+        |config| config.bugs.trusts_old_reports = true,
+    ),
 ];
 
 /// n3 has version 1, and n2 has appended b under version 2.
 const MISSED_APPEND: &str =
     "invoke c1 append a; settle; fire n1 silence n3; fire n1 lease 1; fire n2 lease 1; invoke c1 append b; settle";
+
+/// The first lease has ended, and a heartbeat with its version is on its way.
+const OLD_HEARTBEAT: &str = "invoke c1 append a; settle; fire n1 lease 1; fire n2 lease 1; fire n2 heartbeat";

@@ -15,6 +15,7 @@ use super::{Bugs, Config, Disk, FileSystem, MASTER, Message, Record, Replica, St
 
 const COPIES: Setting = Setting { id: "copies", min: 1, max: 5, default: 3 };
 const CHUNK_SIZE: Setting = Setting { id: "chunk-size", min: 1, max: 16, default: 4 };
+const CAPACITY: Setting = Setting { id: "capacity", min: 0, max: 100, default: 0 };
 /// How many of a server's chunks the stage shows.
 const CHUNKS_SHOWN: usize = 2;
 
@@ -78,7 +79,7 @@ impl LabProtocol for FileSystem {
     const DEFAULT_SIZE: Members = Members { servers: 5, clients: 1 };
     const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const MUTANTS: &'static [Mutant<Config>] = spec::MUTANTS;
-    const SETTINGS: &'static [Setting] = &[COPIES, CHUNK_SIZE];
+    const SETTINGS: &'static [Setting] = &[COPIES, CHUNK_SIZE, CAPACITY];
     const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[&[("copies", 2), ("chunk-size", 16)]];
     const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
@@ -91,6 +92,7 @@ impl LabProtocol for FileSystem {
             members: Members { servers: choice.servers, clients: choice.clients },
             copies: (COPIES.of(&choice.options)? as usize).min(usize::from(choice.servers) - 1),
             chunk_size: CHUNK_SIZE.of(&choice.options)? as usize,
+            capacity: CAPACITY.of(&choice.options)? as usize,
             bugs: Bugs::default(),
         })
     }

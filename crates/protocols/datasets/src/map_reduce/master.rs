@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use quorum_kernel::{After, Arg, Effects, Input, NodeId, text};
 use serde::Serialize;
 
-use super::{Attempt, Config, MapReduce, Message, Task, Timer, WORK_MS, Write, words::Words};
+use super::{Attempt, Config, MapReduce, Message, STORE, Task, Timer, WORK_MS, Write, words::Words};
 use crate::Handler;
 
 const SILENCE_MS: After = 450..=450;
@@ -84,7 +84,7 @@ impl Handler<'_, '_, MapReduce, Master> {
                 self.fx.set_timer(Timer::Silence(from), SILENCE_MS);
             }
             Message::Done(attempt) if self.end(from, attempt) => self.complete(from, attempt.task),
-            Message::Failed { attempt, map } if self.end(from, attempt) => self.blame(from, map),
+            Message::Failed { attempt, map } if self.end(from, attempt) => self.blame(from, attempt.task, map),
             _ => {}
         }
     }
@@ -128,12 +128,13 @@ impl Handler<'_, '_, MapReduce, Master> {
         self.state.workers.get_mut(&worker).is_some_and(|running| running.take_if(|it| *it == attempt).is_some())
     }
 
-    /// A failed fetch counts against the worker that has the map's output, and any other failure against the reduce's.
-    fn blame(&mut self, worker: NodeId, map: Option<(u32, NodeId)>) {
+    /// A failed fetch counts against the worker that has the map's output, and any other failure against the task's own.
+    fn blame(&mut self, worker: NodeId, task: Task, map: Option<(u32, NodeId)>) {
         let job = self.state.job.as_mut().expect("attempts end with their job");
         if !self.config.bugs.retries_same_worker {
-            let (failures, culprit) =
-                map.map_or((&mut job.failed_reduces, worker), |(_, source)| (&mut job.failed_maps, source));
+            let is_about_map = map.is_some() || matches!(task, Task::Map(_));
+            let failures = if is_about_map { &mut job.failed_maps } else { &mut job.failed_reduces };
+            let culprit = map.map_or(worker, |(_, source)| source);
             let count = failures.entry(culprit).or_default();
             *count += 1;
             if *count == STRIKES {
@@ -168,7 +169,7 @@ impl Handler<'_, '_, MapReduce, Master> {
 
     fn complete(&mut self, worker: NodeId, task: Task) {
         let job = self.state.job.as_mut().expect("attempts end with their job");
-        let done = job.tasks.entry(task).or_default();
+        let done = job.tasks.get_mut(&task).expect("an attempt is for one of its job's tasks");
         // §3.3: it ignores a second completion.
         self.fx.note(text!(if done.is_some() { "map-reduce-already-done" } else { "map-reduce-is-done" }, task));
         done.get_or_insert(worker);
@@ -206,12 +207,15 @@ impl Handler<'_, '_, MapReduce, Master> {
         }
         job.attempts += 1;
         let attempt = Attempt { job: self.fx.disk().counter, task, number: job.attempts };
-        let (words, sources) = match task {
+        let (mut words, sources) = match task {
             Task::Map(map) => (job.text.split(map, self.config.maps).to_vec(), Vec::new()),
             Task::Reduce(_) => (Vec::new(), sources?),
         };
         assert_eq!(workers.insert(worker, Some(attempt)), Some(None), "only an idle worker gets a task");
         self.fx.note(text!(if others == 0 { "map-reduce-assigns" } else { "map-reduce-backs-up" }, task, worker));
+        if self.config.has_pieces && sources.is_empty() {
+            self.fx.send(STORE, Message::Input { attempt, worker, words: words.split_off(words.len() / 2) });
+        }
         self.fx.send(worker, Message::Assign { attempt, words, sources });
         Some(())
     }

@@ -18,6 +18,8 @@
 //! # Atomic output: `store.rs`
 //!
 //! So a task can run twice, even at the same time. Each attempt writes a temporary file, and publishes it with one rename.
+//! With the setting `pieces`, that file is written in two steps, so a crash can leave half of it. A map's input then has two
+//! pieces too, and the network picks their order.
 //!
 //! # What it guarantees: `spec.rs`
 //!
@@ -39,7 +41,7 @@ mod worker;
 
 use std::{collections::BTreeMap, fmt, sync::Arc};
 
-use quorum_common::session::is_zero;
+use quorum_common::{dice::Dice, session::is_zero};
 use quorum_kernel::{Channel, Effects, Input, Kinds, LabelText, Members, NodeId, Protocol, Text};
 use serde::Serialize;
 
@@ -66,6 +68,10 @@ pub struct Config {
     maps: u32,
     reduces: u32,
     has_backups: bool,
+    /// Whether a map's input and a reduce's output travel in two pieces.
+    has_pieces: bool,
+    /// The dice for the tasks' lengths, if these are random.
+    dice: Option<Dice>,
     bugs: Bugs,
 }
 
@@ -77,6 +83,7 @@ struct Bugs {
     keeps_dead_maps: bool,
     counts_completions: bool,
     retries_same_worker: bool,
+    writes_in_place: bool,
 }
 
 impl Config {
@@ -210,6 +217,21 @@ pub enum Message {
     Output { job: u32, counts: Counts } = 12,
     #[look(PillRequest, Refuse)]
     Slow = 13,
+    /// The second piece of a map's input. It comes through the file system, so it can arrive before the first one.
+    #[look(SquareLines, Ask)]
+    Input {
+        #[serde(flatten)]
+        attempt: Attempt,
+        worker: NodeId,
+        words: Vec<Arc<str>>,
+    } = 14,
+    /// The second piece of a reduce's output.
+    #[look(SquareLines, Grant)]
+    AppendTemp {
+        #[serde(flatten)]
+        attempt: Attempt,
+        counts: Counts,
+    } = 15,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
@@ -222,7 +244,7 @@ pub enum Timer {
     Silence(NodeId) = 3,
     /// The running tasks are late.
     Backup = 4,
-    /// A reduce stops waiting for its input.
+    /// A task stops waiting for its input.
     Patience = 5,
 }
 

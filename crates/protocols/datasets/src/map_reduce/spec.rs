@@ -143,4 +143,12 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         SearchPlan { servers: 5, clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW },
         |config| config.bugs.retries_same_worker = true,
     ),
+    Mutant::new(
+        "writes-in-place",
+        "same-as-sequential",
+        SearchPlan { start: BACKED_UP, ..one_reduce(0, 2) },
+        |config| {
+            (config.has_pieces, config.bugs.writes_in_place) = (true, true);
+        },
+    ),
 ];

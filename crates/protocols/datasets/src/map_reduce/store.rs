@@ -2,12 +2,26 @@
 
 use quorum_kernel::{Effects, Input, text};
 
-use super::{Config, File, MapReduce, Message, Write, words};
+use super::{
+    Attempt, Config, File, MapReduce, Message, Write,
+    words::{self, Counts},
+};
 
 pub fn step(config: &Config, input: Input<MapReduce>, fx: &mut Effects<'_, MapReduce>) {
     let Input::Message { from, message } = input else { return };
     match message {
-        Message::WriteTemp { attempt, counts } => fx.force(Write::Temporary(attempt.file(), counts.into())),
+        Message::Input { worker, .. } => fx.send(worker, message),
+        Message::WriteTemp { attempt, counts } => write(config, attempt, counts, fx),
+        Message::AppendTemp { attempt, mut counts } => {
+            let (files, file) = if config.bugs.writes_in_place {
+                (&fx.disk().output, published(attempt))
+            } else {
+                (&fx.disk().temporary, attempt.file())
+            };
+            counts.extend(files.get(&file).into_iter().flat_map(|rows| Counts::clone(rows)));
+            write(config, attempt, counts, fx);
+        }
+        Message::Rename(attempt) if config.bugs.writes_in_place => fx.send(from, Message::Renamed(attempt)),
         // §3.3, "Semantics in the Presence of Failures".
         Message::Rename(attempt) => {
             let to = File { attempt: config.bugs.output_named_by_attempt.then_some(attempt.number), ..attempt.file() };
@@ -25,5 +39,17 @@ pub fn step(config: &Config, input: Input<MapReduce>, fx: &mut Effects<'_, MapRe
             fx.send(from, Message::Output { job, counts });
         }
         _ => unreachable!("the file system got {message:?}"),
+    }
+}
+
+fn published(attempt: Attempt) -> File {
+    File { attempt: None, ..attempt.file() }
+}
+
+/// Replaces the rows in an attempt's file.
+fn write(config: &Config, attempt: Attempt, counts: Counts, fx: &mut Effects<'_, MapReduce>) {
+    fx.force(Write::Temporary(attempt.file(), counts.into()));
+    if config.bugs.writes_in_place {
+        fx.force(Write::Rename { from: attempt.file(), to: published(attempt) });
     }
 }

@@ -2,7 +2,10 @@
 
 use core::ops::RangeInclusive;
 
-use quorum_common::view::{face, group, member, slots};
+use quorum_common::{
+    dice::Dice,
+    view::{face, group, member, slots},
+};
 use quorum_kernel::{
     BadChoice, Choice, CompactSort, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef,
     ProtocolCondition, SearchPlan, Setting, Text, World,
@@ -16,6 +19,8 @@ use super::{Bugs, Client, Config, Disk, MASTER, MapReduce, Message, Request, STO
 const MAPS: Setting = Setting { id: "maps", min: 1, max: 4, default: 3 };
 const REDUCES: Setting = Setting { id: "reduces", min: 1, max: 2, default: 2 };
 const BACKUPS: Setting = Setting { id: "backups", min: 0, max: 1, default: 1 };
+const PIECES: Setting = Setting::switch("pieces", false);
+const RANDOM_LENGTHS: Setting = Setting::switch("random-lengths", false);
 
 /// A condition that lessons can check.
 #[derive(Clone, Debug, PartialEq, Deserialize, quorum_kernel::Describe)]
@@ -69,8 +74,9 @@ impl LabProtocol for MapReduce {
     const DEFAULT_SIZE: Members = Members { servers: 5, clients: 1 };
     const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const MUTANTS: &'static [Mutant<Config>] = spec::MUTANTS;
-    const SETTINGS: &'static [Setting] = &[MAPS, REDUCES, BACKUPS];
-    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[&[("maps", 2), ("backups", 0)]];
+    const SETTINGS: &'static [Setting] = &[MAPS, REDUCES, BACKUPS, PIECES, RANDOM_LENGTHS];
+    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] =
+        &[&[("maps", 2), ("backups", 0)], &[("pieces", 1), ("random-lengths", 1)]];
     const SWEPT_REQUESTS: &'static [&'static str] = &["slow n5"];
     const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
@@ -84,8 +90,14 @@ impl LabProtocol for MapReduce {
             maps: MAPS.of(&choice.options)?,
             reduces: REDUCES.of(&choice.options)?,
             has_backups: BACKUPS.of(&choice.options)? == 1,
+            has_pieces: PIECES.of(&choice.options)? == 1,
+            dice: (RANDOM_LENGTHS.of(&choice.options)? == 1).then(Dice::default),
             bugs: Bugs::default(),
         })
+    }
+
+    fn set_seed(config: &mut Config, seed: u64) {
+        config.dice = config.dice.map(|_| Dice(seed));
     }
 
     fn answers(state: &State) -> Option<u32> {

@@ -2,15 +2,13 @@
 
 use std::{collections::BTreeMap, fmt, str::FromStr, sync::Arc};
 
+use quorum_common::words::after_verb;
 use quorum_kernel::ParseLabelTextError;
-
-const WORDS_MAX: usize = 200;
-const BYTES_MAX: usize = 2_000;
 
 /// How often each word appears.
 pub type Counts = BTreeMap<Arc<str>, u32>;
 
-/// The request `count` with its text. Words are in lowercase, and punctuation separates them. Each Chinese character is a word.
+/// The request `count` with its text.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Words(pub Arc<[Arc<str>]>);
 
@@ -18,19 +16,7 @@ impl FromStr for Words {
     type Err = ParseLabelTextError;
 
     fn from_str(request: &str) -> Result<Self, Self::Err> {
-        let wrong = ParseLabelTextError(&["count WORD1 … WORD200"]);
-        let ("count", text) = request.trim().split_once(char::is_whitespace).ok_or(wrong)? else { return Err(wrong) };
-        let mut spaced = String::new();
-        for letter in text.to_lowercase().chars() {
-            match letter {
-                '\u{3400}'..='\u{9fff}' => spaced.extend([' ', letter, ' ']),
-                '\'' | '’' => {}
-                _ => spaced.push(if letter.is_alphanumeric() { letter } else { ' ' }),
-            }
-        }
-        let words: Arc<[Arc<str>]> = spaced.split_whitespace().map(Arc::from).collect();
-        let is_small = words.len() <= WORDS_MAX && words.iter().map(|word| word.len()).sum::<usize>() <= BYTES_MAX;
-        if is_small && !words.is_empty() { Ok(Self(words)) } else { Err(wrong) }
+        after_verb(request, ParseLabelTextError(&["count WORD1 … WORD200"]), 200).map(Self)
     }
 }
 

@@ -23,6 +23,9 @@ pub struct Worker {
     /// For each of its finished maps, one share per reduce.
     pub output: BTreeMap<u32, Vec<Counts>>,
     pub is_slow: bool,
+    /// A piece of input that has arrived before its assignment.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    early_input: Option<(Attempt, Vec<Arc<str>>)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -38,6 +41,9 @@ pub struct Running {
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub missing: BTreeMap<u32, NodeId>,
     is_publishing: bool,
+    /// Whether a map waits for the second piece of its input.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    is_reading: bool,
 }
 
 impl Worker {
@@ -70,6 +76,7 @@ impl Handler<'_, '_, MapReduce, Worker> {
     fn receive(&mut self, from: NodeId, message: Message) {
         match message {
             Message::Assign { attempt, words, sources } => self.start(attempt, words, sources),
+            Message::Input { attempt, words, .. } => self.read(attempt, words),
             Message::Fetch { attempt, map } => {
                 self.fx.send(from, Message::Rows { attempt, map, counts: self.share(attempt, map) })
             }
@@ -82,7 +89,7 @@ impl Handler<'_, '_, MapReduce, Worker> {
                     .state
                     .running
                     .as_ref()
-                    .is_some_and(|running| running.missing.is_empty() && !running.is_publishing)
+                    .is_some_and(|running| running.missing.is_empty() && !running.is_publishing && !running.is_reading)
                 {
                     self.work();
                 }
@@ -104,9 +111,18 @@ impl Handler<'_, '_, MapReduce, Worker> {
     fn start(&mut self, attempt: Attempt, words: Vec<Arc<str>>, sources: Vec<NodeId>) {
         self.stop();
         let missing: BTreeMap<u32, NodeId> = (1..).zip(sources).collect();
-        self.state.running =
-            Some(Running { attempt, words, fetched: BTreeMap::new(), missing: missing.clone(), is_publishing: false });
-        if missing.is_empty() {
+        let early = self.state.early_input.take_if(|(other, _)| *other == attempt).map(|(_, words)| words);
+        let is_reading = self.config.has_pieces && missing.is_empty() && early.is_none();
+        let words = [early.unwrap_or_default(), words].concat();
+        self.state.running = Some(Running {
+            attempt,
+            words,
+            fetched: BTreeMap::new(),
+            missing: missing.clone(),
+            is_publishing: false,
+            is_reading,
+        });
+        if missing.is_empty() && !is_reading {
             return self.work();
         }
         self.fx.set_timer(Timer::Patience, PATIENCE_MS);
@@ -117,6 +133,16 @@ impl Handler<'_, '_, MapReduce, Worker> {
                 self.fx.send(source, Message::Fetch { attempt, map });
             }
         }
+    }
+
+    fn read(&mut self, attempt: Attempt, words: Vec<Arc<str>>) {
+        let Some(running) = self.state.running.as_mut().filter(|running| running.attempt == attempt) else {
+            return self.state.early_input = Some((attempt, words));
+        };
+        running.words.extend(words);
+        running.is_reading = false;
+        self.fx.cancel_timer(Timer::Patience);
+        self.work();
     }
 
     fn add(&mut self, attempt: Attempt, (map, source): (u32, NodeId), counts: Option<Counts>) {
@@ -131,7 +157,10 @@ impl Handler<'_, '_, MapReduce, Worker> {
     }
 
     fn work(&mut self) {
-        let ms = WORK_MS * if self.state.is_slow { SLOWDOWN } else { 1 };
+        let Running { attempt, missing, .. } = self.state.running.as_ref().expect("it only works on an attempt");
+        assert!(missing.is_empty(), "a reduce only starts once it has every map's output");
+        let length = self.config.dice.map_or(WORK_MS, |dice| dice.exponential(attempt, WORK_MS, 1));
+        let ms = length * if self.state.is_slow { SLOWDOWN } else { 1 };
         self.fx.set_timer(Timer::Work, ms..=ms);
     }
 
@@ -141,12 +170,16 @@ impl Handler<'_, '_, MapReduce, Worker> {
         let (attempt, reduces) = (*attempt, self.config.reduces);
         let Task::Map(map) = attempt.task else {
             *is_publishing = true;
-            self.fx.send(STORE, Message::WriteTemp { attempt, counts: words::reduce(fetched.values()) });
+            let mut counts = words::reduce(fetched.values());
+            let middle = counts.keys().nth(counts.len() / 2).filter(|_| self.config.has_pieces).cloned();
+            let rest = middle.map(|word| counts.split_off(&word));
+            self.fx.send(STORE, Message::WriteTemp { attempt, counts });
+            rest.into_iter().for_each(|counts| self.fx.send(STORE, Message::AppendTemp { attempt, counts }));
             return self.fx.send(STORE, Message::Rename(attempt));
         };
         let output = if self.config.bugs.order_dependent_split {
-            // In Spark, the order came from the network. Here, every other worker reads backward.
-            if self.id.number().is_multiple_of(2) {
+            // In Spark, the order came from the network. Without pieces, every other worker reads backward instead.
+            if !self.config.has_pieces && self.id.number().is_multiple_of(2) {
                 words.reverse();
             }
             words::map(words.iter(), reduces, |position, _| position % reduces as usize)
