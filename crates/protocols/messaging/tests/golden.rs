@@ -5,7 +5,7 @@ use quorum_testing::scripted::golden::check_standard;
 
 #[test]
 fn kafka() {
-    check_standard::<Kafka>("kafka", 5, "4 clients=2");
+    check_standard::<Kafka>("kafka", 7, "4 clients=2");
 }
 
 #[test]

@@ -38,3 +38,13 @@ fn a_groups_third_consumer_is_idle_until_it_continues_at_a_committed_offset() {
     assert_eq!(cluster.receivers("Deliver")[4..], [4, 5].map(NodeId::server));
     assert!(cluster.holds(r#"{"all": [{"pending": 0}, {"applied": 4}]}"#));
 }
+
+#[test]
+fn an_invalid_job_is_given_back_until_it_is_set_aside() {
+    for (args, deliveries) in [("3", 3), ("3 group=1", 1)] {
+        let mut cluster = Cluster::with(args);
+        cluster.play("5; invoke c1 publish-invalid; invoke c1 publish a; 1000");
+        assert_eq!((cluster.receivers("Nack").len(), cluster.receivers("Subscribe").len()), (deliveries, 0), "{args}");
+        assert_eq!([cluster.fact("n1", "dead-letters"), cluster.fact("n2", "applied")], [["bad job"], ["a"]]);
+    }
+}

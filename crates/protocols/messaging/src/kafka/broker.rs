@@ -161,6 +161,8 @@ impl Handler<'_, '_, Kafka, Broker> {
         if metadata.version > replica.metadata.version {
             replica.metadata = metadata;
             replica.lead.iter_mut().for_each(|lead| lead.proposal = None);
+            // A controller that has lost its disk can give the same epoch to another leader.
+            replica.lead.take_if(|_| leader != Some(self.id));
         }
         if known.is_some_and(|known| known.metadata.epoch >= epoch) {
             self.state.replicas.insert(partition, replica);

@@ -55,6 +55,9 @@ pub struct Partition {
     pub version: u32,
     pub isr: BTreeSet<NodeId>,
     pub elr: BTreeSet<NodeId>,
+    /// The replicas that only left the ELR because they crashed, so they might still be complete (§5.3.1).
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub last_known_elr: BTreeSet<NodeId>,
 }
 
 impl Config {
@@ -75,7 +78,14 @@ impl Config {
 
     pub fn first(&self, partition: u8) -> Partition {
         let leader = self.brokers().nth(partition.into());
-        Partition { leader, epoch: 1, version: 1, isr: self.brokers().collect(), elr: BTreeSet::new() }
+        Partition {
+            leader,
+            epoch: 1,
+            version: 1,
+            isr: self.brokers().collect(),
+            elr: BTreeSet::new(),
+            last_known_elr: BTreeSet::new(),
+        }
     }
 
     /// `a` goes to partition 0, and `b` to partition 1 if there is one.

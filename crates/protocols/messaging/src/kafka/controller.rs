@@ -76,7 +76,7 @@ impl Handler<'_, '_, Kafka, Controller> {
             self.state.ends.remove(&broker);
             self.update(|this, metadata| {
                 this.remove(metadata, broker);
-                metadata.elr.remove(&broker);
+                metadata.last_known_elr.extend(metadata.elr.take(&broker));
             });
             self.fx.force(Write::Register(broker, boot));
         }
@@ -123,17 +123,15 @@ impl Handler<'_, '_, Kafka, Controller> {
         let keeps_others = isr.len() < self.config.min_isr && !self.config.bugs.last_replica_standing;
         metadata.elr =
             metadata.isr.union(&metadata.elr).copied().filter(|id| keeps_others && !isr.contains(id)).collect();
+        metadata.last_known_elr.retain(|id| keeps_others && !isr.contains(id));
         metadata.isr = isr;
     }
 
     fn elect(&mut self, partition: u8, metadata: &mut Partition) {
         let is_alive = |id: &NodeId| !self.state.fenced.contains(id);
         let clean = metadata.isr.iter().chain(&metadata.elr).copied().find(is_alive);
-        // §5.3: if no replica is known to be complete, the best log wins.
         let is_hopeless = metadata.isr.is_empty() && metadata.elr.is_empty();
-        let ends =
-            self.state.ends.iter().filter(|_| is_hopeless && self.state.ends.len() == self.config.brokers().count());
-        let best = ends.max_by_key(|(_, ends)| ends[usize::from(partition)]).map(|(id, _)| *id).filter(is_alive);
+        let best = is_hopeless.then(|| self.best_log(partition, &metadata.last_known_elr)).flatten().filter(is_alive);
         let any = self.config.brokers().find(is_alive).filter(|_| self.config.bugs.unclean_election);
         let Some(leader) = clean.or(best).or(any) else { return };
         assert!(is_alive(&leader), "a fenced broker is never elected");
@@ -147,6 +145,15 @@ impl Handler<'_, '_, Kafka, Controller> {
         // If the last leader has only just been removed, the epoch is already new.
         metadata.epoch = self.disk().partition(self.config, partition).epoch + 1;
         metadata.leader = Some(leader);
+    }
+
+    /// §5.3.2: if any of the last eligible replicas is still complete, the one with the best log is. Another broker can have a
+    /// later epoch without the committed records, so it only counts if its log continues that one in the same epoch.
+    fn best_log(&self, partition: u8, last_eligible: &BTreeSet<NodeId>) -> Option<NodeId> {
+        let ends = self.state.ends.iter().filter(|_| self.state.ends.len() == self.config.brokers().count());
+        let ends = ends.map(|(id, ends)| (ends[usize::from(partition)], *id));
+        let epoch = ends.clone().filter(|(_, id)| last_eligible.contains(id)).map(|(end, _)| end.last_epoch).max()?;
+        ends.filter(|(end, _)| end.last_epoch == epoch).max().map(|(_, id)| id)
     }
 
     fn store(&mut self, partition: u8, mut metadata: Partition) {

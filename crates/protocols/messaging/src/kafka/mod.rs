@@ -24,7 +24,7 @@
 //! # What it guarantees: `spec.rs`
 //!
 //! No committed record is lost, as long as fewer brokers than the minimum ISR have crashed without catching up again. If
-//! more have, and none is eligible, the records that the best log lacks are lost. All others are still checked.
+//! more have, and none is eligible, only the records that all of the last eligible ones have lost are gone. All others are still checked.
 //!
 //! The minimum ISR is 2 here. Kafka's `min.insync.replicas` is 1 by default, so a single power cut can lose records there.
 //!
@@ -34,6 +34,9 @@
 //! transactions, reassignments, retention or controlled shutdowns. Every crash counts as a power cut, although a process
 //! that crashes keeps its page cache. If no replica is eligible, the controller waits for all brokers, and not only for
 //! the last eligible ones. Released versions fall back to the last known leader instead. `work_queue` has consumer groups.
+//!
+//! A leader here asks to add a fenced follower, which the controller rejects, and it removes a silent follower even if that has
+//! the whole log. Kafka does neither. A restarted controller forgets which brokers are fenced, until they time out again.
 //!
 //! Kafka only recognizes retries with `acks=all`, and here it always does. Kafka tells a broker's starts apart by random IDs. Here
 //! they're counted, so a very late `Continue` could confuse a broker that has lost two disks.

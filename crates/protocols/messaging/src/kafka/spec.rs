@@ -17,8 +17,8 @@ use super::{
 pub struct Facts {
     /// The brokers that have crashed, and haven't caught up yet.
     damaged: BTreeSet<NodeId>,
-    /// The partitions without an eligible replica.
-    hopeless: BTreeSet<u8>,
+    /// The partitions without an eligible replica, each with the last ones that were.
+    hopeless: BTreeMap<u8, BTreeSet<NodeId>>,
     /// For each partition, the last epoch that began with an unclean election after too many crashes (§2.4.4). Earlier
     /// records only count if its leader had them.
     fresh_starts: BTreeMap<u8, u32>,
@@ -34,7 +34,17 @@ impl Facts {
         self.fresh_starts.get(&partition).is_some_and(|start| epoch < *start)
     }
 
-    /// Forgets the records that the leader of a fresh start lacks.
+    /// How many of the committed and acknowledged records a log has.
+    fn kept_by(&self, partition: u8, log: &[Record]) -> usize {
+        let acknowledged =
+            self.acknowledged.iter().filter(|(other, ..)| *other == partition).map(|(.., record)| record);
+        acknowledged
+            .chain(self.committed.get(&partition).into_iter().flatten())
+            .filter(|record| log.contains(record))
+            .count()
+    }
+
+    /// Forgets the records that the best log of a fresh start lacks.
     fn start_fresh(&mut self, partition: u8, epoch: u32, log: &[Record]) {
         self.fresh_starts.insert(partition, epoch);
         let acknowledged = self.acknowledged.len();
@@ -116,11 +126,15 @@ fn follow_crashes(ghost: &mut Shared<Ghost>, world: &World<Kafka>, happened: &Ev
             }
             TraceEvent::Wrote { write: Write::Partition(partition, metadata), .. } => {
                 if metadata.isr.is_empty() && metadata.elr.is_empty() {
-                    ghost.hopeless.insert(*partition);
-                } else if let Some(leader) = metadata.leader.filter(|_| ghost.hopeless.contains(partition)) {
-                    ghost.hopeless.remove(partition);
+                    ghost.hopeless.insert(*partition, metadata.last_known_elr.clone());
+                } else if let Some(leader) = metadata.leader.filter(|_| ghost.hopeless.contains_key(partition)) {
+                    let candidates = ghost.hopeless.remove(partition).unwrap_or_default();
                     if ghost.damaged.len() >= world.config().min_isr {
-                        ghost.start_fresh(*partition, metadata.epoch, world.node(leader).disk.log(*partition));
+                        let log_of = |id: NodeId| world.node(id).disk.log(*partition);
+                        // Only a record that none of them has kept is excused.
+                        let logs = candidates.into_iter().chain([leader]).map(log_of);
+                        let best = logs.max_by_key(|log| ghost.kept_by(*partition, log)).unwrap_or_default();
+                        ghost.start_fresh(*partition, metadata.epoch, best);
                     }
                 }
             }

@@ -62,6 +62,14 @@ impl Handler<'_, '_, WorkQueue, Broker> {
                 self.rebalance();
             }
             Message::Ack { offset } if self.close(from, offset) => self.fx.force(Write::Remove(offset)),
+            // In a queue, the job is no longer open, so it's delivered again.
+            Message::Nack { offset } => {
+                if self.close(from, offset) && self.config.is_group {
+                    self.set_aside(offset);
+                } else if self.open_jobs(from).is_none() {
+                    self.fx.send(from, Message::Rejected);
+                }
+            }
             Message::Commit { generation, offset } => {
                 let is_current = generation == self.disk().generation && self.close(from, offset);
                 if is_current || self.config.bugs.accepts_old_generation {
@@ -121,6 +129,12 @@ impl Handler<'_, '_, WorkQueue, Broker> {
         }
     }
 
+    fn set_aside(&mut self, offset: u32) {
+        let Entry { job, deliveries } = self.disk().jobs[&offset].clone();
+        self.fx.force(Write::SetAside(offset));
+        self.fx.note(text!("work-queue-sets-aside", job = &*job.name, deliveries));
+    }
+
     /// Delivers the oldest job that a consumer has room for, or sets it aside.
     fn deliver_one(&mut self) -> Option<()> {
         let (config, consumers) = (self.config, &self.state.consumers);
@@ -134,8 +148,7 @@ impl Handler<'_, '_, WorkQueue, Broker> {
         let (offset, Entry { job, deliveries }, index) = waiting.find_map(taker)?;
         drop(waiting);
         if deliveries >= config.limit && !config.is_group && !config.bugs.no_delivery_limit {
-            self.fx.force(Write::SetAside(offset));
-            self.fx.note(text!("work-queue-sets-aside", job = &*job.name, deliveries));
+            self.set_aside(offset);
             return Some(());
         }
         let (consumer, open) = &mut self.state.consumers[index];

@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, VecDeque};
 use quorum_kernel::{After, Input, text};
 use serde::Serialize;
 
-use super::{BROKER, Delivery, LEDGER, Message, RETRY_MS, Timer, WorkQueue};
+use super::{BROKER, Delivery, INVALID, LEDGER, Message, RETRY_MS, Timer, WorkQueue};
 use crate::Handler;
 
 const WORK_MS: After = 40..=40;
@@ -77,9 +77,21 @@ impl Handler<'_, '_, WorkQueue, Consumer> {
             self.fx.close(BROKER);
             self.start_over();
             self.state.is_poisoned = true;
+        } else if &*job.name == INVALID {
+            self.give_back();
         } else {
             self.state.is_applying = true;
             self.fx.send(LEDGER, Message::Apply(job));
+        }
+    }
+
+    fn give_back(&mut self) {
+        assert!(!self.state.is_applying, "an invalid job never reaches the ledger");
+        let Delivery { offset, .. } = self.state.jobs.pop_front().expect("it has just worked on it");
+        self.fx.note(text!("work-queue-gives-back"));
+        self.fx.send(BROKER, Message::Nack { offset });
+        if !self.state.jobs.is_empty() {
+            self.fx.set_timer(Timer::Work, WORK_MS);
         }
     }
 

@@ -7,13 +7,14 @@
 //! or a consumer is silent for too long, the broker *redelivers* the open jobs. So a job can be done twice, and only the
 //! ledger can prevent a second effect: it stores each job's ID together with the entry.
 //!
-//! The job `poison` kills each consumer that works on it. After too many deliveries, a job becomes a *dead letter*.
+//! A consumer gives an invalid job back with a *negative acknowledgment*, and the job `poison` kills each consumer that works
+//! on it. After too many deliveries, a job becomes a *dead letter*.
 //!
 //! # Consumer groups
 //!
 //! With the setting `group`, the broker works like Kafka. It keeps its jobs in two partitions, and gives each partition to one
 //! consumer. Instead of acknowledging, the owner commits an offset. Each change of members starts a new *generation*, and
-//! commits from older ones are rejected. There are no dead letters.
+//! commits from older ones are rejected. There's no limit on deliveries, but an invalid job is set aside at once.
 //!
 //! # What it guarantees: `spec.rs`
 //!
@@ -22,7 +23,7 @@
 //!
 //! # What it leaves out
 //!
-//! Exchanges, priorities, negative acknowledgments and replication. A consumer that dies of a job only closes its connection
+//! Exchanges, priorities and replication. A consumer that dies of a job only closes its connection
 //! and forgets its jobs. Even in a group, the broker pushes jobs, while Kafka's consumers poll.
 
 mod broker;
@@ -35,6 +36,7 @@ mod view;
 use std::{
     collections::{BTreeMap, BTreeSet},
     fmt,
+    hash::{Hash, Hasher},
     sync::Arc,
 };
 
@@ -52,6 +54,8 @@ use crate::Handler;
 pub const BROKER: NodeId = NodeId::server(1);
 pub const LEDGER: NodeId = NodeId::server(2);
 const PARTITIONS: u32 = 2;
+/// The name of an invalid job. It has a space, so no other job has it.
+const INVALID: &str = "bad job";
 /// How long a node waits before it connects again.
 const RETRY_MS: After = 100..=100;
 
@@ -90,10 +94,30 @@ pub enum State {
     Producer(Producer),
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, LabelText)]
 #[repr(isize)]
 pub enum Request {
-    Publish { name: Arc<str> } = 0,
+    Publish {
+        name: Arc<str>,
+    } = 0,
+    /// Publishes a job that no consumer can do.
+    PublishInvalid = 1,
+}
+
+impl Request {
+    fn job_name(&self) -> &str {
+        match self {
+            Request::Publish { name } => name,
+            Request::PublishInvalid => INVALID,
+        }
+    }
+}
+
+/// The digests of stored runs only include the job's name.
+impl Hash for Request {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.job_name().hash(hasher);
+    }
 }
 
 /// A job. Its producer and its number are its ID.
@@ -152,6 +176,9 @@ pub enum Message {
     Commit { generation: u32, offset: u32 } = 8,
     #[look(DiscBar, Refuse)]
     Rejected = 9,
+    /// The consumer can't do this job.
+    #[look(SquareBar, Refuse)]
+    Nack { offset: u32 } = 10,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]

@@ -33,8 +33,8 @@ impl Handler<'_, '_, WorkQueue, Producer> {
     }
 
     fn job(&self) -> Option<Job> {
-        let Request::Publish { name } = self.state.0.current()?;
-        Some(Job { producer: self.id, number: self.disk().published, name: name.clone() })
+        let name = self.state.0.current()?.job_name().into();
+        Some(Job { producer: self.id, number: self.disk().published, name })
     }
 
     fn publish(&mut self) {

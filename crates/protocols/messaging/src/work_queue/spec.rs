@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_common::property::{self, always, of_state};
-use quorum_kernel::{Budget, Fault, Mode, Mutant, Property, SearchPlan, Shared, Spec, TraceEvent, World, text};
+use quorum_kernel::{Budget, Fault, Mode, Mutant, Property, SearchPlan, Shared, Spec, Text, TraceEvent, World, text};
 use serde::Serialize;
 
 use super::{BROKER, Config, Job, LEDGER, Message, State, WorkQueue, Write};
@@ -14,6 +14,7 @@ pub struct Facts {
     open: BTreeSet<Job>,
     /// By offset.
     deliveries: BTreeMap<u32, u32>,
+    has_happened: bool,
 }
 
 type Ghost = property::Ghost<Facts>;
@@ -38,7 +39,44 @@ impl Spec for WorkQueue {
                     |_, world| world.node(BROKER).disk.pending().next().is_none(),
                     |_, world| text!("work-queue-pending", count = world.node(BROKER).disk.pending().count()),
                 ),
+                sometimes("delivered-twice", see_redeliveries, |ghost, _| {
+                    text!(if ghost.has_happened { "work-queue-was-redelivered" } else { "work-queue-not-yet" })
+                }),
+                sometimes("overtakes", see_order, |ghost, _| {
+                    text!(if ghost.has_happened { "work-queue-has-overtaken" } else { "work-queue-not-yet" })
+                }),
             ]
+        }
+    }
+}
+
+const fn sometimes(
+    id: &'static str,
+    fold: fn(&mut Shared<Ghost>, &World<WorkQueue>, &Events),
+    detail: fn(&Ghost, &World<WorkQueue>) -> Text,
+) -> Property<WorkQueue> {
+    property::property(Mode::Sometimes, id, fold, |ghost, _| ghost.has_happened, detail)
+}
+
+fn see_redeliveries(ghost: &mut Shared<Ghost>, _: &World<WorkQueue>, happened: &Events) {
+    if matches!(happened.first(), Some(TraceEvent::Delivered { message: Message::Deliver(it), .. }) if it.is_redelivered)
+    {
+        ghost.has_happened = true;
+    }
+}
+
+/// A job has its effect after a later job of the same producer.
+fn see_order(ghost: &mut Shared<Ghost>, world: &World<WorkQueue>, happened: &Events) {
+    for event in happened {
+        if let TraceEvent::Wrote { write: Write::Apply(job), .. } = event
+            && world
+                .node(LEDGER)
+                .disk
+                .applied
+                .iter()
+                .any(|other| other.producer == job.producer && other.number > job.number)
+        {
+            ghost.has_happened = true;
         }
     }
 }

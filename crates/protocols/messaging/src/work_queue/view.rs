@@ -158,12 +158,12 @@ impl Inspect for WorkQueue {
     }
 
     fn sample_requests() -> &'static [&'static str] {
-        &["publish a", "publish b", "publish c", "publish poison"]
+        &["publish a", "publish b", "publish c", "publish-invalid", "publish poison"]
     }
 
     /// Poison would stop a group forever.
     fn sample_requests_in(config: &Config) -> &'static [&'static str] {
-        &Self::sample_requests()[..if config.is_group { 3 } else { 4 }]
+        &Self::sample_requests()[..if config.is_group { 4 } else { 5 }]
     }
 }
 
