@@ -15,4 +15,4 @@ fn audits() -> Vec<Audit> {
     }]
 }
 
-quorum_testing::standard_tests!(quorum_orchestrator, audits: audits, too_deep_for_sweeps: "lists-from-cache", "deletes-by-name", "force-deletes");
+quorum_testing::standard_tests!(quorum_orchestrator, audits: audits, too_deep_for_sweeps: "lists-from-cache", "deletes-by-name");

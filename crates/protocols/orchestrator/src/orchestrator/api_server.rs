@@ -5,7 +5,7 @@ use quorum_kernel::{Input, NodeId, text};
 
 use super::{
     Handler, Orchestrator,
-    config::{ANSWER_MS, CONTROLLER, STORE, STORE_RETRIES},
+    config::{ANSWER_MS, STORE, STORE_RETRIES},
     message::Message,
     objects::{Objects, Version},
     request::Call,
@@ -85,13 +85,15 @@ impl Handler<'_, '_, Orchestrator, ApiServer> {
                     return;
                 };
                 cache.apply(version, change);
-                self.stream(CONTROLLER, &message);
+                self.config.controllers().for_each(|controller| self.stream(controller, &message));
                 if let Some(kubelet) = change.node() {
                     self.stream(kubelet, &message);
                 }
                 self.answer_lists();
             }
-            Message::Heartbeat { .. } => self.stream(CONTROLLER, &message),
+            Message::Heartbeat { .. } => {
+                self.config.controllers().for_each(|controller| self.stream(controller, &message))
+            }
             Message::Reply { call, .. } => self.fx.send(call.caller, message),
             _ => {}
         }
@@ -117,7 +119,7 @@ impl Handler<'_, '_, Orchestrator, ApiServer> {
         for (id, watch) in &mut self.state.watchers {
             if matches!(watch.progress, Progress::Awaiting(version) if version <= cache.version) {
                 watch.progress = Progress::Streaming;
-                let objects = if *id == CONTROLLER { cache.clone() } else { cache.on_node(*id) };
+                let objects = if self.config.is_controller(*id) { cache.clone() } else { cache.on_node(*id) };
                 self.fx.send(*id, Message::Items { number: watch.number, objects });
             }
         }

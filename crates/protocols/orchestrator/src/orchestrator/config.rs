@@ -43,6 +43,10 @@ pub struct Config {
     pub removes_by_uid: bool,
     /// Whether an API server closes its watches if it can't reach the store.
     pub closes_watches: bool,
+    /// The second controller.
+    pub standby: Option<NodeId>,
+    /// Whether a write to the lease names the version that it replaces.
+    pub checks_versions: bool,
 }
 
 impl Config {
@@ -55,8 +59,21 @@ impl Config {
     }
 
     pub fn kubelets(&self) -> impl Iterator<Item = NodeId> + use<> {
-        let stores = self.stores();
-        self.members.server_ids().filter(move |id| *id > CONTROLLER && !stores.contains(*id))
+        let (stores, standby) = (self.stores(), self.standby);
+        self.members.server_ids().filter(move |id| *id > CONTROLLER && !stores.contains(*id) && Some(*id) != standby)
+    }
+
+    pub fn controllers(&self) -> impl Iterator<Item = NodeId> + use<> {
+        [CONTROLLER].into_iter().chain(self.standby)
+    }
+
+    pub fn is_controller(&self, id: NodeId) -> bool {
+        self.controllers().any(|controller| controller == id)
+    }
+
+    /// Makes the last kubelet the second controller, unless there is one.
+    pub fn add_standby(&mut self) {
+        self.standby = self.standby.or(self.kubelets().last());
     }
 
     pub fn is_kubelet(&self, id: NodeId) -> bool {

@@ -16,11 +16,16 @@ impl Handler<'_, '_, Orchestrator, Controller> {
     pub fn step(&mut self, input: Input<Orchestrator>) {
         let mut informer = Handler { config: self.config, id: self.id, state: &mut self.state.informer, fx: self.fx };
         let Some(news) = informer.inform(input) else { return };
+        self.observe_lease();
         match news {
             News::Synced => {
                 // Each node gets the usual time for its first heartbeat.
                 self.config.kubelets().for_each(|node| self.mark_ready(node));
                 self.fx.set_timer(Timer::Resync, RESYNC_MS);
+                self.campaign();
+            }
+            News::Timer(timer @ (Timer::Campaign | Timer::Lease | Timer::Attempt | Timer::Leadership)) => {
+                return self.election_timer(timer);
             }
             News::Changed(Change::Created { name, .. }) => self.observe(name.set),
             News::Heartbeat(node) => return self.hear_from(node),
@@ -79,7 +84,11 @@ impl Handler<'_, '_, Orchestrator, Controller> {
     }
 
     fn reconcile(&mut self) {
-        let Some(cache) = self.state.informer.cache.clone().filter(|_| self.state.informer.is_watching) else { return };
+        let Some(cache) =
+            self.state.informer.cache.clone().filter(|_| self.state.informer.is_watching && self.state.leads())
+        else {
+            return;
+        };
         self.evict(&cache);
         // A cache that lacks the controller's own pods would make it create them again.
         if !self.state.expected.contains(&Set::Web) {
@@ -125,6 +134,7 @@ impl Handler<'_, '_, Orchestrator, Controller> {
     fn create(&mut self, name: Option<PodName>) {
         let after_last = self.state.ready_nodes().find(|node| Some(*node) > self.state.last_node);
         let Some(node) = after_last.or_else(|| self.state.ready_nodes().next()) else { return };
+        assert!(self.state.leads(), "only the leader creates pods");
         let set = name.map_or(Set::Web, |name| name.set);
         self.state.last_node = Some(node);
         self.fx.note(text!("orchestrator-creates", set, kubelet = node));

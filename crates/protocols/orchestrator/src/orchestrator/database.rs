@@ -10,7 +10,7 @@ use quorum_kernel::NodeId;
 use serde::Serialize;
 
 use super::{
-    objects::{Change, Objects, Pod, PodName, Set, Uid, Version},
+    objects::{Change, Holder, Objects, Pod, PodName, Set, Uid, Version},
     request::{Call, Request},
 };
 
@@ -27,6 +27,7 @@ pub enum Command {
     Request(Call, Request),
     Create(Option<PodName>, NodeId),
     Delete { name: PodName, uid: Option<Uid>, now: bool },
+    Acquire(Holder, Option<Version>),
 }
 
 impl fmt::Display for Command {
@@ -36,6 +37,7 @@ impl fmt::Display for Command {
             Command::Request(_, request) => request.fmt(f),
             Command::Create(_, node) => write!(f, "create on {node}"),
             Command::Delete { name, .. } => write!(f, "delete {name}"),
+            Command::Acquire(holder, _) => write!(f, "lease for {}", holder.node),
         }
     }
 }
@@ -53,6 +55,8 @@ pub enum Rejection {
     NotFound,
     NameTaken(PodName),
     OtherUid(PodName),
+    /// The object has this version, and not the one that the write names.
+    Conflict(Version),
 }
 
 impl Service for Database {
@@ -67,6 +71,14 @@ impl Service for Database {
             Command::Request(asked, Request::Scale { set, replicas }) => (Some(asked), Ok(self.scale(set, replicas.0))),
             Command::Request(asked, Request::Delete { pod }) => (Some(asked), self.delete(pod, None, false)),
             Command::Request(asked, Request::ForceDelete { pod }) => (Some(asked), self.delete(pod, None, true)),
+            Command::Request(asked, Request::ScaleIf { set, replicas, version }) => {
+                let current = self.objects.scaled_at.get(&set).copied();
+                (Some(asked), compare(current, Some(version)).map(|()| self.scale(set, replicas.0)))
+            }
+            Command::Acquire(holder, replaces) => {
+                let current = self.objects.lease.map(|lease| lease.version);
+                (None, compare(current, replaces).map(|()| Some(Change::Leased(holder))))
+            }
             Command::Create(name, node) => (None, self.create(name, node).map(Some)),
             Command::Delete { name, uid, now } => (None, self.delete(name, uid, now)),
         };
@@ -77,6 +89,12 @@ impl Service for Database {
         }
         Some(Answer::Written(asked, change.map(drop)))
     }
+}
+
+/// Optimistic concurrency: a write that names a version only replaces that one. A missing object has version 0.
+fn compare(current: Option<Version>, named: Option<Version>) -> Result<(), Rejection> {
+    let current = current.unwrap_or(0);
+    if named.is_none_or(|named| named == current) { Ok(()) } else { Err(Rejection::Conflict(current)) }
 }
 
 impl Database {

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::{
     database::Database,
-    objects::{Change, Objects, PodName, Uid, Version},
+    objects::{Change, Holder, Objects, PodName, Uid, Version},
     request::{Call, Outcome, Request},
 };
 
@@ -43,4 +43,7 @@ pub enum Message {
     Redirect { leader: NodeId } = 10,
     #[look(SquareEmpty, Lead)]
     Raft(raft::Message<Database>) = 11,
+    /// A controller writes the lease, unless its version differs.
+    #[look(DiamondRing, Lead)]
+    Acquire { holder: Holder, replaces: Option<Version> } = 12,
 }

@@ -9,7 +9,8 @@
 //! | n4 | The **controller** compares the pods that exist with those that are wanted. It's also the scheduler. |
 //! | the others | A **kubelet** runs the pods that are assigned to its node. |
 //!
-//! With fewer than eight servers, the store is n1 alone, with a disk instead of Raft. That keeps searches small.
+//! With fewer than eight servers, the store is n1 alone, with a disk instead of Raft. That keeps searches small. With the
+//! setting `standby`, the last kubelet is a second controller instead, and only the one with the *lease* acts (`election.rs`).
 //!
 //! The controller and the kubelets never talk to each other. Each lists the objects, watches them for changes, and acts
 //! on its own copy, which can be old. There are two sets of pods. The replica set `web` has interchangeable pods, so a
@@ -23,14 +24,20 @@
 //! - A crash only stops the kubelet, and its containers keep running. So forcing a deletion after a crash runs the pod twice. To
 //!   cut a node's power, wipe it. After that, a forced deletion is safe.
 //! - Without faults, the controller creates no surplus pods. With faults it can, and then it deletes them again.
+//! - A write can name the version that it replaces, and gets a *conflict* if the object has changed since: `scale-if web 3 1`.
+//! - With correct clocks, at most one controller acts. Nothing fences a paused one, so its last writes can come late.
 //! - Once the faults are repaired, the running containers are the wanted ones.
 //!
 //! # What it leaves out
 //!
-//! Resources, networking, volumes, rollouts, a pod's status, and the election among several controllers. Only the
+//! Resources, networking, volumes, rollouts, and a pod's status. A controller that loses its lease stands by, while a
+//! real one exits. Only the
 //! store's leader serves API servers, while etcd's followers pass requests on. Heartbeats pass
 //! through the store, but aren't written, so they don't use up versions. A lost watch is never resumed: the watcher lists
 //! again. Stateful pods are created in order, but don't wait for each other to run. Times are much shorter than the real ones.
+//!
+//! A first list comes from the store here. The client-go of issue 59848 accepted any cache, like the variant `lists-from-cache`.
+//! Controllers learn about the lease from their watches, so a lost watch stops renewals. client-go reads the lease directly.
 //!
 //! # Sources
 //!
@@ -45,6 +52,7 @@ mod client;
 mod config;
 mod controller;
 mod database;
+mod election;
 mod endurance;
 mod informer;
 mod kubelet;

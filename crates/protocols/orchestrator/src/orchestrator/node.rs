@@ -4,10 +4,10 @@ use quorum_kernel::{Channel, Effects, Input, Members, NodeId, Protocol, Text};
 
 use super::{
     Handler, Orchestrator,
-    config::{API_SERVERS, CONTROLLER, Config, are_connected},
+    config::{API_SERVERS, Config, are_connected},
     message::Message,
     request::{Outcome, Request},
-    state::{ApiServer, Client, Controller, Disk, Informer, State, Store, Timer, Write},
+    state::{ApiServer, Client, Controller, Disk, Election, Informer, State, Store, Timer, Write},
 };
 
 impl Protocol for Orchestrator {
@@ -37,7 +37,11 @@ impl Protocol for Orchestrator {
     fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
         let mut state = match id {
             _ if config.stores().contains(id) => State::Store(Store::boot(config, id, fx)),
-            CONTROLLER => State::Controller(Controller::default()),
+            _ if config.is_controller(id) => {
+                // Each start makes at least one call, so their number tells the starts apart.
+                let election = config.standby.map(|_| Election { start: fx.disk().calls, ..Election::default() });
+                State::Controller(Controller { election, ..Controller::default() })
+            }
             _ if API_SERVERS.contains(&id) => State::ApiServer(ApiServer::default()),
             _ if id.is_client() => State::Client(Client::default()),
             _ => State::Kubelet(Informer::default()),

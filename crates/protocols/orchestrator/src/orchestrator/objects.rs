@@ -60,6 +60,21 @@ pub struct Pod {
     pub terminating: bool,
 }
 
+/// A controller between two of its crashes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Holder {
+    pub node: NodeId,
+    pub start: u32,
+}
+
+/// The right to act as the controller.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Lease {
+    pub holder: Holder,
+    /// The version of its last write.
+    pub version: Version,
+}
+
 /// One change to the objects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Change {
@@ -67,13 +82,14 @@ pub enum Change {
     Created { name: PodName, pod: Pod },
     Marked { name: PodName, pod: Pod },
     Removed { name: PodName, pod: Pod },
+    Leased(Holder),
 }
 
 impl Change {
     /// The node of the pod that changes.
     pub fn node(&self) -> Option<NodeId> {
         match self {
-            Change::Scaled { .. } => None,
+            Change::Scaled { .. } | Change::Leased(_) => None,
             Change::Created { pod, .. } | Change::Marked { pod, .. } | Change::Removed { pod, .. } => Some(pod.node),
         }
     }
@@ -86,14 +102,24 @@ pub struct Objects {
     /// How many pods each set should have.
     pub replicas: BTreeMap<Set, u8>,
     pub pods: BTreeMap<PodName, Pod>,
+    /// The version of each set's last change.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub scaled_at: BTreeMap<Set, Version>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lease: Option<Lease>,
 }
 
 impl Objects {
     /// Applies the change that leads to this version.
     pub fn apply(&mut self, version: Version, change: Change) {
+        assert!(version > self.version, "changes arrive in order");
         self.version = version;
         match change {
-            Change::Scaled { set, replicas } => drop(self.replicas.insert(set, replicas)),
+            Change::Scaled { set, replicas } => {
+                self.replicas.insert(set, replicas);
+                self.scaled_at.insert(set, version);
+            }
+            Change::Leased(holder) => self.lease = Some(Lease { holder, version }),
             Change::Created { name, pod } | Change::Marked { name, pod } => drop(self.pods.insert(name, pod)),
             Change::Removed { name, .. } => drop(self.pods.remove(&name)),
         }
@@ -112,6 +138,6 @@ impl Objects {
     pub fn on_node(&self, node: NodeId) -> Self {
         let mut pods = self.pods.clone();
         pods.retain(|_, pod| pod.node == node);
-        Self { version: self.version, replicas: BTreeMap::new(), pods }
+        Self { version: self.version, pods, ..Self::default() }
     }
 }

@@ -5,7 +5,7 @@ use std::fmt;
 use quorum_kernel::{Argument, LabelText, NodeId};
 use serde::Serialize;
 
-use super::objects::{PodName, Set};
+use super::objects::{PodName, Set, Version};
 
 /// The most pods that a set can have.
 const REPLICAS_MAX: u8 = 9;
@@ -42,6 +42,12 @@ pub enum Request {
     ForceDelete {
         pod: PodName,
     } = 2,
+    /// Only scales a set if its last change has this version, or 0 if there was none.
+    ScaleIf {
+        set: Set,
+        replicas: Replicas,
+        version: Version,
+    } = 3,
 }
 
 /// The store's answer to a request.
@@ -50,6 +56,8 @@ pub enum Request {
 pub enum Outcome {
     Done,
     NotFound,
+    /// The set has changed since that version.
+    Conflict,
 }
 
 /// A node's question to the store, with a number that the node never uses again. The answer repeats it.

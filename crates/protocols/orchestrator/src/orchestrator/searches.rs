@@ -30,6 +30,9 @@ pub const SEARCH: SearchPlan = SearchPlan { budget: CRASH.budget.with(Fault::Fir
 /// Somebody forces a deletion.
 pub const FORCED: SearchPlan = SearchPlan { requests: &["c1 force-delete db-0"], ..RUNNING };
 
+const SWEEP: SearchPlan =
+    SearchPlan { servers: 8, clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW };
+
 pub const MUTANTS: &[Mutant<Config>] = &[
     // Kubernetes issue 59848.
     Mutant::new("lists-from-cache", "at-most-one", CRASH, |config| config.first_list_reads_store = false),
@@ -56,10 +59,9 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         |config| config.removes_by_uid = false,
     ),
     // Kubernetes issue 89488.
-    Mutant::new(
-        "keeps-watches",
-        "converges",
-        SearchPlan { servers: 8, clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW },
-        |config| config.closes_watches = false,
-    ),
+    Mutant::new("keeps-watches", "converges", SWEEP, |config| config.closes_watches = false),
+    Mutant::new("ignores-versions", "one-controller", SWEEP, |config| {
+        config.add_standby();
+        config.checks_versions = false;
+    }),
 ];

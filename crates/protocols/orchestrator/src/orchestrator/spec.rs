@@ -6,8 +6,9 @@ use quorum_kernel::{FaultModel, Mode, NodeId, Property, Shared, Spec, Text, Trac
 
 use super::{
     Orchestrator,
+    config::Config,
     objects::{Change, Objects, Pod, PodName, Set},
-    state::Write,
+    state::{State, Write},
 };
 
 /// What the properties remember: the most pods that the replica set has been asked for.
@@ -27,9 +28,33 @@ impl Spec for Orchestrator {
                     ..always("no-surplus", check_creations, |_, _| text!("orchestrator-none-too-many"))
                 },
                 of_state(Mode::Eventually, "converges", |_, world| has_converged(world), progress),
+                Property {
+                    fault_model: |config| {
+                        config.standby.map(|_| FaultModel { timing: false, ..FaultModel::ALL_BUT_WIPE })
+                    },
+                    ..of_state(
+                        Mode::Always,
+                        "one-controller",
+                        |_, world| leaders(world) <= 1,
+                        |_, world| text!("orchestrator-leaders", count = leaders(world)),
+                    )
+                },
             ]
         }
     }
+
+    /// The last property is about the election.
+    fn properties_in(config: &Config) -> &'static [Property<Self>] {
+        let all = Self::properties();
+        &all[..all.len() - usize::from(config.standby.is_none())]
+    }
+}
+
+fn leaders(world: &World<Orchestrator>) -> usize {
+    world
+        .servers()
+        .filter(|node| matches!(node.state, Some(State::Controller(controller)) if controller.leads()))
+        .count()
 }
 
 /// The newest objects on any of the store's servers.

@@ -10,7 +10,7 @@ use serde::Serialize;
 use super::{
     Orchestrator,
     database::Database,
-    objects::{Change, Objects, PodName, Set, Uid, Version},
+    objects::{Change, Lease, Objects, PodName, Set, Uid, Version},
     request::Request,
 };
 
@@ -95,9 +95,29 @@ pub struct Controller {
     pub expected: Vec<Set>,
     /// The node that got the latest pod.
     pub last_node: Option<NodeId>,
+    /// `None` if it's the only controller.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub election: Option<Election>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Election {
+    pub start: u32,
+    pub leads: bool,
+    #[serde(skip)]
+    pub seen: Option<Lease>,
+    /// Whether that lease hasn't changed for its whole duration.
+    pub has_expired: bool,
+    /// Whether the controller has tried to replace it.
+    #[serde(skip)]
+    pub has_tried: bool,
 }
 
 impl Controller {
+    pub fn leads(&self) -> bool {
+        self.election.is_none_or(|election| election.leads)
+    }
+
     pub fn ready_nodes(&self) -> impl Iterator<Item = NodeId> {
         self.nodes.iter().filter(|(_, health)| **health == Health::Ready).map(|(id, _)| *id)
     }
@@ -136,6 +156,14 @@ pub enum Timer {
     Evict(NodeId) = 5,
     /// It keeps its prefix in labels, because Raft has a heartbeat too.
     Raft(raft::Timer) = 6,
+    /// A controller renews the lease, or checks whether it can take it.
+    Campaign = 7,
+    /// The lease hasn't changed for its whole duration.
+    Lease = 8,
+    /// It's too late for the current write to the lease to make the controller the leader.
+    Attempt = 9,
+    /// The leader hasn't renewed its lease in time.
+    Leadership = 10,
 }
 
 /// A node's disk, which survives a crash.

@@ -74,6 +74,7 @@ impl Handler<'_, '_, Orchestrator, Store> {
             Message::Request { call, request } => Command::Request(call, request),
             Message::Create { name, node } => Command::Create(name, node),
             Message::Delete { name, uid, now } => Command::Delete { name, uid, now },
+            Message::Acquire { holder, replaces } => Command::Acquire(holder, replaces),
             Message::Heartbeat { .. } => return self.publish(&message),
             _ => return,
         };
@@ -107,12 +108,13 @@ impl Handler<'_, '_, Orchestrator, Store> {
         for (version, change) in events {
             // After a restart, the log repeats changes that the disk already has.
             if version == self.disk().objects.version + 1 {
-                if serves {
-                    self.fx.note(describe(change));
-                }
+                describe(change).filter(|_| serves).into_iter().for_each(|note| self.fx.note(note));
                 self.fx.force(Write::Commit(change));
             }
             self.publish(&Message::Event { version, change });
+        }
+        if let (Answer::Written(_, Err(Rejection::Conflict(version))), true) = (&answer, serves) {
+            self.fx.note(text!("orchestrator-conflict", version));
         }
         match answer {
             _ if !serves => {}
@@ -121,7 +123,11 @@ impl Handler<'_, '_, Orchestrator, Store> {
                 self.fx.send(client, Message::Snapshot { call, objects });
             }
             Answer::Written(Some(call), result) => {
-                let outcome = result.map_or(Outcome::NotFound, |()| Outcome::Done);
+                let outcome = match result {
+                    Ok(()) => Outcome::Done,
+                    Err(Rejection::Conflict(_)) => Outcome::Conflict,
+                    Err(_) => Outcome::NotFound,
+                };
                 self.fx.send(client, Message::Reply { call, outcome });
             }
             Answer::Written(_, Err(Rejection::NameTaken(pod))) => self.fx.note(text!("orchestrator-name-taken", pod)),
@@ -137,11 +143,12 @@ impl Handler<'_, '_, Orchestrator, Store> {
     }
 }
 
-fn describe(change: Change) -> Text {
-    match change {
+fn describe(change: Change) -> Option<Text> {
+    Some(match change {
+        Change::Leased(_) => return None,
         Change::Scaled { set, replicas } => text!("orchestrator-scales", set, replicas = u32::from(replicas)),
         Change::Created { name, pod } => text!("orchestrator-adds", pod = name, uid = pod.uid, kubelet = pod.node),
         Change::Marked { name, .. } => text!("orchestrator-marks", pod = name),
         Change::Removed { name, .. } => text!("orchestrator-removes", pod = name),
-    }
+    })
 }

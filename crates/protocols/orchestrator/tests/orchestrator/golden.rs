@@ -6,5 +6,5 @@ use crate::orchestrator::harness::OrchestratorFormat;
 
 #[test]
 fn scripts() {
-    golden::check::<OrchestratorFormat>("orchestrator/testscripts", 4, "6 clients=1");
+    golden::check::<OrchestratorFormat>("orchestrator/testscripts", 5, "6 clients=1");
 }

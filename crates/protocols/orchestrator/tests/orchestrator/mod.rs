@@ -2,6 +2,7 @@
 //! on Raft (`replicated`), and the steps of Kubernetes issue 59848 (`issue`). `harness` sets up their clusters.
 
 mod claims;
+mod election;
 mod golden;
 mod harness;
 mod issue;

@@ -22,6 +22,7 @@ use super::{
 };
 
 const EVICTION: Setting = Setting { id: "eviction", min: 500, max: 60_000, default: 600 };
+const STANDBY: Setting = Setting::switch("standby", false);
 
 impl LabProtocol for Orchestrator {
     const ID: &'static str = "orchestrator";
@@ -31,8 +32,9 @@ impl LabProtocol for Orchestrator {
     const DEFAULT_SIZE: Members = Members { servers: REPLICATED_FROM, clients: 1 };
     const ENGLISH: &'static str = include_str!("../locales/en.ftl");
     const MUTANTS: &'static [Mutant<Config>] = searches::MUTANTS;
-    const SETTINGS: &'static [Setting] = &[EVICTION];
-    const SWEPT_REQUESTS: &'static [&'static str] = &["force-delete web-0"];
+    const SETTINGS: &'static [Setting] = &[EVICTION, STANDBY];
+    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[&[("standby", 1)]];
+    const SWEPT_REQUESTS: &'static [&'static str] = &["force-delete web-0", "scale-if web 1 1"];
     const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = searches::SEARCH;
     const OUTSIDE_FAULT_MODEL: Option<SearchPlan> = Some(searches::FORCED);
@@ -40,7 +42,7 @@ impl LabProtocol for Orchestrator {
     type Predicate = predicate::Predicate;
 
     fn correct(choice: &Choice) -> Result<Config, BadChoice> {
-        Ok(Config {
+        let mut config = Config {
             members: Members { servers: choice.servers, clients: choice.clients },
             raft: store_config(choice.servers),
             eviction_ms: EVICTION.of(&choice.options)?,
@@ -49,7 +51,13 @@ impl LabProtocol for Orchestrator {
             evicts_gracefully: true,
             removes_by_uid: true,
             closes_watches: true,
-        })
+            standby: None,
+            checks_versions: true,
+        };
+        if STANDBY.of(&choice.options)? == 1 {
+            config.add_standby();
+        }
+        Ok(config)
     }
 
     fn answers(state: &State) -> Option<u32> {

@@ -6,7 +6,6 @@ use serde::Deserialize;
 
 use crate::orchestrator::{
     Orchestrator,
-    config::CONTROLLER,
     message::Message,
     objects::{Pod, PodName, Set},
     spec::{containers, has_converged, stored},
@@ -31,7 +30,7 @@ pub enum Predicate {
         /// Whether it's marked for deletion.
         terminating: Option<bool>,
     },
-    /// The controller thinks that a node isn't ready.
+    /// The acting controller thinks that a node isn't ready.
     NotReady { node: NodeId },
     /// A running node's cache is older than the store. A kubelet's cache only advances when its own pods change.
     CacheBehind { node: NodeId },
@@ -59,7 +58,10 @@ impl ProtocolCondition<Orchestrator> for Predicate {
                 stored.pods.iter().any(matches)
             }
             Predicate::NotReady { node } => {
-                let Some(State::Controller(controller)) = world.node(CONTROLLER).state else { return false };
+                let mut controllers = world
+                    .servers()
+                    .filter_map(|node| if let State::Controller(it) = node.state? { Some(it) } else { None });
+                let Some(controller) = controllers.find(|controller| controller.leads()) else { return false };
                 controller.nodes.contains_key(node) && controller.ready_nodes().all(|ready| ready != *node)
             }
             Predicate::CacheBehind { node } => cache(*node).is_some_and(|cache| cache.version < stored.version),

@@ -9,7 +9,7 @@ use quorum_kernel::{
 
 use crate::orchestrator::{
     Orchestrator,
-    config::{API_SERVERS, CONTROLLER, Config, api_server},
+    config::{API_SERVERS, Config, api_server},
     objects::{Objects, Pod, PodName},
     spec,
     state::{Controller, Disk, State},
@@ -22,7 +22,7 @@ pub fn arrangement(config: &Config) -> Arrangement {
         vec![
             group(text!("group-clients"), config.members.client_ids().collect()),
             group(text!("orchestrator-group-store"), config.stores().iter().collect()),
-            group(text!("orchestrator-group-controller"), vec![CONTROLLER]),
+            group(text!("orchestrator-group-controller"), config.controllers().collect()),
         ],
         vec![group(text!("orchestrator-group-api-servers"), API_SERVERS.to_vec())],
         vec![group(text!("orchestrator-group-kubelets"), config.kubelets().collect())],
@@ -45,6 +45,7 @@ pub fn face(state: &State, disk: &Disk) -> Face {
         State::ApiServer(state) if state.is_watching => (Icon::Resource, Tone::Report, text!("orchestrator-in-sync")),
         State::ApiServer(state) if state.cache.is_none() => (Icon::Resource, Tone::Ask, text!("orchestrator-no-cache")),
         State::ApiServer(_) => (Icon::Resource, Tone::Refuse, text!("orchestrator-frozen")),
+        State::Controller(state) if !state.leads() => (Icon::Follower, Tone::Calm, text!("orchestrator-standby")),
         State::Controller(state) if state.informer.is_watching => (Icon::Leader, Tone::Grant, concern(state, server)),
         State::Controller(_) => (Icon::Leader, Tone::Ask, asks()),
         State::Kubelet(state) if state.is_watching => {
@@ -90,9 +91,15 @@ pub fn board(world: &World<Orchestrator>) -> Board {
         let is_behind = !config.is_kubelet(node.id) && objects.is_some_and(|objects| objects.version < newest);
         let version = Cell { tone: is_behind.then_some(Tone::Ask), ..Cell::plain(objects.map(version_badge)) };
         let pods = objects.iter().flat_map(|objects| &objects.pods).map(describe_pod);
+        let sets = objects.iter().flat_map(|objects| {
+            objects
+                .scaled_at
+                .iter()
+                .map(|(set, version)| text!("orchestrator-set", set, replicas = objects.wanted(*set), version))
+        });
         let running =
             node.disk.containers.iter().map(|(pod, uid)| text!("orchestrator-container", pod = *pod, uid = *uid));
-        BoardRow { node: node.id, cells: vec![version, Cell::plain(pods), Cell::plain(running)] }
+        BoardRow { node: node.id, cells: vec![version, Cell::plain(sets.chain(pods)), Cell::plain(running)] }
     };
     Board::new("orchestrator", "pods", &["version", "pods", "containers"], world.servers().map(row))
 }
