@@ -5,17 +5,19 @@ use serde_json::{Value, json};
 
 /// The protocols whose nodes remember more than they did in a release. A digest of their state differs, but all events and
 /// verdicts are still compared.
-const GROWN_STATES: [&str; 12] = [
+const GROWN_STATES: [&str; 14] = [
     "cache",
     "chubby",
     "etcd",
     "file-system",
     "kafka",
+    "load-balancer",
     "map-reduce",
     "multi-paxos",
     "orchestrator",
     "pbft",
     "raft-complete",
+    "search",
     "sharding",
     "spanner",
 ];

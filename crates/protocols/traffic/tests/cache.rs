@@ -9,7 +9,7 @@ const ALL_READ: &str = "invoke c1 get pizza; invoke c2 get pizza; invoke c3 get 
 
 #[test]
 fn simultaneous_misses_cause_one_query_with_leases_and_one_each_without() {
-    for (variant, reads) in [("", 1), ("no-leases", 3)] {
+    for (variant, reads) in [("", 1), ("no-leases", 3), ("never-says-wait", 3)] {
         let mut cluster = Cluster::with(&format!("clients=3 load=0 {variant}"));
         cluster.play("invoke c1 put pizza 10; 50").play(ALL_READ).play(ALL_READ);
         assert!(cluster.holds(&format!(r#"{{"reads": {reads}}}"#)), "{variant}");
@@ -75,4 +75,26 @@ fn a_web_server_bypasses_the_cache_only_after_two_broken_connections_in_a_row() 
     assert!(cluster.holds(r#"{"reads": 1}"#), "the cache had answered in between");
     cluster.play("crash n1; 50; invoke c1 get pizza; 500");
     assert!(cluster.holds(r#"{"reads": 2}"#));
+}
+
+#[test]
+fn a_writer_that_deletes_reads_its_own_write_before_the_databases_deletion_arrives() {
+    for (deletes, shown) in [(0, "10"), (1, "12")] {
+        let mut cluster = Cluster::with(&format!("load=0 writer-deletes={deletes}"));
+        cluster.play("invoke c1 put pizza 10; 50; invoke c1 get pizza; 50; cut n1|n2; invoke c1 put pizza 12; 50");
+        assert_eq!(
+            (cluster.play("invoke c1 get pizza; 50").fact("c1", "shown").concat(), cluster.broken()),
+            (shown.to_owned(), None)
+        );
+    }
+}
+
+/// c1 can't reach the database, as if its queries failed.
+#[test]
+fn a_web_server_that_deletes_on_errors_evicts_the_good_value_of_another() {
+    for (variant, reads) in [("", 1), ("deletes-on-error", 2)] {
+        let mut cluster = Cluster::with(&format!("load=0 lease=50 retries=0 {variant}"));
+        cluster.play("cut c1|n2; invoke c1 get pizza; 100; invoke c2 get pizza; 300; invoke c2 get pizza; 100");
+        assert!(cluster.holds(&format!(r#"{{"reads": {reads}}}"#)), "{variant}");
+    }
 }

@@ -89,8 +89,8 @@ fn stay_down(change: &str) -> usize {
 
 #[test]
 fn retries_keep_an_overload_going_unless_something_limits_the_work() {
-    assert_eq!(stay_down(""), 10);
-    for change in ["retries=0", "load=25", "budget=1", "queue=8", "breaker=5"] {
+    assert_eq!([stay_down(""), stay_down("serves-expired")], [10, 10]);
+    for change in ["retries=0", "load=25", "budget=1", "queue=8", "breaker=5", "deadlines=1"] {
         assert_eq!(stay_down(change), 0, "{change}");
     }
 }
@@ -109,4 +109,24 @@ fn the_panic_threshold_loses_jobs_if_most_workers_are_really_dead() {
         Cluster::with(&format!("5 load=10 {variant}")).play("crash n2; crash n3; crash n4; 10000").score().0
     };
     assert!(2 * served("") < served("ejects-everyone"), "{}, {}", served(""), served("ejects-everyone"));
+}
+
+#[test]
+fn a_broken_worker_attracts_more_than_its_share_unless_errors_count() {
+    let percent_lost = |args: &str| {
+        let mut cluster = Cluster::with(&format!("5 load=50 retries=0 timeout=5000 probe=0 {args}"));
+        let (served, lost) = cluster.play("invoke c1 break n3; 20000").score();
+        100 * lost / (served + lost)
+    };
+    let [in_turn, least, counted] =
+        ["policy=1 errors-look-idle", "policy=3 errors-look-idle", "policy=3"].map(percent_lost);
+    assert!((24..=25).contains(&in_turn) && least > 33 && counted < 4, "{in_turn}, {least}, {counted}");
+}
+
+#[test]
+fn a_restarted_worker_gets_its_jobs_back_after_one_success() {
+    let mut cluster = after_jobs("retries=0", "invoke c1 break n3; 5", 9);
+    assert_eq!(order(&cluster), "234234242");
+    cluster.play("crash n3; restart n3; 1000").play(&["invoke c1 job; 60"; 6].join(";"));
+    assert_eq!((&order(&cluster)[9..], cluster.score()), ("342342", (13, 2)));
 }

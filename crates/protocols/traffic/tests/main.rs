@@ -1,6 +1,7 @@
 //! The standard tests, and each protocol's own. `theory` and `real_server` have the outside judges.
 
 mod cache;
+mod golden;
 mod harness;
 mod load_balancer;
 mod real_server;
@@ -9,7 +10,10 @@ mod theory;
 mod users;
 
 use quorum_testing::audit::{Audit, Planted, verbs};
-use quorum_traffic::users::Control;
+use quorum_traffic::{
+    search::corpus::{Document, Keywords},
+    users::Control,
+};
 
 fn audits() -> Vec<Audit> {
     vec![
@@ -35,15 +39,19 @@ fn audits() -> Vec<Audit> {
             protocol: "cache",
             requests: [verbs::<quorum_traffic::cache::Request>(), verbs::<Control>()].concat(),
             planted: &[("converges", Planted::Variant("no-leases"))],
-            // The search outside the fault model shows it.
-            rare: &[("cache-limit-disk", "new-disk")],
             states: 186_122,
             ..Audit::default()
         },
         Audit {
             protocol: "search",
-            requests: [verbs::<quorum_traffic::search::Request>(), verbs::<Control>()].concat(),
-            states: 167_494,
+            requests: [
+                verbs::<quorum_traffic::search::Request>(),
+                verbs::<Control>(),
+                verbs::<Document>(),
+                verbs::<Keywords>(),
+            ]
+            .concat(),
+            states: 174_930,
             ..Audit::default()
         },
     ]

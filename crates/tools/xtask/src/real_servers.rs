@@ -1,4 +1,4 @@
-//! Debian's etcd, ZooKeeper, nginx, memcached, RabbitMQ and Redis, which ignored tests start and compare with ours.
+//! Debian's etcd, ZooKeeper, nginx, memcached, RabbitMQ, Redis and SQLite, which ignored tests start and compare with ours.
 
 use crate::install::{apt_install, can_apt, installing};
 use crate::project::Project;
@@ -9,9 +9,18 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 const ZOOKEEPER: &str = "/usr/share/java/zookeeper.jar";
-/// ZooKeeper, and the libraries that the unpacked servers need.
-const INSTALLED: [&str; 8] =
-    ["zookeeper", "libatomic1", "libjemalloc2", "liblzf1", "libevent-dev", "libsasl2-2", "libpcre2-8-0", "erlang-nox"];
+/// ZooKeeper, SQLite, and the libraries that the unpacked servers need.
+const INSTALLED: [&str; 9] = [
+    "zookeeper",
+    "sqlite3",
+    "libatomic1",
+    "libjemalloc2",
+    "liblzf1",
+    "libevent-dev",
+    "libsasl2-2",
+    "libpcre2-8-0",
+    "erlang-nox",
+];
 /// These are only unpacked. Installing a server would start a service, and the last one would bring hundreds of others.
 const UNPACKED: [&str; 7] =
     ["etcd-server", "nginx", "memcached", "rabbitmq-server", "redis-server", "redis-tools", "golang-etcd-server-dev"];
@@ -33,12 +42,15 @@ fn folder(project: &Project) -> PathBuf {
 /// Gets the packages, unless they're there.
 pub fn install(project: &Project) -> Result<()> {
     let folder = folder(project);
-    if Path::new(ZOOKEEPER).exists() && FILES.iter().all(|(_, file)| folder.join(file).exists()) {
+    if Path::new(ZOOKEEPER).exists()
+        && shell::find(&["sqlite3"]).is_some()
+        && FILES.iter().all(|(_, file)| folder.join(file).exists())
+    {
         return Ok(());
     }
     ensure!(can_apt(), "this check gets real servers from Debian. Run it there as root, for example in a container");
     installing(
-        "etcd, ZooKeeper, nginx, memcached, RabbitMQ and Redis",
+        "etcd, ZooKeeper, nginx, memcached, RabbitMQ, Redis and SQLite",
         "of this system",
         "the full checks compare ours with them",
         "a minute",

@@ -16,7 +16,8 @@ const KEYS: Setting = Setting { id: "keys", default: 2, min: 1, max: 1_000 };
 const WARM: Setting = Setting::switch("warm", false);
 const WORK: Setting = Setting { id: "work", default: 20, min: 0, max: 10_000 };
 const LEASE: Setting = Setting { id: "lease", default: 500, min: 1, max: 60_000 };
-pub const SETTINGS: &[Setting] = &[LOAD, KEYS, WARM, WORK, QUEUE, LEASE, TIMEOUT, RETRIES];
+const WRITER_DELETES: Setting = Setting::switch("writer-deletes", false);
+pub const SETTINGS: &[Setting] = &[LOAD, KEYS, WARM, WORK, QUEUE, LEASE, TIMEOUT, RETRIES, WRITER_DELETES];
 
 #[derive(Clone, Debug)]
 pub struct Config {
@@ -30,6 +31,8 @@ pub struct Config {
     pub work: u32,
     pub queue: u32,
     pub lease: u32,
+    /// Whether a web server deletes the cached copy after its own write.
+    pub writer_deletes: bool,
     pub bugs: Bugs,
 }
 
@@ -41,6 +44,7 @@ pub struct Bugs {
     pub deletes_on_error: bool,
     pub deletes_before_commit: bool,
     pub reuses_tokens: bool,
+    pub never_says_wait: bool,
 }
 
 impl Config {
@@ -54,6 +58,7 @@ impl Config {
             work: of(WORK)?,
             queue: of(QUEUE)?,
             lease: of(LEASE)?,
+            writer_deletes: of(WRITER_DELETES)? == 1,
             bugs: Bugs::default(),
         })
     }

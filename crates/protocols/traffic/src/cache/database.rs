@@ -114,6 +114,10 @@ impl Handler<'_, '_, Cache, Database> {
     fn answer(&mut self, Query { call, key, value }: Query) {
         let row = self.disk().row(&key);
         let Some(value) = value else { return self.fx.send(call.client, Message::Row { call, row }) };
+        assert!(
+            self.disk().deletions.get(&key).is_none_or(|version| *version == row.version),
+            "a pending deletion is for the latest version"
+        );
         let row = Row { value: value.clone(), version: row.version + 1, ..row };
         self.fx.force(Write::Commit { row, needs_deletion: !self.config.bugs.deletes_before_commit });
         self.say(text!("cache-commits", key = &*key, value = &*value));

@@ -122,6 +122,9 @@ impl Handler<'_, '_, Cache, Entries> {
     }
 
     fn get(&mut self, client: NodeId, call: Call, key: Word) {
+        if self.config.bugs.never_says_wait {
+            self.state.leases.remove(&key);
+        }
         let answer = match self.state.get(&key) {
             Lookup::Hit(row) => Message::Hit { call, row },
             Lookup::Wait => Message::Wait { call },

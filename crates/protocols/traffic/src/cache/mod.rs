@@ -12,7 +12,8 @@
 //! # Writing: `database.rs`
 //!
 //! The database commits a row and the duty to delete its cached copy in one write. It repeats the deletion until the cache
-//! confirms it. Nobody puts the new value into the cache.
+//! confirms it. With the setting `writer-deletes`, the web server deletes the copy too, as at Facebook, so that it reads its own
+//! write. Nobody puts the new value into the cache.
 //!
 //! Queries take time and wait in a queue. After a restart, the cache is empty and every read is a query. If they wait longer
 //! than the timeout, no fill happens, and the cache stays empty.
@@ -20,13 +21,13 @@
 //! # What it guarantees: `spec.rs`
 //!
 //! Under all faults except the loss of a disk: a deleted version never comes back, an answer belongs to the key that was
-//! asked for, only writes evict, and the cache catches up with the database. A read between a commit and its deletion is
+//! asked for, only writes evict, a key has one lease at a time, and the cache catches up with the database.
+//! A read between a commit and its deletion is
 //! stale, so the cache isn't linearizable.
 //!
 //! # What it leaves out
 //!
-//! Regions, replicas, sharding, expiry and eviction of values. At Facebook, the writer deletes the cached copy too. A
-//! repeated write commits twice.
+//! Regions, replicas, sharding, expiry and eviction of values. A repeated write commits twice.
 
 mod config;
 mod database;

@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 use quorum_common::property::{self, always, notes, of_state};
 use quorum_kernel::{Budget, Fault, Mode, Mutant, Property, SearchPlan, Shared, Spec, Text, TraceEvent, World, text};
 
-use super::{CACHE, Cache, Config, DATABASE, Entries, Message, Row, State, Visit, Word, web::Phase};
+use super::{CACHE, Cache, Config, DATABASE, Entries, Message, Row, State, Timer, Visit, Word, web::Phase};
 use crate::users::{self, Note};
 
-/// For each key, the highest version in a deletion that the cache has handled.
+/// Depending on the property: each key's highest version in a deletion that the cache has handled, the keys with leases, or a
+/// stale hit.
 type Ghost = property::Ghost<BTreeMap<Word, u32>>;
 type Events = [TraceEvent<Cache>];
 
@@ -22,6 +23,14 @@ impl Spec for Cache {
                 always("right-key", check_answers, |_, _| text!("cache-all-keys-right")),
                 always("errors-dont-evict", check_deletions, |_, _| text!("cache-only-writes-evicted")),
                 of_state(Mode::Eventually, "converges", |_, world| stale_row(world).is_none(), describe_staleness),
+                always("one-filler", check_leases, |_, _| text!("cache-one-lease-each")),
+                property::property(
+                    Mode::Sometimes,
+                    "stale-read",
+                    see_stale_hits,
+                    |ghost, _| !ghost.is_empty(),
+                    |ghost, _| text!(if ghost.is_empty() { "cache-no-stale-hit" } else { "cache-had-stale-hit" }),
+                ),
             ]
         }
     }
@@ -62,11 +71,39 @@ fn check_answers(ghost: &mut Shared<Ghost>, world: &World<Cache>, happened: &Eve
 }
 
 fn check_deletions(ghost: &mut Shared<Ghost>, _: &World<Cache>, happened: &Events) {
+    if let Some(TraceEvent::Delivered { message: Message::Written { .. }, .. }) = happened.first() {
+        return;
+    }
     for event in happened {
         if let TraceEvent::Sent { from: client, message: Message::Delete { key, .. }, .. } = event
             && client.is_client()
         {
             ghost.break_with(text!("cache-evicts-without-write", client = *client, key = &**key));
+        }
+    }
+}
+
+fn check_leases(ghost: &mut Shared<Ghost>, world: &World<Cache>, happened: &Events) {
+    for event in happened {
+        if let TraceEvent::Armed { timer: Timer::Lease(key), .. } = event
+            && ghost.contains_key(key)
+        {
+            ghost.break_with(text!("cache-second-lease", key = &**key));
+        }
+    }
+    let leased = || entries(world).into_iter().flat_map(|entries| entries.leases.keys());
+    if !leased().eq(ghost.keys()) {
+        ***ghost = leased().map(|key| (key.clone(), 0)).collect();
+    }
+}
+
+fn see_stale_hits(ghost: &mut Shared<Ghost>, world: &World<Cache>, happened: &Events) {
+    for event in happened {
+        if let TraceEvent::Sent { message: Message::Hit { row, .. }, .. } = event
+            && ghost.is_empty()
+            && row.version < world.node(DATABASE).disk.row(&row.key).version
+        {
+            ghost.insert(row.key.clone(), row.version);
         }
     }
 }
@@ -131,4 +168,5 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         SearchPlan { budget: Budget::NONE.with(Fault::Crash, 1), ..FILLING },
         |config| config.bugs.reuses_tokens = true,
     ),
+    Mutant::new("never-says-wait", "one-filler", CALM, |config| config.bugs.never_says_wait = true),
 ];

@@ -66,7 +66,8 @@ impl LabProtocol for Cache {
     const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const MUTANTS: &'static [Mutant<Config>] = spec::MUTANTS;
     const SETTINGS: &'static [Setting] = config::SETTINGS;
-    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[&[("warm", 1), ("lease", 30), ("queue", 1)]];
+    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] =
+        &[&[("warm", 1), ("lease", 30), ("queue", 1), ("writer-deletes", 1)]];
     const SWEPT_REQUESTS: &'static [&'static str] = &["set timeout 200"];
     const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;

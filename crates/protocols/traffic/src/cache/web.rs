@@ -91,7 +91,13 @@ impl Handler<'_, '_, Cache, Users<Cache>> {
                     Some(Phase::Bypassing) => self.show(call, row),
                     _ => {}
                 },
-                Message::Written { call } => self.serve(call),
+                Message::Written { call } => {
+                    // The deletion is ahead of this server's next read on the same connection, so it reads its own write.
+                    if let Some(Visit { key, .. }) = self.state.visit(call).filter(|_| self.config.writer_deletes) {
+                        self.fx.send(CACHE, Message::Delete { key: key.clone(), version: 0 });
+                    }
+                    self.serve(call);
+                }
                 Message::Busy { call } => self.fail(call),
                 _ => unreachable!("a web server got {message:?}"),
             },

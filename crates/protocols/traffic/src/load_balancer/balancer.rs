@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use quorum_common::session::is_zero;
 use quorum_kernel::{Effects, Input, NodeId, text};
 use serde::{Serialize, Serializer};
 
@@ -10,6 +11,10 @@ use super::{
     config::{Config, index_of},
 };
 use crate::{Handler, users::Call};
+
+/// After this many errors in a row, a worker gets no jobs for a while.
+pub const ERRORS_MAX: u32 = 2;
+const PARDON_MS: u32 = 1_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Balancer {
@@ -40,6 +45,15 @@ pub struct Backend {
     pub is_probed: bool,
     #[serde(skip)]
     pub credit: i64,
+    /// How many of its jobs have failed in a row.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub errors: u32,
+}
+
+impl Backend {
+    fn looks_healthy(&self) -> bool {
+        !self.is_ejected && self.errors < ERRORS_MAX
+    }
 }
 
 fn by_node<S: Serializer>(workers: &[Backend], serializer: S) -> Result<S::Ok, S::Error> {
@@ -55,7 +69,7 @@ impl Balancer {
     }
 
     pub fn healthy(&self) -> usize {
-        self.workers.iter().filter(|worker| !worker.is_ejected).count()
+        self.workers.iter().filter(|worker| worker.looks_healthy()).count()
     }
 
     /// Whether so many workers look dead that it stops believing its probes.
@@ -72,12 +86,16 @@ impl Handler<'_, '_, LoadBalancer, Balancer> {
     pub(super) fn step(&mut self, input: Input<LoadBalancer>) {
         match input {
             Input::Message { message: Message::Job(job), .. } => self.state.shared_queue.push_back(job),
-            Input::Message { from, message: message @ (Message::Done { call } | Message::Busy { call }) } => {
+            Input::Message {
+                from,
+                message: message @ (Message::Done { call } | Message::Busy { call } | Message::Failed { call }),
+            } => {
                 // A job is subtracted once, whether it ends with an answer or with a timeout.
                 if self.state.attempts.get(&call) == Some(&from) {
                     self.state.attempts.remove(&call);
                     self.state.workers[index_of(from)].open -= 1;
                     self.fx.cancel_timer(Timer::Forget(call));
+                    self.count_errors(from, &message);
                     self.fx.send(call.client, message);
                 }
             }
@@ -85,6 +103,14 @@ impl Handler<'_, '_, LoadBalancer, Balancer> {
                 let worker = self.state.attempts.remove(&call).expect("only unanswered jobs have timers");
                 self.state.workers[index_of(worker)].open -= u32::from(self.config.counts_timeouts);
                 self.say(text!("load-balancer-forgets", worker, number = call.number));
+            }
+            // One more error is enough to avoid it again.
+            Input::Timer(Timer::Pardon(worker)) => {
+                self.state.workers[index_of(worker)].errors = ERRORS_MAX - 1;
+                self.say(text!("load-balancer-readmits", worker));
+            }
+            Input::Message { message: Message::Break { worker }, .. } => {
+                self.fx.send(worker, Message::Break { worker })
             }
             Input::Timer(Timer::Probe) => self.probe(),
             Input::Message { from, message: Message::Alive { round } } if round == self.state.round => {
@@ -100,17 +126,36 @@ impl Handler<'_, '_, LoadBalancer, Balancer> {
         self.dispatch();
     }
 
+    fn count_errors(&mut self, worker: NodeId, answer: &Message) {
+        let errors = &mut self.state.workers[index_of(worker)].errors;
+        match answer {
+            Message::Done { .. } if *errors > 0 => {
+                *errors = 0;
+                self.fx.cancel_timer(Timer::Pardon(worker));
+            }
+            Message::Failed { .. } if *errors < ERRORS_MAX && self.config.counts_errors => {
+                *errors += 1;
+                if *errors == ERRORS_MAX {
+                    self.say(text!("load-balancer-avoids", worker));
+                    self.fx.set_timer(Timer::Pardon(worker), PARDON_MS..=PARDON_MS);
+                }
+            }
+            _ => {}
+        }
+    }
+
     /// Passes on the jobs that are here. Only the shared queue ever keeps one.
     fn dispatch(&mut self) {
         while let Some(&job) = self.state.shared_queue.front() {
             let (call, panics) = (job.call, self.state.panics(self.config));
-            let is_usable = |id: &NodeId| panics || !self.state.workers[index_of(*id)].is_ejected;
+            let is_usable = |id: &NodeId| panics || self.state.workers[index_of(*id)].looks_healthy();
             let candidates: Vec<NodeId> = self.config.workers().filter(is_usable).collect();
             if candidates.is_empty() {
                 self.say(text!("load-balancer-has-no-worker", number = call.number));
                 self.fx.send(call.client, Message::NoWorker { call });
             } else if !self.state.attempts.contains_key(&call) {
                 let Some(worker) = self.state.choose(self.config, &job, &candidates) else { break };
+                assert!(candidates.contains(&worker) || job.visit.via.is_some(), "a policy chooses a usable worker");
                 self.state.attempts.insert(call, worker);
                 self.state.workers[index_of(worker)].open += 1;
                 self.fx.send(worker, Message::Job(job));
@@ -118,6 +163,7 @@ impl Handler<'_, '_, LoadBalancer, Balancer> {
             }
             self.state.shared_queue.pop_front();
         }
+        assert!(self.state.waiting() <= self.config.queue + 1, "only one job arrives at a time");
         if self.state.waiting() > self.config.queue
             && let Some(Job { call, .. }) = self.state.shared_queue.pop_back()
         {

@@ -16,8 +16,9 @@ const WEIGHT: Setting = Setting { id: "weight", default: 1, min: 1, max: 9 };
 const WORK: Setting = Setting { id: "work", default: 50, min: 1, max: 10_000 };
 const LENGTHS: Setting = Setting { id: "lengths", default: 1, min: 0, max: 2 };
 const PROBE: Setting = Setting { id: "probe", default: 250, min: 0, max: 60_000 };
+const DEADLINES: Setting = Setting::switch("deadlines", false);
 pub const SETTINGS: &[Setting] =
-    &[POLICY, LOAD, WORK, LENGTHS, QUEUE, TIMEOUT, RETRIES, BACKOFF, BUDGET, BREAKER, PROBE, WEIGHT, JOBS];
+    &[POLICY, LOAD, WORK, LENGTHS, QUEUE, TIMEOUT, RETRIES, BACKOFF, BUDGET, BREAKER, PROBE, WEIGHT, JOBS, DEADLINES];
 
 #[derive(Clone, Debug)]
 pub struct Config {
@@ -34,6 +35,12 @@ pub struct Config {
     pub probe: u32,
     pub has_panic_threshold: bool,
     pub counts_timeouts: bool,
+    /// Whether a worker drops the jobs that have waited too long.
+    pub has_deadlines: bool,
+    /// A bug: it only reports them.
+    pub serves_expired: bool,
+    /// Whether a worker's errors count against its health.
+    pub counts_errors: bool,
 }
 
 /// How the jobs' lengths are distributed.
@@ -85,6 +92,9 @@ impl Config {
             probe: of(PROBE)?,
             has_panic_threshold: true,
             counts_timeouts: true,
+            has_deadlines: of(DEADLINES)? == 1,
+            serves_expired: false,
+            counts_errors: true,
         })
     }
 

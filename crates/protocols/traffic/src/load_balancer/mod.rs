@@ -20,19 +20,24 @@
 //! the jobs ahead of it, so a busy worker can look dead. If fewer than half of the workers look healthy, the balancer uses all
 //! of them. Envoy calls that the *panic threshold*. It has a cost: if those workers are really dead, they still get their share of the jobs.
 //!
+//! A *broken* worker passes its probes, but fails each job at once. It always looks idle, so least connections would send it
+//! most jobs (Google's *Site Reliability Engineering*, chapter 20). After two errors in a row, the balancer avoids a worker for a
+//! second. Envoy calls that *outlier detection*, and waits for five.
+//!
 //! A worker with a full queue rejects new jobs, which is *load shedding*. A timeout doesn't take a job out of its queue, and
-//! that wasted work can keep an overload going after its cause is gone. The [users] do the retrying.
+//! that wasted work can keep an overload going after its cause is gone. With the setting `deadlines`, a worker drops a
+//! job once too little of its timeout is left. The [users] do the retrying.
 //!
 //! # What it guarantees: `spec.rs`
 //!
-//! Under all faults except the loss of a disk, the balancer's counts are right, it never runs out of workers, retries stay
-//! within their budget, and only finished jobs count as served. A job can run several times. Well below capacity, the
+//! Under all faults except the loss of a disk, the balancer's counts are right, it never runs out of workers, it avoids
+//! failing ones, no expired job starts, retries stay within their budget,
+//! and only finished jobs count as served. A job can run several times. Well below capacity, the
 //! queues drain once the faults are over.
 //!
 //! # What it leaves out
 //!
-//! Connection setup, sticky users, threads, autoscaling, deadlines in queues, and several balancers. Errors don't count
-//! against a worker's health.
+//! Connection setup, sticky users, threads, autoscaling, and several balancers.
 
 mod balancer;
 mod config;
@@ -80,6 +85,10 @@ pub enum Request {
     } = 2,
     #[label_text(inner)]
     Control(Control) = 3,
+    /// Makes a worker fail every job until it restarts.
+    Break {
+        worker: NodeId,
+    } = 4,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -115,6 +124,11 @@ pub enum Message {
     Probe { round: u32 } = 4,
     #[look(SquareCheck, Calm)]
     Alive { round: u32 } = 5,
+    /// The worker is broken.
+    #[look(PillReply, Refuse)]
+    Failed { call: Call } = 6,
+    #[look(PillRequest, Refuse)]
+    Break { worker: NodeId } = 7,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]
@@ -126,6 +140,10 @@ pub enum Timer {
     Forget(Call) = 2,
     #[label_text(inner)]
     Users(users::Timer) = 3,
+    /// The balancer gives a failing worker another chance.
+    Pardon(NodeId) = 4,
+    /// It's too late for a worker to start this job.
+    Expiry(Call) = 5,
 }
 
 impl Protocol for LoadBalancer {
@@ -175,9 +193,20 @@ impl Handler<'_, '_, LoadBalancer, Users<LoadBalancer>> {
                 self.ask(Visit { work: self.config.work * config::SLOW_FACTOR, via: None })
             }
             Input::Request(Request::Route { worker }) => self.route(worker),
+            Input::Request(Request::Break { worker }) => {
+                if self.config.workers().any(|id| id == worker) {
+                    self.fx.send(BALANCER, Message::Break { worker });
+                } else {
+                    self.say(text!("load-balancer-cannot-break", worker));
+                }
+                self.acknowledge();
+            }
             Input::Request(Request::Control(control)) => self.control(control),
             Input::Message { message: Message::Done { call }, .. } => self.serve(call),
-            Input::Message { message: Message::Busy { call } | Message::NoWorker { call }, .. } => self.fail(call),
+            Input::Message {
+                message: Message::Busy { call } | Message::NoWorker { call } | Message::Failed { call },
+                ..
+            } => self.fail(call),
             Input::Timer(Timer::Users(timer)) => self.timer(timer),
             _ => unreachable!("a client got {input:?}"),
         }

@@ -9,8 +9,11 @@ use quorum_kernel::{
 };
 use serde::Serialize;
 
-use super::{BALANCER, Balancer, Config, LoadBalancer, Message, State, config::Policy, config::index_of};
-use crate::users::{self, Note, Site};
+use super::{
+    BALANCER, Balancer, Config, LoadBalancer, Message, State, Timer, Worker, balancer::ERRORS_MAX, config::Policy,
+    config::index_of,
+};
+use crate::users::{self, Call, Note, Site};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Facts {
@@ -18,6 +21,10 @@ pub struct Facts {
     attempts: BTreeMap<NodeId, (u32, u32)>,
     /// The visits in progress whose job a worker has finished.
     finished: BTreeSet<(NodeId, u32)>,
+    /// For each worker, the errors in a row that the balancer has passed on, and whether it has been pardoned since the last one.
+    errors: BTreeMap<NodeId, (u32, bool)>,
+    /// The jobs whose time was up while they waited at a worker.
+    expired: BTreeSet<(NodeId, Call)>,
 }
 
 type Ghost = property::Ghost<Facts>;
@@ -37,16 +44,32 @@ impl Spec for LoadBalancer {
                 of_state(Mode::Always, "counts-match", |_, world| miscount(world).is_none(), describe_counts),
                 always("served-after-work", check_answers, |_, _| text!("load-balancer-all-worked")),
                 Property {
-                    fault_model: |config| has_spare_capacity(config).then_some(FaultModel::ALL_BUT_WIPE),
+                    fault_model: |config| has_spare_capacity(config, 0).then_some(FaultModel::ALL_BUT_WIPE),
                     ..of_state(
                         Mode::Eventually,
                         "queues-drain",
-                        |_, world| waiting(world) == 0,
+                        |_, world| waiting(world) == 0 || is_too_broken(world),
                         |_, world| text!("load-balancer-waiting", jobs = waiting(world)),
                     )
                 },
+                Property {
+                    fault_model: |config: &Config| {
+                        (config.policy != Policy::ByHand).then_some(FaultModel::ALL_BUT_WIPE)
+                    },
+                    ..always("avoids-failing", check_errors, |_, _| text!("load-balancer-failing-avoided"))
+                },
+                Property {
+                    fault_model: |config: &Config| config.has_deadlines.then_some(FaultModel::ALL_BUT_WIPE),
+                    ..always("no-dead-work", check_starts, |_, _| text!("load-balancer-none-expired"))
+                },
             ]
         }
+    }
+
+    /// The last property is about deadlines.
+    fn properties_in(config: &Config) -> &'static [Property<Self>] {
+        let all = Self::properties();
+        &all[..all.len() - usize::from(!config.has_deadlines)]
     }
 }
 
@@ -116,11 +139,62 @@ fn check_answers(ghost: &mut Shared<Ghost>, world: &World<LoadBalancer>, happene
     }
 }
 
+/// After two errors in a row, a worker gets no job until it's pardoned, unless the balancer uses all workers.
+fn check_errors(ghost: &mut Shared<Ghost>, world: &World<LoadBalancer>, happened: &Events) {
+    let sender = if let Some(TraceEvent::Delivered { from, .. }) = happened.first() { Some(*from) } else { None };
+    for event in happened {
+        match (event, sender) {
+            (TraceEvent::Sent { from: BALANCER, message: Message::Failed { .. }, .. }, Some(worker)) => {
+                let errors = ghost.errors.entry(worker).or_default();
+                *errors = (ERRORS_MAX.min(errors.0 + 1), false);
+            }
+            (TraceEvent::Sent { from: BALANCER, message: Message::Done { .. }, .. }, Some(worker))
+                if ghost.errors.contains_key(&worker) =>
+            {
+                ghost.errors.remove(&worker);
+            }
+            (TraceEvent::Fired { timer: Timer::Pardon(worker), .. }, _) => {
+                ghost.errors.entry(*worker).or_default().1 = true
+            }
+            (TraceEvent::Crashed { node: BALANCER, .. }, _) if !ghost.errors.is_empty() => ghost.errors.clear(),
+            (TraceEvent::Sent { from: BALANCER, to: worker, message: Message::Job(_) }, _)
+                if ghost.errors.get(worker) == Some(&(ERRORS_MAX, false))
+                    && balancer(world).is_some_and(|balancer| !balancer.panics(world.config())) =>
+            {
+                ghost.break_with(text!("load-balancer-feeds-failing", worker));
+            }
+            _ => {}
+        }
+    }
+}
+
+fn check_starts(ghost: &mut Shared<Ghost>, world: &World<LoadBalancer>, happened: &Events) {
+    let Some(&TraceEvent::Fired { node: worker, timer }) = happened.first() else { return };
+    let Some(State::Worker(Worker { queue, .. })) = world.node(worker).state else { return };
+    match (timer, queue.iter().next()) {
+        (Timer::Expiry(call), _) if queue.iter().skip(1).any(|job| *job == call) => {
+            ghost.expired.insert((worker, call));
+        }
+        (Timer::Work, Some(call)) if ghost.expired.contains(&(worker, *call)) => {
+            ghost.break_with(text!("load-balancer-starts-expired", worker, number = call.number));
+        }
+        _ => {}
+    }
+}
+
+/// Nothing repairs a broken worker, and the others might not be enough.
+fn is_too_broken(world: &World<LoadBalancer>) -> bool {
+    let is_broken = |state: &State| matches!(state, State::Worker(worker) if worker.is_broken);
+    let broken = world.servers().map(|node| u32::from(node.state.is_some_and(is_broken))).sum();
+    broken > 0 && !has_spare_capacity(world.config(), broken)
+}
+
 /// Whether the load takes at most half of the workers' time, and retries can't add much to it.
-fn has_spare_capacity(config: &Config) -> bool {
+fn has_spare_capacity(config: &Config, broken: u32) -> bool {
     // With a shared queue, a worker also waits for a round trip after each job. In a sweep, that takes up to 32 ms.
     let per_job = config.work + if config.policy == Policy::SharedQueue { 32 } else { 0 };
-    config.users.has_budget && config.users.dials.load * per_job <= 500 * u32::from(config.members.servers - 1)
+    config.users.has_budget
+        && config.users.dials.load * per_job <= 500 * (u32::from(config.members.servers - 1) - broken)
 }
 
 fn waiting(world: &World<LoadBalancer>) -> u32 {
@@ -148,4 +222,23 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     // After Stack Overflow's outage of July 20, 2016.
     Mutant::new("ejects-everyone", "keeps-routing", TIMERS, |config| config.has_panic_threshold = false),
     Mutant::new("leaks-count", "counts-match", TIMERS, |config| config.counts_timeouts = false),
+    // Google's Site Reliability Engineering, chapter 20, "Least-Loaded Round Robin".
+    Mutant::new(
+        "errors-look-idle",
+        "avoids-failing",
+        SearchPlan {
+            options: &[("load", 0), ("backoff", 0), ("policy", 3)],
+            start: "invoke c1 slow-job; invoke c1 break n3; settle",
+            requests: &["c1 job", "c1 job"],
+            budget: Budget::NONE,
+            ..SEARCH
+        },
+        |config| config.counts_errors = false,
+    ),
+    Mutant::new(
+        "serves-expired",
+        "no-dead-work",
+        SearchPlan { servers: 2, requests: &["c1 job", "c1 job"], budget: Budget::NONE.with(Fault::Fire, 2), ..SEARCH },
+        |config| (config.has_deadlines, config.serves_expired) = (true, true),
+    ),
 ];

@@ -76,6 +76,7 @@ impl LabProtocol for LoadBalancer {
         &[("policy", 4), ("lengths", 2), ("queue", 1)],
         &[("policy", 5), ("backoff", 0)],
         &[("policy", 6)],
+        &[("deadlines", 1)],
     ];
     const SWEPT_REQUESTS: &'static [&'static str] = &["set timeout 400"];
     const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
@@ -101,7 +102,7 @@ impl Inspect for LoadBalancer {
     const TEXTS: &'static str = "traffic";
     const LOAD: Option<Load<Self>> = shared::load(|timer| match timer {
         Timer::Users(timer) => timer.is_one_off(),
-        other => matches!(other, Timer::Forget(_)),
+        other => matches!(other, Timer::Forget(_) | Timer::Expiry(_)),
     });
 
     fn arrangement(world: &World<Self>) -> Arrangement {
@@ -119,6 +120,9 @@ impl Inspect for LoadBalancer {
     fn face(config: &Config, _: NodeId, state: &State, _: &Disk) -> Face {
         match state {
             State::Balancer(balancer) => balancer_face(config, balancer),
+            State::Worker(Worker { is_broken: true, .. }) => {
+                Face { icon: Icon::Store, tone: Tone::Refuse, caption: text!("load-balancer-broken"), badge: None }
+            }
             State::Worker(Worker { queue, .. }) => shared::server_face(Icon::Store, queue),
             State::Users(users) => shared::face(users),
         }
@@ -148,7 +152,7 @@ impl Inspect for LoadBalancer {
     }
 
     fn sample_requests() -> &'static [&'static str] {
-        &["job", "slow-job", "cancel"]
+        &["job", "slow-job", "cancel", "break n3"]
     }
 
     fn sample_requests_in(config: &Config) -> &'static [&'static str] {

@@ -17,29 +17,60 @@ pub struct Worker {
     /// The latest unanswered probe, and the number of jobs ahead of it. It's too late for earlier ones.
     #[serde(skip)]
     probe: Option<(u32, u32)>,
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub is_broken: bool,
 }
 
 impl Handler<'_, '_, LoadBalancer, Worker> {
     pub(super) fn step(&mut self, input: Input<LoadBalancer>) {
-        let Worker { queue, probe } = &mut *self.state;
+        let Worker { queue, probe, is_broken } = &mut *self.state;
         match input {
-            Input::Message { message: Message::Job(Job { call, visit, .. }), .. } => {
-                let ticks = visit.work / self.config.weights[index_of(self.id)];
+            Input::Message { message: Message::Break { .. }, .. } => {
+                *is_broken = true;
+                self.say(text!("load-balancer-breaks"));
+            }
+            Input::Message { message: Message::Job(Job { call, .. }), .. } if *is_broken => {
+                self.say(text!("load-balancer-fails", number = call.number));
+                self.fx.send(BALANCER, Message::Failed { call });
+            }
+            Input::Message { message: Message::Job(Job { call, visit, timeout }), .. } => {
+                let speed = self.config.weights[index_of(self.id)];
+                let ticks = visit.work / speed;
                 if queue.offer((call, ticks), self.config.queue, Timer::Work, self.fx).is_err() {
                     self.say(text!("traffic-sheds", number = call.number));
                     self.fx.send(BALANCER, Message::Busy { call });
+                } else if self.config.has_deadlines && queue.waiting() > 0 {
+                    // It doesn't know the job's length. Twice the mean leaves room for most jobs, and for their answers.
+                    let wait = timeout.saturating_sub(2 * self.config.work / speed);
+                    self.fx.set_timer(Timer::Expiry(call), wait..=wait);
                 }
             }
+            Input::Timer(Timer::Expiry(call)) => self.expire(call),
             Input::Message { message: Message::Probe { round }, .. } => *probe = Some((round, queue.len())),
             Input::Timer(Timer::Work) => {
                 let call = queue.finish(Timer::Work, self.fx);
                 self.fx.send(BALANCER, Message::Done { call });
+                if let Some(next) = queue.iter().next().filter(|_| self.config.has_deadlines) {
+                    self.fx.cancel_timer(Timer::Expiry(*next));
+                }
                 probe.iter_mut().for_each(|(_, ahead)| *ahead -= 1);
             }
             _ => unreachable!("a worker got {input:?}"),
         }
         if let Some((round, _)) = self.state.probe.take_if(|(_, ahead)| *ahead == 0) {
             self.fx.send(BALANCER, Message::Alive { round });
+        }
+    }
+
+    fn expire(&mut self, call: Call) {
+        self.say(text!("load-balancer-expires", number = call.number));
+        self.fx.send(BALANCER, Message::Busy { call });
+        let Worker { queue, probe, .. } = &mut *self.state;
+        if !self.config.serves_expired {
+            if let Some((_, ahead)) = probe {
+                *ahead -= queue.iter().take(*ahead as usize).skip(1).map(|job| u32::from(*job == call)).sum::<u32>();
+            }
+            queue.cancel(|job| *job == call);
         }
     }
 }

@@ -15,7 +15,10 @@ const SLOW_PERCENT: Setting = Setting { id: "slow-percent", default: 10, min: 0,
 const STALL: Setting = Setting { id: "stall", default: 150, min: 1, max: 60_000 };
 const DEADLINE: Setting = Setting { id: "deadline", default: 250, min: 1, max: 60_000 };
 const PARTIAL: Setting = Setting::switch("partial", false);
-pub const SETTINGS: &[Setting] = &[LOAD, WORK, SLOW_PERCENT, STALL, HEDGE, DEADLINE, PARTIAL, QUEUE, TIMEOUT];
+const CANCEL: Setting = Setting::switch("cancel", false);
+const SHARD_SIZE: Setting = Setting { id: "shard-size", default: 3, min: 1, max: 100 };
+pub const SETTINGS: &[Setting] =
+    &[LOAD, WORK, SLOW_PERCENT, STALL, HEDGE, DEADLINE, PARTIAL, QUEUE, TIMEOUT, CANCEL, SHARD_SIZE];
 
 #[derive(Clone, Debug)]
 pub struct Config {
@@ -30,6 +33,10 @@ pub struct Config {
     pub deadline: u32,
     pub allows_partial: bool,
     pub queue: u32,
+    /// Whether the loser of a hedge is told to stop.
+    pub cancels: bool,
+    /// How many of its most frequent words a shard reports.
+    pub shard_size: usize,
     pub bugs: Bugs,
 }
 
@@ -40,6 +47,8 @@ pub struct Bugs {
     pub hides_missing_shards: bool,
     pub ties_by_local_order: bool,
     pub counts_replies: bool,
+    pub local_statistics: bool,
+    pub no_deadline: bool,
 }
 
 impl Config {
@@ -57,6 +66,8 @@ impl Config {
             deadline: of(DEADLINE)?,
             allows_partial: of(PARTIAL)? == 1,
             queue: of(QUEUE)?,
+            cancels: of(CANCEL)? == 1,
+            shard_size: of(SHARD_SIZE)? as usize,
             bugs: Bugs::default(),
         })
     }

@@ -1,7 +1,9 @@
-//! The documents: dishes and their ingredients.
+//! The documents: twelve dishes with their ingredients, and those that people add.
 
-use std::cmp::Reverse;
+use std::{cmp::Reverse, fmt, str::FromStr, sync::Arc};
 
+use quorum_common::words::after_verb;
+use quorum_kernel::ParseLabelTextError;
 use serde::Serialize;
 
 /// The number of hits on a page.
@@ -23,16 +25,78 @@ pub const DOCUMENTS: [(&str, &str); 12] = [
     ("mapo-tofu", "tofu chili chili chili rice"),
 ];
 
+/// The ID of the first added document.
+pub const FIRST_ADDED: u8 = DOCUMENTS.len() as u8;
+/// How many documents people can add.
+pub const ADDED_MAX: u8 = 100;
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Document {
+    pub name: Arc<str>,
+    /// Its words, with single spaces between them.
+    pub text: Arc<str>,
+}
+
+impl Document {
+    pub fn dish(id: u8) -> Option<Self> {
+        DOCUMENTS.get(usize::from(id)).map(|&(name, text)| Self { name: name.into(), text: text.into() })
+    }
+
+    pub fn words(&self) -> impl Iterator<Item = &str> {
+        self.text.split(' ')
+    }
+}
+
+/// As a request, it's `index` and its text. The first word is also its name.
+impl FromStr for Document {
+    type Err = ParseLabelTextError;
+
+    fn from_str(request: &str) -> Result<Self, Self::Err> {
+        let words = after_verb(request, ParseLabelTextError(&["index WORD1 … WORD30"]), 30)?;
+        Ok(Self { name: words[0].clone(), text: words.join(" ").into() })
+    }
+}
+
+impl fmt::Display for Document {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "index {}", self.text)
+    }
+}
+
+/// The request `search`, with single spaces between its words.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Keywords(pub Arc<str>);
+
+impl FromStr for Keywords {
+    type Err = ParseLabelTextError;
+
+    fn from_str(request: &str) -> Result<Self, Self::Err> {
+        Ok(Self(after_verb(request, ParseLabelTextError(&["search WORD1 … WORD4"]), 4)?.join(" ").into()))
+    }
+}
+
+impl fmt::Display for Keywords {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "search {}", self.0)
+    }
+}
+
+/// The shard that has a document, from 1.
+pub fn shard_with(document: u8, shards: u8) -> u8 {
+    document % shards + 1
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Hit {
-    /// Its index in [`DOCUMENTS`].
+    /// Its ID: its index in [`DOCUMENTS`], or a higher number if somebody has added it.
     pub document: u8,
     pub score: u8,
 }
 
 impl Hit {
+    /// The dish's name. It's empty for an added document, which has to be fetched.
     pub fn name(self) -> &'static str {
-        DOCUMENTS[usize::from(self.document)].0
+        DOCUMENTS.get(usize::from(self.document)).map_or("", |(name, _)| name)
     }
 
     /// Better hits come first, and the ID breaks ties.
@@ -41,13 +105,13 @@ impl Hit {
     }
 }
 
-/// All hits in the shards that `includes` accepts, best first.
+/// All dishes with a word in the shards that `includes` accepts, best first.
 pub fn hits(word: &str, shards: u8, includes: impl Fn(u8) -> bool) -> Vec<Hit> {
     let hit = |(document, (_, text)): (u8, (&str, &str))| Hit {
         document,
         score: text.split(' ').map(|other| u8::from(other == word)).sum(),
     };
-    let own = (0..).zip(DOCUMENTS).filter(|(document, _)| includes(document % shards + 1));
+    let own = (0..).zip(DOCUMENTS).filter(|(document, _)| includes(shard_with(*document, shards)));
     let mut hits: Vec<Hit> = own.map(hit).filter(|hit| hit.score > 0).collect();
     hits.sort_by_key(Hit::rank);
     hits

@@ -1,15 +1,16 @@
 //! One copy of a shard.
 
-use std::{cmp::Reverse, collections::BTreeMap};
+use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
 use quorum_common::queue::Queue;
-use quorum_kernel::{Effects, Input, text};
+use quorum_kernel::{Effects, Input, NodeId, text};
 use serde::Serialize;
 
 use super::{
-    COORDINATOR, Message, Query, Search, Timer,
+    COORDINATOR, Config, Goal, Message, Query, Search, Timer, Write,
     config::shard_of,
-    corpus::{self, PAGE},
+    corpus::{Document, FIRST_ADDED, Hit, PAGE, shard_with},
+    index::Index,
 };
 use crate::{Handler, users::Call};
 
@@ -24,9 +25,12 @@ pub struct Shard {
     /// The queries whose answers are slow.
     #[serde(skip)]
     pub stalled: BTreeMap<Call, Query>,
+    #[serde(skip)]
+    pub index: Arc<Index>,
 }
 
 impl Shard {
+    /// Starts a copy without documents.
     pub fn boot(fx: &mut Effects<'_, Search>) -> Self {
         let is_recovering = fx.disk().boots > 1;
         if is_recovering {
@@ -34,12 +38,21 @@ impl Shard {
         }
         Self { is_recovering, ..Self::default() }
     }
+
+    /// Indexes the shard's dishes, and the documents on the copy's disk.
+    pub(super) fn load(mut self, config: &Config, id: NodeId, added: &BTreeMap<u8, Document>) -> Self {
+        let dishes = (0..FIRST_ADDED).filter(|dish| shard_with(*dish, config.shards()) == shard_of(id));
+        for (id, document) in dishes.filter_map(|id| Some((id, Document::dish(id)?))).chain(added.clone()) {
+            Arc::make_mut(&mut self.index).add(id, &document);
+        }
+        self
+    }
 }
 
 impl Handler<'_, '_, Search, Shard> {
     pub(super) fn step(&mut self, input: Input<Search>) {
         match input {
-            Input::Message { message: Message::Query { call, query }, .. } => self.accept(call, query),
+            Input::Message { message, .. } => self.receive(message),
             Input::Timer(Timer::Work) => {
                 let (call, query) = self.state.queue.finish(Timer::Work, self.fx);
                 self.finish(call, query);
@@ -55,11 +68,58 @@ impl Handler<'_, '_, Search, Shard> {
         }
     }
 
+    fn receive(&mut self, message: Message) {
+        let answer = match message {
+            Message::Query { call, ref query } | Message::Count { call, ref query } if !self.can_answer(query) => {
+                Message::Unavailable { call }
+            }
+            Message::Query { call, query } => return self.accept(call, query),
+            Message::Count { call, query: query @ Query { goal: Goal::TopWords, .. } } => Message::Counts {
+                call,
+                ticket: query.ticket,
+                statistics: self.state.index.top_words(self.config.shard_size, query.end()),
+            },
+            Message::Count { call, query } => Message::Counts {
+                call,
+                ticket: query.ticket,
+                statistics: self.state.index.statistics(query.word.split(' '), query.end()),
+            },
+            Message::Fetch { call, documents } => {
+                let fetch = |id| Some((id, Document::dish(id).or_else(|| self.disk().documents.get(&id).cloned())?));
+                let documents =
+                    documents.into_iter().map(fetch).collect::<Option<_>>().filter(|_| !self.state.is_recovering);
+                documents.map_or(Message::Unavailable { call }, |documents| Message::Documents { call, documents })
+            }
+            Message::Store { ticket, id, document } => {
+                assert!(shard_with(id, self.config.shards()) == shard_of(self.id), "a document goes to its own shard");
+                Arc::make_mut(&mut self.state.index).add(id, &document);
+                self.say(text!("search-stores", document = &*document.name));
+                self.fx.force(Write::Store(id, document));
+                Message::Stored { ticket }
+            }
+            Message::Cancel { call } => return self.cancel(call),
+            _ => unreachable!("a shard got {message:?}"),
+        };
+        self.fx.send(COORDINATOR, answer);
+    }
+
+    /// A copy that has lost its disk lacks the added documents, so it leaves them to the other one.
+    fn can_answer(&self, query: &Query) -> bool {
+        let mut own =
+            (FIRST_ADDED..query.end()).filter(|id| shard_with(*id, self.config.shards()) == shard_of(self.id));
+        !self.state.is_recovering && own.all(|id| self.disk().documents.contains_key(&id))
+    }
+
+    fn cancel(&mut self, call: Call) {
+        if self.state.stalled.remove(&call).is_some() | self.state.queue.cancel(|(other, _)| *other == call) {
+            self.fx.cancel_timer(Timer::Stall(call));
+            self.say(text!("search-cancels", number = call.number));
+        }
+    }
+
     fn accept(&mut self, call: Call, query: Query) {
         let (work, limit) = (self.config.work, self.config.queue);
-        if self.state.is_recovering {
-            self.fx.send(COORDINATOR, Message::Unavailable { call });
-        } else if work == 0 {
+        if work == 0 {
             self.finish(call, query);
         } else if self.state.queue.offer(((call, query), work), limit, Timer::Work, self.fx).is_err() {
             self.say(text!("traffic-sheds", number = call.number));
@@ -76,13 +136,19 @@ impl Handler<'_, '_, Search, Shard> {
         self.say(text!("search-stalls", number = call.number));
     }
 
-    fn answer(&mut self, call: Call, Query { word, page }: &Query) {
-        let mut hits = corpus::hits(word, self.config.shards(), |shard| shard == shard_of(self.id));
+    fn answer(&mut self, call: Call, query @ Query { word, page, .. }: &Query) {
+        let (index, end) = (&self.state.index, query.end());
+        let mut hits = match (query.goal, &query.statistics) {
+            (Goal::Rank, Some(statistics)) => index.rank(word, statistics, end),
+            (Goal::Rank, None) => index.rank(word, &index.statistics(word.split(' '), end), end),
+            _ => index.lookup(word, end).map(|(document, score)| Hit { document, score }).collect(),
+        };
+        hits.sort_by_key(Hit::rank);
         // The second copy has stored its documents in another order.
         if self.config.bugs.ties_by_local_order && !self.id.number().is_multiple_of(2) {
             hits.sort_by_key(|hit| Reverse((hit.score, hit.document)));
         }
         hits.truncate(PAGE * usize::from(*page));
-        self.fx.send(COORDINATOR, Message::Hits { call, hits });
+        self.fx.send(COORDINATOR, Message::Hits { call, ticket: query.ticket, hits });
     }
 }

@@ -2,23 +2,36 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use quorum_common::property::{self, always, notes};
+use quorum_common::property::{self, always, notes, of_state};
 use quorum_kernel::{
-    Budget, Fault, FaultModel, Mutant, NodeId, Property, SearchPlan, Shared, Spec, TraceEvent, World, text,
+    Budget, Fault, FaultModel, Method, Mode, Mutant, NodeId, Property, SearchPlan, Shared, Spec, Status, Text,
+    TraceEvent, World, text,
 };
+use serde::Serialize;
 
 use super::{
-    Config, Page, Query, Search,
+    COORDINATOR, Config, Goal, Message, Page, Query, Search, State,
     corpus::{self, Hit},
+    reference::Reference,
 };
 use crate::users::{self, Note};
 
-/// For each word and document, the page on which a complete answer had it.
-type Ghost = property::Ghost<BTreeMap<(Arc<str>, u8), u8>>;
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct Facts {
+    /// For each word, document and number of added documents, the page on which a complete answer had it.
+    pages: BTreeMap<(Arc<str>, u8, u8), u8>,
+    /// How many added documents the coordinator has confirmed, and how many it had when each open search was sent.
+    confirmed: u8,
+    confirmed_before: BTreeMap<(NodeId, u32), u8>,
+}
+
+type Ghost = property::Ghost<Facts>;
 type Events = [TraceEvent<Search>];
 
 impl Spec for Search {
     type Ghost = Ghost;
+
+    const WHILE_FAULTS_LAST: &'static [&'static str] = &["answers-in-time"];
 
     fn properties() -> &'static [Property<Self>] {
         const {
@@ -29,6 +42,12 @@ impl Spec for Search {
                     ..always("complete-or-error", check_shards, |_, _| text!("search-all-complete"))
                 },
                 always("stable-pages", check_pages, |_, _| text!("search-none-twice")),
+                of_state(
+                    Mode::Eventually,
+                    "answers-in-time",
+                    |_, world| open(world) == 0,
+                    |_, world| text!("search-unanswered", count = open(world)),
+                ),
             ]
         }
     }
@@ -41,19 +60,77 @@ fn served<'a>(world: &'a World<Search>, happened: &Events) -> Option<(NodeId, &'
     Some((client, &visit.query, visit.answer.as_ref()?))
 }
 
-/// Any order of equally good hits is honest.
+/// The searches that a running coordinator hasn't answered.
+fn open(world: &World<Search>) -> usize {
+    let node = world.node(COORDINATOR);
+    if let (Some(State::Coordinator(state)), Status::Up) = (node.state, node.status) { state.open.len() } else { 0 }
+}
+
 fn check_hits(ghost: &mut Shared<Ghost>, world: &World<Search>, happened: &Events) {
-    let Some((client, Query { word, page }, Page { hits, missing })) = served(world, happened) else { return };
-    let all = corpus::hits(word, world.config().shards(), |shard| !missing.contains(&shard));
-    let best = corpus::page(&all, *page);
-    let is_real = |(index, hit): (usize, &Hit)| all.contains(hit) && !hits[..index].contains(hit);
-    if hits.iter().enumerate().all(is_real) && hits.iter().map(|hit| hit.score).eq(best.iter().map(|hit| hit.score)) {
-        return;
+    let required = count_confirmations(ghost, happened);
+    let Some((client, query, page)) = served(world, happened) else { return };
+    if page.added < required {
+        return ghost.break_with(text!("search-misses-document", client));
     }
-    ghost.break_with(match best.iter().find(|hit| !hits.contains(hit)) {
-        Some(hit) => text!("search-left-out", client, word = &**word, document = hit.name()),
-        None => text!("search-wrong-hits", client, word = &**word),
-    });
+    let reference = Reference::of(world, page);
+    let why = if query.goal == Goal::TopWords {
+        wrong_word(&reference, client, page)
+    } else {
+        wrong_hit(&reference, client, query, page)
+    };
+    why.into_iter().for_each(|why| ghost.break_with(why));
+}
+
+/// Returns how many added documents the search that has just ended had to see.
+fn count_confirmations(ghost: &mut Shared<Ghost>, happened: &Events) -> u8 {
+    let mut required = None;
+    for event in happened {
+        match *event {
+            TraceEvent::Sent { message: Message::Indexed { .. }, .. } => {
+                ghost.confirmed = ghost.confirmed.saturating_add(1)
+            }
+            TraceEvent::Noted { node, note: Note::Sent { number, .. } } if ghost.confirmed > 0 => {
+                let confirmed = ghost.confirmed;
+                ghost.confirmed_before.insert((node, number), confirmed);
+            }
+            TraceEvent::Noted { node, note: Note::Served { number, .. } | Note::GaveUp { number } }
+                if ghost.confirmed > 0 =>
+            {
+                required = ghost.confirmed_before.remove(&(node, number));
+            }
+            _ => {}
+        }
+    }
+    required.unwrap_or(0)
+}
+
+/// Hits are judged by their true scores, and any order of equally good ones is honest.
+fn wrong_hit(reference: &Reference, client: NodeId, query: &Query, page @ Page { hits, .. }: &Page) -> Option<Text> {
+    let (all, word) = (reference.hits(query, page), &*query.word);
+    let best = corpus::page(&all, query.page);
+    let true_score = |(index, hit): (usize, &Hit)| {
+        let is_same = |other: &&Hit| other.document == hit.document;
+        all.iter().find(is_same).filter(|_| !hits[..index].iter().any(|other| is_same(&other))).map(|hit| hit.score)
+    };
+    let has_true_texts = page.documents.iter().all(|(id, document)| reference.document(*id) == Some(document));
+    if has_true_texts && hits.iter().enumerate().map(true_score).eq(best.iter().map(|hit| Some(hit.score))) {
+        return None;
+    }
+    let left_out = best.iter().find(|hit| hits.iter().all(|other| other.document != hit.document));
+    Some(match left_out.and_then(|hit| reference.document(hit.document)) {
+        Some(document) => text!("search-left-out", client, word, document = &*document.name),
+        None => text!("search-wrong-hits", client, word),
+    })
+}
+
+/// Each true count is within the stated error. A word that isn't listed has been counted at most as often as the last one.
+fn wrong_word(reference: &Reference, client: NodeId, Page { words, error, missing, .. }: &Page) -> Option<Text> {
+    let least = words.last().map_or(0, |(_, count)| *count);
+    let (word, count) = reference.statistics(missing).frequencies.into_iter().find(|(word, count)| {
+        let listed = words.iter().find(|(other, _)| other == word).map(|(_, count)| *count);
+        !(listed.unwrap_or(0)..=listed.unwrap_or(least) + error).contains(count)
+    })?;
+    Some(text!("search-wrong-count", client, word = &*word, count))
 }
 
 fn check_shards(ghost: &mut Shared<Ghost>, world: &World<Search>, happened: &Events) {
@@ -65,10 +142,11 @@ fn check_shards(ghost: &mut Shared<Ghost>, world: &World<Search>, happened: &Eve
 }
 
 fn check_pages(ghost: &mut Shared<Ghost>, world: &World<Search>, happened: &Events) {
-    let Some((_, Query { word, page }, answer)) = served(world, happened) else { return };
+    let Some((_, Query { word, page, goal: Goal::Find, .. }, answer)) = served(world, happened) else { return };
     for hit in answer.hits.iter().filter(|_| answer.missing.is_empty()) {
-        if ghost.insert((word.clone(), hit.document), *page).is_some_and(|earlier| earlier != *page) {
-            ghost.break_with(text!("search-on-two-pages", word = &**word, document = hit.name()));
+        if ghost.pages.insert((word.clone(), hit.document, answer.added), *page).is_some_and(|earlier| earlier != *page)
+        {
+            ghost.break_with(text!("search-on-two-pages", word = &**word, document = answer.name_of(hit)));
         }
     }
 }
@@ -112,4 +190,19 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         |config| config.bugs.ties_by_local_order = true,
     ),
     Mutant::new("counts-replies", "honest-answer", TIMER, |config| config.bugs.counts_replies = true),
+    // Elasticsearch's default. Its guide describes the effect in "Getting consistent scoring".
+    Mutant::new(
+        "local-statistics",
+        "honest-answer",
+        SearchPlan { servers: 6, requests: &["c1 search cheese rice"], ..CALM },
+        |config| {
+            config.bugs.local_statistics = true;
+        },
+    ),
+    Mutant::new(
+        "no-deadline",
+        "answers-in-time",
+        SearchPlan { servers: 3, clients: 2, method: Method::Sweep { seeds: 2_000 }, ..SearchPlan::NEW },
+        |config| config.bugs.no_deadline = true,
+    ),
 ];

@@ -5,13 +5,17 @@ use core::ops::RangeInclusive;
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Face, Icon, Load, NodeRow, QUEUE_SHOWN, Queue, QueueItem, Tone},
+    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, Load, NodeRow, QUEUE_SHOWN, Queue, QueueItem, Tone},
     text,
 };
 
-use super::{COORDINATOR, Config, Page, Search, Shard, State, Timer, config, spec};
+use super::{
+    COORDINATOR, Config, Disk, Page, Search, Shard, State, Timer, config,
+    corpus::{Document, Hit},
+    spec,
+};
 use crate::users::{
-    self, Call, Disk, Note, Site, Users,
+    self, Call, Note, Site, Users,
     predicate::predicates,
     view::{self as shared, SOURCE, group},
 };
@@ -29,7 +33,7 @@ impl ProtocolCondition<Search> for Predicate {
     fn holds(&self, world: &World<Search>, _: &Monitor<Search>) -> bool {
         let page = users::at(world, SOURCE).and_then(last_page);
         match self {
-            Predicate::Found(name) => page.is_some_and(|page| page.hits.iter().any(|hit| hit.name() == name)),
+            Predicate::Found(name) => page.is_some_and(|page| page.hits.iter().any(|hit| page.name_of(hit) == name)),
             Predicate::Partial {} => page.is_some_and(|page| !page.missing.is_empty()),
             Predicate::Hedges(count) => {
                 matches!(world.node(COORDINATOR).state, Some(State::Coordinator(state)) if state.hedges >= *count)
@@ -52,7 +56,8 @@ impl LabProtocol for Search {
     const ENGLISH: &'static str = include_str!("locales/en.ftl");
     const MUTANTS: &'static [Mutant<Config>] = spec::MUTANTS;
     const SETTINGS: &'static [Setting] = config::SETTINGS;
-    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = &[&[("partial", 1), ("hedge", 1), ("queue", 1)]];
+    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] =
+        &[&[("partial", 1), ("hedge", 1), ("queue", 1), ("cancel", 1)]];
     const SWEPT_REQUESTS: &'static [&'static str] = &["cancel", "set hedge 50"];
     const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::ENDURANCE);
     const SEARCH: SearchPlan = spec::SEARCH;
@@ -77,7 +82,7 @@ impl Inspect for Search {
     const TEXTS: &'static str = "traffic";
     const LOAD: Option<Load<Self>> = shared::load(|timer| match timer {
         Timer::Users(timer) => timer.is_one_off(),
-        other => !matches!(other, Timer::Work | Timer::Recovery),
+        other => !matches!(other, Timer::Work | Timer::Recovery | Timer::Indexing),
     });
 
     fn arrangement(world: &World<Self>) -> Arrangement {
@@ -110,19 +115,75 @@ impl Inspect for Search {
         shared::describe(note)
     }
 
-    const FACTS: &'static [(&'static str, &'static str)] =
-        &[shared::SERVED, shared::MEAN_WAIT, shared::SLOWER, ("found", "The documents in a client's last answer.")];
+    fn boards(world: &World<Self>) -> Vec<Board> {
+        let row = |node: NodeRef<'_, Self>| {
+            let lines = match node.state? {
+                State::Shard(shard) => postings(shard, node.disk),
+                State::Users(users) => results(last_page(users)?),
+                State::Coordinator(_) => return None,
+            };
+            Some(BoardRow { node: node.id, cells: vec![Cell::plain(lines)] })
+        };
+        let nodes = world.members().client_ids().chain(world.members().server_ids());
+        vec![Board::new("search", "index", &["contents"], nodes.filter_map(|id| row(world.node(id))))]
+    }
+
+    const FACTS: &'static [(&'static str, &'static str)] = &[
+        shared::SERVED,
+        shared::MEAN_WAIT,
+        shared::SLOWER,
+        ("found", "The documents in a client's last answer."),
+        ("top-words", "The words in that answer, each with its count."),
+    ];
 
     fn fact(node: &NodeRef<'_, Self>, name: &str, key: &str) -> Vec<String> {
         match node.state.and_then(Self::users).and_then(last_page) {
-            Some(page) if name == "found" => page.hits.iter().map(|hit| hit.name().to_owned()).collect(),
+            Some(page) if name == "found" => page.hits.iter().map(|hit| page.name_of(hit).to_owned()).collect(),
+            Some(page) if name == "top-words" => {
+                page.words.iter().map(|(word, count)| format!("{word} {count}")).collect()
+            }
             _ => Vec::from_iter(shared::fact(node, name, key)),
         }
     }
 
     fn sample_requests() -> &'static [&'static str] {
-        &["find tomato", "more tomato", "find peanut"]
+        &[
+            "find tomato",
+            "more tomato",
+            "find peanut",
+            "search cheese rice",
+            "index pilaf rice with tomato",
+            "top-words",
+        ]
     }
+}
+
+fn postings(shard: &Shard, disk: &Disk) -> Vec<Text> {
+    let name = |id: &u8| Some(Document::dish(*id).or_else(|| disk.documents.get(id).cloned())?.name);
+    let used = shard.index.postings.iter().filter(|(_, documents)| !documents.is_empty());
+    used.map(|(word, documents)| {
+        text!(
+            "search-posting",
+            word = &**word,
+            documents = Vec::from_iter(documents.keys().filter_map(name)).join(", ")
+        )
+    })
+    .collect()
+}
+
+fn results(page: &Page) -> Vec<Text> {
+    let hit = |hit: &Hit| {
+        let (document, score) = (page.name_of(hit), u32::from(hit.score));
+        match page.documents.get(&hit.document) {
+            Some(fetched) => text!("search-fetched-hit", document, score, words = &*fetched.text),
+            None => text!("search-hit", document, score),
+        }
+    };
+    let words = page
+        .words
+        .iter()
+        .map(|(word, count)| text!("search-top-word", word = &**word, count, most = count + page.error));
+    page.hits.iter().map(hit).chain(words).collect()
 }
 
 /// A copy's queue, after the queries whose answers are slow.

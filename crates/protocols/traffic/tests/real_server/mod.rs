@@ -1,5 +1,6 @@
-//! Compares ours with Debian's nginx and memcached. `cargo xtask test --full` gets them, and names them in `NGINX` and
-//! `MEMCACHED`.
+//! Compares ours with Debian's nginx, memcached and SQLite. `cargo xtask test --full` gets them, and names the first two in
+//! `NGINX` and `MEMCACHED`.
 
 mod memcached;
 mod nginx;
+mod sqlite;
