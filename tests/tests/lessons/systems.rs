@@ -139,7 +139,7 @@ impl Visitor for Section<'_> {
 
 /// The kinds of lasting faults that the default cluster survives at least one of, and its limits.
 fn endurance(protocol: &ProtocolInfo, words: &Words) -> String {
-    let Some(endurance) = &protocol.endurance else { return String::new() };
+    let endurance = protocol.endurance.as_ref().expect("each of the site's protocols declares its ENDURANCE");
     let faults = protocol.lasting_faults(&(protocol.default_choice)());
     let survives = |kind: &str| faults.iter().any(|(fault, limit)| fault.kind() == kind && limit.is_none());
     let name = |(kind, name): (&str, &str)| match endurance.latency_ms {
