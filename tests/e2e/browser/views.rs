@@ -37,6 +37,18 @@ fn send_request(page: &Page, request: &str) {
 }
 
 #[test]
+fn a_typed_document_appears_in_the_index_and_does_not_widen_the_page() {
+    visit("views-index", LAPTOP.still(), |page| {
+        page.go("#/sandbox/search");
+        page.click("[data-view=index]");
+        send_request(page, "index Pho is a soup with rice noodles, basil and chili");
+        page.until("the new word", "one('.middle').textContent.includes('noodles: pho')", Value::Null);
+        page.pause();
+        page.must_fit("a long request");
+    });
+}
+
+#[test]
 fn a_non_linearizable_result_is_highlighted_and_explained() {
     visit("views", LAPTOP.still(), |page| {
         lose_a_write(page);
