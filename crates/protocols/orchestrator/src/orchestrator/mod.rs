@@ -31,8 +31,7 @@
 //! # What it leaves out
 //!
 //! Resources, networking, volumes, rollouts, and a pod's status. A controller that loses its lease stands by, while a
-//! real one exits. Only the
-//! store's leader serves API servers, while etcd's followers pass requests on. Heartbeats pass
+//! real one exits. Only the store's leader serves API servers, while etcd's followers pass requests on. Heartbeats pass
 //! through the store, but aren't written, so they don't use up versions. A lost watch is never resumed: the watcher lists
 //! again. Stateful pods are created in order, but don't wait for each other to run. Times are much shorter than the real ones.
 //!

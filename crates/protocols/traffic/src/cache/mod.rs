@@ -21,9 +21,8 @@
 //! # What it guarantees: `spec.rs`
 //!
 //! Under all faults except the loss of a disk: a deleted version never comes back, an answer belongs to the key that was
-//! asked for, only writes evict, a key has one lease at a time, and the cache catches up with the database.
-//! A read between a commit and its deletion is
-//! stale, so the cache isn't linearizable.
+//! asked for, only writes evict, a key has one lease at a time, and the cache catches up with the database. A read between a
+//! commit and its deletion is stale, so the cache isn't linearizable.
 //!
 //! # What it leaves out
 //!

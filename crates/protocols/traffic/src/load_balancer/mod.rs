@@ -31,9 +31,8 @@
 //! # What it guarantees: `spec.rs`
 //!
 //! Under all faults except the loss of a disk, the balancer's counts are right, it never runs out of workers, it avoids
-//! failing ones, no expired job starts, retries stay within their budget,
-//! and only finished jobs count as served. A job can run several times. Well below capacity, the
-//! queues drain once the faults are over.
+//! failing ones, no expired job starts, retries stay within their budget, and only finished jobs count as served. A job can
+//! run several times. Well below capacity, the queues drain once the faults are over.
 //!
 //! # What it leaves out
 //!

@@ -31,7 +31,8 @@
 //! # What it guarantees: `spec.rs`
 //!
 //! Under all faults except the loss of a disk: an answer has the best hits of the shards that it claims, ranked as in one index of
-//! all shards that were counted. It sees each document that was confirmed before. It's complete unless partial answers are on, no document is on two pages, and a silent shard doesn't keep a search open.
+//! all shards that were counted. It sees each document that was confirmed before. It's complete unless partial answers are on, no
+//! document is on two pages, and a silent shard doesn't keep a search open.
 //!
 //! # What it leaves out
 //!

@@ -1,7 +1,7 @@
 # A search over shards.
 search = Scatter-gather search
 search-try-1 = Press Play, and watch p99 as you go from no hedging to a delay of 50 ms.
-search-try-2 = Send “index”, followed by a text of your own, and then “search” with some of its words. Where is it in the Index view?
+search-try-2 = Turn the load down to 0. Send “index”, followed by a text of your own, and then “search” with some of its words. Where is it in the Index view?
 search-try-3 = Crash n4 and n5, and send “find peanut”. Then try the same with partial answers.
 search-mutant-ignores-unavailable = a search succeeds without an unavailable shard, although partial answers are off
 search-mutant-hides-missing-shards = an answer doesn’t say that shards are missing

@@ -1,7 +1,7 @@
 # A search over shards.
 search = 分片搜索
 search-try-1 = 点击播放，把“对冲等待”从“不对冲”调到 50 毫秒，观察 p99。
-search-try-2 = 发送“index”，后面跟上你自己的一段文字，再用“search”搜索其中几个词。它在“索引”视图的什么位置？
+search-try-2 = 把负载调到 0。发送“index”，后面跟上你自己的一段文字，再用“search”搜索其中几个词。它在“索引”视图的什么位置？
 search-try-3 = 让 n4 和 n5 崩溃，再发送“find peanut”。然后允许部分结果，再试一次。
 search-mutant-ignores-unavailable = 明明禁止了部分结果，搜索却在缺少不可用分片时仍然成功
 search-mutant-hides-missing-shards = 结果不说明缺少了哪些分片
