@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use quorum_datasets::map_reduce::{MapReduce, Message, Request, State};
-use quorum_kernel::{NodeId, Trace, TraceEvent::Sent};
+use quorum_kernel::{LabProtocol, LastingFault, NodeId, Trace, TraceEvent::Sent};
 use quorum_sim::{Origin, Run};
 use quorum_testing::{random::Random, timed::scenario};
 
@@ -130,5 +130,18 @@ fn with_pieces_the_network_picks_the_order_that_a_buggy_split_depends_on() {
     };
     for (variant, is_same) in [("", true), ("order-dependent-split", false)] {
         assert_eq!(shares(variant, "0") == shares(variant, "delay n1>n3 Assign#1 10ms"), is_same, "{variant}");
+    }
+}
+
+#[test]
+fn only_with_pieces_does_the_master_need_its_link_to_the_file_system() {
+    let endurance = MapReduce::ENDURANCE.expect("it's declared");
+    let cut = LastingFault::Cut { from: NodeId::server(1), to: NodeId::server(2), both: true };
+    for (args, is_needed) in [("pieces=0", false), ("pieces=1", true)] {
+        let mut cluster = Cluster::with(args);
+        cluster.play("cut n1|n2; invoke c1 count to be; 3000");
+        let world = cluster.run.world();
+        let is_declared = endurance.limits.iter().any(|limit| (limit.covers)(world.config(), cut));
+        assert_eq!((world.node(NodeId::server(2)).disk.output.is_empty(), is_declared), (is_needed, is_needed));
     }
 }

@@ -14,10 +14,11 @@ pub const ENDURANCE: Endurance<MapReduce> = Endurance {
     ..Endurance::NEW
 };
 
-fn affects_single_node(_: &Config, fault: LastingFault) -> bool {
+fn affects_single_node(config: &Config, fault: LastingFault) -> bool {
     matches!(fault.unreachable(), Some(MASTER | STORE))
         || matches!(fault, LastingFault::NewDisk(MASTER | STORE))
         || fault.cuts(NodeId::is_client, |id| id == MASTER || id == STORE)
+        || config.has_pieces && fault.cuts(|id| id == MASTER, |id| id == STORE)
 }
 
 fn stops_last_worker(config: &Config, fault: LastingFault) -> bool {

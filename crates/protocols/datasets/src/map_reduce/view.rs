@@ -118,9 +118,12 @@ impl Inspect for MapReduce {
         Arrangement::Groups(vec![top, vec![group(text!("map-reduce-group-workers"), world.config().workers())]])
     }
 
-    fn uses_link(_: &Config, a: NodeId, b: NodeId) -> bool {
+    fn uses_link(config: &Config, a: NodeId, b: NodeId) -> bool {
         let is_service = |id| id == MASTER || id == STORE;
-        if a.is_client() || b.is_client() { is_service(a) || is_service(b) } else { !(is_service(a) && is_service(b)) }
+        if a.is_client() || b.is_client() {
+            return is_service(a) || is_service(b);
+        }
+        config.has_pieces || !(is_service(a) && is_service(b))
     }
 
     fn face(_: &Config, _: NodeId, state: &State, disk: &Disk) -> Face {
