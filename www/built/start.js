@@ -59,10 +59,6 @@
     }
   };
 
-  // After a reload or Back, the browser needs the whole layout to find the old position.
-  if (performance.getEntriesByType("navigation")[0]?.type === "navigate") document.documentElement.dataset.unscrolled = "";
-  addEventListener("scroll", () => delete document.documentElement.dataset.unscrolled, { once: true, capture: true });
-
   // Reading the position when the live page takes over would force a layout of both pages.
   let scrolled = 0;
   text.addEventListener("scroll", event => { scrolled = event.target.scrollTop; }, true);

@@ -193,6 +193,35 @@ seed-wrong = 请输入 0 到 18446744073709551615 之间的整数。
 # Views and timeline
 views = 视图
 view-cluster = 集群
+view-picture = 图示
+picture-value = { $value }
+picture-final = 已确定
+picture-wrong = 有误
+picture-isolated = 已隔离
+picture-entry = 条目 { $n }
+picture-lost = { $more ->
+    [0] 已被抹掉
+   *[other] 已被抹掉，另有 { $more } 项
+}
+picture-says = 说
+picture-heard = 听到
+picture-decided = 决定
+picture-votes = { $given } 票，需要 { $needed } 票
+picture-voters = 来自 { $nodes }
+picture-past = 过去
+picture-true-time = 真实时间
+picture-future = 未来
+picture-clock-right = 准时
+picture-clock-fast = 快 { $ms } ms
+picture-clock-slow = 慢 { $ms } ms
+picture-clock-misses = 真实时间不在这个区间内。
+picture-really = 真实顺序
+picture-stamped = 时间戳
+picture-served = 最近 { $of } 人中 { $n } 人得到服务
+picture-new = 每秒 { $n } 个新请求
+picture-retries = 每秒 { $n } 次重试
+picture-waiting = { $n } 个在排队
+picture-wasted = { $n } 个已超时
 view-earlier = 在 { TIME($us) } 之前开始的内容未显示。
 diagram-messages = 消息
 diagram-messages-words = 隐藏不关心的消息。只涉及这些消息的事件也会一并隐藏。
@@ -1523,6 +1552,10 @@ map-incidents = 真实发生过的事故
 map-incidents-about = 亲手重现真实的故障和缺陷，再试试怎么修。
 map-search = 搜索课程
 map-all = 全部
+map-unit-count = { $done ->
+    [0] { $all } 课
+   *[other] 已学 { $done }/{ $all } 课
+}
 map-minutes = { $n } 分钟
 map-shown = { $n ->
     [0] 没有符合条件的课程。请换个词，或选择“全部”。
@@ -1538,6 +1571,8 @@ move-release = 放行
 moves = 你的操作
 moves-left = 剩余操作
 moves-go = 继续运行
+moves-time-runs = 时间在走
+moves-time-waits = 时间暂停
 moves-par = 金牌：{ $n } 步
 moves-tip-held = 已用 { $n } 步。放行消息不算步数。
 moves-tip-node = 点击带虚线的圆圈。
@@ -1553,6 +1588,9 @@ outcome-par = 用 { $n } 步完成就能拿金牌。
 outcome-for-gold = 冲击金牌
 outcome-missed = 这样不行。
 outcome-again = 再试一次
+recap-won = 事情的经过。选一个事件，再看一遍。
+recap-missed = 实际发生了什么。选一个事件，再看一遍。
+recap-move = 你的操作
 medal-solved = 已解开
 medal-gold = 以最少步数解开
 medal-moves = { $n } 步
@@ -1579,6 +1617,10 @@ fix-attack-works = { $whose ->
 fix-attack-blocked = { $whose ->
     [own] 第 1 轮：它挡住了你的攻击。
    *[known] 第 1 轮：它挡住了攻击。
+}
+fix-attack-skipped = { $whose ->
+    [own] 第 1 轮：你的攻击无法重放，因为在这个方案下，其中有一步做不了。
+   *[known] 第 1 轮：攻击无法重放，因为在这个方案下，其中有一步做不了。
 }
 fix-search-running = 第 2 轮：计算机正在搜索别的攻击…… { $n }
 fix-search-found = 第 2 轮：计算机用这次攻击发起反击。

@@ -79,8 +79,11 @@ fn path(course: &Course) -> Markup {
 fn unit(course: &Course, Unit { id, lessons }: &Unit) -> Markup {
     let text = |end: &str| known(&Text::new(format!("unit-{id}{end}")));
     html! {
-        section.unit {
-            h3 { (text("").as_ref().unwrap_or(id)) }
+        details.unit open[course.curriculum.units.first().is_some_and(|first| first.id == *id)] {
+            summary {
+                h3 { (text("").as_ref().unwrap_or(id)) }
+                span.m { (t!("map-unit-count", done = 0_u32, all = lessons.len())) }
+            }
             p.about { (text("-about").unwrap_or_default()) }
             ol { @for text in course.find(lessons) { li.track { (picture(text)) h4 { (link(text)) } (minutes(text)) } } }
         }

@@ -2,7 +2,7 @@
 //! them.
 
 use quorum_kernel::NodeId;
-use quorum_scene_core::{Fate, FlightView, PuzzleView, Scene, TaskView, ViewBody};
+use quorum_scene_core::{Fate, FlightView, OpenView, PictureView, PuzzleView, Scene, TaskView, ViewBody};
 
 use crate::{stage_props::Selection, t};
 
@@ -14,6 +14,17 @@ pub fn allowed_verbs(scene: &Scene) -> Option<&[String]> {
 /// The open step, if it's a puzzle.
 pub fn puzzle_of(scene: &Scene) -> Option<&PuzzleView> {
     scene.lesson.as_ref()?.puzzle.as_ref()
+}
+
+/// The open view, if it's the protocol's picture.
+pub fn picture_of(scene: &Scene) -> Option<(&OpenView, &PictureView)> {
+    let view = scene.view.as_ref()?;
+    if let ViewBody::Picture(picture) = &view.body { Some((view, picture)) } else { None }
+}
+
+/// Whether the open view shows the nodes and their messages, so that moves can be made on it.
+pub fn has_stage(scene: &Scene) -> bool {
+    scene.view.is_none() || picture_of(scene).is_some()
 }
 
 /// Whether the open step asks for a fix.
@@ -97,7 +108,7 @@ pub fn budget_label(kind: &str) -> (&'static str, String) {
 }
 
 /// The text of the button for a verb.
-fn verb_label(verb: &str) -> String {
+pub fn verb_label(verb: &str) -> String {
     match verb {
         "deliver" => t!("button-deliver"),
         "drop" => t!("button-drop"),

@@ -11,6 +11,7 @@ mod hooks;
 mod i18n;
 mod lesson;
 mod pages;
+mod pictures;
 mod playback;
 mod primitives;
 mod query;

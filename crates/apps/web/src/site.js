@@ -11,6 +11,8 @@ function take(name) {
 }
 
 export const root = () => site.root;
+/** @param {string} name */
+export const program_file = name => site.programs + name;
 export const has_page = path => site.pages.includes(path);
 export const has_summaries = language => site.summaries.includes(language);
 export const fetch_file = path => take(path) ?? fetch(site.root + path);

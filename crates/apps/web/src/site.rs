@@ -8,6 +8,8 @@ use web_sys::{Event, Node, Worker};
 extern "C" {
     /// The URL of the start page, with a slash at the end.
     pub fn root() -> String;
+    /// The URL of a file that's published next to the programs.
+    pub fn program_file(name: &str) -> String;
     /// Whether the build wrote an HTML page for this path, such as `glossary/`.
     pub fn has_page(path: &str) -> bool;
     /// Whether the build wrote the lessons' summaries in this language.

@@ -9,6 +9,7 @@ mod chart;
 mod fields;
 mod lanes;
 mod load;
+mod picture;
 mod ring;
 mod timer;
 
@@ -18,6 +19,10 @@ pub use chart::{Chart, ChartBar, ChartInfo};
 pub use fields::{fields, newest};
 pub use lanes::{Board, BoardRow, Cell, LaneOwners, LanesInfo, Stroke, StrokeKind, view_about, view_title};
 pub use load::{Dial, Load, QUEUE_SHOWN, Queue, QueueItem, Sample};
+pub use picture::{
+    Cargo, ClockRow, Clocks, Count, Flow, Item, ItemState, Job, Picture, PictureInfo, PictureSource, Shelf, Stamp,
+    Station, Voter,
+};
 pub use ring::{Ring, RingArc, RingKey, RingPoint};
 pub use timer::TimerPurpose;
 

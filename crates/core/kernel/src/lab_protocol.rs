@@ -6,8 +6,8 @@ use crate::{
     BadChoice, Choice, Endurance, Kinds, Members, Monitor, NodeId, NodeRef, Options, Protocol, ProtocolCondition,
     SearchPlan, Setting, Spec, StableHasher, Text, TraceEvent, World,
     inspect::{
-        self, Arrangement, Board, Chart, ChartInfo, Face, Field, LanesInfo, Load, Look, Ring, Slot, Stroke, StrokeKind,
-        Tally, TimerPurpose,
+        self, Arrangement, Board, Chart, ChartInfo, Face, Field, LanesInfo, Load, Look, PictureInfo, Ring, Slot,
+        Stroke, StrokeKind, Tally, TimerPurpose,
     },
     operation::Meaning,
 };
@@ -305,6 +305,10 @@ pub trait Inspect: Protocol {
     fn boards(_world: &World<Self>) -> Vec<Board> {
         Vec::new()
     }
+
+    /// The picture of what it's about, which lessons can show instead of the cluster. The text catalog has a sentence
+    /// that explains it, under the protocol's ID: `raft-view-picture-about`.
+    const PICTURE: Option<PictureInfo<Self>> = None;
 
     /// Whether any run of this protocol has an [`Inspect::ring`].
     const RING: bool = false;

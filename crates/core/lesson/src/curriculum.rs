@@ -81,6 +81,15 @@ impl Curriculum {
         later.find(|next| self.optional.iter().all(|optional| optional != next)).filter(|next| is_id(next))
     }
 
+    /// The lesson that comes next for a learner: the next one in their `track`, or else on the beginners' path, or else
+    /// [the next one in order](Self::after).
+    pub fn next(&self, id: &str, track: Option<&str>) -> Option<&str> {
+        let track = self.tracks.iter().find(|own| Some(own.id.as_str()) == track).map(|own| &own.lessons);
+        let mut paths = track.into_iter().chain([&self.path]);
+        let on_path = paths.find_map(|path| path.iter().skip_while(|other| *other != id).nth(1));
+        on_path.map(String::as_str).filter(|next| is_id(next)).or_else(|| self.after(id))
+    }
+
     fn check_shape(&self) -> Result<(), LessonFault> {
         let between = |max: usize, n: usize| Text::new("json-between").with("min", 1_u32).with("max", max).with("n", n);
         if !(1..=UNITS_MAX).contains(&self.units.len()) {
@@ -181,6 +190,16 @@ mod tests {
         let strange = Curriculum::parse(&json.replace("\"a\"", "\"../a\""))
             .expect("a bad lesson ID doesn't fail the whole index");
         assert_eq!(strange.after("b"), None, "that isn't a valid folder name");
+    }
+
+    #[test]
+    fn the_next_lesson_stays_on_the_learners_path() {
+        let json = r#"{"units": [{"id": "one", "lessons": ["a", "b", "c", "d", "e"]}], "path": ["a", "c"],
+            "tracks": [{"id": "short", "lessons": ["a", "e"]}]}"#;
+        let curriculum = Curriculum::parse(json).expect("the index is valid");
+        assert_eq!(["a", "b", "c", "e"].map(|id| curriculum.next(id, None)), [Some("c"), Some("c"), Some("d"), None]);
+        assert_eq!(["a", "b"].map(|id| curriculum.next(id, Some("short"))), [Some("e"), Some("c")]);
+        assert_eq!(curriculum.next("a", Some("removed")), Some("c"));
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Repeats an attack against a fix, and describes the search that attacks it next.
 
 use quorum_checker::search_job::SearchJob;
-use quorum_sim::{AnyHistory, Micros, Origin, Recording};
+use quorum_sim::{AnyHistory, Label, Micros, Origin, Recording};
 
 use crate::{
     any_protocol::AnyProtocol,
@@ -17,6 +17,9 @@ const AFTERMATH: Micros = 3_000_000;
 const MARGIN: Micros = 100_000;
 /// The maximum number of states in a search, so that a learner doesn't wait long.
 const STATES_MAX: u32 = 100_000;
+
+/// How many events a move waits for its message, because a fix can make a run much longer.
+const EVENTS_WAITED_MAX: u32 = 10_000;
 
 /// The moves with which somebody solved a `break` step.
 #[derive(Clone, Debug)]
@@ -50,6 +53,35 @@ impl Attack {
         Self::in_run(protocol, step, &*history)
     }
 
+    /// The same attack against a fix, and whether all of its moves are possible there. A fix can change when a message is
+    /// sent, so if the original times don't work, each move on a message waits for that message.
+    pub fn against(&self, protocol: &AnyProtocol, fix: &BoundFix) -> Result<(Self, bool), ScriptError> {
+        if play(&self.moves, &mut *set_up(protocol, fix)?).is_ok() {
+            return Ok((self.clone(), true));
+        }
+        let (mut history, mut moves, mut wait, mut is_complete) = (set_up(protocol, fix)?, Vec::new(), 0, true);
+        for one in &self.moves {
+            let action = match one {
+                BoundMove::Act(action) => action,
+                BoundMove::RunFor(span) => {
+                    wait += span;
+                    continue;
+                }
+                _ => unreachable!("an attack only acts and waits"),
+            };
+            let (index, since) = (history.index(), history.at());
+            let at = midway_of(action, since + wait + AFTERMATH, &mut *history).unwrap_or(since + wait);
+            history.seek(index);
+            history.set_time(since);
+            let steps = [BoundMove::RunFor(at - since), one.clone()];
+            let steps = &steps[usize::from(at == since)..];
+            is_complete &= play(steps, &mut *history).is_ok();
+            moves.extend_from_slice(steps);
+            wait = 0;
+        }
+        Ok((Self { moves, tail: self.tail }, is_complete))
+    }
+
     /// Whether it still breaks the property with this fix. Actions that are no longer possible are left out.
     pub fn breaks(&self, protocol: &AnyProtocol, fix: &BoundFix, property: &str) -> Result<bool, ScriptError> {
         let mut history = set_up(protocol, fix)?;
@@ -70,6 +102,20 @@ impl Attack {
         let wait = BoundMove::RunFor(self.tail + if breaks { AFTERMATH } else { MARGIN });
         self.moves.iter().cloned().chain([wait]).collect()
     }
+}
+
+/// Runs until an action's message is sent, and returns when that's in the middle of its way. `None` if the action has no
+/// message, or if that isn't sent by the `deadline`.
+fn midway_of(action: &Label, deadline: Micros, history: &mut dyn AnyHistory) -> Option<Micros> {
+    let message = Some(action.message()?);
+    for _ in 0..EVENTS_WAITED_MAX {
+        if let Some(midway) = history.run().midways().into_iter().find(|midway| midway.delivery.message() == message) {
+            return Some(midway.at.max(history.at()));
+        }
+        history.due_at().filter(|due| *due <= deadline)?;
+        history.forward_due().ok()?;
+    }
+    None
 }
 
 /// A run with the fix, at the moment at which the attack starts.

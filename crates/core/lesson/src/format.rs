@@ -62,9 +62,12 @@ pub struct Lesson {
     pub earlier_editions: Vec<Vec<String>>,
     /// The name of its picture on the map.
     pub picture: Option<String>,
-    /// Pictures for servers and kinds of messages on the stage: `{"n1": "bank", "Reply": "ticket"}`.
+    /// Pictures for servers, kinds of messages and values on the stage: `{"n1": "bank", "Reply": "ticket", "put x 1": "coin"}`.
     #[serde(default)]
     pub pictures: BTreeMap<String, String>,
+    /// The `views` of every step that lists none: `["picture"]`.
+    #[serde(default)]
+    pub views: Vec<String>,
     /// The real bug or outage that the whole lesson is about. Its text is in the section `end`.
     pub incident: Option<Incident>,
     /// Whether the answers of `quiz` and `fix` steps appear in random order.
@@ -161,7 +164,10 @@ impl Lesson {
         }
         let json = &*quorum_sim::saved::strict_json(json);
         check_version(json)?;
-        let lesson: Self = serde_json::from_str(json).map_err(unreadable)?;
+        let mut lesson: Self = serde_json::from_str(json).map_err(unreadable)?;
+        for step in lesson.steps.iter_mut().filter(|step| step.frame.views.is_empty()) {
+            step.frame.views.clone_from(&lesson.views);
+        }
         lesson.check_outline().and_then(|()| lesson.check_game_outline()).map_err(|fault| fault.in_text(json))?;
         Ok(lesson)
     }

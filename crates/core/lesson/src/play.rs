@@ -85,6 +85,8 @@ pub struct StepProgress {
     pub best: Option<u32>,
     /// Whether the repeated attack breaks the chosen fix.
     pub fix_falls: bool,
+    /// Whether a move of the attack is impossible with the chosen fix.
+    pub skips_moves: bool,
     /// The result of the step's search.
     pub search_result: Option<StepSearchResult>,
     /// The ID of the first test that the learner's code fails.

@@ -31,34 +31,38 @@ pub enum Miss<'a> {
     OutOfMoves,
 }
 
+/// One of the learner's moves.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MadeMove<'a> {
+    /// The number of its first event.
+    pub first: u32,
+    /// The number of its last event.
+    pub last: u32,
+    /// The ID of the button that has these actions.
+    pub button: Option<&'a str>,
+}
+
 impl<'a> PuzzleState<'a> {
     /// The number of moves before the cursor. A button's actions are one move.
     pub fn moves(&self) -> u32 {
-        u32::try_from(self.move_starts().len()).unwrap_or(u32::MAX)
+        u32::try_from(self.made_moves().len()).unwrap_or(u32::MAX)
     }
 
-    /// The number of the first event of each move.
-    fn move_starts(&self) -> Vec<u32> {
+    /// The moves before the cursor.
+    pub fn made_moves(&self) -> Vec<MadeMove<'a>> {
         let label = |index| self.history.event(self.history.branch(), index).map(|event| event.label());
-        let (manual, mut starts, mut next) = (self.trail.moves(self.history).collect::<Vec<_>>(), Vec::new(), 0);
-        while let Some(&start) = manual.get(next) {
-            let begins_here = |actions: &&Vec<Label>| {
-                (start..)
-                    .zip(*actions)
+        let (manual, mut moves, mut next) = (self.trail.moves(self.history).collect::<Vec<_>>(), Vec::new(), 0);
+        while let Some(&first) = manual.get(next) {
+            let begins_here = |(_, actions): &&(String, Vec<Label>)| {
+                (first..)
+                    .zip(actions)
                     .all(|(index, action)| manual.contains(&index) && label(index).as_ref() == Some(action))
             };
-            next += self
-                .rules
-                .buttons
-                .iter()
-                .map(|(_, actions)| actions)
-                .filter(begins_here)
-                .map(Vec::len)
-                .max()
-                .unwrap_or(1);
-            starts.push(start);
+            let button = self.rules.buttons.iter().filter(begins_here).max_by_key(|(_, actions)| actions.len());
+            next += button.map_or(1, |(_, actions)| actions.len().max(1));
+            moves.push(MadeMove { first, last: manual[next - 1], button: button.map(|(id, _)| id.as_str()) });
         }
-        starts
+        moves
     }
 
     /// How much of the budget was used. Empty if there's no limit.
@@ -83,7 +87,24 @@ impl<'a> PuzzleState<'a> {
 
     /// Whether the run is at the goal, within the budget.
     pub fn is_won(&self) -> bool {
-        self.step.task.is_solved_in(self.history.run()) && self.can_afford([])
+        self.won_at().is_some()
+    }
+
+    /// The event that has won the puzzle. Only a puzzle with an aftermath remembers that, so otherwise it's the last one.
+    pub fn won_at(&self) -> Option<u32> {
+        let now = || self.step.task.is_solved_in(self.history.run()).then(|| self.history.index());
+        self.trail.solved_at(self.history).or_else(now).filter(|_| self.can_afford([]))
+    }
+
+    /// When the run stops playing on after the win.
+    fn aftermath_end(&self) -> Option<Micros> {
+        let won = self.history.event(self.history.branch(), self.trail.solved_at(self.history)?)?;
+        Some(won.at + self.rules.aftermath)
+    }
+
+    /// Whether the puzzle is won, and the run plays on to show the damage.
+    pub fn plays_on(&self) -> bool {
+        self.aftermath_end().is_some_and(|end| self.history.at() < end) && self.history.due_at().is_some()
     }
 
     /// The message that waits for a decision, such as `n1>c1 Reply#1`.
@@ -118,6 +139,9 @@ impl<'a> PuzzleState<'a> {
 
     /// The next time after the cursor at which time waits, unless an event comes first.
     pub fn next_wait(&self) -> Option<Micros> {
+        if self.plays_on() {
+            return self.aftermath_end();
+        }
         let from = self.history.at() + 1;
         let rest = self.history.due_at().map(|_| self.next_rest(from));
         self.next_hold(from).map(|midway| midway.at).into_iter().chain(rest).min().filter(|_| !self.is_won())
@@ -130,6 +154,9 @@ impl<'a> PuzzleState<'a> {
 
     /// Whether time waits for the learner at the cursor.
     pub fn is_waiting(&self) -> bool {
+        if let Some(end) = self.aftermath_end() {
+            return self.history.at() == end;
+        }
         let has_paused = self.trail.pauses(self.step, self.history) && self.history.at() == self.history.run().now();
         has_paused && self.has_moves()
             || self.held().is_some()
@@ -159,12 +186,12 @@ impl<'a> PuzzleState<'a> {
     pub fn continues(&self) -> bool {
         let last = self.trail.last_move(self.history).filter(|index| *index == self.history.index());
         let last = last.and_then(|index| self.history.event(self.history.branch(), index));
-        last.is_some_and(|event| self.continues_after(&event.label()))
+        last.is_some_and(|event| self.plays_on() || self.continues_after(&event.label()))
     }
 
     /// The number of events before the last move, and its time.
     pub fn before_last_move(&self) -> Option<(u32, Micros)> {
-        let first = self.move_starts().pop()?;
+        let first = self.made_moves().pop()?.first;
         Some((first - 1, self.history.event(self.history.branch(), first)?.at))
     }
 }

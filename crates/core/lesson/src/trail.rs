@@ -25,6 +25,8 @@ pub(crate) struct Trail {
     waits: (Vec<bool>, Vec<u32>),
     /// The manual actions: the number of each event, and what it counts as.
     manual_actions: Vec<(u32, Option<BudgetItem>)>,
+    /// The event that first reached the goal, in a puzzle that plays on after that.
+    solved: Option<u32>,
     /// Whether the condition of each hint has ever been true. Doesn't change if the cursor goes back.
     met: Vec<bool>,
 }
@@ -94,6 +96,7 @@ impl Trail {
             self.fired.retain(|fired| fired.index <= shared);
             self.manual_actions.retain(|(index, _)| *index <= shared);
             self.waits.1.retain(|index| *index <= shared);
+            self.solved = self.solved.filter(|index| *index <= shared);
             let run = history.run_at(shared);
             (self.was_true, self.waits.0) = (note_conditions(step, &*run), wait_conditions(step, &*run));
         }
@@ -122,6 +125,10 @@ impl Trail {
         if self.waits.0.iter().zip(before).any(|(now, before)| *now && !before) {
             self.waits.1.push(self.upto);
         }
+        let plays_on = step.puzzle.as_ref().is_some_and(|puzzle| puzzle.aftermath > 0);
+        if plays_on && self.solved.is_none() && step.task.is_solved_in(run) {
+            self.solved = Some(self.upto);
+        }
         for (met, (_, when)) in self.met.iter_mut().zip(&step.hints) {
             *met = *met || when.holds(run);
         }
@@ -138,6 +145,11 @@ impl Trail {
     pub fn pauses(&self, step: &BoundStep, history: &dyn AnyHistory) -> bool {
         let pauses = |fired: &FiredNote| fired.index == history.index() && step.notes[fired.note].pause;
         self.notes(history).iter().any(pauses) || self.waits.1.contains(&history.index())
+    }
+
+    /// The event up to the cursor that first reached the goal, in a puzzle that plays on after that.
+    pub fn solved_at(&self, history: &dyn AnyHistory) -> Option<u32> {
+        self.solved.filter(|index| *index <= history.index())
     }
 
     /// The number of the last manual action before the cursor.

@@ -5,6 +5,8 @@ use quorum_sim::{AnyWorld, ProtocolInfo};
 
 /// The nodes and their messages.
 pub const CLUSTER: &str = "cluster";
+/// The picture of what the protocol is about.
+pub const PICTURE: &str = "picture";
 /// The space-time diagram, which every run has.
 pub const SPACE_TIME: &str = "space-time";
 /// Client requests and their replies.
@@ -26,6 +28,7 @@ pub fn has_operations_in(protocol: &ProtocolInfo, world: &dyn AnyWorld) -> bool 
 /// The general views, and those that the protocol declares.
 pub(crate) fn ids(protocol: &ProtocolInfo, world: &dyn AnyWorld) -> Vec<String> {
     let mut ids = vec![CLUSTER, SPACE_TIME];
+    ids.extend(protocol.has_picture.then_some(PICTURE));
     ids.extend(has_operations_in(protocol, world).then_some(OPERATIONS));
     ids.extend(protocol.has_ring.then_some(RING));
     ids.extend(protocol.lanes.map(|lanes| lanes.id));

@@ -202,6 +202,38 @@ seed-wrong = Enter a whole number from 0 to 18446744073709551615.
 # Views and timeline
 views = Views
 view-cluster = Cluster
+view-picture = Picture
+picture-value = { $value }
+picture-final = final
+picture-wrong = wrong
+picture-isolated = cut off
+picture-entry = entry { $n }
+picture-lost = { $more ->
+    [0] erased
+   *[other] erased, with { $more } more
+}
+picture-says = says
+picture-heard = heard
+picture-decided = decided
+picture-votes = { $given ->
+    [one] 1 vote, needs { $needed }
+   *[other] { $given } votes, needs { $needed }
+}
+picture-voters = from { $nodes }
+picture-past = past
+picture-true-time = the true time
+picture-future = future
+picture-clock-right = on time
+picture-clock-fast = { $ms } ms fast
+picture-clock-slow = { $ms } ms slow
+picture-clock-misses = The true time is outside this interval.
+picture-really = Real order
+picture-stamped = Timestamps
+picture-served = { $n } of the last { $of } were served
+picture-new = { $n } new per second
+picture-retries = { $n } retries per second
+picture-waiting = { $n } waiting
+picture-wasted = { $n } already timed out
 view-earlier = Anything that started before { TIME($us) } isn’t shown.
 diagram-messages = Messages
 diagram-messages-words = Hide the messages that you don’t need. Events that only involve hidden messages disappear too.
@@ -917,6 +949,13 @@ map-incidents = It really happened
 map-incidents-about = Cause a real outage or bug yourself, and then try the fix.
 map-search = Search lessons
 map-all = All
+map-unit-count = { $done ->
+    [0] { $all ->
+        [one] one lesson
+       *[other] { $all } lessons
+    }
+   *[other] { $done } of { $all } done
+}
 map-minutes = { $n } min
 map-shown = { $n ->
     [0] No lesson matches. Try another word, or choose “All”.
@@ -933,6 +972,8 @@ move-release = Let pass
 moves = Your moves
 moves-left = Moves left
 moves-go = Let it run
+moves-time-runs = Time runs
+moves-time-waits = Time waits
 moves-par = { $n ->
     [one] Gold: one move
    *[other] Gold: { $n } moves
@@ -960,6 +1001,9 @@ outcome-par = { $n ->
 outcome-for-gold = Go for gold
 outcome-missed = That didn’t do it.
 outcome-again = Try again
+recap-won = How it happened. Choose an event to see it again.
+recap-missed = What happened instead. Choose an event to see it again.
+recap-move = your move
 medal-solved = Solved
 medal-gold = Solved with the fewest moves
 medal-moves = { $n ->
@@ -995,6 +1039,10 @@ fix-attack-works = { $whose ->
 fix-attack-blocked = { $whose ->
     [own] Round 1: it stopped your attack.
    *[known] Round 1: it stopped the attack.
+}
+fix-attack-skipped = { $whose ->
+    [own] Round 1: your attack couldn’t be repeated, because one of its moves is impossible with this fix.
+   *[known] Round 1: the attack couldn’t be repeated, because one of its moves is impossible with this fix.
 }
 fix-search-running = Round 2: the computer searches for another attack… { $n }
 fix-search-found = Round 2: the computer strikes back with this attack.

@@ -168,6 +168,11 @@ pub enum Command {
     Go,
     /// Takes back the last decision in a puzzle. If there was none, restarts the step.
     Undo,
+    /// Shows an event of the puzzle's recap, or the end of the attempt again. The cursor stays where it is.
+    Recall {
+        /// The event's number.
+        event: Option<u32>,
+    },
     /// Gives the open `fix` step the learner's attack from an earlier visit, as a recording in JSON.
     RestoreAttack(String),
     /// Restarts the open step. The history is kept, except in a puzzle.

@@ -292,7 +292,7 @@ pub fn sentence(protocol: &ProtocolInfo, event: &Event) -> Text {
 }
 
 /// The same without the message's number. A refusal has its name from the legend, such as “Vote, refused”.
-fn short_sentence(protocol: &ProtocolInfo, event: &Event) -> Text {
+pub fn short_sentence(protocol: &ProtocolInfo, event: &Event) -> Text {
     // A learner's kinds share a few looks, so the legend's names would hide them.
     let refusal = event.look.filter(|look| look.tone == Tone::Refuse && !protocol.runs_programs);
     if let (Some(look), LabeledAction::Deliver(name)) = (refusal, &event.action)

@@ -4,10 +4,13 @@ use quorum_checker::search_job::SearchJob;
 use quorum_kernel::Text;
 use quorum_lesson_core::Attempt;
 
-use crate::{Command, Problem, Scene, open_run::OpenRun, view};
+use crate::{Command, LessonView, Problem, Scene, open_run::OpenRun, view};
 
 impl OpenRun {
     pub fn handle(&mut self, command: Command) -> Result<(), Problem> {
+        if !matches!(command, Command::View { .. } | Command::Inspect { .. } | Command::Diagram(_) | Command::Look) {
+            self.recalled = None;
+        }
         match command {
             Command::Open(_)
             | Command::OpenComparison(_)
@@ -71,6 +74,10 @@ impl OpenRun {
             Command::Why { event } => self.explanations.ask_why(&self.history, event, None),
             Command::WhyFalse { property } => self.ask_why_false(&property),
             Command::Without { event } => self.ask_without(event),
+            Command::Recall { event } => {
+                self.recalled = event.filter(|event| *event <= self.history.index());
+                Ok(())
+            }
             Command::DismissExplanation => {
                 self.explanations.dismiss();
                 Ok(())
@@ -103,7 +110,25 @@ impl OpenRun {
     pub fn scene(&mut self) -> Scene {
         // If the engine breaks, the page saves the run that this one follows.
         let black_box = if self.followed.is_some() { None } else { self.black_box() };
-        Scene { black_box, ..view::scene(self) }
+        let scene = view::scene(self);
+        Scene { black_box, ..self.recall(scene) }
+    }
+
+    /// The scene at the recalled event, with the attempt's outcome from the scene at the cursor.
+    fn recall(&mut self, mut end: Scene) -> Scene {
+        let puzzle = end.lesson.as_ref().and_then(|lesson| lesson.puzzle.as_ref());
+        let is_listed = |event: &u32| puzzle.iter().flat_map(|it| &it.recap).any(|listed| listed.event == *event);
+        let Some(event) = self.recalled.filter(is_listed) else { return end };
+        let (index, at) = (self.history.index(), self.history.at());
+        self.seek(event);
+        let mut scene = view::scene(self);
+        self.seek(index);
+        self.history.set_time(at);
+        if let (Some(mut lesson), Some(then)) = (end.lesson.take(), scene.lesson.take()) {
+            lesson.puzzle.iter_mut().for_each(|puzzle| puzzle.recalled = Some(event));
+            scene.lesson = Some(LessonView { stakes: then.stakes, notes: then.notes, ..lesson });
+        }
+        scene
     }
 
     pub fn attempt(&self) -> Option<Attempt> {

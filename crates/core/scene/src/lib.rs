@@ -21,6 +21,7 @@ mod opening;
 mod operations;
 mod problem;
 mod questions;
+mod recap;
 mod saving;
 mod shiviz;
 mod text_check;

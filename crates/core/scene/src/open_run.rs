@@ -1,7 +1,7 @@
 //! The open run: its history, the lesson if there is one, and what the page is looking at.
 
 use quorum_kernel::{Arg, NodeId, Text};
-use quorum_lesson_core::{BoundLesson, Player, SavedProgress, ScriptError, Task};
+use quorum_lesson_core::{BoundLesson, Player, SavedProgress, ScriptError, Task, views};
 use quorum_sim::{AnyHistory, AnyWorld, History, LabeledAction, Micros, ProtocolInfo, Scenario};
 
 use crate::{
@@ -60,6 +60,8 @@ pub(crate) struct OpenRun {
     pub last_black_box: Option<BlackBoxVersion>,
     /// The manual actions repeated from another run, if this one follows another.
     pub followed: Option<FollowedActions>,
+    /// The event of the recap that scenes show instead of the cursor.
+    pub recalled: Option<u32>,
 }
 
 impl OpenRun {
@@ -96,6 +98,7 @@ impl OpenRun {
             departure: None,
             last_black_box: None,
             followed: None,
+            recalled: None,
         }
     }
 
@@ -105,8 +108,8 @@ impl OpenRun {
             let result = player.open(step, &mut self.history);
             // A quiz is about what's on the screen. Every other step begins with its first view, or the cluster.
             if !matches!(player.lesson().steps[player.step()].task, Task::Quiz { .. }) {
-                let views = &player.lesson().lesson.steps[player.step()].frame.views;
-                self.view = views.first().filter(|id| *id != quorum_lesson_core::views::CLUSTER).cloned();
+                let own = &player.lesson().lesson.steps[player.step()].frame.views;
+                self.view = own.first().filter(|id| *id != views::CLUSTER).cloned();
             }
             result.map_err(|why| self.start_failed(step, &why))?;
         }
@@ -123,6 +126,11 @@ impl OpenRun {
             // A copy for students has no solutions, so this may only get part of the way.
             let _incomplete = player.catch_up(step, &mut history);
             self.replace_history(history);
+        }
+        // A quiz keeps the open view, but here there's none yet.
+        let frame = self.player.as_ref().and_then(|player| Some(&player.lesson().lesson.steps.get(step)?.frame));
+        if frame.and_then(|frame| frame.views.first()).is_some_and(|id| id == views::PICTURE) {
+            self.view = Some(views::PICTURE.to_owned());
         }
         self.open_step(step)
     }

@@ -54,7 +54,9 @@ pub use replay::{Departure, DepartureReason, Replay};
 pub use request_cost::RequestCost;
 pub use run::{ActionError, BadScenario, Costs, Mark, Origin, Run};
 pub use scenario::{ClockRate, Link, Micros, Network, Scenario, ScriptedAction, decimal};
-pub use seam::{AnyWorld, Differences, EnduranceInfo, MutantInfo, PropertyInfo, ProtocolInfo, Runnable, erase_action};
+pub use seam::{
+    AnyWorld, Differences, EnduranceInfo, MutantInfo, PropertyInfo, ProtocolInfo, Runnable, Surroundings, erase_action,
+};
 pub use spelling::{LABEL_MAX, NotALabel, parse_span};
 pub use sweep::{Coverage, Finding, PropertyCoverage, sweep_seed, sweep_seed_within, swept_run};
 pub use timers::TICK_US;

@@ -394,6 +394,11 @@ impl<P: Runnable> Run<P> {
         index.map(|index| self.timers[index].armed().collect()).unwrap_or_default()
     }
 
+    /// What a node's own clock shows at a time, in ticks. 0 if the node doesn't exist.
+    pub fn clock(&self, id: NodeId, at: Micros) -> u32 {
+        self.world().members().index(id).and_then(|index| self.timers[index].read(None, at)).unwrap_or(0)
+    }
+
     /// Performs an action. If it's refused, nothing changes.
     ///
     /// # Panics

@@ -16,7 +16,7 @@ mod drawings;
 mod monitored;
 mod runnable;
 
-pub use any_world::{AnyWorld, Differences, PropertyInfo};
+pub use any_world::{AnyWorld, Differences, PropertyInfo, Surroundings};
 pub use convert::erase_action;
 pub(crate) use drawings::Drawings;
 pub(crate) use monitored::Monitored;

@@ -10,6 +10,7 @@ mod handler;
 pub mod linearizable;
 pub mod log;
 pub mod machine;
+pub mod picture;
 pub mod property;
 pub mod queue;
 pub mod replica;

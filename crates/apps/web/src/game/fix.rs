@@ -26,9 +26,15 @@ pub fn FixBar(FixBarProps { session, tools }: &FixBarProps) -> Html {
     let has_fallen = matches!(&task, Some(TaskView::Fix { chosen: Some((_, FixStatus::FellToSearch)), .. }));
     use_effect_with(has_fallen, move |has_fallen| has_fallen.then(|| watch_found(&watching)).unwrap_or(()));
     let watching = session.clone();
-    let Some(TaskView::Fix { chosen, is_own_attack, budget, .. }) = task else { return Html::default() };
+    let Some(TaskView::Fix { chosen, is_own_attack, skips_moves, budget, .. }) = task else { return Html::default() };
     let whose = if is_own_attack { "own" } else { "known" };
-    let blocked = || round("passed", "check", t!("fix-attack-blocked", whose = whose));
+    let blocked = || {
+        if skips_moves {
+            round("", "help", t!("fix-attack-skipped", whose = whose))
+        } else {
+            round("passed", "check", t!("fix-attack-blocked", whose = whose))
+        }
+    };
     let faults = allowed(budget);
     let (state, rounds) = match chosen.map(|(_, status)| status) {
         None => ("open", vec![round("", "shield", t!("fix-choose", whose = whose))]),

@@ -4,6 +4,7 @@ mod fix;
 mod medal;
 mod moves;
 mod outcome;
+mod recap;
 mod stakes;
 
 pub use fix::FixBar;

@@ -4,14 +4,17 @@ use quorum_scene_core::{ButtonView, Command, LessonView, PuzzleOutcome, i18n::na
 use yew::{Callback, Html, Properties, classes, component, html};
 
 use crate::{
-    controls::{allows, budget_label},
+    controls::{allows, budget_label, has_stage, verb_label},
     hooks::{Session, use_focus_if_lost},
     primitives::{draw_icon, on_single_click},
     t,
 };
 
-/// The goal, the moves that are left, and the score to `beat` if a challenge led here.
-pub fn goal_bar(lesson: &LessonView, goal: Html, beat: Option<u8>) -> Html {
+/// The moves that never count against a budget, with their icons.
+const REPAIRS: [(&str, &str); 4] = [("restart", "power"), ("resume", "play"), ("heal", "heal"), ("rejoin", "heal")];
+
+/// The goal, the moves that are left, whether time runs, and the score to `beat` if a challenge led here.
+pub fn goal_bar(lesson: &LessonView, goal: Html, playing: bool, beat: Option<u8>) -> Html {
     let Some(puzzle) = &lesson.puzzle else { return Html::default() };
     let par = lesson.steps.get(lesson.step as usize).and_then(|step| step.par);
     let left = puzzle.budget.iter().map(|line| {
@@ -19,16 +22,20 @@ pub fn goal_bar(lesson: &LessonView, goal: Html, beat: Option<u8>) -> Html {
         let left = line.of.saturating_sub(line.used);
         html! { <li class={classes!((left == 0).then_some("spent"))} data-left={line.kind.clone()}>{ draw_icon(icon) }{ words }{ " " }<b>{ format!("×{left}") }</b></li> }
     });
+    let repairs = REPAIRS.into_iter().filter(|(verb, _)| allows(Some(&puzzle.verbs), verb));
+    let (time_icon, time) = if playing { ("play", t!("moves-time-runs")) } else { ("pause", t!("moves-time-waits")) };
     html! {
         <div class="quest" data-goal={if puzzle.outcome == PuzzleOutcome::Won { "reached" } else { "open" }}>
             <p class="aim">{ goal }</p>
             <ul aria-label={t!("moves-left")}>
                 { for left }
+                { for repairs.map(|(verb, icon)| html! { <li>{ draw_icon(icon) }{ verb_label(verb) }</li> }) }
                 if let Some(beat) = beat {
                     <li class="score" data-beat={beat.to_string()}>{ t!("challenge-score", n = beat) }</li>
                 } else if let Some(par) = par.filter(|par| *par > 1) {
                     <li class="score">{ t!("moves-par", n = par) }</li>
                 }
+                if puzzle.outcome == PuzzleOutcome::Open { <li class="time">{ draw_icon(time_icon) }{ time }</li> }
             </ul>
         </div>
     }
@@ -81,7 +88,7 @@ pub fn MoveBar(props: &MoveBarProps) -> Html {
     // Time waits for a move. Letting it run is only the obvious choice after one.
     let is_obvious = !playing && !is_holding && (puzzle.moves > 0 || puzzle.buttons.is_empty() && tip.is_none());
     html! {
-        <div class="moves" role="group" aria-label={t!("moves")} data-moves={puzzle.moves.to_string()}>
+        <div class={classes!("moves", (puzzle.outcome != PuzzleOutcome::Open).then_some("over"))} role="group" aria-label={t!("moves")} data-moves={puzzle.moves.to_string()}>
             if puzzle.outcome == PuzzleOutcome::Open {
                 <button class="btn quiet" data-action="undo-move" aria-disabled={(!has_begun).then_some("true")}
                     onclick={with(|session| session.lesson_command(Command::Undo)).reform(|_| ())}>{ draw_icon("undo") }<span class="word">{ t!("undo") }</span></button>
@@ -90,7 +97,7 @@ pub fn MoveBar(props: &MoveBarProps) -> Html {
                     if let Some(tip) = tip { <p class="tip">{ tip }</p> }
                     if playing {
                         <button class="btn" data-continue="" onclick={with(|session| session.play(false)).reform(|_| ())}>{ draw_icon("pause") }{ t!("pause") }</button>
-                    } else if scene.clock.next_us.is_some() && (!is_holding || scene.view.is_some()) {
+                    } else if scene.clock.next_us.is_some() && (!is_holding || !has_stage(scene)) {
                         <button ref={go} class={classes!("btn", is_obvious.then_some("primary"))} data-continue="" onclick={with(Session::release).reform(|_| ())}>{ draw_icon("play") }{ t!("moves-go") }</button>
                     }
                 </div>

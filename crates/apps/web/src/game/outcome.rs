@@ -1,9 +1,12 @@
-//! The end of an attempt: a win with its medal, or a miss with a way to try again.
+//! The end of an attempt: a win with its medal and its reason, or a miss with a way to try again.
 
 use quorum_scene_core::{Command, PuzzleOutcome, TaskView};
 use yew::{Callback, Html, Properties, component, html};
 
-use super::medal::{Medal, draw_medal};
+use super::{
+    medal::{Medal, draw_medal},
+    recap::draw_recap,
+};
 use crate::{
     hooks::{Session, use_focus_if_lost},
     primitives::{draw_icon, on_single_click},
@@ -25,6 +28,9 @@ pub struct OutcomeProps {
     /// The score of a challenge that led here.
     #[prop_or_default]
     pub beat: Option<u8>,
+    /// Whether there's only room for the reason, and not for the score and the recap.
+    #[prop_or_default]
+    pub is_brief: bool,
     /// The buttons after a win.
     pub children: Html,
 }
@@ -32,7 +38,7 @@ pub struct OutcomeProps {
 #[component]
 pub fn Outcome(props: &OutcomeProps) -> Html {
     crate::hooks::use_translation();
-    let OutcomeProps { session, words, beat, children } = props;
+    let OutcomeProps { session, words, beat, is_brief, children } = props;
     let scene = session.scene();
     let lesson = scene.as_ref().and_then(|scene| scene.lesson.as_ref());
     let puzzle = lesson.and_then(|lesson| lesson.puzzle.as_ref());
@@ -42,6 +48,7 @@ pub fn Outcome(props: &OutcomeProps) -> Html {
         let session = session.clone();
         on_single_click(Callback::from(move |()| session.lesson_command(command.clone())))
     };
+    let recap = (!is_brief).then(|| draw_recap(session, puzzle));
     if puzzle.outcome != PuzzleOutcome::Won {
         return html! {
             <div class="outcome missed" data-outcome="missed">
@@ -50,6 +57,7 @@ pub fn Outcome(props: &OutcomeProps) -> Html {
                     <button class="btn" data-action="undo-move" onclick={command(Command::Undo)}>{ draw_icon("undo") }{ t!("undo") }</button>
                     <button ref={panel} class="btn primary" data-action="try-again" onclick={command(Command::Retry)}>{ t!("outcome-again") }</button>
                 </p>
+                { recap }
             </div>
         };
     }
@@ -70,16 +78,20 @@ pub fn Outcome(props: &OutcomeProps) -> Html {
         (None, None) => String::new(),
     };
     html! {
-        <div ref={panel} class="outcome won" data-outcome="won" tabindex="-1">
+        <div ref={panel} class="outcome won" data-outcome="won" data-challenged={beat.map(|_| "")} tabindex="-1">
             { confetti() }
             { draw_medal(medal) }
-            <div class="says" role="alert"><p class="headline">{ title }</p>{ words.clone().unwrap_or_else(|| html! { <p>{ score }</p> }) }</div>
+            <div class="says" role="alert">
+                <p class="headline">{ title }if !is_brief { { " " }<span class="score">{ score }</span> }</p>
+                { words.clone() }
+            </div>
             <p class="then">
                 if medal == Medal::Solved && par.is_some() {
                     <button class="btn" data-action="try-again" onclick={command(Command::Retry)}>{ t!("outcome-for-gold") }</button>
                 }
                 { children.clone() }
             </p>
+            { recap }
         </div>
     }
 }

@@ -8,7 +8,7 @@ use yew::{Html, classes, html};
 
 use crate::{
     controls::is_real_time,
-    primitives::{draw_picture, face},
+    primitives::{draw_picture, face, own_picture},
     t,
 };
 
@@ -42,6 +42,8 @@ fn draw_stake(stake: &StakeView) -> Html {
             ("count", (0..(left + gone).max(1)).map(item).collect())
         }
     };
+    // A value has the same icon here as on the stage.
+    let own_icon = if let StakeContent::Value(Some(value)) = content { own_picture(value) } else { None };
     let count = if let StakeContent::Count { left, .. } = content { Some(*left) } else { None };
     let damage = own_name(&format!("{id}.broken")).unwrap_or_else(|| t!("stake-broken"));
     html! {
@@ -52,7 +54,7 @@ fn draw_stake(stake: &StakeView) -> Html {
             <div>
                 <p class="title">{ name(id) }</p>
                 <p class="content">
-                    if let Some(count) = count { <span class="sr">{ count }</span> } else { { draw_picture(picture) } }
+                    if let Some(count) = count { <span class="sr">{ count }</span> } else { { draw_picture(own_icon.as_ref().unwrap_or(picture)) } }
                     <span class="items">{ for items }</span>
                 </p>
             </div>

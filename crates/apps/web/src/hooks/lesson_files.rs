@@ -262,7 +262,7 @@ pub fn use_lesson_files(id: &str, wanted: Query) -> Loaded<LessonFiles> {
     (*files).clone()
 }
 
-/// Fetches the next lesson in the curriculum. `None` while it's loading, if it can't be loaded, or if there isn't one.
+/// Fetches the next lesson on the learner's path. `None` while it's loading, if it can't be loaded, or if there isn't one.
 #[hook]
 pub fn use_lesson_after(id: &str) -> Option<LessonFiles> {
     let after = use_state(|| None);
@@ -273,7 +273,9 @@ pub fn use_lesson_after(id: &str) -> Option<LessonFiles> {
             let (id, language) = (id.clone(), language.clone());
             spawn_local(async move {
                 let curriculum = fetch_curriculum().await.ok();
-                let next = curriculum.as_ref().and_then(|curriculum| curriculum.after(&id));
+                let next = curriculum
+                    .as_ref()
+                    .and_then(|curriculum| curriculum.next(&id, super::track::chosen_track().as_deref()));
                 if let Some(next) = next {
                     after.set(LessonFiles::fetch(next, &language).await.ok());
                 }

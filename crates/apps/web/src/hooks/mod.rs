@@ -17,6 +17,7 @@ mod stable;
 mod task;
 mod theme;
 mod title;
+mod track;
 mod width;
 mod work;
 
@@ -39,5 +40,6 @@ pub use stable::use_stable;
 pub use task::use_task;
 pub use theme::use_theme;
 pub use title::use_title;
+pub use track::{choose_track, chosen_track};
 pub use width::use_width;
 pub use work::{Work, use_work, use_work_tracking};

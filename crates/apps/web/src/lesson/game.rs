@@ -17,10 +17,23 @@ use crate::{
     t,
 };
 
-/// The text of the miss that has ended the attempt, if the lesson has one.
-pub fn miss_text(lesson: &LessonView, section: &Section, renderer: &ProseRenderer) -> Option<Html> {
-    let PuzzleOutcome::Missed(Some(id)) = &lesson.puzzle.as_ref()?.outcome else { return None };
-    Some(renderer.blocks(&section.misses.iter().find(|miss| miss.id == *id)?.text))
+/// Why the attempt has ended: the first paragraph of the step's closing text, or the text of the miss.
+pub fn outcome_text(lesson: &LessonView, section: &Section, renderer: &ProseRenderer) -> Option<Html> {
+    let blocks = match &lesson.puzzle.as_ref()?.outcome {
+        PuzzleOutcome::Won => section.then.get(..1)?,
+        PuzzleOutcome::Missed(Some(id)) => &section.misses.iter().find(|miss| miss.id == *id)?.text,
+        PuzzleOutcome::Missed(None) | PuzzleOutcome::Open => return None,
+    };
+    Some(renderer.blocks(blocks))
+}
+
+/// The part of a finished step's closing text that isn't on the stage.
+pub fn closing_text<'a>(lesson: &LessonView, section: &'a Section) -> &'a [Block] {
+    match &lesson.puzzle {
+        Some(puzzle) if puzzle.plays_on => &[],
+        Some(puzzle) if puzzle.outcome == PuzzleOutcome::Won => section.then.get(1..).unwrap_or_default(),
+        _ => &section.then,
+    }
 }
 
 /// A puzzle's hint. Each paragraph gives away more, so it waits for another click.

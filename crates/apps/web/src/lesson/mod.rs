@@ -16,7 +16,7 @@ mod workshop;
 use quorum_lesson_core::prose::Block;
 use yew::Html;
 
-pub use game::{ChallengeDialog, incident_kind, miss_text};
+pub use game::{ChallengeDialog, incident_kind, outcome_text};
 pub use hand_in::{HandInDialog, NameForm};
 pub use notes::{bubbles, spoken};
 pub use pane::LessonPane;

@@ -25,7 +25,7 @@ use crate::{
 
 use super::{
     footer::{Footer, LessonPosition, asks, draw_footer, reachable},
-    game::{draw_incident, hint_by_hint, medal_list},
+    game::{closing_text, draw_incident, hint_by_hint, medal_list},
     more_text::{MoreText, use_more_text},
     notes,
     prose::ProseRenderer,
@@ -335,7 +335,7 @@ fn body(
             { notes::note_list(lesson, section, renderer) }
             if !section.then.is_empty() {
                 if lesson.settled {
-                    <div class="prose then">{ renderer.blocks(&section.then) }</div>
+                    <div class="prose then">{ renderer.blocks(closing_text(lesson, section)) }</div>
                 } else if lesson.done {
                     <details class="before" key={section.id.clone()}>
                         <summary>{ t!("task-done-before") }</summary>

@@ -1,6 +1,6 @@
 //! The first step of the first lesson, which visitors can play right on the start page.
 
-use quorum_scene_core::{Command, LessonSource, PuzzleOutcome, i18n::say};
+use quorum_scene_core::{Command, LessonSource, i18n::say};
 use yew::{Callback, ContextProvider, Html, Properties, component, html, use_effect_with, use_memo};
 
 use super::progress::{use_saved_progress, use_saving};
@@ -8,7 +8,7 @@ use crate::{
     components::{StoryCaption, toast},
     game::{MoveBar, Outcome, draw_stakes, goal_bar},
     hooks::{LessonFiles, Loaded, use_lesson_files, use_session, use_work, use_work_tracking},
-    lesson::{ProseRenderer, miss_text},
+    lesson::{ProseRenderer, outcome_text},
     playback::Frames,
     primitives::{draw_icon, use_names},
     query::Query,
@@ -75,19 +75,14 @@ fn OpenPuzzle(OpenPuzzleProps { files, on_change }: &OpenPuzzleProps) -> Html {
         );
     };
     let renderer = ProseRenderer { legend: scene.legend.clone(), on_node: None };
-    let is_won = lesson.puzzle.as_ref().is_some_and(|puzzle| puzzle.outcome == PuzzleOutcome::Won);
-    let words = if is_won {
-        section.then.get(..1).map(|first| renderer.blocks(first))
-    } else {
-        miss_text(lesson, section, &renderer)
-    };
+    let words = outcome_text(lesson, section, &renderer);
     let next = files.route().href() + &files.query(steps.get(1).map(|step| (*step).to_owned())).suffix();
     let (selecting, acting, releasing, dispatch) =
         (session.clone(), session.clone(), session.clone(), session.state.dispatcher());
     html! {
         <ContextProvider<Frames> context={session.frames.clone()}>
             <section class="live" data-game="few" data-playing={session.state.playing.to_string()} aria-label={section.title.clone()}>
-                { goal_bar(lesson, renderer.line(&section.goal), None) }
+                { goal_bar(lesson, renderer.line(&section.goal), session.state.playing, None) }
                 { draw_stakes(scene) }
                 <div class="canvas">
                     <Cluster scene={scene.clone()} motion={session.state.motion()} selected={session.state.selected.clone()}
@@ -97,7 +92,7 @@ fn OpenPuzzle(OpenPuzzleProps { files, on_change }: &OpenPuzzleProps) -> Html {
                 </div>
                 <StoryCaption scene={scene.clone()} playing={session.state.playing} />
                 <MoveBar session={session.clone()}>
-                    <Outcome session={session.clone()} {words}>
+                    <Outcome session={session.clone()} {words} is_brief=true>
                         <a class="btn primary" data-action="next-puzzle" href={next}>{ t!("hero-next") }{ draw_icon("send") }</a>
                     </Outcome>
                 </MoveBar>

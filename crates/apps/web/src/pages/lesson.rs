@@ -23,7 +23,7 @@ use crate::{
         use_lesson_files, use_session, use_title, use_translation, use_work, use_work_tracking,
     },
     lesson::{
-        ChallengeDialog, HandInDialog, LessonPane, NameForm, ProseRenderer, Workshop, bubbles, miss_text, spoken,
+        ChallengeDialog, HandInDialog, LessonPane, NameForm, ProseRenderer, Workshop, bubbles, outcome_text, spoken,
     },
     primitives::draw_icon,
     query::{Layout, Query, use_query},
@@ -251,12 +251,12 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
         let step = session.step_id()?;
         let (section, beat) = (files.prose.section(&step)?, query.beat.filter(|_| query.step.as_ref() == Some(&step)));
         let outcome = html! {
-            <Outcome session={session.clone()} words={miss_text(lesson, section, &renderer)} {beat}>
+            <Outcome session={session.clone()} words={outcome_text(lesson, section, &renderer)} {beat}>
                 <button class="btn" data-action="challenge" onclick={open(Some(Dialog::Challenge)).reform(|_| ())}>{ draw_icon("share") }{ t!("challenge") }</button>
                 <button class="btn primary wide-only" data-action="next-puzzle" onclick={|_| press_next()}>{ t!("hero-go-on") }{ draw_icon("send") }</button>
             </Outcome>
         };
-        Some((goal_bar(lesson, renderer.line(&section.goal), beat), outcome))
+        Some((goal_bar(lesson, renderer.line(&section.goal), playing, beat), outcome))
     });
     let challenged = lesson.as_ref().filter(|_| session.state.dialog == Some(Dialog::Challenge));
     let challenged = challenged.and_then(|lesson| session.step_id().zip(lesson.steps.get(lesson.step as usize)?.best));

@@ -12,9 +12,11 @@ use yew::{Callback, ContextProvider, Html, Properties, component, html};
 
 use crate::{
     components::{Crumb, Header, when_loaded},
+    controls::picture_of,
     engine::EngineClient,
     hooks::{LessonFiles, Loaded, use_task},
     lesson::{ProseRenderer, breaking, controls, prose_blocks},
+    pictures::PictureStage,
     playback::Frames,
     stage::Cluster,
     stage_props::Selection,
@@ -126,7 +128,11 @@ fn figure(scene: &Rc<Scene>, caption: String) -> Html {
         <figure>
             <div class="picture" inert=true>
                 <ContextProvider<Frames> context={frames}>
-                    <Cluster scene={scene.clone()} selected={None::<Selection>} on_select={Callback::noop()} on_action={Callback::noop()} />
+                    if picture_of(scene).is_some() {
+                        <PictureStage scene={scene.clone()} />
+                    } else {
+                        <Cluster scene={scene.clone()} selected={None::<Selection>} on_select={Callback::noop()} on_action={Callback::noop()} />
+                    }
                 </ContextProvider<Frames>>
             </div>
             <figcaption>{ format!("{caption} ({})", time(scene.clock.now_us as i64)) }</figcaption>

@@ -12,9 +12,10 @@ use crate::{
         TimelineView, Transport, column, departed, fault_list, headline, help_dialog, inspector, keys_dialog,
         meter_row, property_list, replaced_toast, toast,
     },
-    controls::{is_game, puzzle_of},
+    controls::{has_stage, is_game, picture_of, puzzle_of},
     game::{FixBar, MoveBar, draw_stakes},
     hooks::{LessonFiles, Session, use_inspected_node, use_keys, use_stable},
+    pictures::PictureStage,
     playback::{Frames, Turn},
     primitives::{Deferred, draw_icon},
     query::{Layout, use_query},
@@ -235,8 +236,13 @@ fn stage(
         })
     };
     let cluster = html! {
-        <Cluster scene={scene.clone()} selected={state.selected.clone()} pointed={(**pointed).clone()} notes={notes.clone()} moved_keys={moved_keys.clone()}
-            motion={state.motion()} {on_select} on_action={on_action(session)} on_answer={on_answer(session)} on_release={with(Session::release)} />
+        if picture_of(scene).is_some() {
+            <PictureStage scene={scene.clone()} selected={state.selected.clone()} motion={state.motion()} on_select={on_select.clone()}
+                on_action={on_action(session)} on_answer={on_answer(session)} on_release={with(Session::release)} />
+        } else {
+            <Cluster scene={scene.clone()} selected={state.selected.clone()} pointed={(**pointed).clone()} notes={notes.clone()} moved_keys={moved_keys.clone()}
+                motion={state.motion()} {on_select} on_action={on_action(session)} on_answer={on_answer(session)} on_release={with(Session::release)} />
+        }
     };
     // At high speeds, a small cluster's messages would have arrived by the next frame.
     let turn = (state.motion() == Motion::Story || state.playing && is_crowded(scene)).then_some(Turn::Next);
@@ -259,7 +265,7 @@ fn stage(
         <>
             { view_tabs(scene, &views, &on_view) }
             <div class="canvas" id="view" role={tab.is_some().then_some("tabpanel")} aria-labelledby={tab}>
-                if scene.view.is_some() { <Deferred turn={state.playing.then_some(Turn::Next)} draw={draw_view} /> } else if comparisons(scene).is_empty() { { cluster } } else {
+                if !has_stage(scene) { <Deferred turn={state.playing.then_some(Turn::Next)} draw={draw_view} /> } else if comparisons(scene).is_empty() || scene.view.is_some() { { cluster } } else {
                     <div class="compared">
                         { column(scene, state.playing, cluster) }
                         { for comparisons(scene).iter().enumerate().map(|(index, scenario)| html! {
@@ -273,7 +279,7 @@ fn stage(
             if has_caption && scene.actions.is_none() && comparisons(scene).is_empty() {
                 <StoryCaption scene={scene.clone()} playing={state.playing} {on_why} />
             }
-            if let Some(load) = scene.load.clone().filter(|_| scene.view.is_none()) {
+            if let Some(load) = scene.load.clone().filter(|_| has_stage(scene)) {
                 <LoadPanel {load} on_action={on_action(session)} />
             }
             if let Some(actions) = &scene.actions {
@@ -330,6 +336,7 @@ fn open_view(session: &Session, scene: &Rc<Scene>, view: &OpenView, axis: &Axis,
                 ViewBody::Ring(ring) if !session.state.shows_details() && is_simple_ring(ring) => simple_ring(scene, ring, moved_keys, &on_answer(session)),
                 ViewBody::Ring(ring) => html! { <RingView ring={ring.clone()} /> },
                 ViewBody::Chart(bars) => chart(bars),
+                ViewBody::Picture(_) => unreachable!("a picture takes the place of the cluster"),
             } }
             { request_buttons(scene, &on_request) }
             { consistency(&view.models) }

@@ -85,7 +85,8 @@ impl Pacing {
         // If the learner only watches, a rest is enough. A stop would look like the end of the run.
         let acts = lesson.is_some_and(|lesson| matches!(lesson.task, TaskView::Reach { .. } | TaskView::Break { .. }));
         let note_stops = (acts || !story) && new_notes.iter().any(|note| note.pause);
-        let step = lesson.map(|lesson| (lesson.step, is_complete(&lesson.task)));
+        let plays_on = puzzle_of(scene).is_some_and(|puzzle| puzzle.plays_on);
+        let step = lesson.map(|lesson| (lesson.step, is_complete(&lesson.task) && !plays_on));
         let completes_step = step != self.step && step.is_some_and(|(_, complete)| complete);
         let ends = self.last_event.take_if(|last| scene.clock.event >= *last).is_some()
             || scene.broke.is_some() && self.event != scene.clock.event;

@@ -1,8 +1,13 @@
 //! The actions that a card offers for a node, a message or a link.
 
-use quorum_scene_core::{Fate, FlightView, LinkView, NodeStatus, NodeView, PuzzleView, i18n::say};
+use quorum_scene_core::{
+    Fate, FlightView, LinkView, NodeStatus, NodeView, PuzzleOutcome, PuzzleView, Scene, i18n::say,
+};
 
-use crate::{controls::allows, t};
+use crate::{
+    controls::{allows, puzzle_of},
+    t,
+};
 
 /// An action on a node, a message or a link, as a button with a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -95,6 +100,17 @@ pub fn of_node(node: &NodeView) -> Vec<StageAction> {
         }
     }
     actions
+}
+
+/// Whether an open puzzle has a move left on this node.
+pub fn has_move(scene: &Scene, node: &NodeView) -> bool {
+    let Some(puzzle) = puzzle_of(scene).filter(|puzzle| puzzle.outcome == PuzzleOutcome::Open) else { return false };
+    let allows = |label: &str| allows(Some(&puzzle.verbs), label);
+    let is_special = if node.id.is_client() { allows("invoke") } else { allows("clock") };
+    // Crashing a person is rarely the point.
+    let is_bystander = |label: &str| node.id.is_client() && (label.starts_with("crash") || label.starts_with("wipe"));
+    is_special
+        || of_node(node).iter().flat_map(|action| &action.labels).any(|label| allows(label) && !is_bystander(label))
 }
 
 /// The action that sets a node's clock back.

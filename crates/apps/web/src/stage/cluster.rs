@@ -4,7 +4,7 @@ use std::{cell::Cell, rc::Rc};
 
 use quorum_kernel::{NodeId, Text};
 use quorum_scene_core::{
-    Fate, FlightView, LinkView, NodeView, PuzzleOutcome, Scene,
+    Fate, FlightView, LinkView, NodeView, Scene,
     i18n::{name, own_name, say},
 };
 use yew::{
@@ -22,7 +22,7 @@ use crate::{
 };
 
 use super::{
-    actions,
+    actions::{self, has_move},
     bubble::Bubble,
     bubble_marks::{tether, use_bubbles},
     callout::SHEET_BELOW,
@@ -429,20 +429,6 @@ fn nodes(scene: &Scene, picture: &Picture, selected: Option<&Selection>, card: O
         )
     };
     scene.nodes.iter().filter_map(mark).collect()
-}
-
-/// Whether an open puzzle has a move left on this node.
-fn has_move(scene: &Scene, node: &NodeView) -> bool {
-    let Some(puzzle) = puzzle_of(scene).filter(|puzzle| puzzle.outcome == PuzzleOutcome::Open) else { return false };
-    let allows = |label: &str| allows(Some(&puzzle.verbs), label);
-    let is_special = if node.id.is_client() { allows("invoke") } else { allows("clock") };
-    // Crashing a person is rarely the point.
-    let is_bystander = |label: &str| node.id.is_client() && (label.starts_with("crash") || label.starts_with("wipe"));
-    is_special
-        || actions::of_node(node)
-            .iter()
-            .flat_map(|action| &action.labels)
-            .any(|label| allows(label) && !is_bystander(label))
 }
 
 fn messages(

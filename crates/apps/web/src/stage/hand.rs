@@ -35,8 +35,7 @@ const DROP_DISTANCE: f64 = 56.0;
 pub fn place_hand(scene: &Scene, picture: &Picture, flight: &FlightView, puzzle: &PuzzleView) -> Option<Rect> {
     let now = scene.clock.now_us as f64;
     let anchor = picture.anchor(&Selection::Message(flight.id.clone()), now)?;
-    let buttons = of_held_message(flight, puzzle).len() as f64 + 1.0;
-    let size = point(buttons * (BUTTON.x + GAP) + GAP, BUTTON.y + 2.0 * GAP);
+    let size = size(flight, puzzle);
     // Between two nodes, the buttons keep their place from one message to the next.
     if let [one, other] = &scene.nodes[..] {
         let middle = picture.layout.link(one.id, other.id)?.at(0.5);
@@ -44,7 +43,23 @@ pub fn place_hand(scene: &Scene, picture: &Picture, flight: &FlightView, puzzle:
             Rect::around(middle - point(0.0, ABOVE_PAIR), size.x, size.y).pushed_into(&picture.layout.bounds()),
         );
     }
-    Some(place_close(anchor, size, &picture.keep_clear(scene, now), &picture.layout.bounds()))
+    Some(place_hand_at(anchor, flight, puzzle, &picture.keep_clear(scene, now), &picture.layout.bounds()))
+}
+
+/// Where the buttons go if the message is at `anchor`.
+pub fn place_hand_at(
+    anchor: Point,
+    flight: &FlightView,
+    puzzle: &PuzzleView,
+    keep_clear: &[Rect],
+    stage: &Rect,
+) -> Rect {
+    place_close(anchor, size(flight, puzzle), keep_clear, stage)
+}
+
+fn size(flight: &FlightView, puzzle: &PuzzleView) -> Point {
+    let buttons = of_held_message(flight, puzzle).len() as f64 + 1.0;
+    point(buttons * (BUTTON.x + GAP) + GAP, BUTTON.y + 2.0 * GAP)
 }
 
 #[derive(Properties, PartialEq)]

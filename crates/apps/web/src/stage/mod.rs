@@ -42,11 +42,17 @@ mod tracks;
 mod tray;
 mod wall;
 
+pub use actions::{has_move, of_held_message};
 pub use bubble::Bubble;
+pub use callout::SHEET_BELOW;
+pub use card::{Card, CardPlace, Subject};
 pub use cluster::Cluster;
 pub use crossing::all_can_cross;
+pub use focus::{KeyAction, key_action, selection_of};
 pub use geometry::{Point, Rect, Segment, point};
+pub use hand::{Hand, place_hand_at};
 pub use key_ring::use_moved_keys;
+pub use link::aria_label as link_label;
 pub use painter::{Painters, set, use_painters, write};
 pub use picture::{CROWD_ABOVE, is_crowded};
 pub use size::use_size;

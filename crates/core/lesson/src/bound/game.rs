@@ -27,6 +27,8 @@ pub struct BoundPuzzle {
     pub delay_ms: u32,
     /// How long time runs without a move.
     pub patience: Micros,
+    /// How long the run plays on after the win.
+    pub aftermath: Micros,
 }
 
 /// A parsed [`FixChoice`].
@@ -61,6 +63,7 @@ impl BoundCluster<'_> {
             misses: self.bind_cases(&format!("{place}.misses"), &puzzle.misses)?,
             delay_ms: puzzle.delay_ms.unwrap_or(50),
             patience: Micros::from(puzzle.patience_ms.unwrap_or(1_000)) * 1_000,
+            aftermath: Micros::from(puzzle.aftermath_ms.unwrap_or(0)) * 1_000,
         })
     }
 

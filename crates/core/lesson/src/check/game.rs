@@ -98,7 +98,9 @@ impl StepCheck<'_> {
             let fault = |problem: Text| self.fault(&format!("fixes[{index}]"), problem);
             let job = search_job(self.protocol, fix, property, search).map_err(|why| fault(why.text()))?;
             let (end, states) = self.run_search(&job)?;
-            let falls = attack.as_ref().map_or(Ok(false), |attack| attack.breaks(self.protocol, fix, property));
+            let falls = attack
+                .as_ref()
+                .map_or(Ok(false), |attack| attack.against(self.protocol, fix)?.0.breaks(self.protocol, fix, property));
             match (fix.holds, end) {
                 (true, _) if falls.map_err(|why| fault(why.text()))? => {
                     return Err(fault(Text::new("check-fix-attack")));

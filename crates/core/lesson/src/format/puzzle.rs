@@ -5,9 +5,9 @@ use serde::Deserialize;
 use super::parts::{Cluster, Hint, Move, Statement};
 
 /// The pictures that lessons and stakes can have. The page has a drawing for each.
-pub const PICTURES: [&str; 21] = [
+pub const PICTURES: [&str; 22] = [
     "ballot", "bank", "bolt", "book", "box", "cart", "chat", "clock", "coin", "crown", "door", "file", "flask",
-    "heart", "key", "lock", "pizza", "ring", "scales", "shop", "ticket",
+    "heart", "key", "lock", "pizza", "ring", "scales", "shop", "sushi", "ticket",
 ];
 
 /// How a `reach` or `break` step is played as a puzzle. Time then runs by itself, and waits at every decision.
@@ -27,6 +27,8 @@ pub struct Puzzle {
     pub delay_ms: Option<u32>,
     /// Time also waits after this many milliseconds without a move. 1,000 if left out.
     pub patience_ms: Option<u32>,
+    /// After the win, the run plays on for this many milliseconds, so that the damage becomes visible.
+    pub aftermath_ms: Option<u32>,
 }
 
 /// A move with a button. Its label is in the list below `#### Names`.

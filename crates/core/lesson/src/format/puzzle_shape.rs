@@ -67,7 +67,9 @@ impl Puzzle {
         let check_span = |(name, ms): (&str, Option<u32>)| {
             ms.map_or(Ok(()), |ms| check_count(&at(name), 1, SPAN_MS_MAX as usize, ms as usize))
         };
-        [("delay-ms", self.delay_ms), ("patience-ms", self.patience_ms)].into_iter().try_for_each(check_span)
+        [("delay-ms", self.delay_ms), ("patience-ms", self.patience_ms), ("aftermath-ms", self.aftermath_ms)]
+            .into_iter()
+            .try_for_each(check_span)
     }
 }
 

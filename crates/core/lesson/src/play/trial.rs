@@ -54,12 +54,19 @@ impl Player {
         let protocol = &self.lesson.protocol;
         let attack =
             self.attacks[*attack].clone().or_else(|| Attack::of_solution(protocol, &self.lesson.steps[*attack]));
+        let (attack, is_complete) = attack.map(|attack| attack.against(protocol, fix)).transpose()?.unzip();
         let fix_falls = attack.as_ref().map_or(Ok(false), |attack| attack.breaks(protocol, fix, property))?;
         play(&fix.start, history)?;
         self.interrupt(history);
         let StepProgress { done, right, .. } = self.marks[self.step];
-        self.marks[self.step] =
-            StepProgress { done, right, fix_falls, chosen: Some(id.to_owned()), ..Default::default() };
+        self.marks[self.step] = StepProgress {
+            done,
+            right,
+            fix_falls,
+            skips_moves: is_complete == Some(false),
+            chosen: Some(id.to_owned()),
+            ..Default::default()
+        };
         self.start_moves(attack.map(|attack| attack.script(fix_falls)).unwrap_or_default(), history)
     }
 

@@ -59,7 +59,7 @@ pub struct LessonView {
 pub struct PuzzleView {
     /// The number of moves before the cursor.
     pub moves: u32,
-    /// How much of the budget was used. Empty if there's no limit.
+    /// How much of the budget was used. Leaves out the moves that have buttons, because those have other names.
     pub budget: Vec<BudgetView>,
     /// The verbs of the moves that are left on the stage. Those that only buttons or dials offer aren't among them.
     pub verbs: Vec<String>,
@@ -73,8 +73,25 @@ pub struct PuzzleView {
     pub waits: bool,
     /// Whether the last event is a move after which time continues by itself.
     pub continues: bool,
+    /// Whether the puzzle is won, but the run plays on to show the damage. The outcome stays open until it has.
+    pub plays_on: bool,
     /// How the attempt stands.
     pub outcome: PuzzleOutcome,
+    /// The few events that explain the outcome, oldest first. Empty while that's open.
+    pub recap: Vec<RecapEvent>,
+    /// The event of the recap that the scene shows instead of the cursor.
+    pub recalled: Option<u32>,
+}
+
+/// An event that explains the outcome of an attempt.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RecapEvent {
+    /// The event's number.
+    pub event: u32,
+    /// What it meant.
+    pub headline: Vec<Text>,
+    /// Whether it was one of the learner's moves.
+    pub is_move: bool,
 }
 
 /// How an attempt stands.
@@ -209,6 +226,8 @@ pub enum TaskView {
         chosen: Option<(String, FixStatus)>,
         /// Whether the attack is the learner's own. If not, it's the lesson's.
         is_own_attack: bool,
+        /// Whether a move of the attack is impossible with the chosen fix.
+        skips_moves: bool,
         /// The faults that the search allows, and how often.
         budget: Budget,
     },

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use quorum_kernel::{
     NodeId, Text,
-    inspect::{Board, Ring, Tone},
+    inspect::{Board, Item, Picture, Ring, Tone},
 };
 use serde::{Deserialize, Serialize};
 
@@ -74,6 +74,17 @@ pub enum ViewBody {
     Ring(Ring),
     /// A bar chart.
     Chart(Plot),
+    /// The picture of what the protocol is about.
+    Picture(Lazy<PictureView>),
+}
+
+/// A protocol's picture, with the messages in it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PictureView {
+    /// The nodes and what they have.
+    pub picture: Picture,
+    /// The [ID](crate::FlightView::id) of each message that matters, and the value that it carries.
+    pub messages: Vec<(String, Option<Item>)>,
 }
 
 /// Lanes over virtual time, up to the cursor.

@@ -2,13 +2,15 @@
 
 use quorum_kernel::Text;
 use quorum_lesson_core::{
-    Anchor, BoundMove, BreakProgress, BudgetLine, Miss, Mode, Player, PuzzleState, ShownNote, StepProgress, Task,
+    Anchor, BoundMove, BreakProgress, BudgetItem, BudgetLine, Miss, Mode, Player, PuzzleState, ShownNote, StepProgress,
+    Task,
 };
 use quorum_sim::{AnyHistory, History, Label};
 
 use crate::{
     BudgetView, ButtonView, LessonView, NoteAnchor, NoteView, PuzzleOutcome, PuzzleView, StepMark, TaskView, Verdict,
     manual_action::{manual_actions, translated},
+    recap::recap,
 };
 
 pub fn lesson(player: &Player, history: &History) -> LessonView {
@@ -26,6 +28,20 @@ pub fn lesson(player: &Player, history: &History) -> LessonView {
     let step = &lesson.steps[player.step()];
     let frame = &lesson.lesson.steps[player.step()].frame;
     let manual_actions = if lesson.lesson.comparisons.is_empty() { Vec::new() } else { manual_actions(history) };
+    let puzzle = player.puzzle(history).map(|state| {
+        let view = puzzle(state, player.is_learners_turn(), !frame.dials.is_empty(), &is_possible);
+        let start = player.opened().filter(|_| view.outcome != PuzzleOutcome::Open && player.is_learners_turn());
+        let violation = || player.broken(history).filter(|broken| !broken.holds).map(|broken| broken.detail);
+        PuzzleView {
+            recap: start.map(|(_, start)| recap(history, &state, start, violation())).unwrap_or_default(),
+            ..view
+        }
+    });
+    let mut stakes: Vec<_> = step.stakes.iter().map(|stake| stake.view(&lesson.protocol, history.run())).collect();
+    // They only break once the stage shows why.
+    if puzzle.as_ref().is_some_and(|puzzle| puzzle.plays_on) {
+        stakes.iter_mut().for_each(|stake| stake.is_broken = false);
+    }
     LessonView {
         id: lesson.lesson.id.clone(),
         minutes: lesson.lesson.minutes,
@@ -45,10 +61,8 @@ pub fn lesson(player: &Player, history: &History) -> LessonView {
         comparisons: lesson.lesson.comparisons.iter().map(|other| other.scenario(history.run().scenario())).collect(),
         compared_actions: lesson.lesson.comparisons.iter().map(|other| translated(&manual_actions, other)).collect(),
         manual_actions,
-        puzzle: player
-            .puzzle(history)
-            .map(|state| puzzle(state, player.is_learners_turn(), !frame.dials.is_empty(), &is_possible)),
-        stakes: step.stakes.iter().map(|stake| stake.view(&lesson.protocol, history.run())).collect(),
+        puzzle,
+        stakes,
     }
 }
 
@@ -58,7 +72,7 @@ fn puzzle(
     has_dials: bool,
     is_possible: &dyn Fn(&Label) -> bool,
 ) -> PuzzleView {
-    let buttons = &state.rules.buttons;
+    let (buttons, plays_on) = (&state.rules.buttons, is_learners_turn && state.plays_on());
     let has_button = |verb: &&str| buttons.iter().flat_map(|(_, actions)| actions).any(|action| action.verb() == *verb);
     let button = |(id, actions): &(String, Vec<Label>)| {
         // An action can make the next one on the same node possible, as a crash does for a restart.
@@ -72,15 +86,18 @@ fn puzzle(
                 possible.push(text);
             }
         }
-        let is_affordable = state.can_afford(possible.iter().filter_map(|text| text.split(' ').next()));
+        let is_affordable = !plays_on && state.can_afford(possible.iter().filter_map(|text| text.split(' ').next()));
         ButtonView { id: id.clone(), actions: if is_affordable { possible } else { Vec::new() } }
+    };
+    let is_on_stage = |line: &&BudgetLine| {
+        buttons.iter().flat_map(|(_, actions)| actions).all(|action| BudgetItem::of(action) != Some(line.item))
     };
     PuzzleView {
         moves: state.moves(),
-        budget: state.budget().iter().map(budget_line).collect(),
+        budget: state.budget().iter().filter(is_on_stage).map(budget_line).collect(),
         verbs: state
             .verbs()
-            .filter(|verb| !(has_button(verb) || has_dials && *verb == "invoke"))
+            .filter(|verb| !(plays_on || has_button(verb) || has_dials && *verb == "invoke"))
             .map(str::to_owned)
             .collect(),
         buttons: buttons.iter().map(button).collect(),
@@ -88,10 +105,13 @@ fn puzzle(
         held: state.held().filter(|_| is_learners_turn),
         waits: is_learners_turn && state.is_waiting(),
         continues: state.continues(),
+        plays_on,
+        recap: Vec::new(),
+        recalled: None,
         outcome: match state.miss().filter(|_| is_learners_turn) {
             Some(Miss::Named(id)) => PuzzleOutcome::Missed(Some(id.to_owned())),
             Some(Miss::OutOfMoves) => PuzzleOutcome::Missed(None),
-            None if state.is_won() => PuzzleOutcome::Won,
+            None if state.is_won() && !plays_on => PuzzleOutcome::Won,
             None => PuzzleOutcome::Open,
         },
     }
@@ -146,6 +166,7 @@ fn task(player: &Player, history: &dyn AnyHistory) -> TaskView {
             answers: fixes.iter().map(|fix| fix.id.clone()).collect(),
             chosen: mark.chosen.clone().zip(player.fix_status()),
             is_own_attack: player.has_own_attack(),
+            skips_moves: mark.skips_moves,
             budget: search.budget(),
         },
         Task::Write { .. } => TaskView::Write,

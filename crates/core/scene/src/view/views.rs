@@ -3,6 +3,7 @@
 mod calls;
 mod consistency;
 mod lanes;
+mod picture;
 mod space_time;
 
 use quorum_kernel::{
@@ -15,13 +16,14 @@ use crate::{OpenView, ViewBody, ViewTab, open_run::OpenRun};
 
 pub use calls::answered;
 pub use consistency::verdicts as model_verdicts;
-pub use quorum_lesson_core::views::{OPERATIONS, RING, SPACE_TIME};
+pub use quorum_lesson_core::views::{OPERATIONS, PICTURE, RING, SPACE_TIME};
 
 /// The views that this run has, in the order of their tabs.
 pub fn tabs(open_run: &OpenRun) -> Vec<ViewTab> {
     let (protocol, world) = (open_run.history.protocol(), open_run.history.run().world());
     let tab = |id: &str, title: Text| ViewTab { id: id.to_owned(), title, alarm: None };
-    let mut tabs = vec![tab(SPACE_TIME, Text::new("view-space-time"))];
+    let mut tabs = Vec::from_iter(protocol.has_picture.then(|| tab(PICTURE, Text::new("view-picture"))));
+    tabs.push(tab(SPACE_TIME, Text::new("view-space-time")));
     let clients = world.members().clients > 0;
     if quorum_lesson_core::views::has_operations_in(protocol, world) {
         tabs.push(ViewTab {
@@ -52,6 +54,10 @@ pub fn open(open_run: &OpenRun, tabs: &[ViewTab]) -> Option<OpenView> {
     }
     let without_findings =
         |about: Text, body| Some(OpenView { id: id.clone(), about, findings: Vec::new(), models: Vec::new(), body });
+    if id == PICTURE {
+        // Protocols can share their other text, but each has its own picture.
+        return without_findings(view_about(protocol.id, &id), ViewBody::Picture(picture::draw(open_run)?.into()));
+    }
     if id == SPACE_TIME {
         let diagram = space_time::draw(&open_run.diagram, &open_run.history)?;
         return without_findings(Text::new("view-space-time-about"), ViewBody::SpaceTime(diagram));

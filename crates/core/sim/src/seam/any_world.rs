@@ -4,7 +4,9 @@ use core::any::Any;
 
 use quorum_kernel::{
     Channel, FaultModel, LabProtocol, LastingFault, Members, Mode, NodeId, Status, Text, World, digest,
-    inspect::{Arrangement, Board, Dial, Face, Field, Queue, QueueItem, Ring, Slot, Tally},
+    inspect::{
+        Arrangement, Board, Cargo, Dial, Face, Field, Picture, PictureSource, Queue, QueueItem, Ring, Slot, Tally,
+    },
 };
 
 use crate::erased::{ErasedLabel, ErasedValue, downcast};
@@ -29,6 +31,15 @@ pub struct Differences {
     pub memory: bool,
     /// Whether its disk differs.
     pub disk: bool,
+}
+
+/// The parts of a [`PictureSource`] that aren't in the world.
+#[expect(missing_docs, reason = "they're documented there")]
+pub struct Surroundings<'a> {
+    pub now: u32,
+    pub notes: Vec<(u32, NodeId, &'a ErasedValue)>,
+    pub clock: &'a dyn Fn(NodeId) -> u32,
+    pub timers: Vec<(NodeId, ErasedLabel, u32, u32)>,
 }
 
 /// A [`World`] of any protocol. Most methods call the one with the same name in [`World`],
@@ -74,6 +85,8 @@ pub trait AnyWorld: Any {
     fn boards(&self) -> Vec<Board>;
     fn ring(&self) -> Option<Ring>;
     fn dials(&self) -> Vec<Dial>;
+    fn picture(&self, around: &Surroundings<'_>) -> Option<Picture>;
+    fn cargo(&self, message: &ErasedValue) -> Cargo;
 }
 
 impl<P: LabProtocol> AnyWorld for World<P> {
@@ -217,5 +230,17 @@ impl<P: LabProtocol> AnyWorld for World<P> {
     fn dials(&self) -> Vec<Dial> {
         let Some(load) = P::LOAD else { return Vec::new() };
         (load.dials)(self)
+    }
+
+    fn picture(&self, around: &Surroundings<'_>) -> Option<Picture> {
+        let draw = P::PICTURE?.draw;
+        let notes: Vec<_> = around.notes.iter().map(|(at, node, note)| (*at, *node, note.get())).collect();
+        let timers: Vec<_> =
+            around.timers.iter().map(|(node, timer, set, due)| (*node, timer.get(), *set, *due)).collect();
+        Some(draw(&PictureSource { world: self, now: around.now, notes: &notes, clock: around.clock, timers: &timers }))
+    }
+
+    fn cargo(&self, message: &ErasedValue) -> Cargo {
+        P::PICTURE.map_or(Cargo::Hidden, |picture| (picture.cargo)(message.get()))
     }
 }

@@ -148,6 +148,7 @@ impl<R: Runnable> ProtocolInfo<R> {
             runs_programs: P::RUNS_PROGRAMS,
             has_load: P::LOAD.is_some(),
             has_ring: P::RING,
+            has_picture: P::PICTURE.is_some(),
             lanes: P::LANES,
             charts: P::CHARTS,
             facts: P::FACTS,

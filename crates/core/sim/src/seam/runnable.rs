@@ -90,6 +90,7 @@ pub struct ProtocolInfo<P: Runnable = Erased> {
     pub runs_programs: bool,
     pub has_load: bool,
     pub has_ring: bool,
+    pub has_picture: bool,
     pub lanes: Option<LanesInfo>,
     pub charts: &'static [ChartInfo],
     pub facts: &'static [(&'static str, &'static str)],

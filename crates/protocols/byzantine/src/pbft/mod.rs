@@ -38,6 +38,7 @@ mod client;
 mod config;
 mod endurance;
 mod message;
+mod picture;
 mod replica;
 mod spec;
 mod state;

@@ -10,7 +10,7 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     SearchPlan, Setting, Text, World,
-    inspect::{Board, BoardRow, Cell, Face, Icon, Slot, Tone},
+    inspect::{Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, Tone},
     operation::Meaning,
     text,
 };
@@ -96,6 +96,7 @@ fn short(operation: &Operation) -> String {
 
 impl Inspect for Pbft {
     const TEXTS: &'static str = "pbft";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
 
     fn uses_link(config: &Config, a: NodeId, b: NodeId) -> bool {
         config.signer(a) != config.signer(b)

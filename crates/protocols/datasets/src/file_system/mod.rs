@@ -43,6 +43,7 @@ mod chunkserver;
 mod client;
 mod endurance;
 mod master;
+mod picture;
 mod spec;
 mod view;
 

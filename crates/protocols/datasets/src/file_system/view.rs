@@ -6,7 +6,7 @@ use quorum_common::view::{face, group, member};
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, Slot, Tone},
+    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, Tone},
     text,
 };
 use serde::Deserialize;
@@ -104,6 +104,7 @@ impl LabProtocol for FileSystem {
 
 impl Inspect for FileSystem {
     const TEXTS: &'static str = "file-system";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
 
     fn arrangement(world: &World<Self>) -> Arrangement {
         let clients = group(text!("file-system-group-clients"), world.members().client_ids());

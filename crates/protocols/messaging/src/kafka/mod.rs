@@ -48,6 +48,7 @@ mod controller;
 mod endurance;
 mod leader;
 pub mod log;
+mod picture;
 mod searches;
 mod spec;
 mod view;

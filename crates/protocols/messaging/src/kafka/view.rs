@@ -9,7 +9,7 @@ use quorum_common::{
 use quorum_kernel::{
     Arg, BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef,
     ProtocolCondition, SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, Slot, Tone},
+    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, Tone},
     text,
 };
 use serde::Deserialize;
@@ -53,7 +53,7 @@ impl ProtocolCondition<Kafka> for Predicate {
     }
 }
 
-fn first_replica(state: &State) -> Option<&Replica> {
+pub fn first_replica(state: &State) -> Option<&Replica> {
     if let State::Broker(broker) = state { broker.replicas.get(&0) } else { None }
 }
 
@@ -87,6 +87,7 @@ impl LabProtocol for Kafka {
 
 impl Inspect for Kafka {
     const TEXTS: &'static str = "kafka";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
 
     fn arrangement(world: &World<Self>) -> Arrangement {
         let clients = group(text!("kafka-group-clients"), world.members().client_ids());

@@ -33,6 +33,7 @@ mod client;
 mod endurance;
 mod locks;
 mod message;
+mod picture;
 mod server;
 mod spec;
 mod tablet;

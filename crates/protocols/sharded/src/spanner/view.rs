@@ -9,7 +9,10 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, LaneOwners, LanesInfo, StrokeKind, TimerPurpose, Tone},
+    inspect::{
+        Arrangement, Board, BoardRow, Cell, Face, Icon, LaneOwners, LanesInfo, PictureInfo, StrokeKind, TimerPurpose,
+        Tone,
+    },
     text,
 };
 use serde::Deserialize;
@@ -116,6 +119,7 @@ impl LabProtocol for Spanner {
 impl Inspect for Spanner {
     const TEXTS: &'static str = "spanner";
     const LANES: Option<LanesInfo> = Some(LanesInfo { id: "transactions", who: LaneOwners::All });
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
 
     fn arrangement(world: &World<Self>) -> Arrangement {
         let config = world.config();

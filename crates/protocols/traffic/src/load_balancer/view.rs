@@ -5,7 +5,10 @@ use core::ops::RangeInclusive;
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Face, Icon, Load, QUEUE_SHOWN, Queue, QueueItem, Tone},
+    inspect::{
+        Arrangement, Cargo, Face, Icon, Load, Picture, PictureInfo, PictureSource, QUEUE_SHOWN, Queue, QueueItem,
+        Station, Tone,
+    },
     text,
 };
 
@@ -14,6 +17,7 @@ use super::{
 };
 use crate::users::{
     self, Disk, Note, Site,
+    picture::{flow, job},
     predicate::predicates,
     view::{self as shared, SOURCE, group},
 };
@@ -100,6 +104,7 @@ impl LabProtocol for LoadBalancer {
 
 impl Inspect for LoadBalancer {
     const TEXTS: &'static str = "traffic";
+    const PICTURE: Option<PictureInfo<Self>> = Some(PictureInfo { draw: picture, cargo: |_| Cargo::Hidden });
     const LOAD: Option<Load<Self>> = shared::load(|timer| match timer {
         Timer::Users(timer) => timer.is_one_off(),
         other => matches!(other, Timer::Forget(_) | Timer::Expiry(_)),
@@ -158,6 +163,25 @@ impl Inspect for LoadBalancer {
     fn sample_requests_in(config: &Config) -> &'static [&'static str] {
         if config.policy == Policy::ByHand { &["job", "route n2", "route n3"] } else { Self::sample_requests() }
     }
+}
+
+fn picture(source: &PictureSource<'_, LoadBalancer>) -> Picture {
+    let (world, config) = (source.world, source.world.config());
+    let station = |id: NodeId| {
+        let (status, jobs) = match world.node(id).state {
+            Some(State::Worker(Worker { queue, is_broken, .. })) => {
+                (is_broken.then(|| text!("load-balancer-broken")), queue.iter().map(|call| job(world, *call)).collect())
+            }
+            Some(State::Balancer(balancer)) => {
+                (None, balancer.shared_queue.iter().map(|it| job(world, it.call)).collect())
+            }
+            _ => (None, Vec::new()),
+        };
+        Station { node: id, status, jobs, limit: config.queue }
+    };
+    // With a shared queue, the jobs wait at the balancer.
+    let (queues, routers): (Vec<_>, _) = [BALANCER].into_iter().partition(|_| config.policy == Policy::SharedQueue);
+    flow(source, routers, queues.into_iter().chain(config.workers()).map(station).collect())
 }
 
 fn balancer_face(config: &Config, balancer: &Balancer) -> Face {

@@ -9,6 +9,7 @@
 pub mod breaker;
 mod call;
 pub mod config;
+pub(crate) mod picture;
 pub mod predicate;
 mod score;
 pub mod view;

@@ -27,6 +27,11 @@ impl Score {
         self.recent.push_front(ms);
     }
 
+    /// Whether each of the last users was served, oldest first.
+    pub(super) fn latest(&self, users: usize) -> Vec<bool> {
+        self.recent.iter().take(users).rev().map(Option::is_some).collect()
+    }
+
     /// The mean time until a user was served, rounded down.
     pub fn mean_ms(&self) -> Option<u64> {
         self.total_ms.checked_div(self.served.into())

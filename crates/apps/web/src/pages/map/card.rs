@@ -34,7 +34,7 @@ pub fn path_card(stop: &Stop, is_next: bool) -> Option<Html> {
 #[derive(Properties, PartialEq)]
 pub struct LessonCardProps {
     pub stop: Stop,
-    /// The titles of the lessons that it builds on.
+    /// The titles of the unfinished lessons that it builds on.
     pub after: Vec<String>,
     /// Whether it's the lesson to do next.
     pub is_next: bool,
@@ -62,13 +62,13 @@ pub fn LessonCard(props: &LessonCardProps) -> Html {
     let quoted = |title: &String| Arg::from(Text::new("in-quotes").with("words", title.as_str()));
     let after = (!props.after.is_empty())
         .then(|| t!("lesson-after", lessons = props.after.iter().map(quoted).collect::<Arg>()));
-    let about = [summary.text.clone()].into_iter().chain(after).collect::<Vec<_>>().join(" ");
     html! {
         <li class={classes!("track", props.is_next.then_some("next"))} data-card={stop.id.clone()} lang={summary.in_english.then_some(ENGLISH)}>
             { picture(summary) }
-            <h4><a href={Route::Lesson(stop.id.clone()).href()} title={about}>{ &summary.title }</a></h4>
+            <h4><a href={Route::Lesson(stop.id.clone()).href()} title={summary.text.clone()}>{ &summary.title }</a></h4>
             { status(stop, summary) }
             { foot(props, &summary.title, &forgotten, &turns, &button_ref) }
+            if let Some(after) = after.filter(|_| stop.status == LessonStatus::Open) { <p class="builds-on">{ after }</p> }
             if let Err(why) = &stop.saved { <p class="note" role="note">{ t!("progress-damaged", why = say(why)) }</p> }
         </li>
     }

@@ -5,7 +5,7 @@ use quorum_lesson_core::{Curriculum, SavedProgress, Summary, Track};
 
 use crate::{
     game::Medal,
-    hooks::{EarlierProgress, Loaded, earlier_progress, load_progress, stored_name},
+    hooks::{EarlierProgress, Loaded, chosen_track, earlier_progress, load_progress, stored_name},
     pages::catalog::CatalogUnit,
 };
 
@@ -48,6 +48,13 @@ impl Stop {
     /// Its title, or its ID until the title has loaded.
     pub fn title(&self) -> &str {
         self.ready().map_or(&self.id, |summary| &summary.title)
+    }
+
+    /// Whether the learner is in the middle of it, or something is wrong with it.
+    pub fn needs_attention(&self) -> bool {
+        matches!(self.status, LessonStatus::Begun { .. })
+            || self.saved.is_err()
+            || matches!(self.summary, Loaded::Failed(_))
     }
 
     /// The names under which the progress in each of its editions is stored.
@@ -105,7 +112,10 @@ impl Plan {
             |stop: &Stop| !matches!(stop.status, LessonStatus::Begun { .. }) && curriculum.optional.contains(&stop.id);
         let status = |stop: &Stop| if is_skipped(stop) { LessonStatus::Unknown } else { stop.status };
         let statuses: Vec<_> = stops.iter().map(|stop| (status(stop), stop.requires.as_slice())).collect();
-        let next = next(&statuses, &path);
+        let track = chosen_track().and_then(|id| curriculum.tracks.iter().find(|track| track.id == id));
+        let mut in_track = track.iter().flat_map(|track| &track.lessons).filter_map(|id| index_in(&stops, id));
+        let is_left = |at: &usize| matches!(stops[*at].status, LessonStatus::Open | LessonStatus::Begun { .. });
+        let next = in_track.find(is_left).or_else(|| next(&statuses, &path));
         let units = listed.iter().map(|unit| unit.id.clone()).collect();
         Self { units, stops, path, tracks: curriculum.tracks.clone(), next }
     }
@@ -115,9 +125,10 @@ impl Plan {
         self.stops.iter().enumerate().filter(move |(_, stop)| stop.unit == unit)
     }
 
-    /// The titles of the lessons that one builds on.
+    /// The titles of the unfinished lessons that one builds on.
     pub fn titles_before(&self, stop: &Stop) -> Vec<String> {
-        stop.requires.iter().map(|before| self.stops[*before].title().to_owned()).collect()
+        let before = stop.requires.iter().map(|before| &self.stops[*before]);
+        before.filter(|it| !matches!(it.status, LessonStatus::Done(_))).map(|it| it.title().to_owned()).collect()
     }
 }
 

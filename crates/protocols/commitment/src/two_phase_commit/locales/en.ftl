@@ -133,6 +133,15 @@ tpc-era-decided = { $tx }: { $decision }
 # Views.
 tpc-view-transactions = Transactions
 tpc-view-transactions-about = Each bar shows how long a server has to remember a transaction. A participant’s bar starts with its yes vote and ends when the decision arrives. The coordinator’s bar starts when it decides to commit, and ends when every participant has acknowledged the commit. The dots show new transactions, log records and requests for a decision.
+two-phase-commit-view-picture-about = The latest transfer. The coordinator can only commit once both participants have voted yes.
+tpc-picture-commit = Commit
+tpc-picture-abort = Abort
+tpc-picture-yes = Yes
+tpc-picture-no = No
+tpc-picture-in-doubt = Waits for the decision
+tpc-picture-locked = account locked
+tpc-picture-voted = voted
+tpc-picture-forgotten = decided, then forgot
 tpc-lane-in-doubt = in doubt about { $tx }
 tpc-lane-tells = { $tx } committed
 tpc-lane-prepares = asks for votes on { $tx }

@@ -125,6 +125,15 @@ tpc-era-decided = { $tx }：{ $decision }
 # Views.
 tpc-view-transactions = 事务
 tpc-view-transactions-about = 横条表示服务器必须记住某个事务的时段。参与者的横条从投赞成票开始，到收到决定为止。协调者的横条从提交开始，到所有参与者都确认为止。圆点表示新事务、日志记录和对决定的询问。
+two-phase-commit-view-picture-about = 最近的一笔转账。两个参与者都投了赞成票，协调者才能提交。
+tpc-picture-commit = 提交
+tpc-picture-abort = 中止
+tpc-picture-yes = 赞成
+tpc-picture-no = 反对
+tpc-picture-in-doubt = 等待决定
+tpc-picture-locked = 账户已锁定
+tpc-picture-voted = 投票
+tpc-picture-forgotten = 决定后又忘了
 tpc-lane-in-doubt = 对 { $tx } 存疑
 tpc-lane-tells = { $tx } 已提交
 tpc-lane-prepares = 发起对 { $tx } 的投票

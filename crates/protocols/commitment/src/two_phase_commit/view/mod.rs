@@ -1,6 +1,7 @@
 //! How two-phase commit is shown: nodes, notes and tallies.
 
 mod lanes;
+mod picture;
 pub mod predicate;
 
 use core::{hash::Hash, ops::RangeInclusive};
@@ -9,7 +10,7 @@ use quorum_common::{client, session::Call};
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting,
     StableHasher, Text, TraceEvent, World,
-    inspect::{Arrangement, Board, Face, Icon, LaneOwners, LanesInfo, Stroke, Tally, Tone},
+    inspect::{Arrangement, Board, Face, Icon, LaneOwners, LanesInfo, PictureInfo, Stroke, Tally, Tone},
     text,
 };
 
@@ -56,6 +57,7 @@ impl LabProtocol for TwoPhaseCommit {
 
 impl Inspect for TwoPhaseCommit {
     const TEXTS: &'static str = "tpc";
+    const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
     const LANES: Option<LanesInfo> = Some(LanesInfo { id: "transactions", who: LaneOwners::Servers });
 
     fn strokes(world: &World<Self>, event: &TraceEvent<Self>) -> Vec<Stroke> {

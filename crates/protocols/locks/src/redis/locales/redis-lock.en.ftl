@@ -120,6 +120,11 @@ locks-era-master = { $node } is master
 # The view of leases.
 locks-view-leases = Leases
 locks-view-leases-about = The bars show when each client thinks it holds the lock, and when each Redis server has the key. Two clients’ bars should never overlap. For the server that stores the counter, the dots show reads and writes. A label like “c1.1.2” identifies one of c1’s attempts to get the lock.
+redis-lock-view-picture-about = When each client thinks that it has the lock, and when each server has its key.
+locks-picture-key = { $client }’s key
+locks-picture-holds = “my lock”
+locks-picture-counter = count: { $value }
+locks-picture-rejected = rejected
 locks-lane-holds = { $token } holds the lock
 locks-lane-no-write = { $token } held the lock, but no write was confirmed
 locks-lane-failed = { $token } doesn’t get the lock

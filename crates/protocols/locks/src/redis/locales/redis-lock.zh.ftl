@@ -114,6 +114,11 @@ locks-era-master = { $node } 是主节点
 # The view of leases.
 locks-view-leases = 租约
 locks-view-leases-about = 横条表示各客户端认为自己持有锁的时段，以及各 Redis 服务器存有键的时段。两个客户端的横条绝不应重叠。在保存计数器的服务器上，圆点表示读和写。“c1.1.2”这样的标签代表 c1 的某一次加锁尝试。
+redis-lock-view-picture-about = 每个客户端何时以为自己持有锁，每台服务器何时存着它的键。
+locks-picture-key = { $client } 的键
+locks-picture-holds = “锁是我的”
+locks-picture-counter = 计数：{ $value }
+locks-picture-rejected = 被拒绝
 locks-lane-holds = { $token } 持有锁
 locks-lane-no-write = { $token } 曾持有锁，但没有任何写入得到确认
 locks-lane-failed = { $token } 没拿到锁

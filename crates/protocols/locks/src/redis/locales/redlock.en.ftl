@@ -23,3 +23,4 @@ redlock-incremented = A write succeeds
 redlock-try-1 = Crash two of the five Redis servers. Can a client still get the lock? What if a third one is down?
 redlock-try-2 = Crash a server that has set the key, and restart it. How long does it stay silent? What happens if you turn off “Delayed restart after a crash”?
 redlock-try-3 = Tell both clients to send “increment”. Step forward until one of them is about to write, and pause that client. Resume it after the other client has written. Is an update lost? What changes if you turn on “Fencing by compare-and-set”?
+redlock-view-picture-about = When each client thinks that it has the lock, and when each server has its key.

@@ -1,5 +1,6 @@
 //! How the locks are shown: nodes, fields, notes and tallies.
 
+mod picture;
 pub mod predicate;
 
 use core::ops::RangeInclusive;
@@ -8,7 +9,8 @@ use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text,
     World,
     inspect::{
-        self, Arrangement, Face, Field, Icon, LaneOwners, LanesInfo, NodeRow, StrokeKind, Tally, TimerPurpose, Tone,
+        self, Arrangement, Face, Field, Icon, LaneOwners, LanesInfo, NodeRow, PictureInfo, StrokeKind, Tally,
+        TimerPurpose, Tone,
     },
     operation::{CounterCall, Meaning},
     text,
@@ -52,6 +54,7 @@ impl<K: Deployment> LabProtocol for Lock<K> {
 
 impl<K: Deployment> Inspect for Lock<K> {
     const TEXTS: &'static str = "locks";
+    const PICTURE: Option<PictureInfo<Self>> = Some(picture::picture());
     const LANES: Option<LanesInfo> = Some(LanesInfo { id: "leases", who: LaneOwners::All });
 
     fn arrangement(world: &World<Self>) -> Arrangement {

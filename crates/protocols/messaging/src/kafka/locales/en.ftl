@@ -51,6 +51,7 @@ kafka-group-controller = Controller
 kafka-group-brokers = Brokers
 kafka-view-logs = Logs
 kafka-view-logs-about = Each broker’s last records, with their epochs. Leaders are highlighted.
+kafka-view-picture-about = Each broker’s log of partition 0. Records with a check are below the high watermark.
 kafka-partition = Partition { $number }
 kafka-records = { $records }
 kafka-watermark = { $offset } of { $length } committed

@@ -51,6 +51,7 @@ kafka-group-controller = 控制器
 kafka-group-brokers = Broker
 kafka-view-logs = 日志
 kafka-view-logs-about = 每个 broker 最近的记录及其纪元。领导者高亮显示。
+kafka-view-picture-about = 每个 broker 上分区 0 的日志。打勾的记录在高水位之下。
 kafka-partition = 分区 { $number }
 kafka-records = { $records }
 kafka-watermark = 共 { $length } 条，已提交 { $offset } 条

@@ -1,5 +1,6 @@
 //! How the lab configures and shows the orchestrator.
 
+mod picture;
 mod predicate;
 mod stage;
 
@@ -8,7 +9,7 @@ use core::ops::RangeInclusive;
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text,
     World,
-    inspect::{Arrangement, Board, Face, Field, Slot, TimerPurpose, fields},
+    inspect::{Arrangement, Board, Face, Field, PictureInfo, Slot, TimerPurpose, fields},
     text,
 };
 
@@ -67,6 +68,7 @@ impl LabProtocol for Orchestrator {
 
 impl Inspect for Orchestrator {
     const TEXTS: &'static str = "orchestrator";
+    const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
 
     fn arrangement(world: &World<Self>) -> Arrangement {
         stage::arrangement(world.config())

@@ -123,6 +123,16 @@ paxos-era-learned = { $node } learns { $value }
 # Views.
 paxos-view-ballots = Ballots
 paxos-view-ballots-about = The bars show when each proposer’s ballots were active. The dots show when a server made a promise, accepted a value or learned the chosen value.
+paxos-view-picture-about = Proposers count answers. Each acceptor shows its promise, what it has accepted (in which round), and what it has learned.
+paxos-picture-proposer = proposer
+paxos-picture-acceptor = acceptor
+paxos-picture-prepares = round { $round }: asks for promises
+paxos-picture-accepting = round { $round }: asks to accept
+paxos-picture-promised = promised { $proposer } round { $round }
+paxos-picture-wants = would like
+paxos-picture-proposes = proposes
+paxos-picture-accepted = accepted ({ $round })
+paxos-picture-chosen = learned
 paxos-lane-prepares = prepares ballot { $ballot }
 paxos-lane-proposes = proposes { $value } in ballot { $ballot }
 paxos-lane-promises = promises ballot { $ballot }

@@ -117,6 +117,16 @@ paxos-era-learned = { $node } 得知 { $value }
 # Views.
 paxos-view-ballots = 提案编号
 paxos-view-ballots-about = 横条表示各提议者使用每个提案编号的时段，圆点表示服务器做出承诺、接受值或得知选定值的时刻。
+paxos-view-picture-about = 提议者清点回复。每个接受者显示它的承诺、已接受的值（及轮次），以及已得知的值。
+paxos-picture-proposer = 提议者
+paxos-picture-acceptor = 接受者
+paxos-picture-prepares = 第 { $round } 轮：请求承诺
+paxos-picture-accepting = 第 { $round } 轮：请求接受
+paxos-picture-promised = 已向 { $proposer } 承诺第 { $round } 轮
+paxos-picture-wants = 想要
+paxos-picture-proposes = 提议
+paxos-picture-accepted = 已接受（{ $round }）
+paxos-picture-chosen = 已得知
 paxos-lane-prepares = 编号 { $ballot } 准备中
 paxos-lane-proposes = 以编号 { $ballot } 提议 { $value }
 paxos-lane-promises = 承诺编号 { $ballot }

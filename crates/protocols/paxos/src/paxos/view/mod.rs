@@ -1,6 +1,7 @@
 //! How the lab shows Paxos and searches it.
 
 mod board;
+mod picture;
 pub mod predicate;
 
 use core::cmp::Reverse;
@@ -8,7 +9,7 @@ use core::cmp::Reverse;
 use quorum_kernel::{
     BadChoice, Choice, CompactSort, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan,
     Setting, Text, World,
-    inspect::{Arrangement, Board, Face, Icon, LaneOwners, LanesInfo, NodeRow, StrokeKind, Tally, Tone},
+    inspect::{Arrangement, Board, Face, Icon, LaneOwners, LanesInfo, NodeRow, PictureInfo, StrokeKind, Tally, Tone},
     text,
 };
 
@@ -44,6 +45,7 @@ const TALLIES_MAX: usize = 2;
 
 impl Inspect for Paxos {
     const TEXTS: &'static str = "paxos";
+    const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
     const LANES: Option<LanesInfo> = Some(LanesInfo { id: "ballots", who: LaneOwners::Servers });
 
     /// One row per role if every server has only one. Otherwise, a circle.

@@ -1,6 +1,7 @@
 //! How the lab shows Raft and searches it.
 
 mod board;
+mod picture;
 pub mod predicate;
 
 use core::cmp::Reverse;
@@ -12,7 +13,7 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, CompactSort, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan,
     Setting, Text, World,
-    inspect::{Board, Face, Icon, LaneOwners, LanesInfo, Slot, StrokeKind, Tally, Tone},
+    inspect::{Board, Face, Icon, LaneOwners, LanesInfo, PictureInfo, Slot, StrokeKind, Tally, Tone},
     operation::Meaning,
     text,
 };
@@ -68,6 +69,7 @@ const TALLIES_MAX: usize = 2;
 impl Inspect for Raft {
     const TEXTS: &'static str = "raft";
     const LANES: Option<LanesInfo> = Some(LanesInfo { id: "roles", who: LaneOwners::Servers });
+    const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
 
     fn face(config: &Config, id: NodeId, state: &State, disk: &Disk) -> Face {
         let server = match state {

@@ -33,6 +33,11 @@ spanner-view-transactions = Transactions
 spanner-view-transactions-about = Each client’s transactions with their timestamps, and each leader’s commit wait.
 spanner-view-versions = Versions
 spanner-view-versions-about = Each server’s newest versions, and the locks on its account.
+spanner-view-picture-about = Each node only knows that the time is somewhere in its bar. It takes timestamps from the right end.
+spanner-commit-wait = commit wait
+spanner-stamp-open = in progress
+spanner-stamp-done = confirmed
+spanner-stamp-saw = saw x = { $x }, y = { $y }
 spanner-board-versions = Versions
 spanner-board-locks = Locks
 spanner-version = { $value } from { $timestamp } on

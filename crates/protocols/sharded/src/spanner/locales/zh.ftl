@@ -33,6 +33,11 @@ spanner-view-transactions = 事务
 spanner-view-transactions-about = 每个客户端的事务及其时间戳，以及每个领导者的提交等待。
 spanner-view-versions = 版本
 spanner-view-versions-about = 每台服务器上最新的几个版本，以及账户上的锁。
+spanner-view-picture-about = 每个节点只知道当前时间落在自己的横条之内。它取横条的右端作为时间戳。
+spanner-commit-wait = 提交等待
+spanner-stamp-open = 进行中
+spanner-stamp-done = 已确认
+spanner-stamp-saw = 读到 x = { $x }，y = { $y }
 spanner-board-versions = 版本
 spanner-board-locks = 锁
 spanner-version = 从 { $timestamp } 起为 { $value }

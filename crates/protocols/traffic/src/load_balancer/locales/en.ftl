@@ -67,6 +67,7 @@ load-balancer-ejects = { $node } ejects { $worker }, which hasn’t answered its
 load-balancer-readmits = { $node } uses { $worker } again
 load-balancer-has-no-worker = { $node } turns request { $number } away, because no worker looks healthy
 load-balancer-broken = broken
+load-balancer-view-picture-about = Each dot is a request, and each box is a job in a queue.
 load-balancer-breaks = { $node } breaks. It still answers probes, but fails every job
 load-balancer-cannot-break = { $node } can’t break { $worker }, which isn’t a worker
 load-balancer-fails = { $node } fails request { $number } at once

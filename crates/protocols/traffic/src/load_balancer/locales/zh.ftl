@@ -67,6 +67,7 @@ load-balancer-ejects = { $worker } 没有回应健康检查，{ $node } 将它�
 load-balancer-readmits = { $node } 重新启用 { $worker }
 load-balancer-has-no-worker = 没有工作节点看起来是健康的，{ $node } 拒绝请求 { $number }
 load-balancer-broken = 出故障了
+load-balancer-view-picture-about = 每个圆点是一个请求，每个方块是队列里的一个任务。
 load-balancer-breaks = { $node } 出了故障：它仍然响应探测，但每个任务都会失败
 load-balancer-cannot-break = { $worker } 不是工作节点，{ $node } 无法让它出故障
 load-balancer-fails = { $node } 立刻让请求 { $number } 失败

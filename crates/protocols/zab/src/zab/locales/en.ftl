@@ -155,6 +155,9 @@ zab-era = epoch { $epoch }: { $node } is primary
 # Views.
 zab-view-epochs = Epochs
 zab-view-epochs-about = The bars show which phase and epoch each server was in. The dots show when a server voted, synced, truncated its history or gave up its role.
+zab-view-picture-about = Each server’s history. A check means that the server has delivered the transaction.
+zab-picture-zxid = zxid { $zxid }
+zab-picture-snapshot = in a snapshot
 zab-lane-looks = looking for a leader
 zab-lane-votes = votes for { $leader }
 zab-lane-elected = discovery

@@ -137,6 +137,9 @@ zab-era = 纪元 { $epoch }：{ $node } 是主节点
 # Views.
 zab-view-epochs = 纪元
 zab-view-epochs-about = 横条表示各服务器所处的阶段和纪元，圆点表示服务器投票、完成同步、截断历史或放弃角色的时刻。
+zab-view-picture-about = 每台服务器的历史。打勾表示服务器已交付该事务。
+zab-picture-zxid = zxid { $zxid }
+zab-picture-snapshot = 在快照里
 zab-lane-looks = 寻找领导者
 zab-lane-votes = 投票给 { $leader }
 zab-lane-elected = 发现阶段

@@ -2,13 +2,14 @@
 
 mod board;
 pub mod describe;
+mod picture;
 pub mod predicate;
 mod tally;
 
 use quorum_common::machine::{self, Answer, Command};
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text, World,
-    inspect::{Board, Face, LaneOwners, LanesInfo, Slot, StrokeKind, Tally, Tone},
+    inspect::{Board, Face, LaneOwners, LanesInfo, PictureInfo, Slot, StrokeKind, Tally, Tone},
     operation::Meaning,
     text,
 };
@@ -45,6 +46,7 @@ impl LabProtocol for Zab {
 
 impl Inspect for Zab {
     const TEXTS: &'static str = "zab";
+    const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
     const LANES: Option<LanesInfo> = Some(LanesInfo { id: "epochs", who: LaneOwners::Servers });
 
     fn face(config: &Config, _: NodeId, state: &State, disk: &Disk) -> Face {

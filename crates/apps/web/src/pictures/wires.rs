@@ -1,0 +1,231 @@
+//! What's drawn between a picture's nodes: messages, cut links, and whom each listener believes.
+
+use quorum_kernel::{
+    NodeId,
+    inspect::{Item, Picture, Voter},
+};
+use quorum_scene_core::{Fate, FlightView, LinkView, PuzzleOutcome, Scene, i18n::name};
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::{Callback, Html, NodeRef, classes, hook, html, use_effect, use_state_eq};
+
+use super::item::{color, icon, label};
+use crate::{
+    controls::{allowed_verbs, allows, puzzle_of},
+    hooks::use_after_layout,
+    primitives::{draw_glyph, draw_icon},
+    stage::{Painters, Point, Rect, link_label, point, set, use_size},
+    stage_props::Selection,
+    t,
+};
+
+/// The most messages that are drawn.
+const MESSAGES_MAX: usize = 24;
+/// More scissors than this would pile up, so they're only drawn if the learner can use them.
+const SCISSORS_MAX: usize = 3;
+/// The farthest that a wire bends away from the line between its ends, in pixels.
+const BEND_MAX: f64 = 64.0;
+
+/// Where the style sheet has put each node's port.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Ports {
+    pub bounds: Rect,
+    places: Vec<(NodeId, Point)>,
+}
+
+/// Measures the ports after each layout. Nodes keep their places, so that rarely causes another render.
+#[hook]
+pub fn use_ports(root: &NodeRef) -> Ports {
+    let ports = use_state_eq(Ports::default);
+    let _renders_after_resize = use_size(root.clone());
+    let (setter, measured) = (ports.setter(), root.clone());
+    let measure = use_after_layout(root, Callback::from(move |()| setter.set(measure(&measured).unwrap_or_default())));
+    use_effect(move || measure.emit(()));
+    (*ports).clone()
+}
+
+fn measure(root: &NodeRef) -> Option<Ports> {
+    let root = root.cast::<Element>()?;
+    let (outer, width) = (root.get_bounding_client_rect(), f64::from(root.client_width()));
+    // The lecture view is zoomed.
+    let scale = width / outer.width();
+    let found = root.query_selector_all("[data-port]").ok()?;
+    let place = |index| {
+        let port: Element = found.item(index)?.unchecked_into();
+        let rect = port.get_bounding_client_rect();
+        let (x, y) = ((rect.left() - outer.left()) * scale, (rect.top() - outer.top()) * scale);
+        Some((port.get_attribute("data-port")?.parse().ok()?, point(x.round(), y.round())))
+    };
+    let bounds = Rect { left: 0.0, top: 0.0, width, height: root.client_height().into() };
+    Some(Ports { bounds, places: (0..found.length()).filter_map(place).collect() })
+}
+
+/// A quadratic curve between two ports.
+#[derive(Clone, Copy)]
+struct Wire([Point; 3]);
+
+impl Wire {
+    /// Between rows, it bends to the left, and between columns upward, so that it doesn't cross the nodes in between.
+    fn between(from: Point, to: Point, picture: &Picture) -> Self {
+        let (middle, span) = (from.toward(to, 0.5), to - from);
+        let bend = |room: f64| 2.0 * (10.0 + span.length() / 6.0).min(BEND_MAX).min(room);
+        let control = match () {
+            () if span.x.abs() < 2.0 && !matches!(picture, Picture::Votes { .. }) => {
+                middle - point(bend(from.x - 16.0), 0.0)
+            }
+            () if span.y.abs() < 2.0 => middle - point(0.0, bend(24.0)),
+            () => middle,
+        };
+        Self([from, control, to])
+    }
+
+    fn at(self, share: f64) -> Point {
+        let [from, control, to] = self.0;
+        from.toward(control, share).toward(control.toward(to, share), share)
+    }
+
+    fn path(self) -> String {
+        let [from, control, to] = self.0;
+        format!("M{} {}Q{:.1} {:.1} {} {}", from.x, from.y, control.x, control.y, to.x, to.y)
+    }
+}
+
+fn position(at: Point) -> String {
+    format!("transform:translate({:.1}px,{:.1}px)", at.x, at.y)
+}
+
+pub struct Wires<'a> {
+    pub scene: &'a Scene,
+    pub picture: &'a Picture,
+    pub ports: &'a Ports,
+}
+
+impl Wires<'_> {
+    fn port(&self, id: NodeId) -> Option<Point> {
+        self.ports.places.iter().find(|(own, _)| *own == id).map(|(_, at)| *at)
+    }
+
+    fn wire(&self, from: NodeId, to: NodeId) -> Option<Wire> {
+        Some(Wire::between(self.port(from)?, self.port(to)?, self.picture))
+    }
+
+    /// A message's wire. Nodes that aren't in the picture are above it.
+    fn wire_of(&self, flight: &FlightView) -> Option<Wire> {
+        let (from, to) = (self.port(flight.from), self.port(flight.to));
+        let outside = point(from.or(to)?.x, 14.0);
+        Some(Wire::between(from.unwrap_or(outside), to.unwrap_or(outside), self.picture))
+    }
+
+    /// How far along its wire a message is at each time. It doesn't get past a cut.
+    fn progress(&self, flight: &FlightView) -> impl Fn(f64) -> f64 + 'static {
+        let is_cut = self.scene.links.iter().any(|link| {
+            let ends = (flight.from, flight.to);
+            ends == (link.a, link.b) && link.cut_ab || ends == (link.b, link.a) && link.cut_ba
+        });
+        let stop = if let Fate::Lost { at_us, .. } = flight.fate { at_us as f64 } else { f64::INFINITY };
+        let (sent, due) = (flight.sent_us as f64, flight.due_us as f64);
+        let farthest = if is_cut { 0.42 } else { 1.0 };
+        move |now| ((now.min(stop) - sent) / (due - sent).max(1.0)).clamp(0.0, farthest)
+    }
+
+    /// Where a node, a message or a link is now.
+    pub fn anchor(&self, selection: &Selection) -> Point {
+        let found = match selection {
+            Selection::Node(id) => self.port(*id).map(|port| port + point(24.0, 0.0)),
+            Selection::Link(a, b) => self.wire(*a, *b).map(|wire| wire.at(0.5)),
+            Selection::Message(id) => self.scene.flights.iter().find(|flight| flight.id == *id).and_then(|flight| {
+                Some(self.wire_of(flight)?.at(self.progress(flight)(self.scene.clock.now_us as f64)))
+            }),
+        };
+        found.unwrap_or(point(self.ports.bounds.width / 2.0, self.ports.bounds.height / 2.0))
+    }
+
+    /// The lines, which belong behind the picture, and the buttons on them, which belong in front of it.
+    pub fn draw(
+        &self,
+        messages: &[(String, Option<Item>)],
+        held: Option<&FlightView>,
+        painters: &mut Painters,
+    ) -> (Html, Html) {
+        let (mut lines, mut marks) = (self.beliefs(), Vec::new());
+        let can_cut =
+            puzzle_of(self.scene).is_some_and(|it| it.outcome == PuzzleOutcome::Open && allows(Some(&it.verbs), "cut"));
+        let links: Vec<_> = self.scene.links.iter().filter(|link| can_cut || self.shows_cut(link)).collect();
+        let has_buttons = links.len() <= SCISSORS_MAX || can_cut || allows(allowed_verbs(self.scene), "heal");
+        for link in links {
+            let Some(wire) = self.wire(link.a, link.b) else { continue };
+            let ends = format!("{}|{}", link.a, link.b);
+            let class = if link.cut_ab || link.cut_ba { "cut" } else { "uncut" };
+            lines.push(html! { <path {class} d={wire.path()} /> });
+            marks.extend(has_buttons.then(|| html! {
+                <button key={ends.clone()} class={classes!("on-wire", class)} data-link={ends} aria-label={link_label(link)} style={position(wire.at(0.5))}>{ draw_icon("cut") }</button>
+            }));
+        }
+        let shown = self.scene.flights.iter().filter_map(|flight| {
+            let is_held = held.is_some_and(|held| held.id == flight.id);
+            let cargo = messages.iter().find(|(id, _)| *id == flight.id).map(|(_, item)| item.as_ref());
+            // A message that has arrived or is lost would hide the nodes, so only its wire tells of it.
+            let is_moving = matches!(flight.fate, Fate::Flying | Fate::Held);
+            let is_shown = is_held || cargo.is_some() && (is_moving || flight.fate == Fate::Delivered);
+            is_shown.then_some((flight, self.wire_of(flight)?, cargo.flatten(), is_held, is_moving))
+        });
+        let is_over = puzzle_of(self.scene).is_some_and(|puzzle| puzzle.outcome != PuzzleOutcome::Open);
+        for (flight, wire, item, is_held, is_moving) in shown.take(MESSAGES_MAX) {
+            if is_held || !is_moving {
+                lines.push(html! { <path class={classes!("delivery", item.map(color))} d={wire.path()} /> });
+            }
+            if is_moving && !is_over {
+                marks.push(message(flight, item, is_held, (wire, self.progress(flight)), painters));
+            }
+        }
+        (
+            html! { <svg class="wires" aria-hidden="true">{ for lines }</svg> },
+            html! { <div class="wires">{ for marks }</div> },
+        )
+    }
+
+    /// A line from each speaker to the listeners that have heard what it says.
+    fn beliefs(&self) -> Vec<Html> {
+        let Picture::Votes { speakers, listeners } = self.picture else { return Vec::new() };
+        let line = |listener: &Voter| {
+            let heard = listener.bubble.as_ref()?;
+            let speaker =
+                speakers.iter().find(|it| it.bubble.as_ref().is_some_and(|said| said.value == heard.value))?;
+            Some(
+                html! { <path class={classes!("belief", color(heard))} d={self.wire(speaker.node, listener.node)?.path()} /> },
+            )
+        };
+        listeners.iter().filter_map(line).collect()
+    }
+
+    /// An isolated node says so itself, and so does a listener that one speaker couldn't reach, once it has heard another.
+    fn shows_cut(&self, link: &LinkView) -> bool {
+        let is_end = |id: NodeId| [link.a, link.b].contains(&id);
+        let is_told = link.cut_ab != link.cut_ba
+            && matches!(self.picture, Picture::Votes { speakers, listeners }
+            if speakers.iter().any(|it| is_end(it.node)) && listeners.iter().any(|it| is_end(it.node) && it.bubble.is_some()));
+        (link.cut_ab || link.cut_ba)
+            && !is_told
+            && !self.scene.nodes.iter().any(|node| node.isolated && is_end(node.id))
+    }
+}
+
+fn message(
+    flight: &FlightView,
+    item: Option<&Item>,
+    is_held: bool,
+    (wire, progress): (Wire, impl Fn(f64) -> f64 + 'static),
+    painters: &mut Painters,
+) -> Html {
+    let (mark, style) = (NodeRef::default(), position(wire.at(progress(painters.now()))));
+    let painted = mark.clone();
+    painters.follow(move |now| wire.at(progress(now)), move |at| set(&painted, "style", &position(at)));
+    let what = item.map_or_else(|| name(&flight.kind), |item| format!("{} ({})", name(&flight.kind), label(item)));
+    let words = t!("card-message", name = what, from = flight.from, to = flight.to);
+    html! {
+        <button key={flight.id.clone()} ref={mark} class={classes!("on-wire", item.map(color), is_held.then_some("held"))} {style}
+            data-message={flight.id.clone()} aria-label={words.clone()} title={words}>
+            { item.and_then(icon).unwrap_or_else(|| draw_glyph(flight.look)) }
+        </button>
+    }
+}

@@ -1,0 +1,308 @@
+//! Pictures of what a protocol is about: logs, votes, clocks, a flow of requests, or things on shelves. A protocol fills
+//! one of them with its state, and the page draws it.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{NodeId, Protocol, Text, World};
+
+/// How a protocol fills its picture.
+#[derive(Debug)]
+pub struct PictureInfo<P: Protocol> {
+    /// The picture at one moment. It has to be of the same kind during a whole run.
+    pub draw: fn(&PictureSource<'_, P>) -> Picture,
+    /// How a message appears in it.
+    pub cargo: fn(&P::Message) -> Cargo,
+}
+
+/// Everything that a picture can show. Times are milliseconds since the start of the run, on a perfect clock.
+pub struct PictureSource<'a, P: Protocol> {
+    /// The nodes and their messages.
+    pub world: &'a World<P>,
+    /// The current time.
+    pub now: u32,
+    /// The notes of the last few thousand events, oldest first, each with its time and its node.
+    pub notes: &'a [(u32, NodeId, &'a P::Note)],
+    /// What a node's own clock shows.
+    pub clock: &'a dyn Fn(NodeId) -> u32,
+    /// The running timers, each with its node, the time at which it was set, and the time at which it's due.
+    pub timers: &'a [(NodeId, &'a P::Timer, u32, u32)],
+}
+
+/// How a message appears in a picture.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Cargo {
+    /// It doesn't matter here, like a heartbeat. It only appears while it waits for the learner.
+    Hidden,
+    /// As its small shape.
+    Plain,
+    /// As the value that it carries.
+    Item(Item),
+}
+
+/// What a protocol is about, at one moment. Nodes that it doesn't mention are drawn small, at the edge.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Picture {
+    /// Logs side by side. Items in one column have the same position.
+    Logs {
+        /// The position of each shelf's first item, counted from 1.
+        first: u64,
+        /// One log per node.
+        logs: Vec<Shelf>,
+    },
+    /// The things that each node has.
+    Shelves(Vec<Shelf>),
+    /// Who said what, and who has how many votes.
+    Votes {
+        /// The nodes that propose. They're in the upper row.
+        speakers: Vec<Voter>,
+        /// The nodes that they try to convince.
+        listeners: Vec<Voter>,
+    },
+    /// Clocks, leases and timestamps against the true time.
+    Clocks(Clocks),
+    /// Requests on their way through queues.
+    Flow(Flow),
+}
+
+/// A value. It looks the same in a log, a message, a speech bubble or on a shelf.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Item {
+    /// What it is, such as `put x 1`. A lesson can give this a name and an icon.
+    pub value: String,
+    /// Its label, unless the lesson has a name for the value.
+    pub words: Text,
+    /// A smaller second line: “term 2”.
+    pub detail: Option<Text>,
+    /// The client that it's from. If the lesson has no icon for the value, it has this person's face.
+    pub owner: Option<NodeId>,
+    /// Items with the same number have the same color. 0 is gray.
+    pub color: u32,
+    /// Whether it can still change.
+    pub state: ItemState,
+}
+
+/// Whether an [`Item`] can still change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ItemState {
+    /// It can.
+    Open,
+    /// Its node considers it final.
+    Final,
+    /// It's outdated, or conflicts with another item.
+    Wrong,
+}
+
+impl Item {
+    /// The value of a log's entry that has become part of a snapshot. It isn't lost.
+    pub const SNAPSHOT: &str = "snapshot";
+
+    /// An open, gray item whose label is its value.
+    pub fn new(value: impl ToString) -> Self {
+        let value = value.to_string();
+        let words = Text::new("picture-value").with("value", value.as_str());
+        Self { value, words, detail: None, owner: None, color: 0, state: ItemState::Open }
+    }
+
+    /// An item with its client's face and color.
+    pub fn of(owner: NodeId, value: impl ToString) -> Self {
+        Self { owner: Some(owner), color: owner.number().into(), ..Self::new(value) }
+    }
+
+    /// Makes the item final if the condition is true.
+    #[must_use]
+    pub fn final_if(self, is_final: bool) -> Self {
+        if is_final { Self { state: ItemState::Final, ..self } } else { self }
+    }
+}
+
+/// A node with its items.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Shelf {
+    /// The node.
+    pub node: NodeId,
+    /// A few words below its name. If `None`, that's the caption of its [`Face`](super::Face).
+    pub status: Option<Text>,
+    /// Its items, from left to right. Five fit on a phone.
+    pub items: Vec<Item>,
+    /// The items that it has lost, each with the index that it had. [`Picture::mark_losses`] finds them.
+    pub lost: Vec<(u32, Item)>,
+}
+
+impl Shelf {
+    /// A shelf without a status of its own.
+    pub fn new(node: NodeId, items: impl IntoIterator<Item = Item>) -> Self {
+        Self { node, status: None, items: items.into_iter().collect(), lost: Vec::new() }
+    }
+}
+
+/// A node in a vote.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Voter {
+    /// The node.
+    pub node: NodeId,
+    /// As in a [`Shelf`].
+    pub status: Option<Text>,
+    /// What a speaker says, or what a listener has heard.
+    pub bubble: Option<Item>,
+    /// The votes that it counts.
+    pub count: Option<Count>,
+    /// What it has decided.
+    pub decision: Option<Item>,
+}
+
+impl Voter {
+    /// A node that has heard, counted and decided nothing.
+    pub fn new(node: NodeId) -> Self {
+        Self { node, status: None, bubble: None, count: None, decision: None }
+    }
+}
+
+/// The votes for the value in a [`Voter`]'s bubble.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Count {
+    /// The nodes whose votes have arrived.
+    pub voters: Vec<NodeId>,
+    /// How many votes are needed.
+    pub needed: u32,
+}
+
+/// A part of the time axis that moves with the true time. All times are milliseconds on a perfect clock.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Clocks {
+    /// How far it reaches into the past.
+    pub before: u32,
+    /// How far it reaches into the future.
+    pub after: u32,
+    /// One row per node.
+    pub rows: Vec<ClockRow>,
+    /// The latest timestamps, in the order in which they were really taken.
+    pub stamps: Vec<Stamp>,
+}
+
+/// What a node believes about time.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClockRow {
+    /// The node.
+    pub node: NodeId,
+    /// As in a [`Shelf`].
+    pub status: Option<Text>,
+    /// How far its clock is ahead of the true time, and how far off it admits that it could be.
+    pub clock: Option<(i32, u32)>,
+    /// Periods such as leases, each with its start and its end.
+    pub spans: Vec<(u32, u32, Item)>,
+}
+
+/// Something that has a timestamp.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Stamp {
+    /// When it really happened.
+    pub at: u32,
+    /// When its timestamp says that it happened.
+    pub claimed: i64,
+    /// What happened.
+    pub item: Item,
+}
+
+/// Users, their requests, and the queues of the servers.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Flow {
+    /// The client that stands for the users.
+    pub users: NodeId,
+    /// Whether each of the latest users was served, oldest first.
+    pub served: Vec<bool>,
+    /// The requests of the last second, oldest first: when each was sent, and whether it's a retry.
+    pub sent: Vec<(u32, bool)>,
+    /// The nodes that requests pass on their way.
+    pub routers: Vec<NodeId>,
+    /// The servers with a queue.
+    pub stations: Vec<Station>,
+}
+
+/// A server in a [`Flow`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Station {
+    /// The node.
+    pub node: NodeId,
+    /// As in a [`Shelf`].
+    pub status: Option<Text>,
+    /// Its jobs. It works on the first one.
+    pub jobs: Vec<Job>,
+    /// How many jobs can wait.
+    pub limit: u32,
+}
+
+/// A job in a queue.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Job {
+    /// A user's first attempt.
+    First,
+    /// A later attempt.
+    Retry,
+    /// An attempt whose user no longer waits for it.
+    Wasted,
+}
+
+impl Picture {
+    /// Finds the items that an `earlier` picture had, but that are no longer on their shelf or at their place in a log.
+    pub fn mark_losses(&mut self, earlier: &Self) {
+        let is_same = |one: &Item, other: &Item| (&one.value, one.color) == (&other.value, other.color);
+        let (shelves, old_shelves, shift) = match (self, earlier) {
+            (Self::Logs { first, logs }, Self::Logs { first: old_first, logs: old }) => {
+                (logs, old, Some(i128::from(*old_first) - i128::from(*first)))
+            }
+            (Self::Shelves(shelves), Self::Shelves(old)) => (shelves, old, None),
+            _ => return,
+        };
+        for shelf in shelves {
+            let old = old_shelves.iter().filter(|old| old.node == shelf.node).flat_map(|old| &old.items);
+            for (index, item) in (0..).zip(old) {
+                // An entry that has only moved out of view isn't lost.
+                let Ok(index) = u32::try_from(index + shift.unwrap_or(0)) else { continue };
+                let is_kept = match shift {
+                    Some(_) => shelf
+                        .items
+                        .get(index as usize)
+                        .is_some_and(|now| is_same(now, item) || now.value == Item::SNAPSHOT),
+                    None => shelf.items.iter().any(|now| is_same(now, item)),
+                };
+                if !is_kept {
+                    shelf.lost.push((index, item.clone()));
+                }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn shelves(values: &str) -> Vec<Shelf> {
+        vec![Shelf::new(NodeId::server(1), values.chars().map(Item::new))]
+    }
+
+    fn losses(mut now: Picture, earlier: &Picture) -> Vec<(u32, String)> {
+        now.mark_losses(earlier);
+        let (Picture::Logs { logs: shelves, .. } | Picture::Shelves(shelves)) = now else { unreachable!() };
+        shelves[0].lost.iter().map(|(index, item)| (*index, item.value.clone())).collect()
+    }
+
+    #[test]
+    fn a_log_loses_entries_that_are_replaced_or_cut_off() {
+        let logs = |first, values| Picture::Logs { first, logs: shelves(values) };
+        assert_eq!(losses(logs(1, "ax"), &logs(1, "abc")), [(1, "b".to_owned()), (2, "c".to_owned())]);
+        assert_eq!(losses(logs(3, "cd"), &logs(1, "abc")), []);
+        let compacted = vec![Shelf::new(NodeId::server(1), [Item::new(Item::SNAPSHOT)])];
+        assert_eq!(losses(Picture::Logs { first: 1, logs: compacted }, &logs(1, "a")), []);
+        assert_eq!(losses(logs(2, "bx"), &logs(1, "abc")), [(1, "c".to_owned())]);
+    }
+
+    #[test]
+    fn a_shelf_only_loses_what_it_no_longer_has_anywhere() {
+        assert_eq!(losses(Picture::Shelves(shelves("ca")), &Picture::Shelves(shelves("abc"))), [(1, "b".to_owned())]);
+    }
+}

@@ -1,0 +1,104 @@
+//! Two-phase commit's picture of the latest transfer: the coordinator's count and decision, and each participant's vote
+//! and decision.
+
+use quorum_kernel::{
+    NodeId, Text,
+    inspect::{Cargo, Count, Item, ItemState, Picture, PictureInfo, PictureSource, Voter},
+    text,
+};
+
+use crate::two_phase_commit::{
+    COORDINATOR, Decision, Message, Note, State, TransactionState, TwoPhaseCommit, TxId, Vote,
+};
+
+pub const PICTURE: PictureInfo<TwoPhaseCommit> = PictureInfo { draw, cargo };
+
+type Source<'a> = PictureSource<'a, TwoPhaseCommit>;
+
+const AGREES: u32 = 4;
+const REFUSES: u32 = 2;
+
+fn item(value: &str, color: u32) -> Item {
+    Item { words: Text::new(format!("tpc-picture-{value}")), color, ..Item::new(value) }
+}
+
+fn decision(decision: Decision) -> Item {
+    let item = if decision == Decision::Commit { item("commit", AGREES) } else { item("abort", REFUSES) };
+    Item { detail: Some(text!("picture-decided")), ..item }.final_if(true)
+}
+
+fn cargo(message: &Message) -> Cargo {
+    if matches!(message, Message::Ack(_) | Message::Release(_)) { Cargo::Hidden } else { Cargo::Plain }
+}
+
+/// What a node has noted, latest first.
+fn notes<'a>(source: &Source<'a>, id: NodeId) -> impl Iterator<Item = &'a Note> {
+    source.notes.iter().rev().filter(move |(_, node, _)| *node == id).map(|(.., note)| *note)
+}
+
+fn coordinator(source: &Source<'_>, tx: TxId, participants: [NodeId; 2]) -> Voter {
+    let node = source.world.node(COORDINATOR);
+    let is_about =
+        |note: &&Note| matches!(note, Note::Decided { tx: own, .. } | Note::Forgot { tx: own } if *own == tx);
+    let decided = match notes(source, COORDINATOR).find(is_about) {
+        _ if node.disk.committing.contains_key(&tx) => Some(Decision::Commit),
+        Some(Note::Decided { decision, .. }) => Some(*decision),
+        // It only has commits to forget.
+        other => other.map(|_| Decision::Commit),
+    };
+    let is_forgotten = decided == Some(Decision::Commit) && !node.disk.committing.contains_key(&tx);
+    let bubble = decided.map(decision).map(|item| match is_forgotten {
+        true => Item { detail: Some(text!("tpc-picture-forgotten")), state: ItemState::Open, ..item },
+        false => item,
+    });
+    let voters = match node.state {
+        _ if decided == Some(Decision::Commit) => participants.to_vec(),
+        Some(State::Coordinator(own)) => own.collecting.get(&tx).iter().flat_map(|it| it.yes.iter().copied()).collect(),
+        _ => Vec::new(),
+    };
+    Voter { bubble, count: Some(Count { voters, needed: 2 }), ..Voter::new(COORDINATOR) }
+}
+
+fn participant(source: &Source<'_>, id: NodeId, tx: TxId, both: [NodeId; 2]) -> Voter {
+    let vote = notes(source, id).find_map(|note| match note {
+        Note::Voted { tx: own, vote } if *own == tx => {
+            Some(if *vote == Vote::Yes { item("yes", AGREES) } else { item("no", REFUSES) })
+        }
+        _ => None,
+    });
+    let state = |id: NodeId| source.world.node(id).disk.state_of(tx);
+    let decision = state(id).map(|own| match own {
+        TransactionState::InDoubt(_) => Item { detail: Some(text!("tpc-picture-locked")), ..item("in-doubt", 0) },
+        TransactionState::Ended(own) => {
+            let differs = |id| matches!(state(id), Some(TransactionState::Ended(other)) if other != own);
+            Item {
+                state: if both.into_iter().any(differs) { ItemState::Wrong } else { ItemState::Final },
+                ..decision(own)
+            }
+        }
+    });
+    Voter {
+        bubble: vote.map(|vote| Item { detail: Some(text!("tpc-picture-voted")), ..vote }),
+        decision,
+        ..Voter::new(id)
+    }
+}
+
+fn draw(source: &Source<'_>) -> Picture {
+    let latest = notes(source, COORDINATOR).find_map(|note| match note {
+        Note::Began { tx, call } => Some((*tx, call.command.participants())),
+        _ => None,
+    });
+    let speaker = match latest {
+        Some((tx, both)) => coordinator(source, tx, both),
+        None => Voter { count: Some(Count { voters: Vec::new(), needed: 2 }), ..Voter::new(COORDINATOR) },
+    };
+    let listeners = source.world.servers().filter(|node| node.id != COORDINATOR).map(|node| {
+        let voter = latest.map_or(Voter::new(node.id), |(tx, both)| participant(source, node.id, tx, both));
+        Voter { status: Some(text!("tpc-balance", balance = node.disk.balance())), ..voter }
+    });
+    Picture::Votes {
+        speakers: vec![Voter { status: Some(text!("tpc-coordinator")), ..speaker }],
+        listeners: listeners.collect(),
+    }
+}

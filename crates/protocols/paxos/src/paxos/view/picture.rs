@@ -1,0 +1,89 @@
+//! Paxos's picture: each proposer's value and its count of answers, and what each acceptor has promised, accepted and
+//! learned.
+
+use quorum_kernel::{
+    NodeId, NodeRef, Text, World,
+    inspect::{Cargo, Count, Item, ItemState, Picture, PictureInfo, PictureSource, Voter},
+    text,
+};
+
+use crate::paxos::{Ballot, Message, Paxos, Phase, Promise, Proposal, Server, State, Value};
+
+pub const PICTURE: PictureInfo<Paxos> = PictureInfo { draw, cargo };
+
+/// A value's color only depends on its text, so that it's the same in every ballot.
+fn item(value: &Value, detail: Option<Text>) -> Item {
+    Item { detail, color: value.0.bytes().map(u32::from).sum::<u32>() % 5 + 1, ..Item::new(value) }
+}
+
+fn cargo(message: &Message) -> Cargo {
+    match message {
+        Message::Accept(proposal) | Message::Promise(Promise { accepted: Some(proposal), .. }) => {
+            Cargo::Item(item(&proposal.value, None))
+        }
+        Message::Request(call) => Cargo::Item(item(&call.command.value, None)),
+        Message::Reply(_) => Cargo::Hidden,
+        _ => Cargo::Plain,
+    }
+}
+
+fn learned(world: &World<Paxos>, server: &Server) -> Option<Item> {
+    let own = server.chosen.as_ref()?;
+    let mut others = world.servers().filter_map(|node| node.state?.server()?.chosen.as_ref());
+    let state = if others.any(|other| other != own) { ItemState::Wrong } else { ItemState::Final };
+    Some(Item { state, ..item(own, Some(text!("paxos-picture-chosen"))) })
+}
+
+/// What a proposer is asking for, and the acceptors that have agreed.
+fn attempt(server: &Server) -> Option<(Text, Option<Item>, Vec<NodeId>)> {
+    match &server.phase {
+        Phase::Preparing(own) => {
+            let wish = server.own.as_ref().map(|value| item(value, Some(text!("paxos-picture-wants"))));
+            Some((
+                text!("paxos-picture-prepares", round = own.ballot.round),
+                wish,
+                own.promises.keys().copied().collect(),
+            ))
+        }
+        Phase::Accepting(own) => {
+            let Proposal { ballot, value } = &own.proposal;
+            let proposed = item(value, Some(text!("paxos-picture-proposes")));
+            Some((
+                text!("paxos-picture-accepting", round = ballot.round),
+                Some(proposed),
+                own.accepted.iter().copied().collect(),
+            ))
+        }
+        Phase::Idle | Phase::BackingOff => None,
+    }
+}
+
+fn draw(&PictureSource { world, .. }: &PictureSource<'_, Paxos>) -> Picture {
+    let config = world.config();
+    let voter = |node: NodeRef<'_, Paxos>| {
+        let server = node.state.and_then(State::server);
+        let (status, proposed, voters) = match server.and_then(attempt) {
+            Some((status, proposed, voters)) => (Some(status), proposed, voters),
+            None => (None, None, Vec::new()),
+        };
+        let count = status.is_some().then(|| Count { voters, needed: config.quorum() as u32 });
+        let learned = server.and_then(|server| learned(world, server));
+        if !config.accepts(node.id) {
+            let role =
+                if config.proposes(node.id) { text!("paxos-picture-proposer") } else { text!("paxos-role-learner") };
+            return Voter { status: status.or(Some(role)), bubble: proposed.or(learned), count, ..Voter::new(node.id) };
+        }
+        let promise = |Ballot { round, proposer }| text!("paxos-picture-promised", round, proposer);
+        let status = status.or(node.disk.promised.map(promise)).unwrap_or(text!("paxos-picture-acceptor"));
+        let accepted = |it: &Proposal| item(&it.value, Some(text!("paxos-picture-accepted", round = it.ballot.round)));
+        Voter {
+            node: node.id,
+            status: Some(status),
+            bubble: node.disk.accepted.as_ref().map(accepted),
+            count,
+            decision: learned,
+        }
+    };
+    let (listeners, speakers) = world.servers().map(voter).partition(|voter| config.accepts(voter.node));
+    Picture::Votes { speakers, listeners }
+}

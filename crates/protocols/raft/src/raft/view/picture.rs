@@ -1,0 +1,60 @@
+//! Raft's picture: the logs side by side, as in figures 7 and 8 of the paper. Each term has a color.
+
+use quorum_common::picture::logs;
+use quorum_kernel::{
+    NodeId, Text, World,
+    inspect::{Cargo, Item, Picture, PictureInfo, PictureSource},
+    text,
+};
+
+use crate::raft::{Entry, Follower, Message, Raft, Role, State};
+
+pub const PICTURE: PictureInfo<Raft> = PictureInfo { draw, cargo };
+
+fn item(Entry { term, call }: &Entry) -> Item {
+    let item = match call {
+        Some(call) => Item::of(call.client, &call.command),
+        None => Item { words: text!("raft-picture-noop"), ..Item::new("no-op") },
+    };
+    Item { detail: Some(text!("raft-term", term)), color: *term as u32, ..item }
+}
+
+fn draw(&PictureSource { world, .. }: &PictureSource<'_, Raft>) -> Picture {
+    let ends: Vec<_> = world.servers().map(|node| (node.id, node.disk.log.last_index())).collect();
+    let mut picture = logs(&ends, &|id, index| {
+        let node = world.node(id);
+        // The commit index is only in memory, so a server that's down doesn't have one.
+        let committed = node.state.and_then(State::server).map_or(0, |server| server.commit_index);
+        item(node.disk.log.get(index).expect("this log is never compacted")).final_if(index <= committed)
+    });
+    if let Picture::Logs { logs, .. } = &mut picture {
+        logs.iter_mut().for_each(|log| log.status = status(world, log.node));
+    }
+    picture
+}
+
+fn status(world: &World<Raft>, id: NodeId) -> Option<Text> {
+    let node = world.node(id);
+    Some(match (&node.state?.server()?.role, node.disk.voted_for) {
+        (Role::Leader(_), _) => return None,
+        (Role::Candidate(own), _) => {
+            text!("raft-picture-votes", votes = own.votes.len(), needed = world.config().majority())
+        }
+        (Role::Follower(Follower { leader: None }), Some(candidate)) if candidate != id => {
+            text!("raft-picture-voted", candidate)
+        }
+        (Role::Follower(_), _) => text!("raft-follower"),
+    })
+}
+
+fn cargo(message: &Message) -> Cargo {
+    match message {
+        Message::AppendEntries(append) => {
+            let entry = append.entries.iter().rfind(|entry| entry.call.is_some()).or(append.entries.last());
+            entry.map_or(Cargo::Hidden, |entry| Cargo::Item(item(entry)))
+        }
+        Message::Request(call) => Cargo::Item(Item::of(call.client, &call.command)),
+        Message::RequestVote(_) | Message::Vote(_) | Message::Reply(_) => Cargo::Plain,
+        Message::AppendResponse(_) => Cargo::Hidden,
+    }
+}
