@@ -53,10 +53,13 @@ fn the_available_views_depend_on_the_protocol_and_the_clients() {
     let tabs = |scene: &Scene| scene.views.iter().map(|tab| say(&tab.title)).collect::<Vec<_>>();
     let mut lab = open(1, "no such view");
     let scene = advance(&mut lab, 1);
-    assert_eq!(tabs(&scene), ["Space-time", "Operations", "Terms", "Logs"]);
+    assert_eq!(tabs(&scene), ["Picture", "Space-time", "Operations", "Terms", "Logs"]);
     assert_eq!(scene.view, None, "an unknown view doesn't open");
     let scene = advance(&mut open(0, "operations"), 1);
-    assert_eq!((tabs(&scene), scene.view), (["Space-time", "Terms", "Logs"].map(str::to_owned).into(), None));
+    assert_eq!(
+        (tabs(&scene), scene.view),
+        (["Picture", "Space-time", "Terms", "Logs"].map(str::to_owned).into(), None)
+    );
 }
 
 #[test]
@@ -116,7 +119,7 @@ fn a_non_linearizable_reply_is_named_and_highlighted() {
     let expected = "Not linearizable: no order of the requests on “x” could produce the result “c2: get x → nothing”.";
     assert_eq!(findings(&scene), [expected]);
     assert!(view(&scene).findings[0].faulty);
-    let alarm = |scene: &Scene| scene.views[1].alarm.as_ref().map(say);
+    let alarm = |scene: &Scene| scene.views[2].alarm.as_ref().map(say);
     assert_eq!(alarm(&scene).as_deref(), Some("not linearizable"));
     // The tab shows a warning no matter which view is open.
     let elsewhere = lab.ask(Command::View { id: None }).expect("the cluster");

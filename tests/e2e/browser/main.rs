@@ -32,6 +32,7 @@ mod overlaps;
 mod pages;
 mod partition;
 mod parts;
+mod pictures;
 mod progress;
 mod reading;
 mod ring;

@@ -69,6 +69,23 @@ fn tracks_and_search_narrow_the_map() {
 }
 
 #[test]
+fn the_map_unfolds_the_next_unit_and_follows_the_chosen_track() {
+    visit("map-track", LAPTOP.still(), |page| {
+        mark_done(page, "what-can-go-wrong", None);
+        page.reload();
+        page.see("[data-card=happened-before].next");
+        assert_eq!(page.count(".unit[open]"), 1);
+        page.read("[data-unit=remote-calls] summary", "1 of 3 done");
+        page.read("[data-card=vector-clocks] .builds-on", "Builds on");
+        page.click("[data-track=code]");
+        page.see("[data-card=lab-at-most-once].next");
+        page.reload();
+        page.see("[data-track=code][aria-pressed=true]");
+        page.see("[data-card=lab-at-most-once].next");
+    });
+}
+
+#[test]
 fn an_incident_leads_to_its_lesson() {
     visit("map-incidents", LAPTOP.still(), |page| {
         page.read(".incidents", "2018-10-21");
@@ -84,8 +101,13 @@ fn the_map_works_with_a_keyboard() {
         page.see(&format!("{FIRST}.next"));
         let ids = curriculum(page);
         page.tab_to(&format!("{FIRST} a"));
-        for id in &ids.as_array().expect("ids")[1..4] {
+        for (index, id) in ids.as_array().expect("ids").iter().enumerate().take(4).skip(1) {
             page.press("Tab");
+            if index == 3 {
+                page.focus_on("[data-unit=time] summary");
+                page.press(" ");
+                page.press("Tab");
+            }
             page.focus_on(&format!("[data-card={}] a", id.as_str().expect("an id")));
         }
         page.press("Enter");
@@ -110,7 +132,7 @@ fn the_map_fits_a_phone() {
 #[test]
 fn a_new_lesson_appears_on_the_map() {
     visit("map-grows", LAPTOP.still(), |page| {
-        page.see(ELECTION);
+        page.see(FIRST);
         let index =
             page.site_file("lessons/index.json").replacen("\"raft-figure-8\"", "\"raft-figure-8\", \"one-more\"", 1);
         let lesson = page.site_file("lessons/raft-figure-8/lesson.json").replace("\"raft-figure-8\"", "\"one-more\"");
@@ -118,6 +140,7 @@ fn a_new_lesson_appears_on_the_map() {
         page.host_gives("/one-more/lesson.json", &lesson);
         page.host_gives("/one-more/en.md", &page.site_file("lessons/raft-figure-8/en.md"));
         page.reload();
+        page.click("[data-unit=replicated-log] summary");
         page.see("[data-card=raft-figure-8] + [data-card=one-more] a");
     });
 }

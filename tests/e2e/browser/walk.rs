@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 
 use crate::labs;
 pub use controls::turn_dial;
+pub use puzzle::continue_until;
 
 /// The name for lessons that give each student their own seed.
 const STUDENT: &str = "Ada";
@@ -204,7 +205,7 @@ fn check_ending(page: &Page, lesson: &Lesson) {
     } else if lesson.steps.iter().filter(|step| is_question(&step.ask)).count() > 1 {
         page.see(".first-answers");
     }
-    if let Some(next) = curriculum().after(&lesson.id) {
+    if let Some(next) = curriculum().next(&lesson.id, None) {
         page.see(&format!("[data-next-lesson='{next}'][href$='/{}']", address(next)));
     }
     if !lesson.runs_programs() {

@@ -77,6 +77,7 @@ window.clickTarget = element => {
     return element.contains(document.elementFromPoint(...point)) && point;
   };
   if (!element.checkVisibility() && element.closest(".transport, .story")) showControls();
+  element.closest(".unit:not([open]) ol")?.parentElement.querySelector("summary").click();
   if (!target()) {
     element.scrollIntoView({ block: "center", inline: "nearest", behavior: "instant" });
     // The page only hears of this in the next frame, and may then close what the click opened.

@@ -7,6 +7,7 @@ mod findings;
 mod form;
 mod grading;
 mod learner;
+mod pictures;
 mod problems;
 mod puzzles;
 mod reference;

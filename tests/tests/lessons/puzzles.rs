@@ -50,8 +50,12 @@ struct Learner {
 
 impl Learner {
     fn new() -> Self {
+        Self::of(&shop())
+    }
+
+    fn of(lesson: &Value) -> Self {
         let mut engine = quorum_tests::engine();
-        let scene = engine.ask(Command::OpenLesson(LessonSource::new("shop", shop().to_string()))).expect("it opens");
+        let scene = engine.ask(Command::OpenLesson(LessonSource::new("shop", lesson.to_string()))).expect("it opens");
         Self { engine, lesson: scene.lesson.expect("it's a lesson") }
     }
 
@@ -151,6 +155,55 @@ fn a_fix_faces_the_learners_own_attack() {
     }
     assert_eq!(learner.ask(Command::Step { index: 1 }).try_fix("silent"), Some(FixStatus::FellToAttack));
     assert!(learner.lesson.stakes[0].is_broken && !learner.lesson.done);
+}
+
+#[test]
+fn an_attack_waits_for_a_message_that_a_fix_sends_later_or_says_that_it_never_came() {
+    let mut learner = Learner::new();
+    learner.act("drop", CALL).wait().wait().act("drop", REPLY).wait().wait().ask(Command::Step { index: 1 });
+    let skips = |learner: &Learner| matches!(learner.lesson.task, TaskView::Fix { skips_moves: true, .. });
+    assert_eq!((learner.try_fix("patient"), skips(&learner)), (Some(FixStatus::FellToAttack), false));
+    assert_eq!((learner.try_fix("numbers"), skips(&learner)), (Some(FixStatus::Searching), false));
+    // Without a retry, there's no reply to drop.
+    assert_eq!((learner.try_fix("silent"), skips(&learner)), (Some(FixStatus::Searching), true));
+}
+
+#[test]
+fn a_recap_follows_the_learners_own_run_and_recalls_its_events() {
+    let moves = |learner: &Learner| -> Vec<String> {
+        let own = learner.puzzle().recap.iter().filter(|event| event.is_move);
+        own.flat_map(|event| &event.headline).map(say).collect()
+    };
+    let mut learner = Learner::new();
+    assert_eq!(learner.act("drop", CALL).wait().puzzle().recap, []);
+    learner.wait().act("drop", REPLY).wait().wait();
+    assert_eq!(moves(&learner), ["Call from c1 to n1 was dropped.", "Reply from n1 to c1 was dropped."]);
+    let (won, event) = (learner.lesson.clone(), learner.puzzle().recap[0].event);
+    let scene = learner.engine.ask(Command::Recall { event: Some(event) }).expect("a run is open");
+    let then = scene.lesson.expect("it's a lesson");
+    assert_eq!((scene.clock.event, then.stakes[0].is_broken), (event, false));
+    assert_eq!(then.puzzle, Some(PuzzleView { recalled: Some(event), ..learner.puzzle().clone() }));
+    assert_eq!(learner.ask(Command::Recall { event: None }).lesson, won);
+
+    learner.ask(Command::Retry).wait().wait();
+    assert!(matches!(learner.puzzle().outcome, PuzzleOutcome::Missed(_)));
+    assert!(!learner.puzzle().recap.is_empty() && moves(&learner).is_empty());
+}
+
+#[test]
+fn a_run_plays_on_after_the_win_until_the_damage_is_visible() {
+    let mut lesson = shop();
+    lesson["steps"][0]["break"]["puzzle"]["aftermath-ms"] = json!(30);
+    let mut learner = Learner::of(&lesson);
+    learner.wait().act("drop", REPLY).wait().wait();
+    let state = |learner: &Learner| (learner.puzzle().outcome.clone(), learner.lesson.stakes[0].is_broken);
+    assert!(learner.lesson.done && learner.puzzle().plays_on && learner.puzzle().verbs.is_empty());
+    assert_eq!(state(&learner), (PuzzleOutcome::Open, false));
+    let scene = learner.engine.ask(Command::Advance { to_us: 10_000_000 }).expect("time passes");
+    assert_eq!(scene.clock.now_us - scene.clock.event_us, 30_000);
+    assert_eq!(state(learner.ask(Command::Look)), (PuzzleOutcome::Won, true));
+    assert_eq!(learner.ask(Command::Undo).ask(Command::Undo).puzzle().outcome, PuzzleOutcome::Open);
+    assert!(!learner.puzzle().plays_on);
 }
 
 #[test]

@@ -17,7 +17,8 @@ pub fn perform(page: &Page, label: &str) {
     {
         return turn_dial(page, dial, label);
     }
-    if page.count(".drawing") == 0 {
+    // A step that starts with the picture has to offer its moves there.
+    if page.count(".drawing, [data-open-view=picture]") == 0 {
         // If the step doesn't list the cluster among its views, its tab comes with the details.
         if page.count("[data-view=cluster]") == 0 {
             page.show("Inspector");

@@ -7,6 +7,14 @@ use serde_json::json;
 
 use super::controls;
 
+/// Whether the outcome is below the stage and its caption, and a picture needs no scrolling.
+const IS_WHOLE: &str = "(top => {
+    const covered = all('.middle > :is(.canvas, .story)').find(part => visible(part) && part.getBoundingClientRect().bottom > top + 1);
+    const hidden = (one('.subject .figure')?.scrollHeight ?? 0) - (one('.subject .figure')?.clientHeight ?? 0);
+    if (covered || hidden > 8) throw covered ? `it covers .${covered.className}` : `${hidden} pixels of the picture are hidden`;
+    return true;
+})(one('.outcome').getBoundingClientRect().top)";
+
 /// Makes the moves, and waits for the win.
 pub fn solve(page: &Page, moves: &[PuzzleMove]) {
     page.show("Stage");
@@ -25,10 +33,11 @@ pub fn solve(page: &Page, moves: &[PuzzleMove]) {
         page.until(&format!("“{}” to happen", labels[0]), happened, *event as usize + labels.len());
     }
     continue_until(page, "the win", "one('[data-outcome=won]') != null");
+    page.until("the outcome to leave the stage whole", IS_WHOLE, json!(null));
 }
 
 /// Releases every message that waits, and continues after every pause, until time waits with this condition true.
-fn continue_until(page: &Page, what: &str, condition: &str) {
+pub fn continue_until(page: &Page, what: &str, condition: &str) {
     // Time can also continue by itself, so looking and clicking have to be one step.
     let script = format!(
         "(clock => one('.app[data-playing=false]') != null

@@ -1,0 +1,200 @@
+//! What the protocols' pictures show at a lesson's win, and that they can be drawn in any run.
+
+use quorum_kernel::{
+    LabProtocol, Text,
+    inspect::{Item, ItemState, Job, Picture, Shelf, Voter},
+};
+use quorum_protocols::{IDS, Visitor, visit};
+use quorum_scene::{
+    Command, Engine, LessonSource, PuzzleOutcome, Scenario, Scene, ViewBody,
+    i18n::{known, say},
+};
+use quorum_tests::Ask;
+use serde_json::Value;
+
+use super::{curriculum, file, lesson};
+
+/// Plays a puzzle's solution and its aftermath.
+fn win(id: &str, step: &str) -> (Engine, Scene) {
+    let index = lesson(id).steps.iter().position(|other| other.id() == step).expect("the step exists") as u32;
+    let mut engine = quorum_tests::engine();
+    engine.ask(Command::OpenLesson(LessonSource::new(id, file(&format!("{id}/lesson.json"))))).expect("it opens");
+    engine.ask(Command::StartAt { index }).expect("the step opens");
+    let mut scene = engine.ask(Command::Demonstrate).expect("it has a solution");
+    for _ in 0..100 {
+        if scene.lesson.iter().flat_map(|lesson| &lesson.puzzle).any(|it| !it.recap.is_empty()) {
+            return (engine, scene);
+        }
+        scene = engine.ask(Command::Advance { to_us: scene.clock.now_us + 500_000 }).expect("time passes");
+    }
+    panic!("{id}, {step}: the solution gets no recap");
+}
+
+fn picture(scene: &Scene) -> &Picture {
+    let Some(ViewBody::Picture(view)) = scene.view.as_ref().map(|view| &view.body) else { panic!("no picture") };
+    &view.picture
+}
+
+/// A final item has a `!`, and a wrong one a `?`.
+fn item(item: &Item) -> String {
+    let mark = match item.state {
+        ItemState::Open => "",
+        ItemState::Final => "!",
+        ItemState::Wrong => "?",
+    };
+    let details: String = item.detail.iter().map(|detail| format!(" ({})", say(detail))).collect();
+    format!("{}{details}{mark}", say(&item.words))
+}
+
+/// One line per node.
+fn lines(picture: &Picture) -> Vec<String> {
+    let shelf = |shelf: &Shelf| {
+        let lost = shelf.lost.iter().map(|(_, lost)| format!("lost {}", lost.value));
+        format!("{}: {}", shelf.node, Vec::from_iter(shelf.items.iter().map(item).chain(lost)).join(", "))
+    };
+    let voter = |voter: &Voter| {
+        let count = voter.count.iter().map(|count| format!("{} of {}", count.voters.len(), count.needed));
+        let parts = voter.bubble.iter().map(item).chain(count).chain(voter.decision.iter().map(item));
+        format!("{}: {}", voter.node, Vec::from_iter(parts).join(", "))
+    };
+    match picture {
+        Picture::Logs { logs: shelves, .. } | Picture::Shelves(shelves) => shelves.iter().map(shelf).collect(),
+        Picture::Votes { speakers, listeners } => speakers.iter().chain(listeners).map(voter).collect(),
+        Picture::Clocks(clocks) => {
+            let rows = clocks.rows.iter().map(|row| {
+                let clock = row.clock.iter().map(|(error, uncertainty)| format!("{error:+} ± {uncertainty}"));
+                let spans = row.spans.iter().map(|(.., own)| item(own));
+                format!("{}: {}", row.node, Vec::from_iter(clock.chain(spans)).join(", "))
+            });
+            rows.chain(clocks.stamps.iter().map(|it| format!("{} as {}: {}", it.at, it.claimed, item(&it.item))))
+                .collect()
+        }
+        Picture::Flow(flow) => flow.stations.iter().map(|it| format!("{}: {} jobs", it.node, it.jobs.len())).collect(),
+    }
+}
+
+#[track_caller]
+fn assert_shows(id: &str, step: &str, expected: &[&str]) {
+    let shown = lines(picture(&win(id, step).1));
+    assert!(expected.iter().all(|line| shown.iter().any(|own| own == line)), "{id}, {step}: {shown:#?}");
+}
+
+#[test]
+fn logs_show_the_entry_that_was_lost_and_the_ones_that_conflict() {
+    let overwritten = "n2: put x 0 (term 2)!, put y 1 (term 3)!, lost put x 1";
+    assert_shows("raft-figure-8", "four-copies", &["n1: put x 0 (term 2), put x 1 (term 2)", overwritten]);
+    assert_shows("kafka-campaign", "epochs", &["n3: b (epoch 2)?", "n4: a (epoch 1)?"]);
+    assert_shows("zab-recovery", "erase-it", &["n3: lost put site up"]);
+    assert_shows("appended-twice", "twice", &["n2: a, a (duplicate)", "n3: a", "n4: "]);
+}
+
+#[test]
+fn votes_show_who_believed_what() {
+    let [ada, bob] =
+        ["n2: cas seat free Ada, 2 of 2, cas seat free Ada?", "n3: cas seat free Bob, 2 of 2, cas seat free Bob?"];
+    assert_shows("one-liar", "three-servers", &["n1: cas seat free Ada", "n4: cas seat free Bob", ada, bob]);
+    assert_shows("one-liar", "four-servers", &["n4: cas seat free Ada, 2 of 3"]);
+    assert_shows("paxos-why-adopt", "selfish", &["n1: pizza (learned)?", "n2: sushi (learned)?"]);
+    let decisions = ["n2: Yes (voted), Commit (decided)?", "n3: Yes (voted), Abort (decided)?"];
+    assert_shows("two-phase-commit", "half-a-transfer", &decisions);
+}
+
+#[test]
+fn clocks_show_timestamps_in_the_wrong_order_and_two_holders() {
+    let stamps = ["10 as 100: put x 130 (confirmed)!", "20 as 30: read (saw x = 100, y = 100)?"];
+    assert_shows("commit-wait", "old-balance", &["n1: +40 ± 50", "c2: -40 ± 50", stamps[0], stamps[1]]);
+    assert_shows("commit-wait", "wrong-clock", &["c2: -140 ± 50"]);
+    assert_shows("redlock-and-the-pause", "weakest-link", &["c1: “my lock”?", "c2: “my lock”?", "n1: c1’s key"]);
+}
+
+#[test]
+fn shelves_show_the_stale_cache_and_both_containers() {
+    assert_shows("kubernetes-pod-twice", "back-in-time", &["n3: db-0 (outdated: for n5)", "n6: db-0 (running)?"]);
+}
+
+#[test]
+fn a_storm_has_retries_and_a_full_queue_of_wasted_jobs() {
+    let (_, scene) = win("retry-storm", "rush-hour");
+    let Picture::Flow(flow) = picture(&scene) else { panic!("no flow") };
+    assert_eq!(flow.served, [false; 20]);
+    assert!(flow.sent.iter().filter(|(_, is_retry)| *is_retry).count() > 100);
+    assert!(flow.stations[0].jobs.iter().filter(|job| **job == Job::Wasted).count() > 80);
+}
+
+#[test]
+fn every_win_has_a_short_recap_with_a_move_in_it() {
+    for id in curriculum().lessons() {
+        let lesson = lesson(id);
+        let puzzles = lesson.steps.iter().filter(|step| step.frame.puzzle.is_some() && !lesson.has_student_seeds());
+        for step in puzzles {
+            let (_, scene) = win(id, step.id());
+            let (lengths, puzzle) = (
+                scene.clock.event.min(3) as usize..=5,
+                scene.lesson.and_then(|lesson| lesson.puzzle).expect("it's a puzzle"),
+            );
+            let (place, recap) = (format!("{id}, {}", step.id()), puzzle.recap);
+            assert_eq!(puzzle.outcome, PuzzleOutcome::Won, "{place}");
+            assert!(lengths.contains(&recap.len()) && recap.iter().any(|event| event.is_move), "{place}: {recap:#?}");
+            assert!(recap.iter().flat_map(|event| &event.headline).all(|text| known(text).is_some()), "{place}");
+        }
+    }
+}
+
+#[test]
+fn a_recap_has_the_damage_that_follows_the_win() {
+    let puzzle = win("raft-figure-8", "four-copies").1.lesson.and_then(|lesson| lesson.puzzle).expect("it's a puzzle");
+    let told: Vec<String> = puzzle.recap.iter().flat_map(|event| &event.headline).map(say).collect();
+    assert_eq!(told[3..], ["n5 becomes leader of term 6", "n2 deletes its entries from index 2 onward"]);
+}
+
+/// The default scenario of the correct protocol and of each variant, if it has a picture.
+struct Scenarios;
+
+impl Visitor for Scenarios {
+    type Output = Vec<Scenario>;
+
+    fn visit<P: LabProtocol>(self) -> Vec<Scenario> {
+        let mutants = [None].into_iter().chain(P::MUTANTS.iter().map(|mutant| Some(mutant.id.to_owned())));
+        let scenarios = (1..).zip(mutants).map(|(seed, mutant)| Scenario { mutant, ..Scenario::of::<P>(seed) });
+        scenarios.filter(|_| P::PICTURE.is_some()).collect()
+    }
+}
+
+fn assert_known(json: &Value) {
+    match (json, serde_json::from_value::<Text>(json.clone())) {
+        (Value::Object(_), Ok(text)) => assert!(known(&text).is_some(), "the catalog lacks {text}"),
+        (Value::Object(fields), _) => fields.values().for_each(assert_known),
+        (Value::Array(items), _) => items.iter().for_each(assert_known),
+        _ => {}
+    }
+}
+
+#[test]
+fn pictures_survive_faults_and_keep_their_nodes_in_place() {
+    let nodes = |scene: &Scene| -> Vec<String> {
+        let named = lines(picture(scene)).into_iter().filter(|line| line.starts_with(['n', 'c']));
+        named.map(|line| line[..2].to_owned()).collect()
+    };
+    for scenario in IDS.iter().flat_map(|id| visit(id, Scenarios)).flatten() {
+        let (mut engine, mut dice) = (quorum_tests::engine(), scenario.seed);
+        let mut pick = |count: usize| {
+            dice = dice.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+            (dice >> 33) as usize % count
+        };
+        engine.ask(Command::Open(Box::new(scenario))).expect("a good setup");
+        let first = engine.ask(Command::View { id: Some("picture".to_owned()) }).expect("a run is open");
+        assert_known(&serde_json::json!(first.view.as_ref().map(|view| &view.about)));
+        let mut now_us = 0;
+        for _ in 0..60 {
+            let (node, request) =
+                (first.nodes[pick(first.nodes.len())].id, &first.sample_requests[pick(first.sample_requests.len())]);
+            let verb = ["crash", "restart", "restart", "restart", "wipe", "isolate", "rejoin", "rejoin"].get(pick(24));
+            let label = verb.map_or_else(|| format!("invoke {node} {request}"), |verb| format!("{verb} {node}"));
+            let _often_impossible = engine.ask(Command::Act { label });
+            now_us += 1_000 * pick(80) as u64;
+            let scene = engine.ask(Command::Advance { to_us: now_us }).expect("time passes");
+            assert_eq!(nodes(&scene), nodes(&first), "{}", scene.protocol);
+            assert_known(&serde_json::json!(picture(&scene)));
+        }
+    }
+}
