@@ -38,6 +38,20 @@ fn a_full_chunk_is_followed_by_one_on_other_servers() {
     assert!(cluster.play("invoke c1 read 9; 10").holds(r#"{"answered": {"client": "c1", "times": 5}}"#));
 }
 
+#[test]
+fn a_heartbeat_from_before_a_new_chunk_does_not_cost_it_a_copy() {
+    let mut cluster = Cluster::with("5");
+    cluster.play("149; invoke c1 append a; 1; delay n3>n1 Heartbeat#1 2ms; 1; delay n2>n1 HasVersion#1 5ms; 300");
+    assert_eq!(copies(&cluster), ["a", "a", "a", ""]);
+}
+
+#[test]
+fn a_suspect_keeps_its_copy_if_there_is_only_one_other_server() {
+    let mut cluster = Cluster::with("3");
+    cluster.play("invoke c1 append a; 50; cut n2|n3; invoke c1 append b; 3000");
+    assert_eq!(["n2", "n3"].map(|server| cluster.fact(server, "records").concat().starts_with('a')), [true, true]);
+}
+
 /// §4.3 and §4.5.
 #[test]
 fn a_lost_copy_is_replaced_and_deleted_when_it_comes_back() {

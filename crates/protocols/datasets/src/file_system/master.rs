@@ -141,6 +141,13 @@ impl Handler<'_, '_, FileSystem, Master> {
 
     fn hear(&mut self, server: NodeId, mut versions: BTreeMap<u32, u32>) {
         let known = self.state.servers.remove(&server).unwrap_or_default();
+        // A heartbeat from before a new chunk doesn't take back the server's confirmation of it.
+        for (chunk, phase) in &self.state.phases {
+            let proposed = self.disk().versions[chunk].proposed;
+            if matches!(phase, Phase::Raising { .. }) && known.get(chunk) == Some(&proposed) {
+                versions.entry(*chunk).or_insert(proposed);
+            }
+        }
         for (chunk, version) in &mut versions {
             // A heartbeat can be older than a confirmation.
             *version = known.get(chunk).copied().unwrap_or(0).max(*version);
@@ -175,7 +182,8 @@ impl Handler<'_, '_, FileSystem, Master> {
                 let first = (chunk as usize - 1).checked_rem(servers.len()).unwrap_or(0);
                 servers.rotate_left(first);
             }
-            if servers.len() > 1 {
+            // The suspect is only a guess. If no other server can take its place, leaving it out would leave one copy.
+            if servers.len() > 1 && self.state.servers.len() > 2 {
                 servers.retain(|server| Some(*server) != self.state.suspect);
             }
             servers.truncate(self.config.copies);
