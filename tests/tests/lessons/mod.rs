@@ -8,6 +8,7 @@ mod form;
 mod grading;
 mod learner;
 mod pictures;
+mod predictions;
 mod problems;
 mod puzzles;
 mod reference;
