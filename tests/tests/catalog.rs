@@ -72,7 +72,8 @@ fn every_message_used_in_code_is_in_the_catalog() {
 fn the_page_has_no_unused_messages() {
     let (sentences, broken) = entries(include_str!("../../crates/core/scene/locales/en.ftl"));
     assert_eq!(broken, []);
-    let code: String = ["apps/web", "core/scene", "apps/pages"].map(code).concat() + INDEX_HTML;
+    let code: String =
+        ["apps/web", "apps/pages", "core/scene", "core/kernel", "protocols/common"].map(code).concat() + INDEX_HTML;
     let ids = sentences.iter().map(|sentence| sentence.id.as_str());
     let unused: Vec<&str> = ids.filter(|id| !code.contains(&format!("\"{id}\""))).collect();
     assert!(unused.is_empty(), "unused messages: {unused:?}");

@@ -197,6 +197,9 @@ view-picture = 图示
 picture-value = { $value }
 picture-final = 已确定
 picture-wrong = 有误
+picture-more = 还有 { $n } 项
+picture-stored = { $key } = { $value }
+picture-outdated = 已过时
 picture-isolated = 已隔离
 picture-entry = 条目 { $n }
 picture-lost = { $more ->

@@ -220,6 +220,7 @@ fn medals_stay_on_the_map() {
             &json!({ "format": 2, "done": done, "best": best }).to_string(),
         );
         page.go("");
+        page.click("[data-unit=remote-calls] summary");
         page.see("[data-card=what-can-go-wrong] [data-medal=solved]");
         win(page, Page::click);
         page.see("[data-card=what-can-go-wrong] [data-medal=gold]");

@@ -116,7 +116,7 @@ fn all_text_on_the_start_page_is_translatable() {
                 const text = walk.currentNode, at = text.parentElement;
                 const data = /^[nc]?[\\d., s]*$/.test(text.data.trim()), seen = at.checkVisibility({ visibilityProperty: true });
                 if (data || !seen || at.closest('select, .track, .drawing, [data-left], script, style') || at.closest(arg)) continue;
-                if (!at.closest('p, h1, h2, h3, a, button, b, span, small, text')?.textContent.includes('‹')) bare.push(text.data);
+                if (!at.closest('p, h1, h2, h3, a, button, b, span, small, li, text')?.textContent.includes('‹')) bare.push(text.data);
             }
             return bare;
         })()";

@@ -12,6 +12,7 @@ pub const LINK: &str = ".tracks a[href$='/lessons/raft-election/']";
 /// Makes [`LINK`] open the first edition, as it does for a learner with work in it.
 pub fn begin_first_edition(page: &Page) {
     page.see(".tracks a");
+    page.value("one(arg).closest('.unit').open = true", LINK);
     page.store("quorum.work.raft-election", &quorum_lesson_core::HandIn::new("raft-election").write());
 }
 

@@ -38,6 +38,8 @@ fn a_storm_fills_the_queue_with_wasted_jobs_and_shows_in_the_charts() {
             page.must_fit("the puzzle");
             turn_dial(page, "load", "invoke c1 set load 200");
             page.see("[data-outcome=won]");
+            page.read("[data-row=n2]", "already timed out");
+            page.click("[data-view=cluster]");
             page.see("[data-node=n2] .queue .wasted .remaining");
             page.see("[data-node=c1] .queue .spill");
             let line = |name: &str| page.value("Number(one(`[data-line=trend-${arg}] b`).textContent)", name).as_u64();

@@ -71,6 +71,7 @@ fn tracks_and_search_narrow_the_map() {
 #[test]
 fn the_map_unfolds_the_next_unit_and_follows_the_chosen_track() {
     visit("map-track", LAPTOP.still(), |page| {
+        page.see(FIRST);
         mark_done(page, "what-can-go-wrong", None);
         page.reload();
         page.see("[data-card=happened-before].next");

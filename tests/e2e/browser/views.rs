@@ -76,7 +76,7 @@ fn views_can_be_selected_by_keyboard_and_stay_open_while_stepping() {
         page.see("[data-view=cluster][aria-selected=true]");
         page.tab_to("[data-view=cluster]");
         let event = page.clock().event;
-        (0..3).for_each(|_| page.press("ArrowRight"));
+        (0..4).for_each(|_| page.press("ArrowRight"));
         page.see("[data-view=roles][aria-selected=true]");
         page.see("[data-open-view=roles]");
         assert_eq!(page.clock().event, event, "the arrow went to the next tab, not to the next event");
@@ -84,7 +84,7 @@ fn views_can_be_selected_by_keyboard_and_stay_open_while_stepping() {
         page.see("[data-open-view=logs]");
         page.press("Home");
         page.see("[data-node=n1]");
-        (0..3).for_each(|_| page.press("ArrowRight"));
+        (0..4).for_each(|_| page.press("ArrowRight"));
         page.forward();
         page.see("[data-open-view=roles] [data-lane=n1]");
     });

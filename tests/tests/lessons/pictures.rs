@@ -49,7 +49,7 @@ fn item(item: &Item) -> String {
 /// One line per node.
 fn lines(picture: &Picture) -> Vec<String> {
     let shelf = |shelf: &Shelf| {
-        let lost = shelf.lost.iter().map(|(_, lost)| format!("lost {}", lost.value));
+        let lost = shelf.lost.iter().map(|lost| format!("lost {}", lost.value));
         format!("{}: {}", shelf.node, Vec::from_iter(shelf.items.iter().map(item).chain(lost)).join(", "))
     };
     let voter = |voter: &Voter| {
@@ -86,6 +86,8 @@ fn logs_show_the_entry_that_was_lost_and_the_ones_that_conflict() {
     assert_shows("kafka-campaign", "epochs", &["n3: b (epoch 2)?", "n4: a (epoch 1)?"]);
     assert_shows("zab-recovery", "erase-it", &["n3: lost put site up"]);
     assert_shows("appended-twice", "twice", &["n2: a, a (duplicate)", "n3: a", "n4: "]);
+    assert_shows("multi-paxos-gaps", "make-a-gap", &["n2: open, append orders +pie (accepted)"]);
+    assert_shows("chain-replication", "break-the-middle", &["n2: ", "n3: put seat Ada!"]);
 }
 
 #[test]
@@ -108,8 +110,15 @@ fn clocks_show_timestamps_in_the_wrong_order_and_two_holders() {
 }
 
 #[test]
-fn shelves_show_the_stale_cache_and_both_containers() {
+fn shelves_show_what_is_outdated_lost_or_there_twice() {
     assert_shows("kubernetes-pod-twice", "back-in-time", &["n3: db-0 (outdated: for n5)", "n6: db-0 (running)?"]);
+    assert_shows("quorums", "old-price", &["n1: price = 9", "n2: price = 1 (outdated)"]);
+    assert_shows("linearizable-quorums", "flicker", &["n1: price = 9 (version 2)", "n3: price = 1 (outdated)"]);
+    assert_shows("stale-cache", "old-price", &["n1: pizza = 10 (outdated)", "n2: pizza = 12"]);
+    assert_shows("physical-clocks", "turn-back", &["c2: sign = open (timestamp 150)"]);
+    assert_shows("acknowledge-when", "before", &["n1: lost rent", "n2: "]);
+    assert_shows("zookeeper-lock", "take-a-number", &["c2: number 1 (“I’m first”)!"]);
+    assert_shows("four-or-six", "count-six", &["n3: fig = 1, kiwi = 1"]);
 }
 
 #[test]
@@ -123,6 +132,7 @@ fn a_storm_has_retries_and_a_full_queue_of_wasted_jobs() {
 
 #[test]
 fn every_win_has_a_short_recap_with_a_move_in_it() {
+    let mut bad = Vec::new();
     for id in curriculum().lessons() {
         let lesson = lesson(id);
         let puzzles = lesson.steps.iter().filter(|step| step.frame.puzzle.is_some() && !lesson.has_student_seeds());
@@ -134,10 +144,13 @@ fn every_win_has_a_short_recap_with_a_move_in_it() {
             );
             let (place, recap) = (format!("{id}, {}", step.id()), puzzle.recap);
             assert_eq!(puzzle.outcome, PuzzleOutcome::Won, "{place}");
-            assert!(lengths.contains(&recap.len()) && recap.iter().any(|event| event.is_move), "{place}: {recap:#?}");
             assert!(recap.iter().flat_map(|event| &event.headline).all(|text| known(text).is_some()), "{place}");
+            if !lengths.contains(&recap.len()) || !recap.iter().any(|event| event.is_move) {
+                bad.push(format!("{place}: {} events", recap.len()));
+            }
         }
     }
+    assert!(bad.is_empty(), "{bad:#?}");
 }
 
 #[test]

@@ -20,8 +20,8 @@ pub use fields::{fields, newest};
 pub use lanes::{Board, BoardRow, Cell, LaneOwners, LanesInfo, Stroke, StrokeKind, view_about, view_title};
 pub use load::{Dial, Load, QUEUE_SHOWN, Queue, QueueItem, Sample};
 pub use picture::{
-    Cargo, ClockRow, Clocks, Count, Flow, Item, ItemState, Job, Picture, PictureInfo, PictureSource, Shelf, Stamp,
-    Station, Voter,
+    Cargo, ClockRow, Clocks, Count, Flow, Item, ItemState, Job, Picture, PictureInfo, PictureSource, SHELF_MAX, Shelf,
+    Stamp, Station, Voter,
 };
 pub use ring::{Ring, RingArc, RingKey, RingPoint};
 pub use timer::TimerPurpose;

@@ -206,6 +206,9 @@ view-picture = Picture
 picture-value = { $value }
 picture-final = final
 picture-wrong = wrong
+picture-more = { $n } more
+picture-stored = { $key } = { $value }
+picture-outdated = outdated
 picture-isolated = cut off
 picture-entry = entry { $n }
 picture-lost = { $more ->

@@ -72,7 +72,10 @@ pub(crate) fn recap(
 
     // If the attempt has failed, there's no single event whose causes would say why.
     let past = won_at.map(|won| Causes::default().past(history, won).events);
-    let is_cause = |one: &&Notable| past.as_ref().is_none_or(|past| past.binary_search(&one.event).is_ok());
+    // Nor does a winning move have any causes.
+    let ends_with_move = moves.last().is_some_and(|last| Some(last.last) == won_at);
+    let is_cause =
+        |one: &&Notable| ends_with_move || past.as_ref().is_none_or(|past| past.binary_search(&one.event).is_ok());
     let since = moves.first().map_or(start, |first| first.first);
     let mut causes: Vec<&Notable> = Vec::new();
     let (setup, attempt) = before.split_at(before.partition_point(|one| one.event <= since));
@@ -88,7 +91,7 @@ pub(crate) fn recap(
     let mut chosen = Vec::new();
     add_new(&mut chosen, events, EVENTS_MAX);
     add_new(&mut chosen, before.iter().rev().filter(is_cause).map(|one| one.event), EVENTS_MIN);
-    add_new(&mut chosen, past.iter().flatten().rev().copied(), EVENTS_MIN);
+    add_new(&mut chosen, past.iter().flatten().rev().copied().chain((1..=won_at.unwrap_or(0)).rev()), EVENTS_MIN);
     chosen.compact_sort();
     chosen.into_iter().filter_map(|event| describe(history, event, &notable, &moves)).collect()
 }

@@ -35,7 +35,8 @@ impl Visitor for UsedTexts<'_> {
         let config = P::configure(&P::default_choice()).expect("the default is valid");
         let boards = P::boards(&World::<P>::new(config, Timing::Asynchronous)).into_iter();
         let boards = boards.flat_map(|board| [vec![board.title, board.about], board.columns].concat());
-        used.extend(views.chain(boards).map(|text| text.id));
+        let picture = P::PICTURE.map(|_| view_about(P::ID, "picture"));
+        used.extend(views.chain(boards).chain(picture).map(|text| text.id));
         let prefixes = [P::ID, P::TEXTS].map(|prefix| format!("{prefix}-"));
         used.retain(|id| prefixes.iter().any(|prefix| id.starts_with(prefix)));
         used

@@ -91,11 +91,12 @@ impl<'a> Cast<'a> {
         }
     }
 
-    /// The nodes that the picture hasn't drawn. A lesson leaves them out, unless the learner needs one of them.
-    pub fn bystanders(&self) -> Html {
+    /// The nodes that the picture hasn't drawn. A lesson leaves them out, unless there's room or the learner needs one.
+    pub fn bystanders(&self, has_room: bool) -> Html {
         let scene = self.scene;
         let others: Vec<_> = scene.nodes.iter().filter(|node| !self.drawn.borrow().contains(&node.id)).collect();
         let is_needed = |node: &&NodeView| match &scene.lesson {
+            _ if has_room => true,
             Some(lesson) if lesson.puzzle.is_some() => has_move(scene, node),
             Some(_) => answer_class(&answer_nodes(scene), node.id).is_some(),
             None => true,

@@ -40,7 +40,7 @@ pub fn draw(cast: &Cast<'_>, Flow { users, served, sent, routers, stations }: &F
                 </div>
                 <p class="figure-of blue">{ t!("picture-new", n = sent.len() - retries) }</p>
             </div>
-            <div class="routers">{ for routers.iter().map(|id| cast.actor(*id, Words::Only(&None))) }</div>
+            <div class="routers">{ for routers.iter().map(|(id, status)| cast.actor(*id, Words::Only(status))) }</div>
             <ul class="stations">{ for stations.iter().map(|own| station(cast, own, stations.len() == 1)) }</ul>
             <p class="retries amber" data-retries={retries.to_string()} style={format!("--width:{:.0}px", 2.0 + (retries as f64).sqrt().min(14.0))}>
                 if retries > 0 { <span>{ t!("picture-retries", n = retries) }</span> }

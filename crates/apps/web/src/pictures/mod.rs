@@ -122,11 +122,12 @@ fn StyledPicture(props: &PictureStageProps) -> Html {
     });
     let open = opened.setter();
     let onclick = on_click(props, Callback::from(move |selection| open.set(selection)));
+    let has_room = matches!(picture, Picture::Logs { logs: rows, .. } | Picture::Shelves(rows) if rows.len() <= 3);
     let OpenView { about, .. } = view;
     html! {
         <div class="subject" ref={root} data-open-view={view.id.clone()}>
             <div class="figure" ref={figure} {onclick} onkeydown={on_key(props)}>
-                { lines }{ cast.bystanders() }{ content }{ marks }
+                { lines }{ cast.bystanders(has_room) }{ content }{ marks }
             </div>
             <p class="reading-aid">{ say(about) }</p>
             <>{ for hand }</>

@@ -40,7 +40,7 @@ pub fn draw(cast: &Cast<'_>, shelves: &[Shelf], first: Option<u64>) -> Html {
 
 /// There's room for one lost item. One that's from a client matters most.
 fn loss(shelf: &Shelf) -> Html {
-    let Some((_, item)) = shelf.lost.iter().min_by_key(|(_, item)| item.owner.is_none()) else {
+    let Some(item) = shelf.lost.iter().min_by_key(|item| item.owner.is_none()) else {
         return Html::default();
     };
     let words = quorum_kernel::Text::new("picture-lost").with("more", shelf.lost.len() - 1);

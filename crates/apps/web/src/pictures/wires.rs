@@ -166,6 +166,8 @@ impl Wires<'_> {
             let cargo = messages.iter().find(|(id, _)| *id == flight.id).map(|(_, item)| item.as_ref());
             // A message that has arrived or is lost would hide the nodes, so only its wire tells of it.
             let is_moving = matches!(flight.fate, Fate::Flying | Fate::Held);
+            // A flow has too many messages, and draws its requests itself.
+            let cargo = cargo.filter(|_| !matches!(self.picture, Picture::Flow(_)));
             let is_shown = is_held || cargo.is_some() && (is_moving || flight.fate == Fate::Delivered);
             is_shown.then_some((flight, self.wire_of(flight)?, cargo.flatten(), is_held, is_moving))
         });

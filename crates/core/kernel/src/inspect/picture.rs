@@ -98,6 +98,8 @@ pub enum ItemState {
 impl Item {
     /// The value of a log's entry that has become part of a snapshot. It isn't lost.
     pub const SNAPSHOT: &str = "snapshot";
+    /// The value of a place without an item of its own, such as a gap in a log. Filling it loses nothing.
+    pub const GAP: &str = "gap";
 
     /// An open, gray item whose label is its value.
     pub fn new(value: impl ToString) -> Self {
@@ -118,6 +120,9 @@ impl Item {
     }
 }
 
+/// How many items fit on a shelf, even on a phone.
+pub const SHELF_MAX: usize = 5;
+
 /// A node with its items.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Shelf {
@@ -125,16 +130,22 @@ pub struct Shelf {
     pub node: NodeId,
     /// A few words below its name. If `None`, that's the caption of its [`Face`](super::Face).
     pub status: Option<Text>,
-    /// Its items, from left to right. Five fit on a phone.
+    /// Its items, from left to right.
     pub items: Vec<Item>,
-    /// The items that it has lost, each with the index that it had. [`Picture::mark_losses`] finds them.
-    pub lost: Vec<(u32, Item)>,
+    /// The items that it has lost. [`Picture::mark_losses`] finds them.
+    pub lost: Vec<Item>,
 }
 
 impl Shelf {
-    /// A shelf without a status of its own.
+    /// A shelf without a status of its own. If the items don't fit, the last place says how many more there are.
     pub fn new(node: NodeId, items: impl IntoIterator<Item = Item>) -> Self {
-        Self { node, status: None, items: items.into_iter().collect(), lost: Vec::new() }
+        let mut items: Vec<Item> = items.into_iter().collect();
+        if items.len() > SHELF_MAX {
+            let words = Text::new("picture-more").with("n", items.len() + 1 - SHELF_MAX);
+            items.truncate(SHELF_MAX - 1);
+            items.push(Item { words, ..Item::new(Item::GAP) });
+        }
+        Self { node, status: None, items, lost: Vec::new() }
     }
 }
 
@@ -215,8 +226,8 @@ pub struct Flow {
     pub served: Vec<bool>,
     /// The requests of the last second, oldest first: when each was sent, and whether it's a retry.
     pub sent: Vec<(u32, bool)>,
-    /// The nodes that requests pass on their way.
-    pub routers: Vec<NodeId>,
+    /// The nodes that requests pass on their way, each with a status as in a [`Shelf`].
+    pub routers: Vec<(NodeId, Option<Text>)>,
     /// The servers with a queue.
     pub stations: Vec<Station>,
 }
@@ -247,32 +258,34 @@ pub enum Job {
 }
 
 impl Picture {
-    /// Finds the items that an `earlier` picture had, but that are no longer on their shelf or at their place in a log.
+    /// Finds the items that an `earlier` picture had, but that are no longer at their place in a log, or on any shelf.
     pub fn mark_losses(&mut self, earlier: &Self) {
-        let is_same = |one: &Item, other: &Item| (&one.value, one.color) == (&other.value, other.color);
-        let (shelves, old_shelves, shift) = match (self, earlier) {
+        match (self, earlier) {
             (Self::Logs { first, logs }, Self::Logs { first: old_first, logs: old }) => {
-                (logs, old, Some(i128::from(*old_first) - i128::from(*first)))
-            }
-            (Self::Shelves(shelves), Self::Shelves(old)) => (shelves, old, None),
-            _ => return,
-        };
-        for shelf in shelves {
-            let old = old_shelves.iter().filter(|old| old.node == shelf.node).flat_map(|old| &old.items);
-            for (index, item) in (0..).zip(old) {
-                // An entry that has only moved out of view isn't lost.
-                let Ok(index) = u32::try_from(index + shift.unwrap_or(0)) else { continue };
-                let is_kept = match shift {
-                    Some(_) => shelf
-                        .items
-                        .get(index as usize)
-                        .is_some_and(|now| is_same(now, item) || now.value == Item::SNAPSHOT),
-                    None => shelf.items.iter().any(|now| is_same(now, item)),
-                };
-                if !is_kept {
-                    shelf.lost.push((index, item.clone()));
+                for (log, old) in logs.iter_mut().zip(old) {
+                    let is_lost = |(position, item): &(u64, &Item)| {
+                        // An entry that has only moved out of view isn't lost.
+                        let Some(index) = position.checked_sub(*first) else { return false };
+                        let is_kept = |now: &Item| {
+                            now.value == Item::SNAPSHOT || (&now.value, now.color) == (&item.value, item.color)
+                        };
+                        item.value != Item::GAP && !log.items.get(index as usize).is_some_and(is_kept)
+                    };
+                    log.lost = (*old_first..).zip(&old.items).filter(is_lost).map(|(_, item)| item.clone()).collect();
                 }
             }
+            (Self::Shelves(shelves), Self::Shelves(old)) => {
+                let kept: Vec<String> =
+                    shelves.iter().flat_map(|shelf| &shelf.items).map(|it| it.value.clone()).collect();
+                // An item can be among those that don't fit.
+                let is_lost = |item: &&Item| {
+                    item.value != Item::GAP && !kept.iter().any(|value| *value == item.value || value == Item::GAP)
+                };
+                for (shelf, old) in shelves.iter_mut().zip(old) {
+                    shelf.lost = old.items.iter().filter(is_lost).cloned().collect();
+                }
+            }
+            _ => {}
         }
     }
 }
@@ -285,24 +298,27 @@ mod tests {
         vec![Shelf::new(NodeId::server(1), values.chars().map(Item::new))]
     }
 
-    fn losses(mut now: Picture, earlier: &Picture) -> Vec<(u32, String)> {
+    fn losses(mut now: Picture, earlier: &Picture) -> String {
         now.mark_losses(earlier);
         let (Picture::Logs { logs: shelves, .. } | Picture::Shelves(shelves)) = now else { unreachable!() };
-        shelves[0].lost.iter().map(|(index, item)| (*index, item.value.clone())).collect()
+        shelves[0].lost.iter().map(|item| item.value.as_str()).collect()
     }
 
     #[test]
     fn a_log_loses_entries_that_are_replaced_or_cut_off() {
         let logs = |first, values| Picture::Logs { first, logs: shelves(values) };
-        assert_eq!(losses(logs(1, "ax"), &logs(1, "abc")), [(1, "b".to_owned()), (2, "c".to_owned())]);
-        assert_eq!(losses(logs(3, "cd"), &logs(1, "abc")), []);
-        let compacted = vec![Shelf::new(NodeId::server(1), [Item::new(Item::SNAPSHOT)])];
-        assert_eq!(losses(Picture::Logs { first: 1, logs: compacted }, &logs(1, "a")), []);
-        assert_eq!(losses(logs(2, "bx"), &logs(1, "abc")), [(1, "c".to_owned())]);
+        assert_eq!(losses(logs(1, "ax"), &logs(1, "abc")), "bc");
+        assert_eq!(losses(logs(3, "cd"), &logs(1, "abc")), "");
+        assert_eq!(losses(logs(2, "bx"), &logs(1, "abc")), "c");
+        let only = |value| Picture::Logs { first: 1, logs: vec![Shelf::new(NodeId::server(1), [Item::new(value)])] };
+        assert_eq!(losses(only(Item::SNAPSHOT), &only("a")), "");
+        assert_eq!(losses(only("a"), &only(Item::GAP)), "");
     }
 
     #[test]
-    fn a_shelf_only_loses_what_it_no_longer_has_anywhere() {
-        assert_eq!(losses(Picture::Shelves(shelves("ca")), &Picture::Shelves(shelves("abc"))), [(1, "b".to_owned())]);
+    fn an_item_that_has_moved_to_another_shelf_is_not_lost() {
+        let [now, earlier] = [["c", "a"], ["abc", ""]].map(|all| Picture::Shelves(all.map(shelves).concat()));
+        assert_eq!(losses(now, &earlier), "b");
+        assert_eq!(losses(Picture::Shelves(shelves("uvwxyzabc")), &earlier), "", "they no longer fit");
     }
 }

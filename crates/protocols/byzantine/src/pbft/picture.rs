@@ -63,12 +63,13 @@ fn draw(source: &PictureSource<'_, Pbft>) -> Picture {
             let disagrees = honest.iter().filter_map(|other| executed(*other)).any(|other| other != own);
             Item { state: if disagrees { ItemState::Wrong } else { ItemState::Final }, ..item(own) }
         });
+        let count = Count { voters: voters(source, *id, sequence, &stories), needed: config.quorum() as u32 };
         let status = match () {
             () if disk.is_changing => text!("pbft-changing"),
             () if config.primary(disk.view) == *id => text!("pbft-primary"),
+            () if decision.is_some() && count.voters.len() < config.quorum() => text!("pbft-caught-up"),
             () => text!("pbft-honest"),
         };
-        let count = Count { voters: voters(source, *id, sequence, &stories), needed: config.quorum() as u32 };
         Voter { status: Some(status), count: Some(count), decision, ..voter(id) }
     };
     let speaker = |id: &NodeId| Voter { status: Some(text!("pbft-traitor")), ..voter(id) };

@@ -39,6 +39,7 @@
 //! - Servers force chosen entries to disk. Real systems save that write, because they can ask again.
 
 mod endurance;
+mod picture;
 mod predicate;
 pub mod slots;
 mod spec;

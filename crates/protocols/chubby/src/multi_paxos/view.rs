@@ -8,7 +8,7 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text,
     World,
-    inspect::{Board, BoardRow, Cell, Face, Icon, Slot, Tone},
+    inspect::{Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, Tone},
     operation::Meaning,
     text,
 };
@@ -54,6 +54,7 @@ impl LabProtocol for MultiPaxos {
 
 impl Inspect for MultiPaxos {
     const TEXTS: &'static str = "multi-paxos";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
 
     fn face(config: &Config, _: NodeId, state: &State, disk: &Disk) -> Face {
         match state {

@@ -25,7 +25,7 @@ fn draw(&PictureSource { world, .. }: &PictureSource<'_, FileSystem>) -> Picture
             Some(record) => {
                 Item { detail: earlier.contains(&rest[0]).then(|| text!("file-system-picture-again")), ..item(record) }
             }
-            None => Item { words: text!("file-system-picture-gap"), ..Item::new("_") },
+            None => Item { words: text!("file-system-picture-gap"), ..Item::new(Item::GAP) },
         }
     })
 }

@@ -6,12 +6,16 @@ use quorum_kernel::{
     text,
 };
 
-use super::{Kafka, Message, log::Record, view::first_replica};
+use super::{Kafka, Message, State, broker::Replica, log::Record};
 
 pub const PICTURE: PictureInfo<Kafka> = PictureInfo { draw, cargo };
 
 fn item(Record { epoch, producer, value, .. }: &Record) -> Item {
     Item { detail: Some(text!("kafka-epoch", epoch)), color: epoch + 1, ..Item::of(*producer, value) }
+}
+
+pub fn first_replica(state: &State) -> Option<&Replica> {
+    if let State::Broker(broker) = state { broker.replicas.get(&0) } else { None }
 }
 
 fn draw(&PictureSource { world, .. }: &PictureSource<'_, Kafka>) -> Picture {

@@ -15,7 +15,12 @@ use quorum_kernel::{
 use serde::Deserialize;
 
 use super::{
-    CONTROLLER, Config, Disk, Kafka, Message, State, broker::Replica, config, endurance, log::Record, searches, spec,
+    CONTROLLER, Config, Disk, Kafka, Message, State,
+    broker::Replica,
+    config, endurance,
+    log::Record,
+    picture::{self, first_replica},
+    searches, spec,
 };
 
 /// A condition that lessons can check.
@@ -53,10 +58,6 @@ impl ProtocolCondition<Kafka> for Predicate {
     }
 }
 
-pub fn first_replica(state: &State) -> Option<&Replica> {
-    if let State::Broker(broker) = state { broker.replicas.get(&0) } else { None }
-}
-
 impl LabProtocol for Kafka {
     const ID: &'static str = "kafka";
     const VERSION: u32 = 2;
@@ -87,7 +88,7 @@ impl LabProtocol for Kafka {
 
 impl Inspect for Kafka {
     const TEXTS: &'static str = "kafka";
-    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
+    const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
 
     fn arrangement(world: &World<Self>) -> Arrangement {
         let clients = group(text!("kafka-group-clients"), world.members().client_ids());

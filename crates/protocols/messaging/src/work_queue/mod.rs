@@ -29,6 +29,7 @@
 mod broker;
 mod consumer;
 mod endurance;
+mod picture;
 mod producer;
 mod spec;
 mod view;

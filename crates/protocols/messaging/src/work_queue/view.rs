@@ -6,7 +6,7 @@ use quorum_common::view::{face, group, member, slots};
 use quorum_kernel::{
     Arg, BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef,
     ProtocolCondition, SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Face, Icon, Slot, Tone},
+    inspect::{Arrangement, Face, Icon, PictureInfo, Slot, Tone},
     text,
 };
 use serde::Deserialize;
@@ -89,6 +89,7 @@ impl LabProtocol for WorkQueue {
 
 impl Inspect for WorkQueue {
     const TEXTS: &'static str = "work-queue";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
 
     fn arrangement(world: &World<Self>) -> Arrangement {
         let producers = group(text!("work-queue-group-producers"), world.members().client_ids());

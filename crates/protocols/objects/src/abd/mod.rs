@@ -17,6 +17,7 @@
 
 mod client;
 mod endurance;
+mod picture;
 mod spec;
 mod view;
 

@@ -9,7 +9,7 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     SearchPlan, Text, World,
-    inspect::{Arrangement, Face, Icon, Tally, Tone},
+    inspect::{Arrangement, Face, Icon, PictureInfo, Tally, Tone},
     operation::{KeyValueAnswer, KeyValueCall, KeyValueVerb, Meaning},
     text,
 };
@@ -72,6 +72,7 @@ impl LabProtocol for Abd {
 
 impl Inspect for Abd {
     const TEXTS: &'static str = "abd";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
 
     fn arrangement(world: &World<Self>) -> Arrangement {
         let members = world.members();

@@ -18,6 +18,7 @@
 //! Deltas, nested maps and text. A peer that loses its disk would need a new name.
 
 mod endurance;
+mod picture;
 mod spec;
 mod types;
 mod view;

@@ -6,7 +6,7 @@ use quorum_common::view::{face, member, slots};
 use quorum_kernel::{
     Arg, BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef,
     ProtocolCondition, SearchPlan, Setting, Text, World,
-    inspect::{Board, BoardRow, Cell, Face, Icon, Slot, Tone},
+    inspect::{Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, Tone},
     text,
 };
 use serde::Deserialize;
@@ -80,6 +80,7 @@ impl LabProtocol for Crdt {
 
 impl Inspect for Crdt {
     const TEXTS: &'static str = "crdt";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
 
     fn face(_: &Config, _: NodeId, _: &Peer, shop: &Shop) -> Face {
         let (stock, sign, items) = shop.values();

@@ -32,6 +32,7 @@ mod endurance;
 mod machine;
 mod map;
 mod message;
+mod picture;
 mod scans;
 mod server;
 mod shard;

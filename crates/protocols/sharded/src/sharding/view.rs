@@ -9,7 +9,7 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, Slot, TimerPurpose, Tone},
+    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, TimerPurpose, Tone},
     operation::Meaning,
     text,
 };
@@ -115,6 +115,7 @@ impl LabProtocol for Sharding {
 
 impl Inspect for Sharding {
     const TEXTS: &'static str = "sharding";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
 
     fn arrangement(world: &World<Self>) -> Arrangement {
         let layout = &world.config().layout;

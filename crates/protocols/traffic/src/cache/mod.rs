@@ -32,6 +32,7 @@ mod config;
 mod database;
 mod endurance;
 mod entries;
+mod picture;
 mod spec;
 mod view;
 mod web;

@@ -6,7 +6,7 @@ use quorum_common::condition::fits;
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Face, Icon, Load, Tone},
+    inspect::{Arrangement, Face, Icon, Load, PictureInfo, Tone},
     text,
 };
 
@@ -90,6 +90,7 @@ impl LabProtocol for Cache {
 
 impl Inspect for Cache {
     const TEXTS: &'static str = "traffic";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
     const LOAD: Option<Load<Self>> = shared::load(|timer| match timer {
         Timer::Users(timer) => timer.is_one_off(),
         other => matches!(other, Timer::Lease(_) | Timer::Poll(_)),

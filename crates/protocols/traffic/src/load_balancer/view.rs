@@ -180,8 +180,9 @@ fn picture(source: &PictureSource<'_, LoadBalancer>) -> Picture {
         Station { node: id, status, jobs, limit: config.queue }
     };
     // With a shared queue, the jobs wait at the balancer.
-    let (queues, routers): (Vec<_>, _) = [BALANCER].into_iter().partition(|_| config.policy == Policy::SharedQueue);
-    flow(source, routers, queues.into_iter().chain(config.workers()).map(station).collect())
+    let (queue, router) =
+        if config.policy == Policy::SharedQueue { (Some(BALANCER), None) } else { (None, Some((BALANCER, None))) };
+    flow(source, Vec::from_iter(router), queue.into_iter().chain(config.workers()).map(station).collect())
 }
 
 fn balancer_face(config: &Config, balancer: &Balancer) -> Face {

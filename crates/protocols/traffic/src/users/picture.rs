@@ -1,7 +1,7 @@
 //! The picture of a site under load: its users, their requests, and the jobs in its queues.
 
 use quorum_kernel::{
-    NodeId, World,
+    NodeId, Text, World,
     inspect::{Flow, Job, Picture, PictureSource, Station},
 };
 
@@ -13,7 +13,11 @@ use super::{
 /// How many of the latest users have a face.
 const FACES: usize = 20;
 
-pub fn flow<P: Site>(source: &PictureSource<'_, P>, routers: Vec<NodeId>, stations: Vec<Station>) -> Picture {
+pub fn flow<P: Site>(
+    source: &PictureSource<'_, P>,
+    routers: Vec<(NodeId, Option<Text>)>,
+    stations: Vec<Station>,
+) -> Picture {
     let served = at(source.world, SOURCE).map(|users| users.score.latest(FACES)).unwrap_or_default();
     let sent = source.notes.iter().filter(|(at, ..)| at + 1_000 > source.now).filter_map(|(at, _, note)| match note {
         Note::Sent { attempt, .. } => Some((*at, *attempt > 1)),

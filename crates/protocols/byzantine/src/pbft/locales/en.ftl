@@ -28,6 +28,7 @@ pbft-view-replicas = Replicas
 pbft-view-replicas-about = How far each server has got with each sequence number.
 pbft-view-picture-about = Each honest replica votes for the first proposal that it hears, and executes it once enough servers agree.
 pbft-honest = honest
+pbft-caught-up = copied the result
 pbft-board-accepted = Accepted
 pbft-board-prepared = Prepared
 pbft-board-executed = Executed

@@ -28,6 +28,7 @@ pbft-view-replicas = 副本
 pbft-view-replicas-about = 每台服务器处理每个序号的进度。
 pbft-view-picture-about = 每个诚实的副本为它最先听到的提议投票，足够多的服务器同意后就执行它。
 pbft-honest = 诚实
+pbft-caught-up = 照抄了结果
 pbft-board-accepted = 已接受
 pbft-board-prepared = 已准备
 pbft-board-executed = 已执行

@@ -18,12 +18,16 @@ type Source<'a> = PictureSource<'a, TwoPhaseCommit>;
 const AGREES: u32 = 4;
 const REFUSES: u32 = 2;
 
-fn item(value: &str, color: u32) -> Item {
-    Item { words: Text::new(format!("tpc-picture-{value}")), color, ..Item::new(value) }
+fn item(value: &str, words: Text, color: u32) -> Item {
+    Item { words, color, ..Item::new(value) }
 }
 
 fn decision(decision: Decision) -> Item {
-    let item = if decision == Decision::Commit { item("commit", AGREES) } else { item("abort", REFUSES) };
+    let item = if decision == Decision::Commit {
+        item("commit", text!("tpc-picture-commit"), AGREES)
+    } else {
+        item("abort", text!("tpc-picture-abort"), REFUSES)
+    };
     Item { detail: Some(text!("picture-decided")), ..item }.final_if(true)
 }
 
@@ -61,14 +65,18 @@ fn coordinator(source: &Source<'_>, tx: TxId, participants: [NodeId; 2]) -> Vote
 
 fn participant(source: &Source<'_>, id: NodeId, tx: TxId, both: [NodeId; 2]) -> Voter {
     let vote = notes(source, id).find_map(|note| match note {
-        Note::Voted { tx: own, vote } if *own == tx => {
-            Some(if *vote == Vote::Yes { item("yes", AGREES) } else { item("no", REFUSES) })
-        }
+        Note::Voted { tx: own, vote } if *own == tx => Some(if *vote == Vote::Yes {
+            item("yes", text!("tpc-picture-yes"), AGREES)
+        } else {
+            item("no", text!("tpc-picture-no"), REFUSES)
+        }),
         _ => None,
     });
     let state = |id: NodeId| source.world.node(id).disk.state_of(tx);
     let decision = state(id).map(|own| match own {
-        TransactionState::InDoubt(_) => Item { detail: Some(text!("tpc-picture-locked")), ..item("in-doubt", 0) },
+        TransactionState::InDoubt(_) => {
+            Item { detail: Some(text!("tpc-picture-locked")), ..item("in-doubt", text!("tpc-picture-in-doubt"), 0) }
+        }
         TransactionState::Ended(own) => {
             let differs = |id| matches!(state(id), Some(TransactionState::Ended(other)) if other != own);
             Item {

@@ -86,3 +86,7 @@ work-queue-sets-aside = { $node } sets { $job } aside after { $deliveries ->
 work-queue-rebalances = { $node } assigns the partitions for generation { $generation }
 work-queue-rejects = { $node } rejects { $consumer }’s commit from generation { $generation }
 work-queue-is-full = { $node }’s queue is full, so the producer has to try again
+work-queue-view-picture-about = The jobs in the queue, at each consumer, and in the ledger.
+work-queue-picture-deliveries = deliveries: { $count }
+work-queue-picture-dead = dead letter
+work-queue-picture-done = done

@@ -72,3 +72,7 @@ work-queue-sets-aside = 投递 { $deliveries } 次之后，{ $node } 搁置了 {
 work-queue-rebalances = { $node } 为第 { $generation } 代分配分区
 work-queue-rejects = { $node } 拒绝了 { $consumer } 在第 { $generation } 代的提交
 work-queue-is-full = { $node } 的队列满了，生产者只能稍后再试
+work-queue-view-picture-about = 队列里、每个消费者手上，以及账本里的任务。
+work-queue-picture-deliveries = 已投递 { $count } 次
+work-queue-picture-dead = 死信
+work-queue-picture-done = 已完成

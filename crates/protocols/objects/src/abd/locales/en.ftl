@@ -25,3 +25,6 @@ abd-tags = { $node } makes “{ $value }” version { $number }
 abd-stores = { $node } stores “{ $value }” as version { $number }
 abd-writes-back = { $node } stores the newest version on a majority before it returns it
 abd-finishes = { $node } is done, with the answer “{ $answer }”
+abd-view-picture-about = What each server has stored.
+abd-picture-server = replica
+abd-picture-version = version { $number }

@@ -25,3 +25,6 @@ abd-tags = { $node } 把“{ $value }”定为版本 { $number }
 abd-stores = { $node } 存下“{ $value }”，版本 { $number }
 abd-writes-back = { $node } 先把最新版本存到多数派上，再返回它
 abd-finishes = { $node } 完成了，结果是“{ $answer }”
+abd-view-picture-about = 每台服务器存了什么。
+abd-picture-server = 副本
+abd-picture-version = 版本 { $number }

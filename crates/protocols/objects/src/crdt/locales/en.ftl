@@ -44,3 +44,5 @@ crdt-items = { $count ->
 crdt-merges = { $node } merges { $from }’s state into its own
 crdt-sold-out = { $node } has nothing to sell
 crdt-stamps = { $node } writes “{ $value }” with timestamp { $timestamp }
+crdt-view-picture-about = What each device has.
+crdt-picture-stamp = timestamp { $timestamp }

@@ -40,3 +40,5 @@ crdt-items = { $count } 件商品
 crdt-merges = { $node } 把 { $from } 的状态合并进来
 crdt-sold-out = { $node } 没有货可卖
 crdt-stamps = { $node } 以时间戳 { $timestamp } 写入“{ $value }”
+crdt-view-picture-about = 每台设备上有什么。
+crdt-picture-stamp = 时间戳 { $timestamp }

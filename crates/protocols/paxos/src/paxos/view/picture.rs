@@ -1,6 +1,7 @@
 //! Paxos's picture: each proposer's value and its count of answers, and what each acceptor has promised, accepted and
 //! learned.
 
+use quorum_common::picture::color_of;
 use quorum_kernel::{
     NodeId, NodeRef, Text, World,
     inspect::{Cargo, Count, Item, ItemState, Picture, PictureInfo, PictureSource, Voter},
@@ -11,9 +12,8 @@ use crate::paxos::{Ballot, Message, Paxos, Phase, Promise, Proposal, Server, Sta
 
 pub const PICTURE: PictureInfo<Paxos> = PictureInfo { draw, cargo };
 
-/// A value's color only depends on its text, so that it's the same in every ballot.
 fn item(value: &Value, detail: Option<Text>) -> Item {
-    Item { detail, color: value.0.bytes().map(u32::from).sum::<u32>() % 5 + 1, ..Item::new(value) }
+    Item { detail, color: color_of(&value.0), ..Item::new(value) }
 }
 
 fn cargo(message: &Message) -> Cargo {

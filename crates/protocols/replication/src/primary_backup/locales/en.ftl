@@ -119,3 +119,4 @@ primary-backup-is-tail = { $node } learns that it’s the tail in view { $number
 primary-backup-is-whole-chain = { $node } learns that it’s the only server in the chain in view { $number }
 primary-backup-is-joining = { $node } joins view { $number }, and needs a copy of the data first
 primary-backup-is-out = { $node } learns that it isn’t in view { $number }, so it doesn’t take requests
+primary-backup-view-picture-about = Each replica’s log. A check means that the replica knows that the request is safe.

@@ -119,3 +119,4 @@ primary-backup-is-tail = { $node } 得知自己是视图 { $number } 的链尾�
 primary-backup-is-whole-chain = { $node } 得知在视图 { $number } 中，链上只有自己一台服务器
 primary-backup-is-joining = { $node } 加入视图 { $number }，但要先拿到一份数据副本
 primary-backup-is-out = { $node } 得知自己不在视图 { $number } 中，所以不接收请求
+primary-backup-view-picture-about = 每个副本的日志。打勾表示副本知道该请求已经安全。

@@ -1,5 +1,6 @@
 //! How the lab shows the protocol.
 
+mod picture;
 pub mod predicate;
 
 use core::ops::RangeInclusive;
@@ -12,7 +13,7 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text,
     World,
-    inspect::{self, Arrangement, Face, Field, Icon, NodeRow, Slot, Tally, Tone},
+    inspect::{self, Arrangement, Face, Field, Icon, NodeRow, PictureInfo, Slot, Tally, Tone},
     operation::Meaning,
     text,
 };
@@ -64,6 +65,7 @@ impl LabProtocol for PrimaryBackup {
 
 impl Inspect for PrimaryBackup {
     const TEXTS: &'static str = "primary-backup";
+    const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
 
     fn arrangement(world: &World<Self>) -> Arrangement {
         let (config, view) = (world.config(), newest_view(world));

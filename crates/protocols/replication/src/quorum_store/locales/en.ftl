@@ -102,3 +102,5 @@ quorum-store-catches-up = { $node } gets a missing write from { $from }, and now
 quorum-store-offers-hint = { $node } tries to hand { $data } over to { $replica }
 quorum-store-deletes-hint = { $replica } has acknowledged the handoff, so { $node } deletes the copy of { $key } that it kept for { $replica }
 quorum-store-syncs = { $node } sends its data to { $replica }, in case { $replica } has missed a write
+quorum-store-view-picture-about = What each server has stored.
+quorum-store-picture-hint = kept for { $replica }

@@ -95,3 +95,5 @@ quorum-store-catches-up = { $node } 从 { $from } 补上了缺少的写入，现
 quorum-store-offers-hint = { $node } 尝试把 { $data } 移交给 { $replica }
 quorum-store-deletes-hint = { $replica } 已确认移交，于是 { $node } 删除替 { $replica } 代存的 { $key }
 quorum-store-syncs = { $node } 把自己的数据发给 { $replica }，以防 { $replica } 漏掉了写入
+quorum-store-view-picture-about = 每台服务器存了什么。
+quorum-store-picture-hint = 代 { $replica } 保管

@@ -1,12 +1,13 @@
 //! How the lab sets up the store and shows it.
 
+mod picture;
 pub mod predicate;
 
 use quorum_common::tally::tally;
 use quorum_kernel::{
     Arg, BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting,
     Text, World,
-    inspect::{Face, Icon, Tally, Tone},
+    inspect::{Face, Icon, PictureInfo, Tally, Tone},
     operation::{KeyValueAnswer, KeyValueCall, KeyValueVerb, Meaning},
     text,
 };
@@ -63,6 +64,7 @@ impl LabProtocol for QuorumStore {
 
 impl Inspect for QuorumStore {
     const TEXTS: &'static str = "quorum-store";
+    const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
 
     fn face(config: &Config, id: NodeId, state: &State, disk: &Disk) -> Face {
         match state {

@@ -78,3 +78,5 @@ sharding-cleans-up = { $node } deletes { $count ->
     [one] 1 orphan
    *[other] { $count } orphans
 }
+sharding-view-picture-about = The keys that each shard stores.
+sharding-picture-orphan = not its own

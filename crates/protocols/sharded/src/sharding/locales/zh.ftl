@@ -69,3 +69,5 @@ sharding-commits = { $node } 在映射表中把 { $range } 交给 { $shard }
 sharding-lets-go = { $range } 不再归 { $node } 所有
 sharding-takes-over = { $node } 开始负责 { $range }
 sharding-cleans-up = { $node } 删除 { $count } 条孤儿数据
+sharding-view-picture-about = 每个分片存着哪些键。
+sharding-picture-orphan = 不归它管

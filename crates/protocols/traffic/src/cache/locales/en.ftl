@@ -75,3 +75,5 @@ traffic-look-write = Write
 traffic-look-written = Written
 traffic-look-delete = Delete
 traffic-look-deleted = Deleted
+cache-view-picture-about = The cache, and the database behind it.
+cache-picture-rows = { $count } cached

@@ -68,3 +68,5 @@ traffic-look-write = Write
 traffic-look-written = Written
 traffic-look-delete = Delete
 traffic-look-deleted = Deleted
+cache-view-picture-about = 缓存，以及它背后的数据库。
+cache-picture-rows = 缓存了 { $count } 项

@@ -95,3 +95,7 @@ zookeeper-cell-znode = { $path } = { $data } (version { $version })
 zookeeper-cell-ephemeral = { $path } = { $data } (version { $version }, ephemeral)
 zookeeper-cell-session = { $session }
 zookeeper-cell-watch = { $client } watches { $path }
+zookeeper-view-picture-about = The znodes on each server, and what each client holds or has read.
+zookeeper-picture-ticket = number { $number }
+zookeeper-picture-first = “I’m first”
+zookeeper-picture-read = last read

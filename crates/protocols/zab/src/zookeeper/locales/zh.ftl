@@ -95,3 +95,7 @@ zookeeper-cell-znode = { $path } = { $data }（版本 { $version }）
 zookeeper-cell-ephemeral = { $path } = { $data }（版本 { $version }，临时）
 zookeeper-cell-session = { $session }
 zookeeper-cell-watch = { $client } 监听 { $path }
+zookeeper-view-picture-about = 每台服务器上的 znode，以及每个客户端持有或读到的内容。
+zookeeper-picture-ticket = { $number } 号
+zookeeper-picture-first = “轮到我了”
+zookeeper-picture-read = 最近读到

@@ -1,5 +1,6 @@
 //! How the lab shows ZooKeeper and searches it.
 
+mod picture;
 pub mod predicate;
 
 use std::ops::RangeInclusive;
@@ -8,7 +9,7 @@ use quorum_common::{client, coordination};
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, Kinds, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting,
     Text, World,
-    inspect::{self, Arrangement, Board, BoardRow, Cell, Face, Field, Icon, Look, Slot, Tone},
+    inspect::{self, Arrangement, Board, BoardRow, Cell, Face, Field, Icon, Look, PictureInfo, Slot, Tone},
     text,
 };
 
@@ -55,6 +56,7 @@ impl LabProtocol for ZooKeeper {
 
 impl Inspect for ZooKeeper {
     const TEXTS: &'static str = "zookeeper";
+    const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
 
     fn arrangement(world: &World<Self>) -> Arrangement {
         coordination::arrangement(world, text!("zookeeper-ensemble"))
