@@ -46,7 +46,7 @@ fn a_heartbeat_from_before_a_new_chunk_does_not_cost_it_a_copy() {
 }
 
 #[test]
-fn a_suspect_keeps_its_copy_if_there_is_only_one_other_server() {
+fn a_suspect_keeps_one_of_the_last_two_copies() {
     let mut cluster = Cluster::with("3");
     cluster.play("invoke c1 append a; 50; cut n2|n3; invoke c1 append b; 3000");
     assert_eq!(["n2", "n3"].map(|server| cluster.fact(server, "records").concat().starts_with('a')), [true, true]);

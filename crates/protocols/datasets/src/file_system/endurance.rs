@@ -9,6 +9,7 @@ pub const ENDURANCE: Endurance<FileSystem> = Endurance {
     limits: &[
         Limit { id: "file-system-limit-master", covers: affects_master },
         Limit { id: "file-system-limit-spare", covers: needs_missing_spare },
+        Limit { id: "file-system-limit-two-copies", covers: breaks_only_chain },
     ],
     latency_ms: Some(25),
     ..Endurance::NEW
@@ -23,4 +24,8 @@ fn affects_master(_: &Config, fault: LastingFault) -> bool {
 fn needs_missing_spare(config: &Config, fault: LastingFault) -> bool {
     let loses_server = fault.unreachable().is_some() || matches!(fault, LastingFault::Cut { .. });
     loses_server && config.chunkservers().count() == config.copies
+}
+
+fn breaks_only_chain(config: &Config, fault: LastingFault) -> bool {
+    config.copies == 2 && matches!(fault, LastingFault::Cut { .. })
 }

@@ -182,8 +182,8 @@ impl Handler<'_, '_, FileSystem, Master> {
                 let first = (chunk as usize - 1).checked_rem(servers.len()).unwrap_or(0);
                 servers.rotate_left(first);
             }
-            // The suspect is only a guess. If no other server can take its place, leaving it out would leave one copy.
-            if servers.len() > 1 && self.state.servers.len() > 2 {
+            // The suspect is only a guess. It isn't worth being left with one copy.
+            if servers.len() > 2 {
                 servers.retain(|server| Some(*server) != self.state.suspect);
             }
             servers.truncate(self.config.copies);

@@ -14,7 +14,7 @@
 //! master starts again with a higher one, so that a late message can't make that copy look current.
 //!
 //! A client whose appends keep failing reports the chain. It can't know which link is bad, so the master leaves out one server
-//! after another, until the reports stop. HDFS also rebuilds its pipeline without a failed server.
+//! after another, until the reports stop, but it keeps two copies. HDFS also rebuilds its pipeline without a failed server.
 //!
 //! # Reads: `client.rs`
 //!

@@ -38,6 +38,7 @@ file-system-has-happened = this has happened, and GFS allows it
 file-system-not-yet = this hasn’t happened yet
 file-system-limit-master = There’s one master, without a shadow. Appends need it, and it has to keep its disk.
 file-system-limit-spare = Replacing a copy takes a spare server. Without one, appends continue on fewer copies, even on a single one.
+file-system-limit-two-copies = With only two copies, appends don’t get around a cut link, because that would leave one copy.
 file-system-look-locate = Locate
 file-system-look-location = Location
 file-system-look-push = Push

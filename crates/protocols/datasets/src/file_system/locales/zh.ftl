@@ -38,6 +38,7 @@ file-system-has-happened = 已经发生过，而 GFS 允许这种情况
 file-system-not-yet = 还没有发生
 file-system-limit-master = 主节点只有一个，也没有影子主节点。追加离不开它，它也不能丢失磁盘。
 file-system-limit-spare = 替换副本需要一台空闲服务器。没有的话，追加会在更少的副本上继续，哪怕只剩一个。
+file-system-limit-two-copies = 只有两个副本时，追加无法绕开被切断的链路，因为那样会只剩一个副本。
 file-system-look-locate = Locate
 file-system-look-location = Location
 file-system-look-push = Push

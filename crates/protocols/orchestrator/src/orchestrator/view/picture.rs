@@ -19,7 +19,7 @@ pub const PICTURE: PictureInfo<Orchestrator> = PictureInfo { draw, cargo };
 
 /// A new pod with an old name has another color.
 fn item(name: &PodName, uid: Uid) -> Item {
-    Item { color: uid as u32, ..Item::new(name) }
+    Item { color: uid, ..Item::new(name) }
 }
 
 fn cargo(message: &Message) -> Cargo {
