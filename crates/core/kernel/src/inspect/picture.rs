@@ -220,7 +220,7 @@ pub struct Stamp {
 /// Users, their requests, and the queues of the servers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Flow {
-    /// The client that stands for the users.
+    /// The client that represents the users.
     pub users: NodeId,
     /// Whether each of the latest users was served, oldest first.
     pub served: Vec<bool>,
