@@ -175,5 +175,8 @@ for (const view of ["cluster", "space-time", "roles"]) {
   for (const speed of ["1×", "4×", "Real time", "4× real time"]) await smoothness({ servers: 9, latency: 380 }, view, speed);
 }
 // A retry storm: each user times out and tries three times.
-await smoothness({ protocol: "load-balancer", load: 100, queue: 100, retries: 2, budget: false }, "cluster", "Real time");
+const storm = { protocol: "load-balancer", load: 100, queue: 100, retries: 2, budget: false };
+for (const view of ["cluster", "picture"]) await smoothness(storm, view, "Real time");
+// The other kinds of picture: logs, votes, clocks and shelves.
+for (const protocol of ["raft", "pbft", "spanner", "orchestrator"]) await smoothness({ protocol }, "picture", "1×");
 server.close();

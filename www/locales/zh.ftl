@@ -206,6 +206,8 @@ picture-lost = { $more ->
     [0] 已被抹掉
    *[other] 已被抹掉，另有 { $more } 项
 }
+picture-before = 之前：{ $words }
+picture-gone = 曾在这里
 picture-says = 说
 picture-heard = 听到
 picture-decided = 决定
@@ -1302,13 +1304,23 @@ happened-wiped = { $node } 崩溃了，磁盘也被清空了。
 happened-restarted = { $node } 重启了。
 happened-paused = { $node } 被暂停了。
 happened-resumed = { $node } 恢复了运行。
-happened-cut = 链路 { $link } 已切断。
-happened-healed = 链路 { $link } 已恢复。
+happened-cut = { $link } 的链路已切断。
+happened-healed = { $link } 的链路已恢复。
 happened-cut-many = 链路 { $links } 已切断。
 happened-healed-many = 链路 { $links } 已恢复。
 happened-isolated = { $node } 已与其他所有节点隔离。
 happened-rejoined = { $node } 已与其他所有节点重新连接。
 happened-clock = { $node } 的时钟跳变了 { $by } ms。
+link-between = { $a } 与 { $b }
+link-from = 从 { $a } 到 { $b }
+trace-dropped = 没收到 { $name }
+trace-delayed = { $name } 被延迟
+trace-copied = { $name } 被复制
+trace-restarted = 重启过
+trace-paused = 暂停过
+trace-fired = 提前超时
+trace-cut-off = 断开过
+trace-asked = “{ $call }”
 
 # Crashes while a node handles an event, as the list of possible actions shows them.
 action-crash-before = 让 { $node } 刚开始处理“{ $step }”就崩溃
@@ -1579,7 +1591,7 @@ moves-time-waits = 时间暂停
 moves-par = 金牌：{ $n } 步
 moves-tip-held = 已用 { $n } 步。放行消息不算步数。
 moves-tip-node = 点击带虚线的圆圈。
-moves-tip-dial = 拖动滑块。
+moves-tip-dial = 拖动滑块，时间就开始走。
 moves-tip-link = 点击两个圆圈之间的连线。
 moves-tools = 显示时间线和详情
 caption-held = { $from } 发给 { $to } 的 { $name }。该你了！

@@ -97,3 +97,19 @@ fn a_server_can_be_dragged_across_the_wall() {
         });
     }
 }
+
+#[test]
+fn in_a_puzzle_an_isolated_node_gets_a_fence_and_all_nodes_keep_their_places() {
+    visit("partition-fence", LAPTOP.still(), |page| {
+        page.go("#/lesson/zab-is-not-an-election");
+        page.see(".drawing [data-node=n3]");
+        let places =
+            || page.value("all('.drawing [data-node]').map(node => node.getAttribute('transform'))", Value::Null);
+        let before = places();
+        page.open_card(".drawing [data-node=n3]");
+        page.press_action('i');
+        page.see("[data-node=n3] .node-fence");
+        page.see_no("[data-wall]");
+        assert_eq!(places(), before);
+    });
+}

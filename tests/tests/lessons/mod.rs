@@ -17,6 +17,7 @@ mod shape;
 mod shortcuts;
 mod systems;
 mod text_claims;
+mod traces;
 mod walk;
 
 use std::{fs, path::PathBuf};

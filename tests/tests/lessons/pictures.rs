@@ -15,7 +15,7 @@ use serde_json::Value;
 use super::{curriculum, file, lesson};
 
 /// Plays a puzzle's solution and its aftermath.
-fn win(id: &str, step: &str) -> (Engine, Scene) {
+pub fn win(id: &str, step: &str) -> (Engine, Scene) {
     let index = lesson(id).steps.iter().position(|other| other.id() == step).expect("the step exists") as u32;
     let mut engine = quorum_tests::engine();
     engine.ask(Command::OpenLesson(LessonSource::new(id, file(&format!("{id}/lesson.json"))))).expect("it opens");
@@ -50,7 +50,8 @@ fn item(item: &Item) -> String {
 fn lines(picture: &Picture) -> Vec<String> {
     let shelf = |shelf: &Shelf| {
         let lost = shelf.lost.iter().map(|lost| format!("lost {}", lost.value));
-        format!("{}: {}", shelf.node, Vec::from_iter(shelf.items.iter().map(item).chain(lost)).join(", "))
+        let gone = shelf.gone.iter().map(|gone| format!("had {}", gone.value));
+        format!("{}: {}", shelf.node, Vec::from_iter(shelf.items.iter().map(item).chain(lost).chain(gone)).join(", "))
     };
     let voter = |voter: &Voter| {
         let count = voter.count.iter().map(|count| format!("{} of {}", count.voters.len(), count.needed));
@@ -75,7 +76,8 @@ fn lines(picture: &Picture) -> Vec<String> {
 
 #[track_caller]
 fn assert_shows(id: &str, step: &str, expected: &[&str]) {
-    let shown = lines(picture(&win(id, step).1));
+    let scene = win(id, step).0.ask(Command::View { id: Some("picture".to_owned()) }).expect("a run is open");
+    let shown = lines(picture(&scene));
     assert!(expected.iter().all(|line| shown.iter().any(|own| own == line)), "{id}, {step}: {shown:#?}");
 }
 
@@ -85,7 +87,8 @@ fn logs_show_the_entry_that_was_lost_and_the_ones_that_conflict() {
     assert_shows("raft-figure-8", "four-copies", &["n1: put x 0 (term 2), put x 1 (term 2)", overwritten]);
     assert_shows("kafka-campaign", "epochs", &["n3: b (epoch 2)?", "n4: a (epoch 1)?"]);
     assert_shows("zab-recovery", "erase-it", &["n3: lost put site up"]);
-    assert_shows("appended-twice", "twice", &["n2: a, a (duplicate)", "n3: a", "n4: "]);
+    assert_shows("appended-twice", "twice", &["n2: a, a (duplicate)?", "n3: a", "n4: "]);
+    assert_shows("raft-membership", "fourth-server", &["n1: no-op (term 1)!, 4 voters (n1, n2, n3 and n4)"]);
     assert_shows("multi-paxos-gaps", "make-a-gap", &["n2: open, append orders +pie (accepted)"]);
     assert_shows("chain-replication", "break-the-middle", &["n2: ", "n3: put seat Ada!"]);
 }
@@ -99,6 +102,11 @@ fn votes_show_who_believed_what() {
     assert_shows("paxos-why-adopt", "selfish", &["n1: pizza (learned)?", "n2: sushi (learned)?"]);
     let decisions = ["n2: Yes (voted), Commit (decided)?", "n3: Yes (voted), Abort (decided)?"];
     assert_shows("two-phase-commit", "half-a-transfer", &decisions);
+    assert_shows(
+        "three-phase-commit",
+        "cut-it",
+        &["n2: pre-committed (was), committed (decided)?", "n3: uncertain (was), aborted (decided)?"],
+    );
 }
 
 #[test]
@@ -114,11 +122,36 @@ fn shelves_show_what_is_outdated_lost_or_there_twice() {
     assert_shows("kubernetes-pod-twice", "back-in-time", &["n3: db-0 (outdated: for n5)", "n6: db-0 (running)?"]);
     assert_shows("quorums", "old-price", &["n1: price = 9", "n2: price = 1 (outdated)"]);
     assert_shows("linearizable-quorums", "flicker", &["n1: price = 9 (version 2)", "n3: price = 1 (outdated)"]);
-    assert_shows("stale-cache", "old-price", &["n1: pizza = 10 (outdated)", "n2: pizza = 12"]);
+    assert_shows("stale-cache", "old-price", &["n1: pizza = 10 (outdated)", "n2: pizza = 12 (before: pizza = 10)"]);
     assert_shows("physical-clocks", "turn-back", &["c2: sign = open (timestamp 150)"]);
     assert_shows("acknowledge-when", "before", &["n1: lost rent", "n2: "]);
     assert_shows("zookeeper-lock", "take-a-number", &["c2: number 1 (“I’m first”)!"]);
-    assert_shows("four-or-six", "count-six", &["n3: fig = 1, kiwi = 1"]);
+    assert_shows("etcd-lock", "two-holders", &["n1: number 3, lost ticket 2", "c1: number 2 (“I’m first”)?"]);
+    assert_shows("etcd-inconsistency", "old-price", &["n1: price = 12"]);
+    assert_shows("chubby-caches", "forgotten-reader", &["c1: price = 5 (outdated)"]);
+    assert_shows("wrong-answer", "lose-a-word", &["n2: reduce 1 (be not)!, reduce 2 (be not)!"]);
+    assert_shows("exactly-once", "emails", &["n3: order 1 (receipt)!, order 1 (receipt)?"]);
+    assert_shows(
+        "four-or-six",
+        "count-six",
+        &["n2: apple = 1, date = 1, had key fig, had key kiwi", "n3: fig = 1, kiwi = 1"],
+    );
+    assert_shows("eventual-consistency", "repair-it", &["n3: price = 9 (before: price = 1)"]);
+    assert_shows("zookeeper-watches", "closing-time", &["n3: lost key /open"]);
+    assert_shows("slow-worker", "lose-work", &["n1: map 3 (output lost)?, reduce 1, reduce 2"]);
+}
+
+#[test]
+fn a_voter_only_names_a_later_term_that_was_the_reason_for_its_vote() {
+    let statuses = |scene: &Scene| -> Vec<String> {
+        let Picture::Logs { logs, .. } = picture(scene) else { panic!("no logs") };
+        logs.iter().flat_map(|log| &log.status).map(say).collect()
+    };
+    assert!(statuses(&win("raft-replication", "perfect-timing").1).contains(&"voted for n2".to_owned()));
+    let (mut engine, scene) = win("raft-figure-8", "four-copies");
+    let recap = scene.lesson.and_then(|lesson| lesson.puzzle).expect("it's a puzzle").recap;
+    let elected = engine.ask(Command::Recall { event: Some(recap[3].event) }).expect("it's in the recap");
+    assert!(statuses(&elected).contains(&"voted n5: term 3 beats 2".to_owned()), "{:?}", statuses(&elected));
 }
 
 #[test]

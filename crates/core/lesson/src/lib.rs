@@ -49,7 +49,7 @@ pub use hand_in::{HAND_IN_BYTES_MAX, HandIn, NAME_MAX, StepWork, clean_name, tas
 pub use pattern::{Anchor, Pattern};
 pub use play::{BreakProgress, FixStatus, Player, ShownNote, StepProgress, StepSearchResult};
 pub use progress_file::{ProgressFile, StorageChange};
-pub use puzzle::{MadeMove, Miss, PuzzleState};
+pub use puzzle::{MadeMove, Miss, PuzzleState, starts_time};
 pub use saved_progress::{PROGRESS_BYTES_MAX, PROGRESS_FORMAT, SavedProgress};
 pub use script::{ScriptError, begin, begin_in, play};
 pub use stakes::{BoundStake, StakeContent, StakeView};

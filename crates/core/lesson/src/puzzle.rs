@@ -10,6 +10,12 @@ use crate::{
     trail::Trail,
 };
 
+/// The one rule for time in a puzzle: a move starts it if it sends a message or decides about one. After a move on a node
+/// or a link, it keeps waiting, because another may have to follow at once.
+pub fn starts_time(action: &Label) -> bool {
+    action.verb() == "invoke" || MESSAGE_VERBS.contains(&action.verb())
+}
+
 /// A puzzle at the cursor.
 #[derive(Clone, Copy)]
 pub struct PuzzleState<'a> {
@@ -175,11 +181,9 @@ impl<'a> PuzzleState<'a> {
         named.map(|(id, _)| Miss::Named(id)).or((!has_moves && self.is_resting()).then_some(Miss::OutOfMoves))
     }
 
-    /// Whether time continues by itself after this move. It doesn't after a fault at a node or a link, because
-    /// another one may have to follow at once.
+    /// Whether time continues by itself after this move.
     pub fn continues_after(&self, action: &Label) -> bool {
-        let is_complete = action.verb() == "invoke" || MESSAGE_VERBS.contains(&action.verb());
-        (is_complete || !self.has_moves()) && !self.is_waiting() && !self.is_won()
+        starts_time(action) && !self.is_waiting() && !self.is_won()
     }
 
     /// Whether the event at the cursor is a move after which time continues by itself.

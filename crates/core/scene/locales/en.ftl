@@ -215,6 +215,8 @@ picture-lost = { $more ->
     [0] erased
    *[other] erased, with { $more } more
 }
+picture-before = before: { $words }
+picture-gone = was here
 picture-says = says
 picture-heard = heard
 picture-decided = decided
@@ -982,9 +984,9 @@ moves-par = { $n ->
    *[other] Gold: { $n } moves
 }
 moves-tip-held = Moves so far: { $n }. Letting a message pass is free.
-moves-tip-node = Click a marked circle.
-moves-tip-dial = Drag a slider.
-moves-tip-link = Click a line between two circles.
+moves-tip-node = Choose a marked circle.
+moves-tip-dial = Drag a slider to start time.
+moves-tip-link = Choose a line between two circles.
 moves-tools = Show the timeline and the details
 caption-held = { $name } from { $from } to { $to }. Your move!
 outcome-broke = { $n ->

@@ -121,6 +121,18 @@ happened-healed-many = The links { $links } were healed.
 happened-isolated = { $node } was isolated from all other nodes.
 happened-rejoined = { $node } was reconnected to all other nodes.
 happened-clock = { $node }’s clock jumped by { $by } ms.
+link-between = between { $a } and { $b }
+link-from = from { $a } to { $b }
+
+# What has happened to a node. These are below its name, so they have to be short.
+trace-dropped = missed { $name }
+trace-delayed = { $name } delayed
+trace-copied = { $name } copied
+trace-restarted = restarted
+trace-paused = was paused
+trace-fired = early timeout
+trace-cut-off = was cut off
+trace-asked = “{ $call }”
 
 # Crashes while a node handles an event, as the list of possible actions shows them.
 action-crash-before = crash { $node } at the start of “{ $step }”

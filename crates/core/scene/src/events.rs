@@ -5,7 +5,7 @@ use quorum_kernel::{
     inspect::{Tally, TimerPurpose, Tone, VoteState},
     text,
 };
-use quorum_sim::{AnyWorld, Event, FlightName, History, LabeledAction, MessageStatus, Origin, ProtocolInfo};
+use quorum_sim::{AnyWorld, Event, FlightName, History, LabeledAction, LinkEnds, MessageStatus, Origin, ProtocolInfo};
 
 use crate::{Caption, CausalRole, EventIcon, EventView, NextView};
 
@@ -187,10 +187,16 @@ fn earlier_receivers(history: &History) -> Option<Vec<NodeId>> {
     let is_sibling = |other: &FlightName| {
         (other.from, other.kind) == (name.from, name.kind) && other.to != name.to && touches(broadcast, other)
     };
-    let receivers = events.filter(|event| have_same_notes(event, last)).filter_map(|event| match &event.action {
-        LabeledAction::Deliver(other) if is_sibling(other) => Some(other.to),
-        _ => None,
-    });
+    // A node that has done more since then no longer looks the same.
+    let is_latest = |event: &Event, node: NodeId| {
+        let own = |other: &&Event| other.notes.iter().any(|(id, _)| *id == node);
+        events.clone().find(own).is_none_or(|latest| core::ptr::eq(latest, event))
+    };
+    let receivers =
+        events.clone().filter(|event| have_same_notes(event, last)).filter_map(|event| match &event.action {
+            LabeledAction::Deliver(other) if is_sibling(other) && is_latest(event, other.to) => Some(other.to),
+            _ => None,
+        });
     Some(sorted_set(receivers.collect()))
 }
 
@@ -316,6 +322,8 @@ fn describe(protocol: &ProtocolInfo, event: &Event, message_name: &dyn Fn(&Fligh
     let message = |id: &str, name: &FlightName| {
         Text::new(id).with("message", message_name(name)).with("from", name.from).with("to", name.to)
     };
+    let link =
+        |&LinkEnds { a, b, both }: &LinkEnds| if both { text!("link-between", a, b) } else { text!("link-from", a, b) };
     match &event.action {
         LabeledAction::Deliver(name) => message("happened-delivered", name),
         LabeledAction::Lose(name) => {
@@ -359,8 +367,8 @@ fn describe(protocol: &ProtocolInfo, event: &Event, message_name: &dyn Fn(&Fligh
         LabeledAction::Restart(id) => node("happened-restarted", *id),
         LabeledAction::Pause(id) => node("happened-paused", *id),
         LabeledAction::Resume(id) => node("happened-resumed", *id),
-        LabeledAction::Cut(ends) => Text::new("happened-cut").with("link", ends.to_string()),
-        LabeledAction::Heal(ends) => Text::new("happened-healed").with("link", ends.to_string()),
+        LabeledAction::Cut(ends) => Text::new("happened-cut").with("link", link(ends)),
+        LabeledAction::Heal(ends) => Text::new("happened-healed").with("link", link(ends)),
         LabeledAction::Isolate(id) => node("happened-isolated", *id),
         LabeledAction::Rejoin(id) => node("happened-rejoined", *id),
         LabeledAction::StepClock { node: id, by_ms } => node("happened-clock", *id).with("by", i64::from(*by_ms)),

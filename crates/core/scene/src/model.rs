@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use quorum_kernel::{
     NodeId, Text,
-    inspect::{Arrangement, Field, Icon, Look, Queue, Slot, Tally, TimerPurpose, Tone},
+    inspect::{Arrangement, Look, Tally, Tone},
 };
 use quorum_sim::Scenario;
 use serde::{Deserialize, Serialize};
@@ -16,6 +16,7 @@ mod lesson;
 mod load;
 mod plot;
 mod space_time;
+mod stage;
 mod views;
 mod why;
 
@@ -24,6 +25,7 @@ pub use lesson::*;
 pub use load::*;
 pub use plot::*;
 pub use space_time::*;
+pub use stage::*;
 pub use views::*;
 pub use why::*;
 
@@ -137,146 +139,6 @@ pub struct Clock {
     pub branch: u32,
     /// The number of actions that no correct clock would allow, such as firing a timer early.
     pub clock_faults: u32,
-}
-
-/// A node on the stage.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct NodeView {
-    /// The node's name.
-    pub id: NodeId,
-    /// Whether the node is running.
-    pub status: NodeStatus,
-    /// The icon for its role. `None` while the node is down.
-    pub icon: Option<Icon>,
-    /// The color of its role.
-    pub tone: Tone,
-    /// Its role and the most important detail.
-    pub caption: Text,
-    /// The text of the small badge at its edge.
-    pub badge: Option<Text>,
-    /// Its running timers, soonest first, except for those of single requests.
-    pub timers: Vec<TimerView>,
-    /// The last items it has stored. Empty if the cluster has no clients, because then nobody stores anything.
-    pub slots: Vec<Slot>,
-    /// Its jobs or its waiting users, with the times at which their timers were set and are due. It replaces the badge.
-    pub queue: Option<Queue<(u64, u64)>>,
-    /// Whether all its links are cut in both directions.
-    pub isolated: bool,
-    /// How far its clock has recently jumped ahead, in milliseconds. Negative if it jumped back.
-    pub clock_jump_ms: Option<i32>,
-    /// A client's request about this node: the text of its button, and the action's label.
-    pub request: Option<(Text, String)>,
-}
-
-/// Whether a node is running.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum NodeStatus {
-    /// The node is running.
-    Up,
-    /// The node is paused. Its clock continues.
-    Paused,
-    /// The node has crashed. It keeps its disk.
-    Down,
-}
-
-/// The node that a timer waits for, if it's named after one: n2 for `silence n2`.
-#[deprecated = "use `TimerView::purpose` or `Inspect::describe_timer`"]
-pub fn awaited_node(timer: &str) -> Option<NodeId> {
-    timer.split_once(' ')?.1.parse().ok()
-}
-
-/// Whether a timer says when a key expires, such as `expire lock`.
-#[deprecated = "use `TimerView::purpose` or `Inspect::describe_timer`"]
-pub fn is_key_timer(timer: &str) -> bool {
-    timer.starts_with("expire ")
-}
-
-/// A running timer. The stage draws the remaining time as an arc: `(due_us - now) / (due_us - set_us)`.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct TimerView {
-    /// The timer's name: `election`.
-    pub name: String,
-    /// What the timer is for.
-    pub purpose: TimerPurpose,
-    /// When the timer was set, in microseconds.
-    pub set_us: u64,
-    /// When the timer fires, in microseconds.
-    pub due_us: u64,
-    /// The label of the action that fires it now: `fire n3 election`.
-    pub fire: String,
-}
-
-/// A link between two nodes.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LinkView {
-    /// The node whose name comes first.
-    pub a: NodeId,
-    /// The node whose name comes second.
-    pub b: NodeId,
-    /// Whether messages from `a` to `b` are lost.
-    pub cut_ab: bool,
-    /// Whether messages from `b` to `a` are lost.
-    pub cut_ba: bool,
-}
-
-/// A message on the stage. It has covered `(now - sent_us) / (due_us - sent_us)` of its way.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct FlightView {
-    /// The message's unique name, as in labels: `n5>n3 Vote#18`.
-    pub id: String,
-    /// The sender.
-    pub from: NodeId,
-    /// The receiver.
-    pub to: NodeId,
-    /// The name without the nodes: `Vote#18`.
-    pub name: String,
-    /// The message kind: `Vote`.
-    pub kind: String,
-    /// Its name in the legend, which can be more specific: “Vote, refused”.
-    pub title: Option<Text>,
-    /// Its shape and color.
-    pub look: Look,
-    /// Its tag, such as a logical timestamp, if it has one.
-    pub tag: Option<String>,
-    /// When it was sent, in microseconds.
-    pub sent_us: u64,
-    /// When it's scheduled to arrive, in microseconds.
-    pub due_us: u64,
-    /// Whether it's on its way, delivered or lost.
-    pub fate: Fate,
-    /// Why the message will be lost if nothing changes: its link is cut, or its receiver is down.
-    pub expected_loss: Option<Text>,
-    /// The content of the message.
-    pub fields: Lazy<Vec<Field>>,
-}
-
-/// What has happened to a message.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Fate {
-    /// It's on its way.
-    Flying,
-    /// It has arrived at a paused node, which will receive it later.
-    Held,
-    /// The event at the cursor delivered it.
-    Delivered,
-    /// It was lost. Lost messages stay visible for a moment.
-    Lost {
-        /// When it was lost, in microseconds.
-        at_us: u64,
-        /// Why it was lost: it was dropped, its link was cut, or its receiver was down.
-        why: Text,
-    },
-}
-
-/// A message kind in the legend.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LegendItem {
-    /// Its shape and color.
-    pub look: Look,
-    /// Its description.
-    pub words: Text,
 }
 
 /// The state of one node as a tree, with its changes.
@@ -404,38 +266,6 @@ pub struct EventView {
     pub at_cursor: bool,
     /// Whether it's after the cursor, because the learner went back.
     pub ahead: bool,
-}
-
-/// The icon of an event.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum EventIcon {
-    /// A message was delivered.
-    Deliver,
-    /// A message was lost or dropped.
-    Lost,
-    /// A message was duplicated.
-    Duplicate,
-    /// A message was delayed.
-    Delay,
-    /// A timer fired.
-    Timer,
-    /// A node crashed, or its disk was wiped.
-    Crash,
-    /// A node restarted.
-    Restart,
-    /// A node was paused.
-    Pause,
-    /// A paused node resumed.
-    Resume,
-    /// A link was cut, or a node was isolated.
-    Cut,
-    /// A link was repaired, or a node was reconnected.
-    Heal,
-    /// A client sent a request.
-    Request,
-    /// A node's clock was changed.
-    Clock,
 }
 
 /// A scheduled event.

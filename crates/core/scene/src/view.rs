@@ -6,15 +6,20 @@ mod load;
 mod plot;
 mod stage;
 mod state;
+mod traces;
 pub(crate) mod views;
 
 use std::sync::Arc;
 
-use quorum_kernel::{Mode, Text, Verdict, hex, inspect::Tone};
+use quorum_kernel::{
+    Mode, Text, Verdict, hex,
+    inspect::{Picture, Tone},
+};
+use quorum_lesson_core::Task;
 use quorum_sim::{AnyWorld, History, PropertyInfo, ProtocolInfo, RequestCost, Run};
 
 use crate::{
-    CallCost, Clock, LegendItem, Meters, PropertyMode, PropertyView, Scene, ViolationView, events,
+    CallCost, Clock, LegendItem, Meters, OpenView, PropertyMode, PropertyView, Scene, ViewBody, ViolationView, events,
     explanations::property_title, open_run::OpenRun, timeline,
 };
 
@@ -30,6 +35,7 @@ pub(crate) fn scene(open_run: &mut OpenRun) -> Scene {
     }
     let views = views::tabs(open_run);
     let view = views::open(open_run, &views);
+    let shows_loss = matches!(&view, Some(OpenView { body: ViewBody::Picture(own), .. }) if has_losses(&own.picture));
     let call = call_cost(open_run);
     let history = &open_run.history;
     let run = history.run();
@@ -45,6 +51,12 @@ pub(crate) fn scene(open_run: &mut OpenRun) -> Scene {
     if open_run.player.as_ref().is_some_and(|player| player.is_at_start(history)) {
         flights.retain(|flight| flight.fate != crate::Fate::Delivered);
     }
+    let mut nodes = stage::nodes(history);
+    let mut caption = events::caption(history, happened.clone(), &tallies, before, stores(run.world(), before));
+    if let Some(player) = &open_run.player {
+        traces::add(&mut nodes, history, player.opened().map_or(0, |(_, start)| start));
+        lesson::name_the_move(&mut caption, player, history);
+    }
     Scene {
         protocol: protocol.id.to_owned(),
         title: Text::new(protocol.id),
@@ -52,11 +64,11 @@ pub(crate) fn scene(open_run: &mut OpenRun) -> Scene {
         seed: scenario.seed.to_string(),
         scenario: scenario.clone(),
         clock: clock(history, open_run.next_stop()),
-        nodes: stage::nodes(&open_run.history),
+        nodes,
         arrangement: run.world().arrangement(),
         links: stage::links(run.world()),
         flights: flights.into_iter().map(Arc::new).collect(),
-        caption: events::caption(history, happened.clone(), &tallies, before, stores(run.world(), before)),
+        caption,
         happened,
         tallies,
         legend: legend(run),
@@ -65,7 +77,7 @@ pub(crate) fn scene(open_run: &mut OpenRun) -> Scene {
             // A lesson's next step can have a smaller cluster.
             .filter(|id| run.world().members().index(*id).is_some())
             .map(|id| state::inspector(id, run.world(), open_run.before.as_deref(), &open_run.since)),
-        broke: broke(open_run, &properties),
+        broke: broke(open_run, &properties).or_else(|| quizzed(open_run, &properties)),
         properties,
         events: events::window(history, open_run.explanations.causal_roles(history)),
         next,
@@ -77,7 +89,7 @@ pub(crate) fn scene(open_run: &mut OpenRun) -> Scene {
         views,
         view,
         load: protocol.has_load.then(|| load::view(open_run)).flatten().map(Arc::new),
-        lesson: open_run.player.as_ref().map(|player| lesson::lesson(player, history)),
+        lesson: open_run.player.as_ref().map(|player| lesson::lesson(player, history, shows_loss)),
         departure: open_run.departure.clone(),
         black_box: None,
         digest: hex(run.world_digest()),
@@ -85,6 +97,10 @@ pub(crate) fn scene(open_run: &mut OpenRun) -> Scene {
         without: open_run.explanations.without().cloned(),
         timeline: timeline::timeline(&open_run.history, &mut open_run.marks),
     }
+}
+
+fn has_losses(picture: &Picture) -> bool {
+    matches!(picture, Picture::Logs { logs: rows, .. } | Picture::Shelves(rows) if rows.iter().any(|row| !row.lost.is_empty()))
 }
 
 /// Whether a node has stored something since the world before the last event.
@@ -135,6 +151,15 @@ fn broke(open_run: &OpenRun, properties: &[PropertyView]) -> Option<ViolationVie
     let broke = open_run.broke.as_ref()?;
     let event = open_run.history.event(open_run.history.branch(), open_run.history.index())?;
     let property = properties.iter().find(|property| property.id == broke.property && event.chain == broke.chain)?;
+    Some(ViolationView { property: property.title.clone(), detail: property.detail.clone() })
+}
+
+/// The false property in a run that was only set up for a quiz, which then asks about it.
+fn quizzed(open_run: &OpenRun, properties: &[PropertyView]) -> Option<ViolationView> {
+    let player = open_run.player.as_ref().filter(|player| player.is_at_start(&open_run.history))?;
+    let step = &player.lesson().steps[player.step()];
+    let is_asked = matches!(step.task, Task::Quiz { .. }) && step.start.is_some();
+    let property = properties.iter().find(|it| is_asked && it.mode == PropertyMode::Always && !it.holds)?;
     Some(ViolationView { property: property.title.clone(), detail: property.detail.clone() })
 }
 

@@ -36,7 +36,8 @@ pub fn stored(key: &str, value: &str) -> Item {
     Item { words, color: color_of(value), ..Item::new(format!("key {key}")) }
 }
 
-/// The same on a replica, which says whether another one has a newer value.
+/// The same on a replica, which turns gray if another one has a newer value.
 pub fn copy(key: &str, value: &str, is_outdated: bool) -> Item {
-    Item { detail: is_outdated.then(|| text!("picture-outdated")), ..stored(key, value) }
+    let item = stored(key, value);
+    if is_outdated { Item { detail: Some(text!("picture-outdated")), color: 0, ..item } } else { item }
 }

@@ -57,7 +57,11 @@ pub fn write(folder: &Path, runs: u64) -> Result<Outcome> {
         attacks.iter().flat_map(|(at, plan)| make(at, plan)).collect()
     };
     let kinds: [(_, _, Vec<Value>); 4] = [
-        ("predict", json!({ "id": "predict", "controls": [], "answers": answers }), all(&predictions)),
+        (
+            "predict",
+            json!({ "id": "predict", "controls": [], "views": ["space-time", "cluster"], "answers": answers }),
+            all(&predictions),
+        ),
         ("break", json!({ "id": "one-move", "par": 1 }), all(&|target, plan| puzzle(target, plan, 1))),
         ("break", json!({ "id": "two-moves", "par": 2 }), all(&|target, plan| puzzle(target, plan, 2))),
         (

@@ -8,6 +8,7 @@ use yew::{Callback, Html, Properties, classes, component, html, use_mut_ref};
 
 use crate::{
     controls::{is_game, puzzle_of},
+    primitives::with_node_names,
     t,
 };
 
@@ -123,7 +124,11 @@ pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
 
 /// Joins sentences into one line, without full stops.
 pub fn headline(sentences: &[Text]) -> String {
-    sentences.iter().map(|text| say(text).trim_end_matches(['.', '。']).to_owned()).collect::<Vec<_>>().join(" · ")
+    sentences
+        .iter()
+        .map(|text| with_node_names(say(text).trim_end_matches(['.', '。'])))
+        .collect::<Vec<_>>()
+        .join(" · ")
 }
 
 /// An event's headline in a list.

@@ -66,10 +66,10 @@ pub fn MoveBar(props: &MoveBarProps) -> Html {
         let session = session.clone();
         Callback::from(move |()| run(&session))
     };
-    let button = |ButtonView { id, actions }: &ButtonView| {
+    let button = |ButtonView { id, actions, starts_time }: &ButtonView| {
         let (session, labels) = (session.clone(), actions.clone());
         let onclick = on_single_click(Callback::from(move |()| session.act_together(labels.clone())));
-        html! { <button key={id.clone()} class="btn move" data-button={id.clone()} disabled={actions.is_empty()} {onclick}>{ name(id) }</button> }
+        html! { <button key={id.clone()} class="btn move" data-button={id.clone()} disabled={actions.is_empty()} {onclick}>if *starts_time { { draw_icon("play") } }{ name(id) }</button> }
     };
     let has_node_moves =
         ["crash", "restart", "pause", "resume", "isolate", "rejoin", "wipe", "clock", "invoke", "fire"];
@@ -80,6 +80,8 @@ pub fn MoveBar(props: &MoveBarProps) -> Html {
         () if is_holding && puzzle.buttons.is_empty() && !has_node_moves.into_iter().any(can) => {
             Some(t!("moves-tip-held", n = puzzle.moves))
         }
+        // After a move, a tip would sound as if that had been the wrong one.
+        () if puzzle.moves > 0 => None,
         () if has_node_moves.into_iter().any(can) => Some(t!("moves-tip-node")),
         () if has_dials => Some(t!("moves-tip-dial")),
         () if can("cut") || can("heal") => Some(t!("moves-tip-link")),

@@ -8,7 +8,7 @@ use yew::{Html, classes, html};
 
 use crate::{
     controls::is_real_time,
-    primitives::{draw_picture, face, own_picture},
+    primitives::{draw_picture, face, own_picture, stake_name},
     t,
 };
 
@@ -52,7 +52,7 @@ fn draw_stake(stake: &StakeView) -> Html {
                 <svg class="owner" viewBox="0 0 48 48" aria-hidden="true">{ face(owner, *is_broken) }</svg>
             }
             <div>
-                <p class="title">{ name(id) }</p>
+                <p class="title">{ stake_name(id) }</p>
                 <p class="content">
                     if let Some(count) = count { <span class="sr">{ count }</span> } else { { draw_picture(own_icon.as_ref().unwrap_or(picture)) } }
                     <span class="items">{ for items }</span>

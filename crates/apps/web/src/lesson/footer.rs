@@ -56,7 +56,7 @@ pub fn draw_footer(footer: &Footer) -> Html {
     html! {
         <div class="foot">
             if !ended { { step_button(footer) } }
-            if !ended && lesson.done {
+            if !ended && lesson.done && !lesson.puzzle.as_ref().is_some_and(|puzzle| puzzle.plays_on) {
                 <button class={classes!("btn", lesson.settled.then_some("primary"))} onclick={onward.clone()} data-next="">
                     { if last { t!("task-finish") } else { t!("task-next") } }
                 </button>
@@ -68,7 +68,7 @@ pub fn draw_footer(footer: &Footer) -> Html {
                 </button>
             }
             // It comes last, so that the other buttons don't move when it disappears.
-            if !footer.playing && (!lesson.tried && lesson.puzzle.is_none() || lesson.settled) { { footer.read_on.clone() } }
+            if !footer.playing && (!lesson.tried || lesson.settled) { { footer.read_on.clone() } }
             <span class={classes!("around", footer.unlocked.then_some("unlocked"))}>
             <button class="icon-btn" aria-label={t!("task-before")} disabled={step == 0 && !ended} onclick={back}>
                 { draw_icon("chevron-left") }

@@ -10,7 +10,7 @@ use yew::{Callback, Html, classes, html};
 
 use super::terms::definition_id;
 use crate::{
-    primitives::{draw_glyph, tone_class},
+    primitives::{draw_glyph, draw_picture, own_picture, tone_class},
     route::Route,
     t,
     typography::separates_words,
@@ -106,7 +106,7 @@ impl ProseRenderer {
             None => html! { <span class="kind">{ kind.to_owned() }</span> },
             Some((item, is_whole_name)) => html! {
                 <span class={classes!("kind", "tone-ink", tone_class(item.look.tone))}>
-                    { draw_glyph(item.look) }
+                    { own_picture(kind).map_or_else(|| draw_glyph(item.look), |own| draw_picture(&own)) }
                     { own_name(kind).unwrap_or_else(|| if is_whole_name { say(&item.words) } else { kind.to_owned() }) }
                 </span>
             },

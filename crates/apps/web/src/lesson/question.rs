@@ -1,13 +1,16 @@
 //! Questions with answers to choose from: predictions about the run, and quizzes.
 
 use quorum_kernel::{CompactSort, NodeId, digest};
-use quorum_lesson_core::prose::{Choice, Question, Section};
+use quorum_lesson_core::prose::{Block, Choice, Inline, Question, Section};
 use quorum_scene_core::{FixStatus, TaskView};
 use yew::{Callback, Html, classes, html};
 
-use crate::{primitives::draw_icon, t};
+use crate::{primitives::draw_icon, t, typography::columns};
 
 use super::prose::ProseRenderer;
+
+/// Answers that are this short together fit into one row, even on a phone.
+const ROW_COLUMNS_MAX: usize = 24;
 
 /// The state of a question.
 struct QuestionState<'a> {
@@ -112,8 +115,8 @@ pub fn view(
     let (Some(state), Some(question)) = (state(task), &section.question) else { return Html::default() };
     let answers = ordered(state.answers, &section.id, shuffles && !state.predicts);
     let tag = if state.predicts { t!("task-predict") } else { t!("task-quiz") };
-    // Names of nodes are short enough to be in one row.
-    let is_row = state.answers.iter().all(|id| id.parse::<NodeId>().is_ok());
+    let length = question.answers.iter().map(|answer| columns_of(&answer.text)).sum::<usize>();
+    let is_row = state.answers.iter().all(|id| id.parse::<NodeId>().is_ok()) || length <= ROW_COLUMNS_MAX;
     html! {
         <form class={classes!("question", is_row.then_some("in-a-row"))} onsubmit={|event: yew::SubmitEvent| event.prevent_default()} data-task={if state.predicts { "predict" } else { "quiz" }}>
             <fieldset disabled={!state.open}>
@@ -126,6 +129,19 @@ pub fn view(
             <div role="status">{ verdict(&state, question, renderer) }</div>
         </form>
     }
+}
+
+/// About how wide an answer is. Anything but a line of words counts as too wide for a row.
+fn columns_of(answer: &[Block]) -> usize {
+    fn of_line(line: &[Inline]) -> usize {
+        let widths = line.iter().map(|part| match part {
+            Inline::Text(text) => columns(text),
+            Inline::Strong(inner) => of_line(inner),
+            _ => ROW_COLUMNS_MAX,
+        });
+        widths.sum()
+    }
+    if let [Block::Paragraph(line)] = answer { of_line(line) } else { ROW_COLUMNS_MAX }
 }
 
 fn option(

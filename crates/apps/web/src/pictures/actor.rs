@@ -11,7 +11,7 @@ use yew::{Html, classes, html};
 
 use crate::{
     controls::{answer_class, answer_nodes, puzzle_of},
-    primitives::{draw_icon, draw_picture, face, own_picture, role_icon, tone_class},
+    primitives::{draw_icon, draw_picture, event_icon, face, own_picture, role_icon, tone_class, with_node_names},
     stage::has_move,
     stage_props::Selection,
     t,
@@ -53,9 +53,13 @@ impl<'a> Cast<'a> {
             (NodeStatus::Down, _) => ("down", Some(t!("stage-down"))),
             (NodeStatus::Paused, _) => ("paused", Some(t!("stage-paused"))),
             _ if node.isolated => ("up", Some(t!("picture-isolated"))),
-            (_, Words::OrCaption(None)) if !is_person => ("up", Some(say(&node.caption))),
+            (_, Words::OrCaption(None)) if is_person => ("up", node.asked.as_ref().map(|it| with_node_names(&say(it)))),
+            (_, Words::OrCaption(None)) => ("up", Some(say(&node.caption))),
             (_, Words::OrCaption(own) | Words::Only(own)) => ("up", own.as_ref().map(say)),
         };
+        let trace = node.trace.as_ref().filter(|_| node.status == NodeStatus::Up && !node.isolated).map(|trace| {
+            html! { <small class="trace">{ draw_icon(event_icon(trace.icon)) }{ say(&trace.words) }</small> }
+        });
         let lesson = scene.lesson.as_ref();
         let is_recalled = puzzle_of(scene).is_some_and(|puzzle| puzzle.recalled.is_some());
         let is_news = is_recalled || scene.caption.rests && lesson.is_none_or(|it| !it.at_start && !it.real_time);
@@ -73,7 +77,7 @@ impl<'a> Cast<'a> {
         html! {
             <button {class} data-node={id.to_string()} data-status={status} aria-expanded={is_open} aria-pressed={chosen}>
                 <span class="avatar">{ self.avatar(node, is_person) }</span>
-                <span class="tag-line"><b>{ name(&id) }</b>{ " " }<small>{ words }</small></span>
+                <span class="tag-line"><b>{ name(&id) }</b>{ " " }<small>{ words }</small>{ " " }{ for trace }</span>
             </button>
         }
     }

@@ -11,6 +11,8 @@ use crate::{primitives::draw_icon, t};
 
 /// The room for something that has no length, so that it doesn't cover the one before.
 const MOMENT_PERCENT: f64 = 20.0;
+/// The same for a timestamp's number.
+const END_PERCENT: f64 = 10.0;
 
 /// The visible times, in milliseconds.
 #[derive(Clone, Copy)]
@@ -85,15 +87,31 @@ fn interval(axis: Axis, (error, uncertainty): (i32, u32)) -> Html {
 
 /// A line from each real moment to its timestamp. If two lines cross, the timestamps have the wrong order.
 fn draw_stamps(axis: Axis, stamps: &[Stamp]) -> Html {
-    let places = |stamp: &Stamp| (axis.place(f64::from(stamp.at)), axis.place(stamp.claimed as f64));
+    // A moment makes room for the next one, because their order matters more than their distance.
+    let real = |stamp: &Stamp| {
+        let later = stamps
+            .iter()
+            .filter(|other| other.at > stamp.at)
+            .map(|other| axis.place(f64::from(other.at)) - END_PERCENT);
+        later.fold(axis.place(f64::from(stamp.at)), f64::min).max(0.0)
+    };
+    let places = |stamp: &Stamp| (real(stamp), axis.place(stamp.claimed as f64));
     let line = |stamp: &Stamp| {
         let (real, claimed) = places(stamp);
         html! { <path class={color(&stamp.item)} d={format!("M{real:.2} 0L{claimed:.2} 100")} /> }
     };
     let ends = |(number, stamp): (usize, &Stamp)| {
         let (real, claimed) = places(stamp);
-        let end = |class, at: f64| html! { <b class={classes!("end", class, color(&stamp.item))} style={format!("left:{at:.2}%")}>{ number }</b> };
-        html! { <>{ end("real", real) }{ end("claimed", claimed) }</> }
+        // The timestamp faces away from the other one, and from the right edge.
+        let side = (claimed > 100.0 - 2.0 * END_PERCENT || stamps.iter().any(|other| other.claimed > stamp.claimed))
+            .then_some("earlier");
+        let class = |place| classes!("end", place, color(&stamp.item), side);
+        html! {
+            <>
+                <b class={class("real")} style={format!("left:{real:.2}%")}>{ number }</b>
+                <b class={class("claimed")} style={format!("left:{claimed:.2}%")}>{ number }<small>{ t!("picture-value", value = stamp.number) }</small></b>
+            </>
+        }
     };
     let mut by_timestamp: Vec<_> = (1..).zip(stamps).collect();
     by_timestamp.sort_by_key(|(_, stamp)| stamp.claimed);

@@ -90,7 +90,7 @@ fn StyledPicture(props: &PictureStageProps) -> Html {
     let (lines, marks) = wires.draw(messages, held, &mut painters);
     let hand = held.zip(puzzle_of(scene)).map(|(flight, puzzle)| {
         let anchor = wires.anchor(&Selection::Message(flight.id.clone()));
-        let (at, has_begun) = (place_hand_at(anchor, flight, puzzle, &[], &ports.bounds), puzzle.moves > 0);
+        let (at, has_begun) = (place_hand_at(anchor, flight, puzzle, &ports.actors, &ports.bounds), puzzle.moves > 0);
         html! { <Hand flight={flight.clone()} actions={of_held_message(flight, puzzle)} {at} {has_begun} {on_action} {on_release} /> }
     });
     use_painters(painters);
@@ -122,7 +122,11 @@ fn StyledPicture(props: &PictureStageProps) -> Html {
     });
     let open = opened.setter();
     let onclick = on_click(props, Callback::from(move |selection| open.set(selection)));
-    let has_room = matches!(picture, Picture::Logs { logs: rows, .. } | Picture::Shelves(rows) if rows.len() <= 3);
+    // Buttons make clients ask for something, so those are worth a tight fit.
+    let rows_max =
+        if puzzle_of(scene).is_some_and(|puzzle| puzzle.buttons.iter().any(|it| it.starts_time)) { 6 } else { 3 };
+    let has_room =
+        matches!(picture, Picture::Logs { logs: rows, .. } | Picture::Shelves(rows) if rows.len() <= rows_max);
     let OpenView { about, .. } = view;
     html! {
         <div class="subject" ref={root} data-open-view={view.id.clone()}>

@@ -1,6 +1,9 @@
 //! Logs side by side, and things on shelves. Both have one row per node.
 
-use quorum_kernel::inspect::{Item, ItemState, Shelf};
+use quorum_kernel::{
+    Text,
+    inspect::{Item, ItemState, SHELF_MAX, Shelf},
+};
 use yew::{Html, html};
 
 use super::{
@@ -12,7 +15,7 @@ use crate::t;
 /// Draws logs if there's a position for the `first` column, and otherwise shelves.
 pub fn draw(cast: &Cast<'_>, shelves: &[Shelf], first: Option<u64>) -> Html {
     let longest = shelves.iter().map(|shelf| shelf.items.len()).max().unwrap_or(0);
-    let used = |shelf: &Shelf| shelf.items.len() + usize::from(!shelf.lost.is_empty());
+    let used = |shelf: &Shelf| shelf.items.len() + usize::from(!shelf.lost.is_empty()) + gone(shelf).len();
     // With fewer columns, each new item would change the size of all others.
     let columns = shelves.iter().map(used).fold(if first.is_some() { 3 } else { 2 }, usize::max);
     let row = |shelf: &Shelf| {
@@ -23,6 +26,7 @@ pub fn draw(cast: &Cast<'_>, shelves: &[Shelf], first: Option<u64>) -> Html {
                 <ol class="items" start={first.map(|first| first.to_string())}>
                     <>{ for shelf.items.iter().map(|item| html! { <li>{ card(item, "") }</li> }) }</>
                     { loss(shelf) }
+                    <>{ for gone(shelf).iter().map(|item| html! { <li>{ outline(item) }</li> }) }</>
                     <>{ for (0..missing).map(|_| html! { <li class="vacant" aria-hidden="true" /> }) }</>
                 </ol>
             </li>
@@ -38,11 +42,21 @@ pub fn draw(cast: &Cast<'_>, shelves: &[Shelf], first: Option<u64>) -> Html {
     }
 }
 
+/// The items that have moved away, as far as they fit without making the others small.
+fn gone(shelf: &Shelf) -> &[Item] {
+    let room = (SHELF_MAX - 1).saturating_sub(shelf.items.len() + shelf.lost.len());
+    &shelf.gone[..shelf.gone.len().min(room)]
+}
+
+fn outline(item: &Item) -> Html {
+    card(&Item { detail: Some(Text::new("picture-gone")), state: ItemState::Open, color: 0, ..item.clone() }, "gone")
+}
+
 /// There's room for one lost item. One that's from a client matters most.
 fn loss(shelf: &Shelf) -> Html {
     let Some(item) = shelf.lost.iter().min_by_key(|item| item.owner.is_none()) else {
         return Html::default();
     };
-    let words = quorum_kernel::Text::new("picture-lost").with("more", shelf.lost.len() - 1);
+    let words = Text::new("picture-lost").with("more", shelf.lost.len() - 1);
     html! { <li class="loss">{ card(&Item { detail: Some(words), state: ItemState::Open, ..item.clone() }, "erased") }</li> }
 }

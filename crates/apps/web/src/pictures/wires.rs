@@ -13,8 +13,8 @@ use super::item::{color, icon, label};
 use crate::{
     controls::{allowed_verbs, allows, puzzle_of},
     hooks::use_after_layout,
-    primitives::{draw_glyph, draw_icon},
-    stage::{Painters, Point, Rect, link_label, point, set, use_size},
+    primitives::{draw_glyph, draw_icon, draw_picture, own_picture},
+    stage::{Painters, Point, Rect, is_cut, link_label, point, set, use_size},
     stage_props::Selection,
     t,
 };
@@ -31,6 +31,8 @@ const BEND_MAX: f64 = 64.0;
 pub struct Ports {
     pub bounds: Rect,
     places: Vec<(NodeId, Point)>,
+    /// The boxes of the nodes with their names.
+    pub actors: Vec<Rect>,
 }
 
 /// Measures the ports after each layout. Nodes keep their places, so that rarely causes another render.
@@ -49,15 +51,26 @@ fn measure(root: &NodeRef) -> Option<Ports> {
     let (outer, width) = (root.get_bounding_client_rect(), f64::from(root.client_width()));
     // The lecture view is zoomed.
     let scale = width / outer.width();
-    let found = root.query_selector_all("[data-port]").ok()?;
-    let place = |index| {
-        let port: Element = found.item(index)?.unchecked_into();
-        let rect = port.get_bounding_client_rect();
-        let (x, y) = ((rect.left() - outer.left()) * scale, (rect.top() - outer.top()) * scale);
-        Some((port.get_attribute("data-port")?.parse().ok()?, point(x.round(), y.round())))
+    let all = |selector| {
+        let found = root.query_selector_all(selector).into_iter();
+        found.flat_map(|found| {
+            (0..found.length()).filter_map(move |index| found.item(index)?.dyn_into::<Element>().ok())
+        })
+    };
+    let rect = |element: &Element| {
+        let own = element.get_bounding_client_rect();
+        let [left, top, width, height] =
+            [own.left() - outer.left(), own.top() - outer.top(), own.width(), own.height()]
+                .map(|length| (length * scale).round());
+        Rect { left, top, width, height }
+    };
+    let place = |port: Element| {
+        let Rect { left, top, .. } = rect(&port);
+        Some((port.get_attribute("data-port")?.parse().ok()?, point(left, top)))
     };
     let bounds = Rect { left: 0.0, top: 0.0, width, height: root.client_height().into() };
-    Some(Ports { bounds, places: (0..found.length()).filter_map(place).collect() })
+    let actors = all(".actor").map(|actor| rect(&actor)).collect();
+    Some(Ports { bounds, places: all("[data-port]").filter_map(place).collect(), actors })
 }
 
 /// A quadratic curve between two ports.
@@ -74,7 +87,8 @@ impl Wire {
                 middle - point(bend(from.x - 16.0), 0.0)
             }
             () if span.y.abs() < 2.0 => middle - point(0.0, bend(24.0)),
-            () => middle,
+            // Two wires that cross then have their middles apart, where messages wait.
+            () => middle + point(0.35 * span.x, 0.0),
         };
         Self([from, control, to])
     }
@@ -118,13 +132,9 @@ impl Wires<'_> {
 
     /// How far along its wire a message is at each time. It doesn't get past a cut.
     fn progress(&self, flight: &FlightView) -> impl Fn(f64) -> f64 + 'static {
-        let is_cut = self.scene.links.iter().any(|link| {
-            let ends = (flight.from, flight.to);
-            ends == (link.a, link.b) && link.cut_ab || ends == (link.b, link.a) && link.cut_ba
-        });
         let stop = if let Fate::Lost { at_us, .. } = flight.fate { at_us as f64 } else { f64::INFINITY };
         let (sent, due) = (flight.sent_us as f64, flight.due_us as f64);
-        let farthest = if is_cut { 0.42 } else { 1.0 };
+        let farthest = if is_cut(&self.scene.links, flight.from, flight.to) { 0.42 } else { 1.0 };
         move |now| ((now.min(stop) - sent) / (due - sent).max(1.0)).clamp(0.0, farthest)
     }
 
@@ -167,13 +177,15 @@ impl Wires<'_> {
             // A message that has arrived or is lost would hide the nodes, so only its wire tells of it.
             let is_moving = matches!(flight.fate, Fate::Flying | Fate::Held);
             // A flow has too many messages, and draws its requests itself.
-            let cargo = cargo.filter(|_| !matches!(self.picture, Picture::Flow(_)));
+            let cargo = cargo
+                .filter(|_| !matches!(self.picture, Picture::Flow(_)) && !self.is_outvoiced(flight.from, flight.to));
             let is_shown = is_held || cargo.is_some() && (is_moving || flight.fate == Fate::Delivered);
             is_shown.then_some((flight, self.wire_of(flight)?, cargo.flatten(), is_held, is_moving))
         });
         let is_over = puzzle_of(self.scene).is_some_and(|puzzle| puzzle.outcome != PuzzleOutcome::Open);
         for (flight, wire, item, is_held, is_moving) in shown.take(MESSAGES_MAX) {
-            if is_held || !is_moving {
+            let has_both_ends = self.port(flight.from).and(self.port(flight.to)).is_some();
+            if is_held || !is_moving && has_both_ends {
                 lines.push(html! { <path class={classes!("delivery", item.map(color))} d={wire.path()} /> });
             }
             if is_moving && !is_over {
@@ -186,28 +198,43 @@ impl Wires<'_> {
         )
     }
 
-    /// A line from each speaker to the listeners that have heard what it says.
+    /// A line from each speaker to the listeners that have heard what it says, or that can't hear anybody else.
     fn beliefs(&self) -> Vec<Html> {
         let Picture::Votes { speakers, listeners } = self.picture else { return Vec::new() };
         let line = |listener: &Voter| {
-            let heard = listener.bubble.as_ref()?;
-            let speaker =
-                speakers.iter().find(|it| it.bubble.as_ref().is_some_and(|said| said.value == heard.value))?;
-            Some(
-                html! { <path class={classes!("belief", color(heard))} d={self.wire(speaker.node, listener.node)?.path()} /> },
-            )
+            let is_source = |speaker: &&Voter| match &listener.bubble {
+                Some(heard) => speaker.bubble.as_ref().is_some_and(|said| said.value == heard.value),
+                None => {
+                    speakers.len() > 1
+                        && speakers
+                            .iter()
+                            .all(|other| (other.node == speaker.node) != self.is_outvoiced(other.node, listener.node))
+                }
+            };
+            let speaker = speakers.iter().find(is_source)?;
+            let class =
+                classes!("belief", color(speaker.bubble.as_ref()?), listener.bubble.is_none().then_some("coming"));
+            Some(html! { <path {class} d={self.wire(speaker.node, listener.node)?.path()} /> })
         };
         listeners.iter().filter_map(line).collect()
     }
 
-    /// An isolated node says so itself, and so does a listener that one speaker couldn't reach, once it has heard another.
+    /// Whether a listener can't hear this speaker, although the other direction works, and it can hear another one.
+    fn is_outvoiced(&self, speaker: NodeId, listener: NodeId) -> bool {
+        let Picture::Votes { speakers, listeners } = self.picture else { return false };
+        let is_cut = |from, to| is_cut(&self.scene.links, from, to);
+        speakers.iter().any(|it| it.node == speaker)
+            && listeners.iter().any(|it| it.node == listener)
+            && is_cut(speaker, listener)
+            && !is_cut(listener, speaker)
+            && speakers.iter().any(|other| !is_cut(other.node, listener))
+    }
+
+    /// An isolated node says so itself, and a listener shows whom it hears instead.
     fn shows_cut(&self, link: &LinkView) -> bool {
         let is_end = |id: NodeId| [link.a, link.b].contains(&id);
-        let is_told = link.cut_ab != link.cut_ba
-            && matches!(self.picture, Picture::Votes { speakers, listeners }
-            if speakers.iter().any(|it| is_end(it.node)) && listeners.iter().any(|it| is_end(it.node) && it.bubble.is_some()));
         (link.cut_ab || link.cut_ba)
-            && !is_told
+            && !(self.is_outvoiced(link.a, link.b) || self.is_outvoiced(link.b, link.a))
             && !self.scene.nodes.iter().any(|node| node.isolated && is_end(node.id))
     }
 }
@@ -227,7 +254,7 @@ fn message(
     html! {
         <button key={flight.id.clone()} ref={mark} class={classes!("on-wire", item.map(color), is_held.then_some("held"))} {style}
             data-message={flight.id.clone()} aria-label={words.clone()} title={words}>
-            { item.and_then(icon).unwrap_or_else(|| draw_glyph(flight.look)) }
+            { item.and_then(icon).or_else(|| own_picture(&flight.kind).map(|own| draw_picture(&own))).unwrap_or_else(|| draw_glyph(flight.look)) }
         </button>
     }
 }

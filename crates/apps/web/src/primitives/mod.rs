@@ -7,5 +7,5 @@ mod single_click;
 
 pub use deferred::Deferred;
 pub use icon::{draw_event, draw_glyph, draw_icon, draw_picture, event_icon, face, glyph_id, role_icon, tone_class};
-pub use names::{own_picture, stage_picture, use_names};
+pub use names::{own_picture, stage_picture, stake_name, use_names, with_node_names};
 pub use single_click::on_single_click;

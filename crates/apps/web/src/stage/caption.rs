@@ -9,10 +9,16 @@ use quorum_kernel::{
     CompactCollect, NodeId,
     inspect::{Slot, TimerPurpose},
 };
-use quorum_scene_core::{NodeStatus, NodeView, TimerView, i18n::say};
+use quorum_scene_core::{
+    NodeStatus, NodeView, TimerView,
+    i18n::{own_name, say},
+};
 use yew::{Html, NodeRef, Properties, classes, component, html};
 
-use crate::{primitives::tone_class, t};
+use crate::{
+    primitives::{tone_class, with_node_names},
+    t,
+};
 
 use super::{
     countdown::whole_ms,
@@ -55,6 +61,8 @@ struct Lines {
     strong: Vec<String>,
     /// Secondary lines, such as “paused”.
     small: Vec<String>,
+    /// What has happened to the node.
+    trace: Option<String>,
     /// Whether the remaining time of the node's timer is below the other lines.
     has_timer: bool,
     has_slots: bool,
@@ -83,7 +91,7 @@ pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect]) -
     let nodes: Vec<_> = nodes.iter().filter_map(|node| Some((node, layout.place(node.id).filter(has_room)?))).collect();
     let suggested = |&(node, place): &(&NodeView, &Place)| {
         let text =
-            Lines::new(node, say(&node.caption), place, layout.bucket(node.id).len(), place.caption_width, Detail::All);
+            Lines::new(node, caption_of(node), place, layout.bucket(node.id).len(), place.caption_width, Detail::All);
         let rect = rect_beside(node, place, text.size, place.side, 0.0)
             .pushed_into(&layout.caption_area(node.id).unwrap_or(layout.bounds()));
         (node.id, Caption::new(text, place, place.side, rect))
@@ -121,6 +129,14 @@ pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect]) -
     captions
 }
 
+/// An idle client says what it has asked last. If that's nothing and it's a person, their name is enough.
+fn caption_of(node: &NodeView) -> String {
+    match &node.asked {
+        None if node.is_idle() && own_name(&node.id.to_string()).is_some() => String::new(),
+        asked => with_node_names(&say(asked.as_ref().filter(|_| node.is_idle()).unwrap_or(&node.caption))),
+    }
+}
+
 /// How many square pixels of a caption cover something, or are outside its area in a group.
 fn misfit(rect: &Rect, taken: &[Rect], layout: &Layout, id: NodeId) -> f64 {
     rect.covers(taken) + layout.caption_area(id).map_or(0.0, |area| rect.outside(&area))
@@ -128,7 +144,7 @@ fn misfit(rect: &Rect, taken: &[Rect], layout: &Layout, id: NodeId) -> f64 {
 
 fn best_compromise(node: &NodeView, place: &Place, layout: &Layout, taken: &[Rect]) -> Option<Caption> {
     let (stage, keys) = (&layout.caption_area(node.id).unwrap_or(layout.bounds()), layout.bucket(node.id).len());
-    let (mut lowest, mut best, caption) = (f64::MAX, None, say(&node.caption));
+    let (mut lowest, mut best, caption) = (f64::MAX, None, caption_of(node));
     let details = [(Detail::All, 0.0), (Detail::Main, 0.5), (Detail::Role, 2.0), (Detail::Bare, 8.0)];
     for &(detail, omitted) in &details[..if layout.groups.is_empty() { 3 } else { 4 }] {
         for width in [place.caption_width, 180.0, 120.0, 90.0, 64.0] {
@@ -211,7 +227,7 @@ impl Lines {
     fn new(node: &NodeView, caption: String, place: &Place, keys: usize, width: f64, detail: Detail) -> Self {
         let (strong, small) = match node.status {
             NodeStatus::Up => {
-                let jump = node.clock_jump_ms.filter(|_| detail < Detail::Role);
+                let jump = node.clock_jump_ms.filter(|_| detail < Detail::Role && node.trace.is_none());
                 (caption, jump.map(|ms| t!("stage-clock-jump", ms = format!("{ms:+}"))))
             }
             NodeStatus::Paused if detail != Detail::All => (t!("stage-paused"), None),
@@ -228,22 +244,25 @@ impl Lines {
         }
         let slots = if detail == Detail::Bare { &[] } else { &node.slots[..] };
         let has_slots = !slots.is_empty();
-        let rows = strong.len() + small.len() + usize::from(has_slots);
+        let trace = node.trace.as_ref().filter(|_| node.status == NodeStatus::Up && detail != Detail::Bare);
+        let trace = trace.map(|trace| say(&trace.words));
+        let rows = strong.len() + small.len() + usize::from(trace.is_some()) + usize::from(has_slots);
         // The ring around the node shows the timer too.
         let has_room = detail == Detail::All && !compact && rows < CAPTION_LINES;
         let timer = node.timers.first().filter(|_| has_room && node.status == NodeStatus::Up);
         let timer = timer.map(|timer| timer_text(&timer.purpose, whole_ms(timer.due_us as f64 - timer.set_us as f64)));
         let widths = strong.iter().map(|line| text_width(line, font_size, !compact));
         let widths = widths.chain(small.iter().chain(&timer).map(|line| text_width(line, 11.0, false)));
+        let widths = widths.chain(trace.iter().map(|line| text_width(line, 11.0, true)));
         let has_timer = timer.is_some();
         let height = (rows + usize::from(has_timer)) as f64 * line_height(compact) + 1.0;
         let tray = tray::size(keys);
         let size = point(widths.fold(slots_width(slots).max(tray.x), f64::max), height + tray.y);
-        Self { strong, small, has_timer, has_slots, size, tray, compact }
+        Self { strong, small, trace, has_timer, has_slots, size, tray, compact }
     }
 
     fn lines(&self) -> usize {
-        self.strong.len() + self.small.len() + usize::from(self.has_timer)
+        self.strong.len() + self.small.len() + usize::from(self.trace.is_some()) + usize::from(self.has_timer)
     }
 }
 
@@ -311,6 +330,7 @@ pub fn CaptionMark(CaptionMarkProps { node, caption, paused_at_us }: &CaptionMar
     let x = format!("{:.1}", at.x);
     let strong = caption.text.strong.iter().map(|line| ("caption-role", line));
     let lines = strong.chain(caption.text.small.iter().map(|line| ("small", line)));
+    let lines = lines.chain(caption.text.trace.iter().map(|line| ("small trace", line)));
     let mut painters = Painters::at(paused_at_us.unwrap_or_default());
     let timer = node.timers.first().filter(|_| caption.text.has_timer && paused_at_us.is_some());
     let timer = timer.map(|timer| timer_label(timer, x.clone(), line_at(caption.text.lines() - 1), &mut painters));

@@ -365,8 +365,7 @@ fn texts(scene: &Scene, picture: &Picture, paused_at_us: Option<f64>) -> Html {
         let caption = placed.captions.remove(&node.id)?;
         Some(html! { <CaptionMark key={node.id.to_string()} node={node.clone()} {caption} {paused_at_us} /> })
     });
-    let tallies = placed.tally.map(|room| tally::tally_marks(&scene.tallies, &picture.layout, &room));
-    html! { <><g>{ for captions }</g>{ tallies.unwrap_or_default() }</> }
+    html! { <><g>{ for captions }</g>{ tally::tally_marks(&scene.tallies, &picture.layout, &placed.tallies) }</> }
 }
 
 fn links(scene: &Scene, picture: &Picture, selected: Option<&Selection>) -> Html {

@@ -103,7 +103,7 @@ pub fn Hand(props: &HandProps) -> Html {
         <div class="hand" role="group" aria-label={label} data-hand={flight.id.clone()} {onkeydown}
             style={format!("left:{:.0}px;top:{:.0}px;width:{:.0}px", at.left, at.top, at.width)}>
             { for actions.iter().map(button) }
-            <button ref={release} data-move="release" onclick={on_release.reform(|_| ())}>{ draw_icon("check") }{ t!("move-release") }</button>
+            <button ref={release} data-move="release" onclick={on_release.reform(|_| ())}>{ draw_icon("play") }{ t!("move-release") }</button>
         </div>
     }
 }

@@ -1,6 +1,7 @@
 //! The links between nodes. A link is only visible when it's cut, selected or pointed at. Messages draw their own
 //! trails.
 
+use quorum_kernel::NodeId;
 use quorum_scene_core::{LinkView, NodeView};
 use yew::{Html, Properties, classes, component, html};
 
@@ -35,6 +36,13 @@ pub const fn cut_of(link: &LinkView) -> Cut {
         (false, true) => Cut::BToA,
         (true, true) => Cut::Both,
     }
+}
+
+/// Whether messages in this direction are lost.
+pub fn is_cut(links: &[LinkView], from: NodeId, to: NodeId) -> bool {
+    links
+        .iter()
+        .any(|link| (from, to) == (link.a, link.b) && link.cut_ab || (to, from) == (link.a, link.b) && link.cut_ba)
 }
 
 /// A link's description for screen readers.
@@ -90,6 +98,13 @@ impl CutMark {
         let height = if words.is_some() { 44.0 } else { 24.0 };
         let rect = Rect { left: middle.x - width / 2.0, top: middle.y - 12.0, width, height };
         Some(Self { cut, is_plain, middle, words, words_at, rect })
+    }
+
+    /// Shortens a message's path, so that it ends in front of the mark.
+    pub fn stop(&self, path: Segment) -> Segment {
+        let (along, ahead) = ((path.end - path.start).unit(), self.middle - path.start);
+        let length = ahead.x * along.x + ahead.y * along.y - WALL_OFFSET - 12.0;
+        Segment { end: path.start + along * length.clamp(1.0, (path.end - path.start).length().max(1.0)), ..path }
     }
 
     /// The box around the text, if there is any.

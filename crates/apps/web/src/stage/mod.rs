@@ -52,7 +52,7 @@ pub use focus::{KeyAction, key_action, selection_of};
 pub use geometry::{Point, Rect, Segment, point};
 pub use hand::{Hand, place_hand_at};
 pub use key_ring::use_moved_keys;
-pub use link::aria_label as link_label;
+pub use link::{aria_label as link_label, is_cut};
 pub use painter::{Painters, set, use_painters, write};
 pub use picture::{CROWD_ABOVE, is_crowded};
 pub use size::use_size;

@@ -7,7 +7,11 @@ use std::collections::BTreeMap;
 use quorum_kernel::{CompactSort, NodeId, Text};
 use quorum_scene_core::{Fate, FlightView, LinkView, Scene, i18n::say};
 
-use crate::{controls::in_hand, stage_props::Selection, state::Motion};
+use crate::{
+    controls::{allowed_verbs, allows, in_hand},
+    stage_props::Selection,
+    state::Motion,
+};
 
 use super::{
     bubble::Bubble,
@@ -17,7 +21,7 @@ use super::{
     geometry::{Point, Rect, point},
     labels::{self, LabelRequest, LabelRule, Spots},
     layout::Layout,
-    link::CutMark,
+    link::{CutMark, is_cut},
     node::pill_rect,
     partition::Partition,
     queue::queue_rect,
@@ -65,19 +69,18 @@ pub struct Picture {
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeTexts {
     pub captions: BTreeMap<NodeId, Caption>,
-    /// The area of the vote counts.
-    pub tally: Option<Rect>,
+    /// The area of each vote count.
+    pub tallies: Vec<Rect>,
 }
 
 impl NodeTexts {
     /// Avoids the boxes in `texts`, and adds its own.
     fn new(scene: &Scene, layout: &Layout, texts: &mut Vec<Rect>) -> Self {
-        let tally = tally::room(&scene.tallies, layout, texts);
-        texts.extend(tally);
+        let tallies = tally::rooms(&scene.tallies, layout, texts);
         let obstacles: Vec<Rect> = shapes(layout).chain(texts.iter().copied()).collect();
         let captions = place_captions(&scene.nodes, layout, &obstacles);
         texts.extend(captions.values().map(|caption| caption.rect));
-        Self { captions, tally }
+        Self { captions, tallies }
     }
 }
 
@@ -101,7 +104,7 @@ impl Picture {
         before: Option<&Self>,
     ) -> Self {
         let ids: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();
-        let mut partition = Partition::of(&ids, &scene.links);
+        let mut partition = partition(scene, &ids);
         if let Some(before) = before {
             partition = partition.aligned_with(&before.layout.partition);
         }
@@ -132,7 +135,9 @@ impl Picture {
         for (index, flight) in scene.flights.iter().enumerate() {
             let way = (flight.from, flight.to, tracks.of(index));
             if last_way.replace(way) != Some(way) {
-                path = layout.path(way.0, way.1, way.2);
+                let cut = cuts.get(&(way.0, way.1)).or(cuts.get(&(way.1, way.0)));
+                let cut = cut.filter(|_| is_cut(&scene.links, way.0, way.1));
+                path = layout.path(way.0, way.1, way.2).map(|path| cut.map_or(path, |cut| cut.stop(path)));
             }
             let Some(path) = path else { continue };
             if swarms && !is_selected(flight, selected) {
@@ -240,7 +245,7 @@ impl Picture {
             Some(spot.rect_at(position(routed, now_us), label_widths(flight, now_us, self.layout.is_narrow())))
         });
         let late = self.node_texts.is_none().then(|| self.node_texts(scene)).into_iter();
-        let late = late.flat_map(|texts| texts.captions.into_values().map(|caption| caption.rect).chain(texts.tally));
+        let late = late.flat_map(|texts| texts.captions.into_values().map(|caption| caption.rect).chain(texts.tallies));
         self.obstacles().chain(late).chain(glyphs).chain(labels).collect()
     }
 
@@ -255,6 +260,15 @@ impl Picture {
             }
         }
     }
+}
+
+/// The sides that get walls between them. A wall makes all nodes move, so an isolated node only gets a fence, unless the
+/// learner can drag others to its side.
+fn partition(scene: &Scene, ids: &[NodeId]) -> Partition {
+    let partition = Partition::of(ids, &scene.links);
+    let is_fenced = |side: &&Vec<NodeId>| scene.nodes.iter().any(|node| node.isolated && side[..] == [node.id]);
+    let has_one_side = partition.sides.iter().filter(|side| !is_fenced(side)).count() == 1;
+    if has_one_side && !allows(allowed_verbs(scene), "cut") { Partition::none(ids) } else { partition }
 }
 
 fn is_selected(flight: &FlightView, selected: Option<&Selection>) -> bool {

@@ -1,4 +1,4 @@
-//! Vote counts on the stage. Each node that counts votes has a row with one vote per member, and a frame around as
+//! Vote counts on the stage. Each node that counts votes has a row beside it, with one vote per member, and a frame around as
 //! many votes as are needed.
 
 use quorum_kernel::inspect::{Tally, TallyVote, VoteState};
@@ -17,19 +17,19 @@ use super::{
 const NARROW: f64 = 640.0;
 /// The same goes for a stage lower than this.
 const LOW: f64 = 360.0;
-/// And for more voters than this, because their count wouldn't fit into a corner.
+/// And for more voters than this, because their count wouldn't fit beside a node.
 const NAMED_VOTERS_MAX: usize = 7;
 /// The height of a count.
-const ROW_HEIGHT: f64 = 66.0;
+const ROW_HEIGHT: f64 = 82.0;
 /// The height of a count on a narrow stage.
-const TIGHT_ROW_HEIGHT: f64 = 22.0;
+const TIGHT_ROW_HEIGHT: f64 = 24.0;
 /// The distance between the counts and the edge of the stage.
 const MARGIN: f64 = 6.0;
 
 /// How many positions are tried in each direction.
-const STEPS: u8 = 13;
-/// The cost of being away from a corner, in covered square pixels.
-const CORNER_COST: f64 = 60.0;
+const STEPS: u16 = 21;
+/// The cost of each pixel between a count and its node, in covered square pixels.
+const DISTANCE_COST: f64 = 2.0;
 
 /// The size of the counts, which depends on the width of the stage.
 #[derive(Clone, Copy)]
@@ -43,69 +43,64 @@ impl Style {
     fn of(tallies: &[Tally], layout: &Layout) -> Self {
         let is_long = tallies.iter().any(|tally| tally.votes.len() > NAMED_VOTERS_MAX);
         if layout.size.x < NARROW || layout.size.y < LOW || is_long {
-            Self { pitch: 18.0, tight: true }
+            Self { pitch: 20.0, tight: true }
         } else {
             Self { pitch: 32.0, tight: false }
         }
     }
 
-    fn size(self, tallies: &[Tally]) -> Option<Point> {
-        let (count, votes) = (tallies.len() as f64, tallies.iter().map(|tally| tally.votes.len()).max()? as f64);
-        Some(if self.tight {
-            point((votes + 0.7) * self.pitch + 32.0, TIGHT_ROW_HEIGHT * count)
-        } else {
-            let titles = tallies.iter().map(|tally| text_width(&say(&tally.title), 12.0, false));
-            let thresholds = tallies.iter().map(|tally| text_width(&threshold(tally), 11.0, false));
-            point(titles.chain(thresholds).fold((votes + 1.0) * self.pitch, f64::max) + 8.0, 22.0 + ROW_HEIGHT * count)
-        })
+    fn size(self, tally: &Tally) -> Point {
+        let votes = tally.votes.len() as f64;
+        if self.tight {
+            return point((votes + 0.7) * self.pitch + 32.0, TIGHT_ROW_HEIGHT);
+        }
+        let words = text_width(&say(&tally.title), 12.0, false).max(text_width(&threshold(tally), 11.0, true));
+        point(words.max((votes + 1.0) * self.pitch) + 8.0, ROW_HEIGHT)
     }
 }
 
-/// The area for the counts. It covers as little as possible of what doesn't move, and is in a corner if possible. It
-/// stays the same as long as the layout does. `None` if there are no counts.
-pub fn room(tallies: &[Tally], layout: &Layout, texts: &[Rect]) -> Option<Rect> {
-    let size = Style::of(tallies, layout).size(tallies)?;
-    let free = point(layout.size.x - size.x - 2.0 * MARGIN, layout.size.y - size.y - 2.0 * MARGIN);
-    let fixed = layout.fixed();
-    let (mut lowest, mut best) = (f64::INFINITY, None);
-    for index in 0..STEPS * STEPS {
-        let [right, down] = [index % STEPS, index / STEPS].map(|step| f64::from(step) / f64::from(STEPS - 1));
-        let corner_cost = CORNER_COST * (right.min(1.0 - right) + down.min(1.0 - down));
-        if corner_cost >= lowest {
-            continue;
-        }
-        let rect = Rect { left: MARGIN + right * free.x, top: MARGIN + down * free.y, width: size.x, height: size.y };
-        let cost = rect.covers(&fixed) + 100.0 * rect.covers(texts) + corner_cost;
-        if cost < lowest {
-            (lowest, best) = (cost, Some(rect));
-        }
-    }
-    best
-}
-
-/// Draws the counts in their area, `room`.
-pub fn tally_marks(tallies: &[Tally], layout: &Layout, room: &Rect) -> Html {
-    let style = Style::of(tallies, layout);
-    let Some(last) = tallies.last() else { return Html::default() };
-    let threshold = threshold(last);
-    let descriptions = tallies.iter().map(|tally| format!("{}: {threshold}. {}", say(&tally.title), describe(tally)));
-    let label = descriptions.collect::<Vec<_>>().join(". ");
-    let rows = tallies.iter().enumerate().map(|(row, tally)| {
-        let (y, marks) = if style.tight {
-            (TIGHT_ROW_HEIGHT * row as f64, tight_row(tally, style))
-        } else {
-            (ROW_HEIGHT * row as f64, full_row(tally, style))
-        };
-        html! { <g transform={format!("translate(0 {y:.0})")}>{ marks }</g> }
-    });
-    let at = format!("translate({:.0} {:.0})", room.left + 8.0, room.top + 2.0);
-    html! {
-        <g class="tally" role="img" aria-label={label} transform={at} data-tallies={tallies.len().to_string()}>
-            if !style.tight {
-                <text class="small strong" y={format!("{:.0}", room.height - 7.0)}>{ threshold }</text>
+/// The area of each count. It's close to its node, and covers as little as possible of what doesn't move. Avoids the boxes
+/// in `texts`, and adds its own.
+pub fn rooms(tallies: &[Tally], layout: &Layout, texts: &mut Vec<Rect>) -> Vec<Rect> {
+    // A caption can move away, but a node can't.
+    let nodes: Vec<Rect> = layout.places().map(|(_, place)| place.bounds()).collect();
+    let (style, fixed) = (Style::of(tallies, layout), [layout.fixed(), nodes.repeat(4)].concat());
+    let room = |tally: &Tally| {
+        let (size, node) = (style.size(tally), layout.place(tally.node).map(|place| place.at).unwrap_or_default());
+        let free = layout.size - size - point(2.0 * MARGIN, 2.0 * MARGIN);
+        let (mut lowest, mut best) = (f64::INFINITY, Rect::default());
+        for index in 0..STEPS * STEPS {
+            let [right, down] = [index % STEPS, index / STEPS].map(|step| f64::from(step) / f64::from(STEPS - 1));
+            let (left, top) = (MARGIN + right * free.x, MARGIN + down * free.y);
+            let rect = Rect { left, top, width: size.x, height: size.y };
+            // Messages fly through the middle of the stage.
+            let from_middle = (rect.nearest(layout.size * 0.5) - layout.size * 0.5).length();
+            let distance = DISTANCE_COST * ((rect.nearest(node) - node).length() + (layout.size.x - from_middle) / 2.0);
+            let cost =
+                if distance < lowest { distance + rect.covers(&fixed) + 100.0 * rect.covers(&*texts) } else { lowest };
+            if cost < lowest {
+                (lowest, best) = (cost, rect);
             }
-            <>{ for rows }</>
-        </g>
+        }
+        texts.push(best);
+        best
+    };
+    tallies.iter().map(room).collect()
+}
+
+/// Draws the counts in their areas.
+pub fn tally_marks(tallies: &[Tally], layout: &Layout, rooms: &[Rect]) -> Html {
+    let style = Style::of(tallies, layout);
+    let description = |tally: &Tally| format!("{}: {}. {}", say(&tally.title), threshold(tally), describe(tally));
+    let label = tallies.iter().map(description).collect::<Vec<_>>().join(". ");
+    let rows = tallies.iter().zip(rooms).map(|(tally, room)| {
+        let marks = if style.tight { tight_row(tally, style) } else { full_row(tally, style) };
+        html! { <g transform={format!("translate({:.0} {:.0})", room.left + 8.0, room.top + 2.0)}>{ marks }</g> }
+    });
+    html! {
+        if !tallies.is_empty() {
+            <g class="tally" role="img" aria-label={label} data-tallies={tallies.len().to_string()}>{ for rows }</g>
+        }
     }
 }
 
@@ -128,7 +123,7 @@ fn places(tally: &Tally, pitch: f64, start: f64) -> (impl Fn(usize) -> f64, f64)
     (place, place(needed) - pitch * 0.85)
 }
 
-/// A title, the votes, and the voter's name below each vote.
+/// A title, the votes with their voters' names, and how many are needed.
 fn full_row(tally: &Tally, style: Style) -> Html {
     let (place, end) = places(tally, style.pitch, 10.0);
     html! {
@@ -141,6 +136,7 @@ fn full_row(tally: &Tally, style: Style) -> Html {
                 </g>
             }) }
             <rect class="tally-frame" x="-4" y="19" width={format!("{:.1}", end - 9.0)} height="28" rx="14" />
+            <text class="small strong" y="75">{ threshold(tally) }</text>
         </>
     }
 }
@@ -154,7 +150,7 @@ fn tight_row(tally: &Tally, style: Style) -> Html {
         <>
             <text class="small strong" x="17" y="13" text-anchor="end" textLength={squeezed} lengthAdjust="spacingAndGlyphs">{ name }</text>
             { for tally.votes.iter().enumerate().map(|(index, vote)| html! {
-                <g transform={format!("translate({:.1} 9) scale(0.8)", place(index))}>
+                <g transform={format!("translate({:.1} 9) scale(0.9)", place(index))}>
                     { vote_mark(vote.state) }
                 </g>
             }) }
@@ -204,19 +200,23 @@ mod tests {
     }
 
     #[test]
-    fn the_counts_cover_no_node_and_stay_on_the_stage() {
+    fn the_counts_are_near_their_nodes_and_cover_none() {
         for (width, height) in [(784.0, 640.0), (600.0, 520.0), (390.0, 420.0)] {
             for servers in 3..=7 {
-                for counts in 1..=2 {
+                for counts in 1..=3 {
                     let ids: Vec<_> = (1..=servers).map(NodeId::server).collect();
                     let layout =
                         Layout::new(&ids, &Arrangement::Circle, &[], &Partition::none(&ids), point(width, height));
-                    let room = room(&tallies(servers, counts), &layout, &[]).expect("there are counts");
-                    let what = format!("{counts} counts of {servers} on {width} by {height}");
-                    let covered: f64 = layout.places().map(|(_, place)| room.overlap(&place.bounds())).sum();
-                    assert!(covered < 120.0, "{what} cover {covered} of the nodes");
-                    let stage = Rect { left: 0.0, top: 0.0, width, height };
-                    assert!(room.outside(&stage) < 1.0, "{what} leave the stage");
+                    let rooms = rooms(&tallies(servers, counts), &layout, &mut Vec::new());
+                    for (room, (_, own)) in rooms.iter().zip(layout.places()) {
+                        let what = format!("one of {counts} counts of {servers} on {width} by {height}");
+                        let covered: f64 = layout.places().map(|(_, place)| room.overlap(&place.bounds())).sum();
+                        assert!(covered < 120.0, "{what} covers {covered} of the nodes");
+                        let distance = (room.nearest(own.at) - own.at).length();
+                        assert!(distance < width / 2.5, "{what} is {distance} away");
+                        let stage = Rect { left: 0.0, top: 0.0, width, height };
+                        assert!(room.outside(&stage) < 1.0, "{what} leaves the stage");
+                    }
                 }
             }
         }

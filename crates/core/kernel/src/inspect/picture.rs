@@ -134,6 +134,8 @@ pub struct Shelf {
     pub items: Vec<Item>,
     /// The items that it has lost. [`Picture::mark_losses`] finds them.
     pub lost: Vec<Item>,
+    /// The items that it no longer has, but another node does.
+    pub gone: Vec<Item>,
 }
 
 impl Shelf {
@@ -145,7 +147,24 @@ impl Shelf {
             items.truncate(SHELF_MAX - 1);
             items.push(Item { words, ..Item::new(Item::GAP) });
         }
-        Self { node, status: None, items, lost: Vec::new() }
+        Self { node, status: None, items, lost: Vec::new(), gone: Vec::new() }
+    }
+
+    /// Marks the changes since `old`. `kept` has the values on all shelves, with their nodes.
+    fn compare(&mut self, old: &Self, kept: &[(NodeId, String)]) {
+        for before in old.items.iter().filter(|item| item.value != Item::GAP) {
+            // An item can be among those that don't fit.
+            let mut owners = kept.iter().filter(|(_, value)| *value == before.value || value == Item::GAP);
+            if owners.clone().all(|(node, _)| *node != self.node) {
+                // What a client remembers is no copy of a server's data.
+                let is_kept = owners.any(|(node, _)| self.node.is_client() || !node.is_client());
+                if is_kept { &mut self.gone } else { &mut self.lost }.push(before.clone());
+            } else if let Some(item) = self.items.iter_mut().find(|item| item.value == before.value)
+                && item.words != before.words
+            {
+                item.detail.get_or_insert_with(|| Text::new("picture-before").with("words", before.words.clone()));
+            }
+        }
     }
 }
 
@@ -213,6 +232,8 @@ pub struct Stamp {
     pub at: u32,
     /// When its timestamp says that it happened.
     pub claimed: i64,
+    /// The timestamp as the captions quote it.
+    pub number: u32,
     /// What happened.
     pub item: Item,
 }
@@ -258,7 +279,8 @@ pub enum Job {
 }
 
 impl Picture {
-    /// Finds the items that an `earlier` picture had, but that are no longer at their place in a log, or on any shelf.
+    /// Finds the items that an `earlier` picture had, but that are no longer at their place in a log, or on their shelf.
+    /// An item whose words have changed says what they were.
     pub fn mark_losses(&mut self, earlier: &Self) {
         match (self, earlier) {
             (Self::Logs { first, logs }, Self::Logs { first: old_first, logs: old }) => {
@@ -275,14 +297,12 @@ impl Picture {
                 }
             }
             (Self::Shelves(shelves), Self::Shelves(old)) => {
-                let kept: Vec<String> =
-                    shelves.iter().flat_map(|shelf| &shelf.items).map(|it| it.value.clone()).collect();
-                // An item can be among those that don't fit.
-                let is_lost = |item: &&Item| {
-                    item.value != Item::GAP && !kept.iter().any(|value| *value == item.value || value == Item::GAP)
-                };
+                let kept: Vec<(NodeId, String)> = shelves
+                    .iter()
+                    .flat_map(|shelf| shelf.items.iter().map(|it| (shelf.node, it.value.clone())))
+                    .collect();
                 for (shelf, old) in shelves.iter_mut().zip(old) {
-                    shelf.lost = old.items.iter().filter(is_lost).cloned().collect();
+                    shelf.compare(old, &kept);
                 }
             }
             _ => {}
@@ -317,8 +337,13 @@ mod tests {
 
     #[test]
     fn an_item_that_has_moved_to_another_shelf_is_not_lost() {
-        let [now, earlier] = [["c", "a"], ["abc", ""]].map(|all| Picture::Shelves(all.map(shelves).concat()));
-        assert_eq!(losses(now, &earlier), "b");
+        let pair = |other, [own, others]: [&str; 2]| {
+            Picture::Shelves([shelves(own), vec![Shelf::new(other, others.chars().map(Item::new))]].concat())
+        };
+        let (server, client) = (NodeId::server(2), NodeId::client(1));
+        let earlier = pair(server, ["abc", ""]);
+        assert_eq!(losses(pair(server, ["c", "a"]), &earlier), "b");
+        assert_eq!(losses(pair(client, ["c", "a"]), &earlier), "ab", "a client is no place for a server's data");
         assert_eq!(losses(Picture::Shelves(shelves("uvwxyzabc")), &earlier), "", "they no longer fit");
     }
 }

@@ -3,17 +3,19 @@
 use quorum_kernel::Text;
 use quorum_lesson_core::{
     Anchor, BoundMove, BreakProgress, BudgetItem, BudgetLine, Miss, Mode, Player, PuzzleState, ShownNote, StepProgress,
-    Task,
+    Task, starts_time,
 };
 use quorum_sim::{AnyHistory, History, Label};
 
 use crate::{
-    BudgetView, ButtonView, LessonView, NoteAnchor, NoteView, PuzzleOutcome, PuzzleView, StepMark, TaskView, Verdict,
+    BudgetView, ButtonView, Caption, LessonView, NoteAnchor, NoteView, PuzzleOutcome, PuzzleView, StepMark, TaskView,
+    Verdict,
     manual_action::{manual_actions, translated},
     recap::recap,
 };
 
-pub fn lesson(player: &Player, history: &History) -> LessonView {
+/// `shows_loss` says whether the open picture has lost an item.
+pub fn lesson(player: &Player, history: &History, shows_loss: bool) -> LessonView {
     let is_possible = |label: &Label| {
         history
             .protocol()
@@ -39,7 +41,7 @@ pub fn lesson(player: &Player, history: &History) -> LessonView {
     });
     let mut stakes: Vec<_> = step.stakes.iter().map(|stake| stake.view(&lesson.protocol, history.run())).collect();
     // They only break once the stage shows why.
-    if puzzle.as_ref().is_some_and(|puzzle| puzzle.plays_on) {
+    if puzzle.as_ref().is_some_and(|puzzle| puzzle.plays_on && !shows_loss) {
         stakes.iter_mut().for_each(|stake| stake.is_broken = false);
     }
     LessonView {
@@ -66,6 +68,16 @@ pub fn lesson(player: &Player, history: &History) -> LessonView {
     }
 }
 
+/// If the last event ends a button's move, the caption has the button's words. Its actions only say how it's done.
+pub fn name_the_move(caption: &mut Caption, player: &Player, history: &History) {
+    let last = player.puzzle(history).and_then(|state| state.made_moves().pop());
+    if let Some(button) = last.filter(|last| last.last == history.index()).and_then(|last| last.button) {
+        let has_notes = history.event(history.branch(), history.index()).is_some_and(|event| !event.notes.is_empty());
+        caption.detail = caption.lead.pop().filter(|_| has_notes);
+        caption.lead = vec![Text::new("picture-value").with("value", button)];
+    }
+}
+
 fn puzzle(
     state: PuzzleState<'_>,
     is_learners_turn: bool,
@@ -87,7 +99,11 @@ fn puzzle(
             }
         }
         let is_affordable = !plays_on && state.can_afford(possible.iter().filter_map(|text| text.split(' ').next()));
-        ButtonView { id: id.clone(), actions: if is_affordable { possible } else { Vec::new() } }
+        ButtonView {
+            id: id.clone(),
+            actions: if is_affordable { possible } else { Vec::new() },
+            starts_time: actions.last().is_some_and(starts_time),
+        }
     };
     let is_on_stage = |line: &&BudgetLine| {
         buttons.iter().flat_map(|(_, actions)| actions).all(|action| BudgetItem::of(action) != Some(line.item))

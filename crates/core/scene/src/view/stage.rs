@@ -57,6 +57,8 @@ fn view(history: &History, id: NodeId) -> NodeView {
         queue,
         clock_jump_ms: clock_jump_ms(history, id),
         request: request_about(run, id),
+        trace: None,
+        asked: None,
         isolated: peers().next().is_some() && peers().all(|peer| world.is_cut(id, peer) && world.is_cut(peer, id)),
     }
 }

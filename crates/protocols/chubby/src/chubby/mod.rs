@@ -54,6 +54,7 @@ mod endurance;
 mod keep_alive;
 mod master;
 mod message;
+mod picture;
 mod predicate;
 mod session;
 mod spec;

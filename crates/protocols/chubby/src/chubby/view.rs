@@ -9,7 +9,7 @@ use quorum_common::{
 use quorum_kernel::{
     Arg, BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting,
     Text, World,
-    inspect::{Arrangement, Face, Icon, LaneOwners, LanesInfo, Look, StrokeKind, Tone},
+    inspect::{Arrangement, Face, Icon, LaneOwners, LanesInfo, Look, PictureInfo, StrokeKind, Tone},
     operation::Meaning,
     text,
 };
@@ -71,6 +71,7 @@ impl LabProtocol for Chubby {
 
 impl Inspect for Chubby {
     const TEXTS: &'static str = "chubby";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
     const LANES: Option<LanesInfo> = Some(LanesInfo { id: "sessions", who: LaneOwners::All });
 
     fn arrangement(world: &World<Self>) -> Arrangement {

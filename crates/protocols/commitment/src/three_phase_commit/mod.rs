@@ -28,6 +28,7 @@
 
 mod client;
 mod endurance;
+mod picture;
 mod server;
 mod spec;
 mod termination;

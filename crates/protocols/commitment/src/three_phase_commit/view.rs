@@ -9,7 +9,7 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Face, Icon, Tone},
+    inspect::{Arrangement, Face, Icon, PictureInfo, Tone},
     text,
 };
 use serde::Deserialize;
@@ -73,6 +73,7 @@ impl LabProtocol for ThreePhaseCommit {
 
 impl Inspect for ThreePhaseCommit {
     const TEXTS: &'static str = "three-pc";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
 
     fn arrangement(_: &World<Self>) -> Arrangement {
         Arrangement::Star(COORDINATOR)

@@ -3,7 +3,7 @@
 use quorum_common::picture::logs;
 use quorum_kernel::{
     NodeId,
-    inspect::{Cargo, Item, Picture, PictureInfo, PictureSource},
+    inspect::{Cargo, Item, ItemState, Picture, PictureInfo, PictureSource},
     text,
 };
 
@@ -22,9 +22,10 @@ fn draw(&PictureSource { world, .. }: &PictureSource<'_, FileSystem>) -> Picture
     logs(&servers.map(|id| (id, records(id).len() as u64)).collect::<Vec<_>>(), &|id, position| {
         let (earlier, rest) = records(id).split_at(position as usize - 1);
         match &rest[0] {
-            Some(record) => {
-                Item { detail: earlier.contains(&rest[0]).then(|| text!("file-system-picture-again")), ..item(record) }
+            Some(record) if earlier.contains(&rest[0]) => {
+                Item { detail: Some(text!("file-system-picture-again")), state: ItemState::Wrong, ..item(record) }
             }
+            Some(record) => item(record),
             None => Item { words: text!("file-system-picture-gap"), ..Item::new(Item::GAP) },
         }
     })

@@ -153,7 +153,8 @@ impl Inspect for FileSystem {
         let slot = |(position, (chunk, replica)): (u64, (&u32, &Arc<Replica>))| {
             let letters: String =
                 values(&replica.records).iter().filter_map(|value| value.chars().next()).take(6).collect();
-            Slot { position, text: format!("{chunk}:{letters}"), settled: true }
+            let text = if disk.chunks.keys().eq([&1]) { letters } else { format!("{chunk}: {letters}") };
+            Slot { position, text, settled: true }
         };
         chunks.map(slot).collect()
     }

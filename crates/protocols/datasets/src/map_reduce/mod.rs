@@ -33,6 +33,7 @@
 mod client;
 mod endurance;
 mod master;
+mod picture;
 mod spec;
 mod store;
 mod view;

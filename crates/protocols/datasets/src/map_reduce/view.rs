@@ -9,7 +9,7 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, CompactSort, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef,
     ProtocolCondition, SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, Slot, Tone},
+    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, Tone},
     text,
 };
 use serde::Deserialize;
@@ -107,6 +107,7 @@ impl LabProtocol for MapReduce {
 
 impl Inspect for MapReduce {
     const TEXTS: &'static str = "map-reduce";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
 
     fn arrangement(world: &World<Self>) -> Arrangement {
         let clients = group(text!("map-reduce-group-clients"), world.members().client_ids());

@@ -13,6 +13,7 @@
 mod config;
 pub mod describe;
 mod endurance;
+mod picture;
 mod predicate;
 mod searches;
 mod server;

@@ -6,7 +6,7 @@ use quorum_common::{client::running, machine};
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text,
     World,
-    inspect::{Board, BoardRow, Cell, Face, Slot},
+    inspect::{Board, BoardRow, Cell, Face, PictureInfo, Slot},
     operation::Meaning,
     text,
 };
@@ -56,6 +56,7 @@ fn configuration(node: &NodeRef<'_, RaftComplete>) -> Option<Configuration> {
 
 impl Inspect for RaftComplete {
     const TEXTS: &'static str = "raft-complete";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
 
     fn face(_: &Config, id: NodeId, state: &State, disk: &Disk) -> Face {
         match state {

@@ -175,8 +175,8 @@ fn tallies_show_only_candidates_in_the_newest_term() {
     };
     cluster.run("fire n5 election\nfire n2 election");
     assert_eq!(candidates(&cluster), ["n2", "n5"]);
-    cluster.run("fire n1 election\ndeliver n5>n4 RequestVote#1\ndeliver n4>n5 Vote#1");
-    assert_eq!(candidates(&cluster), ["n1", "n5"], "most votes first, then the lowest ID");
+    cluster.run("fire n1 election\nfire n3 election\ndeliver n5>n4 RequestVote#1\ndeliver n4>n5 Vote#1");
+    assert_eq!(candidates(&cluster), ["n1", "n2", "n5"], "most votes first, then the lowest ID");
     cluster.run("fire n2 election");
     assert_eq!(candidates(&cluster), ["n2"], "n2 is the only candidate in term 2");
 }

@@ -89,7 +89,7 @@ fn stamp(source: &Source<'_>, index: usize) -> Option<Stamp> {
         None => ItemState::Open,
     };
     let item = Item { detail: Some(detail), state, ..Item::of(client, request) };
-    Some(Stamp { at, claimed: i64::from(timestamp) - i64::from(START), item })
+    Some(Stamp { at, claimed: i64::from(timestamp) - i64::from(START), number: timestamp, item })
 }
 
 /// A client whose commit this server's group coordinates, and its request.

@@ -29,6 +29,7 @@
 mod coordinator;
 mod counter;
 mod endurance;
+mod picture;
 mod sink;
 mod source;
 mod spec;

@@ -6,7 +6,7 @@ use quorum_common::view::{face, group, slots};
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Face, Icon, Slot, Tone},
+    inspect::{Arrangement, Face, Icon, PictureInfo, Slot, Tone},
     text,
 };
 use serde::Deserialize;
@@ -83,6 +83,7 @@ impl LabProtocol for Stream {
 
 impl Inspect for Stream {
     const TEXTS: &'static str = "stream";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
 
     fn arrangement(world: &World<Self>) -> Arrangement {
         Arrangement::Groups(vec![

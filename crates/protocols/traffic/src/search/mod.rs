@@ -46,6 +46,7 @@ pub mod corpus;
 mod endurance;
 pub mod index;
 mod indexing;
+mod picture;
 mod reference;
 mod shard;
 mod spec;

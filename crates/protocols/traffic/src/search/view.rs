@@ -5,7 +5,9 @@ use core::ops::RangeInclusive;
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, Load, NodeRow, QUEUE_SHOWN, Queue, QueueItem, Tone},
+    inspect::{
+        Arrangement, Board, BoardRow, Cell, Face, Icon, Load, NodeRow, PictureInfo, QUEUE_SHOWN, Queue, QueueItem, Tone,
+    },
     text,
 };
 
@@ -80,6 +82,7 @@ impl LabProtocol for Search {
 
 impl Inspect for Search {
     const TEXTS: &'static str = "traffic";
+    const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
     const LOAD: Option<Load<Self>> = shared::load(|timer| match timer {
         Timer::Users(timer) => timer.is_one_off(),
         other => !matches!(other, Timer::Work | Timer::Recovery | Timer::Indexing),

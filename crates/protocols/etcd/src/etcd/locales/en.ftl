@@ -41,6 +41,10 @@ etcd-no-lost-update = No increment is lost
 
 etcd-group = etcd
 etcd-revision = rev { $revision }
+etcd-view-picture-about = The keys on each server, and each client’s place in the lock’s queue and the changes that it has seen.
+etcd-picture-ticket = number { $number }
+etcd-picture-waits = waits
+etcd-picture-first = “I’m first”
 etcd-face-waits = waiting for the lock
 etcd-face-rechecks = checking its key
 etcd-face-holds = has the lock

@@ -41,6 +41,10 @@ etcd-no-lost-update = 没有递增丢失
 
 etcd-group = etcd
 etcd-revision = 修订 { $revision }
+etcd-view-picture-about = 每台服务器上的键，以及每个客户端在锁队列中的位置和它看到的变更。
+etcd-picture-ticket = { $number } 号
+etcd-picture-waits = 等待中
+etcd-picture-first = “我排第一”
 etcd-face-waits = 正在等锁
 etcd-face-rechecks = 正在检查自己的键
 etcd-face-holds = 持有锁

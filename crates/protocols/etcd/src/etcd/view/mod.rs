@@ -1,6 +1,7 @@
 //! How the lab shows etcd, and what people can choose.
 
 mod board;
+mod picture;
 pub mod predicate;
 
 use std::ops::RangeInclusive;
@@ -12,7 +13,7 @@ use quorum_common::{
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text,
     World,
-    inspect::{Arrangement, Board, Face, Icon, Look, Slot, Tone},
+    inspect::{Arrangement, Board, Face, Icon, Look, PictureInfo, Slot, Tone},
     text,
 };
 use quorum_raft::{complete as raft, raft::generic};
@@ -68,6 +69,7 @@ impl LabProtocol for Etcd {
 
 impl Inspect for Etcd {
     const TEXTS: &'static str = "etcd";
+    const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
 
     fn arrangement(world: &World<Self>) -> Arrangement {
         coordination::arrangement(world, text!("etcd-group"))

@@ -56,6 +56,13 @@ raft-complete-board-learners = learners
 raft-complete-board-snapshot = snapshot up to
 raft-complete-board-log = log up to
 raft-complete-data = { $data }
+raft-complete-view-picture-about = Each server’s log. A new list of voters is an entry too, and counts as soon as a server has it.
+raft-complete-picture-voters = { $count ->
+    [one] 1 voter
+   *[other] { $count } voters
+}
+raft-complete-picture-no-op = no-op
+raft-complete-picture-snapshot = in snapshot
 
 # Messages.
 raft-complete-look-request-vote = RequestVote

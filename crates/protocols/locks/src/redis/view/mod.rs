@@ -212,7 +212,7 @@ fn redis_face(config: &Config, redis: &Redis, disk: &Disk) -> Face {
 fn client_face(config: &Config, client: &Client) -> Face {
     let (tone, caption) = match &client.phase {
         Phase::Idle => match client.last {
-            None => (Tone::Client, text!("locks-client-idle")),
+            None => (Tone::Client, text!("client-idle")),
             Some(Reply::Written(value)) => (Tone::Client, text!("locks-client-wrote", value)),
             Some(Reply::Refused) => (Tone::Refuse, text!("locks-client-refused")),
             Some(Reply::TooLate) => (Tone::Refuse, text!("locks-client-too-late")),

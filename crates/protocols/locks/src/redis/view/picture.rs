@@ -45,7 +45,12 @@ fn past<K: Deployment>(source: &PictureSource<'_, Lock<K>>, id: NodeId) -> (Vec<
             Note::Ended { .. } | Note::Unlocked { .. } | Note::Expired { .. } => {
                 spans.extend(open.take().map(|(from, item)| (from, at, item)));
             }
-            Note::Accepted { pass, value } => spans.push(write(pass, text!("locks-client-wrote", value))),
+            Note::Accepted { pass, value } => {
+                let words = text!("locks-picture-adds", before = value.saturating_sub(1), value);
+                let is_lost = spans.iter().any(|(.., earlier)| earlier.words == words);
+                let (.., item) = write(pass, words);
+                spans.push((at, at, Item { state: if is_lost { ItemState::Wrong } else { ItemState::Open }, ..item }));
+            }
             Note::Rejected(pass) => spans.push(write(pass, text!("locks-picture-rejected"))),
             _ => {}
         }

@@ -82,7 +82,6 @@ hash-ring-leaves = leaving
 hash-ring-no-member = not a member
 hash-ring-add = Add { $node }
 hash-ring-remove = Remove { $node }
-hash-ring-client-idle = idle client
 hash-ring-client-asks = waiting for an answer to “{ $request }”
 hash-ring-keeps-keys = keys on disk: { $keys }
 hash-ring-tally-query = Owners that answered ({ $client }: { $request })

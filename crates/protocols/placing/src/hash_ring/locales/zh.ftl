@@ -63,7 +63,6 @@ hash-ring-leaves = 正在离开
 hash-ring-no-member = 不是成员
 hash-ring-add = 添加 { $node }
 hash-ring-remove = 移除 { $node }
-hash-ring-client-idle = 空闲的客户端
 hash-ring-client-asks = 等待“{ $request }”的回复
 hash-ring-keeps-keys = 磁盘上：{ $keys } 个键
 hash-ring-tally-query = 已回复的所有者（{ $client }：{ $request }）

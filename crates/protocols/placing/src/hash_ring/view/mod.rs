@@ -96,7 +96,7 @@ impl Inspect for HashRing {
             State::Store => store_face(config, id, disk),
             State::Client(client) => {
                 let caption = match &client.call {
-                    None => text!("hash-ring-client-idle"),
+                    None => text!("client-idle"),
                     Some(call) => text!("hash-ring-client-asks", request = call.request),
                 };
                 Face { icon: Icon::Client, tone: Tone::Client, caption, badge: Some(badge(client.view.epoch)) }

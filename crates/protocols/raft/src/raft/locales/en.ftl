@@ -149,10 +149,11 @@ raft-era-leads = term { $term }: { $node } leads
 # Views.
 raft-view-roles = Terms
 raft-view-roles-about = The bars show when each server was a candidate or the leader. The dots show when it voted for another server.
-raft-view-picture-about = Each server’s log. A check means that the server knows that the entry is committed.
+raft-view-picture-about = Each server’s log. A check means committed. A log that ends in a later term wins votes.
 raft-picture-noop = no-op
 raft-picture-votes = { $votes } of { $needed } votes
 raft-picture-voted = voted for { $candidate }
+raft-picture-voted-later = voted { $candidate }: term { $theirs } beats { $own }
 raft-lane-candidate = candidate in term { $term }
 raft-lane-leads = leads term { $term }
 raft-lane-votes = votes for { $candidate } in term { $term }

@@ -141,10 +141,11 @@ raft-era-leads = 任期 { $term }：{ $node } 是领导者
 # Views.
 raft-view-roles = 任期
 raft-view-roles-about = 横条表示一台服务器担任候选人或领导者的时段，圆点表示该服务器给其他服务器投票的时刻。
-raft-view-picture-about = 每台服务器的日志。打勾表示服务器知道该条目已提交。
+raft-view-picture-about = 每台服务器的日志。打勾表示已提交。最后一个条目任期更大的日志能赢得选票。
 raft-picture-noop = 空操作
 raft-picture-votes = { $votes }/{ $needed } 票
 raft-picture-voted = 投给了 { $candidate }
+raft-picture-voted-later = 投给 { $candidate }：任期 { $theirs } 胜过 { $own }
 raft-lane-candidate = 任期 { $term } 的候选人
 raft-lane-leads = 任期 { $term } 的领导者
 raft-lane-votes = 在任期 { $term } 投票给 { $candidate }

@@ -64,7 +64,7 @@ impl LabProtocol for Raft {
 }
 
 /// The maximum number of candidates whose votes are shown. The ones with the most votes are chosen.
-const TALLIES_MAX: usize = 2;
+const TALLIES_MAX: usize = 3;
 
 impl Inspect for Raft {
     const TEXTS: &'static str = "raft";

@@ -41,7 +41,15 @@ fn status(world: &World<Raft>, id: NodeId) -> Option<Text> {
             text!("raft-picture-votes", votes = own.votes.len(), needed = world.config().majority())
         }
         (Role::Follower(Follower { leader: None }), Some(candidate)) if candidate != id => {
-            text!("raft-picture-voted", candidate)
+            // A winner's newer entries came after the vote.
+            let earlier = |id| world.node(id).disk.log.iter().rfind(|entry| entry.term < node.disk.term);
+            let [own, theirs] = [id, candidate].map(|id| earlier(id).map_or(0, |entry| entry.term));
+            // §5.4.1: the later last term wins, however many copies an entry has.
+            if 0 < own && own < theirs {
+                text!("raft-picture-voted-later", candidate, own, theirs)
+            } else {
+                text!("raft-picture-voted", candidate)
+            }
         }
         (Role::Follower(_), _) => text!("raft-follower"),
     })

@@ -47,6 +47,12 @@ stream-receipts = { $count ->
    *[other] { $count } receipts
 }
 stream-badge = has #{ $number }
+stream-view-picture-about = Each order is counted, and gets a receipt. After a crash, all nodes go back to the last checkpoint.
+stream-picture-order = order { $number }
+stream-picture-counted = counted
+stream-picture-again = counted again
+stream-picture-receipt = receipt
+stream-picture-hidden = not committed
 stream-takes-order = { $node } takes order { $order }
 stream-counts = { $node } counts { $order }, which makes { $count }
 stream-adds = { $node } adds { $order }’s receipt to its transaction

@@ -52,6 +52,7 @@ search-gathers = { $open ->
 }
 search-recovering = recovering
 search-slow = slow
+search-view-picture-about = A search asks one copy of every shard, and has to wait for the slowest.
 search-stalls = { $node } is slow with request { $number }
 search-answers-late = { $node } finally answers request { $number }
 search-hedges = { $node } has waited long enough, and asks { $copy } too

@@ -48,6 +48,7 @@ search-group-shard = 分片 { $shard }
 search-gathers = { $open } 个搜索
 search-recovering = 恢复中
 search-slow = 变慢
+search-view-picture-about = 一次搜索要问每个分片的一个副本，并且必须等最慢的那个。
 search-stalls = { $node } 处理请求 { $number } 时变慢
 search-answers-late = { $node } 终于回复了请求 { $number }
 search-hedges = { $node } 等得够久了，于是也去问 { $copy }

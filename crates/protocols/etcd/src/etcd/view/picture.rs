@@ -1,0 +1,68 @@
+//! The keys on each server, and what each client holds or has seen. A place in the lock's queue is a numbered ticket.
+
+use quorum_common::picture::{copy, stored};
+use quorum_kernel::{
+    NodeId, NodeRef,
+    inspect::{Cargo, Item, ItemState, Picture, PictureInfo, PictureSource, SHELF_MAX, Shelf},
+    text,
+};
+
+use super::board::saved_store;
+use crate::etcd::{
+    Etcd,
+    message::{Api, Message},
+    state::{Client, LOCK, State},
+    store::{Event, KeyValue},
+    txn::Revision,
+};
+
+pub const PICTURE: PictureInfo<Etcd> = PictureInfo { draw, cargo };
+
+/// The revision that created a key is its number in the queue.
+fn ticket(owner: NodeId, created: Revision) -> Item {
+    Item { words: text!("etcd-picture-ticket", number = created), ..Item::of(owner, format!("ticket {created}")) }
+}
+
+fn seen(Event { revision, key, after }: &Event) -> Item {
+    let item = stored(key, after.as_ref().map_or("–", |after| &after.value));
+    Item { detail: Some(text!("etcd-revision", revision)), ..item }
+}
+
+fn client_items(id: NodeId, client: &Client, holders: usize) -> Vec<Item> {
+    let claim = client.claim.iter().map(|claim| {
+        let (detail, state) = match (client.holds, holders) {
+            (false, _) => (text!("etcd-picture-waits"), ItemState::Open),
+            (true, 1) => (text!("etcd-picture-first"), ItemState::Final),
+            (true, _) => (text!("etcd-picture-first"), ItemState::Wrong),
+        };
+        Item { detail: Some(detail), state, ..ticket(id, claim.created) }
+    });
+    claim.chain(client.seen.iter().skip(client.seen.len().saturating_sub(SHELF_MAX - 1)).map(seen)).collect()
+}
+
+fn draw(&PictureSource { world, .. }: &PictureSource<'_, Etcd>) -> Picture {
+    let holders = world.nodes().filter(|node| node.state.and_then(State::client).is_some_and(|it| it.holds)).count();
+    let stores: Vec<_> = world.servers().map(|node| saved_store(node.disk)).collect();
+    let key = |own: &KeyValue| {
+        let mut others = stores.iter().filter_map(|store| store.keys.get(&own.key));
+        copy(&own.key, &own.value, others.any(|other| other.mod_revision > own.mod_revision))
+    };
+    let shelf = |node: NodeRef<'_, Etcd>| {
+        if let Some(client) = node.state.and_then(State::client) {
+            return Shelf::new(node.id, client_items(node.id, client, holders));
+        }
+        let store = saved_store(node.disk);
+        let queue = store.by_age(LOCK).into_iter();
+        let tickets = queue.filter_map(|place| Some(ticket(place.value.parse().ok()?, place.create_revision)));
+        Shelf::new(node.id, tickets.chain(store.keys.values().filter(|it| !it.key.starts_with(LOCK)).map(|it| key(it))))
+    };
+    Picture::Shelves(world.nodes().map(shelf).collect())
+}
+
+fn cargo(message: &Message) -> Cargo {
+    match message {
+        Message::Api(Api::Events { events, .. }) => events.last().map_or(Cargo::Plain, |last| Cargo::Item(seen(last))),
+        Message::Api(Api::KeepAlive { .. } | Api::LeaseStatus { .. }) | Message::Raft(_) => Cargo::Hidden,
+        Message::Api(_) | Message::Counter(_) => Cargo::Plain,
+    }
+}
