@@ -1321,6 +1321,9 @@ trace-paused = 暂停过
 trace-fired = 提前超时
 trace-cut-off = 断开过
 trace-asked = “{ $call }”
+rules-sends = { $node } 向 { $receivers } 发送 { $name }
+rules-forces = { $node } 写入磁盘，并等到写入落盘
+rules-writes = { $node } 写入磁盘，但不等它落盘
 
 # Crashes while a node handles an event, as the list of possible actions shows them.
 action-crash-before = 让 { $node } 刚开始处理“{ $step }”就崩溃
@@ -1606,6 +1609,15 @@ outcome-again = 再试一次
 recap-won = 事情的经过。选一个事件，再看一遍。
 recap-missed = 实际发生了什么。选一个事件，再看一遍。
 recap-move = 你的操作
+rules = 规则
+rules-tab-state = 状态
+rules-title = 正确协议的规则
+rules-none = 没有适用的规则，所以 { $node } 什么也不做。
+rules-bug = 这次运行中的缺陷：{ $bug }。
+rules-code = 刚才运行的代码
+rules-line = 显示这行代码
+rules-file = { $file }，第 { $line } 行
+rules-flags = 带有“bugs”的行只在有缺陷的变体中起作用。
 medal-solved = 已解开
 medal-gold = 以最少步数解开
 medal-moves = { $n } 步

@@ -36,6 +36,7 @@ mod pictures;
 mod progress;
 mod reading;
 mod ring;
+mod rules;
 mod search;
 mod setup;
 mod sharing;

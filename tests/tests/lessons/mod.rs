@@ -12,6 +12,7 @@ mod predictions;
 mod problems;
 mod puzzles;
 mod reference;
+mod rules;
 mod schema;
 mod shape;
 mod shortcuts;

@@ -31,6 +31,8 @@ struct Words {
     lasting: [&'static str; 6],
     /// A slow network, with `N` for the milliseconds.
     latency: &'static str,
+    /// The heading of the products without a model, and the titles of their table.
+    products: [&'static str; 2],
 }
 
 const LANGUAGES: [Words; 2] = [
@@ -48,6 +50,7 @@ const LANGUAGES: [Words; 2] = [
         endurance: ["**Keeps working without repairs, within these limits**: ", "**Keeps working without repairs**: "],
         lasting: ["a dead server", "a cut link", "a deaf server", "a mute server", "a new disk", "any slow network"],
         latency: "messages that take N ms",
+        products: ["Products without a model here", "Product | Closest lesson"],
     },
     Words {
         code: "zh",
@@ -69,8 +72,31 @@ const LANGUAGES: [Words; 2] = [
             "任意慢的网络",
         ],
         latency: "消息耗时 N 毫秒",
+        products: ["这里没有模型的产品", "产品 | 最接近的课程"],
     },
 ];
+
+/// Products that people look for, each with the lesson that's closest to its design.
+const PRODUCTS: [(&str, &str); 12] = [
+    ("Cassandra", "quorums"),
+    ("Ceph", "hashing-compared"),
+    ("Consul", "is-it-dead"),
+    ("Elasticsearch", "partial-results"),
+    ("Hadoop", "slow-worker"),
+    ("Hazelcast", "split-brain"),
+    ("HBase", "ranges-or-hashes"),
+    ("HDFS", "appended-twice"),
+    ("NATS", "acknowledge-when"),
+    ("RocketMQ", "kafka-acks"),
+    ("Solr", "partial-results"),
+    ("Storm", "exactly-once"),
+];
+
+/// A link to a lesson, with its title.
+fn link(id: &str, code: &str) -> String {
+    let text = file(&format!("{id}/{code}.md"));
+    format!("[{}]({id}/{code}.md)", text.lines().next().unwrap_or_default().trim_start_matches("# "))
+}
 
 #[test]
 fn the_index_of_systems_is_current() {
@@ -83,7 +109,8 @@ fn the_index_of_systems_is_current() {
             .iter()
             .map(|view| visit(&view.id, Section(view, words)).expect("it's registered"))
             .collect::<String>();
-        let text = words.top.to_owned() + &sections;
+        let products = PRODUCTS.iter().map(|(product, id)| ((*product).to_owned(), link(id, words.code)));
+        let text = format!("{}{sections}\n## {}\n{}", words.top, words.products[0], table(words.products[1], products));
         if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
             std::fs::write(folder().join(words.file), &text).expect("it can be written");
         }
@@ -96,11 +123,8 @@ fn the_index_of_systems_is_current() {
 fn the_syllabus_has_every_lesson_in_the_order_of_its_prerequisites() {
     for (name, code) in [("syllabus.md", "en"), ("syllabus.zh.md", "zh")] {
         let syllabus = file(name);
-        let place = |id: &str| {
-            let text = file(&format!("{id}/{code}.md"));
-            let title = text.lines().next().unwrap_or_default().trim_start_matches("# ");
-            syllabus.find(&format!("[{title}]({id}/{code}.md)")).unwrap_or_else(|| panic!("{name} lacks “{title}”"))
-        };
+        let place =
+            |id: &str| syllabus.find(&link(id, code)).unwrap_or_else(|| panic!("{name} lacks {}", link(id, code)));
         for id in curriculum().lessons() {
             let own = place(id);
             assert!(lesson(id).requires.iter().all(|before| place(before) < own), "{name}: {id} comes too early");

@@ -5,7 +5,7 @@ use quorum_tests::Ask;
 
 use super::{file, lesson, pictures::win};
 
-fn open(id: &str, step: &str) -> (Engine, Scene) {
+pub fn open(id: &str, step: &str) -> (Engine, Scene) {
     let index = lesson(id).steps.iter().position(|other| other.id() == step).expect("the step exists") as u32;
     let mut engine = quorum_tests::engine();
     engine.ask(Command::OpenLesson(LessonSource::new(id, file(&format!("{id}/lesson.json"))))).expect("it opens");

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::{
-    Action, Bounds, Channel, Clock, ClockSlip, Effect, Input, LossReason, NodeId, Protocol, Refusal, Status, Step,
-    Timing, TraceEvent, Vocabulary, World,
+    Action, Bounds, Channel, Clock, ClockSlip, Effect, Input, LossReason, Mark, NodeId, Protocol, Refusal, Status,
+    Step, Timing, TraceEvent, Vocabulary, World,
     network::{Flight, Packet},
     timing::Countdown,
     world::Node,
@@ -194,6 +194,21 @@ impl<P: Protocol> World<P> {
 
     /// The effects that a step would have here. `None` if the step isn't possible.
     pub fn preview_effects(&self, step: &Step<P>, clock: Option<Clock<'_, P>>) -> Option<Vec<Effect<P>>> {
+        self.preview(step, clock, None)
+    }
+
+    /// The rules that a step would follow here, and the lines of its sends and writes. `None` if it isn't possible.
+    pub fn preview_marks(&self, step: &Step<P>, clock: Option<Clock<'_, P>>) -> Option<Vec<Mark>> {
+        let mut marks = Vec::new();
+        self.preview(step, clock, Some(&mut marks)).map(|_| marks)
+    }
+
+    fn preview(
+        &self,
+        step: &Step<P>,
+        clock: Option<Clock<'_, P>>,
+        marks: Option<&mut Vec<Mark>>,
+    ) -> Option<Vec<Effect<P>>> {
         self.check_step(step).ok()?;
         let id = step.node();
         let mut node = (*self.nodes[self.index(id)]).clone();
@@ -208,7 +223,7 @@ impl<P: Protocol> World<P> {
             Step::Restart(_) => None,
         };
         let mut effects = Vec::new();
-        node.handle(self.config(), id, input, clock, &mut effects);
+        node.handle(self.config(), id, input, clock, &mut effects, marks);
         Some(effects)
     }
 
@@ -255,7 +270,7 @@ impl<P: Protocol> World<P> {
                 None
             }
         };
-        Arc::make_mut(&mut self.nodes[index]).handle(&self.cluster.config, id, input, clock, effects);
+        Arc::make_mut(&mut self.nodes[index]).handle(&self.cluster.config, id, input, clock, effects, None);
     }
 
     fn perform(&mut self, node: NodeId, effect: Effect<P>, trace: &mut Trace<P>) {

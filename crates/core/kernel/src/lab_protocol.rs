@@ -3,7 +3,7 @@
 use core::{hash::Hash, ops::RangeInclusive};
 
 use crate::{
-    BadChoice, Choice, Endurance, Kinds, Members, Monitor, NodeId, NodeRef, Options, Protocol, ProtocolCondition,
+    BadChoice, Choice, Endurance, Kinds, Members, Monitor, NodeId, NodeRef, Options, Protocol, ProtocolCondition, Rule,
     SearchPlan, Setting, Spec, StableHasher, Text, TraceEvent, World,
     inspect::{
         self, Arrangement, Board, Chart, ChartInfo, Face, Field, LanesInfo, Load, Look, PictureInfo, Ring, Slot,
@@ -305,6 +305,9 @@ pub trait Inspect: Protocol {
     fn boards(_world: &World<Self>) -> Vec<Board> {
         Vec::new()
     }
+
+    /// The rules on its rule sheet, in the order in which they're read. Without any, it has no sheet.
+    const RULES: &'static [Rule] = &[];
 
     /// The picture of what it's about, which lessons can show instead of the cluster. The text catalog has a sentence
     /// that explains it, under the protocol's ID: `raft-view-picture-about`.

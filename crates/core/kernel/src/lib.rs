@@ -27,6 +27,7 @@ mod property;
 mod protocol;
 mod protocol_condition;
 mod renaming;
+mod rule;
 mod search_plan;
 mod shared;
 mod shared_vec;
@@ -58,6 +59,7 @@ pub use protocol::{After, Channel, Effect, Effects, Embedding, Input, Members, O
 pub use protocol_condition::{Describe, ProtocolCondition};
 pub use quorum_derive::{Kinds, LabelText};
 pub use renaming::{Rename, Renaming};
+pub use rule::{Mark, Rule};
 #[cfg(feature = "schema")]
 #[doc(hidden)]
 pub use schemars;

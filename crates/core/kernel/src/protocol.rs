@@ -1,6 +1,6 @@
 //! A protocol: a pure state machine that gets inputs and responds with effects.
 
-use core::{fmt::Debug, hash::Hash, ops::RangeInclusive};
+use core::{fmt::Debug, hash::Hash, ops::RangeInclusive, panic::Location};
 
 use crate::{Kind, Kinds, LabelText, NodeId, Value, Vocabulary};
 
@@ -252,6 +252,7 @@ pub(crate) trait Host<P: Protocol> {
     fn disk(&self) -> &P::Disk;
     fn ticks_left(&self, timer: &P::Timer) -> Option<u32>;
     fn push(&mut self, effect: Effect<P>);
+    fn mark(&mut self, rule: Option<&'static str>, location: &'static Location<'static>);
 }
 
 /// Returns how many ticks of the node's own clock a timer has left, or `None` if it isn't set.
@@ -262,11 +263,26 @@ pub(crate) type TicksLeft<'a, P> = &'a dyn Fn(&<P as Protocol>::Timer) -> Option
 /// A write can be read back at once through [`Effects::disk`], like data in the operating system's page cache.
 pub struct Effects<'a, P: Protocol> {
     host: &'a mut (dyn Host<P> + 'a),
+    /// Whether the host wants marks. Runs and searches don't, so all that they pay for them is this check.
+    is_marked: bool,
 }
 
 impl<'a, P: Protocol> Effects<'a, P> {
-    pub(crate) fn new(host: &'a mut (dyn Host<P> + 'a)) -> Self {
-        Self { host }
+    pub(crate) fn new(host: &'a mut (dyn Host<P> + 'a), is_marked: bool) -> Self {
+        Self { host, is_marked }
+    }
+
+    #[track_caller]
+    fn mark(&mut self, rule: Option<&'static str>) {
+        if self.is_marked {
+            self.host.mark(rule, Location::caller());
+        }
+    }
+
+    /// Says which of the protocol's [rules](crate::Inspect::RULES) the handler follows from here on.
+    #[track_caller]
+    pub fn rule(&mut self, id: &'static str) {
+        self.mark(Some(id));
     }
 
     /// The disk as this process sees it, including writes that aren't forced.
@@ -275,17 +291,23 @@ impl<'a, P: Protocol> Effects<'a, P> {
     }
 
     /// Changes the disk, and waits until this write and all earlier ones are safe.
+    #[track_caller]
     pub fn force(&mut self, write: P::Write) {
+        self.mark(None);
         self.host.push(Effect::Write { write, forced: true });
     }
 
     /// Changes the disk without waiting. A crash can lose this write, together with all unforced writes after it.
+    #[track_caller]
     pub fn write(&mut self, write: P::Write) {
+        self.mark(None);
         self.host.push(Effect::Write { write, forced: false });
     }
 
     /// Sends a message to another node.
+    #[track_caller]
     pub fn send(&mut self, to: NodeId, message: P::Message) {
+        self.mark(None);
         self.host.push(Effect::Send { to, message });
     }
 
@@ -347,7 +369,8 @@ impl<'a, P: Protocol> Effects<'a, P> {
         run: impl FnOnce(&mut Effects<'_, Q>) -> R,
         output: impl FnMut(Output<Q>, &mut Self),
     ) -> R {
-        run(&mut Effects::new(&mut EmbeddedHost { outer: self, parts, output }))
+        let is_marked = self.is_marked;
+        run(&mut Effects::new(&mut EmbeddedHost { outer: self, parts, output }, is_marked))
     }
 }
 
@@ -391,14 +414,18 @@ impl<'a, P: Protocol, Q: Protocol, F: FnMut(Output<Q>, &mut Effects<'a, P>)> Hos
     fn push(&mut self, effect: Effect<Q>) {
         let Self { outer, parts, output } = self;
         match effect {
-            Effect::Send { to, message } => outer.send(to, (parts.message)(message)),
-            Effect::Write { write, forced: true } => outer.force((parts.write)(write)),
-            Effect::Write { write, forced: false } => outer.write((parts.write)(write)),
+            // These have their marks already.
+            Effect::Send { to, message } => outer.host.push(Effect::Send { to, message: (parts.message)(message) }),
+            Effect::Write { write, forced } => outer.host.push(Effect::Write { write: (parts.write)(write), forced }),
             Effect::SetTimer { timer, after } => outer.set_timer((parts.timer)(timer), after),
             Effect::CancelTimer(timer) => outer.cancel_timer((parts.timer)(timer)),
             Effect::Close(peer) => outer.close(peer),
             Effect::Reply(reply) => output(Output::Reply(reply), outer),
             Effect::Note(note) => output(Output::Note(note), outer),
         }
+    }
+
+    fn mark(&mut self, rule: Option<&'static str>, location: &'static Location<'static>) {
+        self.outer.host.mark(rule, location);
     }
 }

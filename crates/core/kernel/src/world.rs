@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::{
-    Bounds, Channel, Clock, Effect, Effects, Input, NodeId, Protocol, Timing,
+    Bounds, Channel, Clock, Effect, Effects, Input, Mark, NodeId, Protocol, Timing,
     network::{InFlight, Network, Packet},
     protocol::{Host, Members, TicksLeft},
     timing::Countdown,
@@ -97,6 +97,7 @@ impl<P: Protocol> Node<P> {
         input: Option<Input<P>>,
         clock: Option<Clock<'_, P>>,
         out: &mut Vec<Effect<P>>,
+        marks: Option<&mut Vec<Mark>>,
     ) {
         let Self { state, drive, timers, .. } = self;
         let world_clock = |timer: &P::Timer| {
@@ -105,8 +106,9 @@ impl<P: Protocol> Node<P> {
         };
         let driver_clock = clock.map(|clock| move |timer: &P::Timer| clock(id, timer));
         let clock = driver_clock.as_ref().map_or(&world_clock as TicksLeft<'_, P>, |clock| clock);
-        let mut host = NodeHost { drive, clock, out };
-        let mut fx = Effects::new(&mut host);
+        let is_marked = marks.is_some();
+        let mut host = NodeHost { drive, clock, out, marks };
+        let mut fx = Effects::new(&mut host, is_marked);
         match input {
             None => *state = Some(Arc::new(P::boot(config, id, &mut fx))),
             Some(input) => {
@@ -290,6 +292,7 @@ struct NodeHost<'a, P: Protocol> {
     drive: &'a mut Drive<P>,
     clock: TicksLeft<'a, P>,
     out: &'a mut Vec<Effect<P>>,
+    marks: Option<&'a mut Vec<Mark>>,
 }
 
 impl<P: Protocol> Host<P> for NodeHost<'_, P> {
@@ -306,5 +309,11 @@ impl<P: Protocol> Host<P> for NodeHost<'_, P> {
             self.drive.write(write, *forced);
         }
         self.out.push(effect);
+    }
+
+    fn mark(&mut self, rule: Option<&'static str>, location: &'static core::panic::Location<'static>) {
+        if let Some(marks) = &mut self.marks {
+            marks.push(Mark { effects_before: self.out.len(), rule, location });
+        }
     }
 }

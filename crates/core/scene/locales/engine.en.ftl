@@ -133,6 +133,10 @@ trace-paused = was paused
 trace-fired = early timeout
 trace-cut-off = was cut off
 trace-asked = “{ $call }”
+# What a node has done under a rule.
+rules-sends = { $node } sends { $name } to { $receivers }
+rules-forces = { $node } writes to disk, and waits until that’s safe
+rules-writes = { $node } writes to disk without waiting
 
 # Crashes while a node handles an event, as the list of possible actions shows them.
 action-crash-before = crash { $node } at the start of “{ $step }”

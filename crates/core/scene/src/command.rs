@@ -135,6 +135,11 @@ pub enum Command {
     },
     /// Closes the answers to [`Command::Why`], [`Command::WhyFalse`] and [`Command::Without`].
     DismissExplanation,
+    /// Opens or closes the protocol's rule sheet ([`Scene::rules`]).
+    Rules {
+        /// Whether it's open.
+        shown: bool,
+    },
     /// Selects the node to inspect.
     Inspect {
         /// The node, or `None` to close the inspector.

@@ -78,6 +78,10 @@ impl OpenRun {
                 self.recalled = event.filter(|event| *event <= self.history.index());
                 Ok(())
             }
+            Command::Rules { shown } => {
+                self.shows_rules = shown && !self.history.protocol().rules.is_empty();
+                Ok(())
+            }
             Command::DismissExplanation => {
                 self.explanations.dismiss();
                 Ok(())

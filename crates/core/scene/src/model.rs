@@ -15,6 +15,7 @@ mod history;
 mod lesson;
 mod load;
 mod plot;
+mod rules;
 mod space_time;
 mod stage;
 mod views;
@@ -24,6 +25,7 @@ pub use history::*;
 pub use lesson::*;
 pub use load::*;
 pub use plot::*;
+pub use rules::*;
 pub use space_time::*;
 pub use stage::*;
 pub use views::*;
@@ -59,6 +61,10 @@ pub struct Scene {
     pub legend: Vec<LegendItem>,
     /// The state of the inspected node, if one is selected.
     pub inspector: Option<Inspector>,
+    /// Whether the protocol has a rule sheet.
+    pub has_rules: bool,
+    /// The rule sheet, if the page has asked for it.
+    pub rules: Option<RuleSheet>,
     /// Each property and its status at the cursor.
     pub properties: Vec<PropertyView>,
     /// The property that the last event made false, if the page asked for that event.

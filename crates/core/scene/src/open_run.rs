@@ -54,6 +54,8 @@ pub(crate) struct OpenRun {
     pub broke: Option<BrokenProperty>,
     /// Whether manual mode is on.
     pub manual: bool,
+    /// Whether scenes have the rule sheet.
+    pub shows_rules: bool,
     /// A message about the recording that was opened. See [`Scene::departure`](crate::Scene::departure).
     pub departure: Option<Text>,
     /// The version of the last [`Scene::black_box`](crate::Scene::black_box) that was sent.
@@ -95,6 +97,7 @@ impl OpenRun {
             call_cost: (None, None),
             broke: None,
             manual: false,
+            shows_rules: false,
             departure: None,
             last_black_box: None,
             followed: None,

@@ -4,6 +4,7 @@ mod actions;
 mod lesson;
 mod load;
 mod plot;
+mod rules;
 mod stage;
 mod state;
 mod traces;
@@ -77,6 +78,8 @@ pub(crate) fn scene(open_run: &mut OpenRun) -> Scene {
             // A lesson's next step can have a smaller cluster.
             .filter(|id| run.world().members().index(*id).is_some())
             .map(|id| state::inspector(id, run.world(), open_run.before.as_deref(), &open_run.since)),
+        has_rules: !protocol.rules.is_empty(),
+        rules: open_run.shows_rules.then(|| rules::sheet(open_run)),
         broke: broke(open_run, &properties).or_else(|| quizzed(open_run, &properties)),
         properties,
         events: events::window(history, open_run.explanations.causal_roles(history)),

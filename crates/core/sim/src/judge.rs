@@ -1,7 +1,7 @@
 //! Decides which actions are possible in a run, and why others aren't. The kernel has the rules, and this module
 //! translates between its actions and labeled ones.
 
-use quorum_kernel::{Action, Effect, Members, NodeId, Refusal, Step, crash_points};
+use quorum_kernel::{Action, Effect, Mark, Members, NodeId, Refusal, Step, crash_points};
 
 use crate::{ActionError, AnyWorld, FlightName, LabeledAction, LinkEnds, Micros, Run, Runnable, seam::Machine};
 
@@ -59,6 +59,13 @@ impl<P: Runnable> Run<P> {
         let step = action.is_step().then(|| self.kernel_action(action))?.ok()?;
         let (timers, members) = (&self.timers, self.world().members());
         self.machine.preview_effects(step, &|id, timer| timers[members.index(id)?].read(timer, at))
+    }
+
+    /// Returns the rules that a step would follow at this time, and the lines of its sends and writes.
+    pub fn preview_marks(&self, at: Micros, action: &LabeledAction<P>) -> Option<Vec<Mark>> {
+        let step = action.is_step().then(|| self.kernel_action(action))?.ok()?;
+        let (timers, members) = (&self.timers, self.world().members());
+        self.machine.preview_marks(step, &|id, timer| timers[members.index(id)?].read(timer, at))
     }
 
     /// How many writes a crash could lose after 0, 1, … all effects of a step at this time.

@@ -118,7 +118,7 @@ impl<S, C: LabelText> State<S, C> {
     where
         P: Protocol<Disk = Disk<L>, Write = Write<W>>,
     {
-        fx.force(Write::Boot);
+        count_start(Write::Boot, fx);
         Self::Client(Client::new(id, fx.disk().boots, NodeId::server(1)))
     }
 
@@ -135,6 +135,12 @@ impl<S, C: LabelText> State<S, C> {
             None
         }
     }
+}
+
+/// Saves that a client has started, so that its serial numbers never repeat.
+pub fn count_start<P: Protocol>(write: P::Write, fx: &mut Effects<'_, P>) {
+    fx.rule("client");
+    fx.force(write);
 }
 
 /// All running servers, each with its disk and its memory.
@@ -205,6 +211,7 @@ crate::handler!();
 
 impl<P: Replicated> Handler<'_, '_, P, Client<P::Request>> {
     fn step(&mut self, input: Input<P>) {
+        self.fx.rule("client");
         match input {
             Input::Request(command) if self.state.call.is_some() => self.state.queue.push_back(command),
             Input::Request(command) => self.begin(command),

@@ -35,7 +35,7 @@ pub trait Serve<P: Protocol, S> {
 macro_rules! with_clients {
     () => {
         $crate::with_clients!(|_, id, fx: &mut quorum_kernel::Effects<'_, Self>| {
-            fx.force(Write::Boot);
+            $crate::client::count_start(Write::Boot, fx);
             $crate::client::Client::new(id, fx.disk().boots, quorum_kernel::NodeId::server(1))
         });
     };

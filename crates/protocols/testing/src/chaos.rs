@@ -7,7 +7,7 @@
 use std::{collections::BTreeSet, env, ops::RangeInclusive, thread};
 
 use quorum_kernel::{Channel, Choice, Family, NodeId, Status, Trace};
-use quorum_sim::{LabeledAction, LinkEnds, Origin, ProtocolInfo, Run, Scenario};
+use quorum_sim::{LabeledAction, LinkEnds, Micros, Origin, ProtocolInfo, Run, Scenario};
 
 use crate::{protocols, random::Random};
 
@@ -75,8 +75,10 @@ pub fn check<F: Family>() {
 fn check_protocol(protocol: &'static ProtocolInfo, runs: u64) {
     let mut made = BTreeSet::new();
     for seed in 0..runs {
-        walk(protocol, None, seed, &mut made);
-        (protocol.mutants)().iter().for_each(|mutant| walk(protocol, Some(mutant.id), seed, &mut made));
+        walk(protocol, None, seed, &mut made, &mut |_, _, _| {});
+        (protocol.mutants)()
+            .iter()
+            .for_each(|mutant| walk(protocol, Some(mutant.id), seed, &mut made, &mut |_, _, _| {}));
     }
     let default = Scenario::with_id(protocol.id, &(protocol.default_choice)(), 0);
     let run = Run::of(protocol, default).expect("the default is valid");
@@ -85,6 +87,16 @@ fn check_protocol(protocol: &'static ProtocolInfo, runs: u64) {
         made.insert(Move::Duplicate);
     }
     assert_eq!(made.len(), PROGRESS.len() + FAULTS.len(), "{} refuses all moves except {made:?}", protocol.id);
+}
+
+type Watch<'a> = &'a mut dyn FnMut(&Run, Micros, &LabeledAction);
+
+/// Makes the runs of the correct protocol, and one of each variant. `watch` sees each action before it's tried.
+pub(crate) fn watch_runs(protocol: &'static ProtocolInfo, watch: Watch<'_>) {
+    let variants = (protocol.mutants)().into_iter().map(|mutant| Some(mutant.id));
+    for (seed, mutant) in (0..).zip([None; RUNS as usize].into_iter().chain(variants)) {
+        walk(protocol, mutant, seed, &mut BTreeSet::new(), watch);
+    }
 }
 
 /// Says which run it was if a handler panics.
@@ -99,8 +111,8 @@ impl Drop for Culprit {
     }
 }
 
-/// Makes one run, and adds the moves that weren't refused to `made`.
-fn walk(protocol: &'static ProtocolInfo, mutant: Option<&str>, seed: u64, made: &mut BTreeSet<Move>) {
+/// Makes one run, and adds the moves that weren't refused to `made`. `watch` sees each action before it's tried.
+fn walk(protocol: &'static ProtocolInfo, mutant: Option<&str>, seed: u64, made: &mut BTreeSet<Move>, watch: Watch<'_>) {
     let mut random = Random(seed);
     let culprit = Culprit(Scenario::with_id(protocol.id, &choice(protocol, mutant, &mut random), seed));
     let mut run = Run::of(protocol, culprit.0.clone()).expect("the choice is valid");
@@ -110,6 +122,7 @@ fn walk(protocol: &'static ProtocolInfo, mutant: Option<&str>, seed: u64, made: 
         let next = moves[random.below(moves.len())];
         let due = if next == Move::Due { run.next_due() } else { None };
         let event = due.or_else(|| Some((run.now(), action(&run, next, &mut random)?, Origin::Manual)));
+        event.iter().for_each(|(at, action, _)| watch(&run, *at, action));
         if event.is_some_and(|(at, action, origin)| run.perform(at, &action, origin, &mut trace).is_ok()) {
             made.insert(next);
         }

@@ -10,6 +10,7 @@ pub mod listing;
 pub mod process;
 pub mod protocols;
 pub mod random;
+pub mod rules;
 pub mod scripted;
 pub mod search;
 pub mod texts;
@@ -74,6 +75,11 @@ macro_rules! standard_tests {
             #[test]
             fn no_fault_makes_a_handler_panic() {
                 $crate::chaos::check::<Family>();
+            }
+
+            #[test]
+            fn every_rule_fires_and_every_reaction_has_one() {
+                $crate::rules::check::<Family>();
             }
 
             #[test]

@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, fs, path::Path};
 
 use quorum_kernel::{
-    Family, LabProtocol, Timing, Visitor, World,
+    Family, LabProtocol, Rule, Timing, Visitor, World,
     inspect::{view_about, view_title},
 };
 use quorum_scene_core::{Listing, i18n::entries};
@@ -36,7 +36,8 @@ impl Visitor for UsedTexts<'_> {
         let boards = P::boards(&World::<P>::new(config, Timing::Asynchronous)).into_iter();
         let boards = boards.flat_map(|board| [vec![board.title, board.about], board.columns].concat());
         let picture = P::PICTURE.map(|_| view_about(P::ID, "picture"));
-        used.extend(views.chain(boards).chain(picture).map(|text| text.id));
+        let rules = P::RULES.iter().flat_map(|rule| rule.texts(P::TEXTS).into_iter().chain([Rule::state(P::TEXTS)]));
+        used.extend(views.chain(boards).chain(picture).chain(rules).map(|text| text.id));
         let prefixes = [P::ID, P::TEXTS].map(|prefix| format!("{prefix}-"));
         used.retain(|id| prefixes.iter().any(|prefix| id.starts_with(prefix)));
         used

@@ -8,6 +8,7 @@ mod page;
 mod parts;
 mod programs;
 mod sections;
+mod sources;
 mod split;
 mod tested;
 
@@ -23,6 +24,7 @@ pub use files::{Files, language_of, name};
 pub use page::Job;
 pub use page::{Binary, Page, Part};
 pub use programs::{compile, develop, developed, loader, release};
+pub use sources::add_sources;
 pub use tested::build_from;
 
 /// Whether the site has the solutions to its lessons.
@@ -154,8 +156,9 @@ impl<'a> Builder<'a> {
     /// Returns the site's files, and the name of its folder of programs.
     fn assemble(&self) -> Result<(Files, String)> {
         let Self { project, page, contents, public_url, solutions, compiled, sources } = self;
-        let (mut site, code) = collect(page, compiled, sources)?;
+        let (mut site, mut code) = collect(page, compiled, sources)?;
         site.complete_translations(&project.root)?;
+        add_sources(&mut code, &project.root)?;
         if *solutions == Solutions::Removed {
             class::remove_solutions(&mut site, contents);
         }

@@ -5,10 +5,12 @@ mod medal;
 mod moves;
 mod outcome;
 mod recap;
+mod rules_button;
 mod stakes;
 
 pub use fix::FixBar;
 pub use medal::{Medal, draw_medal};
 pub use moves::{MoveBar, goal_bar};
 pub use outcome::Outcome;
+pub use rules_button::rules_button;
 pub use stakes::draw_stakes;

@@ -6,6 +6,7 @@ use yew::{Callback, Html, Properties, component, html};
 use super::{
     medal::{Medal, draw_medal},
     recap::draw_recap,
+    rules_button::rules_button,
 };
 use crate::{
     hooks::{Session, use_focus_if_lost},
@@ -86,6 +87,7 @@ pub fn Outcome(props: &OutcomeProps) -> Html {
                 { words.clone() }
             </div>
             <p class="then">
+                { rules_button(session) }
                 if medal == Medal::Solved && par.is_some() {
                     <button class="btn" data-action="try-again" onclick={command(Command::Retry)}>{ t!("outcome-for-gold") }</button>
                 }

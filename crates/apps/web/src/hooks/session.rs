@@ -263,8 +263,20 @@ impl Session {
     pub fn show_details(&self, shown: bool) {
         if !shown {
             self.dismiss_explanation();
+            self.show_rules(false);
         }
         self.state.dispatch(AppAction::Details(shown));
+    }
+
+    /// Shows the protocol's rules in the place of the run's details, or those again.
+    pub fn show_rules(&self, shown: bool) {
+        if self.scene().is_some_and(|scene| scene.rules.is_some() != shown) {
+            self.sync_cursor();
+            self.ask(Command::Rules { shown });
+        }
+        if shown {
+            self.state.dispatch(AppAction::Details(true));
+        }
     }
 
     /// Moves to the end of the current branch.

@@ -8,12 +8,12 @@ use yew::{Callback, ContextProvider, Html, Properties, UseStateHandle, component
 
 use crate::{
     components::{
-        Actions, Comparison, Crumb, Details, Events, Explanations, Header, LoadPanel, Share, StoryCaption,
+        Actions, Comparison, Crumb, Details, Events, Explanations, Header, LoadPanel, Rules, Share, StoryCaption,
         TimelineView, Transport, column, departed, fault_list, headline, help_dialog, inspector, keys_dialog,
         meter_row, property_list, replaced_toast, toast,
     },
     controls::{has_stage, is_game, picture_of, puzzle_of},
-    game::{FixBar, MoveBar, draw_stakes},
+    game::{FixBar, MoveBar, draw_stakes, rules_button},
     hooks::{LessonFiles, Session, use_inspected_node, use_keys, use_stable},
     pictures::PictureStage,
     playback::{Frames, Turn},
@@ -130,8 +130,14 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                 </section>
                 <aside class="inspector" aria-label={t!("inspector")}>
                     if let Some(scene) = session.scene().filter(|_| state.shows_inspector()) {
-                        { deferred(session, &scene, state_pane) }
-                        { deferred(session, &scene, events_pane) }
+                        { inspector_tabs(session, &scene) }
+                        // The answer to a question comes before the rules.
+                        if scene.rules.is_some() && scene.why.is_none() {
+                            { deferred(session, &scene, rules_pane) }
+                        } else {
+                            { deferred(session, &scene, state_pane) }
+                            { deferred(session, &scene, events_pane) }
+                        }
                     }
                 </aside>
                 </main>
@@ -256,6 +262,7 @@ fn stage(
     let has_caption = !has_own_caption && scene.lesson.as_ref().is_none_or(|lesson| !lesson.real_time);
     let tools = html! {
         if details.is_some() {
+            { rules_button(session) }
             <button class="icon-btn tools" data-action="tools" aria-label={t!("moves-tools")} title={t!("moves-tools")} onclick={on_details.reform(|_| true)}>{ draw_icon("inspect") }</button>
         }
     };
@@ -364,21 +371,42 @@ fn deferred(session: &Session, scene: &Rc<Scene>, draw: fn(&Session, &Rc<Scene>)
     html! { <Deferred draw={Callback::from(move |()| draw(&session, &scene))} /> }
 }
 
-/// The inspector's upper half: a node's state, the faults and the properties.
-fn state_pane(session: &Session, scene: &Rc<Scene>) -> Html {
-    let on_inspect = {
-        let session = session.clone();
-        Callback::from(move |node| session.inspect(node))
+/// The choice between the run's state and the protocol's rules. On a narrow screen, it also leads back to the lesson.
+fn inspector_tabs(session: &Session, scene: &Scene) -> Html {
+    let tab = |shown: bool, id: &'static str, words: String| {
+        let (session, is_open) = (session.clone(), scene.rules.is_some() == shown);
+        html! { <button class="btn small" data-inspect={id} aria-pressed={is_open.to_string()} onclick={move |_| session.show_rules(shown)}>{ words }</button> }
     };
     let back = {
         let session = session.clone();
         move |_| session.show_details(false)
     };
     html! {
+        if scene.has_rules || scene.lesson.is_some() {
+            <section class={yew::classes!("inspector-tabs", (!scene.has_rules).then_some("narrow-only"))}>
+                if scene.lesson.is_some() {
+                    <span class="narrow-only"><button class="btn small" onclick={back}>{ draw_icon("chevron-left") }{ t!("details-back") }</button></span>
+                }
+                if scene.has_rules { { tab(false, "state", t!("rules-tab-state")) }{ tab(true, "rules", t!("rules")) } }
+            </section>
+        }
+    }
+}
+
+fn rules_pane(session: &Session, scene: &Rc<Scene>) -> Html {
+    let (paused, playing) = (session.clone(), session.state.playing);
+    let on_pause = Callback::from(move |()| paused.play(false));
+    html! { if let Some(sheet) = scene.rules.clone() { <Rules protocol={scene.protocol.clone()} {sheet} {playing} {on_pause} /> } }
+}
+
+/// The inspector's upper half: a node's state, the faults and the properties.
+fn state_pane(session: &Session, scene: &Rc<Scene>) -> Html {
+    let on_inspect = {
+        let session = session.clone();
+        Callback::from(move |node| session.inspect(node))
+    };
+    html! {
         <div class="inspector-state" data-explaining={scene.why.is_some().to_string()}>
-            if scene.lesson.is_some() {
-                <section class="narrow-only"><button class="btn small" onclick={back}>{ draw_icon("chevron-left") }{ t!("details-back") }</button></section>
-            }
             if session.search.step().is_none() { { search_status(session, scene) } }
             { inspector(scene, &on_inspect, &on_action(session)) }
             { fault_list(scene, &on_action(session)) }

@@ -66,6 +66,7 @@ impl Pacing {
             | Command::Seek { .. }
             | Command::SeekTime { .. }
             | Command::Inspect { .. }
+            | Command::Rules { .. }
             | Command::View { .. }
             | Command::Diagram(_) => {}
             _ => self.last_event = None,

@@ -48,6 +48,7 @@ pub use callout::SHEET_BELOW;
 pub use card::{Card, CardPlace, Subject};
 pub use cluster::Cluster;
 pub use crossing::all_can_cross;
+pub use flight::field_text;
 pub use focus::{KeyAction, key_action, selection_of};
 pub use geometry::{Point, Rect, Segment, point};
 pub use hand::{Hand, place_hand_at};

@@ -3,7 +3,7 @@
 use core::fmt;
 
 use quorum_kernel::{
-    Action, Effect, LabProtocol, Monitor, NodeId, Refusal, Timing, Trace, Verdict, World, inspect::Chart,
+    Action, Effect, LabProtocol, Mark, Monitor, NodeId, Refusal, Timing, Trace, Verdict, World, inspect::Chart,
 };
 
 use super::{
@@ -97,6 +97,12 @@ impl<P: LabProtocol, R: Carries<P>> Machine<R> for Monitored<P> {
         Some(R::of_effects(self.world.preview_effects(&step, Some(&clock))?))
     }
 
+    fn preview_marks(&self, action: Action<R>, clocks: Clocks<'_, R>) -> Option<Vec<Mark>> {
+        let Action::Step(step) = R::action(action) else { return None };
+        let clock = |id, timer: &_| read_clock::<P, R>(clocks, id, timer);
+        self.world.preview_marks(&step, Some(&clock))
+    }
+
     fn holds(&self, property: usize) -> bool {
         (P::properties()[property].holds)(self.monitor.ghost_at(property), &self.world)
     }
@@ -149,6 +155,7 @@ impl<R: Runnable> ProtocolInfo<R> {
             has_load: P::LOAD.is_some(),
             has_ring: P::RING,
             has_picture: P::PICTURE.is_some(),
+            rules: P::RULES,
             lanes: P::LANES,
             charts: P::CHARTS,
             facts: P::FACTS,

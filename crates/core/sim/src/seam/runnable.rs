@@ -7,8 +7,8 @@ use core::{
 };
 
 use quorum_kernel::{
-    Action, BadChoice, Choice, Effect, Kind, Mode, NodeId, Refusal, SearchPlan, Setting, StableHasher, Text, Trace,
-    Verdict, Vocabulary,
+    Action, BadChoice, Choice, Effect, Kind, Mark, Mode, NodeId, Refusal, Rule, SearchPlan, Setting, StableHasher,
+    Text, Trace, Verdict, Vocabulary,
     inspect::{Chart, ChartInfo, Field, LanesInfo, Look, TimerPurpose},
     operation::Meaning,
 };
@@ -45,6 +45,7 @@ pub trait Machine<P: Runnable>: Any {
     fn refusal(&self, action: Action<P>) -> Option<Refusal>;
     /// `None` if the action isn't a step, or isn't possible.
     fn preview_effects(&self, action: Action<P>, clocks: Clocks<'_, P>) -> Option<Vec<Effect<P>>>;
+    fn preview_marks(&self, action: Action<P>, clocks: Clocks<'_, P>) -> Option<Vec<Mark>>;
     /// Whether the property with this index holds.
     fn holds(&self, property: usize) -> bool;
     fn is_excused(&self, property: usize) -> bool;
@@ -91,6 +92,7 @@ pub struct ProtocolInfo<P: Runnable = Erased> {
     pub has_load: bool,
     pub has_ring: bool,
     pub has_picture: bool,
+    pub rules: &'static [Rule],
     pub lanes: Option<LanesInfo>,
     pub charts: &'static [ChartInfo],
     pub facts: &'static [(&'static str, &'static str)],

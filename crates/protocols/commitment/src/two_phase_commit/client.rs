@@ -43,6 +43,7 @@ impl Client {
 impl Handler<'_, '_, TwoPhaseCommit, Client> {
     /// Handles one input.
     pub fn step(&mut self, input: Input<TwoPhaseCommit>) {
+        self.fx.rule("client");
         match input {
             Input::Request(request) if self.state.call.is_some() => self.state.queue.push_back(request),
             Input::Request(request) => self.begin(request),

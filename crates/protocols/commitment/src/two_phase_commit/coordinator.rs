@@ -41,6 +41,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     /// it (R* §2.2). A transaction without any record needs no work: if a participant asks about it, the answer is that
     /// it was aborted (§3).
     pub fn boot(&mut self) {
+        self.fx.rule("restart");
         self.fx.force(Record::Boot);
         for (client, serial) in self.disk().commits().collect::<Vec<_>>() {
             self.remember(client, serial, Outcome::Committed);
@@ -58,7 +59,10 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         match input {
             Input::Message { from, message } => self.message(from, message),
             Input::Timer(Timer::Votes) => self.votes_timed_out(),
-            Input::Timer(Timer::Resend) => self.resend_commits(),
+            Input::Timer(Timer::Resend) => {
+                self.fx.rule("forget");
+                self.resend_commits();
+            }
             Input::Timer(_) | Input::Request(_) => unreachable!("only for other nodes"),
             // A client lost its connection. It will ask again, and its transaction goes on.
             Input::Disconnected(_) => {}
@@ -81,6 +85,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     /// and the request isn't in progress, all earlier attempts were aborted and can never commit (R* §3), so it's safe
     /// to try again.
     fn request(&mut self, client: NodeId, serial: Serial, request: Request) {
+        self.fx.rule("request");
         let known = |account: Account| self.config.members.index(account.participant()).is_some();
         let possible = match request {
             Request::Transfer(transfer) => known(transfer.from) && known(transfer.to),
@@ -123,9 +128,11 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         let Call { client, serial, command } = call;
         self.state.collecting.insert(tx, Collecting { call, yes: BTreeSet::new(), read: BTreeMap::new(), is_new });
         let Request::Transfer(transfer) = command else {
+            self.fx.rule("audit");
             self.fx.note(Note::Audits { tx, client });
             return self.audit(tx);
         };
+        self.fx.rule("prepare");
         self.fx.note(Note::Began { tx, call: Call { client, serial, command: transfer } });
         let [payer, payee] = transfer.legs();
         for ((node, delta), (peer, _)) in [(payer, payee), (payee, payer)] {
@@ -137,6 +144,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     /// last one is taken (two-phase locking). So at one moment all of them are locked, and the audit's total is correct
     /// for that moment.
     fn audit(&mut self, tx: TxId) {
+        self.fx.rule("audit");
         let Some(audit) = self.state.collecting.get(&tx) else { return };
         let participants = audit.call.command.participants(self.config.members);
         match participants.iter().find(|node| !audit.read.contains_key(node)) {
@@ -146,6 +154,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     }
 
     fn balance(&mut self, from: NodeId, tx: TxId, balance: i64) {
+        self.fx.rule("audit");
         let Some(audit) = self.state.collecting.get_mut(&tx) else { return };
         audit.read.insert(from, balance);
         // The audit is making progress, so it gets another round before it times out.
@@ -156,6 +165,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     /// Counts a yes vote. A vote on a transaction that's already decided comes too late to matter.
     fn yes(&mut self, from: NodeId, tx: TxId) {
         let Some(collecting) = self.state.collecting.get_mut(&tx) else { return };
+        self.fx.rule("commit");
         collecting.yes.insert(from);
         let participants = collecting.call.command.participants(self.config.members);
         if participants.iter().all(|node| collecting.yes.contains(node)) {
@@ -171,6 +181,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         };
         // An audit changes nothing, so there's nothing to record and no decision to announce (R* §3).
         let Request::Transfer(transfer) = command else {
+            self.fx.rule("audit");
             return self.answer(client, serial, Outcome::Total(read.values().sum()));
         };
         let record = Record::Commit { tx, call: Call { client, serial, command: transfer } };
@@ -201,6 +212,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     fn abort(&mut self, tx: TxId, refused_by: Option<NodeId>) {
         let Some(Collecting { call, .. }) = self.stop_collecting(tx) else { return };
         assert!(!self.state.committing.contains_key(&tx), "a committed transaction is never aborted");
+        self.fx.rule("abort");
         self.fx.write(Record::Aborted(tx));
         self.fx.note(Note::Decided { tx, decision: Decision::Abort });
         let participants = call.command.participants(self.config.members);
@@ -225,6 +237,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
 
     /// Votes didn't arrive in time. A coordinator that hasn't decided can abort on its own (BHG §7.4, timeout actions).
     fn votes_timed_out(&mut self) {
+        self.fx.rule("abort");
         let old = self.state.collecting.iter().filter(|(_, collecting)| !collecting.is_new).map(|(tx, _)| *tx);
         for tx in old.collect::<Vec<_>>() {
             self.abort(tx, None);
@@ -239,6 +252,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     /// coordinator writes an end record and forgets the transaction (R* §2.1).
     fn acknowledged(&mut self, from: NodeId, tx: TxId) {
         let Some(missing) = self.state.committing.get_mut(&tx) else { return };
+        self.fx.rule("forget");
         missing.remove(&from);
         if missing.is_empty() {
             self.forget(tx);
@@ -249,6 +263,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
     }
 
     fn forget(&mut self, tx: TxId) {
+        self.fx.rule("forget");
         assert!(self.disk().committing.contains_key(&tx), "an end record comes after a commit record");
         self.state.committing.remove(&tx);
         self.fx.write(Record::End(tx));
@@ -271,6 +286,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Coordinator> {
         if self.state.collecting.contains_key(&tx) {
             return;
         }
+        self.fx.rule(if self.state.committing.contains_key(&tx) { "forget" } else { "presume" });
         let committed = self.state.committing.contains_key(&tx) || self.config.bugs.commits_without_record;
         self.fx.send(from, if committed { Message::Commit(tx) } else { Message::Abort(tx) });
     }

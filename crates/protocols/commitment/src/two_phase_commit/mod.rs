@@ -208,6 +208,7 @@ impl Protocol for TwoPhaseCommit {
 
     fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
         if id.is_client() {
+            fx.rule("client");
             fx.force(Record::Boot);
             State::Client(Client::new(fx.disk().boots))
         } else if id == COORDINATOR {

@@ -25,6 +25,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
     /// Starts from the log. A yes vote still counts after a crash, so the account stays locked. Another server has to
     /// know the outcome, so the participant asks (R* §2.2).
     pub fn boot(&mut self) {
+        self.fx.rule("restart");
         if !self.disk().in_doubt.is_empty() {
             self.ask_for_outcomes();
         }
@@ -34,7 +35,10 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
     pub fn step(&mut self, input: Input<TwoPhaseCommit>) {
         match input {
             Input::Message { from, message } => self.message(from, message),
-            Input::Timer(Timer::Inquire) => self.ask_for_outcomes(),
+            Input::Timer(Timer::Inquire) => {
+                self.fx.rule("ask");
+                self.ask_for_outcomes();
+            }
             Input::Timer(_) | Input::Request(_) => unreachable!("only for other nodes"),
             Input::Disconnected(_) => unreachable!("only clients have connections"),
         }
@@ -44,7 +48,10 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
         match message {
             Message::Prepare { tx, delta, peer } => self.prepare(tx, Prepared { delta, peer }),
             Message::Commit(tx) => self.commit(tx),
-            Message::Abort(tx) => self.abort(tx),
+            Message::Abort(tx) => {
+                self.fx.rule("finish");
+                self.abort(tx);
+            }
             Message::Inquiry(tx) => self.inquiry(from, tx),
             Message::Uncertain(tx) => self.uncertain(from, tx),
             Message::Read(tx) => self.read(tx),
@@ -55,6 +62,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
 
     /// The coordinator asks for our vote. If we've voted before, we repeat our answer.
     fn prepare(&mut self, tx: TxId, prepared: Prepared) {
+        self.fx.rule("vote");
         match self.disk().state_of(tx) {
             None => self.vote(tx, prepared),
             Some(TransactionState::InDoubt(_)) => self.fx.send(COORDINATOR, Message::Yes(tx)),
@@ -86,6 +94,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
         }
     }
 
+    #[track_caller]
     fn write(&mut self, record: Record, forced: bool) {
         if forced { self.fx.force(record) } else { self.fx.write(record) }
     }
@@ -106,6 +115,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
 
     /// An audit reads the account and locks it against transfers.
     fn read(&mut self, tx: TxId) {
+        self.fx.rule("audit");
         let vote = if self.disk().state_of(tx).is_some() { Vote::Late } else { self.choose_vote(0) };
         if vote != Vote::Yes {
             self.fx.note(Note::Voted { tx, vote });
@@ -122,6 +132,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
     /// An audit has read all accounts. What it read here only counts if we've held the lock until now. A crash loses
     /// the lock.
     fn release(&mut self, tx: TxId) {
+        self.fx.rule("audit");
         let held = self.state.readers.remove(&tx) || self.config.bugs.releases_read_locks;
         self.fx.send(COORDINATOR, if held { Message::Yes(tx) } else { Message::No(tx) });
         self.stop_timer_if_unlocked();
@@ -134,6 +145,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
     /// All voted yes. The record is forced before the acknowledgement, because the coordinator may forget the
     /// transaction afterwards (R* §2.1).
     fn commit(&mut self, tx: TxId) {
+        self.fx.rule("finish");
         match self.disk().state_of(tx) {
             Some(TransactionState::InDoubt(_)) => {
                 self.fx.force(Record::Committed(tx));
@@ -207,6 +219,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
     /// Answers the other participant. If we know the outcome, we tell it. If we haven't voted, we can still abort, and
     /// do. If we're in doubt too, we can't help (BHG §7.4).
     fn inquiry(&mut self, from: NodeId, tx: TxId) {
+        self.fx.rule("help");
         let answer = match self.disk().state_of(tx) {
             Some(TransactionState::Ended(decision)) => Message::decided(tx, decision),
             Some(TransactionState::InDoubt(_)) => Message::Uncertain(tx),
@@ -222,6 +235,7 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
     }
 
     fn uncertain(&mut self, from: NodeId, tx: TxId) {
+        self.fx.rule("ask");
         if let Some(uncertain) = self.state.asked.get_mut(&tx) {
             uncertain.insert(from);
         }

@@ -18,6 +18,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
     pub fn step(&mut self, input: Input<Lock<K>>) {
         match input {
             Input::Request(_) => {
+                self.fx.rule("ask");
                 self.state.waiting += 1;
                 if self.state.phase == Phase::Idle {
                     self.attempt();
@@ -59,6 +60,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
     /// Asks for the lock with a new token. "Ideally the client should try to send the SET commands to the N instances
     /// at the same time" (Retry on Failure).
     fn attempt(&mut self) {
+        self.fx.rule("ask");
         assert!(self.state.waiting > 0, "a client only asks for the lock if it has work");
         assert!(matches!(self.state.phase, Phase::Idle | Phase::Waiting), "a client makes one attempt at a time");
         self.state.number += 1;
@@ -80,6 +82,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
         Message::Set(Set { token, px, nx })
     }
 
+    #[track_caller]
     fn send_all(&mut self, message: &Message) {
         for redis in self.config.lock_servers(self.state.master) {
             self.fx.send(redis, message.clone());
@@ -91,12 +94,14 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
         if trying.token != token {
             return;
         }
+        self.fx.rule("hold");
         match outcome {
             Outcome::Granted { fence } => {
                 trying.granted.insert(from);
                 trying.fence = trying.fence.max(fence);
             }
             Outcome::Free => {
+                self.fx.rule("ask");
                 let set = self.set(token, false);
                 return self.fx.send(from, set);
             }
@@ -133,6 +138,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
         self.fx.cancel_timer(Timer::Retry);
         self.fx.note(Note::Acquired(pass));
         self.state.phase = Phase::Holding(Holding { pass, stage: Stage::Reading });
+        self.fx.rule("work");
         self.fx.send(self.config.resource(), Message::Read(pass));
     }
 
@@ -144,6 +150,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
     /// Step 5: "it will try to unlock all the instances (even the instances it believed it was not able to lock)". Then
     /// the client tries again after a random delay.
     fn fail(&mut self) {
+        self.fx.rule("retry");
         let Phase::Trying(trying) = &self.state.phase else { unreachable!("only an attempt fails") };
         let (token, granted) = (trying.token, trying.granted.clone());
         self.fx.note(Note::Failed { token });
@@ -178,6 +185,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
         match value {
             Some(value) => {
                 holding.stage = Stage::Working(value);
+                self.fx.rule("work");
                 self.fx.set_timer(Timer::Work, self.config.work..=self.config.work);
             }
             None => self.end(Reply::Refused),
@@ -187,6 +195,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
     /// Checks the clock after the work, as a careful program does before it writes. The check and the write are two
     /// steps, and anything can happen in between.
     fn check(&mut self) {
+        self.fx.rule("work");
         if !self.has_time() {
             return self.end(Reply::TooLate);
         }
@@ -199,6 +208,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
     }
 
     fn write(&mut self) {
+        self.fx.rule("work");
         if let Phase::Holding(Holding { pass, stage }) = &mut self.state.phase
             && let Stage::Checked(value) = *stage
         {
@@ -216,6 +226,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
     /// Releases the lock and answers the request. If a write may still be on its way, the key is left to expire.
     /// Otherwise the next client could get the lock, and the old write could arrive during its work.
     fn end(&mut self, reply: Reply) {
+        self.fx.rule("release");
         let Phase::Holding(Holding { pass, .. }) = self.state.phase else { unreachable!("only what is held ends") };
         for timer in [Timer::Valid, Timer::Work, Timer::Use] {
             self.fx.cancel_timer(timer);

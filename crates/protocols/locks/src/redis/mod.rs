@@ -240,6 +240,7 @@ impl<K: Deployment> Protocol for Lock<K> {
 
     fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
         if id.is_client() {
+            fx.rule("restart");
             // A client counts its boots, so that it never uses a token twice.
             fx.force(Write::Boot);
             State::Client(Client { number: 0, master: NodeId::server(1), phase: Phase::Idle, waiting: 0, last: None })

@@ -16,6 +16,7 @@ use super::{
 
 /// Handles one input at the resource.
 pub(super) fn step<K: Deployment>(config: &Config, input: Input<Lock<K>>, fx: &mut Effects<'_, Lock<K>>) {
+    fx.rule("fence");
     match input {
         Input::Message { from, message: Message::Read(pass) } => read(config, from, pass, fx),
         Input::Message { from, message: Message::Write { pass, value } } => write(config, from, pass, value, fx),

@@ -17,6 +17,7 @@ fn master_of(epoch: u32) -> NodeId {
 
 /// Starts a server, with the keys that are on its disk.
 pub fn boot<K: Deployment>(config: &Config, id: NodeId, fx: &mut Effects<'_, Lock<K>>) -> Redis {
+    fx.rule("restart");
     let RedisDisk { epoch, offset, store } = fx.disk().redis.clone();
     fx.force(Write::Boot);
     let boots = fx.disk().boots;
@@ -45,6 +46,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
             Input::Message { from, message } => self.message(from, message),
             Input::Timer(Timer::Expire(key)) => self.expire(key),
             Input::Timer(Timer::Rejoin) => {
+                self.fx.rule("restart");
                 self.state.role = Role::Master;
                 self.fx.note(Note::Rejoined);
             }
@@ -66,6 +68,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
         match message {
             Message::Set(set) => self.set(from, set),
             Message::Get { token } => {
+                self.fx.rule("grant");
                 let outcome = if self.state.store.owner().is_some() { Outcome::Taken } else { Outcome::Free };
                 self.answer(from, token, outcome);
             }
@@ -78,6 +81,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
     /// `SET lock token NX PX px`. With fencing tokens, the same script also runs `INCR fence`, so no other grant can
     /// come in between.
     fn set(&mut self, client: NodeId, Set { token, px, nx }: Set) {
+        self.fx.rule("grant");
         if self.state.role == Role::Replica {
             return self.answer(client, token, Outcome::ReadOnly);
         }
@@ -99,12 +103,14 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
         self.replicate();
     }
 
+    #[track_caller]
     fn answer(&mut self, client: NodeId, token: Token, outcome: Outcome) {
         self.fx.send(client, Message::Answer { token, outcome });
     }
 
     /// "Remove the key only if it exists and the value stored at the key is exactly the one I expect to be."
     fn delete(&mut self, by: Token, compare: bool) {
+        self.fx.rule("release");
         let Some(held) = self.state.store.owner() else { return };
         if self.state.role == Role::Replica || (compare && held != by) {
             return;
@@ -117,6 +123,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
     }
 
     fn expire(&mut self, key: Key) {
+        self.fx.rule("expire");
         let held = self.state.store.owner();
         self.state.store.delete(key);
         if let Some(held) = held {
@@ -182,6 +189,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
         if self.config.has_replica() && self.state.role == Role::Master {
             let epoch = self.disk().redis.epoch;
             let (offset, store) = (self.state.offset, self.state.store.clone());
+            self.fx.rule("replicate");
             self.fx.send(self.peer(), Message::Replicate(Snapshot { epoch, offset, store }));
         }
     }
@@ -189,6 +197,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
     /// Handles a snapshot from another master. A replica copies its keys. A master with an older epoch becomes a
     /// replica.
     fn apply_snapshot(&mut self, Snapshot { epoch, offset, store }: Snapshot) {
+        self.fx.rule("replicate");
         let ours = self.disk().redis.epoch;
         if epoch < ours {
             return;
@@ -210,6 +219,7 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
 
     /// "The replica gets promoted to master."
     fn promote(&mut self) {
+        self.fx.rule("failover");
         let epoch = self.disk().redis.epoch + 1;
         self.state.offset.boot = self.disk().boots;
         self.join_epoch(epoch);

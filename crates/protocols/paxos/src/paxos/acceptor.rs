@@ -24,9 +24,10 @@ impl Handler<'_, '_> {
         }
         let is_new = disk.promised < Some(ballot);
         let answer = Message::Promise(Promise { ballot, accepted: disk.accepted.clone() });
+        self.fx.rule("promise");
         if is_new {
             self.fx.note(Note::Promised { ballot });
-            self.write_and_answer(Write::Promised(Some(ballot)), from, answer);
+            self.write_and_answer("promise", Write::Promised(Some(ballot)), from, answer);
         } else {
             self.send(from, answer);
         }
@@ -48,14 +49,17 @@ impl Handler<'_, '_> {
             Some(old) if self.config.bugs.prefers_larger_value && old.value > proposal.value => old.clone(),
             _ => proposal.clone(),
         };
+        self.fx.rule("accept");
         self.fx.note(Note::Accepted { proposal });
-        self.write_and_answer(Write::Accepted { proposal: kept, promised }, from, Message::Accepted(ballot));
+        self.write_and_answer("accept", Write::Accepted { proposal: kept, promised }, from, Message::Accepted(ballot));
     }
 
     /// "An acceptor records its intended response in stable storage before actually sending the response" (§2.5).
-    fn write_and_answer(&mut self, write: Write, to: NodeId, answer: Message) {
+    fn write_and_answer(&mut self, rule: &'static str, write: Write, to: NodeId, answer: Message) {
         if self.config.bugs.sends_before_write {
             self.send(to, answer);
+            // If it has answered itself, it has followed other rules since.
+            self.fx.rule(rule);
             self.fx.force(write);
         } else {
             self.fx.force(write);
@@ -73,6 +77,7 @@ impl Handler<'_, '_> {
     }
 
     fn refuse(&mut self, from: NodeId, ballot: Ballot, promised: Ballot) {
+        self.fx.rule("refuse");
         self.send(from, Message::Nack(Nack { ballot, promised }));
     }
 }

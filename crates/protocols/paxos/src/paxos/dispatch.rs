@@ -18,6 +18,7 @@ impl Serve<Paxos, Server> for Handler<'_, '_> {
     }
 
     fn boot(&mut self) {
+        self.fx.rule("restart");
         if self.config.bugs.forgets_promise {
             self.fx.force(Write::Promised(None));
         }
@@ -51,6 +52,7 @@ impl Serve<Paxos, Server> for Handler<'_, '_> {
 impl Handler<'_, '_> {
     /// Sends a message. If it's for this server, it's handled immediately, because all of a server's roles run in the
     /// same process.
+    #[track_caller]
     pub fn send(&mut self, to: NodeId, message: Message) {
         if to == self.id { self.message(to, message) } else { self.fx.send(to, message) }
     }

@@ -11,6 +11,7 @@ impl Handler<'_, '_> {
         if self.state.chosen.is_some() {
             return;
         }
+        self.fx.rule("learn");
         self.fx.note(Note::Learned { value: value.clone() });
         match core::mem::take(&mut self.state.phase) {
             Phase::Idle => {}

@@ -15,6 +15,7 @@ use super::{
 impl Handler<'_, '_> {
     /// Handles a client's request to propose a value.
     pub fn request(&mut self, call: &Call<Propose>) {
+        self.fx.rule("request");
         if let Some(value) = self.state.chosen.clone() {
             return self.fx.send(call.client, Message::Reply(Reply { serial: call.serial, value }));
         }
@@ -30,6 +31,7 @@ impl Handler<'_, '_> {
     /// (§2.2). It "begins phase 1 with a higher proposal number than any it has already used" (§2.5), even before a
     /// crash.
     pub fn start_ballot(&mut self) {
+        self.fx.rule("prepare");
         assert!(self.config.proposes(self.id), "only proposers start ballots");
         assert!(self.state.chosen.is_none(), "a server that knows the chosen value starts no ballot");
         assert!(self.state.own.is_some(), "a proposer has a value of its own");
@@ -54,6 +56,7 @@ impl Handler<'_, '_> {
         if preparing.ballot != ballot {
             return;
         }
+        self.fx.rule("propose");
         preparing.promises.insert(from, accepted);
         if preparing.promises.len() >= quorum {
             let preparing = preparing.clone();
@@ -89,12 +92,14 @@ impl Handler<'_, '_> {
         if accepting.proposal.ballot != ballot {
             return;
         }
+        self.fx.rule("choose");
         accepting.accepted.insert(from);
         if accepting.accepted.len() < quorum {
             return;
         }
         let value = accepting.proposal.value.clone();
         self.learn(value.clone());
+        self.fx.rule("choose");
         for learner in self.peers() {
             self.fx.send(learner, Message::Chosen(value.clone()));
         }
@@ -102,6 +107,7 @@ impl Handler<'_, '_> {
 
     /// Gives up the ballot that an acceptor rejected, unless that has already happened.
     pub fn nack(&mut self, ballot: Ballot, promised: Ballot) {
+        self.fx.rule("retry");
         assert!(promised > ballot, "an acceptor only rejects a ballot for a higher one");
         self.remember_ballot(promised);
         if self.state.phase.ballot() == Some(ballot) {
@@ -112,6 +118,7 @@ impl Handler<'_, '_> {
 
     /// Gives up a ballot because no majority answered in time: messages were lost, or acceptors are down.
     pub fn phase_timeout(&mut self) {
+        self.fx.rule("retry");
         let ballot = self.state.phase.ballot().expect("who waits for a majority has a ballot under way");
         self.give_up(ballot, None);
     }

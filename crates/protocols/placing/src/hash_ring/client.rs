@@ -76,7 +76,10 @@ impl Handler<'_, '_, HashRing, Client> {
     /// Handles one input.
     pub fn step(&mut self, input: Input<HashRing>) {
         match input {
-            Input::Request(request) if self.state.call.is_some() => self.state.queue.push_back(request),
+            Input::Request(request) if self.state.call.is_some() => {
+                self.fx.rule("client");
+                self.state.queue.push_back(request);
+            }
             Input::Request(request) => self.begin(request),
             Input::Message { from, message } => self.message(from, message),
             Input::Timer(Timer::Retry) => self.send(),
@@ -102,6 +105,7 @@ impl Handler<'_, '_, HashRing, Client> {
     }
 
     fn begin(&mut self, request: Request) {
+        self.fx.rule("client");
         self.state.serial.number += 1;
         let phase = if let Request::Change(_) = request {
             Phase::Changing
@@ -117,6 +121,11 @@ impl Handler<'_, '_, HashRing, Client> {
     fn send(&mut self) {
         let (view, serial) = (self.state.view, self.state.serial);
         let Some(Call { request, phase }) = &self.state.call else { return };
+        self.fx.rule(match phase {
+            Phase::Querying { .. } => "query",
+            Phase::Storing { .. } => "store",
+            Phase::Changing => "client",
+        });
         match (request, phase) {
             (Request::Change(change), _) => self.fx.send(VIEW_COORDINATOR, Message::Change { serial, change: *change }),
             (Request::Put { key, .. } | Request::Get { key }, Phase::Querying { heard, .. }) => {
@@ -144,6 +153,7 @@ impl Handler<'_, '_, HashRing, Client> {
 
     /// First round: an owner answers with its value.
     fn value(&mut self, from: NodeId, item: Option<Item>) {
+        self.fx.rule("query");
         let Some(Call { request, phase: Phase::Querying { heard, holding, found } }) = &mut self.state.call else {
             return;
         };
@@ -181,6 +191,7 @@ impl Handler<'_, '_, HashRing, Client> {
 
     /// Second round: an owner has the value, or a newer one.
     fn stored(&mut self, from: NodeId) {
+        self.fx.rule("store");
         let by = self.write_view();
         let Some(Call { request, phase: Phase::Storing { item, holding } }) = &mut self.state.call else { return };
         *holding = holding.with(from);
@@ -200,6 +211,7 @@ impl Handler<'_, '_, HashRing, Client> {
     }
 
     fn changed(&mut self, serial: Serial, outcome: Outcome) {
+        self.fx.rule("client");
         let waits = self.state.call.as_ref().is_some_and(|call| call.phase == Phase::Changing);
         if waits && serial == self.state.serial {
             self.state.call = None;
@@ -222,6 +234,7 @@ impl Handler<'_, '_, HashRing, Client> {
         if view.epoch <= self.state.view.epoch {
             return;
         }
+        self.fx.rule("catch-up");
         self.state.view = view;
         self.fx.note(Note::Corrected { by, view });
         match &mut self.state.call {

@@ -198,6 +198,7 @@ impl Protocol for HashRing {
 
     fn boot(config: &Config, id: NodeId, fx: &mut Effects<'_, Self>) -> State {
         if id.is_client() {
+            fx.rule("client");
             fx.force(Write::Boot);
             State::Client(Client::new(config, fx.disk().boots))
         } else if id == VIEW_COORDINATOR {

@@ -43,6 +43,7 @@ impl Handler<'_, '_, HashRing, ()> {
         let ours = self.view();
         let serves = self.config.serves(theirs.epoch, ours.epoch);
         if !serves {
+            self.fx.rule("reject");
             self.fx.note(Note::Rejected { client, epoch: theirs.epoch });
             self.fx.send(client, Message::Stale { view: ours });
         }
@@ -51,6 +52,7 @@ impl Handler<'_, '_, HashRing, ()> {
 
     fn query(&mut self, client: NodeId, view: View, serial: Serial, key: &str) {
         if self.serves(client, view) {
+            self.fx.rule("serve");
             let item = self.disk().items.get(key).cloned();
             self.fx.send(client, Message::Value { epoch: view.epoch, serial, item });
         }
@@ -58,6 +60,7 @@ impl Handler<'_, '_, HashRing, ()> {
 
     fn store(&mut self, client: NodeId, view: View, serial: Serial, key: Arc<str>, item: Item) {
         if self.serves(client, view) {
+            self.fx.rule("serve");
             if self.disk().items.get(&key).is_none_or(|held| item.version > held.version) {
                 self.fx.force(Write::Item { key, item });
             }
@@ -79,6 +82,7 @@ impl Handler<'_, '_, HashRing, ()> {
     }
 
     fn adopt(&mut self, view: View) {
+        self.fx.rule("adopt");
         assert!(view.epoch > self.view().epoch, "a node only moves to newer views");
         let not_ours = |key: &&Arc<str>| !view.owners(&self.config.places, key).has(self.id);
         let drops: Vec<Arc<str>> = self.disk().items.keys().filter(not_ours).cloned().collect();
@@ -98,6 +102,7 @@ impl Handler<'_, '_, HashRing, ()> {
         if self.is_ready() {
             self.report();
         } else {
+            self.fx.rule("take-over");
             let silent = view.sources(&self.config.places, self.id).minus(self.disk().heard);
             silent.iter().for_each(|source| self.fx.send(source, Message::Pull { view }));
         }
@@ -111,6 +116,7 @@ impl Handler<'_, '_, HashRing, ()> {
     fn report(&mut self) {
         if self.is_ready() {
             let epoch = self.view().epoch;
+            self.fx.rule("take-over");
             self.fx.send(VIEW_COORDINATOR, Message::Ready { epoch });
         }
     }
@@ -126,6 +132,7 @@ impl Handler<'_, '_, HashRing, ()> {
 
     /// Sends a node the keys that it takes over, and no others.
     fn hand_over(&mut self, view: View, gainer: NodeId) {
+        self.fx.rule("hand-over");
         assert!(view.epoch == self.view().epoch, "a node stops serving the old view before it hands keys over");
         let items: Vec<KeyCopy> = self
             .disk()
@@ -157,6 +164,7 @@ impl Handler<'_, '_, HashRing, ()> {
         };
         let newer: Vec<KeyCopy> = items.into_iter().filter(wins).collect();
         let was_ready = self.is_ready();
+        self.fx.rule("take-over");
         self.fx.note(Note::TakesOver { from, keys: u32::try_from(newer.len()).unwrap_or(u32::MAX) });
         self.fx.force(Write::Copied { from, items: newer });
         if !was_ready && self.is_ready() {

@@ -42,6 +42,7 @@ impl Handler<'_, '_, HashRing, ViewCoordinator> {
     /// Handles a request for a change. A repeated request gets the same answer as before. During another change,
     /// there's no answer yet, and the client will ask again.
     fn change(&mut self, client: NodeId, serial: Serial, change: Change) {
+        self.fx.rule("change");
         match self.disk().answered.get(&client) {
             Some((last, outcome)) if *last == serial => {
                 let outcome = *outcome;
@@ -84,6 +85,7 @@ impl Handler<'_, '_, HashRing, ViewCoordinator> {
 
     /// Announces the current view to every storage node that isn't ready yet, and sets a timer to repeat that.
     fn announce(&mut self) {
+        self.fx.rule("announce");
         let view = self.view();
         assert!(view.is_changing() == view.epoch.is_multiple_of(2), "settled views have odd numbers");
         for node in self.config.storage().minus(self.state.ready).iter() {
@@ -98,6 +100,7 @@ impl Handler<'_, '_, HashRing, ViewCoordinator> {
         if epoch != view.epoch {
             return;
         }
+        self.fx.rule("settle");
         self.state.ready = self.state.ready.with(from);
         let ready = self.state.ready;
         let all_have_their_keys = view.gainers(&self.config.places).all_in(ready) || self.config.bugs.switches_early;
@@ -116,6 +119,7 @@ impl Handler<'_, '_, HashRing, ViewCoordinator> {
         self.state.ready = Nodes::NONE;
         self.announce();
         if let Some((client, serial)) = asked_by {
+            self.fx.rule("settle");
             self.fx.send(client, Message::Changed { serial, outcome: Outcome::Settled });
         }
     }

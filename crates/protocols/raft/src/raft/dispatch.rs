@@ -18,6 +18,7 @@ impl<S: Service, P: Deployment<S>> Serve<P, Server<S>> for Handler<'_, '_, P, S>
     }
 
     fn boot(&mut self) {
+        self.fx.rule("restart");
         if self.config.bugs.forgets_vote {
             self.fx.force(Write::Ballot { term: self.term(), voted_for: None });
         }
@@ -41,7 +42,10 @@ impl<S: Service, P: Deployment<S>> Serve<P, Server<S>> for Handler<'_, '_, P, S>
 
     fn message(&mut self, from: NodeId, message: Message<S>) {
         match message {
-            Message::RequestVote(_) if self.has_promised() => self.fx.note(Note::Ignored { candidate: from }),
+            Message::RequestVote(_) if self.has_promised() => {
+                self.fx.rule("lease");
+                self.fx.note(Note::Ignored { candidate: from });
+            }
             // This handler adopts a newer term itself, so that it can write the term and the vote together.
             Message::RequestVote(request) => self.request_vote(from, request),
             Message::Vote(vote) => {
@@ -84,6 +88,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     /// it immediately reverts to follower state" (§5.1).
     pub fn update_term(&mut self, term: Term) {
         if term > self.term() {
+            self.fx.rule("term");
             self.fx.force(Write::Ballot { term, voted_for: None });
             self.become_follower(term, None);
         }

@@ -15,6 +15,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     /// "If a follower receives no communication over a period of time called the election timeout, then it assumes
     /// there is no viable leader and begins an election" (§5.2). A candidate that didn't win starts another one.
     pub fn election_timeout(&mut self) {
+        self.fx.rule("timeout");
         assert!(!self.state.leads(), "a leader has no election timer");
         self.state.role = Role::Candidate(Candidate { votes: BTreeSet::from([self.id]), refused: BTreeSet::new() });
         let term = self.term() + 1;
@@ -43,8 +44,10 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         // "The voter denies its vote if its own log is more up-to-date than that of the candidate" (§5.4.1).
         let granted = can_vote && (request.last >= disk.log.end() || self.config.bugs.no_log_check);
         if is_newer {
+            self.fx.rule("term");
             self.become_follower(term, None);
         }
+        self.fx.rule(if request.term < term { "term" } else { "vote" });
         if granted {
             assert!(matches!(self.state.role, Role::Follower(_)), "candidates and leaders have voted for themselves");
             // "Granting vote to candidate" restarts the election timer (figure 2, “Followers”).
@@ -68,6 +71,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         }
         assert!(vote.term == self.term(), "a newer term is adopted first");
         let Role::Candidate(candidate) = &mut self.state.role else { return };
+        self.fx.rule("win");
         if vote.granted {
             candidate.votes.insert(from);
             self.maybe_lead();
@@ -83,6 +87,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         if !self.voters().agree(|id| candidate.votes.contains(&id)) {
             return;
         }
+        self.fx.rule("win");
         assert!(self.disk().voted_for == Some(self.id), "a leader's own vote is on disk");
         let (term, last) = (self.term(), self.disk().log.last_index());
         let kept = if self.config.bugs.leader_overwrites { self.state.commit_index.min(last) } else { last };
@@ -95,6 +100,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         // terms (§8).
         self.reset_heartbeat_timer();
         self.ask_for_lease();
+        self.fx.rule("win");
         if self.config.bugs.commits_old_term { self.heartbeat() } else { self.create_entry(kept, None) }
     }
 }

@@ -18,6 +18,7 @@ use super::{
 impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     /// Handles a client's read. It needs no session, because reading twice does no harm.
     pub fn read(&mut self, call: Arc<Call<S::Command>>) {
+        self.fx.rule("read");
         if self.config.reads == Reads::AnyServer {
             return self.answer_read(&call, ReadCheck::Unchecked);
         }
@@ -49,6 +50,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         let is_current = response.term == self.term();
         let Role::Leader(leader) = &mut self.state.role else { return };
         if is_current {
+            self.fx.rule("read");
             let progress = leader.progress_of(from);
             progress.round = progress.round.max(response.round);
             self.maybe_extend_lease();
@@ -81,6 +83,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     }
 
     fn answer_read(&mut self, call: &Call<S::Command>, check: ReadCheck) {
+        self.fx.rule("read");
         assert!(self.state.last_applied == self.state.commit_index, "entries are applied when they commit");
         let answer = self.state.machine.read(&call.command).expect("only reads bypass the log");
         self.fx.note(Note::Read { client: call.client, answer: answer.clone(), check });
@@ -94,6 +97,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
             && let Role::Leader(leader) = &mut self.state.role
             && leader.reads.0.renewal.is_none()
         {
+            self.fx.rule("lease");
             leader.reads.0.renewal = Some(leader.start_round(self.id));
             self.fx.set_timer(Timer::Renewal, self.config.lease()..=self.config.lease());
             // In a cluster of one, the leader alone is a majority.
@@ -109,6 +113,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         if !leader.reads.0.renewal.is_some_and(is_confirmed) {
             return;
         }
+        self.fx.rule("lease");
         leader.reads.0.renewal = None;
         assert!(self.config.reads == Reads::Lease, "a lease needs followers that make promises");
         let left = self.fx.ticks_left(&Timer::Renewal).unwrap_or(u32::MAX).min(self.config.lease());
@@ -120,6 +125,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     }
 
     pub fn lease_expired(&mut self) {
+        self.fx.rule("lease");
         let Role::Leader(leader) = &mut self.state.role else { unreachable!("only a leader has a lease") };
         assert!(leader.reads.0.lease, "the lease timer only runs during a lease");
         leader.reads.0.lease = false;
@@ -128,6 +134,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
 
     /// Answers to this round would come too late, so the next heartbeat starts a new one.
     pub fn renewal_expired(&mut self) {
+        self.fx.rule("lease");
         let Role::Leader(leader) = &mut self.state.role else { unreachable!("only a leader asks for a lease") };
         assert!(leader.reads.0.renewal.is_some(), "the renewal timer only runs during a round");
         leader.reads.0.renewal = None;

@@ -38,6 +38,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
 
     /// Sends a heartbeat to each follower, with the entries that it's still missing.
     pub fn heartbeat(&mut self) {
+        self.fx.rule("replicate");
         self.reset_heartbeat_timer();
         self.ask_for_lease();
         for peer in self.followers() {
@@ -60,6 +61,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     /// log, starting at an index. If that's what the follower needs, nothing is copied.
     pub fn send_entries(&mut self, peer: NodeId, newest: Option<(Index, &Entries<S>)>) {
         let Role::Leader(leader) = &mut self.state.role else { return };
+        self.fx.rule("replicate");
         let round = leader.progress_of(self.id).round;
         let progress = leader.progress_of(peer);
         let disk = self.fx.disk();
@@ -90,6 +92,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
     pub fn append_entries(&mut self, from: NodeId, append: AppendEntries<S>) {
         let term = self.term();
         if append.term < term {
+            self.fx.rule("term");
             // This acknowledges no round. The sender could lead the newer term by now, where rounds start at 1 again.
             return self.respond(from, Appended::OldTerm, IfUsed(0));
         }
@@ -103,6 +106,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
             // it. The property reports that, and both leaders carry on.
             return;
         }
+        self.fx.rule("append");
         // "If the leader's term […] is at least as large as the candidate's current term, then the candidate
         // recognizes the leader as legitimate and returns to follower state" (§5.2).
         self.become_follower(term, Some(from));
@@ -155,11 +159,12 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
 
     /// Handles a follower's answer, which can be late, repeated or out of order.
     pub fn append_response(&mut self, from: NodeId, response: AppendResponse) {
-        let disk = self.fx.disk();
-        if response.term < disk.term {
+        if response.term < self.term() {
             return;
         }
         let Role::Leader(leader) = &mut self.state.role else { return };
+        self.fx.rule(if response.outcome.is_success() { "commit" } else { "go-back" });
+        let disk = self.fx.disk();
         assert!(response.term == disk.term, "a newer term is adopted first");
         let progress = leader.progress_of(from);
         match response.outcome {
@@ -204,6 +209,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         let term = disk.term;
         assert!(created <= term, "no entry is newer than its leader's term");
         if created == term || self.config.bugs.commits_old_term {
+            self.fx.rule("commit");
             self.fx.note(Note::Committed { term, index });
             self.commit_up_to(index);
         }
@@ -214,6 +220,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
         assert!(self.state.last_applied == self.state.commit_index, "entries are applied when they commit");
         self.state.commit_index = self.state.commit_index.max(index);
         while self.state.last_applied < self.state.commit_index {
+            self.fx.rule("apply");
             let index = self.state.last_applied + 1;
             let entry = self.fx.disk().log.get(index).cloned().expect("a server only commits entries that it has");
             self.state.last_applied = index;
@@ -227,6 +234,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, S> {
 
     /// Handles a client's command (§8).
     pub fn request(&mut self, call: Arc<Call<S::Command>>) {
+        self.fx.rule("request");
         let (client, serial) = (call.client, call.serial);
         if !self.state.leads() {
             return self.fx.send(client, Message::Reply(Reply::not_leader(serial, self.state.leader(self.id))));

@@ -18,6 +18,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
             let index = self.state.delivered + 1;
             let next = self.fx.disk().history.get(index).filter(|txn| txn.zxid <= zxid);
             let Some(txn) = next.cloned() else { return };
+            self.fx.rule("commit");
             let after = self.state.last_delivered;
             (self.state.delivered, self.state.last_delivered) = (index, txn.zxid);
             let executed = Executed::by(&mut self.state.machine, &txn.call);

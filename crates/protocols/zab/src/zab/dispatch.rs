@@ -36,6 +36,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
 
     /// The connection to a peer is lost, because the peer has crashed, is cut off, or has closed it.
     pub fn lost_connection(&mut self, peer: NodeId) {
+        self.fx.rule("watch");
         match &mut self.state.role {
             Role::Looking(looking) => looking.lost(peer),
             Role::Following(following) if following.leader == peer => self.abandon(AbandonReason::Disconnected),
@@ -47,7 +48,10 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
     fn patience_ran_out(&mut self) {
         match &self.state.role {
             Role::Looking(_) => self.resend_vote(),
-            Role::Following(_) => self.abandon(AbandonReason::Silence),
+            Role::Following(_) => {
+                self.fx.rule("watch");
+                self.abandon(AbandonReason::Silence);
+            }
             Role::Leading(_) => self.check_quorum(),
         }
     }
@@ -70,6 +74,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
     }
 
     /// Writes an epoch, and waits until it's on disk, because the server must not forget what it has accepted.
+    #[track_caller]
     pub fn write_epoch(&mut self, write: Write<S>) {
         if self.config.bugs.epoch_not_forced { self.fx.write(write) } else { self.fx.force(write) }
     }

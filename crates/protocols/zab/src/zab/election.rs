@@ -19,6 +19,7 @@ use crate::Handler;
 impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
     /// Starts an election. At first, each server votes for itself.
     pub fn start_election(&mut self) {
+        self.fx.rule("look");
         assert!(matches!(self.state.role, Role::Looking(_)), "a server gives up its role before an election");
         self.state.round += 1;
         self.state.vote = self.own_vote();
@@ -53,6 +54,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
 
     /// Sends the vote again. There has been no result for a while, so messages may have been lost.
     pub fn resend_vote(&mut self) {
+        self.fx.rule("look");
         assert!(matches!(self.state.role, Role::Looking(_)), "only a server that looks for a leader repeats its vote");
         self.fx.set_timer(Timer::Patience, self.config.look.clone());
         self.notify_peers();
@@ -65,6 +67,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
             (PeerState::Looking, _) => self.hear_settled(from, theirs),
             // The other server is looking for a leader, so tell it which one this server follows.
             (_, PeerState::Looking) => {
+                self.fx.rule("decide");
                 let notification = self.own_notification();
                 self.fx.send(from, notification);
             }
@@ -73,6 +76,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
     }
 
     fn hear_vote(&mut self, from: NodeId, round: u32, theirs: Vote) {
+        self.fx.rule("vote");
         let Role::Looking(looking) = &mut self.state.role else { unreachable!("told to those who look") };
         looking.settled.remove(&from);
         match round.cmp(&self.state.round) {
@@ -135,6 +139,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
 
     /// Ends the election for this server: it starts to lead or follow, depending on its vote.
     pub fn decide(&mut self) {
+        self.fx.rule("decide");
         let leader = self.state.vote.leader;
         let Role::Looking(looking) = &mut self.state.role else { return };
         let waiting_followers = mem::take(&mut looking.waiting_followers);
@@ -154,6 +159,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
     /// Handles a notification from a server that already follows or leads. This server joins them if a quorum has
     /// chosen the same leader, and if the leader itself says that it leads.
     fn hear_settled(&mut self, from: NodeId, theirs: Notification) {
+        self.fx.rule("decide");
         let Role::Looking(looking) = &mut self.state.role else { unreachable!("told to those who look") };
         let Notification { round, vote, peer_state } = theirs;
         looking.settled.insert(from, SettledVote { round, vote, leads: peer_state == PeerState::Leading });

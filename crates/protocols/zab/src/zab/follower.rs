@@ -34,13 +34,17 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
         self.fx.set_timer(Timer::Patience, patience.clone());
         match (&mut following.phase, message) {
             (FollowerPhase::Discovery, Message::LeaderInfo { epoch }) => self.accept_epoch(from, epoch),
-            (FollowerPhase::Synchronization { sync }, Message::Sync(received)) => *sync = Some(received),
+            (FollowerPhase::Synchronization { sync }, Message::Sync(received)) => {
+                self.fx.rule("take-over");
+                *sync = Some(received);
+            }
             (FollowerPhase::Synchronization { sync }, Message::NewLeader { epoch }) => {
                 let sync = sync.take();
                 following.phase = FollowerPhase::Synchronized;
                 self.take_over(from, sync, epoch);
             }
             (FollowerPhase::Synchronized, Message::UpToDate { committed }) => {
+                self.fx.rule("establish");
                 following.phase = FollowerPhase::Broadcast;
                 let epoch = self.disk().current_epoch;
                 self.fx.note(Note::Serves { epoch });
@@ -49,6 +53,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
             (FollowerPhase::Synchronized | FollowerPhase::Broadcast, Message::Proposal(txn)) => self.accept(from, txn),
             (FollowerPhase::Broadcast, Message::Commit { zxid }) => self.deliver_upto(zxid),
             (FollowerPhase::Synchronized | FollowerPhase::Broadcast, Message::Ping) => {
+                self.fx.rule("watch");
                 self.fx.send(from, Message::Pong);
             }
             (phase, message) => unreachable!("{from} sent {message:?} to {} in {phase:?}", self.id),
@@ -58,6 +63,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
     /// Step f.1.2: accepts the proposed epoch, unless it's older than the one accepted before, and tells the leader how
     /// recent its own history is.
     fn accept_epoch(&mut self, leader: NodeId, epoch: Epoch) {
+        self.fx.rule("promise");
         let disk = self.disk();
         let (accepted, current, last) = (disk.accepted_epoch, disk.current_epoch, disk.history.last());
         assert!(current <= accepted, "a server accepts an epoch before it takes over its history");
@@ -79,6 +85,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
     /// Phase 2, step f.2.1: takes over the leader's history. The history is forced to disk first, then the epoch, which
     /// says how recent the history is, and only then is the acknowledgement sent.
     fn take_over(&mut self, leader: NodeId, sync: Option<Sync<S>>, epoch: Epoch) {
+        self.fx.rule("take-over");
         assert!(epoch == self.disk().accepted_epoch, "a server accepts an epoch before it takes over its history");
         assert!(epoch >= self.disk().current_epoch, "epochs never decrease");
         let history = &self.fx.disk().history;
@@ -120,6 +127,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
 
     /// Phase 3: accepts a proposed transaction, and acknowledges it once it's on disk.
     fn accept(&mut self, leader: NodeId, txn: Txn<S>) {
+        self.fx.rule("acknowledge");
         let (keep, zxid): (_, Zxid) = (self.disk().history.length(), txn.zxid);
         assert!(zxid.epoch == self.disk().current_epoch, "proposals come after their epoch's history");
         assert!(zxid.counter > 0, "the number 0 is reserved for acknowledging a new leader");

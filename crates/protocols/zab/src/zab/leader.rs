@@ -25,6 +25,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
 
     /// A server wants to follow this one.
     pub fn follower_info(&mut self, from: NodeId, accepted_epoch: Epoch) {
+        self.fx.rule("epoch");
         match &mut self.state.role {
             // It may have decided earlier than this server.
             Role::Looking(looking) => drop(looking.waiting_followers.insert(from, accepted_epoch)),
@@ -57,6 +58,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
         leading.phase = LeaderPhase::NewEpoch;
         let present = leading.followers_where(|_| true);
         assert!(epoch > self.disk().history.last().epoch, "a new epoch has no transactions yet");
+        self.fx.rule("epoch");
         // The leader accepts the epoch itself before it announces it. That way, it can't propose the same epoch again
         // after a crash.
         self.write_epoch(Write::AcceptedEpoch(epoch));
@@ -88,14 +90,16 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
             Message::Ack { zxid: Zxid { counter: 0, .. } } => self.ack_new_leader(from),
             Message::Ack { zxid } => {
                 leading.learners.insert(from, Learner::Synchronized { acked: zxid });
+                self.fx.rule("commit");
                 self.maybe_commit();
             }
-            _ => {}
+            _ => self.fx.rule("watch"),
         }
     }
 
     /// A follower has accepted the epoch.
     fn ack_epoch(&mut self, from: NodeId, current_epoch: Option<Epoch>, last: Zxid) {
+        self.fx.rule("synchronize");
         let (config, disk) = (self.config, self.disk());
         let ours = config.recency(disk.current_epoch, disk.history.last());
         let Some(leading) = self.leading() else { return };
@@ -123,6 +127,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
         let promised = leading.followers_where(|learner| matches!(learner, Learner::Promised { .. }));
         let epoch = self.disk().accepted_epoch;
         assert!(epoch > self.disk().current_epoch, "a leader's epoch is newer than its history");
+        self.fx.rule("synchronize");
         self.fx.note(Note::Synchronizes { epoch });
         self.write_epoch(Write::CurrentEpoch(epoch));
         self.fx.note(Note::TookOver { epoch });
@@ -169,6 +174,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
 
     /// A follower has taken over the leader's history.
     fn ack_new_leader(&mut self, from: NodeId) {
+        self.fx.rule("establish");
         let committed = self.state.last_delivered;
         let Some(leading) = self.leading() else { return };
         let Some(Learner::Synchronizing { upto }) = leading.learners.get(&from).copied() else { return };
@@ -196,11 +202,13 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
         let disk = self.fx.disk();
         let (epoch, committed) = (disk.current_epoch, disk.history.last());
         assert!(committed.epoch < epoch, "an epoch has no transactions before it is established");
+        self.fx.rule("establish");
         self.fx.note(Note::Established { epoch });
         self.fx.set_timer(Timer::Patience, self.config.sync.clone());
         self.fx.set_timer(Timer::Ping, self.config.ping..=self.config.ping);
         self.deliver_upto(committed);
         for learner in synchronized {
+            self.fx.rule("establish");
             self.fx.send(learner, Message::UpToDate { committed });
         }
     }
@@ -208,6 +216,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
     /// Phase 3, step l.3.1: the primary proposes transactions in the order of their IDs. It's also its own follower, so
     /// it has to write the transaction to disk before it counts itself.
     pub fn broadcast(&mut self, call: Arc<Call<S::Command>>) {
+        self.fx.rule("broadcast");
         let disk = self.fx.disk();
         let zxid = disk.history.last().next_in(disk.current_epoch);
         assert!(disk.current_epoch == disk.accepted_epoch, "a primary has accepted no later epoch");
@@ -237,6 +246,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
             let synchronized = leading.followers_where(Learner::is_synchronized);
             self.deliver_upto(zxid);
             for learner in synchronized {
+                self.fx.rule("commit");
                 self.fx.send(learner, Message::Commit { zxid });
             }
         }
@@ -244,6 +254,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
 
     /// Pings the followers, to show that the leader is alive.
     pub fn ping(&mut self) {
+        self.fx.rule("watch");
         assert!(self.state.leader(self.id) == Some(self.id), "only an established leader pings");
         self.fx.set_timer(Timer::Ping, self.config.ping..=self.config.ping);
         let Some(leading) = self.leading() else { return };
@@ -255,6 +266,7 @@ impl<S: Service, P: Deployment<S>> Handler<'_, '_, P, Server<S>> {
     /// Makes the leader step down if it hasn't heard from a quorum for a while, or if it couldn't establish its epoch
     /// in time.
     pub fn check_quorum(&mut self) {
+        self.fx.rule("watch");
         let quorum = self.config.quorum();
         let Some(leading) = self.leading() else { return };
         if leading.phase != LeaderPhase::Broadcast {

@@ -51,6 +51,7 @@ impl Serve<Zab, Server> for Handler<'_, '_, Zab, Server> {
 impl Handler<'_, '_, Zab, Server> {
     /// Handles a client's request. Only an established leader can broadcast it.
     fn request(&mut self, call: Arc<Call<Command>>) {
+        self.fx.rule("broadcast");
         let (client, serial) = (call.client, call.serial);
         let leader = self.state.leader(self.id);
         let reads = matches!(call.command, Command::Get { .. });

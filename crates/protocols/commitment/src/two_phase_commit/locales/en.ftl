@@ -173,3 +173,32 @@ tpc-record-end = end { $tx }
 
 # Goals.
 tpc-balance-so-far = account { $account } has a balance of { $held } (goal: { $wanted })
+
+# The rule sheet.
+tpc-rules-state = On disk, the coordinator keeps each commit until all participants have acknowledged it. A participant keeps its balance, its yes votes and the outcomes. Votes that the coordinator has counted are only in memory.
+tpc-rule-request = Request.
+tpc-rule-request-about = As the coordinator, give a repeated request its earlier answer. For a new one, begin a transaction.
+tpc-rule-prepare = Prepare.
+tpc-rule-prepare-about = Ask both participants to vote. Write nothing yet.
+tpc-rule-vote = Vote.
+tpc-rule-vote-about = If the account is free and has enough money, lock it, save your yes, and then send it. Otherwise, vote no and abort.
+tpc-rule-commit = Commit.
+tpc-rule-commit-about = Once all have voted yes, save the commit. Only then tell the participants and the client.
+tpc-rule-abort = Abort.
+tpc-rule-abort-about = After a no or a timeout, tell the participants to abort. Wait for nothing, and forget the transaction.
+tpc-rule-finish = Finish.
+tpc-rule-finish-about = As a participant, carry out the decision and unlock the account. Save a commit before you acknowledge it.
+tpc-rule-forget = Repeat, then forget.
+tpc-rule-forget-about = Repeat a commit until every participant has acknowledged it. Only then forget it.
+tpc-rule-ask = Ask.
+tpc-rule-ask-about = After your yes, never decide alone. If the decision is late, ask for it, and keep the lock.
+tpc-rule-presume = Presume abort.
+tpc-rule-presume-about = If a participant asks about a transaction that you know nothing about, say that it was aborted.
+tpc-rule-help = Help.
+tpc-rule-help-about = If the other participant asks, tell it the outcome, or that you’re in doubt too. If you haven’t voted yet, abort.
+tpc-rule-restart = Restart.
+tpc-rule-restart-about = The coordinator announces its saved commits again. A participant with a saved yes asks for the decision.
+tpc-rule-audit = Audit.
+tpc-rule-audit-about = Lock and read one account after the other. Release no lock before you have all of them.
+tpc-rule-client = Client.
+tpc-rule-client-about = Number each request. If the connection is lost, send the same request again.

@@ -165,3 +165,31 @@ tpc-record-end = 结束 { $tx }
 
 # Goals.
 tpc-balance-so-far = 账户 { $account } 的余额：{ $held }（目标：{ $wanted }）
+
+tpc-rules-state = 协调者在磁盘上保存每个提交决定，直到所有参与者都确认。参与者保存自己的余额、赞成票和事务的结果。协调者已收到的票只在内存里。
+tpc-rule-request = 请求。
+tpc-rule-request-about = 作为协调者，对重复的请求给出先前的回答。对新的请求，开始一个事务。
+tpc-rule-prepare = 准备。
+tpc-rule-prepare-about = 请两个参与者投票。暂时什么都不写。
+tpc-rule-vote = 投票。
+tpc-rule-vote-about = 如果账户空闲而且余额足够，就锁住它，保存赞成票，然后发出。否则投反对票并中止。
+tpc-rule-commit = 提交。
+tpc-rule-commit-about = 所有参与者都赞成之后，先保存提交决定，然后才告诉参与者和客户端。
+tpc-rule-abort = 中止。
+tpc-rule-abort-about = 收到反对票或超时之后，通知参与者中止。不必等待任何东西，直接忘掉这个事务。
+tpc-rule-finish = 完成。
+tpc-rule-finish-about = 作为参与者，执行决定并解锁账户。先保存提交，再发出确认。
+tpc-rule-forget = 重发，然后忘记。
+tpc-rule-forget-about = 反复发送提交决定，直到每个参与者都确认。之后才能忘掉它。
+tpc-rule-ask = 询问。
+tpc-rule-ask-about = 投了赞成票之后，绝不独自决定。如果决定迟迟不来，就去询问，并继续持有锁。
+tpc-rule-presume = 推定中止。
+tpc-rule-presume-about = 如果参与者问起一个自己一无所知的事务，就回答它已中止。
+tpc-rule-help = 互助。
+tpc-rule-help-about = 如果另一个参与者来问，就告诉它结果，或者说自己也存疑。如果自己还没投票，就中止。
+tpc-rule-restart = 重启。
+tpc-rule-restart-about = 协调者重新宣布已保存的提交。保存了赞成票的参与者去询问决定。
+tpc-rule-audit = 审计。
+tpc-rule-audit-about = 逐个锁住并读取账户。拿到所有的锁之前，不释放任何一个。
+tpc-rule-client = 客户端。
+tpc-rule-client-about = 给每个请求编号。如果连接断开，就重新发送同一个请求。

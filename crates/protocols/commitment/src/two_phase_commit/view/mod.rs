@@ -8,7 +8,7 @@ use core::{hash::Hash, ops::RangeInclusive};
 
 use quorum_common::{client, session::Call};
 use quorum_kernel::{
-    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting,
+    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule, SearchPlan, Setting,
     StableHasher, Text, TraceEvent, World,
     inspect::{Arrangement, Board, Face, Icon, LaneOwners, LanesInfo, PictureInfo, Stroke, Tally, Tone},
     text,
@@ -57,6 +57,21 @@ impl LabProtocol for TwoPhaseCommit {
 
 impl Inspect for TwoPhaseCommit {
     const TEXTS: &'static str = "tpc";
+    const RULES: &'static [Rule] = &[
+        Rule::new("request", &["forgets-answer"]),
+        Rule::new("prepare", &[]),
+        Rule::new("vote", &["forgets-yes", "no-locks"]),
+        Rule::new("commit", &["commit-before-record"]),
+        Rule::new("abort", &[]),
+        Rule::new("finish", &[]),
+        Rule::new("forget", &["forgets-early"]),
+        Rule::new("ask", &["aborts-in-doubt"]),
+        Rule::new("presume", &["commits-without-record"]),
+        Rule::new("help", &[]),
+        Rule::new("restart", &[]),
+        Rule::new("audit", &["releases-read-locks"]),
+        Rule::new("client", &[]),
+    ];
     const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
     const LANES: Option<LanesInfo> = Some(LanesInfo { id: "transactions", who: LaneOwners::Servers });
 

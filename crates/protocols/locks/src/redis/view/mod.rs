@@ -2,12 +2,13 @@
 
 mod picture;
 pub mod predicate;
+mod rules;
 
 use core::ops::RangeInclusive;
 
 use quorum_kernel::{
-    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text,
-    World,
+    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule, SearchPlan, Setting,
+    Text, World,
     inspect::{
         self, Arrangement, Face, Field, Icon, LaneOwners, LanesInfo, NodeRow, PictureInfo, StrokeKind, Tally,
         TimerPurpose, Tone,
@@ -54,6 +55,10 @@ impl<K: Deployment> LabProtocol for Lock<K> {
 
 impl<K: Deployment> Inspect for Lock<K> {
     const TEXTS: &'static str = "locks";
+    const RULES: &'static [Rule] = match K::SCHEME {
+        Scheme::Single => rules::SINGLE,
+        Scheme::Majority => rules::MAJORITY,
+    };
     const PICTURE: Option<PictureInfo<Self>> = Some(picture::picture());
     const LANES: Option<LanesInfo> = Some(LanesInfo { id: "leases", who: LaneOwners::All });
 

@@ -7,8 +7,8 @@ pub mod predicate;
 use core::cmp::Reverse;
 
 use quorum_kernel::{
-    BadChoice, Choice, CompactSort, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan,
-    Setting, Text, World,
+    BadChoice, Choice, CompactSort, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule,
+    SearchPlan, Setting, Text, World,
     inspect::{Arrangement, Board, Face, Icon, LaneOwners, LanesInfo, NodeRow, PictureInfo, StrokeKind, Tally, Tone},
     text,
 };
@@ -45,6 +45,19 @@ const TALLIES_MAX: usize = 2;
 
 impl Inspect for Paxos {
     const TEXTS: &'static str = "paxos";
+    const RULES: &'static [Rule] = &[
+        Rule::new("request", &[]),
+        Rule::new("prepare", &["shares-ballots"]),
+        Rule::new("promise", &["sends-before-write"]),
+        Rule::new("propose", &["ignores-accepted", "counts-half"]),
+        Rule::new("accept", &["prefers-larger-value", "sends-before-write"]),
+        Rule::new("refuse", &[]),
+        Rule::new("choose", &["counts-half"]),
+        Rule::new("learn", &[]),
+        Rule::new("retry", &[]),
+        Rule::new("restart", &["forgets-promise", "reuses-ballots"]),
+        Rule::new("client", &[]),
+    ];
     const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
     const LANES: Option<LanesInfo> = Some(LanesInfo { id: "ballots", who: LaneOwners::Servers });
 

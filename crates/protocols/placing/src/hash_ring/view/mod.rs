@@ -9,8 +9,8 @@ mod ring;
 use core::ops::RangeInclusive;
 
 use quorum_kernel::{
-    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, SearchPlan, Setting,
-    Text, TraceEvent, World,
+    BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, Rule, SearchPlan,
+    Setting, Text, TraceEvent, World,
     inspect::{Arrangement, Board, Chart, ChartInfo, Face, Icon, LaneOwners, LanesInfo, Ring, Stroke, Tally, Tone},
     operation::Meaning,
     text,
@@ -65,6 +65,20 @@ impl LabProtocol for HashRing {
 
 impl Inspect for HashRing {
     const TEXTS: &'static str = "hash-ring";
+    const RULES: &'static [Rule] = &[
+        Rule::new("client", &[]),
+        Rule::new("query", &["same-node", "same-point"]),
+        Rule::new("store", &["writes-to-old"]),
+        Rule::new("serve", &[]),
+        Rule::new("reject", &["serves-stale"]),
+        Rule::new("catch-up", &[]),
+        Rule::new("change", &[]),
+        Rule::new("announce", &[]),
+        Rule::new("adopt", &[]),
+        Rule::new("hand-over", &["drops-boundary"]),
+        Rule::new("take-over", &["copy-overwrites"]),
+        Rule::new("settle", &["switches-early"]),
+    ];
     const LANES: Option<LanesInfo> = Some(LanesInfo { id: "views", who: LaneOwners::Servers });
     const RING: bool = true;
     const CHARTS: &'static [ChartInfo] = &[

@@ -178,3 +178,34 @@ raft-followers-so-far = { $followers ->
 }
 raft-committed-so-far = commit index: { $reached } (goal: { $index })
 raft-term-so-far = highest term: { $reached } (goal: { $term })
+
+# The rule sheet.
+raft-rules-state = On disk, a server keeps its term, its vote in that term, and its log. In memory, it keeps its role and how much of the log is committed. A leader also knows how far each follower’s log matches its own.
+raft-rule-timeout = Timeout.
+raft-rule-timeout-about = If you hear from no leader for a while, start the next term, vote for yourself, and ask the others for their votes.
+raft-rule-term = Terms.
+raft-rule-term-about = If a message has a later term, adopt it and become a follower. Reject requests from earlier terms.
+raft-rule-vote = Vote.
+raft-rule-vote-about = Give one vote per term, and only to a candidate whose log is at least as up to date as yours: a later last term, or the same and at least as long. Save the vote before you answer.
+raft-rule-win = Win.
+raft-rule-win-about = With votes from a majority, become the leader. Keep your whole log, and add a no-op from your own term.
+raft-rule-request = Request.
+raft-rule-request-about = As the leader, add a client’s command to your log, unless it’s already been executed. If you aren’t the leader, name the leader.
+raft-rule-replicate = Replicate.
+raft-rule-replicate-about = As the leader, send each follower its next entries, with the index and term of the one before. If there are none, send a heartbeat.
+raft-rule-append = Append.
+raft-rule-append-about = If you have the entry before the new ones, replace whatever conflicts with them, save your log, and then answer. If you don’t, refuse.
+raft-rule-go-back = Go back.
+raft-rule-go-back-about = If a follower refuses, try again from an earlier entry.
+raft-rule-commit = Commit.
+raft-rule-commit-about = Once a majority has an entry from your own term, commit it and everything before it. Followers learn this from your next message.
+raft-rule-apply = Apply.
+raft-rule-apply-about = Execute committed entries in order. The leader then answers the client.
+raft-rule-restart = Restart.
+raft-rule-restart-about = Read your term, your vote and your log from disk, and wait as a follower.
+raft-rule-read = Read without the log.
+raft-rule-read-about = This is optional. Answer once an entry from your term is committed, and a majority has confirmed that you still lead. With reads from any server, skip both checks.
+raft-rule-lease = Lease.
+raft-rule-lease-about = This is optional too. After a heartbeat, followers refuse to vote for a while. Once a majority has answered, the leader needs no confirmation for a little less than that time, counted from the heartbeat.
+raft-rule-client = Client.
+raft-rule-client-about = Number each command, and send it until you get an answer. After a timeout, try the next server.

@@ -11,8 +11,8 @@ use quorum_common::{
     tally::tally,
 };
 use quorum_kernel::{
-    BadChoice, Choice, CompactSort, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, SearchPlan,
-    Setting, Text, World,
+    BadChoice, Choice, CompactSort, Endurance, Inspect, LabProtocol, Members, Mutant, NodeId, NodeRef, Rule,
+    SearchPlan, Setting, Text, World,
     inspect::{Board, Face, Icon, LaneOwners, LanesInfo, PictureInfo, Slot, StrokeKind, Tally, Tone},
     operation::Meaning,
     text,
@@ -68,6 +68,22 @@ const TALLIES_MAX: usize = 3;
 
 impl Inspect for Raft {
     const TEXTS: &'static str = "raft";
+    const RULES: &'static [Rule] = &[
+        Rule::new("timeout", &[]),
+        Rule::new("term", &[]),
+        Rule::new("vote", &["no-log-check", "sends-before-write"]),
+        Rule::new("win", &["counts-half", "leader-overwrites"]),
+        Rule::new("request", &[]),
+        Rule::new("replicate", &[]),
+        Rule::new("append", &["sends-before-write"]),
+        Rule::new("go-back", &[]),
+        Rule::new("commit", &["commits-old-term"]),
+        Rule::new("apply", &[]),
+        Rule::new("restart", &["forgets-vote"]),
+        Rule::new("read", &["skips-confirmation", "reads-before-commit"]),
+        Rule::new("lease", &["lease-ignores-drift"]),
+        Rule::new("client", &[]),
+    ];
     const LANES: Option<LanesInfo> = Some(LanesInfo { id: "roles", who: LaneOwners::Servers });
     const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
 

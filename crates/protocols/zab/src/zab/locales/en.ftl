@@ -190,3 +190,32 @@ zab-followers-so-far = { $leader } is primary of epoch { $epoch } and has { $fol
 } (goal: { $needed })
 zab-nobody-elected = no new leader has been elected yet
 zab-delivered-so-far = last delivered transaction: { $reached } (goal: { $zxid })
+
+# The rule sheet.
+zab-rules-state = On disk, a server keeps its history of transactions, the highest epoch that it has accepted, and the epoch whose history it has taken over. A transaction’s ID, its zxid, is an epoch plus a counter. Votes are only in memory.
+zab-rule-look = Look.
+zab-rule-look-about = After a restart or without a leader, vote for yourself. Repeat your vote until the election ends.
+zab-rule-vote = Vote.
+zab-rule-vote-about = Switch to any candidate with a more recent history. Compare the epoch, then the last zxid, and only then the server’s ID.
+zab-rule-decide = Decide.
+zab-rule-decide-about = Once a quorum agrees, lead if you’ve won, and otherwise connect to the winner. Name the leader to any server that’s still looking.
+zab-rule-epoch = New epoch.
+zab-rule-epoch-about = As the leader, wait for a quorum. Then save and propose an epoch that’s higher than any of theirs.
+zab-rule-promise = Promise.
+zab-rule-promise-about = Refuse an epoch below the one that you’ve accepted. Otherwise, save it, and say where your history ends.
+zab-rule-synchronize = Synchronize.
+zab-rule-synchronize-about = Once a quorum has promised, send each follower the changes that turn its history into yours. Step down if one of them has a more recent history.
+zab-rule-take-over = Take over.
+zab-rule-take-over-about = Save the leader’s history, then its epoch, and then acknowledge.
+zab-rule-establish = Establish.
+zab-rule-establish-about = Once a quorum has your history, all of it is committed. Only now serve clients.
+zab-rule-broadcast = Broadcast.
+zab-rule-broadcast-about = As the leader, give a new command the next zxid, propose it, and save it. A follower names the leader instead, unless it may answer a read itself.
+zab-rule-acknowledge = Acknowledge.
+zab-rule-acknowledge-about = Save each proposal in order, and acknowledge it. Don’t execute it yet.
+zab-rule-commit = Commit.
+zab-rule-commit-about = Once a quorum has a transaction, tell the followers. Every server delivers committed transactions in order.
+zab-rule-watch = Keep in touch.
+zab-rule-watch-about = The leader pings its followers. Give up your role if you lose your leader or your quorum.
+zab-rule-client = Client.
+zab-rule-client-about = Number each command, and send it until you get an answer. After a timeout, try the next server.

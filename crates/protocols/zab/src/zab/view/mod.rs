@@ -8,7 +8,8 @@ mod tally;
 
 use quorum_common::machine::{self, Answer, Command};
 use quorum_kernel::{
-    BadChoice, Choice, Endurance, Inspect, LabProtocol, Mutant, NodeId, NodeRef, SearchPlan, Setting, Text, World,
+    BadChoice, Choice, Endurance, Inspect, LabProtocol, Mutant, NodeId, NodeRef, Rule, SearchPlan, Setting, Text,
+    World,
     inspect::{Board, Face, LaneOwners, LanesInfo, PictureInfo, Slot, StrokeKind, Tally, Tone},
     operation::Meaning,
     text,
@@ -46,6 +47,21 @@ impl LabProtocol for Zab {
 
 impl Inspect for Zab {
     const TEXTS: &'static str = "zab";
+    const RULES: &'static [Rule] = &[
+        Rule::new("look", &[]),
+        Rule::new("vote", &["id-first", "ignores-epoch"]),
+        Rule::new("decide", &[]),
+        Rule::new("epoch", &["epoch-not-forced"]),
+        Rule::new("promise", &["epoch-not-forced"]),
+        Rule::new("synchronize", &["skips-synchronization"]),
+        Rule::new("take-over", &["epoch-before-history", "epoch-not-forced"]),
+        Rule::new("establish", &["active-too-early"]),
+        Rule::new("broadcast", &[]),
+        Rule::new("acknowledge", &["delivers-proposals"]),
+        Rule::new("commit", &[]),
+        Rule::new("watch", &[]),
+        Rule::new("client", &[]),
+    ];
     const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);
     const LANES: Option<LanesInfo> = Some(LanesInfo { id: "epochs", who: LaneOwners::Servers });
 

@@ -1,0 +1,103 @@
+//! Shows the function around a line of a handler. Each family's sources are one file, which only loads for this.
+
+use std::{collections::BTreeMap, ops::Range};
+
+use quorum_kernel::Text;
+use quorum_protocol_list::family_of;
+use quorum_scene_core::{SourceLine, i18n::say};
+use web_sys::Element;
+use yew::{
+    Callback, Html, Properties, component, html, platform::spawn_local, use_effect_with, use_node_ref, use_state_eq,
+};
+
+use super::modal::Modal;
+use crate::{hooks::fetch_text, site, t};
+
+#[derive(Properties, PartialEq)]
+pub struct SourceDialogProps {
+    /// The protocol's ID.
+    pub protocol: String,
+    pub line: SourceLine,
+    pub on_close: Callback<()>,
+}
+
+#[component]
+pub fn SourceDialog(
+    SourceDialogProps { protocol, line: SourceLine { file, line }, on_close }: &SourceDialogProps,
+) -> Html {
+    crate::hooks::use_translation();
+    let (source, marked) = (use_state_eq(|| None::<Result<String, Text>>), use_node_ref());
+    let setter = source.setter();
+    use_effect_with((protocol.clone(), file.clone()), move |wanted| {
+        let (protocol, file) = wanted.clone();
+        spawn_local(async move { setter.set(Some(fetch_source(&protocol, &file).await)) });
+    });
+    let shown = marked.clone();
+    use_effect_with(source.is_some(), move |_| {
+        shown.cast::<Element>().iter().for_each(|line| line.scroll_into_view_with_bool(false))
+    });
+    let listing = |source: &str| {
+        let (lines, at) = (source.lines().collect::<Vec<_>>(), (*line as usize).saturating_sub(1));
+        let function = function_around(&lines, at);
+        let margin = lines.get(function.start).map_or(0, |first| indent(first));
+        let draw = |index: usize| {
+            let text = format!("{}\n", &lines[index][margin.min(indent(lines[index]))..]);
+            match () {
+                () if index == at => html! { <mark ref={marked.clone()}>{ text }</mark> },
+                () if text.trim_start().starts_with("//") => html! { <i>{ text }</i> },
+                () => html! { <span>{ text }</span> },
+            }
+        };
+        let has_flags = lines[function.clone()].iter().any(|line| line.contains(".bugs."));
+        html! {
+            <>
+                <pre class="source" tabindex="0" lang="en"><code>{ for function.map(draw) }</code></pre>
+                if has_flags { <p>{ t!("rules-flags") }</p> }
+            </>
+        }
+    };
+    html! {
+        <Modal title={t!("rules-code")} on_close={on_close.clone()}>
+            <p class="path">{ t!("rules-file", file = file.as_str(), line = *line) }</p>
+            { match &*source {
+                None => html! { <p data-loading="" /> },
+                Some(Ok(source)) => listing(source),
+                Some(Err(why)) => html! { <p role="alert">{ say(why) }</p> },
+            } }
+        </Modal>
+    }
+}
+
+async fn fetch_source(protocol: &str, file: &str) -> Result<String, Text> {
+    let url = site::program_file(&format!("engine-{}-code.json", family_of(protocol).unwrap_or_default()));
+    let json = fetch_text(url.strip_prefix(&site::root()).unwrap_or(&url)).await?;
+    let source = serde_json::from_str::<BTreeMap<String, String>>(&json).ok().and_then(|mut all| all.remove(file));
+    source.ok_or_else(|| Text::new("fetch-failed").with("file", file))
+}
+
+fn indent(line: &str) -> usize {
+    line.len() - line.trim_start_matches(' ').len()
+}
+
+/// The indexes of the lines of the function that contains this one, with its comment. This relies on rustfmt's layout.
+fn function_around(lines: &[&str], at: usize) -> Range<usize> {
+    let begins = |line: &&str| line.split_whitespace().take(2).any(|word| word == "fn") && !line.contains("//");
+    let Some(head) = lines.get(..=at).and_then(|before| before.iter().rposition(begins)) else { return 0..0 };
+    let is_end = |line: &&str| line.trim() == "}" && indent(line) == indent(lines[head]);
+    let end = lines[head..].iter().position(is_end).map_or(lines.len(), |length| head + length + 1);
+    let belongs = |line: &&&str| ["///", "#["].iter().any(|start| line.trim_start().starts_with(start));
+    head - lines[..head].iter().rev().take_while(belongs).count()..end
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_function_reaches_from_its_comment_to_its_own_closing_brace() {
+        let source = "impl A {\n    fn one() {}\n\n    /// Two.\n    pub(super) fn two() {\n        if a {\n            // fn b\n            send();\n        }\n    }\n}";
+        let lines: Vec<_> = source.lines().collect();
+        assert_eq!([4, 7, 9].map(|at| function_around(&lines, at)), [3..10, 3..10, 3..10]);
+        assert_eq!([0, 11].map(|at| function_around(&lines, at)), [0..0, 0..0]);
+    }
+}

@@ -1,0 +1,29 @@
+//! The rule sheets. Redlock has no replica, and other variants.
+
+use quorum_kernel::Rule;
+
+pub const SINGLE: &[Rule] = &[
+    Rule::new("ask", &[]),
+    Rule::new("grant", &["check-then-set", "fence-stands-still"]),
+    Rule::new("hold", &["ignores-elapsed"]),
+    Rule::new("retry", &[]),
+    Rule::new("work", &[]),
+    Rule::new("fence", &[]),
+    Rule::new("release", &["deletes-anyones"]),
+    Rule::new("expire", &["no-expiry"]),
+    Rule::new("restart", &[]),
+    Rule::new("replicate", &[]),
+    Rule::new("failover", &[]),
+];
+
+pub const MAJORITY: &[Rule] = &[
+    Rule::new("ask", &[]),
+    Rule::new("grant", &["check-then-set"]),
+    Rule::new("hold", &["ignores-elapsed", "counts-half"]),
+    Rule::new("retry", &[]),
+    Rule::new("work", &[]),
+    Rule::new("fence", &[]),
+    Rule::new("release", &["deletes-anyones"]),
+    Rule::new("expire", &["no-expiry"]),
+    Rule::new("restart", &["restarts-at-once"]),
+];

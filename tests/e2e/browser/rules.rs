@@ -1,0 +1,41 @@
+//! The rule sheet beside a run, and the code behind its rules.
+
+use quorum_e2e::{LAPTOP, PHONE, visit};
+use serde_json::Value;
+
+#[test]
+fn a_rule_lights_up_and_leads_to_the_line_that_has_run() {
+    const LOADED: &str = "performance.getEntriesByType('resource').some(file => file.name.endsWith('-code.json'))";
+    for screen in [LAPTOP, PHONE.dark()] {
+        visit("rules", screen.still(), |page| {
+            page.open_sandbox();
+            page.show("Stage");
+            page.open_card("[data-node=n2]");
+            page.press_action('t');
+            page.show("Inspector");
+            page.click("[data-inspect=rules]");
+            page.read(".fired[data-rule=timeout]", "n2 sends RequestVote to n1, n3, n4 and n5");
+            page.must_be_accessible("the rules");
+            assert_eq!(page.value(LOADED, Value::Null), false);
+
+            page.click(".fired li:last-child button");
+            page.read(".source mark", "self.fx.send(peer, request.clone());");
+            page.read(".source", "fn election_timeout");
+            page.must_be_accessible("a handler's code");
+            page.press("Escape");
+            page.see_no(".source");
+            page.click("[data-inspect=state]");
+            page.see_no(".rules");
+        });
+    }
+}
+
+#[test]
+fn a_puzzle_has_a_button_for_the_rules() {
+    visit("rules-puzzle", LAPTOP.chinese().still(), |page| {
+        page.go("#/lesson/paxos-one-value");
+        page.click(".moves [data-action=rules]");
+        page.read("[data-rule=promise]", "承诺");
+        page.see_no(".rules .bug");
+    });
+}
