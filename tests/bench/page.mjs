@@ -177,6 +177,6 @@ for (const view of ["cluster", "space-time", "roles"]) {
 // A retry storm: each user times out and tries three times.
 const storm = { protocol: "load-balancer", load: 100, queue: 100, retries: 2, budget: false };
 for (const view of ["cluster", "picture"]) await smoothness(storm, view, "Real time");
-// The other kinds of picture: logs, votes, clocks and shelves.
-for (const protocol of ["raft", "pbft", "spanner", "orchestrator"]) await smoothness({ protocol }, "picture", "1×");
+// Logs, clocks and shelves. In the protocols with votes, nothing happens without a request.
+for (const protocol of ["raft", "spanner", "orchestrator"]) await smoothness({ protocol }, "picture", "1×");
 server.close();

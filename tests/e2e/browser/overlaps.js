@@ -38,7 +38,8 @@ const unreadable = () => {
   for (const node of all('.drawing [data-node]')) {
     const id = node.dataset.node;
     if (!seen(node.querySelector('.node-name'))) found.push(`${id} has no name`);
-    if (!one(`.drawing [data-caption-of="${id}"] text`)) found.push(`${id} has no role`);
+    // A person who hasn't asked for anything has an empty caption.
+    if (!one(`.drawing [data-caption-of="${id}"]`)) found.push(`${id} has no role`);
   }
   const kinds = new Set(all('.drawing [data-message]').filter(seen).map(message => message.dataset.kind));
   const named = new Set(all('.drawing .flight-name').filter(seen).map(name => name.closest('.flight').querySelector('[data-kind]').dataset.kind));
