@@ -301,7 +301,7 @@ fn the_event_list_works_with_a_keyboard() {
             page.press("ArrowRight");
             page.at_event(event);
         }
-        page.tab_to("[data-filter]");
+        page.tab_back_to("[data-filter]");
         page.tab_to("[data-event='5']");
         page.press("ArrowDown");
         page.press("ArrowDown");
