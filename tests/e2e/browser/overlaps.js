@@ -39,7 +39,8 @@ const unreadable = () => {
     const id = node.dataset.node;
     if (!seen(node.querySelector('.node-name'))) found.push(`${id} has no name`);
     // A person who hasn't asked for anything has an empty caption.
-    if (!one(`.drawing [data-caption-of="${id}"]`)) found.push(`${id} has no role`);
+    const words = id.startsWith('c') ? '' : 'text';
+    if (!one(`.drawing [data-caption-of="${id}"] ${words}`)) found.push(`${id} has no role`);
   }
   const kinds = new Set(all('.drawing [data-message]').filter(seen).map(message => message.dataset.kind));
   const named = new Set(all('.drawing .flight-name').filter(seen).map(name => name.closest('.flight').querySelector('[data-kind]').dataset.kind));
