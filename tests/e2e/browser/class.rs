@@ -19,7 +19,7 @@ pub fn empty_folder(name: &str) -> PathBuf {
     folder
 }
 
-fn field(page: &Page, name: &str) -> String {
+pub fn field(page: &Page, name: &str) -> String {
     page.until(name, "one(`dialog [name=${arg}]`)?.value", name).as_str().expect("a text").to_owned()
 }
 
@@ -236,6 +236,7 @@ fn a_run_becomes_a_single_file_lesson_that_can_be_shared_as_a_link() {
         let digest = page.digest();
         page.click("[data-action=teach]");
         page.click("[data-action=capture]");
+        page.click("[data-action=as-json]");
         assert!(field(page, "step").contains("crash n2"));
         page.download_into(&folder);
         page.click("[data-action=download-lesson]");

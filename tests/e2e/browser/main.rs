@@ -9,6 +9,7 @@ mod class;
 mod comparison;
 mod crowd;
 mod editions;
+mod editor;
 mod engines;
 mod failures;
 mod families;

@@ -8,7 +8,8 @@ use crate::{
     components::{drop_veil, success_toast, toast, toast_with},
     hooks::{CurrentLanguage, Files, LanguageAction, OpenFiles, Outcome, choose, use_files, use_languages},
     pages::{
-        GlossaryPage, GradesPage, HistoryPage, HomePage, LessonPage, MissingPage, PackedPage, SandboxPage, SharedPage,
+        EditorPage, GlossaryPage, GradesPage, HistoryPage, HomePage, LessonPage, MissingPage, PackedPage, SandboxPage,
+        SharedPage,
     },
     query::Query,
     route::{Route, use_route},
@@ -61,6 +62,7 @@ fn page(route: &Route, query: &Query, files: &Files) -> Html {
         Route::Grades(_) => {
             html! { <GradesPage opened={(**opened).clone()} on_clear={files.clear_hand_ins.clone()} /> }
         }
+        Route::Editor(id) => html! { <EditorPage {key} id={id.clone()} /> },
         Route::History => html! { <HistoryPage {key} file={opened.history.clone()} /> },
         Route::Missing => html! { <MissingPage /> },
     }

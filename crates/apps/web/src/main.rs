@@ -4,6 +4,7 @@ mod app;
 mod browser;
 mod components;
 mod controls;
+mod editor;
 mod engine;
 mod files_worker;
 mod game;

@@ -9,6 +9,10 @@ pub enum Layout {
     Lecture,
     /// For a frame in another site.
     Embed,
+    /// The same with only one step.
+    EmbedStep,
+    /// Next to the editor. As in a lecture, all steps are open and no progress is saved. It has no address.
+    Preview,
     /// All steps on paper.
     Handout,
     /// The same with answers and solutions.
@@ -16,12 +20,22 @@ pub enum Layout {
 }
 
 impl Layout {
-    const NAMED: [(Self, &str); 4] = [
+    const NAMED: [(Self, &str); 5] = [
         (Self::Lecture, "lecture"),
         (Self::Embed, "embed"),
+        (Self::EmbedStep, "embed-step"),
         (Self::Handout, "handout"),
         (Self::AnswerKey, "answer-key"),
     ];
+
+    pub fn is_embedded(self) -> bool {
+        matches!(self, Self::Embed | Self::EmbedStep)
+    }
+
+    /// Whether a teacher is looking at the lesson, so that nothing counts as a learner's work.
+    pub fn is_for_show(self) -> bool {
+        matches!(self, Self::Lecture | Self::Preview)
+    }
 
     /// Its name in the address.
     pub fn name(self) -> Option<&'static str> {

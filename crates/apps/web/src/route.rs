@@ -34,6 +34,8 @@ pub enum Route {
     },
     /// The page that grades hand-ins, with a compressed one if the link has it.
     Grades(Option<String>),
+    /// The editor with the draft that has this ID, or else the list of drafts, which offers to copy that lesson.
+    Editor(Option<String>),
     /// The page that checks a history from another system.
     History,
     /// An address that doesn't exist.
@@ -84,6 +86,7 @@ impl Route {
             ("lesson", Some(id), Some(run)) if is_id(id) => Self::shared(Some(id), run),
             ("open", Some(lesson), run) => Self::Packed { lesson: lesson.to_owned(), run: run.map(str::to_owned) },
             ("grade", hand_in, None) => Self::Grades(hand_in.map(str::to_owned)),
+            ("edit", id, None) if id.is_none_or(is_id) => Self::Editor(id.map(str::to_owned)),
             ("history", None, None) => Self::History,
             ("run", Some(run), None) => Self::shared(None, run),
             _ => Self::Missing,
@@ -113,6 +116,8 @@ impl Route {
             Self::Glossary(Some(id)) => format!("#/glossary/{id}"),
             Self::Packed { lesson, run: None } => format!("#/open/{lesson}"),
             Self::Packed { lesson, run: Some(run) } => format!("#/open/{lesson}/{run}"),
+            Self::Editor(None) => "#/edit".to_owned(),
+            Self::Editor(Some(id)) => format!("#/edit/{id}"),
             Self::History => "#/history".to_owned(),
             Self::Grades(None) => "#/grade".to_owned(),
             Self::Grades(Some(hand_in)) => format!("#/grade/{hand_in}"),
@@ -208,8 +213,9 @@ mod tests {
         let shared = Route::shared(Some("raft-election"), "1abc");
         let sandboxes = [None, Some("redis-lock".to_owned())].map(Route::Sandbox);
         let glossary = [None, Some("quorum".to_owned())].map(Route::Glossary);
+        let editors = [None, Some("lesson-1".to_owned())].map(Route::Editor);
         let others = [Route::Home, Route::Lesson("raft-election".to_owned()), Route::shared(None, "1a"), shared];
-        for route in sandboxes.into_iter().chain(glossary).chain(others) {
+        for route in sandboxes.into_iter().chain(glossary).chain(editors).chain(others) {
             assert_eq!(Route::parse(&route.address(|_| true)), route);
             assert_eq!(Route::parse(&route.address(|_| false)), route);
         }

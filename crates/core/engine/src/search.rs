@@ -76,6 +76,7 @@ fn run_tool(jobs: &Jobs, request: &ToolRequest) {
         ToolRequest::Solve(lesson) => send(&Ok::<_, Text>(jobs.solve(lesson))),
         ToolRequest::Grade { lesson, hand_in } => send(&jobs.grade(lesson, hand_in)),
         ToolRequest::Capture(recording) => send(&jobs.capture(recording)),
+        ToolRequest::Author(request) => send(&jobs.author(request)),
     }
 }
 

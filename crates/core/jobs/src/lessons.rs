@@ -1,7 +1,7 @@
 //! Checks, solves and grades lessons, and makes steps from runs.
 
 use quorum_kernel::Text;
-use quorum_lesson_core::{CapturedStep, Grade, HandIn, Lesson, LessonFault, PuzzleReport};
+use quorum_lesson_core::{CapturedStep, Grade, HandIn, Lesson, LessonFault, PuzzleReport, author};
 use quorum_sim::{BadRecording, Recording};
 
 use crate::jobs::{Entry, Jobs};
@@ -55,6 +55,16 @@ impl Jobs {
         let id = &recording.scenario.protocol;
         let entry = self.entry(id).ok_or_else(|| BadRecording::Protocol(id.clone()).text())?;
         quorum_lesson_core::capture(&entry.protocol, &recording)
+    }
+
+    /// Works for the lesson editor.
+    ///
+    /// # Errors
+    /// If the lesson can't be read, or if its run doesn't allow what was asked for.
+    pub fn author(&self, request: &author::Request) -> Result<author::Answer, Text> {
+        let id = request.lesson["scenario"]["protocol"].as_str().unwrap_or_default();
+        let entry = self.entry(id).ok_or_else(|| BadRecording::Protocol(id.to_owned()).text())?;
+        author::answer(&entry.protocol, entry.begin, request)
     }
 
     fn entry_of(&self, lesson: &Lesson) -> Result<&Entry, LessonFault> {

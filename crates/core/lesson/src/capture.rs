@@ -1,13 +1,14 @@
 //! Turns a recording into a step that an author can copy into a lesson.
 
 use quorum_kernel::Text;
-use quorum_sim::{AnyHistory, BadRecording, Micros, Network, Origin, Recording, Scenario};
+use quorum_sim::{BadRecording, Network, Origin, Recording, Scenario};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::{
     any_protocol::AnyProtocol,
     format::{BudgetItem, Lesson, MOVES_MAX},
+    move_writer::MoveWriter,
     script::verdict,
 };
 
@@ -45,7 +46,7 @@ pub fn capture(protocol: &AnyProtocol, recording: &Recording) -> Result<Captured
     // In a lesson, the new step starts where the open one did. Otherwise, it starts right before the first action.
     let start = recording.step_from.or(manual.first().map(|(index, _)| index - 1)).unwrap_or(0).min(end);
     let (mut before, mut after, mut budget) = (Vec::new(), Vec::new(), json!({}));
-    let mut writer = MoveWriter { history: &*history, index: 0, at: 0 };
+    let mut writer = MoveWriter::new(&*history, (0, 0));
     for (index, _) in manual.iter().filter(|(index, _)| *index <= start) {
         writer.act(*index, &mut before);
     }
@@ -63,41 +64,6 @@ pub fn capture(protocol: &AnyProtocol, recording: &Recording) -> Result<Captured
     let mut safety = protocol.info.safety_properties().into_iter();
     let broken = safety.find(|id| verdict(id, &*history.run_at(start)).0 && !verdict(id, history.run()).0);
     write(&recording.scenario, &before, &after, broken.map(|property| (property, budget)))
-}
-
-/// Writes the moves that lead from one point of a run to a later one.
-struct MoveWriter<'a> {
-    history: &'a dyn AnyHistory,
-    /// The event and the time that the moves have reached.
-    index: u32,
-    at: Micros,
-}
-
-impl MoveWriter<'_> {
-    fn act(&mut self, index: u32, moves: &mut Vec<Value>) {
-        let event = self.history.event(0, index).expect("it's before the cursor");
-        self.wait(index - 1, event.at, moves);
-        moves.push(json!({ "act": event.label().as_str() }));
-        self.index = index;
-    }
-
-    fn wait(&mut self, index: u32, mut at: Micros, moves: &mut Vec<Value>) {
-        let run = self.history.run_at(index);
-        if run.due_at().is_some_and(|due| due <= at) {
-            // Another event is due at that very moment, so waiting until then would go too far.
-            if index > self.index {
-                moves.push(json!({ "run-events": index - self.index }));
-                (self.index, self.at) = (index, run.now());
-            }
-            at = at.saturating_sub(1).max(self.at);
-        }
-        match at.saturating_sub(self.at) {
-            0 if index == self.index => {}
-            us if us.is_multiple_of(1_000) => moves.push(json!({ "run-for-ms": us / 1_000 })),
-            us => moves.push(json!({ "run-for-us": us })),
-        }
-        (self.index, self.at) = (index, at);
-    }
 }
 
 /// Writes the JSON as an author would, with one move per line. `broken` is a property and the faults that broke it.

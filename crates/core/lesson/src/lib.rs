@@ -1,7 +1,8 @@
-//! Reads, plays, checks, solves and grades lessons.
+//! Reads, plays, checks, solves, grades and writes lessons.
 
 mod any_protocol;
 mod attempt;
+pub mod author;
 mod bound;
 mod budget;
 mod bundle;
@@ -14,6 +15,7 @@ mod format;
 mod glossary;
 mod grade;
 mod hand_in;
+mod move_writer;
 mod pattern;
 mod play;
 mod progress_file;

@@ -1,8 +1,8 @@
 //! The solver, which tells an author how a puzzle can be won, and whether that takes any thought.
 
 mod blind;
-mod board;
-mod ways;
+pub(crate) mod board;
+pub(crate) mod ways;
 
 use quorum_kernel::{Arg, Text};
 use quorum_sim::Micros;

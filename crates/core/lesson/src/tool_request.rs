@@ -18,4 +18,6 @@ pub enum ToolRequest {
     },
     /// Makes a step from a recording. The answer is a [`CapturedStep`](crate::CapturedStep).
     Capture(String),
+    /// Works for the lesson editor. The answer is an [`Answer`](crate::author::Answer).
+    Author(Box<crate::author::Request>),
 }

@@ -859,6 +859,7 @@ teach-embed = HTML for your course’s site
 teach-for-students = Download for students
 teach-with-solutions = Download with solutions
 teach-too-large = This lesson is larger than 256 KB (including its text), so it doesn’t fit into a link or a single file. Split the lesson, or host it on your own site.
+editor-write = Write a lesson
 teach-write = Write your own
 teach-no-worker = The tool that checks and grades lessons didn’t load or stopped working. Check your connection and try again.
 check-lesson = Check this lesson
@@ -872,7 +873,7 @@ check-result = { $n ->
     [one] Found 1 problem. Fix it, then drop the lesson on this page again.
    *[other] Found { $n } problems. Fix them, then drop the lesson on this page again.
   }
-capture = Make a step from this run
+capture = Get the step as JSON instead
 capture-running = Making the step…
 capture-about = This step replays the run up to the current event. Add the step to a lesson with the same protocol and settings. It’s a “do” step, so it earns no points. To make it a graded task, rename “do” to “reach” and “moves” to “solution”, and add the goal as “until”.
 capture-about-graded = This run breaks a guarantee, so it becomes a “break” step, which earns a point. Add the step to a lesson with the same protocol and settings.

@@ -52,7 +52,7 @@ impl Default for Translator {
 
 /// The core's English text in Fluent syntax. Each protocol has its own.
 pub fn english() -> Vec<&'static str> {
-    [&FIRST_ENGLISH[..], &[ERRORS]].concat()
+    [&FIRST_ENGLISH[..], &LATER_ENGLISH].concat()
 }
 
 const FIRST_ENGLISH: [&str; 3] = [
@@ -60,7 +60,7 @@ const FIRST_ENGLISH: [&str; 3] = [
     include_str!("../locales/units.en.ftl"),
     include_str!("../locales/engine.en.ftl"),
 ];
-const ERRORS: &str = include_str!("../locales/errors.en.ftl");
+const LATER_ENGLISH: [&str; 2] = [include_str!("../locales/errors.en.ftl"), include_str!("../locales/editor.en.ftl")];
 
 /// The English text of protocols that are linked into the program. Submit it with `inventory::submit!`, and every thread
 /// can use it. The page has no protocols, and calls [`extend`] instead.
@@ -71,7 +71,7 @@ inventory::collect!(LinkedEnglish);
 /// A built site downloads this text later, together with the only function that refers to it.
 #[inline(never)]
 fn more_english() -> Vec<&'static str> {
-    inventory::iter::<LinkedEnglish>.into_iter().flat_map(|linked| linked.0()).chain([ERRORS]).collect()
+    inventory::iter::<LinkedEnglish>.into_iter().flat_map(|linked| linked.0()).chain(LATER_ENGLISH).collect()
 }
 
 /// Adds English text that came with an engine.

@@ -5,7 +5,7 @@ use std::ops::Range;
 use quorum_checker::search_job::{BadSearchJob, RunningSearch, SearchJob};
 use quorum_jobs::SweepJob;
 use quorum_kernel::{BadChoice, Options, Text};
-use quorum_lesson_core::{CapturedStep, Grade, Lesson, LessonFault, PuzzleReport};
+use quorum_lesson_core::{CapturedStep, Grade, Lesson, LessonFault, PuzzleReport, author};
 use quorum_protocols::jobs;
 use quorum_sim::{Coverage, Finding};
 
@@ -47,6 +47,11 @@ pub fn grade(lesson: &str, hand_in: &str) -> Result<Grade, Text> {
 /// See [`Jobs::capture`](quorum_jobs::Jobs::capture).
 pub fn capture(json: &str) -> Result<CapturedStep, Text> {
     jobs().capture(json)
+}
+
+/// See [`Jobs::author`](quorum_jobs::Jobs::author).
+pub fn author(request: &author::Request) -> Result<author::Answer, Text> {
+    jobs().author(request)
 }
 
 /// What to sweep.

@@ -31,6 +31,9 @@ pub struct HeaderProps {
     /// The address of the lesson's normal view, for leaving the lecture or a frame.
     #[prop_or_default]
     pub exit: Option<String>,
+    /// The page's own buttons.
+    #[prop_or_default]
+    pub children: Html,
 }
 
 #[component]
@@ -64,13 +67,14 @@ pub fn Header(props: &HeaderProps) -> Html {
                 </nav>
             }
             <span class="push" />
+            { props.children.clone() }
             { language_chooser(&spoken) }
             if layout == Layout::Lecture && props.exit.is_some() {
                 <p class="lecture-keys">
                     <kbd>{ "→" }</kbd>{ t!("lecture-next") }<kbd>{ "N" }</kbd>{ t!("lecture-next-step") }<kbd>{ "P" }</kbd>{ t!("lecture-previous-step") }
                 </p>
                 <a class="btn small" data-action="exit" href={props.exit.clone()}>{ t!("lecture-exit") }</a>
-            } else if layout == Layout::Embed && props.exit.is_some() {
+            } else if layout.is_embedded() && props.exit.is_some() {
                 <a class="btn small" data-action="exit" href={props.exit.clone()} target="_blank">{ t!("embed-exit") }</a>
             } else if let Some(open) = &props.on_dialog {
                 <button class="btn small quiet teach-btn" data-action="teach" onclick={open.reform(|_| Dialog::Teach)}>{ draw_icon("teach") }{ t!("teach") }</button>

@@ -135,7 +135,7 @@ fn is_popover_open() -> bool {
 fn belongs_to_focus(event: &KeyboardEvent, by_mouse: bool) -> bool {
     let Some(element) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else { return false };
     let within = |selector: &str| element.closest(selector).ok().flatten().is_some();
-    if within("dialog, [role=dialog], textarea, [contenteditable]") {
+    if within("dialog, [role=dialog], textarea, [contenteditable], .forms") {
         return true;
     }
     // A menu uses letters and arrows, but not the keys for the speed.

@@ -8,7 +8,9 @@ use quorum_scene_core::i18n::{ENGLISH, Language};
 use wasm_bindgen_futures::spawn_local;
 use yew::{hook, use_effect_with, use_mut_ref, use_state};
 
-use super::{earlier_progress, fetch::fetch_text, load_progress, pack, stored_name, use_translation};
+use super::{
+    drafts::load_draft, earlier_progress, fetch::fetch_text, load_progress, pack, stored_name, use_translation,
+};
 use crate::{query::Query, route::Route};
 
 /// Fetches the site's curriculum.
@@ -66,7 +68,7 @@ impl LessonFiles {
     pub async fn fetch(id: &str, language: &Language) -> Result<Self, Text> {
         let in_tab =
             tab_storage().and_then(|storage| serde_json::from_str(&storage.get_item(&tab_key(id)).ok()??).ok());
-        if let Some(bundle) = in_tab {
+        if let Some(bundle) = in_tab.or_else(|| load_draft(id)) {
             return Ok(Self::unhosted(Rc::new(bundle), LessonOrigin::File)?.in_language(language));
         }
         Self::fetch_from(id, id, LessonOrigin::Site, language).await

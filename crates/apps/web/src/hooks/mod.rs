@@ -1,6 +1,7 @@
 //! Hooks that connect the page to the browser and the engine, such as time, storage and keys.
 
 mod after_layout;
+mod drafts;
 mod fetch;
 mod file_content;
 mod focus;
@@ -23,6 +24,7 @@ mod width;
 mod work;
 
 pub use after_layout::use_after_layout;
+pub use drafts::{delete_draft, draft_ids, load_draft, save_draft};
 pub use fetch::fetch_text;
 pub use focus::{keep_focus, move_focus, use_focus_if_lost};
 pub use glossary::{fetch_glossary, use_glossary};

@@ -78,7 +78,7 @@ pub struct LessonPaneProps {
 pub fn LessonPane(props: &LessonPaneProps) -> Html {
     crate::hooks::use_translation();
     let LessonPaneProps { scene, prose, terms, lang, playing, on_command, on_play, notices, turn, .. } = props;
-    let is_lecture = use_query().layout == Layout::Lecture;
+    let layout = use_query().layout;
     // The step whose hint is open, and whether the learner is at the lesson's end.
     let hinted = use_state_eq(|| None::<u32>);
     let ended = use_state_eq(|| false);
@@ -90,7 +90,8 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
         use_effect_with((*turn, scene.lesson.as_ref().map(|lesson| lesson.step)), move |_| ended.set(false));
     }
     let open = scene.lesson.as_ref().map(|lesson| (lesson.step, *ended, *turn));
-    use_start_on_change(open, scroll.clone(), title.clone());
+    // In the editor, the focus stays in the form.
+    use_start_on_change(open.filter(|_| layout != Layout::Preview), scroll.clone(), title.clone());
     use_news_in_view(scene.lesson.as_ref().map(|lesson| (news(lesson), *hinted)), scroll.clone());
     let content = (open, *hinted, scene.lesson.as_ref().map(news));
     // In manual mode, the list of actions needs the room.
@@ -127,7 +128,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
     let section = step_of(lesson).and_then(|step| prose.section(&step.id));
     let position = if *ended { LessonPosition::Ended } else { LessonPosition::Open };
     let step = step_of(lesson).map(|step| step.id.clone()).filter(|_| !*ended);
-    let progress = progress(lesson, *ended, is_lecture, &go_to, props);
+    let progress = progress(lesson, *ended, layout.is_for_show(), &go_to, props);
     let is_open_task =
         matches!(lesson.task, TaskView::Break { violated: None, .. } | TaskView::Reach { reached: false, .. });
     // The ring's buttons already say what the learner can do.
@@ -254,7 +255,7 @@ fn step_of(lesson: &LessonView) -> Option<&StepMark> {
 fn progress(
     lesson: &LessonView,
     ended: bool,
-    is_lecture: bool,
+    is_for_show: bool,
     go_to: &Callback<u32>,
     props: &LessonPaneProps,
 ) -> Html {
@@ -285,7 +286,7 @@ fn progress(
         <>
             <div class="kicker">
                 <span>{ t!("task-step-of", number = now + 1, all = lesson.steps.len()) }</span>
-                if !begun || is_lecture {
+                if !begun || is_for_show {
                     <span>{ t!("task-minutes", minutes = lesson.minutes) }</span>
                 } else {
                     if props.is_assigned { <span class="push">{ hand_in.clone() }</span> }

@@ -70,6 +70,7 @@ pub fn HomePage() -> Html {
                         <p>{ t!("instructors-about") }</p>
                         <a href={guide_href(&language.code)} class="more">{ t!("instructors-guide") }{ draw_icon("send") }</a>
                         <a href={page_href("syllabus", "syllabus", &language.code)} class="more">{ t!("syllabus") }{ draw_icon("send") }</a>
+                        <a href={Route::Editor(None).href()} class="more">{ t!("editor-write") }{ draw_icon("send") }</a>
                         <a href={Route::Grades(None).href()} class="more">{ t!("grades-title") }{ draw_icon("send") }</a>
                     </div>
                 </section>

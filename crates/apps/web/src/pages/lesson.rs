@@ -83,19 +83,19 @@ fn notice(title: String, text: String, action: Html) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct LoadedLessonProps {
-    files: LessonFiles,
-    run: Option<Rc<str>>,
+pub struct LoadedLessonProps {
+    pub files: LessonFiles,
+    pub run: Option<Rc<str>>,
 }
 
 /// Shows a lesson in the layout that the address asks for.
 #[component]
-fn LoadedLesson(props: &LoadedLessonProps) -> Html {
+pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
     use_translation();
     let (files, layout) = (props.files.clone(), use_query().layout);
     let work = use_work(&files);
     use_title(&files.prose.title);
-    let student = (files.lesson.has_student_seeds() && layout != Layout::Lecture).then(|| work.get());
+    let student = (files.lesson.has_student_seeds() && !layout.is_for_show()).then(|| work.get());
     let is_checking = use_state_eq(|| false);
     let setter = is_checking.setter();
     let check = Callback::from(move |is_open| setter.set(is_open));
@@ -159,7 +159,7 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
     use_stored_attack(files, work, &session, lesson.as_ref());
     use_stored_search(files);
     use_resumed(files, &saved.0, &session, lesson.is_some() && props.run.is_none());
-    let counted = lesson.as_ref().filter(|_| query.layout != Layout::Lecture);
+    let counted = lesson.as_ref().filter(|_| !query.layout.is_for_show());
     let not_saved = use_saving(files, counted);
     let uncounted = use_work_tracking(work, &session, counted, files, *seed) && files.lesson.student_copy;
     let on_hint = {
@@ -179,9 +179,9 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
     let banner = if is_draft { draft_banner(&open(Some(Dialog::Check))) } else { edition_banner(files, &query) };
     // Firefox asks the reader before it keeps the storage, so a casual visit doesn't request that.
     let is_assigned = query.assigned || files.lesson.student_copy || seed.is_some();
-    let has_work = is_assigned || files.lesson.runs_programs() || query.layout == Layout::Embed;
+    let has_work = is_assigned || files.lesson.runs_programs() || query.layout.is_embedded();
     let href = files.route().href() + &Query { assigned: query.assigned, ..files.query(None) }.suffix();
-    let banner = html! { <>{ banner }if has_work { <crate::lesson::StorageRisk {href} /> }</> };
+    let banner = html! { <>{ banner }if has_work && query.layout != Layout::Preview { <crate::lesson::StorageRisk {href} /> }</> };
     let confirming = use_state_eq(|| false);
     // How often the lesson was started over.
     let turn = use_state_eq(|| 0_u32);
@@ -268,7 +268,7 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
                 fallback={fallback_link(Some(files.route()))}>
                 if let Some(scene) = scene {
                     <LessonPane {scene} source={files.lesson.clone()} {is_assigned} prose={text.0.clone()} terms={text.1.clone()} {lang} {playing} {on_command} {on_play} {notices} on_forget={set_confirming(true)} turn={*turn} {search}
-                        unlocked={files.lesson.student_copy || query.layout == Layout::Lecture} {banner} {uncounted} {on_hint} on_hand_in={open(Some(Dialog::HandIn))} />
+                        unlocked={files.lesson.student_copy || query.layout.is_for_show()} {banner} {uncounted} {on_hint} on_hand_in={open(Some(Dialog::HandIn))} />
                 }
             </Workbench>
             <p class="sr" role="status" aria-live="polite" data-announcement="">{ announcement }</p>

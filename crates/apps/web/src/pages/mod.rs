@@ -1,6 +1,7 @@
 //! The pages, one per route.
 
 mod catalog;
+mod editor;
 mod first_puzzle;
 mod glossary;
 mod grades;
@@ -16,6 +17,7 @@ mod sandbox;
 mod shared;
 mod workbench;
 
+pub use editor::EditorPage;
 pub use glossary::GlossaryPage;
 pub use grades::GradesPage;
 pub use history::HistoryPage;

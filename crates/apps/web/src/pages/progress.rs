@@ -9,7 +9,7 @@ use yew::{hook, use_effect_with, use_memo, use_mut_ref, use_state_eq};
 
 use crate::{
     hooks::{LessonFiles, Session, is_first_warning, load_progress, save_progress},
-    query::{Layout, use_query},
+    query::use_query,
     state::{AppAction, Pane},
 };
 
@@ -17,11 +17,11 @@ use crate::{
 /// new progress must not reopen the lesson.
 #[hook]
 pub fn use_saved_progress(files: &LessonFiles) -> Rc<(SavedProgress, Option<Text>)> {
-    let is_lecture = use_query().layout == Layout::Lecture;
+    let is_for_show = use_query().layout.is_for_show();
     // Another language must not reopen the lesson either.
     use_memo((files.id.clone(), files.bundle.json.clone()), |_| {
         match load_progress(&files.stored_name(), &files.steps()) {
-            _ if is_lecture => (SavedProgress::default(), None),
+            _ if is_for_show => (SavedProgress::default(), None),
             Ok(saved) => (saved, None),
             Err(why) => (SavedProgress::default(), Some(Text::new("progress-damaged").with("why", why))),
         }

@@ -13,6 +13,7 @@ use crate::{
         meter_row, property_list, replaced_toast, toast,
     },
     controls::{has_stage, is_game, is_turn, picture_of, puzzle_of},
+    editor::CaptureDialog,
     game::{FixBar, MoveBar, TurnBar, draw_stakes, rules_button},
     hooks::{LessonFiles, Session, use_inspected_node, use_keys, use_stable},
     pictures::PictureStage,
@@ -26,7 +27,7 @@ use crate::{
     stage_props::Selection,
     state::{AppAction, AppState, Dialog, Motion, Pane},
     t,
-    teach::{CaptureDialog, CheckDialog, TeachDialog},
+    teach::{CheckDialog, TeachDialog},
     views::{
         Axis, Lanes, RingView, SpaceTimeView, board, chart, consistency, is_simple_ring, open_tabs, request_buttons,
         simple_ring, use_axis, view_tabs,
@@ -90,6 +91,7 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
     let moved_keys = use_moved_keys(session.scene());
     use_keys(session);
     use_inspected_node(session);
+    let has_header = use_query().layout != Layout::Preview;
     let layout = use_query().layout.name().filter(|_| props.lesson.is_some());
     let exit =
         layout.and(props.lesson.as_ref()).map(|files| files.route().href() + &files.query(session.step_id()).suffix());
@@ -109,7 +111,7 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
     html! {
         <ContextProvider<Frames> context={session.frames.clone()}>
             <div class="app" data-layout={layout} data-game={game} data-compared={compared} data-details={state.shows_details().to_string()} data-pane={pane} data-split={props.split.to_string()} data-playing={state.playing.to_string()}>
-                <Header crumb={Some(props.crumb.clone())} on_dialog={on_dialog.clone()} {exit} />
+                if has_header { <Header crumb={Some(props.crumb.clone())} on_dialog={on_dialog.clone()} {exit} /> } else { <p class="top">{ t!("editor-preview-about") }</p> }
                 <main class="panes">
                 <aside class="left" aria-label={props.left_tab.0.clone()}>{ props.children.clone() }</aside>
                 { for props.workshop.clone() }

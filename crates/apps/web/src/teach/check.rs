@@ -50,7 +50,7 @@ async fn check(bundle: Rc<Bundle>) -> Result<Vec<String>, Text> {
 
 /// Asks each family that the lesson names about its part. Like the command line, it stops if a protocol can't run side by
 /// side with the lesson's own.
-async fn check_steps(json: String) -> Result<Vec<Text>, Text> {
+pub async fn check_steps(json: String) -> Result<Vec<Text>, Text> {
     let lesson = match Lesson::parse_outline(&json) {
         Ok(lesson) => lesson,
         Err(fault) => return Ok(vec![fault.text()]),

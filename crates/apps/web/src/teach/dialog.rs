@@ -6,7 +6,7 @@ use yew::{Callback, Html, Properties, component, html};
 use super::download_button;
 use crate::{
     components::{CopyField, FilePicker, Modal, link_field, when_loaded},
-    hooks::{LessonFiles, use_task},
+    hooks::{LessonFiles, LessonOrigin, load_draft, use_task},
     query::{Layout, Query},
     route::Route,
     site,
@@ -39,13 +39,6 @@ pub fn page_href(page: &str, file: &str, language: &str) -> String {
 #[component]
 pub fn TeachDialog(props: &TeachDialogProps) -> Html {
     let language = crate::hooks::use_translation().languages.spoken;
-    let lesson = props.lesson.clone();
-    let link = use_task((), async move {
-        let Some(lesson) = lesson else { return Ok(String::new()) };
-        // A copy for students is always assigned work.
-        let query = Query { assigned: lesson.is_hosted(), ..lesson.query(None) };
-        Ok(lesson.public_route().await?.href() + &query.suffix())
-    });
     let has_solutions = props.lesson.as_ref().is_some_and(|files| !files.lesson.student_copy);
     let open = |action: &'static str, dialog: Dialog, label: String| {
         html! { <button class="btn" data-action={action} onclick={props.on_dialog.reform(move |_| dialog)}>{ label }</button> }
@@ -64,12 +57,16 @@ pub fn TeachDialog(props: &TeachDialogProps) -> Html {
                         if has_solutions { { view(files, Layout::AnswerKey, None, t!("teach-answer-key")) } }
                     </p>
                     <h3>{ t!("teach-assign") }</h3>
-                    { when_loaded(&link, t!("share-saving"), |link| assignment(files, link)) }
+                    <Assignment files={files.clone()} step={props.step.clone()} />
                 }
                 <h3>{ t!("teach-write") }</h3>
                 <p class="line">
+                    { open("capture", Dialog::Capture, t!("editor-capture")) }
+                    if let Some(files) = props.lesson.as_ref().filter(|files| has_solutions && !matches!(files.origin, LessonOrigin::Link(_))) {
+                        <a class="btn" data-action="edit" href={Route::Editor(Some(files.id.clone())).href()}>{ if load_draft(&files.id).is_some() { t!("editor-edit") } else { t!("editor-edit-copy") } }</a>
+                    }
                     if has_solutions { { open("check", Dialog::Check, t!("check-lesson")) } }
-                    { open("capture", Dialog::Capture, t!("capture")) }
+                    <a class="btn" data-action="drafts" href={Route::Editor(None).href()}>{ t!("editor-drafts") }</a>
                     <FilePicker on_pick={props.on_close.clone()} />
                     <a class="btn" href={guide_href(&language.code)} target="_blank">{ t!("instructors-guide") }</a>
                 </p>
@@ -78,18 +75,39 @@ pub fn TeachDialog(props: &TeachDialogProps) -> Html {
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub struct AssignmentProps {
+    pub files: LessonFiles,
+    /// The ID of the open step, which can be embedded alone.
+    pub step: Option<String>,
+}
+
 /// The ways to get a lesson to students, and their work back.
-fn assignment(files: &LessonFiles, link: &str) -> Html {
+#[component]
+pub fn Assignment(AssignmentProps { files, step }: &AssignmentProps) -> Html {
+    crate::hooks::use_translation();
+    let own = files.clone();
+    let route = use_task(files.bundle.clone(), async move { own.public_route().await });
+    when_loaded(&route, t!("share-saving"), |route| assignment(files, route, step.as_ref()))
+}
+
+fn assignment(files: &LessonFiles, route: &Route, step: Option<&String>) -> Html {
     let title = files.prose.title.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
-    let frame = format!(
-        r#"<iframe src="{link}?embed" title="{title}" width="800" height="640" style="max-width:100%;border:1px solid #ccc" allow="clipboard-write"></iframe>"#
-    );
+    // A copy for students is always assigned work.
+    let link =
+        |layout, step| route.href() + &Query { assigned: files.is_hosted(), layout, ..files.query(step) }.suffix();
+    let frame = |link: String| {
+        format!(
+            r#"<iframe src="{link}" title="{title}" width="800" height="640" style="max-width:100%;border:1px solid #ccc" allow="clipboard-write"></iframe>"#
+        )
+    };
     let (id, file) = (&files.id, files.bundle.single_file());
     html! {
         <>
             if !files.is_hosted() { <p>{ t!("teach-packed") }</p> } else if !files.lesson.student_copy { <p>{ t!("teach-public") }</p> }
-            { link_field("lesson-link", t!("teach-link"), link.to_owned()) }
-            <CopyField name="embed" label={t!("teach-embed")} text={frame} />
+            { link_field("lesson-link", t!("teach-link"), link(Layout::Normal, None)) }
+            <CopyField name="embed" label={t!("teach-embed")} text={frame(link(Layout::Embed, None))} />
+            if step.is_some() { <CopyField name="embed-step" label={t!("editor-embed-step")} text={frame(link(Layout::EmbedStep, step.cloned()))} /> }
             <p class="line">
                 { download_button("download-for-students", t!("teach-for-students"), format!("{id}-for-students.json"), student_copy(&file)) }
                 if !files.lesson.student_copy { { download_button("download-lesson", t!("teach-with-solutions"), format!("{id}.json"), file) } }

@@ -1,14 +1,12 @@
 //! The dialogs for instructors, and the worker that checks and grades for them.
 
-mod capture;
 mod check;
 mod dialog;
 mod solver;
 mod tools;
 
-pub use capture::CaptureDialog;
-pub use check::{CheckDialog, with_code};
-pub use dialog::{TeachDialog, guide_href, page_href};
+pub use check::{CheckDialog, check_steps, with_code};
+pub use dialog::{Assignment, TeachDialog, guide_href, page_href};
 pub use tools::Tools;
 
 use yew::{Html, html};

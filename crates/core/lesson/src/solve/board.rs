@@ -107,6 +107,15 @@ impl Board {
         self.history.at()
     }
 
+    pub fn history(&self) -> &dyn AnyHistory {
+        &self.history
+    }
+
+    /// Lets attempts wait at least this long without a move.
+    pub fn wait_at_least(&mut self, span: Micros) {
+        self.idle_max = self.idle_max.max(span + self.rules.patience);
+    }
+
     /// The number of moves so far, as the page counts them.
     pub fn moves(&self) -> u32 {
         self.state().moves()

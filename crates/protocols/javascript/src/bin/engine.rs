@@ -30,7 +30,7 @@ fn main() {
             (Ok(request), _) => judge(&request).unwrap_or_else(|why| send(&Err::<(), _>(why))),
             (_, Ok(ToolRequest::Check(lesson))) => send(&Ok::<_, Text>(quorum_javascript::check_json(&lesson))),
             (_, Ok(ToolRequest::Grade { lesson, hand_in })) => send(&quorum_javascript::grade(&lesson, &hand_in)),
-            (_, Ok(ToolRequest::Capture(_) | ToolRequest::Solve(_)) | Err(_)) => return false,
+            (_, Ok(ToolRequest::Capture(_) | ToolRequest::Solve(_) | ToolRequest::Author(_)) | Err(_)) => return false,
         }
         true
     });

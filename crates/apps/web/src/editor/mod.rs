@@ -1,0 +1,19 @@
+//! The lesson editor: forms for a draft, next to the lesson as learners get it.
+
+mod desk;
+mod draft;
+mod fields;
+mod lesson_form;
+mod markdown;
+mod puzzle_form;
+mod question_form;
+mod review;
+mod start;
+mod state;
+mod step_form;
+#[cfg(test)]
+mod tests;
+mod words;
+
+pub use desk::{Desk, Preview};
+pub use start::{CaptureDialog, DraftList};

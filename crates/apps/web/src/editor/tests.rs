@@ -1,0 +1,131 @@
+use std::{fs, path::Path};
+
+use quorum_lesson_core::{Bundle, Lesson, prose::Prose};
+use serde_json::{Value, json};
+
+use super::{
+    draft::Draft,
+    markdown::{Markdown, Spot},
+    state::apply,
+};
+
+fn bundle(folder: &Path) -> Bundle {
+    let read = |name: &str| fs::read_to_string(folder.join(name)).expect("a lesson has this file");
+    let mut bundle = Bundle::new(read("lesson.json"));
+    ["en.md", "zh.md"].into_iter().for_each(|name| bundle.add_text(name, &read(name)));
+    bundle
+}
+
+fn lessons() -> Vec<Bundle> {
+    let folders = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../lessons")).expect("the folder exists");
+    let folders = folders.map(|entry| entry.expect("it can be read").path());
+    let all =
+        Vec::from_iter(folders.filter(|folder| folder.join("lesson.json").exists()).map(|folder| bundle(&folder)));
+    assert!(all.len() > 70);
+    all
+}
+
+fn first_lesson() -> Draft {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../lessons/what-can-go-wrong");
+    Draft::open(&bundle(Path::new(folder))).expect("it's a lesson")
+}
+
+/// The text in each language, which has to match the steps. Line numbers are left out.
+fn prose(draft: &Draft) -> Vec<String> {
+    let Bundle { json, texts } = draft.bundle();
+    let lesson = Lesson::parse(&json).expect("it's valid");
+    let read = |text: &String| {
+        let mut prose = Prose::parse(text).unwrap_or_else(|problems| panic!("{problems:?} in {text}"));
+        assert_eq!(prose.check_for(&lesson.words(), lesson.incident.is_some()), [], "{text}");
+        prose.references.clear();
+        prose.sections.sort_by(|a, b| a.id.cmp(&b.id));
+        format!("{prose:?}").split("line: ").map(|it| it.trim_start_matches(char::is_numeric)).collect()
+    };
+    texts.values().map(read).collect()
+}
+
+#[test]
+fn opening_and_saving_a_lesson_loses_nothing() {
+    for original in lessons() {
+        let saved = Draft::open(&original).expect("it's a lesson").bundle();
+        assert_eq!(saved.json.parse::<Value>().ok(), original.json.parse().ok());
+        assert_eq!(saved.texts, original.texts);
+    }
+}
+
+#[test]
+fn writing_each_text_again_changes_nothing_that_learners_read() {
+    for original in lessons() {
+        let mut draft = Draft::open(&original).expect("it's a lesson");
+        let (before, words) = (prose(&draft), draft.lesson().expect("it's valid").words());
+        for text in draft.texts.values_mut() {
+            for words in &words {
+                let id = || words.step.clone();
+                let answers =
+                    words.answers.iter().flat_map(|it| [Spot::Answer(id(), it.clone()), Spot::Why(id(), it.clone())]);
+                let parts = text.parts(&id()).into_iter().map(|name| Spot::Part(id(), name));
+                let names = text.names(&id()).into_iter().map(|(name, _)| Spot::Name(id(), name));
+                for spot in [Spot::Title(id()), Spot::Intro(id())].into_iter().chain(answers).chain(parts).chain(names)
+                {
+                    let own = text.get(&spot);
+                    text.set(&spot, "Something else");
+                    text.set(&spot, &own);
+                }
+            }
+        }
+        apply(&mut draft, &[], |draft| draft.set("/minutes", 239.into()));
+        assert!(prose(&draft) == before, "{}", draft.id());
+    }
+}
+
+#[test]
+fn typed_text_stays_in_its_part() {
+    let (mut draft, goal) = (first_lesson(), Spot::Part("pay-twice".to_owned(), "Goal".to_owned()));
+    let hint = draft.text("en").get(&Spot::Part("pay-twice".to_owned(), "Hint".to_owned()));
+    for typed in ["## end\n#### Hint\nx", "```\n# code", "#", ""] {
+        draft.write("en", &goal, typed);
+        prose(&draft);
+        let again = Markdown::parse(&draft.text("en").text());
+        assert_eq!(again.get(&Spot::Part("pay-twice".to_owned(), "Hint".to_owned())), hint, "{typed}");
+    }
+}
+
+#[test]
+fn a_translation_only_changes_where_it_was_the_same() {
+    let (mut draft, name) = (first_lesson(), |id: &str| Spot::Name(String::new(), id.to_owned()));
+    draft.write("en", &name("c1"), "Grace");
+    draft.write("en", &name("n1"), "Kiosk");
+    assert_eq!([draft.text("zh").get(&name("c1")), draft.text("en").get(&name("n1"))], ["Grace", "Kiosk"]);
+    assert_ne!(draft.text("zh").get(&name("n1")), "Kiosk");
+}
+
+#[test]
+fn the_text_follows_the_steps_in_every_language() {
+    let mut draft = first_lesson();
+    let changes: [fn(&mut Draft); 5] = [
+        |draft| draft.duplicate(2),
+        |draft| drop(draft.insert(1, json!({ "quiz": { "answers": ["a", "b"], "right": "a" } }))),
+        |draft| draft.set("/steps/2/fix/fixes/0", Value::Null),
+        |draft| draft.set("/steps/0/break/puzzle/misses", Value::Null),
+        |draft| draft.set("/steps/3", Value::Null),
+    ];
+    for change in changes {
+        apply(&mut draft, &[], change);
+        prose(&draft);
+    }
+    assert_eq!(draft.text("en").get(&Spot::Title(draft.step_id(3))), "One more trick");
+}
+
+#[test]
+fn a_suggested_text_follows_its_step_until_the_author_writes_one() {
+    let (mut draft, answer) = (first_lesson(), Spot::Answer("fix-the-shop".to_owned(), "new".to_owned()));
+    let choose = |draft: &mut Draft, cluster: Value| {
+        apply(draft, &[], |draft| draft.set("/steps/1/fix/fixes/3/cluster", cluster));
+        draft.text("en").get(&answer)
+    };
+    let add = |all: &mut Vec<Value>| all.push(json!({ "id": "new", "cluster": {} }));
+    apply(&mut draft, &[], |draft| draft.change_list("/steps/1/fix/fixes", add));
+    assert_eq!(choose(&mut draft, json!({ "mutant": null })), "Use the correct protocol.");
+    draft.write("en", &answer, "Write it down.");
+    assert_eq!(choose(&mut draft, json!({})), "Write it down.");
+}

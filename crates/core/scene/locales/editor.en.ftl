@@ -1,0 +1,201 @@
+# The lesson editor.
+
+## Starting
+
+editor = Lesson editor
+editor-how-play = Open the sandbox, and choose a protocol and a buggy variant. Break it by hand, or let the search find a run.
+editor-how-capture = Click Teach, and then “Make this a puzzle”.
+editor-how-write = Write the text, add a fix and a question, and send the link to your students.
+editor-how-copy = Or start from any lesson: open it, and click Teach and “Edit a copy”.
+editor-capture = Make this a puzzle
+editor-capture-about = Learners get the same cluster, and have to cause what you caused. Next, you choose the start, the goal and the allowed moves.
+editor-capture-new = Start a new lesson
+editor-capture-add = Add it to “{ $title }”
+editor-capture-code = A run of your own code can’t become a puzzle. Edit a copy of a lab instead.
+editor-new-title = My lesson
+editor-edit = Edit this lesson
+editor-edit-copy = Edit a copy
+editor-copy-of = Edit a copy of “{ $title }”
+editor-student-copy = This is a copy for students, so it has no solutions. Open the original file instead.
+editor-damaged = This draft is damaged. Drop a downloaded copy of it on the page.
+editor-no-storage = This browser can’t store the draft. Allow this site to store data, or delete an old draft.
+editor-drafts = Your drafts
+editor-drafts-about = They’re only stored in this browser. Download the ones that you want to keep.
+editor-delete = Delete
+editor-deleted = You deleted “{ $title }”.
+
+## The frame
+
+editor-undo = Undo
+editor-redo = Redo
+editor-preview = Preview
+editor-preview-about = This is what learners get. Try it.
+editor-no-preview = The lesson can’t be shown like this
+editor-assign = Assign
+editor-unchecked = The check hasn’t passed yet. Close this, and look below the form.
+editor-keep = This browser can grade the lesson for as long as it has the draft, so download a copy with solutions too. Don’t change the steps after you’ve assigned it.
+editor-folder = Or save these files in a folder called { $id }
+editor-embed-step = HTML for this step alone
+editor-language = Language of these texts
+editor-working = Working it out…
+editor-checking = Checking the lesson…
+editor-works = Saved. Every step works.
+editor-not-saved = This browser can’t store your changes. Click Assign, and download the lesson.
+editor-in-step = Step { $n }:
+editor-empty-answer = An answer has no text yet.
+
+## Steps
+
+editor-steps = Steps
+editor-lesson = Title, names and stakes
+editor-up = Move up
+editor-down = Move down
+editor-duplicate = Make a copy
+editor-remove = Remove
+editor-add = Add a step
+editor-choose = Choose…
+editor-another-run = Play another run
+editor-kind-reach = Puzzle
+editor-kind-fix = Fix
+editor-kind-quiz = Question
+editor-kind-predict = Prediction
+editor-kind-turn = Your turn
+editor-kind-do = Demonstration
+editor-kind-watch = Watch
+editor-kind-hunt = Search
+editor-kind-write = Code
+editor-add-fix = Fix: choose what stops the attack
+editor-add-quiz = Question: choose the right answer
+editor-add-predict = Prediction: guess how this run ends
+editor-add-reach = Puzzle: another one from this run
+editor-add-turn = Your turn: be one of the nodes
+editor-add-do = Demonstration: a button plays this run
+editor-add-watch = Watch: see what happens next
+editor-add-hunt = Search: the computer finds the bug
+
+## Fields
+
+editor-title = Title
+editor-text = Text
+editor-summary = What it’s about, in one sentence
+editor-minutes = Minutes that it takes
+editor-end = The last page (optional)
+editor-intro = What learners read first
+editor-goal-text = The goal in your words
+editor-hint = Hint (optional)
+editor-then = The explanation at the end (optional)
+editor-view = What the stage shows
+editor-view-default = The usual view
+editor-none = None
+editor-as-written = As written in the lesson
+editor-on = on
+editor-off = off
+editor-start = Where it starts
+editor-start-before = Before: { $action }
+editor-start-last = After the last action
+editor-goal = Goal
+editor-goal-break = Break this guarantee: “{ $property }”
+editor-turn = The event to react to
+editor-moves = Allowed moves
+editor-budget = How often at most
+editor-hold = Time waits for these messages
+editor-hold-all = All
+editor-no-waits = Time doesn’t wait in this step, so learners pause and act by themselves.
+editor-buttons = Buttons
+editor-add-button = Add a button
+editor-ways = Ways to win
+editor-blind = Random moves win { $percent } % of their tries.
+editor-action = { $verb }: { $what }
+editor-action-request = { $client } sends “{ $request }”
+editor-action-during = Crash in the middle of “{ $what }”
+editor-verb-deliver = Deliver
+editor-verb-drop = Drop
+editor-verb-duplicate = Duplicate
+editor-verb-delay = Delay
+editor-verb-disconnect = Close a connection
+editor-verb-invoke = Send requests
+editor-verb-crash = Crash
+editor-verb-restart = Restart
+editor-verb-pause = Pause
+editor-verb-resume = Resume
+editor-verb-isolate = Isolate
+editor-verb-rejoin = Reconnect
+editor-verb-cut = Cut a link
+editor-verb-heal = Heal a link
+editor-verb-wipe = Wipe a disk
+editor-verb-fire = Fire a timer
+editor-verb-clock = Change a clock
+
+## Questions
+
+editor-question = Question
+editor-answer = Answer { $n }
+editor-answer-text = What learners read
+editor-why = Why it’s right or wrong (optional)
+editor-right = This is the right answer
+editor-add-answer = Add an answer
+editor-ask-predict = Will this come true? { $goal }
+editor-yes = Yes
+editor-no = No
+editor-ask-fix = What stops your attack?
+editor-fix = What it changes
+editor-fix-nothing = Change nothing.
+editor-fix-correct = Use the correct protocol.
+editor-fix-variant = Use a version in which { $bug }.
+editor-fix-setting = Set “{ $setting }” to { $value }.
+editor-holds = Right: it survives the attack and a search
+editor-falls = Wrong: it can still be broken
+
+## Names and stakes
+
+editor-names = Names
+editor-names-about = Give nodes, messages and requests names from your story, such as Ada for c1.
+editor-picture = Picture
+editor-picture-of = Picture for { $id }
+editor-stakes = Stakes
+editor-stakes-about = A stake is something that your people care about. It’s drawn above the stage, and breaks with a guarantee.
+editor-stake-n = Stake { $n }
+editor-add-stake = Add a stake
+editor-stake = What’s at stake
+editor-stake-cases = Whether the guarantees hold
+editor-stake-safe = Safe
+editor-stake-lost = Lost
+editor-case = Text { $n }
+editor-shows = It shows
+editor-style = Drawn as
+editor-style-value = A value
+editor-style-count = That many pictures
+editor-style-list = A list
+editor-picture-ballot = Ballot
+editor-picture-bank = Bank
+editor-picture-bolt = Bolt
+editor-picture-book = Book
+editor-picture-box = Box
+editor-picture-cart = Cart
+editor-picture-chat = Chat
+editor-picture-clock = Clock
+editor-picture-coin = Coin
+editor-picture-crown = Crown
+editor-picture-door = Door
+editor-picture-file = File
+editor-picture-flask = Flask
+editor-picture-heart = Heart
+editor-picture-key = Key
+editor-picture-lock = Lock
+editor-picture-pizza = Pizza
+editor-picture-ring = Ring
+editor-picture-scales = Scales
+editor-picture-shop = Shop
+editor-picture-sushi = Sushi
+editor-picture-ticket = Ticket
+
+## What the worker can’t do
+
+author-no-run = Nothing has happened in this run yet. Play it, or do something on the stage.
+author-no-attack = This needs a puzzle that breaks a guarantee. Choose such a step first.
+author-no-move = No move is left for the learner. Choose an earlier start.
+author-no-goal = The run reaches no goal after this start. Choose an earlier start, or play a longer run.
+author-no-turn = No node has a decision to make in this run. Play a longer one.
+author-no-win = The puzzle can’t be won like this. Allow more moves, or undo the change.
+author-no-search = No small search finds this bug. Try a run with fewer servers.
+author-no-fix = One fix has to stop the attack, and a search has to break the others. That didn’t work out. Choose other fixes, or play a run with a buggy variant and fewer servers.

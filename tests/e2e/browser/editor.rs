@@ -1,0 +1,169 @@
+//! An instructor writes a lesson in the page, without a text editor.
+
+use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use serde_json::{Value, json};
+
+use crate::{
+    class::{empty_folder, enter_name, field},
+    search,
+};
+
+/// Chooses the option with these words in one of the editor's lists.
+fn choose(page: &Page, name: &str, words: &str) {
+    const CHOOSE: &str = "(list => { const index = [...list?.options ?? []].findIndex(it => it.text.includes(arg[1]));
+        if (index >= 0) { list.selectedIndex = index; list.dispatchEvent(new Event('change', { bubbles: true })); }
+        return index >= 0; })(all(`.forms [name=${arg[0]}]`).at(-1))";
+    page.until(&format!("“{words}” in {name}"), CHOOSE, json!([name, words]));
+}
+
+/// Replaces the text in a field.
+fn write(page: &Page, css: &str, text: &str) {
+    page.click(&format!(".forms {css}"));
+    page.value("document.activeElement.select()", Value::Null);
+    page.type_in(text);
+}
+
+fn works(page: &Page) {
+    page.see(".review[data-problems='0']");
+    page.see_no(".review [data-refused]");
+}
+
+fn titles(page: &Page, expected: &[&str]) {
+    let titles = "all('.outline li span').slice(1).map(it => it.textContent).join() === arg.join()";
+    page.until(&format!("the steps {expected:?}"), titles, expected);
+}
+
+/// Lets the search find a double charge, and makes that the puzzle of a new lesson.
+fn start_lesson(page: &Page) {
+    page.go("#/sandbox/rpc");
+    search::open_dialog(page, "forgets-calls");
+    search::begin(page);
+    page.click("[data-action=show-found]");
+    page.see(".app[data-playing=true]");
+    page.click("[data-action=teach]");
+    page.click("[data-action=capture]");
+    page.must_be_accessible("making a puzzle");
+    page.click("[data-action=new-lesson]");
+    works(page);
+}
+
+fn write_lesson(page: &Page) {
+    write(page, "[name=title]", "Pay twice");
+    write(page, "[name=part-goal]", "Make **her** pay.");
+    page.read(".preview .quest b", "her");
+    page.click("[name=allow-drop]");
+    page.read(".solver li", "Drop: Reply");
+    page.must_be_accessible("a puzzle in the editor");
+
+    choose(page, "add-step", "Fix");
+    page.see("[data-holds=true]");
+    page.click("[data-action=add-answer]");
+    works(page);
+    assert_eq!(page.count("[data-holds=true]"), 1, "only the correct protocol holds");
+
+    choose(page, "add-step", "Question");
+    page.read(".review", "An answer has no text yet");
+    write(page, "[name=question]", "Who knows?");
+    write(page, "[data-answer-id=answer-1] [name=answer]", "Ada");
+    write(page, "[data-answer-id=answer-2] [name=answer]", "The shop");
+    page.click("[data-answer-id=answer-2] [name=right]");
+
+    page.click("[data-open-step=lesson]");
+    write(page, "[name=name-c1]", "Ada");
+    page.click("[data-action=add-stake]");
+    page.read(".preview [data-node=c1]", "Ada");
+    page.see(".preview [data-stake]");
+    works(page);
+    page.must_be_accessible("the lesson's own fields");
+}
+
+/// Returns the student's hand-in as a link.
+fn solve(page: &Page, link: &str) -> String {
+    page.follow(link);
+    page.read("[data-step=step-1]", "Pay twice");
+    page.hurry();
+    page.click("[data-button=button-1]");
+    page.click(".hand [data-move=duplicate]");
+    page.until("a win", "one('[data-outcome=won]') != null || one('.hand [data-move=release]')?.click()", Value::Null);
+    page.click(".foot [data-next]");
+    page.click("[data-answer=answer-3]");
+    page.see("[data-fix]");
+    page.click("[data-answer=fix-2]");
+    page.click(".foot [data-next]");
+    page.click("[data-answer=answer-2] input");
+    page.click("[data-action=hand-in]");
+    enter_name(page, "Grace");
+    field(page, "hand-in-link")
+}
+
+#[test]
+fn a_lesson_is_written_assigned_solved_and_graded_in_the_page() {
+    visit("editor", LAPTOP.still(), |page| {
+        start_lesson(page);
+        write_lesson(page);
+        page.reload();
+        titles(page, &["Pay twice", "Fix", "Question"]);
+        let has_progress = "Object.keys(localStorage).some(key => /^quorum.(progress|work)/.test(key))";
+        assert_eq!(page.value(has_progress, Value::Null), false, "the preview isn't a learner's work");
+        works(page);
+        page.click("[data-action=assign]");
+        let (link, frame) = (field(page, "lesson-link"), field(page, "embed-step"));
+        let packed = quorum_scene::link::unpack(link.rsplit('/').next().expect("a payload")).expect("a lesson");
+        assert!(packed.contains(r#""solution": []"#), "the link has no solution: {packed}");
+
+        let hand_in = solve(page, &link);
+        page.follow(&hand_in);
+        page.read("[data-file=link]", "Grace");
+        page.see("[data-file=link] .solved");
+
+        page.follow(frame.split('"').nth(1).expect("an address"));
+        page.see("[data-step=step-1]");
+        assert_eq!(page.value("all('.steps, .around').some(it => it.checkVisibility())", Value::Null), false);
+    });
+}
+
+#[test]
+fn a_copy_of_a_lesson_can_be_reordered_undone_downloaded_and_deleted() {
+    let folder = empty_folder("editor-copy");
+    visit("editor-copy", LAPTOP.still(), |page| {
+        page.go("#/lesson/what-can-go-wrong");
+        page.click("[data-action=teach]");
+        page.click("[data-action=edit]");
+        page.click("[data-action=copy-lesson]");
+        works(page);
+        let steps = ["You’re the network", "Now fix it", "One more trick", "Fix it for good"];
+        let last = page.text(".outline li:last-child span");
+        page.click("[data-action=move-down]");
+        page.read(".review", "Step 1:");
+        titles(page, &[steps[1], steps[0], steps[2], steps[3], &last]);
+        page.click("[data-action=undo]");
+        works(page);
+        page.click("[name=allow-drop]");
+        page.read(".review [data-refused]", "can’t be won");
+        page.click("[data-action=undo]");
+        works(page);
+
+        page.look_on(PHONE.still());
+        page.must_fit("the editor");
+        page.click("[data-action=preview]");
+        page.see(".preview .hand");
+        page.look_on(LAPTOP.still());
+
+        page.download_into(&folder);
+        page.click("[data-action=assign]");
+        for (nth, name) in [(1, "lesson.json"), (2, "en.md"), (3, "zh.md")] {
+            page.click(&format!("[data-action=download-file]:nth-child({nth})"));
+            let (saved, original) =
+                (page.downloaded(&folder.join(name)), page.site_file(&format!("lessons/what-can-go-wrong/{name}")));
+            let steps = |json: &str| json.parse::<Value>().ok().map(|lesson| lesson["steps"].clone());
+            assert!(saved == original || steps(&saved).is_some() && steps(&saved) == steps(&original), "{name}");
+        }
+        assert!(page.downloaded(&folder.join("lesson.json")).contains(r#""id": "lesson-"#));
+        page.go("#/edit");
+        page.must_be_accessible("the drafts");
+        page.click("[data-action=delete-draft]");
+        page.see_no("[data-draft]");
+        page.click("[data-action=restore-draft]");
+        page.read("[data-draft] a", "What can go wrong?");
+    });
+}
