@@ -8,7 +8,7 @@ use quorum_scene::{Command, Reply, i18n::say};
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
-use super::{curriculum, file};
+use super::file;
 
 fn ask(lesson: &Value, step: usize, work: Work) -> Result<Answer, Text> {
     thread_local!(static SCHEMA: Value = file("lesson.schema.json").parse().expect("JSON"));
@@ -162,48 +162,10 @@ fn from_search(protocol: &str, mutant: &str) -> Option<(Value, Result<Value, Tex
 
 #[test]
 fn a_run_from_a_search_becomes_a_step_to_break() {
-    for (protocol, mutant) in [("rpc", "forgets-in-crash"), ("raft", "forgets-vote")] {
+    for (protocol, mutant) in [("rpc", "forgets-in-crash"), ("raft", "forgets-vote"), ("snapshot", "records-after-marker")] {
         let (scenario, step) = from_search(protocol, mutant).expect("the search finds the bug");
         let step = step.expect("it makes a step");
         assert!(step["break"].is_object(), "{step}");
         assert_passes(&lesson_of(&scenario, &[&step]));
-    }
-}
-
-#[test]
-#[ignore]
-fn survey() {
-    let t = std::time::Instant::now;
-    for id in All::IDS {
-        let info = quorum_protocols::jobs().protocol(id).unwrap().info;
-        for mutant in (info.mutants)().iter().take(2) {
-            let Some((scenario, step)) = from_search(id, mutant.id) else {
-                println!("S {id} {} unfound", mutant.id);
-                continue;
-            };
-            let kind = step.as_ref().map(|s| s["break"]["puzzle"].is_object()).map_err(say);
-            let t0 = t();
-            let fix = step.ok().map(|s| {
-                try_step(&lesson_of(&scenario, &[&s]), 0, Work::Add("fix".into()))
-                    .map(|f| f["fix"]["fixes"].as_array().unwrap().len())
-                    .map_err(|e| e.id)
-            });
-            println!("S {id} {} {kind:?} {fix:?} {:?}", mutant.id, t0.elapsed());
-        }
-    }
-    for id in curriculum().lessons().filter(|id| !id.starts_with("problems") && !id.starts_with("lab")) {
-        let lesson: Value = file(&format!("{id}/lesson.json")).parse().unwrap();
-        let Some(index) = lesson["steps"].as_array().unwrap().iter().position(|s| s["break"].is_object()) else {
-            continue;
-        };
-        let t0 = t();
-        let step = try_step(&lesson, index, Work::Add("reach".into()));
-        let (kind, t1) = (step.as_ref().map(|s| s["break"]["puzzle"].is_object()).map_err(say), t0.elapsed());
-        let fix = step.ok().map(|s| {
-            try_step(&lesson_of(&lesson["scenario"], &[&s]), 0, Work::Add("fix".into()))
-                .map(|f| f["fix"]["fixes"].as_array().unwrap().len())
-                .map_err(|e| e.id)
-        });
-        println!("L {id} {kind:?} {t1:?} {fix:?} {:?}", t0.elapsed() - t1);
     }
 }

@@ -157,8 +157,9 @@ impl Draft {
                 }
             }
             // A name without its button or stake would come back with the next one that has this ID.
-            for (spot, _) in before.iter().filter(|(spot, _)| matches!(spot, Spot::Name(..))) {
-                if !suggested.iter().any(|(other, _)| other == spot) && !text.get(spot).is_empty() {
+            for (spot, _) in before {
+                let Spot::Name(step, id) = spot else { continue };
+                if !words.iter().any(|it| (step.is_empty() || it.step == *step) && it.names.contains(id)) {
                     text.set(spot, "");
                 }
             }

@@ -193,6 +193,10 @@ impl Markdown {
                 self.set_body(step, Some("Names"), &lines.collect::<Vec<_>>().join("\n"));
             }
         }
+        let is_blank = |chunk: &Chunk| chunk.level() == 2 || chunk.title().is_empty() && chunk.body.trim().is_empty();
+        if self.0.iter().filter(|chunk| chunk.step == END_SECTION).all(is_blank) {
+            self.0.retain(|chunk| chunk.step != END_SECTION);
+        }
     }
 
     fn question(&self, step: &str) -> Question {
