@@ -53,4 +53,4 @@ fn audits() -> Vec<Audit> {
     ]
 }
 
-quorum_testing::standard_tests!(quorum_etcd, audits: audits, too_deep_for_sweeps: "changes-before-commit", "stale-lessor");
+quorum_testing::standard_tests!(quorum_etcd, audits: audits, too_deep_for_sweeps: "changes-before-commit", "waits-for-old-entries", "stale-lessor", "flushes-together", "trusts-own-lease");

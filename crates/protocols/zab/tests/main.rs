@@ -32,13 +32,6 @@ fn audits() -> Vec<Audit> {
             planted: &[
                 ("events-first", Planted::Forged(forgeries::hide_events)),
                 ("write-order", Planted::Forged(forgeries::move_last_write_to_start)),
-                (
-                    "no-lost-update",
-                    Planted::Script(
-                        "fencing=0 work=500",
-                        "1000; invoke c1 increment; 400; pause c1; invoke c2 increment; 3000; resume c1; 500",
-                    ),
-                ),
             ],
             states: 207_922,
             ..Audit::default()
@@ -46,4 +39,4 @@ fn audits() -> Vec<Audit> {
     ]
 }
 
-quorum_testing::standard_tests!(quorum_zab, audits: audits, too_deep_for_sweeps: "accepts-newer-client");
+quorum_testing::standard_tests!(quorum_zab, audits: audits, too_deep_for_sweeps: "accepts-newer-client", "fences-only-writes");

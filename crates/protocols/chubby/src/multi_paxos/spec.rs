@@ -106,6 +106,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     }),
     Mutant::new("skips-gaps", "same-data", TWO_SLOTS, |config| config.slots.bugs.skips_gaps = true),
     Mutant::new("ignores-reports", "one-entry-per-slot", SEARCH, |config| config.slots.bugs.ignores_reports = true),
+    Mutant::new("needs-all-reports", "one-entry-per-slot", SEARCH, |config| config.slots.bugs.needs_all_reports = true),
 ];
 
 /// n1 has proposed a command, and only its Accept for n2 is still in flight. One timer expires.

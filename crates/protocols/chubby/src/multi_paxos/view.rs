@@ -57,7 +57,7 @@ impl Inspect for MultiPaxos {
     const RULES: &'static [Rule] = &[
         Rule::new("prepare", &[]),
         Rule::new("promise", &["one-ballot-variable"]),
-        Rule::new("lead", &["ignores-reports"]),
+        Rule::new("lead", &["ignores-reports", "needs-all-reports"]),
         Rule::new("request", &[]),
         Rule::new("propose", &[]),
         Rule::new("accept", &["accept-does-not-promise"]),

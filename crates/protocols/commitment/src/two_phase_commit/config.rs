@@ -47,6 +47,9 @@ pub struct Bugs {
     /// When an older request of a client ends, the coordinator forgets how the newest one ended, and carries it out
     /// again if the client repeats it.
     pub forgets_answer: bool,
+    /// Instead of locking the account, a participant adds all undecided transfers to its balance. That includes incoming
+    /// money, which might never arrive.
+    pub counts_promises: bool,
 }
 
 /// The settings that people can change, besides the size.

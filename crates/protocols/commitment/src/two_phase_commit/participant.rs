@@ -81,7 +81,10 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
         self.fx.note(Note::Voted { tx, vote });
         if vote == Vote::Yes {
             assert!(
-                !self.is_locked() || prepared.delta == 0 || self.config.bugs.no_locks,
+                !self.is_locked()
+                    || prepared.delta == 0
+                    || self.config.bugs.no_locks
+                    || self.config.bugs.counts_promises,
                 "one transfer at a time locks an account"
             );
             self.write(Record::Prepared { tx, prepared }, !self.config.bugs.forgets_yes);
@@ -106,6 +109,10 @@ impl Handler<'_, '_, TwoPhaseCommit, Participant> {
         let disk = self.disk();
         // A read lock only keeps out transfers. Audits have a delta of 0, and share their locks.
         let reader = self.state.readers.first().filter(|_| delta != 0);
+        if self.config.bugs.counts_promises && delta != 0 && reader.is_none() {
+            let promised: i64 = disk.in_doubt.values().map(|prepared| prepared.delta).sum();
+            return if disk.balance() + promised + delta < 0 { Vote::InsufficientFunds } else { Vote::Yes };
+        }
         match disk.in_doubt.keys().next().or(reader) {
             Some(by) if !self.config.bugs.no_locks => Vote::Locked { by: *by },
             _ if disk.balance() + delta < 0 => Vote::InsufficientFunds,

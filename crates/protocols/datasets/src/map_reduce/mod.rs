@@ -75,6 +75,8 @@ struct Bugs {
     counts_completions: bool,
     retries_same_worker: bool,
     writes_in_place: bool,
+    /// With `order_dependent_split`: a word's repetitions go to the same reduce as its first appearance.
+    deals_new_words: bool,
 }
 
 impl Config {

@@ -151,4 +151,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
             (config.has_pieces, config.bugs.writes_in_place) = (true, true);
         },
     ),
+    Mutant::new("deals-new-words", "same-as-sequential", SearchPlan { start: HALF_DONE, ..plan(1, 2) }, |config| {
+        (config.bugs.order_dependent_split, config.bugs.deals_new_words) = (true, true);
+    }),
 ];

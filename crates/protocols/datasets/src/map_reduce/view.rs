@@ -111,7 +111,7 @@ impl Inspect for MapReduce {
         Rule::new("client", &[]),
         Rule::new("job", &[]),
         Rule::new("assign", &[]),
-        Rule::new("map", &["order-dependent-split"]),
+        Rule::new("map", &["order-dependent-split", "deals-new-words"]),
         Rule::new("fetch", &[]),
         Rule::new("reduce", &["writes-in-place"]),
         Rule::new("rename", &["output-named-by-attempt", "delete-then-rename"]),

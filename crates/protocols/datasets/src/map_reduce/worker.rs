@@ -193,7 +193,18 @@ impl Handler<'_, '_, MapReduce, Worker> {
             if !self.config.has_pieces && self.id.number().is_multiple_of(2) {
                 words.reverse();
             }
-            words::map(words.iter(), reduces, |position, _| position % reduces as usize)
+            if self.config.bugs.deals_new_words {
+                let mut different: Vec<&str> = Vec::new();
+                for word in &*words {
+                    if !different.contains(&&**word) {
+                        different.push(word);
+                    }
+                }
+                let turn = |word: &str| different.iter().take_while(|other| **other != word).count();
+                words::map(words.iter(), reduces, |_, word| turn(word) % reduces as usize)
+            } else {
+                words::map(words.iter(), reduces, |position, _| position % reduces as usize)
+            }
         } else {
             words::map(words.iter(), reduces, |_, word| words::partition(word, reduces))
         };

@@ -25,6 +25,8 @@ pub struct Bugs {
     pub compaction_drops_delete: bool,
     pub watch_rewinds: bool,
     pub stale_lessor: bool,
+    /// After waiting for the lock, a client only checks that it hasn't heard of its lease's end.
+    pub trusts_own_lease: bool,
 }
 
 impl Config {

@@ -1,9 +1,10 @@
-//! The buggy variants, which were all real, and the searches. With two servers, one runs etcd and one has the counter.
+//! The buggy variants and the searches. With two servers, one runs etcd and one has the counter.
 
 use quorum_kernel::{Budget, Fault, Mutant, SearchPlan};
 
 use super::config::Config;
 
+/// The first five were real. The others are tempting fixes for the first two.
 pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("index-before-apply", "same-data", CRASH_WHILE_APPLYING, |config| {
         config.raft.bugs.index_before_apply = true
@@ -15,6 +16,10 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("watch-rewinds", "watch-order", FAR_BEHIND, |config| config.bugs.watch_rewinds = true),
     // etcd's issue 15247.
     Mutant::new("stale-lessor", "lease-status", REPLACED, |config| config.bugs.stale_lessor = true),
+    Mutant::new("flushes-together", "same-data", CRASH_WHILE_APPLYING, |config| {
+        (config.raft.bugs.index_before_apply, config.raft.bugs.flushes_together) = (true, true);
+    }),
+    Mutant::new("trusts-own-lease", "lock-has-key", WAITER, |config| config.bugs.trusts_own_lease = true),
 ];
 
 const ALONE: SearchPlan = SearchPlan { servers: 2, clients: 2, start: "fire n1 election; settle", ..SearchPlan::NEW };

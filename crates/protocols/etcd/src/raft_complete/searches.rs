@@ -18,6 +18,9 @@ pub const VARIANTS: &[Mutant<Config>] = &[
         config.snapshot_forgets_clients = true
     }),
     Mutant::new("repeats-changes", "changes-once", LATE_COPY, |config| config.log.bugs.repeats_changes = true),
+    Mutant::new("waits-for-old-entries", "leader-completeness", NOTHING_INHERITED, |config| {
+        config.log.bugs.waits_for_old_entries = true;
+    }),
 ];
 
 const fn fires(times: u8) -> Budget {
@@ -56,6 +59,18 @@ const TWO_CHANGES: SearchPlan = SearchPlan {
         crash n2; crash n3; heal n1|n4; restart n1
     ",
     ..SearchPlan::NEW
+};
+
+/// The same, but n2 knows that its whole log is committed when it wins.
+const NOTHING_INHERITED: SearchPlan = SearchPlan {
+    start: "
+        fire n1 election; settle; fire n1 heartbeat; settle
+        cut n1|n2; cut n1|n3; cut n1|n4; invoke c1 add n5; settle; crash c1; crash n1
+        fire n2 election; deliver n2>n4 RequestVote#1; deliver n4>n2 Vote#1; cut n2|n4; settle
+        invoke c2 remove n1; settle; fire c2 retry; settle
+        crash n2; crash n3; heal n1|n4; restart n1
+    ",
+    ..TWO_CHANGES
 };
 
 /// The leader is cut off, and gets two requests that leave it as the only voter.

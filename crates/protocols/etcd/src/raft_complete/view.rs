@@ -63,7 +63,10 @@ impl Inspect for RaftComplete {
         Rule::new("pre-vote", &["prevote-reply-has-own-term"]),
         Rule::new("stay", &[]),
         Rule::new("check-quorum", &[]),
-        Rule::new("change", &["changes-before-commit", "overlapping-changes", "repeats-changes"]),
+        Rule::new(
+            "change",
+            &["changes-before-commit", "overlapping-changes", "repeats-changes", "waits-for-old-entries"],
+        ),
         Rule::new("joint", &[]),
         Rule::new("leave", &[]),
         Rule::new("transfer", &[]),

@@ -97,8 +97,11 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
         self.fx.rule("hold");
         match outcome {
             Outcome::Granted { fence } => {
-                trying.granted.insert(from);
+                let is_first = trying.granted.insert(from);
                 trying.fence = trying.fence.max(fence);
+                if is_first && self.config.bugs.reads_back {
+                    return self.fx.send(from, Message::Get { token });
+                }
             }
             Outcome::Free => {
                 self.fx.rule("ask");

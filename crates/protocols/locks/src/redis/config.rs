@@ -52,6 +52,10 @@ pub struct Bugs {
     pub restarts_at_once: bool,
     /// Half of the masters, rounded down, count as a majority.
     pub counts_half: bool,
+    /// With `check_then_set`: a client reads the key again after setting it. Another client can still overwrite it later.
+    pub reads_back: bool,
+    /// A client's own count of its attempts serves as the fencing token.
+    pub clients_count: bool,
 }
 
 /// A key's time to live.

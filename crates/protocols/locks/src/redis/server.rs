@@ -69,7 +69,11 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
             Message::Set(set) => self.set(from, set),
             Message::Get { token } => {
                 self.fx.rule("grant");
-                let outcome = if self.state.store.owner().is_some() { Outcome::Taken } else { Outcome::Free };
+                let outcome = match self.state.store.owner() {
+                    Some(owner) if owner == token && self.config.bugs.reads_back => Outcome::Granted { fence: 0 },
+                    Some(_) => Outcome::Taken,
+                    None => Outcome::Free,
+                };
                 self.answer(from, token, outcome);
             }
             Message::Delete { token, compare } => self.delete(token, compare),
@@ -92,6 +96,8 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Redis> {
             0
         } else if self.config.bugs.fence_stands_still {
             1
+        } else if self.config.bugs.clients_count {
+            token.number
         } else {
             self.state.store.increment(Key::Fence)
         };

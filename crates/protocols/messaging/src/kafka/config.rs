@@ -44,6 +44,12 @@ pub struct Bugs {
     pub unfenced_fetches: bool,
     pub last_replica_standing: bool,
     pub not_idempotent: bool,
+    /// The leader only recognizes a retried record until it has committed that record.
+    pub forgets_committed: bool,
+    /// A follower's first fetch in an epoch truncates its log to the leader's high watermark, which can be behind.
+    pub truncates_to_leader: bool,
+    /// A follower whose log isn't too long only truncates it if the leader's last record is from a newer epoch.
+    pub keeps_newer_records: bool,
 }
 
 /// A partition's metadata (§2.3).

@@ -39,8 +39,10 @@ impl Handler<'_, '_, Kafka, Broker> {
             self.fx.note(text!("kafka-too-few-replicas", value = &*value, replicas, needed = config.min_isr));
             return self.fx.send(producer, Message::Error { sequence, leader: Some(id) });
         }
+        let forgotten = if config.bugs.forgets_committed { self.replica(partition).high_watermark } else { 0 };
+        let is_known = |index: &usize| *index >= forgotten as usize && !config.bugs.not_idempotent;
         let log = self.disk().log(partition);
-        let last = log.iter().rposition(|record| record.producer == producer).filter(|_| !config.bugs.not_idempotent);
+        let last = log.iter().rposition(|record| record.producer == producer).filter(is_known);
         let end = match last.map(|index| (index, log[index].sequence)) {
             Some((_, last)) if last > sequence => return,
             Some((index, last)) if last == sequence => {
@@ -87,8 +89,15 @@ impl Handler<'_, '_, Kafka, Broker> {
         if is_fenced || lead.followers.get(&from).is_some_and(|known| (known.boot, known.offset) > (boot, end.offset)) {
             return;
         }
-        let is_seen = |leaders: &End| leaders.offset < end.offset || !self.config.bugs.trusts_foreign_epoch;
-        if let Some(end) = end.divergence(self.fx.disk().log(partition)).filter(is_seen) {
+        let (bugs, log) = (self.config.bugs, self.fx.disk().log(partition));
+        let only_compares_offsets =
+            bugs.trusts_foreign_epoch || bugs.keeps_newer_records && End::of(log).last_epoch <= end.last_epoch;
+        let mut divergence =
+            end.divergence(log).filter(|leaders| leaders.offset < end.offset || !only_compares_offsets);
+        if bugs.truncates_to_leader && !lead.followers.contains_key(&from) && end.offset > *high_watermark {
+            divergence = Some(End::of(&log[..*high_watermark as usize]));
+        }
+        if let Some(end) = divergence {
             self.fx.rule("truncate");
             return self.fx.send(from, Message::Diverged { fetch, end });
         }

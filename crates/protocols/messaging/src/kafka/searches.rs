@@ -1,4 +1,5 @@
-//! Kafka's buggy variants, and the searches for them. Each variant is today's protocol with one of its old rules.
+//! Kafka's buggy variants, and the searches for them. Each variant is today's protocol with one of its old rules, or with a
+//! tempting fix for that rule.
 
 use quorum_kernel::{Budget, Fault, Mutant, SearchPlan};
 
@@ -88,5 +89,24 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         "no-duplicates",
         SearchPlan { servers: 3, requests: &["c1 produce a"], ..plan("no-duplicates", "settle", 1) },
         |config| config.bugs.not_idempotent = true,
+    ),
+    // Kafka never had these three.
+    Mutant::new(
+        "forgets-committed",
+        "no-duplicates",
+        SearchPlan { servers: 3, requests: &["c1 produce a"], ..plan("no-duplicates", "settle", 1) },
+        |config| config.bugs.forgets_committed = true,
+    ),
+    Mutant::new(
+        "truncates-to-leader",
+        "isr-complete",
+        SearchPlan { requests: &["c1 produce a"], ..plan("isr-complete", "settle", 1) },
+        |config| config.bugs.truncates_to_leader = true,
+    ),
+    Mutant::new(
+        "keeps-newer-records",
+        "logs-match",
+        SearchPlan { clients: 2, ..plan("logs-match", FORKED, 2) },
+        |config| config.bugs.keeps_newer_records = true,
     ),
 ];

@@ -89,7 +89,7 @@ impl LabProtocol for Kafka {
 impl Inspect for Kafka {
     const TEXTS: &'static str = "kafka";
     const RULES: &'static [Rule] = &[
-        Rule::new("produce", &["not-idempotent"]),
+        Rule::new("produce", &["not-idempotent", "forgets-committed"]),
         Rule::new("fetch", &[]),
         Rule::new("serve", &["unfenced-fetches"]),
         Rule::new("commit", &[]),
@@ -98,7 +98,10 @@ impl Inspect for Kafka {
         Rule::new("heartbeat", &[]),
         Rule::new("fence", &[]),
         Rule::new("elect", &["unclean-election"]),
-        Rule::new("truncate", &["truncates-to-watermark", "trusts-foreign-epoch"]),
+        Rule::new(
+            "truncate",
+            &["truncates-to-watermark", "trusts-foreign-epoch", "truncates-to-leader", "keeps-newer-records"],
+        ),
         Rule::new("flush", &[]),
         Rule::new("restart", &["last-replica-standing"]),
         Rule::new("client", &[]),

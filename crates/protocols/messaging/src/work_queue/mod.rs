@@ -73,6 +73,8 @@ struct Bugs {
     no_delivery_limit: bool,
     confirms_before_disk: bool,
     accepts_old_generation: bool,
+    /// The ledger only recognizes the job that it applied last.
+    remembers_last_id: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -284,7 +286,10 @@ impl Protocol for WorkQueue {
             (State::Producer(state), input) => Handler { config, id, state, fx }.step(input),
             (State::Ledger {}, Input::Message { from, message: Message::Apply(job) }) => {
                 fx.rule("apply");
-                if fx.disk().applied.contains(&job) && !config.bugs.forgets_applied_ids {
+                let applied = &fx.disk().applied;
+                let is_known =
+                    if config.bugs.remembers_last_id { applied.last() == Some(&job) } else { applied.contains(&job) };
+                if is_known && !config.bugs.forgets_applied_ids {
                     fx.note(text!("work-queue-knows-job", job = &*job.name));
                 } else {
                     fx.force(Write::Apply(job.clone()));

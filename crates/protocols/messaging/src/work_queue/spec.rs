@@ -149,6 +149,10 @@ pub const SEARCH: SearchPlan = SearchPlan { within_steps: true, options: &[("lim
 /// The broker loses its disk.
 pub const WIPE: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Wipe, 1), ..plan(ONE, 0, 0) };
 
+/// Each consumer has a job, and one of them can crash before it acknowledges its own.
+const TWO_JOBS: SearchPlan =
+    SearchPlan { clients: 1, start: "settle; invoke c1 publish a; invoke c1 publish b; settle", ..plan(&[], 1, 3) };
+
 pub const MUTANTS: &[Mutant<Config>] = &[
     // incident.io, 18 November 2022.
     Mutant::new(
@@ -166,5 +170,8 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     }),
     Mutant::new("accepts-old-generation", "only-owner-commits", plan(ONE, 0, 2), |config| {
         (config.is_group, config.bugs.accepts_old_generation) = (true, true);
+    }),
+    Mutant::new("remembers-last-id", "applied-once", TWO_JOBS, |config| {
+        config.bugs.remembers_last_id = true;
     }),
 ];

@@ -95,7 +95,7 @@ impl Inspect for WorkQueue {
         Rule::new("subscribe", &[]),
         Rule::new("deliver", &[]),
         Rule::new("work", &[]),
-        Rule::new("apply", &["forgets-applied-ids"]),
+        Rule::new("apply", &["forgets-applied-ids", "remembers-last-id"]),
         Rule::new("acknowledge", &["acks-first"]),
         Rule::new("give-back", &[]),
         Rule::new("take-back", &[]),

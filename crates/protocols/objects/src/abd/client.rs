@@ -82,6 +82,12 @@ impl Handler<'_, '_, Abd, Client> {
                 self.state.version = Some(Version { number, writer: (self.id, call), value: value.clone() });
             }
             _ if self.config.bugs.no_write_back || self.state.version.is_none() => return self.finish(),
+            Some(Request::Get { key }) if self.config.bugs.returns_early => {
+                let version = self.state.version.clone().expect("a read without a version has finished");
+                let message = Message::Store { call, key: key.clone(), version };
+                self.peers().for_each(|server| self.fx.send(server, message.clone()));
+                return self.finish();
+            }
             _ => self.fx.note(text!("abd-writes-back")),
         }
         (self.state.is_storing, self.state.answered) = (true, Servers::NONE);

@@ -41,6 +41,8 @@ struct Bugs {
     no_write_back: bool,
     no_query: bool,
     overwrites: bool,
+    /// A read sends its value to all servers, but doesn't wait for their acknowledgements.
+    returns_early: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, LabelText)]

@@ -55,4 +55,5 @@ pub const MUTANTS: &[Mutant<Config>] = &[
             config.bugs.overwrites = true;
         },
     ),
+    Mutant::new("returns-early", "linearizable", SEARCH, |config| config.bugs.returns_early = true),
 ];

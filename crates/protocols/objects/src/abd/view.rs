@@ -76,7 +76,7 @@ impl Inspect for Abd {
         Rule::new("query", &[]),
         Rule::new("answer", &[]),
         Rule::new("write", &["no-query"]),
-        Rule::new("write-back", &["no-write-back"]),
+        Rule::new("write-back", &["no-write-back", "returns-early"]),
         Rule::new("store", &["overwrites"]),
         Rule::new("finish", &[]),
         Rule::new("retry", &[]),

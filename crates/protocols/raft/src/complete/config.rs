@@ -37,6 +37,10 @@ pub struct Bugs {
     pub index_before_apply: bool,
     /// A leader doesn't look up whether a request's change has already been made.
     pub repeats_changes: bool,
+    /// A new leader starts a change once the entries from earlier terms in its own log are committed.
+    pub waits_for_old_entries: bool,
+    /// With `index_before_apply`: only the second write is forced. The first one can still reach the disk alone.
+    pub flushes_together: bool,
 }
 
 impl Config {

@@ -28,7 +28,7 @@ pub struct Snapshot<S: Service> {
     pub machine: Configured<S>,
 }
 
-/// A change to the disk. All of them are forced.
+/// A change to the disk. A correct server forces all of them.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Write<S: Service> {
     Raft(generic::Write<Configured<S>>),

@@ -41,7 +41,8 @@ impl<S: Service> Handler<'_, '_, S> {
         // An earlier leader can have started a change that this one has never seen. Once an entry from this term is
         // committed, no server with that change can win an election. This is the correction in the errata.
         let has_committed = disk.log.term_at(self.state.raft.commit_index) == Some(disk.term);
-        (has_committed || bugs.changes_before_commit)
+        let is_old_committed = || disk.log.first_at_or_after(disk.term) <= self.state.raft.commit_index + 1;
+        (has_committed || bugs.changes_before_commit || bugs.waits_for_old_entries && is_old_committed())
             && (self.is_settled() || bugs.overlapping_changes && !self.configuration().voters.is_joint())
             && self.state.leading.is_some_and(|leading| leading.successor.is_none())
     }

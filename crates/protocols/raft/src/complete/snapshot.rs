@@ -22,7 +22,8 @@ impl<S: Service> Handler<'_, '_, S> {
         if self.config.bugs.index_before_apply {
             let service = self.disk().snapshot.as_ref().map(|old| old.machine.service.clone()).unwrap_or_default();
             let machine = Configured { service, ..snapshot.machine.clone() };
-            self.fx.force(Write::Snapshot(Arc::new(Snapshot { machine, ..snapshot.clone() })));
+            let only_index = Write::Snapshot(Arc::new(Snapshot { machine, ..snapshot.clone() }));
+            if self.config.bugs.flushes_together { self.fx.write(only_index) } else { self.fx.force(only_index) }
         }
         self.fx.force(Write::Snapshot(Arc::new(snapshot)));
         // Discarding entries one by one would copy the rest of the log too often.

@@ -53,6 +53,8 @@ pub struct Bugs {
     pub answers_retries_early: bool,
     /// When a chain is repaired, a server assumes that the writes it has passed on have arrived.
     pub skips_resending: bool,
+    /// A synchronous primary stops waiting for its backups when it has to resend an update, and answers its clients.
+    pub gives_up_waiting: bool,
 }
 
 impl Config {

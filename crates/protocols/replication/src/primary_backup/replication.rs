@@ -220,6 +220,14 @@ impl Handler<'_, '_, Server> {
         }
     }
 
+    /// Answers all waiting clients, whether the backups have their requests or not.
+    pub(super) fn answer_all(&mut self) {
+        while let Some((_, position)) = self.state.waiting.pop_first() {
+            self.fx.rule("answer");
+            self.answer(position);
+        }
+    }
+
     /// Answers the request at this position, unless its client has sent a later one.
     fn answer(&mut self, position: Index) {
         let Some(call) = self.disk().log.get(position).cloned() else { return };

@@ -62,6 +62,9 @@ impl Handler<'_, '_, Server> {
                 self.fx.rule("replicate");
                 self.fx.note(text!("primary-backup-resends"));
                 self.replicate();
+                if self.config.bugs.gives_up_waiting {
+                    self.answer_all();
+                }
             }
             Input::Timer(Timer::Silence(server)) => {
                 self.fx.rule("alone");

@@ -6,7 +6,7 @@ use quorum_replication::primary_backup::PrimaryBackup;
 use crate::primary_backup::harness::{broken, run};
 
 /// Each variant's ID, its cluster, and the run.
-const RUNS: [(&str, &str, &str); 6] = [
+const RUNS: [(&str, &str, &str); 7] = [
     (
         "reads-locally",
         "3",
@@ -29,6 +29,11 @@ const RUNS: [(&str, &str, &str); 6] = [
         "skips-resending",
         "4 chain",
         "crash n2; invoke c1 put x 1; settle; fire n4 silence n2; settle; restart n2; settle",
+    ),
+    (
+        "gives-up-waiting",
+        "3",
+        "cut n1>n2; invoke c1 put x 1; settle; fire n1 resend; settle; fire n3 silence n1; settle",
     ),
 ];
 

@@ -45,6 +45,8 @@ pub struct Bugs {
     pub deletes_before_commit: bool,
     pub reuses_tokens: bool,
     pub never_says_wait: bool,
+    /// With `trusts_reply_order`: an answer is dropped if no visit is waiting when it arrives.
+    pub drops_unread: bool,
 }
 
 impl Config {

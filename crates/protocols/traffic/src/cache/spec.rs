@@ -141,18 +141,16 @@ const FILLING: SearchPlan = SearchPlan {
 /// The cache forgets how often it has started, so a token repeats.
 pub const WIPE: SearchPlan = SearchPlan { budget: Budget::NONE.with(Fault::Wipe, 1), ..FILLING };
 
+/// A visit is canceled while the cache answers it, and the next one asks for another key.
+const CANCELED: SearchPlan = SearchPlan {
+    start: "invoke c1 get pizza; settle",
+    requests: &["c1 get pizza", "c1 cancel", "c1 get pasta"],
+    ..CALM
+};
+
 pub const MUTANTS: &[Mutant<Config>] = &[
     // redis-py's issue 2624, March 2023.
-    Mutant::new(
-        "trusts-reply-order",
-        "right-key",
-        SearchPlan {
-            start: "invoke c1 get pizza; settle",
-            requests: &["c1 get pizza", "c1 cancel", "c1 get pasta"],
-            ..CALM
-        },
-        |config| config.bugs.trusts_reply_order = true,
-    ),
+    Mutant::new("trusts-reply-order", "right-key", CANCELED, |config| config.bugs.trusts_reply_order = true),
     // After Facebook's outage of September 23, 2010.
     Mutant::new(
         "deletes-on-error",
@@ -169,4 +167,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         |config| config.bugs.reuses_tokens = true,
     ),
     Mutant::new("never-says-wait", "one-filler", CALM, |config| config.bugs.never_says_wait = true),
+    Mutant::new("drops-unread", "right-key", CANCELED, |config| {
+        (config.bugs.trusts_reply_order, config.bugs.drops_unread) = (true, true);
+    }),
 ];

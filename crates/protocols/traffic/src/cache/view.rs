@@ -92,7 +92,7 @@ impl LabProtocol for Cache {
 impl Inspect for Cache {
     const TEXTS: &'static str = "cache";
     const RULES: &'static [Rule] = &[
-        Rule::new("client", &["trusts-reply-order"]),
+        Rule::new("client", &["trusts-reply-order", "drops-unread"]),
         Rule::new("read", &[]),
         Rule::new("lease", &["never-says-wait"]),
         Rule::new("fill", &[]),

@@ -74,6 +74,9 @@ impl WebServer {
         {
             handler.hear_cache(reader, answer);
         }
+        if config.bugs.drops_unread {
+            self.unread.clear();
+        }
     }
 }
 

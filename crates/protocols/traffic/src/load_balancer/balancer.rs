@@ -97,9 +97,11 @@ impl Handler<'_, '_, LoadBalancer, Balancer> {
                 // A job is subtracted once, whether it ends with an answer or with a timeout.
                 if self.state.attempts.get(&call) == Some(&from) {
                     self.fx.rule("count");
-                    self.state.attempts.remove(&call);
-                    self.state.workers[index_of(from)].open -= 1;
-                    self.fx.cancel_timer(Timer::Forget(call));
+                    if !(self.config.errors_look_busy && matches!(message, Message::Failed { .. })) {
+                        self.state.attempts.remove(&call);
+                        self.state.workers[index_of(from)].open -= 1;
+                        self.fx.cancel_timer(Timer::Forget(call));
+                    }
                     self.count_errors(from, &message);
                     self.fx.rule("count");
                     self.fx.send(call.client, message);
@@ -122,7 +124,9 @@ impl Handler<'_, '_, LoadBalancer, Balancer> {
                 self.fx.send(worker, Message::Break { worker });
             }
             Input::Timer(Timer::Probe) => self.probe(),
-            Input::Message { from, message: Message::Alive { round } } if round == self.state.round => {
+            Input::Message { from, message: Message::Alive { round } }
+                if round == self.state.round || self.config.accepts_late_probes =>
+            {
                 self.fx.rule("probe");
                 let worker = &mut self.state.workers[index_of(from)];
                 worker.is_probed = false;

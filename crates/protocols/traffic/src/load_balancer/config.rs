@@ -41,6 +41,10 @@ pub struct Config {
     pub serves_expired: bool,
     /// Whether a worker's errors count against its health.
     pub counts_errors: bool,
+    /// A bug: a failed job counts as open until its timeout, which only makes its worker look busy.
+    pub errors_look_busy: bool,
+    /// Whether a late answer to a probe readmits a worker. A buggy variant does this instead of panicking.
+    pub accepts_late_probes: bool,
 }
 
 /// How the jobs' lengths are distributed.
@@ -95,6 +99,8 @@ impl Config {
             has_deadlines: of(DEADLINES)? == 1,
             serves_expired: false,
             counts_errors: true,
+            errors_look_busy: false,
+            accepts_late_probes: false,
         })
     }
 

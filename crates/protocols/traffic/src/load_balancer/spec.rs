@@ -241,4 +241,19 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         SearchPlan { servers: 2, requests: &["c1 job", "c1 job"], budget: Budget::NONE.with(Fault::Fire, 2), ..SEARCH },
         |config| (config.has_deadlines, config.serves_expired) = (true, true),
     ),
+    Mutant::new("accepts-late-probes", "keeps-routing", TIMERS, |config| {
+        (config.has_panic_threshold, config.accepts_late_probes) = (false, true);
+    }),
+    Mutant::new(
+        "errors-look-busy",
+        "avoids-failing",
+        SearchPlan {
+            options: &[("load", 0), ("backoff", 0), ("policy", 3)],
+            start: "invoke c1 slow-job; invoke c1 break n3; settle",
+            requests: &["c1 job", "c1 job", "c1 job", "c1 job", "c1 job"],
+            budget: Budget::NONE,
+            ..SEARCH
+        },
+        |config| (config.counts_errors, config.errors_look_busy) = (false, true),
+    ),
 ];

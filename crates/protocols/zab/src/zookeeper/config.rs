@@ -34,6 +34,8 @@ pub struct Bugs {
     pub retries_create: bool,
     /// A server accepts a client that has seen more transactions than it has.
     pub accepts_newer_client: bool,
+    /// After a lost connection, the lock recipe only checks whether the queue's last znode is its own.
+    pub checks_only_last: bool,
 }
 
 impl Config {

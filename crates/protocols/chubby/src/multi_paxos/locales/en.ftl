@@ -8,6 +8,7 @@ multi-paxos-mutant-one-ballot-variable = an acceptor has only one ballot variabl
 multi-paxos-mutant-accept-does-not-promise = accepting a proposal doesn’t raise the promise, so an older proposal can replace it
 multi-paxos-mutant-skips-gaps = a server executes a chosen command at once, even after a gap
 multi-paxos-mutant-ignores-reports = a new leader fills all open slots with no-ops, even if an acceptor reports a command
+multi-paxos-mutant-needs-all-reports = a new leader only keeps a command if every acceptor in its majority reports one for that slot
 multi-paxos-one-entry-per-slot = Each slot gets only one entry
 multi-paxos-same-data = The same slots give the same data
 multi-paxos-linearizable = Answers are linearizable

@@ -8,6 +8,7 @@ multi-paxos-mutant-one-ballot-variable = 接受者只用一个变量存提案编
 multi-paxos-mutant-accept-does-not-promise = 接受提案时不提高承诺，因此更旧的提案可以取代它
 multi-paxos-mutant-skips-gaps = 即使前面有空洞，服务器也会立刻执行已选定的命令
 multi-paxos-mutant-ignores-reports = 即使接受者报告了命令，新领导者也用空操作填满所有未定的槽位
+multi-paxos-mutant-needs-all-reports = 只有多数派里的每个接受者都报告了某个槽位的命令，新领导者才保留它
 multi-paxos-one-entry-per-slot = 每个槽位只选定一个条目
 multi-paxos-same-data = 执行了相同的槽位，数据就相同
 multi-paxos-linearizable = 回复满足线性一致性

@@ -36,6 +36,8 @@ pub struct Bugs {
     pub skips_gaps: bool,
     /// A new leader proposes no-ops even for slots in which an acceptor has reported a proposal.
     pub ignores_reports: bool,
+    /// A new leader only keeps a proposal if every promise in its majority reports one for that slot.
+    pub needs_all_reports: bool,
 }
 
 impl Config {

@@ -47,6 +47,15 @@ impl<S: Service> Handler<'_, '_, S> {
         if from != self.id {
             self.fx.rule("lead");
         }
+        if self.config.bugs.needs_all_reports && !candidate.promises.is_empty() {
+            // No report has a higher ballot than these no-ops, so they stay.
+            let slots: Vec<Index> = accepted.keys().chain(candidate.reported.keys()).copied().collect();
+            for slot in slots {
+                if accepted.contains_key(&slot) != candidate.reported.contains_key(&slot) {
+                    candidate.reported.insert(slot, Proposal { ballot, entry: Entry(None) });
+                }
+            }
+        }
         for (slot, proposal) in accepted {
             let is_covered = proposal.ballot <= ballot || self.config.bugs.accept_does_not_promise;
             assert!(is_covered, "a promise reports no higher ballot");
@@ -77,7 +86,10 @@ impl<S: Service> Handler<'_, '_, S> {
                 continue;
             }
             self.fx.rule("lead");
-            let entry = match reported.remove(&slot).filter(|_| !self.config.bugs.ignores_reports) {
+            let bugs = self.config.bugs;
+            let is_ignored =
+                |report: &Proposal<_>| bugs.ignores_reports || bugs.needs_all_reports && report.ballot == ballot;
+            let entry = match reported.remove(&slot).filter(|report| !is_ignored(report)) {
                 Some(Proposal { entry, .. }) => {
                     self.fx.note(text!("multi-paxos-adopts", slot, entry = entry.to_string()));
                     entry

@@ -8,6 +8,7 @@ two-phase-commit-mutant-forgets-early = the coordinator forgets a commit before 
 two-phase-commit-mutant-no-locks = a participant votes yes without locking the account, so two transfers can spend the same money
 two-phase-commit-mutant-releases-read-locks = an audit unlocks accounts before it has read all of them, so its total can be wrong
 two-phase-commit-mutant-forgets-answer = if a client’s older request finishes after a newer one, the coordinator can execute the newer request twice
+two-phase-commit-mutant-counts-promises = instead of locking the account, a participant counts undecided transfers in its balance, so it can spend money that hasn’t arrived
 tpc-limit-everybody = A transfer needs the coordinator and both of its participants. Only transfers between other accounts continue.
 tpc-limit-disk = Accounts and decisions aren’t replicated, so they’re lost with their disk.
 two-phase-commit-setting-cooperative = Participants in doubt ask each other

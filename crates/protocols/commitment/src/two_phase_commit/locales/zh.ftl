@@ -8,6 +8,7 @@ two-phase-commit-mutant-forgets-early = 协调者不等所有参与者确认，�
 two-phase-commit-mutant-no-locks = 参与者不给账户加锁就投赞成票，因此两笔转账可能花掉同一笔钱
 two-phase-commit-mutant-releases-read-locks = 审计还没读完所有账户就释放锁，因此算出的总额可能有误
 two-phase-commit-mutant-forgets-answer = 如果客户端的旧请求比新请求结束得晚，协调者可能把新请求执行两次
+two-phase-commit-mutant-counts-promises = 参与者不给账户加锁，而是把尚未决定的转账都算进余额，因此可能花掉还没到账的钱
 tpc-limit-everybody = 一笔转账需要协调者和它的两个参与者。只有其他账户之间的转账还能继续。
 tpc-limit-disk = 账户和决定都没有副本，所以会随磁盘一起丢失。
 two-phase-commit-setting-cooperative = 存疑的参与者互相询问

@@ -2,7 +2,7 @@
 
 use quorum_kernel::Mutant;
 
-use super::searches::{ASK, AUDIT, CRASH_AND_ASK, OLD_REQUEST, TWO_TRANSFERS};
+use super::searches::{ASK, AUDIT, CRASH_AND_ASK, OLD_REQUEST, PASSED_ON, TWO_TRANSFERS};
 use crate::two_phase_commit::Config;
 
 /// The buggy variants, each with the property that it breaks, and the search that shows it.
@@ -19,4 +19,5 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("no-locks", "no-overdraft", TWO_TRANSFERS, |config| config.bugs.no_locks = true),
     Mutant::new("releases-read-locks", "audit-adds-up", AUDIT, |config| config.bugs.releases_read_locks = true),
     Mutant::new("forgets-answer", "answers-true", OLD_REQUEST, |config| config.bugs.forgets_answer = true),
+    Mutant::new("counts-promises", "no-overdraft", PASSED_ON, |config| config.bugs.counts_promises = true),
 ];

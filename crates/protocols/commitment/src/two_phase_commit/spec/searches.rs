@@ -22,6 +22,10 @@ pub const TWO_TRANSFERS: SearchPlan = SearchPlan {
     ..SearchPlan::NEW
 };
 
+/// One client spends the money that another one is sending.
+pub const PASSED_ON: SearchPlan =
+    SearchPlan { requests: &["c1 transfer A B 60", "c2 transfer B A 150"], ..TWO_TRANSFERS };
+
 /// A transfer during an audit.
 pub const AUDIT: SearchPlan = SearchPlan { requests: &["c1 audit", "c2 transfer B A 30"], ..TWO_TRANSFERS };
 

@@ -60,7 +60,7 @@ impl Inspect for TwoPhaseCommit {
     const RULES: &'static [Rule] = &[
         Rule::new("request", &["forgets-answer"]),
         Rule::new("prepare", &[]),
-        Rule::new("vote", &["forgets-yes", "no-locks"]),
+        Rule::new("vote", &["forgets-yes", "no-locks", "counts-promises"]),
         Rule::new("commit", &["commit-before-record"]),
         Rule::new("abort", &[]),
         Rule::new("finish", &[]),

@@ -10,6 +10,7 @@ map-reduce-mutant-keeps-dead-maps = the master never repeats a finished map
 map-reduce-mutant-counts-completions = the master counts a reduce and its backup as two finished tasks
 map-reduce-mutant-retries-same-worker = the master keeps giving a task to the worker on which it has just failed
 map-reduce-mutant-writes-in-place = attempts write straight into the final file, so a backup can leave half of it
+map-reduce-mutant-deals-new-words = a map keeps equal words together, but deals new words to the reduces in turn, and their order differs between workers
 map-reduce-setting-maps = Map tasks
 map-reduce-setting-reduces = Reduce tasks
 map-reduce-setting-backups = Backup tasks

@@ -10,6 +10,7 @@ map-reduce-mutant-keeps-dead-maps = 主节点从不重做已完成的 map
 map-reduce-mutant-counts-completions = 主节点把一个 reduce 和它的备份算作两个已完成的任务
 map-reduce-mutant-retries-same-worker = 任务刚在某个工作节点上失败，主节点却一再把它交给同一个节点
 map-reduce-mutant-writes-in-place = 各次尝试直接写最终文件，于是备份任务可能只留下半个文件
+map-reduce-mutant-deals-new-words = map 把相同的单词分在一起，但新单词仍轮流分给各个 reduce，而不同工作节点读到的顺序不同
 map-reduce-setting-maps = map 任务数
 map-reduce-setting-reduces = reduce 任务数
 map-reduce-setting-backups = 备份任务

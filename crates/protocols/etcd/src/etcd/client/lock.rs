@@ -63,6 +63,8 @@ impl Handler<'_, '_, Etcd, Client> {
             self.fx.rule("queue");
             self.state.phase = Phase::Waiting(predecessor.key.clone());
             self.watch(predecessor.key.clone(), answer.revision + 1, true);
+        } else if self.config.bugs.trusts_own_lease {
+            self.hold_if(true, answer.revision);
         } else if self.config.bugs.lock_skips_recheck {
             self.take_lock(answer.revision);
         } else {
@@ -74,10 +76,16 @@ impl Handler<'_, '_, Etcd, Client> {
     }
 
     pub(super) fn on_recheck(&mut self, answer: &Answer) {
+        let created = self.claim().created;
+        self.hold_if(found(answer, 0).is_some_and(|own| own.create_revision == created), answer.revision);
+    }
+
+    /// Takes the lock, unless the client has lost its key or its lease.
+    fn hold_if(&mut self, has_key: bool, seen: Revision) {
         self.fx.rule("hold");
-        let Claim { lease, created, .. } = *self.claim();
-        if found(answer, 0).is_some_and(|own| own.create_revision == created) && self.state.lease == Some(lease) {
-            self.take_lock(answer.revision);
+        let lease = self.claim().lease;
+        if has_key && self.state.lease == Some(lease) {
+            self.take_lock(seen);
         } else {
             self.fx.note(Note::Text(text!("etcd-lost-place")));
             self.unlock(Reply::Expired);

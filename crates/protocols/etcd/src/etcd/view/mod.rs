@@ -70,7 +70,7 @@ impl LabProtocol for Etcd {
 impl Inspect for Etcd {
     const TEXTS: &'static str = "etcd";
     const RULES: &'static [Rule] = &[
-        Rule::new("log", &["index-before-apply"]),
+        Rule::new("log", &["index-before-apply", "flushes-together"]),
         Rule::new("call", &[]),
         Rule::new("forward", &[]),
         Rule::new("apply", &[]),
@@ -81,7 +81,7 @@ impl Inspect for Etcd {
         Rule::new("keep-alive", &[]),
         Rule::new("lease", &["stale-lessor"]),
         Rule::new("queue", &[]),
-        Rule::new("hold", &["lock-skips-recheck"]),
+        Rule::new("hold", &["lock-skips-recheck", "trusts-own-lease"]),
         Rule::new("fence", &[]),
     ];
     const PICTURE: Option<PictureInfo<Self>> = Some(picture::PICTURE);

@@ -5,6 +5,7 @@ raft-complete-mutant-overlapping-changes = a leader starts a membership change b
 raft-complete-mutant-prevote-reply-has-own-term = a server with an old term grants a PreVote in that term, so the candidate ignores it
 raft-complete-mutant-snapshot-forgets-clients = a snapshot lacks the table of clients, so a retry after a restart is executed again
 raft-complete-mutant-repeats-changes = a leader doesn’t recognize a late copy of a request to change the members
+raft-complete-mutant-waits-for-old-entries = before it changes the membership, a new leader only waits until the entries from earlier terms in its log are committed
 raft-complete-setting-voters = Voters at the start
 raft-complete-setting-pre-vote = PreVote
 raft-complete-setting-check-quorum = CheckQuorum

@@ -5,6 +5,7 @@ raft-complete-mutant-overlapping-changes = 上一次成员变更还没提交，�
 raft-complete-mutant-prevote-reply-has-own-term = 任期落后的服务器用自己的旧任期同意 PreVote，于是候选人不予理会
 raft-complete-mutant-snapshot-forgets-clients = 快照里没有客户端表，重启之后重试的命令会再执行一次
 raft-complete-mutant-repeats-changes = 领导者认不出成员变更请求迟到的副本
+raft-complete-mutant-waits-for-old-entries = 新领导者只等自己日志里以前任期的条目都提交，就开始变更成员
 raft-complete-setting-voters = 初始投票者数量
 raft-complete-setting-pre-vote = PreVote
 raft-complete-setting-check-quorum = CheckQuorum

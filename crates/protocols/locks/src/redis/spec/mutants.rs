@@ -27,6 +27,10 @@ pub const SINGLE: &[Mutant<Config>] = &[
         config.bugs.fence_stands_still = true;
     }),
     IGNORES_ELAPSED,
+    Mutant::new("reads-back", "one-holder", searches::CHECK_THEN_SET, |config| {
+        (config.bugs.check_then_set, config.bugs.reads_back) = (true, true);
+    }),
+    Mutant::new("clients-count", "exclusion", searches::FENCE_STANDS_STILL, |config| config.bugs.clients_count = true),
 ];
 
 /// The variants of Redlock.

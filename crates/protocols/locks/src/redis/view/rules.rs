@@ -4,7 +4,7 @@ use quorum_kernel::Rule;
 
 pub const SINGLE: &[Rule] = &[
     Rule::new("ask", &[]),
-    Rule::new("grant", &["check-then-set", "fence-stands-still"]),
+    Rule::new("grant", &["check-then-set", "fence-stands-still", "reads-back", "clients-count"]),
     Rule::new("hold", &["ignores-elapsed"]),
     Rule::new("retry", &[]),
     Rule::new("work", &[]),

@@ -8,6 +8,7 @@ work-queue-mutant-forgets-applied-ids = the ledger doesn’t recognize a job tha
 work-queue-mutant-acks-first = a consumer acknowledges a job before it does the work
 work-queue-mutant-confirms-before-disk = the broker confirms a job before it’s on disk
 work-queue-mutant-accepts-old-generation = in a consumer group, the broker accepts a former owner’s commit
+work-queue-mutant-remembers-last-id = the ledger only recognizes the job that it applied last
 work-queue-setting-group = Consumer group with two partitions
 work-queue-setting-prefetch = Open jobs per consumer
 work-queue-setting-limit = Deliveries per job

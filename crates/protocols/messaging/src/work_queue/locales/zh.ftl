@@ -8,6 +8,7 @@ work-queue-mutant-forgets-applied-ids = 账本认不出已经入账的任务
 work-queue-mutant-acks-first = 消费者先确认，再干活
 work-queue-mutant-confirms-before-disk = 任务还没落盘，broker 就回复已收到
 work-queue-mutant-accepts-old-generation = 在消费者组中，broker 接受前任所有者的提交
+work-queue-mutant-remembers-last-id = 账本只认得出最近入账的那一个任务
 work-queue-setting-group = 消费者组（两个分区）
 work-queue-setting-prefetch = 每个消费者的未确认任务数
 work-queue-setting-limit = 每个任务的投递次数上限

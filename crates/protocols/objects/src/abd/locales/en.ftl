@@ -6,6 +6,7 @@ abd-try-3 = Crash a server in the middle of a request. How long does the client 
 abd-mutant-no-write-back = a read returns its value without storing it on a majority
 abd-mutant-no-query = a client numbers its writes without asking the servers
 abd-mutant-overwrites = a server stores each version that arrives, even an older one
+abd-mutant-returns-early = a read sends its value to all servers, but returns before a majority has stored it
 abd-limit-disk = A server with a new disk counts toward majorities, although it has lost its versions.
 abd-linearizable = Reads and writes are linearizable
 abd-answers-fit = a single copy could have given all answers

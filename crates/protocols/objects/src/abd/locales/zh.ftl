@@ -6,6 +6,7 @@ abd-try-3 = 在请求进行到一半时让一台服务器崩溃。客户端要�
 abd-mutant-no-write-back = 读请求不把值存到多数派上就返回
 abd-mutant-no-query = 客户端不问服务器，自己给写入编号
 abd-mutant-overwrites = 服务器来什么版本就存什么，哪怕是更旧的
+abd-mutant-returns-early = 读请求把值发给所有服务器，但不等多数派存好就返回
 abd-limit-disk = 换了新磁盘的服务器虽然丢了版本，却仍然计入多数派。
 abd-linearizable = 读写满足线性一致
 abd-answers-fit = 只有一份数据也能给出所有这些回复

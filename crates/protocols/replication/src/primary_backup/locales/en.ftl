@@ -18,6 +18,7 @@ primary-backup-mutant-waits-for-one-backup = the primary only waits for the fast
 primary-backup-mutant-promotes-any-server = the view service promotes a server that doesn’t have the data
 primary-backup-mutant-skips-resending = when a chain is repaired, servers assume that their earlier updates have arrived
 primary-backup-mutant-answers-retries-early = the head of a chain answers a repeated write before the tail has it
+primary-backup-mutant-gives-up-waiting = if its backups don’t confirm in time, the primary answers anyway
 primary-backup-limit-heartbeats = Views only go by heartbeats. A server that still sends them keeps its place, even if requests or updates can’t reach it.
 primary-backup-limit-disk = A server with a new disk starts in the first view, as if it had all the data.
 

@@ -18,6 +18,7 @@ primary-backup-mutant-waits-for-one-backup = 主节点只等最快的那个备�
 primary-backup-mutant-promotes-any-server = 视图服务会把没有数据的服务器提升为主节点
 primary-backup-mutant-skips-resending = 修复链的时候，服务器以为自己之前发出的更新都已经送达
 primary-backup-mutant-answers-retries-early = 链尾还没收到写入，链头就回复了重发的写请求
+primary-backup-mutant-gives-up-waiting = 备份节点没有及时确认时，主节点照样回复
 primary-backup-limit-heartbeats = 视图只看心跳。只要服务器还在发心跳，即使请求或更新到不了它那里，它也会保留位置。
 primary-backup-limit-disk = 换了新磁盘的服务器从第一个视图开始，好像它拥有全部数据。
 

@@ -23,4 +23,7 @@ pub const ALL: &[Mutant<Config>] = &[
     Mutant::new("skips-resending", "servers-catch-up", searches::SKIPS_RESENDING, |config| {
         (config.replication, config.bugs.skips_resending) = (Replication::Chain, true);
     }),
+    Mutant::new("gives-up-waiting", "no-lost-writes", searches::GIVES_UP_WAITING, |config| {
+        config.bugs.gives_up_waiting = true;
+    }),
 ];

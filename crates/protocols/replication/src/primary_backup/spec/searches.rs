@@ -54,3 +54,6 @@ pub const SKIPS_RESENDING: SearchPlan = SearchPlan {
     property: Some("servers-catch-up"),
     ..ONE_WRITE
 };
+
+/// The primary stops waiting for a slow update, and then the backup takes over.
+pub const GIVES_UP_WAITING: SearchPlan = ONE_WRITE;

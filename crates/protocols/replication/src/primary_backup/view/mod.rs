@@ -70,7 +70,7 @@ impl Inspect for PrimaryBackup {
         Rule::new("replicate", &[]),
         Rule::new("copy", &[]),
         Rule::new("reject", &["accepts-old-views"]),
-        Rule::new("answer", &["waits-for-one-backup"]),
+        Rule::new("answer", &["waits-for-one-backup", "gives-up-waiting"]),
         Rule::new("read", &["reads-locally"]),
         Rule::new("repeat", &["answers-retries-early"]),
         Rule::new("heartbeat", &[]),

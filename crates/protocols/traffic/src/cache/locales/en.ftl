@@ -9,6 +9,7 @@ cache-mutant-no-leases = the cache accepts every fill, so an old row can come ba
 cache-mutant-deletes-before-commit = the database deletes the cached copy before its commit instead of after it
 cache-mutant-reuses-tokens = a restarted cache gives out the same tokens again
 cache-mutant-never-says-wait = every miss gets a new lease, which cancels the last one, so a popular key causes a stampede
+cache-mutant-drops-unread = a web server drops an answer if no request is waiting, but otherwise gives it to the oldest request
 cache-setting-load = New users per second
 cache-setting-timeout = Timeout (ms)
 cache-setting-retries = Retries

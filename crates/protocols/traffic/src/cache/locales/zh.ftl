@@ -9,6 +9,7 @@ cache-mutant-no-leases = 缓存接受任何回填，旧数据可能重新出现
 cache-mutant-deletes-before-commit = 数据库在提交之前而不是之后删除缓存副本
 cache-mutant-reuses-tokens = 缓存重启后会再次发出相同的令牌
 cache-mutant-never-says-wait = 每次未命中都得到新租约并作废上一个，于是热门键会引发缓存击穿
+cache-mutant-drops-unread = 没有请求在等时，Web 服务器会丢掉回复，否则就把回复交给最早的请求
 cache-setting-load = 每秒新用户数
 cache-setting-timeout = 超时（毫秒）
 cache-setting-retries = 重试次数

@@ -149,7 +149,8 @@ impl Handler<'_, '_, ZooKeeper, Client> {
             znodes.sort_by_key(Path::number);
         }
         let is_own = |znode: &Path| known.as_ref().map_or(znode.name().starts_with(&prefix), |known| known == znode);
-        let Some(place) = znodes.iter().position(is_own) else {
+        let only_last = self.config.bugs.checks_only_last && known.is_none();
+        let Some(place) = znodes.iter().position(is_own).filter(|place| !only_last || place + 1 == znodes.len()) else {
             self.state.step = Some(Step::Create);
             return;
         };

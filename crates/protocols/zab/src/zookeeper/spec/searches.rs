@@ -39,6 +39,17 @@ const CREATES_AFTER_CLOSE: SearchPlan = SearchPlan {
 const RETRIES_CREATE: SearchPlan =
     SearchPlan { requests: &["c1 lock"], budget: Budget::NONE.with(Fault::Drop, 1).with(Fault::Fire, 1), ..ONE_SERVER };
 
+/// The answer to c1's `create` is lost, and c2 joins the queue behind it.
+const CHECKS_ONLY_LAST: SearchPlan = SearchPlan { requests: &["c1 lock", "c2 lock"], ..RETRIES_CREATE };
+
+/// c1's session expires while it works. Its write arrives between c2's read and c2's write.
+const FENCES_ONLY_WRITES: SearchPlan = SearchPlan {
+    budget: Budget::NONE.with(Fault::Fire, 3),
+    start: "invoke c1 increment; settle; invoke c2 increment; settle",
+    property: Some("no-lost-update"),
+    ..ONE_SERVER
+};
+
 /// A client moves to a leader that doesn't know yet that it has been replaced. Any other server would catch up first,
 /// which is why sweeps don't find this bug.
 const ACCEPTS_NEWER_CLIENT: SearchPlan = SearchPlan {
@@ -64,5 +75,9 @@ pub const MUTANTS: &[Mutant<Config>] = &[
     Mutant::new("retries-create", "one-place", RETRIES_CREATE, |config| config.bugs.retries_create = true),
     Mutant::new("accepts-newer-client", "monotonic-reads", ACCEPTS_NEWER_CLIENT, |config| {
         config.bugs.accepts_newer_client = true
+    }),
+    Mutant::new("checks-only-last", "one-place", CHECKS_ONLY_LAST, |config| config.bugs.checks_only_last = true),
+    Mutant::new("fences-only-writes", "no-lost-update", FENCES_ONLY_WRITES, |config| {
+        config.counter.ignores_reads = true
     }),
 ];

@@ -69,8 +69,8 @@ impl Inspect for ZooKeeper {
         Rule::new("client", &[]),
         Rule::new("reconnect", &[]),
         Rule::new("lock", &["sorts-whole-name"]),
-        Rule::new("look", &["retries-create"]),
-        Rule::new("fence", &[]),
+        Rule::new("look", &["retries-create", "checks-only-last"]),
+        Rule::new("fence", &["fences-only-writes"]),
     ];
 
     fn arrangement(world: &World<Self>) -> Arrangement {
