@@ -109,6 +109,9 @@ impl<K: Deployment> Handler<'_, '_, Lock<K>, Client> {
                 return self.fx.send(from, set);
             }
             Outcome::Taken => {
+                if self.config.bugs.reads_back {
+                    trying.granted.remove(&from);
+                }
                 trying.refused.insert(from);
             }
             Outcome::ReadOnly => {

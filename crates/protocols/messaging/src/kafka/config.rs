@@ -50,6 +50,8 @@ pub struct Bugs {
     pub truncates_to_leader: bool,
     /// A follower whose log isn't too long only truncates it if the leader's last record is from a newer epoch.
     pub keeps_newer_records: bool,
+    /// With `unclean_election`: the controller prefers the live broker whose last heartbeat reported the longest log.
+    pub elects_longest_log: bool,
 }
 
 /// A partition's metadata (§2.3).

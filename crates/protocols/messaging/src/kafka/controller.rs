@@ -1,6 +1,9 @@
 //! The controller keeps each partition's ISR and ELR, and elects its leaders.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use quorum_kernel::{Arg, Effects, Input, NodeId, text};
 use serde::Serialize;
@@ -86,7 +89,8 @@ impl Handler<'_, '_, Kafka, Controller> {
             self.fx.rule("restart");
             self.fx.force(Write::Register(broker, boot));
         }
-        if self.partitions().iter().any(|metadata| metadata.isr.is_empty() && metadata.elr.is_empty()) {
+        let is_hopeless = |metadata: &Partition| metadata.isr.is_empty() && metadata.elr.is_empty();
+        if self.partitions().iter().any(is_hopeless) || self.config.bugs.elects_longest_log {
             self.state.ends.insert(broker, ends);
         } else {
             self.state.ends.clear();
@@ -141,7 +145,12 @@ impl Handler<'_, '_, Kafka, Controller> {
         let clean = metadata.isr.iter().chain(&metadata.elr).copied().find(is_alive);
         let is_hopeless = metadata.isr.is_empty() && metadata.elr.is_empty();
         let best = is_hopeless.then(|| self.best_log(partition, &metadata.last_known_elr)).flatten().filter(is_alive);
-        let any = self.config.brokers().find(is_alive).filter(|_| self.config.bugs.unclean_election);
+        let length = |id: &NodeId| {
+            let ends = self.state.ends.get(id).filter(|_| self.config.bugs.elects_longest_log);
+            Reverse(ends.map_or(0, |ends| ends[usize::from(partition)].offset))
+        };
+        let any =
+            self.config.brokers().filter(is_alive).min_by_key(length).filter(|_| self.config.bugs.unclean_election);
         let Some(leader) = clean.or(best).or(any) else { return };
         assert!(is_alive(&leader), "a fenced broker is never elected");
         let is_allowed = clean.is_some() || is_hopeless || self.config.bugs.unclean_election;

@@ -90,7 +90,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         SearchPlan { servers: 3, requests: &["c1 produce a"], ..plan("no-duplicates", "settle", 1) },
         |config| config.bugs.not_idempotent = true,
     ),
-    // Kafka never had these three.
+    // Kafka never had these four.
     Mutant::new(
         "forgets-committed",
         "no-duplicates",
@@ -109,4 +109,7 @@ pub const MUTANTS: &[Mutant<Config>] = &[
         SearchPlan { clients: 2, ..plan("logs-match", FORKED, 2) },
         |config| config.bugs.keeps_newer_records = true,
     ),
+    Mutant::new("elects-longest-log", "no-lost-writes", plan("no-lost-writes", LAGGING, 2), |config| {
+        (config.bugs.unclean_election, config.bugs.elects_longest_log) = (true, true);
+    }),
 ];

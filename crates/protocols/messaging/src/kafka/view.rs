@@ -97,7 +97,7 @@ impl Inspect for Kafka {
         Rule::new("isr", &[]),
         Rule::new("heartbeat", &[]),
         Rule::new("fence", &[]),
-        Rule::new("elect", &["unclean-election"]),
+        Rule::new("elect", &["unclean-election", "elects-longest-log"]),
         Rule::new(
             "truncate",
             &["truncates-to-watermark", "trusts-foreign-epoch", "truncates-to-leader", "keeps-newer-records"],

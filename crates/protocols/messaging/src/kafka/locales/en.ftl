@@ -12,6 +12,7 @@ kafka-mutant-not-idempotent = the leader appends a retried record again
 kafka-mutant-forgets-committed = the leader only recognizes a retried record until that record is committed
 kafka-mutant-truncates-to-leader = after an election, a follower truncates its log to the new leader’s high watermark
 kafka-mutant-keeps-newer-records = a follower keeps a record from an epoch that the leader has never seen, unless the leader has a newer record or a shorter log
+kafka-mutant-elects-longest-log = if no eligible replica is alive, the controller elects the live broker with the longest log
 kafka-setting-partitions = Partitions
 kafka-setting-acks = The producer waits for
 kafka-setting-min-isr = Minimum ISR

@@ -12,6 +12,7 @@ kafka-mutant-not-idempotent = 领导者把重试的记录再追加一遍
 kafka-mutant-forgets-committed = 领导者只在记录提交之前认得出它的重试
 kafka-mutant-truncates-to-leader = 选举之后，跟随者把日志截断到新领导者的高水位
 kafka-mutant-keeps-newer-records = 即使领导者没见过某条记录的纪元，跟随者也保留它，除非领导者有更新的记录，或者日志更短
+kafka-mutant-elects-longest-log = 没有存活的合格副本时，控制器在存活的 broker 里选日志最长的那个
 kafka-setting-partitions = 分区数
 kafka-setting-acks = 生产者等待
 kafka-setting-min-isr = 最小 ISR
