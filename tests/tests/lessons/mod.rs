@@ -4,6 +4,7 @@ mod budget;
 mod capture;
 mod claims;
 mod findings;
+mod fixes;
 mod form;
 mod grading;
 mod learner;
