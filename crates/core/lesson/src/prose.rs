@@ -32,7 +32,8 @@ pub struct Prose {
     pub summary: Vec<Block>,
     /// The names for all steps, from `#### Names` before the first section.
     pub names: Names,
-    /// The sections of the steps, in the order of the file. [`END_SECTION`] isn't one of them.
+    /// The sections of the steps and of a problem set's bugs, in the order of the file. [`END_SECTION`] isn't one of
+    /// them.
     pub sections: Vec<Section>,
     /// The text that appears once every step is done.
     pub end: Option<Section>,
@@ -99,6 +100,8 @@ pub struct ExpectedSection {
     pub misses: Vec<String>,
     /// The IDs of the buttons, stakes and cases, which need a name.
     pub names: Vec<String>,
+    /// The buggy variants in the step's variations. Each can have a section of its own.
+    pub bugs: Vec<String>,
     /// Whether the step has an incident.
     pub has_incident: bool,
     /// The nodes of the step's cluster, which the text can mention. `None` if they aren't known.
@@ -188,7 +191,12 @@ impl Prose {
             end.check(&ExpectedSection::default(), &mut problems);
         }
         for section in &self.sections {
-            if !steps.iter().any(|expected| expected.step == section.id) {
+            if steps.iter().any(|expected| expected.step == section.id) {
+                continue;
+            }
+            if steps.iter().any(|expected| expected.bugs.contains(&section.id)) {
+                section.check(&ExpectedSection::default(), &mut problems);
+            } else {
                 problems.push(ProseFault::UnknownSection(section.id.clone()).at(section.line));
             }
         }

@@ -96,6 +96,12 @@ fn LoadedLesson(props: &LoadedLessonProps) -> Html {
     let work = use_work(&files);
     use_title(&files.prose.title);
     let student = (files.lesson.has_student_seeds() && layout != Layout::Lecture).then(|| work.get());
+    let is_printed = matches!(layout, Layout::Handout | Layout::AnswerKey);
+    let seed = student.as_ref().filter(|_| !is_printed).map(|student| student.seed_in(&files.lesson));
+    let prose = use_memo((files.lesson.clone(), files.prose.clone(), seed), |(lesson, prose, seed)| {
+        lesson.prose_for(prose, *seed)
+    });
+    let files = LessonFiles { prose, ..files };
     let is_checking = use_state_eq(|| false);
     let setter = is_checking.setter();
     let check = Callback::from(move |is_open| setter.set(is_open));
@@ -119,10 +125,7 @@ fn LoadedLesson(props: &LoadedLessonProps) -> Html {
                 </>
             },
         ),
-        (_, student) => {
-            let seed = student.map(|student| student.seed_in(&files.lesson));
-            html! { <OpenLesson {files} run={props.run.clone()} {work} {seed} /> }
-        }
+        _ => html! { <OpenLesson {files} run={props.run.clone()} {work} {seed} /> },
     }
 }
 

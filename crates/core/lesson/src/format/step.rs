@@ -461,6 +461,7 @@ impl Step {
             step: self.frame.id.clone(),
             misses: puzzle().flat_map(|puzzle| &puzzle.misses).map(|miss| miss.id.clone()).collect(),
             names: puzzle().flat_map(|puzzle| &puzzle.buttons).map(|button| button.id.clone()).collect(),
+            bugs: self.bugs().map(str::to_owned).collect(),
             has_incident: self.frame.incident.is_some(),
             answers,
             hints: self.frame.hints.iter().map(|hint| &hint.id).chain(test_hints).cloned().collect(),

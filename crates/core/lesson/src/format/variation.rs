@@ -3,6 +3,7 @@
 use quorum_kernel::{Text, digest};
 
 use super::{Lesson, LessonFault, Step, StepTask, Variation};
+use crate::prose::Prose;
 
 const VARIATIONS_MAX: usize = 100;
 /// No run lasts this long.
@@ -42,6 +43,12 @@ impl Step {
         rest
     }
 
+    /// The buggy variants that the step and its variations name. None if it has no variations.
+    pub(super) fn bugs(&self) -> impl Iterator<Item = &str> {
+        let clusters = self.frame.variations.iter().flat_map(|variation| [&self.frame.cluster, &variation.cluster]);
+        clusters.filter_map(|cluster| cluster.as_ref()?.mutant.as_ref()?.as_deref())
+    }
+
     pub(super) fn check_variations(&self, place: &str) -> Result<(), LessonFault> {
         let count = self.frame.variations.len();
         if count > VARIATIONS_MAX || count > 0 && self.frame.start.is_none() {
@@ -62,6 +69,24 @@ impl Lesson {
     /// Whether it's a problem set.
     pub fn has_variations(&self) -> bool {
         self.steps.iter().any(|step| !step.frame.variations.is_empty())
+    }
+
+    /// The text that the student with this seed reads: a step with variations also gets the `Hint` and the `Then` from
+    /// the section of the student's bug. A quiz gets no such hint, because that would give the bug away.
+    pub fn prose_for(&self, prose: &Prose, seed: Option<u64>) -> Prose {
+        let (own, mut text) = (seed.into_iter().fold(self.clone(), Self::with_seed), prose.clone());
+        let is_step = |id: &str| self.steps.iter().any(|step| step.id() == id);
+        text.sections.retain(|section| is_step(&section.id));
+        for (index, step) in self.steps.iter().enumerate().filter(|(_, step)| !step.frame.variations.is_empty()) {
+            let bug = own.scenario_of(index).mutant.filter(|bug| !is_step(bug)).and_then(|bug| prose.section(&bug));
+            if let Some((bug, section)) = bug.zip(text.sections.iter_mut().find(|section| section.id == step.id())) {
+                if !matches!(step.ask, StepTask::Quiz { .. }) {
+                    section.hint.extend_from_slice(&bug.hint);
+                }
+                section.then = [&bug.then[..], &section.then].concat();
+            }
+        }
+        text
     }
 
     /// The lesson with one variation of one step.
