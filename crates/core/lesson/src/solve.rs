@@ -2,6 +2,7 @@
 
 mod blind;
 mod board;
+mod screen;
 mod ways;
 
 use quorum_kernel::{Arg, Text};

@@ -9,7 +9,7 @@ const TRIES: u32 = 400;
 /// Long runs get fewer attempts, to stay near this many events.
 const EVENTS_MAX: u64 = 150_000;
 /// They get at least this many.
-const TRIES_MIN: u32 = 40;
+pub const TRIES_MIN: u32 = 40;
 /// An attempt stops making moves once it has this many more than `par`.
 const SPARE_MOVES: u32 = 4;
 
@@ -17,23 +17,27 @@ const SPARE_MOVES: u32 = 4;
 pub fn play_at_random(board: &mut Board, par: u32) -> (u32, u32) {
     let (events_max, mut wins, mut tries) = (board.events + EVENTS_MAX, 0, 0);
     while tries < TRIES_MIN || tries < TRIES && board.events < events_max {
-        let mut decisions = 0;
-        let choose = |board: &Board| {
-            if board.moves() >= par + SPARE_MOVES {
-                return None;
-            }
-            let mut offers = board.offers();
-            if !board.holds_messages() {
-                offers.extend(board.offers_on_other_messages());
-            }
-            decisions += 1;
-            let choice = below(draw(0, Purpose::Fault, tries.into(), decisions), offers.len() as u64 + 1);
-            offers.into_iter().nth(usize::try_from(choice).ok()?)
-        };
-        wins += u32::from(wins_with(board, choose));
+        wins += u32::from(wins_at_random(board, par, tries));
         tries += 1;
     }
     (wins, tries)
+}
+
+/// Whether the random attempt with this number wins.
+pub fn wins_at_random(board: &mut Board, par: u32, attempt: u32) -> bool {
+    let mut decisions = 0;
+    wins_with(board, |board| {
+        if board.moves() >= par + SPARE_MOVES {
+            return None;
+        }
+        let mut offers = board.offers();
+        if !board.holds_messages() {
+            offers.extend(board.offers_on_other_messages());
+        }
+        decisions += 1;
+        let choice = below(draw(0, Purpose::Fault, attempt.into(), decisions), offers.len() as u64 + 1);
+        offers.into_iter().nth(usize::try_from(choice).ok()?)
+    })
 }
 
 /// Whether it wins to press each button once, in the order shown and as soon as it's available.
@@ -47,7 +51,7 @@ pub fn wins_from_left_to_right(board: &mut Board) -> bool {
 }
 
 /// Plays one attempt and takes it back. Time runs whenever `choose` returns no move.
-fn wins_with(board: &mut Board, mut choose: impl FnMut(&Board) -> Option<Offer>) -> bool {
+pub fn wins_with(board: &mut Board, mut choose: impl FnMut(&Board) -> Option<Offer>) -> bool {
     let (start, mut standing) = (board.position(), Standing::Open);
     while standing == Standing::Open {
         standing = match choose(board) {

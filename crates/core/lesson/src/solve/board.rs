@@ -48,6 +48,8 @@ pub struct Board {
     last_move_at: Micros,
     /// An attempt is given up after this long without a move.
     idle_max: Micros,
+    /// Once an attempt has a move, it also waits at least this long for the effect.
+    pub effect_wait: Micros,
     /// The moves of the step's own solution.
     pub solution: Vec<TimedMove>,
     /// The number of events so far, in all attempts. It limits the work in the same way on every machine.
@@ -71,6 +73,7 @@ impl Board {
             trail,
             began,
             last_move_at: began,
+            effect_wait: 0,
             solution: Vec::new(),
             events: 0,
         };
@@ -167,9 +170,12 @@ impl Board {
     }
 
     fn standing(&self) -> Standing {
+        let idle = self.at() - self.last_move_at;
         if self.state().is_won() {
             Standing::Won
-        } else if self.state().miss().is_some() || self.at() - self.last_move_at >= self.idle_max {
+        } else if self.state().miss().is_some()
+            || idle >= self.idle_max && (idle >= self.effect_wait || self.moves() == 0)
+        {
             Standing::Over
         } else {
             Standing::Open

@@ -35,6 +35,15 @@ pub fn find(board: &mut Board, par: u32) -> (Vec<Vec<TimedMove>>, u32) {
     (search.ways, tried)
 }
 
+/// Whether the search finishes, and finds no win with fewer moves than `par`.
+pub fn proves_par(board: &mut Board, par: u32) -> bool {
+    let start = board.position();
+    let mut search = Search { events_max: board.events + PROOF_EVENTS_MAX, board, path: Vec::new(), ways: Vec::new() };
+    let is_complete = search.explore(par.saturating_sub(1)).is_some();
+    search.board.return_to(&start);
+    is_complete && search.ways.is_empty()
+}
+
 struct Search<'a> {
     board: &'a mut Board,
     events_max: u64,
