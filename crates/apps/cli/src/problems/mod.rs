@@ -1,27 +1,32 @@
 //! `quorum lesson problems`: turns attacks on a protocol's buggy variants into steps with variations.
 
 mod attacks;
+mod puzzles;
 mod turns;
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::{BTreeSet, VecDeque},
     path::Path,
 };
 
 use anyhow::{Context, Result, ensure};
-use quorum_lesson::{BudgetItem, Lesson};
+use quorum_kernel::digest;
+use quorum_lesson::Lesson;
 use quorum_sim::saved::strict_json;
 use serde_json::{Value, json};
 
 use crate::{Outcome, sources};
-use attacks::{Plan, TAIL_MS, Target};
+use attacks::{Attacks, DELAY_MS, Dice, LATE_MS, Plan, TAIL_MS, Target};
+use puzzles::Puzzles;
 
-/// How many different attacks on each variant are enough.
-const ATTACKS: usize = 10;
-/// How many tasks a step has at most.
+/// How many tasks a puzzle has at most. In a class of 30, about 3 % of students then share both puzzles with somebody.
+const PUZZLES: usize = 30;
+/// How many tasks another step has at most.
 const TASKS: usize = 20;
 /// How many bugs the last step offers at most.
 const ANSWERS: usize = 5;
+/// How many attacks with an extra fault the last step tries for each bug.
+const LONGER_RUNS: usize = 400;
 /// The longest run that the learner has to watch for a prediction.
 const WATCHED_EVENTS: u32 = 60;
 
@@ -34,67 +39,27 @@ pub fn write(folder: &Path, runs: u64, with_turns: bool) -> Result<Outcome> {
     let protocol = crate::any_protocol::listed(&scenario.protocol)?;
     let (bugs, requests) = (attacks::bugs(protocol.info), attacks::requests(protocol.info, &scenario));
 
-    let mut attacks = Vec::new();
-    for (bug, property) in &bugs {
-        let target = Target { protocol: &protocol, scenario: scenario.clone(), property }.with_bug(Some(bug));
-        let mut plans = BTreeMap::new();
-        for seed in 0..runs {
-            let plan = target.attack(requests, seed);
-            plans.extend(plan.map(|plan| (Vec::from_iter(plan.iter().map(|(_, action)| action.clone())), plan)));
-            if plans.len() == ATTACKS {
-                break;
-            }
-        }
-        println!("{bug}: {} attacks", plans.len());
-        attacks.extend(plans.into_values().enumerate().map(|(rank, plan)| (rank, target.clone(), plan)));
-    }
-    // The variants take turns, so each of them gets its share of a step's tasks.
-    attacks.sort_by_key(|(rank, ..)| *rank);
-    let attacks = Vec::from_iter(attacks.into_iter().map(|(_, target, plan)| (target, plan)));
-    let mut suspects = Vec::from_iter(bugs.iter().map(|(bug, _)| *bug));
-    suspects.sort_by_key(|bug| !attacks.iter().any(|(target, _)| target.scenario.mutant.as_deref() == Some(bug)));
-    suspects.truncate(ANSWERS);
-
-    let broken = json!({ "broken": {} });
-    let answers = json!([{ "id": "breaks", "when": broken }, { "id": "survives", "when": { "not": broken } }]);
-    let all = |make: &dyn Fn(&Target<'_>, &Plan) -> Vec<Value>| {
-        attacks.iter().flat_map(|(at, plan)| make(at, plan)).collect()
+    let attack = |&(bug, property): &(&str, &'static str)| {
+        let target = Target { protocol: &protocol, scenario: scenario.clone(), property, requests };
+        let found = Attacks::on(target.with_bug(Some(bug)), runs);
+        println!("{bug}: {} attacks", found.plans.len());
+        found
     };
-    let mut turns = Vec::new();
-    if with_turns {
-        turns = all(&|target, plan| turns::in_attack(target, plan).into_iter().collect());
-        turns.extend((0..10 * TASKS as u64).filter_map(|seed| turns::from_seed(&protocol, &scenario, seed)));
-        let mut seen = BTreeSet::new();
-        turns.retain(|task| seen.insert(task.to_string()));
-    }
-    let kinds: [(_, _, Vec<Value>); 5] = [
-        ("turn", json!({ "id": "your-turn", "graded": true }), turns),
-        (
-            "predict",
-            json!({ "id": "predict", "controls": [], "views": ["space-time", "cluster"], "answers": answers }),
-            all(&predictions),
-        ),
-        ("break", json!({ "id": "one-move", "par": 1 }), all(&|target, plan| puzzle(target, plan, 1))),
-        ("break", json!({ "id": "two-moves", "par": 2 }), all(&|target, plan| puzzle(target, plan, 2))),
-        (
-            "quiz",
-            json!({ "id": "which-bug", "views": ["cluster", "space-time"], "answers": suspects }),
-            all(&|target, plan| diagnosis(target, plan, &suspects)),
-        ),
-    ];
+    let found = Vec::from_iter(bugs.iter().map(attack).filter(|found| !found.plans.is_empty()));
+
     let mut steps = Vec::new();
-    for (kind, common, tasks) in kinds.into_iter().skip(usize::from(!with_turns)) {
-        let works = |task: &Value| {
-            let mut alone = lesson.clone();
-            alone["steps"] = json!([step(kind, &common, std::slice::from_ref(task))]);
-            Lesson::parse(&alone.to_string()).is_ok_and(|alone| quorum_dispatch::check(&alone).is_ok())
-        };
-        let mut tasks = Vec::from_iter(tasks.into_iter().filter(works).take(TASKS));
-        tasks.dedup();
-        println!("step {}: {} tasks", common["id"], tasks.len());
-        let is_guessable = kind == "quiz" && tasks.iter().all(|task| task["right"] == tasks[0]["right"]);
-        steps.extend((tasks.len() > 1 && !is_guessable).then(|| step(kind, &common, &tasks)));
+    if with_turns {
+        let template = Template { lesson: &lesson, kind: "turn", common: json!({ "id": "your-turn", "graded": true }) };
+        let in_attacks = found.iter().map(|it| it.plans.iter().filter_map(|plan| turns::in_attack(&it.target, plan)));
+        let others = (0..10 * TASKS as u64).filter_map(|seed| turns::from_seed(&protocol, &scenario, seed));
+        let mut seen = BTreeSet::new();
+        let is_new = |task: &Value| seen.insert(task.to_string()) && template.checked(task).is_some();
+        steps.extend(template.step(&Vec::from_iter(in_turn(in_attacks).chain(others).filter(is_new).take(TASKS))));
     }
+    steps.extend(prediction_step(&lesson, &found));
+    steps.extend(puzzle_step(&lesson, &found, "choose-one", 1, 25));
+    steps.extend(puzzle_step(&lesson, &found, "choose-two", 2, 15));
+    steps.extend(quiz_step(&lesson, &found));
     ensure!(!steps.is_empty(), "no short attack was found. Try more --runs, or a smaller cluster with two clients");
     lesson["steps"] = steps.into();
     sources::write(&file, &(lines(&lesson, 0) + "\n"))?;
@@ -102,18 +67,100 @@ pub fn write(folder: &Path, runs: u64, with_turns: bool) -> Result<Outcome> {
     Ok(Outcome::Good)
 }
 
-/// A step with the first task as its own, and the others as its variations.
-fn step(kind: &str, common: &Value, tasks: &[Value]) -> Value {
-    let mut step = common.clone();
-    for (name, value) in tasks[0].as_object().into_iter().flatten() {
-        if name == "patience-ms" {
-            step["puzzle"] = json!({ name: value });
-        } else {
-            step[name] = value.clone();
+/// What all tasks of a step have in common.
+struct Template<'a> {
+    lesson: &'a Value,
+    kind: &'static str,
+    common: Value,
+}
+
+impl Template<'_> {
+    /// The step with this task as its own.
+    fn with(&self, task: &Value) -> Value {
+        let mut step = self.common.clone();
+        for (name, value) in task.as_object().into_iter().flatten() {
+            let place = if name == "patience-ms" { &mut step["puzzle"] } else { &mut step };
+            place[name] = value.clone();
+        }
+        json!({ self.kind: step })
+    }
+
+    /// A `lesson.json` that only has this task.
+    fn lesson_with(&self, task: &Value) -> String {
+        let fields = self.lesson.as_object().into_iter().flatten().filter(|(name, _)| *name != "steps");
+        let mut alone = Value::from_iter(fields.map(|(name, value)| (name.clone(), value.clone())));
+        alone["steps"] = json!([self.with(task)]);
+        alone.to_string()
+    }
+
+    /// The lesson that only has this task, if it passes the check.
+    fn checked(&self, task: &Value) -> Option<Lesson> {
+        Lesson::parse(&self.lesson_with(task)).ok().filter(|alone| quorum_dispatch::check(alone).is_ok())
+    }
+
+    /// The step with the first task as its own, and the others as its variations. `None` if there are no others.
+    fn step(&self, tasks: &[Value]) -> Option<Value> {
+        println!("step {}: {} tasks", self.common["id"], tasks.len());
+        let (first, others) = tasks.split_first().filter(|(_, others)| !others.is_empty())?;
+        let mut step = self.with(first);
+        step[self.kind]["variations"] = others.into();
+        Some(step)
+    }
+}
+
+/// Takes one item from each source in turn, so that each bug gets its share of a step's tasks.
+fn in_turn<I: Iterator>(sources: impl Iterator<Item = I>) -> impl Iterator<Item = I::Item> {
+    let mut sources = VecDeque::from_iter(sources);
+    std::iter::from_fn(move || {
+        loop {
+            let mut source = sources.pop_front()?;
+            if let Some(item) = source.next() {
+                sources.push_back(source);
+                return Some(item);
+            }
+        }
+    })
+}
+
+fn prediction_step(lesson: &Value, found: &[Attacks<'_>]) -> Option<Value> {
+    let broken = json!({ "broken": {} });
+    let answers = json!([{ "id": "breaks", "when": broken }, { "id": "survives", "when": { "not": broken } }]);
+    let common =
+        json!({ "id": "will-it-break", "controls": [], "views": ["space-time", "cluster"], "answers": answers });
+    let (template, mut seen) = (Template { lesson, kind: "predict", common }, BTreeSet::new());
+    let pairs = in_turn(found.iter().map(|it| it.plans.iter().filter_map(|plan| predictions(&it.target, plan))));
+    let mut works = |task: &Value| seen.insert(task.to_string()) && template.checked(task).is_some();
+    template.step(&Vec::from_iter(pairs.filter(|pair| pair.iter().all(&mut works)).flatten().take(TASKS)))
+}
+
+fn puzzle_step(lesson: &Value, found: &[Attacks<'_>], id: &str, par: usize, blind_percent: u32) -> Option<Value> {
+    let common = json!({ "id": id, "par": par, "puzzle": { "delay-ms": DELAY_MS } });
+    let puzzles = Puzzles { template: Template { lesson, kind: "break", common }, par, blind_percent };
+    let all = |needs_fault| Vec::from_iter(in_turn(found.iter().map(|it| puzzles.of(it, needs_fault))).take(PUZZLES));
+    let mut tasks = all(true);
+    // A fault can only hide some bugs, such as a wrong merge. The learner then has to choose among the requests.
+    if tasks.len() < 2 {
+        tasks = all(false);
+    }
+    let first = tasks.iter().position(|task| puzzles.has_no_warning(task));
+    tasks.rotate_left(first.unwrap_or(0));
+    puzzles.template.step(&tasks)
+}
+
+/// The quiz only offers bugs that are the right answer for some student.
+fn quiz_step(lesson: &Value, found: &[Attacks<'_>]) -> Option<Value> {
+    let mut suspects: Vec<&Attacks<'_>> = Vec::new();
+    for next in found {
+        let more = [&suspects[..], &[next]].concat();
+        if more.len() <= ANSWERS && more.iter().all(|suspect| diagnoses(suspect, &more).next().is_some()) {
+            suspects = more;
         }
     }
-    step["variations"] = tasks[1..].into();
-    json!({ kind: step })
+    let answers = Vec::from_iter(suspects.iter().map(|suspect| &suspect.target.scenario.mutant));
+    let common = json!({ "id": "name-the-bug", "views": ["cluster", "space-time"], "answers": answers });
+    let template = Template { lesson, kind: "quiz", common };
+    let tasks = in_turn(suspects.iter().map(|suspect| diagnoses(suspect, &suspects)));
+    template.step(&Vec::from_iter(tasks.filter(|task| template.checked(task).is_some()).take(TASKS)))
 }
 
 /// The moves that play a plan, from one time to another.
@@ -132,75 +179,53 @@ fn task(target: &Target<'_>, start: &[(u64, String)], end: u64) -> Value {
 }
 
 /// The attack, and a harmless run that looks like it because it only lacks one action.
-fn predictions(target: &Target<'_>, plan: &Plan) -> Vec<Value> {
-    let Some(tail) = target.breaks_after(plan, TAIL_MS).filter(|tail| *tail > 0) else { return Vec::new() };
-    let end = plan[plan.len() - 1].0;
+fn predictions(target: &Target<'_>, plan: &Plan) -> Option<[Value; 2]> {
+    // Without one of two actions, there would be almost nothing to look at.
+    let dice = &mut Dice::new(digest(plan));
+    let extra = target.random_request(dice).filter(|_| plan.len() < 3);
+    let earlier = plan.first()?.0.saturating_sub(dice.wait());
+    let plan = &Plan::from_iter(extra.map(|request| (earlier, request)).into_iter().chain(plan.iter().cloned()));
+    // The messages of the last action have set out when the learner looks. Most of a long wait has passed too.
+    let (last, tail) = (plan.last()?.0, target.breaks_after(plan, LATE_MS)?);
+    let (now, end) = (last + if tail > 500 { tail - 100 } else { 5 }, last + tail);
     let stays_safe = |plan: &Plan| {
-        let (broken, mut history) = (target.protocol.condition(&json!({ "broken": {} })).ok()?, target.after(plan)?);
-        attacks::wait_until(&mut *history, end + 3 * TAIL_MS).filter(|()| !broken.holds(history.run()))
+        let mut history = target.after(plan)?;
+        attacks::wait_until(&mut *history, last + 3 * TAIL_MS).filter(|()| !target.is_any_broken(&*history))
     };
-    let mut near_misses = (0..plan.len()).map(|left_out| [&plan[..left_out], &plan[left_out + 1..]].concat());
-    let Some(harmless) = near_misses.rfind(|fewer| fewer.last() == plan.last() && stays_safe(fewer).is_some()) else {
-        return Vec::new();
-    };
+    let has_request = |plan: &Plan| plan.iter().any(|(_, action)| attacks::verb(action) == "invoke");
+    // The two runs are harder to tell apart if they end with the same action.
+    let left_out = (0..plan.len() - 1).rev().chain([plan.len() - 1]);
+    let near_misses = left_out.map(|index| attacks::without(plan, index));
+    let mut harmless = near_misses.filter(|fewer| has_request(fewer) && stays_safe(fewer).is_some());
     let prediction = |plan: &Plan| {
         let mut history = target.after(plan)?;
+        attacks::wait_until(&mut *history, now).filter(|()| !target.is_any_broken(&*history))?;
         let before = history.index();
-        attacks::wait_until(&mut *history, end + tail).filter(|()| history.index() - before <= WATCHED_EVENTS)?;
-        let mut task = task(target, plan, end);
-        task["moves"] = moves(&[], 0, tail).into();
+        attacks::wait_until(&mut *history, end)
+            .filter(|()| (1..=WATCHED_EVENTS).contains(&(history.index() - before)))?;
+        let mut task = task(target, plan, now);
+        task["moves"] = moves(&[], now, end).into();
         Some(task)
     };
-    prediction(plan).zip(prediction(&harmless)).map_or(Vec::new(), |(breaks, survives)| vec![breaks, survives])
+    Some([prediction(plan)?, harmless.find_map(|plan| prediction(&plan))?])
 }
 
-/// Leaves the last actions of an attack to the learner. Time only waits at regular intervals, so a second one may be moved.
-fn puzzle(target: &Target<'_>, plan: &Plan, count: usize) -> Vec<Value> {
-    let Some((start, own)) = plan.len().checked_sub(count).map(|at| plan.split_at(at)) else { return Vec::new() };
-    let (began, verb) =
-        (own[0].0, |(_, action): &(u64, String)| action.split(' ').next().unwrap_or_default().to_owned());
-    let mut controls = Vec::from_iter(own.iter().map(verb));
-    let mut budget = BTreeMap::<_, u32>::new();
-    controls
-        .iter()
-        .filter_map(|verb| BudgetItem::of_verb(verb))
-        .for_each(|item| *budget.entry(item.word()).or_default() += 1);
-    // The stage only offers this for a node that has no link left.
-    if controls.iter().any(|verb| verb == "rejoin") {
-        return Vec::new();
-    }
-    controls.sort();
-    controls.dedup();
-    let is_at_once = count == 1 || own[1].0 == began && !["invoke", "drop", "duplicate"].contains(&&*verb(&own[0]));
-    let with_patience = |patience: u64| {
-        let mut history = target.after(&plan[..=start.len()])?;
-        attacks::wait_until(&mut *history, began + patience)?;
-        // Time stops at the last event if nothing else is due.
-        let waits_at = if history.due_at().is_some() { began + patience } else { history.run().now().div_ceil(1_000) };
-        let times = [began, if is_at_once { began } else { waits_at }];
-        let own = Vec::from_iter(times.into_iter().zip(own.iter().map(|(_, action)| action.clone())));
-        let tail = target.breaks_after(&[start, &own].concat(), patience - 10)?;
-        let mut task = task(target, start, began);
-        (task["controls"], task["property"], task["budget"]) = (json!(controls), json!(target.property), json!(budget));
-        (task["solution"], task["patience-ms"]) = (moves(&own, began, own[count - 1].0 + tail).into(), patience.into());
-        Some(task)
-    };
-    let patiences = if is_at_once { &[TAIL_MS + 200][..] } else { &[400, 800, 200, 100] };
-    patiences.iter().find_map(|patience| with_patience(*patience)).into_iter().collect()
-}
-
-/// A broken run that only one of the suspects explains.
-fn diagnosis(target: &Target<'_>, plan: &Plan, suspects: &[&str]) -> Vec<Value> {
-    let guilty =
-        Vec::from_iter(suspects.iter().filter(|bug| target.with_bug(Some(bug)).breaks_after(plan, TAIL_MS).is_some()));
-    match (&guilty[..], target.breaks_after(plan, TAIL_MS)) {
-        ([bug], Some(tail)) if target.scenario.mutant.as_deref() == Some(bug) => {
-            let mut task = task(target, plan, plan[plan.len() - 1].0 + tail);
-            task["right"] = json!(bug);
-            vec![task]
-        }
-        _ => Vec::new(),
-    }
+/// A bug's broken runs that none of the other suspects explains, because it does no harm there, or does it earlier.
+fn diagnoses<'a>(found: &'a Attacks<'a>, suspects: &'a [&'a Attacks<'a>]) -> impl Iterator<Item = Value> + 'a {
+    let (target, bug, mut seen) = (&found.target, &found.target.scenario.mutant, BTreeSet::new());
+    // Two bugs can have the same short attacks. An extra fault can then tell them apart.
+    let longer = (0..).zip(found.plans.iter().cycle().take(LONGER_RUNS));
+    let longer = longer.filter_map(|(seed, plan)| target.with_extra_fault(plan, seed));
+    found.plans.iter().cloned().chain(longer).filter_map(move |plan| {
+        let tail = target.breaks_after(&plan, LATE_MS).filter(|_| seen.insert(attacks::actions(&plan)))?;
+        let fits = |other: &&Attacks<'_>| {
+            let other = target.with_bug(other.target.scenario.mutant.as_deref());
+            other.scenario.mutant != *bug && other.breaks_after(&plan, LATE_MS).is_some_and(|ms| ms > 0 || tail == 0)
+        };
+        let mut task = task(target, &plan, plan.last()?.0 + tail);
+        task["right"] = json!(bug);
+        (!suspects.iter().any(fits)).then_some(task)
+    })
 }
 
 /// JSON with one line for each field of a step, and for each variation.
