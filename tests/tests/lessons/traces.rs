@@ -80,7 +80,7 @@ fn only_moves_with_a_message_start_time() {
 
 #[test]
 fn a_quiz_about_a_broken_run_says_what_broke() {
-    let (mut engine, scene) = open("problems-remote-calls", "which-bug");
+    let (mut engine, scene) = open("problems-remote-calls", "name-the-bug");
     assert_eq!(scene.broke.map(|broke| broke.property.id.to_string()).as_deref(), Some("rpc-at-most-once"));
     assert_eq!(engine.ask(Command::Back).expect("there are events").broke, None);
 }

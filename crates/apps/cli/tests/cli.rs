@@ -171,8 +171,8 @@ fn a_recorded_run_replays_from_its_file_and_from_its_link() {
 fn the_claims_in_the_lessons_are_true_and_a_false_claim_is_found() {
     let report = output_of(&["lesson", "check"], 0);
     assert!(report.contains(" 0 problems"));
-    // The first lesson ends with a playground in which many tricks work. The problem sets are generated.
-    let is_exempt = |lesson: &&str| lesson.starts_with("what-can-go-wrong") || lesson.starts_with("problems-");
+    // The first lesson ends with a playground in which many tricks work.
+    let is_exempt = |lesson: &&str| lesson.starts_with("what-can-go-wrong");
     let warned = report.split("lessons/").filter(|lesson| !is_exempt(lesson) && lesson.contains("warning: "));
     assert_eq!(warned.collect::<Vec<_>>(), [""; 0]);
     let folder = tempfile::tempdir().expect("a folder");

@@ -366,12 +366,12 @@ fn a_history_of_transactions_is_judged_on_both_levels() {
 fn a_generated_problem_set_is_the_one_on_the_site() {
     let folder = Folder::new();
     folder.run("lesson new set", 0);
-    let on_site: Value = ours("lessons/problems-time/lesson.json").parse().expect("JSON");
+    let on_site: Value = ours("lessons/problems-remote-calls/lesson.json").parse().expect("JSON");
     let mut empty = on_site.clone();
     empty["steps"] = json!([]);
     folder.write("set/lesson.json", empty.to_string());
     assert!(folder.run("lesson problems set --runs 0", 2).contains("no short attack"));
-    folder.run("lesson problems set --runs 2000", 0);
+    folder.run("lesson problems set", 0);
     let written = fs::read_to_string(folder.0.path().join("set/lesson.json")).expect("it was written");
     assert_eq!(written.parse::<Value>().expect("JSON"), on_site);
 

@@ -17,17 +17,6 @@ use quorum_tests::plan::plans;
 use super::{curriculum, file, lesson};
 use learner::Learner;
 
-/// Variations whose solution needs a control that the stage doesn't have. Students have been given them, so they stay.
-const WITHOUT_CONTROL: [(&str, &str); 5] = [
-    // The client's card doesn't open, so the learner has to use the inspector or the keyboard.
-    ("problems-time", "crash c1"),
-    ("problems-time", "crash c2"),
-    ("problems-streams", "crash c1"),
-    ("problems-streams", "crash c2"),
-    // These nodes have no link. The first move wins without this one.
-    ("problems-orchestration", "cut n1|n6"),
-];
-
 /// Walks through the steps that `is_wanted` accepts, and returns what went wrong in each. `seed` is the student's.
 fn walk(json: &str, seed: Option<u64>, mut is_wanted: impl FnMut(&Step) -> bool) -> Vec<String> {
     let lesson = Lesson::parse(json).unwrap_or_else(|fault| panic!("{fault}"));
@@ -69,12 +58,6 @@ fn a_learner_can_finish_the_problem_sets_of_many_students() {
                 failures.extend(walk(&json, Some(seed), |step| seen.insert(name(step))));
             }
         }
-    }
-    for (set, action) in WITHOUT_CONTROL {
-        let (before, known) =
-            (failures.len(), format!("{set}, step two-moves: the page has no control for “{action}”"));
-        failures.retain(|failure| !failure.starts_with(&known));
-        assert!(failures.len() < before, "{set} no longer fails at “{action}”, so remove it from the list");
     }
     assert!(failures.is_empty(), "{failures:#?}");
 }
