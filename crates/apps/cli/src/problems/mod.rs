@@ -136,11 +136,10 @@ fn prediction_step(lesson: &Value, found: &[Attacks<'_>]) -> Option<Value> {
 fn puzzle_step(lesson: &Value, found: &[Attacks<'_>], id: &str, par: usize, blind_percent: u32) -> Option<Value> {
     let common = json!({ "id": id, "par": par, "puzzle": { "delay-ms": DELAY_MS } });
     let puzzles = Puzzles { template: Template { lesson, kind: "break", common }, par, blind_percent };
-    let all = |needs_fault| Vec::from_iter(in_turn(found.iter().map(|it| puzzles.of(it, needs_fault))).take(PUZZLES));
-    let mut tasks = all(true);
+    let mut tasks = puzzles.make(found, true, PUZZLES);
     // A fault can only hide some bugs, such as a wrong merge. The learner then has to choose among the requests.
     if tasks.len() < 2 {
-        tasks = all(false);
+        tasks = puzzles.make(found, false, PUZZLES);
     }
     let first = tasks.iter().position(|task| puzzles.has_no_warning(task));
     tasks.rotate_left(first.unwrap_or(0));

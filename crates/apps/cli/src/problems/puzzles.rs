@@ -1,6 +1,9 @@
 //! Makes puzzles from attacks: the run plays up to an attack's last moves, and the learner has to find those among others.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use quorum_lesson::{BoundLesson, BudgetItem, Lesson};
 use serde_json::{Value, json};
@@ -8,7 +11,7 @@ use serde_json::{Value, json};
 use super::{
     Template,
     attacks::{self, Attacks, Dice, LATE_MS, Plan, TAIL_MS, Target, verb},
-    moves, task,
+    in_turn, moves, task,
 };
 
 /// The moves that a puzzle can offer although its solution doesn't need them.
@@ -32,27 +35,48 @@ pub struct Puzzles<'a> {
 }
 
 impl Puzzles<'_> {
-    /// A bug's puzzles that the solver accepts. They differ in their actions, and not just in their timing.
-    pub fn of<'a>(&'a self, found: &'a Attacks<'a>, needs_fault: bool) -> impl Iterator<Item = Value> + 'a {
-        let fits = |plan: &&Plan| plan.len() >= self.par && attacks::ends_with_fault(plan, self.par) == needs_fault;
-        let ends_with_request = |plan: &&Plan| plan.last().is_some_and(|(_, action)| verb(action) == "invoke");
-        let plans =
-            Vec::from_iter(found.plans.iter().filter(fits).filter(|plan| needs_fault || ends_with_request(plan)));
-        let (mut seen, mut rejects) = (BTreeSet::new(), 0);
+    /// Up to `count` puzzles. Those with a solution of their own come first, because a classmate can't give them away.
+    pub fn make(&self, found: &[Attacks<'_>], needs_fault: bool, count: usize) -> Vec<Value> {
+        let taken = Vec::from_iter(found.iter().map(|_| RefCell::default()));
+        let pass = |repeats| {
+            in_turn(found.iter().zip(&taken).map(move |(found, taken)| self.of(found, taken, needs_fault, repeats)))
+        };
+        pass(false).chain(pass(true)).take(count).collect()
+    }
+
+    /// A bug's puzzles that the solver accepts. They differ from the `taken` ones in their actions, and not just in their
+    /// timing. With `repeats`, they can have the same solution.
+    fn of<'a>(
+        &'a self,
+        found: &'a Attacks<'a>,
+        taken: &'a RefCell<Vec<Vec<String>>>,
+        needs_fault: bool,
+        repeats: bool,
+    ) -> impl Iterator<Item = Value> + 'a {
+        let fits = |plan: &&Plan| {
+            let ends_with_request = plan.last().is_some_and(|(_, action)| verb(action) == "invoke");
+            let has_fault = attacks::ends_with_fault(plan, self.par);
+            if needs_fault { has_fault } else { plan.len() >= self.par && !has_fault && ends_with_request }
+        };
+        let (plans, mut rejects) = (Vec::from_iter(found.plans.iter().filter(fits)), 0);
         (0..TRIES).filter_map(move |attempt| {
             let round = attempt.checked_div(plans.len()).filter(|_| rejects < REJECTS_MAX)?;
             let dice = &mut Dice::new(attempt as u64);
             let plan = with_traffic(&found.target, plans[attempt % plans.len()], self.par, round.min(2), dice)?;
-            let key = Some(attacks::actions(&plan)).filter(|key| !seen.contains(key))?;
+            let (actions, own) = (attacks::actions(&plan), plan.len() - self.par);
+            let is_same = |other: &Vec<String>| *other == actions || !repeats && other.ends_with(&actions[own..]);
+            if taken.borrow().iter().any(is_same) {
+                return None;
+            }
             let mut task = puzzle(&found.target, &plan, self.par)?;
-            let (controls, budget) = offered_moves(&plan[plan.len() - self.par..], &found.unfair_verbs, dice);
+            let (controls, budget) = offered_moves(&plan[own..], &found.unfair_verbs, dice);
             (task["controls"], task["budget"]) = (json!(controls), json!(budget));
             let is_good = |lesson: Lesson| {
                 let (protocol, percent) = (found.target.protocol, self.blind_percent);
                 BoundLesson::new(protocol.clone(), lesson).is_ok_and(|it| it.steps[0].is_good_puzzle(protocol, percent))
             };
             if self.template.checked(&task).is_some_and(is_good) {
-                seen.insert(key);
+                taken.borrow_mut().push(actions);
                 return Some(task);
             }
             rejects += 1;
