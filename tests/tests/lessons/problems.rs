@@ -178,7 +178,7 @@ fn each_puzzle_needs_a_chosen_move_and_breaks_a_stake() {
             let solution = step.task.script();
             assert!(!breaks_stake(step.start.as_deref().unwrap_or_default()) && breaks_stake(&solution), "{name}");
             // Solving takes a while, so this is a sample.
-            assert!(number % 10 > 0 || step.is_good_puzzle(&protocol, 40), "{name}");
+            assert!(number % 10 > 0 || step.is_good_puzzle(&protocol, 50), "{name}");
         }
     }
 }
