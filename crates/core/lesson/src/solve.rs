@@ -2,6 +2,7 @@
 
 mod blind;
 pub(crate) mod board;
+mod screen;
 pub(crate) mod ways;
 
 use quorum_kernel::{Arg, Text};
