@@ -80,15 +80,16 @@ fn write_lesson(page: &Page) {
 /// Returns the student's hand-in as a link.
 fn solve(page: &Page, link: &str) -> String {
     page.follow(link);
-    page.read("[data-step=step-1]", "Pay twice");
+    page.read("[data-step=puzzle-1]", "Pay twice");
     page.hurry();
     page.click("[data-button=button-1]");
-    page.click(".hand [data-move=duplicate]");
-    page.until("a win", "one('[data-outcome=won]') != null || one('.hand [data-move=release]')?.click()", Value::Null);
+    // This isn't the search's run, which fires a timer early.
+    page.click(".hand[data-hand='c1>n1 Call#1'] [data-move=release]");
+    page.click(".hand[data-hand='n1>c1 Reply#1'] [data-move=drop]");
+    const GO_ON: &str = "one('.hand [data-move=release], [data-playing=false] [data-continue]')?.click()";
+    page.until("a win", &format!("one('[data-outcome=won]') != null || {GO_ON}"), Value::Null);
     page.click(".foot [data-next]");
-    page.click("[data-answer=answer-3]");
-    page.see("[data-fix]");
-    page.click("[data-answer=fix-2]");
+    page.click("[data-answer=fix-1]");
     page.click(".foot [data-next]");
     page.click("[data-answer=answer-2] input");
     page.click("[data-action=hand-in]");
@@ -117,7 +118,7 @@ fn a_lesson_is_written_assigned_solved_and_graded_in_the_page() {
         page.see("[data-file=link] .solved");
 
         page.follow(frame.split('"').nth(1).expect("an address"));
-        page.see("[data-step=step-1]");
+        page.see("[data-step=puzzle-1]");
         assert_eq!(page.value("all('.steps, .around').some(it => it.checkVisibility())", Value::Null), false);
     });
 }

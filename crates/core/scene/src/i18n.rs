@@ -89,6 +89,15 @@ pub fn set_names(names: &Rc<Names>) {
     NAMES.set(Rc::downgrade(names));
 }
 
+/// Uses other names while `run` runs.
+pub fn with_names<T>(names: Names, run: impl FnOnce() -> T) -> T {
+    let names = Rc::new(names);
+    let before = NAMES.replace(Rc::downgrade(&names));
+    let result = run();
+    NAMES.set(before);
+    result
+}
+
 /// The lesson's name for a node, a kind of message or a value, if it has one.
 pub fn own_name(id: &str) -> Option<String> {
     NAMES.with_borrow(|names| Some(names.upgrade()?.get(id)?.to_owned()))

@@ -139,7 +139,7 @@ fn assign_dialog(editor: &Editor, files: Option<&LessonFiles>, passes: bool, on_
             <div class="share">
                 if !passes { <p class="lost-ink">{ t!("editor-unchecked") }</p> }
                 if let Some(files) = files { <Assignment files={files.clone()} step={editor.step().map(|step| draft.step_id(step))} /> }
-                <p>{ t!("editor-keep") }</p>
+                <p>{ t!("editor-no-points") }{ " " }{ t!("editor-keep") }</p>
                 <h3>{ t!("editor-folder", id = draft.id()) }</h3>
                 <p class="line">{ for folder.map(|(name, text)| download_button("download-file", name.clone(), name, text)) }</p>
                 <p><a href={Route::Editor(None).href()} class="btn">{ t!("editor-drafts") }</a></p>

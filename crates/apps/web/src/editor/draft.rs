@@ -101,6 +101,11 @@ impl Draft {
         self.texts.get(language).unwrap_or_else(|| &self.texts[ENGLISH])
     }
 
+    /// The English names for all steps.
+    pub fn names(&self) -> Vec<(String, String)> {
+        self.text(ENGLISH).names("")
+    }
+
     /// Changes a text, also in the languages in which it was the same.
     pub fn write(&mut self, language: &str, spot: &Spot, text: &str) {
         let before = self.text(language).get(spot);
@@ -134,7 +139,10 @@ impl Draft {
     /// Adds a step, and returns its new ID.
     pub fn insert(&mut self, index: usize, step: Value) -> String {
         let ids = Vec::from_iter((0..self.step_count()).map(|step| self.step_id(step)));
-        let (index, id) = (index.min(ids.len()), unused_id("step", &ids));
+        // The grades name a step by its ID.
+        let kind = step.as_object().and_then(|kinds| kinds.keys().next()).map_or("", String::as_str);
+        let id = unused_id(if ["reach", "break"].contains(&kind) { "puzzle" } else { kind }, &ids);
+        let index = index.min(ids.len());
         self.change_list("/steps", |steps| steps.insert(index, step));
         self.set(&format!("{}/id", self.path(index)), id.as_str().into());
         id
@@ -168,7 +176,7 @@ impl Draft {
     }
 }
 
-/// An ID such as `step-3` that isn't among `taken`.
+/// An ID such as `puzzle-3` that isn't among `taken`.
 pub fn unused_id(prefix: &str, taken: &[impl AsRef<str>]) -> String {
     let ids = (taken.len() + 1..).map(|n| format!("{prefix}-{n}"));
     ids.into_iter().find(|id| taken.iter().all(|other| other.as_ref() != id)).expect("numbers don't run out")

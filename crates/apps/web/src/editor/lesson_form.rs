@@ -59,8 +59,12 @@ fn pictures() -> Vec<(Value, String)> {
 
 /// The field for a name in the list of a step, or of the lesson.
 pub fn name_field(editor: &Editor, step: &str, id: &str) -> Html {
-    let longest = if id.parse::<NodeId>().is_ok() { 8 } else { 60 };
-    editor.text_field(&format!("name-{id}"), id.to_owned(), Spot::Name(step.to_owned(), id.to_owned()), Some(longest))
+    let (longest, label) = if id.parse::<NodeId>().is_ok() {
+        (8, format!("{id} {}", t!("editor-short-name", n = 8)))
+    } else {
+        (60, id.to_owned())
+    };
+    editor.text_field(&format!("name-{id}"), label, Spot::Name(step.to_owned(), id.to_owned()), Some(longest))
 }
 
 fn names(editor: &Editor, choices: &Choices) -> Html {

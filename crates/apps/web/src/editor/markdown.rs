@@ -233,8 +233,11 @@ impl Markdown {
             };
             self.0.retain(|chunk| chunk.step != step.step || chunk.level() != 4 || is_used(chunk.title()));
         }
-        let order = [""].into_iter().chain(steps.iter().map(|step| step.step.as_str())).chain([END_SECTION]);
-        self.0 = order.flat_map(|step| self.0.iter().filter(move |chunk| chunk.step == step)).cloned().collect();
+        let ids = steps.iter().map(|step| &step.step).chain(steps.iter().flat_map(|step| &step.bugs));
+        let mut rest = std::mem::take(&mut self.0);
+        for id in [""].into_iter().chain(ids.map(String::as_str)).chain([END_SECTION]) {
+            self.0.extend(rest.extract_if(.., |chunk| chunk.step == id));
+        }
     }
 }
 

@@ -17,7 +17,7 @@ use super::{
 };
 use crate::t;
 
-/// The moves that every puzzle can allow.
+/// The moves that every puzzle can allow. The first three are about a message.
 const VERBS: [&str; 14] = [
     "drop",
     "duplicate",
@@ -82,6 +82,15 @@ fn toggle_verb(draft: &mut Draft, path: &str, verb: &str) {
             VERBS.iter().any(|it| BudgetItem::of_verb(it) == Some(item) && draft.list(&controls).contains(&json!(it)));
         let allowed = draft.get(&budget).as_u64().unwrap_or(0).max(1);
         draft.set(&budget, if is_used { allowed.into() } else { Value::Null });
+    }
+    // A message that doesn't wait is hard to catch.
+    let (hold, is_puzzle) = (format!("{path}/puzzle/hold"), draft.get(&format!("{path}/puzzle")).is_object());
+    if is_puzzle
+        && VERBS[..3].contains(&verb)
+        && draft.list(&controls).contains(&json!(verb))
+        && draft.list(&hold).is_empty()
+    {
+        draft.set(&hold, json!(["*"]));
     }
     let buttons = format!("{path}/puzzle/buttons");
     if !draft.list(&buttons).is_empty() && !draft.list(&controls).contains(&json!(verb)) {

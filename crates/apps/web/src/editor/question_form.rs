@@ -55,6 +55,8 @@ pub fn question(editor: &Editor, step: usize) -> Html {
     html! {
         <>
             { editor.text_field("question", t!("editor-question"), Spot::Question(step_id.clone()), None) }
+            <p class="note">{ t!("editor-no-points") }</p>
+            if kind == "fix" { <p class="note">{ t!("editor-fix-about") }</p> }
             { for ids.iter().enumerate().map(answer) }
             if is_open && ids.len() < *ANSWERS.end() {
                 <p>{ editor.button("add-answer", t!("editor-add-answer"), move |editor| change(editor, step, |draft| draft.change_list(&added_to, |all| all.push(new.clone())))) }</p>

@@ -42,7 +42,7 @@ pub async fn ask(draft: &Draft, step: usize, predicates: &[Predicate], work: Wor
 pub fn apply(draft: &mut Draft, predicates: &[Predicate], change: impl FnOnce(&mut Draft)) {
     let before = draft.clone();
     change(draft);
-    if draft.json != before.json {
+    if draft.json != before.json || draft.names() != before.names() {
         draft.follow(&suggestions(&before, predicates), &suggestions(draft, predicates));
     }
 }

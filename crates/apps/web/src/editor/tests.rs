@@ -129,3 +129,14 @@ fn a_suggested_text_follows_its_step_until_the_author_writes_one() {
     draft.write("en", &answer, "Write it down.");
     assert_eq!(choose(&mut draft, json!({})), "Write it down.");
 }
+
+#[test]
+fn a_suggested_button_follows_its_clients_name() {
+    let (mut draft, button) = (first_lesson(), Spot::Name("pay-twice".to_owned(), "again".to_owned()));
+    let buttons = json!([{ "id": "again", "acts": ["invoke c1 buy"] }]);
+    apply(&mut draft, &[], |draft| draft.set("/steps/0/break/puzzle/buttons", buttons));
+    for name in ["", "Grace"] {
+        apply(&mut draft, &[], |draft| draft.write("en", &Spot::Name(String::new(), "c1".to_owned()), name));
+    }
+    assert_eq!(draft.text("en").get(&button), "Grace sends “buy a ticket”");
+}

@@ -4,13 +4,14 @@ use quorum_kernel::Text;
 use quorum_lesson_core::{
     StepTask,
     author::{Goal, Predicate},
+    prose::Names,
 };
 use quorum_protocol_list::listing;
-use quorum_scene_core::i18n::{known, say};
+use quorum_scene_core::i18n::{known, name, say, with_names};
 use serde_json::Value;
 
 use super::{draft::Draft, markdown::Spot};
-use crate::t;
+use crate::{primitives::with_node_names, t};
 
 pub fn kind_name(kind: &str) -> String {
     say(&Text::new(format!("editor-kind-{}", if kind == "break" { "reach" } else { kind })))
@@ -30,7 +31,11 @@ pub fn action_words(label: &str) -> String {
         "crash" if nodes == "after" => {
             t!("editor-action-during", what = action_words(rest.split_once(" of ").unwrap_or_default().1))
         }
-        _ => t!("editor-action", verb = verb_name(verb), what = format!("{what} {nodes}").trim()),
+        _ => t!(
+            "editor-action",
+            verb = verb_name(verb),
+            what = with_node_names(format!("{} {nodes}", name(what)).trim())
+        ),
     }
 }
 
@@ -59,7 +64,7 @@ fn condition_words(condition: &Value, predicates: &[Predicate]) -> Option<String
         None => plain(content),
     };
     let about = predicate.about.split(". ").next()?.trim_end_matches('.').replace('`', "");
-    Some(if arguments.is_empty() { format!("{about}.") } else { format!("{about} ({arguments}).") })
+    Some(if arguments.is_empty() { format!("{about}.") } else { format!("{about} ({}).", with_node_names(&arguments)) })
 }
 
 /// What a fix changes in the cluster. `None` if it changes several things.
@@ -85,6 +90,10 @@ pub fn fix_words(cluster: &Value, protocol: &str) -> Option<String> {
 
 /// The texts that the editor suggests for a lesson's steps.
 pub fn suggestions(draft: &Draft, predicates: &[Predicate]) -> Vec<(Spot, String)> {
+    with_names(Names(draft.names()), || suggest(draft, predicates))
+}
+
+fn suggest(draft: &Draft, predicates: &[Predicate]) -> Vec<(Spot, String)> {
     let (Some(lesson), mut all) = (draft.lesson(), Vec::new()) else { return Vec::new() };
     for (index, step) in lesson.steps.iter().enumerate() {
         let (id, fields) = (|| step.id().to_owned(), draft.get(&draft.path(index)));
@@ -120,14 +129,14 @@ pub fn suggestions(draft: &Draft, predicates: &[Predicate]) -> Vec<(Spot, String
         }
     }
     for stake in &lesson.stakes {
-        let name = |id: &str, words| (Spot::Name(String::new(), id.to_owned()), words);
-        all.push(name(&stake.id, stake.shows.clone().unwrap_or_else(|| t!("editor-stake"))));
+        let named = |id: &str, words| (Spot::Name(String::new(), id.to_owned()), words);
+        all.push(named(&stake.id, stake.shows.as_deref().map_or_else(|| t!("editor-stake"), with_node_names)));
         all.extend(
             stake
                 .cases
                 .iter()
                 .zip([t!("editor-stake-lost"), t!("editor-stake-safe")])
-                .map(|(it, words)| name(&it.id, words)),
+                .map(|(it, words)| named(&it.id, words)),
         );
     }
     all

@@ -12,8 +12,8 @@ use super::{
 
 /// The width of a bubble in pixels.
 const WIDTH: f64 = 232.0;
-/// The width of its text, a bit less than it really is because some words are bold.
-const TEXT_WIDTH: f64 = 166.0;
+/// The width of its text, less than it really is because some words are bold, or have a message's shape before them.
+const TEXT_WIDTH: f64 = 146.0;
 
 #[derive(Clone, PartialEq)]
 pub struct Bubble {

@@ -85,13 +85,15 @@ pub fn place(requests: &[LabelRequest<'_>], obstacles: &[Rect], bounds: &Rect, b
     let mut spots = Spots::new();
     let mut searched_kinds = BTreeSet::new();
     let mut kinds: Vec<&str> = Vec::new();
+    // Another message of its kind would take the room of a label that's always shown.
+    let is_promised = |kind: &str| requests.iter().any(|other| other.rule == LabelRule::Always && other.kind == kind);
     // Each kind gets one label before any kind gets a second one. A narrow stage has no room for second ones.
     let rounds = EXTRA_DISTANCES.into_iter().map(|distance| (distance, true)).chain(has_room.then_some((0.0, false)));
     for (extra_distance, first_of_kind) in rounds {
         for request in requests {
             let is_wanted = match request.rule {
                 LabelRule::Always => true,
-                _ if first_of_kind => !kinds.contains(&request.kind),
+                _ if first_of_kind => !kinds.contains(&request.kind) && !is_promised(request.kind),
                 rule => rule == LabelRule::IfItFits,
             };
             if !is_wanted || spots.contains_key(request.id) {
@@ -268,6 +270,15 @@ mod tests {
         let around = Rect::around(point(300.0, 200.0), 260.0, 120.0);
         let spots = place(&requests, &[around], &STAGE, &Spots::new());
         assert!(rects(&requests, &spots)[0].overlap(&around) < 1.0);
+    }
+
+    #[test]
+    fn a_selected_message_gets_the_only_free_place_for_its_kind() {
+        let selected = LabelRequest { kind: "Vote", rule: LabelRule::Always, ..request("a", 100.0, 100.0) };
+        let requests = [selected, LabelRequest { kind: "Vote", ..request("b", 400.0, 385.0) }];
+        let taken = [Rect { height: 370.0, ..STAGE }, Rect { width: 410.0, ..STAGE }, Rect { left: 510.0, ..STAGE }];
+        let spots = place(&requests, &taken, &STAGE, &Spots::new());
+        assert_eq!(rects(&requests[..1], &spots)[0].covers(&taken), 0.0);
     }
 
     #[test]

@@ -55,13 +55,15 @@ impl Author<'_> {
                 return Ok(puzzle);
             }
         }
-        let events = Vec::from_iter(tape.events().skip(tape.start.0 as usize).map(|(event, _)| event));
+        let mut events = Vec::from_iter(tape.events().skip(tape.start.0 as usize).map(|(event, _)| event));
+        events.retain(|event| event.label.verb() != "lost");
         let mut step = self.task(tape, tape.start, &goal, &allowed(&events, 0));
         let own = fields(&mut step);
         own["budget"].as_object_mut().into_iter().for_each(|budget| budget.retain(|name, _| name != "deliveries"));
         (own["mode"], own["par"]) = ("manual".into(), events.len().into());
         own["solution"] = events.iter().map(|event| json!({ "act": event.label.as_str() })).collect();
-        self.checked(step).map_err(|_| Text::new("capture-from-search"))
+        let step = self.checked(step).or_else(|_| self.puzzle(tape, &goal, &Value::Null));
+        step.map_err(|why| Text::new("author-no-step").with("why", why))
     }
 
     fn timed_puzzle(&self, tape: &Tape, goal: &Goal, actions: &[Action], old: &Value) -> Option<Value> {
