@@ -162,26 +162,16 @@ fn from_search(protocol: &str, mutant: &str) -> Option<(Value, Result<Value, Tex
 
 #[test]
 fn a_run_from_a_search_becomes_a_step_to_break() {
-    for (protocol, mutant) in
-        [("rpc", "forgets-in-crash"), ("raft", "forgets-vote"), ("snapshot", "records-after-marker")]
-    {
+    for (protocol, mutant) in [
+        ("rpc", "forgets-in-crash"),
+        ("raft", "forgets-vote"),
+        ("snapshot", "records-after-marker"),
+        ("kafka", "unclean-election"),
+        ("orchestrator", "lists-from-cache"),
+    ] {
         let (scenario, step) = from_search(protocol, mutant).expect("the search finds the bug");
         let step = step.expect("it makes a step");
         assert!(step["break"].is_object(), "{step}");
         assert_passes(&lesson_of(&scenario, &[&step]));
-    }
-}
-
-#[test]
-#[ignore]
-fn survey() {
-    for (p, m) in [
-        ("kafka", "unclean-election"),
-        ("raft-complete", "changes-before-commit"),
-        ("multi-paxos", "accept-does-not-promise"),
-        ("orchestrator", "lists-from-cache"),
-        ("zab", "id-first"),
-    ] {
-        println!("S {p} {:?}", from_search(p, m).map(|it| it.1.map(|_| ()).map_err(|e| say(&e))));
     }
 }

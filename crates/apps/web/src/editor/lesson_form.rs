@@ -60,7 +60,7 @@ fn pictures() -> Vec<(Value, String)> {
 /// The field for a name in the list of a step, or of the lesson.
 pub fn name_field(editor: &Editor, step: &str, id: &str) -> Html {
     let (longest, label) = if id.parse::<NodeId>().is_ok() {
-        (8, format!("{id} {}", t!("editor-short-name", n = 8)))
+        (8, format!("{id} {}", t!("editor-short-name", n = 8_u32)))
     } else {
         (60, id.to_owned())
     };

@@ -183,7 +183,10 @@ pub fn DraftList(props: &DraftListProps) -> Html {
     };
     let restore = |(title, draft): &(String, Rc<Draft>)| {
         let (draft, redraw) = (draft.clone(), redraw.clone());
-        let onclick = move |_| save_draft(draft.id(), &draft.bundle()).then(|| redraw.force_update()).unwrap_or(());
+        let onclick = move |_| {
+            save_draft(draft.id(), &draft.bundle());
+            redraw.force_update();
+        };
         html! { <li><span>{ t!("editor-deleted", title = title.as_str()) }</span><button class="btn" data-action="restore-draft" {onclick}>{ t!("editor-undo") }</button></li> }
     };
     let (all, gone) = (drafts(&language), deleted.iter().filter(|(_, draft)| load_draft(draft.id()).is_none()));
