@@ -2,22 +2,22 @@
 
 mod attacks;
 mod puzzles;
+mod tasks;
+mod template;
 mod turns;
 
-use std::{
-    collections::{BTreeSet, VecDeque},
-    path::Path,
-};
+use std::{collections::BTreeSet, path::Path};
 
 use anyhow::{Context, Result, ensure};
 use quorum_kernel::digest;
-use quorum_lesson::Lesson;
 use quorum_sim::saved::strict_json;
 use serde_json::{Value, json};
 
 use crate::{Outcome, sources};
 use attacks::{Attacks, DELAY_MS, Dice, LATE_MS, Plan, TAIL_MS, Target};
 use puzzles::Puzzles;
+use tasks::{moves, task};
+use template::{Template, in_turn};
 
 /// How many tasks a puzzle has at most. In a class of 30, about 3 % of students then share both puzzles with somebody.
 const PUZZLES: usize = 30;
@@ -67,61 +67,6 @@ pub fn write(folder: &Path, runs: u64, with_turns: bool) -> Result<Outcome> {
     Ok(Outcome::Good)
 }
 
-/// What all tasks of a step have in common.
-struct Template<'a> {
-    lesson: &'a Value,
-    kind: &'static str,
-    common: Value,
-}
-
-impl Template<'_> {
-    /// The step with this task as its own.
-    fn with(&self, task: &Value) -> Value {
-        let mut step = self.common.clone();
-        for (name, value) in task.as_object().into_iter().flatten() {
-            let place = if name == "patience-ms" { &mut step["puzzle"] } else { &mut step };
-            place[name] = value.clone();
-        }
-        json!({ self.kind: step })
-    }
-
-    /// A `lesson.json` that only has this task.
-    fn lesson_with(&self, task: &Value) -> String {
-        let fields = self.lesson.as_object().into_iter().flatten().filter(|(name, _)| *name != "steps");
-        let mut alone = Value::from_iter(fields.map(|(name, value)| (name.clone(), value.clone())));
-        alone["steps"] = json!([self.with(task)]);
-        alone.to_string()
-    }
-
-    /// The lesson that only has this task, if it passes the check.
-    fn checked(&self, task: &Value) -> Option<Lesson> {
-        Lesson::parse(&self.lesson_with(task)).ok().filter(|alone| quorum_dispatch::check(alone).is_ok())
-    }
-
-    /// The step with the first task as its own, and the others as its variations. `None` if there are no others.
-    fn step(&self, tasks: &[Value]) -> Option<Value> {
-        println!("step {}: {} tasks", self.common["id"], tasks.len());
-        let (first, others) = tasks.split_first().filter(|(_, others)| !others.is_empty())?;
-        let mut step = self.with(first);
-        step[self.kind]["variations"] = others.into();
-        Some(step)
-    }
-}
-
-/// Takes one item from each source in turn, so that each bug gets its share of a step's tasks.
-fn in_turn<I: Iterator>(sources: impl Iterator<Item = I>) -> impl Iterator<Item = I::Item> {
-    let mut sources = VecDeque::from_iter(sources);
-    std::iter::from_fn(move || {
-        loop {
-            let mut source = sources.pop_front()?;
-            if let Some(item) = source.next() {
-                sources.push_back(source);
-                return Some(item);
-            }
-        }
-    })
-}
-
 fn prediction_step(lesson: &Value, found: &[Attacks<'_>]) -> Option<Value> {
     let broken = json!({ "broken": {} });
     let answers = json!([{ "id": "breaks", "when": broken }, { "id": "survives", "when": { "not": broken } }]);
@@ -160,21 +105,6 @@ fn quiz_step(lesson: &Value, found: &[Attacks<'_>]) -> Option<Value> {
     let template = Template { lesson, kind: "quiz", common };
     let tasks = in_turn(suspects.iter().map(|suspect| diagnoses(suspect, &suspects)));
     template.step(&Vec::from_iter(tasks.filter(|task| template.checked(task).is_some()).take(TASKS)))
-}
-
-/// The moves that play a plan, from one time to another.
-fn moves(plan: &[(u64, String)], mut now: u64, end: u64) -> Vec<Value> {
-    let mut moves = Vec::new();
-    for (at, action) in plan.iter().map(|(at, action)| (*at, Some(action))).chain([(end, None)]) {
-        moves.extend((at > now).then(|| json!({ "run-for-ms": at - now })));
-        moves.extend(action.map(|action| json!({ "act": action })));
-        now = at;
-    }
-    moves
-}
-
-fn task(target: &Target<'_>, start: &[(u64, String)], end: u64) -> Value {
-    json!({ "cluster": { "mutant": target.scenario.mutant }, "start": moves(start, 0, end) })
 }
 
 /// The attack, and a harmless run that looks like it because it only lacks one action.

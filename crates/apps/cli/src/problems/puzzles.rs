@@ -9,9 +9,9 @@ use quorum_lesson::{BoundLesson, BudgetItem, Lesson};
 use serde_json::{Value, json};
 
 use super::{
-    Template,
     attacks::{self, Attacks, Dice, LATE_MS, Plan, TAIL_MS, Target, verb},
-    in_turn, moves, task,
+    tasks::{moves, task},
+    template::{Template, in_turn},
 };
 
 /// The moves that a puzzle can offer although its solution doesn't need them.

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::{
     attacks::{self, Plan, TAIL_MS, Target},
-    moves,
+    tasks::moves,
 };
 
 /// How many events are looked at in one run.

@@ -26,6 +26,7 @@ pub struct TextFieldProps {
 /// While it has the focus, it keeps what's typed, even where the lesson stores that without its last space.
 #[component]
 pub fn TextField(TextFieldProps { name, label, text, line, on_input }: &TextFieldProps) -> Html {
+    crate::hooks::use_translation();
     let place = use_node_ref();
     let (field, text) = (place.clone(), text.clone());
     use_effect(move || {
@@ -61,6 +62,7 @@ impl PartialEq for ListProps {
 
 #[component]
 fn List(ListProps { name, label, options, chosen, on_choose }: &ListProps) -> Html {
+    crate::hooks::use_translation();
     let place = use_node_ref();
     let (list, index) = (place.clone(), *chosen as i32);
     use_effect(move || list.cast::<HtmlSelectElement>().iter().for_each(|list| list.set_selected_index(index)));

@@ -1,3 +1,5 @@
+//! Drafts keep what a lesson has, and their text follows their steps.
+
 use std::{fs, path::Path};
 
 use quorum_lesson_core::{Bundle, Lesson, prose::Prose};

@@ -57,7 +57,8 @@ impl Author<'_> {
         }
         let mut events = Vec::from_iter(tape.events().skip(tape.start.0 as usize).map(|(event, _)| event));
         events.retain(|event| event.label.verb() != "lost");
-        let mut step = self.task(tape, tape.start, &goal, &allowed(&events, 0));
+        // No time may pass before the first event, or others would overtake it.
+        let mut step = self.task(tape, tape.after_event(tape.start.0), &goal, &allowed(&events, 0));
         let own = fields(&mut step);
         own["budget"].as_object_mut().into_iter().for_each(|budget| budget.retain(|name, _| name != "deliveries"));
         (own["mode"], own["par"]) = ("manual".into(), events.len().into());
