@@ -39,6 +39,11 @@ const BUTTONS_MAX: usize = 6;
 
 pub fn start_and_goal(editor: &Editor, step: usize, choices: &Choices) -> Html {
     let draft = editor.draft();
+    // Writing the step again would lose its variations, or all but two answers.
+    let count = |name: &str| draft.list(&format!("{}/{name}", draft.path(step))).len();
+    if count("variations") > 0 || count("answers") > if draft.kind(step) == "predict" { 2 } else { 0 } {
+        return Html::default();
+    }
     let start =
         |(setup, (label, _)): (usize, &(String, u64))| (setup, t!("editor-start-before", action = action_words(label)));
     let mut starts = Vec::from_iter(choices.actions.iter().enumerate().map(start));
