@@ -25,7 +25,7 @@ const SHRINKS_MAX: usize = 120;
 /// Actions, each with its time in milliseconds.
 pub type Plan = Vec<(u64, String)>;
 
-/// A plan in which `None` stands for a fault or a repair that's chosen when its time comes.
+/// A plan in which `None` is a fault or a repair that's chosen later, when it's due.
 type Draft = Vec<(u64, Option<String>)>;
 
 pub fn verb(action: &str) -> &str {
