@@ -4,7 +4,7 @@
 
 use quorum_files::{
     hand_ins::HandIns,
-    history::{HistoryFile, view},
+    history::{HistoryFile, view_of},
 };
 use quorum_javascript::{Assignment, Judge};
 use quorum_kernel::{Contract, Text};
@@ -85,9 +85,7 @@ pub fn history(data: &[u8]) {
     match HistoryFile::read(data, None) {
         // The search has its own limit, which a long history could take seconds to reach.
         Ok(file) if file.calls.len() > 12 => {}
-        read => assert_displayable(&say(&read
-            .and_then(|file| view(&file))
-            .map_or_else(|why| why, |view| view.finding.words))),
+        _ => assert_displayable(&say(&view_of(data).map_or_else(|why| why, |view| view.finding.words))),
     }
     let text = String::from_utf8_lossy(data);
     let strict = quorum_sim::saved::strict_json(&text);

@@ -53,6 +53,7 @@ fn every_message_used_in_code_is_in_the_catalog() {
         ("core/checker", &["Text::new("]),
         ("apps/pages", &["t!("]),
         ("core/files", &["text!("]),
+        ("core/isolation", &["text!("]),
         ("core/jobs", &["Text::new("]),
         ("core/engine", &["Text::new("]),
         ("core/sim", &["Text::new(", "at("]),

@@ -83,7 +83,9 @@ fn mutated_code_does_not_panic() {
 
 #[test]
 fn mutated_histories_and_uploads_do_not_panic() {
-    fuzz(hostile::history, mutate, &files(&["tests/histories"], &[".json", ".edn"]), 2_000);
+    let mut histories = files(&["tests/histories"], &[".json", ".edn", ".txt"]);
+    histories.retain(|(_, text)| (1..10_000).contains(&text.len()));
+    fuzz(hostile::history, mutate, &histories, 4_000);
     fuzz(hostile::upload, mutate, &files(&["tests/fuzz/seeds/uploads"], &[".txt"]), 500);
 }
 

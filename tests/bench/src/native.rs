@@ -2,7 +2,7 @@
 
 use std::{env, process::Command};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
 use crate::{
     jobs,
@@ -57,6 +57,7 @@ pub fn main() -> Result<()> {
     sections.push(linear_section());
     sections.push(jobs::section());
     show(&sections);
+    print!("{}", output_of("quorum-bench-transactions")?);
     placed::print();
     if env::var_os("QUORUM_SITE").is_none() {
         println!(
@@ -126,12 +127,17 @@ fn rates_section(machine: &str, rates: &Rates) -> Section {
     Section { title, rows }
 }
 
-/// Runs `quorum-bench-history`, which is in the same folder as this program.
-fn history() -> Result<HistoryStats> {
-    let program = env::current_exe()?.with_file_name(format!("quorum-bench-history{}", env::consts::EXE_SUFFIX));
+/// Runs a program that's in the same folder as this one.
+fn output_of(name: &str) -> Result<String> {
+    let program = env::current_exe()?.with_file_name(format!("{name}{}", env::consts::EXE_SUFFIX));
     let output = Command::new(&program).output();
     let output = output.with_context(|| format!("can't start {}. Run `cargo build` first", program.display()))?;
-    serde_json::from_slice(&output.stdout).context("can't parse the output of quorum-bench-history")
+    ensure!(output.status.success(), "{name} failed: {}", String::from_utf8_lossy(&output.stderr));
+    Ok(String::from_utf8(output.stdout)?)
+}
+
+fn history() -> Result<HistoryStats> {
+    serde_json::from_str(&output_of("quorum-bench-history")?).context("can't parse the output of quorum-bench-history")
 }
 
 fn history_section(stats: &HistoryStats) -> Section {

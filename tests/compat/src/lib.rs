@@ -13,6 +13,7 @@ mod texts;
 
 #[path = "../releases/546e71d8/program.rs"]
 mod program_546e71d8;
+#[allow(deprecated, reason = "a frozen program can't change")]
 #[path = "../releases/7aadd8ec/program.rs"]
 mod program_7aadd8ec;
 

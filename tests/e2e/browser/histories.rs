@@ -28,3 +28,23 @@ fn a_history_opens_at_the_first_answer_that_cannot_be_explained() {
         });
     }
 }
+
+#[test]
+fn transactions_get_a_drawn_cycle_and_a_verdict_for_each_level() {
+    let skew = "{:type :ok :value [[:r :x nil] [:w :z 3] [:w :y 1]]} {:type :ok :value [[:r :y nil] [:w :x 2]]}";
+    for (name, screen) in [("cycle", LAPTOP), ("cycle-phone", PHONE)] {
+        visit(name, screen.still(), |page| {
+            page.go("#/history");
+            page.read("main", "Drop a history");
+            page.drop_text("skew.edn", skew);
+            page.read("main > .finding.faulty", "Write skew (G2-item)");
+            page.read(".cycle", "events[1] read nil from key y before events[0] wrote 1 to key y");
+            assert_eq!([".cycle li", ".cycle mark", ".models .faulty"].map(|what| page.count(what)), [2, 4, 2]);
+            page.read("[data-model=isolation-snapshot-isolation]", "Yes");
+            page.must_fit("a cycle");
+            page.must_be_accessible("a cycle");
+            page.drop_text("run-7.txt", include_str!("../../histories/jepsen/history.txt"));
+            page.read("main > .finding.faulty", "events[2]: read → 2");
+        });
+    }
+}

@@ -4,8 +4,9 @@ use std::path::PathBuf;
 
 use anyhow::{Context, Result, anyhow};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use quorum_checker::linear::{Part, check_calls};
+use quorum_checker::linear::Part;
 use quorum_files::history::{BYTES_MAX, HistoryFile, Machine};
+use quorum_kernel::Text;
 use quorum_scene::i18n::say;
 
 use crate::sources;
@@ -16,7 +17,7 @@ pub const FORMAT: &str = r#"A history is Jepsen's list of events, in EDN or JSON
   {:process 0, :type :invoke, :f :cas, :value [1 2]}
   {:process 0, :type :ok, :f :cas, :value [1 2]}
 
-Or it's a JSON object with a list of operations:
+Jepsen's history.txt works too. Or it's a JSON object with a list of operations:
 
   { "model": "kv", "operations": [
       { "client": "a", "call": 0, "return": 4, "op": "put", "key": "x", "value": "1" },
@@ -69,7 +70,10 @@ impl HistoryArgs {
     pub fn check(&self, steps: u64) -> Result<(HistoryFile, Vec<Part>)> {
         let checked = HistoryFile::read(&sources::bytes(&self.file, BYTES_MAX)?, self.model).and_then(|mut file| {
             self.initial.iter().for_each(|value| file.start_with(value));
-            let parts = check_calls(&file.calls, steps).map_err(|why| file.explain(&why))?;
+            let parts = file.check(steps)?;
+            if !file.has_answers() {
+                eprintln!("warning: {}", say(&Text::new("history-nothing-succeeded")));
+            }
             Ok((file, parts))
         });
         checked.map_err(|why| anyhow!(say(&why))).with_context(|| self.file.display().to_string())

@@ -73,9 +73,6 @@ fn print_result(file: &HistoryFile, parts: &[Part], verdict: Verdict, steps: u64
         Verdict::Not => println!("not linearizable: no machine that does one thing at a time gives these answers"),
         Verdict::Undecided => println!("undecided after {steps} steps. Try again with a higher --steps"),
     }
-    if file.calls.is_empty() {
-        println!("That says nothing, because no client’s operation may have had an effect.");
-    }
     let mut shown: Vec<_> = parts.iter().collect();
     if shown.len() > SHOWN {
         shown.sort_by_key(|part| match &part.found {
@@ -140,7 +137,8 @@ pub fn operation_line(file: &HistoryFile, index: usize, with_key: bool) -> Strin
         Some(AnswerValue::Yes) => " → yes".to_owned(),
         Some(AnswerValue::No) => " → no".to_owned(),
     };
-    format!("{}  {}  {key}{}{answer}  ({when})", file.place(index), client.escape_debug(), request(meaning))
+    let version = file.version(index).map(|version| format!(", version {version}")).unwrap_or_default();
+    format!("{}  {}  {key}{}{answer}{version}  ({when})", file.place(index), client.escape_debug(), request(meaning))
 }
 
 fn request(meaning: &Meaning) -> String {

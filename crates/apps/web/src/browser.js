@@ -62,7 +62,7 @@ export const files_request = async (kind, paths, files) =>
   ({ kind, paths, contents: await Promise.all(files.map(file => bytes_of(new Blob([file])))) });
 
 /** @type {(page: Element | undefined) => void} */
-export const show_fault = page => page?.querySelector(".history .faulty")?.scrollIntoView({ block: "nearest", inline: "center" });
+export const show_fault = page => page?.querySelector(".cycle, .history .faulty")?.scrollIntoView({ block: "nearest", inline: "center" });
 
 /**
  * Asks the browser to keep the storage. WebKit deletes a frame's when it quits, and a tab's after a week without a visit:

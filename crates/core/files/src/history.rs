@@ -1,22 +1,32 @@
-//! Histories of client operations: our own list of operations, or Jepsen's events in EDN or JSON.
+//! Histories of client operations: our own list of operations, or Jepsen's events in EDN, JSON or columns.
 
 mod events;
 mod jepsen;
+mod lanes;
+mod nesting;
 mod operations;
+mod pairs;
+mod transaction_file;
 mod transactions;
+mod transactions_view;
+mod versioned;
 mod view;
+mod workloads;
 
-use quorum_checker::linear::{BadHistory, MachineCall};
+use std::borrow::Cow;
+
+use quorum_checker::linear::{BadHistory, MachineCall, Part, check_calls};
 use quorum_kernel::{
-    Text,
-    operation::{KeyValueVerb, LockVerb, Meaning},
+    Arg, Text,
+    operation::{KeyValueAnswer, KeyValueVerb, LockVerb, Meaning},
     shorten, text,
 };
-use quorum_sim::saved::decode;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-pub use transactions::TransactionFile;
+#[allow(deprecated)]
+pub use transaction_file::TransactionFile;
+pub use transactions::{judge_transactions, read_transactions};
 pub use view::{view, view_of};
 
 /// The largest file, in bytes.
@@ -61,6 +71,10 @@ pub struct HistoryFile {
     pub calls: Vec<MachineCall>,
     /// Whether the file lists events. Then a call's times are the positions of its events, from 0.
     pub has_events: bool,
+    /// For registers with versions, the version in each call's answer. Otherwise, it's empty.
+    pub versions: Vec<Option<u64>>,
+    /// Whether the events only read, so that nothing says which value the keys had at the start.
+    pub lacks_start: bool,
 }
 
 impl HistoryFile {
@@ -80,6 +94,39 @@ impl HistoryFile {
             Some(wanted) if wanted != file.machine => Err(other_machine(file.machine, wanted)),
             _ => Ok(file),
         }
+    }
+
+    /// Checks whether each key is linearizable, with at most this many steps each.
+    ///
+    /// # Errors
+    /// If the times contradict each other, or if the verdict only depends on the value at the start.
+    pub fn check(&self, steps: u64) -> Result<Vec<Part>, Text> {
+        let mut reads = self.calls.iter().map(|call| match &call.meaning {
+            Meaning::KeyValue(_, Some(KeyValueAnswer::Value(read))) => read.as_deref(),
+            _ => None,
+        });
+        // Reads of a collection that changes are part of another workload, such as a bank's balances.
+        if self.lacks_start
+            && let Some(value) = reads.next().flatten()
+            && (value.starts_with(['[', '{']) || reads.all(|read| read == Some(value)))
+        {
+            return Err(text!("history-unknown-start", value = value.replace(char::is_control, " ")).shortened());
+        }
+        let parts = match &self.versions[..] {
+            [] => check_calls(&self.calls, steps),
+            versions => versioned::check(&self.calls, versions, steps),
+        };
+        parts.map_err(|why| self.explain(&why))
+    }
+
+    /// Whether any operation succeeded. If none did, every model allows the history.
+    pub fn has_answers(&self) -> bool {
+        self.calls.iter().any(|call| call.returned.is_some())
+    }
+
+    /// The version in the answer to the call with this index.
+    pub fn version(&self, index: usize) -> Option<u64> {
+        *self.versions.get(index)?
     }
 
     fn is_store(&self) -> bool {
@@ -108,6 +155,7 @@ impl HistoryFile {
 
     /// Treats `value` as the value that each key has at the start. It then appears as “nothing”.
     pub fn start_with(&mut self, value: &str) {
+        self.lacks_start = false;
         // Swapping the two names keeps apart everything that differed before.
         let swapped = |text: &str| match text {
             KeyValueVerb::MISSING => value.into(),
@@ -126,7 +174,7 @@ impl HistoryFile {
                 KeyValueVerb::Cas { old, new } => KeyValueVerb::Cas { old: swapped(old), new: swapped(new) },
                 other => other.clone(),
             };
-            if let Some(quorum_kernel::operation::KeyValueAnswer::Value(read)) = answer {
+            if let Some(KeyValueAnswer::Value(read)) = answer {
                 *read = stored(read.as_deref());
             }
         }
@@ -148,6 +196,17 @@ pub fn request(meaning: &Meaning, show: fn(&str) -> String) -> String {
         Meaning::Counter(call, _) => format!("add {}", call.add),
         Meaning::Lock(call, _) => if call.verb == LockVerb::Acquire { "acquire" } else { "release" }.to_owned(),
     }
+}
+
+fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, Text> {
+    Some(quorum_sim::saved::decode(bytes)?)
+        .filter(|text| !text.trim().is_empty())
+        .ok_or_else(|| text!("history-empty-file"))
+}
+
+/// Whether an error with a line number is about the message with this ID.
+fn has_cause(error: &Text, id: &str) -> bool {
+    error.args.iter().any(|(_, arg)| matches!(arg, Arg::Text(cause) if cause.id == id))
 }
 
 fn fault(place: String, why: Text) -> Text {

@@ -1,6 +1,6 @@
 //! Jepsen's events in their several styles, and the errors for broken ones.
 
-use quorum_checker::linear::{Verdict, check_calls, verdict};
+use quorum_checker::linear::{Verdict, verdict};
 use quorum_files::history::{HistoryFile, view, view_of};
 use quorum_scene_core::i18n::say;
 
@@ -18,7 +18,7 @@ fn read(text: &str) -> HistoryFile {
 }
 
 fn fits(file: &HistoryFile) -> bool {
-    verdict(&check_calls(&file.calls, 1_000).expect("valid times")) == Verdict::Linearizable
+    verdict(&file.check(1_000).expect("valid times")) == Verdict::Linearizable
 }
 
 #[test]
@@ -56,6 +56,8 @@ fn every_form_gives_the_same_operations() {
         lines.replace(":value [:a 1]", ":key :a, :value 1"),
         lines.replace(":a 1]}", r#":a 1N], :error [##NaN ##-Inf 1.5M #"\d" #'a/b "\u0000\f\\"]}"#),
         json.to_owned(),
+        "0\t:invoke\t:write\t[:a 1]\r\n:nemesis\t:info\t:start\t#<Cut>\r\n0\t:ok\t:write\t[:a 1]\tslow (\r\n at A.b\r\n".into(),
+        "0   :invoke :w  [:a 1]\n:nemesis :info :start nil\n0   :ok     :w  [:a 1]".into(),
         format!("[{},]", json.replace('\n', ",")),
     ] {
         assert_eq!(read(&form), read(&lines), "{form}");
@@ -81,9 +83,18 @@ fn an_error_names_its_line_and_its_cause() {
         (edn("1 done read 1"), "isn’t an event"),
         (edn("1 invoke txn [[:r 1 nil]]"), "quorum serializable"),
         (edn("1 invoke cas 1"), "[old new]"),
-        (edn("1 invoke enqueue 1"), "no \"f\" \"enqueue\""),
+        (edn("1 invoke juggle 1"), "no \"f\" \"juggle\""),
+        (edn("1 invoke enqueue 1"), "“queue” workload"),
+        (edn("1 invoke transfer {:from 0}"), "“bank” workload"),
+        (edn("1 invoke txn [[:send 1 2]]"), "“kafka” workload"),
+        (edn("1 invoke read nil; 2 invoke write 1; 1 ok read #{1}"), "“set” workload"),
+        (edn("1 invoke write [nil 1]; 1 ok write [1 1]"), "another value than its invoke"),
+        ("{:type :invoke :f :read} {:type :invoke :f :read}".into(), "give each event a process"),
+        (format!("{{:error [a\\\" \" {}", "{:a ".repeat(100_000)), "more than 64 levels"),
+        (format!("{{:error {}1}}", "#a ".repeat(100_000)), "more than 64 levels"),
+        (format!("{{:error {}", "#{\"}\" \\} ".repeat(100_000)), "more than 64 levels"),
         (edn(&format!("1 invoke write {}{}", "[".repeat(100), "]".repeat(100))), "more than 64 levels"),
-        ("[".repeat(2 << 20), "longer than 1 MB"),
+        (format!("[{}", "1 ".repeat(1 << 20)), "longer than 1 MB"),
         ("{:a 1]".into(), "isn’t valid EDN"),
         ("{\"type\" 1}".into(), "expected `:`"),
     ] {
@@ -119,7 +130,7 @@ fn transactions_on_registers_and_on_lists_are_judged() {
         (format!("{}; {}", ok(0, "[[:w :x 1]]"), ok(1, "[[:r :x 1] [:r :y nil]]")), "Strictly serializable"),
         (
             format!("{}; {}", ok(0, "[[:r :x nil] [:w :y 1]]"), ok(1, "[[:r :y nil] [:w :x 1]]")),
-            "Not serializable. Write skew: events[0] read x before events[2] changed it; events[2] read y before",
+            "Not serializable. Write skew (G2-item).",
         ),
         (format!("0 invoke txn [[:r :y nil] [:w :x 1]]; 0 info txn nil; {}", ok(1, "[[:r :x 1]]")), "Strictly"),
         (format!("0 invoke txn [[:w :x 1]]; 0 fail txn nil; {}", ok(1, "[[:r :x 1]]")), "an aborted write"),
@@ -129,9 +140,36 @@ fn transactions_on_registers_and_on_lists_are_judged() {
         (format!("{appends}; {}", ok(2, "[[:r :x [1 2]] [:r :x [2]]]")), "Not serializable"),
         (format!("{appends}; {}", ok(2, "[[:r :x [1 1]]]")), "Not serializable"),
         (format!("{appends}; {}", ok(2, "[[:append :x 1]]")), "events[4]: it writes the same value"),
+        (format!("{appends}; {}", ok(2, "[[:w :x 3]]")), "both “w” and “append”"),
+        ("0 invoke txn [[:w :x 1]]; 0 fail txn nil".into(), "nothing committed"),
+        ("0 invoke write 1; 0 info write 1".into(), "no operation succeeded"),
         (format!("{appends}; {}", ok(2, "[[:cas :x 1]]")), "a transaction needs"),
     ] {
         let said = say(&view_of(edn(&events).as_bytes()).map_or_else(|why| why, |view| view.finding.words));
         assert!(said.contains(expected), "{events}: {said}");
     }
+}
+
+#[test]
+fn a_versioned_register_has_to_count_its_writes() {
+    let start = "0 invoke write [nil 1]; 0 ok write [1 1]";
+    for (events, expected) in [
+        ("0 invoke cas [nil [1 2]]; 0 ok cas [2 [1 2]]; 0 invoke read [nil nil]; 0 ok read [2 2]", true),
+        ("0 invoke write [nil 1]; 0 ok write [2 1]; 0 invoke read [nil nil]; 0 ok read [1 1]", false),
+        ("0 invoke write [nil 2]; 0 ok write [3 2]", false),
+        ("1 invoke write [nil 1]; 0 invoke write [nil 2]; 0 ok write [3 2]", true),
+        ("1 invoke cas [nil [5 1]]; 0 invoke write [nil 2]; 0 ok write [3 2]", false),
+        ("1 invoke cas [nil [5 1]]; 0 invoke write [nil 2]; 0 ok write [2 2]", true),
+    ] {
+        let plain = edn(&format!("{start}; {events}"));
+        let keyed = plain.replace(":value ", ":value [7 ").replace('}', "]}");
+        assert_eq!([plain, keyed].map(|text| fits(&read(&text))), [expected; 2], "{events}");
+    }
+}
+
+#[test]
+fn events_without_processes_are_paired_by_their_requests() {
+    let without = |events: &str| read(&edn(events).replace(":process 0, ", ""));
+    assert!(fits(&without("0 invoke write 1; 0 invoke read nil; 0 ok write 1; 0 ok read nil")));
+    assert!(!fits(&without("0 invoke write 1; 0 ok write 1; 0 invoke read nil; 0 ok read nil")));
 }

@@ -97,9 +97,12 @@ fn is_lesson(file: &GivenFile) -> bool {
 /// Whether a file is meant as a history, even if it's damaged.
 fn is_history(file: &GivenFile) -> bool {
     let has_history = |text: &str| {
-        ["\"operations\"", "\"process\""].iter().any(|name| has_field(text, name)) || text.contains(":process ")
+        ["\"operations\"", "\"process\""].iter().any(|name| has_field(text, name))
+            || ["\"type\"", "\"value\""].iter().all(|name| has_field(text, name))
+            || [":process ", ":invoke", ":type :", "\t:ok\t"].iter().any(|words| text.contains(words))
     };
     file.path.ends_with(".edn")
+        || name_of(file) == "history.txt"
         || file.text.as_deref().is_ok_and(|text| has_history(text) && !has_field(text, "\"scenario\""))
 }
 

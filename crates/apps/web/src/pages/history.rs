@@ -1,6 +1,6 @@
 //! The page that checks a history from another system, and shows its operations.
 
-use quorum_scene_core::{HistoryBar, HistoryView, i18n::say};
+use quorum_scene_core::{CycleStop, HistoryBar, HistoryView, i18n::say};
 use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 
 use crate::{
@@ -10,7 +10,7 @@ use crate::{
     hooks::{Loaded, use_task, use_title, use_translation},
     primitives::draw_icon,
     t,
-    views::consistency,
+    views::{consistency, verdict_table},
 };
 
 #[derive(Properties, PartialEq)]
@@ -47,7 +47,7 @@ pub fn HistoryPage(HistoryPageProps { file }: &HistoryPageProps) -> Html {
     }
 }
 
-fn operations(HistoryView { finding, key, lanes, columns, models }: &HistoryView) -> Html {
+fn operations(HistoryView { finding, key, lanes, columns, models, levels, cycle }: &HistoryView) -> Html {
     let lane = |(client, bars): &(String, Vec<HistoryBar>)| {
         html! { <div class="history-lane"><b>{ client }</b><ol>{ for bars.iter().map(|bar| draw_bar(bar, *columns)) }</ol></div> }
     };
@@ -56,6 +56,11 @@ fn operations(HistoryView { finding, key, lanes, columns, models }: &HistoryView
             <p role="status" class={if finding.faulty { "finding faulty" } else { "finding" }}>
                 { draw_icon(if finding.faulty { "drop" } else { "check" }) }<span>{ say(&finding.words) }</span>
             </p>
+            if !cycle.is_empty() {
+                <p id="cycle-about">{ t!("cycle-about") }</p>
+                <ol class="cycle" aria-labelledby="cycle-about">{ for cycle.iter().map(draw_stop) }</ol>
+            }
+            { verdict_table(t!("isolation-title"), levels) }
             if !lanes.is_empty() {
                 <p id="history-about">{ t!("history-about") }if !key.is_empty() { { " " }{ t!("history-key", key = key.as_str()) } }</p>
                 <div class="history" data-open-view="operations" role="group" aria-labelledby="history-about" tabindex="0" style={format!("--columns:{}", columns + 1)}>
@@ -64,6 +69,18 @@ fn operations(HistoryView { finding, key, lanes, columns, models }: &HistoryView
             }
             { consistency(models) }
         </>
+    }
+}
+
+fn draw_stop(stop: &CycleStop) -> Html {
+    let step = |(step, is_cause): &(String, bool)| {
+        html! { if *is_cause { <mark>{ step }</mark> } else { <span>{ step }</span> } }
+    };
+    html! {
+        <li>
+            <div><b>{ &stop.place }</b>{ for stop.steps.iter().map(step) }</div>
+            <p><b>{ say(&stop.dependency) }</b>{ say(&stop.reason) }</p>
+        </li>
     }
 }
 

@@ -6,10 +6,14 @@ use yew::{Html, html};
 use crate::{primitives::draw_icon, t};
 
 pub fn consistency(verdicts: &[ModelVerdict]) -> Html {
+    verdict_table(t!("consistency-title"), verdicts)
+}
+
+pub fn verdict_table(title: String, verdicts: &[ModelVerdict]) -> Html {
     html! {
         if !verdicts.is_empty() {
             <table class="models">
-                <caption>{ t!("consistency-title") }</caption>
+                <caption>{ title }</caption>
                 <tbody>{ for verdicts.iter().map(row) }</tbody>
             </table>
         }

@@ -16,7 +16,7 @@ mod tabs;
 pub use axis::{Axis, draw_axis, use_axis};
 pub use board::board;
 pub use chart::chart;
-pub use consistency::consistency;
+pub use consistency::{consistency, verdict_table};
 pub use lanes::Lanes;
 pub use ring::{RingView, is_simple_ring, request_buttons, simple_ring};
 pub use scale::Scale;

@@ -1,4 +1,5 @@
-//! Reads Jepsen's events one at a time, from EDN or JSON. They're in one list, or simply follow each other.
+//! Reads Jepsen's events one at a time, from EDN, JSON or the columns of `history.txt`. They're in one list, or simply
+//! follow each other.
 
 use clojure_reader::{
     edn::{self, Edn},
@@ -9,10 +10,10 @@ use quorum_sim::json_words;
 use serde::Deserialize;
 use serde_json::Value;
 
+use super::nesting::{DEPTH_MAX, first_form};
+
 /// The longest event, in bytes. A parser only sees this much at a time, which limits its memory.
 const EVENT_BYTES_MAX: usize = 1 << 20;
-/// How deeply a value can be nested.
-const DEPTH_MAX: usize = 64;
 
 /// The fields that matter. A keyword is a string without its colon, as in the JSON form.
 #[derive(Default, Deserialize)]
@@ -34,7 +35,7 @@ pub struct Events<'a> {
 }
 
 impl<'a> Events<'a> {
-    /// `None` if the text is one JSON object that isn't an event, or isn't EDN or JSON at all.
+    /// `None` if the text is one JSON object that isn't an event, or has none of these formats.
     pub fn of(whole: &'a str) -> Option<Self> {
         let rest = skip_blanks(whole);
         match rest.chars().next()? {
@@ -43,7 +44,7 @@ impl<'a> Events<'a> {
             '{' if is_json(rest) && !is_event(rest) => None,
             '{' if rest[1..].trim_start().starts_with(['/', '}']) => None,
             '{' | '#' => Some(Self { whole, rest, closing: None }),
-            _ => None,
+            _ => is_row(rest).then_some(Self { whole, rest, closing: None }),
         }
     }
 
@@ -58,7 +59,8 @@ impl<'a> Events<'a> {
             }
             _ if self.rest.is_empty() => Err((0, text!("history-cut"))),
             _ if is_json(self.rest) => json(window(self.rest)),
-            _ => edn(window(self.rest)).or_else(|error| edn(&without_clojure(window(self.rest))).map_err(|_| error)),
+            None if is_row(self.rest) => row(self.rest),
+            _ => edn(window(self.rest), map),
         }
         .map_err(|(offset, why)| self.at(start + offset, why))?;
         self.rest = &self.rest[length..];
@@ -89,7 +91,12 @@ fn is_json(event: &str) -> bool {
 }
 
 fn is_event(json_text: &str) -> bool {
-    let is_broken_event = || window(json_text).lines().next().is_some_and(|line| line.contains("\"process\""));
+    let is_broken_event = || {
+        window(json_text)
+            .lines()
+            .next()
+            .is_some_and(|line| ["\"process\"", "\"type\""].iter().any(|name| line.contains(name)))
+    };
     json(window(json_text)).map_or_else(|_| is_broken_event(), |(event, _)| event.kind.is_string())
 }
 
@@ -128,27 +135,66 @@ fn float(number: f64) -> Value {
     if number.fract() == 0.0 && number.abs() < 1e15 { (number as i64).into() } else { number.into() }
 }
 
-fn edn(text: &str) -> Parsed {
-    let (form, rest) = edn::read(text).map_err(|error| match error.code {
-        Code::UnexpectedEOF => (0, text!("history-cut")),
-        code => (error.ptr.unwrap_or(0), text!("history-not-edn", why = format!("{code:?}"))),
-    })?;
-    // Newer versions of Jepsen write records: `#jepsen.history.Op{…}`.
-    let form = if let Edn::Tagged(_, fields) = &form { fields } else { &form };
-    let Edn::Map(fields) = form else { return Err((0, text!("history-not-an-event"))) };
-    let field = |name: &'static str| match fields.get(&Edn::Key(name.into())) {
-        Some(form) => value(form, 0).ok_or_else(|| (0, text!("history-too-deep", max = DEPTH_MAX))),
-        None => Ok(Value::Null),
-    };
-    let (kind, process, f) = (field("type")?, field("process")?, field("f")?);
-    Ok((Event { kind, process, f, key: field("key")?, value: field("value")? }, text.len() - rest.len()))
+/// Whether a line of `history.txt` starts here: a process, a type, an f, a value, and perhaps an error.
+fn is_row(text: &str) -> bool {
+    let mut words = text[..text.floor_char_boundary(100)].lines().next().unwrap_or_default().split_whitespace();
+    !text.starts_with(['{', '#'])
+        && words.nth(1).is_some_and(|kind| [":invoke", ":ok", ":fail", ":info"].contains(&kind))
 }
 
-/// The first line, with the forms that only Clojure can read changed to harmless ones of the same length. They're mostly in
+fn row(text: &str) -> Parsed {
+    let mut lines = text.split_inclusive(['\n', '\r']);
+    let line = lines.next().unwrap_or_default();
+    let columns = Vec::from_iter(line.trim_end().splitn(5, '\t'));
+    let is_nemesis = line.starts_with(":nemesis");
+    // An error is any text, and can go on in the next lines. So can the nemesis's value.
+    let more = lines.take_while(|line| (columns.len() == 5 || is_nemesis) && !is_row(line));
+    let length = line.len() + more.map(str::len).sum::<usize>();
+    if is_nemesis {
+        return Ok((Event { process: "nemesis".into(), ..Event::default() }, length));
+    }
+    let list = format!("[{}]", columns[..columns.len().min(4)].join(" "));
+    let (event, _) = edn(window(&list), |form| {
+        let Value::Array(columns) = value(form, 0)? else { return None };
+        let mut columns = columns.into_iter();
+        let mut next = || columns.next();
+        Some(Event { process: next()?, kind: next()?, f: next()?, value: next()?, key: Value::Null })
+    })?;
+    Ok((event, length))
+}
+
+/// Parses the first form, from which `event` takes the fields.
+fn edn(text: &str, event: fn(&Edn<'_>) -> Option<Event>) -> Parsed {
+    let text = first_form(text).map_err(|at| (at, text!("history-too-deep", max = DEPTH_MAX)))?;
+    let parse = |text: &str| {
+        let (form, rest) = edn::read(text).map_err(|error| match error.code {
+            Code::UnexpectedEOF => (0, text!("history-cut")),
+            code => (error.ptr.unwrap_or(0), text!("history-not-edn", why = format!("{code:?}"))),
+        })?;
+        Ok((event(&form).ok_or_else(|| (0, text!("history-not-an-event")))?, text.len() - rest.len()))
+    };
+    parse(text).or_else(|error| first_form(&without_clojure(text)).ok().and_then(|text| parse(text).ok()).ok_or(error))
+}
+
+fn map(form: &Edn<'_>) -> Option<Event> {
+    // Newer versions of Jepsen write records: `#jepsen.history.Op{…}`.
+    let form = if let Edn::Tagged(_, fields) = form { fields } else { form };
+    let Edn::Map(fields) = form else { return None };
+    let field =
+        |name: &'static str| fields.get(&Edn::Key(name.into())).map_or(Some(Value::Null), |form| value(form, 0));
+    Some(Event {
+        kind: field("type")?,
+        process: field("process")?,
+        f: field("f")?,
+        key: field("key")?,
+        value: field("value")?,
+    })
+}
+
+/// The text, with the forms that only Clojure can read changed to harmless ones of the same length. They're mostly in
 /// errors, which don't matter.
 fn without_clojure(text: &str) -> String {
-    let line = text.lines().next().unwrap_or_default();
-    let mut chars: Vec<char> = line.chars().collect();
+    let mut chars: Vec<char> = text.chars().collect();
     let mut at = 0;
     while at + 1 < chars.len() {
         let ends_after = chars.get(at + 2).is_none_or(|next| " ,]})".contains(*next));
@@ -168,7 +214,7 @@ fn without_clojure(text: &str) -> String {
 fn value(form: &Edn<'_>, depth: usize) -> Option<Value> {
     let inner = |form| value(form, depth + 1);
     Some(match form {
-        _ if depth > DEPTH_MAX => return None,
+        _ if depth > DEPTH_MAX + 2 => return None,
         Edn::Nil => Value::Null,
         Edn::Bool(truth) => (*truth).into(),
         Edn::Int(number) => (*number).into(),

@@ -1,104 +1,62 @@
-//! Pairs Jepsen's events into operations, and finds out which machine they're for.
-//!
-//! As in Knossos (`knossos.history`), only the order of the events counts. After `fail`, an operation had no effect. After
-//! `info`, it can take effect at any later time.
+//! Finds out which machine Jepsen's operations are for, and what each one means.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 use quorum_checker::linear::MachineCall;
 use quorum_kernel::{
-    Text,
+    CompactSort, Text,
     operation::{CounterCall, KeyValueAnswer, KeyValueCall, KeyValueVerb, LockCall, LockVerb, Meaning},
     text,
 };
 use serde_json::Value;
 
 use super::{
-    HistoryFile, Machine, OPERATIONS_MAX, as_text, check_name,
+    HistoryFile, Machine, as_text, check_name,
     events::{Event, Events},
-    unknown,
+    pairs::{Operation, pair_up},
+    unknown, workloads,
 };
-
-pub struct Operation {
-    /// The byte at which its `invoke` starts.
-    pub start: usize,
-    /// The position of its `invoke` among the events.
-    pub call: u64,
-    pub invoke: Event,
-    /// The position and the value of its `ok`.
-    pub ok: Option<(u64, Value)>,
-    pub has_failed: bool,
-}
-
-impl Operation {
-    pub fn f(&self) -> &str {
-        self.invoke.f.as_str().unwrap_or_default()
-    }
-
-    /// Whether its value is `[key value]`, as `jepsen.independent` writes it.
-    fn has_key(&self) -> bool {
-        pair(&self.invoke.value).is_some_and(|(_, value)| self.f() != "cas" || pair(value).is_some())
-    }
-}
 
 fn pair(value: &Value) -> Option<(&Value, &Value)> {
     if let [first, second] = &value.as_array()?[..] { Some((first, second)) } else { None }
 }
 
+/// Splits `[key value]`, as `jepsen.independent` writes it, or `[version value]`.
+fn labeled<'a>(operation: &Operation, value: &'a Value) -> Option<(&'a Value, &'a Value)> {
+    pair(value).filter(|(_, value)| operation.f() != "cas" || pair(value).is_some())
+}
+
+fn is_read(operation: &Operation) -> bool {
+    ["read", "get"].contains(&operation.f())
+}
+
 pub fn read(mut events: Events<'_>) -> Result<HistoryFile, Text> {
-    let operations = pair_up(&mut events)?;
-    let has = |names: &[&str]| operations.iter().any(|operation| names.contains(&operation.f()));
-    let is_independent = operations.iter().all(|operation| operation.has_key() && operation.invoke.key.is_null());
-    let machine = match () {
-        () if has(&["acquire", "release"]) => Machine::Lock,
-        () if has(&["add"]) => Machine::Counter,
-        () if is_independent || operations.iter().any(|operation| !operation.invoke.key.is_null()) => Machine::Kv,
-        () => Machine::Register,
-    };
-    let style = Style { machine, is_independent, has_strings: has(&["get", "put", "append"]) };
-    let mut calls = Vec::new();
+    let mut operations = Vec::new();
+    pair_up(&mut events, &mut |operation| check(&operation).map(|()| operations.push(operation)))?;
+    operations.compact_sort_by_key(|operation| operation.call);
+    let style = Style::of(&operations);
+    let (mut calls, mut versions) = (Vec::new(), Vec::new());
     for operation in operations.iter().filter(|operation| !operation.has_failed) {
         let call = style.call(operation).map_err(|why| events.at(operation.start, why))?;
         // A read without an answer says nothing.
-        calls.extend((call.returned.is_some() || !["read", "get"].contains(&operation.f())).then_some(call));
+        if call.returned.is_some() || !is_read(operation) {
+            let version = operation.ok.as_ref().and_then(|(_, result)| style.without_key(result)[0].as_u64());
+            versions.extend(style.has_versions.then_some(version));
+            calls.push(call);
+        }
     }
-    Ok(HistoryFile { machine, calls, has_events: true })
+    let lacks_start = operations.iter().all(is_read);
+    Ok(HistoryFile { machine: style.machine, calls, has_events: true, versions, lacks_start })
 }
 
-pub fn pair_up(events: &mut Events<'_>) -> Result<Vec<Operation>, Text> {
-    let (mut operations, mut running) = (Vec::<Operation>::new(), BTreeMap::new());
-    for position in 0.. {
-        let Some((start, event)) = events.next()? else { break };
-        let process = as_text(&event.process);
-        let problem = match (event.kind.as_str().map(|kind| kind.trim_start_matches(':')), running.remove(&process)) {
-            _ if process.trim_start_matches(':') == "nemesis" => continue,
-            (Some("info"), _) => continue,
-            _ if event.process.is_null() => text!("history-not-an-event"),
-            (Some("invoke"), None) if operations.len() == OPERATIONS_MAX => {
-                text!("history-too-many", max = OPERATIONS_MAX)
-            }
-            (Some("invoke"), None) => {
-                running.insert(process, operations.len());
-                let f = event.f.as_str().unwrap_or_default().trim_start_matches(':').into();
-                let invoke = Event { f, kind: Value::Null, ..event };
-                operations.push(Operation { start, call: position, invoke, ok: None, has_failed: false });
-                continue;
-            }
-            (Some("ok"), Some(at)) => {
-                operations[at].ok = Some((position, event.value));
-                continue;
-            }
-            (Some("fail"), Some(at)) => {
-                operations[at].has_failed = true;
-                continue;
-            }
-            (Some("invoke"), Some(_)) => text!("history-still-running", process = &*process),
-            (Some("ok" | "fail"), None) => text!("history-not-invoked", process = &*process),
-            _ => text!("history-not-an-event"),
-        };
-        return Err(events.at(start, problem.shortened()));
+/// Fails unless linearizability is defined for the operation.
+fn check(operation: &Operation) -> Result<(), Text> {
+    match &operation.invoke.process {
+        _ if operation.is_transaction() => workloads::check(operation).and(Err(text!("history-transactions"))),
+        _ if operation.has_start => workloads::check(operation),
+        Value::Null => Err(text!("history-no-process")),
+        process => Err(text!("history-not-invoked", process = &*as_text(process))),
     }
-    Ok(operations)
 }
 
 /// How a history writes its operations.
@@ -107,18 +65,67 @@ struct Style {
     is_independent: bool,
     /// With `get`, `put` and `append`, a missing key reads as an empty string.
     has_strings: bool,
+    /// Values are `[version value]`, and an `invoke` doesn't know its version yet.
+    has_versions: bool,
+    /// There are writes, and none of them writes a collection.
+    has_plain_writes: bool,
 }
 
 impl Style {
+    fn of(operations: &[Operation]) -> Self {
+        let has = |names: &[&str]| operations.iter().any(|operation| names.contains(&operation.f()));
+        let has_keys = operations.iter().any(|operation| !operation.invoke.key.is_null());
+        let is_independent = !has_keys
+            && operations.iter().all(|operation| labeled(operation, &operation.invoke.value).is_some())
+            && operations.iter().any(|operation| !operation.invoke.value[0].is_null());
+        let machine = match () {
+            () if has(&["acquire", "release"]) => Machine::Lock,
+            () if has(&["add"]) => Machine::Counter,
+            () if is_independent || has_keys || operations.is_empty() => Machine::Kv,
+            () => Machine::Register,
+        };
+        let has_strings = has(&["get", "put", "append"]);
+        let mut style = Self { machine, is_independent, has_strings, has_versions: false, has_plain_writes: false };
+        style.has_versions = matches!(machine, Machine::Kv | Machine::Register)
+            && operations.iter().all(|operation| {
+                labeled(operation, style.without_key(&operation.invoke.value))
+                    .is_some_and(|(version, _)| version.is_null())
+            });
+        let mut writes = operations.iter().filter(|operation| !is_read(operation)).peekable();
+        style.has_plain_writes =
+            writes.peek().is_some() && writes.all(|write| !style.bare(&write.invoke.value).is_array());
+        style
+    }
+
+    fn without_key<'a>(&self, value: &'a Value) -> &'a Value {
+        pair(value).filter(|_| self.is_independent).map_or(value, |(_, value)| value)
+    }
+
+    /// An event's value without its key and its version.
+    fn bare<'a>(&self, value: &'a Value) -> &'a Value {
+        let value = self.without_key(value);
+        pair(value).filter(|_| self.has_versions).map_or(value, |(_, value)| value)
+    }
+
     fn call(&self, operation: &Operation) -> Result<MachineCall, Text> {
         let Event { process, key, value, .. } = &operation.invoke;
         let (returned, result) = operation.ok.as_ref().map(|(at, result)| (*at, result)).unzip();
-        let (key, value) = pair(value).filter(|_| self.is_independent).unwrap_or((key, value));
+        let key = if self.is_independent { &value[0] } else { key };
         if self.is_independent && result.and_then(pair).is_some_and(|(other, _)| other != key) {
             return Err(text!("history-other-key"));
         }
-        let result = result.map(|result| pair(result).filter(|_| self.is_independent).map_or(result, |(_, it)| it));
-        let (client, key) = (as_text(process).to_string(), if key.is_null() { "".into() } else { as_text(key) });
+        let (value, result) = (self.bare(value), result.map(|result| self.bare(result)));
+        if result.is_some_and(Value::is_array) {
+            if is_read(operation) && self.has_plain_writes {
+                return Err(workloads::refusal(if self.has_strings { "list" } else { "set" }));
+            }
+            if operation.f() == "write" && value.is_array() && result != Some(value) {
+                return Err(text!("history-other-value"));
+            }
+        }
+        // Without processes, each operation has a client of its own.
+        let client = if process.is_null() { format!("#{}", operation.call) } else { as_text(process).to_string() };
+        let key = if key.is_null() { "".into() } else { as_text(key) };
         check_name("process", &client)?;
         check_name("key", &key)?;
         let whole = |value: &Value| value.as_i64().ok_or_else(|| text!("history-not-whole", field = "value"));
@@ -157,7 +164,7 @@ impl Style {
                 let [old, new] = [old, new].map(|value| self.stored(value).unwrap_or(KeyValueVerb::MISSING.into()));
                 (KeyValueVerb::Cas { old, new }, KeyValueAnswer::Swapped(true))
             }
-            "txn" => return Err(text!("history-transactions")),
+            "" => return Err(text!("history-missing", field = "f")),
             _ => return Err(unknown("f", f, "read, write, cas, get, put, append, delete, add, acquire, release")),
         })
     }

@@ -65,7 +65,7 @@ pub fn read(json: &str, wanted: Option<Machine>) -> Result<HistoryFile> {
     }
     let call = |(at, line)| machine_call(machine, &line).map_err(|why| fault(format!("operations[{at}]"), why));
     let calls = file.operations.into_iter().enumerate().map(call).collect::<Result<_>>()?;
-    Ok(HistoryFile { machine, calls, has_events: false })
+    Ok(HistoryFile { machine, calls, has_events: false, versions: Vec::new(), lacks_start: false })
 }
 
 fn machine_call(machine: Machine, line: &Line) -> Result<MachineCall> {

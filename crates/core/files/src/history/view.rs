@@ -1,16 +1,13 @@
 //! The Operations view of a history: the operations around the first answer that can't be explained.
 
-use std::collections::BTreeMap;
-
 use quorum_checker::{
     consistency::judge,
-    linear::{Part, PartVerdict, Verdict, check_calls, verdict},
-    transactions::{self, Access, Ending, TRANSACTIONS_MAX},
+    linear::{Part, PartVerdict, Verdict, verdict},
 };
 use quorum_kernel::{Text, shorten, text};
 use quorum_scene_core::{Finding, HistoryBar, HistoryView, answered, model_verdicts};
 
-use super::{HistoryFile, TransactionFile, request};
+use super::{HistoryFile, has_cause, lanes::with_lanes, read_transactions, request, transactions_view};
 
 /// The most search steps for each key, and for each weaker model.
 const STEPS_MAX: u64 = 10_000_000;
@@ -22,10 +19,8 @@ const SHOWN: [usize; 3] = [12, 8, 4];
 /// # Errors
 /// Says what's wrong with the file.
 pub fn view_of(bytes: &[u8]) -> Result<HistoryView, Text> {
-    let is_about_transactions =
-        |why: &Text| why.args.iter().any(|(_, arg)| *arg == Text::new("history-transactions").into());
     match HistoryFile::read(bytes, None) {
-        Err(why) if is_about_transactions(&why) => transactions_view(&TransactionFile::read(bytes)?),
+        Err(why) if has_cause(&why, "history-transactions") => transactions_view::view(&read_transactions(bytes)?),
         file => view(&file?),
     }
 }
@@ -33,16 +28,21 @@ pub fn view_of(bytes: &[u8]) -> Result<HistoryView, Text> {
 /// Checks a history.
 ///
 /// # Errors
-/// If its times contradict each other.
+/// If [`HistoryFile::check`] fails, or if no operation succeeded.
 pub fn view(file: &HistoryFile) -> Result<HistoryView, Text> {
     let calls = &file.calls;
-    let parts = check_calls(calls, STEPS_MAX).map_err(|why| file.explain(&why))?;
+    let parts = file.check(STEPS_MAX)?;
+    if !file.has_answers() {
+        return Err(text!("history-nothing-succeeded"));
+    }
     let broken_at = |part: &&Part| match &part.found {
         PartVerdict::OrderConflict(conflict) => calls[conflict.breaks].returned.unwrap_or(0),
         _ => u64::MAX,
     };
     let label = |at: usize| {
-        answered(request(&calls[at].meaning, |value| shorten(value.to_owned())), &calls[at].meaning).shortened()
+        let call =
+            answered(request(&calls[at].meaning, |value| shorten(value.to_owned())), &calls[at].meaning).shortened();
+        if let Some(version) = file.version(at) { text!("history-versioned", call, version) } else { call }
     };
     let name = |at: usize| text!("operations-call-of", client = file.place(at), call = label(at));
     let Some(part) = parts.iter().min_by_key(broken_at) else { return Err(text!("history-empty")) };
@@ -76,67 +76,8 @@ pub fn view(file: &HistoryFile) -> Result<HistoryView, Text> {
         };
         (calls[at].client.as_str(), calls[at].call, calls[at].returned, bar)
     };
-    let judgments = breaks.and_then(|_| judge(calls, STEPS_MAX)).unwrap_or_default();
+    let judgments =
+        breaks.filter(|_| file.versions.is_empty()).and_then(|_| judge(calls, STEPS_MAX)).unwrap_or_default();
     let view = with_lanes(Finding { words, faulty: breaks.is_some() }, shown.into_iter().map(bar).collect());
     Ok(HistoryView { key: part.name.clone(), models: model_verdicts(&judgments, &name), ..view })
-}
-
-/// Shows the transactions of an anomaly, or the last ones of a valid order.
-fn transactions_view(file: &TransactionFile) -> Result<HistoryView, Text> {
-    use transactions::Verdict::{Allowed, Forbidden, Undecided};
-    let [strict, serializable] = file.judge(10 * STEPS_MAX)?;
-    let (id, anomaly, order) = match (&strict, &serializable) {
-        (_, Forbidden(anomaly)) => ("history-not-serializable", Some(anomaly), &[][..]),
-        (Forbidden(anomaly), Allowed(order)) => ("history-not-strict", Some(anomaly), &order[..]),
-        (Forbidden(anomaly), Undecided) => ("history-maybe-serializable", Some(anomaly), &[][..]),
-        (Allowed(order), _) => ("history-strict", None, &order[..]),
-        (Undecided, _) => ("history-undecided", None, &[][..]),
-    };
-    let (words, mut shown): (_, Vec<usize>) = match anomaly {
-        Some(anomaly) => (
-            text!(id, anomaly = anomaly.explain(&|at| file.name(at))),
-            anomaly.edges.iter().take(SHOWN[1]).flat_map(|edge| [edge.from, edge.to]).collect(),
-        ),
-        None => (text!(id, max = TRANSACTIONS_MAX), order.iter().rev().take(SHOWN[0]).copied().collect()),
-    };
-    shown.sort_unstable();
-    shown.dedup();
-    let bar = |at: usize| {
-        let transaction = &file.transactions[at];
-        let accesses = transaction.accesses.iter().take(SHOWN[1]).map(|access| match access {
-            Access::Read(key, value) => format!("r {key} {}", value.as_deref().unwrap_or("null")),
-            Access::Write(key, value) => format!("w {key} {value}"),
-        });
-        let bar = HistoryBar {
-            place: file.place(at),
-            label: text!("operations-call", call = Vec::from_iter(accesses).join(", ")).shortened(),
-            from: 0,
-            to: None,
-            rank: order.iter().position(|other| *other == at).map(|rank| rank + 1),
-            faulty: anomaly.is_some(),
-        };
-        let end = match transaction.ending {
-            Ending::Committed(end) => Some(end),
-            Ending::Aborted => Some(transaction.call),
-            Ending::Unknown => None,
-        };
-        (file.clients[at].as_str(), transaction.call, end, bar)
-    };
-    Ok(with_lanes(Finding { words, faulty: anomaly.is_some() }, shown.into_iter().map(bar).collect()))
-}
-
-/// Puts bars into lanes and columns. Each comes with its client, its start and its end.
-fn with_lanes(finding: Finding, bars: Vec<(&str, u64, Option<u64>, HistoryBar)>) -> HistoryView {
-    // Only the order of the times counts, so each gets a column of the same width.
-    let mut times: Vec<_> = bars.iter().flat_map(|(_, from, to, _)| [Some(*from), *to]).flatten().collect();
-    times.sort_unstable();
-    times.dedup();
-    let column = |time| times.partition_point(|other| *other < time);
-    let mut lanes = BTreeMap::<_, Vec<_>>::new();
-    for (client, from, to, bar) in bars {
-        let bar = HistoryBar { from: column(from), to: to.map(column), ..bar };
-        lanes.entry((client.len(), client)).or_default().push(bar);
-    }
-    let lanes = lanes.into_iter().map(|((_, client), bars)| (client.to_owned(), bars)).collect();
-    HistoryView { finding, key: String::new(), lanes, columns: times.len(), models: Vec::new() }
 }

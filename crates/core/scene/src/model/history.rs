@@ -18,6 +18,25 @@ pub struct HistoryView {
     pub columns: usize,
     /// Which weaker consistency models allow it, if it isn't linearizable.
     pub models: Vec<ModelVerdict>,
+    /// Which isolation levels allow it, if it has transactions.
+    #[serde(default)]
+    pub levels: Vec<ModelVerdict>,
+    /// Transactions that each have to come before the next one, and the last before the first.
+    #[serde(default)]
+    pub cycle: Vec<CycleStop>,
+}
+
+/// A transaction in a cycle, and the arrow that leaves it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CycleStop {
+    /// Where it is in the file: `events[12]`.
+    pub place: String,
+    /// Its reads and writes, each with whether it causes an arrow.
+    pub steps: Vec<(String, bool)>,
+    /// The kind of arrow.
+    pub dependency: Text,
+    /// Why it comes before the next transaction.
+    pub reason: Text,
 }
 
 /// One operation in a history.
