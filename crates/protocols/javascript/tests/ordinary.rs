@@ -90,6 +90,30 @@ fn a_class_can_be_exported_in_many_ways() {
 }
 
 #[test]
+fn a_local_object_can_shadow_a_property_of_its_prototype() {
+    let working = [
+        "const o = {}; o.toString = () => 'a'; if (`${o}` !== 'a' || `${{}}` === 'a') throw 1;",
+        "const o = Object.assign({}, { valueOf: () => 2 }); if (o + 1 !== 3) throw 1;",
+        "for (const key of ['constructor', 'hasOwnProperty']) { this.disk.s[key] = 1; this.memory[key] = 1; }",
+        "const e = new TypeError(); e.name = 'A'; e.name = 'B'; e.message = 'c'; if (`${e}` !== 'B: c') throw 1;",
+        "function F() {} F.prototype = {}; F.prototype.constructor = F; F.call = 1;",
+        "const a = [1]; a.join = () => 'b'; a[Symbol.iterator] = () => [2].values(); if (a + [...a] !== 'b2') throw 1;",
+        "const m = new Map(); m['get'] = m.toJSON = () => 1; if (JSON.stringify(m) !== '1') throw 1;",
+        "const o = Object.create(BASE); o.size += 1; if (o.size + BASE.size !== 3) throw 1;",
+    ];
+    let failing = [
+        "Object.prototype.toString = () => 'a'; /*!*/",
+        "Object.prototype.toString.count = 1; /*!*/",
+        "TypeError.prototype.name = 'A'; /*!*/",
+        "BASE.toString = () => 'a'; /*!*/",
+        "Object.create(BASE); BASE.size = 2; /*!*/",
+    ];
+    let file = |statement| server("const BASE = { size: 1 };", "", statement);
+    check(working.map(|statement| (file(statement), "")));
+    check(failing.map(|statement| (file(statement), "only this.memory and this.disk can change")));
+}
+
+#[test]
 fn code_without_hidden_state_works() {
     let working = [
         ("let LIMIT = 5; var a, b = [1];", "", "if (LIMIT + b[0] !== 6 || a) throw 1;"),

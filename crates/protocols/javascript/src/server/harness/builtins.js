@@ -15,7 +15,7 @@ for (const name of ["prepareStackTrace", "stackTraceLimit", "captureStackTrace"]
 
 // JSON can't hold these.
 for (const { name, prototype } of [Map, Set, WeakMap, WeakSet, Function, RegExp]) {
-  Object.defineProperty(prototype, "toJSON", { value: key => notData(key, name) });
+  Object.defineProperty(prototype, "toJSON", { value: key => notData(key, name), writable: true, configurable: true });
 }
 globalThis.structuredClone = value => isObject(value) ? JSON.parse(toJson(value, "the copy")) : value;
 
@@ -25,8 +25,12 @@ for (const [owner, name] of [[Object, "getOwnPropertyDescriptor"], [Object, "get
   owner[name] = (object, key) => (forgetParsedFields(), original(object, key));
 }
 
-// Once the prototype is frozen, a plain property would keep subclasses from setting their name.
-Object.defineProperty(Error.prototype, "name", { get: () => "Error", set(value) { Object.defineProperty(this, "name", { value }); } });
+/**
+ * Whether other objects can get their own version of a built-in property. Allowing it everywhere would slow down every `push`.
+ * @type {(object: object, key: PropertyKey) => boolean}
+ */
+const canBeOverridden = (object, key) =>
+  object === Object.prototype || object === Error.prototype || object instanceof Error || key === "toString" || isAssigned(key);
 
 /** All built-in objects, including prototypes that have no name. No handler can change them for the next. */
 const builtIns = new Set([globalThis, api, watchLocal, function* () {}, async () => {}, async function* () {}, (async () => {})(),
@@ -36,8 +40,9 @@ for (const object of builtIns) {
   if (Object(object) !== object) continue;
   builtIns.add(Object.getPrototypeOf(object));
   for (const key of Reflect.ownKeys(object)) {
-    const { value, get, set } = getOwnPropertyDescriptor(object, key);
+    const { value, get, set, writable, configurable } = getOwnPropertyDescriptor(object, key);
     builtIns.add(value).add(get).add(set);
+    if (writable && configurable && object !== globalThis && canBeOverridden(object, key)) allowOverride(object, key, value);
   }
   Object.freeze(object);
 }

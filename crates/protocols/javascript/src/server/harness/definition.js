@@ -80,7 +80,12 @@ function freezeData(roots, variables, skipped) {
       const change = () => { throw new TypeError(`the ${collection} is read-only`); };
       for (const name of ["add", "set", "delete", "clear", "next"]) Reflect.defineProperty(object, name, { value: change });
     }
-    for (const key of Object.keys(Object.freeze(object))) add(getOwnPropertyDescriptor(object, key).value);
+    for (const key of Object.keys(object)) {
+      const { value, writable, configurable } = getOwnPropertyDescriptor(object, key);
+      add(value);
+      if (setsPrototypes && writable && configurable && isAssigned(key)) allowOverride(object, key, value);
+    }
+    Object.freeze(object);
     if (typeof object === "function" && object.prototype) {
       for (const key of Object.keys(object.prototype)) add(getOwnPropertyDescriptor(object.prototype, key).value);
     }
@@ -111,6 +116,13 @@ function define() {
 
 /** @type {(code: Function) => string} */
 const textOf = code => Function.prototype.toString.call(code);
+
+/** The names before an `=`, as in `a.name = 1`, `a["name"] = 1` and `a[Symbol.name] += 1`. */
+const assignedNames = new Set(textOf(file.define).match(/(?<=[."'])\w+(?=["']?\]?\s*(?:[-+*]?=[^=]|\+\+|--))/g));
+/** @type {(key: PropertyKey) => boolean} */
+const isAssigned = key => assignedNames.has(typeof key === "symbol" ? key.description.replace("Symbol.", "") : key);
+/** Whether one of the file's constants could be another object's prototype. */
+const setsPrototypes = /Object\.create\((?!null)|setPrototypeOf|__proto__/.test(textOf(file.define));
 
 /**
  * Whether an object can only change through its properties and through top-level variables.
@@ -147,7 +159,7 @@ function freezeIfPlain({ frozen }) {
 }
 
 /**
- * A frozen prototype would keep a constructor from setting a property of the same name, as in `this.f = this.f.bind(this)`.
+ * A frozen prototype would keep other objects from setting a property of the same name, as in `this.f = this.f.bind(this)`.
  * @type {(prototype: object, key: PropertyKey, value: unknown) => void}
  */
 function allowOverride(prototype, key, value) {
