@@ -130,7 +130,7 @@ pub enum Stage {
 pub struct Client {
     pub(crate) stage: Stage,
     /// The ID of its latest request to the servers.
-    id: u32,
+    pub(crate) id: u32,
     /// The server to ask.
     pub(crate) server: NodeId,
     /// What it still has to do, starting with the current request.

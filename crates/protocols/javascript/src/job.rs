@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 /// The job's tasks, in order.
-const TASKS: [Task; 5] = [Task("map", 0), Task("map", 1), Task("map", 2), Task("reduce", 0), Task("reduce", 1)];
+pub const TASKS: [Task; 5] = [Task("map", 0), Task("map", 1), Task("map", 2), Task("reduce", 0), Task("reduce", 1)];
 
 /// A task's type and its index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]

@@ -3,6 +3,7 @@
 mod aim;
 mod attack;
 mod job;
+mod stuck;
 mod tests;
 mod trial;
 
@@ -10,7 +11,7 @@ use std::ops::Range;
 
 use quorum_checker::search_job::{RunningSearch, SearchResult};
 use quorum_kernel::{Budget, Choice, Contract, LabProtocol, Options, Program, Text, hex, text};
-use quorum_sim::{ProtocolInfo, Recording, sweep_seed_within};
+use quorum_sim::{History, ProtocolInfo, Recording, sweep_seed_within};
 use serde::Serialize;
 
 use crate::{JavaScript, State, inspect::cut, spec};
@@ -85,7 +86,7 @@ pub struct Failure {
     pub context: Option<[String; 3]>,
     /// The ID of the property that the run violates. `None` if it fails in another way, such as a missing reply.
     pub property: Option<&'static str>,
-    /// The run.
+    /// The run. If it has a long prefix, `step_from` is the number of events in that.
     pub recording: Recording,
     /// A digest of the world at the end of the run. It's the same on every machine.
     pub digest: String,
@@ -102,6 +103,7 @@ pub struct Judge {
     current: usize,
     search: Option<Box<dyn RunningSearch>>,
     corpus: aim::Corpus,
+    long_runs: aim::LongRuns,
     report: Report,
 }
 
@@ -134,7 +136,9 @@ impl Judge {
     /// If the assignment isn't valid.
     pub fn attack(assignment: &Assignment, code: &str, seeds: Range<u64>) -> Result<Self, Text> {
         let aimed = (&attack::AIMED, attack::aimed_steps(&seeds));
-        Self::new(assignment, code, vec![(&TESTS[0], 0..1), (&attack::SEARCH, 0..1), (&attack::SWEEP, seeds), aimed])
+        let repeated = attack::repeated(assignment.contract, assignment.servers, &seeds, Self::ATTACK_SEEDS);
+        let own = vec![(&TESTS[0], 0..1), (&attack::SEARCH, 0..1), (&attack::SWEEP, seeds), aimed];
+        Self::new(assignment, code, [own, repeated].concat())
     }
 
     fn new(assignment: &Assignment, code: &str, tests: Vec<(&'static Test, Range<u64>)>) -> Result<Self, Text> {
@@ -151,7 +155,17 @@ impl Judge {
             progress: None,
         };
         let report = Report { tests: tests.iter().map(waiting).collect(), failure: None, is_finished: false };
-        Ok(Self { choice, contract, budget, tests, current: 0, search: None, corpus: aim::Corpus::default(), report })
+        Ok(Self {
+            choice,
+            contract,
+            budget,
+            tests,
+            current: 0,
+            search: None,
+            corpus: aim::Corpus::default(),
+            long_runs: aim::LongRuns::default(),
+            report,
+        })
     }
 
     /// The results so far.
@@ -177,7 +191,9 @@ impl Judge {
             }
             Method::Sweep(faults) => seeds.next().and_then(|seed| {
                 let finding = sweep_seed_within::<JavaScript>(&self.choice, seed, faults)?;
-                Some((finding.detail, finding.recording))
+                let is_stuck = finding.property == "requests-answered";
+                let why = is_stuck.then(|| stuck::describe(&mut replay(&finding.recording))).flatten();
+                Some((why.unwrap_or(finding.detail), finding.recording))
             }),
             Method::Aim(_) | Method::Explore | Method::Mixed => spend(seeds, |seed| {
                 let is_mixed = matches!(test.method, Method::Mixed);
@@ -187,6 +203,7 @@ impl Judge {
                     _ => self.corpus.run(&self.choice, seed),
                 }
             }),
+            Method::Long => spend(seeds, |seed| self.long_runs.run(&self.choice, seed)),
             Method::Search => {
                 let search = self.search.get_or_insert_with(|| attack::begin(&self.choice, self.contract, self.budget));
                 let result = search.advance(SEARCH_SLICE, 1).expect("a search's run can be replayed");
@@ -224,10 +241,13 @@ fn spend(steps: &mut Range<u64>, run: impl FnOnce(u64) -> aim::Verdict) -> Optio
     verdict.err().map(|failure| *failure)
 }
 
+fn replay(recording: &Recording) -> History {
+    recording.replay_with(ProtocolInfo::of::<JavaScript>()).expect("the run was just recorded").history
+}
+
 impl Failure {
     fn of(test: &'static str, why: Text, recording: Recording) -> Self {
-        let history =
-            recording.replay_with(ProtocolInfo::of::<JavaScript>()).expect("the run was just recorded").history;
+        let history = replay(&recording);
         let (world, monitor) = history.run().downcast::<JavaScript>().expect("it runs a learner's code");
         let mistake = spec::mistake(world);
         let context = mistake.and_then(|(server, mistake)| {

@@ -1,10 +1,13 @@
 //! The attack that aims. Servers take turns, and faults come at the moments at which they're most likely to matter.
 //!
-//! It only checks safety, and it assumes nothing about time. So every correct design passes.
+//! Turns only check safety, and they assume nothing about time. So every correct design passes.
 
 mod cluster;
 mod coverage;
 mod dice;
+mod explain;
+mod long;
+mod meter;
 pub mod plans;
 mod shorten;
 mod turn;
@@ -15,6 +18,7 @@ use quorum_sim::Recording;
 use cluster::{Cluster, Outcome};
 pub use coverage::Corpus;
 pub use dice::Dice;
+pub use long::{LONG_RUN_EVENTS, LongRuns};
 use plans::Plan;
 use shorten::shorten;
 use turn::Turn;

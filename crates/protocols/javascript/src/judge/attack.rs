@@ -29,9 +29,25 @@ pub fn aimed_steps(seeds: &Range<u64>) -> Range<u64> {
     start..start.saturating_add(seeds.end.saturating_sub(seeds.start).saturating_mul(100))
 }
 
-/// Chooses one of the tests that aim.
+/// The tests that an attack repeats on their own, with new runs.
+const REPEATED: [&Test; 2] = [&tests::LATE_READS, &tests::LONG_RUN];
+
+/// Those of them that fit. Each has its usual number of steps for every `usual_seeds` seeds of the sweep.
+pub fn repeated(
+    contract: Contract,
+    servers: u8,
+    seeds: &Range<u64>,
+    usual_seeds: u64,
+) -> Vec<(&'static Test, Range<u64>)> {
+    let (start, count) = (aimed_steps(seeds).start, seeds.end.saturating_sub(seeds.start));
+    let fitting = REPEATED.into_iter().filter(|test| (test.fits)(contract, servers));
+    fitting.map(|test| (test, start..start + count.saturating_mul(test.seeds) / usual_seeds)).collect()
+}
+
+/// Chooses one of the other tests that aim.
 pub fn any_aim(contract: Contract, servers: u8, seed: u64) -> &'static Test {
-    let aims: Vec<_> = TESTS.iter().filter(|test| test.method.aims() && (test.fits)(contract, servers)).collect();
+    let others = TESTS.iter().filter(|test| REPEATED.iter().all(|repeated| repeated.id != test.id));
+    let aims: Vec<_> = others.filter(|test| test.method.aims() && (test.fits)(contract, servers)).collect();
     Dice::new(!seed).pick(&aims)
 }
 

@@ -6,7 +6,10 @@ use quorum_kernel::{Contract, FaultModel, NodeId, digest, text};
 use quorum_sim::LabeledAction;
 
 use super::{
-    aim::plans::{self, Plan},
+    aim::{
+        LONG_RUN_EVENTS,
+        plans::{self, Plan},
+    },
     job,
     trial::{CLIENTS, Outcome, Trial},
 };
@@ -32,11 +35,13 @@ pub enum Method {
     Explore,
     /// Each run is one of any test that aims.
     Mixed,
+    /// Faults of all kinds, after hundreds of requests.
+    Long,
 }
 
 impl Method {
     pub fn aims(&self) -> bool {
-        matches!(self, Self::Aim(_) | Self::Explore | Self::Mixed)
+        matches!(self, Self::Aim(_) | Self::Explore | Self::Mixed | Self::Long)
     }
 }
 
@@ -49,6 +54,8 @@ const REPLICATED: fn(Contract, u8) -> bool = |_, servers| servers >= 3;
 /// The servers have to agree on a sequence of requests.
 const LOGGED: fn(Contract, u8) -> bool =
     |contract, servers| servers >= 3 && !matches!(contract, Contract::Election | Contract::Consensus);
+const REPLICATED_READS: fn(Contract, u8) -> bool =
+    |contract, servers| servers >= 3 && matches!(contract, Contract::Register | Contract::Kv);
 const NETWORK: FaultModel = FaultModel { loss: true, duplication: true, crash: false, wipe: false, timing: false };
 
 const fn script(id: &'static str, fits: fn(Contract, u8) -> bool, seeds: u64, run: fn(&mut Trial) -> Outcome) -> Test {
@@ -59,7 +66,7 @@ const fn aim(id: &'static str, fits: fn(Contract, u8) -> bool, seeds: u64, plan:
     Test { id, fits, seeds, method: Method::Aim(plan) }
 }
 
-pub static TESTS: [Test; 30] = [
+pub static TESTS: [Test; 32] = [
     script("one-client", ALWAYS, 3, one_client),
     script("steady-leader", |contract, _| contract == Contract::Election, 5, steady_leader),
     script("same-timeout", |contract, _| contract == Contract::Election, 10, same_timeout),
@@ -97,7 +104,12 @@ pub static TESTS: [Test; 30] = [
     aim("lost-memory", SERVICE, 60_000, plans::lost_memory),
     aim("unsaved", SERVICE, 70_000, plans::unsaved),
     Test { id: "explore", fits: ALWAYS, seeds: 100_000, method: Method::Explore },
+    LATE_READS,
+    LONG_RUN,
 ];
+
+pub const LATE_READS: Test = aim("late-reads", REPLICATED_READS, 15_000, plans::late_reads);
+pub const LONG_RUN: Test = Test { id: "long-run", fits: SERVICE, seeds: LONG_RUN_EVENTS, method: Method::Long };
 
 fn one_client(trial: &mut Trial) -> Outcome {
     if trial.contract == Contract::Kv {
@@ -296,7 +308,7 @@ fn competition(trial: &mut Trial) -> Outcome {
     let (drops, forgetful) = [(5, None), (3, None), (3, Some(NodeId::server(3)))][(trial.seed % 3) as usize];
     let proposers = if forgetful.is_some() { 2 } else { CLIENTS };
     for nth in 0..60_u64 {
-        if trial.unanswered().is_none() {
+        if trial.is_settled() {
             (1..=proposers).try_for_each(|client| trial.write(client))?;
         }
         let name = trial.before_delivery(|_| true)?;

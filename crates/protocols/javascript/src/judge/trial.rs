@@ -6,6 +6,7 @@ use quorum_sim::{
     Scenario,
 };
 
+use super::stuck;
 use crate::{Answer, JavaScript, Message, Request, client::Stage, spec};
 
 /// The number of clients in every test.
@@ -23,6 +24,7 @@ type Action = LabeledAction;
 
 pub struct Trial {
     history: History,
+    events_max: u32,
     pub contract: Contract,
     pub seed: u64,
     /// How many values have been written.
@@ -45,7 +47,18 @@ impl Trial {
     ) -> Option<(Text, Recording)> {
         let history = History::of(ProtocolInfo::of::<JavaScript>(), Scenario::with::<JavaScript>(choice, seed))
             .expect("the cluster was checked");
+        Self::resume(history, contract, seed, script)
+    }
+
+    /// Runs a script at the end of a history.
+    pub fn resume(
+        history: History,
+        contract: Contract,
+        seed: u64,
+        script: fn(&mut Self) -> Outcome,
+    ) -> Option<(Text, Recording)> {
         let mut trial = Self {
+            events_max: history.len() + EVENTS_MAX,
             history,
             contract,
             seed,
@@ -82,7 +95,7 @@ impl Trial {
         }
         match monitor.violation(world) {
             Some((_, why)) => Err(why),
-            None if self.history.len() > EVENTS_MAX => Err(text!("node-too-busy", max = EVENTS_MAX)),
+            None if self.history.len() > self.events_max => Err(text!("node-too-busy", max = EVENTS_MAX)),
             None => Ok(()),
         }
     }
@@ -112,23 +125,18 @@ impl Trial {
 
     /// Waits until every request has its reply.
     pub fn settle(&mut self) -> Outcome {
-        self.run_until(PATIENCE_MS, |trial, _| trial.unanswered().is_none())?;
-        self.unanswered().map_or(Ok(()), Err)
+        self.run_until(PATIENCE_MS, |trial, _| trial.is_settled())?;
+        if self.is_settled() { Ok(()) } else { Err(self.why_stuck()) }
     }
 
-    /// Names a request that has no reply yet. Paused clients don't count.
-    pub fn unanswered(&self) -> Option<Text> {
+    /// Whether every request has its reply. Paused clients don't count.
+    pub fn is_settled(&self) -> bool {
         let world = self.world();
-        spec::clients(world).filter(|(id, _)| world.node(*id).status == Status::Up).find_map(|(client, state)| {
-            let request = match (state.requests.front()?, state.stage) {
-                (Request::Lock, Stage::Releasing) => "release".to_owned(),
-                (Request::Lock, _) => "acquire".to_owned(),
-                (Request::Work, Stage::Reporting(_)) => "finished".to_owned(),
-                (Request::Work, _) => "get-task".to_owned(),
-                (request, _) => request.to_string(),
-            };
-            Some(text!("node-unanswered", client, request, seconds = PATIENCE_MS / 1_000))
-        })
+        spec::clients(world).all(|(id, state)| world.node(id).status != Status::Up || state.requests.is_empty())
+    }
+
+    fn why_stuck(&mut self) -> Text {
+        stuck::describe(&mut self.history).unwrap_or_else(|| text!("node-silent"))
     }
 
     pub fn stage(&self, client: u8) -> Stage {
@@ -139,9 +147,7 @@ impl Trial {
     /// Lets the run continue until a client's stage is one of those that are wanted, and returns that stage.
     pub fn until_stage(&mut self, client: u8, is_wanted: impl Fn(Stage) -> bool) -> Outcome<Stage> {
         self.run_until(PATIENCE_MS, |trial, _| is_wanted(trial.stage(client)))?;
-        Some(self.stage(client))
-            .filter(|stage| is_wanted(*stage))
-            .ok_or_else(|| self.unanswered().unwrap_or_else(|| text!("node-silent")))
+        Some(self.stage(client)).filter(|stage| is_wanted(*stage)).ok_or_else(|| self.why_stuck())
     }
 
     pub fn sleep(&mut self, ms: u64) -> Outcome {
@@ -154,8 +160,7 @@ impl Trial {
     /// Lets the run continue until a message is about to be delivered, and returns it.
     pub fn before_delivery(&mut self, is_wanted: impl Fn(FlightName) -> bool) -> Outcome<FlightName> {
         let next = self.run_until(PATIENCE_MS, |_, next| matches!(next, Action::Deliver(name) if is_wanted(*name)))?;
-        let no_reply = || self.unanswered().unwrap_or_else(|| text!("node-silent"));
-        let Some(Action::Deliver(name)) = next else { return Err(no_reply()) };
+        let Some(Action::Deliver(name)) = next else { return Err(self.why_stuck()) };
         self.approach();
         Ok(name)
     }
@@ -171,9 +176,8 @@ impl Trial {
             effect => matches!(effect, Effect::Write { .. }),
         };
         for nth in 0..=skipped {
-            let is_next =
-                |trial: &Self, step: &Action| trial.unanswered().is_none() || effects(trial, step).iter().any(matters);
-            let Some(step) = self.run_until(PATIENCE_MS, is_next)?.filter(|_| self.unanswered().is_some()) else {
+            let is_next = |trial: &Self, step: &Action| trial.is_settled() || effects(trial, step).iter().any(matters);
+            let Some(step) = self.run_until(PATIENCE_MS, is_next)?.filter(|_| !self.is_settled()) else {
                 break;
             };
             if nth < skipped {

@@ -4,7 +4,8 @@ use std::collections::VecDeque;
 
 use quorum_kernel::{Choice, LabProtocol, Monitor, NodeId, Step, Timing, Trace, TraceEvent, World};
 
-use crate::{Client, JavaScript, Message, State, Timer, message::Purpose};
+use super::{dice::Dice, meter::Meter};
+use crate::{Client, JavaScript, Message, State, Timer, Write, message::Purpose};
 
 pub type Action = quorum_kernel::Action<JavaScript>;
 /// The error is a run that violates a property.
@@ -12,9 +13,11 @@ pub type Outcome<T = ()> = Result<T, Vec<Action>>;
 
 /// The most messages that are held back. It's far below the number that counts as a flood.
 const HELD_MAX: usize = 40;
+/// How many timers can expire before a server sends something. Some designs count ticks.
+pub const TIMERS_MAX: usize = 30;
 
 /// A message in flight.
-#[derive(Clone)]
+#[derive(Clone, PartialEq)]
 pub struct Flight {
     pub from: NodeId,
     pub to: NodeId,
@@ -22,6 +25,23 @@ pub struct Flight {
 }
 
 impl Flight {
+    /// The message that a step delivers.
+    pub fn of(step: &Step<JavaScript>) -> Option<Self> {
+        let Step::Deliver { from, to, message } = step.clone() else { return None };
+        Some(Self { from, to, message })
+    }
+
+    /// The message that an action needs.
+    pub fn in_action(action: &Action) -> Option<Self> {
+        match action.clone() {
+            Action::Step(step) | Action::CrashDuring { step, .. } => Self::of(&step),
+            Action::Duplicate { from, to, message } | Action::Drop { from, to, message } => {
+                Some(Self { from, to, message })
+            }
+            _ => None,
+        }
+    }
+
     pub fn is_answer(&self) -> bool {
         matches!(self.message.purpose, Purpose::Response(_))
     }
@@ -44,6 +64,9 @@ pub struct Cluster {
     pub held: Vec<Flight>,
     /// How many requests clients have been given.
     pub values: u8,
+    pub meter: Meter,
+    /// If they're being collected: the servers' writes, each with the index of its action.
+    pub writes: Option<Vec<(usize, NodeId, Write)>>,
     /// Each running timer, with the milliseconds that it has left. A node's timers expire in their own order.
     timers: Vec<(NodeId, Timer, u32)>,
 }
@@ -59,6 +82,8 @@ impl Cluster {
             fresh: VecDeque::new(),
             held: Vec::new(),
             values: 0,
+            meter: Meter::default(),
+            writes: None,
             timers: Vec::new(),
         };
         cluster.world.start(&mut cluster.trace);
@@ -87,21 +112,68 @@ impl Cluster {
                 TraceEvent::Fired { node, timer } | TraceEvent::Disarmed { node, timer } => {
                     self.timers.retain(|(owner, other, _)| (owner, other) != (node, timer));
                 }
+                TraceEvent::Wrote { node, write, .. } if let Some(writes) = &mut self.writes => {
+                    writes.push((self.actions.len() - 1, *node, write.clone()));
+                }
                 TraceEvent::Invoked { .. } => self.values = self.values.wrapping_add(1),
                 TraceEvent::Crashed { node, .. } => self.timers.retain(|(owner, ..)| owner != node),
                 _ => {}
             }
         }
+        self.meter.add(&self.world, &self.trace.happened);
         self.monitor.observe(&self.world, &self.trace.happened);
         if self.monitor.violation(&self.world).is_some() { Err(self.actions.clone()) } else { Ok(()) }
     }
 
     /// Advances a node's clock to its next timer, and returns the step in which that expires.
     pub fn next_timer(&mut self, node: NodeId) -> Option<Step<JavaScript>> {
-        let own = self.timers.iter().filter(|(owner, ..)| *owner == node);
-        let (_, timer, wait) = own.min_by_key(|(.., left)| *left)?.clone();
-        self.timers.iter_mut().filter(|(owner, ..)| *owner == node).for_each(|(.., left)| *left -= wait);
-        Some(Step::Fire { node, timer })
+        self.pass_time(|owner| owner == node, u32::MAX).1
+    }
+
+    /// Advances some nodes' clocks by `ms`, or to their next timer. Returns how far, and the step in which that expires.
+    pub fn pass_time(&mut self, runs: impl Fn(NodeId) -> bool, ms: u32) -> (u32, Option<Step<JavaScript>>) {
+        let due = self.timers.iter().filter(|(owner, _, left)| runs(*owner) && *left <= ms);
+        let next = due.min_by_key(|(.., left)| *left).cloned();
+        let wait = next.as_ref().map_or(ms, |(.., left)| *left);
+        self.timers.iter_mut().filter(|(owner, ..)| runs(*owner)).for_each(|(.., left)| *left -= wait);
+        (wait, next.map(|(node, timer, _)| Step::Fire { node, timer }))
+    }
+
+    /// Gives the timers that the last action has set a random time, instead of the middle of their range.
+    pub fn draw_timeouts(&mut self, dice: &mut Dice) {
+        for event in &self.trace.happened {
+            if let TraceEvent::Armed { node, timer, after } = event
+                && let Some((.., left)) = self.timers.iter_mut().find(|it| (&it.0, &it.1) == (node, timer))
+            {
+                *left = after.start() + dice.below((after.end() - after.start()) as usize + 1) as u32;
+            }
+        }
+    }
+
+    /// Lets a node's timers expire until it sends something.
+    pub fn wake(&mut self, node: NodeId) -> Outcome {
+        let before = self.fresh.len();
+        for _ in 0..TIMERS_MAX {
+            let Some(timer) = (self.fresh.len() == before).then(|| self.next_timer(node)).flatten() else { break };
+            self.act(Action::Step(timer))?;
+        }
+        Ok(())
+    }
+
+    pub fn flights(&self) -> Vec<Flight> {
+        self.world.in_flight().map(|it| Flight { from: it.from, to: it.to, message: it.message.clone() }).collect()
+    }
+
+    pub fn lose_all(&mut self) -> Outcome {
+        self.fresh.clear();
+        self.flights().into_iter().try_for_each(|flight| self.lose(flight))
+    }
+
+    /// Delivers a message, and leaves a copy in flight.
+    pub fn deliver_copy(&mut self, flight: &Flight) -> Outcome {
+        let Flight { from, to, message } = flight.clone();
+        self.act(Action::Duplicate { from, to, message })?;
+        self.act(Action::Step(flight.clone().delivery())).map(drop)
     }
 
     pub fn lose(&mut self, Flight { from, to, message }: Flight) -> Outcome {

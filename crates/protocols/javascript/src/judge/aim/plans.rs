@@ -23,7 +23,7 @@ fn rivals(dice: &mut Dice, members: Members) -> [Vec<NodeId>; 2] {
     [one, other]
 }
 
-fn turn(group: &[NodeId], end: End, faults: Faults) -> Turn {
+pub fn turn(group: &[NodeId], end: End, faults: Faults) -> Turn {
     Turn { group: group.to_vec(), reads: false, end, faults }
 }
 
@@ -204,6 +204,47 @@ pub fn unchecked_commit(dice: &mut Dice, members: Members) -> Vec<Turn> {
     turns
 }
 
+/// The answers that confirm a server's reads are held back, or copies of them are. Others complete a write without that
+/// server. Then it gets a new read, and the old answers.
+pub fn late_reads(dice: &mut Dice, members: Members) -> Vec<Turn> {
+    let [one, mut other] = rivals(dice, members);
+    let (none, hurried) = (Faults::default(), Faults { hurry: 100, ..Faults::default() });
+    let copies = Faults { copy: 100, ..hurried };
+    let read = |group: &[NodeId], end, faults| Turn { reads: true, ..turn(group, end, faults) };
+    let all = [&one[..], &other[..1]].concat();
+    // In some designs, a follower answers reads too.
+    let first = if dice.chance(25) { [&other[..], &one[..1]].concat() } else { all.clone() };
+    let mut turns = vec![turn(&first, End::Answered, dice.pick(&[none, copies]))];
+    turns.extend(vec![read(&all, End::Answered, copies); dice.below(3)]);
+    if dice.chance(30) {
+        // The server starts over, and so might the numbers with which it tells answers apart.
+        turns.extend(vec![read(&all, End::Answered, copies); 2]);
+        turns.extend(dice.chance(50).then(|| turn(&all[..1], End::Resumed, Faults { restart: 100, ..none })));
+        turns.push(turn(&[&other[..], &one[..1]].concat(), End::Answered, none));
+        turns.push(turn(&first, End::Answered, none));
+    }
+    turns.extend(dice.chance(60).then(|| Turn { reads: dice.chance(80), ..turn(&all, End::Unheard, hurried) }));
+    other.rotate_left(dice.below(2));
+    turns.push(turn(&other, End::Answered, none));
+    turns.push(read(&one, End::Answered, Faults { echo: 85, ..hurried }));
+    turns
+}
+
+/// Any plan that fits the cluster, or a few turns with any faults.
+pub fn any(dice: &mut Dice, members: Members, contract: Contract) -> Vec<Turn> {
+    let mixed: Plan = |dice, members| {
+        let faults = any_faults(dice);
+        (0..1 + dice.below(4)).map(|_| any_turn(dice, members, faults)).collect()
+    };
+    let plans = [mixed, lost_memory, unsaved, late_answers, two_leaders, figure_8, late_reads];
+    let fitting = match contract {
+        _ if members.servers < 3 => 3,
+        Contract::Consensus | Contract::Election => 5,
+        _ => plans.len(),
+    };
+    dice.pick(&plans[..fitting])(dice, members)
+}
+
 /// Swarm testing: each run leaves out some kinds of fault, so that the others get further.
 pub fn any_faults(dice: &mut Dice) -> Faults {
     let mut level = |high| dice.pick(&[0, 0, high / 3, high]);
@@ -215,6 +256,7 @@ pub fn any_faults(dice: &mut Dice) -> Faults {
         late: level(60),
         switch: level(45),
         copy: level(75),
+        ..Faults::default()
     }
 }
 

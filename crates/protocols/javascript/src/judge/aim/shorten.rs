@@ -3,31 +3,44 @@
 use quorum_kernel::{Choice, Step, Text, Timing, shrink};
 use quorum_sim::{History, ProtocolInfo, Recording, Scenario, erase_action};
 
-use super::cluster::{Action, Cluster};
+use super::{
+    cluster::{Action, Cluster},
+    explain::{violation, why_broken},
+};
 use crate::{JavaScript, Message};
 
 /// Returns why the run fails, and the shortened run.
 pub fn shorten(choice: &Choice, mut actions: Vec<Action>) -> Box<(Text, Recording)> {
-    if let Ok(start) = Cluster::start(choice) {
-        let property = replay(&start, &actions).map(|(property, _)| property);
-        let reproduce = |actions: &[Action]| Some(replay(&start, actions).filter(|it| Some(it.0) == property)?.1);
-        actions.retain(|action| !matches!(action, Action::Drop { .. }));
-        actions = shrink(actions, reproduce);
-    }
+    let Ok(start) = Cluster::start(choice) else {
+        let history = history_of(choice, actions);
+        return Box::new((violation(&history), Recording::of(&history)));
+    };
+    let broken = |cluster: &Cluster| cluster.monitor.violation(&cluster.world).map(|(property, _)| property.id);
+    let property = broken(&replay(&start, &actions));
+    actions.retain(|action| !matches!(action, Action::Drop { .. }));
+    actions =
+        shrink(actions, |fewer| Some(replay(&start, fewer)).filter(|it| broken(it) == property).map(|it| it.actions));
+    let history = history_of(choice, actions.clone());
+    Box::new((why_broken(&history, &start, &actions), Recording::of(&history)))
+}
+
+pub fn history_of(choice: &Choice, actions: Vec<Action>) -> History {
     let scenario = Scenario::with::<JavaScript>(choice, 0);
     let mut history = History::of(ProtocolInfo::of::<JavaScript>(), scenario).expect("the cluster was checked");
     let actions: Vec<_> = actions.into_iter().map(erase_action).collect();
     history.follow(Timing::Asynchronous, &actions).expect("the run was just played");
-    let violation = history.run().downcast::<JavaScript>().and_then(|(world, monitor)| monitor.violation(world));
-    let (_, why) = violation.expect("the run has just failed");
-    Box::new((why, Recording::of(&history)))
+    history
 }
 
-/// Performs the actions that are still possible. If a property breaks, returns its ID and the actions up to there.
-fn replay(start: &Cluster, actions: &[Action]) -> Option<(&'static str, Vec<Action>)> {
+/// Performs the actions that are still possible, until a property breaks.
+pub fn replay(start: &Cluster, actions: &[Action]) -> Cluster {
     let mut cluster = start.clone();
-    let run = actions.iter().try_for_each(|action| cluster.act(adapted(&cluster, action.clone())).map(drop)).err()?;
-    Some((cluster.monitor.violation(&cluster.world)?.0.id, run))
+    for action in actions {
+        if cluster.act(adapted(&cluster, action.clone())).is_err() {
+            break;
+        }
+    }
+    cluster
 }
 
 /// Without an earlier action, a message can have another term or index. Then the newest of its kind takes its place.

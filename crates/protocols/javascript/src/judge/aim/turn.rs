@@ -6,15 +6,13 @@
 use quorum_kernel::{Contract, Effect, NodeId, Step, TraceEvent};
 
 use super::{
-    cluster::{Action, Cluster, Flight, Outcome},
+    cluster::{Action, Cluster, Flight, Outcome, TIMERS_MAX},
     dice::Dice,
 };
 use crate::{JavaScript, Request, client::Stage, message::Purpose};
 
 /// How often the server tries. It may first have to learn that it's no longer the leader, and then of a newer term.
 const ATTEMPTS: usize = 4;
-/// How many timers can expire before a server sends something. Some designs count ticks.
-const TIMERS_MAX: usize = 30;
 /// The most deliveries in a row. Some designs never fall silent.
 const DELIVERIES_MAX: usize = 60;
 
@@ -74,6 +72,10 @@ pub struct Faults {
     pub switch: u8,
     /// A copy of a message is held back.
     pub copy: u8,
+    /// The server gets the request before any of its timers expires, so it still believes what it did before the turn.
+    pub hurry: u8,
+    /// The server takes the request, and then only gets messages that were held back. That ends the turn.
+    pub echo: u8,
 }
 
 impl Turn {
@@ -148,7 +150,7 @@ impl Play<'_> {
         if self.turn.end == End::Resumed {
             return Ok(());
         }
-        let asks_first = self.dice.chance(30);
+        let asks_first = self.dice.chance(30) || self.dice.chance(self.turn.faults.hurry);
         let mut waiting = None;
         for attempt in usize::from(!asks_first)..=ATTEMPTS {
             if attempt == ATTEMPTS - 1 {
@@ -170,6 +172,9 @@ impl Play<'_> {
                 waiting = Some(progress(self.cluster));
                 request.into_iter().try_for_each(|request| self.step(request))?;
                 self.offer_last(End::Taken);
+                if self.dice.chance(self.turn.faults.echo) {
+                    return self.echo();
+                }
                 self.deliver_all()?;
             }
             if waiting != Some(progress(self.cluster)) {
@@ -177,6 +182,33 @@ impl Play<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Gives the server the messages that were sent before its request arrived.
+    fn echo(&mut self) -> Outcome {
+        // Some designs collect requests until a timer expires.
+        if self.cluster.fresh.is_empty() || self.dice.chance(20) {
+            self.wake(self.server)?;
+        }
+        let (only_answers, share) = (self.dice.chance(60), self.dice.pick(&[50, 100, 100]));
+        let is_late = |flight: &mut Flight| {
+            flight.to == self.server
+                && !flight.from.is_client()
+                && (flight.is_answer() || !only_answers)
+                && self.dice.chance(share)
+        };
+        let late: Vec<_> = self.cluster.held.extract_if(.., is_late).collect();
+        for flight in late {
+            if self.dice.chance(30) {
+                self.cluster.deliver_copy(&flight)?;
+            }
+            self.step_or_crash(flight.delivery())?;
+        }
+        // Others only reply when a timer expires.
+        if self.dice.chance(30) {
+            self.wake(self.server)?;
+        }
+        self.cluster.deliver_replies()
     }
 
     /// Lets a server's timers expire until it sends something.

@@ -1,0 +1,153 @@
+//! The last part of a long run: a few faults, and then requests that show what they've left behind.
+
+use quorum_kernel::{Contract, Effect, NodeId};
+
+use super::{
+    calm::{Calm, Stop},
+    prefix::{Checkpoint, Prefix, own_key},
+};
+use crate::{
+    Request,
+    judge::aim::{
+        self,
+        cluster::{Action, Flight},
+        dice::Dice,
+        plans::{self, turn},
+        turn::{End, Faults, Turn},
+    },
+};
+
+/// Plays one ending. Also returns the checkpoint at which it has begun.
+pub fn play(prefix: &Prefix, dice: &mut Dice) -> (usize, Result<(), Stop>) {
+    let Prefix { actions, checkpoints, landmarks } = prefix;
+    let has_one_decision = checkpoints[0].cluster.world.config().contract == Contract::Consensus;
+    let absence: Vec<_> = (0..checkpoints.len()).filter(|index| checkpoints[*index].absent.is_some()).collect();
+    // Late states have passed the most thresholds.
+    let late = |dice: &mut Dice, count: usize| {
+        let range = dice.pick(&[count, count.div_ceil(3), count.min(8)]);
+        count - 1 - dice.below(range)
+    };
+    let from = |index: usize, dice: &mut Dice, faults: &dyn Fn(&mut Checkpoint, &mut Dice) -> Result<(), Stop>| {
+        let mut run = checkpoints[index].clone();
+        (index, faults(&mut run, dice).and_then(|()| audit(run, index, dice)))
+    };
+    match if has_one_decision { 5 + dice.below(5) } else { dice.below(10) } {
+        0..3 if !landmarks.steps.is_empty() => {
+            let (index, step) = dice.pick(&landmarks.steps);
+            from(index, dice, &|run, dice| disturb(run, &actions[run.position..][..=step], dice))
+        }
+        0..5 if !absence.is_empty() => from(absence[late(dice, absence.len())], dice, &come_back),
+        5 => from(late(dice, checkpoints.len()), dice, &|_, _| Ok(())),
+        0..8 if !landmarks.carries.is_empty() => {
+            from((dice.pick(&landmarks.carries) + 1).saturating_sub(dice.below(4)), dice, &any_plan)
+        }
+        _ => from(late(dice, checkpoints.len()), dice, &any_plan),
+    }
+}
+
+fn any_plan(run: &mut Checkpoint, dice: &mut Dice) -> Result<(), Stop> {
+    let turns = plans::any(dice, run.cluster.world.members(), run.cluster.world.config().contract);
+    aim::play(&turns, &mut run.cluster, dice)?;
+    Ok(())
+}
+
+/// The absent server is needed for a majority while it's catching up. Then the others go on without the leader.
+fn come_back(run: &mut Checkpoint, dice: &mut Dice) -> Result<(), Stop> {
+    let absent = run.absent.expect("the checkpoint was chosen for that");
+    if dice.chance(30) {
+        run.group.rotate_left(1);
+        run.take_over(dice)?;
+    }
+    let size = run.group.len().div_ceil(2);
+    let with_leader = [&run.group[..size], &[absent]].concat();
+    let mut without_leader = [&[absent], &run.group[run.group.len() - size..]].concat();
+    let faults = if dice.chance(30) { plans::any_faults(dice) } else { Faults::default() };
+    match dice.below(4) {
+        0 => write(run, &with_leader, dice)?,
+        1 if dice.chance(50) => {}
+        _ => {
+            let end = dice.pick(&[End::Replied, End::Replied, End::Answered, End::Anywhere]);
+            let faults = Faults { hurry: 70, ..faults };
+            turn(&with_leader, end, faults).play(&mut run.cluster, dice)?;
+        }
+    }
+    without_leader.rotate_left(dice.below(2));
+    lead(run, &without_leader, dice)
+}
+
+/// Repeats these actions. The last is a landmark: its server crashes in it, or its message arrives again later.
+fn disturb(run: &mut Checkpoint, actions: &[Action], dice: &mut Dice) -> Result<(), Stop> {
+    let [earlier @ .., Action::Step(step)] = actions else { return Ok(()) };
+    earlier.iter().try_for_each(|action| run.cluster.act(action.clone()).map(drop))?;
+    let server = step.node();
+    let mut others = dice.shuffled(run.cluster.world.members().server_ids().filter(|id| *id != server));
+    others.sort_by_key(|id| *id != run.group[0]);
+    let majority = |others: &[NodeId]| [&[server], &others[..others.len().div_ceil(2)]].concat();
+    match Flight::of(step) {
+        _ if server.is_client() => return Ok(()),
+        Some(flight) if dice.chance(40) => {
+            run.cluster.deliver_copy(&flight)?;
+            run.cluster.fresh.retain(|other| *other != flight);
+            (0..1 + dice.below(3)).try_for_each(|_| write(run, &majority(&others), dice))?;
+            run.cluster.act(Action::Step(flight.delivery()))?;
+        }
+        _ => {
+            let effects = run.cluster.world.preview_effects(step, None).unwrap_or_default();
+            let writes = (1..effects.len()).filter(|at| matches!(effects[*at], Effect::Write { .. }));
+            let after = dice.pick(&writes.chain([effects.len()]).collect::<Vec<_>>());
+            run.cluster.act(Action::CrashDuring { step: step.clone(), after, keep: 0 })?;
+            run.cluster.crash_and_restart(server)?;
+            if dice.chance(60) {
+                write(run, &majority(&others), dice)?;
+            }
+        }
+    }
+    run.cluster.hold_all()?;
+    others.reverse();
+    lead(run, &majority(&others), dice)
+}
+
+fn write(run: &mut Checkpoint, group: &[NodeId], dice: &mut Dice) -> Result<(), Stop> {
+    let request = Request::writing(run.cluster.world.config().contract, run.cluster.values);
+    Calm::among(group).serve(&mut run.cluster, NodeId::client(1), request, dice)
+}
+
+/// The group's first server tries to lead. It gets some old requests again, and then shows its state.
+fn lead(run: &mut Checkpoint, group: &[NodeId], dice: &mut Dice) -> Result<(), Stop> {
+    let read = |hurry| Turn { reads: true, ..turn(group, End::Answered, Faults { hurry, ..Faults::default() }) };
+    Turn { end: End::Ready, ..read(0) }.play(&mut run.cluster, dice)?;
+    for flight in run.old_requests.iter().filter(|flight| flight.to == group[0]) {
+        if dice.chance(if flight.from == NodeId::client(3) { 80 } else { 25 }) {
+            run.cluster.deliver_copy(flight)?;
+        }
+    }
+    read(100).play(&mut run.cluster, dice)?;
+    Ok(())
+}
+
+/// Asks for data of any age, perhaps after restarts and very late messages. In the end, every request needs its reply.
+fn audit(mut run: Checkpoint, requests: usize, dice: &mut Dice) -> Result<(), Stop> {
+    let contract = run.cluster.world.config().contract;
+    let mut servers = dice.shuffled(run.cluster.world.members().server_ids());
+    if matches!(contract, Contract::Consensus | Contract::Election) {
+        aim::audit(run.cluster.clone(), dice)?;
+    } else {
+        if dice.chance(25) {
+            for flight in std::mem::take(&mut run.cluster.held) {
+                run.cluster.act(Action::Step(flight.delivery()))?;
+            }
+        }
+        let restarts = dice.pick(&[0, 0, 1, servers.len()]);
+        servers[..restarts].iter().try_for_each(|server| run.cluster.crash_and_restart(*server))?;
+        lead(&mut run, &servers, dice)?;
+    }
+    if servers.len() >= 3 && dice.chance(30) {
+        servers.pop();
+    }
+    let (calm, client) = (Calm::among(&servers), NodeId::client(1));
+    if contract == Contract::Kv {
+        calm.serve(&mut run.cluster, client, Request::Get { key: own_key(dice.below(requests + 1)).into() }, dice)?;
+    }
+    let request = Request::reading(contract, run.cluster.values);
+    calm.serve(&mut run.cluster, client, request, dice)
+}
