@@ -6,7 +6,7 @@ use quorum_checker::search_job;
 use quorum_kernel::{Budget, Text, digest, text};
 use quorum_lesson_core::{AnyProtocol, Grade, HandIn, Lesson, LessonFault, StepGrade, StepTask, WrongSolution};
 
-use crate::{Assignment, JavaScript, Judge};
+use crate::{Assignment, External, JavaScript, Judge};
 use partial_credit::{PartialCredit, explain};
 
 /// What the step with this index asks for. `None` if it isn't a `write` step.
@@ -83,8 +83,20 @@ fn file(lesson: &Lesson, field: &str, name: Option<&String>) -> Result<String, T
 /// have to be attached.
 ///
 /// # Errors
-/// If either can't be read, or if the hand-in is for another lesson.
+/// If either can't be read, or if the hand-in is for another lesson or in another language.
 pub fn grade(lesson: &str, hand_in: &str) -> Result<Grade, Text> {
+    grade_with(lesson, hand_in, |_, _| Err(text!("node-program-not-graded")))
+}
+
+/// The same, also for programs in other languages. `run` starts one, and passes its code to the function that tests it.
+///
+/// # Errors
+/// Also if `run` fails.
+pub fn grade_with(
+    lesson: &str,
+    hand_in: &str,
+    run: impl Fn(External, &dyn Fn(&str) -> Result<StepGrade, Text>) -> Result<StepGrade, Text>,
+) -> Result<Grade, Text> {
     let (lesson, hand_in) = HandIn::parse_for(lesson, hand_in)?;
     let mut grade = quorum_lesson_core::grade(&AnyProtocol::erased::<JavaScript>(), &lesson, &hand_in)
         .map_err(LessonFault::into_problem)?;
@@ -95,7 +107,9 @@ pub fn grade(lesson: &str, hand_in: &str) -> Result<Grade, Text> {
             hand_in.steps.get(step.id()).into_iter().flat_map(|work| work.code.iter().chain(&work.later_code));
         let mut counted = None;
         for code in versions {
-            let new = grade_code(&lesson, &step.ask, &assignment, code)?;
+            let test = |code: &str| grade_code(&lesson, &step.ask, &assignment, code);
+            // Recorded answers prove nothing, so only the files count.
+            let new = External::parse(code).map_or_else(|| test(code), |program| run(External::new(program.files, None), &test))?;
             if counted.is_none() || new.hundredths() > result.hundredths() {
                 (*result, counted) = (new, Some(code));
             }

@@ -1,4 +1,4 @@
-//! Runs the servers that learners write in JavaScript, and tests and attacks them.
+//! Runs the servers that learners write, in JavaScript or as an [`External`] program, and tests and attacks them.
 //!
 //! To the rest of the lab, this is one more protocol, [`JavaScript`]. Its servers call the learner's handlers, and its clients
 //! are our own. The properties only look at what clients get, so any design can pass. `docs/write-a-node.md` describes
@@ -12,6 +12,7 @@ mod job;
 mod judge;
 mod lesson;
 mod message;
+mod recap;
 mod server;
 mod spec;
 
@@ -23,9 +24,10 @@ use serde::Serialize;
 
 pub use client::{Answer, Client, Request};
 pub use judge::{Assignment, Failure, Judge, Report, TestReport, TestStatus};
-pub use lesson::{assignment, check_json, grade};
+pub use lesson::{assignment, check_json, grade, grade_with};
 pub use message::{Json, Message, Timer};
-pub use server::{CODE_BYTES_MAX, Mistake, Server};
+pub use recap::{Recap, RecapEvent};
+pub use server::{CODE_BYTES_MAX, External, Mistake, Place, Runner, Server, attach};
 
 /// The protocol whose servers run a learner's code. It's also its own [`Family`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,11 +1,14 @@
 //! A learner's server. Each step calls a handler with the memory and the disk, and gets back the new memory and the effects.
 
+mod call;
+mod external;
 mod interpreter;
 mod locals;
 mod mistake;
 mod outline;
 mod source;
 mod tokens;
+mod wire;
 
 use std::{collections::VecDeque, sync::Arc};
 
@@ -16,7 +19,10 @@ use crate::{
     Config, JavaScript,
     message::{Json, Purpose},
 };
-use interpreter::{Call, Handler};
+use call::Handler;
+pub use call::{Call, Place};
+pub use external::{External, Runner, attach};
+pub use interpreter::{LoadedProgram, observe};
 pub use mistake::Mistake;
 pub use source::CODE_BYTES_MAX;
 

@@ -4,10 +4,11 @@
 //! QuickJS is only downloaded once.
 
 use quorum_engine::now_ms;
-use quorum_javascript::{JavaScript, Judge};
+use quorum_javascript::{Failure, JavaScript, Judge, Recap, Report, Runner};
 use quorum_kernel::Text;
 use quorum_lesson_core::{Lesson, LessonFault, ToolRequest};
 use serde::{Deserialize, Serialize};
+use wasm_bindgen::{JsValue, prelude::wasm_bindgen};
 
 /// The time between two reports, in milliseconds.
 const REPORT_EVERY_MS: f64 = 100.0;
@@ -24,7 +25,51 @@ struct JudgeRequest {
     attack: bool,
 }
 
+/// A report as the workshop reads it.
+#[derive(Serialize)]
+struct Progress<'a> {
+    #[serde(flatten)]
+    report: &'a Report,
+    recap: Option<Recap>,
+}
+
+#[wasm_bindgen]
+extern "C" {
+    type XMLHttpRequest;
+    #[wasm_bindgen(constructor)]
+    fn new() -> XMLHttpRequest;
+    #[wasm_bindgen(method)]
+    fn open(request: &XMLHttpRequest, method: &str, url: &str, is_async: bool);
+    #[wasm_bindgen(method, catch)]
+    fn send(request: &XMLHttpRequest, body: &str) -> Result<(), JsValue>;
+    #[wasm_bindgen(method, getter, js_name = responseText)]
+    fn response(request: &XMLHttpRequest) -> String;
+
+    #[wasm_bindgen(thread_local_v2, js_namespace = location, js_name = hostname)]
+    static HOST: String;
+}
+
+/// The program of `quorum serve -- COMMAND`. A handler can't wait for a promise, so the worker blocks.
+struct LocalProgram;
+
+impl Runner for LocalProgram {
+    fn ask(&mut self, build: &str, call: &str) -> Result<String, Text> {
+        let request = XMLHttpRequest::new();
+        request.open("POST", "/program", false);
+        let sent = request.send(&serde_json::json!({ "call": { "build": build, "line": call } }).to_string());
+        let answer = sent.ok().and_then(|()| serde_json::from_str(&request.response()).ok());
+        answer.unwrap_or_else(|| Err(Text::new("node-program-not-recorded")))
+    }
+
+    fn can_go_away(&self) -> bool {
+        true
+    }
+}
+
 fn main() {
+    if HOST.with(|host| host == "127.0.0.1" || host == "localhost") {
+        quorum_javascript::attach(Some(Box::new(LocalProgram)));
+    }
     quorum_engine::serve_with::<JavaScript>("", |json| {
         match (serde_json::from_str(json), serde_json::from_str(json)) {
             (Ok(request), _) => judge(&request).unwrap_or_else(|why| send(&Err::<(), _>(why))),
@@ -45,7 +90,8 @@ fn judge(JudgeRequest { lesson, step, code, attack }: &JudgeRequest) -> Result<(
         Judge::tests(&assignment, code)?
     };
     loop {
-        send(&Ok::<_, Text>(judge.report()));
+        let report = judge.report();
+        send(&Ok::<_, Text>(Progress { report, recap: report.failure.as_ref().map(Failure::recap) }));
         if judge.report().is_finished {
             return Ok(());
         }

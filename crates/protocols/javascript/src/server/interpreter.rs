@@ -1,31 +1,20 @@
-//! Calls a handler in the sandbox. A handler is a pure function, so recent results are reused.
+//! Calls a handler in the sandbox, or in another program. A handler is a pure function, so recent results are reused.
 
 use std::{cell::RefCell, sync::Arc};
 
-use quorum_kernel::{Effect, Members, NodeId, digest, text};
+use quorum_kernel::{digest, text};
 use quorum_quickjs::{Cause, Sandbox};
 
 use super::{
-    mistake::{Problem, explain, printable},
+    call::{Call, Handler, Outcome, Place, read},
+    external::External,
+    mistake::{Problem, explain},
     source::Source,
 };
-use crate::{
-    Disk, JavaScript, Write,
-    message::{Json, Message, Purpose, Timer, is_name},
-};
-
-/// One of the learner's handlers, with its arguments.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Handler {
-    Start,
-    Request(NodeId, Json),
-    Message(NodeId, Json),
-    Timer(Timer),
-}
 
 /// The JavaScript around a learner's code.
 const HARNESS: &str = concat!(
-    "((file, host) => { 'use strict';",
+    "(tellsLines => (file, host) => { 'use strict';",
     include_str!("harness/data.js"),
     include_str!("harness/step.js"),
     include_str!("harness/fields.js"),
@@ -47,52 +36,68 @@ const REMEMBERED_BYTES_MAX: usize = 4 << 10;
 thread_local! {
     /// The code that this thread ran last, newest first. Comparing a run with its repetition needs two.
     static LOADED: RefCell<[Option<LoadedProgram>; 2]> = const { RefCell::new([None, None]) };
-}
-
-/// Everything that a handler can depend on, besides its code.
-#[derive(Clone, PartialEq)]
-pub struct Call {
-    pub members: Members,
-    pub id: NodeId,
-    pub handler: Handler,
-    pub memory: Json,
-    pub disk: Disk,
-}
-
-/// What a handler did.
-pub struct Outcome {
-    pub memory: Json,
-    pub effects: Vec<Effect<JavaScript>>,
+    /// The calls so far, during [`observe`].
+    static OBSERVED: RefCell<Option<Vec<Call>>> = const { RefCell::new(None) };
 }
 
 type CallResult = Result<Arc<Outcome>, Problem>;
 
-struct LoadedProgram {
+pub struct LoadedProgram {
     code: Arc<str>,
+    /// `None` for JavaScript.
+    external: Option<External>,
+    tells_lines: bool,
     /// `None` before the first call, and after a call has failed.
     sandbox: Option<Sandbox>,
     /// Calls with their results, at the position that their digest gives.
     results: Vec<Option<Box<(Call, CallResult)>>>,
 }
 
+/// The calls that `work` makes.
+pub fn observe(work: impl FnOnce()) -> Vec<Call> {
+    OBSERVED.set(Some(Vec::new()));
+    work();
+    OBSERVED.take().unwrap_or_default()
+}
+
 pub fn run(code: &Arc<str>, call: &Call) -> CallResult {
     // A lesson's step opens before its code is known.
     if code.is_empty() {
-        return Ok(Arc::new(Outcome { memory: call.memory.clone(), effects: Vec::new() }));
+        return Ok(Arc::new(Outcome { memory: call.memory.clone(), effects: Vec::new(), places: Vec::new() }));
     }
+    OBSERVED.with_borrow_mut(|calls| calls.iter_mut().for_each(|calls| calls.push(call.clone())));
     LOADED.with_borrow_mut(|loaded| {
         let has_code = |loaded: &LoadedProgram| Arc::ptr_eq(&loaded.code, code) || loaded.code == *code;
         if !loaded[0].as_ref().is_some_and(has_code) {
             loaded.swap(0, 1);
             loaded[0].take_if(|loaded| !has_code(loaded));
         }
-        let load = || LoadedProgram { code: code.clone(), sandbox: None, results: vec![None; RESULTS] };
-        loaded[0].get_or_insert_with(load).run(call)
+        let program = loaded[0].get_or_insert_with(|| LoadedProgram::new(code.clone()));
+        // The next comparison is then one of pointers. A recorded program can have megabytes.
+        program.code = code.clone();
+        program.run(call)
     })
 }
 
 impl LoadedProgram {
-    fn run(&mut self, call: &Call) -> CallResult {
+    fn new(code: Arc<str>) -> Self {
+        Self { external: External::parse(&code), code, tells_lines: false, sandbox: None, results: vec![None; RESULTS] }
+    }
+
+    /// A slower copy of a program, whose outcomes have places.
+    pub fn with_lines(code: &str) -> Self {
+        Self { tells_lines: true, ..Self::new(code.into()) }
+    }
+
+    /// The text of a line.
+    pub fn line(&self, Place { file, line }: &Place) -> &str {
+        let code = self.external.as_ref().map_or(&*self.code, |program| {
+            program.files.iter().find(|(path, _)| path.rsplit('/').next() == Some(file)).map_or("", |(_, code)| code)
+        });
+        code.lines().nth(*line as usize - 1).unwrap_or_default()
+    }
+
+    pub fn run(&mut self, call: &Call) -> CallResult {
         let position = (digest(&(call.id, &call.handler, &call.memory, &call.disk)) % RESULTS as u64) as usize;
         if let Some((_, result)) = self.results[position].as_deref().filter(|(earlier, _)| earlier == call) {
             return result.clone();
@@ -112,10 +117,13 @@ impl LoadedProgram {
     }
 
     fn output(&mut self, call: &Call) -> Result<Vec<String>, Problem> {
+        if let Some(program) = &mut self.external {
+            return program.output(call, self.tells_lines).map_err(|why| (why, None));
+        }
         let is_fresh = self.sandbox.is_none();
         let sandbox = match self.sandbox.take() {
             Some(sandbox) => sandbox,
-            None => load(&self.code)?,
+            None => load(&self.code, self.tells_lines)?,
         };
         let (handler, first, second) = match &call.handler {
             Handler::Start => ("start", String::new(), ""),
@@ -138,50 +146,12 @@ impl LoadedProgram {
 }
 
 /// Creates a sandbox for the code. Watching closures takes time, so that's only done in a file that isn't plain.
-fn load(code: &str) -> Result<Sandbox, Problem> {
+fn load(code: &str, tells_lines: bool) -> Result<Sandbox, Problem> {
     let source = Source::new(code)?;
-    let create = |watches_closures| Sandbox::new(HARNESS, code, &source.script(watches_closures));
+    let harness = format!("{HARNESS}({tells_lines})");
+    let create = |watches_closures| Sandbox::new(&harness, code, &source.script(watches_closures));
     create(false)
         .and_then(|sandbox| if sandbox.call(&[])? == ["plain"] { Ok(sandbox) } else { create(true) })
         .map_err(|failure| explain(failure, code))
 }
 
-/// Reads the output of the harness: four strings per effect, and then the memory. The harness has already checked all of
-/// it, but a bug in QuickJS must not become a panic.
-fn read(call: &Call, output: &[String]) -> Option<Arc<Outcome>> {
-    let (effects, [memory]) = output.as_chunks::<4>() else { return None };
-    let json = |text: &str| Json(text.into());
-    let member = |name: &str| name.parse().ok().filter(|id| call.members.index(*id).is_some());
-    let effect = |[what, a, b, c]: &[String; 4]| {
-        let send = |to, purpose| Effect::Send { to, message: Message { purpose, body: json(c) } };
-        Some(match what.as_str() {
-            "send" if is_name(b) => {
-                let to = member(a).filter(|to: &NodeId| !to.is_client())?;
-                let is_response = matches!(call.handler, Handler::Message(from, _) if from == to);
-                send(
-                    to,
-                    if is_response {
-                        Purpose::Response(b.as_str().into())
-                    } else {
-                        Purpose::Message(b.as_str().into())
-                    },
-                )
-            }
-            "reply" => send(member(a).filter(|to| to.is_client())?, Purpose::Reply(b.parse().ok()?)),
-            "write" => {
-                let write = Write { field: a.as_str().into(), value: (!b.is_empty()).then(|| json(b)) };
-                Effect::Write { write, forced: true }
-            }
-            "set" => {
-                let after = Some(b.parse().ok()?..=c.parse().ok()?).filter(|after| !after.is_empty())?;
-                Effect::SetTimer { timer: a.parse().ok()?, after }
-            }
-            "cancel" => Effect::CancelTimer(a.parse().ok()?),
-            "log" => Effect::Note(text!("node-log", line = printable(a))),
-            _ => return None,
-        })
-    };
-    // Sharing unchanged memory keeps long runs small.
-    let memory = if *call.memory.0 == **memory { call.memory.clone() } else { json(memory) };
-    Some(Arc::new(Outcome { memory, effects: effects.iter().map(effect).collect::<Option<_>>()? }))
-}

@@ -5,8 +5,15 @@ const OUTPUT_LENGTH_MAX = 512 * 1024;
 const TIMER_MS_MAX = 60_000;
 const NAME = /^[\w:.-]{1,32}$/;
 
+/**
+ * The learner's running line and its callers, as `call.rs` reads them.
+ * @returns {string}
+ */
+const runningLines = () => String(new Error().stack).split("untrusted.js").slice(1).map(rest => `:${parseInt(rest.slice(1))}`).join();
+
 /** @type {(what: string, a: string, b?: string, c?: string) => void} */
 function emit(what, a, b = "", c = "") {
+  if (tellsLines) step.output.push("at", what === "write" ? step.lines.get(a) : runningLines(), "", "");
   step.output.push(what, a, b, c);
   if (++step.effects > EFFECTS_MAX) broken("too-many", EFFECTS_MAX);
   if ((step.outputLength += b.length + c.length) > OUTPUT_LENGTH_MAX) broken("too-much");

@@ -21,9 +21,10 @@ function save() {
  */
 function willChange(field, target) {
   if (target !== step.values) protectParsedField(field, target);
-  if (step.changing === field) return;
+  if (step.changing === field) return tellsLines && step.lines.set(field, runningLines());
   save();
   step.changing = field;
+  if (tellsLines) step.lines.set(field, runningLines());
   if (!step.changed.includes(field)) step.changed.push(field);
 }
 

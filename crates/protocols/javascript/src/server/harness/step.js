@@ -36,5 +36,7 @@ function beginStep(id = "n1", servers = "3", clients = "1", memoryJson = "{}", d
   step.parsed = parsedFields[id] ??= Object.create(null);
   step.disk = new Proxy(values, diskTraps);
   step.changed = [];
+  // For each field, the lines that changed it last.
+  step.lines = tellsLines && new Map();
   step.changing = step.proxies = undefined;
 }

@@ -1,0 +1,87 @@
+//! `quorum node new` and `quorum node hand-in`.
+
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result, ensure};
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use quorum_javascript::{External, assignment};
+use quorum_kernel::Text;
+use quorum_lesson::{HandIn, Lesson};
+use quorum_programs::{Files, Language, source_files};
+use quorum_scene::i18n::say;
+
+use crate::{Outcome, lesson_source::LessonSource, sources};
+
+#[derive(clap::Args)]
+pub struct New {
+    /// The lab: a folder, a file, or an ID such as lab-raft.
+    lesson: PathBuf,
+    /// The language.
+    #[arg(long, value_parser = language_parser())]
+    language: Language,
+    /// The folder to create [default: the lab's ID].
+    #[arg(long)]
+    out: Option<PathBuf>,
+}
+
+#[derive(clap::Args)]
+pub struct Submission {
+    /// The lab: a folder, a file, or an ID such as lab-raft.
+    #[arg(long)]
+    lesson: PathBuf,
+    /// Your name, as your course knows it.
+    #[arg(long)]
+    name: String,
+    /// Your student ID or email address.
+    #[arg(long)]
+    student: Option<String>,
+    /// The file to write.
+    #[arg(long, default_value = "hand-in.json")]
+    out: PathBuf,
+}
+
+fn language_parser() -> impl TypedValueParser<Value = Language> {
+    PossibleValuesParser::new(Language::ALL.map(Language::id))
+        .map(|id| Language::ALL.into_iter().find(|language| language.id() == id).expect("it's one of them"))
+}
+
+pub fn new(New { lesson, language, out }: &New) -> Result<Outcome> {
+    let source = LessonSource::find(lesson)?;
+    let lab = Lesson::parse(&source.bundle()?.json)?;
+    let steps = Vec::from_iter((0..lab.steps.len()).filter_map(|index| Some((lab.steps[index].id(), assignment(&lab, index)?))));
+    let (_, first) = steps.first().context("the lesson has no `write` step. Choose a lab, such as lab-lock")?;
+    let starter = language.starter(first.contract).with_context(|| {
+        format!("{} has no starter in {}. Start from lab-at-most-once: its library works for every lab", lab.id, language.id())
+    })?;
+    let folder = out.clone().unwrap_or_else(|| lab.id.clone().into());
+    let is_empty = folder.read_dir().map_or(true, |mut entries| entries.next().is_none());
+    ensure!(is_empty, "{} already has files. Choose a new folder with --out", folder.display());
+    for (path, code) in language.support().chain([(language.main_file(), starter)]) {
+        sources::write(&folder.join(path), code)?;
+    }
+    let name = source.path().map(Path::canonicalize).transpose()?.map_or(lab.id.clone(), |path| format!("\"{}\"", path.display()));
+    println!("Your server is {}. To test it:\n\n    cd {}", folder.join(language.main_file()).display(), folder.display());
+    steps.iter().for_each(|(step, _)| println!("    quorum node test --lesson {name} --step {step} -- {}", language.command()));
+    println!("\nTo read the lab and watch your servers, run this, and open http://127.0.0.1:8080/#/lesson/{}\n", lab.id);
+    println!("    quorum serve -- {}", language.command());
+    Ok(Outcome::Good)
+}
+
+pub fn hand_in(Submission { lesson, name, student, out }: &Submission) -> Result<Outcome> {
+    let (lab, files) = (Lesson::parse(&LessonSource::find(lesson)?.bundle()?.json)?, source_files(Path::new(".")));
+    ensure!(lab.runs_programs(), "the lesson has no `write` step. Choose a lab, such as lab-lock");
+    ensure!(Language::of_submission(&files).is_some(), say(&Text::new("node-program-layout")));
+    let paths = Vec::from_iter(files.keys().cloned()).join(", ");
+    let hand_in = HandIn { student: student.clone().unwrap_or_default(), ..hand_in_of(&lab, name, files) };
+    sources::write(out, &serde_json::to_string(&hand_in)?)?;
+    println!("Hand in {}. It contains {paths}.", out.display());
+    Ok(Outcome::Good)
+}
+
+/// A hand-in with the same program in each step of a lab.
+pub fn hand_in_of(lab: &Lesson, name: &str, files: Files) -> HandIn {
+    let mut hand_in = HandIn { name: name.to_owned(), edition: lab.edition(), ..HandIn::new(&lab.id) };
+    let (code, steps) = (External::new(files, None).code(), 0..lab.steps.len());
+    steps.filter(|index| assignment(lab, *index).is_some()).for_each(|index| hand_in.add_code(lab.steps[index].id(), code.clone()));
+    hand_in
+}

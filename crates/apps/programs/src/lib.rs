@@ -1,0 +1,23 @@
+//! Runs the servers that learners write in other languages than JavaScript, as processes on this machine.
+//!
+//! `docs/node-protocol.md` describes what they read and write, and `languages/` has the libraries that speak it. A
+//! [`Launch`] only ever comes from the command line, or from [`Language`] when grading.
+
+mod fault;
+mod grading;
+mod language;
+mod live;
+mod probe;
+mod process;
+mod purity;
+mod session;
+mod sources;
+
+pub use fault::Fault;
+pub use grading::grade;
+pub use language::Language;
+pub use live::Live;
+pub use probe::check_library;
+pub use process::Launch;
+pub use session::{Progress, judge};
+pub use sources::{Files, source_files};
