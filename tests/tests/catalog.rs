@@ -54,6 +54,7 @@ fn every_message_used_in_code_is_in_the_catalog() {
         ("apps/pages", &["t!("]),
         ("core/files", &["text!("]),
         ("core/isolation", &["text!("]),
+        ("apps/programs/src", &["text!("]),
         ("core/jobs", &["Text::new("]),
         ("core/engine", &["Text::new("]),
         ("core/sim", &["Text::new(", "at("]),
@@ -164,8 +165,13 @@ fn the_workshop_and_its_texts_match() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../www/workshop");
     let read =
         |name: &str| fs::read_to_string(folder.join(format!("workshop{name}.js"))).expect("the file is readable");
-    let used =
-        named(&["", "-editor", "-judge", "-results"].map(read).concat().replace("\"workshop-", " @\"workshop-"), "@");
+    let used = named(
+        &["", "-editor", "-judge", "-results", "-recap", "-local", "-language"]
+            .map(read)
+            .concat()
+            .replace("\"workshop-", " @\"workshop-"),
+        "@",
+    );
     let ids = entries(quorum_scene::i18n::FOR_PROGRAMS).0.into_iter().map(|entry| entry.id);
     assert_eq!(used, ids.filter(|id| id.starts_with("workshop-")).collect());
 }

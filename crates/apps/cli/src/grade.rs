@@ -20,7 +20,12 @@ use quorum_scene::{
     most_common_lesson, refuse_classmates_files,
 };
 
-use crate::{Outcome, gradescope::Uploaders, lesson_source::LessonSource, sources};
+use crate::{
+    Outcome,
+    gradescope::{Uploaders, uploaded_project},
+    lesson_source::LessonSource,
+    sources,
+};
 
 /// The time between two lines of progress, if there's no terminal for a bar.
 const REPORT_EVERY: Duration = Duration::from_secs(5);
@@ -44,24 +49,33 @@ pub struct Grade {
     /// Run as a Gradescope autograder: FOLDER has one student's upload, and the grade goes to OUT/results.json.
     #[arg(long, requires = "lesson")]
     gradescope: bool,
+    /// Build and run students' Go and Python programs. They aren't in a sandbox: they can read and delete your files, and
+    /// use the network. Only do this in a virtual machine or a container that you'll throw away.
+    #[arg(long)]
+    run_untrusted_programs: bool,
 }
 
-pub fn grade(Grade { folder, lesson, out, roster, assignment, gradescope }: Grade) -> Result<Outcome> {
+pub fn grade(
+    Grade { folder, lesson, out, roster, assignment, gradescope, run_untrusted_programs }: Grade,
+) -> Result<Outcome> {
     let lesson = lesson.as_deref().map(LessonSource::find).transpose()?;
     let skipped = lesson.iter().filter_map(LessonSource::path).chain([&*out]).chain(roster.as_deref());
     let skipped: Vec<PathBuf> = skipped.flat_map(Path::canonicalize).collect();
     let roster = roster.as_deref().map(read_roster).transpose()?;
     let assignment = roster.as_ref().zip(assignment).map(|(roster, title)| roster.assignment(&title));
     let assignment = assignment.transpose().map_err(|why| anyhow!("--assignment: {}", say(&why)))?;
-    let hand_ins = uploads::read(&folder, &skipped)?;
+    let mut hand_ins = uploads::read(&folder, &skipped)?;
     let lesson = lesson.map_or_else(|| find_lesson(&hand_ins), Ok)?;
+    let uploaders = if gradescope { Uploaders::beside(&folder)? } else { None };
+    if gradescope {
+        hand_ins.extend(uploaded_project(&folder, &lesson, uploaders.as_ref())?);
+    }
     let editions = editions(&lesson, &hand_ins)?;
     if lesson.path().is_none() {
         println!("Grading with the built-in lesson “{}”. For your own copy, give --lesson its path.", editions[0].0.id);
     }
-    let uploaders = if gradescope { Uploaders::beside(&folder)? } else { None };
     let mut graded = vec![Vec::new(); editions.len()];
-    for (edition, GradedFile { file, grade }) in grade_all(hand_ins, &editions) {
+    for (edition, GradedFile { file, grade }) in grade_all(hand_ins, &editions, run_untrusted_programs) {
         let grade =
             if let Some(uploaders) = &uploaders { grade.and_then(|grade| uploaders.check(grade)) } else { grade };
         graded[edition].push(GradedFile { file, grade });
@@ -89,8 +103,9 @@ pub fn grade(Grade { folder, lesson, out, roster, assignment, gradescope }: Grad
     let files = books.iter().flat_map(|book| book.files.iter().map(move |graded| (book, graded)));
     if gradescope {
         let nothing = GradedFile { file: String::new(), grade: Err(Text::new("hand-in-none")) };
-        let is_hand_in =
-            |graded: &GradedFile| graded.grade.as_ref().is_err_and(|why| why.id == "hand-in-other-student");
+        let is_hand_in = |graded: &GradedFile| {
+            graded.grade.as_ref().is_err_and(|why| why.id == "hand-in-other-student" || why.id.starts_with("node-"))
+        };
         let best = files.max_by_key(|(_, graded)| (graded.hundredths(), graded.grade.is_ok(), is_hand_in(graded)));
         let (book, graded) = best.unwrap_or((&books[0], &nothing));
         sources::write(&out.join("results.json"), &book.gradescope(graded))?;
@@ -106,11 +121,21 @@ pub fn grade(Grade { folder, lesson, out, roster, assignment, gradescope }: Grad
 }
 
 /// Grades on all cores. Returns the files in their order, each with the index of its edition.
-fn grade_all(hand_ins: Vec<HandInFile>, editions: &[(Lesson, String)]) -> Vec<(usize, GradedFile)> {
+fn grade_all(
+    hand_ins: Vec<HandInFile>,
+    editions: &[(Lesson, String)],
+    starts_programs: bool,
+) -> Vec<(usize, GradedFile)> {
     let grade = |(file, hand_in): HandInFile| {
         let edition = hand_in.as_ref().ok().and_then(|json| edition_of(&editions[0].0.id, json));
         let own = editions.iter().position(|(lesson, _)| Some(lesson.edition()) == edition).unwrap_or(0);
-        (own, GradedFile { file, grade: hand_in.and_then(|json| crate::any_protocol::grade(&editions[own].1, &json)) })
+        (
+            own,
+            GradedFile {
+                file,
+                grade: hand_in.and_then(|json| crate::any_protocol::grade(&editions[own].1, &json, starts_programs)),
+            },
+        )
     };
     let (all, waiting) = (hand_ins.len(), Mutex::new(hand_ins.into_iter().enumerate()));
     let next = || waiting.lock().expect("no thread has failed").next();

@@ -9,18 +9,22 @@ use std::{
 };
 
 use anyhow::{Context, Result, ensure};
+use quorum_files::hand_ins::HandInFile;
 use quorum_kernel::{Arg, Text};
 use quorum_lesson::{Grade, Lesson, edition_folder};
+use quorum_programs::{Files, source_files};
 use quorum_scene::{is_other_script, is_same_person};
 use serde::Deserialize;
 use serde_json::Value;
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 use zip::{ZipWriter, write::SimpleFileOptions};
 
-use crate::{Outcome, lesson_source::LessonSource, sources};
+use crate::{Outcome, lesson_source::LessonSource, node::project::hand_in_of, sources};
 
 /// A zip can lose the executable bit. If the program can't start, the instructor sees that while the image is built.
 const SETUP: &str = "#!/usr/bin/env bash\nset -e\ncd \"$(dirname \"$0\")\"\nchmod +x quorum\n./quorum --version\n";
+/// What the setup of a lab adds. The `python3` on the path has to be one that any user can run.
+const LANGUAGES: &str = "apt-get update\nDEBIAN_FRONTEND=noninteractive apt-get install --yes golang-go python3\n";
 /// Gradescope moves this script to `/autograder`, and keeps the other files in `/autograder/source`.
 const RUN: &str = "#!/usr/bin/env bash\nset -e\ncd \"$(dirname \"$0\")\"\n\
                    source/quorum lesson grade submission --gradescope --lesson source/lessons/LESSON --out results\n";
@@ -54,9 +58,10 @@ pub fn autograder(Autograder { lesson, out, program }: Autograder) -> Result<Out
             "This program needs this system’s C library. If it doesn’t start on Gradescope, give --program the one from a release."
         );
     }
+    let (languages, flag) = if lesson.runs_programs() { (LANGUAGES, " --run-untrusted-programs") } else { ("", "") };
     let mut files = vec![
-        ("setup.sh".to_owned(), SETUP.into()),
-        ("run_autograder".to_owned(), RUN.replace("LESSON", &lesson.id).into()),
+        ("setup.sh".to_owned(), [SETUP, languages].concat().into()),
+        ("run_autograder".to_owned(), RUN.replace("LESSON", &format!("{}{flag}", lesson.id)).into()),
         ("quorum".to_owned(), code),
         (format!("lessons/{}/lesson.json", lesson.id), json.into()),
     ];
@@ -76,6 +81,22 @@ pub fn autograder(Autograder { lesson, out, program }: Autograder) -> Result<Out
     let points = lesson.steps.iter().filter(|step| step.is_graded()).count();
     println!("Upload {} to a programming assignment, and set its autograder points to {points}.", out.display());
     Ok(Outcome::Good)
+}
+
+/// Students can upload a project's source files instead of a hand-in, with or without their folder.
+pub fn uploaded_project(
+    folder: &Path,
+    lesson: &LessonSource,
+    uploaders: Option<&Uploaders>,
+) -> Result<Option<HandInFile>> {
+    let (lesson, files) = (Lesson::parse(&lesson.bundle()?.json)?, source_files(folder));
+    let Some(top) = files.keys().filter(|_| lesson.runs_programs()).min_by_key(|path| path.matches('/').count()) else {
+        return Ok(None);
+    };
+    let prefix = &top[..top.rfind('/').map_or(0, |slash| slash + 1)];
+    let inside = files.iter().filter_map(|(path, code)| Some((path.strip_prefix(prefix)?.to_owned(), code.clone())));
+    let hand_in = hand_in_of(&lesson, uploaders.map_or("Student", |all| &all.users[0].name), Files::from_iter(inside));
+    Ok(Some((top.clone(), Ok(serde_json::to_string(&hand_in)?))))
 }
 
 /// The students who have uploaded a submission. There are several in a group.

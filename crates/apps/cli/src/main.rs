@@ -171,7 +171,7 @@ enum Command {
         #[arg(long)]
         json: bool,
     },
-    /// Test or attack a server that you wrote in JavaScript.
+    /// Test or attack a server that you wrote in JavaScript, Go, Python or Rust.
     #[command(subcommand)]
     Node(node::NodeCommand),
     /// Create, check, pack and grade lessons.
@@ -184,6 +184,9 @@ enum Command {
         /// The port, or 0 for any free one.
         #[arg(long, default_value_t = 8080)]
         port: u16,
+        /// The command that starts your server, such as `go run .`. The labs then test and run that program.
+        #[arg(last = true)]
+        command: Vec<std::ffi::OsString>,
         #[command(flatten)]
         contents: site::Contents,
     },
@@ -247,7 +250,10 @@ enum Outcome {
 }
 
 fn main() -> ExitCode {
-    sigpipe::reset();
+    // A learner's program can close its input, and that must not end this one.
+    if !std::env::args_os().any(|arg| arg == "--" || arg == "--run-untrusted-programs") {
+        sigpipe::reset();
+    }
     let outcome = match Args::parse().command {
         Command::Protocols { json } => protocols::list(json),
         Command::Run { scenario, seed, mutant, until, json } => run::run(&scenario, seed, mutant, until, json),
@@ -283,7 +289,7 @@ fn main() -> ExitCode {
         Command::Lesson { command: LessonCommand::Pack { path, for_students } } => lesson::pack(&path, for_students),
         Command::Lesson { command: LessonCommand::Grade(what) } => grade::grade(what),
         Command::Lesson { command: LessonCommand::Autograder(what) } => gradescope::autograder(what),
-        Command::Serve { port, contents } => site::serve(port, contents),
+        Command::Serve { port, contents, command } => site::serve(port, contents, command),
         Command::Site { out, contents } => site::write(&out, &contents),
         Command::Lesson { command: LessonCommand::Schema } => lesson::schema(),
     };

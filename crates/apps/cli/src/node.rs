@@ -1,13 +1,18 @@
-//! `quorum node test` and `quorum node attack`.
+//! `quorum node`: tests and attacks for the servers that learners write.
 
-use std::{path::PathBuf, time::Duration};
+mod failure;
+pub mod project;
 
-use anyhow::{Context, Result, anyhow, ensure};
+use std::{ffi::OsString, path::PathBuf, time::Duration};
+
+use anyhow::{Context, Result, anyhow, bail, ensure};
 use indicatif::ProgressBar;
-use quorum_javascript::{Assignment, Failure, Judge, TestReport, TestStatus};
-use quorum_kernel::Contract;
+use quorum_javascript::{Assignment, External, Failure, Judge, Recap, TestReport, TestStatus};
+use quorum_kernel::{Contract, Text};
 use quorum_lesson::{GRADING_MS_MAX, Lesson};
+use quorum_programs::{Language, Launch, PROGRAM_TIME, check_library};
 use quorum_scene::i18n::say;
+use quorum_sim::RECORDING_BYTES_MAX;
 
 use crate::{
     Outcome,
@@ -15,6 +20,7 @@ use crate::{
     sources,
     timed_judge::{TimeLimit, TimedJudge},
 };
+use failure::{print_fault, print_line, print_recap};
 
 /// The highest time limit, in seconds.
 const SECONDS_MAX: i64 = 24 * 60 * 60;
@@ -34,12 +40,26 @@ pub enum NodeCommand {
         #[arg(long, default_value_t = 0)]
         from: u64,
     },
+    /// Create a project for a lab in Go, Python or Rust.
+    New(project::New),
+    /// Put the Go or Python project in this folder into a file to hand in.
+    HandIn(project::Submission),
+    /// Check a library for a new language, with the probe server of docs/node-protocol.md.
+    Check {
+        /// The command that starts the probe server.
+        #[arg(last = true, required = true)]
+        command: Vec<OsString>,
+    },
 }
 
 #[derive(clap::Args)]
 pub struct Target {
     /// The JavaScript file.
-    file: PathBuf,
+    #[arg(required_unless_present = "command")]
+    file: Option<PathBuf>,
+    /// Instead of a file: the command that starts a server in another language, such as `python3 server.py`.
+    #[arg(last = true, conflicts_with = "file")]
+    command: Vec<OsString>,
     /// What the servers have to offer: register, kv, lock, consensus, election or map-reduce.
     #[arg(long, value_parser = parse_contract, required_unless_present = "lesson")]
     contract: Option<Contract>,
@@ -55,10 +75,11 @@ pub struct Target {
     /// Where to save the recording of a run that fails.
     #[arg(long, default_value = "violation.json")]
     out: PathBuf,
-    /// How long all tests together can take, as in the grader. An attack only stops after this long without progress.
-    #[arg(long, value_name = "SECONDS", default_value_t = GRADING_MS_MAX / 1_000)]
+    /// How long all tests together can take, as in the grader. An attack only stops after this long without progress
+    /// [default: 120, or 480 for a command].
+    #[arg(long, value_name = "SECONDS")]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=SECONDS_MAX))]
-    time_limit: u32,
+    time_limit: Option<u32>,
 }
 
 fn parse_contract(name: &str) -> Result<Contract, String> {
@@ -67,13 +88,35 @@ fn parse_contract(name: &str) -> Result<Contract, String> {
 }
 
 impl Target {
-    fn assignment(&self) -> Result<Assignment> {
+    /// The JavaScript file. As with any command, `--` can come before it.
+    fn file(&self) -> Option<PathBuf> {
+        let is_script = |file: &PathBuf| file.extension().is_some_and(|end| end == "js" || end == "mjs");
+        self.file.clone().or_else(|| {
+            self.command.first().map(PathBuf::from).filter(|file| self.command.len() == 1 && is_script(file))
+        })
+    }
+
+    fn name(&self) -> String {
+        self.file().map_or_else(|| self.command.join(" ".as_ref()), Into::into).to_string_lossy().into_owned()
+    }
+
+    fn time_limit(&self) -> Duration {
+        let usual = if self.file().is_some() { Duration::from_millis(GRADING_MS_MAX.into()) } else { PROGRAM_TIME };
+        self.time_limit.map_or(usual, |seconds| Duration::from_secs(seconds.into()))
+    }
+
+    /// Also returns the IDs of the lesson and the step, if every copy of the site has them.
+    fn assignment(&self) -> Result<(Assignment, Option<(String, String)>)> {
         let Some(path) = &self.lesson else {
             let contract = self.contract.unwrap_or_default();
             let usual = if matches!(contract, Contract::Consensus | Contract::Election) { 3 } else { 1 };
-            return Ok(Assignment { contract, servers: self.servers.unwrap_or(usual), tests: None, budget: None });
+            return Ok((
+                Assignment { contract, servers: self.servers.unwrap_or(usual), tests: None, budget: None },
+                None,
+            ));
         };
-        let lesson = Lesson::parse(&LessonSource::find(path)?.bundle()?.json)?;
+        let source = LessonSource::find(path)?;
+        let lesson = Lesson::parse(&source.bundle()?.json)?;
         let steps = || {
             let all = lesson.steps.iter().enumerate();
             all.filter_map(|(index, step)| Some((step.id(), quorum_javascript::assignment(&lesson, index)?)))
@@ -81,36 +124,76 @@ impl Target {
         let ids: Vec<&str> = steps().map(|(id, _)| id).collect();
         ensure!(!ids.is_empty(), "the lesson has no `write` step. Choose a lab, such as lab-lock");
         let step = steps().find(|(id, _)| self.step.as_ref().is_none_or(|wanted| wanted == id));
-        Ok(step.with_context(|| format!("the lesson has no such `write` step. Choose from {}", ids.join(", ")))?.1)
+        let (step, assignment) =
+            step.with_context(|| format!("the lesson has no such `write` step. Choose from {}", ids.join(", ")))?;
+        Ok((assignment, source.path().is_none().then(|| (lesson.id.clone(), step.to_owned()))))
     }
 }
 
 pub fn run(command: &NodeCommand) -> Result<Outcome> {
-    let (NodeCommand::Test(target) | NodeCommand::Attack { target, .. }) = command;
-    let (assignment, code) = (target.assignment()?, sources::text(&target.file)?);
-    let limit = Duration::from_secs(target.time_limit.into());
-    let judge = match *command {
-        NodeCommand::Test(_) => TimedJudge::start(TimeLimit::Total(limit), move || Judge::tests(&assignment, &code)),
-        NodeCommand::Attack { seeds, from, .. } => TimedJudge::start(TimeLimit::WithoutProgress(limit), move || {
-            Judge::attack(&assignment, &code, from..from.saturating_add(seeds))
-        }),
+    match *command {
+        NodeCommand::Test(ref target) => judge(target, TimeLimit::Total(target.time_limit()), Judge::tests),
+        NodeCommand::Attack { ref target, seeds, from } => {
+            let attack =
+                move |assignment: &_, code: &_| Judge::attack(assignment, code, from..from.saturating_add(seeds));
+            judge(target, TimeLimit::WithoutProgress(target.time_limit()), attack)
+        }
+        NodeCommand::New(ref what) => project::new(what),
+        NodeCommand::HandIn(ref what) => project::hand_in(what),
+        NodeCommand::Check { ref command } => {
+            let checked = check_library(&Launch::new(command.clone())).inspect_err(print_fault);
+            Ok(checked
+                .inspect(|calls| println!("passed   all {calls} calls"))
+                .map_or(Outcome::Wrong, |_| Outcome::Good))
+        }
+    }
+}
+
+fn judge(
+    target: &Target,
+    limit: TimeLimit,
+    prepare: impl FnOnce(&Assignment, &str) -> Result<Judge, Text> + Send + 'static,
+) -> Result<Outcome> {
+    let (assignment, step) = target.assignment()?;
+    let (code, program) = if let Some(file) = target.file() {
+        if let Some(language) = Language::of_file(&file.to_string_lossy()) {
+            bail!(
+                "{} isn’t JavaScript. Put the command that runs it at the end, as in `-- {}`",
+                file.display(),
+                language.command()
+            );
+        }
+        (sources::text(&file)?, None)
+    } else {
+        let launch = Launch::new(target.command.clone());
+        let program = launch.program();
+        (program.code(), Some((launch, program)))
     };
+    let judge = TimedJudge::start(limit, program, move || prepare(&assignment, &code));
     let mut judge = judge.map_err(|why| anyhow!(say(&why)))?;
     for index in 0..judge.report().tests.len() {
         let spinner = ProgressBar::new_spinner();
         while !judge.report().is_finished && judge.report().tests[index].status != TestStatus::Passed {
-            if !judge.advance() {
-                spinner.finish_and_clear();
-                print_timeout(command, &judge.report().tests[index]);
-                return Ok(Outcome::Stopped);
+            match judge.advance() {
+                Ok(true) => spinner.set_message(describe(&judge.report().tests[index])),
+                Ok(false) => {
+                    spinner.finish_and_clear();
+                    print_timeout(target, limit, &judge.report().tests[index]);
+                    return Ok(Outcome::Stopped);
+                }
+                Err(fault) => {
+                    spinner.finish_and_clear();
+                    print_fault(&fault);
+                    return Ok(Outcome::Wrong);
+                }
             }
-            spinner.set_message(describe(&judge.report().tests[index]));
         }
         spinner.finish_and_clear();
         println!("{}", describe(&judge.report().tests[index]));
     }
     let Some(failure) = &judge.report().failure else { return Ok(Outcome::Good) };
-    print(failure, target)?;
+    print(failure, judge.progress.recap.as_ref(), target);
+    save(failure, step, target)?;
     Ok(Outcome::Wrong)
 }
 
@@ -125,26 +208,44 @@ fn describe(test: &TestReport) -> String {
     format!("{status:<8} {:<16} {}{progress}", test.id, say(&test.title))
 }
 
-fn print_timeout(command: &NodeCommand, test: &TestReport) {
-    let (what, Target { file, time_limit, .. }) = match command {
-        NodeCommand::Test(target) => ("the tests didn’t finish", target),
-        NodeCommand::Attack { target, .. } => ("the attack made no progress", target),
+fn print_timeout(target: &Target, limit: TimeLimit, test: &TestReport) {
+    let (what, time) = match limit {
+        TimeLimit::Total(time) => ("the tests didn’t finish", time),
+        TimeLimit::WithoutProgress(time) => ("the attack made no progress", time),
     };
     println!("{:<8} {:<16} {}\n", "TOO SLOW", test.id, say(&test.title));
-    println!("{}: {what} within the time limit of {time_limit} s.", file.display());
+    println!("{}: {what} within the time limit of {} s.", target.name(), time.as_secs());
     println!("Look for long loops and for data that keeps growing, or allow more seconds with --time-limit.");
 }
 
-fn print(failure: &Failure, Target { file, out, .. }: &Target) -> Result<()> {
+fn print(failure: &Failure, recap: Option<&Recap>, target: &Target) {
+    match recap.filter(|_| failure.recording.events > 0) {
+        Some(recap) => print_recap(recap, &target.name()),
+        None => println!(),
+    }
     let line = failure.line.map(|line| format!(":{line}")).unwrap_or_default();
-    let mut lines = vec![format!("{}{line}: {}", file.display(), say(&failure.why))];
-    let context = ["handler", "memory", "disk"].iter().zip(failure.context.iter().flatten());
-    lines.extend(context.map(|(name, data)| format!("  {name:<8} {data}")));
-    println!();
-    // Part of this text comes from the code.
-    lines.iter().for_each(|line| println!("{}", line.replace(char::is_control, " ")));
-    sources::write(out, &serde_json::to_string(&failure.recording)?)?;
-    println!("The run has {} events and the digest {}.", failure.recording.events, failure.digest);
+    let place = target.file().map(|file| format!("{}{line}: ", file.display())).unwrap_or_default();
+    print_line(&format!("{place}{}", say(&failure.why)));
+    for (name, data) in ["handler", "memory", "disk"].iter().zip(failure.context.iter().flatten()) {
+        print_line(&format!("  {name:<8} {data}"));
+    }
+}
+
+fn save(failure: &Failure, step: Option<(String, String)>, Target { out, .. }: &Target) -> Result<()> {
+    let mut recording = failure.recording.clone();
+    if let Some(mut program) = recording.scenario.program.as_ref().and_then(|program| External::parse(&program.code)) {
+        // The file opens in its lab, which shows the program's lines, and never calls a program.
+        program.build = None;
+        recording = failure.recording_with(&program);
+        (recording.lesson, recording.step) = step.unzip();
+    }
+    let json = serde_json::to_string(&recording)?;
+    println!("The run has {} events and the digest {}.", recording.events, failure.digest);
+    if json.len() > RECORDING_BYTES_MAX {
+        println!("With the program’s answers, it’s too large to save. To watch it, use: quorum serve -- COMMAND");
+        return Ok(());
+    }
+    sources::write(out, &json)?;
     println!("It’s in {0}. Drop that file on the site to watch it, or run: quorum replay {0}", out.display());
     Ok(())
 }

@@ -3,16 +3,21 @@
 mod files;
 
 use std::{
+    ffi::OsString,
     fs,
     path::{Path, PathBuf},
     sync::Mutex,
 };
 
 use anyhow::{Context, Result, ensure};
-use quorum_http::{Response, Server};
+use quorum_http::{Request, Response, Server};
+use quorum_programs::{Launch, Live};
 
 use crate::{Outcome, sources};
 use files::Site;
+
+/// Tells the workshop that there's a local program.
+const LIVE_MARK: &[u8] = b"<template id=\"local-program\"></template>";
 
 #[derive(clap::Args)]
 pub struct Contents {
@@ -74,11 +79,13 @@ pub fn write(out: &Path, contents: &Contents) -> Result<Outcome> {
     Ok(Outcome::Good)
 }
 
-/// Serves the site until the program is stopped.
-pub fn serve(port: u16, contents: Contents) -> Result<Outcome> {
+/// Serves the site until the program is stopped. With a command, the labs use the server that it starts.
+pub fn serve(port: u16, contents: Contents, command: Vec<OsString>) -> Result<Outcome> {
     let built = contents.built()?;
     let site = Mutex::new(contents.apply(built.clone())?);
-    let server = Server::start(port, move |request| {
+    let live = (!command.is_empty()).then(|| Live::new(Launch::new(command)));
+    let is_live = live.is_some();
+    let get = move |request: Request| {
         let (path, mut site) = (request.path.trim_start_matches('/'), site.lock().expect("no request has panicked"));
         let is_page = !path.contains('.');
         // A reload shows the latest version of the instructor's lessons.
@@ -89,8 +96,17 @@ pub fn serve(port: u16, contents: Contents) -> Result<Outcome> {
             }
         }
         let file = if is_page { format!("{path}index.html") } else { path.to_owned() };
-        site.get(&file).map_or_else(Response::missing, |content| Response::file(Path::new(&file), content.to_vec()))
-    });
+        let Some(mut content) = site.get(&file).map(<[u8]>::to_vec) else { return Response::missing() };
+        if is_live && file.ends_with(".html") {
+            content.extend(LIVE_MARK);
+        }
+        Response::file(Path::new(&file), content)
+    };
+    let post = move |request: Request, body: &[u8]| {
+        let answer = live.as_ref().filter(|_| request.path == "/program").and_then(|live| live.answer(body));
+        answer.map_or_else(Response::missing, |json| Response::file(Path::new("answer.json"), json.to_string().into()))
+    };
+    let server = Server::start_with_posts(port, get, post);
     let server = server.with_context(|| format!("port {port} can’t be used. Choose another with --port"))?;
     println!("Quorum Lab is at http://{}/ (Ctrl-C stops it)", server.address());
     loop {

@@ -6,8 +6,9 @@ use std::{
     time::{Duration, Instant},
 };
 
-use quorum_javascript::{Judge, Report};
+use quorum_javascript::{External, Judge, Report};
 use quorum_kernel::Text;
+use quorum_programs::{Fault, Launch, Progress};
 
 /// The same as a main thread's stack, in bytes.
 const STACK_BYTES: usize = 8 << 20;
@@ -26,46 +27,47 @@ pub enum TimeLimit {
 pub struct TimedJudge {
     limit: TimeLimit,
     started: Instant,
-    reports: Receiver<Result<Report, Text>>,
-    report: Report,
+    reports: Receiver<Result<Progress, Fault>>,
+    pub progress: Progress,
 }
 
 impl TimedJudge {
-    /// Fails if `prepare` does.
+    /// Fails if `prepare` does. Without a program, the code is JavaScript.
     pub fn start(
         limit: TimeLimit,
+        program: Option<(Launch, External)>,
         prepare: impl FnOnce() -> Result<Judge, Text> + Send + 'static,
     ) -> Result<Self, Text> {
         let (sender, reports) = mpsc::sync_channel(REPORTS_MAX);
-        let work = move || match prepare() {
-            Ok(mut judge) => {
-                while sender.send(Ok(judge.report().clone())).is_ok() && !judge.report().is_finished {
-                    judge.advance();
-                }
-            }
-            Err(why) => drop(sender.send(Err(why))),
+        let work = move || {
+            let report = |progress| sender.send(Ok(progress)).is_ok();
+            let last = prepare().map_err(Fault::from).and_then(|judge| {
+                report(Progress { report: judge.report().clone(), recap: None });
+                quorum_programs::judge(judge, program.as_ref().map(|(launch, program)| (launch, program)), report)
+            });
+            sender.send(last).is_ok()
         };
         thread::Builder::new().stack_size(STACK_BYTES).spawn(work).expect("a thread can be started");
-        let report = reports.recv().expect("the judge sends a first report")?;
-        Ok(Self { limit, started: Instant::now(), reports, report })
+        let progress = reports.recv().expect("the judge sends a first report").map_err(|fault| fault.why)?;
+        Ok(Self { limit, started: Instant::now(), reports, progress })
     }
 
     /// The results so far.
     pub fn report(&self) -> &Report {
-        &self.report
+        &self.progress.report
     }
 
     /// Waits for the next report. Returns false if the time is up.
-    pub fn advance(&mut self) -> bool {
+    pub fn advance(&mut self) -> Result<bool, Fault> {
         let left = match self.limit {
             TimeLimit::Total(limit) => limit.checked_sub(self.started.elapsed()),
             TimeLimit::WithoutProgress(limit) => Some(limit),
         };
         match left.map(|left| self.reports.recv_timeout(left)) {
-            Some(Ok(Ok(report))) => self.report = report,
-            None | Some(Err(RecvTimeoutError::Timeout)) => return false,
+            Some(Ok(progress)) => self.progress = progress?,
+            None | Some(Err(RecvTimeoutError::Timeout)) => return Ok(false),
             Some(_) => panic!("the judge ended without a result"),
         }
-        true
+        Ok(true)
     }
 }

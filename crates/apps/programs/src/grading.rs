@@ -12,21 +12,24 @@ use quorum_lesson_core::{Grade, StepGrade};
 
 use crate::{Fault, Files, Language, Launch, session::Session, sources::BYTES_MAX};
 
+/// How long the tests of one hand-in can take. A program has to be built, and Python is slower than JavaScript.
+pub const PROGRAM_TIME: Duration = Duration::from_secs(480);
 /// The user `nobody`.
 #[cfg(unix)]
 const NOBODY: u32 = 65_534;
 
-/// Grades a hand-in within about this time. **Its programs can do whatever this user can**, or `nobody` if the user is root.
+/// Grades a hand-in within about [`PROGRAM_TIME`]. **Its programs can do whatever this user can**, or `nobody` if the user is root.
 ///
 /// # Errors
 /// If the hand-in can't be read, or if its language isn't installed.
-pub fn grade(lesson: &str, hand_in: &str, time: Duration) -> Result<Grade, Text> {
-    let deadline = Instant::now() + time;
+pub fn grade(lesson: &str, hand_in: &str) -> Result<Grade, Text> {
+    let deadline = Instant::now() + PROGRAM_TIME;
     quorum_javascript::grade_with(lesson, hand_in, |program, test| {
         let Some(language) = Language::of_submission(&program.files) else {
             return Ok(StepGrade::NotSolved(text!("node-program-layout")));
         };
-        let failed = |why: io::Error| text!("node-program-missing", command = language.command(), why = why.to_string());
+        let failed =
+            |why: io::Error| text!("node-program-missing", command = language.command(), why = why.to_string());
         let folder = tempfile::Builder::new().prefix("quorum").tempdir().map_err(failed)?;
         let launch = prepare(language, &program.files, folder.path()).map_err(failed)?;
         let program = External::new(program.files, Some(folder.path().display().to_string()));
@@ -34,7 +37,9 @@ pub fn grade(lesson: &str, hand_in: &str, time: Duration) -> Result<Grade, Text>
             Ok(grade) => grade,
             Err(Fault { why, .. }) if why.id == "node-program-missing" => Err(why),
             Err(Fault { why, details }) if details.is_empty() => Ok(StepGrade::NotSolved(why)),
-            Err(Fault { why, details }) => Ok(StepGrade::NotSolved(text!("node-program-details", why, details = details.join(" | ")))),
+            Err(Fault { why, details }) => {
+                Ok(StepGrade::NotSolved(text!("node-program-details", why, details = details.join(" | "))))
+            }
         }
     })
 }
@@ -43,9 +48,11 @@ impl Language {
     /// `None` if these files can't be graded.
     pub fn of_submission(files: &Files) -> Option<Self> {
         let is_name = |part: &str| {
-            part.starts_with(|c: char| c.is_alphanumeric() || c == '_') && part.chars().all(|c| c.is_alphanumeric() || "_-. ()".contains(c))
+            part.starts_with(|c: char| c.is_alphanumeric() || c == '_')
+                && part.chars().all(|c| c.is_alphanumeric() || "_-. ()".contains(c))
         };
-        let is_source = |path: &String| path.len() <= 200 && path.split('/').all(is_name) && Self::of_file(path).is_some();
+        let is_source =
+            |path: &String| path.len() <= 200 && path.split('/').all(is_name) && Self::of_file(path).is_some();
         let is_valid = files.keys().all(is_source) && files.values().map(String::len).sum::<usize>() <= BYTES_MAX;
         [Self::Go, Self::Python].into_iter().find(|language| is_valid && files.contains_key(language.main_file()))
     }
@@ -60,7 +67,8 @@ fn prepare(language: Language, files: &Files, home: &Path) -> io::Result<Launch>
     };
     files.iter().try_for_each(|(path, code)| write(path, code))?;
     language.support().try_for_each(|(path, code)| write(path, code))?;
-    let mut environment = vec![("GOPROXY", "off".into()), ("CGO_ENABLED", "0".into()), ("GOCACHE", home.join("cache").into())];
+    let mut environment =
+        vec![("GOPROXY", "off".into()), ("CGO_ENABLED", "0".into()), ("GOCACHE", home.join("cache").into())];
     environment.extend(["HOME", "TMPDIR", "TEMP"].map(|name| (name, home.into())));
     environment.extend(["PATH", "SYSTEMROOT"].into_iter().filter_map(|name| Some((name, env::var_os(name)?))));
     // On Gradescope, root could replace the results. Only root can give a folder away.

@@ -37,8 +37,13 @@ impl Language {
         ["go run .", "python3 server.py", "cargo run --quiet --release"][self as usize]
     }
 
-    pub(crate) fn of_file(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().zip([".go", ".py", ".rs"]).find(|(_, end)| name.ends_with(end)).map(|(language, _)| language)
+    /// The language of the source file with this name.
+    pub fn of_file(name: &str) -> Option<Self> {
+        Self::ALL
+            .into_iter()
+            .zip([".go", ".py", ".rs"])
+            .find(|(_, end)| name.ends_with(end))
+            .map(|(language, _)| language)
     }
 
     pub(crate) fn library(self) -> File {
@@ -62,7 +67,9 @@ impl Language {
     /// The starting code for a lab whose first step has this contract.
     pub fn starter(self, contract: Contract) -> Option<&'static str> {
         macro_rules! starters {
-            ($lab:literal) => { [Some(file!("go/", $lab, "/starter/main.go")), Some(file!("python/", $lab, "/starter.py")), None] };
+            ($lab:literal) => {
+                [Some(file!("go/", $lab, "/starter/main.go")), Some(file!("python/", $lab, "/starter.py")), None]
+            };
         }
         let starters = match contract {
             Contract::Kv if self == Self::Rust => return Some(file!("rust/at-most-once/starter.rs")),

@@ -14,7 +14,7 @@ mod session;
 mod sources;
 
 pub use fault::Fault;
-pub use grading::grade;
+pub use grading::{PROGRAM_TIME, grade};
 pub use language::Language;
 pub use live::Live;
 pub use probe::check_library;

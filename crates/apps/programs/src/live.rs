@@ -1,6 +1,7 @@
 //! Answers a lab's page for `quorum serve -- COMMAND`. A request can choose tests and calls, but never the command.
 
 use std::{
+    collections::BTreeMap,
     sync::{Arc, Mutex},
     thread,
     time::{Duration, Instant},
@@ -26,11 +27,18 @@ enum Request {
     /// Asks for the program's current code.
     Code,
     /// Starts the tests of the step with this index, and asks for the job's number.
-    Test { lesson: String, step: usize, attack: bool },
+    Test {
+        lesson: String,
+        step: usize,
+        attack: bool,
+    },
     /// Asks for a job's progress.
     Report(u64),
     Stop(u64),
-    Call { build: String, line: String },
+    Call {
+        build: String,
+        line: String,
+    },
 }
 
 struct Job {
@@ -42,7 +50,7 @@ struct Job {
 pub struct Live {
     launch: Launch,
     /// The number of the last job, and those that pages still wait for.
-    jobs: Mutex<(u64, std::collections::BTreeMap<u64, Job>)>,
+    jobs: Mutex<(u64, BTreeMap<u64, Job>)>,
     /// The process that answers the stage, with its build.
     stage: Mutex<Option<(String, Process)>>,
 }
@@ -84,7 +92,11 @@ impl Live {
     fn test(&self, number: u64, assignment: &Assignment, attack: bool) -> Result<Progress, Fault> {
         let program = self.launch.program();
         let code = program.code();
-        let judge = if attack { Judge::attack(assignment, &code, 0..Judge::ATTACK_SEEDS) } else { Judge::tests(assignment, &code) };
+        let judge = if attack {
+            Judge::attack(assignment, &code, 0..Judge::ATTACK_SEEDS)
+        } else {
+            Judge::tests(assignment, &code)
+        };
         session::judge(judge?, Some((&self.launch, &program)), |progress| self.update(number, Ok(progress)))
     }
 

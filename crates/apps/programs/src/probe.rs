@@ -9,7 +9,10 @@ fn cases() -> [(Value, Value); 7] {
     let (odd, long) = ("a \"b\" \\ <c>\n\u{2028}é 值 🙂", "x".repeat(60_000));
     let echo = |value: &str| {
         let call = json!({ "handler": "request", "from": "c1", "body": { "id": 4, "kind": "put", "key": "x", "value": value } });
-        (call, json!({ "memory": { "seen": ["n3"] }, "effects": [{ "log": value }, { "reply": "c1", "body": { "value": value } }] }))
+        (
+            call,
+            json!({ "memory": { "seen": ["n3"] }, "effects": [{ "log": value }, { "reply": "c1", "body": { "value": value } }] }),
+        )
     };
     let ping = |to: &str| json!({ "send": to, "body": { "kind": "Ping", "n": 3 } });
     let pong = json!([
@@ -50,18 +53,30 @@ pub fn check_library(launch: &Launch) -> Result<usize, Fault> {
         own.as_object().into_iter().flatten().for_each(|(field, value)| call[field] = value.clone());
         let line = process.ask(&call.to_string())?;
         let mut answer: Value = line.parse().unwrap_or_default();
-        let is_place = |at: &Value| at.as_str().and_then(|at| at.rsplit_once(':')).is_some_and(|(_, line)| line.parse::<u32>().is_ok());
+        let is_place = |at: &Value| {
+            at.as_str().and_then(|at| at.rsplit_once(':')).is_some_and(|(_, line)| line.parse::<u32>().is_ok())
+        };
         let mut has_places = !expected.is_null() || is_place(&answer["at"]);
-        for effect in answer.get_mut("effects").and_then(Value::as_array_mut).into_iter().flatten().filter_map(Value::as_object_mut) {
+        for effect in answer
+            .get_mut("effects")
+            .and_then(Value::as_array_mut)
+            .into_iter()
+            .flatten()
+            .filter_map(Value::as_object_mut)
+        {
             let needs_place = lines && ["write", "send", "reply"].iter().any(|what| effect.contains_key(*what));
             has_places &= effect.remove("at").is_some_and(|at| is_place(&at)) || !needs_place;
             // A library can add the request's ID itself.
-            if let Some(Value::Object(body)) = effect.get_mut("body") && body.get("id") == Some(&call["body"]["id"]) {
+            if let Some(Value::Object(body)) = effect.get_mut("body")
+                && body.get("id") == Some(&call["body"]["id"])
+            {
                 body.remove("id");
             }
         }
         let wanted = match answer["error"].as_str() {
-            error if expected.is_null() && !error.is_some_and(|error| error.contains("on purpose")) => json!({ "error": "on purpose" }),
+            error if expected.is_null() && !error.is_some_and(|error| error.contains("on purpose")) => {
+                json!({ "error": "on purpose" })
+            }
             _ if !expected.is_null() && answer != expected => expected,
             _ if !has_places => json!({ "at": "FILE:LINE" }),
             _ => continue,

@@ -109,7 +109,9 @@ impl Process {
         });
         let output = BufReader::with_capacity(64 << 10, output);
         let mut process = Self { input, output, errors, deadline, watchdog: Some((stop, watchdog)) };
-        let line = process.exchange("", START_TIME).ok_or_else(|| process.with_errors(text!("node-program-no-start").into()))?;
+        let line = process
+            .exchange("", START_TIME)
+            .ok_or_else(|| process.with_errors(text!("node-program-no-start").into()))?;
         match line.parse::<Value>().ok().and_then(|hello| hello["quorum"].as_u64()) {
             Some(VERSION) => Ok(process),
             Some(version) => Err(text!("node-program-version", version).into()),
@@ -130,7 +132,9 @@ impl Process {
         let answer: Value = line.parse().unwrap_or_default();
         let fault = match answer["at"].as_str() {
             _ if answer["memory"].is_object() || answer["error"].is_string() => return Ok(line),
-            Some(place) if answer["stuck"] == true => text!("node-program-at", place, problem = text!("node-mistake-time")).shortened().into(),
+            Some(place) if answer["stuck"] == true => {
+                text!("node-program-at", place, problem = text!("node-mistake-time")).shortened().into()
+            }
             _ if answer["stuck"] == true => text!("node-mistake-time").into(),
             _ => printed(&line),
         };
@@ -154,7 +158,11 @@ impl Process {
     }
 
     fn with_errors(&mut self, fault: Fault) -> Fault {
-        self.errors.recv_timeout(Duration::from_secs(2)).iter().flatten().fold(fault, |fault, line| fault.with("", line))
+        self.errors
+            .recv_timeout(Duration::from_secs(2))
+            .iter()
+            .flatten()
+            .fold(fault, |fault, line| fault.with("", line))
     }
 }
 

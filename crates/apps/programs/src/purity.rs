@@ -91,7 +91,9 @@ impl Checked {
         let why = match self.sign() {
             // Go's random numbers can be the same in each process, and a clock can be slow, so signs come first.
             Some(why) => why,
-            None if other.is_some() && answers.iter().all(|other| words(other) == words(one)) => text!("node-program-order"),
+            None if other.is_some() && answers.iter().all(|other| words(other) == words(one)) => {
+                text!("node-program-order")
+            }
             None if is_repeatable => text!("node-program-global"),
             None => text!("node-program-unsteady"),
         };
@@ -105,10 +107,13 @@ impl Checked {
 
     /// The first line that reads the clock or draws a random number.
     fn sign(&self) -> Option<Text> {
-        let mut lines = self.files.iter().flat_map(|(path, code)| (1..).zip(code.lines()).map(move |line| (path, line)));
+        let mut lines =
+            self.files.iter().flat_map(|(path, code)| (1..).zip(code.lines()).map(move |line| (path, line)));
         lines.find_map(|(path, (number, line))| {
             let code = line.split("//").next()?.split('#').next().filter(|code| !code.contains("import "))?;
-            let has = |sign: &&str| code.match_indices(sign).any(|(at, _)| !code[..at].ends_with(|c: char| c.is_alphanumeric() || c == '_'));
+            let has = |sign: &&str| {
+                code.match_indices(sign).any(|(at, _)| !code[..at].ends_with(|c: char| c.is_alphanumeric() || c == '_'))
+            };
             let (id, _) = SIGNS.iter().find(|(_, signs)| signs.iter().any(has))?;
             Some(text!("node-program-at", place = format!("{path}:{number}"), problem = Text::new(*id)))
         })

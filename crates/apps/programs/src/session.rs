@@ -44,7 +44,12 @@ impl Runner for Session {
 
 impl Session {
     /// Starts a program, and lets `work` run its code on this thread. `program` has to name its build.
-    pub fn run<T>(launch: &Launch, program: &External, deadline: Option<Instant>, work: impl FnOnce(&Self) -> T) -> Result<T, Fault> {
+    pub fn run<T>(
+        launch: &Launch,
+        program: &External,
+        deadline: Option<Instant>,
+        work: impl FnOnce(&Self) -> T,
+    ) -> Result<T, Fault> {
         let session = Self { program: Rc::new(RefCell::new(Checked::start(launch, &program.files)?)), deadline };
         attach(Some(Box::new(session.clone())));
         let result = catch_unwind(AssertUnwindSafe(|| work(&session)));
@@ -70,7 +75,11 @@ impl Session {
 ///
 /// # Errors
 /// If the program can't be tested.
-pub fn judge(mut judge: Judge, program: Option<(&Launch, &External)>, mut report: impl FnMut(Progress) -> bool) -> Result<Progress, Fault> {
+pub fn judge(
+    mut judge: Judge,
+    program: Option<(&Launch, &External)>,
+    mut report: impl FnMut(Progress) -> bool,
+) -> Result<Progress, Fault> {
     let mut finish = || {
         while !judge.report().is_finished && report(Progress { report: judge.report().clone(), recap: None }) {
             judge.advance();

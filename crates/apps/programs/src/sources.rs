@@ -26,7 +26,9 @@ const SKIPPED: [&str; 8] = ["quorum", "quorum.py", "quorum.rs", "target", "vendo
 pub fn source_files(folder: &Path) -> Files {
     let (mut files, mut bytes, mut entries, mut open) = (Files::new(), 0, 0, vec![String::new()]);
     while let Some(prefix) = open.pop() {
-        let mut listed = Vec::from_iter(fs::read_dir(folder.join(&prefix)).into_iter().flatten().flatten().take(ENTRIES_MAX - entries));
+        let mut listed = Vec::from_iter(
+            fs::read_dir(folder.join(&prefix)).into_iter().flatten().flatten().take(ENTRIES_MAX - entries),
+        );
         listed.sort_by_key(fs::DirEntry::file_name);
         entries += listed.len();
         for entry in listed {
@@ -55,11 +57,22 @@ impl Launch {
     /// Recordings contain the files, so a folder is only read if it's a project. Otherwise, only named files are.
     pub fn program(&self) -> External {
         let named = Vec::from_iter(self.command.iter().map(PathBuf::from).filter(|path| path.is_file()));
-        let folders = named.iter().rev().filter_map(|file| file.parent()).chain([Path::new("")]).map(|folder| Path::new(".").join(folder));
-        let is_project = |folder: &PathBuf| Language::ALL.iter().any(|language| folder.join(language.library().0).is_file());
+        let folders = named
+            .iter()
+            .rev()
+            .filter_map(|file| file.parent())
+            .chain([Path::new("")])
+            .map(|folder| Path::new(".").join(folder));
+        let is_project =
+            |folder: &PathBuf| Language::ALL.iter().any(|language| folder.join(language.library().0).is_file());
         let files = { folders }.find(is_project).map(|folder| source_files(&folder)).unwrap_or_else(|| {
             let small = named.iter().filter(|file| file.metadata().is_ok_and(|about| about.len() <= BYTES_MAX as u64));
-            let source = |file: &PathBuf| Some((file.file_name()?.to_str().filter(|name| Language::of_file(name).is_some())?.to_owned(), read(file)?));
+            let source = |file: &PathBuf| {
+                Some((
+                    file.file_name()?.to_str().filter(|name| Language::of_file(name).is_some())?.to_owned(),
+                    read(file)?,
+                ))
+            };
             small.filter_map(source).collect()
         });
         let changed = Vec::from_iter(named.iter().map(|file| file.metadata().and_then(|about| about.modified()).ok()));

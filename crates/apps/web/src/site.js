@@ -61,7 +61,7 @@ export function open_workshop(root, lesson, step, shared, isHosted, failed, hand
   const page = {
     lesson, step, shared, isHosted, fetchFile: fetch_file, startWorker: start_worker,
     say: call("say"), setCode: call("set-code"), watch: call("watch"), tested: call("tested"),
-    unsaved: call("unsaved"), solutionShown: () => call("solution-shown")(""),
+    showEvent: call("show-event"), unsaved: call("unsaved"), solutionShown: () => call("solution-shown")(""),
     saveText: (name, text) => call("save-text")(text, name),
   };
   const opened = import(`${site.programs}workshop.js`).then(module => module.open(root, page)).catch(() => { root.textContent = failed; });

@@ -135,7 +135,11 @@ impl Inspect for JavaScript {
         let Some(Value::Array(log)) = disk.get("log").map(Json::parse) else { return Vec::new() };
         let memory = if let Some(State::Server(server)) = state { server.memory.parse() } else { Value::Null };
         let term = |position: u64| log[position as usize - 1]["term"].as_u64().map(|term| (term % 1000).to_string());
-        Slot::last_of(log.len() as u64, memory["commitIndex"].as_u64().or(memory["commit_index"].as_u64()).unwrap_or(0), term)
+        Slot::last_of(
+            log.len() as u64,
+            memory["commitIndex"].as_u64().or(memory["commit_index"].as_u64()).unwrap_or(0),
+            term,
+        )
     }
 
     fn describe_note(note: &Text) -> Text {

@@ -109,7 +109,8 @@ pub fn grade_with(
         for code in versions {
             let test = |code: &str| grade_code(&lesson, &step.ask, &assignment, code);
             // Recorded answers prove nothing, so only the files count.
-            let new = External::parse(code).map_or_else(|| test(code), |program| run(External::new(program.files, None), &test))?;
+            let new = External::parse(code)
+                .map_or_else(|| test(code), |program| run(External::new(program.files, None), &test))?;
             if counted.is_none() || new.hundredths() > result.hundredths() {
                 (*result, counted) = (new, Some(code));
             }

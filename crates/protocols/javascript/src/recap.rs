@@ -61,13 +61,17 @@ impl Failure {
                 label = history.event(history.branch(), event).expect("it's in the run").action.to_string();
                 // A crash inside of a handler leaves out its later effects.
                 let happened = history.trace().happened.iter();
-                performed = happened.filter(|it| matches!(it, TraceEvent::Sent { .. } | TraceEvent::Wrote { .. })).count();
+                performed =
+                    happened.filter(|it| matches!(it, TraceEvent::Sent { .. } | TraceEvent::Wrote { .. })).count();
                 calls
             };
             let effects = calls.iter().flat_map(|call| effects(&mut program, call)).take(performed).collect();
             RecapEvent { event, label, effects }
         };
-        Recap { turning_point, events: turning_point.filter(|event| *event < first).into_iter().chain(first..=last).map(tell).collect() }
+        Recap {
+            turning_point,
+            events: turning_point.filter(|event| *event < first).into_iter().chain(first..=last).map(tell).collect(),
+        }
     }
 
     /// The program with all of its answers in this run. `None` for JavaScript.
@@ -97,13 +101,20 @@ fn effects(program: &mut LoadedProgram, call: &Call) -> Vec<(Text, Option<Place>
                 let names_kind = |place: &&Place| {
                     program.line(place).split(|c: char| !c.is_alphanumeric()).any(|word| word == message.kind_name())
                 };
-                (text!("node-recap-sends", server, to, data = cut(&message.body.0, DATA_MAX)), places.iter().take(2).find(names_kind))
+                (
+                    text!("node-recap-sends", server, to, data = cut(&message.body.0, DATA_MAX)),
+                    places.iter().take(2).find(names_kind),
+                )
             }
             Effect::Write { write, .. } => {
                 let data = write.value.as_ref().map_or("undefined", |json| &json.0);
                 // A list grows at its end.
                 let start = data.floor_char_boundary(data.len().saturating_sub(DATA_MAX));
-                let data = if start > 0 && data.starts_with('[') { format!("[…{}", &data[start..]) } else { cut(data, DATA_MAX) };
+                let data = if start > 0 && data.starts_with('[') {
+                    format!("[…{}", &data[start..])
+                } else {
+                    cut(data, DATA_MAX)
+                };
                 (text!("node-recap-writes", server, field = *write.field, data), None)
             }
             _ => return None,

@@ -1,6 +1,6 @@
 //! A small HTTP server for browsers on this machine: `cargo xtask serve` and the browser tests use it.
 //!
-//! It answers GET requests, one per connection. Each connection has its own thread, because browsers open several at
+//! It answers one request per connection. Each connection has its own thread, because browsers open several at
 //! once, so a slow answer doesn't delay the others.
 //!
 //! It only answers requests for its own host name. Otherwise, another site could read its files by pointing a name of
@@ -17,6 +17,8 @@ use std::thread;
 const LINE_BYTES_MAX: u64 = 16 * 1024;
 /// The maximum number of headers in a request.
 const HEADERS_MAX: usize = 100;
+/// The maximum length of a request's body, in bytes.
+const BODY_BYTES_MAX: u64 = 16 << 20;
 /// The names under which browsers reach the server. Any port is fine, because a port can be forwarded.
 const HOSTS: [&str; 2] = ["127.0.0.1", "localhost"];
 
@@ -110,6 +112,29 @@ impl Server {
         caching: Caching,
         answer: impl Fn(Request) -> Option<Response> + Send + Sync + 'static,
     ) -> io::Result<Self> {
+        Self::listen(port, caching, move |request, _| answer(request))
+    }
+
+    /// Like [`Server::start`], but `post` answers POST requests, with their bodies. It only gets those that come from
+    /// this server's own pages, so it can do things that other sites must not cause.
+    ///
+    /// # Errors
+    /// If the port is taken or can't be used.
+    pub fn start_with_posts(
+        port: u16,
+        get: impl Fn(Request) -> Response + Send + Sync + 'static,
+        post: impl Fn(Request, &[u8]) -> Response + Send + Sync + 'static,
+    ) -> io::Result<Self> {
+        Self::listen(port, Caching::Revalidate, move |request, body| {
+            Some(if let Some(body) = body { post(request, body) } else { get(request) })
+        })
+    }
+
+    fn listen(
+        port: u16,
+        caching: Caching,
+        answer: impl Fn(Request, Body<'_>) -> Option<Response> + Send + Sync + 'static,
+    ) -> io::Result<Self> {
         let listener = TcpListener::bind(("127.0.0.1", port))?;
         let server = Self { address: listener.local_addr()?, closing: Arc::default() };
         let (closing, answer) = (server.closing.clone(), Arc::new(answer));
@@ -140,24 +165,38 @@ impl Drop for Server {
     }
 }
 
-fn reply(mut stream: TcpStream, caching: Caching, answer: &dyn Fn(Request) -> Option<Response>) -> io::Result<()> {
+/// The body of a POST request from one of the server's own pages.
+type Body<'a> = Option<&'a [u8]>;
+
+fn reply(
+    mut stream: TcpStream,
+    caching: Caching,
+    answer: &dyn Fn(Request, Body<'_>) -> Option<Response>,
+) -> io::Result<()> {
     stream.set_nodelay(true)?;
     let mut lines = BufReader::new(stream.try_clone()?);
     // `GET /lessons/index.json HTTP/1.1`, then headers up to an empty line.
     let first = line(&mut lines)?;
-    let mut is_for_us = false;
+    let (mut host, mut origin, mut length) = (String::new(), String::new(), 0);
     for _ in 0..HEADERS_MAX {
         let header = line(&mut lines)?;
         let Some((name, value)) = header.split_once(':') else { break };
-        if name.eq_ignore_ascii_case("host") {
-            let host = value.trim().split(':').next().unwrap_or_default();
-            is_for_us = HOSTS.iter().any(|own| own.eq_ignore_ascii_case(host));
+        match &*name.to_ascii_lowercase() {
+            "host" => host = value.trim().to_ascii_lowercase(),
+            "origin" => origin = value.trim().to_ascii_lowercase(),
+            "content-length" => length = value.trim().parse().unwrap_or(0),
+            _ => {}
         }
     }
+    let is_for_us = HOSTS.contains(&host.split(':').next().unwrap_or_default());
+    // A browser names the page that sends a POST request, and no page can change that.
+    let is_own_post = first.starts_with("POST ") && origin.strip_prefix("http://") == Some(&host);
+    let mut body = Vec::new();
+    io::copy(&mut io::Read::take(lines, BODY_BYTES_MAX.min(length)), &mut body)?;
     let target = first.split(' ').nth(1).unwrap_or_default();
     let (path, query) = target.split_once('?').unwrap_or((target, ""));
     let response = if is_for_us {
-        answer(Request { path: path.to_owned(), query: query.to_owned() })
+        answer(Request { path: path.to_owned(), query: query.to_owned() }, is_own_post.then_some(&body))
     } else {
         let content = format!("This server only answers requests for {}.", HOSTS.join(" and ")).into_bytes();
         Some(Response { status: "421 Misdirected Request", kind: "text/plain", content })
@@ -206,6 +245,22 @@ mod tests {
         let mut answer = String::new();
         stream.read_to_string(&mut answer).expect("it answers");
         answer
+    }
+
+    #[test]
+    fn only_its_own_pages_can_post() {
+        let echo = |_, body: &[u8]| Response::file(Path::new("a.json"), body.to_vec());
+        let server = Server::start_with_posts(0, |_| Response::missing(), echo).expect("a free port");
+        let is_answered = |method: &str, host: &str, origin: &str| {
+            let request = format!("{method} / HTTP/1.1\r\nHost: {host}\r\n{origin}Content-Length: 2\r\n\r\nhi");
+            ask(&server, &request).ends_with("\r\nhi")
+        };
+        assert!(is_answered("POST", "localhost:80", "Origin: http://localhost:80\r\n"));
+        assert!(!is_answered("GET", "localhost:80", "Origin: http://localhost:80\r\n"));
+        assert!(!is_answered("POST", "other.test", "Origin: http://other.test\r\n"));
+        for origin in ["", "Origin: null\r\n", "Origin: http://localhost:81\r\n", "Origin: http://other.test\r\n"] {
+            assert!(!is_answered("POST", "localhost:80", origin), "{origin}");
+        }
     }
 
     #[test]

@@ -22,7 +22,10 @@ pub fn print_fault(Fault { why, details }: &Fault) {
 /// `name` is the file of JavaScript's lines.
 pub fn print_recap(Recap { turning_point, events }: &Recap, name: &str) {
     let (last, mut next) = (events.last().map_or(0, |last| last.event), 0);
-    let is_shown = |event: u32| event + LAST_EVENTS > last || turning_point.is_some_and(|point| (event..=event + EVENTS_BEFORE).contains(&point));
+    let is_shown = |event: u32| {
+        event + LAST_EVENTS > last
+            || turning_point.is_some_and(|point| (event..=event + EVENTS_BEFORE).contains(&point))
+    };
     println!();
     for told in events.iter().filter(|told| is_shown(told.event)) {
         if std::mem::replace(&mut next, told.event + 1) != told.event {
@@ -31,7 +34,9 @@ pub fn print_recap(Recap { turning_point, events }: &Recap, name: &str) {
         let mark = if told.event > 0 && *turning_point == Some(told.event) { '>' } else { ' ' };
         println!("{mark}{:>5}  {}", told.event, told.label);
         for (words, place) in &told.effects {
-            let place = place.as_ref().map(|Place { file, line }| format!("{}:{line}: ", if file.is_empty() { name } else { file }));
+            let place = place
+                .as_ref()
+                .map(|Place { file, line }| format!("{}:{line}: ", if file.is_empty() { name } else { file }));
             print_line(&format!("          {}{}", place.unwrap_or_default(), say(words)));
         }
     }

@@ -48,10 +48,16 @@ fn language_parser() -> impl TypedValueParser<Value = Language> {
 pub fn new(New { lesson, language, out }: &New) -> Result<Outcome> {
     let source = LessonSource::find(lesson)?;
     let lab = Lesson::parse(&source.bundle()?.json)?;
-    let steps = Vec::from_iter((0..lab.steps.len()).filter_map(|index| Some((lab.steps[index].id(), assignment(&lab, index)?))));
+    let steps = Vec::from_iter(
+        (0..lab.steps.len()).filter_map(|index| Some((lab.steps[index].id(), assignment(&lab, index)?))),
+    );
     let (_, first) = steps.first().context("the lesson has no `write` step. Choose a lab, such as lab-lock")?;
     let starter = language.starter(first.contract).with_context(|| {
-        format!("{} has no starter in {}. Start from lab-at-most-once: its library works for every lab", lab.id, language.id())
+        format!(
+            "{} has no starter in {}. Start from lab-at-most-once: its library works for every lab",
+            lab.id,
+            language.id()
+        )
     })?;
     let folder = out.clone().unwrap_or_else(|| lab.id.clone().into());
     let is_empty = folder.read_dir().map_or(true, |mut entries| entries.next().is_none());
@@ -59,10 +65,23 @@ pub fn new(New { lesson, language, out }: &New) -> Result<Outcome> {
     for (path, code) in language.support().chain([(language.main_file(), starter)]) {
         sources::write(&folder.join(path), code)?;
     }
-    let name = source.path().map(Path::canonicalize).transpose()?.map_or(lab.id.clone(), |path| format!("\"{}\"", path.display()));
-    println!("Your server is {}. To test it:\n\n    cd {}", folder.join(language.main_file()).display(), folder.display());
-    steps.iter().for_each(|(step, _)| println!("    quorum node test --lesson {name} --step {step} -- {}", language.command()));
-    println!("\nTo read the lab and watch your servers, run this, and open http://127.0.0.1:8080/#/lesson/{}\n", lab.id);
+    let name = source
+        .path()
+        .map(Path::canonicalize)
+        .transpose()?
+        .map_or(lab.id.clone(), |path| format!("\"{}\"", path.display()));
+    println!(
+        "Your server is {}. To test it:\n\n    cd {}",
+        folder.join(language.main_file()).display(),
+        folder.display()
+    );
+    steps
+        .iter()
+        .for_each(|(step, _)| println!("    quorum node test --lesson {name} --step {step} -- {}", language.command()));
+    println!(
+        "\nTo read the lab and watch your servers, run this, and open http://127.0.0.1:8080/#/lesson/{}\n",
+        lab.id
+    );
     println!("    quorum serve -- {}", language.command());
     Ok(Outcome::Good)
 }
@@ -82,6 +101,8 @@ pub fn hand_in(Submission { lesson, name, student, out }: &Submission) -> Result
 pub fn hand_in_of(lab: &Lesson, name: &str, files: Files) -> HandIn {
     let mut hand_in = HandIn { name: name.to_owned(), edition: lab.edition(), ..HandIn::new(&lab.id) };
     let (code, steps) = (External::new(files, None).code(), 0..lab.steps.len());
-    steps.filter(|index| assignment(lab, *index).is_some()).for_each(|index| hand_in.add_code(lab.steps[index].id(), code.clone()));
+    steps
+        .filter(|index| assignment(lab, *index).is_some())
+        .for_each(|index| hand_in.add_code(lab.steps[index].id(), code.clone()));
     hand_in
 }

@@ -61,6 +61,13 @@ fn handle(props: &WorkshopProps, what: &str, text: String, id: Option<String>) -
         "save-text" => crate::browser::save_text(&id?, &text),
         "set-code" => session.jump(Command::SetCode(text)),
         "watch" => session.play_found(text, id.unwrap_or_default(), 0),
+        "show-event" => {
+            if !text.is_empty() {
+                session.jump(Command::Show { json: text, property: None });
+            }
+            session.jump(Command::Seek { event: id?.parse().ok()? });
+            session.state.dispatch(AppAction::Show(Pane::Stage));
+        }
         "tested" => {
             work.add(&step, StepWork { done: id.is_none(), code: Some(text), ..StepWork::default() });
             session.ask(Command::TestsEnded { step, failed: id });

@@ -280,6 +280,7 @@ node-program-clock = the same call got different answers, and this line reads th
 node-program-random = the same call got different answers, and this line uses randomness. Every run has to be repeatable. For a random timeout, give the timer a range
 node-program-unsteady = the same call got different answers, even in a new process. Check for a loop that depends on the order of a map or a set, and for threads and files
 node-program-layout = a submission needs main.go or server.py, with at most 256 KB of source files that have plain names. Start from “quorum node new”
+node-program-probe = the probe server gave a wrong answer. Compare it with docs/node-protocol.md
 node-program-details = { $why } ({ $details })
 workshop-turning-point = After event { $event }, it was too late: we repaired all faults there, and every order of messages that we tried still failed.
 workshop-no-fault-needed = These requests fail even without any fault.

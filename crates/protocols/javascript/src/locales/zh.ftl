@@ -280,6 +280,7 @@ node-program-clock = 同一个调用得到了不同的回答，而这一行读�
 node-program-random = 同一个调用得到了不同的回答，而这一行使用了随机数。每次运行都必须可以重复。需要随机超时，请给定时器一个范围
 node-program-unsteady = 即使在新进程中，同一个调用也得到了不同的回答。请检查是否有循环依赖映射或集合的顺序，以及是否用了线程或文件
 node-program-layout = 作业需要包含 main.go 或 server.py，源文件总共不超过 256 KB，且文件名不含特殊字符。请从“quorum node new”开始
+node-program-probe = 探测服务器的回答不对。请对照 docs/node-protocol.md 检查
 node-program-details = { $why }（{ $details }）
 workshop-turning-point = 事件 { $event } 之后就来不及了：即使在那里修复所有故障，我们尝试的每种消息顺序仍然失败。
 workshop-no-fault-needed = 即使没有任何故障，这些请求也会失败。

@@ -38,8 +38,10 @@ pub fn find(history: &History, property: Option<&str>) -> Option<u32> {
 
 fn fails(mut run: Run, requests: &[&LabeledAction], schedule: u32, property: Option<&str>) -> bool {
     let mut trace = Trace::default();
-    let mut act = |run: &mut Run, action: &LabeledAction| drop(run.perform(run.now(), action, Origin::Manual, &mut trace));
-    let nodes = Vec::from_iter(run.downcast::<JavaScript>().expect("it runs a learner's code").0.nodes().map(|node| node.id));
+    let mut act =
+        |run: &mut Run, action: &LabeledAction| drop(run.perform(run.now(), action, Origin::Manual, &mut trace));
+    let nodes =
+        Vec::from_iter(run.downcast::<JavaScript>().expect("it runs a learner's code").0.nodes().map(|node| node.id));
     for repair in [LabeledAction::Restart, LabeledAction::Resume, LabeledAction::Rejoin] {
         nodes.iter().for_each(|node| act(&mut run, &repair(*node)));
     }
@@ -58,7 +60,9 @@ fn fails(mut run: Run, requests: &[&LabeledAction], schedule: u32, property: Opt
             act(&mut run, request);
             deadline = run.now() + PATIENCE_US;
         } else {
-            let Some((at, action, origin)) = run.next_due().filter(|(at, ..)| *at <= deadline) else { return property.is_none() };
+            let Some((at, action, origin)) = run.next_due().filter(|(at, ..)| *at <= deadline) else {
+                return property.is_none();
+            };
             // The scenario's own faults go on, so this isn't a run without them.
             if matches!(action, LabeledAction::Drop(_) | LabeledAction::Crash { .. } | LabeledAction::Cut(_))
                 || run.perform(at, &action, origin, &mut Trace::default()).is_err()

@@ -81,7 +81,8 @@ pub fn read(call: &Call, output: &[String]) -> Option<Arc<Outcome>> {
                 Effect::Write { write, forced: true }
             }
             "set" => {
-                let after = Some(b.parse().ok()?..=c.parse().ok()?).filter(|after| !after.is_empty() && *after.start() > 0 && *after.end() <= 60_000)?;
+                let after = Some(b.parse().ok()?..=c.parse().ok()?)
+                    .filter(|after| !after.is_empty() && *after.start() > 0 && *after.end() <= 60_000)?;
                 Effect::SetTimer { timer: a.parse().ok()?, after }
             }
             "cancel" => Effect::CancelTimer(a.parse().ok()?),

@@ -70,7 +70,9 @@ impl External {
 
     /// A handler's output, in the form that [`super::call::read`] takes.
     pub(super) fn output(&mut self, call: &Call, lines: bool) -> Result<Vec<String>, Text> {
-        if !self.answers.is_empty() && let Some(answer) = self.answers.get(&key(call)) {
+        if !self.answers.is_empty()
+            && let Some(answer) = self.answers.get(&key(call))
+        {
             return unpack(call, answer.as_ref().map_err(Text::clone)?).ok_or_else(|| text!("node-mistake-output"));
         }
         if RUNNER.with_borrow(|runner| runner.as_ref().is_some_and(|runner| runner.can_go_away())) {
@@ -88,7 +90,8 @@ impl External {
 
     fn ask(&self, call: &Call, lines: bool) -> Result<Vec<String>, Text> {
         RUNNER.with_borrow_mut(|runner| {
-            let (runner, build) = runner.as_mut().zip(self.build.as_ref()).ok_or_else(|| text!("node-program-not-recorded"))?;
+            let (runner, build) =
+                runner.as_mut().zip(self.build.as_ref()).ok_or_else(|| text!("node-program-not-recorded"))?;
             let mut ask = |lines| runner.ask(build, &wire::write(call, lines));
             // The second answer says which line has broken a rule.
             wire::read(call, &ask(lines)?).or_else(|_| wire::read(call, &ask(true)?))
@@ -124,7 +127,11 @@ fn pack(call: &Call, output: &[String]) -> Vec<Change> {
         let old = replaced(call, &output[..index], output.len());
         let start: usize = old.chars().zip(new.chars()).map_while(same).sum();
         let end: usize = old[start..].chars().rev().zip(new[start..].chars().rev()).map_while(same).sum();
-        if start + end == 0 { Change::Whole(new.clone()) } else { Change::Part(start, new[start..new.len() - end].to_owned(), end) }
+        if start + end == 0 {
+            Change::Whole(new.clone())
+        } else {
+            Change::Part(start, new[start..new.len() - end].to_owned(), end)
+        }
     };
     output.iter().enumerate().map(change).collect()
 }
@@ -136,7 +143,9 @@ fn unpack(call: &Call, changes: &[Change]) -> Option<Vec<String>> {
         let old = replaced(call, &output, changes.len());
         let new = match change {
             Change::Whole(new) => new.clone(),
-            Change::Part(start, middle, end) => [old.get(..*start)?, middle, old.get(old.len().checked_sub(*end)?..)?].concat(),
+            Change::Part(start, middle, end) => {
+                [old.get(..*start)?, middle, old.get(old.len().checked_sub(*end)?..)?].concat()
+            }
         };
         bytes += new.len();
         if !wire::is_within_limits(output.len() / 4, bytes) {

@@ -154,4 +154,3 @@ fn load(code: &str, tells_lines: bool) -> Result<Sandbox, Problem> {
         .and_then(|sandbox| if sandbox.call(&[])? == ["plain"] { Ok(sandbox) } else { create(true) })
         .map_err(|failure| explain(failure, code))
 }
-

@@ -35,7 +35,9 @@ pub fn write(call: &Call, lines: bool) -> String {
     };
     let disk = Vec::from_iter(call.disk.iter().map(|(field, json)| format!("{}:{}", Value::from(&**field), json.0)));
     let (id, memory, disk) = (call.id, &call.memory.0, disk.join(","));
-    format!(r#"{{"id":"{id}","servers":[{servers}],"lines":{lines},"handler":{handler},"memory":{memory},"disk":{{{disk}}}}}"#)
+    format!(
+        r#"{{"id":"{id}","servers":[{servers}],"lines":{lines},"handler":{handler},"memory":{memory},"disk":{{{disk}}}}}"#
+    )
 }
 
 #[derive(Deserialize)]
@@ -137,7 +139,9 @@ impl<'a> Output<'a> {
                 Ok(())
             }
             Effect { send: Some(to), .. } => {
-                member(to).filter(|id| !id.is_client()).ok_or_else(|| text!("node-program-receiver", what = quoted(to)))?;
+                member(to)
+                    .filter(|id| !id.is_client())
+                    .ok_or_else(|| text!("node-program-receiver", what = quoted(to)))?;
                 let kind = head(body).unwrap_or_default().kind;
                 let name = kind.as_str().filter(|name| is_name(name));
                 let name = name.ok_or_else(|| text!("node-mistake-kind", what = printable(&kind.to_string())))?;
@@ -147,7 +151,8 @@ impl<'a> Output<'a> {
             }
             Effect { reply: Some(to), .. } => {
                 let client = member(to).filter(|id| id.is_client());
-                let (id, body) = self.reply(client.ok_or_else(|| text!("node-program-client", what = quoted(to)))?, body)?;
+                let (id, body) =
+                    self.reply(client.ok_or_else(|| text!("node-program-client", what = quoted(to)))?, body)?;
                 self.save()?;
                 self.push(effect, ["reply", to, &id.to_string(), &body])
             }
