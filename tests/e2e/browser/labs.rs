@@ -83,7 +83,7 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
         page.click("[data-action=watch]");
         page.read(".broke-line", "both hold the lock");
 
-        test(page, SOLUTION, "All 13 tests passed");
+        test(page, SOLUTION, "All 14 tests passed");
         page.read(".middle", "With your new code, the run on the stage differs");
         page.see("[data-goal=reached]");
         page.click("[data-action=attack]");
@@ -92,7 +92,7 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
         page.read(".workshop h2", "survived the attack");
 
         page.reload();
-        page.read(".workshop h2", "All 13 tests passed");
+        page.read(".workshop h2", "All 14 tests passed");
         choose(page, "reset-code");
         wait_for_code(page, "TODO");
         page.click("[data-action=run-tests]");

@@ -122,6 +122,22 @@ fn the_grader_tests_the_code_instead_of_believing_the_file() {
 }
 
 #[test]
+fn the_long_run_only_counts_for_partial_credit_if_the_lesson_names_it() {
+    let code = file("lab-lock", "solution.js").replace("] = op.id;", "] = op.id % 100;");
+    let mut hand_in = HandIn::new("lab-lock");
+    hand_in.add("lock", StepWork { code: Some(code), ..StepWork::default() });
+    for (fields, hundredths) in [
+        (r#""partial-credit": {}"#, 100),
+        (r#""partial-credit": { "long-run": 7 }"#, 65),
+        (r#""partial-credit": {}, "tests": ["restart", "long-run"]"#, 50),
+    ] {
+        let lesson = json("lab-lock").replace(r#""contract":"#, &format!(r#"{fields}, "contract":"#));
+        let grade = grade(&lesson, &hand_in.write()).expect("a valid hand-in");
+        assert_eq!(grade.steps[0].hundredths(), hundredths, "{fields}");
+    }
+}
+
+#[test]
 fn a_copy_for_students_only_has_the_starter() {
     let copy = student_copy(&json("lab-raft"));
     assert_eq!(Lesson::parse(&copy).expect("a valid lesson").files.keys().collect::<Vec<_>>(), ["starter.js"]);

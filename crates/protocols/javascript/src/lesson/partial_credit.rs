@@ -7,6 +7,9 @@ use quorum_lesson_core::StepGrade;
 
 use crate::{Assignment, Failure, Judge};
 
+/// These tests only count if a lesson names them. Otherwise, they'd change the grades of lessons that are older than they are.
+const ONLY_IF_NAMED: [&str; 2] = ["late-reads", "long-run"];
+
 pub struct PartialCredit<'a> {
     assignment: &'a Assignment,
     /// The tests that count, from easy to hard, each with its weight.
@@ -21,7 +24,8 @@ impl<'a> PartialCredit<'a> {
             let known: Arg = ids.into_iter().collect();
             return Err(text!("credit-no-such-test", id, known));
         }
-        let weighted = ids.into_iter().map(|id| (id, weights.get(id).copied().map_or(1, u64::from)));
+        let default = |id| u64::from(assignment.tests.is_some() || !ONLY_IF_NAMED.contains(&id));
+        let weighted = ids.into_iter().map(|id| (id, weights.get(id).copied().map_or(default(id), u64::from)));
         let tests: Vec<_> = weighted.filter(|(_, weight)| *weight > 0).collect();
         if tests.is_empty() { Err(text!("credit-no-weight")) } else { Ok(Self { assignment, tests }) }
     }

@@ -99,17 +99,10 @@ const BUGS: [Bug; 16] = [
     (LOG, "two-leaders", &[("this.disk.votedFor = this.id;", "this.disk.votedFor = null;")]),
 ];
 
-fn planted((part, _, edits): Bug) -> String {
-    edits.iter().fold(part.solution(), |code, (old, new)| {
-        assert!(code.contains(old), "{old}");
-        code.replace(old, new)
-    })
-}
-
 #[test]
 fn each_classic_bug_fails_its_own_test_in_a_short_run() {
-    for_each(BUGS.into_iter(), |bug @ (part, test, edits)| {
-        let failure = part.test(Some(test), &planted(bug)).unwrap_or_else(|| panic!("{test} misses {edits:?}"));
+    for_each(BUGS.into_iter(), |(part, test, edits)| {
+        let failure = part.test(Some(test), &part.edited(edits)).unwrap_or_else(|| panic!("{test} misses {edits:?}"));
         assert!(failure.property.is_some(), "{edits:?}");
         // Without the limit on entries per message, this bug would be harmless. So its run needs a long backlog.
         let events_max = if edits[0].1 == "m.commitIndex" { 300 } else { 90 };
@@ -120,8 +113,9 @@ fn each_classic_bug_fails_its_own_test_in_a_short_run() {
 #[test]
 #[ignore = "it takes minutes"]
 fn an_attack_finds_each_classic_bug() {
-    for_each(BUGS.into_iter(), |bug @ (part, _, edits)| {
-        let attack = Judge::attack(&part.assignment(None), &planted(bug), 0..Judge::ATTACK_SEEDS).expect("it's valid");
+    for_each(BUGS.into_iter(), |(part, _, edits)| {
+        let attack =
+            Judge::attack(&part.assignment(None), &part.edited(edits), 0..Judge::ATTACK_SEEDS).expect("it's valid");
         assert!(attack.finish().failure.is_some_and(|failure| failure.property.is_some()), "{edits:?}");
     });
 }

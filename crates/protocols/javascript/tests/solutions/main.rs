@@ -1,6 +1,8 @@
 //! The labs' tests accept correct solutions of any design, and reject those with a harmful bug.
 
 mod classics;
+mod long_runs;
+mod messages;
 mod mutate;
 
 use std::{collections::BTreeSet, fs, path::Path, sync::Mutex, thread};
@@ -38,6 +40,14 @@ impl Part {
         fs::read_to_string(Path::new(ROOT).join("lessons").join(self.file)).expect(self.file)
     }
 
+    /// The solution with each of these texts replaced.
+    fn edited(self, edits: &[(&str, &str)]) -> String {
+        edits.iter().fold(self.solution(), |code, (old, new)| {
+            assert!(code.contains(old), "{old}");
+            code.replace(old, new)
+        })
+    }
+
     fn assignment(self, only: Option<&str>) -> Assignment {
         Assignment {
             contract: self.contract,
@@ -63,18 +73,33 @@ fn for_each<T: Send>(items: impl Iterator<Item = T> + Send, work: impl Fn(T) + S
     });
 }
 
-/// The lesson check tests each lab's own solution.
-#[test]
-fn other_designs_pass() {
+/// Runs either the quick tier's tests on the other designs, or the rest. The lesson check tests each lab's own solution.
+fn test_other_designs(is_quick: bool) {
     let files = fs::read_dir(Path::new(ROOT).join("tests/labs/right")).expect("a folder");
     let files: Vec<_> = files.map(|entry| entry.expect("a file").path()).collect();
-    assert_eq!(files.len(), 2 * PARTS.len());
+    assert_eq!(files.len(), 2 * PARTS.len() + 1);
     for_each(files.iter(), |file| {
         let name = file.file_name().expect("a name").to_string_lossy();
         let part = PARTS.iter().find(|part| name.starts_with(part.id)).expect("it's named after a step");
-        let failure = part.test(None, &fs::read_to_string(file).expect("text"));
+        let all = Judge::tests(&part.assignment(None), "").expect("a valid assignment");
+        // Snapshots only matter in a long run.
+        let is_in_quick_tier = |id: &str| (id == "long-run") == (name == "log-snapshots.js");
+        let mut ids = all.report().tests.iter().map(|test| test.id).filter(|id| is_in_quick_tier(id) == is_quick);
+        let code = fs::read_to_string(file).expect("text");
+        let failure = ids.find_map(|id| part.test(Some(id), &code));
         assert_eq!(failure.map(|failure| (failure.test, say(&failure.why))), None, "{name}");
     });
+}
+
+#[test]
+fn other_designs_pass() {
+    test_other_designs(true);
+}
+
+#[test]
+#[ignore = "it takes a minute"]
+fn other_designs_pass_the_remaining_tests() {
+    test_other_designs(false);
 }
 
 /// These mistakes are in designs other than the solution's.

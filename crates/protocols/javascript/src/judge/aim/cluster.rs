@@ -64,6 +64,8 @@ pub struct Cluster {
     pub held: Vec<Flight>,
     /// How many requests clients have been given.
     pub values: u8,
+    /// How many requests have reached a server, including repeated ones.
+    pub requests: usize,
     pub meter: Meter,
     /// If they're being collected: the servers' writes, each with the index of its action.
     pub writes: Option<Vec<(usize, NodeId, Write)>>,
@@ -82,6 +84,7 @@ impl Cluster {
             fresh: VecDeque::new(),
             held: Vec::new(),
             values: 0,
+            requests: 0,
             meter: Meter::default(),
             writes: None,
             timers: Vec::new(),
@@ -115,6 +118,7 @@ impl Cluster {
                 TraceEvent::Wrote { node, write, .. } if let Some(writes) = &mut self.writes => {
                     writes.push((self.actions.len() - 1, *node, write.clone()));
                 }
+                TraceEvent::Delivered { from, .. } => self.requests += usize::from(from.is_client()),
                 TraceEvent::Invoked { .. } => self.values = self.values.wrapping_add(1),
                 TraceEvent::Crashed { node, .. } => self.timers.retain(|(owner, ..)| owner != node),
                 _ => {}

@@ -24,28 +24,24 @@ pub struct LongRuns {
 }
 
 impl LongRuns {
-    /// Plays the next prefix, or one ending of the current one.
+    /// Plays one request of the current prefix, or one of its endings.
     pub fn run(&mut self, choice: &Choice, seed: u64) -> Verdict {
-        let (dice, left) = (&mut Dice::new(seed), SHARE - self.spent % SHARE);
-        let (prefix, index, result, events) = match &mut self.prefix {
-            Some(prefix) if left < SHARE => {
-                let before = prefix.work();
-                let (index, result) = endings::play(prefix, dice);
-                (&*prefix, index, result, prefix.work() - before)
-            }
-            slot => {
-                let start = Cluster::start(choice).map_err(|actions| shorten(choice, actions))?;
-                let prefix = slot.insert(Prefix::new(start));
-                let result = prefix.play(&SHAPES[self.spent / SHARE % SHAPES.len()], dice);
-                // Even a slow design gets some endings.
-                (&*prefix, prefix.checkpoints.len() - 1, result, prefix.work().min(SHARE / 2))
-            }
+        let (dice, used) = (&mut Dice::new(seed), self.spent % SHARE);
+        let prefix = match &mut self.prefix {
+            Some(prefix) if used > 0 => prefix,
+            slot => slot.insert(Prefix::new(Cluster::start(choice).map_err(|actions| shorten(choice, actions))?)),
         };
-        let before = prefix.work();
+        // A prefix only counts for about a third of its share, so that even a slow design gets endings.
+        let (before, limit) = (prefix.work(), if prefix.is_complete { SHARE } else { SHARE / 3 });
+        let (index, result) = if prefix.is_complete {
+            endings::play(prefix, dice)
+        } else {
+            (prefix.checkpoints.len() - 1, prefix.extend(&SHAPES[self.spent / SHARE % SHAPES.len()], dice))
+        };
         if let Some(failure) = result.err().and_then(|stop| failure::confirm(choice, prefix, index, stop)) {
             return Err(Box::new(failure));
         }
-        let events = (events + prefix.work() - before).clamp(1, left);
+        let events = (prefix.work() - before).min(limit.saturating_sub(used)).max(1);
         self.spent += events;
         Ok(events)
     }

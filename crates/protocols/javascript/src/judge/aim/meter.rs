@@ -26,8 +26,9 @@ impl Meter {
             TraceEvent::Sent { message, .. } => message.body.0.len(),
             // The harness reuses most of its work on the disk's fields.
             TraceEvent::Delivered { to: node, .. } | TraceEvent::Fired { node, .. } => {
-                memory_bytes(world, *node) + disk_bytes(world, *node) / 20
+                memory_bytes(world, *node) + disk_bytes(world, *node) / 30
             }
+            TraceEvent::Wrote { write, .. } => write.value.as_ref().map_or(0, |json| json.0.len() / 12),
             TraceEvent::Crashed { node, .. } => 2 * disk_bytes(world, *node),
             _ => 0,
         });

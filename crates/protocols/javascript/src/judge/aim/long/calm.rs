@@ -1,6 +1,6 @@
 //! A stretch without faults: messages arrive almost at once, and the timers of all nodes expire in their order.
 
-use quorum_kernel::{NodeId, Step};
+use quorum_kernel::{Contract, NodeId, Step};
 
 use crate::{
     Request,
@@ -13,17 +13,25 @@ use crate::{
 
 /// Some designs never fall silent, so deliveries have to take some time.
 const DELIVERIES_PER_MS: usize = 4;
+/// How long such a design can keep talking before the next request comes.
+const CHATTER_MS: usize = 20;
 /// How long clients wait, and how much longer for each earlier request. A correct server can need two heartbeats for
 /// each entry that it has missed.
 const PATIENCE_MS: [usize; 2] = [5_000, 400];
 /// The same, in deliveries per server.
 const PATIENCE_DELIVERIES: [usize; 2] = [1_000, 6];
+/// The most events of a wait, however long its run is.
+const WORK_MAX: usize = 40_000;
+/// After many failed ballots, a correct server can back off for as long as a timer can run.
+const BACKOFF_MS: usize = 120_000;
 
 /// Why a run has ended early, with its actions since the last checkpoint.
 pub enum Stop {
     Violation(Vec<Action>),
     /// After these actions, a client doesn't get its reply.
     Stuck(Vec<Action>),
+    /// Waiting any longer for a reply would take too much work.
+    Undecided,
 }
 
 impl From<Vec<Action>> for Stop {
@@ -53,15 +61,20 @@ impl<'a> Calm<'a> {
     /// Waits until every request has its reply.
     pub fn settle(&self, cluster: &mut Cluster, dice: &mut Dice) -> Result<(), Stop> {
         let (members, before) = (cluster.world.members(), cluster.actions.len());
-        let requests: usize = members.client_ids().map(|id| cluster.client(id).id as usize).sum();
-        let [ms_max, deliveries_max] = [PATIENCE_MS, PATIENCE_DELIVERIES].map(|[first, more]| first + more * requests);
+        let [ms_max, deliveries_max] =
+            [PATIENCE_MS, PATIENCE_DELIVERIES].map(|[first, more]| first + more * cluster.requests);
+        let ms_max = ms_max + if cluster.world.config().contract == Contract::Consensus { BACKOFF_MS } else { 0 };
+        let work_end = cluster.meter.events() + WORK_MAX;
         let (mut ms, mut deliveries) = (0, 0);
         while ms < ms_max && deliveries < deliveries_max * self.group.len() {
+            if cluster.meter.events() > work_end {
+                return Err(Stop::Undecided);
+            }
             for _ in 0..DELIVERIES_PER_MS {
                 deliveries += usize::from(self.deliver_next(cluster, dice)?);
             }
             let is_quiet = cluster.fresh.is_empty();
-            if (is_quiet || ms > 20) && members.client_ids().all(|id| cluster.client(id).stage == Stage::Idle) {
+            if (is_quiet || ms > CHATTER_MS) && members.client_ids().all(|id| cluster.client(id).stage == Stage::Idle) {
                 return Ok(());
             }
             // Each retry can add to a log. So after a while, clients mostly let the servers catch up.

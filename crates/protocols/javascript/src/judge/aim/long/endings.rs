@@ -19,34 +19,55 @@ use crate::{
 
 /// Plays one ending. Also returns the checkpoint at which it has begun.
 pub fn play(prefix: &Prefix, dice: &mut Dice) -> (usize, Result<(), Stop>) {
-    let Prefix { actions, checkpoints, landmarks } = prefix;
-    let has_one_decision = checkpoints[0].cluster.world.config().contract == Contract::Consensus;
+    let Prefix { actions, checkpoints, landmarks, .. } = prefix;
+    let world = &checkpoints[0].cluster.world;
+    let has_one_decision = world.config().contract == Contract::Consensus;
     let absence: Vec<_> = (0..checkpoints.len()).filter(|index| checkpoints[*index].absent.is_some()).collect();
+    let backlog: Vec<_> = (0..checkpoints.len()).filter(|index| checkpoints[*index].has_backlog).collect();
     // Late states have passed the most thresholds.
     let late = |dice: &mut Dice, count: usize| {
         let range = dice.pick(&[count, count.div_ceil(3), count.min(8)]);
         count - 1 - dice.below(range)
     };
+    let near_carry = |dice: &mut Dice| (dice.pick(&landmarks.carries) + 1).saturating_sub(dice.below(4));
+    // This ending is cheap, because it needs no audit.
+    if world.members().servers >= 3 && !has_one_decision && dice.chance(35) {
+        let is_near_carry = !landmarks.carries.is_empty() && dice.chance(70);
+        let index = if is_near_carry { near_carry(dice) } else { late(dice, checkpoints.len()) };
+        return (index, replace_leader(&mut checkpoints[index].clone(), dice));
+    }
     let from = |index: usize, dice: &mut Dice, faults: &dyn Fn(&mut Checkpoint, &mut Dice) -> Result<(), Stop>| {
         let mut run = checkpoints[index].clone();
         (index, faults(&mut run, dice).and_then(|()| audit(run, index, dice)))
     };
     match if has_one_decision { 5 + dice.below(5) } else { dice.below(10) } {
+        0..7 if !backlog.is_empty() => from(backlog[late(dice, backlog.len())], dice, &spread_backlog),
         0..3 if !landmarks.steps.is_empty() => {
             let (index, step) = dice.pick(&landmarks.steps);
             from(index, dice, &|run, dice| disturb(run, &actions[run.position..][..=step], dice))
         }
         0..5 if !absence.is_empty() => from(absence[late(dice, absence.len())], dice, &come_back),
         5 => from(late(dice, checkpoints.len()), dice, &|_, _| Ok(())),
-        0..8 if !landmarks.carries.is_empty() => {
-            from((dice.pick(&landmarks.carries) + 1).saturating_sub(dice.below(4)), dice, &any_plan)
-        }
+        0..8 if !landmarks.carries.is_empty() => from(near_carry(dice), dice, &any_plan),
         _ => from(late(dice, checkpoints.len()), dice, &any_plan),
     }
 }
 
 fn any_plan(run: &mut Checkpoint, dice: &mut Dice) -> Result<(), Stop> {
     let turns = plans::any(dice, run.cluster.world.members(), run.cluster.world.config().contract);
+    aim::play(&turns, &mut run.cluster, dice)?;
+    Ok(())
+}
+
+/// The others complete a write without the leader, which then gets a read.
+fn replace_leader(run: &mut Checkpoint, dice: &mut Dice) -> Result<(), Stop> {
+    let others: Vec<_> = run.group[1..].iter().copied().chain(run.absent).collect();
+    let hurried = Faults { hurry: 100, ..Faults::default() };
+    let turns = [
+        Turn { reads: dice.chance(50), ..turn(&run.group, End::Answered, Faults { copy: 100, ..hurried }) },
+        turn(&others, End::Answered, Faults::default()),
+        Turn { reads: true, ..turn(&run.group, End::Answered, Faults { echo: 100, ..hurried }) },
+    ];
     aim::play(&turns, &mut run.cluster, dice)?;
     Ok(())
 }
@@ -62,9 +83,19 @@ fn come_back(run: &mut Checkpoint, dice: &mut Dice) -> Result<(), Stop> {
     let with_leader = [&run.group[..size], &[absent]].concat();
     let mut without_leader = [&[absent], &run.group[run.group.len() - size..]].concat();
     let faults = if dice.chance(30) { plans::any_faults(dice) } else { Faults::default() };
-    match dice.below(4) {
-        0 => write(run, &with_leader, dice)?,
-        1 if dice.chance(50) => {}
+    match dice.below(8) {
+        0 => {}
+        1..4 => {
+            let before = run.cluster.held.len();
+            let request = Request::writing(run.cluster.world.config().contract, run.cluster.values);
+            Calm { group: &with_leader, copy: 100 }.serve(&mut run.cluster, NodeId::client(1), request, dice)?;
+            // One of the messages with which it has caught up arrives again. The largest has the most effect.
+            let copies = run.cluster.held.iter().skip(before).filter(|flight| flight.to == absent && dice.chance(70));
+            if let Some(flight) = copies.max_by_key(|flight| flight.message.body.0.len()).cloned() {
+                write(run, &with_leader, dice)?;
+                run.cluster.act(Action::Step(flight.delivery()))?;
+            }
+        }
         _ => {
             let end = dice.pick(&[End::Replied, End::Replied, End::Answered, End::Anywhere]);
             let faults = Faults { hurry: 70, ..faults };
@@ -73,6 +104,23 @@ fn come_back(run: &mut Checkpoint, dice: &mut Dice) -> Result<(), Stop> {
     }
     without_leader.rotate_left(dice.below(2));
     lead(run, &without_leader, dice)
+}
+
+/// A rival takes over, and gets more or less far. The old leader then spreads a part of its backlog, or has to drop it.
+fn spread_backlog(run: &mut Checkpoint, dice: &mut Dice) -> Result<(), Stop> {
+    if dice.chance(30) {
+        run.absent = Some(run.group.remove(0));
+        run.take_over(dice)?;
+        return come_back(run, dice);
+    }
+    let size = run.group.len() / 2 + 1;
+    let one = run.group[..size].to_vec();
+    let other: Vec<_> = run.group.iter().rev().take(size).copied().collect();
+    let rival_end = dice.pick(&[End::Heard, End::Heard, End::Heard, End::Taken, End::Answered]);
+    let mut turns = Vec::from_iter(dice.chance(85).then(|| turn(&other, rival_end, Faults::default())));
+    turns.push(turn(&one, dice.pick(&[End::Replied, End::Replied, End::Ready, End::Heard]), Faults::default()));
+    aim::play(&turns, &mut run.cluster, dice)?;
+    lead(run, &other, dice)
 }
 
 /// Repeats these actions. The last is a landmark: its server crashes in it, or its message arrives again later.

@@ -29,8 +29,8 @@ const LITTLE_BYTES: usize = 4 << 10;
 /// Returns why the run fails, and its recording. That has the start of the ending in `step_from`.
 pub fn confirm(choice: &Choice, prefix: &Prefix, index: usize, stop: Stop) -> Option<(Text, Recording)> {
     let start = &prefix.checkpoints[index];
-    let (is_stuck, work_end) = (matches!(stop, Stop::Stuck(_)), prefix.work() + WORK_MAX);
-    let (Stop::Violation(ending) | Stop::Stuck(ending)) = stop;
+    let (is_stuck, before) = (matches!(stop, Stop::Stuck(_)), prefix.work());
+    let (Stop::Violation(ending) | Stop::Stuck(ending)) = stop else { return None };
     let reproduce = |actions: &[Action]| {
         let cluster = replay(&start.cluster, actions);
         match cluster.monitor.violation(&cluster.world) {
@@ -39,6 +39,8 @@ pub fn confirm(choice: &Choice, prefix: &Prefix, index: usize, stop: Stop) -> Op
         }
     };
     let (kind, ending) = reproduce(&ending)?;
+    // The last try can take as long as the first.
+    let work_end = before + WORK_MAX.saturating_sub(prefix.work() - before);
     let shorter = |actions: &[Action]| {
         (prefix.work() < work_end).then(|| reproduce(actions))?.filter(|(other, _)| *other == kind).map(|it| it.1)
     };
@@ -64,7 +66,7 @@ pub fn confirm(choice: &Choice, prefix: &Prefix, index: usize, stop: Stop) -> Op
     } else {
         (why_broken(&history, &start.cluster, &ending), Recording::of(&history))
     };
-    let why = text!("node-after-long-run", why, event = first + 1);
+    let why = if index == 0 { why } else { text!("node-after-long-run", why, event = first + 1) };
     Some((why, Recording { step_from: Some(first), ..recording }))
 }
 

@@ -19,7 +19,7 @@ use crate::{
     },
 };
 
-/// A prefix ends early after this many events, because the page gives up on code that doesn't respond.
+/// A prefix ends early after this many events, so that a slow design's tests still finish.
 const WORK_MAX: usize = 50_000;
 /// It also has to fit into a recording, together with its ending.
 const ACTIONS_MAX: usize = 15_000;
@@ -34,15 +34,18 @@ pub struct Shape {
     absence: Range<usize>,
     /// Whether that's the leader, which leaves with a request that no other server has.
     leader_leaves: bool,
+    /// How often the leader gets a request in the end, while it reaches no other server.
+    backlog: usize,
 }
 
 /// Short ones come first, so that a bug fails in a run that isn't much longer than it needs.
-pub const SHAPES: [Shape; 5] = [
-    Shape { requests: 45, reign: 3, absence: 12..39, leader_leaves: true },
-    Shape { requests: 115, reign: 1, absence: 0..0, leader_leaves: false },
-    Shape { requests: 150, reign: 110, absence: 70..140, leader_leaves: true },
-    Shape { requests: 300, reign: 300, absence: 5..290, leader_leaves: false },
-    Shape { requests: 560, reign: 270, absence: 250..290, leader_leaves: true },
+pub static SHAPES: [Shape; 6] = [
+    Shape { requests: 45, reign: 3, absence: 12..39, leader_leaves: true, backlog: 0 },
+    Shape { requests: 21, reign: 2, absence: 0..0, leader_leaves: false, backlog: 140 },
+    Shape { requests: 115, reign: 1, absence: 0..0, leader_leaves: false, backlog: 0 },
+    Shape { requests: 150, reign: 110, absence: 70..140, leader_leaves: true, backlog: 0 },
+    Shape { requests: 300, reign: 300, absence: 5..290, leader_leaves: false, backlog: 0 },
+    Shape { requests: 560, reign: 270, absence: 250..290, leader_leaves: true, backlog: 0 },
 ];
 
 /// The state between two requests.
@@ -55,6 +58,8 @@ pub struct Checkpoint {
     /// The servers that take part. The first has replied last.
     pub group: Vec<NodeId>,
     pub absent: Option<NodeId>,
+    /// Whether the first server has requests that the others haven't heard of.
+    pub has_backlog: bool,
     /// Copies of earlier requests that are still in flight, oldest first.
     pub old_requests: Vec<Flight>,
 }
@@ -63,13 +68,15 @@ pub struct Prefix {
     pub actions: Vec<Action>,
     pub checkpoints: Vec<Checkpoint>,
     pub landmarks: Landmarks,
+    pub is_complete: bool,
 }
 
 impl Prefix {
     pub fn new(cluster: Cluster) -> Self {
         let group = cluster.world.members().server_ids().collect();
-        let start = Checkpoint { cluster, position: 0, group, absent: None, old_requests: Vec::new() };
-        Self { actions: Vec::new(), checkpoints: vec![start], landmarks: Landmarks::default() }
+        let start =
+            Checkpoint { cluster, position: 0, group, absent: None, has_backlog: false, old_requests: Vec::new() };
+        Self { actions: Vec::new(), checkpoints: vec![start], landmarks: Landmarks::default(), is_complete: false }
     }
 
     /// The events that have been spent on it and on its endings.
@@ -77,21 +84,19 @@ impl Prefix {
         self.checkpoints[0].cluster.meter.events()
     }
 
-    pub fn play(&mut self, shape: &Shape, dice: &mut Dice) -> Result<(), Stop> {
-        let mut now = self.checkpoints[0].clone();
+    /// Plays one more request. If that stops the run, the prefix ends before it.
+    pub fn extend(&mut self, shape: &Shape, dice: &mut Dice) -> Result<(), Stop> {
+        let nth = self.checkpoints.len() - 1;
+        let mut now = self.checkpoints[nth].clone();
+        now.cluster.writes = Some(Vec::new());
+        now.advance(shape, nth, dice).inspect_err(|_| self.is_complete = true)?;
+        self.landmarks.observe(nth, &now.cluster.actions, now.cluster.writes.take().unwrap_or_default());
+        self.actions.append(&mut now.cluster.actions);
+        now.position = self.actions.len();
         // Without messages between servers, requests are cheap.
-        let requests = shape.requests * if now.group.len() == 1 { 2 } else { 1 };
-        for nth in 0..requests {
-            now.cluster.writes = Some(Vec::new());
-            now.advance(shape, nth, dice)?;
-            self.landmarks.observe(nth, &now.cluster.actions, now.cluster.writes.take().unwrap_or_default());
-            self.actions.append(&mut now.cluster.actions);
-            now.position = self.actions.len();
-            self.checkpoints.push(now.clone());
-            if self.work() > WORK_MAX || self.actions.len() > ACTIONS_MAX {
-                break;
-            }
-        }
+        let length = shape.requests + if now.group.len() == 1 { shape.requests } else { shape.backlog };
+        self.checkpoints.push(now);
+        self.is_complete = nth + 1 == length || self.work() > WORK_MAX || self.actions.len() > ACTIONS_MAX;
         Ok(())
     }
 }
@@ -109,6 +114,9 @@ impl Checkpoint {
         }
         if is_replicated && contract == Contract::Consensus {
             return Ok(self.waste_ballot(dice)?);
+        }
+        if is_replicated && contract != Contract::Election && nth >= shape.requests {
+            return Ok(self.add_to_backlog()?);
         }
         if is_replicated && (nth + 1).is_multiple_of(shape.reign) {
             self.group.rotate_left(1);
@@ -169,10 +177,8 @@ impl Checkpoint {
 
     /// The leader takes a request and leaves. The others then put another request in its place.
     fn lose_leader(&mut self, dice: &mut Dice) -> Result<(), Stop> {
-        let contract = self.cluster.world.config().contract;
-        let request = Request::writing(contract, self.cluster.values);
-        self.cluster.act(Action::Step(Step::Invoke { client: NodeId::client(1), request }))?;
-        self.deliver_only_fresh()?;
+        self.ask_again()?;
+        self.deliver_only_to(&self.group.clone())?;
         self.cluster.hold_all()?;
         self.absent = Some(self.group.remove(0));
         turn(&self.group, End::Answered, Faults::default()).play(&mut self.cluster, dice)?;
@@ -181,22 +187,35 @@ impl Checkpoint {
 
     /// Once a value is chosen, not much can go wrong. So a server starts an attempt, but the answers are lost.
     fn waste_ballot(&mut self, dice: &mut Dice) -> Outcome {
-        let client = NodeId::client(1);
-        let request = Request::writing(Contract::Consensus, self.cluster.values);
-        let step = self.cluster.next_timer(client).unwrap_or(Step::Invoke { client, request });
-        self.cluster.act(Action::Step(step))?;
-        self.deliver_only_fresh()?;
+        self.ask_again()?;
+        self.deliver_only_to(&self.group.clone())?;
         if self.cluster.fresh.is_empty() || dice.chance(50) {
             self.cluster.wake(dice.pick(&self.group))?;
         }
-        self.deliver_only_fresh()?;
-        mem::take(&mut self.cluster.fresh).into_iter().try_for_each(|flight| self.cluster.lose(flight))
+        self.deliver_only_to(&self.group.clone())?;
+        self.deliver_only_to(&[])
     }
 
-    /// Delivers the fresh messages to the group, but not those that follow from them.
-    fn deliver_only_fresh(&mut self) -> Outcome {
+    /// c1 tries each server, but only reaches the leader, whose messages are lost.
+    fn add_to_backlog(&mut self) -> Outcome {
+        self.has_backlog = true;
+        (0..self.group.len()).try_for_each(|_| self.ask_again())?;
+        self.deliver_only_to(&[self.group[0]])?;
+        self.deliver_only_to(&[])
+    }
+
+    /// Lets c1 repeat its request, or gives it one.
+    fn ask_again(&mut self) -> Outcome {
+        let client = NodeId::client(1);
+        let request = Request::writing(self.cluster.world.config().contract, self.cluster.values);
+        let step = self.cluster.next_timer(client).unwrap_or(Step::Invoke { client, request });
+        self.cluster.act(Action::Step(step)).map(drop)
+    }
+
+    /// Delivers the fresh messages to these servers, and loses the others. Messages that follow from them stay fresh.
+    fn deliver_only_to(&mut self, servers: &[NodeId]) -> Outcome {
         mem::take(&mut self.cluster.fresh).into_iter().try_for_each(|flight| {
-            if self.group.contains(&flight.to) {
+            if servers.contains(&flight.to) {
                 self.cluster.act(Action::Step(flight.delivery())).map(drop)
             } else {
                 self.cluster.lose(flight)
