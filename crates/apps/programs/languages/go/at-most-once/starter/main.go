@@ -1,0 +1,38 @@
+// A key-value server. To see what it does, call s.Log instead of fmt.Println.
+package main
+
+import "lab/quorum"
+
+// Memory is erased by a crash. Start field names with a capital letter. Maps are ready to use.
+type Memory struct {
+	Values map[string]string
+}
+
+// Disk survives a crash. Read a field with s.Disk.Count.Get(), and write it with s.Disk.Count.Set(1).
+// A field can also hold a slice, a map or a struct. After you change one, call Set.
+type Disk struct {
+	// Count quorum.Stored[int]
+}
+
+type Server struct{ quorum.Node[Memory, Disk] }
+
+// Start is called when the server starts, and again after every crash.
+func (s *Server) Start() {}
+
+// Request gets one of these:
+//
+//	quorum.Op{ID: 1, Kind: "get", Key: "x"}
+//	quorum.Op{ID: 2, Kind: "put", Key: "x", Value: "a"}
+//	quorum.Op{ID: 3, Kind: "append", Key: "x", Value: "b"}
+func (s *Server) Request(client string, op quorum.Op) {
+	values := s.Memory.Values
+	if op.Kind == "put" {
+		values[op.Key] = op.Value
+	}
+	// TODO: append
+	s.Reply(client, quorum.Reply{"value": values[op.Key]})
+}
+
+func main() {
+	quorum.Run(&Server{})
+}

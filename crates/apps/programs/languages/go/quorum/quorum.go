@@ -1,0 +1,497 @@
+// Package quorum connects your server to Quorum Lab.
+//
+// One process answers for all servers of all runs, so all state has to be in Memory or on Disk. They and your messages
+// can hold booleans, numbers, strings, slices, maps, pointers, and structs with exported fields. You don't need JSON
+// tags: the stage shows CommitIndex as commitIndex. When a handler starts, no map is nil.
+package quorum
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+	"reflect"
+	"regexp"
+	"runtime"
+	"runtime/debug"
+	"sort"
+	"strconv"
+	"strings"
+	"sync/atomic"
+	"time"
+	"unicode"
+)
+
+// Op is a client's request. Its Kind says which of the later fields it uses.
+type Op struct {
+	ID    int
+	Kind  string
+	Key   string `json:",omitempty"`
+	Value string `json:",omitempty"`
+	Type  string `json:",omitempty"`
+	Index int    `json:",omitempty"`
+}
+
+// Reply is an answer to a client. It can have the keys id, ok, value, term, type and index.
+type Reply map[string]any
+
+// Server is a pointer to a struct that embeds Node and has no other fields. Only Start is required.
+type Server interface {
+	Start()
+	Request(client string, op Op)
+	Message(from string, m any)
+	Timer(name string)
+	load() (memory reflect.Value, disk []stored)
+}
+
+// Node has a server's state, and the methods with which it acts.
+type Node[M, D any] struct {
+	ID      string   // This server's name, such as "n1".
+	Servers []string // All servers, including this one.
+	Peers   []string // The other servers.
+	Memory  M        // A struct that a crash resets to its zero value.
+	Disk    D        // A struct of Stored fields, which survive a crash.
+}
+
+// Request is called when a client's request arrives.
+func (*Node[M, D]) Request(string, Op) {
+	fail("A request arrived. Add the method Request(client string, op quorum.Op) to your server.")
+}
+
+// Message is called when a server's message arrives.
+func (*Node[M, D]) Message(string, any) {
+	fail("A message arrived. Add the method Message(from string, m any) to your server.")
+}
+
+// Timer is called when a timer expires.
+func (*Node[M, D]) Timer(string) {
+	fail("A timer expired. Add the method Timer(name string) to your server.")
+}
+
+// Send sends a message to a server. The message's type has to be one of those passed to Run.
+func (*Node[M, D]) Send(to string, m any) {
+	t := reflect.TypeOf(m)
+	if t == nil || t.Kind() != reflect.Struct || t.Name() == "" {
+		fail("You can't send a %T. Send a named struct by value, such as Vote{}.", m)
+	}
+	if kinds[t.Name()] != t {
+		fail("The message %s isn't registered. Add %[1]s{} to the arguments of quorum.Run.", t.Name())
+	}
+	for _, f := range fieldsOf(t) {
+		if f.name == "kind" {
+			fail("A message's kind is the name of its type. Rename the field %s.", f.label)
+		}
+	}
+	body := appendString([]byte(`{"kind":`), t.Name())
+	emit("send", to, "body", append(appendFields(body, reflect.ValueOf(m)), '}'))
+}
+
+// Reply answers a client. Outside of Request, the reply needs the request's "id".
+func (*Node[M, D]) Reply(client string, reply Reply) {
+	for _, key := range SortedKeys(reply) {
+		switch key {
+		case "id", "ok", "value", "term", "type", "index":
+		default:
+			fail("Clients don't read %q in a reply. Use id, ok, value, term, type or index.", key)
+		}
+	}
+	emit("reply", client, "body", marshal(reply))
+}
+
+// SetTimer starts or restarts a timer, which expires once after ms milliseconds.
+func (n *Node[M, D]) SetTimer(name string, ms int) { n.SetRandomTimer(name, ms, ms) }
+
+// SetRandomTimer is like SetTimer, but the lab picks a time in the range.
+func (*Node[M, D]) SetRandomTimer(name string, minMs, maxMs int) {
+	emit("set", name, "ms", marshal([]int{minMs, maxMs}))
+}
+
+// CancelTimer stops a timer. A crash stops all of them.
+func (*Node[M, D]) CancelTimer(name string) { emit("cancel", name, "", nil) }
+
+// Log shows a line in the run. Use it instead of fmt.Println.
+func (*Node[M, D]) Log(values ...any) {
+	emit("log", strings.TrimSuffix(fmt.Sprintln(values...), "\n"), "", nil)
+}
+
+// SortedKeys returns a map's keys in order. Ranging over the map itself gives a different order each time.
+func SortedKeys[K ~string | ~int, V any](m map[K]V) []K {
+	keys := make([]K, 0, len(m))
+	for key := range m {
+		keys = append(keys, key)
+	}
+	sort.Slice(keys, func(i, j int) bool { return keys[i] < keys[j] })
+	return keys
+}
+
+// Stored is a field of the disk. Each field is saved separately, and a crash can come between any two writes.
+type Stored[T any] struct {
+	field *field
+	value T
+	saved []byte // The value's JSON. It's nil until the handler uses the field.
+}
+
+// Get returns the value, which is zero before the first write. If you change it, save it with Set.
+func (s *Stored[T]) Get() T {
+	if s.saved == nil {
+		value := reflect.ValueOf(&s.value).Elem()
+		s.saved = current.Disk[s.name()]
+		decode(s.saved, value)
+		if s.saved == nil {
+			s.saved = s.encode()
+		}
+	}
+	return s.value
+}
+
+// Set writes the value to the disk.
+func (s *Stored[T]) Set(value T) {
+	name := s.name()
+	s.value = value
+	s.saved = s.encode()
+	emit("write", name, "value", s.saved)
+}
+
+// Run answers the lab's calls until the input ends. Pass it one value of each message type.
+func Run(server Server, messages ...any) {
+	for _, m := range messages {
+		t := reflect.Indirect(reflect.ValueOf(m)).Type()
+		kinds[t.Name()] = t
+	}
+	debug.SetMaxStack(64 << 20) // Endless recursion would otherwise take a gigabyte.
+	var progress uint32
+	go watch(&progress)
+	fmt.Println(`{"quorum":1,"language":"go"}`)
+	input := bufio.NewScanner(os.Stdin)
+	input.Buffer(make([]byte, 64<<10), 64<<20)
+	for input.Scan() {
+		atomic.AddUint32(&progress, 1)
+		answer := handle(server, input.Bytes())
+		atomic.AddUint32(&progress, 1)
+		if _, err := os.Stdout.Write(append(answer, '\n')); err != nil {
+			return
+		}
+	}
+}
+
+// The rest of this file implements the protocol. You don't need it to write a server.
+
+const (
+	maxEffects   = 10000 // Far above the lab's limit. It keeps an endless loop from filling the machine's memory.
+	maxDepth     = 100
+	stuckSeconds = 4
+)
+
+type call struct {
+	ID, Handler, From, Name string
+	Servers                 []string
+	Lines                   bool
+	Body, Memory            json.RawMessage
+	Disk                    map[string]json.RawMessage
+}
+
+var (
+	current call
+	effects [][]byte
+	depth   int // How deep appendValue is inside a value.
+	kinds   = map[string]reflect.Type{}
+	fields  = map[reflect.Type][]*field{}
+	address = regexp.MustCompile(`0x[0-9a-f]{8,}`)
+	frame   = regexp.MustCompile(`(?m)^(?:main\.|lab/).*\n\t(?:.*/)?(.+\.go:\d+)`)
+)
+
+func handle(server Server, line []byte) (answer []byte) {
+	defer func() {
+		if problem := recover(); answer == nil {
+			text := address.ReplaceAllString(fmt.Sprint(problem), "(address)")
+			answer = marshal(map[string]any{"error": text, "at": place(debug.Stack())})
+		}
+	}()
+	current, effects, depth = call{}, effects[:0], 0
+	decode(line, reflect.ValueOf(&current).Elem())
+	if t := reflect.TypeOf(server).Elem(); t.NumField() > 1 {
+		fail("%s can only embed quorum.Node. Move its other fields to Memory or Disk.", t.Name())
+	}
+	memory, disk := server.load()
+	switch current.Handler {
+	case "start":
+		server.Start()
+	case "request":
+		var op Op
+		decode(current.Body, reflect.ValueOf(&op).Elem())
+		server.Request(current.From, op)
+	case "message":
+		var header struct{ Kind string }
+		decode(current.Body, reflect.ValueOf(&header).Elem())
+		m := reflect.New(kinds[header.Kind]).Elem()
+		decode(current.Body, m)
+		server.Message(current.From, m.Interface())
+	case "timer":
+		server.Timer(current.Name)
+	}
+	for _, s := range disk {
+		s.checkSaved()
+	}
+	out := append(appendValue([]byte(`{"memory":`), memory, "Memory"), `,"effects":[`...)
+	return append(append(out, bytes.Join(effects, []byte(","))...), "]}"...)
+}
+
+// load gives the node the current call's state.
+func (n *Node[M, D]) load() (memory reflect.Value, disk []stored) {
+	*n = Node[M, D]{ID: current.ID, Servers: current.Servers}
+	for _, server := range n.Servers {
+		if server != n.ID {
+			n.Peers = append(n.Peers, server)
+		}
+	}
+	memory = reflect.ValueOf(&n.Memory).Elem()
+	decode(current.Memory, memory)
+	d := reflect.ValueOf(&n.Disk).Elem()
+	for _, f := range fieldsOf(d.Type()) {
+		value := d.FieldByIndex(f.index)
+		s, ok := value.Addr().Interface().(stored)
+		if !ok {
+			fail("%s can't be saved. Make it a quorum.Stored[%s], and use Get and Set.", f.label, value.Type())
+		}
+		s.bind(f)
+		disk = append(disk, s)
+	}
+	return memory, disk
+}
+
+// stored is a *Stored of any type.
+type stored interface {
+	bind(*field)
+	checkSaved()
+}
+
+func (s *Stored[T]) bind(f *field) { s.field, f.owner = f, s }
+
+func (s *Stored[T]) name() string {
+	if s.field == nil || s.field.owner != stored(s) {
+		fail("A quorum.Stored only works as a field of s.Disk. Don't copy it or assign to it: use Get and Set.")
+	}
+	return s.field.name
+}
+
+func (s *Stored[T]) encode() []byte {
+	return appendValue(make([]byte, 0, len(s.saved)), reflect.ValueOf(&s.value).Elem(), s.field.label)
+}
+
+func (s *Stored[T]) checkSaved() {
+	s.name()
+	if s.saved != nil && !bytes.Equal(s.saved, s.encode()) {
+		fail("%s was changed in place, but not written. Call %[1]s.Set after the change.", s.field.label)
+	}
+}
+
+// emit records the effect {verb: target, key: value}.
+func emit(verb, target, key string, value []byte) {
+	if len(effects) == maxEffects {
+		fail("This handler has more than %d writes, messages, timers and log lines. Is it in an endless loop?", maxEffects)
+	}
+	out := append(make([]byte, 0, 64+len(value)), '{')
+	out = appendString(appendKey(out, verb), target)
+	if value != nil {
+		out = append(appendKey(out, key), value...)
+	}
+	if current.Lines && (verb == "write" || verb == "send" || verb == "reply") {
+		out = appendString(appendKey(out, "at"), place(debug.Stack()))
+	}
+	effects = append(effects, append(out, '}'))
+}
+
+func fail(format string, args ...any) { panic(fmt.Sprintf(format, args...)) }
+
+// place finds the innermost line of your code in a stack trace.
+func place(stack []byte) string {
+	for _, match := range frame.FindAllSubmatch(stack, -1) {
+		if at := string(match[1]); !strings.HasPrefix(at, "quorum.go:") {
+			return at
+		}
+	}
+	return ""
+}
+
+// watch ends the program if a handler doesn't return. The progress is odd while a handler runs.
+func watch(progress *uint32) {
+	var last uint32
+	for seconds := 0; seconds < stuckSeconds; seconds++ {
+		time.Sleep(time.Second)
+		if now := atomic.LoadUint32(progress); now != last || now%2 == 0 {
+			last, seconds = now, -1
+		}
+	}
+	stack := make([]byte, 1<<20)
+	fmt.Printf("%s\n", marshal(map[string]any{"stuck": true, "at": place(stack[:runtime.Stack(stack, true)])}))
+	os.Exit(1)
+}
+
+// field describes a struct's field.
+type field struct {
+	name      string // Its name in JSON, such as "commitIndex".
+	label     string // Its name in errors, such as "Memory.CommitIndex".
+	index     []int
+	omitEmpty bool
+	owner     stored // For a field of the disk: the Stored that isn't a copy.
+}
+
+// fieldsOf lists a struct's fields, including those of embedded structs.
+func fieldsOf(t reflect.Type) []*field {
+	list, ok := fields[t]
+	if ok {
+		return list
+	}
+	if reflect.PointerTo(t).Implements(reflect.TypeOf((*stored)(nil)).Elem()) {
+		fail("A quorum.Stored only works as a field of Disk. Use a plain value everywhere else.")
+	}
+	for i := 0; i < t.NumField(); i++ {
+		f := t.Field(i)
+		if f.Anonymous && f.Type.Kind() == reflect.Struct {
+			for _, inner := range fieldsOf(f.Type) {
+				promoted := *inner
+				promoted.index = append([]int{i}, inner.index...)
+				list = append(list, &promoted)
+			}
+			continue
+		}
+		label := t.Name() + "." + f.Name
+		if !f.IsExported() {
+			fail("%s isn't exported, so its value would be lost. Start its name with a capital letter.", label)
+		}
+		name, option, _ := strings.Cut(f.Tag.Get("json"), ",")
+		if name == "" {
+			rest := strings.TrimLeftFunc(f.Name, unicode.IsUpper)
+			name = strings.ToLower(strings.TrimSuffix(f.Name, rest)) + rest
+		}
+		list = append(list, &field{name: name, label: label, index: f.Index, omitEmpty: option == "omitempty"})
+	}
+	for i, f := range list {
+		for _, other := range list[:i] {
+			if f.name == other.name {
+				fail("%s and %s are both saved as %q. Rename one of them.", other.label, f.label, f.name)
+			}
+		}
+	}
+	fields[t] = list
+	return list
+}
+
+// appendValue writes JSON. Unlike encoding/json, it rejects data that wouldn't come back, and needs no tags.
+func appendValue(out []byte, v reflect.Value, label string) []byte {
+	if depth++; depth > maxDepth {
+		fail("%s is nested too deeply, or contains itself. Store an index or a name instead of a pointer.", label)
+	}
+	switch kind := v.Kind(); {
+	case kind == reflect.String:
+		out = appendString(out, v.String())
+	case v.CanInt():
+		out = strconv.AppendInt(out, v.Int(), 10)
+	case v.CanUint():
+		out = strconv.AppendUint(out, v.Uint(), 10)
+	case v.CanFloat():
+		out = append(out, marshal(v.Float())...)
+	case kind == reflect.Bool:
+		out = strconv.AppendBool(out, v.Bool())
+	case kind == reflect.Struct:
+		out = append(appendFields(append(out, '{'), v), '}')
+	case (kind == reflect.Pointer || kind == reflect.Slice) && v.IsNil():
+		out = append(out, "null"...)
+	case kind == reflect.Pointer:
+		out = appendValue(out, v.Elem(), label)
+	case kind == reflect.Slice || kind == reflect.Array:
+		out = append(out, '[')
+		for i := 0; i < v.Len(); i++ {
+			if i > 0 {
+				out = append(out, ',')
+			}
+			out = appendValue(out, v.Index(i), label)
+		}
+		out = append(out, ']')
+	case kind == reflect.Map:
+		out = appendMap(out, v, label)
+	default:
+		fail("%s holds a %s, which isn't plain data. Use a number, string, slice, map or struct type.", label, v.Type())
+	}
+	depth--
+	return out
+}
+
+func appendFields(out []byte, v reflect.Value) []byte {
+	for _, f := range fieldsOf(v.Type()) {
+		if value := v.FieldByIndex(f.index); !f.omitEmpty || !value.IsZero() || value.Kind() == reflect.Map {
+			out = appendValue(appendKey(out, f.name), value, f.label)
+		}
+	}
+	return out
+}
+
+func appendMap(out []byte, v reflect.Value, label string) []byte {
+	entries := map[string]reflect.Value{}
+	for entry := v.MapRange(); entry.Next(); {
+		switch key := entry.Key(); {
+		case key.Kind() == reflect.String:
+			entries[key.String()] = entry.Value()
+		case key.CanInt() || key.CanUint():
+			entries[string(appendValue(nil, key, label))] = entry.Value()
+		default:
+			fail("%s has keys of type %s. Use strings or integers as keys.", label, key.Type())
+		}
+	}
+	out = append(out, '{')
+	for _, key := range SortedKeys(entries) {
+		out = appendValue(appendKey(out, key), entries[key], label)
+	}
+	return append(out, '}')
+}
+
+func appendKey(out []byte, key string) []byte {
+	if out[len(out)-1] != '{' {
+		out = append(out, ',')
+	}
+	return append(appendString(out, key), ':')
+}
+
+func appendString(out []byte, s string) []byte {
+	for i := 0; i < len(s); i++ {
+		if c := s[i]; c < ' ' || c > '~' || c == '"' || c == '\\' {
+			return append(out, marshal(s)...)
+		}
+	}
+	return append(append(append(out, '"'), s...), '"')
+}
+
+func marshal(value any) []byte {
+	data, err := json.Marshal(value)
+	if err != nil {
+		fail("This isn't plain data (%v). Use finite numbers, strings, slices, maps and structs.", err)
+	}
+	return data
+}
+
+// decode fills v from JSON, if there is any.
+func decode(data []byte, v reflect.Value) {
+	makeMaps(v)
+	if data != nil {
+		if err := json.Unmarshal(data, v.Addr().Interface()); err != nil {
+			panic(err)
+		}
+	}
+}
+
+// makeMaps replaces the nil maps in a zero value with empty ones.
+func makeMaps(v reflect.Value) {
+	switch v.Kind() {
+	case reflect.Map:
+		v.Set(reflect.MakeMap(v.Type()))
+	case reflect.Array:
+		for i := 0; i < v.Len(); i++ {
+			makeMaps(v.Index(i))
+		}
+	case reflect.Struct:
+		for _, f := range fieldsOf(v.Type()) {
+			makeMaps(v.FieldByIndex(f.index))
+		}
+	}
+}
