@@ -58,7 +58,8 @@ impl Failure {
             } else {
                 history.seek(event - 1);
                 let calls = observe(|| drop(history.forward()));
-                label = history.event(history.branch(), event).expect("it's in the run").action.to_string();
+                label =
+                    history.protocol().label(&history.event(history.branch(), event).expect("it's in the run").action);
                 // A crash inside of a handler leaves out its later effects.
                 let happened = history.trace().happened.iter();
                 performed =
