@@ -41,7 +41,7 @@ const THEME = cm.EditorView.theme({
   ".cm-gutters": { border: "0", background: "var(--surface)", color: "var(--ink-3)" },
   ".cm-lineNumbers .cm-gutterElement": { minWidth: "36px", paddingRight: "8px" },
   ".cm-activeLine": { background: "transparent" },
-  "&.cm-focused .cm-activeLine": { background: "color-mix(in srgb, var(--ink) 4%, transparent)" },
+  "&.cm-focused .cm-activeLine": { background: "color-mix(in srgb, var(--accent) 9%, transparent)" },
   ".cm-selectionBackground": { background: "color-mix(in srgb, var(--accent) 24%, transparent) !important" },
   ".cm-lintRange-error": { background: "var(--lost-wash)", textDecoration: "underline wavy var(--lost)" },
   ".cm-tooltip": { border: "1px solid var(--line-strong)", borderRadius: "6px", background: "var(--surface)" },
@@ -85,12 +85,16 @@ function hoverText(say) {
 
 export class Editor {
   #view;
-  #extensions;
+  #extensions; #plain;
   // The learner's own code with its undo history, while other code is shown.
   #own;
 
   constructor(element, code, { say, onChange, onSave }) {
     const save = () => (onSave(), true);
+    this.#plain = [
+      cm.lineNumbers(), cm.highlightActiveLine(), THEME, cm.EditorState.readOnly.of(true),
+      cm.EditorView.contentAttributes.of({ "aria-label": say("workshop-title"), tabindex: "0" }),
+    ];
     this.#extensions = [
       cm.lineNumbers(), cm.history(), cm.drawSelection(), cm.highlightActiveLine(), cm.indentOnInput(), cm.bracketMatching(),
       cm.closeBrackets(), cm.javascript(), cm.syntaxHighlighting(COLORS), THEME, hoverText(say),
@@ -129,6 +133,11 @@ export class Editor {
   showOther(code) {
     this.#own ??= this.#view.state;
     this.#view.setState(cm.EditorState.create({ doc: code, extensions: [this.#extensions, cm.EditorState.readOnly.of(true)] }));
+  }
+
+  /** @param {string} code Code in another language, which can't be edited here. */
+  showPlain(code) {
+    this.#view.setState(cm.EditorState.create({ doc: code, extensions: this.#plain }));
   }
 
   showOwn() {

@@ -1,14 +1,6 @@
-// Draws the results of tests and attacks. All text goes into text nodes, because some of it comes from the code.
-
-export function element(tag, attributes = {}, ...children) {
-  const created = document.createElement(tag);
-  for (const [name, value] of Object.entries(attributes)) {
-    if (typeof value === "function") created[name] = value;
-    else created.setAttribute(name, value);
-  }
-  created.append(...children.flat().filter(child => child));
-  return created;
-}
+// Draws the results of tests and attacks.
+import { element } from "./workshop-elements.js";
+import { drawRecap } from "./workshop-recap.js";
 
 const MARKS = { waiting: "○", running: "◌", passed: "✓", failed: "✕" };
 const STATUSES = { waiting: "workshop-waiting", running: "workshop-running", passed: "workshop-passed", failed: "workshop-failed" };
@@ -25,27 +17,30 @@ export function summary({ report, isAttack, isRunning }, say) {
   return [report.failure ? say("workshop-passed-some", { passed, all }) : say("workshop-passed-all", { all }), status];
 }
 
-export function testList({ tests, failure }, say, actions) {
+export function testList({ tests, failure, recap }, say, actions) {
   return element("ol", {}, tests.map(({ id, title, about, status, progress }) =>
     element("li", { "data-test": id, "data-status": status, title: say(about) },
       element("span", { class: "sign", role: "img", "aria-label": say(STATUSES[status]) }, MARKS[status]),
       element("div", {},
         element("b", {}, say(title)), progress && element("small", {}, say(progress)),
-        status === "failed" && [element("p", { class: "about" }, say(about)), ...failureDetails(failure, say, actions)]))));
+        status === "failed" && [element("p", { class: "about" }, say(about)), ...failureDetails(failure, recap, say, actions)]))));
 }
 
 // Texts about properties are written as the end of a sentence. Node names keep their case.
 export const sentence = text => (/^[nc]\d/.test(text) ? text : text[0].toUpperCase() + text.slice(1)) + (/[\p{L}\d”)]$/u.test(text) && !/\p{Script=Han}/u.test(text) ? "." : "");
 
-function failureDetails(failure, say, { watch, goTo }) {
-  const { why, line, context } = failure;
+function failureDetails(failure, recap, say, { page, goTo }) {
+  const { why, line, context, recording, property } = failure;
+  // A report from a file has no recording, because that run is already open.
+  const json = () => recording ? JSON.stringify(recording) : "";
   const button = (action, words, onclick) => element("button", { class: "btn small", "data-action": action, onclick }, words);
   return [
     element("p", { class: "why" }, sentence(say(why))),
     context && element("dl", {}, context.flatMap((data, index) => [element("dt", {}, say(CONTEXT[index])), element("dd", {}, data)])),
     element("p", { class: "buttons" },
       line && button("go-to-line", say("workshop-go-to-line", { line: String(line) }), () => goTo(line)),
-      failure.recording.events > 0 && button("watch", say("workshop-watch"), () => watch(failure)),
-      failure.test.startsWith("random") && element("small", {}, say("workshop-try-attack"))),
+      recording?.events > 0 && button("watch", say("workshop-watch"), () => page.watch(json(), property)),
+      recording && failure.test.startsWith("random") && element("small", {}, say("workshop-try-attack"))),
+    recap?.events.length > 1 && drawRecap(recap, say, { goTo, showEvent: event => page.showEvent(json(), String(event)) }),
   ];
 }

@@ -1,8 +1,11 @@
 // The workshop of a `write` step: an editor, its buttons, and the results of tests. `crates/apps/web/src/lesson/workshop.rs` loads
 // it when it's needed. It's JavaScript like the editor itself, so that other lessons don't have to download any of it.
 import { Editor } from "./workshop-editor.js";
+import { element, translator } from "./workshop-elements.js";
 import { Judge } from "./workshop-judge.js";
-import { element, sentence, summary, testList } from "./workshop-results.js";
+import { chosenLanguage, drawSetup, languageMenu, showApiInText } from "./workshop-language.js";
+import { ProgramWorkshop, isLive, isProgram } from "./workshop-local.js";
+import { sentence, summary, testList } from "./workshop-results.js";
 
 const FILE_BYTES_MAX = 64 * 1024;
 
@@ -70,16 +73,16 @@ class Step {
 }
 
 class Workshop {
-  #page; #step; #editor; #judge; #parts;
+  #page; #step; #editor; #judge; #parts; #say;
   #closed = new AbortController();
   // The last test or attack: its code, its latest report, and whether it's still running.
   #job = {};
   // Whether the current change comes from another tab. Storing it again would undo what was typed there since.
   #isFollowing = false;
 
-  constructor(root, page, step, code) {
+  constructor(root, page, step, code, languages) {
     [this.#page, this.#step, this.#judge] = [page, step, new Judge(page.startWorker)];
-    const say = this.#say;
+    const say = this.#say = translator(page);
     const button = (style, action, id, onclick) => element("button", { class: `btn ${style}`, "data-action": action, onclick }, say(id));
     const item = (action, id, onclick) => button("quiet", action, id, () => { parts.menu.hidePopover(); onclick(); });
     const picker = element("input", { type: "file", accept: ".js,.mjs,.txt", hidden: "", onchange: () => this.#openFile(picker) });
@@ -111,7 +114,7 @@ class Workshop {
     parts.run.title = say("workshop-run-keys");
     parts.attack.title = say("workshop-attack-about");
     parts.more.popoverTargetElement = parts.menu;
-    root.replaceChildren(element("div", { class: "toolbar" }, parts.run, parts.attack, parts.more, parts.menu, picker),
+    root.replaceChildren(element("div", { class: "toolbar" }, parts.run, parts.attack, languages, parts.more, parts.menu, picker),
       parts.notice, parts.editor, element("div", { class: "results" }, parts.summary, parts.tests));
     this.#editor = new Editor(parts.editor, code, { say, onChange: () => this.#changed(), onSave: () => this.#run() });
     // Otherwise, typing here would overwrite what the learner wrote in another tab.
@@ -132,17 +135,15 @@ class Workshop {
     else if (!shared && isHosted) this.#page.setCode(this.#editor.code);
   }
 
+  get code() {
+    return this.#editor.showOwn(), this.#editor.code;
+  }
+
   close() {
     this.#closed.abort();
     this.#judge.stop();
     this.#editor.destroy();
   }
-
-  // Takes a text from the engine, or an ID with arguments.
-  #say = (text, args = {}) => {
-    const typed = Object.entries(args).map(([name, value]) => [name, typeof value === "number" ? { number: value } : { data: value }]);
-    return this.#page.say(JSON.stringify(typeof text === "string" ? { id: text, args: typed } : text));
-  };
 
   #run({ isAttack = false } = {}) {
     const { code, isOwn } = this.#editor;
@@ -241,10 +242,9 @@ class Workshop {
 
   #draw() {
     const { report, isRunning } = this.#job;
-    const watch = ({ recording, property }) => this.#page.watch(JSON.stringify(recording), property);
     this.#parts.attack.textContent = this.#say(isRunning ? "workshop-stop" : "workshop-attack");
     // While the same tests start again, the old list keeps the editor from jumping.
-    if (report) this.#parts.tests.replaceChildren(testList(report, this.#say, { watch, goTo: line => this.#editor.goTo(line) }));
+    if (report) this.#parts.tests.replaceChildren(testList(report, this.#say, { page: this.#page, goTo: line => this.#editor.goTo(line) }));
     else if (!isRunning) this.#parts.tests.replaceChildren();
     this.#drawSummary();
   }
@@ -263,9 +263,32 @@ class Workshop {
 // Draws the workshop into `root`, and returns a function that removes it. `page` is described in `crates/apps/web/src/site.js`.
 export async function open(root, page) {
   const step = new Step(page, page.step);
-  const code = step.stored() ?? await step.startingCode();
+  let code = step.stored() ?? await step.startingCode(), closing;
   if (!root.isConnected) return () => {};
-  const workshop = new Workshop(root, page, step, code);
-  workshop.begin(page);
-  return () => workshop.close();
+  const say = translator(page), { contract } = step.lesson.steps.find(other => other.write).write;
+  const redraw = () => {
+    closing.abort();
+    draw();
+    root.querySelector("select:not([hidden])")?.focus();
+  };
+  function draw(shared) {
+    const { signal } = closing = new AbortController(), language = !shared && chosenLanguage(contract);
+    const languages = !shared && languageMenu(contract, say, redraw);
+    if (isProgram(shared)) new ProgramWorkshop(root, page, signal).showRecorded(shared, redraw);
+    else if (isLive() && page.isHosted && !shared) new ProgramWorkshop(root, page, signal).follow();
+    else if (language) {
+      root.replaceChildren(element("div", { class: "toolbar" }, languages), drawSetup(language, step.lesson.id, step.task.id, say));
+      showApiInText(language, signal);
+    } else {
+      const workshop = new Workshop(root, page, step, code ?? step.stored(), languages);
+      workshop.begin({ ...page, shared });
+      signal.onabort = () => {
+        // Another tab can change the stored code, so this only keeps code that isn't stored.
+        code = workshop.code === step.stored() ? undefined : workshop.code;
+        workshop.close();
+      };
+    }
+  }
+  draw(page.shared);
+  return () => closing.abort();
 }

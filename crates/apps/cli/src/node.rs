@@ -220,7 +220,9 @@ fn print_timeout(target: &Target, limit: TimeLimit, test: &TestReport) {
 
 fn print(failure: &Failure, recap: Option<&Recap>, target: &Target) {
     match recap.filter(|_| failure.recording.events > 0) {
-        Some(recap) => print_recap(recap, &target.name()),
+        Some(recap) => {
+            print_recap(recap, &target.file().unwrap_or_default().file_name().unwrap_or_default().to_string_lossy())
+        }
         None => println!(),
     }
     let line = failure.line.map(|line| format!(":{line}")).unwrap_or_default();

@@ -100,7 +100,10 @@ fn effects(program: &mut LoadedProgram, call: &Call) -> Vec<(Text, Option<Place>
             Effect::Send { to, message } if *to != server => {
                 // If all messages go through one helper, its line says little. The line that names the kind says more.
                 let names_kind = |place: &&Place| {
-                    program.line(place).split(|c: char| !c.is_alphanumeric()).any(|word| word == message.kind_name())
+                    program
+                        .lines_around(place)
+                        .split(|c: char| !c.is_alphanumeric())
+                        .any(|word| word == message.kind_name())
                 };
                 (
                     text!("node-recap-sends", server, to, data = cut(&message.body.0, DATA_MAX)),

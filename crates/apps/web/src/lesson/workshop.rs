@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorum_lesson_core::StepWork;
-use quorum_scene_core::{Command, i18n::say};
+use quorum_scene_core::{Command, Recording, i18n::say};
 use wasm_bindgen::{JsValue, closure::Closure};
 use yew::{Html, Properties, component, html, use_effect_with, use_mut_ref, use_node_ref};
 
@@ -60,7 +60,11 @@ fn handle(props: &WorkshopProps, what: &str, text: String, id: Option<String>) -
         "say" => return Some(say(&serde_json::from_str(&text).ok()?)),
         "save-text" => crate::browser::save_text(&id?, &text),
         "set-code" => session.jump(Command::SetCode(text)),
-        "watch" => session.play_found(text, id.unwrap_or_default(), 0),
+        "watch" => {
+            // A long run is played from the end of its prefix.
+            let from = Recording::parse(&text).ok().and_then(|recording| recording.step_from);
+            session.play_found(text, id.unwrap_or_default(), from.unwrap_or(0));
+        }
         "show-event" => {
             if !text.is_empty() {
                 session.jump(Command::Show { json: text, property: None });

@@ -45,6 +45,11 @@ fn fails(mut run: Run, requests: &[&LabeledAction], schedule: u32, property: Opt
     for repair in [LabeledAction::Restart, LabeledAction::Resume, LabeledAction::Rejoin] {
         nodes.iter().for_each(|node| act(&mut run, &repair(*node)));
     }
+    // Timeouts are random, so any server's can come first.
+    let node = nodes[schedule as usize % nodes.len()];
+    if let Some((timer, ..)) = run.timers(node).into_iter().min_by_key(|(.., due)| *due) {
+        act(&mut run, &LabeledAction::Fire { node, timer });
+    }
     let (mut requests, mut deadline) = (requests.iter(), run.now() + PATIENCE_US);
     for event in 0..EVENTS_MAX {
         let (world, monitor) = run.downcast::<JavaScript>().expect("it runs a learner's code");
@@ -52,7 +57,7 @@ fn fails(mut run: Run, requests: &[&LabeledAction], schedule: u32, property: Opt
             return Some(violated.id) == property;
         }
         let flights = run.flights().count() as u64;
-        if schedule > 0 && event < SHUFFLED && flights > 0 {
+        if schedule + 1 < SCHEDULES && event < SHUFFLED && flights > 0 {
             let chosen = run.flights().nth((digest(&(schedule, event)) % flights) as usize).map(|flight| flight.name);
             chosen.into_iter().for_each(|name| act(&mut run, &LabeledAction::Deliver(name)));
         } else if spec::clients(world).all(|(_, client)| client.requests.is_empty()) {

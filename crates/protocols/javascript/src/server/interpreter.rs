@@ -89,12 +89,12 @@ impl LoadedProgram {
         Self { tells_lines: true, ..Self::new(code.into()) }
     }
 
-    /// The text of a line.
-    pub fn line(&self, Place { file, line }: &Place) -> &str {
+    /// A line and its neighbors. A statement can have several.
+    pub fn lines_around(&self, Place { file, line }: &Place) -> String {
         let code = self.external.as_ref().map_or(&*self.code, |program| {
             program.files.iter().find(|(path, _)| path.rsplit('/').next() == Some(file)).map_or("", |(_, code)| code)
         });
-        code.lines().nth(*line as usize - 1).unwrap_or_default()
+        Vec::from_iter(code.lines().skip((*line as usize).saturating_sub(2)).take(3)).join("\n")
     }
 
     pub fn run(&mut self, call: &Call) -> CallResult {
