@@ -1,3 +1,4 @@
+// @ts-check
 // The labs' API in other languages. Each key is the exact text of a JavaScript snippet on a lab's page.
 
 /** @type {Record<"go" | "python" | "rust", Record<string, string>>} */

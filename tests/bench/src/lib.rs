@@ -16,6 +16,8 @@ pub mod workload;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod jobs;
 #[cfg(not(target_arch = "wasm32"))]
+pub mod languages;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod linear;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod native;

@@ -5,7 +5,7 @@ use std::{env, process::Command};
 use anyhow::{Context, Result, ensure};
 
 use crate::{
-    jobs,
+    jobs, languages,
     linear::{self, Flaw, Shape},
     placed,
     rates::{self, Rates},
@@ -56,6 +56,7 @@ pub fn main() -> Result<()> {
     sections.push(search_section(&searches));
     sections.push(linear_section());
     sections.push(jobs::section());
+    sections.push(languages::section()?);
     show(&sections);
     print!("{}", output_of("quorum-bench-transactions")?);
     placed::print();

@@ -35,6 +35,7 @@ mod pages;
 mod partition;
 mod parts;
 mod pictures;
+mod programs;
 mod progress;
 mod reading;
 mod ring;

@@ -34,6 +34,7 @@ pub fn bench(project: &Project, options: Vec<OsString>) -> Result<()> {
     if options == ["page"] {
         return Ok(());
     }
+    crate::languages::install(project)?;
     wasm_page(project, &dist.join("bench"))?;
     // Build all of its programs, because one starts the other.
     shell::run(project.cargo(&["build", "--profile", "fast"]).args(FEATURES))?;

@@ -41,7 +41,13 @@ pub fn javascript(project: &Project) -> Result<()> {
         "es2022",
         "crates/protocols/javascript/server.d.ts",
     ];
-    shell::run(project.command("node").arg(tsc).args(options).args(FILES))?;
+    shell::run(project.command("node").arg(&tsc).args(options).args(FILES))?;
+    // These ask for the check with `@ts-check`, because they import files without types.
+    let workshop =
+        ["api", "elements", "language", "local", "recap"].map(|name| format!("www/workshop/workshop-{name}.js"));
+    let options = ["--noEmit", "--allowJs", "--strict", "--target", "es2023", "--module", "preserve"];
+    shell::run(project.command("node").arg(tsc).args(options).args(&workshop))?;
+    shell::run(project.command("node").arg(&oxlint).arg("--deny-warnings").args(workshop))?;
     // A starter's handlers don't use their arguments yet.
     shell::run(project.command("node").arg(oxlint).args(["--deny-warnings", "--allow", "no-unused-vars"]).args(FILES))
 }

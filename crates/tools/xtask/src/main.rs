@@ -11,6 +11,7 @@ mod csp;
 mod full;
 mod fuzz;
 mod install;
+mod languages;
 mod lints;
 mod package;
 mod pins;

@@ -77,6 +77,8 @@ pub const AXE: &str = "4.14.1";
 /// They check JavaScript.
 pub const TYPESCRIPT: &str = "5.9.3";
 pub const OXLINT: &str = "1.16.0";
+/// The type checker and the linter for Python, as pip names them.
+pub const PYTHON_LINTS: [&str; 2] = ["mypy==1.18.2", "ruff==0.14.0"];
 
 /// The version of the npm package `lighthouse`, which `cargo xtask bench` uses.
 pub const LIGHTHOUSE: &str = "12.8.2";

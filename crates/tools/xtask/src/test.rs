@@ -2,7 +2,7 @@
 
 use crate::lints::{self, clippy_wasm, documentation};
 use crate::project::Project;
-use crate::{browser, full, real_servers, shell, site, tools};
+use crate::{browser, full, languages, real_servers, shell, site, tools};
 use anyhow::{Result, ensure};
 use std::path::PathBuf;
 use std::sync::Mutex;
@@ -28,6 +28,7 @@ const PHASES: [Phase; 3] = [
         &[
             ("tools", tools::for_site_tests),
             ("JavaScript", lints::javascript),
+            ("Go, Python and Rust in the labs", languages::lint),
             ("clippy for wasm", |project| clippy_wasm(project, &PACKAGES_WITH_CFG)),
         ],
     ],

@@ -1,0 +1,109 @@
+//! The libraries, starters, solutions and planted bugs in `crates/apps/programs/languages`.
+
+use quorum_programs::Language::{self, Go, Python, Rust};
+use serde_json::Value;
+
+use crate::project::{Project, edited, example, ours};
+
+const LABS: [&str; 5] = ["at-most-once", "lock", "map-reduce", "paxos", "raft"];
+
+/// The `write` steps of a lab.
+fn steps(lab: &str) -> Vec<Value> {
+    let lesson: Value = ours(&format!("lessons/lab-{lab}/lesson.json")).parse().expect("JSON");
+    lesson["steps"].as_array().expect("steps").iter().filter_map(|step| step.get("write").cloned()).collect()
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().expect("a text")
+}
+
+fn solves(language: Language, lab: &str) {
+    let project = Project::new(language, lab);
+    let failure = project.test(&project.read(language.main_file()), text(&steps(lab)[0]["id"]), 1);
+    assert!(failure.contains("violation.json") && !failure.contains("stopped"), "{failure}");
+    for step in steps(lab) {
+        project.test(&example(language, &format!("{lab}/solution")), text(&step["id"]), 0);
+    }
+    project.write(language.main_file(), &example(language, "probe"));
+    project.run(&format!("node check -- {}", language.command()), 0);
+}
+
+fn has_the_failures_of_javascript(language: Language) {
+    let bugs: Vec<Value> = serde_json::from_str(&ours("crates/apps/programs/languages/bugs.json")).expect("JSON");
+    assert!(bugs.len() >= 10);
+    for bug in &bugs {
+        let [lab, step, fails] = ["lab", "step", "fails"].map(|field| text(&bug[field]));
+        let plant = |code: String, id: &str| {
+            let edits = bug[id].as_array().expect("edits").iter().map(|edit| [text(&edit[0]), text(&edit[1])]);
+            edited(&code, &Vec::from_iter(edits))
+        };
+        let (project, own) =
+            (Project::new(language, lab), steps(lab).into_iter().find(|own| own["id"] == step).expect(step));
+        project.write("bug.js", &plant(ours(&format!("lessons/lab-{lab}/{}", text(&own["solution"]))), "javascript"));
+        for printed in [
+            project.run(&format!("node test bug.js --lesson lab-{lab} --step {step} --time-limit 3600"), 1),
+            project.test(&plant(example(language, &format!("{lab}/solution")), language.id()), step, 1),
+        ] {
+            assert!(printed.contains(&format!("FAILED   {fails} ")), "{bug}: {printed}");
+        }
+    }
+}
+
+#[test]
+fn python_solves_the_labs_with_one_server() {
+    LABS[..3].iter().for_each(|lab| solves(Python, lab));
+}
+
+#[test]
+fn python_solves_paxos_and_raft() {
+    LABS[3..].iter().for_each(|lab| solves(Python, lab));
+}
+
+#[test]
+fn bugs_in_python_fail_the_same_tests_as_in_javascript() {
+    has_the_failures_of_javascript(Python);
+}
+
+#[test]
+#[ignore = "it takes minutes"]
+fn go_solves_the_labs_and_its_bugs_fail_the_same_tests() {
+    LABS.iter().for_each(|lab| solves(Go, lab));
+    has_the_failures_of_javascript(Go);
+}
+
+#[test]
+#[ignore = "it compiles serde"]
+fn rust_solves_the_first_lab() {
+    solves(Rust, LABS[0]);
+}
+
+#[test]
+fn a_library_with_wrong_effects_fails_its_check() {
+    let project = Project::new(Python, "lock");
+    project.write("server.py", &edited(&example(Python, "probe"), &[["self.peers", "self.servers"]]));
+    assert!(project.run("node check -- python3 server.py", 1).contains("expected {"));
+    assert!(project.run("node new lab-lock --language go --out .", 2).contains("already has files"));
+}
+
+#[test]
+fn a_failure_names_its_lines_and_replays_without_the_program() {
+    let project = Project::new(Python, "at-most-once");
+    let python = edited(&example(Python, "at-most-once/solution"), &[["op.id > store.last_id.get(client, 0)", "True"]]);
+    let script = edited(&ours("lessons/lab-at-most-once/solution.js"), &[["op.id > (lastId[client] ?? 0)", "true"]]);
+    project.write("bug.js", &script);
+    for (file, code, write, printed) in [
+        ("bug.js", &script, "lastId[client] = ", project.run("node test --lesson lab-at-most-once -- bug.js", 1)),
+        ("server.py", &python, "self.disk.store = ", project.test(&python, "store", 1)),
+    ] {
+        let line = |part| 1 + code.lines().position(|line| line.contains(part)).expect(part);
+        assert!(printed.contains(&format!("{file}:{}: n1 writes store", line(write))), "{printed}");
+        assert!(printed.contains(&format!("{file}:{}: n1 sends", line(".reply("))), "{printed}");
+        assert!(printed.lines().any(|line| line.starts_with('>') && line.contains("drop n1>c1 Reply")), "{printed}");
+    }
+    let printed = project.run("node attack --lesson lab-at-most-once -- python3 server.py", 1);
+    assert!(printed.contains("FAILED   search"), "{printed}");
+    project.write("server.py", "");
+    let digest = printed.split("the digest ").nth(1).expect("a digest");
+    let replayed = project.command("replay violation.json").output().expect("it starts").stdout;
+    assert!(String::from_utf8_lossy(&replayed).contains(&digest[..16]));
+}

@@ -1,0 +1,47 @@
+//! Measures the Raft lab's tests with its solutions in JavaScript, Go and Python. They play about the same events.
+
+use std::{fs, path::Path, time::Instant};
+
+use anyhow::{Result, anyhow, ensure};
+use quorum_javascript::{Assignment, Judge};
+use quorum_kernel::Contract;
+use quorum_programs::Launch;
+
+use crate::table::{Relation, Row, Section};
+
+const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
+
+/// The seconds for a shell command in the folder of the languages, or for JavaScript.
+fn seconds(command: Option<&str>) -> Result<f64> {
+    let launch = command.map(|command| {
+        let script = format!("cd \"$0/crates/apps/programs/languages\" && {command}");
+        Launch::new(["sh", "-c", &script, ROOT].map(Into::into).into())
+    });
+    let program = command.map(|command| quorum_javascript::External::new(Default::default(), Some(command.to_owned())));
+    let script = fs::read_to_string(Path::new(ROOT).join("lessons/lab-raft/solution.js"))?;
+    let assignment = Assignment { contract: Contract::Kv, servers: 3, tests: None, budget: None };
+    let judge = Judge::tests(&assignment, &program.as_ref().map_or(script, |program| program.code()))
+        .map_err(|why| anyhow!("{why}"))?;
+    let start = Instant::now();
+    let progress = quorum_programs::judge(judge, launch.as_ref().zip(program.as_ref()), |_| true);
+    ensure!(progress.map_err(|fault| anyhow!("{fault:?}"))?.report.failure.is_none(), "{command:?} fails a test");
+    Ok(start.elapsed().as_secs_f64())
+}
+
+/// Measures all three.
+///
+/// # Errors
+/// If a solution doesn't start or doesn't pass.
+pub fn section() -> Result<Section> {
+    let (javascript, go) = (seconds(None)?, seconds(Some("cd go && go run ./raft/solution"))?);
+    let python = seconds(Some("PYTHONPATH=python python3 -B python/raft/solution.py"))?;
+    let row = |label: &str, target, measured| Row {
+        label: label.to_owned(),
+        target,
+        relation: Relation::AtMost,
+        measured,
+        unit: "s",
+    };
+    let rows = vec![row("Go (target: JavaScript in the same run)", javascript, go), row("Python", 60.0, python)];
+    Ok(Section { title: "The tests of the Raft lab's log, native".to_owned(), rows })
+}

@@ -1,0 +1,110 @@
+//! A learner writes a server in Python, and watches it in the page: from a file, and live.
+
+use std::{
+    fs,
+    io::{BufRead, BufReader},
+    path::{Path, PathBuf},
+    process::{Child, Command, Stdio},
+};
+
+use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+
+use crate::{
+    class::{empty_folder, quorum},
+    labs::wait_for_results,
+};
+
+const SOLUTION: &str = include_str!("../../../crates/apps/programs/languages/python/lock/solution.py");
+
+fn project(name: &str) -> PathBuf {
+    let folder = empty_folder(name);
+    quorum(&folder, &["node", "new", "lab-lock", "--language", "python", "--out", "."]);
+    folder
+}
+
+fn follow_first_line(page: &Page, code: &str) {
+    page.click(".code-recap summary");
+    page.click(".code-recap details [data-action=effect-line]");
+    page.until(
+        code,
+        "one('.workshop .editor').shadowRoot.querySelector('.cm-activeLine')?.textContent.includes(arg)",
+        code,
+    );
+}
+
+#[test]
+fn the_lab_shows_the_api_in_the_chosen_language() {
+    visit("programming-language", LAPTOP.still(), |page| {
+        let choose = |language: &str| {
+            page.see("[data-action=programming-language]");
+            page.value("Object.assign(one('[data-action=programming-language]'), { value: arg }).onchange()", language);
+        };
+        page.go("#/lesson/lab-at-most-once");
+        choose("go");
+        page.reload();
+        page.read(".local-setup", "quorum node new lab-at-most-once --language go");
+        page.read(".lesson", "s.Disk");
+        page.must_be_accessible("the setup for Go");
+        choose("");
+        page.read(".lesson", "this.disk");
+        page.click("[data-action=run-tests]");
+        follow_first_line(page, "this.reply(");
+    });
+}
+
+#[test]
+fn a_failing_run_opens_without_its_program() {
+    let folder = project("recorded-program");
+    quorum(&folder, &["node", "test", "--lesson", "lab-lock", "--", "python3", "server.py"]);
+    for (name, screen) in [("recorded-program", LAPTOP), ("recorded-program-phone", PHONE)] {
+        visit(name, screen.still(), |page| {
+            page.go("#/history");
+            page.read("main", "Drop a history");
+            page.drop_paths(&[&folder.join("violation.json")]);
+            page.read(".listing", "── server.py ──");
+            page.click("[data-action=run-code]");
+            page.read(".broke-line", "both hold the lock");
+            page.show("Code");
+            follow_first_line(page, "self.reply(");
+            page.must_fit("a recorded program");
+            page.must_be_accessible("a recorded program");
+            page.click(".code-recap details [data-action=show-event]");
+            page.see_no(".broke-line");
+        });
+    }
+}
+
+struct Serving(Child);
+
+impl Drop for Serving {
+    fn drop(&mut self) {
+        let _ended = (self.0.kill(), self.0.wait());
+    }
+}
+
+#[test]
+fn a_served_program_is_tested_again_when_it_changes() {
+    let (folder, site) = (project("live-program"), std::env::var("QUORUM_SITE").expect("a built site"));
+    let mut command = Command::new(Path::new(env!("CARGO_TARGET_TMPDIR")).join("../debug/quorum"));
+    command.current_dir(&folder).args(["serve", "--port", "0", "--site", &site, "--", "python3", "server.py"]);
+    let mut serving = Serving(command.stdout(Stdio::piped()).spawn().expect("it starts"));
+    let mut lines = BufReader::new(serving.0.stdout.take().expect("it's piped")).lines().map_while(Result::ok);
+    let address = lines.find_map(|line| line.split(' ').find(|word| word.starts_with("http")).map(str::to_owned));
+    let save = |code: &str| fs::write(folder.join("server.py"), code).expect("written");
+    visit("live-program", LAPTOP.still(), |page| {
+        page.go_to(&format!("{}#/lesson/lab-lock", address.expect("it prints its address")));
+        page.read("[data-test=several-clients][data-status=failed]", "both hold the lock");
+        page.hurry();
+        page.click("[data-action=watch]");
+        page.read(".broke-line", "both hold the lock");
+        save("if if");
+        page.read(".workshop .tests", "SyntaxError");
+        save(SOLUTION);
+        page.see("[data-test=several-clients][data-status=passed]");
+        wait_for_results(page);
+        page.see("[data-goal=reached]");
+        // Only the new program has a queue, so the stage has called it.
+        page.read(".middle", "queue");
+        page.must_be_accessible("a live program");
+    });
+}
