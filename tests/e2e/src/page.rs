@@ -153,8 +153,12 @@ impl Page {
 
     /// Goes to an address relative to the site, such as `#/sandbox`.
     pub fn go(&self, path: &str) {
-        let url = format!("{}{path}", self.site.address());
-        self.driver.go(&url).unwrap_or_else(|error| panic!("{url}: {error}"));
+        self.go_to(&format!("{}{path}", self.site.address()));
+    }
+
+    /// Goes to a copy of the site that the test serves itself.
+    pub fn go_to(&self, url: &str) {
+        self.driver.go(url).unwrap_or_else(|error| panic!("{url}: {error}"));
         self.is_open.set(true);
         self.wait_for_live_page();
     }
