@@ -81,7 +81,7 @@ enum Detail {
     Main,
     /// Only the part before the first comma or bracket, such as “candidate”.
     Role,
-    /// The same without the log. Only a group's box is ever that tight.
+    /// The same without the log, or only a client's request. Only a group's box is ever that tight.
     Bare,
 }
 
@@ -90,8 +90,14 @@ pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect]) -
     let has_room = |place: &&Place| place.caption_width > 0.0;
     let nodes: Vec<_> = nodes.iter().filter_map(|node| Some((node, layout.place(node.id).filter(has_room)?))).collect();
     let suggested = |&(node, place): &(&NodeView, &Place)| {
-        let text =
-            Lines::new(node, caption_of(node), place, layout.bucket(node.id).len(), place.caption_width, Detail::All);
+        let text = Lines::new(
+            node,
+            caption_of(node, Detail::All),
+            place,
+            layout.bucket(node.id).len(),
+            place.caption_width,
+            Detail::All,
+        );
         let rect = rect_beside(node, place, text.size, place.side, 0.0)
             .pushed_into(&layout.caption_area(node.id).unwrap_or(layout.bounds()));
         (node.id, Caption::new(text, place, place.side, rect))
@@ -130,10 +136,13 @@ pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect]) -
 }
 
 /// An idle client says what it has asked last. If that's nothing and it's a person, their name is enough.
-fn caption_of(node: &NodeView) -> String {
+fn caption_of(node: &NodeView, detail: Detail) -> String {
     match &node.asked {
         None if node.is_idle() && own_name(&node.id.to_string()).is_some() => String::new(),
-        asked => with_node_names(&say(asked.as_ref().filter(|_| node.is_idle()).unwrap_or(&node.caption))),
+        asked => with_node_names(&say(asked
+            .as_ref()
+            .filter(|_| node.is_idle() || detail == Detail::Bare)
+            .unwrap_or(&node.caption))),
     }
 }
 
@@ -144,9 +153,10 @@ fn misfit(rect: &Rect, taken: &[Rect], layout: &Layout, id: NodeId) -> f64 {
 
 fn best_compromise(node: &NodeView, place: &Place, layout: &Layout, taken: &[Rect]) -> Option<Caption> {
     let (stage, keys) = (&layout.caption_area(node.id).unwrap_or(layout.bounds()), layout.bucket(node.id).len());
-    let (mut lowest, mut best, caption) = (f64::MAX, None, caption_of(node));
+    let (mut lowest, mut best) = (f64::MAX, None);
     let details = [(Detail::All, 0.0), (Detail::Main, 0.5), (Detail::Role, 2.0), (Detail::Bare, 8.0)];
     for &(detail, omitted) in &details[..if layout.groups.is_empty() { 3 } else { 4 }] {
+        let caption = caption_of(node, detail);
         for width in [place.caption_width, 180.0, 120.0, 90.0, 64.0] {
             let text_cost = omitted * OMIT_COST + if width == place.caption_width { 0.0 } else { REWRAP_COST };
             if text_cost >= lowest {

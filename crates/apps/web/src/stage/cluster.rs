@@ -39,7 +39,7 @@ use super::{
     last_tallies::use_last_tallies,
     legend::Legend,
     link::{Layer, Links, PlacedLink},
-    node::{NodeButton, NodeMark, node_accents},
+    node::{NodeButton, NodeMark, node_accents, pill_words},
     painter::{Painters, use_painters},
     picture::{Picture, is_crowded},
     reach::{self, reach_mark},
@@ -418,13 +418,14 @@ fn nodes(scene: &Scene, picture: &Picture, selected: Option<&Selection>, card: O
             .iter()
             .flat_map(|lesson| &lesson.stakes)
             .any(|stake| stake.is_broken && stake.owner == Some(node.id));
+        let badge = pill_words(node, &picture.layout);
         let fenced = node.isolated && picture.layout.walls.is_empty();
         let button = match answers.iter().find(|(id, _)| *id == node.id) {
             Some((_, chosen)) => NodeButton::Answer { chosen: *chosen },
             None => NodeButton::Card { open: is_open(card, &selection) },
         };
         Some(
-            html! { <NodeMark key={node.id.to_string()} node={node.clone()} place={*place} {stage} {accents} {fenced} {button} name={own_name(&node.id.to_string())} {is_upset} /> },
+            html! { <NodeMark key={node.id.to_string()} node={node.clone()} place={*place} {stage} {badge} {accents} {fenced} {button} name={own_name(&node.id.to_string())} {is_upset} /> },
         )
     };
     scene.nodes.iter().filter_map(mark).collect()

@@ -14,6 +14,7 @@ use crate::{
 use super::{
     countdown::time_left,
     geometry::{Rect, point},
+    layout::Layout,
     painter::{Painters, set, translate, use_painters},
     place::Place,
     queue::queue_mark,
@@ -43,6 +44,8 @@ pub struct NodeMarkProps {
     pub node: NodeView,
     pub place: Place,
     pub stage: Rect,
+    /// The text in its pill, from [`pill_words`].
+    pub badge: Option<String>,
     pub accents: Classes,
     /// Whether it has a ring around it, because it's isolated.
     pub fenced: bool,
@@ -57,7 +60,7 @@ pub struct NodeMarkProps {
 #[component]
 pub fn NodeMark(props: &NodeMarkProps) -> Html {
     crate::hooks::use_translation();
-    let &NodeMarkProps { ref node, ref place, ref stage, ref accents, fenced, button, ref name, is_upset } = props;
+    let &NodeMarkProps { ref node, ref place, ref stage, ref accents, fenced, button, ref name, is_upset, .. } = props;
     let mut painters = Painters::default();
     let timer = node.timers.first().filter(|_| node.status != NodeStatus::Down);
     let arc = timer.map(|timer| timer_arc(timer, place.rim, node.tone == Tone::Calm, &mut painters));
@@ -114,7 +117,7 @@ pub fn NodeMark(props: &NodeMarkProps) -> Html {
             // Accessibility checks compare the visible text with the label. The space keeps them from joining the two
             // words.
             { " " }
-            if let Some(badge) = &node.badge { { pill(&say(badge), place, stage) } }
+            if let Some(badge) = &props.badge { { pill(badge, place, stage) } }
             { for queue }
         </g>
     }
@@ -123,6 +126,15 @@ pub fn NodeMark(props: &NodeMarkProps) -> Html {
 /// While a causal past is shown, nodes outside of it are dimmed.
 fn past_class(in_past: Option<bool>) -> Option<&'static str> {
     in_past.map(|in_past| if in_past { "related" } else { "aside" })
+}
+
+/// The text in a node's pill. If it's wider than the distance to the next node in the row, only its last number is left.
+pub fn pill_words(node: &NodeView, layout: &Layout) -> Option<String> {
+    let (words, at) = (say(node.badge.as_ref()?), layout.place(node.id)?.at);
+    let mut row = layout.places().filter(|(id, other)| **id != node.id && (other.at.y - at.y).abs() < 1.0);
+    let is_tight = row.any(|(_, other)| (other.at.x - at.x).abs() < text_width(&words, 11.0, false));
+    let number = words.rsplit(' ').find(|word| is_tight && word.contains(|c: char| c.is_ascii_digit()));
+    Some(number.unwrap_or(&words).to_owned())
 }
 
 /// The box of the pill below a node's center. It's moved sideways if it would leave the stage.

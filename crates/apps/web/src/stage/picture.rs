@@ -22,7 +22,7 @@ use super::{
     labels::{self, LabelRequest, LabelRule, Spots},
     layout::Layout,
     link::{CutMark, is_cut},
-    node::pill_rect,
+    node::{pill_rect, pill_words},
     partition::Partition,
     queue::queue_rect,
     route::{Route, RoutedFlight, position},
@@ -211,7 +211,7 @@ impl Picture {
 
     fn place_labels(&self, scene: &Scene, selected: Option<&Selection>, old: Option<&Spots>) -> Spots {
         let now = scene.clock.now_us as f64;
-        let requests: Vec<LabelRequest<'_>> = label_order(&self.flights, scene, selected)
+        let requests: Vec<LabelRequest<'_>> = label_order(&self.flights, scene, selected, self.motion)
             .into_iter()
             .map(|((flight, path), rule)| {
                 let at = stops(scene, flight).map(|stop| path.at(stop));
@@ -296,7 +296,7 @@ fn fixed_texts(scene: &Scene, layout: &Layout) -> Vec<Rect> {
     let pills = scene
         .nodes
         .iter()
-        .filter_map(|node| Some(pill_rect(&say(node.badge.as_ref()?), layout.place(node.id)?, &layout.bounds())));
+        .filter_map(|node| Some(pill_rect(&pill_words(node, layout)?, layout.place(node.id)?, &layout.bounds())));
     let queues = scene.nodes.iter().filter(|node| node.queue.is_some()).filter_map(|node| layout.place(node.id));
     let title = |(words, at): &(Text, Point)| Rect {
         left: at.x,
@@ -347,12 +347,15 @@ fn label_order<'a>(
     flights: &'a [RoutedFlight],
     scene: &Scene,
     selected: Option<&Selection>,
+    motion: Motion,
 ) -> Vec<(&'a RoutedFlight, LabelRule)> {
-    let chosen = |flight: &FlightView| is_selected(flight, selected);
-    let held = in_hand(scene, selected);
-    let mut flights: Vec<&RoutedFlight> = flights.iter().collect();
+    let held = in_hand(scene, selected).filter(|_| motion == Motion::Paused);
+    let chosen = |flight: &FlightView| is_selected(flight, selected) || held.is_some_and(|held| held.id == flight.id);
+    // While a message is held, the style sheet hides the delivered one, so a label there would be wasted.
+    let is_shown = |(flight, _): &&RoutedFlight| held.is_none() || flight.fate != Fate::Delivered;
+    let mut flights: Vec<&RoutedFlight> = flights.iter().filter(is_shown).collect();
     flights.compact_sort_by_key(|(flight, _)| match flight.fate {
-        _ if chosen(flight) || held.is_some_and(|held| held.id == flight.id) => (0, 0),
+        _ if chosen(flight) => (0, 0),
         Fate::Lost { at_us, .. } => (2, u64::MAX - at_us),
         _ => (1, flight.due_us),
     });
