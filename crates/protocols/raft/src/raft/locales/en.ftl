@@ -68,7 +68,7 @@ raft-logs-differ = { $a } and { $b } both have an entry from term { $term } at i
 raft-nothing-committed = nothing has been committed yet
 raft-committed-upto = the log is committed up to index { $index }
 raft-leader-complete = when { $leader } became leader of term { $term }, its log had every entry that was committed in earlier terms; the log is now committed up to index { $index }
-raft-leader-lacks = { $leader } became leader of term { $term } even though its log was missing the entry at index { $index }, which was committed in term { $committed-in }
+raft-leader-lacks = { $leader } led term { $term } without the entry at index { $index }, which was committed in term { $committed-in }
 raft-committed-twice = in term { $term }, { $leader } committed { $entry } at index { $index }, but { $first } was already committed there
 
 raft-nothing-applied = nothing has been applied yet

@@ -64,7 +64,7 @@ raft-logs-differ = { $a } 和 { $b } 在索引 { $index } 处都有任期 { $ter
 raft-nothing-committed = 还没有提交任何条目
 raft-committed-upto = 已提交到索引 { $index }
 raft-leader-complete = { $leader } 成为任期 { $term } 的领导者时，日志里有此前各任期提交的全部条目；目前已提交到索引 { $index }
-raft-leader-lacks = 索引 { $index } 的条目已在任期 { $committed-in } 提交，但 { $leader } 在日志缺少该条目的情况下，仍当选为任期 { $term } 的领导者
+raft-leader-lacks = 索引 { $index } 的条目已在任期 { $committed-in } 提交，但 { $leader } 担任任期 { $term } 的领导者时，日志里没有该条目
 raft-committed-twice = 在任期 { $term }，{ $leader } 在索引 { $index } 处提交了{ $entry }，但此前在该索引处提交的是{ $first }
 
 raft-nothing-applied = 还没有应用任何条目
