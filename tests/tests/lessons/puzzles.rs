@@ -247,3 +247,20 @@ fn the_check_finds_mistakes_in_puzzles_fixes_and_stakes() {
         assert!(found.contains(says), "{place}: {found}");
     }
 }
+
+#[test]
+fn a_race_can_be_won_by_delaying_first() {
+    let races = [("stale-cache", 2, "120ms", "put pizza 12"), ("redis-lock", 1, "30ms", "increment")];
+    for (id, index, delay, request) in races {
+        let (mut engine, json) = (quorum_tests::engine(), super::file(&format!("{id}/lesson.json")));
+        let mut ask = |command| engine.ask(command).expect(id).lesson.and_then(|lesson| lesson.puzzle);
+        ask(Command::OpenLesson(LessonSource::new(id, json)));
+        ask(Command::StartAt { index });
+        let delayed = ask(Command::Act { label: format!("delay c1>n1 Set#1 {delay}") }).expect(id);
+        assert!(delayed.waits && !delayed.continues, "{id}: time waits for Bob's button");
+        assert!(ask(Command::Act { label: format!("invoke c2 {request}") }).expect(id).continues, "{id}");
+        let mut later = (0..10).filter_map(|_| ask(Command::Advance { to_us: 1_000_000 }));
+        let outcome = later.find(|puzzle| puzzle.outcome != PuzzleOutcome::Open).map(|puzzle| puzzle.outcome);
+        assert_eq!(outcome, Some(PuzzleOutcome::Won), "{id}");
+    }
+}

@@ -23,6 +23,14 @@ pub struct Database {
     uncommitted: Vec<Query>,
 }
 
+impl Database {
+    /// The value of the next write to this key that has arrived, but isn't committed yet.
+    pub(super) fn next_value(&self, key: &Word) -> Option<&Word> {
+        let waiting = self.queue.iter().chain(&self.uncommitted);
+        waiting.filter(|query| query.key == *key).find_map(|query| query.value.as_ref())
+    }
+}
+
 /// A read, or a write if it has a value.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Query {

@@ -2,7 +2,7 @@
 
 use quorum_common::picture::{copy, stored};
 use quorum_kernel::{
-    inspect::{Cargo, Picture, PictureInfo, PictureSource, Shelf, Station},
+    inspect::{Cargo, Item, Picture, PictureInfo, PictureSource, Shelf, Station},
     text,
 };
 
@@ -26,7 +26,10 @@ fn draw(source: &PictureSource<'_, Cache>) -> Picture {
     let is_outdated = |row: &Row| database.disk.rows.get(&row.key).is_some_and(|newest| newest.version > row.version);
     let copies =
         cached.into_iter().flat_map(|rows| rows.values()).map(|row| copy(&row.key, &row.value, is_outdated(row)));
-    let rows = database.disk.rows.values().map(|row| stored(&row.key, &row.value));
+    let rows = database.disk.rows.values().map(|row| {
+        let next = if let Some(State::Database(own)) = database.state { own.next_value(&row.key) } else { None };
+        Item { detail: next.map(|value| text!("cache-picture-next", value = &**value)), ..stored(&row.key, &row.value) }
+    });
     Picture::Shelves(vec![Shelf::new(CACHE, copies), Shelf::new(DATABASE, rows)])
 }
 

@@ -79,6 +79,7 @@ cache-look-delete = Delete
 cache-look-deleted = Deleted
 cache-view-picture-about = The cache, and the database behind it.
 cache-picture-rows = { $count } cached
+cache-picture-next = about to commit { $value }
 
 # The rule sheet.
 cache-rules-state = In memory, the cache keeps a row, a lease or nothing for each key. On disk, it only counts its starts. The database’s disk has the rows, and the deletions that the cache hasn’t confirmed. A web server remembers its open requests.

@@ -72,6 +72,7 @@ cache-look-delete = Delete
 cache-look-deleted = Deleted
 cache-view-picture-about = 缓存，以及它背后的数据库。
 cache-picture-rows = 缓存了 { $count } 项
+cache-picture-next = 即将提交 { $value }
 
 # The rule sheet.
 cache-rules-state = 缓存在内存里为每个键保存一行数据、一个租约，或者什么也没有；磁盘上只记启动次数。数据库的磁盘上有各行数据，以及缓存尚未确认的删除。Web 服务器记着未完成的请求。
