@@ -110,6 +110,25 @@ fn votes_show_who_believed_what() {
 }
 
 #[test]
+fn a_proposer_shows_the_value_that_it_has_adopted() {
+    let (id, step) = ("paxos-why-adopt", "pizza-by-accident");
+    assert_shows(id, step, &["n2: pizza (instead of sushi), 0 of 2", "n3: pizza (accepted in 1.n2)"]);
+    assert_shows(id, "sushi-after-all", &["n3: pizza (accepted in 1.n1)", "n4: sushi (accepted in 1.n2)"]);
+    let scene = win(id, step).1;
+    let Picture::Votes { speakers, .. } = picture(&scene) else { panic!("no votes") };
+    assert_eq!(speakers[1].status.as_ref().map(say).as_deref(), Some("adopted pizza from ballot 1.n1"));
+}
+
+#[test]
+fn a_history_shows_what_was_delivered_even_after_a_crash() {
+    let expected = ["n1: put site up (1.1 delivered)!", "n5: put site up (1.1 saved)"];
+    assert_shows("zab-broadcast", "jump-the-gun", &expected);
+    let scene = win("zab-broadcast", "saved-everywhere").1;
+    let Picture::Logs { logs, .. } = picture(&scene) else { panic!("no logs") };
+    assert_eq!(logs[2].status.as_ref().map(say).as_deref(), Some("stepped down"));
+}
+
+#[test]
 fn clocks_show_timestamps_in_the_wrong_order_and_two_holders() {
     let stamps = ["10 as 100: put x 130 (confirmed)!", "20 as 30: read (saw x = 100, y = 100)?"];
     assert_shows("commit-wait", "old-balance", &["n1: +40 ± 50", "c2: -40 ± 50", stamps[0], stamps[1]]);

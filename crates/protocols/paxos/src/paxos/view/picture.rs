@@ -8,7 +8,7 @@ use quorum_kernel::{
     text,
 };
 
-use crate::paxos::{Ballot, Message, Paxos, Phase, Promise, Proposal, Server, State, Value};
+use crate::paxos::{Ballot, Message, Note, Paxos, Phase, Promise, Proposal, Server, State, Value};
 
 pub const PICTURE: PictureInfo<Paxos> = PictureInfo { draw, cargo };
 
@@ -35,7 +35,7 @@ fn learned(world: &World<Paxos>, server: &Server) -> Option<Item> {
 }
 
 /// What a proposer is asking for, and the acceptors that have agreed.
-fn attempt(server: &Server) -> Option<(Text, Option<Item>, Vec<NodeId>)> {
+fn attempt(server: &Server, adopted: Option<Text>) -> Option<(Text, Option<Item>, Vec<NodeId>)> {
     match &server.phase {
         Phase::Preparing(own) => {
             let wish = server.own.as_ref().map(|value| item(value, Some(text!("paxos-picture-wants"))));
@@ -47,10 +47,13 @@ fn attempt(server: &Server) -> Option<(Text, Option<Item>, Vec<NodeId>)> {
         }
         Phase::Accepting(own) => {
             let Proposal { ballot, value } = &own.proposal;
-            let proposed = item(value, Some(text!("paxos-picture-proposes")));
+            let detail = match server.own.as_ref().filter(|wish| *wish != value) {
+                Some(wish) => text!("paxos-picture-instead", wish),
+                None => text!("paxos-picture-proposes"),
+            };
             Some((
-                text!("paxos-picture-accepting", round = ballot.round),
-                Some(proposed),
+                adopted.unwrap_or_else(|| text!("paxos-picture-accepting", round = ballot.round)),
+                Some(item(value, Some(detail))),
                 own.accepted.iter().copied().collect(),
             ))
         }
@@ -58,11 +61,22 @@ fn attempt(server: &Server) -> Option<(Text, Option<Item>, Vec<NodeId>)> {
     }
 }
 
-fn draw(&PictureSource { world, .. }: &PictureSource<'_, Paxos>) -> Picture {
+/// Says where the value of a proposer's latest proposal is from, unless it's the proposer's own.
+fn adoption(notes: &[(u32, NodeId, &Note)], proposer: NodeId) -> Option<Text> {
+    notes.iter().rev().filter(|(_, node, _)| *node == proposer).find_map(|(_, _, note)| match note {
+        Note::Proposed { proposal, adopted } => {
+            Some(adopted.map(|ballot| text!("paxos-picture-adopted", value = proposal.value, ballot)))
+        }
+        _ => None,
+    })?
+}
+
+fn draw(&PictureSource { world, notes, .. }: &PictureSource<'_, Paxos>) -> Picture {
     let config = world.config();
     let voter = |node: NodeRef<'_, Paxos>| {
         let server = node.state.and_then(State::server);
-        let (status, proposed, voters) = match server.and_then(attempt) {
+        let adopted = adoption(notes, node.id);
+        let (status, proposed, voters) = match server.and_then(|server| attempt(server, adopted.clone())) {
             Some((status, proposed, voters)) => (Some(status), proposed, voters),
             None => (None, None, Vec::new()),
         };
@@ -71,11 +85,16 @@ fn draw(&PictureSource { world, .. }: &PictureSource<'_, Paxos>) -> Picture {
         if !config.accepts(node.id) {
             let role =
                 if config.proposes(node.id) { text!("paxos-picture-proposer") } else { text!("paxos-role-learner") };
-            return Voter { status: status.or(Some(role)), bubble: proposed.or(learned), count, ..Voter::new(node.id) };
+            return Voter {
+                status: status.or(adopted).or(Some(role)),
+                bubble: proposed.or(learned),
+                count,
+                ..Voter::new(node.id)
+            };
         }
         let promise = |Ballot { round, proposer }| text!("paxos-picture-promised", round, proposer);
         let status = status.or(node.disk.promised.map(promise)).unwrap_or(text!("paxos-picture-acceptor"));
-        let accepted = |it: &Proposal| item(&it.value, Some(text!("paxos-picture-accepted", round = it.ballot.round)));
+        let accepted = |it: &Proposal| item(&it.value, Some(text!("paxos-picture-accepted", ballot = it.ballot)));
         Voter {
             node: node.id,
             status: Some(status),

@@ -2,11 +2,12 @@
 
 use quorum_common::picture::logs;
 use quorum_kernel::{
+    NodeId, Text,
     inspect::{Cargo, Item, Picture, PictureInfo, PictureSource},
     text,
 };
 
-use crate::zab::{Message, State, Txn, Zab};
+use crate::zab::{AbandonReason, Message, Note, State, Txn, Zab};
 
 pub const PICTURE: PictureInfo<Zab> = PictureInfo { draw, cargo };
 
@@ -15,16 +16,39 @@ fn item(Txn { zxid, call }: &Txn) -> Item {
     Item { detail, color: zxid.epoch as u32, ..Item::of(call.client, &call.command) }
 }
 
-fn draw(&PictureSource { world, .. }: &PictureSource<'_, Zab>) -> Picture {
+fn draw(&PictureSource { world, notes, .. }: &PictureSource<'_, Zab>) -> Picture {
+    let notes_of = |id: NodeId| notes.iter().rev().filter(move |(_, node, _)| *node == id).map(|(_, _, note)| *note);
     let ends: Vec<_> = world.servers().map(|node| (node.id, node.disk.history.length())).collect();
-    logs(&ends, &|id, index| {
+    let mut picture = logs(&ends, &|id, index| {
         let node = world.node(id);
-        let delivered = node.state.and_then(State::server).map_or(0, |server| server.delivered);
-        match node.disk.history.get(index) {
-            Some(txn) => item(txn).final_if(index <= delivered),
-            None => Item { words: text!("zab-picture-snapshot"), ..Item::new(Item::SNAPSHOT) }.final_if(true),
+        let Some(own) = node.disk.history.get(index) else {
+            return Item { words: text!("zab-picture-snapshot"), ..Item::new(Item::SNAPSHOT) }.final_if(true);
+        };
+        let is_delivered = match node.state.and_then(State::server) {
+            Some(server) => index <= server.delivered,
+            // A crash doesn't take back what its readers have seen.
+            None => notes_of(id).any(|note| matches!(note, Note::Delivered { txn, .. } if txn.zxid == own.zxid)),
+        };
+        let detail = if is_delivered { "zab-picture-delivered" } else { "zab-picture-saved" };
+        Item { detail: Some(text!(detail, zxid = own.zxid.to_string())), ..item(own) }.final_if(is_delivered)
+    });
+    if let Picture::Logs { logs, .. } = &mut picture {
+        for log in logs {
+            log.status = why_it_looks(notes_of(log.node));
         }
-    })
+    }
+    picture
+}
+
+/// Why a server has given up its role, until it changes its vote or has a new role. Its latest note comes first.
+fn why_it_looks<'a>(mut notes: impl Iterator<Item = &'a Note>) -> Option<Text> {
+    match (notes.next()?, notes.next()?) {
+        (Note::Looks { .. }, Note::Abandons { why: AbandonReason::Disconnected }) => {
+            Some(text!("zab-picture-disconnected"))
+        }
+        (Note::Looks { .. }, Note::Abandons { why: AbandonReason::NoQuorum }) => Some(text!("zab-picture-no-quorum")),
+        _ => None,
+    }
 }
 
 fn cargo(message: &Message) -> Cargo {
