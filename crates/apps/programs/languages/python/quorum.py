@@ -7,6 +7,7 @@ your messages are dataclasses. Their fields can be bool, int, float, str, enums,
 
 from __future__ import annotations
 
+import inspect
 import json
 import math
 import os
@@ -19,7 +20,7 @@ import types
 from collections.abc import Callable, Iterable
 from dataclasses import MISSING, Field, dataclass, fields, is_dataclass
 from enum import Enum
-from functools import cache
+from functools import cache, lru_cache, partial
 from typing import TYPE_CHECKING, Any, Literal, NoReturn, Union, get_args, get_origin, get_type_hints
 
 __all__ = ["Node", "Op", "run"]
@@ -38,7 +39,7 @@ class Op:
 
 
 class Node:
-    """The base class of your server. Annotate `memory` and `disk` with dataclasses in which every field has a default."""
+    """The base class of your server. Annotate `memory` and `disk` with dataclasses whose fields have defaults."""
 
     id: str
     """This server's name, such as "n1"."""
@@ -69,12 +70,13 @@ class Node:
 
     def send(self, to: str, m: object) -> None:
         """Sends a message to a server. The message's class has to be one of those passed to `run`."""
-        kind = type(m).__name__
-        if self._call.program.messages.get(kind) is not type(m):
-            if not is_dataclass(type(m)):
+        cls: type = type(m)
+        kind = cls.__name__
+        if self._call.program.messages.get(kind) is not cls:
+            if not is_dataclass(cls):
                 raise _RuleError(f"You can't send a {kind}. Send an instance of a dataclass, such as Vote().")
             raise _RuleError(f"The message {kind} isn't registered. Add {kind} to the arguments of run().")
-        self._call.emit_with_line("send", to, body={"kind": kind, **_codec(type(m), kind).encode(m)})
+        self._call.emit_with_line("send", to, body={"kind": kind, **_codec(cls, kind).encode(m)})
 
     def reply(
         self,
@@ -128,7 +130,7 @@ def run(server: type[Node], *messages: type) -> None:
             answer = _Call(program, line.decode()).answer()
         except Exception as error:
             text = str(error) if isinstance(error, _RuleError) else f"{type(error).__name__}: {error}"
-            frames = [*reversed(list(traceback.walk_tb(error.__traceback__))), *traceback.walk_stack(sys._getframe())]
+            frames = reversed(list(traceback.walk_tb(error.__traceback__)))
             answer = _dumps({"error": _without_addresses(text), "at": _place(frames)})
         watchdog.call = None
         _write(answer)
@@ -190,6 +192,9 @@ class _Program:
             for field in _fields(hints[name]):
                 if field.default is MISSING and field.default_factory is MISSING:
                     raise _RuleError(f"self.{name}.{field.name} has no value at the start. Give the field a default.")
+        for name, method in vars(server).items():
+            if inspect.iscoroutinefunction(method):
+                raise _RuleError(f"{name} is async, so it would never run. Remove `async`, and use a timer to wait.")
         for message in messages:
             if any(field.name == "kind" for field in _fields(message)):
                 raise _RuleError(f"A message's kind is the name of its class. Rename {message.__name__}.kind.")
@@ -206,7 +211,7 @@ class _Call:
 
     def __init__(self, program: _Program, line: str) -> None:
         self.program = program
-        self.input = json.loads(line)
+        self.input, self.decoded = _parse(line)
         self.effects: list[dict[str, object]] = []
         self.saved: dict[str, object] = {}  # The disk's fields that the handler has used, as they're on the disk.
 
@@ -225,14 +230,17 @@ class _Call:
         if handler == "start":
             node.start()
         elif handler == "request":
-            node.request(call["from"], _codec(Op, "op").decode(call["body"]))
+            body = {key: value for key, value in call["body"].items() if key in Op.__dataclass_fields__}
+            node.request(call["from"], _codec(Op, "op").decode(body))
         elif handler == "message":
-            kind = call["body"].pop("kind")
-            node.message(call["from"], _codec(program.messages[kind], kind).decode(call["body"]))
+            body = call["body"].copy()
+            kind = body.pop("kind")
+            node.message(call["from"], _codec(program.messages[kind], kind).decode(body))
         else:
             node.timer(call["name"])
         for name, saved in self.saved.items():
-            if program.disk_fields[name].codec.encode(getattr(node.disk, name)) != saved:
+            value, codec = getattr(node.disk, name), program.disk_fields[name].codec
+            if value != saved and codec.encode(value) != codec.encode(saved):
                 raise _RuleError(
                     f"self.disk.{name} was changed in place, but not written. "
                     f"After the change, assign it: self.disk.{name} = ..."
@@ -255,6 +263,21 @@ class _Call:
         self.emit(verb, target, **details)
 
 
+def _parse(line: str) -> tuple[dict[str, Any], dict[str, object]]:
+    """Returns a call, and a cache for its decoded disk fields. Calls with the same disk share that cache."""
+    head, _, tail = line.partition(',"disk":')
+    try:
+        rest, decoded = _parse_tail(tail)
+        return json.loads(head + "}") | rest, decoded
+    except json.JSONDecodeError:  # For example, the memory has a key "disk" too.
+        return json.loads(line), {}
+
+
+@lru_cache(maxsize=64)
+def _parse_tail(tail: str) -> tuple[dict[str, Any], dict[str, object]]:
+    return json.loads('{"disk":' + tail), {}
+
+
 class _Disk:
     """Turns each assignment to the disk's dataclass into a write."""
 
@@ -265,8 +288,8 @@ class _Disk:
 
     def __setattr__(self, name: str, value: object) -> None:
         field = self._call.program.disk_fields.get(name) or _undeclared(type(self), name)
-        data = self._call.saved[name] = field.codec.encode(value)
-        self._call.emit_with_line("write", name, value=data)
+        self._call.emit_with_line("write", name, value=field.codec.encode(value))
+        self._call.saved[name] = field.codec.copy(value)
         vars(self)[name] = value
 
     def __delattr__(self, name: str) -> None:
@@ -278,17 +301,24 @@ class _DiskField:
 
     def __init__(self, disk: type, name: str) -> None:
         self.name = name
-        self.codec = _field_codecs(disk)[name]
+        self.codec = _codec(get_type_hints(disk)[name], f"{disk.__name__}.{name}")
         self.default = self.codec.encode(getattr(disk(), name))
 
     def __get__(self, disk: _Disk, owner: type) -> object:
-        data = disk._call.saved[self.name] = disk._call.input["disk"].get(self.name, self.default)
-        value = vars(disk)[self.name] = self.codec.decode(data)
+        call, name = disk._call, self.name
+        if name not in call.decoded:
+            call.decoded[name] = self.codec.decode(call.input["disk"].get(name, self.default))
+        saved = call.saved[name] = call.decoded[name]
+        value = vars(disk)[name] = self.codec.copy(saved)
         return value
 
 
 def _same(value: Any) -> Any:
     return value
+
+
+def _or_none(convert: Callable[[Any], Any]) -> Callable[[Any], Any]:
+    return _same if convert is _same else lambda value: None if value is None else convert(value)
 
 
 @dataclass
@@ -297,11 +327,12 @@ class _Codec:
 
     encode: Callable[[Any], Any]
     decode: Callable[[Any], Any] = _same
+    copy: Callable[[Any], Any] = _same
 
 
 @cache
-def _codec(hint: Any, label: str) -> _Codec:
-    """Builds the codec for an annotation. The label names its field in errors."""
+def _codec(hint: Any, label: str, outer: tuple[type, ...] = ()) -> _Codec:
+    """Builds the codec for an annotation. The label names its field in errors, and `outer` has the classes around it."""
     cls, args = get_origin(hint) or hint, get_args(hint)
 
     def check(value: Any) -> Any:
@@ -315,26 +346,32 @@ def _codec(hint: Any, label: str) -> _Codec:
     if cls in (bool, int, str):
         return _Codec(check)
     if cls is list:
-        item = _codec(args[0] if args else Any, label)
-        return _Codec(lambda v: list(map(item.encode, check(v))), lambda data: list(map(item.decode, data)))
+        item = _codec(args[0] if args else Any, label, outer)
+        return _Codec(
+            lambda v: list(map(item.encode, check(v))),
+            lambda data: list(map(item.decode, data)),
+            list if item.copy is _same else lambda v: list(map(item.copy, v)),
+        )
     if cls is dict and args:
         if args[0] not in (str, int):
             raise _RuleError(f"{label} can only have str or int keys. Change its annotation.")
-        key, item = _codec(args[0], label), _codec(args[1], label)
+        key, item = _codec(args[0], label), _codec(args[1], label, outer)
         return _Codec(
             lambda v: {str(key.encode(k)): item.encode(x) for k, x in check(v).items()},
             lambda data: {args[0](k): item.decode(x) for k, x in data.items()},
+            lambda v: {k: item.copy(x) for k, x in v.items()},
         )
     is_union = cls in (Union, getattr(types, "UnionType", Union))
     if is_union and len(args) == 2 and type(None) in args:
-        item = _codec(args[1 - args.index(type(None))], label)
-        return _Codec(lambda v: v if v is None else item.encode(v), lambda v: v if v is None else item.decode(v))
+        item = _codec(args[1 - args.index(type(None))], label, outer)
+        return _Codec(_or_none(item.encode), _or_none(item.decode), _or_none(item.copy))
     if is_union or cls in (Any, object, Literal, float, dict):
-        return _Codec(lambda v: _plain(v, label), lambda data: _plain(data, label))
+        plain = partial(_plain, label=label)
+        return _Codec(plain, plain, plain)
     if isinstance(cls, type) and issubclass(cls, Enum):
         return _Codec(lambda v: _plain(check(v).value, label), cls)
     if isinstance(cls, type) and is_dataclass(cls):
-        return _Codec(lambda v: _encode_fields(check(v)), lambda data: _decode_fields(cls, data))
+        return _dataclass_codec(cls, check, outer)
     raise _RuleError(f"{label} can't hold a {getattr(cls, '__name__', cls)}. Use a list, a dict or a dataclass.")
 
 
@@ -348,23 +385,37 @@ def _fields(cls: type) -> tuple[Field[Any], ...]:
     return fields(cls)
 
 
-@cache
-def _field_codecs(cls: type) -> dict[str, _Codec]:
+def _dataclass_codec(cls: Any, check: Callable[[Any], Any], outer: tuple[type, ...]) -> _Codec:
+    if cls in outer:
+        raise _RuleError(f"{cls.__name__} contains itself. Keep its values in a list, and refer to them by index.")
     hints = get_type_hints(cls)
-    return {field.name: _codec(hints[field.name], f"{cls.__name__}.{field.name}") for field in _fields(cls)}
+    codecs = {f.name: _codec(hints[f.name], f"{cls.__name__}.{f.name}", (*outer, cls)) for f in _fields(cls)}
+    scalars = {name: hints[name] for name in codecs if hints[name] in (bool, int, str)}
+    nested = [(name, codec) for name, codec in codecs.items() if name not in scalars]
 
+    def encode(value: object) -> object:
+        data = check(value).__dict__.copy()
+        for name, item in data.items():
+            if type(item) is not scalars.get(name):
+                data[name] = (codecs.get(name) or _undeclared(cls, name)).encode(item)
+        return data
 
-def _encode_fields(value: object) -> dict[str, object]:
-    cls: type = type(value)
-    codecs = _field_codecs(cls)
-    return {name: (codecs.get(name) or _undeclared(cls, name)).encode(item) for name, item in vars(value).items()}
+    def decode(data: dict[str, object]) -> object:
+        value = object.__new__(cls)
+        value.__dict__.update(data)
+        for name, codec in nested:
+            value.__dict__[name] = codec.decode(data[name])
+        return value
 
+    def copy(original: object) -> object:
+        value = object.__new__(cls)
+        value.__dict__.update(original.__dict__)
+        for name, codec in nested:
+            value.__dict__[name] = codec.copy(getattr(original, name))
+        return value
 
-def _decode_fields(cls: type, data: dict[str, object]) -> object:
-    codecs = _field_codecs(cls)
-    value: object = object.__new__(cls)
-    vars(value).update({name: codecs[name].decode(item) for name, item in data.items() if name in codecs})
-    return value
+    is_immutable = cls.__dataclass_params__.frozen and all(codec.copy is _same for _, codec in nested)
+    return _Codec(encode, decode, _same if is_immutable else copy)
 
 
 def _undeclared(cls: type, name: str) -> NoReturn:

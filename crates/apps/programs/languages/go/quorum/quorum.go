@@ -50,8 +50,8 @@ type Node[M, D any] struct {
 	ID      string   // This server's name, such as "n1".
 	Servers []string // All servers, including this one.
 	Peers   []string // The other servers.
-	Memory  M        // A struct that a crash resets to its zero value.
-	Disk    D        // A struct of Stored fields, which survive a crash.
+	Memory  *M       // A struct that a crash resets to its zero value.
+	Disk    *D       // A struct of Stored fields, which survive a crash.
 }
 
 // Request is called when a client's request arrives.
@@ -127,20 +127,16 @@ func SortedKeys[K ~string | ~int, V any](m map[K]V) []K {
 
 // Stored is a field of the disk. Each field is saved separately, and a crash can come between any two writes.
 type Stored[T any] struct {
-	field *field
-	value T
-	saved []byte // The value's JSON. It's nil until the handler uses the field.
+	field    *field
+	value    T
+	saved    string // The value's JSON. It's empty until the handler uses the field.
+	reusable bool   // Whether the value comes from decode, and not from Set.
 }
 
 // Get returns the value, which is zero before the first write. If you change it, save it with Set.
 func (s *Stored[T]) Get() T {
-	if s.saved == nil {
-		value := reflect.ValueOf(&s.value).Elem()
-		s.saved = current.Disk[s.name()]
-		decode(s.saved, value)
-		if s.saved == nil {
-			s.saved = s.encode()
-		}
+	if s.saved == "" {
+		s.read()
 	}
 	return s.value
 }
@@ -148,9 +144,10 @@ func (s *Stored[T]) Get() T {
 // Set writes the value to the disk.
 func (s *Stored[T]) Set(value T) {
 	name := s.name()
-	s.value = value
-	s.saved = s.encode()
-	emit("write", name, "value", s.saved)
+	s.value, s.reusable = value, false
+	data := s.encode()
+	s.saved = string(data)
+	emit("write", name, "value", data)
 }
 
 // Run answers the lab's calls until the input ends. Pass it one value of each message type.
@@ -160,6 +157,7 @@ func Run(server Server, messages ...any) {
 		kinds[t.Name()] = t
 	}
 	debug.SetMaxStack(64 << 20) // Endless recursion would otherwise take a gigabyte.
+	debug.SetGCPercent(400)     // Almost nothing outlives a call.
 	var progress uint32
 	go watch(&progress)
 	fmt.Println(`{"quorum":1,"language":"go"}`)
@@ -167,7 +165,7 @@ func Run(server Server, messages ...any) {
 	input.Buffer(make([]byte, 64<<10), 64<<20)
 	for input.Scan() {
 		atomic.AddUint32(&progress, 1)
-		answer := handle(server, input.Bytes())
+		answer := handle(server, input.Text())
 		atomic.AddUint32(&progress, 1)
 		if _, err := os.Stdout.Write(append(answer, '\n')); err != nil {
 			return
@@ -179,29 +177,41 @@ func Run(server Server, messages ...any) {
 
 const (
 	maxEffects   = 10000 // Far above the lab's limit. It keeps an endless loop from filling the machine's memory.
+	maxCached    = 64
 	maxDepth     = 100
 	stuckSeconds = 4
 )
+
+// raw is JSON that is only decoded when it's needed.
+type raw string
 
 type call struct {
 	ID, Handler, From, Name string
 	Servers                 []string
 	Lines                   bool
-	Body, Memory            json.RawMessage
-	Disk                    map[string]json.RawMessage
+	Body, Memory            raw
+	Disk                    map[string]raw
+}
+
+type cacheKey struct {
+	field *field
+	json  string
 }
 
 var (
 	current call
 	effects [][]byte
 	depth   int // How deep appendValue is inside a value.
+	cache   = map[cacheKey]any{}
 	kinds   = map[string]reflect.Type{}
 	fields  = map[reflect.Type][]*field{}
+	rawType = reflect.TypeOf(raw(""))
+	scratch []byte // The buffer in which disk fields are encoded.
 	address = regexp.MustCompile(`0x[0-9a-f]{8,}`)
-	frame   = regexp.MustCompile(`(?m)^(?:main\.|lab/).*\n\t(?:.*/)?(.+\.go:\d+)`)
+	frame   = regexp.MustCompile(`(?m)^((?:main\.|lab/).*)\n\t(?:.*/)?(.+\.go:\d+)`)
 )
 
-func handle(server Server, line []byte) (answer []byte) {
+func handle(server Server, line string) (answer []byte) {
 	defer func() {
 		if problem := recover(); answer == nil {
 			text := address.ReplaceAllString(fmt.Sprint(problem), "(address)")
@@ -219,19 +229,19 @@ func handle(server Server, line []byte) (answer []byte) {
 		server.Start()
 	case "request":
 		var op Op
-		decode(current.Body, reflect.ValueOf(&op).Elem())
+		decode(string(current.Body), reflect.ValueOf(&op).Elem())
 		server.Request(current.From, op)
 	case "message":
 		var header struct{ Kind string }
-		decode(current.Body, reflect.ValueOf(&header).Elem())
+		decode(string(current.Body), reflect.ValueOf(&header).Elem())
 		m := reflect.New(kinds[header.Kind]).Elem()
-		decode(current.Body, m)
+		decode(string(current.Body), m)
 		server.Message(current.From, m.Interface())
 	case "timer":
 		server.Timer(current.Name)
 	}
 	for _, s := range disk {
-		s.checkSaved()
+		s.finish()
 	}
 	out := append(appendValue([]byte(`{"memory":`), memory, "Memory"), `,"effects":[`...)
 	return append(append(out, bytes.Join(effects, []byte(","))...), "]}"...)
@@ -239,15 +249,19 @@ func handle(server Server, line []byte) (answer []byte) {
 
 // load gives the node the current call's state.
 func (n *Node[M, D]) load() (memory reflect.Value, disk []stored) {
-	*n = Node[M, D]{ID: current.ID, Servers: current.Servers}
+	*n = Node[M, D]{ID: current.ID, Servers: current.Servers, Memory: new(M), Disk: new(D)}
 	for _, server := range n.Servers {
 		if server != n.ID {
 			n.Peers = append(n.Peers, server)
 		}
 	}
 	memory = reflect.ValueOf(&n.Memory).Elem()
-	decode(current.Memory, memory)
-	d := reflect.ValueOf(&n.Disk).Elem()
+	if current.Handler == "start" {
+		makeMaps(memory.Elem())
+	} else {
+		decode(string(current.Memory), memory)
+	}
+	d := reflect.ValueOf(n.Disk).Elem()
 	for _, f := range fieldsOf(d.Type()) {
 		value := d.FieldByIndex(f.index)
 		s, ok := value.Addr().Interface().(stored)
@@ -263,7 +277,7 @@ func (n *Node[M, D]) load() (memory reflect.Value, disk []stored) {
 // stored is a *Stored of any type.
 type stored interface {
 	bind(*field)
-	checkSaved()
+	finish()
 }
 
 func (s *Stored[T]) bind(f *field) { s.field, f.owner = f, s }
@@ -275,14 +289,38 @@ func (s *Stored[T]) name() string {
 	return s.field.name
 }
 
-func (s *Stored[T]) encode() []byte {
-	return appendValue(make([]byte, 0, len(s.saved)), reflect.ValueOf(&s.value).Elem(), s.field.label)
+// read takes the value out of the cache, or decodes it. If the handler doesn't change it, finish puts it back.
+func (s *Stored[T]) read() {
+	s.saved = string(current.Disk[s.name()])
+	s.reusable = s.saved != ""
+	key, value := cacheKey{s.field, s.saved}, reflect.ValueOf(&s.value).Elem()
+	if cached, ok := cache[key]; ok {
+		s.value = cached.(T)
+		delete(cache, key)
+	} else if s.saved != "" {
+		decode(s.saved, value)
+	} else {
+		makeMaps(value)
+		s.saved = string(s.encode())
+	}
 }
 
-func (s *Stored[T]) checkSaved() {
+// encode returns JSON that stays valid until the next field is encoded.
+func (s *Stored[T]) encode() []byte {
+	scratch = appendValue(scratch[:0], reflect.ValueOf(&s.value).Elem(), s.field.label)
+	return scratch
+}
+
+func (s *Stored[T]) finish() {
 	s.name()
-	if s.saved != nil && !bytes.Equal(s.saved, s.encode()) {
+	if s.saved != "" && s.saved != string(s.encode()) {
 		fail("%s was changed in place, but not written. Call %[1]s.Set after the change.", s.field.label)
+	}
+	if s.reusable {
+		if len(cache) == maxCached {
+			cache = map[cacheKey]any{}
+		}
+		cache[cacheKey{s.field, s.saved}] = s.value
 	}
 }
 
@@ -304,10 +342,10 @@ func emit(verb, target, key string, value []byte) {
 
 func fail(format string, args ...any) { panic(fmt.Sprintf(format, args...)) }
 
-// place finds the innermost line of your code in a stack trace.
+// place finds the innermost line of your handler in a stack trace.
 func place(stack []byte) string {
 	for _, match := range frame.FindAllSubmatch(stack, -1) {
-		if at := string(match[1]); !strings.HasPrefix(at, "quorum.go:") {
+		if at := string(match[2]); string(match[1]) != "main.main()" && !strings.HasPrefix(at, "quorum.go:") {
 			return at
 		}
 	}
@@ -412,7 +450,7 @@ func appendValue(out []byte, v reflect.Value, label string) []byte {
 	case kind == reflect.Map:
 		out = appendMap(out, v, label)
 	default:
-		fail("%s holds a %s, which isn't plain data. Use a number, string, slice, map or struct type.", label, v.Type())
+		fail("%s has the type %s, which isn't plain data. Use a number, string, slice, map or struct type.", label, v.Type())
 	}
 	depth--
 	return out
@@ -470,14 +508,127 @@ func marshal(value any) []byte {
 	return data
 }
 
-// decode fills v from JSON, if there is any.
-func decode(data []byte, v reflect.Value) {
-	makeMaps(v)
-	if data != nil {
-		if err := json.Unmarshal(data, v.Addr().Interface()); err != nil {
-			panic(err)
+// decode reads one JSON value into the zero value v, and returns the rest of the data. It trusts that the JSON is valid
+// and fits the type, because appendValue or the lab wrote it. That makes it several times faster than encoding/json.
+func decode(data string, v reflect.Value) string {
+	switch kind := v.Kind(); {
+	case data[0] == 'n' && v.Type() != rawType:
+		return data[len("null"):]
+	case kind == reflect.Pointer:
+		v.Set(reflect.New(v.Type().Elem()))
+		return decode(data, v.Elem())
+	case kind == reflect.Struct:
+		list := fieldsOf(v.Type())
+		return eachItem(data, func(key, data string) string {
+			for _, f := range list {
+				if f.name == key {
+					return decode(data, v.FieldByIndex(f.index))
+				}
+			}
+			return data[valueEnd(data):]
+		})
+	case kind == reflect.Map:
+		v.Set(reflect.MakeMap(v.Type()))
+		return eachItem(data, func(text, data string) string {
+			key, item := reflect.New(v.Type().Key()).Elem(), reflect.New(v.Type().Elem()).Elem()
+			setScalar(key, text)
+			rest := decode(data, item)
+			v.SetMapIndex(key, item)
+			return rest
+		})
+	case kind == reflect.Slice || kind == reflect.Array:
+		if kind == reflect.Slice {
+			v.Set(reflect.MakeSlice(v.Type(), 0, 4))
+		}
+		length := 0
+		return eachItem(data, func(_, data string) string {
+			if length++; length > v.Cap() {
+				v.Set(reflect.Append(v, reflect.Zero(v.Type().Elem())))
+			} else if kind == reflect.Slice {
+				v.SetLen(length)
+			}
+			return decode(data, v.Index(length-1))
+		})
+	}
+	end := valueEnd(data)
+	if data[0] == '"' && v.Type() != rawType {
+		v.SetString(unquote(data[:end]))
+	} else {
+		setScalar(v, data[:end])
+	}
+	return data[end:]
+}
+
+func setScalar(v reflect.Value, text string) {
+	switch {
+	case v.CanInt():
+		v.SetInt(must(strconv.ParseInt(text, 10, 64)))
+	case v.CanUint():
+		v.SetUint(must(strconv.ParseUint(text, 10, 64)))
+	case v.CanFloat():
+		v.SetFloat(must(strconv.ParseFloat(text, 64)))
+	case v.Kind() == reflect.Bool:
+		v.SetBool(text == "true")
+	default:
+		v.SetString(text)
+	}
+}
+
+// eachItem calls read at each value of an object or array. Both functions return the rest of the data.
+func eachItem(data string, read func(key, data string) string) string {
+	isObject := data[0] == '{'
+	for data = skipSeparators(data[1:]); data[0] != '}' && data[0] != ']'; {
+		key := ""
+		if isObject {
+			end := valueEnd(data)
+			key, data = unquote(data[:end]), skipSeparators(data[end:])
+		}
+		data = skipSeparators(read(key, data))
+	}
+	return data[1:]
+}
+
+func skipSeparators(data string) string {
+	for data[0] == ',' || data[0] == ':' || data[0] <= ' ' {
+		data = data[1:]
+	}
+	return data
+}
+
+// valueEnd returns the length of the first JSON value.
+func valueEnd(data string) int {
+	for i, level := 0, 0; i < len(data); i++ {
+		switch c := data[i]; {
+		case c == '"':
+			for i++; data[i] != '"'; i++ {
+				if data[i] == '\\' {
+					i++
+				}
+			}
+		case level == 0 && (c == ':' || c == ',' || c == '}' || c == ']' || c <= ' '):
+			return i
+		case c == '{' || c == '[':
+			level++
+		case c == '}' || c == ']':
+			level--
 		}
 	}
+	return len(data)
+}
+
+func unquote(quoted string) string {
+	if strings.IndexByte(quoted, '\\') < 0 {
+		return quoted[1 : len(quoted)-1]
+	}
+	var text string
+	return *must(&text, json.Unmarshal([]byte(quoted), &text))
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
 }
 
 // makeMaps replaces the nil maps in a zero value with empty ones.

@@ -19,7 +19,10 @@ class Memory:
 
 @dataclass
 class Disk:
-    """These fields survive a crash. Only an assignment writes one, so use `self.disk.log += [entry]`, not append()."""
+    """These fields survive a crash. Only an assignment writes one, so use `self.disk.log += [entry]`, not append().
+
+    The tests run faster if your class for entries is a @dataclass(frozen=True).
+    """
 
     term: int = 0
     voted_for: Optional[str] = None
