@@ -89,7 +89,30 @@ pub fn student_copy(json: &str) -> String {
         if let Some(Value::Object(files)) = lesson.get_mut("files") {
             files.retain(|name, _| starters.iter().any(|starter| starter == name));
         }
+        if let Ok(original) = Lesson::parse_outline(json) {
+            remove_fixes(&original, lesson);
+        }
     })
+}
+
+/// Leaves only the ID of each planted bug, because a repaired server also solves a lab. An assigned task gets its buggy
+/// servers as new files, if the originals are attached.
+fn remove_fixes(original: &Lesson, copy: &mut Value) {
+    for (index, step) in original.steps.iter().enumerate() {
+        let Some(repair) = step.repair() else { continue };
+        let mut bugs = Vec::new();
+        for (nth, bug) in repair.bugs.iter().enumerate() {
+            let mut entry = json!({ "id": bug.id });
+            if let Some(code) = bug.code(original).filter(|_| repair.assigned && repair.choices().contains(&bug)) {
+                let name = format!("planted-{index}-{nth}.js");
+                copy["files"][&name] = code.lines().collect();
+                entry["file"] = name.into();
+            }
+            bugs.push(entry);
+        }
+        copy["steps"][index]["write"]["repair"] =
+            json!({ "lines": repair.lines, "assigned": repair.assigned, "bugs": bugs });
+    }
 }
 
 /// Changes a `lesson.json`. An invalid one becomes empty, so that it can't give its solutions away.

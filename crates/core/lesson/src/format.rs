@@ -6,6 +6,7 @@ mod object;
 mod parts;
 mod puzzle;
 mod puzzle_shape;
+mod repair;
 mod shape;
 mod step;
 mod variation;
@@ -22,6 +23,7 @@ use crate::prose::ExpectedSection;
 pub use comparison::Comparison;
 pub use parts::{Cluster, Hint, Move, Statement};
 pub use puzzle::{Button, FixChoice, Incident, PICTURES, Puzzle, Stake, StakeStyle};
+pub use repair::{PlantedBug, Repair};
 pub use shape::is_id;
 pub(crate) use shape::{MOVES_MAX, STEPS_MAX, check_id, quoted};
 pub use step::{BudgetItem, Frame, Mode, Note, Outcome, Step, StepSearch, StepTask, Variation, WrongSolution};
@@ -227,12 +229,12 @@ impl Lesson {
             StepTask::Write { starter, solution, .. } => [starter.as_deref(), solution.as_deref()],
             _ => [None; 2],
         });
-        names.flatten()
+        names.chain(self.steps.iter().flat_map(Step::planted_bugs).map(|bug| bug.file.as_deref())).flatten()
     }
 
-    /// Whether students get their own seeds or variations for some steps.
+    /// Whether students get their own seeds, variations or bugs for some steps.
     pub fn has_student_seeds(&self) -> bool {
-        self.has_variations() || self.steps.iter().any(|step| step.frame.any_seed)
+        self.has_variations() || self.steps.iter().any(|step| step.frame.any_seed || step.repair().is_some())
     }
 
     /// Chooses each step's variation with this seed, and uses it in the steps that work with any seed.

@@ -44,8 +44,8 @@ pub use check::{BeginSearch, check};
 pub use curriculum::{Curriculum, INDEX_BYTES_MAX, Requires, Track, Unit};
 pub use format::{
     BYTES_MAX, BudgetItem, Button, Cluster, Comparison, FORMAT, FixChoice, Frame, Hint, Incident, Lesson, LessonFault,
-    Mode, Move, Note, Outcome, PICTURES, Puzzle, Stake, StakeStyle, Statement, Step, StepSearch, StepTask, Variation,
-    WrongSolution, edition_folder, is_id,
+    Mode, Move, Note, Outcome, PICTURES, PlantedBug, Puzzle, Repair, Stake, StakeStyle, Statement, Step, StepSearch,
+    StepTask, Variation, WrongSolution, edition_folder, is_id,
 };
 pub use glossary::{GLOSSARY_BYTES_MAX, Glossary, Source, Term};
 pub use grade::{GRADING_MS_MAX, Grade, StepGrade, grade};

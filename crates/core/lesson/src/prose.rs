@@ -100,7 +100,7 @@ pub struct ExpectedSection {
     pub misses: Vec<String>,
     /// The IDs of the buttons, stakes and cases, which need a name.
     pub names: Vec<String>,
-    /// The buggy variants in the step's variations. Each can have a section of its own.
+    /// The buggy variants in the step's variations, and its planted bugs. Each can have a section of its own.
     pub bugs: Vec<String>,
     /// Whether the step has an incident.
     pub has_incident: bool,

@@ -24,6 +24,8 @@ const DEPTH_MAX: usize = 16;
 const VALUES_MAX: usize = 200;
 /// The maximum weight of a test in `partial-credit`.
 const WEIGHT_MAX: u32 = 100;
+/// The maximum number of bugs in a repair task.
+const BUGS_MAX: usize = 20;
 
 pub(super) type CheckResult = Result<(), LessonFault>;
 
@@ -157,7 +159,11 @@ impl StepTask {
                 let problem = Text::new("json-no-answer").with("answer", quoted(right));
                 Err(fault(&at("right"), problem.with("answers", answers.iter().map(String::as_str).collect::<Arg>())))
             }
-            StepTask::Write { starter, solution, partial_credit, .. } => {
+            StepTask::Write { starter, solution, partial_credit, repair, .. } => {
+                if let Some(repair) = repair {
+                    check_ids(&at("repair.bugs"), ".id", 1..=BUGS_MAX, repair.bugs.iter().map(|bug| bug.id.as_str()))?;
+                }
+                let servers = repair.iter().flat_map(|repair| &repair.bugs).flat_map(|bug| &bug.file);
                 for (id, weight) in partial_credit.iter().flatten() {
                     check_id(&at("partial-credit"), id)?;
                     if *weight > WEIGHT_MAX {
@@ -167,7 +173,7 @@ impl StepTask {
                 }
                 // The names become paths and addresses.
                 let is_valid = |name: &&String| name.strip_suffix(".js").is_some_and(is_id);
-                match starter.iter().chain(solution).find(|name| !is_valid(name)) {
+                match starter.iter().chain(solution).chain(servers).find(|name| !is_valid(name)) {
                     Some(name) => Err(fault(place, Text::new("json-file-name").with("name", quoted(name)))),
                     None => Ok(()),
                 }

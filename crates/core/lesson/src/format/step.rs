@@ -9,6 +9,7 @@ use super::{
     object::Object,
     parts::{Cluster, Hint, Move, Statement},
     puzzle::{FixChoice, Incident, Puzzle, Stake},
+    repair::Repair,
 };
 use crate::prose::ExpectedSection;
 
@@ -237,10 +238,14 @@ steps! {
         partial_credit: Option<BTreeMap<String, u32>>,
         /// The faults that Attack's search can use: `{"crashes": 1, "fires": 2}`. If left out, the contract decides.
         budget: Option<BTreeMap<Fault, u8>>,
-        /// The file with code that passes the tests. Only a copy for students can leave it out.
+        /// The file with code that passes the tests. Only a repair task or a copy for students can leave it out.
         solution: Option<String>,
         /// Typical mistakes. The lesson check confirms that the tests catch them.
         wrong: Option<Vec<WrongSolution>>,
+        /// Makes the step a repair task, which has no `starter`, `solution`, `wrong` or `partial-credit`.
+        repair: Option<Repair>,
+        /// Whether a failure lists the most suspicious lines. If left out, it does, except in a repair task.
+        ranking: Option<bool>,
     }
 
     /// Answer a question that doesn't depend on the run.
@@ -461,7 +466,7 @@ impl Step {
             step: self.frame.id.clone(),
             misses: puzzle().flat_map(|puzzle| &puzzle.misses).map(|miss| miss.id.clone()).collect(),
             names: puzzle().flat_map(|puzzle| &puzzle.buttons).map(|button| button.id.clone()).collect(),
-            bugs: self.bugs().map(str::to_owned).collect(),
+            bugs: self.bugs().chain(self.planted_bugs().iter().map(|bug| &*bug.id)).map(str::to_owned).collect(),
             has_incident: self.frame.incident.is_some(),
             answers,
             hints: self.frame.hints.iter().map(|hint| &hint.id).chain(test_hints).cloned().collect(),

@@ -71,14 +71,16 @@ impl Lesson {
         self.steps.iter().any(|step| !step.frame.variations.is_empty())
     }
 
-    /// The text that the student with this seed reads: a step with variations also gets the `Hint` and the `Then` from
-    /// the section of the student's bug. A quiz gets no such hint, because that would give the bug away.
+    /// The text that the student with this seed reads: a step with variations or a repair task also gets the `Hint` and
+    /// the `Then` from the section of the student's bug. A quiz gets no such hint, because that would give the bug away.
     pub fn prose_for(&self, prose: &Prose, seed: Option<u64>) -> Prose {
         let (own, mut text) = (seed.into_iter().fold(self.clone(), Self::with_seed), prose.clone());
         let is_step = |id: &str| self.steps.iter().any(|step| step.id() == id);
         text.sections.retain(|section| is_step(&section.id));
-        for (index, step) in self.steps.iter().enumerate().filter(|(_, step)| !step.frame.variations.is_empty()) {
-            let bug = own.scenario_of(index).mutant.filter(|bug| !is_step(bug)).and_then(|bug| prose.section(&bug));
+        for (index, step) in self.steps.iter().enumerate() {
+            let variant = || own.scenario_of(index).mutant.filter(|_| !step.frame.variations.is_empty());
+            let bug = step.planted_bug(seed).map(|bug| bug.id.clone()).or_else(variant);
+            let bug = bug.filter(|bug| !is_step(bug)).and_then(|bug| prose.section(&bug));
             if let Some((bug, section)) = bug.zip(text.sections.iter_mut().find(|section| section.id == step.id())) {
                 if !matches!(step.ask, StepTask::Quiz { .. }) {
                     section.hint.extend_from_slice(&bug.hint);

@@ -1,0 +1,74 @@
+//! Repair tasks: `write` steps that start from a server with a planted bug.
+
+use quorum_kernel::digest;
+use serde::Deserialize;
+
+use super::{Lesson, Step, StepTask};
+
+/// The bugs of a repair task, and how much the learner can change.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+pub struct Repair {
+    /// How many lines the learner can add, remove or change.
+    pub lines: u8,
+    /// The bugs. Each student's name chooses one.
+    pub bugs: Vec<PlantedBug>,
+    /// Whether copies for students contain the buggy servers. If so, only the first bug of each file is used, because
+    /// comparing two would show both fixes.
+    #[serde(default)]
+    pub assigned: bool,
+}
+
+/// A change that adds one bug to a correct server. Only a copy for students can leave out fields.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+pub struct PlantedBug {
+    /// Its ID. Its `Hint` and its `Then` are in the section with the same name.
+    pub id: String,
+    /// The file with the server.
+    pub file: Option<String>,
+    /// A piece of code that appears once in the file.
+    #[serde(default)]
+    pub replace: String,
+    /// What takes its place.
+    #[serde(default)]
+    pub with: String,
+    /// The ID of the first test that fails.
+    #[serde(default)]
+    pub fails: String,
+}
+
+impl Repair {
+    /// The bugs that a student can get.
+    pub(crate) fn choices(&self) -> Vec<&PlantedBug> {
+        let is_first = |bug: &PlantedBug| self.bugs.iter().find(|other| other.file == bug.file) == Some(bug);
+        self.bugs.iter().filter(|bug| bug.file.is_some() && (!self.assigned || is_first(bug))).collect()
+    }
+}
+
+impl PlantedBug {
+    /// The server with this bug. `None` if its file isn't attached to the lesson.
+    pub fn code(&self, lesson: &Lesson) -> Option<String> {
+        Some(lesson.files.get(self.file.as_ref()?)?.join("\n").replacen(&self.replace, &self.with, 1))
+    }
+}
+
+impl Step {
+    /// The step's repair task, if it is one.
+    pub fn repair(&self) -> Option<&Repair> {
+        if let StepTask::Write { repair, .. } = &self.ask { repair.as_ref() } else { None }
+    }
+
+    /// The bug that the student with this seed has to fix. Without a seed, it's the first one.
+    pub fn planted_bug(&self, seed: Option<u64>) -> Option<&PlantedBug> {
+        let choices = self.repair()?.choices();
+        let draw = seed.map_or(0, |seed| digest(&(seed, self.id())) >> 32) as usize;
+        Some(choices[draw.checked_rem(choices.len())?])
+    }
+
+    pub(super) fn planted_bugs(&self) -> &[PlantedBug] {
+        self.repair().map_or(&[], |repair| &repair.bugs)
+    }
+}
