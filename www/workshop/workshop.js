@@ -15,11 +15,20 @@ await new Promise((onload, onerror) => {
 
 // A lesson's step, its files, and the learner's code in the browser's storage.
 class Step {
+  /** @type {string | undefined} In a repair task: the server with its bug, once it has loaded. */
+  given;
+
   constructor(page, index) {
     Object.assign(this, { page, index, json: page.lesson, lesson: JSON.parse(page.lesson) });
     this.task = this.lesson.steps[index].write;
+    this.bug = this.task.repair?.bugs.find(/** @param {{ id: string }} bug */ bug => bug.id === page.bug());
     // A lesson from a link can have the ID of one on this site.
     this.key = `quorum.${page.isHosted ? "code" : "other-code"}.${this.lesson.id}.${this.task.id}`;
+  }
+
+  /** @returns {string | undefined} The file with a solution. A copy for students has none. */
+  get solution() {
+    return this.bug?.replace ? this.bug.file : this.task.solution;
   }
 
   async file(name) {
@@ -32,8 +41,9 @@ class Step {
 
   // Without a starter, a step continues with the code of the step before.
   async startingCode() {
+    if (this.bug) return (await this.file(this.bug.file)).replaceAll("\r\n", "\n").replace(this.bug.replace ?? "", () => this.bug.with ?? "");
     if (this.task.starter) return this.file(this.task.starter);
-    const index = this.lesson.steps.findLastIndex((step, other) => step.write && other < this.index);
+    const index = this.lesson.steps.findLastIndex((step, other) => step.write && !step.write.repair && other < this.index);
     const before = index < 0 ? undefined : new Step(this.page, index);
     return before?.stored() ?? before?.startingCode() ?? "";
   }
@@ -100,8 +110,8 @@ class Workshop {
         item("open-code", "workshop-open", () => picker.click()),
         step.versions().length > 0 && item("switch-code", "workshop-switch-code", () => this.#switchVersion()),
         item("reset-code", "workshop-reset", () => this.#load(step.startingCode(), code => this.#replace(code))),
-        step.task.solution && item("show-solution", "workshop-solution", () =>
-          this.#load(step.file(step.task.solution), code => {
+        step.solution && item("show-solution", "workshop-solution", () =>
+          this.#load(step.file(step.solution), code => {
             page.solutionShown();
             this.#showOther(code, "workshop-viewing-solution");
           }))),
@@ -154,7 +164,8 @@ class Workshop {
       Object.assign(job, { isRunning: false, error: why });
       this.#draw();
     };
-    this.#judge.run({ lesson: this.#step.json, step: this.#step.index, code, attack: isAttack }, report => this.#reported(job, report), onError);
+    const { json: lesson, index: step, given } = this.#step;
+    this.#judge.run({ lesson, step, code, given, attack: isAttack }, report => this.#reported(job, report), onError);
   }
 
   #reported(job, report) {
@@ -164,10 +175,12 @@ class Workshop {
     // Nothing could stop the stage's engine, so it only gets code that didn't get stuck here.
     if (isKept) this.#page.setCode(job.code);
     const { failure } = report;
+    // While tests fail, a learner can add any number of lines to look for the bug.
+    if (report.is_finished && !failure) job.error = report.rejection;
     if (failure?.line && job.code === this.#editor.code) this.#editor.mark(failure.line, sentence(this.#say(failure.why)));
     if (isKept && job.isOwn && !job.isAttack) {
       // A test's hint wouldn't help with an exception.
-      this.#page.tested(job.code, failure?.context ? "exception" : failure?.test);
+      this.#page.tested(job.code, job.error ? "too-many-lines" : failure?.context ? "exception" : failure?.test);
     }
     this.#draw();
     this.#parts.tests.querySelector("[data-status=failed], [data-status=running]")?.scrollIntoView({ block: "nearest" });
@@ -263,7 +276,12 @@ class Workshop {
 // Draws the workshop into `root`, and returns a function that removes it. `page` is described in `crates/apps/web/src/site.js`.
 export async function open(root, page) {
   const step = new Step(page, page.step);
-  let code = step.stored() ?? await step.startingCode(), closing;
+  if (step.task.repair && !step.bug) {
+    root.replaceChildren(element("p", { class: "local-setup" }, translator(page)("workshop-not-assigned")));
+    return () => {};
+  }
+  if (step.bug) step.given = await step.startingCode();
+  let code = step.stored() ?? step.given ?? await step.startingCode(), closing;
   if (!root.isConnected) return () => {};
   const say = translator(page), { contract } = step.lesson.steps.find(other => other.write).write;
   const redraw = () => {
@@ -272,10 +290,10 @@ export async function open(root, page) {
     root.querySelector("select:not([hidden])")?.focus();
   };
   function draw(shared) {
-    const { signal } = closing = new AbortController(), language = !shared && chosenLanguage(contract);
-    const languages = !shared && languageMenu(contract, say, redraw);
+    const { signal } = closing = new AbortController(), hasChoice = !shared && !step.bug;
+    const language = hasChoice && chosenLanguage(contract), languages = hasChoice && languageMenu(contract, say, redraw);
     if (isProgram(shared)) new ProgramWorkshop(root, page, signal).showRecorded(shared, redraw);
-    else if (isLive() && page.isHosted && !shared) new ProgramWorkshop(root, page, signal).follow();
+    else if (isLive() && page.isHosted && hasChoice) new ProgramWorkshop(root, page, signal).follow();
     else if (language) {
       root.replaceChildren(element("div", { class: "toolbar" }, languages), drawSetup(language, step.lesson.id, step.task.id, say));
       showApiInText(language, signal);

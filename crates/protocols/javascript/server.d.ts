@@ -10,3 +10,8 @@ interface Object {
   setTimer(name: string, ms: number | [number, number]): void;
   cancelTimer(name: string): void;
 }
+
+/** A client's request. Its contract decides which fields it has. */
+type Op = { id: number; kind: string; key: string; value: string };
+/** A message between servers. */
+type Message = { kind: string; [field: string]: any };

@@ -3,12 +3,14 @@
 use std::fs;
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use quorum_lesson_core::{HandIn, Lesson, student_copy};
 use serde_json::{Value, json};
 
-use crate::class::{empty_folder, open_as_new_visitor, quorum};
+use crate::class::{empty_folder, enter_name, open_as_new_visitor, quorum};
 
 const SOLUTION: &str = include_str!("../../../lessons/lab-lock/solution.js");
 const LAB: &str = "lessons/lab-lock/lesson.json";
+const REPAIR: &str = "lessons/repair-lock/lesson.json";
 const STORED: &str = "quorum.code.lab-lock.lock";
 const RUNNING: &str = ".workshop h2[data-status=running]";
 
@@ -117,6 +119,50 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
     let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons/lab-lock");
     let printed = quorum(&root, &["lesson", "grade", "hand-ins", "--lesson", lesson]);
     assert!(printed.contains("Ada.json: Ada, 1 of 1") && printed.contains("bob.json: Bob, 0 of 1"), "{printed}");
+}
+
+#[test]
+fn a_repair_only_counts_if_it_changes_few_lines() {
+    visit("repair", LAPTOP.still(), |page| {
+        let mut lab: Value = serde_json::from_str(&page.site_file(REPAIR)).expect("JSON");
+        lab["steps"][0]["write"]["tests"] = json!(["lost-reply", "late-copies", "restart"]);
+        page.host_gives(REPAIR, &lab.to_string());
+        let lesson = Lesson::parse(&lab.to_string()).expect("it's valid");
+        let seed = HandIn { name: "Ada".to_owned(), ..HandIn::new(&lesson.id) }.seed_in(&lesson);
+        let bug = lesson.steps[0].planted_bug(Some(seed)).expect("it has bugs");
+
+        page.go("#/lesson/repair-lock");
+        page.store("quorum.programming-language", "go");
+        enter_name(page, "Ada");
+        page.see(".lesson");
+        page.show("Code");
+        wait_for_code(page, &bug.with);
+        page.see_no("[data-action=programming-language]");
+        page.click("[data-action=run-tests]");
+        page.see(&format!("[data-test={}][data-status=failed]", bug.fails));
+
+        paste(page, SOLUTION);
+        page.click("[data-action=run-tests]");
+        page.read(".workshop h2", "the limit for a repair is 3");
+        page.see(".lesson[data-done=false]");
+
+        let file = bug.file.as_ref().expect("it has a server");
+        paste(page, &page.site_file(&format!("lessons/repair-lock/{file}")));
+        page.click("[data-action=run-tests]");
+        page.see("[data-goal=reached]");
+    });
+}
+
+#[test]
+fn a_class_site_says_that_a_repair_is_not_assigned() {
+    visit("repair-class", LAPTOP.still(), |page| {
+        page.host_gives(REPAIR, &student_copy(&page.site_file(REPAIR)));
+        page.go("#/lesson/repair-lock");
+        enter_name(page, "Ada");
+        page.see(".lesson");
+        page.show("Code");
+        page.read(".workshop", "hasn’t assigned this repair task");
+    });
 }
 
 #[test]

@@ -5,7 +5,7 @@ mod controls;
 mod puzzle;
 
 use quorum_e2e::{Page, Screen, site_file, site_has, visit};
-use quorum_lesson_core::{Curriculum, HandIn, Lesson, StepTask};
+use quorum_lesson_core::{Curriculum, HandIn, Lesson, PlantedBug, StepTask};
 use quorum_tests::plan::{self, Action, Plan};
 use serde_json::{Value, json};
 
@@ -69,9 +69,9 @@ pub fn walk_from_start_page(page: &Page, screen: Screen, id: &str) {
 
 fn finish_lesson(page: &Page, id: &str) {
     let mut lesson = lesson(id);
+    let seed = HandIn { name: STUDENT.to_owned(), ..HandIn::new(id) }.seed_in(&lesson);
     if lesson.has_student_seeds() {
         crate::class::enter_name(page, STUDENT);
-        let seed = HandIn { name: STUDENT.to_owned(), ..HandIn::new(id) }.seed_in(&lesson);
         lesson = lesson.with_seed(seed);
     }
     page.see(".lesson");
@@ -83,7 +83,7 @@ fn finish_lesson(page: &Page, id: &str) {
                 page.click(NEXT);
             }
             page.see(&format!(".lesson[data-step='{}'][data-done=false]", step.id()));
-            finish_step(page, id, &step.ask, &plan);
+            finish_step(page, id, &step.ask, step.planted_bug(Some(seed)), &plan);
             page.until("the step to be done", "one('.lesson').dataset.done === 'true'", Value::Null);
             page.show("Lesson");
             if plan.answer.is_some() {
@@ -95,7 +95,7 @@ fn finish_lesson(page: &Page, id: &str) {
     page.part("the ending", || check_ending(page, &lesson));
 }
 
-fn finish_step(page: &Page, id: &str, task: &StepTask, plan: &Plan) {
+fn finish_step(page: &Page, id: &str, task: &StepTask, bug: Option<&PlantedBug>, plan: &Plan) {
     if let Some(answer) = &plan.answer {
         page.show("Lesson");
         page.click(&format!("[data-answer='{answer}'] input, button[data-answer='{answer}']"));
@@ -127,6 +127,7 @@ fn finish_step(page: &Page, id: &str, task: &StepTask, plan: &Plan) {
             run_search(page, "[data-go]", if search.finds.is_some() { "found" } else { "complete" });
         }
         StepTask::Write { solution, .. } => {
+            let solution = bug.map_or(solution, |bug| &bug.file);
             let Some(file) = solution else { page.fail("a solution", "the step names none") };
             page.show("Code");
             page.until(

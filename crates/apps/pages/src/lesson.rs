@@ -1,7 +1,7 @@
 //! A lesson's page: the text of its steps, without questions and results.
 
 use maud::html;
-use quorum_lesson_core::{edition_folder, prose::plain, student_copy};
+use quorum_lesson_core::{Bundle, edition_folder, prose::plain, student_copy};
 use quorum_protocol_list::family_of;
 
 use crate::{
@@ -9,6 +9,13 @@ use crate::{
     page::{Page, head, header},
     prose::blocks,
 };
+
+/// An assigned repair task needs the lesson's files, from which its buggy servers are made.
+fn copy_for_students(folder: &str, json: &str) -> String {
+    let mut bundle = Bundle::new(json.to_owned());
+    bundle.attach(|name| read(&format!("lessons/{folder}/{name}")).ok());
+    student_copy(&bundle.json)
+}
 
 pub fn page(text: &LessonText) -> Page {
     let LessonText { json, lesson, prose } = text;
@@ -51,14 +58,15 @@ pub fn page(text: &LessonText) -> Page {
     let earlier_copy = |edition| {
         let folder = edition_folder(&lesson.id, edition);
         let json = read(&format!("lessons/{folder}/lesson.json")).ok()?;
-        Some((folder, student_copy(&json)))
+        let copy = copy_for_students(&folder, &json);
+        Some((folder, copy))
     };
     Page {
         path: text.path(),
         head: head(&prose.title, &summary),
         body: body.into(),
         lesson: Some(lesson.id.clone()),
-        student_copy: Some(student_copy(json)),
+        student_copy: Some(copy_for_students(&lesson.id, json)),
         earlier_copies: (1..lesson.edition()).filter_map(earlier_copy).collect(),
         engine: family_of(&lesson.scenario.protocol),
         files: text.files(),

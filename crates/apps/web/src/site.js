@@ -62,7 +62,7 @@ export function open_workshop(root, lesson, step, shared, isHosted, failed, hand
     lesson, step, shared, isHosted, fetchFile: fetch_file, startWorker: start_worker,
     say: call("say"), setCode: call("set-code"), watch: call("watch"), tested: call("tested"),
     showEvent: call("show-event"), unsaved: call("unsaved"), solutionShown: () => call("solution-shown")(""),
-    saveText: (name, text) => call("save-text")(text, name),
+    saveText: (name, text) => call("save-text")(text, name), bug: () => call("bug")(""),
   };
   const opened = import(`${site.programs}workshop.js`).then(module => module.open(root, page)).catch(() => { root.textContent = failed; });
   return () => {

@@ -1,6 +1,7 @@
 //! Checks and grades lessons with `write` steps. `quorum-lesson-core` does everything that doesn't need to run code.
 
 mod partial_credit;
+mod repair;
 
 use quorum_checker::search_job;
 use quorum_kernel::{Budget, Text, digest, text};
@@ -8,6 +9,7 @@ use quorum_lesson_core::{AnyProtocol, Grade, HandIn, Lesson, LessonFault, StepGr
 
 use crate::{Assignment, External, JavaScript, Judge};
 use partial_credit::{PartialCredit, explain};
+pub use repair::check_changes;
 
 /// What the step with this index asks for. `None` if it isn't a `write` step.
 pub fn assignment(lesson: &Lesson, index: usize) -> Option<Assignment> {
@@ -18,7 +20,7 @@ pub fn assignment(lesson: &Lesson, index: usize) -> Option<Assignment> {
 }
 
 /// Checks a `lesson.json` whose files are attached. In each `write` step, the starter has to fail, the solution has to
-/// pass, and each wrong solution has to fail the test that it names. Returns everything that's wrong.
+/// pass, and each wrong solution or planted bug has to fail the test that it names. Returns everything that's wrong.
 pub fn check_json(json: &str) -> Vec<Text> {
     let faults = Lesson::parse_outline(json).and_then(|lesson| {
         let mut faults =
@@ -44,6 +46,14 @@ fn check_step(lesson: &Lesson, index: usize) -> Result<(), LessonFault> {
     if let Some(id) = test_hints.iter().flatten().find(|id| tests.iter().all(|test| test.id != **id)) {
         return Err(fault("test-hints", text!("node-check-hint", id)));
     }
+    if let Some(task) = lesson.steps[index].repair() {
+        if starter.is_some() || solution.is_some() || wrong.is_some() || lesson.steps[index].partial_credit().is_some()
+        {
+            return Err(fault("repair", text!("repair-check-fields")));
+        }
+        return repair::check(lesson, &assignment, task)
+            .map_err(|(nth, why)| fault(&format!("repair.bugs[{nth}]"), why));
+    }
     let earlier_solution = lesson.steps[..index].iter().rev().find_map(|step| match &step.ask {
         StepTask::Write { solution, .. } => solution.as_ref(),
         _ => None,
@@ -62,15 +72,22 @@ fn check_step(lesson: &Lesson, index: usize) -> Result<(), LessonFault> {
         return Err(fault("solution", explain(failure)));
     }
     for (nth, WrongSolution { replace, with, fails }) in wrong.iter().flatten().enumerate() {
-        let problem = match judge(&solution.replace(replace, with))?.finish().failure {
-            _ if replace.is_empty() || !solution.contains(replace) => text!("node-check-not-found"),
-            None => text!("node-check-survives"),
-            Some(failure) if failure.test != fails => text!("node-check-other-test", instead = explain(failure)),
-            Some(_) => continue,
-        };
-        return Err(fault(&format!("wrong[{nth}]"), problem));
+        let field = format!("wrong[{nth}]");
+        if replace.is_empty() || !solution.contains(replace) {
+            return Err(fault(&field, text!("node-check-not-found")));
+        }
+        check_wrong(&assignment, &solution.replace(replace, with), fails).map_err(|why| fault(&field, why))?;
     }
     Ok(())
+}
+
+/// Checks that `fails` is the first test that the code fails.
+fn check_wrong(assignment: &Assignment, code: &str, fails: &str) -> Result<(), Text> {
+    match Judge::tests(assignment, code)?.finish().failure {
+        None => Err(text!("node-check-survives")),
+        Some(failure) if failure.test != fails => Err(text!("node-check-other-test", instead = explain(failure))),
+        Some(_) => Ok(()),
+    }
 }
 
 /// The code in the file that a step's field names.
@@ -79,8 +96,8 @@ fn file(lesson: &Lesson, field: &str, name: Option<&String>) -> Result<String, T
     lesson.files.get(name).map(|lines| lines.join("\n")).ok_or_else(|| text!("node-check-no-file", name))
 }
 
-/// Grades a hand-in by testing its code. The lesson has to come from the instructor. For partial credit, its files
-/// have to be attached.
+/// Grades a hand-in by testing its code. The lesson has to come from the instructor. For partial credit and repair
+/// tasks, its files have to be attached.
 ///
 /// # Errors
 /// If either can't be read, or if the hand-in is for another lesson or in another language.
@@ -108,9 +125,19 @@ pub fn grade_with(
         let mut counted = None;
         for code in versions {
             let test = |code: &str| grade_code(&lesson, &step.ask, &assignment, code);
-            // Recorded answers prove nothing, so only the files count.
-            let new = External::parse(code)
-                .map_or_else(|| test(code), |program| run(External::new(program.files, None), &test))?;
+            let new = match (step.repair(), External::parse(code)) {
+                (Some(_), Some(_)) => StepGrade::NotSolved(text!("repair-only-javascript")),
+                (Some(task), None) => {
+                    let given = step.planted_bug(Some(hand_in.seed_in(&lesson))).and_then(|bug| bug.code(&lesson));
+                    match check_changes(task, &given.ok_or_else(|| text!("repair-no-server"))?, code) {
+                        Ok(()) => test(code)?,
+                        Err(why) => StepGrade::NotSolved(why),
+                    }
+                }
+                // Recorded answers prove nothing, so only the files count.
+                (None, Some(program)) => run(External::new(program.files, None), &test)?,
+                (None, None) => test(code)?,
+            };
             if counted.is_none() || new.hundredths() > result.hundredths() {
                 (*result, counted) = (new, Some(code));
             }
@@ -119,9 +146,9 @@ pub fn grade_with(
             }
         }
         let without_spaces = |code: &String| digest(&code.split_whitespace().collect::<String>());
-        grade.code.extend(
-            counted.filter(|_| result.hundredths() > 0).map(|code| (step.id().to_owned(), without_spaces(code))),
-        );
+        // Honest repairs of the same server are often equal.
+        let compared = counted.filter(|_| result.hundredths() > 0 && step.repair().is_none());
+        grade.code.extend(compared.map(|code| (step.id().to_owned(), without_spaces(code))));
     }
     Ok(grade)
 }

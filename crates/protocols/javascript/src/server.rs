@@ -25,6 +25,7 @@ pub use external::{External, Runner, attach};
 pub use interpreter::{LoadedProgram, observe};
 pub use mistake::Mistake;
 pub use source::CODE_BYTES_MAX;
+pub(crate) use tokens::Tokens;
 
 /// The most messages that a server can send to itself in one step.
 const OWN_MESSAGES_MAX: usize = 20;

@@ -1,10 +1,10 @@
 //! The labs: their solutions survive attacks, and the check and the grader notice what's wrong.
 
-use std::{fs, path::Path};
+use std::{collections::BTreeSet, fs, path::Path};
 
-use quorum_javascript::{Assignment, Judge, Report, assignment, check_json, grade};
+use quorum_javascript::{Assignment, External, Judge, Report, assignment, check_changes, check_json, grade};
 use quorum_kernel::Contract;
-use quorum_lesson_core::{Bundle, HandIn, Lesson, StepGrade, StepTask, StepWork, student_copy};
+use quorum_lesson_core::{Bundle, HandIn, Lesson, Repair, StepGrade, StepTask, StepWork, prose::Prose, student_copy};
 use quorum_scene_core::i18n::say;
 
 inventory::submit!(quorum_scene_core::i18n::LinkedEnglish(
@@ -142,4 +142,105 @@ fn a_copy_for_students_only_has_the_starter() {
     let copy = student_copy(&json("lab-raft"));
     assert_eq!(Lesson::parse(&copy).expect("a valid lesson").files.keys().collect::<Vec<_>>(), ["starter.js"]);
     assert!(!copy.contains("solution") && !copy.contains("\"wrong\""), "{copy}");
+}
+
+#[test]
+fn names_choose_every_planted_bug_and_each_has_its_own_text() {
+    for id in LABS.map(|lab| lab.replace("lab-", "repair-")) {
+        let lesson = Lesson::parse(&json(&id)).expect("a valid lesson");
+        let prose = Prose::parse(&file(&id, "en.md")).expect("a valid text");
+        for step in &lesson.steps {
+            let mut chosen = BTreeSet::new();
+            for seed in (0..30).map(|n| HandIn { name: format!("Student {n}"), ..HandIn::new(&id) }.seed_in(&lesson)) {
+                let (bug, text) = (step.planted_bug(Some(seed)).expect("a bug"), lesson.prose_for(&prose, Some(seed)));
+                let (own, shown) = prose.section(&bug.id).zip(text.section(step.id())).expect("both have text");
+                assert!(!own.hint.is_empty() && !own.then.is_empty() && bug.fails != "one-client", "{}", bug.id);
+                assert_eq!((&shown.hint, &shown.then), (&own.hint, &own.then));
+                chosen.insert(&bug.id);
+            }
+            assert_eq!(Some(chosen.len()), step.repair().map(|task| task.bugs.len()), "{id}");
+        }
+    }
+}
+
+/// The lock's repair task, with only the tests that its bugs fail.
+fn short_repair() -> String {
+    json("repair-lock").replace(r#""contract":"#, r#""tests": ["lost-reply", "late-copies", "restart"], "contract":"#)
+}
+
+#[test]
+fn the_grader_only_accepts_a_repair_of_the_students_own_server() {
+    let (json, ada) = (short_repair(), HandIn { name: "Ada".to_owned(), ..HandIn::new("repair-lock") });
+    let lesson = Lesson::parse(&json).expect("a valid lesson");
+    let bug = lesson.steps[0].planted_bug(Some(ada.seed_in(&lesson))).expect("a bug");
+    let result = |json: &str, code: String| {
+        let mut hand_in = ada.clone();
+        hand_in.add_code("lock", code);
+        grade(json, &hand_in.write())
+    };
+    for name in ["grants.js", "tickets.js"] {
+        let grade = result(&json, file("repair-lock", name)).expect("a valid hand-in");
+        assert_eq!(grade.steps[0].is_passed(), bug.file.as_deref() == Some(name));
+        assert_eq!(grade.code, []);
+    }
+    for (code, expected) in [
+        (bug.code(&lesson).expect("it's attached"), &*bug.fails),
+        (file("lab-lock", "solution.js"), "the limit for a repair is 3"),
+        (External::new([("server.py".to_owned(), String::new())].into(), None).code(), "in JavaScript"),
+    ] {
+        let step = result(&json, code).expect("a valid hand-in").steps.remove(0);
+        assert!(matches!(&step, StepGrade::NotSolved(why) if say(why).contains(expected)), "{step:?}");
+    }
+    assert!(result(&student_copy(&json), String::new()).is_err_and(|why| say(&why).contains("instructor’s copy")));
+}
+
+#[test]
+fn changed_lines_are_counted_without_their_layout() {
+    let given = "a();\nb();\nc();";
+    for (code, changed) in [
+        ("// Mine\r\n  a( );\r\n\r\nb(); /* ; */ c();", 0),
+        ("a();\nc();", 1),
+        ("a();\nfor (let i = 0; i < 2; i++) { b(); }\nc();", 1),
+        ("b();\nc();\na();", 2),
+        ("a(); x(); y(); z();\nb();\nc();", 3),
+        (&format!("{given}\n{}", "x(),".repeat(100)), 4),
+        ("", 3),
+    ] {
+        let allows = |lines: &u8| {
+            check_changes(&Repair { lines: *lines, bugs: Vec::new(), assigned: false }, given, code).is_ok()
+        };
+        assert_eq!((0..9).find(allows), Some(changed), "{code}");
+    }
+}
+
+#[test]
+fn students_only_get_assigned_servers_and_no_fix() {
+    assert!(!student_copy(&json("repair-lock")).contains(".js\""));
+    let json = json("repair-lock").replace(r#""lines":"#, r#""assigned": true, "lines":"#);
+    let copy = student_copy(&json);
+    let [original, own] = [&json, &copy].map(|json| Lesson::parse(json).expect("a valid lesson"));
+    assert_eq!(own.files.len(), 2);
+    for seed in 0..20 {
+        let [bug, given] = [&original, &own].map(|lesson| lesson.steps[0].planted_bug(Some(seed)).expect("a bug"));
+        assert_eq!(given.code(&own), bug.code(&original));
+        assert!(!copy.contains(&bug.replace), "{}", bug.id);
+    }
+    assert_eq!(student_copy(&copy), copy);
+}
+
+#[test]
+fn the_check_says_what_is_wrong_with_a_repair_task() {
+    for (old, new, expected) in [
+        (r#""repair":"#, r#""starter": "grants.js", "repair":"#, "can’t have a “starter”"),
+        (r#""lines": 3"#, r#""lines": 0"#, "more lines than"),
+        (r#""file": "grants.js""#, r#""file": "../x.js""#, "isn’t a valid file name"),
+        (r#""file": "grants.js""#, r#""file": "x.js""#, "x.js is missing"),
+        (r#""file": "grants.js""#, r#""file": "tickets.js""#, "exactly once"),
+        ("released ??= {}", "released = null", "without the bug"),
+        ("this.disk.tickets = {}", "this.disk.tickets ||= {}", "bugs[3]: this wrong solution passes"),
+        (r#""fails": "restart""#, r#""fails": "lost-reply""#, "fails another test first"),
+    ] {
+        let found = problems(&short_repair().replace(old, new));
+        assert!(found.contains(expected), "{new}: {found}");
+    }
 }

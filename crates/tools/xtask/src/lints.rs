@@ -31,6 +31,19 @@ pub fn clippy_wasm(project: &Project, packages: &[&str]) -> Result<()> {
 pub fn javascript(project: &Project) -> Result<()> {
     const FILES: [&str; 3] =
         ["www/chapters/chapters.js", "lessons/lab-map-reduce/starter.js", "lessons/lab-map-reduce/solution.js"];
+    const SERVERS_TO_REPAIR: [&str; 10] = [
+        "lessons/repair-at-most-once/intent.js",
+        "lessons/repair-at-most-once/journal.js",
+        "lessons/repair-lock/grants.js",
+        "lessons/repair-lock/tickets.js",
+        "lessons/repair-map-reduce/queue.js",
+        "lessons/repair-map-reduce/ticks.js",
+        "lessons/repair-paxos/backoff.js",
+        "lessons/repair-paxos/forwarding.js",
+        "lessons/repair-raft/election.js",
+        "lessons/repair-raft/log.js",
+    ];
+    let files = [&FILES[..], &SERVERS_TO_REPAIR].concat();
     let [tsc, oxlint] = tools::for_javascript(project)?;
     let options = [
         "--noEmit",
@@ -41,9 +54,9 @@ pub fn javascript(project: &Project) -> Result<()> {
         "es2022",
         "crates/protocols/javascript/server.d.ts",
     ];
-    shell::run(project.command("node").arg(tsc).args(options).args(FILES))?;
+    shell::run(project.command("node").arg(tsc).args(options).args(&files))?;
     // A starter's handlers don't use their arguments yet.
-    shell::run(project.command("node").arg(oxlint).args(["--deny-warnings", "--allow", "no-unused-vars"]).args(FILES))
+    shell::run(project.command("node").arg(oxlint).args(["--deny-warnings", "--allow", "no-unused-vars"]).args(&files))
 }
 
 /// Builds the API documentation, which finds broken links in comments.

@@ -26,7 +26,7 @@ fn take_previews(folder: &std::path::Path) {
         let lessons = page.value("all(arg).map(card => card.dataset.card)", "[data-card]");
         for lesson in lessons.as_array().into_iter().flatten().filter_map(|id| id.as_str()) {
             page.go(&format!("lessons/{lesson}/"));
-            if lesson.starts_with("problems-") {
+            if lesson.starts_with("problems-") || lesson.starts_with("repair-") {
                 page.click("[name=student]");
                 page.type_in("Ada");
                 page.press("Enter");

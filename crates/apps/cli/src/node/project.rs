@@ -4,13 +4,16 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use quorum_javascript::{External, assignment};
+use quorum_javascript::{Assignment, External, assignment};
 use quorum_kernel::Text;
 use quorum_lesson::{HandIn, Lesson};
 use quorum_programs::{Files, Language, source_files};
 use quorum_scene::i18n::say;
 
 use crate::{Outcome, lesson_source::LessonSource, sources};
+
+const NO_STEP: &str =
+    "the lesson has no `write` step, or only repair tasks in JavaScript. Choose a lab, such as lab-lock";
 
 #[derive(clap::Args)]
 pub struct New {
@@ -48,10 +51,8 @@ fn language_parser() -> impl TypedValueParser<Value = Language> {
 pub fn new(New { lesson, language, out }: &New) -> Result<Outcome> {
     let source = LessonSource::find(lesson)?;
     let lab = Lesson::parse(&source.bundle()?.json)?;
-    let steps = Vec::from_iter(
-        (0..lab.steps.len()).filter_map(|index| Some((lab.steps[index].id(), assignment(&lab, index)?))),
-    );
-    let (_, first) = steps.first().context("the lesson has no `write` step. Choose a lab, such as lab-lock")?;
+    let steps = project_steps(&lab);
+    let (_, first) = steps.first().context(NO_STEP)?;
     let starter = language.starter(first.contract).with_context(|| {
         format!(
             "{} has no starter in {}. Start from lab-at-most-once: its library works for every lab",
@@ -88,7 +89,7 @@ pub fn new(New { lesson, language, out }: &New) -> Result<Outcome> {
 
 pub fn hand_in(Submission { lesson, name, student, out }: &Submission) -> Result<Outcome> {
     let (lab, files) = (Lesson::parse(&LessonSource::find(lesson)?.bundle()?.json)?, source_files(Path::new(".")));
-    ensure!(lab.runs_programs(), "the lesson has no `write` step. Choose a lab, such as lab-lock");
+    ensure!(!project_steps(&lab).is_empty(), NO_STEP);
     ensure!(Language::of_submission(&files).is_some(), say(&Text::new("node-program-layout")));
     let paths = Vec::from_iter(files.keys().cloned()).join(", ");
     let hand_in = HandIn { student: student.clone().unwrap_or_default(), ..hand_in_of(&lab, name, files) };
@@ -97,12 +98,16 @@ pub fn hand_in(Submission { lesson, name, student, out }: &Submission) -> Result
     Ok(Outcome::Good)
 }
 
-/// A hand-in with the same program in each step of a lab.
+/// A hand-in with the same program in each step of a lab, except in repair tasks.
 pub fn hand_in_of(lab: &Lesson, name: &str, files: Files) -> HandIn {
     let mut hand_in = HandIn { name: name.to_owned(), edition: lab.edition(), ..HandIn::new(&lab.id) };
-    let (code, steps) = (External::new(files, None).code(), 0..lab.steps.len());
-    steps
-        .filter(|index| assignment(lab, *index).is_some())
-        .for_each(|index| hand_in.add_code(lab.steps[index].id(), code.clone()));
+    let code = External::new(files, None).code();
+    project_steps(lab).iter().for_each(|(step, _)| hand_in.add_code(step, code.clone()));
     hand_in
+}
+
+/// The steps that a project can solve, each with its ID.
+fn project_steps(lab: &Lesson) -> Vec<(&str, Assignment)> {
+    let steps = lab.steps.iter().enumerate().filter(|(_, step)| step.repair().is_none());
+    steps.filter_map(|(index, step)| Some((step.id(), assignment(lab, index)?))).collect()
 }

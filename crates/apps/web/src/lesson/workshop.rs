@@ -23,6 +23,8 @@ pub struct WorkshopProps {
     pub work: Work,
     /// The code of the run that came in a link or a file, if that run is open.
     pub shared: Option<Rc<str>>,
+    /// The student's seed, which chooses the bug in a repair task.
+    pub seed: Option<u64>,
 }
 
 /// Give it a key that changes with the step and the language, because it's only drawn once.
@@ -52,11 +54,13 @@ pub fn Workshop(props: &WorkshopProps) -> Html {
 
 /// Handles a call from the workshop. `site.js` lists them.
 fn handle(props: &WorkshopProps, what: &str, text: String, id: Option<String>) -> Option<String> {
-    let WorkshopProps { files, step, session, work, .. } = props;
+    let WorkshopProps { files, step, session, work, seed, .. } = props;
+    let bug = files.lesson.steps[*step as usize].planted_bug(*seed);
     let step = files.lesson.steps[*step as usize].id().to_owned();
     match what {
         "unsaved" => work.set_unsaved_code(&step, Some(text).filter(|code| !code.is_empty())),
         "solution-shown" => work.add(&step, StepWork { solution: true, ..StepWork::default() }),
+        "bug" => return Some(bug?.id.clone()),
         "say" => return Some(say(&serde_json::from_str(&text).ok()?)),
         "save-text" => crate::browser::save_text(&id?, &text),
         "set-code" => session.jump(Command::SetCode(text)),

@@ -114,7 +114,7 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
             files.prose.title.clone(),
             match () {
                 () if files.is_draft() => t!("name-about-draft"),
-                () if files.lesson.has_variations() => t!("name-about-problems"),
+                () if files.lesson.has_variations() || files.lesson.runs_programs() => t!("name-about-problems"),
                 () => t!("name-about"),
             },
             html! {
@@ -248,7 +248,7 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
         let running = scene.as_ref().and_then(|scene| scene.scenario.program.as_ref());
         let shared = shared.filter(|shared| running.is_some_and(|program| *program.code == **shared));
         let key = format!("{} {} {}", lesson.step, *turn, language.code);
-        html! { <Workshop {key} files={files.clone()} step={lesson.step} session={session.clone()} work={work.clone()} {shared} /> }
+        html! { <Workshop {key} files={files.clone()} step={lesson.step} session={session.clone()} work={work.clone()} {shared} seed={*seed} /> }
     });
     let game = lesson.as_ref().and_then(|lesson| {
         let step = session.step_id()?;

@@ -23,6 +23,8 @@ struct JudgeRequest {
     code: String,
     /// Whether to attack the code instead of testing it.
     attack: bool,
+    /// In a repair task: the server that the learner was given.
+    given: Option<String>,
 }
 
 /// A report as the workshop reads it.
@@ -31,6 +33,8 @@ struct Progress<'a> {
     #[serde(flatten)]
     report: &'a Report,
     recap: Option<Recap>,
+    /// Why the code doesn't count as a repair, even if it passes.
+    rejection: Option<&'a Text>,
 }
 
 #[wasm_bindgen]
@@ -81,7 +85,7 @@ fn main() {
     });
 }
 
-fn judge(JudgeRequest { lesson, step, code, attack }: &JudgeRequest) -> Result<(), Text> {
+fn judge(JudgeRequest { lesson, step, code, attack, given }: &JudgeRequest) -> Result<(), Text> {
     let lesson = Lesson::parse(lesson).map_err(LessonFault::into_problem)?;
     let assignment = quorum_javascript::assignment(&lesson, *step).ok_or_else(|| Text::new("problem-engine"))?;
     let mut judge = if *attack {
@@ -89,9 +93,12 @@ fn judge(JudgeRequest { lesson, step, code, attack }: &JudgeRequest) -> Result<(
     } else {
         Judge::tests(&assignment, code)?
     };
+    let repair = lesson.steps[*step].repair().zip(given.as_ref());
+    let rejection = repair.and_then(|(task, given)| quorum_javascript::check_changes(task, given, code).err());
     loop {
         let report = judge.report();
-        send(&Ok::<_, Text>(Progress { report, recap: report.failure.as_ref().map(Failure::recap) }));
+        let recap = report.failure.as_ref().map(Failure::recap);
+        send(&Ok::<_, Text>(Progress { report, recap, rejection: rejection.as_ref() }));
         if judge.report().is_finished {
             return Ok(());
         }

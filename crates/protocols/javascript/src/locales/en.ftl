@@ -177,6 +177,13 @@ node-check-starter = the starting code already passes all tests, so there’s no
 node-check-not-found = the solution doesn’t contain the text to replace
 node-check-survives = this wrong solution passes all tests
 node-check-other-test = this wrong solution fails another test first. { $instead }
+repair-check-fields = a repair task can’t have a “starter”, a “solution”, “wrong” or “partial-credit”. Remove them
+repair-check-once = the text to replace has to appear exactly once in the file
+repair-check-lines = fixing this bug changes more lines than “lines” allows
+repair-check-file = the file has to pass the tests without the bug. { $why }
+repair-too-many-lines = { $changed } lines differ from the starting code, and the limit for a repair is { $max }. Reset the code, and change only what the fix needs
+repair-only-javascript = a repair task has to be solved in JavaScript, in the page
+repair-no-server = this copy of the lesson doesn’t have the server to repair. Grade with the instructor’s copy
 
 ## The workshop
 workshop-title = Your code
@@ -195,6 +202,7 @@ workshop-not-saved = This browser can’t store your code. Save it as a file bef
 workshop-file-too-large = That file is too large. Your code can have up to 64 KB.
 workshop-no-file = The file couldn’t be loaded. Try again.
 workshop-viewing-solution = This is one possible solution. Your own code is safe.
+workshop-not-assigned = Your instructor hasn’t assigned this repair task. Its code is hidden, because it would give away a lab’s solution.
 workshop-viewing-shared = This code came with the link. Your own code is safe.
 workshop-back = Back to my code
 workshop-escape = Press Escape and then Tab to leave the editor.

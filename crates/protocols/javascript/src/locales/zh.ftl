@@ -177,6 +177,13 @@ node-check-starter = 初始代码已经能通过全部测试，学生无事可�
 node-check-not-found = 参考答案中没有要替换的文本
 node-check-survives = 这份错误答案通过了全部测试
 node-check-other-test = 这份错误答案先在另一项测试中失败了。{ $instead }
+repair-check-fields = 修复任务不能有“starter”“solution”“wrong”或“partial-credit”。请删除这些字段
+repair-check-once = 要替换的文本必须在文件中恰好出现一次
+repair-check-lines = 修复这个 bug 要改动的行数超过了“lines”的限制
+repair-check-file = 没有植入 bug 时，这个文件必须通过测试。{ $why }
+repair-too-many-lines = 有 { $changed } 行与初始代码不同，而修复最多只能改 { $max } 行。请重置代码，只做必要的改动
+repair-only-javascript = 修复任务必须在页面中用 JavaScript 完成
+repair-no-server = 这份课程中没有要修复的服务器。请用教师版评分
 
 # The workshop
 workshop-title = 你的代码
@@ -195,6 +202,7 @@ workshop-not-saved = 这个浏览器无法保存你的代码。离开之前，�
 workshop-file-too-large = 这个文件太大了。代码不能超过 64 KB。
 workshop-no-file = 无法加载文件，请重试。
 workshop-viewing-solution = 这是一种可行的写法。你自己的代码不受影响。
+workshop-not-assigned = 教师还没有布置这个修复任务。它的代码会泄露实验的答案，所以暂不显示。
 workshop-viewing-shared = 这是链接附带的代码。你自己的代码不受影响。
 workshop-back = 回到我的代码
 workshop-escape = 先按 Esc 再按 Tab，即可离开编辑器。

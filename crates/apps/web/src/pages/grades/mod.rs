@@ -111,8 +111,8 @@ async fn grade_all(
     }
     let mut jsons = Vec::new();
     for Book { lesson: LessonFiles { lesson, bundle, .. }, .. } in &books {
-        // Partial credit depends on the starting code.
-        let needs_code = lesson.steps.iter().any(|step| step.partial_credit().is_some());
+        // Partial credit and repair tasks depend on the starting code.
+        let needs_code = lesson.steps.iter().any(|step| step.partial_credit().is_some() || step.repair().is_some());
         jsons.push(if needs_code { with_code(bundle).await } else { bundle.json.clone() });
     }
     let book_of = |hand_in: &Result<String, Text>| {
