@@ -244,8 +244,6 @@ steps! {
         wrong: Option<Vec<WrongSolution>>,
         /// Makes the step a repair task, which has no `starter`, `solution`, `wrong` or `partial-credit`.
         repair: Option<Repair>,
-        /// Whether a failure lists the most suspicious lines. If left out, it does, except in a repair task.
-        ranking: Option<bool>,
     }
 
     /// Answer a question that doesn't depend on the run.
