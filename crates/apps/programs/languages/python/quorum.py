@@ -230,6 +230,7 @@ class _Call:
         if handler == "start":
             node.start()
         elif handler == "request":
+            # Unlike Op(**body), decoding leaves out the unused fields, which keeps logs small.
             body = {key: value for key, value in call["body"].items() if key in Op.__dataclass_fields__}
             node.request(call["from"], _codec(Op, "op").decode(body))
         elif handler == "message":
@@ -323,7 +324,7 @@ def _or_none(convert: Callable[[Any], Any]) -> Callable[[Any], Any]:
 
 @dataclass
 class _Codec:
-    """Converts the values of one type to JSON data and back. Results share nothing mutable with arguments."""
+    """Encodes, decodes and copies the values of one type. Results share nothing mutable with arguments."""
 
     encode: Callable[[Any], Any]
     decode: Callable[[Any], Any] = _same
@@ -332,7 +333,7 @@ class _Codec:
 
 @cache
 def _codec(hint: Any, label: str, outer: tuple[type, ...] = ()) -> _Codec:
-    """Builds the codec for an annotation. The label names its field in errors, and `outer` has the classes around it."""
+    """Builds the codec for an annotation. `label` names its field in errors, and `outer` has the enclosing classes."""
     cls, args = get_origin(hint) or hint, get_args(hint)
 
     def check(value: Any) -> Any:
@@ -343,6 +344,8 @@ def _codec(hint: Any, label: str, outer: tuple[type, ...] = ()) -> _Codec:
             )
         return value
 
+    if isinstance(hint, str):  # Before 3.11, Python doesn't resolve list["Entry"].
+        raise _RuleError(f"{label} has {hint} in quotes. Define {hint} first, and remove the quotes.")
     if cls in (bool, int, str):
         return _Codec(check)
     if cls is list:

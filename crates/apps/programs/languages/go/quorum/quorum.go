@@ -112,7 +112,7 @@ func (*Node[M, D]) CancelTimer(name string) { emit("cancel", name, "", nil) }
 
 // Log shows a line in the run. Use it instead of fmt.Println.
 func (*Node[M, D]) Log(values ...any) {
-	emit("log", strings.TrimSuffix(fmt.Sprintln(values...), "\n"), "", nil)
+	emit("log", withoutAddresses(strings.TrimSuffix(fmt.Sprintln(values...), "\n")), "", nil)
 }
 
 // SortedKeys returns a map's keys in order. Ranging over the map itself gives a different order each time.
@@ -127,16 +127,21 @@ func SortedKeys[K ~string | ~int, V any](m map[K]V) []K {
 
 // Stored is a field of the disk. Each field is saved separately, and a crash can come between any two writes.
 type Stored[T any] struct {
-	field    *field
-	value    T
-	saved    string // The value's JSON. It's empty until the handler uses the field.
-	reusable bool   // Whether the value comes from decode, and not from Set.
+	field *field
+	value T
+	saved string // The value's JSON. It's empty until the handler uses the field.
 }
 
 // Get returns the value, which is zero before the first write. If you change it, save it with Set.
 func (s *Stored[T]) Get() T {
 	if s.saved == "" {
-		s.read()
+		value := reflect.ValueOf(&s.value).Elem()
+		if s.saved = string(current.Disk[s.name()]); s.saved != "" {
+			decode(s.saved, value)
+		} else {
+			makeMaps(value)
+			s.saved = string(s.encode())
+		}
 	}
 	return s.value
 }
@@ -144,7 +149,7 @@ func (s *Stored[T]) Get() T {
 // Set writes the value to the disk.
 func (s *Stored[T]) Set(value T) {
 	name := s.name()
-	s.value, s.reusable = value, false
+	s.value = value
 	data := s.encode()
 	s.saved = string(data)
 	emit("write", name, "value", data)
@@ -177,7 +182,6 @@ func Run(server Server, messages ...any) {
 
 const (
 	maxEffects   = 10000 // Far above the lab's limit. It keeps an endless loop from filling the machine's memory.
-	maxCached    = 64
 	maxDepth     = 100
 	stuckSeconds = 4
 )
@@ -193,16 +197,10 @@ type call struct {
 	Disk                    map[string]raw
 }
 
-type cacheKey struct {
-	field *field
-	json  string
-}
-
 var (
 	current call
 	effects [][]byte
 	depth   int // How deep appendValue is inside a value.
-	cache   = map[cacheKey]any{}
 	kinds   = map[string]reflect.Type{}
 	fields  = map[reflect.Type][]*field{}
 	rawType = reflect.TypeOf(raw(""))
@@ -214,7 +212,7 @@ var (
 func handle(server Server, line string) (answer []byte) {
 	defer func() {
 		if problem := recover(); answer == nil {
-			text := address.ReplaceAllString(fmt.Sprint(problem), "(address)")
+			text := withoutAddresses(fmt.Sprint(problem))
 			answer = marshal(map[string]any{"error": text, "at": place(debug.Stack())})
 		}
 	}()
@@ -241,7 +239,7 @@ func handle(server Server, line string) (answer []byte) {
 		server.Timer(current.Name)
 	}
 	for _, s := range disk {
-		s.finish()
+		s.checkSaved()
 	}
 	out := append(appendValue([]byte(`{"memory":`), memory, "Memory"), `,"effects":[`...)
 	return append(append(out, bytes.Join(effects, []byte(","))...), "]}"...)
@@ -277,7 +275,7 @@ func (n *Node[M, D]) load() (memory reflect.Value, disk []stored) {
 // stored is a *Stored of any type.
 type stored interface {
 	bind(*field)
-	finish()
+	checkSaved()
 }
 
 func (s *Stored[T]) bind(f *field) { s.field, f.owner = f, s }
@@ -289,38 +287,16 @@ func (s *Stored[T]) name() string {
 	return s.field.name
 }
 
-// read takes the value out of the cache, or decodes it. If the handler doesn't change it, finish puts it back.
-func (s *Stored[T]) read() {
-	s.saved = string(current.Disk[s.name()])
-	s.reusable = s.saved != ""
-	key, value := cacheKey{s.field, s.saved}, reflect.ValueOf(&s.value).Elem()
-	if cached, ok := cache[key]; ok {
-		s.value = cached.(T)
-		delete(cache, key)
-	} else if s.saved != "" {
-		decode(s.saved, value)
-	} else {
-		makeMaps(value)
-		s.saved = string(s.encode())
-	}
-}
-
 // encode returns JSON that stays valid until the next field is encoded.
 func (s *Stored[T]) encode() []byte {
 	scratch = appendValue(scratch[:0], reflect.ValueOf(&s.value).Elem(), s.field.label)
 	return scratch
 }
 
-func (s *Stored[T]) finish() {
+func (s *Stored[T]) checkSaved() {
 	s.name()
 	if s.saved != "" && s.saved != string(s.encode()) {
 		fail("%s was changed in place, but not written. Call %[1]s.Set after the change.", s.field.label)
-	}
-	if s.reusable {
-		if len(cache) == maxCached {
-			cache = map[cacheKey]any{}
-		}
-		cache[cacheKey{s.field, s.saved}] = s.value
 	}
 }
 
@@ -341,6 +317,8 @@ func emit(verb, target, key string, value []byte) {
 }
 
 func fail(format string, args ...any) { panic(fmt.Sprintf(format, args...)) }
+
+func withoutAddresses(text string) string { return address.ReplaceAllString(text, "(address)") }
 
 // place finds the innermost line of your handler in a stack trace.
 func place(stack []byte) string {
@@ -384,6 +362,9 @@ func fieldsOf(t reflect.Type) []*field {
 	if reflect.PointerTo(t).Implements(reflect.TypeOf((*stored)(nil)).Elem()) {
 		fail("A quorum.Stored only works as a field of Disk. Use a plain value everywhere else.")
 	}
+	if t.PkgPath() == "time" || t.PkgPath() == "sync" {
+		fail("A %s can't be saved. Handlers run one at a time, so you need no locks. To measure time, use SetTimer.", t)
+	}
 	for i := 0; i < t.NumField(); i++ {
 		f := t.Field(i)
 		if f.Anonymous && f.Type.Kind() == reflect.Struct {
@@ -403,7 +384,8 @@ func fieldsOf(t reflect.Type) []*field {
 			rest := strings.TrimLeftFunc(f.Name, unicode.IsUpper)
 			name = strings.ToLower(strings.TrimSuffix(f.Name, rest)) + rest
 		}
-		list = append(list, &field{name: name, label: label, index: f.Index, omitEmpty: option == "omitempty"})
+		omitEmpty := option == "omitempty" && (f.Type.Kind() == reflect.String || f.Type.Kind() == reflect.Int)
+		list = append(list, &field{name: name, label: label, index: f.Index, omitEmpty: omitEmpty})
 	}
 	for i, f := range list {
 		for _, other := range list[:i] {
@@ -458,7 +440,7 @@ func appendValue(out []byte, v reflect.Value, label string) []byte {
 
 func appendFields(out []byte, v reflect.Value) []byte {
 	for _, f := range fieldsOf(v.Type()) {
-		if value := v.FieldByIndex(f.index); !f.omitEmpty || !value.IsZero() || value.Kind() == reflect.Map {
+		if value := v.FieldByIndex(f.index); !f.omitEmpty || !value.IsZero() {
 			out = appendValue(appendKey(out, f.name), value, f.label)
 		}
 	}
@@ -621,7 +603,8 @@ func unquote(quoted string) string {
 		return quoted[1 : len(quoted)-1]
 	}
 	var text string
-	return *must(&text, json.Unmarshal([]byte(quoted), &text))
+	err := json.Unmarshal([]byte(quoted), &text)
+	return must(text, err)
 }
 
 func must[T any](value T, err error) T {
