@@ -130,7 +130,7 @@ impl Process {
             return Ok(line);
         }
         let answer: Value = line.parse().unwrap_or_default();
-        let fault = match answer["at"].as_str() {
+        let fault = match answer["at"].as_str().and_then(|at| at.split(',').next()).filter(|at| !at.is_empty()) {
             _ if answer["memory"].is_object() || answer["error"].is_string() => return Ok(line),
             Some(place) if answer["stuck"] == true => {
                 text!("node-program-at", place, problem = text!("node-mistake-time")).shortened().into()

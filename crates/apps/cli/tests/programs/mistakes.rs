@@ -71,7 +71,7 @@ fn in_go() {
         ["", "for n := range map[int]int{1: 1, 2: 2, 3: 3, 4: 4, 5: 5, 6: 6} { s.Log(n) }", "sort its keys"],
         ["import \"fmt\"", "fmt.Print(\"got\")", "printed “got” to stdout"],
         ["", "s.Log(s.Peers[7])", "@: runtime error: index out of range"],
-        ["", "for op.ID > 0 {}", "@: the handler ran for too long"],
+        ["", "for op.ID > 0 { values[\"x\"] = op.Key }", "@: the handler ran for too long"],
         ["", "unknown()", "undefined: unknown"],
     ];
     names(Go, ["import \"lab/quorum\"", "// TODO: append"], &mistakes);

@@ -158,11 +158,10 @@ def _without_addresses(text: str) -> str:
 
 
 def _place(frames: Iterable[tuple[types.FrameType, int]]) -> str:
-    """Finds the first frame that's in your code."""
-    for frame, line in frames:
-        if not frame.f_code.co_filename.startswith(_NOT_YOUR_CODE):
-            return f"{os.path.basename(frame.f_code.co_filename)}:{line or frame.f_code.co_firstlineno}"
-    return ""
+    """Finds the first two frames that are in your code."""
+    own = [(frame.f_code, line) for frame, line in frames if not frame.f_code.co_filename.startswith(_NOT_YOUR_CODE)]
+    own = [(code, line) for code, line in own if code.co_name != "<module>"]
+    return ",".join(f"{os.path.basename(code.co_filename)}:{line or code.co_firstlineno}" for code, line in own[:2])
 
 
 class _Watchdog(threading.Thread):

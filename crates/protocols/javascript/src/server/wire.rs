@@ -24,7 +24,8 @@ pub fn is_within_limits(effects: usize, bytes: usize) -> bool {
     effects <= 2 * EFFECTS_MAX && bytes <= 2 * OUTPUT_BYTES_MAX
 }
 
-/// A call as one line. With `lines`, the answer says where each effect was made.
+/// A call as one line. With `lines`, the answer says where each effect was made. Python's library is faster if the
+/// disk comes last.
 pub fn write(call: &Call, lines: bool) -> String {
     let servers = Vec::from_iter(call.members.server_ids().map(|id| format!("\"{id}\""))).join(",");
     let handler = match &call.handler {

@@ -320,14 +320,17 @@ func fail(format string, args ...any) { panic(fmt.Sprintf(format, args...)) }
 
 func withoutAddresses(text string) string { return address.ReplaceAllString(text, "(address)") }
 
-// place finds the innermost line of your handler in a stack trace.
+// place finds the two innermost lines of your handler in a stack trace.
 func place(stack []byte) string {
+	var lines []string
 	for _, match := range frame.FindAllSubmatch(stack, -1) {
 		if at := string(match[2]); string(match[1]) != "main.main()" && !strings.HasPrefix(at, "quorum.go:") {
-			return at
+			if lines = append(lines, at); len(lines) == 2 {
+				break
+			}
 		}
 	}
-	return ""
+	return strings.Join(lines, ",")
 }
 
 // watch ends the program if a handler doesn't return. The progress is odd while a handler runs.
