@@ -36,17 +36,22 @@ impl Axis {
 pub fn draw(cast: &Cast<'_>, Clocks { before, after, rows, stamps }: &Clocks, now: f64) -> Html {
     let axis = Axis { now, before: f64::from(*before), length: (f64::from(*before) + f64::from(*after)).max(1.0) };
     let row = |ClockRow { node, status, clock, spans }: &ClockRow| {
-        let mut free_until = 100.0;
+        let visible = || spans.iter().filter(|(_, to, _)| axis.place(f64::from(*to)) > 0.0);
+        let moments =
+            Vec::from_iter(visible().filter(|(from, to, _)| from >= to).map(|(at, ..)| axis.place(f64::from(*at))));
+        // Close moments go on two lines, because moving one would show it at the wrong time.
+        let is_crowded = moments.windows(2).any(|pair| pair[1] - pair[0] < MOMENT_PERCENT);
+        let mut lines = [("lower", 100.0), ("upper", 100.0)];
         let span = |(from, to, item): &(u32, u32, Item)| {
             if from < to {
                 return html! { <span class="span" style={axis.extent(f64::from(*from), f64::from(*to))}>{ card(item, "") }</span> };
             }
+            let (line, free_until) = lines[0];
             let left = axis.place(f64::from(*from)).min(free_until).max(0.0);
-            free_until = left - MOMENT_PERCENT;
-            html! { <span class="span moment" style={format!("left:{left:.2}%")}>{ card(item, "") }</span> }
+            lines = [lines[1], (line, left - MOMENT_PERCENT)];
+            html! { <span class={classes!("span", "moment", is_crowded.then_some(line))} style={format!("left:{left:.2}%")}>{ card(item, "") }</span> }
         };
-        let is_visible = |(_, to, _): &&(u32, u32, Item)| axis.place(f64::from(*to)) > 0.0;
-        let mut spans: Vec<Html> = spans.iter().rev().filter(is_visible).map(span).collect();
+        let mut spans: Vec<Html> = visible().rev().map(span).collect();
         spans.reverse();
         html! {
             <li key={node.to_string()} class="row" data-row={node.to_string()}>
