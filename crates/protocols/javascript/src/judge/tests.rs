@@ -108,7 +108,7 @@ pub static TESTS: [Test; 32] = [
     LONG_RUN,
 ];
 
-pub const LATE_READS: Test = aim("late-reads", REPLICATED_READS, 15_000, plans::late_reads);
+pub const LATE_READS: Test = aim("late-reads", REPLICATED_READS, 10_000, plans::late_reads);
 pub const LONG_RUN: Test = Test { id: "long-run", fits: SERVICE, seeds: LONG_RUN_EVENTS, method: Method::Long };
 
 fn one_client(trial: &mut Trial) -> Outcome {

@@ -299,10 +299,8 @@ fn assert_fails_with_a_short_ending(test: &str, (name, part, edits): &Variant) -
     let failure = part.test(Some(test), &(part.edited(edits) + PAD)).unwrap_or_else(|| panic!("{test} misses: {name}"));
     let json = serde_json::to_string(&failure.recording).expect("plain data");
     let Recording { actions, step_from, .. } = Recording::parse(&json).expect("the page can open it");
-    // Each try to shrink a stuck run needs a long wait, so there are fewer tries.
-    let (ending, max) =
-        (actions.len() - step_from.unwrap_or(0) as usize, if failure.property.is_some() { 60 } else { 200 });
-    assert!(ending <= max, "{name}: {ending} actions");
+    let ending = actions.len() - step_from.unwrap_or(0) as usize;
+    assert!(ending <= 60, "{name}: {ending} actions");
     failure
 }
 

@@ -12,7 +12,7 @@ use super::{Verdict, cluster::Cluster, dice::Dice, shorten::shorten};
 use prefix::{Prefix, SHAPES};
 
 /// The events for one prefix and its endings.
-const SHARE: usize = 20_000;
+const SHARE: usize = 17_000;
 /// The events in which each shape of prefix gets its share.
 pub const LONG_RUN_EVENTS: u64 = (SHAPES.len() * SHARE) as u64;
 

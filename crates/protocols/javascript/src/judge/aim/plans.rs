@@ -213,7 +213,7 @@ pub fn late_reads(dice: &mut Dice, members: Members) -> Vec<Turn> {
     let read = |group: &[NodeId], end, faults| Turn { reads: true, ..turn(group, end, faults) };
     let all = [&one[..], &other[..1]].concat();
     // In some designs, a follower answers reads too.
-    let first = if dice.chance(25) { [&other[..], &one[..1]].concat() } else { all.clone() };
+    let first = if dice.chance(40) { [&other[..], &one[..1]].concat() } else { all.clone() };
     let mut turns = vec![turn(&first, End::Answered, dice.pick(&[none, copies]))];
     turns.extend(vec![read(&all, End::Answered, copies); dice.below(3)]);
     if dice.chance(30) {

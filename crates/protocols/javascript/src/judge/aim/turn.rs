@@ -190,7 +190,7 @@ impl Play<'_> {
         if self.cluster.fresh.is_empty() || self.dice.chance(20) {
             self.wake(self.server)?;
         }
-        let (only_answers, share) = (self.dice.chance(60), self.dice.pick(&[50, 100, 100]));
+        let (only_answers, share) = (self.dice.chance(40), self.dice.pick(&[50, 100, 100]));
         let is_late = |flight: &mut Flight| {
             flight.to == self.server
                 && !flight.from.is_client()

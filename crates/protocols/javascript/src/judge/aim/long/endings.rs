@@ -21,6 +21,7 @@ use crate::{
 pub fn play(prefix: &Prefix, dice: &mut Dice) -> (usize, Result<(), Stop>) {
     let Prefix { actions, checkpoints, landmarks, .. } = prefix;
     let world = &checkpoints[0].cluster.world;
+    let has_reads = matches!(world.config().contract, Contract::Register | Contract::Kv);
     let has_one_decision = world.config().contract == Contract::Consensus;
     let absence: Vec<_> = (0..checkpoints.len()).filter(|index| checkpoints[*index].absent.is_some()).collect();
     let backlog: Vec<_> = (0..checkpoints.len()).filter(|index| checkpoints[*index].has_backlog).collect();
@@ -30,8 +31,12 @@ pub fn play(prefix: &Prefix, dice: &mut Dice) -> (usize, Result<(), Stop>) {
         count - 1 - dice.below(range)
     };
     let near_carry = |dice: &mut Dice| (dice.pick(&landmarks.carries) + 1).saturating_sub(dice.below(4));
-    // This ending is cheap, because it needs no audit.
-    if world.members().servers >= 3 && !has_one_decision && dice.chance(35) {
+    // These two endings have a read of their own. Without an audit, many more of them fit into the test.
+    if !backlog.is_empty() && dice.chance(70) {
+        let index = dice.pick(&backlog);
+        return (index, spread_backlog(&mut checkpoints[index].clone(), dice));
+    }
+    if world.members().servers >= 3 && has_reads && dice.chance(35) {
         let is_near_carry = !landmarks.carries.is_empty() && dice.chance(70);
         let index = if is_near_carry { near_carry(dice) } else { late(dice, checkpoints.len()) };
         return (index, replace_leader(&mut checkpoints[index].clone(), dice));
@@ -40,6 +45,7 @@ pub fn play(prefix: &Prefix, dice: &mut Dice) -> (usize, Result<(), Stop>) {
         let mut run = checkpoints[index].clone();
         (index, faults(&mut run, dice).and_then(|()| audit(run, index, dice)))
     };
+    // If a prefix has nothing for one kind of ending, the next kind takes its share.
     match if has_one_decision { 5 + dice.below(5) } else { dice.below(10) } {
         0..7 if !backlog.is_empty() => from(backlog[late(dice, backlog.len())], dice, &spread_backlog),
         0..3 if !landmarks.steps.is_empty() => {
@@ -118,7 +124,7 @@ fn spread_backlog(run: &mut Checkpoint, dice: &mut Dice) -> Result<(), Stop> {
     let other: Vec<_> = run.group.iter().rev().take(size).copied().collect();
     let rival_end = dice.pick(&[End::Heard, End::Heard, End::Heard, End::Taken, End::Answered]);
     let mut turns = Vec::from_iter(dice.chance(85).then(|| turn(&other, rival_end, Faults::default())));
-    turns.push(turn(&one, dice.pick(&[End::Replied, End::Replied, End::Ready, End::Heard]), Faults::default()));
+    turns.push(turn(&one, dice.pick(&[End::Replied, End::Replied, End::Replied, End::Heard]), Faults::default()));
     aim::play(&turns, &mut run.cluster, dice)?;
     lead(run, &other, dice)
 }

@@ -29,23 +29,24 @@ const LITTLE_BYTES: usize = 4 << 10;
 /// Returns why the run fails, and its recording. That has the start of the ending in `step_from`.
 pub fn confirm(choice: &Choice, prefix: &Prefix, index: usize, stop: Stop) -> Option<(Text, Recording)> {
     let start = &prefix.checkpoints[index];
-    let (is_stuck, before) = (matches!(stop, Stop::Stuck(_)), prefix.work());
+    let (is_stuck, work_end) = (matches!(stop, Stop::Stuck(_)), prefix.work() + WORK_MAX);
     let (Stop::Violation(ending) | Stop::Stuck(ending)) = stop else { return None };
     let reproduce = |actions: &[Action]| {
-        let cluster = replay(&start.cluster, actions);
+        let mut cluster = replay(&start.cluster, actions);
+        // A try only waits as long as in a short run. The result then gets the whole wait.
+        cluster.requests = 0;
         match cluster.monitor.violation(&cluster.world) {
             Some((_, why)) => (!is_stuck && !has_outgrown_limits(&cluster, &why)).then_some((why.id, cluster.actions)),
             None => (is_stuck && stays_stuck(cluster.clone())).then_some((String::new(), cluster.actions)),
         }
     };
     let (kind, ending) = reproduce(&ending)?;
-    // The last try can take as long as the first.
-    let work_end = before + WORK_MAX.saturating_sub(prefix.work() - before);
     let shorter = |actions: &[Action]| {
         (prefix.work() < work_end).then(|| reproduce(actions))?.filter(|(other, _)| *other == kind).map(|it| it.1)
     };
     let without_drops: Vec<_> = ending.iter().filter(|it| !matches!(it, Action::Drop { .. })).cloned().collect();
-    let ending = shrink(shorter(&without_drops).unwrap_or(ending), shorter);
+    let shrunk = shrink(shorter(&without_drops).unwrap_or_else(|| ending.clone()), shorter);
+    let ending = [shrunk, ending].into_iter().find(|it| !is_stuck || stays_stuck(replay(&start.cluster, it)))?;
 
     // Old messages that the ending doesn't need would only clutter the stage.
     let mut cluster = start.cluster.clone();

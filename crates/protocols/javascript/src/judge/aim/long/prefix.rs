@@ -118,7 +118,8 @@ impl Checkpoint {
         if is_replicated && contract != Contract::Election && nth >= shape.requests {
             return Ok(self.add_to_backlog()?);
         }
-        if is_replicated && (nth + 1).is_multiple_of(shape.reign) {
+        // In an election, only the term grows.
+        if is_replicated && (contract == Contract::Election || (nth + 1).is_multiple_of(shape.reign)) {
             self.group.rotate_left(1);
             self.take_over(dice)?;
         }
