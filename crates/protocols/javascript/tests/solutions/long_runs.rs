@@ -299,7 +299,8 @@ fn assert_fails_with_a_short_ending(test: &str, (name, part, edits): &Variant) -
     let failure = part.test(Some(test), &(part.edited(edits) + PAD)).unwrap_or_else(|| panic!("{test} misses: {name}"));
     let json = serde_json::to_string(&failure.recording).expect("plain data");
     let Recording { actions, step_from, .. } = Recording::parse(&json).expect("the page can open it");
-    let ending = actions.len() - step_from.unwrap_or(0) as usize;
+    // A stuck run drops all messages that are left before it waits.
+    let ending = actions[step_from.unwrap_or(0) as usize..].iter().filter(|it| !it.action.starts_with("drop")).count();
     assert!(ending <= 60, "{name}: {ending} actions");
     failure
 }
