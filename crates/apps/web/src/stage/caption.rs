@@ -75,29 +75,33 @@ struct Lines {
 }
 
 /// How much a caption says. The node's card always says everything.
-#[derive(Clone, Copy, PartialEq, PartialOrd)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Detail {
     All,
     Main,
     /// Only the part before the first comma or bracket, such as “candidate”.
     Role,
-    /// The same without the log, or only a client's request. Only a group's box is ever that tight.
+    /// The same without the log, or only a client's request. It's for a group's box, or a full stage.
     Bare,
 }
 
+/// How the nodes share the stage with the labels of messages.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Fit {
+    /// Captions say as much as they can, and labels keep away from everything.
+    Roomy,
+    /// Captions say as little as they can, and labels only keep away from text and messages.
+    Tight,
+}
+
 /// Places the captions of all nodes that have room for one, so that they don't cover each other or the obstacles.
-pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect]) -> BTreeMap<NodeId, Caption> {
+pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect], fit: Fit) -> BTreeMap<NodeId, Caption> {
+    let most = if fit == Fit::Tight { Detail::Bare } else { Detail::All };
     let has_room = |place: &&Place| place.caption_width > 0.0;
     let nodes: Vec<_> = nodes.iter().filter_map(|node| Some((node, layout.place(node.id).filter(has_room)?))).collect();
     let suggested = |&(node, place): &(&NodeView, &Place)| {
-        let text = Lines::new(
-            node,
-            caption_of(node, Detail::All),
-            place,
-            layout.bucket(node.id).len(),
-            place.caption_width,
-            Detail::All,
-        );
+        let text =
+            Lines::new(node, caption_of(node, most), place, layout.bucket(node.id).len(), place.caption_width, most);
         let rect = rect_beside(node, place, text.size, place.side, 0.0)
             .pushed_into(&layout.caption_area(node.id).unwrap_or(layout.bounds()));
         (node.id, Caption::new(text, place, place.side, rect))
@@ -118,7 +122,7 @@ pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect]) -
         let taken: Vec<Rect> = others.chain(obstacles.repeat(2)).collect();
         if misfit(&captions[&node.id].rect, &taken, layout, node.id) >= 1.0
             && let Some(better) =
-                best_compromise(node, place, layout, &taken).filter(|best| *best != captions[&node.id])
+                best_compromise(node, place, layout, &taken, most).filter(|best| *best != captions[&node.id])
         {
             captions.insert(node.id, better);
             unchanged = 1;
@@ -151,11 +155,12 @@ fn misfit(rect: &Rect, taken: &[Rect], layout: &Layout, id: NodeId) -> f64 {
     rect.covers(taken) + layout.caption_area(id).map_or(0.0, |area| rect.outside(&area))
 }
 
-fn best_compromise(node: &NodeView, place: &Place, layout: &Layout, taken: &[Rect]) -> Option<Caption> {
+fn best_compromise(node: &NodeView, place: &Place, layout: &Layout, taken: &[Rect], most: Detail) -> Option<Caption> {
     let (stage, keys) = (&layout.caption_area(node.id).unwrap_or(layout.bounds()), layout.bucket(node.id).len());
     let (mut lowest, mut best) = (f64::MAX, None);
     let details = [(Detail::All, 0.0), (Detail::Main, 0.5), (Detail::Role, 2.0), (Detail::Bare, 8.0)];
-    for &(detail, omitted) in &details[..if layout.groups.is_empty() { 3 } else { 4 }] {
+    let least = if layout.groups.is_empty() { most.max(Detail::Role) } else { Detail::Bare };
+    for (detail, omitted) in details.into_iter().filter(|(detail, _)| (most..=least).contains(detail)) {
         let caption = caption_of(node, detail);
         for width in [place.caption_width, 180.0, 120.0, 90.0, 64.0] {
             let text_cost = omitted * OMIT_COST + if width == place.caption_width { 0.0 } else { REWRAP_COST };

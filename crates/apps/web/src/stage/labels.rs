@@ -38,6 +38,8 @@ pub struct Spot {
     pub anchor: &'static str,
     /// Whether the second line fits.
     pub second_line: bool,
+    /// Whether it covers something, because no place was free.
+    pub covers: bool,
     side: u8,
 }
 
@@ -127,7 +129,10 @@ pub fn place(requests: &[LabelRequest<'_>], obstacles: &[Rect], bounds: &Rect, b
                 let free = all(lines).filter(is_free);
                 free.min_by(|a, b| cost(a).total_cmp(&cost(b)))
             };
-            let least = || all(false).min_by(|a, b| covered(a, 0).total_cmp(&covered(b, 0)));
+            let least = || {
+                let least = all(false).min_by(|a, b| covered(a, 0).total_cmp(&covered(b, 0)))?;
+                Some(Spot { covers: true, ..least })
+            };
             let spot = (request.rule == LabelRule::Always || has_room && first_of_kind)
                 .then(|| free(true))
                 .flatten()
@@ -175,7 +180,7 @@ impl Spot {
             0 => (0.0, "middle"),
             _ => (-reach, "end"),
         };
-        Self { offset: point(x, y), anchor, second_line, side }
+        Self { offset: point(x, y), anchor, second_line, covers: false, side }
     }
 
     /// Places all over the stage, for the label of a glyph at `at`.
@@ -183,7 +188,13 @@ impl Spot {
         let steps = |length: f64| (0..length as u16).step_by(GRID_STEP).map(f64::from);
         let points = steps(stage.width)
             .flat_map(move |x| steps(stage.height).map(move |y| point(stage.left + x, stage.top + y)));
-        points.map(move |point| Self { offset: point - at, anchor: "middle", second_line: false, side: 0 })
+        points.map(move |point| Self {
+            offset: point - at,
+            anchor: "middle",
+            second_line: false,
+            covers: false,
+            side: 0,
+        })
     }
 
     /// The label's box if its glyph is at `at`.
@@ -261,7 +272,7 @@ mod tests {
         let mut requests = [request("a", 300.0, 200.0)];
         assert!(place(&requests, &[wall], &STAGE, &Spots::new()).is_empty());
         requests[0].rule = LabelRule::Always;
-        assert!(place(&requests, &[wall], &STAGE, &Spots::new()).contains_key("a"));
+        assert!(place(&requests, &[wall], &STAGE, &Spots::new())["a"].covers);
     }
 
     #[test]

@@ -84,10 +84,7 @@ pub fn NodeMark(props: &NodeMarkProps) -> Html {
     let is_person = name.is_some() && node.id.is_client() && node.status == NodeStatus::Up && icon > 0.0;
     let picture = own_picture(&node.id.to_string()).filter(|_| node.status == NodeStatus::Up && icon > 0.0);
     let name_y = if is_person || picture.is_some() { place.body * 0.68 } else { name_y };
-    let fit = name.as_ref().map(|name| {
-        let size = if place.body > 22.0 { 13.0 } else { 11.0 };
-        format!("font-size:{:.1}px", size * (1.5 * place.body / text_width(name, size, true)).clamp(0.75, 1.0))
-    });
+    let fit = name.as_ref().map(|name| format!("font-size:{:.1}px", name_size(name, place).0));
     html! {
         <g
             {class} transform={translate(place.at)}
@@ -121,6 +118,20 @@ pub fn NodeMark(props: &NodeMarkProps) -> Html {
             { for queue }
         </g>
     }
+}
+
+/// The font size and the width of a lesson's name for a node. A long name shrinks, but can still stick out of a small disc.
+fn name_size(name: &str, place: &Place) -> (f64, f64) {
+    let size = if place.body > 22.0 { 13.0 } else { 11.0 };
+    let width = text_width(name, size, true);
+    let scale = (1.5 * place.body / width).clamp(0.75, 1.0);
+    (size * scale, width * scale)
+}
+
+/// The box around a node's icon and name.
+pub fn name_rect(name: Option<&str>, place: &Place) -> Rect {
+    let width = name.map_or(0.0, |name| name_size(name, place).1);
+    Rect::around(place.at, width.max(1.6 * place.body.max(12.0)), 1.6 * place.body)
 }
 
 /// While a causal past is shown, nodes outside of it are dimmed.

@@ -1,11 +1,15 @@
 //! The layout of one scene. It places everything that depends on where other things are.
 //!
 //! Each thing avoids the ones before it: nodes, vote counts, captions, cut links, messages, notes, labels of messages.
+//! If that leaves no room for a label that has to be there, the scene is laid out again, with a [`Fit::Tight`].
 
 use std::collections::BTreeMap;
 
 use quorum_kernel::{CompactSort, NodeId, Text};
-use quorum_scene_core::{Fate, FlightView, LinkView, Scene, i18n::say};
+use quorum_scene_core::{
+    Fate, FlightView, LinkView, Scene,
+    i18n::{own_name, say},
+};
 
 use crate::{
     controls::{allowed_verbs, allows, in_hand},
@@ -16,13 +20,13 @@ use crate::{
 use super::{
     bubble::Bubble,
     callout::{SHEET_BELOW, place_callout},
-    caption::{Caption, place_captions},
+    caption::{Caption, Fit, place_captions},
     flight::label_widths,
     geometry::{Point, Rect, point},
     labels::{self, LabelRequest, LabelRule, Spots},
     layout::Layout,
     link::{CutMark, is_cut},
-    node::{pill_rect, pill_words},
+    node::{name_rect, pill_rect, pill_words},
     partition::Partition,
     queue::queue_rect,
     route::{Route, RoutedFlight, position},
@@ -75,10 +79,10 @@ pub struct NodeTexts {
 
 impl NodeTexts {
     /// Avoids the boxes in `texts`, and adds its own.
-    fn new(scene: &Scene, layout: &Layout, texts: &mut Vec<Rect>) -> Self {
+    fn new(scene: &Scene, layout: &Layout, fit: Fit, texts: &mut Vec<Rect>) -> Self {
         let tallies = tally::rooms(&scene.tallies, layout, texts);
         let obstacles: Vec<Rect> = shapes(layout).chain(texts.iter().copied()).collect();
-        let captions = place_captions(&scene.nodes, layout, &obstacles);
+        let captions = place_captions(&scene.nodes, layout, &obstacles, fit);
         texts.extend(captions.values().map(|caption| caption.rect));
         Self { captions, tallies }
     }
@@ -109,14 +113,31 @@ impl Picture {
             partition = partition.aligned_with(&before.layout.partition);
         }
         let layout = Layout::new(&ids, &scene.arrangement, &scene.links, &partition, size);
+        let with = |layout, fit| Self::arrange(scene, notes, (layout, fit), selected, motion, before);
+        let roomy = with(layout, Fit::Roomy);
+        // While Play runs, captions would flicker between their two lengths.
+        if motion != Motion::Paused || is_crowded(scene) || roomy.names_each_kind(in_hand(scene, selected).is_some()) {
+            return roomy;
+        }
+        with(roomy.layout, Fit::Tight)
+    }
+
+    fn arrange(
+        scene: &Scene,
+        notes: &[Bubble],
+        (layout, fit): (Layout, Fit),
+        selected: Option<&Selection>,
+        motion: Motion,
+        before: Option<&Self>,
+    ) -> Self {
         let bounds = layout.bounds();
         let mut texts = fixed_texts(scene, &layout);
         let mut keys = keys_on_ring(&layout, &mut texts);
         let swarms = motion == Motion::Fast || motion == Motion::Story && is_crowded(scene);
         // A swarm doesn't avoid any text. If nothing else has to, the text can be placed when it's drawn.
-        let has_trays = ids.iter().any(|id| !layout.bucket(*id).is_empty());
+        let has_trays = scene.nodes.iter().any(|node| !layout.bucket(node.id).is_empty());
         let is_needed = has_trays || !(swarms && is_crowded(scene) && notes.is_empty());
-        let node_texts = is_needed.then(|| NodeTexts::new(scene, &layout, &mut texts));
+        let node_texts = is_needed.then(|| NodeTexts::new(scene, &layout, fit, &mut texts));
         keys.extend(node_texts.iter().flat_map(|placed| keys_in_trays(&layout, &placed.captions)));
         // In this order, a key's element stays where it is, so that it can glide to another server.
         keys.compact_sort_by_key(|key| key.name.clone());
@@ -169,11 +190,20 @@ impl Picture {
             picture.texts.extend(rect);
             picture.notes.extend(rect.map(|rect| (note.id.clone(), rect)));
         }
-        picture.spots = picture.place_labels(scene, selected, before.map(|before| &before.spots));
+        picture.spots = picture.place_labels(scene, selected, fit, before.map(|before| &before.spots));
         if !is_crowded(scene) {
             picture.hide_unnamed_losses(scene.clock.now_us);
         }
         picture
+    }
+
+    /// Whether each kind of message has a label, and no label covers anything.
+    fn names_each_kind(&self, is_holding: bool) -> bool {
+        let is_hidden = |flight: &FlightView| is_holding && flight.fate == Fate::Delivered;
+        let named = self.flights.iter().filter(|(flight, _)| self.spots.contains_key(&flight.id));
+        let is_named = |kind: &str| named.clone().any(|(flight, _)| flight.kind == kind);
+        self.spots.values().all(|spot| !spot.covers)
+            && self.flights.iter().all(|(flight, _)| is_hidden(flight) || is_named(&flight.kind))
     }
 
     /// Leaves earlier losses to the event list if there's no room to say what was lost.
@@ -185,7 +215,9 @@ impl Picture {
     }
 
     pub fn node_texts(&self, scene: &Scene) -> NodeTexts {
-        self.node_texts.clone().unwrap_or_else(|| NodeTexts::new(scene, &self.layout, &mut self.texts.clone()))
+        self.node_texts
+            .clone()
+            .unwrap_or_else(|| NodeTexts::new(scene, &self.layout, Fit::Roomy, &mut self.texts.clone()))
     }
 
     /// A place near the note's target that doesn't cover any text. Without one, the note is only in the lesson pane.
@@ -209,7 +241,7 @@ impl Picture {
         anchor.map(|anchor| place_callout(anchor, size, &clear, &stage)).filter(is_free).or_else(anywhere)
     }
 
-    fn place_labels(&self, scene: &Scene, selected: Option<&Selection>, old: Option<&Spots>) -> Spots {
+    fn place_labels(&self, scene: &Scene, selected: Option<&Selection>, fit: Fit, old: Option<&Spots>) -> Spots {
         let now = scene.clock.now_us as f64;
         let requests: Vec<LabelRequest<'_>> = label_order(&self.flights, scene, selected, self.motion)
             .into_iter()
@@ -228,7 +260,8 @@ impl Picture {
         let unlabeled =
             self.flights.iter().filter(|(flight, _)| requests.iter().all(|request| request.id != flight.id));
         let glyphs = unlabeled.map(|flight| position(flight, now));
-        let obstacles: Vec<Rect> = self.obstacles().chain(glyphs.map(|at| Rect::around(at, 24.0, 24.0))).collect();
+        let mut obstacles = if fit == Fit::Tight { self.texts.clone() } else { self.obstacles().collect() };
+        obstacles.extend(glyphs.map(|at| Rect::around(at, 24.0, 24.0)));
         labels::place(&requests, &obstacles, &self.layout.bounds(), old.unwrap_or(&Spots::new()))
     }
 
@@ -292,7 +325,7 @@ fn shapes(layout: &Layout) -> impl Iterator<Item = Rect> {
 
 /// The boxes of the text that only has one possible place: names, pills, queues, titles, and sizes of sides.
 fn fixed_texts(scene: &Scene, layout: &Layout) -> Vec<Rect> {
-    let names = layout.places().map(|(_, place)| Rect::around(place.at, 1.6 * place.body.max(12.0), 1.6 * place.body));
+    let names = layout.places().map(|(id, place)| name_rect(own_name(&id.to_string()).as_deref(), place));
     let pills = scene
         .nodes
         .iter()
