@@ -107,3 +107,12 @@ fn a_failure_names_its_lines_and_replays_without_the_program() {
     let replayed = project.command("replay violation.json").output().expect("it starts").stdout;
     assert!(String::from_utf8_lossy(&replayed).contains(&digest[..16]));
 }
+
+#[test]
+fn a_disk_that_outgrows_its_limit_in_a_long_run_is_no_failure() {
+    let wasteful = [
+        ["class Disk:", "class Disk:\n    old: str = ''"],
+        ["lock = self.disk.lock", "lock = self.disk.lock; self.disk.old = 'x' * 70_000 * (op.id > 200)"],
+    ];
+    Project::new(Python, "lock").test(&edited(&example(Python, "lock/solution"), &wasteful), "lock", 0);
+}

@@ -1,6 +1,6 @@
 //! Mistakes in a learner's code, and how they're explained.
 
-use quorum_kernel::{NodeId, Text, text};
+use quorum_kernel::{Arg, NodeId, Text, text};
 use quorum_quickjs::{Cause, Failure};
 use serde::Serialize;
 
@@ -55,6 +55,15 @@ pub struct Mistake {
 }
 
 impl Mistake {
+    /// The rule that was broken, such as `too-large`. In other languages, the problem is inside of a text with its place.
+    pub(crate) fn rule(&self) -> &str {
+        let problem = match self.problem.args.last() {
+            Some((_, Arg::Text(inner))) => inner,
+            _ => &self.problem,
+        };
+        problem.id.trim_start_matches("node-mistake-").trim_start_matches("node-program-")
+    }
+
     /// Says that a server has stopped, and why.
     pub(crate) fn text(&self, server: NodeId) -> Text {
         match self.line {

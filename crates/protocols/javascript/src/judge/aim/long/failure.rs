@@ -83,8 +83,8 @@ fn stays_stuck(mut cluster: Cluster) -> bool {
 /// No contract asks for snapshots or batches. So a design isn't wrong if a long run makes it too large for the sandbox.
 fn has_outgrown_limits(Cluster { world, .. }: &Cluster, why: &Text) -> bool {
     let Some((server, mistake)) = spec::mistake(world) else { return why.id == "node-flood" };
-    match mistake.problem.id.trim_start_matches("node-mistake-") {
-        "too-large" | "too-many" | "too-much" | "own-messages" | "timer-time" => true,
+    match mistake.rule() {
+        "too-large" | "too-many" | "too-much" | "own-messages" | "timer-time" | "timer" => true,
         "time" | "memory" | "recursion" => {
             memory_bytes(world, server) + disk_bytes(world, server) + mistake.handler.len() > LITTLE_BYTES
         }
