@@ -1902,6 +1902,7 @@ anomaly-nonadjacent = 快照相互矛盾
 transaction-r = { $who } 从键 { $key } 读到 { $value }
 transaction-w = { $who } 向键 { $key } 写入 { $value }
 transaction-append = { $who } 向键 { $key } 追加 { $value }
+dependency-missed = { $first }，没有看到 { $second }
 dependency-before = { $first }，之后 { $second }
 bad-read-garbage = { $read }，但没有事务向它写入过 { $value }
 bad-read-duplicate = { $read }，其中 { $value } 出现了两次

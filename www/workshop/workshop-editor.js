@@ -92,7 +92,7 @@ export class Editor {
   constructor(element, code, { say, onChange, onSave }) {
     const save = () => (onSave(), true);
     this.#plain = [
-      cm.lineNumbers(), cm.highlightActiveLine(), THEME, cm.EditorState.readOnly.of(true),
+      cm.lineNumbers(), cm.highlightActiveLine(), cm.EditorView.lineWrapping, THEME, cm.EditorState.readOnly.of(true),
       cm.EditorView.contentAttributes.of({ "aria-label": say("workshop-title"), tabindex: "0" }),
     ];
     this.#extensions = [
@@ -153,8 +153,8 @@ export class Editor {
   }
 
   goTo(number) {
-    const { to } = this.#line(number);
-    this.#view.dispatch({ selection: { anchor: to }, effects: cm.EditorView.scrollIntoView(to, { y: "center" }) });
+    const { from, to } = this.#line(number);
+    this.#view.dispatch({ selection: { anchor: to }, effects: cm.EditorView.scrollIntoView(from, { y: "center" }) });
     this.#view.focus();
   }
 

@@ -70,6 +70,7 @@ export class ProgramWorkshop {
     notice.append(this.#say("workshop-viewing-recorded"));
     // A stranger's file can have anything in it.
     try { this.#show({ report: this.#open(code).report }); } catch { this.#show({}); }
+    for (const other of this.#parts.tests.querySelectorAll("li:not([data-status=failed])")) other.remove();
     this.#parts.summary.hidden = !this.#job.report;
   }
 

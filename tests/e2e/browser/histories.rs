@@ -38,7 +38,7 @@ fn transactions_get_a_drawn_cycle_and_a_verdict_for_each_level() {
             page.read("main", "Drop a history");
             page.drop_text("skew.edn", skew);
             page.read("main > .finding.faulty", "Write skew (G2-item)");
-            page.read(".cycle", "events[1] read nil from key y before events[0] wrote 1 to key y");
+            page.read(".cycle", "events[1] read nil from key y, and didn’t see that events[0] wrote 1 to key y");
             assert_eq!([".cycle li", ".cycle mark", ".models .faulty"].map(|what| page.count(what)), [2, 4, 2]);
             page.read("[data-model=isolation-snapshot-isolation]", "Yes");
             page.must_fit("a cycle");

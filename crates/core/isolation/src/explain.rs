@@ -99,7 +99,11 @@ impl Edge {
             return text!("dependency-real-time", first, second);
         };
         text!(
-            "dependency-before",
+            if matches!(self.dependency, Dependency::ReadWrite(..)) {
+                "dependency-missed"
+            } else {
+                "dependency-before"
+            },
             first = history.deed((self.from, first), None),
             second = history.deed((self.to, second), None)
         )

@@ -469,6 +469,7 @@ anomaly-nonadjacent = Conflicting snapshots
 transaction-r = { $who } read { $value } from key { $key }
 transaction-w = { $who } wrote { $value } to key { $key }
 transaction-append = { $who } appended { $value } to key { $key }
+dependency-missed = { $first }, and didn’t see that { $second }
 dependency-before = { $first } before { $second }
 bad-read-garbage = { $read }, but no transaction wrote { $value } there
 bad-read-duplicate = { $read }, so it saw { $value } twice

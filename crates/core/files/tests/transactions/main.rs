@@ -145,7 +145,7 @@ fn each_anomaly_has_its_standard_name_and_quotes_the_history() {
         (
             "[:r x nil] [:w x 1]; [:r x nil] [:w x 2]",
             3,
-            "Lost update: events[0] read nil from key x before events[1] wrote 2",
+            "Lost update: events[0] read nil from key x, and didn’t see that events[1] wrote 2",
         ),
         (
             "[:append x 1]; [:append x 2]; [:r x []] [:append x 3]; [:r x [1 2 3]]",
