@@ -63,13 +63,14 @@ fn a_failing_run_opens_without_its_program() {
             page.drop_paths(&[&folder.join("violation.json")]);
             page.read(".listing", "── server.py ──");
             page.click("[data-action=run-code]");
-            page.read(".broke-line", "both hold the lock");
+            page.read(".middle", "holds");
             page.show("Code");
+            page.read(".workshop .why", "both hold the lock");
             follow_first_line(page, "self.reply(");
             page.must_fit("a recorded program");
             page.must_be_accessible("a recorded program");
             page.click(".code-recap details [data-action=show-event]");
-            page.see_no(".broke-line");
+            page.read(".clock", "event 1 of");
         });
     }
 }
