@@ -33,6 +33,14 @@ fn titles(page: &Page, expected: &[&str]) {
     page.until(&format!("the steps {expected:?}"), titles, expected);
 }
 
+fn edit_copy(page: &Page, lesson: &str) {
+    page.go(&format!("#/lesson/{lesson}"));
+    page.click("[data-action=teach]");
+    page.click("[data-action=edit]");
+    page.click("[data-action=copy-lesson]");
+    works(page);
+}
+
 /// Lets the search find a double charge, and makes that the puzzle of a new lesson.
 fn start_lesson(page: &Page) {
     page.go("#/sandbox/rpc");
@@ -127,11 +135,7 @@ fn a_lesson_is_written_assigned_solved_and_graded_in_the_page() {
 fn a_copy_of_a_lesson_can_be_reordered_undone_downloaded_and_deleted() {
     let folder = empty_folder("editor-copy");
     visit("editor-copy", LAPTOP.still(), |page| {
-        page.go("#/lesson/what-can-go-wrong");
-        page.click("[data-action=teach]");
-        page.click("[data-action=edit]");
-        page.click("[data-action=copy-lesson]");
-        works(page);
+        edit_copy(page, "what-can-go-wrong");
         let steps = ["You’re the network", "Now fix it", "One more trick", "Fix it for good"];
         let last = page.text(".outline li:last-child span");
         page.click("[data-action=move-down]");
@@ -166,5 +170,37 @@ fn a_copy_of_a_lesson_can_be_reordered_undone_downloaded_and_deleted() {
         page.see_no("[data-draft]");
         page.click("[data-action=restore-draft]");
         page.read("[data-draft] a", "What can go wrong?");
+    });
+}
+
+#[test]
+fn the_preview_only_asks_for_a_marked_circle_if_there_is_one() {
+    visit("editor-marks", LAPTOP.still(), |page| {
+        edit_copy(page, "what-can-go-wrong");
+        // No node is down, so none can be restarted.
+        page.click("[name=allow-restart]");
+        page.read(".preview .quest ul", "Restart");
+        page.see_no(".preview .has-move");
+        page.read(".preview .tip", "Letting a message pass is free");
+        page.click("[name=allow-crash]");
+        page.see(".preview .has-move");
+        page.read(".preview .tip", "Choose a marked circle");
+    });
+}
+
+#[test]
+fn a_lab_gets_another_write_step() {
+    visit("editor-lab", LAPTOP.still(), |page| {
+        edit_copy(page, "lab-at-most-once");
+        choose(page, "add-step", "Code");
+        page.read(".outline [aria-current] b", "2");
+        works(page);
+        choose(page, "contract", "lock");
+        page.read(".review", "Step 2:");
+        let paste = "(field => { field.value = arg; field.dispatchEvent(new InputEvent('input', { bubbles: true })); })
+            (one('.forms [name=solution]'))";
+        page.value(paste, include_str!("../../../lessons/lab-lock/solution.js"));
+        works(page);
+        page.must_be_accessible("a lab in the editor");
     });
 }

@@ -72,6 +72,7 @@ editor-add-turn = Your turn: be one of the nodes
 editor-add-do = Demonstration: a button plays this run
 editor-add-watch = Watch: see what happens next
 editor-add-hunt = Search: the computer finds the bug
+editor-add-write = Code: write a server that passes the tests
 
 ## Fields
 
@@ -103,6 +104,9 @@ editor-hold-all = All
 editor-no-waits = Time doesn’t wait in this step, so learners pause and act by themselves.
 editor-buttons = Buttons
 editor-add-button = Add a button
+editor-contract = The service to build
+editor-starter = The code that learners start from. It has to fail a test.
+editor-solution = Your solution. It has to pass the tests.
 editor-ways = Ways to win
 editor-blind = Random moves win { $percent } % of their tries.
 editor-action = { $verb }: { $what }
@@ -144,6 +148,7 @@ editor-fix = What it changes
 editor-fix-nothing = Change nothing.
 editor-fix-correct = Use the correct protocol.
 editor-fix-variant = Use a version in which { $bug }.
+editor-fix-without = Use a version in which this changes: { $bug }.
 editor-fix-setting = Set “{ $setting }” to { $value }.
 editor-holds = Right: it survives the attack and a search
 editor-falls = Wrong: it can still be broken

@@ -228,6 +228,7 @@ impl Markdown {
                 step.answers.iter().for_each(|id| _ = question.answer(id));
             });
             let is_used = |title: &str| match title.strip_suffix(')').and_then(|title| title.split_once(" (")) {
+                Some(("Hint", id)) => step.hints.iter().any(|it| it == id),
                 Some(("Miss", id)) => step.misses.iter().any(|it| it == id),
                 _ => true,
             };

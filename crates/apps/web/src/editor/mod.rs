@@ -3,6 +3,7 @@
 mod desk;
 mod draft;
 mod fields;
+mod lab_form;
 mod lesson_form;
 mod markdown;
 mod puzzle_form;

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use yew::{Html, html};
 
 use super::{
+    lab_form::{self, lab_fields},
     lesson_form::name_field,
     markdown::Spot,
     puzzle_form::{moves, start_and_goal},
@@ -18,6 +19,8 @@ use crate::{route::Route, t};
 
 /// The kinds of steps that can be made from a run.
 const KINDS: [&str; 8] = ["fix", "quiz", "predict", "reach", "turn", "do", "watch", "hunt"];
+/// The kinds of steps that a lab can have.
+const LAB_KINDS: [&str; 2] = ["write", "quiz"];
 /// The format allows no more.
 const STEPS_MAX: usize = 40;
 /// The parts of a text that have a field of their own.
@@ -48,8 +51,8 @@ pub fn step_list(editor: &Editor) -> Html {
         }
     };
     let is_lab = draft.lesson().is_some_and(|lesson| lesson.runs_programs());
-    let kinds = KINDS.into_iter().filter(|kind| !is_lab || *kind == "quiz");
-    let kinds = kinds.map(|kind| (kind, say(&Text::new(format!("editor-add-{kind}"))))).collect();
+    let kinds = if is_lab { &LAB_KINDS[..] } else { &KINDS[..] };
+    let kinds = kinds.iter().map(|&kind| (kind, say(&Text::new(format!("editor-add-{kind}"))))).collect();
     html! {
         <nav class="outline" aria-label={t!("editor-steps")}>
             <ol>
@@ -72,12 +75,13 @@ pub fn step_list(editor: &Editor) -> Html {
 fn add(editor: &Editor, kind: &str) {
     let draft = editor.draft();
     let step = editor.step().unwrap_or(draft.step_count().saturating_sub(1));
+    let insert = |new: Value| {
+        editor.edit(|draft| drop(draft.insert(step + 1, new)));
+        editor.select(Some(step + 1));
+    };
     match kind {
-        "quiz" => {
-            let quiz = json!({ "quiz": { "answers": ["answer-1", "answer-2"], "right": "answer-1" } });
-            editor.edit(|draft| drop(draft.insert(step + 1, quiz)));
-            editor.select(Some(step + 1));
-        }
+        "quiz" => insert(json!({ "quiz": { "answers": ["answer-1", "answer-2"], "right": "answer-1" } })),
+        "write" => insert(lab_form::new_step(&draft, step)),
         "fix" => {
             let attack = draft.lesson().and_then(|lesson| lesson.attack_of(step)).unwrap_or(step);
             editor.add(kind, attack, attack + 1);
@@ -117,6 +121,7 @@ pub fn step_form(editor: &Editor, step: usize, choices: &Choices, solver: Html) 
             { start_and_goal(editor, step, choices) }
             if !["quiz", "predict", "fix", "turn"].contains(&kind) { { part("Goal", t!("editor-goal-text")) } }
             if is_puzzle { { solver }{ moves(editor, step, choices) } }
+            if kind == "write" { { lab_fields(editor, step) } }
             { question(editor, step) }
             { part("Hint", t!("editor-hint")) }
             { part("Then", t!("editor-then")) }

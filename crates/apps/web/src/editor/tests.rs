@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::{
     draft::Draft,
+    lab_form::{code, new_step, set_code, set_contract},
     markdown::{Markdown, Spot},
     state::apply,
 };
@@ -127,7 +128,10 @@ fn a_suggested_text_follows_its_step_until_the_author_writes_one() {
     };
     let add = |all: &mut Vec<Value>| all.push(json!({ "id": "new", "cluster": {} }));
     apply(&mut draft, &[], |draft| draft.change_list("/steps/1/fix/fixes", add));
-    assert_eq!(choose(&mut draft, json!({ "mutant": null })), "Use the correct protocol.");
+    let wrong = choose(&mut draft, json!({ "mutant": "never-retries" }));
+    assert!(wrong.starts_with("Use a version in which clients never repeat a call"), "{wrong}");
+    let right = choose(&mut draft, json!({ "mutant": null }));
+    assert!(right.starts_with("Use a version in which this changes: the server doesn’t recognize"), "{right}");
     draft.write("en", &answer, "Write it down.");
     assert_eq!(choose(&mut draft, json!({})), "Write it down.");
 }
@@ -141,4 +145,24 @@ fn a_suggested_button_follows_its_clients_name() {
         apply(&mut draft, &[], |draft| draft.write("en", &Spot::Name(String::new(), "c1".to_owned()), name));
     }
     assert_eq!(draft.text("en").get(&button), "Grace sends “buy a ticket”");
+}
+
+#[test]
+fn a_new_write_step_has_code_of_its_own() {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../lessons/lab-lock");
+    let mut draft = Draft::open(&bundle(Path::new(folder))).expect("it's a lesson");
+    draft.set("/files", json!({ "starter.js": ["begin"], "solution.js": ["done"] }));
+    apply(&mut draft, &[], |draft| drop(draft.insert(1, new_step(draft, 0))));
+    let sources = |draft: &Draft| [0, 1].map(|step| ["starter", "solution"].map(|field| code(draft, step, field)));
+    assert_eq!(sources(&draft), [["begin", "done"]; 2]);
+
+    for (field, typed) in [("solution", "a"), ("solution", "a\nb"), ("starter", "c"), ("starter", "")] {
+        apply(&mut draft, &[], |draft| set_code(draft, 1, field, typed));
+    }
+    assert_eq!(sources(&draft), [["begin", "done"], ["", "a\nb"]]);
+    assert_eq!(draft.lesson().expect("it's valid").files.len(), 3, "typing leaves no files behind");
+
+    apply(&mut draft, &[], |draft| set_contract(draft, 0, "kv"));
+    assert!(!draft.text("zh").text().contains("#### Hint ("), "the hints were for the lock's tests");
+    prose(&draft);
 }

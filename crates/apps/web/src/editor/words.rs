@@ -7,8 +7,11 @@ use quorum_lesson_core::{
     prose::Names,
 };
 use quorum_protocol_list::listing;
-use quorum_scene_core::i18n::{known, name, say, with_names};
-use serde_json::Value;
+use quorum_scene_core::{
+    Scenario,
+    i18n::{known, name, say, with_names},
+};
+use serde_json::{Value, json};
 
 use super::{draft::Draft, markdown::Spot};
 use crate::{primitives::with_node_names, t};
@@ -88,6 +91,13 @@ pub fn fix_words(cluster: &Value, protocol: &str) -> Option<String> {
     })
 }
 
+/// What learners read for the fix that removes the bug. Like the other variants, it's a version with some behavior.
+fn repair_words(cluster: &Value, attacked: &Scenario) -> Option<String> {
+    let bug = attacked.mutant.as_ref().filter(|_| *cluster == json!({ "mutant": null }))?;
+    let (_, about) = listing(&attacked.protocol)?.view.mutants.into_iter().find(|(id, _)| id == bug)?;
+    Some(t!("editor-fix-without", bug = about))
+}
+
 /// The texts that the editor suggests for a lesson's steps.
 pub fn suggestions(draft: &Draft, predicates: &[Predicate]) -> Vec<(Spot, String)> {
     with_names(Names(draft.names()), || suggest(draft, predicates))
@@ -113,8 +123,10 @@ fn suggest(draft: &Draft, predicates: &[Predicate]) -> Vec<(Spot, String)> {
             }
             StepTask::Fix { fixes, .. } => {
                 all.push((Spot::Question(id()), t!("editor-ask-fix")));
+                let attacked = lesson.scenario_of(index);
                 for (at, fix) in fixes.iter().enumerate() {
-                    let words = fix_words(&fields["fixes"][at]["cluster"], draft.protocol());
+                    let cluster = &fields["fixes"][at]["cluster"];
+                    let words = repair_words(cluster, &attacked).or_else(|| fix_words(cluster, draft.protocol()));
                     all.push((Spot::Answer(id(), fix.id.clone()), words.unwrap_or_default()));
                 }
             }

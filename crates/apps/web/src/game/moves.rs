@@ -7,6 +7,7 @@ use crate::{
     controls::{allows, budget_label, has_stage, verb_label},
     hooks::{Session, use_focus_if_lost},
     primitives::{draw_icon, on_single_click},
+    stage::has_move,
     t,
 };
 
@@ -72,18 +73,15 @@ pub fn MoveBar(props: &MoveBarProps) -> Html {
         let onclick = on_single_click(Callback::from(move |()| session.act_together(labels.clone())));
         html! { <button key={id.clone()} class="btn move" data-button={id.clone()} disabled={actions.is_empty()} {onclick}>if *starts_time { { draw_icon("play") } }{ name(id) }</button> }
     };
-    let has_node_moves =
-        ["crash", "restart", "pause", "resume", "isolate", "rejoin", "wipe", "clock", "invoke", "fire"];
+    let has_marks = has_stage(scene) && scene.nodes.iter().any(|node| has_move(scene, node));
     let can = |verb: &str| allows(Some(&puzzle.verbs), verb);
     let has_dials = scene.load.as_ref().is_some_and(|load| !load.dials.is_empty());
     let tip = match () {
         () if playing => None,
-        () if is_holding && puzzle.buttons.is_empty() && !has_node_moves.into_iter().any(can) => {
-            Some(t!("moves-tip-held", n = puzzle.moves))
-        }
+        () if is_holding && puzzle.buttons.is_empty() && !has_marks => Some(t!("moves-tip-held", n = puzzle.moves)),
         // After a move, a tip would sound as if that had been the wrong one.
         () if puzzle.moves > 0 => None,
-        () if has_node_moves.into_iter().any(can) => Some(t!("moves-tip-node")),
+        () if has_marks => Some(t!("moves-tip-node")),
         () if has_dials => Some(t!("moves-tip-dial")),
         () if can("cut") || can("heal") => Some(t!("moves-tip-link")),
         () => None,
