@@ -219,6 +219,9 @@ enum LessonCommand {
         /// Add a graded step in which the student is a node, and chooses what to save and send.
         #[arg(long)]
         turns: bool,
+        /// Keep the lesson's own tasks instead, and add variations in which these nodes trade places: `n2,n3,n4`.
+        #[arg(long, value_name = "NODES", value_delimiter = ',', conflicts_with_all = ["runs", "turns"])]
+        swap: Vec<quorum_kernel::NodeId>,
     },
     /// Print a lesson as one JSON file with its text inside.
     Pack {
@@ -277,8 +280,8 @@ fn main() -> ExitCode {
         Command::Node(command) => node::run(&command),
         Command::Lesson { command: LessonCommand::Check { path } } => lesson::check(&path),
         Command::Lesson { command: LessonCommand::New { folder } } => lesson::new(&folder),
-        Command::Lesson { command: LessonCommand::Problems { folder, runs, turns } } => {
-            problems::write(&folder, runs, turns)
+        Command::Lesson { command: LessonCommand::Problems { folder, runs, turns, swap } } => {
+            problems::write(&folder, runs, turns, &swap)
         }
         Command::Lesson { command: LessonCommand::Pack { path, for_students } } => lesson::pack(&path, for_students),
         Command::Lesson { command: LessonCommand::Grade(what) } => grade::grade(what),

@@ -380,3 +380,21 @@ fn a_generated_problem_set_is_the_one_on_the_site() {
     let turn = &written.parse::<Value>().expect("JSON")["steps"][0]["turn"];
     assert!(turn["graded"] == true && turn["variations"].as_array().is_some_and(|all| all.len() > 9), "{turn}");
 }
+
+#[test]
+fn swapping_servers_makes_the_byzantine_set_from_its_first_tasks() {
+    let folder = Folder::new();
+    let on_site: Value = ours("lessons/problems-byzantine/lesson.json").parse().expect("JSON");
+    let mut first = on_site.clone();
+    for (index, (kind, count)) in [("predict", 4), ("break", 1), ("break", 3), ("quiz", 1)].into_iter().enumerate() {
+        first["steps"][index][kind]["variations"].as_array_mut().expect("it has some").truncate(count);
+    }
+    folder.write("set/lesson.json", first.to_string());
+    assert!(folder.run("lesson problems set --swap n2,n2", 2).contains("different nodes"));
+    assert!(folder.run("lesson problems set --swap n2,n7", 2).contains("names n7"));
+    for round in ["the first run", "a second run"] {
+        folder.run("lesson problems set --swap n2,n3,n4,n5", 0);
+        let written = fs::read_to_string(folder.0.path().join("set/lesson.json")).expect("it was written");
+        assert!(written.parse::<Value>().expect("JSON") == on_site, "{round} writes other tasks");
+    }
+}

@@ -2,14 +2,15 @@
 
 mod attacks;
 mod puzzles;
+mod swaps;
 mod tasks;
 mod template;
 mod turns;
 
 use std::{collections::BTreeSet, path::Path};
 
-use anyhow::{Context, Result, ensure};
-use quorum_kernel::digest;
+use anyhow::{Context, Result, bail, ensure};
+use quorum_kernel::{Members, NodeId, digest};
 use quorum_sim::saved::strict_json;
 use serde_json::{Value, json};
 
@@ -30,14 +31,30 @@ const LONGER_RUNS: usize = 400;
 /// The longest run that the learner has to watch for a prediction.
 const WATCHED_EVENTS: u32 = 60;
 
-pub fn write(folder: &Path, runs: u64, with_turns: bool) -> Result<Outcome> {
+pub fn write(folder: &Path, runs: u64, with_turns: bool, swap: &[NodeId]) -> Result<Outcome> {
     let file = folder.join("lesson.json");
     let mut lesson: Value = serde_json::from_str(&strict_json(&sources::text(&file)?))
         .with_context(|| format!("{} isn't valid JSON", file.display()))?;
     let scenario: quorum_sim::Scenario = serde_json::from_value(lesson["scenario"].clone())
         .with_context(|| format!("{} needs a valid “scenario”", file.display()))?;
+    let members = Members { servers: scenario.servers, clients: scenario.clients };
+    if let Some(node) = swap.iter().find(|node| members.iter().all(|member| member != **node)) {
+        bail!("--swap names {node}, which isn't in the scenario of {}", file.display());
+    }
+    let steps = if swap.is_empty() {
+        from_attacks(&lesson, &scenario, runs, with_turns)?
+    } else {
+        swaps::steps(&lesson, swap)?
+    };
+    lesson["steps"] = steps.into();
+    sources::write(&file, &(lines(&lesson, 0) + "\n"))?;
+    println!("Wrote {}. To see which text it needs, run: quorum lesson check {}", file.display(), folder.display());
+    Ok(Outcome::Good)
+}
+
+fn from_attacks(lesson: &Value, scenario: &quorum_sim::Scenario, runs: u64, with_turns: bool) -> Result<Vec<Value>> {
     let protocol = crate::any_protocol::listed(&scenario.protocol)?;
-    let (bugs, requests) = (attacks::bugs(protocol.info), attacks::requests(protocol.info, &scenario));
+    let (bugs, requests) = (attacks::bugs(protocol.info), attacks::requests(protocol.info, scenario));
 
     let attack = |&(bug, property): &(&str, &'static str)| {
         let target = Target { protocol: &protocol, scenario: scenario.clone(), property, requests };
@@ -49,22 +66,19 @@ pub fn write(folder: &Path, runs: u64, with_turns: bool) -> Result<Outcome> {
 
     let mut steps = Vec::new();
     if with_turns {
-        let template = Template { lesson: &lesson, kind: "turn", common: json!({ "id": "your-turn", "graded": true }) };
+        let template = Template { lesson, kind: "turn", common: json!({ "id": "your-turn", "graded": true }) };
         let in_attacks = found.iter().map(|it| it.plans.iter().filter_map(|plan| turns::in_attack(&it.target, plan)));
-        let others = (0..10 * TASKS as u64).filter_map(|seed| turns::from_seed(&protocol, &scenario, seed));
+        let others = (0..10 * TASKS as u64).filter_map(|seed| turns::from_seed(&protocol, scenario, seed));
         let mut seen = BTreeSet::new();
         let is_new = |task: &Value| seen.insert(task.to_string()) && template.checked(task).is_some();
         steps.extend(template.step(&Vec::from_iter(in_turn(in_attacks).chain(others).filter(is_new).take(TASKS))));
     }
-    steps.extend(prediction_step(&lesson, &found));
-    steps.extend(puzzle_step(&lesson, &found, "choose-one", 1, 25));
-    steps.extend(puzzle_step(&lesson, &found, "choose-two", 2, 15));
-    steps.extend(quiz_step(&lesson, &found));
+    steps.extend(prediction_step(lesson, &found));
+    steps.extend(puzzle_step(lesson, &found, "choose-one", 1, 25));
+    steps.extend(puzzle_step(lesson, &found, "choose-two", 2, 15));
+    steps.extend(quiz_step(lesson, &found));
     ensure!(!steps.is_empty(), "no short attack was found. Try more --runs, or a smaller cluster with two clients");
-    lesson["steps"] = steps.into();
-    sources::write(&file, &(lines(&lesson, 0) + "\n"))?;
-    println!("Wrote {}. To see which text it needs, run: quorum lesson check {}", file.display(), folder.display());
-    Ok(Outcome::Good)
+    Ok(steps)
 }
 
 fn prediction_step(lesson: &Value, found: &[Attacks<'_>]) -> Option<Value> {

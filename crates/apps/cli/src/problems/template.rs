@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 /// What all tasks of a step have in common.
 pub struct Template<'a> {
     pub lesson: &'a Value,
-    pub kind: &'static str,
+    pub kind: &'a str,
     pub common: Value,
 }
 
