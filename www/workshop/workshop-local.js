@@ -113,11 +113,17 @@ export class ProgramWorkshop {
     /** @type {Job} */
     const job = { isAttack, isRunning: true }, code = this.#code, { lesson, step } = this.#page;
     this.#show(job);
+    let isStaged = false;
     try {
       const { Ok: number, Err: refusal } = await ask({ test: { lesson, step, attack: isAttack } });
       job.fault = refusal;
       while (job === this.#job && !job.fault && !job.report?.is_finished) {
         this.#show(job);
+        // The stage gets the program as soon as it has shown that it works.
+        if (job.report?.tests[0].status === "passed" && !isStaged) {
+          isStaged = true;
+          this.#page.setCode(code);
+        }
         await sleep(REPORT_EVERY_MS);
         ({ Ok: job.report, Err: job.fault } = await ask({ report: number }) ?? {});
       }
@@ -129,7 +135,7 @@ export class ProgramWorkshop {
     this.#show({ ...job, isRunning: false });
     if (job.fault) return;
     const { failure } = job.report;
-    this.#page.setCode(code);
+    if (!isStaged) this.#page.setCode(code);
     if (!isAttack) this.#page.tested(code, failure?.context ? "exception" : failure?.test);
   }
 
@@ -147,6 +153,8 @@ export class ProgramWorkshop {
       this.#showFile(path);
       this.#editor.goTo(line);
     };
+    const why = fault ? words : report?.failure?.context ? say(report.failure.why) : "", place = /([\w.-]+):(\d+)/.exec(why);
+    if (place) goTo(Number(place[2]) || 1, place[1]);
     const list = fault ? fault.details?.length && element("pre", {}, fault.details.join("\n")) : report && testList(report, say, { page: this.#page, goTo });
     if (list || !isRunning) parts.tests.replaceChildren(...list ? [list] : []);
     parts.tests.querySelector("[data-status=failed], [data-status=running]")?.scrollIntoView({ block: "nearest" });

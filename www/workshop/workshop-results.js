@@ -40,6 +40,7 @@ function failureDetails(failure, recap, say, { page, goTo }) {
     element("p", { class: "buttons" },
       line && button("go-to-line", say("workshop-go-to-line", { line: String(line) }), () => goTo(line)),
       recording?.events > 0 && button("watch", say("workshop-watch"), () => page.watch(json(), property)),
+      !recording && recap?.events.length > 1 && button("rewind", say("workshop-rewind"), () => page.showEvent("", String(recap.events[0].event))),
       recording && failure.test.startsWith("random") && element("small", {}, say("workshop-try-attack"))),
     recap?.events.length > 1 && drawRecap(recap, say, { goTo, showEvent: event => page.showEvent(json(), String(event)) }),
   ];

@@ -71,6 +71,9 @@ fn a_failing_run_opens_without_its_program() {
             page.must_be_accessible("a recorded program");
             page.click(".code-recap details [data-action=show-event]");
             page.read(".clock", "event 1 of");
+            page.show("Code");
+            page.click("[data-action=rewind]");
+            page.read(".clock", "event 0 of");
         });
     }
 }

@@ -33,6 +33,7 @@ mod why;
 
 use std::{path::PathBuf, process::ExitCode};
 
+use clap::error::{ContextKind, ContextValue};
 use clap::{Parser, Subcommand};
 use quorum_kernel::BadChoice;
 use quorum_lesson::LessonFault;
@@ -252,12 +253,26 @@ enum Outcome {
     Stopped,
 }
 
+/// It's easy to forget the `--` before a program's command.
+fn parse_args() -> Args {
+    Args::try_parse().unwrap_or_else(|mut error| {
+        let takes_command = std::env::args_os().nth(1).is_some_and(|word| word == "node" || word == "serve");
+        if takes_command
+            && error.get(ContextKind::InvalidArg).is_some_and(|arg| !arg.to_string().starts_with(['-', '<']))
+        {
+            let tip = "put `--` before the command that starts your server, as in `-- go run .`";
+            error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+        }
+        error.exit()
+    })
+}
+
 fn main() -> ExitCode {
     // A learner's program can close its input, and that must not end this one.
     if !std::env::args_os().any(|arg| arg == "--" || arg == "--run-untrusted-programs") {
         sigpipe::reset();
     }
-    let outcome = match Args::parse().command {
+    let outcome = match parse_args().command {
         Command::Protocols { json } => protocols::list(json),
         Command::Run { scenario, seed, mutant, until, json } => run::run(&scenario, seed, mutant, until, json),
         Command::Sweep { protocol, seeds, from, mutant, set, servers, out } => {

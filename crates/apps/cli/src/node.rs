@@ -61,13 +61,13 @@ pub struct Target {
     #[arg(last = true, conflicts_with = "file")]
     command: Vec<OsString>,
     /// What the servers have to offer: register, kv, lock, consensus, election or map-reduce.
-    #[arg(long, value_parser = parse_contract, required_unless_present = "lesson")]
+    #[arg(long, value_parser = parse_contract)]
     contract: Option<Contract>,
     /// The number of servers [default: 3 for consensus and election, otherwise 1].
     #[arg(long)]
     servers: Option<u8>,
     /// Take the contract, the servers and the tests from this lesson: a folder, a file, or an ID such as lab-raft.
-    #[arg(long, conflicts_with_all = ["contract", "servers"])]
+    #[arg(long, conflicts_with_all = ["contract", "servers"], required_unless_present = "contract")]
     lesson: Option<PathBuf>,
     /// The ID of the lesson's step [default: its first `write` step].
     #[arg(long, requires = "lesson")]

@@ -25,7 +25,7 @@ impl Fault {
 
     /// Adds a call, from its handler on.
     pub(crate) fn with_call(self, call: &str) -> Self {
-        self.with("call     ", call.find("\"handler\"").map_or(call, |start| &call[start..]))
+        self.with("call     {", call.find("\"handler\"").map_or(call, |start| &call[start..]))
     }
 }
 

@@ -76,7 +76,8 @@ impl Launch {
             small.filter_map(source).collect()
         });
         let changed = Vec::from_iter(named.iter().map(|file| file.metadata().and_then(|about| about.modified()).ok()));
-        let build = hex(digest(&(&files, changed)));
+        // After a restart of `quorum serve`, the page has to forget the calls that got no answer.
+        let build = hex(digest(&(&files, changed, std::process::id())));
         External::new(files, Some(build))
     }
 }

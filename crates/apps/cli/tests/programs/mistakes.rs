@@ -82,6 +82,7 @@ fn in_the_command_or_the_library() {
     let project = Project::new(Python, "lock");
     assert!(project.run("node test --contract lock -- ./missing", 1).contains("“./missing” can’t be started"));
     assert!(project.run("node test server.py --contract lock", 2).contains("-- python3 server.py"));
+    assert!(project.run("serve python3 server.py", 2).contains("put `--` before"));
     for (script, expected) in [
         (r#"echo '{"quorum":2}'"#, "version 2"),
         (r#"exec <&-; echo '{"quorum":1}'"#, "ended in the middle"),

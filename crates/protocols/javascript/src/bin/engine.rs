@@ -62,7 +62,7 @@ impl Runner for LocalProgram {
         request.open("POST", "/program", false);
         let sent = request.send(&serde_json::json!({ "call": { "build": build, "line": call } }).to_string());
         let answer = sent.ok().and_then(|()| serde_json::from_str(&request.response()).ok());
-        answer.unwrap_or_else(|| Err(Text::new("node-program-not-recorded")))
+        answer.unwrap_or_else(|| Err(Text::new("workshop-no-program")))
     }
 
     fn can_go_away(&self) -> bool {
