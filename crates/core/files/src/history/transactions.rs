@@ -20,7 +20,14 @@ use super::{
 /// Says what's wrong, where, and how to fix it.
 pub fn read_transactions(bytes: &[u8]) -> Result<History, Text> {
     let text = decode(bytes)?;
-    let events = || Events::of(&text).ok_or_else(|| text!("history-not-a-transaction"));
+    let other = || {
+        if text.contains("\"operations\"") {
+            text!("history-single-operations")
+        } else {
+            text!("history-unknown-format")
+        }
+    };
+    let events = || Events::of(&text).ok_or_else(other);
     let mut reader = Reader::default();
     match pair_up(&mut events()?, &mut |operation| reader.add(&operation)) {
         Ok(()) if reader.history.transactions.is_empty() => Err(text!("history-empty")),

@@ -1,9 +1,8 @@
 //! Repair tasks: `write` steps that start from a server with a planted bug.
 
-use quorum_kernel::digest;
 use serde::Deserialize;
 
-use super::{Lesson, Step, StepTask};
+use super::Lesson;
 
 /// The bugs of a repair task, and how much the learner can change.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -52,23 +51,5 @@ impl PlantedBug {
     /// The server with this bug. `None` if its file isn't attached to the lesson.
     pub fn code(&self, lesson: &Lesson) -> Option<String> {
         Some(lesson.files.get(self.file.as_ref()?)?.join("\n").replacen(&self.replace, &self.with, 1))
-    }
-}
-
-impl Step {
-    /// The step's repair task, if it is one.
-    pub fn repair(&self) -> Option<&Repair> {
-        if let StepTask::Write { repair, .. } = &self.ask { repair.as_ref() } else { None }
-    }
-
-    /// The bug that the student with this seed has to fix. Without a seed, it's the first one.
-    pub fn planted_bug(&self, seed: Option<u64>) -> Option<&PlantedBug> {
-        let choices = self.repair()?.choices();
-        let draw = seed.map_or(0, |seed| digest(&(seed, self.id())) >> 32) as usize;
-        Some(choices[draw.checked_rem(choices.len())?])
-    }
-
-    pub(super) fn planted_bugs(&self) -> &[PlantedBug] {
-        self.repair().map_or(&[], |repair| &repair.bugs)
     }
 }

@@ -2,7 +2,7 @@
 
 use quorum_kernel::{Text, digest};
 
-use super::{Lesson, LessonFault, Step, StepTask, Variation};
+use super::{Lesson, LessonFault, PlantedBug, Repair, Step, StepTask, Variation};
 use crate::prose::Prose;
 
 const VARIATIONS_MAX: usize = 100;
@@ -16,6 +16,22 @@ fn replace<T>(field: &mut T, with: &mut Option<T>) {
 }
 
 impl Step {
+    /// The step's repair task, if it is one.
+    pub fn repair(&self) -> Option<&Repair> {
+        if let StepTask::Write { repair, .. } = &self.ask { repair.as_ref() } else { None }
+    }
+
+    /// The bug that the student with this seed has to fix. Without a seed, it's the first one.
+    pub fn planted_bug(&self, seed: Option<u64>) -> Option<&PlantedBug> {
+        let choices = self.repair()?.choices();
+        let draw = seed.map_or(0, |seed| digest(&(seed, self.id())) >> 32) as usize;
+        Some(choices[draw.checked_rem(choices.len())?])
+    }
+
+    pub(super) fn planted_bugs(&self) -> &[PlantedBug] {
+        self.repair().map_or(&[], |repair| &repair.bugs)
+    }
+
     /// Applies the variation with this index, if there is one. Returns the fields that this step doesn't have.
     fn vary(&mut self, index: usize) -> Variation {
         let mut rest = std::mem::take(&mut self.frame.variations).into_iter().nth(index).unwrap_or_default();

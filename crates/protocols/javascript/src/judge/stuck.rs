@@ -46,7 +46,8 @@ pub fn describe(history: &mut History) -> Option<Text> {
         let (event, since) = *begun.get(&(client, state.answers))?;
         text!("node-unfinished", client, request = job.to_string(), event, ms = since / 1_000)
     } else {
-        text!("node-unanswered", client, request, seconds, id = state.id, event, ms = since / 1_000)
+        let why = text!("node-unanswered", client, request, seconds);
+        text!("node-waiting-since", why, id = state.id, event, ms = since / 1_000)
     };
     let Some(task) = TASKS.into_iter().find(|task| *job == Request::Work && !finished.contains(task)) else {
         return Some(why);

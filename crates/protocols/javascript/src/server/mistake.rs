@@ -75,13 +75,20 @@ impl Mistake {
 
 pub fn explain(Failure { cause, line }: Failure, code: &str) -> Problem {
     let (text, declared) = match cause {
-        Cause::Time => (text!("node-mistake-time"), None),
+        Cause::Time => return (text!("node-mistake-time"), line.map(|line| loop_at(code, line))),
         Cause::Memory => (text!("node-mistake-memory"), None),
         Cause::Recursion => (text!("node-mistake-recursion"), None),
         Cause::Async => (text!("node-mistake-async"), line_of(code, "await").or_else(|| line_of(code, "async"))),
         Cause::Exception(message) => exception(printable(&message), code),
     };
     (text, line.or(declared))
+}
+
+/// If QuickJS stops just after a jump to a loop's start, it names the line before the loop.
+fn loop_at(code: &str, line: u32) -> u32 {
+    let (tokens, loops) = (Tokens::new(code), "for while do");
+    let next = tokens.all.iter().find(|token| token.line > line || token.line == line && token.is(loops));
+    next.filter(|token| token.is(loops)).map_or(line, |token| token.line)
 }
 
 /// The first line with this keyword.
