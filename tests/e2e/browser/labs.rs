@@ -179,7 +179,7 @@ fn a_hand_in_has_untested_code_and_the_help_that_was_used() {
         page.click("[data-action=hand-in]");
         page.read("[data-work=lock]", "with the code in your editor");
         page.download_into(&folder);
-        crate::class::enter_name(page, "Ada");
+        enter_name(page, "Ada");
         let work = &page.downloaded(&folder.join("lab-lock-Ada.json")).parse::<Value>().expect("JSON")["steps"]["lock"];
         assert_eq!([&work["code"], &work["hint"], &work["solution"]], [&json!(SOLUTION), &json!(true), &json!(true)]);
     });
