@@ -77,7 +77,7 @@ fn the_map_unfolds_the_next_unit_and_follows_the_chosen_track() {
         page.reload();
         page.see("[data-card=happened-before].next");
         assert_eq!(page.count(".unit[open]"), 1);
-        page.read("[data-unit=remote-calls] summary", "1 of 3 done");
+        page.read("[data-unit=remote-calls] summary", "1 of 4 done");
         page.read("[data-card=vector-clocks] .builds-on", "Builds on");
         page.click("[data-track=code]");
         page.see("[data-card=lab-at-most-once].next");
@@ -103,9 +103,9 @@ fn the_map_works_with_a_keyboard() {
         page.see(&format!("{FIRST}.next"));
         let ids = curriculum(page);
         page.tab_to(&format!("{FIRST} a"));
-        for (index, id) in ids.as_array().expect("ids").iter().enumerate().take(4).skip(1) {
+        for (index, id) in ids.as_array().expect("ids").iter().enumerate().take(5).skip(1) {
             page.press("Tab");
-            if index == 3 {
+            if index == 4 {
                 page.focus_on("[data-unit=time] summary");
                 page.press(" ");
                 page.press("Tab");
