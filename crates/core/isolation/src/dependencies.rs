@@ -92,7 +92,7 @@ impl<'a> Dependencies<'a> {
                 self.add_miss(self.start(reader), old, new, writer);
             }
         }
-        // All other values come after those that are known to be a key's first ones. A helper node stands for the
+        // All other values come after those that are known to be a key's first ones. A helper node represents the
         // readers of the last of those, so that there's no arrow from each reader to each writer.
         let mut known = vec![None; history.keys().len()];
         for (writer, new) in versions.unplaced() {
@@ -119,7 +119,7 @@ impl<'a> Dependencies<'a> {
         }
     }
 
-    /// A transaction comes after those that ended before it began (Elle, section 5.1). A line of helper nodes stands for
+    /// A transaction comes after those that ended before it began (Elle, section 5.1). A line of helper nodes represents
     /// the moments at which transactions end.
     fn add_real_time(&mut self) {
         let (versions, all) = (self.versions, &self.versions.history.transactions);
