@@ -21,6 +21,8 @@ const VERSION: u64 = 1;
 /// A command such as `cargo run` builds the program first.
 const START_TIME: Duration = Duration::from_secs(110);
 const CALL_TIME: Duration = Duration::from_secs(10);
+/// How long a program gets to clean up after its input has ended. A killed `go run` leaves its build on the disk.
+const EXIT_TIME: Duration = Duration::from_secs(1);
 const WATCH_EVERY: Duration = Duration::from_millis(250);
 const LINE_BYTES_MAX: u64 = 16 << 20;
 /// How many of the last lines on stderr are kept.
@@ -77,7 +79,7 @@ impl Launch {
 
 /// The program ends when this is dropped.
 pub struct Process {
-    input: ChildStdin,
+    input: Option<ChildStdin>,
     output: BufReader<ChildStdout>,
     /// The last lines on stderr, once that has ended.
     errors: mpsc::Receiver<VecDeque<String>>,
@@ -104,11 +106,14 @@ impl Process {
             while !is_late && stopped.recv_timeout(WATCH_EVERY) == Err(mpsc::RecvTimeoutError::Timeout) {
                 is_late = watched.lock().expect("no thread panics").is_some_and(|deadline| deadline < Instant::now());
             }
+            if !is_late {
+                wait_for_exit(&mut child);
+            }
             let _ended = (guard.map(|mut guard| guard.wait()), child.kill(), child.wait());
             is_late
         });
         let output = BufReader::with_capacity(64 << 10, output);
-        let mut process = Self { input, output, errors, deadline, watchdog: Some((stop, watchdog)) };
+        let mut process = Self { input: Some(input), output, errors, deadline, watchdog: Some((stop, watchdog)) };
         let line = process
             .exchange("", START_TIME)
             .ok_or_else(|| process.with_errors(text!("node-program-no-start").into()))?;
@@ -144,7 +149,7 @@ impl Process {
     /// `None` if the program ends or is late.
     fn exchange(&mut self, text: &str, time: Duration) -> Option<String> {
         *self.deadline.lock().expect("no thread panics") = Some(Instant::now() + time);
-        self.input.write_all(text.as_bytes()).ok()?;
+        self.input.as_mut()?.write_all(text.as_bytes()).ok()?;
         let line = read_line(&mut self.output, LINE_BYTES_MAX);
         *self.deadline.lock().expect("no thread panics") = None;
         line
@@ -153,7 +158,7 @@ impl Process {
     /// Ends the program, and returns whether it was late.
     fn stop(&mut self) -> bool {
         let Some((stop, watchdog)) = self.watchdog.take() else { return false };
-        drop(stop);
+        drop((self.input.take(), stop));
         watchdog.join().unwrap_or(false)
     }
 
@@ -169,6 +174,13 @@ impl Process {
 impl Drop for Process {
     fn drop(&mut self) {
         self.stop();
+    }
+}
+
+fn wait_for_exit(child: &mut Child) {
+    let start = Instant::now();
+    while matches!(child.try_wait(), Ok(None)) && start.elapsed() < EXIT_TIME {
+        thread::sleep(Duration::from_millis(2));
     }
 }
 

@@ -115,3 +115,11 @@ fn no_child_outlives_the_command() {
         assert_eq!(said, "");
     }
 }
+
+#[test]
+fn a_program_can_clean_up_after_its_input_has_ended() {
+    let project = Project::new(Python, "lock");
+    project.write("server.sh", "python3 server.py; echo done > cleaned-up");
+    project.run("node test --contract lock -- sh server.sh", 1);
+    assert_eq!(project.read("cleaned-up"), "done\n");
+}
