@@ -37,6 +37,8 @@ pub enum Predicate {
     },
     /// The services have at least this many messages left to publish.
     Unpublished(usize),
+    /// A published message is on its way to the broker.
+    Publishing {},
     /// The broker has at least this many messages that aren't acknowledged.
     Queued(usize),
     /// Exactly this many tickets are neither reserved nor shipped.
@@ -64,6 +66,7 @@ impl ProtocolCondition<Checkout> for Predicate {
                 customer.is_none_or(|it| it == id.customer) && status.is_none_or(|it| it == order.status)
             }),
             Predicate::Unpublished(count) => SERVICES.into_iter().map(unpublished).sum::<usize>() >= count,
+            Predicate::Publishing {} => world.in_flight().any(|flight| matches!(flight.message, Message::Publish(_))),
             Predicate::Queued(count) => disk(BROKER).queued().count() >= count,
             Predicate::Free(count) => disk(STOCK).free_tickets(world.config().tickets).count() == count,
             Predicate::Shipped(count) => disk(STOCK).shipped().count() >= count,
