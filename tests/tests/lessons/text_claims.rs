@@ -3,7 +3,7 @@
 use std::fs;
 
 use quorum_kernel::LabProtocol;
-use quorum_lesson::{AnyProtocol, BoundLesson, Lesson, play};
+use quorum_lesson::{AnyProtocol, BoundLesson, Cluster, Lesson, play};
 use quorum_protocols::{Visitor, visit};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -18,6 +18,8 @@ struct Claim {
     says: String,
     /// The ID of a step that has a `start`. In a `turn` step, list the moves.
     step: String,
+    /// The ID of a fix that changes the step's cluster.
+    fix: Option<String>,
     /// The moves after its start. If left out, its own moves, or its solution up to the win, where the page stops.
     moves: Option<Vec<Value>>,
     /// More moves after those.
@@ -46,6 +48,11 @@ fn on_one_line(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
+fn cluster_of_fix(lesson: &Value, id: &str) -> Option<Cluster> {
+    let mut fixes = lesson["steps"].as_array()?.iter().filter_map(|step| step["fix"]["fixes"].as_array()).flatten();
+    Cluster::deserialize(&fixes.find(|fix| fix["id"] == id)?["cluster"]).ok()
+}
+
 fn check(id: &str, claim: Claim) -> Result<(), String> {
     if !on_one_line(&file(&format!("{id}/en.md"))).contains(&on_one_line(&claim.says)) {
         return Err("en.md doesn't have these words".to_owned());
@@ -65,7 +72,11 @@ fn check(id: &str, claim: Claim) -> Result<(), String> {
     let parsed = Lesson::parse(&json.to_string()).map_err(|fault| fault.to_string())?;
     let bound = bind(parsed)?;
     let step = &bound.steps[0];
-    let mut history = bound.protocol.start(&step.scenario).map_err(|why| why.to_string())?;
+    let scenario = match claim.fix {
+        Some(fix) => cluster_of_fix(&source, &fix).ok_or("there's no such fix")?.of(&step.scenario),
+        None => step.scenario.clone(),
+    };
+    let mut history = bound.protocol.start(&scenario).map_err(|why| why.to_string())?;
     play(step.start.as_deref().unwrap_or_default(), &mut *history).map_err(|why| why.to_string())?;
     let start = history.index();
     play(&step.task.script(), &mut *history).map_err(|why| why.to_string())?;
