@@ -34,8 +34,6 @@ pub struct Config {
     pub work: u32,
     /// A bug: the counter accepts every token, although fencing is on.
     pub ignores_tokens: bool,
-    /// A bug: the counter doesn't remember the tokens of reads.
-    pub ignores_reads: bool,
 }
 
 impl Config {
@@ -51,7 +49,7 @@ impl Config {
         let (fencing, work) = (FENCING.of(&choice.options)? == 1, WORK.of(&choice.options)?);
         let is_present = PRESENT.of(&choice.options)? == 1;
         let server = NodeId::server(choice.servers + u8::from(!is_present));
-        Ok(Self { server, is_present, fencing, work, ignores_tokens: false, ignores_reads: false })
+        Ok(Self { server, is_present, fencing, work, ignores_tokens: false })
     }
 
     /// How many servers run the service.
@@ -74,6 +72,11 @@ pub trait HasCounter:
     fn counter_message(message: Message) -> Self::Message;
 
     fn counter_note(text: Text) -> Self::Note;
+
+    /// A bug: the counter doesn't remember the tokens of reads.
+    fn fences_only_writes(_config: &Self::Config) -> bool {
+        false
+    }
 }
 
 /// A message between a client and the counter. It can be lost, repeated or late.
@@ -119,11 +122,11 @@ impl Counter {
 /// Handles a message at the counter's server.
 pub fn serve<P: HasCounter>(config: &P::Config, client: NodeId, message: Message, fx: &mut Effects<'_, P>) {
     fx.rule("fence");
-    let (config, before) = (P::counter_config(config), fx.disk().counter);
+    let (counter, before) = (P::counter_config(config), fx.disk().counter);
     let (Message::Read { token } | Message::Write { token, .. }) = message else {
         unreachable!("the counter is only read and written")
     };
-    if token < before.highest_token && config.fencing && !config.ignores_tokens {
+    if token < before.highest_token && counter.fencing && !counter.ignores_tokens {
         fx.note(P::counter_note(text!("counter-fences", client, token, highest = before.highest_token)));
         return fx.send(client, P::counter_message(Message::Fenced { token }));
     }
@@ -137,7 +140,7 @@ pub fn serve<P: HasCounter>(config: &P::Config, client: NodeId, message: Message
             Message::Written { token }
         }
         _ => {
-            if config.ignores_reads {
+            if P::fences_only_writes(config) {
                 after = before;
             }
             Message::Value { token, value: before.value }
