@@ -16,6 +16,8 @@ pub fn semver(project: &Project, chosen: &[String]) -> Result<()> {
     }
     tools::cargo_tool(project, &pins::SEMVER_CHECKS)?;
     let mut command = project.command(pins::SEMVER_CHECKS.program);
+    // Otherwise, each library compiles its dependencies in a folder of its own.
+    command.env("CARGO_BUILD_BUILD_DIR", project.target.join("semver-checks/build"));
     // Without the release type, a new version number would allow everything.
     command.args(["semver-checks", "--baseline-rev", RELEASE, "--release-type", "minor"]);
     // It skips packages with `publish = false`, unless they're named.
