@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::{
-    command_line, facts::differences, grades, program_7aadd8ec, program_546e71d8, puzzles, release::Release, stored,
-    texts,
+    command_line, editions, facts::differences, grades, program_7aadd8ec, program_27e1408d, program_546e71d8, puzzles,
+    release::Release, stored, texts,
 };
 
 /// One line of a release's `cases.jsonl`.
@@ -45,6 +45,8 @@ pub enum Check {
     Variations { lesson: String, names: Vec<String> },
     /// Solves a lesson's puzzles and tries its fixes: scores, pars, digests and the fate of each fix.
     Play(String),
+    /// The steps of a released lesson, as today's site has them in its own folder or in `lessons/editions`.
+    Edition { lesson: String, edition: usize },
     /// Follows a challenge link to its puzzle.
     Challenge(String),
     /// Unpacks the lesson in a link.
@@ -74,6 +76,7 @@ impl Check {
             Self::Gradebook { hand_ins, lesson } => grades::gradebook(release, hand_ins, lesson.as_deref()),
             Self::Variations { lesson, names } => puzzles::variations(release, lesson, names),
             Self::Play(lesson) => puzzles::play(release, lesson),
+            Self::Edition { lesson, edition } => editions::steps(lesson, *edition),
             Self::Challenge(file) => puzzles::challenge(release, file),
             Self::LessonLink(file) => stored::lesson_link(release, file),
             Self::Legend { lesson, protocol, names } => texts::legend(release, lesson, protocol, names),
@@ -86,6 +89,7 @@ impl Check {
                     texts::GLOSSARY,
                 ),
                 "7aadd8ec" => program_7aadd8ec::run(&|file| release.read(file)),
+                "27e1408d" => program_27e1408d::run(&|file| release.read(file)),
                 other => panic!("add the program of {other} to lib.rs and check.rs"),
             },
         }

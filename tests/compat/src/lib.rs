@@ -2,15 +2,17 @@
 
 mod check;
 mod command_line;
+mod editions;
 mod facts;
 mod grades;
 mod learner;
-mod page;
 mod puzzles;
 mod release;
 mod stored;
 mod texts;
 
+#[path = "../releases/27e1408d/program.rs"]
+mod program_27e1408d;
 #[path = "../releases/546e71d8/program.rs"]
 mod program_546e71d8;
 #[allow(deprecated, reason = "a frozen program can't change")]
@@ -18,6 +20,7 @@ mod program_546e71d8;
 mod program_7aadd8ec;
 
 pub use check::{Case, Check};
+pub use editions::site_lesson;
 pub use facts::differences;
 pub use learner::Learner;
 pub use release::{Release, repository};

@@ -1,18 +1,13 @@
 //! Checks of puzzles: how they play, which ones a student gets, and where a challenge leads.
 
-use std::{collections::BTreeMap, fs};
+use std::collections::BTreeMap;
 
 use quorum_lesson::{HandIn, Lesson, Move, Step, StepTask, edition_folder};
 use quorum_scene::{Command, LessonSource};
 use quorum_sim::link::unpack;
 use serde_json::{Value, json};
 
-use crate::{
-    facts::digest,
-    learner::Learner,
-    page,
-    release::{Release, repository},
-};
+use crate::{editions::site_lesson, facts::digest, learner::Learner, release::Release};
 
 pub fn play(release: &Release, folder: &str) -> Value {
     let json = release.bundle(folder).json;
@@ -70,20 +65,17 @@ pub fn challenge(release: &Release, file: &str) -> Value {
     let query: BTreeMap<&str, &str> = query.split('&').filter_map(|part| part.split_once('=')).collect();
     let lesson = match address.strip_prefix("#/open/") {
         Some(payload) => unpack(payload).ok().and_then(|json| Lesson::parse(&json).ok()),
-        None => address.split('/').rfind(|part| !part.is_empty()).and_then(|id| site_lesson(id, query["step"])),
+        None => address.split('/').rfind(|part| !part.is_empty()).and_then(|id| edition_with(id, query["step"])),
     };
     let step = lesson.as_ref().and_then(|lesson| lesson.steps.iter().find(|step| step.id() == query["step"]));
     json!({
-        "page-reads": query.keys().map(|name| (*name, page::reads_parameter(name))).collect::<Value>(),
         "lesson": lesson.as_ref().map(|lesson| &lesson.id), "is-puzzle": step.map(|step| step.frame.puzzle.is_some()),
     })
 }
 
 /// The latest edition of a lesson on today's site that has this step.
-fn site_lesson(id: &str, step: &str) -> Option<Lesson> {
-    let read = |folder: &str| {
-        Lesson::parse(&fs::read_to_string(repository(&format!("lessons/{folder}/lesson.json"))).ok()?).ok()
-    };
+fn edition_with(id: &str, step: &str) -> Option<Lesson> {
+    let read = |folder: &str| site_lesson(folder).map(|(lesson, _)| lesson);
     let current = read(id)?;
     let earlier = (1..current.edition()).rev().filter_map(|edition| read(&edition_folder(id, edition)));
     [current].into_iter().chain(earlier).find(|lesson| lesson.steps.iter().any(|other| other.id() == step))

@@ -10,7 +10,6 @@ use serde_json::{Value, json};
 
 use crate::{
     facts::{digest, set},
-    page,
     release::Release,
 };
 
@@ -24,8 +23,7 @@ pub fn storage(release: &Release, file: &str) -> Value {
             [_, "code" | "other-code", lesson, step] => test(release, lesson, step, &text),
             _ => entry(release, &key, &text),
         };
-        let facts = json!({ "page-has-key": page::has_key(&key), "content": content.unwrap_or_else(error) });
-        (key, facts)
+        (key, json!({ "content": content.unwrap_or_else(error) }))
     };
     entries(release, file).into_iter().map(open).collect()
 }
@@ -50,6 +48,7 @@ fn entry(release: &Release, key: &str, text: &str) -> Result<Value, Text> {
     match key.split('.').collect::<Vec<_>>()[..] {
         [_, "progress", lesson, ..] => progress(&frozen_lesson(release, lesson).0, text),
         [_, "work", lesson, ..] => work(&frozen_lesson(release, lesson), text),
+        [_, "draft", _] => Ok(serde_json::from_str(text).map_or(Value::Null, |draft| bundle(&draft))),
         [_, _, _, _, "versions"] => {
             Ok(serde_json::from_str::<Vec<String>>(text).iter().flatten().map(|code| digest(code)).collect())
         }
@@ -103,7 +102,10 @@ fn test(release: &Release, lesson: &str, step: &str, code: &str) -> Result<Value
 pub fn lesson_link(release: &Release, file: &str) -> Value {
     let link = release.read(file);
     let (_, payload) = link.trim().split_once("#/open/").expect("a link to a lesson");
-    let bundle = Bundle::new(unpack(payload).unwrap_or_default());
+    bundle(&Bundle::new(unpack(payload).unwrap_or_default()))
+}
+
+fn bundle(bundle: &Bundle) -> Value {
     let steps = Lesson::parse(&bundle.json).ok().map(|lesson| lesson.steps.iter().map(Step::id).collect::<Value>());
     let texts: Value = bundle.texts.iter().map(|(language, text)| (language.clone(), digest(text))).collect();
     json!({ "steps": steps, "texts": texts, "problems": quorum_dispatch::check_json(&bundle.json).len() })

@@ -3,51 +3,59 @@
 use quorum_compat::{Case, Check, Release, differences};
 use serde_json::{Value, json};
 
-/// The protocols whose nodes remember more than they did in a release. A digest of their state differs, but all events and
-/// verdicts are still compared.
-const GROWN_STATES: [&str; 14] = [
-    "cache",
-    "chubby",
-    "etcd",
-    "file-system",
-    "kafka",
-    "load-balancer",
-    "map-reduce",
-    "multi-paxos",
-    "orchestrator",
-    "pbft",
-    "raft-complete",
-    "search",
-    "sharding",
-    "spanner",
-];
+/// Today's digest for each frozen run whose nodes remember more than they did in its release. The keys are those of [`run_name`].
+const NEW_DIGESTS: &str = include_str!("../new-digests.json");
 
-/// The frozen runs that contain a corrected mistake, without their endings.
+/// The frozen runs that contain a corrected mistake.
 const CORRECTED: [&str; 1] = [
     // The cache crashes, and no web server asks the database.
-    "cache-faults",
+    "7aadd8ec cache-faults",
 ];
 
-/// Leaves out what a correction has changed.
-fn corrected(mut case: Case) -> Option<Case> {
-    let (name, pointer) = match &case.check {
-        Check::Replay(file) => (file.trim_start_matches("runs/").split('.').next().unwrap_or(file), ""),
-        Check::Command { args, .. } if args.len() > 1 && args[0] == "run" => (args[1].as_str(), "/json"),
-        _ => return Some(case),
-    };
-    if GROWN_STATES.contains(&name.trim_end_matches("-faults").trim_end_matches("-requests"))
-        && let Some(Value::Object(result)) = case.expected.pointer_mut(pointer)
-    {
-        result.remove("digest");
+/// The release and the run that a case replays, such as `7aadd8ec cache-faults`. Also says where its result has the digest.
+fn run_name(release: &Release, check: &Check) -> Option<(String, &'static str)> {
+    match check {
+        Check::Replay(file) => {
+            let name = file.trim_start_matches("runs/").split('.').next()?;
+            Some((format!("{} {name}", release.commit), "/digest"))
+        }
+        Check::Command { args, .. } if args[0] == "run" => {
+            Some((format!("{} run {}", release.commit, args[1]), "/json/digest"))
+        }
+        _ => None,
     }
-    (!CORRECTED.contains(&name)).then_some(case)
+}
+
+/// Applies the corrections to a case. `None` if nothing of it is left.
+fn corrected(release: &Release, mut case: Case) -> Option<Case> {
+    if let Some((name, pointer)) = run_name(release, &case.check) {
+        if CORRECTED.contains(&name.as_str()) {
+            return None;
+        }
+        if let Some(digest) = NEW_DIGESTS.parse::<Value>().expect("JSON").get(&name) {
+            let frozen = case.expected.pointer_mut(pointer).expect("a run has a digest");
+            assert_ne!(frozen, digest, "{name} needs no new digest");
+            *frozen = digest.clone();
+        }
+    }
+    remove_page_facts(&mut case.expected);
+    Some(case)
+}
+
+/// These say that the page reads a key or a parameter. `tests/e2e/browser/released.rs` checks that in the page itself.
+fn remove_page_facts(expected: &mut Value) {
+    if let Value::Object(fields) = expected {
+        fields.retain(|key, _| key != "page-has-key" && key != "page-reads");
+        fields.values_mut().for_each(remove_page_facts);
+    }
 }
 
 #[track_caller]
 fn assert_unchanged(is_wanted: fn(&Check) -> bool) {
     let (mut count, mut failures) = (0, Vec::new());
     for release in Release::all() {
-        for case in Case::all(&release).into_iter().filter(|case| is_wanted(&case.check)).filter_map(corrected) {
+        let cases = Case::all(&release).into_iter().filter(|case| is_wanted(&case.check));
+        for case in cases.filter_map(|case| corrected(&release, case)) {
             count += 1;
             failures.extend(case.failures(&release));
         }
@@ -98,6 +106,12 @@ fn a_students_name_picks_the_same_problems() {
 #[test]
 fn puzzles_fixes_and_challenges_play_the_same() {
     assert_unchanged(|check| matches!(check, Check::Play(_) | Check::Challenge(_)));
+}
+
+/// If this fails, restore the lesson's released folder as an earlier edition. `lessons/README.md` says how.
+#[test]
+fn released_editions_of_lessons_keep_their_steps() {
+    assert_unchanged(|check| matches!(check, Check::Edition { .. }));
 }
 
 #[test]

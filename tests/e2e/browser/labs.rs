@@ -34,7 +34,7 @@ fn open_short_lab(page: &Page) {
     open_lab(page);
 }
 
-fn wait_for_code(page: &Page, code: &str) {
+pub fn wait_for_code(page: &Page, code: &str) {
     page.until(code, "one('.workshop .editor')?.shadowRoot.textContent.includes(arg)", code);
 }
 
@@ -67,7 +67,7 @@ pub fn wait_for_results(page: &Page) {
     page.wait_while(RUNNING);
 }
 
-fn choose(page: &Page, action: &str) {
+pub fn choose(page: &Page, action: &str) {
     page.click("[data-action=more]");
     page.click(&format!("[data-action={action}]"));
 }

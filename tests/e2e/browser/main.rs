@@ -38,6 +38,7 @@ mod pictures;
 mod programs;
 mod progress;
 mod reading;
+mod released;
 mod ring;
 mod rules;
 mod search;

@@ -23,6 +23,8 @@ const COMMANDS: &[&str] = &[
     "serializable histories/stale-transaction.edn --json",
     "serializable histories/stale-transaction.edn --json --strict",
     "node test lessons/lab-at-most-once/starter.js --lesson lab-at-most-once --step store --time-limit 600 --out OUT/run.json",
+    "node check -- python3 -B python/probe.py",
+    "node test --lesson lessons/partial-credit --step store --time-limit 600 -- python3 -B python/solution.py",
     "lesson check lessons/packed.json",
     "lesson pack lessons/what-can-go-wrong --for-students",
     "lesson grade hand-ins/problems-remote-calls --out OUT > gradescope/ada.json/results.json",
@@ -47,6 +49,11 @@ const STALE_TRANSACTION: &str = "\
 pub fn freeze(freezer: &mut Freezer) {
     for file in ["stale-read.edn", "timeout-took-effect.edn", "two-holders-events.json"] {
         freezer.copy(&format!("tests/histories/{file}"), &format!("histories/{file}"));
+    }
+    // A learner's project has its own copy of the library, which speaks the line protocol of its release.
+    for file in ["quorum.py", "probe.py", "at-most-once/solution.py"] {
+        let name = file.trim_start_matches("at-most-once/");
+        freezer.copy(&format!("crates/apps/programs/languages/python/{file}"), &format!("python/{name}"));
     }
     freezer.write("histories/write-skew.edn", WRITE_SKEW);
     freezer.write("histories/stale-transaction.edn", STALE_TRANSACTION);

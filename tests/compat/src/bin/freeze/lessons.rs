@@ -1,7 +1,9 @@
 //! Freezes lessons, and links to them.
 
-use quorum_compat::Check;
-use quorum_lesson::student_copy;
+use std::fs;
+
+use quorum_compat::{Check, repository, site_lesson};
+use quorum_lesson::{Curriculum, student_copy};
 use quorum_sim::link::pack;
 use serde_json::{Value, json};
 
@@ -15,8 +17,8 @@ pub const LAB: &str = "lab-at-most-once";
 pub const PARTIAL_CREDIT: &str = "partial-credit";
 /// The smallest lesson.
 pub const STARTER: &str = "my-lesson";
-/// Lessons with other parts of the format: comparisons, incidents, dials, and a fix in another family.
-const OTHERS: [&str; 3] = ["consensus-compared", "tail-latency", "wrong-answer"];
+/// Lessons with other parts of the format: comparisons, incidents, dials, a fix in another family, a turn and a service.
+const OTHERS: [&str; 5] = ["consensus-compared", "tail-latency", "wrong-answer", "three-phase-commit", "unheard-order"];
 
 pub fn freeze(freezer: &mut Freezer) {
     let copy = |from: &str, to: &str, files: &[&str]| {
@@ -36,6 +38,28 @@ pub fn freeze(freezer: &mut Freezer) {
     }
     freezer.checks.extend([PUZZLES, PROBLEM_SET].map(|id| Check::Play(format!("lessons/{id}"))));
     links(freezer);
+    editions(freezer);
+    author(freezer);
+}
+
+/// Every edition of every lesson on the site.
+fn editions(freezer: &mut Freezer) {
+    let index = fs::read_to_string(repository("lessons/index.json")).expect("the site has an index");
+    for id in Curriculum::parse(&index).expect("a valid index").lessons() {
+        let (lesson, _) = site_lesson(id).expect("a valid lesson");
+        freezer.checks.extend((1..=lesson.edition()).map(|edition| Check::Edition { lesson: id.to_owned(), edition }));
+    }
+}
+
+/// The browser's storage of somebody who has a draft, and has changed the settings.
+fn author(freezer: &mut Freezer) {
+    let draft = json!(freezer.release.bundle(&format!("lessons/{STARTER}"))).to_string();
+    let storage = json!({
+        format!("quorum.draft.{STARTER}"): draft,
+        "quorum.language": "zh", "quorum.programming-language": "python", "quorum.theme": "dark", "quorum.track": "web",
+    });
+    freezer.write("storage/author.json", &format!("{storage:#}\n"));
+    freezer.checks.push(Check::Storage("storage/author.json".to_owned()));
 }
 
 fn partial_credit(freezer: &Freezer) {

@@ -1,0 +1,128 @@
+//! The page opens what earlier releases stored in the browser, and follows their links. The files are in `tests/compat`.
+
+use std::{
+    fs,
+    path::{Path, PathBuf},
+};
+
+use quorum_e2e::{LAPTOP, Page, site_has, visit};
+use serde_json::{Map, Value};
+
+use crate::labs::{choose, wait_for_code};
+
+const RELEASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../compat/releases");
+
+/// A frozen file, and what its release said about it.
+struct Frozen {
+    release: PathBuf,
+    text: String,
+    expected: Value,
+}
+
+fn read(file: &Path) -> String {
+    fs::read_to_string(file).unwrap_or_else(|why| panic!("{}: {why}", file.display()))
+}
+
+/// The files of all releases that this kind of check opens.
+fn frozen(kind: &str) -> Vec<Frozen> {
+    let mut found = Vec::new();
+    for release in fs::read_dir(RELEASES).expect("the folder exists").flatten() {
+        let release = release.path().canonicalize().expect("it exists");
+        for line in read(&release.join("cases.jsonl")).lines() {
+            let mut case: Value = line.parse().expect("JSON");
+            if let Some(text) = case["check"][kind].as_str().map(|file| read(&release.join(file))) {
+                found.push(Frozen { release: release.clone(), text, expected: case["expected"].take() });
+            }
+        }
+    }
+    assert!(!found.is_empty(), "no release has a check of this kind: {kind}");
+    found
+}
+
+/// Opens an edition of a lesson on the site, or else the release's own copy of the lesson.
+fn open_lesson(page: &Page, release: &Path, id: &str, edition: Option<&&str>) {
+    if site_has(&format!("lessons/{id}/lesson.json")) {
+        page.go(&format!("#/lesson/{id}?edition={}", edition.unwrap_or(&"1")));
+    } else {
+        page.go("#/history");
+        page.drop_paths(&[&release.join("lessons").join(id)]);
+    }
+    page.see(&format!("[data-lesson={id}]"));
+}
+
+/// Waits until the editor shows this code. It only draws the lines that are in view.
+fn wait_for_start_of(page: &Page, code: &str) {
+    wait_for_code(page, &code.lines().take(15).collect::<String>());
+}
+
+/// Checks that the page shows a stored entry. `content` is what the release found in it.
+fn must_show(page: &Page, release: &Path, key: &str, text: &str, content: &Value) {
+    match &key.split('.').collect::<Vec<_>>()[1..] {
+        ["progress", id, edition @ ..] => {
+            open_lesson(page, release, id, edition.first());
+            for step in content["done"].as_array().expect("steps") {
+                page.until(&format!("{step} to be done"), "one(`.done [data-go-step=${arg}]`) != null", step.clone());
+            }
+        }
+        ["work", id, edition @ ..] => {
+            open_lesson(page, release, id, edition.first());
+            page.until("the dialog", "(one('dialog[open]') ?? one('[data-action=hand-in]').click()) != null", "");
+            page.until("the name", "one('dialog [name=student]').value === arg", content["name"].clone());
+            for (step, work) in content["steps"].as_object().expect("steps") {
+                page.see(&format!("[data-work={step}][data-done={}]", work["done"]));
+            }
+        }
+        ["code" | "other-code", id, _step] => {
+            open_lesson(page, release, id, None);
+            wait_for_start_of(page, text);
+        }
+        ["code" | "other-code", id, _step, "versions"] => {
+            open_lesson(page, release, id, None);
+            choose(page, "switch-code");
+            wait_for_start_of(page, &serde_json::from_str::<Vec<String>>(text).expect("versions")[0]);
+        }
+        ["draft", id] => {
+            page.go("#/edit");
+            page.see(&format!("[data-draft={id}] a"));
+        }
+        ["programming-language"] => {
+            page.go("#/lesson/lab-lock");
+            page.read(".local-setup", &format!("--language {text}"));
+        }
+        ["track"] => page.see(&format!("[data-track={text}][aria-pressed=true]")),
+        ["language"] => drop(page.until("the language", "document.documentElement.lang === arg", text)),
+        ["theme"] => drop(page.until("the theme", "document.documentElement.dataset.theme === arg", text)),
+        _ => panic!("this test has to say where the page shows {key}"),
+    }
+}
+
+#[test]
+fn the_page_shows_every_stored_entry() {
+    for Frozen { release, text, expected } in frozen("storage") {
+        let entries: Map<String, Value> = serde_json::from_str(&text).expect("keys and their texts");
+        visit("released-storage", LAPTOP.still(), |page| {
+            for (key, text) in &entries {
+                page.store(key, text.as_str().expect("a text"));
+            }
+            for (key, text) in &entries {
+                page.part(&format!("{key} of {}", release.display()), || {
+                    page.in_new_tab("");
+                    must_show(page, &release, key, text.as_str().expect("a text"), &expected[key]["content"]);
+                });
+            }
+        });
+    }
+}
+
+#[test]
+fn a_challenge_opens_its_step_with_its_score() {
+    for Frozen { text: link, .. } in frozen("challenge") {
+        let parameter =
+            |name: &str| link.trim().split(['?', '&']).find_map(|part| part.strip_prefix(name)).expect(name);
+        visit("released-challenge", LAPTOP.still(), |page| {
+            page.go(link.trim());
+            page.see(&format!("[data-step={}]", parameter("step=")));
+            page.see(&format!("[data-beat='{}']", parameter("beat=")));
+        });
+    }
+}
