@@ -78,7 +78,12 @@ fn mutated_links_do_not_panic() {
 
 #[test]
 fn mutated_code_does_not_panic() {
-    fuzz(hostile::code, mutate_code, &files(&["tests/labs/right"], &[".js"]), 200);
+    fuzz(
+        hostile::code,
+        mutate_code,
+        &files(&["tests/labs/right", "lessons/repair-lock", "lessons/repair-paxos"], &[".js"]),
+        200,
+    );
 }
 
 #[test]

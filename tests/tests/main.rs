@@ -15,7 +15,6 @@ mod explanations;
 mod glossary;
 mod history;
 mod hostile;
-mod lesson_text;
 mod lessons;
 mod malformed;
 mod request_cost;

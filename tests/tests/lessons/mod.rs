@@ -4,11 +4,13 @@ mod author;
 mod budget;
 mod capture;
 mod claims;
+mod editions;
 mod findings;
 mod fixes;
 mod form;
 mod grading;
 mod learner;
+mod locks_compared;
 mod pictures;
 mod predictions;
 mod problems;
@@ -46,6 +48,11 @@ fn file(name: &str) -> String {
 
 fn curriculum() -> Curriculum {
     Curriculum::parse(&file("index.json")).unwrap_or_else(|fault| panic!("{fault}"))
+}
+
+/// Whether `QUORUM_LESSON` is unset, or lists this lesson. Only the slow tests ask.
+fn is_wanted(id: &str) -> bool {
+    std::env::var("QUORUM_LESSON").ok().is_none_or(|named| named.split(',').any(|wanted| wanted == id))
 }
 
 fn lesson(id: &str) -> Lesson {

@@ -39,7 +39,7 @@ impl Visitor for Describe {
     }
 }
 
-fn bind(lesson: Lesson) -> Result<BoundLesson, String> {
+pub fn bind(lesson: Lesson) -> Result<BoundLesson, String> {
     let protocol = visit(&lesson.scenario.protocol, Describe).ok_or("there's no such protocol")?;
     BoundLesson::new(protocol, lesson).map_err(|fault| fault.to_string())
 }

@@ -7,7 +7,7 @@ use std::path::Path;
 
 /// The fuzz targets, each with the folders of the inputs it starts with.
 const TARGETS: [(&str, &[&str]); 7] = [
-    ("code", &["tests/labs/right"]),
+    ("code", &["tests/labs/right", "lessons/repair-lock", "lessons/repair-paxos"]),
     ("hand_ins", &["tests/fuzz/seeds/hand-ins"]),
     ("histories", &["tests/histories"]),
     ("uploads", &["tests/fuzz/seeds/uploads", "tests/fuzz/seeds/hand-ins"]),

@@ -11,7 +11,7 @@ type Variant = (&'static str, Part, &'static [(&'static str, &'static str)]);
 
 const SNAPSHOTS: Part = Part { file: "../tests/labs/right/log-snapshots.js", ..LOG };
 const READ_INDEX: Part = Part { file: "../tests/labs/right/log-readindex.js", ..LOG };
-const JOURNAL: Part = Part { file: "../tests/labs/right/store-journal.js", ..STORE };
+const JOURNAL: Part = Part { file: "repair-at-most-once/journal.js", ..STORE };
 const OLD_ANSWER: Part = Part { file: "../tests/labs/wrong/log-read-confirmed-by-old-ack.js", ..LOG };
 const WITHOUT_IDS: Part = Part { file: "../tests/labs/wrong/log-snapshot-30-without-ids.js", ..LOG };
 

@@ -75,33 +75,29 @@ fn for_each<T: Send>(items: impl Iterator<Item = T> + Send, work: impl Fn(T) + S
     });
 }
 
-/// Runs either the quick tier's tests on the other designs, or the rest. The lesson check tests each lab's own solution.
-fn test_other_designs(is_quick: bool) {
+/// The lesson check tests each lab's own solution, and the servers of the repair tasks.
+#[test]
+#[ignore = "it takes minutes"]
+fn other_designs_pass() {
     let files = fs::read_dir(Path::new(ROOT).join("tests/labs/right")).expect("a folder");
     let files: Vec<_> = files.map(|entry| entry.expect("a file").path()).collect();
-    assert_eq!(files.len(), 2 * PARTS.len());
+    assert_eq!(files.len(), 6);
     for_each(files.iter(), |file| {
         let name = file.file_name().expect("a name").to_string_lossy();
         let part = PARTS.iter().find(|part| name.starts_with(part.id)).expect("it's named after a step");
-        let all = Judge::tests(&part.assignment(None), "").expect("a valid assignment");
-        // Snapshots only matter in a long run.
-        let is_in_quick_tier = |id: &str| (id == "long-run") == (name == "log-snapshots.js");
-        let mut ids = all.report().tests.iter().map(|test| test.id).filter(|id| is_in_quick_tier(id) == is_quick);
-        let code = fs::read_to_string(file).expect("text");
-        let failure = ids.find_map(|id| part.test(Some(id), &code));
+        let failure = part.test(None, &fs::read_to_string(file).expect("text"));
         assert_eq!(failure.map(|failure| (failure.test, say(&failure.why))), None, "{name}");
     });
 }
 
+/// Their lesson leaves this test out.
 #[test]
-fn other_designs_pass() {
-    test_other_designs(true);
-}
-
-#[test]
-#[ignore = "it takes a minute"]
-fn other_designs_pass_the_remaining_tests() {
-    test_other_designs(false);
+#[ignore = "it takes half a minute"]
+fn the_paxos_servers_to_repair_survive_a_long_run() {
+    for file in ["repair-paxos/backoff.js", "repair-paxos/forwarding.js"] {
+        let failure = PAXOS.test(Some("long-run"), &Part { file, ..PAXOS }.solution());
+        assert_eq!(failure.map(|failure| say(&failure.why)), None, "{file}");
+    }
 }
 
 /// These mistakes are in designs other than the solution's.

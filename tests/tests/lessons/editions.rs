@@ -1,0 +1,37 @@
+//! An earlier edition's text was true of its runs when it was released. It stays true for as long as the runs stay the same.
+
+use std::fmt::Write;
+
+use quorum_lesson::{begin_in, edition_folder, play};
+use quorum_testing::files::check_golden;
+
+use super::{curriculum, lesson, text_claims::bind};
+
+/// A digest of all events in the starts and solutions of an edition's steps.
+fn digest_of_runs(folder: &str) -> u64 {
+    let bound = bind(lesson(folder)).unwrap_or_else(|why| panic!("{folder}: {why}"));
+    let mut history = bound.protocol.start(&bound.lesson.scenario).expect("a valid scenario");
+    let mut chains = Vec::new();
+    for step in &bound.steps {
+        // A step without a start continues the run.
+        if let Some(start) = &step.start {
+            begin_in(&step.scenario, &mut *history).expect("a valid scenario");
+            play(start, &mut *history).unwrap_or_else(|why| panic!("{folder}, {}: {why}", step.id));
+        }
+        play(&step.task.script(), &mut *history).unwrap_or_else(|why| panic!("{folder}, {}: {why}", step.id));
+        chains.push(history.run().chain());
+    }
+    quorum_kernel::digest(&chains)
+}
+
+/// If a digest changes, play that edition and read its text again.
+#[test]
+fn the_runs_of_earlier_editions_stay_the_same() {
+    let mut digests = String::new();
+    for id in curriculum().lessons() {
+        for folder in (1..lesson(id).edition()).map(|edition| edition_folder(id, edition)) {
+            writeln!(digests, "{folder} {:016x}", digest_of_runs(&folder)).expect("a string");
+        }
+    }
+    check_golden("tests/lessons/editions.txt", &digests, "UPDATE_GOLDENFILES");
+}
