@@ -1,4 +1,4 @@
-// Shows the download progress. Trunk calls these functions while it fetches the WebAssembly module.
+// Shows the download progress. `crates/tools/xtask/src/site/loader.js` calls these functions.
 export default function boot() {
   const bar = document.getElementById("boot-bar");
   return {

@@ -21,8 +21,6 @@ jobs:
       - uses: actions/checkout@v5
       - run: rustup default 1.95.0
       - uses: Swatinem/rust-cache@v2
-        with:
-          cache-bin: true
       # Without a Chinese font, the tests would measure boxes.
       - run: sudo apt-get -o DPkg::Lock::Timeout=600 install --yes fonts-liberation fonts-droid-fallback
       - run: cargo xtask test
@@ -39,7 +37,5 @@ jobs:
       - uses: actions/checkout@v5
       - run: rustup default 1.95.0
       - uses: Swatinem/rust-cache@v2
-        with:
-          cache-bin: true
       - run: cargo test --workspace
       - run: cargo xtask build --quick

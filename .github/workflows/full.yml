@@ -34,8 +34,6 @@ jobs:
         with:
           node-version: 20
       - uses: Swatinem/rust-cache@v2
-        with:
-          cache-bin: true
       # Without a Chinese font, the tests would measure boxes.
       - run: apt-get update && apt-get install --yes fonts-liberation fonts-droid-fallback
       - run: cargo xtask test --full

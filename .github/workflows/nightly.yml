@@ -1,4 +1,4 @@
-# Runs all checks, compares the crates with the last release, and runs the long sweeps: a million seeds for each protocol,
+# Runs all checks, and the long sweeps: a million seeds for each protocol,
 # and 100,000 for each solution of a lab. Seeds are independent, so each job takes a part of them.
 # If a property is violated, the job fails and keeps the recording. Replay it with: quorum replay violation.json
 name: Nightly
@@ -14,20 +14,6 @@ permissions:
 jobs:
   full:
     uses: ./.github/workflows/full.yml
-
-  semver:
-    runs-on: ubuntu-latest
-    timeout-minutes: 300
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          fetch-depth: 0
-      - run: rustup default 1.95.0
-      - uses: Swatinem/rust-cache@v2
-        with:
-          cache-bin: true
-          cache-targets: false
-      - run: cargo xtask semver
 
   build:
     runs-on: ubuntu-latest

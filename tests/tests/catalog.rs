@@ -48,6 +48,8 @@ fn every_message_used_in_code_is_in_the_catalog() {
     for (name, markers) in [
         ("apps/web", &["t!(", "Text::new("][..]),
         ("core/scene", &["Text::new("]),
+        ("core/scene-engine", &["Text::new("]),
+        ("core/fluent", &["Text::new("]),
         ("protocols", &["Text::new(", "text!("]),
         ("core/lesson", &["Text::new("]),
         ("core/checker", &["Text::new("]),
@@ -75,7 +77,10 @@ fn the_page_has_no_unused_messages() {
     let (sentences, broken) = entries(include_str!("../../crates/core/scene/locales/en.ftl"));
     assert_eq!(broken, []);
     let code: String =
-        ["apps/web", "apps/pages", "core/scene", "core/kernel", "protocols/common"].map(code).concat() + INDEX_HTML;
+        ["apps/web", "apps/pages", "core/scene", "core/scene-engine", "core/fluent", "core/kernel", "protocols/common"]
+            .map(code)
+            .concat()
+            + INDEX_HTML;
     let ids = sentences.iter().map(|sentence| sentence.id.as_str());
     let unused: Vec<&str> = ids.filter(|id| !code.contains(&format!("\"{id}\""))).collect();
     assert!(unused.is_empty(), "unused messages: {unused:?}");
@@ -148,7 +153,16 @@ fn no_message_gets_an_argument_that_it_does_not_use() {
     let places: BTreeMap<String, BTreeSet<String>> =
         english().iter().flat_map(|words| entries(words).0).map(|entry| (entry.id, entry.args)).collect();
     let (mut checked, mut wrong) = (0, Vec::new());
-    for name in ["apps/web", "core/scene", "protocols", "core/lesson", "core/sim", "core/kernel"] {
+    for name in [
+        "apps/web",
+        "core/scene",
+        "core/scene-engine",
+        "core/fluent",
+        "protocols",
+        "core/lesson",
+        "core/sim",
+        "core/kernel",
+    ] {
         for (id, names) in message_arguments(&code(name)) {
             let Some(args) = places.get(&id) else { continue };
             checked += names.len();

@@ -1,5 +1,6 @@
 // Starts a guide. It has no program, but it should work offline like the other pages.
 const page = PAGE, root = new URL(page.root, location).href;
-window.quorumSite = { root, programs: root + page.programs, guide: root + page.path };
+const release = document.querySelector("meta[name=quorum-release]").content;
+window.quorumSite = { root, release, programs: root + page.programs, guide: root + page.path };
 // The guide also works without a service worker.
 import(`${quorumSite.programs}offline.js`).catch(() => {});

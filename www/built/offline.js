@@ -17,17 +17,17 @@ const store = urls => new Promise(done => {
 
 // On a first visit, some files were loaded before there was a service worker.
 async function storeLoaded() {
-  const loaded = performance.getEntriesByType("resource").map(entry => entry.name);
-  const { complete, programs } = await store(loaded.concat(site.guide ?? [], site.needed ?? []));
+  const loaded = performance.getEntriesByType("resource").map(entry => entry.name.replace(/\?release=.*/, ""));
+  const { complete, release } = await store(loaded.concat(site.guide ?? [], site.needed ?? []));
   if (complete || !["downloading", "failed"].includes(site.offline.state)) report({ state: complete ? "complete" : "partial" });
-  report({ outdated: await isOutdated(programs) });
+  report({ outdated: await isOutdated(release) });
 }
 
 // If the page and the service worker differ, either can be the older one.
-async function isOutdated(programs) {
-  if (programs === site.programs) return false;
+async function isOutdated(release) {
+  if (release === site.release) return false;
   const isChecked = await registration.update().then(() => true, () => false);
-  return isChecked && !registration.installing && !registration.waiting && (await store([])).programs !== site.programs;
+  return isChecked && !registration.installing && !registration.waiting && (await store([])).release !== site.release;
 }
 
 site.offline = {

@@ -1,10 +1,11 @@
 // Keeps a copy of the site for offline use.
 //
 // Programs are in a folder that's named after their content, so they come from the cache. Everything else comes from the
-// network if possible. A reload therefore gets the newest version, and an open page keeps its own.
-const { programs, files, languages } = SITE;
+// network if possible, so a reload gets the newest release. An open page names its release in each request, and only gets
+// that one's files. `crates/tools/offline` fills in the next line.
+const { programs, files, languages, release, hashes } = SITE;
 const root = self.registration.scope;
-const cacheName = root + programs;
+const cacheName = root + programs + release;
 const PROGRAMS = /^app-[0-9a-f]+\//;
 // How long to wait for a slow network before using the cached copy, in milliseconds.
 const TIMEOUT = 3000;
@@ -21,10 +22,26 @@ const olderCaches = async () => (await caches.keys())
   .filter(name => name !== cacheName && name.startsWith(root) && PROGRAMS.test(pathOf(name)));
 const storedIn = async name => (await (await caches.open(name)).keys()).map(request => pathOf(request.url));
 
+// Whether a response is this release's version of a file. The host can have another release by now.
+async function isOwn(path, response) {
+  if (response?.status !== 200 || !files.includes(path)) return false;
+  if (PROGRAMS.test(path)) return true;
+  if (!hashes[path]) return (await response.clone().text()).includes(release);
+  const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", await response.clone().arrayBuffer()), 0, 8);
+  return Array.from(hash, byte => byte.toString(16).padStart(2, "0")).join("") === hashes[path];
+}
+
 async function store(isWanted) {
   const cache = await caches.open(cacheName), stored = await storedIn(cacheName);
   const missing = files.filter(path => isWanted(path) && !stored.includes(path));
-  await Promise.all(missing.map(path => cache.add(new Request(root + path, { cache: PROGRAMS.test(path) ? "default" : "no-cache" }))));
+  await Promise.all(missing.map(async path => {
+    // Most files are the same as in the release before.
+    const earlier = await caches.match(root + path, { ignoreVary: true });
+    if (await isOwn(path, earlier)) return cache.put(root + path, earlier);
+    const response = await (PROGRAMS.test(path) ? fetch(root + path) : fetch(`${root}${path}?release=${release}`, { cache: "no-cache" }));
+    if (!await isOwn(path, response)) throw new Error(`The host has another version of ${root}${path}.`);
+    return cache.put(root + path, response);
+  }));
 }
 
 // Stores everything except translations, the guides, the workshop and the workers' programs. Those are only stored if
@@ -35,7 +52,6 @@ self.addEventListener("install", event => event.waitUntil((async () => {
   try {
     const isOptional = path => PROGRAMS.test(path) ? /engine-|workshop/.test(path) : languageOf(path) || isGuide(path);
     await store(path => !isOptional(path) || before.includes(coreOf(path)));
-    if (!(await (await copyOf("")).text()).includes(programs)) throw new Error("The start page is from another version.");
   } catch (why) {
     if (isNew) await caches.delete(cacheName);
     throw why;
@@ -56,17 +72,22 @@ self.addEventListener("message", event => event.waitUntil((async () => {
   // If this fails, the answer says that the copy isn't complete.
   await store(path => event.data === "all" || isLoaded(path) || isInLanguage(path)).catch(() => {});
   const stored = await storedIn(cacheName);
-  event.ports[0].postMessage({ programs: root + programs, complete: files.every(path => stored.includes(path)) });
+  event.ports[0].postMessage({ programs: root + programs, release, complete: files.every(path => stored.includes(path)) });
 })()));
 
 self.addEventListener("fetch", event => {
   const { url, method, mode } = event.request, path = pathOf(url);
   if (method !== "GET" || !url.startsWith(root)) return;
+  const wanted = new URL(url).searchParams.get("release");
   if (PROGRAMS.test(path)) event.respondWith(program(event, path));
-  else event.respondWith(networkFirst(event, path, () => mode === "navigate" ? copyOfPage(path, new URL(url)) : copyOf(path)));
+  else if (mode === "navigate") event.respondWith(networkFirst(download(event, path), () => copyOfPage(path, new URL(url))));
+  else event.respondWith(networkFirst(download(event, path, wanted), () => copyOf(path, wanted ?? release)));
 });
 
-const copyOf = path => caches.match(root + path, { cacheName, ignoreVary: true });
+async function copyOf(path, wanted = release) {
+  const name = (await caches.keys()).find(name => name.startsWith(root) && name.endsWith(`/${wanted}`));
+  return name && caches.match(root + path, { cacheName: name, ignoreVary: true });
+}
 
 // The start page can show the glossary and the lessons, so their own pages aren't stored.
 async function copyOfPage(path, { hash, search }) {
@@ -83,20 +104,23 @@ async function program(event, path) {
 }
 
 // Looks for the copy last, because it can have been stored in the meantime.
-async function networkFirst(event, path, findCopy) {
-  const fresh = download(event, path), isSlow = Date.now() < slowUntil;
+async function networkFirst(fresh, findCopy) {
+  const isSlow = Date.now() < slowUntil;
   const late = new Promise(done => setTimeout(done, isSlow ? 0 : TIMEOUT, "late"));
   const first = await Promise.race([fresh.catch(() => "failed"), late]);
   if (first === "late" && !isSlow) slowUntil = Date.now() + 10 * TIMEOUT;
   return first.status < 500 ? first : await findCopy() ?? fresh;
 }
 
-async function download(event, path) {
+// Fails if the page wants a release that the host no longer has, unless the file is still the same.
+async function download(event, path, wanted) {
   const response = await fetch(event.request);
-  // A newer start page would need programs that aren't stored yet.
-  if (response.status === 200 && (path.startsWith(programs) || isGuide(path) || /^(lessons|words)\/.*\.(json|md|ftl|js)$/.test(path))) {
+  if (await isOwn(path, response)) {
     const copy = response.clone();
     event.waitUntil(caches.open(cacheName).then(cache => cache.put(root + path, copy)).catch(() => {}));
+    if (wanted === release) return response;
   }
-  return response;
+  if (!wanted || wanted === await (await fetch(`${root}release.txt`, { cache: "no-cache" })).text()) return response;
+  event.waitUntil(self.registration.update().catch(() => {}));
+  throw new Error("The host has another release.");
 }

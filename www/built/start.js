@@ -2,8 +2,11 @@
 (page => {
   const text = document.getElementById("static");
   const root = new URL(page.root, location).href;
+  const release = document.querySelector("meta[name=quorum-release]").content;
   const site = window.quorumSite = {
-    root, programs: root + page.programs, pages: page.pages, summaries: ["en", ...page.languages], started: new Map(),
+    root, release, programs: root + page.programs, pages: page.pages, summaries: ["en", ...page.languages], started: new Map(),
+    // With the query, neither a cache nor the service worker answers with another release's file.
+    fetch: (file, options) => fetch(`${root}${file}?release=${release}`, options),
   };
   // The address changes without a reload, which would break relative links.
   for (const link of document.querySelectorAll("link")) link.setAttribute("href", link.href);
@@ -13,7 +16,7 @@
   try { wanted.unshift(localStorage.getItem("quorum.language")); } catch {}
   const language = wanted.find(code => code === "en" || page.languages.includes(code)) ?? "en";
   if (language !== "en") {
-    const file = `locales/${language}.ftl`, download = fetch(root + file);
+    const file = `locales/${language}.ftl`, download = site.fetch(file);
     site.started.set(file, download);
     download.then(response => response.clone().text()).then(quorumTranslate, () => site.started.delete(file));
   }
@@ -53,7 +56,7 @@
       if (site.entry) almostLoaded.then(() => worker.missed || worker.postMessage("download"));
     }
     for (const file of ["locales/languages.json", ...page.files]) {
-      const download = fetch(root + file, { priority: "low" });
+      const download = site.fetch(file, { priority: "low" });
       download.catch(() => site.started.delete(file));
       site.started.set(file, download);
     }

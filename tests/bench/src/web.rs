@@ -32,7 +32,7 @@ const SEARCH_SCRIPT: &str = "const done = arguments[arguments.length - 1];
 
 /// Runs the native benchmark's search in the page's worker. Returns states per second of the worker's working time.
 pub fn search() -> f64 {
-    let mut job = quorum_raft::jobs().declared("raft", None, 1).expect("Raft declares a search");
+    let mut job = quorum_raft::Family::searcher().declared("raft", None, 1).expect("Raft declares a search");
     job.budget = Budget::NONE.with(Fault::Fire, 2);
     let request = serde_json::to_string(&SearchRequest::Begin(Box::new(job))).expect("plain data");
     let script = SEARCH_SCRIPT.replace("REQUEST", &serde_json::to_string(&request).expect("a string"));

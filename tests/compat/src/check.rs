@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::{
-    command_line, editions, facts::differences, grades, program_7aadd8ec, program_27e1408d, program_546e71d8, puzzles,
-    release::Release, stored, texts,
+    command_line, editions, facts::differences, grades, program_27e1408d, program_546e71d8, puzzles, release::Release,
+    stored, texts,
 };
 
 /// One line of a release's `cases.jsonl`.
@@ -88,7 +88,8 @@ impl Check {
                     &release.read("lessons/lab-at-most-once/starter.js"),
                     texts::GLOSSARY,
                 ),
-                "7aadd8ec" => program_7aadd8ec::run(&|file| release.read(file)),
+                #[cfg(feature = "jobs")]
+                "7aadd8ec" => crate::program_7aadd8ec::run(&|file| release.read(file)),
                 "27e1408d" => program_27e1408d::run(&|file| release.read(file)),
                 other => panic!("add the program of {other} to lib.rs and check.rs"),
             },

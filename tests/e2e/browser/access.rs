@@ -8,11 +8,13 @@ fn the_light_theme_is_accessible_on_a_laptop() {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn the_dark_theme_is_accessible_on_a_laptop() {
     check_all_screens("axe-laptop-dark", LAPTOP.dark());
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn the_light_theme_is_accessible_on_a_phone() {
     check_all_screens("axe-phone-light", PHONE);
 }

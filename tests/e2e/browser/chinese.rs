@@ -30,6 +30,7 @@ fn the_first_lesson_works_with_a_mouse() {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn the_first_lesson_works_with_a_keyboard() {
     visit("chinese-keyboard", LAPTOP.chinese().still(), |page| {
         page.go("lessons/what-can-go-wrong/?edition=1");
@@ -122,6 +123,7 @@ fn a_failed_download_is_explained_in_chinese() {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn only_chinese_readers_store_the_chinese_text_for_offline_use() {
     const STORED: &str = "caches.match(quorumSite.root + arg).then(Boolean)";
     for (screen, is_stored) in [(LAPTOP, false), (LAPTOP.chinese(), true)] {

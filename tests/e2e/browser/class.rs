@@ -27,8 +27,7 @@ pub fn field(page: &Page, name: &str) -> String {
 pub fn quorum(folder: &Path, args: &[&str]) -> String {
     let program = Path::new(env!("CARGO_TARGET_TMPDIR")).join("../debug/quorum");
     let output = Command::new(program).current_dir(folder).args(args).output();
-    String::from_utf8_lossy(&output.expect("build it first: cargo test --workspace --test cli --no-run").stdout)
-        .into_owned()
+    String::from_utf8_lossy(&output.expect("build it first: cargo tests --test cli --no-run").stdout).into_owned()
 }
 
 /// Opens a link as a first-time visitor.

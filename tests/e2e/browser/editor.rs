@@ -189,6 +189,7 @@ fn the_preview_only_asks_for_a_marked_circle_if_there_is_one() {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn a_lab_gets_another_write_step() {
     visit("editor-lab", LAPTOP.still(), |page| {
         edit_copy(page, "lab-at-most-once");

@@ -41,6 +41,7 @@ fn win(page: &Page, input: Input) {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn the_first_puzzle_can_be_won_on_the_start_page_in_every_way() {
     for (name, screen, input) in [
         ("mouse", LAPTOP, Page::click as Input),
@@ -106,6 +107,7 @@ fn a_miss_and_a_move_can_be_taken_back() {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn a_challenge_has_the_score_but_not_the_solution() {
     for (name, screen, input) in
         [("mouse", LAPTOP, Page::click as Input), ("touch", PHONE, Page::tap), ("keys", LAPTOP, keyboard)]

@@ -3,6 +3,7 @@
 use quorum_e2e::{LAPTOP, Page, visit};
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn a_learner_crashes_the_leader_forks_and_predicts_by_keyboard() {
     visit("learner-with-a-keyboard", LAPTOP, |page| {
         super::learner::begin_first_edition(page);

@@ -73,6 +73,7 @@ pub fn choose(page: &Page, action: &str) {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn a_lab_goes_from_the_starter_to_the_grade() {
     let (root, hand_ins) = (empty_folder("lab"), empty_folder("lab/hand-ins"));
     visit("lab", LAPTOP.still(), |page| {

@@ -17,6 +17,7 @@ pub fn begin_first_edition(page: &Page) {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn a_learner_crashes_the_leader_forks_the_past_and_predicts() {
     visit("learner-with-a-mouse", LAPTOP, |page| {
         page.go(LESSON);
@@ -184,6 +185,7 @@ fn next(page: &Page, step: &str) {
 
 /// If the learner has already done what the step's button does, the page says how to restart the step.
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn a_stuck_step_can_be_restarted() {
     visit("step-again", LAPTOP.still(), |page| {
         page.go(LESSON);

@@ -42,6 +42,7 @@ mod released;
 mod ring;
 mod rules;
 mod search;
+mod servers;
 mod setup;
 mod sharing;
 mod space_time;

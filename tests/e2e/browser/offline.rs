@@ -27,6 +27,8 @@ fn after_one_visit_a_whole_lesson_works_offline() {
         let search =
             "(caches.match(quorumSite.programs + arg).then(copy => { window.stored = copy; }), !!window.stored)";
         page.until("the search to be stored", search, "engine-search-raft_bg.wasm");
+        // The headless shell never asks for the manifest's icon, but other browsers do.
+        page.until("the icon to be stored", IS_STORED, "icon.png");
         page.host_is_down(true);
         page.reload();
         page.see("[data-step=pay-twice]");
@@ -36,6 +38,7 @@ fn after_one_visit_a_whole_lesson_works_offline() {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn a_language_works_offline_once_it_is_chosen() {
     visit("offline-language", LAPTOP.still(), |page| {
         first_visit(page, "");
@@ -54,6 +57,7 @@ fn a_language_works_offline_once_it_is_chosen() {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn one_button_downloads_the_rest() {
     visit("offline-all", LAPTOP.still(), |page| {
         first_visit(page, "");
@@ -86,6 +90,7 @@ fn one_button_downloads_the_rest() {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn an_update_waits_until_the_lesson_is_closed_and_keeps_the_offline_copy() {
     visit("update", LAPTOP.still(), |page| {
         first_visit(page, "lessons/raft-election/?edition=1");
@@ -105,6 +110,67 @@ fn an_update_waits_until_the_lesson_is_closed_and_keeps_the_offline_copy() {
         page.see(".live [data-node]");
         page.see("[data-offline]");
         page.see_no("[data-action=update]");
+    });
+}
+
+/// The text of a lesson that none of these tests opens before the update.
+const TEXT: &str = "lessons/raft-prevote/en.md";
+
+fn text_with_new_title(page: &Page) -> String {
+    format!("# A new title\n{}", page.site_file(TEXT).split_once('\n').expect("it has a title").1)
+}
+
+/// Asks for a file as the page's program does. `null` if that fails.
+fn fetched(page: &Page, file: &str) -> Value {
+    page.value("quorumSite.fetch(arg).then(got => got.text(), () => null)", file)
+}
+
+#[test]
+fn an_open_page_never_gets_a_file_from_a_later_release() {
+    const NOT_STORED: &str = "lessons/raft-prevote/zh.md";
+    const UNCHANGED: &str = "lessons/raft-election/zh.md";
+    visit("update-open-page", LAPTOP.still(), |page| {
+        first_visit(page, "");
+        // At first, the browser can't get the new service worker.
+        page.host_loses(Some("/service-worker.js"));
+        page.expect_in_console("net::ERR_FAILED");
+        page.host_publishes(&[(TEXT, &text_with_new_title(page)), (NOT_STORED, "# 新标题")]);
+        assert_eq!(fetched(page, TEXT), page.site_file(TEXT));
+        assert_eq!(fetched(page, NOT_STORED), Value::Null);
+        assert_eq!(fetched(page, UNCHANGED), page.site_file(UNCHANGED));
+
+        page.host_loses(None);
+        page.value("document.dispatchEvent(new Event('visibilitychange'))", Value::Null);
+        page.see("[data-action=update]");
+        assert_eq!(fetched(page, TEXT), page.site_file(TEXT));
+        assert_eq!(fetched(page, NOT_STORED), Value::Null);
+    });
+}
+
+#[test]
+fn an_update_of_one_lesson_reaches_the_offline_copy() {
+    visit("update-lesson", LAPTOP.still(), |page| {
+        first_visit(page, "");
+        let old = page.value("quorumSite.release", Value::Null);
+        page.host_publishes(&[(TEXT, &text_with_new_title(page))]);
+        page.value("document.dispatchEvent(new Event('visibilitychange'))", Value::Null);
+        page.see("[data-action=update]");
+        page.host_is_down(true);
+        page.click("[data-action=update]");
+        page.until("the reload", "quorumSite.release !== arg", old);
+        assert_eq!(fetched(page, TEXT), text_with_new_title(page));
+    });
+}
+
+/// Somebody has edited a built site, or its host hasn't got all of a new release yet.
+#[test]
+fn a_file_that_is_not_part_of_the_release_is_shown_but_not_stored() {
+    visit("update-edited", LAPTOP.still(), |page| {
+        first_visit(page, "");
+        page.host_gives(TEXT, "# Edited");
+        assert_eq!(fetched(page, TEXT), "# Edited");
+        page.host_is_down(true);
+        assert_eq!(fetched(page, TEXT), page.site_file(TEXT));
     });
 }
 

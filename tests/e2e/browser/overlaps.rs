@@ -27,6 +27,7 @@ enum Lessons {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn every_text_in_the_first_lesson_of_each_unit_can_be_read() {
     check_lessons("overlaps-sample", LAPTOP, Lessons::FirstOfUnits(usize::MAX));
 }

@@ -9,6 +9,7 @@ const POSITIONS: &str = "all(arg).map(element => {
 })";
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn the_text_shows_without_webassembly_and_does_not_shift() {
     let pages = [
         ("", "by breaking them", ".hero :is(h1, .lede, .go a), .sec .head h2, .unit:first-of-type h3"),

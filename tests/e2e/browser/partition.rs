@@ -57,6 +57,7 @@ fn an_isolated_server_can_be_reconnected_by_keyboard() {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn a_server_can_be_dragged_across_the_wall() {
     const MIDDLE: &str = "(box => [box.x + box.width / 2, box.y + box.height / 2])(one(arg).getBoundingClientRect())";
     const DONE: [&str; 6] = [

@@ -205,6 +205,7 @@ fn a_step_switches_to_manual_mode() {
 
 /// Checks every step of the test lesson with axe.
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn every_part_is_accessible() {
     let narrow = Screen { width: 320, height: 640, ..PHONE };
     for (name, screen) in [

@@ -60,6 +60,7 @@ fn figure_8_is_won_on_the_picture_and_its_recap_shows_earlier_events() {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn every_kind_of_picture_is_accessible() {
     for screen in [LAPTOP.dark(), PHONE.chinese()] {
         visit("picture-kinds", screen.still(), |page| {

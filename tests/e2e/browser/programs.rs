@@ -1,17 +1,13 @@
 //! A learner writes a server in Python, and watches it in the page: from a file, and live.
 
-use std::{
-    fs,
-    io::{BufRead, BufReader},
-    path::{Path, PathBuf},
-    process::{Child, Command, Stdio},
-};
+use std::{fs, path::PathBuf};
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 
 use crate::{
     class::{empty_folder, quorum},
     labs::wait_for_results,
+    servers::Server,
 };
 
 const SOLUTION: &str = include_str!("../../../crates/apps/programs/languages/python/lock/solution.py");
@@ -78,25 +74,14 @@ fn a_failing_run_opens_without_its_program() {
     }
 }
 
-struct Serving(Child);
-
-impl Drop for Serving {
-    fn drop(&mut self) {
-        let _ended = (self.0.kill(), self.0.wait());
-    }
-}
-
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn a_served_program_is_tested_again_when_it_changes() {
-    let (folder, site) = (project("live-program"), std::env::var("QUORUM_SITE").expect("a built site"));
-    let mut command = Command::new(Path::new(env!("CARGO_TARGET_TMPDIR")).join("../debug/quorum"));
-    command.current_dir(&folder).args(["serve", "--port", "0", "--site", &site, "--", "python3", "server.py"]);
-    let mut serving = Serving(command.stdout(Stdio::piped()).spawn().expect("it starts"));
-    let mut lines = BufReader::new(serving.0.stdout.take().expect("it's piped")).lines().map_while(Result::ok);
-    let address = lines.find_map(|line| line.split(' ').find(|word| word.starts_with("http")).map(str::to_owned));
+    let folder = project("live-program");
+    let server = Server::built(&folder, &["--", "python3", "server.py"]);
     let save = |code: &str| fs::write(folder.join("server.py"), code).expect("written");
     visit("live-program", LAPTOP.still(), |page| {
-        page.go_to(&format!("{}#/lesson/lab-lock", address.expect("it prints its address")));
+        page.go_to(&format!("{}#/lesson/lab-lock", server.address));
         page.read("[data-test=several-clients][data-status=failed]", "both hold the lock");
         page.hurry();
         page.click("[data-action=watch]");

@@ -102,6 +102,7 @@ fn arrow_keys_move_around_the_ring_and_describe_each_item() {
 }
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn a_phone_shows_the_ring_and_the_bar_chart() {
     for screen in [PHONE, PHONE.dark()] {
         visit("ring-phone", screen.still(), |page| {

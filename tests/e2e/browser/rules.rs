@@ -5,7 +5,7 @@ use serde_json::Value;
 
 #[test]
 fn a_rule_lights_up_and_leads_to_the_line_that_has_run() {
-    const LOADED: &str = "performance.getEntriesByType('resource').some(file => file.name.endsWith('-code.json'))";
+    const LOADED: &str = "performance.getEntriesByType('resource').some(file => file.name.includes('-code.json'))";
     for screen in [LAPTOP, PHONE.dark()] {
         visit("rules", screen.still(), |page| {
             page.open_sandbox();

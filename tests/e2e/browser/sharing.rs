@@ -385,6 +385,7 @@ const PLAY: &str = "
     })().catch(why => done({ why: String(why) }));";
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn links_to_random_sessions_reproduce_their_digests() {
     check_session_links(1..=10);
 }

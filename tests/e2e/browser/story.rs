@@ -4,6 +4,7 @@ use quorum_e2e::{LAPTOP, PHONE, Screen, visit};
 use serde_json::Value;
 
 #[test]
+#[ignore = "takes over 15 seconds"]
 fn playback_narrates_an_election() {
     for (screen, name) in [(LAPTOP, "story"), (PHONE, "story-on-a-phone")] {
         visit(name, screen, |page| {

@@ -4,7 +4,7 @@
 mod controls;
 mod puzzle;
 
-use quorum_e2e::{Page, Screen, site_file, site_has, visit};
+use quorum_e2e::{Page, Screen, site_file, visit};
 use quorum_lesson_core::{Curriculum, HandIn, Lesson, PlantedBug, StepTask};
 use quorum_tests::plan::{self, Action, Plan};
 use serde_json::{Value, json};
@@ -46,9 +46,9 @@ pub fn progress_key(lesson: &Lesson) -> String {
     }
 }
 
-/// The address that links use for a lesson. A development server has no page for it.
+/// The address that links use for a lesson.
 fn address(id: &str) -> String {
-    if site_has(&format!("lessons/{id}/index.html")) { format!("lessons/{id}/") } else { format!("#/lesson/{id}") }
+    format!("lessons/{id}/")
 }
 
 /// Walks through a lesson as a new visitor, so that no other lesson has loaded any engine or text for it.

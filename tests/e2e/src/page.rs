@@ -151,6 +151,11 @@ impl Page {
         self.site.update();
     }
 
+    /// Makes the host replace the site with one that has the same programs. Each change is a path and its new text.
+    pub fn host_publishes(&self, changes: &[(&str, &str)]) {
+        self.site.publish(changes);
+    }
+
     /// Goes to an address relative to the site, such as `#/sandbox`.
     pub fn go(&self, path: &str) {
         self.go_to(&format!("{}{path}", self.site.address()));

@@ -1,6 +1,7 @@
 //! Serves the built site under the subpath it was built for, with the failures that a test asks for.
 
 use std::{
+    collections::BTreeMap,
     fs,
     path::{Path, PathBuf},
     sync::{Arc, Mutex, MutexGuard, PoisonError},
@@ -39,6 +40,8 @@ struct HostState {
     missing: Vec<String>,
     /// Whether connections are closed without an answer.
     down: bool,
+    /// The files of a newer release, by their paths in the site.
+    published: BTreeMap<String, Vec<u8>>,
     /// Whether the programs have moved to another folder, as in a new version.
     updated: bool,
 }
@@ -62,6 +65,20 @@ pub fn site_file(path: &str) -> String {
 /// Whether the built site has this file. `path` is relative to the site's folder.
 pub fn site_has(path: &str) -> bool {
     folder().0.join(path).is_file()
+}
+
+/// Adds the files in and below a folder of the site. Only the names of programs and compressed copies matter.
+fn read_folder(site: &Path, folder: &str, files: &mut BTreeMap<String, Vec<u8>>) {
+    for entry in fs::read_dir(site.join(folder)).expect("the site can be read").flatten() {
+        let path = format!("{folder}{}", entry.file_name().display());
+        if entry.path().is_dir() {
+            read_folder(site, &format!("{path}/"), files);
+        } else if path.starts_with("app-") || path.ends_with(".gz") {
+            files.insert(path, Vec::new());
+        } else {
+            files.insert(path, fs::read(entry.path()).expect("the site can be read"));
+        }
+    }
 }
 
 impl Site {
@@ -106,8 +123,19 @@ impl Site {
         self.host.state().down = down;
     }
 
-    /// Serves a new version from now on.
+    /// Serves a new release from now on, in which these files have changed.
+    pub fn publish(&self, changes: &[(&str, &str)]) {
+        let mut files = BTreeMap::new();
+        read_folder(&self.host.folder, "", &mut files);
+        files.extend(changes.iter().map(|(path, text)| ((*path).to_owned(), text.as_bytes().to_vec())));
+        let stamped = quorum_offline::stamp(&files).expect("the site has a service worker");
+        let changes = changes.iter().map(|(path, text)| ((*path).to_owned(), (*text).to_owned()));
+        self.host.state().published = changes.chain(stamped).map(|(path, text)| (path, text.into_bytes())).collect();
+    }
+
+    /// Serves a new release with new programs from now on.
     pub fn update(&self) {
+        self.publish(&[("lessons/index.json", &(site_file("lessons/index.json") + "\n"))]);
         self.host.state().updated = true;
     }
 
@@ -148,7 +176,10 @@ impl Host {
             return path.contains(NEW).then(|| self.find(&path.replace(NEW, "app-")))?;
         }
         let found = self.find(path)?;
-        let Ok(text) = str::from_utf8(&found.content) else { return Some(found) };
+        if !found.kind.starts_with("text/html") && !path.ends_with(quorum_offline::SERVICE_WORKER) {
+            return Some(found);
+        }
+        let text = String::from_utf8_lossy(&found.content);
         // The policy has the hashes of the old scripts.
         let text = text.replace("Content-Security-Policy", "none");
         let text = text.replace("/app-", &format!("/{NEW}")).replace("\"app-", &format!("\"{NEW}"));
@@ -164,7 +195,12 @@ impl Host {
             return Some(Response::file(Path::new(path), text.clone()));
         }
         let file = if path.ends_with('/') { format!("{path}index.html") } else { path.to_owned() };
-        let found = file.strip_prefix(&self.base).and_then(|file| Response::file_in(&self.folder, file));
+        let found = file.strip_prefix(&self.base).and_then(|file| {
+            let published = self.state().published.get(file).cloned();
+            published
+                .map(|content| Response::file(Path::new(file), content))
+                .or_else(|| Response::file_in(&self.folder, file))
+        });
         if found.is_none() {
             self.state().missing.push(path.to_owned());
         }

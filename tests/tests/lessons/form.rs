@@ -3,7 +3,7 @@
 use quorum_dispatch::check;
 use quorum_lesson::{Lesson, Step, StepTask, edition_folder, task_digest};
 
-use super::{curriculum, file, lesson, text_problems};
+use super::{curriculum, file, is_wanted, lesson, text_problems};
 
 /// Whether learners choose their own moves in this step.
 fn is_played(step: &Step) -> bool {
@@ -52,12 +52,29 @@ fn goals_have_fewer_than_30_words() {
 }
 
 #[test]
-fn earlier_editions_pass_the_check_and_share_only_unchanged_steps() {
+fn every_lesson_passes_the_check() {
+    // The command line's tests check the labs, and solve the puzzles.
+    for id in curriculum().lessons().filter(|id| is_wanted(id) && !lesson(id).runs_programs()) {
+        assert_eq!(check(&lesson(id)), Ok(()), "{id}");
+    }
+}
+
+#[test]
+#[ignore = "it takes a minute"]
+fn earlier_editions_pass_the_check() {
+    for id in curriculum().lessons() {
+        for folder in (1..lesson(id).edition()).map(|edition| edition_folder(id, edition)) {
+            assert_eq!(check(&lesson(&folder)), Ok(()), "{folder}");
+        }
+    }
+}
+
+#[test]
+fn earlier_editions_have_their_text_and_share_only_unchanged_steps() {
     for id in curriculum().lessons() {
         let (json, current) = (file(&format!("{id}/lesson.json")), lesson(id));
         for folder in (1..current.edition()).map(|edition| edition_folder(id, edition)) {
             let (earlier_json, earlier): (_, Lesson) = (file(&format!("{folder}/lesson.json")), lesson(&folder));
-            assert_eq!(check(&earlier), Ok(()), "{folder}");
             for text in ["en.md", "zh.md"] {
                 assert_eq!(text_problems(&earlier, &file(&format!("{folder}/{text}"))), [""; 0], "{folder}/{text}");
             }

@@ -280,6 +280,7 @@ fn assert_known(json: &Value) {
 }
 
 #[test]
+#[ignore = "it takes 20 seconds"]
 fn pictures_survive_faults_and_keep_their_nodes_in_place() {
     let nodes = |scene: &Scene| -> Vec<String> {
         let named = lines(picture(scene)).into_iter().filter(|line| line.starts_with(['n', 'c']));

@@ -51,18 +51,19 @@ impl Contents {
         if self.class {
             site.remove_solutions();
         }
-        site.update_offline_list()?;
+        site.stamp()?;
         Ok(site)
     }
 }
 
 fn is_site(folder: &Path) -> bool {
-    ["index.html", "service-worker.js", "lessons/index.json"].iter().all(|file| folder.join(file).is_file())
+    ["index.html", quorum_offline::SERVICE_WORKER, "lessons/index.json"].iter().all(|file| folder.join(file).is_file())
 }
 
 /// Writes the site into a folder.
 pub fn write(out: &Path, contents: &Contents) -> Result<Outcome> {
-    let site = contents.apply(contents.built()?)?;
+    let mut site = contents.apply(contents.built()?)?;
+    site.compress_pages()?;
     // Files from an earlier run could be solutions, so they have to go. Only a folder that this command wrote is emptied.
     let mark = out.join(".quorum-site");
     let earlier = fs::read_to_string(&mark).ok();
@@ -87,7 +88,7 @@ pub fn serve(port: u16, contents: Contents, command: Vec<OsString>) -> Result<Ou
     let is_live = live.is_some();
     let get = move |request: Request| {
         let (path, mut site) = (request.path.trim_start_matches('/'), site.lock().expect("no request has panicked"));
-        let is_page = !path.contains('.');
+        let is_page = path.is_empty() || path.ends_with('/');
         // A reload shows the latest version of the instructor's lessons.
         if is_page {
             match contents.apply(built.clone()) {

@@ -166,15 +166,31 @@ fn a_recorded_run_replays_from_its_file_and_from_its_link() {
     assert!(rejected.contains("n1 isn’t down"), "{rejected}");
 }
 
-/// This includes the labs: their starters and wrong solutions have to fail, and their solutions have to pass.
-#[test]
-fn the_claims_in_the_lessons_are_true_and_a_false_claim_is_found() {
-    let report = output_of(&["lesson", "check"], 0);
+/// Checks a lesson, or a folder of them. This solves the puzzles, and tests a lab's starters and its right and wrong solutions.
+fn assert_passes_the_check(path: &str) {
+    let report = output_of(&["lesson", "check", path], 0);
     assert!(report.contains(" 0 problems"));
     // The first lesson ends with a playground in which many tricks work.
     let is_exempt = |lesson: &&str| lesson.starts_with("what-can-go-wrong");
     let warned = report.split("lessons/").filter(|lesson| !is_exempt(lesson) && lesson.contains("warning: "));
     assert_eq!(warned.collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+#[ignore = "it takes minutes"]
+fn all_lessons_pass_the_check() {
+    assert_passes_the_check("lessons");
+}
+
+/// `cargo xtask test --changed` names the changed lessons in `QUORUM_LESSON`.
+#[test]
+fn the_named_lessons_pass_the_check() {
+    let named = std::env::var("QUORUM_LESSON").unwrap_or_else(|_| "raft-election,lab-lock,repair-lock".to_owned());
+    named.split(',').for_each(|id| assert_passes_the_check(&format!("lessons/{id}")));
+}
+
+#[test]
+fn a_false_claim_is_found() {
     let folder = tempfile::tempdir().expect("a folder");
     let lesson = folder.path().join("raft-election");
     std::fs::create_dir(&lesson).expect("created");

@@ -1,7 +1,7 @@
 //! Writes the HTML that people read before any WebAssembly has arrived: the start page, the glossary, each lesson, and the
 //! guide for instructors. With the argument `chapters`, it writes those instead.
 //!
-//! `cargo xtask build` runs this in the project's root, and puts the result into `www/index.html`. The markup uses the
+//! `cargo xtask` runs this in the project's root, and puts the result into `www/index.html`. The markup uses the
 //! classes of the live page, so nothing moves when that takes over. A browser test compares the two.
 
 /// Returns a message in English: `t!("tab-title", title = name)`.
@@ -21,6 +21,8 @@ mod page;
 mod prose;
 
 fn main() -> anyhow::Result<()> {
+    // The files can be newer than this program, and it has no protocol's text of its own.
+    quorum_scene_core::i18n::extend(&quorum_families::english(".".as_ref())?);
     let course = course::Course::read()?;
     if std::env::args().nth(1).as_deref() == Some("chapters") {
         println!("{}", serde_json::to_string(&chapters::pages(&course)?)?);

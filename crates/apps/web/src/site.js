@@ -1,7 +1,5 @@
-// Where the site's files are. A built site says so in `window.quorumSite` (`www/built/start.js`). On a development server,
-// everything is next to the page.
-const here = new URL(".", location).href;
-const site = window.quorumSite ?? { root: here, programs: here, pages: [], summaries: [], started: new Map() };
+// Where the site's files are. `www/built/start.js` says so.
+const site = window.quorumSite;
 
 // Returns a download or a worker that was started while the page's program was still loading.
 function take(name) {
@@ -15,7 +13,9 @@ export const root = () => site.root;
 export const program_file = name => site.programs + name;
 export const has_page = path => site.pages.includes(path);
 export const has_summaries = language => site.summaries.includes(language);
-export const fetch_file = path => take(path) ?? fetch(site.root + path);
+export const fetch_file = path => take(path) ?? site.fetch(path);
+// Only a development server's pages have no release.
+export const is_in_development = () => !site.release;
 
 export function start_worker(script) {
   const worker = take(script) ?? new Worker(site.programs + script);

@@ -15,6 +15,7 @@ extern "C" {
     /// Whether the build wrote the lessons' summaries in this language.
     pub fn has_summaries(language: &str) -> bool;
     pub fn fetch_file(path: &str) -> Promise;
+    pub fn is_in_development() -> bool;
     #[wasm_bindgen(catch)]
     pub fn start_worker(script: &str) -> Result<Worker, JsValue>;
     /// Stops a worker. Its handlers are never called again.

@@ -8,7 +8,7 @@ mod worker;
 
 pub use worker::{now_ms, send_json};
 
-use quorum_scene_core::{Command, Engine, Family, Problem, Text, WorkerMessage};
+use quorum_scene_engine::{Command, Engine, Family, Problem, Text, WorkerMessage};
 
 /// Handles commands for as long as the worker lives.
 pub fn serve<F: Family>() {

@@ -13,7 +13,7 @@ use quorum_checker::{
 use quorum_jobs::{Jobs, check_json};
 use quorum_kernel::{Family, Method, Text};
 use quorum_lesson_core::ToolRequest;
-use quorum_scene_core::WorkerMessage;
+use quorum_scene_engine::WorkerMessage;
 
 use crate::worker::{allocated_bytes, later, now_ms, on_message, send_bytes, send_json};
 

@@ -1,60 +1,46 @@
 //! The functions of some protocols, without their types.
 
-use quorum_checker::search_job::{self, BadSearchJob, RunningSearch, SearchJob};
-use quorum_kernel::{BadChoice, Family, LabProtocol, Visitor};
+use core::ops::Deref;
+
+use quorum_checker::{
+    CompiledProtocol, Searcher, SweepJob,
+    search_job::{BadSearchJob, RunningSearch, SearchJob},
+};
+use quorum_kernel::{BadChoice, Family};
 use quorum_lesson_core::{AnyProtocol, BeginSearch};
 use quorum_sim::Finding;
 
-use crate::sweep::SweepJob;
-
 /// The work that can be done with some protocols. Collect several families' jobs to get all of their protocols.
-pub struct Jobs(Vec<Entry>);
+pub struct Jobs {
+    searcher: Searcher,
+    entries: Vec<Entry>,
+}
 
-/// One protocol's functions.
+/// What a lesson needs from its protocol.
 pub(crate) struct Entry {
     pub protocol: AnyProtocol,
     pub begin: BeginSearch,
 }
 
-struct Describe;
-
-impl Visitor for Describe {
-    type Output = Entry;
-
-    fn visit<P: LabProtocol>(self) -> Entry {
-        Entry { protocol: AnyProtocol::erased::<P>(), begin: search_job::begin::<P> }
-    }
-}
-
 impl Jobs {
     /// The jobs for a family's protocols.
     pub fn of<F: Family>() -> Self {
-        Self(F::IDS.iter().filter_map(|id| F::visit(id, Describe)).collect())
+        Searcher::of::<F>().into()
     }
 
-    /// Starts a search.
-    ///
-    /// # Errors
-    /// If the job is invalid.
+    /// See [`Searcher::begin`].
     pub fn begin(&self, job: &SearchJob) -> Result<Box<dyn RunningSearch>, BadSearchJob> {
-        let id = &job.start.scenario.protocol;
-        (self.entry(id).ok_or_else(|| BadSearchJob::Protocol(id.clone()))?.begin)(job)
+        self.searcher.begin(job)
     }
 
-    /// The search that a protocol, or one of its variants, declares as worth running.
-    ///
-    /// # Errors
-    /// If there's no such protocol or variant.
+    /// See [`Searcher::declared`].
     pub fn declared(&self, protocol: &str, mutant: Option<&str>, seed: u64) -> Result<SearchJob, BadSearchJob> {
-        let found = self.protocol(protocol).ok_or_else(|| BadSearchJob::Protocol(protocol.to_owned()))?;
-        SearchJob::main(found.info, mutant, seed)
+        self.searcher.declared(protocol, mutant, seed)
     }
 
-    /// Looks for the lowest seed with a violation. `None` if there's no such protocol.
+    /// See [`Searcher::sweep`].
     pub fn sweep(&self, protocol: &str, job: &SweepJob) -> Option<Result<Option<Finding>, BadChoice>> {
-        let protocol = self.protocol(protocol)?.info;
-        let first_bad = job.run(protocol, None).map(|report| report.first_bad);
-        Some(first_bad.map(|first| first.and_then(|(choice, seed)| protocol.sweep_seed(&choice, seed))))
+        self.searcher.sweep(protocol, job)
     }
 
     /// The protocol with this ID.
@@ -63,16 +49,35 @@ impl Jobs {
     }
 
     pub(crate) fn entry(&self, id: &str) -> Option<&Entry> {
-        self.0.iter().find(|entry| entry.protocol.id == id)
+        self.entries.iter().find(|entry| entry.protocol.id == id)
     }
 
     pub(crate) fn ids(&self) -> Vec<&'static str> {
-        self.0.iter().map(|entry| entry.protocol.id).collect()
+        self.entries.iter().map(|entry| entry.protocol.id).collect()
+    }
+}
+
+impl From<Searcher> for Jobs {
+    fn from(searcher: Searcher) -> Self {
+        let entry = |compiled: &CompiledProtocol| Entry {
+            protocol: AnyProtocol::from_parts(compiled.info, compiled.parse_condition),
+            begin: compiled.begin,
+        };
+        Self { entries: searcher.compiled().iter().map(entry).collect(), searcher }
+    }
+}
+
+/// Functions that take a [`Searcher`], like those of `quorum-testing`, accept jobs too.
+impl Deref for Jobs {
+    type Target = Searcher;
+
+    fn deref(&self) -> &Searcher {
+        &self.searcher
     }
 }
 
 impl FromIterator<Jobs> for Jobs {
     fn from_iter<I: IntoIterator<Item = Jobs>>(families: I) -> Self {
-        Self(families.into_iter().flat_map(|family| family.0).collect())
+        families.into_iter().map(|family| family.searcher).collect::<Searcher>().into()
     }
 }

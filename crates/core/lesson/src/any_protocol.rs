@@ -1,11 +1,13 @@
 //! Protocols and conditions without their types. Apart from the schema, nothing else in this crate is compiled per protocol.
 
-use core::{any::Any, fmt};
+use core::fmt;
 use std::rc::Rc;
 
-use quorum_kernel::{Condition, LabProtocol, Monitor, Text, World};
-use quorum_sim::{AnyHistory, AnyRun, BadScenario, History, ProtocolInfo, Run, Scenario};
-use serde::Deserialize;
+use quorum_kernel::{LabProtocol, Text};
+use quorum_sim::{
+    AnyHistory, AnyRun, BadScenario, History, ProtocolInfo, Scenario,
+    run_condition::{ParseCondition, RunCondition, parse_condition},
+};
 use serde_json::Value;
 
 /// Any protocol, as lessons see it.
@@ -16,7 +18,7 @@ pub struct AnyProtocol {
     /// What it declares.
     pub info: &'static ProtocolInfo,
     start: Start,
-    parse_condition: fn(&Value) -> serde_json::Result<AnyCondition>,
+    parse_condition: ParseCondition,
 }
 
 type Start = fn(&'static ProtocolInfo, Scenario) -> Result<Box<dyn AnyHistory>, BadScenario>;
@@ -31,14 +33,15 @@ impl AnyProtocol {
         Self { start: |_, scenario| Ok(Box::new(History::<P>::new(scenario)?)), ..Self::erased::<P>() }
     }
 
-    /// The same with plain [`Run`]s, which compiles far less code for `P`.
+    /// The same with plain [`Run`](quorum_sim::Run)s, which compiles far less code for `P`.
     pub fn erased<P: LabProtocol>() -> Self {
-        Self {
-            id: P::ID,
-            info: ProtocolInfo::of::<P>(),
-            start: start_erased,
-            parse_condition: |json| Ok(AnyCondition(Rc::new(Condition::<P>::deserialize(json)?))),
-        }
+        Self::from_parts(ProtocolInfo::of::<P>(), parse_condition::<P>)
+    }
+
+    /// The same from the parts that a family has compiled.
+    #[doc(hidden)]
+    pub fn from_parts(info: &'static ProtocolInfo, parse_condition: ParseCondition) -> Self {
+        Self { id: info.id, info, start: start_erased, parse_condition }
     }
 
     /// Creates a history without events.
@@ -54,7 +57,8 @@ impl AnyProtocol {
     /// # Errors
     /// If it's neither one of the protocol's conditions nor a general one.
     pub fn condition(&self, json: &Value) -> serde_json::Result<AnyCondition> {
-        (self.parse_condition)(json).or_else(|error| (self.parse_condition)(&with_quotes(json)).map_err(|_| error))
+        let parse = self.parse_condition;
+        parse(json).or_else(|error| parse(&with_quotes(json)).map_err(|_| error)).map(AnyCondition)
     }
 }
 
@@ -73,7 +77,7 @@ fn with_quotes(json: &Value) -> Value {
     }
 }
 
-/// A [`Condition`] of any protocol. Its methods panic if they get a run of another protocol.
+/// A [`Condition`](quorum_kernel::Condition) of any protocol. Its methods panic if they get a run of another protocol.
 #[derive(Clone)]
 pub struct AnyCondition(Rc<dyn RunCondition>);
 
@@ -93,28 +97,4 @@ impl fmt::Debug for AnyCondition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("AnyCondition").finish_non_exhaustive()
     }
-}
-
-trait RunCondition {
-    fn holds_in(&self, run: &dyn AnyRun) -> bool;
-    fn progress_in(&self, run: &dyn AnyRun) -> Option<Text>;
-}
-
-impl<P: LabProtocol> RunCondition for Condition<P> {
-    fn holds_in(&self, run: &dyn AnyRun) -> bool {
-        let (world, monitor) = downcast::<P>(run);
-        self.holds(world, monitor)
-    }
-
-    fn progress_in(&self, run: &dyn AnyRun) -> Option<Text> {
-        let (world, monitor) = downcast::<P>(run);
-        self.progress(world, monitor)
-    }
-}
-
-/// The state of a run, whether its types are erased or not.
-fn downcast<P: LabProtocol>(run: &dyn AnyRun) -> (&World<P>, &Monitor<P>) {
-    let erased = <dyn Any>::downcast_ref::<Run>(run).and_then(Run::downcast);
-    let typed = || <dyn Any>::downcast_ref::<Run<P>>(run).map(|run| (run.world(), run.monitor()));
-    erased.or_else(typed).expect("a lesson only runs its own protocol")
 }

@@ -16,15 +16,14 @@ use fluent_bundle::{FluentArgs, FluentValue};
 use quorum_kernel::{Arg, Text};
 use quorum_lesson_core::prose::Names;
 
-mod audit;
 mod catalog;
 mod language;
 mod renamed;
 mod style;
 
-pub use audit::{BYTES_MAX, CatalogError, Entry, entries};
 pub use catalog::Catalog;
 pub use language::{Direction, ENGLISH, Language, languages, pick};
+pub use quorum_fluent::{BYTES_MAX, CatalogError, Entry, entries};
 pub use renamed::{LinkedRenames, add_renames, earlier_legend_names, with_current_names};
 use style::{STYLE, Style};
 

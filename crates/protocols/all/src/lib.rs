@@ -3,7 +3,7 @@
 pub use quorum_common::{client, linearizable, machine, property, vector_clock};
 pub use quorum_kernel::{Family, Visitor};
 
-use quorum_common::Jobs;
+use quorum_jobs::Jobs;
 use quorum_kernel::{Program, joined, total};
 
 macro_rules! register {
@@ -33,7 +33,7 @@ macro_rules! register {
 
         /// Searches, sweeps, the lesson check and grading for all protocols.
         pub fn jobs() -> Jobs {
-            [$($package::jobs()),*].into_iter().collect()
+            [$(Jobs::from($package::Family::searcher())),*].into_iter().collect()
         }
     };
 }

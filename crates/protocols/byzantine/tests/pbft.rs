@@ -3,8 +3,8 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use quorum_byzantine::pbft::{Operation, Pbft, Report, repeated};
+use quorum_checker::SweepJob;
 use quorum_common::session::{Call, Serial};
-use quorum_jobs::SweepJob;
 use quorum_kernel::{LabProtocol, NodeId};
 use quorum_testing::scripted::choice;
 
@@ -80,7 +80,11 @@ fn sweeps_of_larger_clusters_only_find_the_small_quorums() {
     let finds = |servers, traitors: u32, mutant: Option<&str>| {
         let (options, mutant) = ([("traitors".to_owned(), traitors)].into(), mutant.map(str::to_owned));
         let job = SweepJob { seeds: 0..200, servers: Some(servers), options, mutant };
-        quorum_byzantine::jobs().sweep("pbft", &job).expect("it's in the family").expect("a cluster").is_some()
+        quorum_byzantine::Family::searcher()
+            .sweep("pbft", &job)
+            .expect("it's in the family")
+            .expect("a cluster")
+            .is_some()
     };
     assert!(!finds(6, 1, None) && !finds(9, 2, None) && finds(6, 1, Some("quorum-2f-plus-1")));
 }

@@ -1,7 +1,7 @@
 //! Turns a package into a family.
 
 /// Declares a family with its ID and its protocols: `family!("raft": raft::Raft, rpc::Rpc);`. This defines the type
-/// `Family`, the function `jobs`, and the package's [`Handler`](crate::handler!).
+/// `Family` and the package's [`Handler`](crate::handler!). With the feature `jobs`, it defines the function `jobs` too.
 #[macro_export]
 macro_rules! family {
     ($id:literal: $($protocol:ty),+ $(,)?) => {
@@ -21,13 +21,36 @@ macro_rules! family {
             }
         }
 
-        /// Searches, sweeps, the lesson check and grading for this package's protocols.
-        // They're compiled here, once for the tests, the command line and the page's programs.
-        #[inline(never)]
-        pub fn jobs() -> $crate::Jobs {
-            $crate::Jobs::of::<Family>()
+        impl Family {
+            /// Searches and sweeps this package's protocols.
+            // They're compiled here, once for the tests, the command line and the page's programs.
+            #[inline(never)]
+            pub fn searcher() -> $crate::Searcher {
+                $crate::Searcher::of::<Family>()
+            }
         }
 
+        $crate::jobs_function!();
         $crate::handler!();
     };
+}
+
+// A `cfg` inside of a macro would test the features of the package that uses it, so there are two macros.
+#[cfg(feature = "jobs")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! jobs_function {
+    () => {
+        /// Searches, sweeps, the lesson check and grading for this package's protocols.
+        pub fn jobs() -> $crate::Jobs {
+            Family::searcher().into()
+        }
+    };
+}
+
+#[cfg(not(feature = "jobs"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! jobs_function {
+    () => {};
 }

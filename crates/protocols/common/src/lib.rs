@@ -26,4 +26,7 @@ pub mod with_clients;
 pub mod words;
 
 #[doc(hidden)]
+pub use quorum_checker::Searcher;
+#[cfg(feature = "jobs")]
+#[doc(hidden)]
 pub use quorum_jobs::Jobs;

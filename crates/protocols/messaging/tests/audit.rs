@@ -1,7 +1,7 @@
 //! An audit notices what a sweep leaves out.
 
-use quorum_jobs::SweepJob;
-use quorum_messaging::{jobs, kafka::Kafka};
+use quorum_checker::SweepJob;
+use quorum_messaging::{Family, kafka::Kafka};
 use quorum_sim::{Coverage, ProtocolInfo};
 use quorum_testing::audit::{Audit, Planted, check_properties, gaps};
 
@@ -30,11 +30,14 @@ fn it_names_each_gap_in_a_sweep() {
 #[test]
 #[should_panic(expected = "nothing breaks recovers")]
 fn it_notices_a_property_that_nothing_breaks() {
-    check_properties(&jobs(), &[Audit { planted: &[], ..kafka() }]);
+    check_properties(&Family::searcher(), &[Audit { planted: &[], ..kafka() }]);
 }
 
 #[test]
 #[should_panic(expected = "recovers survives")]
 fn it_notices_a_planted_fault_that_does_no_harm() {
-    check_properties(&jobs(), &[Audit { planted: &[("recovers", Planted::Script("", "crash c1; 2000"))], ..kafka() }]);
+    check_properties(
+        &Family::searcher(),
+        &[Audit { planted: &[("recovers", Planted::Script("", "crash c1; 2000"))], ..kafka() }],
+    );
 }

@@ -26,7 +26,10 @@ fn the_variants_get_the_verdicts_of_the_specifications() {
         let plan =
             SearchPlan { property: Some("isr-complete"), budget: Budget::NONE.with(Fault::Fire, fires), ..declared };
         let verdict = |plan, mutant| {
-            search(&quorum_messaging::jobs(), &SearchJob::declared::<Kafka>(&plan, mutant, 1).expect("a valid plan"))
+            search(
+                &quorum_messaging::Family::searcher(),
+                &SearchJob::declared::<Kafka>(&plan, mutant, 1).expect("a valid plan"),
+            )
         };
         assert!(matches!(verdict(plan, Some(id)), SearchResult::Found(_)), "{id}");
         // Today's leader doesn't answer the old fetch, so that run ends earlier.

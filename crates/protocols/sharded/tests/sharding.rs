@@ -1,6 +1,6 @@
 //! Routing, scans and moves.
 
-use quorum_jobs::SweepJob;
+use quorum_checker::SweepJob;
 use quorum_kernel::NodeId;
 use quorum_sharded::sharding::{Sharding, hash_slot};
 use quorum_testing::scripted::{Harness, StandardFormat};
@@ -65,7 +65,10 @@ fn a_move_to_a_server_without_a_shard_changes_nothing() {
 fn sweeps_with_three_shards_and_a_replicated_directory_are_clean() {
     for servers in [4, 10] {
         let job = SweepJob { seeds: 0..200, servers: Some(servers), ..SweepJob::default() };
-        assert!(matches!(quorum_sharded::jobs().sweep("sharding", &job), Some(Ok(None))), "{servers} servers");
+        assert!(
+            matches!(quorum_sharded::Family::searcher().sweep("sharding", &job), Some(Ok(None))),
+            "{servers} servers"
+        );
     }
 }
 

@@ -3,8 +3,7 @@
 
 use std::{collections::BTreeSet, str::FromStr};
 
-use quorum_checker::search_job::SearchResult;
-use quorum_jobs::{Jobs, SweepJob};
+use quorum_checker::{Searcher, SweepJob, search_job::SearchResult};
 use quorum_kernel::{Choice, Family, LabProtocol, LastingFault, Mode, Monitor, ParseLabelTextError, TraceEvent};
 use quorum_sim::{AnyRun, Coverage, EVENTS_MAX, Finding, History, ProtocolInfo, Scenario, ScriptedAction};
 
@@ -76,17 +75,17 @@ fn assert_none(problems: impl Iterator<Item = String>) {
 }
 
 /// Runs a check of each audited protocol, and reports all problems together.
-fn check_each(jobs: &Jobs, audits: &[Audit], check: impl Fn(&'static ProtocolInfo, &Audit) -> Vec<String>) {
+fn check_each(searcher: &Searcher, audits: &[Audit], check: impl Fn(&'static ProtocolInfo, &Audit) -> Vec<String>) {
     assert_none(audits.iter().flat_map(|audit| {
-        let problems = check(info(jobs, audit.protocol), audit);
+        let problems = check(info(searcher, audit.protocol), audit);
         problems.into_iter().map(|problem| format!("{}: {problem}", audit.protocol))
     }));
 }
 
 /// Checks that sweeps of the correct protocols find nothing, and that those of the audited ones look everywhere.
-pub fn check_sweeps<F: Family>(jobs: &Jobs, audits: &[Audit]) {
+pub fn check_sweeps<F: Family>(searcher: &Searcher, audits: &[Audit]) {
     assert_none(F::IDS.iter().flat_map(|id| {
-        let (protocol, audit) = (info(jobs, id), audits.iter().find(|audit| audit.protocol == *id));
+        let (protocol, audit) = (info(searcher, id), audits.iter().find(|audit| audit.protocol == *id));
         let report = sweep(protocol, None, None);
         let problems = match (report.first_bad, audit) {
             (Some((choice, seed)), _) => vec![describe(protocol, &choice, seed)],
@@ -140,8 +139,8 @@ pub fn gaps(protocol: &ProtocolInfo, audit: &Audit, coverage: &Coverage) -> Vec<
 }
 
 /// Checks that something breaks each property.
-pub fn check_properties(jobs: &Jobs, audits: &[Audit]) {
-    check_each(jobs, audits, |protocol, audit| {
+pub fn check_properties(searcher: &Searcher, audits: &[Audit]) {
+    check_each(searcher, audits, |protocol, audit| {
         let properties = (protocol.properties)().into_iter().filter(|(_, mode)| *mode != Mode::Sometimes);
         let problem = |(id, _)| {
             let is_named = (protocol.mutants)().iter().any(|mutant| mutant.breaks == id);
@@ -178,8 +177,8 @@ fn breaks(protocol: &'static ProtocolInfo, property: &str, planted: Planted) -> 
 
 /// Checks that each limit is real for each kind of fault that it covers, and that a network that's four times as slow
 /// as declared is too slow.
-pub fn check_limits(jobs: &Jobs, audits: &[Audit]) {
-    check_each(jobs, audits, |protocol, audit| {
+pub fn check_limits(searcher: &Searcher, audits: &[Audit]) {
+    check_each(searcher, audits, |protocol, audit| {
         let endurance = protocol.endurance.as_ref().expect("an audited protocol declares its ENDURANCE");
         let choices = SweepJob::default().choices(protocol).expect("the defaults are valid");
         let fails = |cases: &[(LastingFault, &Choice)]| {
@@ -211,10 +210,10 @@ pub fn check_limits(jobs: &Jobs, audits: &[Audit]) {
 }
 
 /// Runs each protocol's declared search to its end.
-pub fn check_searches(jobs: &Jobs, audits: &[Audit]) {
-    check_each(jobs, audits, |protocol, audit| {
-        let job = jobs.declared(protocol.id, None, 1).unwrap_or_else(|error| panic!("{error}"));
-        Vec::from_iter(match search_and_count(jobs, &job) {
+pub fn check_searches(searcher: &Searcher, audits: &[Audit]) {
+    check_each(searcher, audits, |protocol, audit| {
+        let job = searcher.declared(protocol.id, None, 1).unwrap_or_else(|error| panic!("{error}"));
+        Vec::from_iter(match search_and_count(searcher, &job) {
             (SearchResult::Complete { .. }, states) => {
                 (states != audit.states).then(|| format!("it has {states} states"))
             }

@@ -29,46 +29,53 @@ pub mod violations;
 macro_rules! standard_tests {
     ($package:ident $(, audits: $audits:ident)? $(, too_deep_for_sweeps: $($variant:literal),+)?) => {
         mod standard {
-            use $package::{Family, jobs};
+            use $package::Family;
 
             fn audits() -> Vec<$crate::audit::Audit> {
                 <[Vec<$crate::audit::Audit>]>::concat(&[$(super::$audits())?])
             }
 
             #[test]
+            fn short_sweeps_are_clean_and_catch_the_buggy_variants() {
+                $crate::variants::check_sweeps_quickly::<Family>(&Family::searcher(), &[$($($variant),+)?]);
+            }
+
+            #[test]
+            #[ignore = "takes up to a minute"]
             fn sweeps_of_the_correct_protocols_are_clean() {
-                $crate::audit::check_sweeps::<Family>(&jobs(), &audits());
+                $crate::audit::check_sweeps::<Family>(&Family::searcher(), &audits());
             }
 
             $(
                 #[test]
                 fn every_property_can_fail() {
-                    $crate::audit::check_properties(&jobs(), &super::$audits());
+                    $crate::audit::check_properties(&Family::searcher(), &super::$audits());
                 }
 
                 #[test]
                 fn every_declared_limit_is_real() {
-                    $crate::audit::check_limits(&jobs(), &super::$audits());
+                    $crate::audit::check_limits(&Family::searcher(), &super::$audits());
                 }
 
                 #[test]
                 #[ignore = "takes minutes"]
                 fn searches_of_the_correct_protocols_are_complete() {
-                    $crate::audit::check_searches(&jobs(), &super::$audits());
+                    $crate::audit::check_searches(&Family::searcher(), &super::$audits());
                 }
             )?
 
             #[test]
+            #[ignore = "takes up to a minute"]
             fn sweeps_catch_every_buggy_variant() {
-                $crate::variants::check_sweeps::<Family>(&jobs(), &[$($($variant),+)?]);
+                $crate::variants::check_sweeps::<Family>(&Family::searcher(), &[$($($variant),+)?]);
             }
 
             #[test]
             fn declared_searches_find_every_buggy_variant_and_a_violation_outside_the_fault_model() {
                 if audits().is_empty() {
-                    $crate::variants::check_searches::<Family>(&jobs());
+                    $crate::variants::check_searches::<Family>(&Family::searcher());
                 } else {
-                    $crate::variants::check_pinned_searches::<Family>(&jobs());
+                    $crate::variants::check_pinned_searches::<Family>(&Family::searcher());
                 }
             }
 

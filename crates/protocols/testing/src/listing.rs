@@ -1,7 +1,7 @@
 //! Keeps a family's `protocols.json` current. The page is built from these files, so it doesn't depend on any family.
 
 use quorum_kernel::Family;
-use quorum_scene_core::{FamilyListing, Listing};
+use quorum_sim::{FamilyListing, Listing};
 
 /// The message with this ID, including its indented lines.
 fn message(english: &str, id: &str) -> String {

@@ -2,11 +2,12 @@
 
 use std::{collections::BTreeSet, fs, path::Path};
 
+use quorum_fluent::entries;
 use quorum_kernel::{
     Family, LabProtocol, Rule, Timing, Visitor, World,
     inspect::{view_about, view_title},
 };
-use quorum_scene_core::{Listing, i18n::entries};
+use quorum_sim::Listing;
 
 /// Collects the string literals from the source files in and below a folder.
 fn collect_literals(folder: &Path, literals: &mut Vec<String>) {

@@ -1,13 +1,17 @@
 //! Sweeps find nothing in correct protocols. Sweeps and declared searches catch every buggy variant, and a search just
 //! outside a protocol's fault model finds a violation.
 
-use quorum_checker::search_job::{FoundViolation, SearchJob, SearchResult};
-use quorum_jobs::{Jobs, SweepJob, SweepReport};
+use quorum_checker::{
+    Searcher, SweepJob, SweepReport,
+    search_job::{FoundViolation, SearchJob, SearchResult},
+};
 use quorum_kernel::{Family, Mode};
 use quorum_sim::{AnyRun, MutantInfo, ProtocolInfo, Replay};
 
-/// The number of seeds per sweep. `cargo xtask test --full` runs many more.
+/// The number of seeds per sweep.
 const SEEDS: u64 = 2_000;
+/// The same for a correct protocol in the quick tier.
+const QUICK_SEEDS: u64 = 200;
 
 /// Sweeps a protocol or one of its variants. With `only`, it ignores all other properties.
 pub(crate) fn sweep(protocol: &'static ProtocolInfo, mutant: Option<&str>, only: Option<&str>) -> SweepReport {
@@ -16,21 +20,41 @@ pub(crate) fn sweep(protocol: &'static ProtocolInfo, mutant: Option<&str>, only:
 }
 
 /// Checks that sweeps of the correct protocols find nothing.
-pub fn check_correct<F: Family>(jobs: &Jobs) {
+pub fn check_correct<F: Family>(searcher: &Searcher) {
     for id in F::IDS {
-        if let Some((_, seed)) = sweep(info(jobs, id), None, None).first_bad {
+        if let Some((_, seed)) = sweep(info(searcher, id), None, None).first_bad {
             panic!("{id} has a violation. To see it: quorum sweep {id} --from {seed} --seeds 1");
+        }
+    }
+}
+
+/// The quick tier's sweeps, which leave out the long ones that should find nothing. A few seeds of each correct protocol are
+/// clean, and a sweep catches each buggy variant that isn't too deep.
+#[doc(hidden)]
+pub fn check_sweeps_quickly<F: Family>(searcher: &Searcher, too_deep: &[&str]) {
+    for id in F::IDS {
+        let protocol = info(searcher, id);
+        let report = SweepJob { seeds: 0..QUICK_SEEDS, ..SweepJob::default() }.run(protocol, None);
+        if let Some((_, seed)) = report.expect("the defaults are valid").first_bad {
+            panic!("{id} has a violation. To see it: quorum sweep {id} --from {seed} --seeds 1");
+        }
+        for MutantInfo { id: mutant, breaks, .. } in (protocol.mutants)() {
+            let is_caught = || sweep(protocol, Some(mutant), Some(breaks)).first_bad.is_some();
+            assert!(
+                too_deep.contains(&mutant) || is_caught(),
+                "{id}: {mutant} doesn't break {breaks} in {SEEDS} seeds"
+            );
         }
     }
 }
 
 /// Checks that a sweep makes each buggy variant break the property that it names, except for those that only a search
 /// finds.
-pub fn check_sweeps<F: Family>(jobs: &Jobs, too_deep: &[&str]) {
+pub fn check_sweeps<F: Family>(searcher: &Searcher, too_deep: &[&str]) {
     let mut problems = Vec::new();
     for id in F::IDS {
-        for MutantInfo { id: mutant, breaks, .. } in (info(jobs, id).mutants)() {
-            match (sweep(info(jobs, id), Some(mutant), Some(breaks)).first_bad, too_deep.contains(&mutant)) {
+        for MutantInfo { id: mutant, breaks, .. } in (info(searcher, id).mutants)() {
+            match (sweep(info(searcher, id), Some(mutant), Some(breaks)).first_bad, too_deep.contains(&mutant)) {
                 (None, false) => problems.push(format!("{id}: {mutant} doesn't break {breaks} in {SEEDS} seeds")),
                 (Some((_, seed)), true) => {
                     problems.push(format!("{id}: seed {seed} catches {mutant}, so it isn't too deep"))
@@ -42,33 +66,33 @@ pub fn check_sweeps<F: Family>(jobs: &Jobs, too_deep: &[&str]) {
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
-pub(crate) fn info(jobs: &Jobs, id: &str) -> &'static ProtocolInfo {
-    jobs.protocol(id).expect("it's in the family").info
+pub(crate) fn info(searcher: &Searcher, id: &str) -> &'static ProtocolInfo {
+    searcher.info(id).expect("it's in the family")
 }
 
 /// Checks that each declared search finds its violation.
-pub fn check_searches<F: Family>(jobs: &Jobs) {
-    count_states::<F>(jobs);
+pub fn check_searches<F: Family>(searcher: &Searcher) {
+    count_states::<F>(searcher);
 }
 
 /// The same, and compares how many states each search needs with the family's `searches.txt`.
-pub fn check_pinned_searches<F: Family>(jobs: &Jobs) {
-    crate::files::check_golden("searches.txt", &count_states::<F>(jobs), "UPDATE_GOLDENFILES");
+pub fn check_pinned_searches<F: Family>(searcher: &Searcher) {
+    crate::files::check_golden("searches.txt", &count_states::<F>(searcher), "UPDATE_GOLDENFILES");
 }
 
-fn count_states<F: Family>(jobs: &Jobs) -> String {
-    let lines: String = F::IDS.iter().map(|id| run_declared(jobs, info(jobs, id))).collect();
+fn count_states<F: Family>(searcher: &Searcher) -> String {
+    let lines: String = F::IDS.iter().map(|id| run_declared(searcher, info(searcher, id))).collect();
     format!("# protocol, search, and the states or seeds until its violation\n{lines}")
 }
 
 /// Runs a search to its end.
-pub fn search(jobs: &Jobs, job: &SearchJob) -> SearchResult {
-    search_and_count(jobs, job).0
+pub fn search(searcher: &Searcher, job: &SearchJob) -> SearchResult {
+    search_and_count(searcher, job).0
 }
 
 /// The same, and returns the number of states too.
-pub(crate) fn search_and_count(jobs: &Jobs, job: &SearchJob) -> (SearchResult, u64) {
-    let mut search = jobs.begin(job).unwrap_or_else(|error| panic!("{error}"));
+pub(crate) fn search_and_count(searcher: &Searcher, job: &SearchJob) -> (SearchResult, u64) {
+    let mut search = searcher.begin(job).unwrap_or_else(|error| panic!("{error}"));
     loop {
         if let Some(end) = search.advance(4_096, 2).unwrap_or_else(|error| panic!("{error}")) {
             return (end, search.progress().states);
@@ -87,11 +111,11 @@ fn check_violation(protocol: &'static ProtocolInfo, FoundViolation { property, r
     assert!(is_eventual || !broken(recording.events - 1), "{property} was already violated before the last event");
 }
 
-fn run_declared(jobs: &Jobs, protocol: &'static ProtocolInfo) -> String {
+fn run_declared(searcher: &Searcher, protocol: &'static ProtocolInfo) -> String {
     let (id, mut lines) = (protocol.id, String::new());
     for mutant in (protocol.mutants)() {
-        let job = jobs.declared(id, Some(mutant.id), 1).unwrap_or_else(|error| panic!("{}: {error}", mutant.id));
-        let (SearchResult::Found(found), states) = search_and_count(jobs, &job) else {
+        let job = searcher.declared(id, Some(mutant.id), 1).unwrap_or_else(|error| panic!("{}: {error}", mutant.id));
+        let (SearchResult::Found(found), states) = search_and_count(searcher, &job) else {
             panic!("{id}: {} isn't found", mutant.id)
         };
         check_violation(protocol, &found);
@@ -100,7 +124,7 @@ fn run_declared(jobs: &Jobs, protocol: &'static ProtocolInfo) -> String {
     }
     let outside = protocol.outside_fault_model.expect("every protocol declares a search outside its fault model");
     let outside = SearchJob::planned(protocol, &outside, None, 1).unwrap_or_else(|error| panic!("{error}"));
-    let (result, states) = search_and_count(jobs, &outside);
+    let (result, states) = search_and_count(searcher, &outside);
     assert!(matches!(result, SearchResult::Found(_)), "{id} has no violation outside its fault model");
     lines + &format!("{id} outside-fault-model {states}\n")
 }

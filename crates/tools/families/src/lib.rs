@@ -35,6 +35,13 @@ pub fn texts(folder: &Path, language: &str) -> Vec<PathBuf> {
     found
 }
 
+/// The whole English catalog, as its files are now.
+#[doc(hidden)]
+pub fn english(root: &Path) -> std::io::Result<String> {
+    let files = ["crates/core/scene", "crates/protocols"].map(|folder| texts(&root.join(folder), "en")).concat();
+    Ok(files.iter().map(fs::read_to_string).collect::<Result<Vec<_>, _>>()?.join("\n"))
+}
+
 /// A language's whole catalog: its file in `www/locales`, followed by the text in the protocols' folders.
 ///
 /// # Errors

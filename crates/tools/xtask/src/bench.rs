@@ -49,8 +49,8 @@ pub fn bench(project: &Project, options: Vec<OsString>) -> Result<()> {
 fn wasm_page(project: &Project, folder: &Path) -> Result<()> {
     shell::run(project.cargo(&["build", "--release", "--target", TARGET, "--bin", BENCH]).args(FEATURES))?;
     let wasm = project.target.join(TARGET).join("release").join(BENCH).with_extension("wasm");
-    let mut command = project.command("wasm-bindgen");
-    command.args(["--target", "web", "--no-typescript", "--out-dir"]).arg(folder).arg(wasm);
+    let mut command = project.helper("quorum-bindgen");
+    command.arg("page").arg(wasm).arg(folder);
     shell::run(&mut command)?;
     std::fs::write(folder.join("index.html"), PAGE).context("cannot write the benchmark's page")
 }

@@ -126,17 +126,23 @@ fn version_beside(program: &Path) -> Option<Version> {
     entries.filter_map(|entry| Version::find_in(entry.file_name().to_str()?.trim_end_matches(".manifest"))).max()
 }
 
-/// Installs Firefox and WebKit with its driver, unless they're there.
+/// Installs Firefox, WebKit with its driver, and a Chromium that isn't the headless shell, unless they're there.
 pub fn install_others(project: &Project) -> Result<()> {
-    let programs = [&["firefox-esr", "firefox"][..], &["WebKitWebDriver"], &["Xvfb"]];
+    let programs = [&["firefox-esr", "firefox"][..], &["WebKitWebDriver"], &["Xvfb"], &CHROMIUM_NAMES[1..]];
     if programs.iter().all(|names| shell::find(names).is_some()) {
         return Ok(());
     }
-    let packages = ["firefox-esr", "webkit2gtk-driver", "xvfb"];
+    let packages = ["firefox-esr", "webkit2gtk-driver", "xvfb", "chromium"];
     anyhow::ensure!(can_apt(), "this check needs Linux. On Debian, run `apt-get install {}`", packages.join(" "));
     installing(&packages.join(", "), "of this system", "the full checks use them", "two minutes", || {
         apt_install(project, &packages)
     })
+}
+
+/// A Chromium that isn't the headless shell.
+pub fn ordinary_chromium() -> Result<PathBuf> {
+    shell::find(&CHROMIUM_NAMES[1..])
+        .context("this check needs Chromium or Chrome. On Debian, run `apt-get install chromium`")
 }
 
 fn check_versions(browser: Browser) -> Result<Browser> {

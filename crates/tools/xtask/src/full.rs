@@ -1,8 +1,8 @@
-//! The slow checks of `cargo xtask test --full`: long sweeps of all protocols and the labs' solutions, and a build with
-//! trunk.
+//! The slow checks of `cargo xtask test --full`: long sweeps of all protocols and the labs' solutions, and the frozen
+//! programs.
 
 use crate::project::Project;
-use crate::{shell, tools};
+use crate::shell;
 use anyhow::{Context, Result, bail};
 use serde_json::Value;
 use std::path::PathBuf;
@@ -21,14 +21,14 @@ const LAB_SOLUTIONS: [[&str; 3]; 7] = [
     ["lab-at-most-once", "store", "solution.js"],
 ];
 
-/// Builds the site with trunk, to check that `trunk serve` still works.
-pub fn trunk(project: &Project) -> Result<()> {
-    tools::trunk(project)?;
-    let mut command = project.command("trunk");
-    // Trunk rejects `NO_COLOR=1`, which many terminals set.
-    command.env("TRUNK_SKIP_VERSION_CHECK", "true").env_remove("NO_COLOR");
-    command.args(["build", "--offline", "--dist"]).arg(project.target.join("trunk"));
-    shell::run(&mut command)
+/// The servers of the repair tasks are other designs for these labs' first steps.
+const REPAIRED: [&str; 4] = ["at-most-once", "lock", "map-reduce", "paxos"];
+
+/// Runs the frozen programs with the crates' default features, as an outside program has them.
+pub fn outside_programs(project: &Project) -> Result<()> {
+    let mut command = project.cargo(&["test", "--package=quorum-compat", "--test=releases"]);
+    // Optimizing the protocols would take longer than these programs.
+    shell::run(command.args(["--config", "profile.dev.opt-level=0", "programs_that_use_the_crates"]))
 }
 
 /// `QUORUM_SEEDS` replaces the usual number.
@@ -76,6 +76,12 @@ pub fn lab_solutions(project: &Project) -> Result<Vec<[String; 3]>> {
             let name = other?.file_name().to_string_lossy().into_owned();
             files.extend(name.starts_with(step).then(|| format!("{OTHERS}/{name}")));
         }
+        if let Some(name) = lab.strip_prefix("lab-").filter(|name| REPAIRED.contains(name)) {
+            for server in std::fs::read_dir(project.root.join(format!("lessons/repair-{name}")))? {
+                let file = format!("lessons/repair-{name}/{}", server?.file_name().display());
+                files.extend(file.ends_with(".js").then_some(file));
+            }
+        }
         solutions.extend(files.into_iter().map(|file| [format!("lessons/{lab}"), step.to_owned(), file]));
     }
     Ok(solutions)
@@ -108,7 +114,7 @@ mod tests {
         let project = Project::read().expect("the workspace can be read");
         let solutions = lab_solutions(&project).expect("their folder can be read");
         let others = std::fs::read_dir(project.root.join("tests/labs/right")).expect("it was just read").count();
-        assert_eq!(solutions.len(), LAB_SOLUTIONS.len() + others);
+        assert_eq!(solutions.len(), LAB_SOLUTIONS.len() + others + 2 * REPAIRED.len());
         assert!(solutions.iter().all(|[.., file]| project.root.join(file).is_file()), "{solutions:?}");
     }
 

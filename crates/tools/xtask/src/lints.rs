@@ -5,6 +5,7 @@ use crate::project::{Project, installed_version};
 use crate::version::Version;
 use crate::{pins, shell, tools};
 use anyhow::Result;
+use std::process::Command;
 
 const WASM: &str = "wasm32-unknown-unknown";
 
@@ -16,11 +17,17 @@ pub fn format(project: &Project, packages: &str) -> Result<()> {
 
 /// Runs clippy. `selection` has cargo's options for packages and targets.
 pub fn clippy(project: &Project, selection: &[&str]) -> Result<()> {
-    shell::run(project.cargo(&["clippy"]).args(selection).arg("--").args(flags(is_pinned(project))))
+    run_clippy(project, project.cargo(&["clippy"]).args(selection))
 }
 
-/// Runs clippy on some packages and their dependencies, as they're compiled for the browser.
-pub fn clippy_wasm(project: &Project, packages: &[&str]) -> Result<()> {
+/// Runs a command for clippy, with our flags.
+pub fn run_clippy(project: &Project, command: &mut Command) -> Result<()> {
+    shell::run(command.arg("--").args(flags(is_pinned(project))))
+}
+
+/// Runs clippy on the page, the engines and their dependencies, as they're compiled for the browser.
+pub fn clippy_wasm(project: &Project) -> Result<()> {
+    let packages = ["quorum-web", "quorum-engine-node", "quorum-engine-files", "quorum-protocols"];
     // QuickJS's build script compiles its C code, although nothing runs it here.
     let mut selection = vec!["--target", WASM, "--config", "profile.dev.package.rquickjs-sys.opt-level=0"];
     selection.extend(packages.iter().flat_map(|package| ["--package", package]));
@@ -29,7 +36,8 @@ pub fn clippy_wasm(project: &Project, packages: &[&str]) -> Result<()> {
 
 /// Checks and lints the JavaScript that has types in JSDoc comments.
 pub fn javascript(project: &Project) -> Result<()> {
-    const FILES: [&str; 7] = [
+    const FILES: [&str; 8] = [
+        "crates/tools/xtask/src/site/development.js",
         "www/chapters/chapters.js",
         "lessons/lab-checkout/starter.js",
         "lessons/lab-checkout/keys.js",
@@ -67,6 +75,7 @@ pub fn javascript(project: &Project) -> Result<()> {
     // These ask for the check with `@ts-check`, because they import files without types.
     let workshop =
         ["api", "elements", "language", "local", "recap"].map(|name| format!("www/workshop/workshop-{name}.js"));
+    let workshop = [&workshop[..], &["crates/tools/xtask/src/serve/reload.js".to_owned()]].concat();
     let options = ["--noEmit", "--allowJs", "--strict", "--target", "es2023", "--module", "preserve"];
     shell::run(project.command("node").arg(tsc).args(options).args(&workshop))?;
     shell::run(project.command("node").arg(&oxlint).arg("--deny-warnings").args(workshop))?;
@@ -77,7 +86,8 @@ pub fn javascript(project: &Project) -> Result<()> {
 /// Builds the API documentation, which finds broken links in comments.
 pub fn documentation(project: &Project) -> Result<()> {
     // With `--examples`, cargo chooses the same features as for clippy, so it doesn't check the dependencies again.
-    let mut command = project.cargo(&["doc", "--workspace", "--no-deps", "--lib", "--bins", "--examples"]);
+    let mut command = project.workspace("doc");
+    command.args(["--no-deps", "--lib", "--bins", "--examples"]);
     shell::run(command.env("RUSTDOCFLAGS", flags(is_pinned(project)).join(" ")))
 }
 

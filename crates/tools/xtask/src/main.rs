@@ -1,7 +1,7 @@
 //! The commands of this workspace: `cargo xtask setup | serve | build | package | test | semver | fuzz | screenshots | bench`.
 //!
-//! Each command first installs any missing tools, at the versions pinned in [`pins`]. Tools go into cargo's bin folder and
-//! `target/tools`. On Debian and Ubuntu, Chromium comes from apt.
+//! Each command first installs any missing tools, at the versions pinned in [`pins`]. Tools go into `target/tools`.
+//! On Debian and Ubuntu, Chromium comes from apt.
 
 mod archive_check;
 mod bench;
@@ -46,6 +46,8 @@ cargo xtask COMMAND
                             --from takes the programs of a site that was tested, such as target/site
   package [--site DIR]      make and try an archive with the command line and the site; --site takes a built one
   test [--full]             run the quick checks; --full adds the optimized site and the long checks
+  test --changed [--since COMMIT]
+                            only check what differs from main, or from COMMIT; on a clean main, the last commit
   test --only TEXT          only run the stages that have TEXT in their names, such as sweeps
   test --family NAME        only check one family of protocols
   semver [PACKAGE…]         check that the libraries still have the public items of the last release
@@ -81,14 +83,14 @@ fn run() -> Result<()> {
         "setup" => {
             nothing_left(args)?;
             tools::for_builds(&project)?;
-            tools::trunk(&project)?;
-            println!("\n`cargo xtask serve` and `trunk serve` are ready.");
+            tools::cargo_tool(&project, &pins::TRUNK)?;
+            println!("\n`cargo xtask serve` is ready. If `trunk` isn’t on your PATH, it’s in target/tools/bin.");
             match tools::for_tests(&project) {
                 Ok(()) => println!("`cargo xtask test` is ready too."),
                 Err(why) => eprintln!("\nwarning: `cargo xtask test` can’t run yet: {why:#}"),
             }
         }
-        "serve" => serve::serve(&project, args)?,
+        "serve" => serve::serve(project, args)?,
         "build" => {
             let public_url = args.opt_value_from_str("--public-url")?.unwrap_or_else(|| "./".to_string());
             let solutions = if args.contains("--class") { site::Solutions::Removed } else { site::Solutions::Included };
@@ -98,15 +100,25 @@ fn run() -> Result<()> {
                 nothing_left(args)?;
                 return site::build_from(&project, &from, &public_url, &dist, solutions);
             }
-            let build = if args.contains("--quick") { site::build_quickly } else { site::build };
+            let is_quick = args.contains("--quick");
             nothing_left(args)?;
-            tools::for_builds(&project)?;
-            build(&project, &public_url, &dist, solutions)?;
+            if is_quick {
+                tools::for_compiling(&project)?;
+                site::build_quickly(&project, &public_url, &dist, solutions)?;
+            } else {
+                tools::for_builds(&project)?;
+                site::build(&project, &public_url, &dist, solutions)?;
+            }
         }
         "package" => {
             let site = args.opt_value_from_str("--site")?;
             nothing_left(args)?;
             package::package(&project, site)?;
+        }
+        "test" if args.contains("--changed") => {
+            let since: Option<String> = args.opt_value_from_str("--since")?;
+            nothing_left(args)?;
+            test::test_changed(&project, since)?;
         }
         "test" => {
             let full = args.contains("--full");

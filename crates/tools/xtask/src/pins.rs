@@ -28,21 +28,21 @@ pub const TRUNK: Pin = Pin {
     program: "trunk",
     package: "trunk",
     version: "0.21.14",
-    why: "`trunk serve` is another way to serve the page",
+    why: "the full checks try `trunk serve`",
     minutes: 4,
     options: &[],
     optimized: &["sha2", "seahash"],
 };
 
-/// Generates the JavaScript that connects the page to its wasm. Its version has to match the library's in `Cargo.lock`.
-pub const WASM_BINDGEN: Pin = Pin {
-    program: "wasm-bindgen",
+/// Runs the wasm tests. Its version has to match the library's in `Cargo.lock`.
+pub const WASM_TEST_RUNNER: Pin = Pin {
+    program: "wasm-bindgen-test-runner",
     package: "wasm-bindgen-cli",
     version: "0.2.126",
-    why: "it generates the JavaScript that connects the browser to the compiled Rust",
+    why: "it runs tests in a browser",
     minutes: 2,
     // This leaves out TLS, which the test runner only needs for a browser on another machine.
-    options: &["--no-default-features"],
+    options: &["--no-default-features", "--bin=wasm-bindgen-test-runner"],
     optimized: &["walrus", "wasm-encoder", "wasmparser"],
 };
 
@@ -93,18 +93,10 @@ mod tests {
         std::fs::read_to_string(root.join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
     }
 
-    /// `trunk --offline` rejects all versions except those in its settings.
     #[test]
-    fn trunk_names_the_same_versions() {
-        let settings = read("Trunk.toml");
-        let wasm_opt = BINARYEN.split('.').next().expect("a version has a first number");
-        for line in [
-            format!("trunk-version = \"^{}\"", TRUNK.version),
-            format!("wasm_bindgen = \"{}\"", WASM_BINDGEN.version),
-            format!("wasm_opt = \"version_{wasm_opt}\""),
-        ] {
-            assert!(settings.lines().any(|l| l == line), "Trunk.toml is missing the line {line}");
-        }
+    fn trunk_names_the_same_version() {
+        let line = format!("trunk-version = \"^{}\"", TRUNK.version);
+        assert!(read("Trunk.toml").lines().any(|l| l == line), "Trunk.toml is missing the line {line}");
     }
 
     #[test]
@@ -112,7 +104,7 @@ mod tests {
         let lock = read("Cargo.lock");
         let entry = lock.split("[[package]]").find(|entry| entry.contains("name = \"wasm-bindgen\"\n"));
         let entry = entry.expect("the page depends on wasm-bindgen");
-        let version = format!("version = \"{}\"", WASM_BINDGEN.version);
+        let version = format!("version = \"{}\"", WASM_TEST_RUNNER.version);
         assert!(entry.contains(&version), "wasm-bindgen's library and tool differ:{entry}");
     }
 

@@ -24,8 +24,16 @@ pub struct Project {
 /// A package of the workspace.
 pub struct Package {
     pub name: String,
+    /// Its folder, with a slash at the end. The path starts at the root.
+    pub folder: String,
     /// The names of its integration tests.
     pub tests: Vec<String>,
+    /// Cargo's options for the programs that `cargo test` runs for it, such as `--test=paxos`. No option names one library.
+    pub test_targets: Vec<String>,
+    /// The names of the packages that its code uses.
+    pub dependencies: Vec<String>,
+    /// The names of those that only its tests use.
+    pub test_dependencies: Vec<String>,
 }
 
 impl Project {
@@ -38,8 +46,9 @@ impl Project {
         anyhow::ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr).trim());
         let metadata: Value = serde_json::from_slice(&output.stdout).context("what cargo metadata printed")?;
         let path = |key: &str| metadata[key].as_str().map(PathBuf::from).context("cargo metadata lacks a folder");
-        let packages = metadata["packages"].as_array().map_or(&[][..], Vec::as_slice).iter().map(Package::read);
-        Ok(Project { root: path("workspace_root")?, target: path("target_directory")?, packages: packages.collect() })
+        let root = path("workspace_root")?;
+        let packages = list(&metadata["packages"]).map(|package| Package::read(package, &root)).collect();
+        Ok(Project { root, target: path("target_directory")?, packages })
     }
 
     /// Whether the workspace has a package of this name.
@@ -47,22 +56,42 @@ impl Project {
         self.packages.iter().any(|package| package.name == name)
     }
 
+    /// Returns a cargo command for the whole workspace. Cargo chooses features for all named packages together, so with
+    /// these options, each crate is compiled only once. Without their default features, the families don't depend on the
+    /// lesson engine.
+    pub fn workspace(&self, command: &str) -> Command {
+        self.cargo(&[command, "--workspace", "--no-default-features"])
+    }
+
     /// Builds one of our programs, and returns its path. Building its test builds it with the same features as
     /// `cargo test`, so nothing is compiled twice.
     pub fn build_with_test(&self, program: &str, test: &str) -> Result<PathBuf> {
-        shell::run(&mut self.cargo(&["build", "--workspace", "--test", test]))?;
-        Ok(self.target.join("debug").join(program).with_extension(std::env::consts::EXE_EXTENSION))
+        shell::run(self.workspace("build").args(["--test", test]))?;
+        Ok(self.built(program))
     }
 
-    /// The folder for npm packages and for settings of tools.
+    /// Builds the two programs that every site needs: `quorum-bindgen` and `quorum-pages`.
+    pub fn build_helpers(&self) -> Result<()> {
+        shell::run(self.workspace("build").args(["--bin=quorum-bindgen", "--test=pages"]))
+    }
+
+    /// Returns a command that runs one of the [helpers](Self::build_helpers).
+    pub fn helper(&self, program: &str) -> Command {
+        self.command(self.built(program))
+    }
+
+    fn built(&self, program: &str) -> PathBuf {
+        self.target.join("debug").join(program).with_extension(std::env::consts::EXE_EXTENSION)
+    }
+
+    /// The folder for tools and their settings.
     pub fn tools(&self) -> PathBuf {
         self.target.join("tools")
     }
 
     /// Returns a command that runs in the root. Its PATH starts with the folders of the installed tools.
     pub fn command(&self, program: impl AsRef<OsStr>) -> Command {
-        let mut folders = vec![self.tools().join("node_modules/.bin")];
-        folders.extend(cargo_bin());
+        let mut folders = vec![self.tools().join("bin"), self.tools().join("node_modules/.bin")];
         folders.extend(std::env::split_paths(&std::env::var_os("PATH").unwrap_or_default()));
         let script = cfg!(windows).then(|| windows_script(Path::new(&program), &folders)).flatten();
         let mut command = Command::new(script.as_ref().map_or(program.as_ref(), |script| script.as_os_str()));
@@ -95,12 +124,29 @@ impl Project {
 }
 
 impl Package {
-    fn read(package: &Value) -> Package {
-        let targets = package["targets"].as_array().map_or(&[][..], Vec::as_slice);
-        let is_test = |target: &&Value| target["kind"][0] == "test";
+    fn read(package: &Value, root: &Path) -> Package {
         let name = |value: &Value| value["name"].as_str().unwrap_or_default().to_string();
-        Package { name: name(package), tests: targets.iter().filter(is_test).map(name).collect() }
+        let folder = Path::new(package["manifest_path"].as_str().unwrap_or_default()).parent().unwrap_or(root);
+        let folder = format!("{}/", folder.strip_prefix(root).unwrap_or(folder).display()).replace('\\', "/");
+        // An optional dependency belongs to a feature that our builds turn off.
+        let used = || list(&package["dependencies"]).filter(|dependency| dependency["optional"] != true);
+        let option = |target: &Value| match target["kind"][0].as_str() {
+            Some(kind @ ("test" | "bin" | "example")) => format!("--{kind}={}", name(target)),
+            _ => "--lib".to_owned(),
+        };
+        Package {
+            name: name(package),
+            test_targets: list(&package["targets"]).filter(|target| target["test"] == true).map(option).collect(),
+            folder,
+            tests: list(&package["targets"]).filter(|target| target["kind"][0] == "test").map(name).collect(),
+            dependencies: used().filter(|dependency| dependency["kind"] != "dev").map(name).collect(),
+            test_dependencies: used().filter(|dependency| dependency["kind"] == "dev").map(name).collect(),
+        }
     }
+}
+
+fn list(value: &Value) -> impl Iterator<Item = &Value> {
+    value.as_array().into_iter().flatten()
 }
 
 /// On Windows, npm and its packages' programs are scripts, but Rust only looks for `.exe`.
@@ -112,14 +158,6 @@ fn windows_script(program: &Path, folders: &[PathBuf]) -> Option<PathBuf> {
 /// The cargo that started this program, or the one in PATH.
 fn cargo() -> OsString {
     std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into())
-}
-
-/// The folder where `cargo install` puts programs.
-fn cargo_bin() -> Option<PathBuf> {
-    if let Some(root) = std::env::var_os("CARGO_INSTALL_ROOT") {
-        return Some(Path::new(&root).join("bin"));
-    }
-    cargo_home().map(|cargo| cargo.join("bin"))
 }
 
 /// The folder where cargo keeps what it downloads and installs.

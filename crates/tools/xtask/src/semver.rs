@@ -25,7 +25,7 @@ pub fn semver(project: &Project, chosen: &[String]) -> Result<()> {
 }
 
 /// The names of the release's libraries.
-fn released_libraries(project: &Project) -> Result<Vec<String>> {
+pub fn released_libraries(project: &Project) -> Result<Vec<String>> {
     let git = |args: &[&str]| {
         shell::stdout(project.command("git").args(args)).with_context(|| {
             format!("git can’t read the commit {RELEASE}. In a shallow clone, run `git fetch --unshallow`")

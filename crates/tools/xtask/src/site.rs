@@ -1,11 +1,10 @@
 //! `cargo xtask build`: builds the site as files for a static host.
 
 mod budget;
-mod chapters;
 mod class;
 mod files;
 mod html;
-mod page;
+mod list;
 mod parts;
 mod programs;
 mod sections;
@@ -13,37 +12,18 @@ mod sources;
 mod split;
 mod tested;
 
-use crate::{browser, clang, project::Project};
+use crate::{browser, project::Project};
 use anyhow::{Context, Result, bail, ensure};
 use files::read_text;
-use serde_json::{Value, json};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-pub use chapters::{chapters, is_chapter};
-pub use files::{Files, language_of, name};
-#[cfg(test)]
-pub use page::Job;
-pub use page::{Binary, Page, Part};
-pub use programs::{compile, develop, developed, loader, release};
-pub use sources::add_sources;
+pub use class::Solutions;
+pub use files::{Files, name};
+pub use html::Contents;
+pub use list::{Audience, DEVELOPMENT_PROGRAMS, Site};
+pub use programs::{Binary, develop, developed, release};
 pub use tested::build_from;
-
-/// Whether the site has the solutions to its lessons.
-#[derive(PartialEq)]
-pub enum Solutions {
-    Included,
-    Removed,
-}
-
-/// Reads the page. Without clang, it has no engine for learners' code.
-pub fn read_page(project: &Project) -> Result<Page> {
-    let mut page = Page::read(&project.root)?;
-    if !clang::is_installed_or_warn(project) {
-        page.remove_node_engine();
-    }
-    Ok(page)
-}
 
 /// Builds the optimized site into `dist`. Only link previews depend on `public_url`.
 pub fn build(project: &Project, public_url: &str, dist: &Path, solutions: Solutions) -> Result<()> {
@@ -77,18 +57,15 @@ pub fn build_quickly(project: &Project, public_url: &str, dist: &Path, solutions
     site.write(dist)
 }
 
-/// What a site is made of, once its programs are compiled.
+/// Builds a site for visitors, once its programs are compiled.
 struct Builder<'a> {
     project: &'a Project,
-    page: Page,
-    /// The text of each page, see [`html::contents`].
-    contents: Vec<Value>,
+    programs: Vec<Binary>,
+    contents: Contents,
     public_url: String,
     solutions: Solutions,
     /// The folder of the compiled programs.
     compiled: PathBuf,
-    /// The folder `www/built`.
-    sources: PathBuf,
 }
 
 impl<'a> Builder<'a> {
@@ -96,16 +73,11 @@ impl<'a> Builder<'a> {
         project: &'a Project,
         public_url: &str,
         solutions: Solutions,
-        compile: impl FnOnce(&Project, &[&Binary]) -> Result<PathBuf>,
+        compile: impl FnOnce(&Project, &[Binary]) -> Result<PathBuf>,
     ) -> Result<Self> {
-        let (public_url, page) = (with_slash(public_url)?, read_page(project)?);
-        let compiled = compile(project, &page.programs())?;
-        let (contents, sources) = (html::contents(project)?, project.root.join("www/built"));
-        Ok(Self { project, page, contents, public_url, solutions, compiled, sources })
-    }
-
-    fn first_lesson(&self) -> Result<&Value> {
-        self.contents.get(1).context("the site has no lesson")
+        let (public_url, programs) = (with_slash(public_url)?, Binary::all(project));
+        let compiled = compile(project, &programs)?;
+        Ok(Self { project, programs, contents: Contents::read(project)?, public_url, solutions, compiled })
     }
 
     /// Writes the site and prints its sizes. Returns a sentence for each one that's over its limit.
@@ -124,12 +96,12 @@ impl<'a> Builder<'a> {
             );
         }
 
-        let first_lesson = self.first_lesson()?;
+        let first_lesson = self.contents.first_lesson()?;
         let size = |files: &[String]| budget::kilobytes(&site, files);
         let scripts = ["snippets/", "boot.js", "engine.js", "offline.js"].map(|path| format!("{programs}{path}"));
         let mut first_visit: Vec<String> = scripts.into_iter().chain([html::file(first_lesson)]).collect();
         let mut sizes = vec![("html-css-js", size(&first_visit)), ("workshop", size(&[format!("{programs}workshop")]))];
-        for program in self.page.programs() {
+        for program in &self.programs {
             let name = &program.name;
             sizes.push((name, size(&[".js", "_"].map(|end| format!("{programs}{name}{end}")))));
             if parts::PROGRAMS.contains(&name.as_str()) {
@@ -138,13 +110,13 @@ impl<'a> Builder<'a> {
         }
         first_visit.extend(html::loaded_files(first_lesson));
         sizes.extend(chromium.map(|_| ("first-visit", size(&first_visit))));
-        budget::report(&sizes, &read_text(&self.sources.join("budget.json"))?)
+        budget::report(&sizes, &read_text(&self.project.root.join("www/built/budget.json"))?)
     }
 
     /// Like [`Self::assemble`], with the programs of a first visit in parts. If that fails, they stay whole.
     fn assemble_in_parts(&self, chromium: &Path) -> Result<(Files, String)> {
         let (site, programs) = self.assemble()?;
-        match split::split(self.project, chromium, &site, &programs, self.first_lesson()?, &self.compiled) {
+        match split::split(self.project, chromium, &site, &programs, self.contents.first_lesson()?, &self.compiled) {
             Ok(()) => self.assemble(),
             Err(why) => {
                 eprintln!(
@@ -157,76 +129,10 @@ impl<'a> Builder<'a> {
 
     /// Returns the site's files, and the name of its folder of programs.
     fn assemble(&self) -> Result<(Files, String)> {
-        let Self { project, page, contents, public_url, solutions, compiled, sources } = self;
-        let (mut site, mut code) = collect(page, compiled, sources)?;
-        site.complete_translations(&project.root)?;
-        add_sources(&mut code, &project.root)?;
-        if *solutions == Solutions::Removed {
-            class::remove_solutions(&mut site, contents);
-        }
-        for (path, content) in contents.iter().filter_map(|page| page["generated"].as_object()).flatten() {
-            site.add(path, content.as_str().unwrap_or_default());
-        }
-        // The chapters' pages replace their sources, which every offline copy would otherwise store.
-        site.0.retain(|path, _| !path.starts_with("lessons/chapters/"));
-        site.0.extend(chapters(project)?.0);
-        // A page and its workers have to be the same version. With the hash in the name, they can also be cached forever.
-        let programs = &format!("app-{}/", code.hash());
-        site.0.extend(code.0.into_iter().map(|(path, content)| (format!("{programs}{path}"), content)));
-        let guides = contents.iter().filter(|page| page["is_plain"] == true).filter_map(|page| page["path"].as_str());
-        // The empty path is the start page.
-        let offline: Vec<&str> = site
-            .0
-            .keys()
-            .map(String::as_str)
-            .filter(|path| is_needed_offline(path))
-            .chain([""])
-            .chain(guides)
-            .chain(site.0.keys().filter(|path| is_chapter(path)).filter_map(|path| path.strip_suffix("index.html")))
-            .collect();
-        let languages = &site.translations();
-        let settings = json!({ "programs": programs, "files": offline, "languages": languages }).to_string();
-        site.add("service-worker.js", read_text(&sources.join("service-worker.js"))?.replace("SITE", &settings));
-        let template = html::Template { page, public_url, programs, languages, compiled, sources };
-        for content in contents {
-            site.add(html::file(content), template.fill(content, contents)?);
-        }
-        Ok((site, programs.clone()))
+        let Self { project, programs, contents, public_url, solutions, compiled } = self;
+        let (root, audience) = (&project.root, Audience::Visitors);
+        Site { root, contents, programs, compiled, public_url, solutions: *solutions, audience }.files()
     }
-}
-
-/// Returns the files for the site's root, and those for its folder of programs.
-fn collect(page: &Page, compiled: &Path, sources: &Path) -> Result<(Files, Files)> {
-    let (mut site, mut code) = (Files::default(), Files::default());
-    let mut inlined = Files::default();
-    for part in &page.parts {
-        match part {
-            Part::Linked { file, .. } if part.is_style() => inlined.copy(file)?,
-            Part::Linked { file, .. } | Part::Folder(file) => site.copy(file)?,
-            Part::File(script) => code.copy(script)?,
-            Part::Binary(program) => {
-                let files = program.files().map(|file| compiled.join(file));
-                let parts = parts::files(&program.name).map(|file| compiled.join(file));
-                files
-                    .iter()
-                    .chain(parts.iter().filter(|file| file.is_file()))
-                    .chain(&program.initializer)
-                    .try_for_each(|file| code.copy(file))?;
-            }
-        }
-    }
-    // A change to what the pages contain is a new version too.
-    ["start.js", "guide.js", "../index.html"].iter().try_for_each(|file| inlined.copy(&sources.join(file)))?;
-    code.add("pages.hash", inlined.hash());
-    code.copy(&compiled.join("snippets"))?;
-    code.copy(&sources.join("offline.js"))?;
-    ["manifest.json", "icon.png", "previews"].iter().try_for_each(|file| site.copy(&sources.join(file)))?;
-    Ok((site, code))
-}
-
-fn is_needed_offline(path: &str) -> bool {
-    let is_loaded = [".js", ".wasm", ".json", ".md", ".ftl", ".svg", ".css"].iter().any(|end| path.ends_with(end));
-    is_loaded && !path.ends_with(".schema.json")
 }
 
 /// Makes `dist` an empty folder. Fails if it contains anything but an older site.

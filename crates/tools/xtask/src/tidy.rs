@@ -53,21 +53,29 @@ fn modules_say_what_they_are() {
     assert_none(silent.map(|(path, _)| name(&path)).collect(), "begin a module with a //! line that says what it is");
 }
 
+/// Otherwise, an edit to one of these would compile every protocol again.
 #[test]
-fn clippy_sees_the_code_that_differs_in_wasm() {
-    let is_checked = |path: &Path| {
-        let mut folders =
-            crate::test::PACKAGES_WITH_CFG.iter().map(|name| name.replace("quorum-", "crates/protocols/"));
-        !path.iter().any(|part| part == "src")
-            || path.starts_with("tests")
-            || folders.any(|folder| path.starts_with(folder))
+fn no_family_depends_on_the_lessons_the_scene_or_the_texts() {
+    let project = Project::read().expect("the workspace can be read");
+    let uses = |package: &str, edges: &str| {
+        let mut tree = project.cargo(&["tree", "--no-default-features", "--prefix=none", "--edges", edges]);
+        crate::shell::stdout(tree.arg(format!("--package={package}"))).expect("cargo knows the package")
     };
-    let differs = |text: &str| {
-        text.lines()
-            .any(|line| line.trim_start().starts_with('#') && line.contains("cfg(target") && line.contains("\"wasm"))
-    };
-    let missed = sources(&[".rs"]).into_iter().filter(|(path, text)| differs(text) && !is_checked(path));
-    assert_none(missed.map(|(path, _)| name(&path)).collect(), "add the package to PACKAGES_WITH_CFG in test.rs");
+    let page = uses("quorum-web", "normal");
+    assert!(
+        page.contains("quorum-lesson") && page.contains("quorum-scene-core"),
+        "this test looks for the wrong names"
+    );
+    let mut wrong = Vec::new();
+    for id in quorum_families::ids() {
+        let (family, engine) =
+            (uses(&format!("quorum-{id}"), "normal,dev"), uses(&format!("quorum-engine-{id}"), "normal"));
+        wrong.extend(
+            ["quorum-lesson", "quorum-scene"].iter().filter(|it| family.contains(*it)).map(|it| format!("{id}: {it}")),
+        );
+        wrong.extend(engine.contains("quorum-scene-core").then(|| format!("{id}'s engine: quorum-scene-core")));
+    }
+    assert_none(wrong, "remove these dependencies");
 }
 
 #[test]

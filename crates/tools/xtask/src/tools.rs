@@ -17,15 +17,9 @@ pub fn for_compiling(project: &Project) -> Result<()> {
     fetch(project)
 }
 
-/// Installs wasm-bindgen, which connects compiled programs to JavaScript.
-pub fn wasm_bindgen(project: &Project) -> Result<()> {
-    cargo_tool(project, &pins::WASM_BINDGEN)
-}
-
-/// Installs what a release build needs: the same, wasm-bindgen, and wasm-opt if that's possible.
+/// Installs what a release build needs: the same, and wasm-opt if that's possible.
 pub fn for_builds(project: &Project) -> Result<()> {
     for_compiling(project)?;
-    wasm_bindgen(project)?;
     if let Err(why) = wasm_opt(project) {
         eprintln!("\nwarning: without wasm-opt, the site is a little larger: {why:#}");
     }
@@ -35,6 +29,7 @@ pub fn for_builds(project: &Project) -> Result<()> {
 /// Installs what all checks need.
 pub fn for_tests(project: &Project) -> Result<()> {
     for_lints(project)?;
+    wasm_opt(project)?;
     for_site_tests(project)
 }
 
@@ -44,19 +39,12 @@ pub fn for_lints(project: &Project) -> Result<()> {
     components(project)
 }
 
-/// Installs what else it takes to build and test the site: wasm-bindgen, wasm-opt, axe-core, clang, and Chromium with its driver.
+/// Installs what else it takes to build and test the site: axe-core, clang, and Chromium with its driver.
 pub fn for_site_tests(project: &Project) -> Result<()> {
-    wasm_bindgen(project)?;
-    wasm_opt(project)?;
     axe(project)?;
     clang::install(project)?;
     browser::find_or_install(project)?.print_versions();
     Ok(())
-}
-
-/// Installs Trunk, for people who prefer it to `cargo xtask serve`.
-pub fn trunk(project: &Project) -> Result<()> {
-    cargo_tool(project, &pins::TRUNK)
 }
 
 fn rust() -> Result<()> {
@@ -102,22 +90,19 @@ fn rustup(project: &Project, args: &[&str]) -> Result<()> {
     shell::run(project.command("rustup").args(args)).with_context(hint)
 }
 
-/// Installs a program with cargo, at the pinned version.
+/// Installs a program into `target/tools/bin`, unless the machine has the pinned version. The user's own copy stays.
 pub fn cargo_tool(project: &Project, pin: &Pin) -> Result<()> {
     let found = installed_version(project, pin.program);
     if found.is_some_and(|found| found.to_string() == pin.version) {
         have(pin.program, &pin.version);
         return Ok(());
     }
-    if let Some(found) = found {
-        eprintln!("{} is {found}; this project needs {} and replaces it", pin.program, pin.version);
-    }
     let time = format!("about {} minutes on two cores", pin.minutes);
     let package = format!("{}@{}", pin.package, pin.version);
     installing(pin.program, pin.version, pin.why, &time, || {
-        // `--force` replaces other versions. `--locked` is needed because the newest dependencies may not compile.
-        let mut install = project.cargo(&["install", "--locked", "--force", &package]);
-        install.args(pin.options);
+        // `--locked` is needed because the newest dependencies may not compile.
+        let mut install = project.cargo(&["install", "--locked", &package]);
+        install.arg("--root").arg(project.tools()).args(pin.options);
         // These tools only run for seconds a day, so fully optimizing them would take longer than it saves.
         install.env("CARGO_PROFILE_RELEASE_LTO", "off").env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16");
         install.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");
@@ -134,7 +119,8 @@ pub fn cargo_tool(project: &Project, pin: &Pin) -> Result<()> {
     Ok(())
 }
 
-fn wasm_opt(project: &Project) -> Result<()> {
+/// Installs wasm-opt, which only a release build needs.
+pub fn wasm_opt(project: &Project) -> Result<()> {
     let wanted = crate::version::Version::find_in(pins::BINARYEN);
     if wanted.is_some() && installed_version(project, "wasm-opt") == wanted {
         have("wasm-opt", &pins::BINARYEN);

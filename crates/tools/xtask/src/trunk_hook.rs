@@ -1,30 +1,42 @@
-//! `cargo xtask trunk-hook`: the part of the build that trunk can't do itself.
+//! `cargo xtask trunk-hook`: builds the site for trunk, which only serves it.
 
 use crate::project::Project;
-use crate::site::{self, Files};
+use crate::site::{self, Audience, Binary, Contents, Site, Solutions};
 use crate::tools;
 use anyhow::{Context, Result};
 use std::path::PathBuf;
 
-/// Adds the families' programs, sources, translations and chapters to the site that trunk is building.
+/// Writes the site into trunk's folder, in place of the page that trunk has made from `www/trunk.html`.
 pub fn build_for_trunk(project: &Project) -> Result<()> {
     let out = PathBuf::from(std::env::var_os("TRUNK_STAGING_DIR").context("only trunk can run this command")?);
-    let page = site::read_page(project)?;
-    let mut workers = page.programs();
-    workers.retain(|program| !program.is_page());
-    // Trunk empties its own folder for each build, so the programs are kept in ours.
-    let compiled = if std::env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release") {
+    let programs = &Binary::all(project);
+    let is_release = std::env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
+    let compiled = &if is_release {
         tools::for_builds(project)?;
-        site::release(project, &workers)?
+        site::release(project, programs)?
     } else {
-        tools::wasm_bindgen(project)?;
-        site::develop(project, &workers)?
+        tools::for_compiling(project)?;
+        eprintln!(
+            "\nBuilding the whole site. This takes some minutes the first time. `cargo xtask serve` starts sooner."
+        );
+        site::develop(project, programs)?
     };
-    let mut files = Files::default();
-    files.copy(&project.root.join("www/locales"))?;
-    files.complete_translations(&project.root)?;
-    site::add_sources(&mut files, &project.root)?;
-    files.0.extend(site::chapters(project)?.0);
-    workers.iter().flat_map(|program| program.files()).try_for_each(|file| files.copy(&compiled.join(file)))?;
-    files.write(&out)
+    let reload = reload_script(&std::fs::read_to_string(out.join("index.html"))?);
+    let (root, contents) = (&project.root, &Contents::read(project)?);
+    // `trunk build --release` writes a site for a host.
+    let audience =
+        if is_release && reload.is_empty() { Audience::Visitors } else { Audience::Developer { reload: &reload } };
+    let site = Site { root, contents, programs, compiled, public_url: "./", solutions: Solutions::Included, audience };
+    site.files()?.0.write(&out)
+}
+
+/// The script that `trunk serve` has added to its page. `trunk build` adds none.
+fn reload_script(page: &str) -> String {
+    let Some((_, rest)) = page.split_once("<script") else { return String::new() };
+    let Some((script, _)) = rest.split_once('>').and_then(|(_, rest)| rest.split_once("</script>")) else {
+        return String::new();
+    };
+    // Trunk fills in its address when it serves a page, and the page's policy only allows the script as it is now.
+    let script = script.replace("'{{__TRUNK_ADDRESS__}}'", "location.host").replace("{{__TRUNK_WS_BASE__}}", "/");
+    format!("<script>{script}</script>")
 }

@@ -48,12 +48,22 @@ fn a_learner_can_finish_every_lesson() {
 }
 
 #[test]
+fn a_learner_can_finish_the_problem_sets_of_some_students() {
+    walk_problem_sets(5);
+}
+
+#[test]
+#[ignore = "it takes a quarter of a minute"]
 fn a_learner_can_finish_the_problem_sets_of_many_students() {
+    walk_problem_sets(200);
+}
+
+fn walk_problem_sets(students: u64) {
     let mut failures = Vec::new();
-    for set in curriculum().lessons().map(lesson).filter(Lesson::has_variations) {
+    for set in curriculum().lessons().filter(|id| super::is_wanted(id)).map(lesson).filter(Lesson::has_variations) {
         let (json, mut seen) = (source(&set), BTreeSet::new());
         let name = |step: &Step| format!("{} {:?} {:?}", step.id(), step.frame.start, step.ask);
-        for seed in 0..200 {
+        for seed in 0..students {
             if set.clone().with_seed(seed).steps.iter().any(|step| !seen.contains(&name(step))) {
                 failures.extend(walk(&json, Some(seed), |step| seen.insert(name(step))));
             }

@@ -1,13 +1,9 @@
 //! A built site in memory, and the changes that an instructor can make to it.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    fs,
-    path::Path,
-    sync::Arc,
-};
+use std::{collections::BTreeMap, fs, io::Write, path::Path, sync::Arc};
 
 use anyhow::{Context, Result, anyhow, ensure};
+use flate2::{Compression, write::GzEncoder};
 use quorum_lesson::{Bundle, Curriculum, Lesson, edition_folder, student_copy};
 use quorum_scene::{i18n::say, read_lesson};
 use serde_json::{Value, json};
@@ -15,7 +11,6 @@ use serde_json::{Value, json};
 use crate::lesson_source::LessonSource;
 
 const INDEX: &str = "lessons/index.json";
-const SERVICE_WORKER: &str = "service-worker.js";
 /// The unit of an instructor's own lessons.
 const UNIT: &str = "own";
 
@@ -144,20 +139,24 @@ impl Site {
         }
     }
 
-    /// Tells the service worker which files there are now. With a missing one, it would store nothing.
-    pub fn update_offline_list(&mut self) -> Result<()> {
-        let script = self.text(SERVICE_WORKER);
-        let old = script.lines().find_map(|line| line.strip_prefix("const { programs, files, languages } = "));
-        let old = old.context("the site is from another version of Quorum Lab")?.trim_end_matches(';');
-        let mut settings: Value = old.parse()?;
-        let listed = settings["files"].as_array().into_iter().flatten().filter_map(Value::as_str);
-        let mut files: BTreeSet<_> = listed.filter(|path| !path.starts_with("lessons/")).map(str::to_owned).collect();
-        let is_loaded = |path: &str| [".json", ".md", ".js"].iter().any(|end| path.ends_with(end));
-        files.extend(
-            self.paths(|path| path.starts_with("lessons/") && is_loaded(path) && !path.ends_with(".schema.json")),
-        );
-        settings["files"] = json!(files);
-        self.set(SERVICE_WORKER, &script.replacen(old, &settings.to_string(), 1));
+    /// Makes the site a release of its own, so that browsers replace their offline copies.
+    pub fn stamp(&mut self) -> Result<()> {
+        let stamped = quorum_offline::stamp(&self.0).context("the site is from another version of Quorum Lab")?;
+        for (path, content) in stamped {
+            if self.get(&path) != Some(content.as_bytes()) {
+                self.set(&path, &content);
+            }
+        }
+        Ok(())
+    }
+
+    /// Gives the changed pages their compressed copies again, for hosts that compress nothing themselves.
+    pub fn compress_pages(&mut self) -> Result<()> {
+        for path in self.paths(|path| path.ends_with(".html") && self.get(&format!("{path}.gz")).is_none()) {
+            let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+            encoder.write_all(&self.0[&path])?;
+            self.0.insert(format!("{path}.gz"), encoder.finish()?.into());
+        }
         Ok(())
     }
 }

@@ -50,17 +50,14 @@ fn has_the_failures_of_javascript(language: Language) {
 }
 
 #[test]
-fn python_solves_the_labs_with_one_server() {
-    LABS[..4].iter().for_each(|lab| solves(Python, lab));
+fn python_solves_the_first_lab() {
+    solves(Python, LABS[0]);
 }
 
 #[test]
-fn python_solves_paxos_and_raft() {
-    LABS[4..].iter().for_each(|lab| solves(Python, lab));
-}
-
-#[test]
-fn bugs_in_python_fail_the_same_tests_as_in_javascript() {
+#[ignore = "it takes minutes"]
+fn python_solves_the_other_labs_and_its_bugs_fail_the_same_tests() {
+    LABS[1..].iter().for_each(|lab| solves(Python, lab));
     has_the_failures_of_javascript(Python);
 }
 

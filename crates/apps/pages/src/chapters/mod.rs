@@ -1,5 +1,5 @@
 //! Each protocol's chapter, their index, and all of them on one page. These pages are whole documents with styles of their
-//! own, so they're small, and development servers can serve them too.
+//! own, so they're small.
 
 mod article;
 mod figure;
@@ -8,7 +8,7 @@ use std::{collections::BTreeMap, path::Path};
 
 use anyhow::{Context, Result};
 use maud::{DOCTYPE, Markup, PreEscaped, html};
-use quorum_scene_core::i18n::{Catalog, Direction, ENGLISH, extend, set_language};
+use quorum_scene_core::i18n::{Catalog, Direction, ENGLISH, set_language};
 
 use crate::{
     course::{Course, read},
@@ -28,9 +28,6 @@ fn folder(language: &str) -> String {
 
 /// Each page by its address.
 pub fn pages(course: &Course) -> Result<BTreeMap<String, String>> {
-    for file in quorum_families::texts(Path::new("crates/protocols"), ENGLISH) {
-        extend(&read(&file.to_string_lossy())?);
-    }
     // They come in the order in which the course reaches them.
     let mut protocols = quorum_protocol_list::IDS.to_vec();
     let teaches = |id: &str| course.lessons.iter().position(|text| text.lesson.scenario.protocol == id);

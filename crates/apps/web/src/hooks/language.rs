@@ -115,7 +115,8 @@ async fn load_language(language: Language, dispatch: &UseReducerDispatcher<Langu
     // If the reader chooses twice in a row, the second choice wins, no matter which file loads first.
     let turn = CHOICES.get() + 1;
     CHOICES.set(turn);
-    if language.code == ENGLISH {
+    // A development server has the English text as a file too, so that an edit shows without a compiler.
+    if language.code == ENGLISH && !crate::site::is_in_development() {
         set_language(None);
         crate::site::share_translation("");
         finish_switch(language, None, dispatch);

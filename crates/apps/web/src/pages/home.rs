@@ -62,14 +62,14 @@ pub fn HomePage() -> Html {
                         <h2>{ t!("sandbox") }</h2>
                         <p>{ t!("sandbox-about") }</p>
                         <a href={Route::Sandbox(None).href()} class="more">{ t!("open-sandbox") }{ draw_icon("send") }</a>
-                        <a href={page_href("systems", "systems", &language.code)} class="more">{ t!("systems-index") }{ draw_icon("send") }</a>
+                        <a href={page_href("systems", &language.code)} class="more">{ t!("systems-index") }{ draw_icon("send") }</a>
                     </div>
                     <div>
                         { draw_icon("teach") }
                         <h2>{ t!("instructors") }</h2>
                         <p>{ t!("instructors-about") }</p>
                         <a href={guide_href(&language.code)} class="more">{ t!("instructors-guide") }{ draw_icon("send") }</a>
-                        <a href={page_href("syllabus", "syllabus", &language.code)} class="more">{ t!("syllabus") }{ draw_icon("send") }</a>
+                        <a href={page_href("syllabus", &language.code)} class="more">{ t!("syllabus") }{ draw_icon("send") }</a>
                         <a href={Route::Editor(None).href()} class="more">{ t!("editor-write") }{ draw_icon("send") }</a>
                         <a href={Route::Grades(None).href()} class="more">{ t!("grades-title") }{ draw_icon("send") }</a>
                     </div>

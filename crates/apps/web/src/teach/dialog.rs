@@ -25,15 +25,15 @@ pub struct TeachDialogProps {
     pub on_close: Callback<()>,
 }
 
-/// The URL of the guide for instructors, in this language if possible. A development server only has its Markdown.
+/// The URL of the guide for instructors, in this language if possible.
 pub fn guide_href(language: &str) -> String {
-    page_href("guide", "README", language)
+    page_href("guide", language)
 }
 
-/// The address of a page in this language or in English. A development server only has its Markdown file.
-pub fn page_href(page: &str, file: &str, language: &str) -> String {
-    let page = [format!("{page}-{language}/"), format!("{page}/")].into_iter().find(|page| site::has_page(page));
-    site::root() + &page.unwrap_or_else(|| format!("lessons/{file}.md"))
+/// The URL of a page in this language, or else in English.
+pub fn page_href(page: &str, language: &str) -> String {
+    let translated = format!("{page}-{language}/");
+    site::root() + &if site::has_page(&translated) { translated } else { format!("{page}/") }
 }
 
 #[component]

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource, FluentValue};
 use quorum_kernel::Text;
 
-use super::{CatalogError, Direction, ENGLISH, audit, renamed::with_current_names, style::STYLE};
+use super::{CatalogError, Direction, ENGLISH, renamed::with_current_names, style::STYLE};
 
 /// The text of one language.
 pub struct Catalog {
@@ -51,19 +51,19 @@ impl Catalog {
     }
 
     fn add(&mut self, source: &str) -> Vec<CatalogError> {
-        if let Err(broken) = audit::check_limits(source) {
+        if let Err(broken) = quorum_fluent::check_limits(source) {
             return vec![broken];
         }
         let source = &with_current_names(source);
         let (resource, mut broken) = match FluentResource::try_new(source.to_owned()) {
             Ok(resource) => (resource, Vec::new()),
             Err((resource, errors)) => {
-                let describe = |error: &_| audit::syntax_error(source, error);
+                let describe = |error: &_| quorum_fluent::syntax_error(source, error);
                 (resource, errors.iter().map(describe).collect())
             }
         };
         let mut seen = BTreeSet::new();
-        for entry in audit::entries_of(&resource) {
+        for entry in quorum_fluent::entries_of(&resource) {
             if seen.contains(&entry.id) || self.bundle.has_message(&entry.id) {
                 broken.push(CatalogError { line: entry.line, why: Text::new("words-twice").with("id", entry.id) });
                 continue;

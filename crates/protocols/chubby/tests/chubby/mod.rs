@@ -34,6 +34,6 @@ fn scripts() {
 fn the_variants_searches_find_nothing_in_the_correct_protocol() {
     for variant in Chubby::MUTANTS {
         let job = SearchJob::declared::<Chubby>(&variant.search, None, 1).unwrap_or_else(|error| panic!("{error}"));
-        assert!(!matches!(search(&quorum_chubby::jobs(), &job), SearchResult::Found(_)), "{}", variant.id);
+        assert!(!matches!(search(&quorum_chubby::Family::searcher(), &job), SearchResult::Found(_)), "{}", variant.id);
     }
 }

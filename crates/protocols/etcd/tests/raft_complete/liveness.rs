@@ -9,7 +9,7 @@ use quorum_testing::variants::search;
 fn gets_stuck(plan: SearchPlan, options: &'static [(&'static str, u32)]) -> bool {
     let plan = SearchPlan { options, property: Some("stable-leader"), within_steps: false, ..plan };
     let job = SearchJob::declared::<RaftComplete>(&plan, None, 1).expect("the start is possible");
-    match search(&quorum_etcd::jobs(), &job) {
+    match search(&quorum_etcd::Family::searcher(), &job) {
         SearchResult::Found(_) => true,
         SearchResult::Complete { .. } => false,
         SearchResult::Stopped(limit) => panic!("{limit:?}"),

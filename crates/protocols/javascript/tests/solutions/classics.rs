@@ -100,6 +100,7 @@ const BUGS: [Bug; 16] = [
 ];
 
 #[test]
+#[ignore = "it takes half a minute"]
 fn each_classic_bug_fails_its_own_test_in_a_short_run() {
     for_each(BUGS.into_iter(), |(part, test, edits)| {
         let failure = part.test(Some(test), &part.edited(edits)).unwrap_or_else(|| panic!("{test} misses {edits:?}"));

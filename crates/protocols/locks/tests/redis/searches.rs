@@ -42,6 +42,7 @@ fn is_exclusive([ttl, margin, work]: [u32; 3], bounds: Bounds, budget: Budget) -
 
 /// A margin of one tick covers one tick of delay or one tick of a pause, but not both.
 #[test]
+#[ignore = "it takes a quarter of a minute"]
 fn without_fencing_the_margin_has_to_cover_delays_and_pauses() {
     let fires = Budget::NONE.with(Fault::Fire, 6);
     let bounds = |delay, pause| Bounds { drift: None, delay: Some(delay), pause: Some(pause) };
@@ -55,6 +56,7 @@ fn without_fencing_the_margin_has_to_cover_delays_and_pauses() {
 
 /// The client's clock can lose a tick while the server's clock gains one. That takes a margin of two ticks.
 #[test]
+#[ignore = "it takes a quarter of a minute"]
 fn without_fencing_the_margin_has_to_cover_clock_drift() {
     let fires = Budget::NONE.with(Fault::Fire, 6);
     let bounds = Bounds { drift: Some(4), delay: Some(0), pause: None };

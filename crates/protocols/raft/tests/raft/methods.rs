@@ -67,6 +67,7 @@ fn depth_first_sees_the_same_states() {
 }
 
 #[test]
+#[ignore = "it takes a quarter of a minute"]
 fn no_action_can_be_removed_from_a_violation() {
     for mutant in ["forgets-vote", "no-log-check", "counts-half", "sends-before-write", "leader-overwrites"] {
         let space = || raft(3, Some(mutant), FIRES_AND_CRASH);

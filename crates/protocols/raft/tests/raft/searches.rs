@@ -2,7 +2,7 @@
 
 use quorum_checker::{Limit, Limits, Outcome, Space, search_job::SearchResult};
 use quorum_kernel::{Budget, Choice, Fault, LabProtocol, NodeId, Property, Spec, Timing, Trace, World};
-use quorum_raft::{jobs, raft::Raft};
+use quorum_raft::{Family, raft::Raft};
 use quorum_testing::{search::search, variants};
 
 /// The space of a Raft cluster, with one client if there are requests. It doesn't check any properties yet.
@@ -125,9 +125,10 @@ fn requests_are_sent_in_order() {
 #[test]
 fn the_searches_for_bugs_in_raft_reads_find_nothing_without_the_bug() {
     for mutant in ["skips-confirmation", "reads-before-commit", "lease-ignores-drift"] {
-        let mut job = jobs().declared("raft", Some(mutant), 1).unwrap_or_else(|error| panic!("{mutant}: {error}"));
+        let mut job =
+            Family::searcher().declared("raft", Some(mutant), 1).unwrap_or_else(|error| panic!("{mutant}: {error}"));
         job.start.scenario.mutant = None;
         job.limits.states = if job.timing == Timing::Asynchronous { 30_000 } else { 300_000 };
-        assert!(!matches!(variants::search(&jobs(), &job), SearchResult::Found(_)), "{mutant}");
+        assert!(!matches!(variants::search(&Family::searcher(), &job), SearchResult::Found(_)), "{mutant}");
     }
 }

@@ -1,5 +1,4 @@
-//! Tracks which programs are built. Requests for a program's files wait for it, and the page shows that it's still
-//! being built.
+//! Tracks what the server is building. Requests for a program's files wait for it, and the page says what it waits for.
 
 use crate::site::Binary;
 use quorum_http::Response;
@@ -34,8 +33,12 @@ pub struct Progress {
 struct Inner {
     /// Increases with every change, so that the page can wait for news.
     version: u64,
-    /// Increases when the page should reload.
-    build: u64,
+    /// Changes when the page should reload. It's empty until the site has been built.
+    build: String,
+    /// Whether the page's own program is being compiled.
+    is_compiling: bool,
+    /// Why the last build has failed.
+    failure: Option<String>,
     states: BTreeMap<String, State>,
     /// The programs that a request is waiting for.
     awaited: BTreeSet<String>,
@@ -43,7 +46,7 @@ struct Inner {
 
 impl Progress {
     /// Sets the state of some programs.
-    pub fn set(&self, programs: &[&Binary], state: State) {
+    pub fn set(&self, programs: &[Binary], state: State) {
         self.change(|inner| {
             for program in programs {
                 inner.states.insert(program.name.clone(), state);
@@ -54,9 +57,24 @@ impl Progress {
         });
     }
 
-    /// Tells the page to reload.
-    pub fn reload(&self) {
-        self.change(|inner| inner.build += 1);
+    /// Tells the pages that a change is being compiled.
+    pub fn compiling(&self) {
+        self.change(|inner| (inner.is_compiling, inner.failure) = (true, None));
+    }
+
+    /// Tells the pages of other builds to reload.
+    pub fn reload(&self, build: String) {
+        self.change(|inner| (inner.build, inner.is_compiling, inner.failure) = (build, false, None));
+    }
+
+    /// Tells the terminal and the pages why a build has failed.
+    pub fn fail(&self, why: &anyhow::Error) {
+        eprintln!(
+            "
+error: {why:#}
+The build starts again when you save a file."
+        );
+        self.change(|inner| (inner.is_compiling, inner.failure) = (false, Some(format!("{why:#}"))));
     }
 
     /// Waits until a program is built. Returns `false` if it failed to compile.
@@ -87,7 +105,8 @@ impl Progress {
             .changed
             .wait_timeout_while(inner, PATIENCE, |inner| Some(inner.version) == known)
             .unwrap_or_else(PoisonError::into_inner);
-        let news = json!({ "version": inner.version, "build": inner.build, "awaited": inner.awaited });
+        let news = json!({ "version": inner.version, "build": inner.build, "is_compiling": inner.is_compiling,
+ "failure": inner.failure, "awaited": inner.awaited });
         Response::file(Path::new("progress.json"), news.to_string().into_bytes())
     }
 
@@ -110,7 +129,7 @@ mod tests {
     use std::sync::Arc;
 
     fn engine() -> Binary {
-        Binary::worker("engine".into(), crate::site::Job::Engine)
+        Binary::engine("a")
     }
 
     fn news(progress: &Progress, known: &str) -> serde_json::Value {
@@ -122,22 +141,24 @@ mod tests {
         let progress = Arc::new(Progress::default());
         let waiting = {
             let progress = progress.clone();
-            std::thread::spawn(move || progress.wait("engine"))
+            std::thread::spawn(move || progress.wait("engine-a"))
         };
         let status = news(&progress, "0");
-        assert_eq!(status["awaited"], json!(["engine"]));
-        progress.set(&[&engine()], State::Ready);
+        assert_eq!(status["awaited"], json!(["engine-a"]));
+        progress.set(&[engine()], State::Ready);
         assert!(waiting.join().expect("it doesn't panic"));
         assert_eq!(news(&progress, "1")["awaited"], json!([]));
-        progress.set(&[&engine()], State::Failed);
-        assert!(!progress.wait("engine"));
+        progress.set(&[engine()], State::Failed);
+        assert!(!progress.wait("engine-a"));
     }
 
     #[test]
-    fn the_page_is_told_to_reload() {
+    fn a_failure_shows_until_the_next_build() {
         let progress = Progress::default();
-        let before = news(&progress, "")["build"].clone();
-        progress.reload();
-        assert_ne!(news(&progress, "0")["build"], before);
+        progress.fail(&anyhow::anyhow!("line 3"));
+        assert_eq!(news(&progress, "")["failure"], "line 3");
+        progress.reload("second".to_owned());
+        let news = news(&progress, "");
+        assert!(news["build"] == "second" && news["failure"].is_null(), "{news}");
     }
 }

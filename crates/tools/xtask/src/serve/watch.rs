@@ -1,71 +1,44 @@
 //! Watches files for changes.
 
-use std::collections::{BTreeMap, BTreeSet};
+use anyhow::{Context, Result};
+use notify::{Event, RecommendedWatcher, RecursiveMode, Watcher};
+use std::collections::BTreeSet;
 use std::path::PathBuf;
-use std::thread;
-use std::time::{Duration, SystemTime};
+use std::sync::mpsc::{Receiver, channel};
+use std::time::Duration;
 
-/// How often the files are checked. There are a few hundred of them.
-const INTERVAL: Duration = Duration::from_millis(400);
+/// Saving a file often takes several steps. Changes belong together until there has been none for this long.
+const QUIET: Duration = Duration::from_millis(100);
 
-/// The files in some folders, with the times when they were last changed.
+/// Reports the changes in some folders, for as long as it lives.
 pub struct Watch {
-    folders: Vec<PathBuf>,
-    seen: BTreeMap<PathBuf, SystemTime>,
+    _watcher: RecommendedWatcher,
+    changes: Receiver<Vec<PathBuf>>,
 }
 
 impl Watch {
     /// Starts watching. Only later changes count.
-    pub fn new(folders: Vec<PathBuf>) -> Self {
-        let seen = times(&folders);
-        Self { folders, seen }
+    pub fn new(folders: &[PathBuf]) -> Result<Self> {
+        let (sender, changes) = channel();
+        let mut watcher = notify::recommended_watcher(move |event: notify::Result<Event>| {
+            // Building reads the files, and that must not start another build.
+            if let Some(change) = event.ok().filter(|event| !event.kind.is_access()) {
+                let _stopped = sender.send(change.paths);
+            }
+        })?;
+        for folder in folders {
+            watcher
+                .watch(folder, RecursiveMode::Recursive)
+                .with_context(|| format!("cannot watch {}", folder.display()))?;
+        }
+        Ok(Self { _watcher: watcher, changes })
     }
 
-    /// Returns the files that were written, created or deleted since the last call. If files are changing right now,
-    /// waits until that stops.
-    pub fn look(&mut self) -> Vec<PathBuf> {
-        let mut now = times(&self.folders);
-        while now != self.seen {
-            thread::sleep(INTERVAL);
-            let later = times(&self.folders);
-            if later == now {
-                break;
-            }
-            now = later;
-        }
-        let files = self.seen.keys().chain(now.keys()).filter(|file| self.seen.get(*file) != now.get(*file));
-        let changed = BTreeSet::from_iter(files.cloned());
-        self.seen = now;
-        changed.into_iter().collect()
+    /// Waits for the next change, and returns the files that were written, created or deleted.
+    pub fn wait(&self) -> BTreeSet<PathBuf> {
+        let first = self.changes.recv().expect("the watcher lives as long as this does");
+        first.into_iter().chain(std::iter::from_fn(|| self.changes.recv_timeout(QUIET).ok()).flatten()).collect()
     }
-
-    /// Waits for the next change, and returns the changed files.
-    pub fn wait(&mut self) -> Vec<PathBuf> {
-        loop {
-            let changed = self.look();
-            if !changed.is_empty() {
-                return changed;
-            }
-            thread::sleep(INTERVAL);
-        }
-    }
-}
-
-fn times(folders: &[PathBuf]) -> BTreeMap<PathBuf, SystemTime> {
-    let mut found = BTreeMap::new();
-    let mut pending = folders.to_vec();
-    while let Some(folder) = pending.pop() {
-        // Folders that can't be read were deleted, or belong to someone else.
-        for entry in std::fs::read_dir(folder).into_iter().flatten().flatten() {
-            let Ok(metadata) = entry.metadata() else { continue };
-            if metadata.is_dir() {
-                pending.push(entry.path());
-            } else if let Ok(time) = metadata.modified() {
-                found.insert(entry.path(), time);
-            }
-        }
-    }
-    found
 }
 
 #[cfg(test)]
@@ -73,18 +46,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn written_new_and_deleted_files_are_changes() {
+    fn new_and_deleted_files_are_changes() {
         let folder = std::env::temp_dir().join(format!("xtask-watch-{}", std::process::id()));
         std::fs::create_dir_all(folder.join("in")).expect("a temporary folder");
-        let [old, new] = ["in/old.rs", "in/new.rs"].map(|name| folder.join(name));
-        std::fs::write(&old, "").expect("a temporary file");
-        let mut watch = Watch::new(vec![folder.clone()]);
-        let still = watch.look();
+        let folder = folder.canonicalize().expect("it was just made");
+        let [old, new, read] = ["in/old.rs", "in/new.rs", "in/read.rs"].map(|name| folder.join(name));
+        [&old, &read].iter().try_for_each(|file| std::fs::write(file, "")).expect("temporary files");
+        let watch = Watch::new(std::slice::from_ref(&folder)).expect("it can be watched");
+        std::fs::read(&read).expect("it was just made");
         std::fs::remove_file(&old).expect("it was just made");
         std::fs::write(&new, "").expect("a temporary file");
-        let changed = watch.wait();
+        let mut changed = BTreeSet::new();
+        while !changed.contains(&new) {
+            changed.extend(watch.wait());
+        }
         std::fs::remove_dir_all(&folder).expect("it was just made");
-        assert_eq!(still, Vec::<PathBuf>::new());
-        assert_eq!(changed, [new, old]);
+        assert!(changed.contains(&old), "{changed:?}");
+        // macOS also reports what happened shortly before the watch began.
+        assert!(!changed.contains(&read) || cfg!(target_os = "macos"), "reading a file isn't a change");
     }
 }

@@ -3,6 +3,13 @@
 use super::files::Files;
 use serde_json::Value;
 
+/// Whether the site has the solutions to its lessons.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Solutions {
+    Included,
+    Removed,
+}
+
 /// Everything in `lessons/` that's published as it is.
 const SHARED: [&str; 8] =
     ["glossary", "starter", "index.json", "lesson.schema.json", "README.md", "README.zh.md", "reference.md", "LICENSE"];

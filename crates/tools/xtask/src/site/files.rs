@@ -12,7 +12,7 @@ pub struct Files(pub BTreeMap<String, Vec<u8>>);
 impl Files {
     /// The codes of the site's languages other than English.
     pub fn translations(&self) -> Vec<String> {
-        self.0.keys().filter_map(|path| language_of(path)).map(str::to_owned).collect()
+        self.0.keys().filter_map(|path| quorum_offline::language_of(path)).map(str::to_owned).collect()
     }
 
     /// Appends the protocols' text to each language's catalog.
@@ -71,12 +71,6 @@ impl Files {
                 .with_context(|| format!("cannot write {}", file.display()))
         })
     }
-}
-
-/// The code of a language, if this path in the site is its catalog.
-pub fn language_of(path: &str) -> Option<&str> {
-    let code = path.strip_prefix("locales/")?.strip_suffix(".ftl")?;
-    code.chars().all(|c| c.is_ascii_alphanumeric() || c == '-').then_some(code)
 }
 
 /// The name under which a file or folder is published.

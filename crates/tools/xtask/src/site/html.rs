@@ -1,20 +1,47 @@
-//! Writes a built site's HTML pages: `www/index.html`, filled with the text from `crates/apps/pages`.
+//! Writes the site's HTML pages: `www/index.html`, filled with the text from `crates/apps/pages`, and the chapters.
 
-use super::files::{name, read_text};
-use super::page::{Page, Part};
+use super::files::{Files, read_text};
 use super::{parts, programs::loader};
 use crate::{csp, project::Project};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
-use std::{path::Path, process::Stdio};
+use std::{collections::BTreeMap, path::Path};
 
 /// The places in `www/index.html` where a page's own head and text go.
 const TITLE: &str = "<title>Quorum Lab</title>";
 const APP: &str = "<div id=\"app\">";
 
+/// What `crates/apps/pages` makes from the lessons.
+pub struct Contents {
+    /// The text of each page: first the start page, then the lessons in their order.
+    pub pages: Vec<Value>,
+    /// Each chapter's whole document, by its address.
+    chapters: BTreeMap<String, String>,
+}
+
+impl Contents {
+    /// Reads the files as they are now. The program has to be [built](Project::build_helpers).
+    pub fn read(project: &Project) -> Result<Self> {
+        let run = |arguments: &[&str]| {
+            let output = project.helper("quorum-pages").args(arguments).env("RUST_BACKTRACE", "0").output()?;
+            let why = String::from_utf8_lossy(&output.stderr);
+            ensure!(output.status.success(), "{}", why.trim().trim_start_matches("Error: "));
+            Ok(output.stdout)
+        };
+        std::thread::scope(|scope| {
+            let chapters = scope.spawn(|| run(&["chapters"]));
+            let pages = serde_json::from_slice(&run(&[])?)?;
+            Ok(Self { pages, chapters: serde_json::from_slice(&chapters.join().expect("it only runs a program")?)? })
+        })
+    }
+
+    pub fn first_lesson(&self) -> Result<&Value> {
+        self.pages.get(1).context("the site has no lesson")
+    }
+}
+
 /// What all pages have in common.
 pub struct Template<'a> {
-    pub page: &'a Page,
     pub public_url: &'a str,
     /// The site's folder for programs: `app-0123abcd/`.
     pub programs: &'a str,
@@ -22,21 +49,10 @@ pub struct Template<'a> {
     pub languages: &'a [String],
     /// Where the compiled programs are on this machine.
     pub compiled: &'a Path,
-    /// The folder `www/built`.
-    pub sources: &'a Path,
-}
-
-/// Returns the content of each page: first the start page, then the lessons in their order.
-pub fn contents(project: &Project) -> Result<Vec<Value>> {
-    Ok(serde_json::from_slice(&run_pages(project, &[])?)?)
-}
-
-/// Builds and runs `crates/apps/pages`, and returns what it prints.
-pub fn run_pages(project: &Project, arguments: &[&str]) -> Result<Vec<u8>> {
-    let mut command = project.command(project.build_with_test("quorum-pages", "pages")?);
-    let output = command.args(arguments).stderr(Stdio::inherit()).output()?;
-    ensure!(output.status.success(), "the lessons can't be turned into pages");
-    Ok(output.stdout)
+    /// The folder `www`.
+    pub www: &'a Path,
+    /// More HTML for the end of each page's head.
+    pub head: &'a str,
 }
 
 /// The path of a page's file in the site.
@@ -50,17 +66,45 @@ pub fn loaded_files(content: &Value) -> impl Iterator<Item = String> {
 }
 
 impl Template<'_> {
-    pub fn fill(&self, content: &Value, all: &[Value]) -> Result<String> {
+    pub fn fill_all(&self, contents: &Contents) -> Result<Files> {
+        let frame = self.frame()?;
+        ensure!(frame.contains(TITLE) && frame.contains(APP), "www/index.html has to contain {TITLE} and {APP}");
+        let mut files = Files::default();
+        for content in &contents.pages {
+            files.add(file(content), self.finish(&self.fill(&frame, content, &contents.pages)?)?);
+        }
+        for (path, chapter) in &contents.chapters {
+            files.add(format!("{path}index.html"), self.finish(chapter)?);
+        }
+        Ok(files)
+    }
+
+    /// `www/index.html` with its styles inside, so that a page's text needs no second request.
+    fn frame(&self) -> Result<String> {
+        let mut frame = String::new();
+        for line in read_text(&self.www.join("index.html"))?.lines() {
+            match line.strip_prefix("<link rel=\"stylesheet\" href=\"").and_then(|rest| rest.strip_suffix("\">")) {
+                Some(file) => {
+                    frame += &format!("<style>{}</style>", without_comments(&read_text(&self.www.join(file))?))
+                }
+                None => frame += line,
+            }
+            frame.push('\n');
+        }
+        // One style sheet needs only one hash in the policy.
+        Ok(frame.replace("\r\n", "\n").replace("</style>\n<style>", ""))
+    }
+
+    /// Adds what the chapters have too: a line for the release, and the content security policy.
+    fn finish(&self, page: &str) -> Result<String> {
+        let end = format!("\n{}\n{}</head>", quorum_offline::release_line(""), self.head);
+        csp::insert(&page.replacen("</head>", &end, 1)).context("the page cannot get its content security policy")
+    }
+
+    fn fill(&self, frame: &str, content: &Value, all: &[Value]) -> Result<String> {
         let text = |key: &str| content[key].as_str().unwrap_or_default();
         let root = format!("./{}", "../".repeat(text("path").matches('/').count()));
         let is_plain = content["is_plain"] == true;
-        let frame = self.page.html(|part| match part {
-            Part::Binary(_) if is_plain => Ok(String::new()),
-            part => self.part(part, &root),
-        })?;
-        // One style sheet needs only one hash in the policy.
-        let frame = frame.replace("\r\n", "\n").replace("</style>\n<style>", "");
-        ensure!(frame.contains(TITLE) && frame.contains(APP), "www/index.html has to contain {TITLE} and {APP}");
         let entry = ["home", "lesson"].into_iter().zip(all).find(|(_, page)| page["path"] == content["path"]);
         let is_split = parts::files(parts::PROGRAMS[0]).iter().all(|file| self.compiled.join(file).is_file());
         // An instructor's site can start with a lesson whose engine isn't split.
@@ -71,13 +115,14 @@ impl Template<'_> {
             "path": content["path"], "lesson": content["lesson"], "engine": content["engine"], "files": content["files"],
             "languages": self.languages, "entry": entry.unwrap_or_default(),
         });
-        let start = read_text(&self.sources.join(if is_plain { "guide.js" } else { "start.js" }))?;
+        let start = read_text(&self.www.join(if is_plain { "built/guide.js" } else { "built/start.js" }))?;
         let start = start.replace("\r\n", "\n").replace("PAGE", &settings.to_string());
         let head_start =
             if is_plain || !is_split { String::new() } else { self.head_start(&root, entry.unwrap_or("lesson")) };
+        let load = if is_plain { String::new() } else { loader(&format!("{root}{}", self.programs), self.compiled)? };
         let head = format!(
             "{head_start}{}\n<meta property=\"og:image\" content=\"{}\">\n<link rel=\"manifest\" href=\"{root}manifest.json\">\n\
-             <link rel=\"apple-touch-icon\" href=\"{root}icon.png\">",
+             <link rel=\"apple-touch-icon\" href=\"{root}icon.png\">\n{load}",
             text("head"),
             self.preview(text("lesson"), &root),
         );
@@ -86,8 +131,8 @@ impl Template<'_> {
         } else {
             format!("<div id=\"static\"><script>{start}</script>{}</div>{APP}", text("body"))
         };
-        csp::insert(&frame.replacen(APP, &body, 1).replacen(TITLE, &head, 1))
-            .context("the page cannot get its content security policy")
+        let frame = frame.replacen("href=\"icon.svg\"", &format!("href=\"{root}icon.svg\""), 1);
+        Ok(frame.replacen(APP, &body, 1).replacen(TITLE, &head, 1))
     }
 
     /// The network would be idle while the browser lays out the text, so this script already asks for one part of the program.
@@ -96,25 +141,11 @@ impl Template<'_> {
         format!("<script>window.quorumHeadStart = {{ {part}: fetch(\"{root}{}{file}\") }};</script>\n", self.programs)
     }
 
-    /// Styles are part of the page, so that its text needs no second request.
-    fn part(&self, part: &Part, root: &str) -> Result<String> {
-        Ok(match part {
-            Part::Linked { file, .. } if part.is_style() => {
-                format!("<style>{}</style>", without_comments(&read_text(file)?))
-            }
-            Part::Linked { file, rest } => format!("<link {rest} href=\"{root}{}\">", name(file)),
-            Part::Binary(program) if program.is_page() => {
-                loader(&format!("{root}{}", self.programs), self.compiled, program)?
-            }
-            _ => String::new(),
-        })
-    }
-
     /// The URL of the picture for link previews: the lesson's own, or else the start page's.
     fn preview(&self, lesson: &str, root: &str) -> String {
         let own = format!("previews/{lesson}.png");
         let site = if self.public_url.starts_with('.') { root } else { self.public_url };
-        format!("{site}{}", if self.sources.join(&own).is_file() { &own } else { "previews/home.png" })
+        format!("{site}{}", if self.www.join("built").join(&own).is_file() { &own } else { "previews/home.png" })
     }
 }
 

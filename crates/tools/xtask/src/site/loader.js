@@ -1,13 +1,13 @@
 try {
   const site = window.quorumSite;
-  await site?.painted;
+  await site.painted;
   const downloads = Promise.all([fetch("WASM"), import("SCRIPT"), import("BOOT")]);
-  site?.startDownloads();
+  site.startDownloads();
   const [response, bindings, boot] = await downloads;
   const steps = boot.default();
   if (!response.ok) throw new Error(`WASM: the server answered ${response.status}`);
   // `Content-Length` may be the compressed length, so the build fills in the real ones.
-  const sizes = SIZES, entry = site?.entry, total = sizes.core + (sizes[entry] ?? sizes.home + sizes.lesson + sizes.rest);
+  const sizes = SIZES, entry = site.entry, total = sizes.core + (sizes[entry] ?? sizes.home + sizes.lesson + sizes.rest);
   let current = 0;
   const progress = () => new TransformStream({
     async transform(bytes, next) {
@@ -18,13 +18,13 @@ try {
       }
       current += bytes.length;
       steps.onProgress({ current, total });
-      if (current > 0.8 * total) site?.almostLoaded();
+      if (current > 0.8 * total) site.almostLoaded();
     },
   });
   const counted = new Response(response.body.pipeThrough(progress()), { headers: { "Content-Type": "application/wasm" } });
   window.wasmBindings = bindings;
   // If the program is split, `crates/tools/split/src/parts.js` reads this.
-  window.quorumParts = { folder: site?.programs, entry, later: site?.settled, started: window.quorumHeadStart, progress };
+  window.quorumParts = { folder: site.programs, entry, later: site.settled, started: window.quorumHeadStart, progress };
   await bindings.default({ module_or_path: counted });
   steps.onComplete();
   steps.onSuccess();

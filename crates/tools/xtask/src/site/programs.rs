@@ -1,18 +1,16 @@
 //! The site's WebAssembly programs: compiled by cargo, connected to JavaScript by wasm-bindgen, shrunk by wasm-opt.
 
-use super::{
-    page::{Binary, Job},
-    parts,
-    sections::without_sections,
-};
+use super::{parts, sections::without_sections};
 use crate::project::{Project, cargo_home};
-use crate::shell;
+use crate::{clang, shell};
 use anyhow::{Context, Result};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 const TARGET: &str = "wasm32-unknown-unknown";
+/// The page's own program.
+const PAGE: &str = "quorum-web";
 /// The profile of a release.
 const RELEASE: &str = "wasm-release";
 /// The profile of a release's programs that search.
@@ -29,9 +27,41 @@ const SLOW_PASSES: [&str; 6] = [
     "--duplicate-function-elimination",
 ];
 
-/// Compiles programs with little optimization.
-pub fn compile(project: &Project, programs: &[&Binary]) -> Result<()> {
-    shell::run(&mut cargo_build(project, programs, DEVELOP))
+/// A program that the browser runs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Binary {
+    /// The name of its binary and of its files.
+    pub name: String,
+    job: Job,
+}
+
+/// What a program does. All but the page run in workers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Job {
+    Page,
+    Engine,
+    Search,
+}
+
+impl Binary {
+    /// The site's programs, starting with the page and the first lesson's engine. Without clang, there's none for learners' code.
+    pub fn all(project: &Project) -> Vec<Self> {
+        let mut all = vec![Self { name: PAGE.to_owned(), job: Job::Page }];
+        all.extend(quorum_families::ids().map(Self::engine));
+        all.extend(clang::is_installed_or_warn(project).then(|| Self::engine("node")));
+        all.push(Self::engine("files"));
+        all.extend(quorum_families::ids().map(|id| Self { name: format!("engine-search-{id}"), job: Job::Search }));
+        all
+    }
+
+    pub fn engine(id: &str) -> Self {
+        Self { name: format!("engine-{id}"), job: Job::Engine }
+    }
+
+    /// The names of its script and of its WebAssembly.
+    pub fn files(&self) -> [String; 2] {
+        [format!("{}.js", self.name), format!("{}_bg.wasm", self.name)]
+    }
 }
 
 /// The folder that [`develop`] writes to.
@@ -40,8 +70,8 @@ pub fn developed(project: &Project) -> PathBuf {
 }
 
 /// Compiles programs with little optimization, and connects them to JavaScript. Returns their folder.
-pub fn develop(project: &Project, programs: &[&Binary]) -> Result<PathBuf> {
-    compile(project, programs)?;
+pub fn develop(project: &Project, programs: &[Binary]) -> Result<PathBuf> {
+    compile_with_helpers(project, cargo_build(project, programs, DEVELOP))?;
     let out = developed(project);
     let changed_at = |file: PathBuf| fs::metadata(file).and_then(|file| file.modified()).ok();
     shell::side_by_side(programs, |program| {
@@ -54,13 +84,23 @@ pub fn develop(project: &Project, programs: &[&Binary]) -> Result<PathBuf> {
     Ok(out)
 }
 
+/// Builds the helpers at the same time, because compiling the page often uses only one core.
+fn compile_with_helpers(project: &Project, mut compile: Command) -> Result<()> {
+    std::thread::scope(|scope| {
+        let helpers = scope.spawn(|| project.build_helpers());
+        shell::run(&mut compile).and(helpers.join().expect("it only runs a program"))
+    })
+}
+
 /// Compiles programs for a release. Returns their folder.
-pub fn release(project: &Project, programs: &[&Binary]) -> Result<PathBuf> {
+pub fn release(project: &Project, programs: &[Binary]) -> Result<PathBuf> {
     let flags = compiler_flags(std::env::var("RUSTFLAGS").ok(), cargo_home());
     let profile_of = |program: &Binary| if program.job == Job::Search { SEARCH } else { RELEASE };
     for profile in [RELEASE, SEARCH] {
-        let own: Vec<&Binary> = programs.iter().copied().filter(|program| profile_of(program) == profile).collect();
-        shell::run(cargo_build(project, &own, profile).env("CARGO_ENCODED_RUSTFLAGS", &flags))?;
+        let own: Vec<Binary> = programs.iter().filter(|program| profile_of(program) == profile).cloned().collect();
+        let mut compile = cargo_build(project, &own, profile);
+        compile.env("CARGO_ENCODED_RUSTFLAGS", &flags);
+        compile_with_helpers(project, compile)?;
     }
     let out = project.target.join("programs");
     shell::side_by_side(programs, |program| {
@@ -113,15 +153,14 @@ pub fn linked(project: &Project) -> PathBuf {
     project.target.join(TARGET).join(RELEASE)
 }
 
-fn cargo_build(project: &Project, programs: &[&Binary], profile: &str) -> Command {
+fn cargo_build(project: &Project, programs: &[Binary], profile: &str) -> Command {
     let mut command = project.cargo(&["build", "--target", TARGET, "--profile", profile]);
     // Cargo chooses features for all named packages together. Naming all of them compiles shared crates only once,
-    // whichever program is built. Only the package that needs clang is left out if possible.
-    let needs_clang = programs.contains(&&Binary::node_engine());
-    for id in quorum_families::ids().chain(["files"]).chain(needs_clang.then_some("javascript")) {
-        command.arg(format!("--package=quorum-{id}")).arg(format!("--features=quorum-{id}/programs"));
+    // whichever program is built.
+    for id in quorum_families::ids().chain(["files", "node"]) {
+        command.arg(format!("--package=quorum-engine-{id}"));
     }
-    command.arg("--package=quorum-web");
+    command.args(["--package", PAGE]);
     for program in programs {
         command.args(["--bin", &program.name]);
     }
@@ -129,11 +168,9 @@ fn cargo_build(project: &Project, programs: &[&Binary], profile: &str) -> Comman
 }
 
 fn bind(project: &Project, program: &Binary, profile: &str, out: &Path) -> Command {
-    let mut command = project.command("wasm-bindgen");
-    // A worker loads its program with `importScripts`, which doesn't know modules.
-    let target = if program.is_page() { "web" } else { "no-modules" };
-    command.args(["--target", target, "--no-typescript", "--out-name", &program.name, "--out-dir"]).arg(out);
-    command.arg(linked_file(project, program, profile));
+    let mut command = project.helper("quorum-bindgen");
+    command.arg(if program.job == Job::Page { "page" } else { "worker" });
+    command.arg(linked_file(project, program, profile)).arg(out);
     command
 }
 
@@ -152,17 +189,14 @@ fn compiler_flags(given: Option<String>, cargo_home: Option<PathBuf>) -> String 
 }
 
 /// Returns the script that loads the page's program from the folder at `url`, and shows the progress.
-pub fn loader(url: &str, out: &Path, program: &Binary) -> Result<String> {
-    let file = out.join(format!("{}_bg.wasm", program.name));
+pub fn loader(url: &str, out: &Path) -> Result<String> {
+    let file = out.join(format!("{PAGE}_bg.wasm"));
     let size = fs::metadata(&file).with_context(|| format!("cannot read {}", file.display()))?.len();
-    let [home, lesson, rest] =
-        parts::files(&program.name).map(|file| fs::metadata(out.join(file)).map_or(0, |part| part.len()));
-    let boot = program.initializer.as_deref().and_then(Path::file_name);
-    let boot = boot.context("the page's program has no data-initializer")?;
+    let [home, lesson, rest] = parts::files(PAGE).map(|file| fs::metadata(out.join(file)).map_or(0, |part| part.len()));
     let code = include_str!("loader.js")
-        .replace("SCRIPT", &format!("{url}{}.js", program.name))
-        .replace("WASM", &format!("{url}{}_bg.wasm", program.name))
-        .replace("BOOT", &format!("{url}{}", boot.display()))
+        .replace("SCRIPT", &format!("{url}{PAGE}.js"))
+        .replace("WASM", &format!("{url}{PAGE}_bg.wasm"))
+        .replace("BOOT", &format!("{url}boot.js"))
         .replace("SIZES", &format!("{{ core: {size}, home: {home}, lesson: {lesson}, rest: {rest} }}"));
     Ok(format!("<script type=\"module\">{code}</script>"))
 }

@@ -3,10 +3,8 @@
 use super::{Builder, Files, Solutions, empty};
 use crate::project::Project;
 use anyhow::{Context, Result, ensure};
+use quorum_offline::{PREVIEW_LINE, RELEASE_FILE, RELEASE_LINE, SERVICE_WORKER};
 use std::{fs, path::Path};
-
-/// The start of the only line in a page that depends on the site's address.
-const PREVIEW: &[u8] = b"<meta property=\"og:image\"";
 
 /// Writes the site into `dist` without compiling its programs. Fails if it isn't the site in `from`, apart from the link
 /// previews and the solutions.
@@ -20,7 +18,7 @@ pub fn build_from(project: &Project, from: &Path, public_url: &str, dist: &Path,
     // It's missing the first time.
     let _removed = fs::remove_dir_all(&compiled);
     programs(&tested).write(&compiled)?;
-    let builder = Builder::new(project, public_url, solutions, |_, _| Ok(compiled))?;
+    let builder = Builder::new(project, public_url, solutions, |_, _| project.build_helpers().map(|()| compiled))?;
     let (mut site, _) = builder.assemble().with_context(|| format!("cannot use the programs of {}", from.display()))?;
     let untested = differences(&site, &tested, &builder.solutions);
     ensure!(
@@ -49,10 +47,14 @@ fn programs(site: &Files) -> Files {
 /// The files that are new, changed or missing, unless the address or the missing solutions explain it.
 fn differences<'a>(site: &'a Files, tested: &'a Files, solutions: &Solutions) -> Vec<&'a str> {
     let is_class = *solutions == Solutions::Removed;
+    // Without the solutions, the site is another release.
+    let changing_lines: &[&str] = if is_class { &[PREVIEW_LINE, RELEASE_LINE] } else { &[PREVIEW_LINE] };
     let is_same = |path: &str, new: &[u8], old: &[u8]| {
-        // The service worker lists the site's files.
-        let is_rewritten = is_class && (path.ends_with("/lesson.json") || path == "service-worker.js");
-        is_rewritten || new == old || path.ends_with(".html") && without_preview(new).eq(without_preview(old))
+        let is_rewritten =
+            is_class && (path.ends_with("/lesson.json") || [SERVICE_WORKER, RELEASE_FILE].contains(&path));
+        is_rewritten
+            || new == old
+            || path.ends_with(".html") && without(changing_lines, new).eq(without(changing_lines, old))
     };
     let changed = site.0.iter().filter(|(path, new)| tested.0.get(*path).is_none_or(|old| !is_same(path, new, old)));
     let can_be_missing = |path: &str| path.ends_with(".gz") || is_class && path.starts_with("lessons/");
@@ -60,8 +62,9 @@ fn differences<'a>(site: &'a Files, tested: &'a Files, solutions: &Solutions) ->
     changed.chain(missing).map(|(path, _)| path.as_str()).collect()
 }
 
-fn without_preview(page: &[u8]) -> impl Iterator<Item = &[u8]> {
-    page.split(|byte| *byte == b'\n').filter(|line| !line.starts_with(PREVIEW))
+/// The lines of a page that start with none of these texts.
+fn without<'a>(starts: &'a [&str], page: &'a [u8]) -> impl Iterator<Item = &'a [u8]> {
+    page.split(|byte| *byte == b'\n').filter(|line| !starts.iter().any(|start| line.starts_with(start.as_bytes())))
 }
 
 #[cfg(test)]
@@ -122,6 +125,7 @@ mod tests {
             ("lessons/a/lesson.json", Some("for students")),
             ("lessons/a/solution.js", None),
             ("service-worker.js", Some("fewer files")),
+            ("index.html", Some(&*format!("{}\n{}", TESTED[2].1, quorum_offline::release_line("other")))),
         ] {
             assert_eq!(after(path, content, &Solutions::Removed), [""; 0]);
             assert_eq!(after(path, content, &Solutions::Included), [path]);

@@ -1,0 +1,5 @@
+//! The program that searches, checks lessons and grades for this family in the page.
+
+fn main() {
+    quorum_engine::search::serve::<quorum_traffic::Family>(quorum_traffic::Family::searcher().into());
+}

@@ -1,0 +1,89 @@
+//! Searches and sweeps of protocols that are picked by their IDs.
+
+use quorum_kernel::{BadChoice, Family, LabProtocol, Visitor};
+use quorum_sim::{
+    Finding, ProtocolInfo,
+    run_condition::{ParseCondition, parse_condition},
+};
+
+use crate::{
+    search_job::{self, BadSearchJob, RunningSearch, SearchJob},
+    sweep_job::SweepJob,
+};
+
+/// Searches and sweeps some protocols. Collect several families' searchers to get all of their protocols.
+pub struct Searcher(Vec<CompiledProtocol>);
+
+/// Everything that's compiled again for each protocol.
+#[doc(hidden)]
+pub struct CompiledProtocol {
+    pub info: &'static ProtocolInfo,
+    pub begin: fn(&SearchJob) -> Result<Box<dyn RunningSearch>, BadSearchJob>,
+    pub parse_condition: ParseCondition,
+}
+
+struct Compile;
+
+impl Visitor for Compile {
+    type Output = CompiledProtocol;
+
+    fn visit<P: LabProtocol>(self) -> CompiledProtocol {
+        CompiledProtocol {
+            info: ProtocolInfo::of::<P>(),
+            begin: search_job::begin::<P>,
+            parse_condition: parse_condition::<P>,
+        }
+    }
+}
+
+impl Searcher {
+    /// The searcher for a family's protocols.
+    pub fn of<F: Family>() -> Self {
+        Self(F::IDS.iter().filter_map(|id| F::visit(id, Compile)).collect())
+    }
+
+    /// Starts a search.
+    ///
+    /// # Errors
+    /// If the job is invalid.
+    pub fn begin(&self, job: &SearchJob) -> Result<Box<dyn RunningSearch>, BadSearchJob> {
+        let id = &job.start.scenario.protocol;
+        (self.find(id).ok_or_else(|| BadSearchJob::Protocol(id.clone()))?.begin)(job)
+    }
+
+    /// The search that a protocol, or one of its variants, declares as worth running.
+    ///
+    /// # Errors
+    /// If there's no such protocol or variant.
+    pub fn declared(&self, protocol: &str, mutant: Option<&str>, seed: u64) -> Result<SearchJob, BadSearchJob> {
+        let info = self.info(protocol).ok_or_else(|| BadSearchJob::Protocol(protocol.to_owned()))?;
+        SearchJob::main(info, mutant, seed)
+    }
+
+    /// Looks for the lowest seed with a violation. `None` if there's no such protocol.
+    pub fn sweep(&self, protocol: &str, job: &SweepJob) -> Option<Result<Option<Finding>, BadChoice>> {
+        let protocol = self.info(protocol)?;
+        let first_bad = job.run(protocol, None).map(|report| report.first_bad);
+        Some(first_bad.map(|first| first.and_then(|(choice, seed)| protocol.sweep_seed(&choice, seed))))
+    }
+
+    /// What the protocol with this ID declares.
+    pub fn info(&self, id: &str) -> Option<&'static ProtocolInfo> {
+        Some(self.find(id)?.info)
+    }
+
+    #[doc(hidden)]
+    pub fn compiled(&self) -> &[CompiledProtocol] {
+        &self.0
+    }
+
+    fn find(&self, id: &str) -> Option<&CompiledProtocol> {
+        self.0.iter().find(|protocol| protocol.info.id == id)
+    }
+}
+
+impl FromIterator<Searcher> for Searcher {
+    fn from_iter<I: IntoIterator<Item = Searcher>>(families: I) -> Self {
+        Self(families.into_iter().flat_map(|family| family.0).collect())
+    }
+}

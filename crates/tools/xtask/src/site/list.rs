@@ -1,0 +1,121 @@
+//! The one list of the site's files. `cargo xtask build`, `cargo xtask serve` and `trunk serve` all publish it.
+
+use super::class::{self, Solutions};
+use super::files::{Files, read_text};
+use super::html::{Contents, Template};
+use super::parts;
+use super::programs::Binary;
+use super::sources::add_sources;
+use anyhow::{Context, Result};
+use std::path::Path;
+
+/// The files and folders in the site's root, which keep their names.
+const IN_ROOT: [&str; 6] =
+    ["lessons", "www/locales", "www/icon.svg", "www/built/icon.png", "www/built/manifest.json", "www/built/previews"];
+/// The scripts and styles in the folder of programs. Those in `www/workshop` are there too.
+const WITH_PROGRAMS: [&str; 5] =
+    ["www/boot.js", "www/engine.js", "www/built/offline.js", "www/styles/editor.css", "www/styles/pictures.css"];
+/// The folder of programs on a development server.
+pub const DEVELOPMENT_PROGRAMS: &str = "app-dev/";
+
+/// Who the site is for.
+#[derive(Clone, Copy)]
+pub enum Audience<'a> {
+    /// Its programs are in a folder that's named after their content, and it works offline.
+    Visitors,
+    /// It has no service worker, which would hide changes. Each page gets this HTML, which reloads it after one.
+    Developer { reload: &'a str },
+}
+
+/// What a site is made of.
+pub struct Site<'a> {
+    pub root: &'a Path,
+    pub contents: &'a Contents,
+    /// The programs to include, and their folder.
+    pub programs: &'a [Binary],
+    pub compiled: &'a Path,
+    /// It ends with a slash.
+    pub public_url: &'a str,
+    pub solutions: Solutions,
+    pub audience: Audience<'a>,
+}
+
+impl Site<'_> {
+    /// Returns the site's files, and the name of its folder of programs.
+    pub fn files(&self) -> Result<(Files, String)> {
+        let (mut site, mut code) = (self.root_files()?, self.code()?);
+        let folder = match self.audience {
+            // A page and its workers have to be the same version. With the hash in the name, they can also be cached forever.
+            Audience::Visitors => format!("app-{}/", code.hash()),
+            Audience::Developer { .. } => {
+                code.add("offline.js", "");
+                DEVELOPMENT_PROGRAMS.to_owned()
+            }
+        };
+        site.0.extend(code.0.into_iter().map(|(path, content)| (format!("{folder}{path}"), content)));
+        self.add_pages(&mut site, &folder)?;
+        match self.audience {
+            Audience::Visitors => {
+                site.copy(&self.root.join("www/built/service-worker.js"))?;
+                let stamped =
+                    quorum_offline::stamp(&site.0).context("the service worker has no line for its settings")?;
+                stamped.into_iter().for_each(|(path, content)| site.add(path, content));
+            }
+            // The page prefers this to its built-in text, so an edit needs no compiler.
+            Audience::Developer { .. } => site.add("locales/en.ftl", quorum_families::english(self.root)?),
+        }
+        Ok((site, folder))
+    }
+
+    fn root_files(&self) -> Result<Files> {
+        let mut site = Files::default();
+        IN_ROOT.iter().try_for_each(|file| site.copy(&self.root.join(file)))?;
+        site.complete_translations(self.root)?;
+        if self.solutions == Solutions::Removed {
+            class::remove_solutions(&mut site, &self.contents.pages);
+        }
+        for (path, content) in self.contents.pages.iter().filter_map(|page| page["generated"].as_object()).flatten() {
+            site.add(path, content.as_str().unwrap_or_default());
+        }
+        // The chapters' pages replace their sources, which every offline copy would otherwise store.
+        site.0.retain(|path, _| !path.starts_with("lessons/chapters/"));
+        Ok(site)
+    }
+
+    /// The files in the folder of programs.
+    fn code(&self) -> Result<Files> {
+        let mut code = Files::default();
+        WITH_PROGRAMS.iter().try_for_each(|file| code.copy(&self.root.join(file)))?;
+        for entry in std::fs::read_dir(self.root.join("www/workshop"))? {
+            let file = entry?.path();
+            if file.extension().is_some_and(|end| end == "js" || end == "css") {
+                code.copy(&file)?;
+            }
+        }
+        for program in self.programs {
+            let parts = parts::files(&program.name).into_iter().filter(|file| self.compiled.join(file).is_file());
+            program.files().into_iter().chain(parts).try_for_each(|file| code.copy(&self.compiled.join(file)))?;
+        }
+        code.copy(&self.compiled.join("snippets"))?;
+        add_sources(&mut code, self.root)?;
+        // A change to what the pages contain is a new version too, and decides which code a first visit runs.
+        let mut inlined = Files::default();
+        inlined.copy(&self.root.join("www/styles"))?;
+        for file in ["www/index.html", "www/built/start.js", "www/built/guide.js"] {
+            inlined.add(file, read_text(&self.root.join(file))?);
+        }
+        code.add("pages.hash", inlined.hash());
+        Ok(code)
+    }
+
+    fn add_pages(&self, site: &mut Files, programs: &str) -> Result<()> {
+        let head = match self.audience {
+            Audience::Visitors => String::new(),
+            Audience::Developer { reload } => format!("<script>{}</script>{reload}", include_str!("development.js")),
+        };
+        let (www, languages) = (&self.root.join("www"), &site.translations());
+        let Self { public_url, compiled, contents, .. } = *self;
+        site.0.extend(Template { public_url, programs, languages, compiled, www, head: &head }.fill_all(contents)?.0);
+        Ok(())
+    }
+}
