@@ -142,6 +142,15 @@ fn xtask_serves_the_same_site_even_after_a_built_one_had_its_address() {
             Value::Null,
         );
         open_every_kind_of_page(page, server);
+
+        // This stands in for an edit to the English text, which must show without a compiler.
+        page.value("localStorage.clear()", Value::Null);
+        page.before_each_page(
+            "const real = fetch; window.fetch = (url, options) => String(url).includes('/locales/en.ftl')
+                ? Promise.resolve(new Response('instructors-guide = An edited text')) : real(url, options);",
+        );
+        page.go_to(&server.address);
+        page.read("a.more", "An edited text");
     });
 }
 

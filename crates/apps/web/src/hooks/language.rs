@@ -27,8 +27,9 @@ pub struct Languages {
 impl Default for Languages {
     fn default() -> Self {
         let english = Language::english();
-        let waiting =
+        let is_translated =
             stored().or_else(|| preferred().into_iter().next()).is_some_and(|code| !code.starts_with(ENGLISH));
+        let waiting = is_translated || crate::site::is_in_development();
         Self { all: Rc::new([english.clone()]), spoken: english, problem: None, waiting }
     }
 }
