@@ -4,7 +4,10 @@
 mod article;
 mod figure;
 
-use std::{collections::BTreeMap, path::Path};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    path::Path,
+};
 
 use anyhow::{Context, Result};
 use maud::{DOCTYPE, Markup, PreEscaped, html};
@@ -97,9 +100,11 @@ fn page(language: &str, path: &str, (title, summary): (&str, &str), main: &Marku
 
 /// The icons from `www/index.html` that a page uses. Each is on one line.
 fn icons(body: &str) -> Result<String> {
+    // The page with all chapters is long, so it's only searched once.
+    let used: BTreeSet<&str> = body.split("href=\"#").skip(1).filter_map(|rest| rest.split('"').next()).collect();
     let is_used = |line: &&str| {
         let id = line.strip_prefix("<g id=\"").and_then(|rest| rest.split('"').next());
-        id.is_some_and(|id| body.contains(&format!("href=\"#{id}\"")))
+        id.is_some_and(|id| used.contains(id))
     };
     Ok(read("www/index.html")?.lines().filter(is_used).collect())
 }

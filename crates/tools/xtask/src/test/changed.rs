@@ -83,7 +83,12 @@ fn name_lessons<'a>(command: &'a mut Command, selection: &Selection) -> &'a mut 
 }
 
 fn native_tests(project: &Project, selection: &Selection) -> Result<()> {
-    let whole = selection.whole_targets(project);
+    let mut whole = selection.whole_targets(project);
+    if whole.remove("--lib") {
+        // The option means every library, and would compile the families although they have no unit tests.
+        let families = quorum_families::ids().map(|id| format!("--exclude=quorum-{id}"));
+        shell::run(project.workspace("test").arg("--lib").args(families))?;
+    }
     if !whole.is_empty() {
         shell::run(project.workspace("test").args(&whole))?;
     }
