@@ -15,6 +15,9 @@ pub use changed::test_changed;
 /// The start of the names in `standard_tests!`. Cargo runs one test program at a time, so two lists keep both cores busy.
 const STANDARD_TESTS: &str = "standard::";
 
+/// The start of the name of the browser test that needs trunk.
+const TRUNK_TEST: &str = "servers::trunk";
+
 /// The quick tier. Lints and tests use the same folder, so cargo can't compile both at once.
 const QUICK_PHASES: [Phase; 2] = [
     &[
@@ -53,7 +56,6 @@ const FULL_PHASES: [Phase; 4] = [
         &[
             ("Firefox, WebKit and ordinary Chromium", browser::install_others),
             ("real servers", real_servers::install),
-            ("trunk", |project| tools::cargo_tool(project, &pins::TRUNK)),
             ("documentation", documentation),
             ("wasm tests in a browser", wasm_tests),
             ("clippy for wasm", clippy_wasm),
@@ -65,7 +67,13 @@ const FULL_PHASES: [Phase; 4] = [
         &[("semver", |project| semver::semver(project, &[])), ("outside programs run", full::outside_programs)],
     ],
     &[&[
-        ("all browser tests on the optimized build", |project| browser_tests(project, &["--include-ignored"])),
+        ("all browser tests on the optimized build", |project| {
+            browser_tests(project, &["--include-ignored", "--skip", TRUNK_TEST])
+        }),
+        ("the site through trunk", |project| {
+            tools::cargo_tool(project, &pins::TRUNK)?;
+            browser_tests(project, &["--ignored", TRUNK_TEST])
+        }),
         ("the quick tier's browser tests in ordinary Chromium", stages::browser_tests_in_ordinary_chromium),
     ]],
     &[

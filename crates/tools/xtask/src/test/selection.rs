@@ -145,7 +145,8 @@ impl Selection {
         selection.has_javascript = files.iter().any(|file| file.ends_with(".js") || file.ends_with(".ts"));
         selection.has_lab_libraries = files.iter().any(|file| file.starts_with("crates/apps/programs/languages/"));
         let whole = selection.whole_targets(project);
-        selection.native.retain(|target, _| !whole.contains(*target));
+        // The command line's tests only check the changed lessons if they run on their own, with the lessons' names.
+        selection.native.retain(|target, _| *target == CLI || !whole.contains(*target));
         selection
     }
 
