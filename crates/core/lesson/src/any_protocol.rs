@@ -3,7 +3,7 @@
 use core::fmt;
 use std::rc::Rc;
 
-use quorum_kernel::{LabProtocol, Text};
+use quorum_kernel::{CompactCollect, LabProtocol, Text};
 use quorum_sim::{
     AnyHistory, AnyRun, BadScenario, History, ProtocolInfo, Scenario,
     run_condition::{ParseCondition, RunCondition, parse_condition},
@@ -72,7 +72,7 @@ fn with_quotes(json: &Value) -> Value {
     };
     match json {
         Value::Array(items) => items.iter().map(with_quotes).collect(),
-        Value::Object(fields) => Value::Object(fields.iter().map(field).collect()),
+        Value::Object(fields) => Value::Object(fields.iter().map(field).compact_collect()),
         _ => json.clone(),
     }
 }

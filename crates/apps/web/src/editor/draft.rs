@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use quorum_kernel::CompactCollect;
 use quorum_lesson_core::{BYTES_MAX, Bundle, FORMAT, Lesson, is_id};
 use quorum_scene_core::{Scenario, i18n::ENGLISH};
 use serde_json::{Value, json};
@@ -29,7 +30,8 @@ impl Draft {
         let lesson = serde_json::from_str::<Lesson>(&bundle.json).ok()?;
         let mut json: Value = bundle.json.parse().ok()?;
         json.as_object_mut()?.remove("text");
-        let texts = bundle.texts.iter().map(|(language, text)| (language.clone(), Markdown::parse(text))).collect();
+        let texts =
+            bundle.texts.iter().map(|(language, text)| (language.clone(), Markdown::parse(text))).compact_collect();
         (!lesson.steps.is_empty() && is_id(&lesson.id) && bundle.texts.contains_key(ENGLISH))
             .then_some(Self { json, texts })
     }
@@ -44,12 +46,13 @@ impl Draft {
 
     pub fn bundle(&self) -> Bundle {
         let json = Some(format!("{:#}\n", self.json)).filter(|json| json.len() <= BYTES_MAX);
-        let texts = self.texts.iter().map(|(language, text)| (language.clone(), text.text())).collect();
+        let texts = self.texts.iter().map(|(language, text)| (language.clone(), text.text())).compact_collect();
         Bundle { json: json.unwrap_or_else(|| self.json.to_string()), texts }
     }
 
     pub fn lesson(&self) -> Option<Lesson> {
-        serde_json::from_value(self.json.clone()).ok()
+        // `from_value` would add a second parser of lessons to the page.
+        serde_json::from_str(&self.json.to_string()).ok()
     }
 
     pub fn id(&self) -> &str {

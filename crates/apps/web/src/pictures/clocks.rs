@@ -1,6 +1,9 @@
 //! Clocks, leases and timestamps on an axis whose middle is the true time.
 
-use quorum_kernel::inspect::{ClockRow, Clocks, Item, ItemState, Stamp};
+use quorum_kernel::{
+    CompactSort,
+    inspect::{ClockRow, Clocks, Item, ItemState, Stamp},
+};
 use yew::{Html, classes, html};
 
 use super::{
@@ -119,7 +122,7 @@ fn draw_stamps(axis: Axis, stamps: &[Stamp]) -> Html {
         }
     };
     let mut by_timestamp: Vec<_> = (1..).zip(stamps).collect();
-    by_timestamp.sort_by_key(|(_, stamp)| stamp.claimed);
+    by_timestamp.compact_sort_by_key(|(_, stamp)| stamp.claimed);
     let listed = |(number, stamp): (usize, &Stamp)| {
         html! { <li><b class={classes!("end", color(&stamp.item))}>{ number }</b>{ card(&stamp.item, "") }</li> }
     };
