@@ -74,7 +74,10 @@ fn every_message_used_in_code_is_in_the_catalog() {
 
 #[test]
 fn the_page_has_no_unused_messages() {
-    let (sentences, broken) = entries(include_str!("../../crates/core/scene/locales/en.ftl"));
+    let (sentences, broken) = entries(concat!(
+        include_str!("../../crates/core/scene/locales/en.ftl"),
+        include_str!("../../crates/core/scene/locales/screen.en.ftl")
+    ));
     assert_eq!(broken, []);
     let code: String =
         ["apps/web", "apps/pages", "core/scene", "core/scene-engine", "core/fluent", "core/kernel", "protocols/common"]

@@ -84,7 +84,7 @@ fn a_raft_lesson_reuses_the_start_pages_worker() {
         page.see(".live [data-node]");
         page.click(crate::learner::LINK);
         page.see("[data-lesson=raft-election]");
-        page.see(".drawing [data-node]");
+        page.see(".node-card");
         assert_eq!(page.value("workers.length", Value::Null), 1);
     });
 }
@@ -95,7 +95,10 @@ fn the_start_page_and_a_lesson_report_a_missing_engine() {
         page.host_loses(Some("engine-raft_bg.wasm"));
         page.expect_in_console("engine");
         page.read(".live", "couldn’t be loaded");
-        page.go("lessons/raft-election/");
-        page.read(".middle [role=alert]", "couldn’t be loaded");
+        for (lesson, alert) in [("raft-replication", ".middle [role=alert]"), ("raft-election", ".screen [role=alert]")]
+        {
+            page.go(&format!("lessons/{lesson}/"));
+            page.read(alert, "couldn’t be loaded");
+        }
     });
 }

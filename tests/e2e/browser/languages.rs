@@ -3,12 +3,13 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
 
-const ENGLISH: [&str; 6] = [
+const ENGLISH: [&str; 7] = [
     include_str!("../../../crates/core/scene/locales/en.ftl"),
     include_str!("../../../crates/core/scene/locales/units.en.ftl"),
     include_str!("../../../crates/core/scene/locales/engine.en.ftl"),
     include_str!("../../../crates/core/scene/locales/errors.en.ftl"),
     include_str!("../../../crates/core/scene/locales/editor.en.ftl"),
+    include_str!("../../../crates/core/scene/locales/screen.en.ftl"),
     include_str!("../../../crates/protocols/raft/src/raft/locales/en.ftl"),
 ];
 

@@ -41,6 +41,7 @@ mod reading;
 mod released;
 mod ring;
 mod rules;
+mod screen;
 mod search;
 mod servers;
 mod setup;

@@ -52,7 +52,7 @@ fn a_language_works_offline_once_it_is_chosen() {
         page.read("[data-card=raft-election]", "领导者");
         page.host_is_down(true);
         page.click("[data-card=raft-election] a");
-        page.read(".lesson", "领导者");
+        page.read(".narrator", "领导者");
     });
 }
 

@@ -108,6 +108,12 @@ fn check_step(page: &Page, lesson: &str, done: &[String], step: &str) -> Vec<Str
         page.press("Enter");
     }
     page.until(&format!("the step {step}"), "one(`[data-step='${arg}']`)", step);
+    // Walking through a lesson on one screen checks its texts.
+    if page.count(".screen") > 0 {
+        page.go("#/nowhere");
+        page.see_no(".screen");
+        return Vec::new();
+    }
     page.show("Stage");
     page.value("one('[data-view=cluster]')?.click()", Value::Null);
     page.see(".drawing [data-node]");

@@ -8,12 +8,12 @@ use crate::walk;
 /// A lesson for each kind of picture.
 const LESSONS: [&str; 9] = [
     "raft-figure-8",
-    "one-liar",
+    "pbft-view-change",
     "commit-wait",
     "fencing-tokens",
     "retry-storm",
     "kubernetes-pod-twice",
-    "unheard-order",
+    "refund-first",
     "slow-service",
     "scaling-too-late",
 ];
@@ -125,7 +125,7 @@ fn a_double_click_only_delays_a_message_once() {
 fn a_phone_shows_all_databases_in_a_turn() {
     const FITS: &str = "(figure => figure.scrollHeight <= figure.clientHeight + 2)(one('.subject .figure'))";
     visit("picture-turn-phone", PHONE.still(), |page| {
-        page.go("#/lesson/unheard-order?step=you-charge");
+        page.go("#/lesson/unheard-order?step=you-charge&beat=1");
         page.see(".databases");
         page.until("all rows before the answer", FITS, Value::Null);
         page.hurry();

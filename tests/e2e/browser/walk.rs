@@ -3,6 +3,7 @@
 
 mod controls;
 mod puzzle;
+pub mod screen;
 
 use quorum_e2e::{Page, Screen, site_file, visit};
 use quorum_lesson_core::{Curriculum, HandIn, Lesson, PlantedBug, StepTask};
@@ -74,10 +75,20 @@ fn finish_lesson(page: &Page, id: &str) {
         crate::class::enter_name(page, STUDENT);
         lesson = lesson.with_seed(seed);
     }
-    page.see(".lesson");
+    page.see("[data-lesson]");
+    if page.count(".screen") > 0 {
+        screen::finish_steps(page, &lesson);
+    } else {
+        finish_steps(page, id, &lesson, seed);
+    }
+    page.part("the ending", || check_ending(page, &lesson));
+}
+
+/// Plays all steps in the workbench, and opens the ending.
+fn finish_steps(page: &Page, id: &str, lesson: &Lesson, seed: u64) {
     page.full_speed();
     page.hurry();
-    for (index, (step, plan)) in lesson.steps.iter().zip(plan::plans(&lesson)).enumerate() {
+    for (index, (step, plan)) in lesson.steps.iter().zip(plan::plans(lesson)).enumerate() {
         page.part(&format!("step {}", step.id()), || {
             if index > 0 {
                 page.click(NEXT);
@@ -92,7 +103,8 @@ fn finish_lesson(page: &Page, id: &str) {
             page.must_fit("the finished step");
         });
     }
-    page.part("the ending", || check_ending(page, &lesson));
+    page.show("Lesson");
+    page.click(NEXT);
 }
 
 fn finish_step(page: &Page, id: &str, task: &StepTask, bug: Option<&PlantedBug>, plan: &Plan) {
@@ -196,8 +208,6 @@ fn run_search(page: &Page, button: &str, result: &str) {
 }
 
 fn check_ending(page: &Page, lesson: &Lesson) {
-    page.show("Lesson");
-    page.click(NEXT);
     page.see("[data-ending]");
     let is_question = |task: &StepTask| matches!(task, StepTask::Predict { .. } | StepTask::Quiz { .. });
     let puzzles = lesson.steps.iter().filter(|step| step.frame.puzzle.is_some()).count();

@@ -2,7 +2,9 @@
 //! them.
 
 use quorum_kernel::NodeId;
-use quorum_scene_core::{Fate, FlightView, OpenView, PictureView, PuzzleView, Scene, TaskView, ViewBody};
+use quorum_scene_core::{
+    Fate, FlightView, OpenView, PictureView, PuzzleOutcome, PuzzleView, Scene, TaskView, ViewBody,
+};
 
 use crate::{stage_props::Selection, t};
 
@@ -56,6 +58,21 @@ pub fn in_hand<'a>(scene: &'a Scene, selected: Option<&Selection>) -> Option<&'a
         .iter()
         .map(|flight| &**flight)
         .find(|flight| flight.id == *id && matches!(flight.fate, Fate::Flying | Fate::Held))
+}
+
+/// Whether the open step is a puzzle in which the learner has a move left.
+pub fn can_move(scene: &Scene) -> bool {
+    puzzle_of(scene).is_some_and(|puzzle| {
+        let has_buttons = puzzle.buttons.iter().any(|button| !button.actions.is_empty());
+        puzzle.outcome == PuzzleOutcome::Open && (has_buttons || !puzzle.verbs.is_empty())
+    })
+}
+
+/// Whether a message between cards is too common to be read, such as a heartbeat. A client's messages never are.
+pub fn is_routine(scene: &Scene, flight: &FlightView) -> bool {
+    let picture = scene.cards.as_ref().and_then(|cards| cards.picture.as_ref());
+    let is_hidden = picture.is_some_and(|picture| picture.messages.iter().all(|(id, _)| *id != flight.id));
+    is_hidden && !flight.from.is_client() && !flight.to.is_client()
 }
 
 /// Whether an action is allowed. Only its verb counts, which is the first word of its label.

@@ -11,6 +11,7 @@ mod game;
 mod hooks;
 mod i18n;
 mod lesson;
+mod network;
 mod pages;
 mod pictures;
 mod playback;

@@ -128,6 +128,20 @@ pub fn syntax_error(source: &str, error: &ParserError) -> CatalogError {
     CatalogError { line: 1 + line_breaks(&source[..source.floor_char_boundary(begins)]), why }
 }
 
+/// Turns the name of a type or a field into a part of an ID: `RequestVote` and `request_vote` become `request-vote`.
+pub fn kebab_case(name: &str) -> String {
+    let mut id = String::new();
+    for letter in name.chars() {
+        if letter == '_' || letter.is_ascii_uppercase() && !id.is_empty() {
+            id.push('-');
+        }
+        if letter != '_' {
+            id.push(letter.to_ascii_lowercase());
+        }
+    }
+    id
+}
+
 fn line_breaks(text: &str) -> u32 {
     number(text.bytes().filter(|byte| *byte == b'\n').count())
 }

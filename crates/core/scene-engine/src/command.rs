@@ -193,6 +193,9 @@ pub enum Command {
     },
     /// Asks for the learner's run in the open step. The answer is [`Reply::Attempt`].
     Attempt,
+    /// Adds the content of the nodes' cards to every scene of the open run.
+    #[doc(hidden)]
+    ShowCards,
 }
 
 impl Command {

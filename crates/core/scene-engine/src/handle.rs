@@ -91,6 +91,10 @@ impl OpenRun {
                 self.shows_rules = shown && !self.history.protocol().rules.is_empty();
                 Ok(())
             }
+            Command::ShowCards => {
+                self.shows_cards = true;
+                Ok(())
+            }
             Command::DismissExplanation => {
                 self.explanations.dismiss();
                 Ok(())

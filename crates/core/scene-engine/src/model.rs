@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::Lazy;
 
+mod cards;
 mod history;
 mod lesson;
 mod load;
@@ -21,6 +22,7 @@ mod stage;
 mod views;
 mod why;
 
+pub use cards::*;
 pub use history::*;
 pub use lesson::*;
 pub use load::*;
@@ -110,6 +112,10 @@ pub struct Scene {
     pub black_box: Option<String>,
     /// A checksum of the world at the cursor: 16 hexadecimal digits.
     pub digest: String,
+    /// The content of the nodes' cards, if the page has asked for it.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub cards: Option<Lazy<CardsView>>,
 }
 
 /// What the event at the cursor means, in two short lines.

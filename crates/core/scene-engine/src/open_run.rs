@@ -56,6 +56,8 @@ pub(crate) struct OpenRun {
     pub manual: bool,
     /// Whether scenes have the rule sheet.
     pub shows_rules: bool,
+    /// Whether scenes have the content of the nodes' cards.
+    pub shows_cards: bool,
     /// A message about the recording that was opened. See [`Scene::departure`](crate::Scene::departure).
     pub departure: Option<Text>,
     /// The version of the last [`Scene::black_box`](crate::Scene::black_box) that was sent.
@@ -98,6 +100,7 @@ impl OpenRun {
             broke: None,
             manual: false,
             shows_rules: false,
+            shows_cards: false,
             departure: None,
             last_black_box: None,
             followed: None,

@@ -23,6 +23,8 @@ mod style;
 
 pub use catalog::Catalog;
 pub use language::{Direction, ENGLISH, Language, languages, pick};
+#[doc(hidden)]
+pub use quorum_fluent::kebab_case;
 pub use quorum_fluent::{BYTES_MAX, CatalogError, Entry, entries};
 pub use renamed::{LinkedRenames, add_renames, earlier_legend_names, with_current_names};
 use style::{STYLE, Style};
@@ -59,7 +61,11 @@ const FIRST_ENGLISH: [&str; 3] = [
     include_str!("../locales/units.en.ftl"),
     include_str!("../locales/engine.en.ftl"),
 ];
-const LATER_ENGLISH: [&str; 2] = [include_str!("../locales/errors.en.ftl"), include_str!("../locales/editor.en.ftl")];
+const LATER_ENGLISH: [&str; 3] = [
+    include_str!("../locales/errors.en.ftl"),
+    include_str!("../locales/screen.en.ftl"),
+    include_str!("../locales/editor.en.ftl"),
+];
 
 /// The English text of protocols that are linked into the program. Submit it with `inventory::submit!`, and every thread
 /// can use it. The page has no protocols, and calls [`extend`] instead.

@@ -2,12 +2,15 @@
 
 use std::{collections::BTreeSet, fs, path::Path};
 
-use quorum_fluent::entries;
+use quorum_fluent::{entries, kebab_case};
 use quorum_kernel::{
-    Family, LabProtocol, Rule, Timing, Visitor, World,
+    Family, Kinds, LabProtocol, Rule, Timing, Visitor, World,
     inspect::{view_about, view_title},
 };
 use quorum_sim::Listing;
+
+/// The page finds texts with these parts by the names of fields, so only a run shows which of them it uses.
+const CARD_TEXTS: [&str; 5] = ["-card-disk-", "-card-memory-", "-card-timer-", "-card-listener", "-otherwise"];
 
 /// Collects the string literals from the source files in and below a folder.
 fn collect_literals(folder: &Path, literals: &mut Vec<String>) {
@@ -39,6 +42,11 @@ impl Visitor for UsedTexts<'_> {
         let picture = P::PICTURE.map(|_| view_about(P::ID, "picture"));
         let rules = P::RULES.iter().flat_map(|rule| rule.texts(P::TEXTS).into_iter().chain([Rule::state(P::TEXTS)]));
         used.extend(views.chain(boards).chain(picture).chain(rules).map(|text| text.id));
+        if P::ENGLISH.contains(&format!("\n{}-letter-", P::TEXTS)) {
+            used.extend(
+                <P::Message as Kinds>::KINDS.iter().map(|kind| format!("{}-letter-{}", P::TEXTS, kebab_case(kind))),
+            );
+        }
         let prefixes = [P::ID, P::TEXTS].map(|prefix| format!("{prefix}-"));
         used.retain(|id| prefixes.iter().any(|prefix| id.starts_with(prefix)));
         used
@@ -70,7 +78,8 @@ pub fn check<F: Family>() {
     let english = messages(&F::english().concat());
     let defined: BTreeSet<String> = english.iter().map(|(id, _)| id.clone()).collect();
     assert_none(used.difference(&defined), "missing in English");
-    assert_none(defined.difference(&used), "unused");
+    let is_for_cards = |id: &str| CARD_TEXTS.iter().any(|part| id.contains(part));
+    assert_none(defined.difference(&used).filter(|id| !is_for_cards(id)), "unused");
 
     let read = |file| fs::read_to_string(file).expect("the text is readable");
     let chinese = messages(&quorum_families::texts(&source, "zh").into_iter().map(read).collect::<String>());

@@ -69,9 +69,7 @@ fn landing(page: &Page) {
 /// A puzzle with a message in the learner's hand.
 fn lesson(page: &Page) {
     page.go("#/lesson/raft-election?step=spoil");
-    page.click(".hand [data-move=drop]");
-    page.see(".moves[data-moves='1']");
-    page.see(".hand");
+    page.see(".letter[aria-pressed=true]");
 }
 
 /// A leader, with messages in flight.

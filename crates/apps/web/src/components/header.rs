@@ -41,7 +41,6 @@ pub fn Header(props: &HeaderProps) -> Html {
     let spoken = use_translation();
     let layout = use_query().layout;
     let (dark, flip) = use_theme();
-    let theme_text = if dark { t!("theme-to-light") } else { t!("theme-to-dark") };
     let dialog = |which: Dialog, icon: &'static str, words: String| {
         props.on_dialog.clone().map(|open| {
             html! {
@@ -81,18 +80,23 @@ pub fn Header(props: &HeaderProps) -> Html {
                 <button class="btn small share-btn" data-action="share" title={t!("share-title")}
                     onclick={open.reform(|_| Dialog::Share)}>{ draw_icon("share") }<span class="word">{ t!("share") }</span></button>
             }
-            <button class="icon-btn" data-action="theme" aria-label={theme_text.clone()} title={theme_text}
-                onclick={move |_| flip.emit(())}>
-                { draw_icon("theme") }
-            </button>
+            { theme_button(dark, flip) }
             { dialog(Dialog::Keys, "keys", t!("keys-title")) }
             { dialog(Dialog::Help, "help", t!("help-title")) }
         </header>
     }
 }
 
+/// The button that switches between the light and the dark theme.
+pub fn theme_button(is_dark: bool, flip: Callback<()>) -> Html {
+    let words = if is_dark { t!("theme-to-light") } else { t!("theme-to-dark") };
+    html! {
+        <button class="icon-btn" data-action="theme" aria-label={words.clone()} title={words} onclick={move |_| flip.emit(())}>{ draw_icon("theme") }</button>
+    }
+}
+
 /// The language menu, if there's more than one language.
-fn language_chooser(spoken: &CurrentLanguage) -> Html {
+pub fn language_chooser(spoken: &CurrentLanguage) -> Html {
     let CurrentLanguage { languages, choose } = spoken;
     if languages.all.len() < 2 {
         return Html::default();

@@ -37,7 +37,7 @@ pub use events::Events;
 pub use explanations::Explanations;
 pub use faults::fault_list;
 pub use file_picker::FilePicker;
-pub use header::{Crumb, Header};
+pub use header::{Crumb, Header, language_chooser, theme_button};
 pub use inspector::inspector;
 pub use load::LoadPanel;
 pub use loading::when_loaded;

@@ -88,7 +88,7 @@ pub(super) fn round(class: &'static str, icon: &'static str, words: String) -> H
 }
 
 /// Plays the run that the search has found.
-fn watch_found(session: &Session) {
+pub fn watch_found(session: &Session) {
     let SearchState::Ended { job, end, .. } = &*session.search.state else { return };
     let SearchResult::Found(found) = &**end else { return };
     let json = serde_json::to_string(&found.recording).unwrap_or_default();

@@ -18,7 +18,7 @@ pub fn draw_stakes(scene: &Scene) -> Html {
     html! { if !stakes.is_empty() { <ul class={classes!("stakes", is_real_time(scene).then_some("changing"))} aria-label={t!("stakes")}>{ for stakes.iter().map(draw_stake) }</ul> } }
 }
 
-fn draw_stake(stake: &StakeView) -> Html {
+pub fn draw_stake(stake: &StakeView) -> Html {
     let StakeView { id, picture, owner, content, is_broken } = stake;
     let named = |value: &str| own_name(&format!("{id}.{value}")).unwrap_or_else(|| name(value));
     let empty = || own_name(&format!("{id}.empty")).unwrap_or_else(|| "–".to_owned());

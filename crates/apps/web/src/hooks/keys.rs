@@ -155,7 +155,10 @@ fn belongs_to_focus(event: &KeyboardEvent, by_mouse: bool) -> bool {
 fn run(session: &Session, shortcut: Shortcut) {
     let state = &session.state;
     match shortcut {
-        Shortcut::Play => session.play(!state.playing),
+        Shortcut::Play => match find("[data-main]") {
+            Some(main_button) => main_button.click(),
+            None => session.play(!state.playing),
+        },
         Shortcut::Forward => session.forward(),
         Shortcut::NextBeat => session.next_beat(),
         Shortcut::SkipSteps(steps) => session.skip_steps(steps),
@@ -194,9 +197,12 @@ fn ask(session: &Session, question: fn(u32) -> Command) {
     }
 }
 
+fn find(selector: &str) -> Option<web_sys::HtmlElement> {
+    gloo::utils::document().query_selector(selector).ok()??.dyn_into().ok()
+}
+
 fn focus(selector: &str) {
-    let found = gloo::utils::document().query_selector(selector).ok().flatten();
-    if let Some(element) = found.and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok()) {
+    if let Some(element) = find(selector) {
         let _unfocused = element.focus();
     }
 }

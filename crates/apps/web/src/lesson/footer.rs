@@ -97,6 +97,29 @@ pub fn reachable(lesson: &LessonView, index: usize) -> bool {
     lesson.steps.get(index).is_some_and(|step| step.done) || lesson.steps.iter().take(index).all(|step| step.done)
 }
 
+/// A bar for each step, which opens it. If the lesson is `unlocked`, every step can be opened.
+pub fn step_bar(lesson: &LessonView, ended: bool, unlocked: bool, go_to: &Callback<u32>) -> Html {
+    let steps = (0u32..).zip(&lesson.steps).map(|(index, step)| {
+        let current = index == lesson.step && !ended;
+        let class = classes!(step.done.then_some("done"), current.then_some("now"));
+        let onclick = go_to.reform(move |_| index);
+        let words = match (step.done, step.right) {
+            (false, _) => t!("task-step", number = index + 1),
+            (true, Some(false)) => t!("task-step-missed", number = index + 1),
+            (true, _) => t!("task-step-done", number = index + 1),
+        };
+        html! {
+            <li {class} key={step.id.clone()}>
+                <button
+                    type="button" data-go-step={step.id.clone()} aria-label={words} {onclick}
+                    aria-current={current.then_some("step")} disabled={!unlocked && !reachable(lesson, index as usize)}
+                />
+            </li>
+        }
+    });
+    html! { <ol class="steps" aria-label={t!("task-steps")}>{ for steps }</ol> }
+}
+
 /// The step's own button, as long as there's a reason to press it.
 fn step_button(footer: &Footer) -> Html {
     let own = |words: String| footer.button.clone().unwrap_or(words);

@@ -1,5 +1,6 @@
 //! The lesson next to the stage: its text, tasks and steps.
 
+mod ending;
 mod footer;
 mod game;
 mod hand_in;
@@ -17,14 +18,17 @@ mod workshop;
 use quorum_lesson_core::prose::Block;
 use yew::Html;
 
+pub use ending::Ending;
+pub use footer::step_bar;
 pub use game::{ChallengeDialog, incident_kind, outcome_text};
 pub use hand_in::{HandInDialog, NameForm};
 pub use notes::{bubbles, spoken};
-pub use pane::LessonPane;
+pub use pane::{LessonPane, notice_list};
 pub use prose::ProseRenderer;
+pub use question::ordered;
 pub use storage_risk::StorageRisk;
 pub use task::{breaking, controls};
-pub use terms::english_name;
+pub use terms::{Definitions, english_name};
 pub use workshop::Workshop;
 
 /// Draws text of a lesson on a page without a run, such as the list of lessons.

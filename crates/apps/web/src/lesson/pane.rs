@@ -10,23 +10,22 @@ use quorum_scene_core::{Command, FixStatus, LessonView, Scene, StepMark, TaskVie
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::{
-    Callback, Html, NodeRef, Properties, UseStateHandle, classes, component, hook, html, use_effect_with, use_node_ref,
+    Callback, Html, NodeRef, Properties, UseStateHandle, component, hook, html, use_effect_with, use_node_ref,
     use_state_eq,
 };
 
 use crate::{
-    components::ChapterLink,
     controls::{has_request_buttons, is_game},
     primitives::draw_icon,
     query::{Layout, use_query},
-    route::Route,
     stage::all_can_cross,
     t,
 };
 
 use super::{
-    footer::{Footer, LessonPosition, asks, draw_footer, reachable},
-    game::{closing_text, draw_incident, hint_by_hint, medal_list},
+    ending::Ending,
+    footer::{Footer, LessonPosition, asks, draw_footer, step_bar},
+    game::{closing_text, draw_incident, hint_by_hint},
     more_text::{MoreText, use_more_text},
     notes,
     prose::ProseRenderer,
@@ -163,7 +162,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
                 { progress }
                 { notice_list(notices, &dismissed) }
                 { match (*ended, section) {
-                    (true, _) => ending(lesson, &go_to, &renderer, &title, props),
+                    (true, _) => Ending { scene, lesson, source: &props.source, prose, go_to: &go_to, title: &title, on_hand_in: props.is_assigned.then_some(&props.on_hand_in) }.draw(&renderer),
                     (false, Some(section)) => body(lesson, section, &renderer, hint_open, props, &title),
                     (false, None) => html! { <p class="missing">{ t!("task-no-words") }</p> },
                 } }
@@ -230,7 +229,7 @@ fn use_news_in_view<D: PartialEq + 'static>(news: D, scroll: NodeRef) {
 }
 
 /// The messages above the text that the learner hasn't dismissed.
-fn notice_list(notices: &[String], dismissed: &UseStateHandle<usize>) -> Html {
+pub fn notice_list(notices: &[String], dismissed: &UseStateHandle<usize>) -> Html {
     let left = notices.get(**dismissed..).unwrap_or_default();
     let dismiss = {
         let (dismissed, all) = (dismissed.clone(), notices.len());
@@ -264,24 +263,6 @@ fn progress(
     let begun = has_attempt || lesson.steps.iter().any(|step| step.done || step.right.is_some());
     let now = lesson.step as usize;
     let hand_in = html! { <button class="link" data-action="hand-in" onclick={props.on_hand_in.reform(|_| ())}>{ t!("hand-in") }</button> };
-    let steps = (0u32..).zip(&lesson.steps).map(|(index, step)| {
-        let current = index == lesson.step && !ended;
-        let class = classes!(step.done.then_some("done"), current.then_some("now"));
-        let onclick = go_to.reform(move |_| index);
-        let words = match (step.done, step.right) {
-            (false, _) => t!("task-step", number = index + 1),
-            (true, Some(false)) => t!("task-step-missed", number = index + 1),
-            (true, _) => t!("task-step-done", number = index + 1),
-        };
-        html! {
-            <li {class} key={step.id.clone()}>
-                <button
-                    type="button" data-go-step={step.id.clone()} aria-label={words} {onclick}
-                    aria-current={current.then_some("step")} disabled={!props.unlocked && !reachable(lesson, index as usize)}
-                />
-            </li>
-        }
-    });
     html! {
         <>
             <div class="kicker">
@@ -299,7 +280,7 @@ fn progress(
                     </details>
                 }
             </div>
-            <ol class="steps" aria-label={t!("task-steps")}>{ for steps }</ol>
+            { step_bar(lesson, ended, props.unlocked, go_to) }
         </>
     }
 }
@@ -349,60 +330,5 @@ fn body(
             }
             { for incident }
         </>
-    }
-}
-
-fn ending(
-    lesson: &LessonView,
-    go_to: &Callback<u32>,
-    renderer: &ProseRenderer,
-    title: &NodeRef,
-    props: &LessonPaneProps,
-) -> Html {
-    let (prose, source) = (&props.prose, &props.source);
-    let words = prose.end.as_ref();
-    // Medals say more than a count of first answers, which would punish trying a wrong fix.
-    let has_puzzles = source.steps.iter().any(|step| step.frame.puzzle.is_some());
-    let answers = || lesson.steps.iter().filter_map(|step| step.right);
-    let (right, all) = (answers().filter(|right| *right).count(), answers().count());
-    html! {
-        <div class="ending" data-ending="">
-            <p class="tag">{ draw_icon("check") }{ t!("task-finished", title = prose.title.clone()) }</p>
-            <h1 ref={title} tabindex="-1">
-                { words.map_or_else(|| t!("task-what-next"), |end| end.title.clone()) }
-            </h1>
-            if has_puzzles { { medal_list(lesson, prose, go_to) } } else if all > 1 { <p class="first-answers">{ t!("task-score", right = right, all = all) }</p> }
-            if let Some(end) = words { <div class="prose">{ renderer.blocks(&end.body) }</div> }
-            if let (Some(incident), Some(end)) = (&source.incident, words) { { draw_incident(incident, &end.incident, true, renderer) } }
-            <nav class="next" aria-label={t!("task-what-next")}>
-                <LessonAfter id={lesson.id.clone()} />
-                if props.scene.scenario.program.is_none() {
-                    <ChapterLink protocol={props.scene.protocol.clone()} />
-                    <a href={Route::Sandbox(Some(props.scene.protocol.clone())).href()} data-sandbox="">{ t!("task-sandbox") }{ draw_icon("chevron-right") }</a>
-                }
-                <a href="#/">{ t!("task-lessons") }{ draw_icon("chevron-right") }</a>
-                if props.is_assigned { <button onclick={props.on_hand_in.reform(|_| ())}>{ t!("hand-in-ending") }{ draw_icon("download") }</button> }
-            </nav>
-        </div>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct LessonAfterProps {
-    /// The ID of the current lesson.
-    id: String,
-}
-
-/// The link to the next lesson, once that has loaded.
-#[component]
-fn LessonAfter(props: &LessonAfterProps) -> Html {
-    crate::hooks::use_translation();
-    let words = crate::hooks::use_lesson_after(&props.id).map(|next| (next.id, next.prose.title.clone()));
-    html! {
-        if let Some((id, title)) = words {
-            <a href={Route::Lesson(id.clone()).href()} class="first" data-next-lesson={id}>
-                { t!("task-next-lesson", title = title) }{ draw_icon("chevron-right") }
-            </a>
-        }
     }
 }

@@ -53,7 +53,7 @@ thread_local! {
 }
 
 /// The answers in the order in which they're shown.
-fn ordered<'a>(answers: &'a [String], step: &str, shuffles: bool) -> Vec<&'a String> {
+pub fn ordered<'a>(answers: &'a [String], step: &str, shuffles: bool) -> Vec<&'a String> {
     let mut answers: Vec<&String> = answers.iter().collect();
     if shuffles {
         answers.compact_sort_by_key(|id| digest(&(SHUFFLE_SEED.with(|seed| *seed), step, id)));

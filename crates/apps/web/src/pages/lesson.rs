@@ -13,6 +13,7 @@ use super::{
     print::PrintPage,
     progress::{use_resumed, use_saved_progress, use_saving},
     review::use_review,
+    screen::{LessonScreen, has_one_screen},
     workbench::{Workbench, fallback_link},
 };
 use crate::{
@@ -162,6 +163,7 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
     use_stored_attack(files, work, &session, lesson.as_ref());
     use_stored_search(files);
     use_resumed(files, &saved.0, &session, lesson.is_some() && props.run.is_none());
+    let is_one_screen = has_one_screen(files, &query) && props.run.is_none();
     let counted = lesson.as_ref().filter(|_| !query.layout.is_for_show());
     let not_saved = use_saving(files, counted);
     let uncounted = use_work_tracking(work, &session, counted, files, *seed) && files.lesson.student_copy;
@@ -267,14 +269,19 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
     let challenged = challenged.and_then(|lesson| session.step_id().zip(lesson.steps.get(lesson.step as usize)?.best));
     html! {
         <>
-            <Workbench game={game.unwrap_or_default()} session={session.clone()} lesson={files.clone()} crumb={Crumb { words: files.prose.title.clone(), detail }} left_tab={(t!("lesson"), "book")} split={workshop.is_none()} {workshop} {notes}
-                fallback={fallback_link(Some(files.route()))}>
-                if let Some(scene) = scene {
-                    <LessonPane {scene} source={files.lesson.clone()} {is_assigned} prose={text.0.clone()} terms={text.1.clone()} {lang} {playing} {on_command} {on_play} {notices} on_forget={set_confirming(true)} turn={*turn} {search}
-                        unlocked={files.lesson.student_copy || query.layout.is_for_show()} {banner} {uncounted} {on_hint} on_hand_in={open(Some(Dialog::HandIn))} />
-                }
-            </Workbench>
-            <p class="sr" role="status" aria-live="polite" data-announcement="">{ announcement }</p>
+            if is_one_screen {
+                <LessonScreen session={session.clone()} files={files.clone()} prose={text.0.clone()} terms={text.1.clone()} {lang} {banner} {notices}
+                    saved={saved.clone()} {is_assigned} {on_hint} on_forget={set_confirming(true)} turn={*turn} />
+            } else {
+                <Workbench game={game.unwrap_or_default()} session={session.clone()} lesson={files.clone()} crumb={Crumb { words: files.prose.title.clone(), detail }} left_tab={(t!("lesson"), "book")} split={workshop.is_none()} {workshop} {notes}
+                    fallback={fallback_link(Some(files.route()))}>
+                    if let Some(scene) = scene {
+                        <LessonPane {scene} source={files.lesson.clone()} {is_assigned} prose={text.0.clone()} terms={text.1.clone()} {lang} {playing} {on_command} {on_play} {notices} on_forget={set_confirming(true)} turn={*turn} {search}
+                            unlocked={files.lesson.student_copy || query.layout.is_for_show()} {banner} {uncounted} {on_hint} on_hand_in={open(Some(Dialog::HandIn))} />
+                    }
+                </Workbench>
+                <p class="sr" role="status" aria-live="polite" data-announcement="">{ announcement }</p>
+            }
             if let Some(lesson) = lesson.filter(|_| session.state.dialog == Some(Dialog::HandIn)) {
                 <HandInDialog files={files.clone()} work={work.clone()} marks={lesson.steps} on_close={open(None)} />
             }

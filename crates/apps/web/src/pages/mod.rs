@@ -10,10 +10,12 @@ mod home;
 mod lesson;
 mod map;
 mod missing;
+mod panels;
 mod print;
 mod progress;
 mod review;
 mod sandbox;
+mod screen;
 mod shared;
 mod workbench;
 

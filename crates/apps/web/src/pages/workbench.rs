@@ -1,19 +1,20 @@
 //! The layout of every page with a run: a pane for text on the left, the stage in the middle, and the inspector on the
 //! right.
 
-use quorum_kernel::{NodeId, Text};
-use quorum_scene_core::{Caption, Command, OpenView, Scenario, Scene, ViewBody, ViolationView, i18n};
+use quorum_kernel::Text;
+use quorum_scene_core::{Caption, Command, Scene, ViewBody, ViolationView, i18n};
 use std::rc::Rc;
 use yew::{Callback, ContextProvider, Html, Properties, UseStateHandle, component, html, use_state_eq};
 
+use super::panels::{
+    comparisons, deferred, dialog, events_pane, on_action, on_answer, open_view, rules_pane, state_pane,
+};
 use crate::{
     components::{
-        Actions, Comparison, Crumb, Details, Events, Explanations, Header, LoadPanel, Rules, Share, StoryCaption,
-        TimelineView, Transport, column, departed, fault_list, headline, help_dialog, inspector, keys_dialog,
-        meter_row, property_list, replaced_toast, toast,
+        Actions, Comparison, Crumb, Details, Header, LoadPanel, StoryCaption, TimelineView, Transport, column,
+        departed, headline, replaced_toast, toast,
     },
     controls::{has_stage, is_game, is_turn, picture_of, puzzle_of},
-    editor::CaptureDialog,
     game::{FixBar, MoveBar, TurnBar, draw_stakes, rules_button},
     hooks::{LessonFiles, Session, use_inspected_node, use_keys, use_stable},
     pictures::PictureStage,
@@ -21,17 +22,12 @@ use crate::{
     primitives::{Deferred, draw_icon},
     query::{Layout, use_query},
     route::Route,
-    search::{SearchDialog, search_status},
     setup::Variant,
     stage::{Bubble, Cluster, is_crowded, use_moved_keys},
     stage_props::Selection,
-    state::{AppAction, AppState, Dialog, Motion, Pane},
+    state::{AppAction, AppState, Motion, Pane},
     t,
-    teach::{CheckDialog, TeachDialog},
-    views::{
-        Axis, Lanes, RingView, SpaceTimeView, board, chart, consistency, is_simple_ring, open_tabs, request_buttons,
-        simple_ring, use_axis, view_tabs,
-    },
+    views::{Axis, open_tabs, use_axis, view_tabs},
 };
 
 /// A puzzle with at most this many nodes is drawn larger.
@@ -145,30 +141,10 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                 </main>
                 if !props.split { { tab_bar(session, &props.left_tab, props.workshop.is_some()) } }
                 if let Some(scene) = session.scene() { { live_region(&scene, state) } }
-                { dialog(props, layout == Layout::Lecture.name(), on_dialog).unwrap_or_default() }
+                { dialog(session, props.lesson.clone(), props.variant.clone(), layout == Layout::Lecture.name(), on_dialog).unwrap_or_default() }
             </div>
         </ContextProvider<Frames>>
     }
-}
-
-/// The open dialog.
-fn dialog(props: &WorkbenchProps, is_lecture: bool, on_dialog: Callback<Dialog>) -> Option<Html> {
-    let open = props.session.state.dialog?;
-    let (session, lesson, dispatch) = (props.session.clone(), props.lesson.clone(), props.session.state.dispatcher());
-    let on_close = Callback::from(move |()| dispatch.dispatch(AppAction::Open(None)));
-    Some(match open {
-        Dialog::Keys => keys_dialog(is_lecture, &on_close),
-        Dialog::Help => help_dialog(&on_close),
-        Dialog::Search => {
-            html! { <SearchDialog scene={props.session.scene()?} {session} variant={props.variant.clone()} {on_close} /> }
-        }
-        Dialog::Share => html! { <Share {session} {lesson} {on_close} /> },
-        Dialog::Teach => html! { <TeachDialog {lesson} step={session.step_id()} {on_dialog} {on_close} /> },
-        Dialog::Check => html! { <CheckDialog bundle={lesson?.bundle} {on_close} /> },
-        Dialog::Capture => html! { <CaptureDialog {session} {on_close} /> },
-        // The lesson's page draws these.
-        Dialog::HandIn | Dialog::Challenge => return None,
-    })
 }
 
 /// Dismisses the message that a replay differs from its recording.
@@ -320,61 +296,6 @@ fn violation_text(broke: &ViolationView) -> String {
     t!("broke-here", property = broke.property.clone(), detail = broke.detail.clone())
 }
 
-/// The clusters that run next to this one in a comparison.
-fn comparisons(scene: &Scene) -> &[Scenario] {
-    scene.lesson.as_ref().map_or(&[], |lesson| &lesson.comparisons)
-}
-
-/// The view that's open instead of the cluster: its description, its findings and its content.
-fn open_view(session: &Session, scene: &Rc<Scene>, view: &OpenView, axis: &Axis, moved_keys: &[String]) -> Html {
-    let on_request = {
-        let session = session.clone();
-        Callback::from(move |label| session.act_and_play(label))
-    };
-    html! {
-        <div class="view-panel" tabindex="0" data-open-view={view.id.clone()}>
-            if !comparisons(scene).is_empty() { <p class="about"><b>{ t!("comparison-view", protocol = i18n::say(&scene.title)) }</b></p> }
-            <p class="about">{ i18n::say(&view.about) }</p>
-            { for view.findings.iter().map(|finding| html! {
-                <p class={if finding.faulty { "finding faulty" } else { "finding" }}>
-                    { draw_icon(if finding.faulty { "drop" } else { "check" }) }<span>{ i18n::say(&finding.words) }</span>
-                </p>
-            }) }
-            { match &view.body {
-                ViewBody::SpaceTime(diagram) => html! { <SpaceTimeView session={session.clone()} scene={scene.clone()} diagram={diagram.clone()} /> },
-                ViewBody::Lanes(lanes) => html! { <Lanes scene={scene.clone()} lanes={lanes.clone()} axis={axis.clone()} motion={session.state.motion()} /> },
-                ViewBody::Board(table) => board(scene, table),
-                ViewBody::Ring(ring) if !session.state.shows_details() && is_simple_ring(ring) => simple_ring(scene, ring, moved_keys, &on_answer(session)),
-                ViewBody::Ring(ring) => html! { <RingView ring={ring.clone()} /> },
-                ViewBody::Chart(bars) => chart(bars),
-                ViewBody::Picture(_) => unreachable!("a picture takes the place of the cluster"),
-            } }
-            { request_buttons(scene, &on_request) }
-            { consistency(&view.models) }
-        </div>
-    }
-}
-
-fn on_action(session: &Session) -> Callback<String> {
-    let session = session.clone();
-    Callback::from(move |label| session.act(label))
-}
-
-fn on_answer(session: &Session) -> Callback<NodeId> {
-    let session = session.clone();
-    Callback::from(move |node| session.answer(node))
-}
-
-fn on_ask(session: &Session) -> Callback<Command> {
-    let session = session.clone();
-    Callback::from(move |command| session.ask_about(command))
-}
-
-fn deferred(session: &Session, scene: &Rc<Scene>, draw: fn(&Session, &Rc<Scene>) -> Html) -> Html {
-    let (session, scene) = (session.clone(), scene.clone());
-    html! { <Deferred draw={Callback::from(move |()| draw(&session, &scene))} /> }
-}
-
 /// The choice between the run's state and the protocol's rules. On a narrow screen, it also leads back to the lesson.
 fn inspector_tabs(session: &Session, scene: &Scene) -> Html {
     let tab = |shown: bool, id: &'static str, words: String| {
@@ -394,76 +315,6 @@ fn inspector_tabs(session: &Session, scene: &Scene) -> Html {
                 if scene.has_rules { { tab(false, "state", t!("rules-tab-state")) }{ tab(true, "rules", t!("rules")) } }
             </section>
         }
-    }
-}
-
-fn rules_pane(session: &Session, scene: &Rc<Scene>) -> Html {
-    let (paused, playing) = (session.clone(), session.state.playing);
-    let on_pause = Callback::from(move |()| paused.play(false));
-    html! { if let Some(sheet) = scene.rules.clone() { <Rules protocol={scene.protocol.clone()} {sheet} {playing} {on_pause} /> } }
-}
-
-/// The inspector's upper half: a node's state, the faults and the properties.
-fn state_pane(session: &Session, scene: &Rc<Scene>) -> Html {
-    let on_inspect = {
-        let session = session.clone();
-        Callback::from(move |node| session.inspect(node))
-    };
-    html! {
-        <div class="inspector-state" data-explaining={scene.why.is_some().to_string()}>
-            if session.search.step().is_none() { { search_status(session, scene) } }
-            { inspector(scene, &on_inspect, &on_action(session)) }
-            { fault_list(scene, &on_action(session)) }
-            { deferred(session, scene, properties) }
-            if scene.scenario.program.is_none() { { search_button(session) } }
-        </div>
-    }
-}
-
-fn properties(session: &Session, scene: &Rc<Scene>) -> Html {
-    property_list(&scene.properties, &on_ask(session).reform(|property| Command::WhyFalse { property }))
-}
-
-/// The inspector's lower half: answers to questions, the events and their cost.
-fn events_pane(session: &Session, scene: &Rc<Scene>) -> Html {
-    let on_seek = {
-        let session = session.clone();
-        Callback::from(move |event| session.jump(Command::Seek { event }))
-    };
-    let on_jump = {
-        let session = session.clone();
-        Callback::from(move |command| session.jump(command))
-    };
-    let on_close = {
-        let session = session.clone();
-        Callback::from(move |()| {
-            session.ask_about(Command::DismissExplanation);
-            // If only the question opened the details, they close with its answer.
-            if !session.state.wants_details() {
-                session.state.dispatch(AppAction::Show(Pane::Stage));
-            }
-        })
-    };
-    html! {
-        <>
-            <Explanations scene={scene.clone()} {on_jump} {on_close} />
-            // A learner who only asked why doesn't need the labels of all events.
-            if session.state.wants_details() || !session.state.shows_details() {
-                <Events scene={scene.clone()} motion={session.state.motion()} {on_seek} on_action={on_action(session)} on_ask={on_ask(session)} />
-                { deferred(session, scene, |_, scene| meter_row(&scene.meters)) }
-            }
-        </>
-    }
-}
-
-/// The button that opens the search for violations.
-fn search_button(session: &Session) -> Html {
-    let state = session.state.clone();
-    let onclick = move |_| state.dispatch(AppAction::Open(Some(Dialog::Search)));
-    html! {
-        <section>
-            <button class="btn small" data-action="search" {onclick}>{ draw_icon("search") }{ t!("search-open") }</button>
-        </section>
     }
 }
 

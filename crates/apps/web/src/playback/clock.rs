@@ -24,6 +24,27 @@ enum Mode {
     Gliding { to_us: f64, left_ms: f64 },
 }
 
+/// How story mode adapts its speed to what's on the stage.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tempo {
+    /// Letters are on their way, and have to be read.
+    Slow,
+    #[default]
+    Normal,
+    /// Only routine messages are.
+    Quick,
+}
+
+impl Tempo {
+    fn factor(self) -> f64 {
+        match self {
+            Self::Slow => 0.25,
+            Self::Normal => 1.0,
+            Self::Quick => 2.0,
+        }
+    }
+}
+
 /// The clock behind the animation. It doesn't depend on the browser: callers pass in how much real time has passed.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ViewClock {
@@ -42,6 +63,7 @@ pub struct ViewClock {
     waiting: bool,
     /// How much longer it rests so that a caption can be read, in real milliseconds.
     rest_ms: f64,
+    pub tempo: Tempo,
 }
 
 /// The longest frame that counts, in real milliseconds. Otherwise a background tab would jump ahead when it's shown
@@ -173,7 +195,8 @@ impl ViewClock {
                 let gap_us = next_us.map_or(0, |next| next.saturating_sub(self.scene_us)) as f64;
                 let wait_ms = if self.scene_us == 0 { FIRST_WAIT_MS } else { WAIT_MS };
                 let shortest = if story { gap_us / wait_ms * us_per_ms / STORY_US_PER_MS } else { 0.0 };
-                let target = self.now() + wall_ms * us_per_ms.max(shortest);
+                let factor = if story { self.tempo.factor() } else { 1.0 };
+                let target = self.now() + wall_ms * (factor * us_per_ms).max(shortest);
                 match next_us {
                     Some(next) if target < next as f64 => {
                         (self.now_us, self.coasted_us) = (target, 0.0);

@@ -1,10 +1,11 @@
 //! Decides where Play rests so that the reader can keep up, and where it stops.
 
 use quorum_kernel::Text;
-use quorum_scene_core::{Caption, Command, FixStatus, Scene, TaskView, i18n::say};
+use quorum_scene_core::{Caption, Command, Fate, FixStatus, Scene, TaskView, i18n::say};
 
+use super::clock::Tempo;
 use crate::{
-    controls::{is_game, puzzle_of},
+    controls::{can_move, is_game, is_routine, puzzle_of},
     typography::word_count,
 };
 
@@ -22,6 +23,9 @@ const GAME_SHARE: f64 = 0.45;
 const REMEMBERED: usize = 16;
 /// The rest for each new note of a lesson.
 const NOTE_MS: f64 = 3_500.0;
+
+/// The rest in which a change lights up on a card.
+const CHANGE_MS: f64 = 350.0;
 
 /// What Play does after a scene has arrived.
 #[derive(Debug, PartialEq)]
@@ -85,7 +89,9 @@ impl Pacing {
         let new_notes: Vec<_> = notes.iter().filter(|note| !self.notes.contains(&note.id)).collect();
         // If the learner only watches, a rest is enough. A stop would look like the end of the run.
         let acts = lesson.is_some_and(|lesson| matches!(lesson.task, TaskView::Reach { .. } | TaskView::Break { .. }));
-        let note_stops = (acts || !story) && new_notes.iter().any(|note| note.pause);
+        // Below cards, the narrator only speaks while time stands still.
+        let waits_for_reader = scene.cards.is_some();
+        let note_stops = new_notes.iter().any(|note| waits_for_reader || note.pause && (acts || !story));
         let plays_on = puzzle_of(scene).is_some_and(|puzzle| puzzle.plays_on);
         let step = lesson.map(|lesson| (lesson.step, is_complete(&lesson.task) && !plays_on));
         let completes_step = step != self.step && step.is_some_and(|(_, complete)| complete);
@@ -96,6 +102,10 @@ impl Pacing {
         if step != self.step || scene.clock.event < self.event {
             self.read.clear();
         }
+        let is_news = reading > 0.0 && !scene.caption.continues_beat && self.similar(&scene.caption).next().is_none();
+        // If the puzzle waits before the next event anyway, the news can be told there.
+        let waits_soon = scene.next.first().is_some_and(|next| Some(next.time_us) > scene.clock.next_us);
+        let news_stops = waits_for_reader && is_news && can_move(scene) && !waits_soon;
         let reading = if reading > 0.0 { self.remember(&scene.caption, reading) } else { 0.0 };
         if step != self.step {
             self.completed_at = completes_step.then_some(scene.clock.event);
@@ -103,7 +113,7 @@ impl Pacing {
         let has_moved = (self.event, self.now_us) != (scene.clock.event, scene.clock.now_us);
         let waits = has_moved && puzzle_of(scene).is_some_and(|puzzle| puzzle.waits);
         let reading = if is_game(scene) { reading * GAME_SHARE } else { reading };
-        self.continues = puzzle_of(scene).is_some_and(|puzzle| puzzle.continues)
+        self.continues = puzzle_of(scene).is_some_and(|puzzle| puzzle.continues && !waits_for_reader)
             || lesson.is_some_and(|lesson| {
                 matches!(
                     lesson.task,
@@ -114,27 +124,43 @@ impl Pacing {
 
         (self.event, self.now_us, self.step) = (scene.clock.event, scene.clock.now_us, step);
         self.notes = notes.iter().map(|note| note.id.clone()).collect();
-        if waits || note_stops || completes_step || ends || self.one_beat && starts_beat {
+        if waits || note_stops || news_stops || completes_step || ends || self.one_beat && starts_beat {
             return Pace::Stop;
+        }
+        if waits_for_reader {
+            return Pace::Rest { ms: reading.min(CHANGE_MS) };
         }
         Pace::Rest { ms: reading + new_notes.len() as f64 * NOTE_MS }
     }
 
+    /// The captions that the reader has seen, and that have the same sentences as this one, apart from names and numbers.
+    fn similar<'a>(&'a self, Caption { lead, .. }: &'a Caption) -> impl Iterator<Item = &'a Vec<Text>> {
+        self.read.iter().filter(|read| read.iter().map(|text| &text.id).eq(lead.iter().map(|text| &text.id)))
+    }
+
     /// Remembers a caption that takes `ms` to read. Returns less if the reader has just read the same one, as in a retry,
     /// or the same sentence about other nodes.
-    fn remember(&mut self, Caption { lead, .. }: &Caption, ms: f64) -> f64 {
+    fn remember(&mut self, caption: &Caption, ms: f64) -> f64 {
         let words = |lead: &[Text]| lead.iter().map(say).collect::<String>();
-        let is_similar = |read: &&Vec<Text>| read.iter().map(|text| &text.id).eq(lead.iter().map(|text| &text.id));
-        let is_same = self.read.iter().filter(is_similar).map(|read| words(read) == words(lead)).max();
+        let is_same = self.similar(caption).map(|read| words(read) == words(&caption.lead)).max();
         let ms = match is_same {
             Some(true) => GLANCE_MS,
             Some(false) => (ms * SIMILAR_SHARE).max(GLANCE_MS),
             None => ms,
         };
         self.read.drain(..self.read.len().saturating_sub(REMEMBERED - 1));
-        self.read.push(lead.clone());
+        self.read.push(caption.lead.clone());
         ms
     }
+}
+
+/// How fast time runs from this scene to the next.
+pub fn tempo(scene: &Scene) -> Tempo {
+    if scene.cards.is_none() {
+        return Tempo::Normal;
+    }
+    let has_letters = scene.flights.iter().any(|flight| flight.fate == Fate::Flying && !is_routine(scene, flight));
+    if has_letters { Tempo::Slow } else { Tempo::Quick }
 }
 
 /// How long Play rests for a caption.

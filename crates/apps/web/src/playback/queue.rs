@@ -12,7 +12,7 @@ use yew::UseReducerDispatcher;
 
 use super::{
     Frames,
-    pacing::{Pace, Pacing},
+    pacing::{Pace, Pacing, tempo},
 };
 use crate::{
     browser,
@@ -169,6 +169,7 @@ impl CommandQueue {
             self.drop_clock_commands();
         }
         self.frames.with_clock(|clock| clock.arrive(scene.clock.now_us, scene.clock.next_us));
+        self.frames.with_clock(|clock| clock.tempo = tempo(&scene));
         // This is decided before the page is redrawn. At a high speed, the run would already be further by then.
         let pace = self.pacing.borrow_mut().after(&scene, self.frames.with_clock(|clock| clock.tells_story()));
         self.dispatch.dispatch(AppAction::Arrived(Rc::new(scene)));

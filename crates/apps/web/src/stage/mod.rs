@@ -42,7 +42,7 @@ mod tracks;
 mod tray;
 mod wall;
 
-pub use actions::{has_move, of_held_message};
+pub use actions::{StageAction, has_move, of_held_message, of_node};
 pub use bubble::Bubble;
 pub use callout::SHEET_BELOW;
 pub use card::{Card, CardPlace, Subject};

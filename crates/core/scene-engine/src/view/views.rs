@@ -3,7 +3,7 @@
 mod calls;
 mod consistency;
 mod lanes;
-mod picture;
+pub(super) mod picture;
 mod space_time;
 
 use quorum_kernel::{

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use quorum_kernel::CompactCollect;
 use quorum_kernel::{Arg, Text};
 use quorum_lesson_core::{Grade, Lesson};
 
@@ -96,7 +97,7 @@ impl Import {
 
 /// Names the students in the roster that none of these imports has a submission from.
 pub fn absent_students(roster: &Roster, imports: &[Import]) -> Option<Text> {
-    let present: BTreeSet<_> = imports.iter().flat_map(|import| &import.present).collect();
+    let present: BTreeSet<&usize> = imports.iter().flat_map(|import| &import.present).compact_collect();
     let absent = || roster.members.iter().enumerate().filter(|(index, _)| !present.contains(index));
     absent().next()?;
     Some(Text::new("import-absent").with("names", absent().map(|(_, member)| member.name.as_str()).collect::<Arg>()))

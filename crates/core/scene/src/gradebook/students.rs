@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_kernel::{Arg, Text};
+use quorum_kernel::{Arg, CompactCollect, Text};
 use quorum_lesson_core::Grade;
 
 use super::{
@@ -72,7 +72,7 @@ fn about_others(best: &GradedFile, files: &[&GradedFile]) -> Vec<Text> {
         notes.push(Text::new("grades-unreadable").with("file", other.file.as_str()).with("why", why.clone()));
     }
     let names: BTreeMap<_, _> =
-        files.iter().flat_map(|graded| &graded.grade).map(|it| (words(&it.name), &*it.name)).collect();
+        files.iter().flat_map(|graded| &graded.grade).map(|it| (words(&it.name), &*it.name)).compact_collect();
     if names.len() > 1 {
         notes.push(Text::new("grades-other-names").with("names", names.into_values().take(NAMED_MAX).collect::<Arg>()));
     }

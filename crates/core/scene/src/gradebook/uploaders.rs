@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorum_kernel::Text;
+use quorum_kernel::{CompactCollect, Text};
 
 use super::{
     graded_file::GradedFile,
@@ -71,7 +71,7 @@ pub fn refuse_classmates_files(files: &mut [GradedFile], roster: Option<&Roster>
 pub(super) fn refusals(files: &[GradedFile], roster: Option<&RosterIndex<'_>>) -> Option<Vec<(usize, Text)>> {
     let canvas_ids = canvas_ids(files);
     let name_at = |index: usize| uploader_name(&files[index].file, canvas_ids[index]);
-    let names: BTreeSet<_> = (0..files.len()).filter_map(name_at).collect();
+    let names: BTreeSet<_> = (0..files.len()).filter_map(name_at).compact_collect();
     let uploaders = NameIndex::new(&mut names.into_iter());
     let (mut refused, mut suspects, mut has_own) = (Vec::new(), BTreeSet::new(), false);
     for (index, graded) in files.iter().enumerate() {

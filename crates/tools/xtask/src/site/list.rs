@@ -12,9 +12,16 @@ use std::path::Path;
 /// The files and folders in the site's root, which keep their names.
 const IN_ROOT: [&str; 6] =
     ["lessons", "www/locales", "www/icon.svg", "www/built/icon.png", "www/built/manifest.json", "www/built/previews"];
-/// The scripts and styles in the folder of programs. Those in `www/workshop` are there too.
-const WITH_PROGRAMS: [&str; 5] =
-    ["www/boot.js", "www/engine.js", "www/built/offline.js", "www/styles/editor.css", "www/styles/pictures.css"];
+/// The scripts, styles and fonts in the folder of programs. Those in `www/workshop` are there too.
+const WITH_PROGRAMS: [&str; 7] = [
+    "www/boot.js",
+    "www/engine.js",
+    "www/built/offline.js",
+    "www/styles/editor.css",
+    "www/styles/pictures.css",
+    "www/styles/screen.css",
+    "www/fonts",
+];
 /// The folder of programs on a development server.
 pub const DEVELOPMENT_PROGRAMS: &str = "app-dev/";
 

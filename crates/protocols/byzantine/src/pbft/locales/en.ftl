@@ -74,3 +74,13 @@ pbft-rule-traitor = Traitor.
 pbft-rule-traitor-about = As a traitor, you’re two servers that sign with one name, and each votes on its own. Send your Commit before you’re prepared. If the setting allows it, answer the client early too.
 pbft-rule-client = Client.
 pbft-rule-client-about = Send your request to the primary, and after a timeout to all replicas. Believe an answer once f + 1 different replicas have sent it.
+
+pbft-letter-request = { $command }
+pbft-letter-pre-prepare = I propose: { $item }
+pbft-letter-prepare = I vote: { $item }
+pbft-letter-commit = I have enough votes
+pbft-letter-reply = Result: { $answer }
+pbft-letter-view-change = Replace the primary!
+pbft-letter-new-view = I’m the new primary
+pbft-letter-status = I’ve executed { $executed }
+pbft-letter-catch-up = You missed: { $item }

@@ -74,3 +74,13 @@ pbft-rule-traitor = 叛徒。
 pbft-rule-traitor-about = 作为叛徒，你是用同一个名字签名的两台服务器，各投各的票。还没准备好就发送 Commit。如果设置允许，还提前回复客户端。
 pbft-rule-client = 客户端。
 pbft-rule-client-about = 把请求发给主节点，超时后发给所有副本。有 f + 1 个不同的副本给出同一个回答，才相信它。
+
+pbft-letter-request = { $command }
+pbft-letter-pre-prepare = 我提议：{ $item }
+pbft-letter-prepare = 我投给：{ $item }
+pbft-letter-commit = 我的票够了
+pbft-letter-reply = 结果：{ $answer }
+pbft-letter-view-change = 换掉主节点！
+pbft-letter-new-view = 我是新的主节点
+pbft-letter-status = 我已执行 { $executed } 个
+pbft-letter-catch-up = 你错过了：{ $item }

@@ -134,3 +134,34 @@ raft-complete-rule-install = Install.
 raft-complete-rule-install-about = As the leader, send your snapshot to a follower that needs discarded entries. As a follower, install it if it goes beyond your commit index.
 raft-complete-rule-client = Client.
 raft-complete-rule-client-about = Number each request, and send it until you get an answer. After a timeout, try the next server.
+
+raft-complete-letter-request-vote = Vote for me in term { $term }?
+raft-complete-letter-vote = { $granted ->
+    [true] You have my vote
+   *[other] No vote for you
+}
+raft-complete-letter-append-entries = { $entries ->
+    [0] I’m still the leader
+   *[other] { $item-id ->
+        [no-op] I lead term { $term }
+       *[other] Add “{ $item }”
+    }
+}
+raft-complete-letter-append-response = { $success ->
+    [true] Got it
+   *[other] I can’t add that
+}
+raft-complete-letter-pre-vote = Would you vote for me?
+raft-complete-letter-pre-vote-reply = { $granted ->
+    [true] I would
+   *[other] I wouldn’t
+}
+raft-complete-letter-install-snapshot = Here’s my snapshot
+raft-complete-letter-timeout-now = Take over now
+raft-complete-letter-request = Please { $command }
+raft-complete-letter-reply = { $answer ->
+    [ok] Done
+    [refused] Refused
+   *[other] { $answer }
+}
+raft-complete-letter-reply-otherwise = I’m not the leader

@@ -131,3 +131,34 @@ raft-complete-rule-install = 安装。
 raft-complete-rule-install-about = 作为领导者，如果跟随者需要的条目已被丢弃，就把快照发给它。作为跟随者，如果快照超出了自己的提交索引，就安装它。
 raft-complete-rule-client = 客户端。
 raft-complete-rule-client-about = 给每个请求编号，反复发送，直到得到回复。超时后就换下一台服务器。
+
+raft-complete-letter-request-vote = 任期 { $term } 请投给我
+raft-complete-letter-vote = { $granted ->
+    [true] 我投给你
+   *[other] 我不投给你
+}
+raft-complete-letter-append-entries = { $entries ->
+    [0] 我还是领导者
+   *[other] { $item-id ->
+        [no-op] 我领导任期 { $term }
+       *[other] 追加“{ $item }”
+    }
+}
+raft-complete-letter-append-response = { $success ->
+    [true] 收到
+   *[other] 我无法追加
+}
+raft-complete-letter-pre-vote = 你会投给我吗？
+raft-complete-letter-pre-vote-reply = { $granted ->
+    [true] 我会
+   *[other] 我不会
+}
+raft-complete-letter-install-snapshot = 这是我的快照
+raft-complete-letter-timeout-now = 现在由你接手
+raft-complete-letter-request = 请求：{ $command }
+raft-complete-letter-reply = { $answer ->
+    [ok] 完成
+    [refused] 已拒绝
+   *[other] { $answer }
+}
+raft-complete-letter-reply-otherwise = 我不是领导者

@@ -167,3 +167,30 @@ locks-rule-replicate = Replicate.
 locks-rule-replicate-about = The master answers first, and then sends its keys to the replica.
 locks-rule-failover = Fail over.
 locks-rule-failover-about = If the master stays silent, the replica takes over with the keys that it has.
+
+locks-letter-set = { $nx ->
+    [true] Lock it, if it’s free
+   *[other] Make it my lock
+}
+locks-letter-get = Who has the lock?
+locks-letter-answer = { $outcome ->
+    [granted] The lock is yours
+    [free] It’s free
+    [taken] Taken. Try later
+   *[other] I’m only a replica
+}
+locks-letter-delete = { $compare ->
+    [true] Delete my key
+   *[other] Delete the key
+}
+locks-letter-replicate = A copy of my keys
+locks-letter-read = What’s the count?
+locks-letter-value = { $value ->
+    [none] You can’t read it
+   *[other] It’s { $value }
+}
+locks-letter-write = Set it to { $value }
+locks-letter-written = { $accepted ->
+    [true] Saved
+   *[other] Rejected
+}

@@ -160,3 +160,30 @@ locks-rule-replicate = 复制。
 locks-rule-replicate-about = 主节点先回答，然后才把键发给副本。
 locks-rule-failover = 故障转移。
 locks-rule-failover-about = 如果主节点一直静默，副本就带着自己现有的键接管。
+
+locks-letter-set = { $nx ->
+    [true] 空着就给我上锁
+   *[other] 把锁设成我的
+}
+locks-letter-get = 锁在谁那里？
+locks-letter-answer = { $outcome ->
+    [granted] 锁归你了
+    [free] 锁空着
+    [taken] 被占了，稍后再试
+   *[other] 我只是副本
+}
+locks-letter-delete = { $compare ->
+    [true] 删除我的键
+   *[other] 删除这个键
+}
+locks-letter-replicate = 我的键的副本
+locks-letter-read = 计数是多少？
+locks-letter-value = { $value ->
+    [none] 你不能读
+   *[other] 是 { $value }
+}
+locks-letter-write = 改成 { $value }
+locks-letter-written = { $accepted ->
+    [true] 已保存
+   *[other] 已拒绝
+}

@@ -173,3 +173,25 @@ checkout-rule-execute = Execute.
 checkout-rule-execute-about = As the provider, save a call’s effect, key and answer in one write. If you know the key, repeat the answer, or reject the call if its parameters differ. Reject a refund that has no charge.
 checkout-rule-prune = Prune.
 checkout-rule-prune-about = If keys have a lifetime, delete each key when it expires. A later call with that key is a new call.
+
+checkout-letter-order = One ticket, please
+checkout-letter-outcome = { $status ->
+    [confirmed] Your order is confirmed
+    [sold-out] Sold out
+    [declined] Your card was declined
+   *[other] Your order was canceled
+}
+checkout-letter-publish = Publish “{ $item }”
+checkout-letter-confirm = It’s in the queue
+checkout-letter-rejected = The queue is full
+checkout-letter-subscribe = Send me my messages
+checkout-letter-deliver = For you: “{ $item }”
+checkout-letter-ack = Handled it
+checkout-letter-charge = Charge the card, key { $key }
+checkout-letter-refund = Refund, key { $key }
+checkout-letter-answer = { $answer ->
+    [Succeeded] Done
+    [Declined] Declined
+    [NoSuchCharge] No such charge
+   *[other] That key is taken
+}

@@ -170,3 +170,25 @@ checkout-rule-execute = 执行。
 checkout-rule-execute-about = 作为支付机构，用一次写入保存调用的效果、键和答复。认得这个键就重复原来的答复；参数不同则拒绝。没有对应扣款的退款也要拒绝。
 checkout-rule-prune = 清理。
 checkout-rule-prune-about = 如果键有保留时间，到期就删除。之后再用这个键的调用算作新调用。
+
+checkout-letter-order = 我要一张票
+checkout-letter-outcome = { $status ->
+    [confirmed] 订单已确认
+    [sold-out] 售罄
+    [declined] 你的卡被拒了
+   *[other] 订单已取消
+}
+checkout-letter-publish = 发布“{ $item }”
+checkout-letter-confirm = 已放入队列
+checkout-letter-rejected = 队列已满
+checkout-letter-subscribe = 把我的消息发给我
+checkout-letter-deliver = 给你：“{ $item }”
+checkout-letter-ack = 已处理
+checkout-letter-charge = 扣款，幂等键 { $key }
+checkout-letter-refund = 退款，幂等键 { $key }
+checkout-letter-answer = { $answer ->
+    [Succeeded] 完成
+    [Declined] 被拒
+    [NoSuchCharge] 没有这笔扣款
+   *[other] 这个幂等键已被占用
+}

@@ -180,3 +180,35 @@ paxos-rule-restart = Restart.
 paxos-rule-restart-about = Read your promise, your accepted proposal and your last round from disk.
 paxos-rule-client = Client.
 paxos-rule-client-about = Send your value to a proposer until you get an answer. After a timeout, try the next one.
+
+paxos-letter-prepare = Promise me { $ballot }?
+paxos-letter-promise = { $accepted ->
+    [none] I promise
+   *[other] I promise, but I have { $accepted-value }
+}
+paxos-letter-accept = Accept { $value }, { $ballot }
+paxos-letter-accepted = I accept
+paxos-letter-nack = No, I promised { $promised }
+paxos-letter-chosen = It’s { $value }!
+paxos-letter-request = I want { $item }
+paxos-letter-reply = It’s { $value }!
+paxos-card-listener = acceptor
+paxos-card-disk-promised = { $variant ->
+    [forgets-promise] { "" }
+   *[other] { $promised ->
+        [none] { "" }
+       *[other] Promised { $promised }
+    }
+}
+paxos-card-memory-promised = { $variant ->
+    [forgets-promise] { $promised ->
+        [none] { "" }
+       *[other] Promised { $promised }
+    }
+   *[other] { "" }
+}
+paxos-card-disk-accepted = { $accepted-value }, { $accepted-ballot }
+paxos-card-memory-chosen = { $chosen ->
+    [none] { "" }
+   *[other] Knows: { $chosen }
+}

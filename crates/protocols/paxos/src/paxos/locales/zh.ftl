@@ -173,3 +173,35 @@ paxos-rule-restart = 重启。
 paxos-rule-restart-about = 从磁盘读回承诺、已接受的提案和最后一个轮次。
 paxos-rule-client = 客户端。
 paxos-rule-client-about = 把自己的值发给一个提议者，直到得到回复。超时后就换下一个。
+
+paxos-letter-prepare = 请承诺 { $ballot }
+paxos-letter-promise = { $accepted ->
+    [none] 我承诺
+   *[other] 我承诺，但我已接受 { $accepted-value }
+}
+paxos-letter-accept = 请接受 { $value }（{ $ballot }）
+paxos-letter-accepted = 我接受
+paxos-letter-nack = 不行，我已承诺 { $promised }
+paxos-letter-chosen = 选定了 { $value }！
+paxos-letter-request = 我想要 { $item }
+paxos-letter-reply = 选定了 { $value }！
+paxos-card-listener = 接受者
+paxos-card-disk-promised = { $variant ->
+    [forgets-promise] { "" }
+   *[other] { $promised ->
+        [none] { "" }
+       *[other] 已承诺 { $promised }
+    }
+}
+paxos-card-memory-promised = { $variant ->
+    [forgets-promise] { $promised ->
+        [none] { "" }
+       *[other] 已承诺 { $promised }
+    }
+   *[other] { "" }
+}
+paxos-card-disk-accepted = { $accepted-value }（{ $accepted-ballot }）
+paxos-card-memory-chosen = { $chosen ->
+    [none] { "" }
+   *[other] 得知：{ $chosen }
+}

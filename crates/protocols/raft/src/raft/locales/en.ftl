@@ -209,3 +209,29 @@ raft-rule-lease = Lease.
 raft-rule-lease-about = This is optional too. After a heartbeat, followers refuse to vote for a while. Once a majority has answered, the leader needs no confirmation for a little less than that time, counted from the heartbeat.
 raft-rule-client = Client.
 raft-rule-client-about = Number each command, and send it until you get an answer. After a timeout, try the next server.
+
+raft-letter-request-vote = Vote for me in term { $term }?
+raft-letter-vote = { $granted ->
+    [true] You have my vote
+   *[other] No vote for you
+}
+raft-letter-append-entries = { $entries ->
+    [0] I’m still the leader
+   *[other] { $item-id ->
+        [no-op] I lead term { $term }
+       *[other] Add “{ $item }”
+    }
+}
+raft-letter-append-response = { $success ->
+    [true] Got it
+   *[other] I can’t add that
+}
+raft-letter-request = { $item }
+raft-letter-reply = { $answer }
+raft-letter-reply-otherwise = I’m not the leader
+raft-card-disk-term = Term { $term }
+raft-card-disk-voted-for = { $voted-for ->
+    [none] { "" }
+   *[other] Vote: { $voted-for }
+}
+raft-card-timer-election = timeout

@@ -196,3 +196,29 @@ raft-rule-lease = 租约。
 raft-rule-lease-about = 这也是可选的。收到心跳之后，跟随者在一段时间内拒绝投票。多数派回复后，领导者在稍短的时间内（从发出心跳算起）不需要再确认。
 raft-rule-client = 客户端。
 raft-rule-client-about = 给每条命令编号，反复发送，直到得到回复。超时后就换下一台服务器。
+
+raft-letter-request-vote = 任期 { $term } 请投给我
+raft-letter-vote = { $granted ->
+    [true] 我投给你
+   *[other] 我不投给你
+}
+raft-letter-append-entries = { $entries ->
+    [0] 我还是领导者
+   *[other] { $item-id ->
+        [no-op] 我领导任期 { $term }
+       *[other] 追加“{ $item }”
+    }
+}
+raft-letter-append-response = { $success ->
+    [true] 收到
+   *[other] 我无法追加
+}
+raft-letter-request = { $item }
+raft-letter-reply = { $answer }
+raft-letter-reply-otherwise = 我不是领导者
+raft-card-disk-term = 任期 { $term }
+raft-card-disk-voted-for = { $voted-for ->
+    [none] { "" }
+   *[other] 投给 { $voted-for }
+}
+raft-card-timer-election = 超时

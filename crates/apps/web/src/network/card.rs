@@ -1,0 +1,286 @@
+//! Draws a node as a card. Its size is fixed, so the card leaves out what doesn't fit, and says so.
+
+use quorum_kernel::{
+    Arg, NodeId,
+    inspect::{Icon, ItemState},
+};
+use quorum_scene_core::{
+    NodeStatus, NodeView, StakeView, TaskView,
+    i18n::{name, own_name},
+};
+use yew::{Html, NodeRef, classes, html};
+
+use super::{
+    content::{Content, Section, Storage, Thing, first_phrase},
+    owners::Color,
+    props::NetworkProps,
+    seating::position,
+};
+use crate::{
+    game::draw_stake,
+    primitives::{draw_icon, draw_picture, face, own_picture},
+    stage::{Painters, Rect, set, write},
+    stage_props::Selection,
+    t,
+    typography::columns,
+};
+
+/// A narrower card has smaller text. The heights below are those of `www/styles/screen.css`.
+const COMPACT_BELOW: f64 = 150.0;
+/// A narrower card has no room for icons next to its text.
+const SLIM_BELOW: f64 = 100.0;
+
+/// The heights of a card's parts, and the width of a letter, in pixels.
+struct Metrics {
+    frame: f64,
+    status_line: f64,
+    title: f64,
+    thing: f64,
+    /// What each further line of a thing adds.
+    wrap: f64,
+    footer: f64,
+    letter: f64,
+    /// The part of a card's width that a thing's text can't use.
+    margins: f64,
+    icon: f64,
+}
+
+impl Metrics {
+    fn width(&self, text: &str) -> f64 {
+        columns(text) as f64 * self.letter
+    }
+}
+
+const ROOMY: Metrics = Metrics {
+    frame: 56.0,
+    status_line: 0.0,
+    title: 24.0,
+    thing: 34.0,
+    wrap: 15.0,
+    footer: 22.0,
+    letter: 7.6,
+    margins: 50.0,
+    icon: 28.0,
+};
+const COMPACT: Metrics = Metrics {
+    frame: 36.0,
+    status_line: 15.0,
+    title: 19.0,
+    thing: 23.0,
+    wrap: 13.0,
+    footer: 17.0,
+    letter: 6.3,
+    margins: 22.0,
+    icon: 18.0,
+};
+
+pub struct Card<'a> {
+    pub props: &'a NetworkProps,
+    pub node: &'a NodeView,
+    pub place: Rect,
+    pub content: Content,
+    pub stakes: Vec<&'a StakeView>,
+    /// The servers that it can't hear.
+    pub unheard: Vec<NodeId>,
+    pub color: Color,
+}
+
+impl Card<'_> {
+    pub fn draw(mut self, painters: &mut Painters) -> Html {
+        let (NetworkProps { scene, choices, chosen, on_select, is_playing, in_hand, .. }, id) =
+            (self.props, self.node.id);
+        let is_compact = self.place.width < COMPACT_BELOW || self.place.height < 72.0;
+        let metrics = if is_compact { &COMPACT } else { &ROOMY };
+        let (fault, status) = self.status();
+        // Slim cards stand side by side, so their contents start at the same height.
+        let lines_min = if self.place.width < SLIM_BELOW { 2.0 } else { 0.0 };
+        let status_lines = ((metrics.width(&status) + 14.0) / (self.place.width - 10.0)).ceil().max(lines_min);
+        let footers = usize::from(self.content.count.is_some()) + usize::from(self.content.timer.is_some());
+        let head = metrics.frame + if status.is_empty() { 0.0 } else { status_lines * metrics.status_line };
+        let room =
+            self.place.height - head - footers as f64 * metrics.footer - self.stakes.len() as f64 * metrics.thing;
+        let hidden = fit(&mut self.content.sections, self.place.width, room, metrics);
+        let is_bare = self.content.sections.is_empty() && hidden == 0;
+        let lesson = scene.lesson.as_ref();
+        let is_subject = match scene.flights.iter().find(|flight| Some(&flight.id) == in_hand.as_ref()) {
+            Some(flight) => flight.to == id,
+            None => {
+                !is_playing
+                    && scene.caption.rests
+                    && scene.caption.node == Some(id)
+                    && lesson.is_some_and(|it| !it.at_start)
+            }
+        };
+        let is_learner = lesson.is_some_and(|it| matches!(&it.task, TaskView::Turn { turn, .. } if turn.node == id));
+        let class = classes!(
+            "node-card",
+            self.color,
+            is_compact.then_some("compact"),
+            (self.place.width < SLIM_BELOW).then_some("slim"),
+            is_subject.then_some("subject-of-news"),
+            self.stakes.iter().any(|stake| stake.is_broken).then_some("hurt"),
+            id.is_client().then_some("person"),
+            is_bare.then_some("bare"),
+            (self.place.height > 118.0 && self.stakes.is_empty() && !id.is_client()).then_some("tall"),
+        );
+        let sections: Html =
+            self.content.sections.iter().map(|own| section(own, self.place.width, metrics, painters)).collect();
+        html! {
+            <div key={id.to_string()} {class} style={position(&self.place)} data-node={id.to_string()} data-status={fault} role="group" aria-label={name(&id)}>
+                <div class="head">
+                    { self.avatar() }
+                    <b>{ name(&id) }if is_learner { { " " }<mark>{ t!("screen-you") }</mark> }</b>
+                    if !status.is_empty() { <small>{ status }</small> }
+                </div>
+                if !self.stakes.is_empty() { <ul class="own">{ for self.stakes.iter().copied().map(draw_stake) }</ul> }
+                <>{ sections }</>
+                if hidden > 0 { <p class="hidden">{ format!("+{hidden}") }</p> }
+                <div class="foot-of-card">{ self.content.count.map(count) }{ self.content.timer.map(|own| timer(own, painters)) }</div>
+                if choices.contains(&id) {
+                    <button class="tap" aria-label={t!("screen-choose-node", node = id)} aria-pressed={(*chosen == Some(id)).to_string()}
+                        onclick={on_select.reform(move |_| Selection::Node(id))} />
+                }
+            </div>
+        }
+    }
+
+    /// The node's fault for the style sheet, and the words below its name. A fault comes before its role.
+    fn status(&self) -> (&'static str, String) {
+        let role = self.content.status.clone().filter(|_| self.stakes.is_empty()).unwrap_or_default();
+        match self.node.status {
+            NodeStatus::Down => ("down", t!("stage-down")),
+            NodeStatus::Paused => ("paused", t!("screen-frozen")),
+            NodeStatus::Up if self.node.isolated => ("isolated", t!("picture-isolated")),
+            NodeStatus::Up if !self.unheard.is_empty() => {
+                ("deaf", t!("screen-deaf", nodes = self.unheard.iter().copied().collect::<Arg>()))
+            }
+            NodeStatus::Up if self.place.width < COMPACT_BELOW => ("up", first_phrase(&role)),
+            NodeStatus::Up => ("up", role),
+        }
+    }
+
+    fn avatar(&self) -> Html {
+        let id = self.node.id;
+        if let Some(picture) = own_picture(&id.to_string()) {
+            return draw_picture(&picture);
+        }
+        if id.is_client() && own_name(&id.to_string()).is_some() {
+            let mut stakes = self.props.scene.lesson.iter().flat_map(|lesson| &lesson.stakes);
+            let is_upset = stakes.any(|stake| stake.is_broken && stake.owner.is_none_or(|owner| owner == id));
+            return html! { <svg class="art face" viewBox="0 0 48 48" aria-hidden="true">{ face(id, is_upset) }</svg> };
+        }
+        match self.node.icon {
+            Some(Icon::Leader) => draw_picture("crown"),
+            Some(Icon::Candidate) => draw_picture("ballot"),
+            _ => html! {
+                <svg class="art server" viewBox="0 0 48 48" aria-hidden="true">
+                    <path d="M9 12h30v7H9zM9 30h30v7H9z" /><path d="M23 15.5h14M23 33.5h14" /><path d="M12 15.5h.1M12 33.5h.1" />
+                </svg>
+            },
+        }
+    }
+}
+
+/// Leaves out the oldest things, until the rest fits. Returns how many are missing.
+fn fit(sections: &mut Vec<Section>, width: f64, room: f64, metrics: &Metrics) -> usize {
+    let of_thing = |thing: &Thing| {
+        metrics.thing + (metrics.width(&thing.words) / (width - metrics.margins)).floor() * metrics.wrap
+    };
+    let height = |section: &Section| {
+        section.things.iter().map(of_thing).sum::<f64>() + section.storage.map_or(0.0, |_| metrics.title)
+    };
+    let mut hidden = 0;
+    while sections.iter().map(height).sum::<f64>() > room.max(0.0) {
+        // Damage is what the learner is looking for, so it goes last.
+        let is_plain = |thing: &Thing| !thing.is_lost && thing.state != ItemState::Wrong;
+        let plain = |section: &&mut Section| section.things.iter().filter(|thing| is_plain(thing)).count();
+        let Some(fullest) = sections.iter_mut().max_by_key(plain) else { break };
+        fullest.things.remove(fullest.things.iter().position(is_plain).unwrap_or(0));
+        sections.retain(|section| !section.things.is_empty());
+        hidden += 1;
+    }
+    hidden
+}
+
+fn section(
+    Section { storage, title, things }: &Section,
+    width: f64,
+    metrics: &Metrics,
+    painters: &mut Painters,
+) -> Html {
+    let (class, place) = match storage {
+        Some(Storage::Disk) => ("disk", Some(t!("screen-disk"))),
+        Some(Storage::Memory) => ("memory", Some(t!("screen-memory"))),
+        None => ("loose", None),
+    };
+    let rows: Html =
+        things.iter().enumerate().map(|(index, own)| thing(index, own, width, metrics, painters)).collect();
+    html! {
+        <div key={format!("{class} {title:?}")} class={classes!("holds", class)}>
+            if let Some(place) = place {
+                <p>
+                    if class == "disk" { { draw_icon("store") } }
+                    if let Some(title) = title { { title }<span class="sr">{ " " }{ place }</span> } else { { place } }
+                </p>
+            }
+            <ul>{ rows }</ul>
+        </div>
+    }
+}
+
+/// A new thing gets a new element, which lights up.
+fn thing(index: usize, thing: &Thing, width: f64, metrics: &Metrics, painters: &mut Painters) -> Html {
+    let (state, mark) = match thing.state {
+        _ if thing.is_lost => ("lost", Some(("drop", t!("picture-lost", more = 0_u32)))),
+        ItemState::Open => ("open", None),
+        ItemState::Final => ("final", Some(("check", t!("picture-final")))),
+        ItemState::Wrong => ("wrong", Some(("bolt", t!("picture-wrong")))),
+    };
+    let art = thing.picture.as_deref().map(draw_picture).or_else(|| {
+        Some(html! { <svg class="art" viewBox="0 0 48 48" aria-hidden="true">{ face(thing.person?, false) }</svg> })
+    });
+    // The words come first, then the art, and then the detail.
+    let spare = width - metrics.margins - metrics.width(&thing.words) - if mark.is_some() { metrics.icon } else { 0.0 };
+    let art = art.filter(|_| spare >= metrics.icon);
+    let spare = spare - if art.is_some() { metrics.icon } else { 0.0 };
+    let lease = thing.lease.map(|(from, to)| {
+        let (bar, left) = (NodeRef::default(), NodeRef::default());
+        let words = move |now: f64| t!("screen-left-ms", ms = ((to - now) / 1_000.0).max(0.0).ceil() as u32);
+        let style = drain(bar.clone(), from, to, painters);
+        let written = left.clone();
+        painters.add(move |now| write(&written, &words(now)));
+        html! { <><small ref={left}>{ words(painters.now()) }</small><i class="drain" ref={bar} {style} /></> }
+    });
+    html! {
+        <li key={format!("{index} {} {state}", thing.words)} class={classes!("thing", thing.color)} data-item={thing.id.clone()} data-state={state}>
+            { art }
+            <b>{ &thing.words }</b>
+            if let Some(detail) = &thing.detail { { " " }<small class={(0.9 * metrics.width(detail) > spare).then_some("sr")}>{ detail }</small> }
+            { lease }
+            if let Some((icon, words)) = mark { { draw_icon(icon) }<span class="sr">{ words }</span> }
+        </li>
+    }
+}
+
+/// Lets a bar shrink as time passes. Returns its current style.
+fn drain(bar: NodeRef, from: f64, to: f64, painters: &mut Painters) -> String {
+    let style = move |now: f64| format!("scale:{:.3} 1", ((to - now) / (to - from).max(1.0)).clamp(0.0, 1.0));
+    painters.add(move |now| set(&bar, "style", &style(now)));
+    style(painters.now())
+}
+
+fn timer((name, from, to): (String, f64, f64), painters: &mut Painters) -> Html {
+    let bar = NodeRef::default();
+    let style = drain(bar.clone(), from, to, painters);
+    html! { <p class="timer">{ draw_icon("timer") }<small>{ name }</small><span><i class="drain" ref={bar} {style} /></span></p> }
+}
+
+fn count((given, needed): (usize, usize)) -> Html {
+    html! {
+        <p class="vote-count" data-votes={given.to_string()}>
+            <>{ for (0..given.max(needed)).map(|index| html! { <i class={(index < given).then_some("given")} /> }) }</>
+            <small aria-hidden="true">{ format!("{given}/{needed}") }</small>
+            <span>{ t!("picture-votes", given = given, needed = needed) }</span>
+        </p>
+    }
+}

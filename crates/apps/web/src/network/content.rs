@@ -1,0 +1,208 @@
+//! What a node's card says: its status, and the things that it holds.
+//!
+//! Single facts come from the node's own fields, in the words of its protocol. Logs, tables, votes and leases come from
+//! the protocol's picture.
+
+use quorum_kernel::{
+    NodeId, Text,
+    inspect::{Field, Item, ItemState, Picture, Shelf, VoteState},
+};
+use quorum_scene_core::{
+    CardsView, NodeStatus, NodeView, Scene,
+    i18n::{kebab_case, say},
+};
+
+use super::{
+    owners::{Color, Owners},
+    words::{fill, label, values},
+};
+use crate::primitives::{own_picture, with_node_names};
+
+/// Where a node keeps something.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Storage {
+    Disk,
+    Memory,
+}
+
+/// One line of a card.
+pub struct Thing {
+    /// The ID of its value.
+    pub id: String,
+    pub words: String,
+    pub detail: Option<String>,
+    /// The name of the lesson's picture for it.
+    pub picture: Option<String>,
+    /// The person whose face it has, if it has no picture.
+    pub person: Option<NodeId>,
+    pub color: Color,
+    pub state: ItemState,
+    pub is_lost: bool,
+    /// The times at which its bar is full and empty, in microseconds. All bars have the same scale.
+    pub lease: Option<(f64, f64)>,
+}
+
+/// Things that are kept in the same place.
+pub struct Section {
+    /// `None` if the protocol doesn't say.
+    pub storage: Option<Storage>,
+    pub title: Option<String>,
+    pub things: Vec<Thing>,
+}
+
+#[derive(Default)]
+pub struct Content {
+    pub status: Option<String>,
+    pub sections: Vec<Section>,
+    /// The votes that have arrived, and those that are needed.
+    pub count: Option<(usize, usize)>,
+    /// A timer's name, and when it was set and is due, in microseconds.
+    pub timer: Option<(String, f64, f64)>,
+}
+
+pub fn of_node(scene: &Scene, cards: &CardsView, node: &NodeView, owners: &Owners) -> Content {
+    let mut content = Content { sections: facts(scene, cards, node, owners), ..Content::default() };
+    let has_facts = !content.sections.is_empty();
+    // Without clients, nothing worth showing gets into a log.
+    let picture = cards.picture.as_ref().filter(|_| scene.nodes.iter().any(|node| node.id.is_client()));
+    let status = picture.and_then(|view| add_picture(&mut content, &view.picture, scene, node.id, owners));
+    let is_listener = matches!(picture.map(|view| &view.picture),
+        Some(Picture::Votes { listeners, .. }) if listeners.iter().any(|voter| voter.node == node.id));
+    let role = is_listener.then(|| fill(format!("{}-card-listener", cards.texts), &[])).flatten();
+    let is_plain_client = node.caption.id.starts_with("client-");
+    let caption = match picture.map(|view| &view.picture) {
+        _ if is_plain_client => node.asked.as_ref(),
+        // It would only repeat the tables.
+        Some(Picture::Databases(_)) => None,
+        _ => Some(&node.caption),
+    };
+    content.status = role.or_else(|| status.as_ref().or(caption).map(|text| with_node_names(&say(text))));
+    if has_facts {
+        content.status = content.status.as_deref().map(first_phrase);
+    }
+    let tally =
+        scene.tallies.iter().find(|tally| tally.node == node.id).map(|tally| {
+            (tally.votes.iter().filter(|vote| vote.state == VoteState::Given).count(), tally.needed as usize)
+        });
+    content.count = content.count.or(tally);
+    content.timer = node.timers.iter().find_map(|timer| {
+        let name = fill(format!("{}-card-timer-{}", cards.texts, timer.name), &[])?;
+        Some((name, timer.set_us as f64, timer.due_us as f64))
+    });
+    content
+}
+
+/// A caption without the details after its first comma.
+pub fn first_phrase(caption: &str) -> String {
+    caption.split([',', '，']).next().unwrap_or_default().to_owned()
+}
+
+/// The fields that the protocol has words for, on disk and in memory.
+fn facts(scene: &Scene, cards: &CardsView, node: &NodeView, owners: &Owners) -> Vec<Section> {
+    let Some(state) = cards.states.iter().find(|state| state.node == node.id) else { return Vec::new() };
+    let section = |storage: Storage, place: &str| {
+        let fact = |field: &Field| {
+            let mut values = values(std::slice::from_ref(field));
+            let picture = values.iter().find_map(|(name, value)| own_picture(value).or_else(|| own_picture(name)));
+            let color = values.iter().find_map(|(_, value)| owners.of_value(value));
+            let id = values.iter().map(|(_, value)| value.as_str()).collect::<Vec<_>>().join(" ");
+            values.push(("variant".to_owned(), scene.mutant.clone().unwrap_or_default()));
+            let words = fill(format!("{}-card-{place}-{}", cards.texts, kebab_case(&field.name)), &values)?;
+            Some(Thing {
+                id,
+                words,
+                detail: None,
+                picture,
+                person: None,
+                color,
+                state: ItemState::Open,
+                is_lost: false,
+                lease: None,
+            })
+        };
+        let mut things: Vec<Thing> = Vec::new();
+        // Some protocols keep a copy of their disk in memory.
+        for thing in state.disk.iter().chain(&state.memory).filter_map(fact) {
+            if things.iter().all(|other| other.words != thing.words) {
+                things.push(thing);
+            }
+        }
+        let is_wiped = storage == Storage::Memory && node.status == NodeStatus::Down;
+        (!things.is_empty() && !is_wiped).then_some(Section { storage: Some(storage), title: None, things })
+    };
+    section(Storage::Disk, "disk").into_iter().chain(section(Storage::Memory, "memory")).collect()
+}
+
+/// Adds what the picture says about a node, and returns its status there.
+fn add_picture(content: &mut Content, picture: &Picture, scene: &Scene, node: NodeId, owners: &Owners) -> Option<Text> {
+    let thing = |item: &Item| Thing {
+        id: item.value.clone(),
+        words: label(item),
+        detail: item.detail.as_ref().map(|detail| with_node_names(&say(detail))),
+        picture: own_picture(&item.value),
+        person: item.owner.filter(|owner| owner.is_client()),
+        color: item.owner.and_then(|owner| owners.of_node(owner)).or(owners.of_node(node)),
+        state: item.state,
+        is_lost: false,
+        lease: None,
+    };
+    let with_losses = |items: &[Item], lost: &[Item]| {
+        items.iter().map(thing).chain(lost.iter().map(|item| Thing { is_lost: true, ..thing(item) })).collect()
+    };
+    let (status, things): (&Option<Text>, Vec<Thing>) = match picture {
+        Picture::Logs { logs: shelves, .. } | Picture::Shelves(shelves) => {
+            let Shelf { status, items, lost, .. } = shelves.iter().find(|shelf| shelf.node == node)?;
+            (status, with_losses(items, lost))
+        }
+        Picture::Databases(databases) => {
+            let database = databases.iter().find(|database| database.node == node)?;
+            let tables = database.tables.iter().filter(|table| !table.items.is_empty() || !table.lost.is_empty());
+            content.sections.extend(tables.map(|table| Section {
+                storage: Some(if table.is_durable { Storage::Disk } else { Storage::Memory }),
+                title: table.is_durable.then(|| say(&table.title)),
+                things: with_losses(&table.items, &table.lost),
+            }));
+            return database.status.clone();
+        }
+        Picture::Votes { speakers, listeners } => {
+            let voter = speakers.iter().chain(listeners).find(|voter| voter.node == node)?;
+            content.count = voter.count.as_ref().map(|count| (count.voters.len(), count.needed as usize));
+            let facts = || content.sections.iter().flat_map(|section| &section.things);
+            let is_new = |item: &&Item| !facts().any(|fact| fact.id.split(' ').any(|value| value == item.value));
+            let heard = (!speakers.contains(voter)).then_some("picture-heard");
+            let things = [(&voter.bubble, heard), (&voter.decision, Some("picture-decided"))].into_iter().filter_map(
+                |(item, verb)| {
+                    let thing = thing(item.as_ref().filter(is_new)?);
+                    Some(Thing {
+                        detail: thing.detail.clone().or_else(|| verb.map(|verb| say(&Text::new(verb)))),
+                        ..thing
+                    })
+                },
+            );
+            (&voter.status, things.collect())
+        }
+        Picture::Clocks(clocks) => {
+            let row = clocks.rows.iter().find(|row| row.node == node)?;
+            let is_frozen = scene.nodes.iter().any(|own| own.id == node && own.status == NodeStatus::Paused);
+            let now_ms = scene.clock.now_us / 1_000;
+            // A frozen node doesn't notice that its time is up, so its span ends now.
+            let is_current = |to: u32| u64::from(to) + u64::from(is_frozen) > now_ms;
+            let things = row.spans.iter().filter(|(from, to, _)| from == to || is_current(*to));
+            let things = things.map(|(from, to, item)| {
+                // A span that reaches the end of the picture has no end.
+                let expires = from < to && u64::from(*to) < now_ms + u64::from(clocks.after);
+                Thing {
+                    lease: expires
+                        .then(|| (1_000.0 * (f64::from(*to) - f64::from(clocks.after)), 1_000.0 * f64::from(*to))),
+                    ..thing(item)
+                }
+            });
+            (&row.status, things.collect())
+        }
+        Picture::Flow(_) | Picture::Spans(_) => return None,
+    };
+    if !things.is_empty() {
+        content.sections.insert(0, Section { storage: None, title: None, things });
+    }
+    status.clone()
+}

@@ -1,0 +1,248 @@
+//! Messages as letters on their lines.
+
+use quorum_kernel::CompactSort;
+use quorum_scene_core::{CardsView, Fate, FlightView, PuzzleOutcome, Scene};
+use yew::{Html, NodeRef, classes, html};
+
+use super::{
+    cuts::{Cuts, is_isolated, is_lie},
+    owners::{Color, Owners},
+    props::NetworkProps,
+    seating::{Seating, translate},
+    wire::Wire,
+    words,
+};
+use crate::{
+    controls::{is_routine, puzzle_of},
+    primitives::{draw_icon, draw_picture, own_picture},
+    stage::{Painters, Point, Rect, is_cut, point, set},
+    stage_props::Selection,
+    t,
+    typography::columns,
+};
+
+/// Nobody reads more letters than this at once.
+const OPEN_MAX: usize = 3;
+/// The part of its line on which a letter travels. At the ends, it would touch the cards.
+const TRAVEL: (f64, f64) = (0.26, 0.8);
+/// How far a letter gets on a link that's cut without a wall.
+const BLOCKED_AT: f64 = 0.36;
+const LETTER_HEIGHT: f64 = 42.0;
+
+/// Where each letter was when its arrival last changed. A delayed letter parks there, instead of jumping back.
+#[derive(Default)]
+pub struct Delays(Vec<Schedule>);
+
+#[derive(Clone)]
+struct Schedule {
+    id: String,
+    sent_us: u64,
+    due_us: u64,
+    /// How long the whole way takes without a delay.
+    duration_us: f64,
+    /// The share of the way at which it waits, if it was delayed.
+    parked: Option<f64>,
+}
+
+impl Schedule {
+    fn share(&self, now_us: f64) -> f64 {
+        let left = (self.due_us as f64 - now_us) / self.duration_us;
+        (1.0 - left).max(self.parked.unwrap_or(0.0)).min(1.0)
+    }
+}
+
+impl Delays {
+    pub fn update(&mut self, scene: &Scene) {
+        let schedule = |flight: &FlightView| {
+            let FlightView { id, sent_us, due_us, .. } = flight;
+            match self.0.iter().find(|known| known.id == *id && known.sent_us == *sent_us && known.due_us <= *due_us) {
+                Some(known) if known.due_us == *due_us => known.clone(),
+                Some(known) => {
+                    Schedule { due_us: *due_us, parked: Some(known.share(scene.clock.now_us as f64)), ..known.clone() }
+                }
+                None => {
+                    let duration_us = due_us.saturating_sub(*sent_us).max(1) as f64;
+                    Schedule { id: id.clone(), sent_us: *sent_us, due_us: *due_us, duration_us, parked: None }
+                }
+            }
+        };
+        self.0 = scene.flights.iter().map(|flight| schedule(flight)).collect();
+    }
+}
+
+/// How much of a message is shown.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Form {
+    /// With its words.
+    Open,
+    /// As a bead, because an open letter of the same broadcast has its words.
+    Copy,
+    /// As a bead on a faint line, because there's no room for its words.
+    Closed,
+    /// As a speck that can't be chosen.
+    Routine,
+}
+
+/// A message, ready to be drawn.
+struct Letter<'a> {
+    flight: &'a FlightView,
+    schedule: &'a Schedule,
+    wire: Wire,
+    /// The share of its line at which it stops.
+    farthest: f64,
+    words: String,
+    picture: Option<String>,
+    color: Color,
+    size: Point,
+    form: Form,
+}
+
+impl Letter<'_> {
+    /// Where on its line it is at each time.
+    fn progress(&self) -> impl Fn(f64) -> f64 + use<> {
+        let stop_us = if let Fate::Lost { at_us, .. } = self.flight.fate { at_us as f64 } else { f64::INFINITY };
+        let (schedule, farthest) = (self.schedule.clone(), self.farthest);
+        move |now| (TRAVEL.0 + (TRAVEL.1 - TRAVEL.0) * schedule.share(now.min(stop_us))).min(farthest)
+    }
+
+    fn room(&self, now_us: f64, network: &Rect) -> Rect {
+        let at = self.wire.at(self.progress()(now_us));
+        Rect::around(at, self.size.x, self.size.y).pushed_into(network)
+    }
+}
+
+pub fn draw(
+    props: &NetworkProps,
+    cards: &CardsView,
+    seating: &Seating,
+    owners: &Owners,
+    cuts: &Cuts<'_>,
+    delays: &Delays,
+    painters: &mut Painters,
+) -> Html {
+    let scene = &props.scene;
+    let mut letters = Vec::new();
+    for (flight, schedule) in scene.flights.iter().zip(&delays.0).filter(|(flight, _)| is_shown(props, flight)) {
+        let Some(wire) = seating.wire(flight.from, flight.to) else { continue };
+        let (words, item) = (words::of_letter(cards, flight), words::cargo(cards, flight));
+        let picture = item.and_then(|item| own_picture(&item.value)).or_else(|| own_picture(&flight.kind));
+        let has_icon = schedule.parked.is_some() || matches!(flight.fate, Fate::Lost { .. });
+        let length = columns(&words) + 3 * (usize::from(picture.is_some()) + usize::from(has_icon));
+        let size = point(length as f64 * if seating.is_narrow { 7.2 } else { 9.0 } + 30.0, LETTER_HEIGHT);
+        let concerned = item.and_then(|item| item.owner).into_iter().chain([flight.from, flight.to]);
+        let color = concerned.filter_map(|node| owners.of_node(node)).next();
+        let is_blocked = is_cut(&scene.links, flight.from, flight.to) && !is_isolated(scene, flight.to);
+        let farthest = if is_blocked { cuts.wall_on(wire).unwrap_or(BLOCKED_AT) } else { TRAVEL.1 };
+        letters.push(Letter { flight, schedule, wire, farthest, words, picture, color, size, form: Form::Closed });
+    }
+    open_some(&mut letters, props, seating, painters.now());
+    // A finished letter is only worth its place if it can be read.
+    letters.retain(|letter| letter.form == Form::Open || matches!(letter.flight.fate, Fate::Flying | Fate::Held));
+    let (lines, marks): (Vec<Html>, Vec<Html>) =
+        letters.into_iter().map(|letter| draw_letter(letter, props, seating.free, painters)).unzip();
+    html! { <><svg class="lines" aria-hidden="true">{ for lines }</svg><div class="letters">{ for marks }</div></> }
+}
+
+/// Opens the letters that matter most, as long as they stay clear of each other until the next event.
+fn open_some(letters: &mut [Letter<'_>], props: &NetworkProps, seating: &Seating, now_us: f64) {
+    let scene = &props.scene;
+    let is_in_hand = |letter: &Letter<'_>| props.in_hand.as_ref() == Some(&letter.flight.id);
+    letters.compact_sort_by_key(|letter| {
+        let rank = match letter.flight.fate {
+            _ if is_in_hand(letter) => 0,
+            Fate::Lost { at_us, .. } if at_us == scene.clock.now_us => 1,
+            Fate::Flying | Fate::Held => 2,
+            Fate::Delivered | Fate::Lost { .. } => 3,
+        };
+        (rank, u64::MAX - letter.flight.sent_us, u64::MAX - letter.flight.due_us)
+    });
+    let until_us = scene.clock.next_us.filter(|_| props.is_playing).map_or(now_us, |next| next as f64);
+    let rooms =
+        |letter: &Letter<'_>| [now_us, (now_us + until_us) / 2.0, until_us].map(|at| letter.room(at, &seating.free));
+    for index in 0..letters.len() {
+        let letter = &letters[index];
+        let open = || letters[..index].iter().filter(|other| other.form == Form::Open);
+        let collides =
+            |other: &Letter<'_>| rooms(letter).iter().zip(&rooms(other)).any(|(one, other)| one.overlap(other) > 0.0);
+        let says_same = |other: &Letter<'_>| (other.flight.from, &other.words) == (letter.flight.from, &letter.words);
+        letters[index].form = match () {
+            () if is_in_hand(letter) => Form::Open,
+            () if is_routine(scene, letter.flight) => Form::Routine,
+            () if open().any(says_same) => Form::Copy,
+            () if open().count() == OPEN_MAX || open().any(collides) => Form::Closed,
+            () => Form::Open,
+        };
+    }
+}
+
+/// A letter's line, and the letter itself.
+fn draw_letter(letter: Letter<'_>, props: &NetworkProps, network: Rect, painters: &mut Painters) -> (Html, Html) {
+    let progress = letter.progress();
+    let Letter { flight, schedule, wire, words, picture, color, size, form, .. } = letter;
+    let size = if form == Form::Open { size } else { point(16.0, 16.0) };
+    let place = move |share: f64| {
+        let room = Rect::around(wire.at(share), size.x, size.y).pushed_into(&network);
+        translate(point(room.left + size.x / 2.0, room.top + size.y / 2.0))
+    };
+    let (behind, mark, share) = (NodeRef::default(), NodeRef::default(), progress(painters.now()));
+    let painted = (behind.clone(), mark.clone());
+    painters.add(move |now| {
+        let share = progress(now);
+        set(&painted.0, "d", &wire.until(share).path());
+        set(&painted.1, "style", &place(share));
+    });
+    let is_in_hand = props.in_hand.as_ref() == Some(&flight.id);
+    let fate = match flight.fate {
+        Fate::Flying | Fate::Held => "flying",
+        Fate::Delivered => "delivered",
+        Fate::Lost { .. } => "lost",
+    };
+    let form_class = match form {
+        Form::Open => "open",
+        Form::Copy => "bead",
+        Form::Closed => "bead faint",
+        Form::Routine => "speck",
+    };
+    let class = |own: &'static str| classes!(own, color, fate, form_class, is_in_hand.then_some("in-hand"));
+    let arrives = fate != "lost" && !is_cut(&props.scene.links, flight.from, flight.to);
+    let line = html! {
+        <g key={flight.id.clone()} class={class("line")}>
+            if arrives { <path class="ahead" d={wire.path()} /><path d={wire.arrow()} /> }
+            <path ref={behind} d={wire.until(share).path()} />
+        </g>
+    };
+    if form == Form::Routine {
+        return (line, html! { <i key={flight.id.clone()} class="speck" ref={mark} style={place(share)} /> });
+    }
+    let selection = Selection::Message(flight.id.clone());
+    let button = html! {
+        <button key={flight.id.clone()} ref={mark} class={class("letter")} style={place(share)} data-message={flight.id.clone()} aria-pressed={is_in_hand.to_string()}
+            aria-label={t!("screen-letter", from = flight.from, to = flight.to, words = words.as_str())} onclick={props.on_select.reform(move |_| selection.clone())}>
+            if form == Form::Open {
+                if fate == "lost" { { draw_icon("drop") } } else if schedule.parked.is_some() { { draw_icon("timer") } }
+                { picture.as_deref().map(draw_picture) }<span>{ words }</span>
+            }
+        </button>
+    };
+    (line, button)
+}
+
+fn is_shown(props: &NetworkProps, flight: &FlightView) -> bool {
+    let scene = &props.scene;
+    match flight.fate {
+        _ if props.in_hand.as_ref() == Some(&flight.id) => true,
+        // At the end of an attempt, the cards have the result.
+        _ if puzzle_of(scene)
+            .is_some_and(|puzzle| puzzle.outcome != PuzzleOutcome::Open && puzzle.recalled.is_none()) =>
+        {
+            false
+        }
+        _ if is_lie(scene, flight.from, flight.to) => false,
+        _ if is_isolated(scene, flight.from) => false,
+        Fate::Flying | Fate::Held => true,
+        // While time stands still, the letter that has just arrived explains what has changed.
+        Fate::Delivered if scene.events.iter().any(|event| event.at_cursor && event.is_manual) => false,
+        Fate::Delivered => !props.is_playing && props.in_hand.is_none() && !is_routine(scene, flight),
+        Fate::Lost { at_us, .. } => scene.clock.now_us.saturating_sub(at_us) < 20_000 && !is_routine(scene, flight),
+    }
+}

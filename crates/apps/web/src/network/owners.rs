@@ -1,0 +1,34 @@
+//! Color means owner: Ada's things are orange wherever they are.
+
+use quorum_kernel::NodeId;
+
+use super::seating::Seating;
+
+/// The classes of the owners' colors, in the order of the faces.
+const COLORS: [&str; 3] = ["first", "second", "third"];
+
+/// A class of the style sheet. `None` for things without an owner.
+pub type Color = Option<&'static str>;
+
+/// The nodes that have a color.
+pub struct Owners(Vec<(NodeId, &'static str)>);
+
+impl Owners {
+    /// Each client has a color. If the upper row has one server per client, each speaks for its client and shares it.
+    pub fn new(seating: &Seating) -> Self {
+        let (clients, servers): (Vec<NodeId>, Vec<NodeId>) =
+            seating.upper.iter().map(|(id, _)| *id).partition(|id| id.is_client());
+        let speakers = if servers.len() == clients.len() { servers } else { Vec::new() };
+        let colored = |nodes: Vec<NodeId>| nodes.into_iter().zip(COLORS.into_iter().cycle());
+        Self(colored(clients).chain(colored(speakers)).collect())
+    }
+
+    pub fn of_node(&self, node: NodeId) -> Color {
+        self.0.iter().find(|(id, _)| *id == node).map(|(_, color)| *color)
+    }
+
+    /// The color of the first owner that a value names, such as n2 in the ballot `1.n2`.
+    pub fn of_value(&self, value: &str) -> Color {
+        value.split(|letter: char| !letter.is_ascii_alphanumeric()).find_map(|word| self.of_node(word.parse().ok()?))
+    }
+}

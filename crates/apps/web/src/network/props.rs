@@ -1,0 +1,26 @@
+//! What the stage shows, and what can be chosen on it.
+
+use std::rc::Rc;
+
+use quorum_kernel::NodeId;
+use quorum_lesson_core::Stake;
+use quorum_scene_core::Scene;
+use yew::{Callback, Properties};
+
+use crate::stage_props::Selection;
+
+#[derive(Properties, PartialEq)]
+pub struct NetworkProps {
+    pub scene: Rc<Scene>,
+    /// The open step's stakes, as the lesson declares them.
+    pub stakes: Vec<Stake>,
+    pub is_playing: bool,
+    /// The nodes that can be chosen.
+    pub choices: Vec<NodeId>,
+    /// Whether one of them has to be chosen next.
+    pub is_aiming: bool,
+    pub chosen: Option<NodeId>,
+    /// The ID of the message that the moves apply to.
+    pub in_hand: Option<String>,
+    pub on_select: Callback<Selection>,
+}

@@ -1,0 +1,155 @@
+//! Which row each node is in, and where its card is. Both only depend on things that stay the same during a step.
+
+use quorum_kernel::{NodeId, inspect::Picture};
+use quorum_scene_core::{CardsView, LinkView, Scene};
+
+use super::wire::Wire;
+use crate::stage::{Point, Rect};
+
+/// On a narrower stage, cards are closer together.
+const NARROW: f64 = 600.0;
+const CARD_WIDTH_MAX: f64 = 250.0;
+/// How far the network reaches behind the cards.
+const TUCK: f64 = 18.0;
+/// The cards give way until the network has this share of the stage's height.
+const BAND_SHARE_MIN: f64 = 0.33;
+const BAND_MAX: f64 = 420.0;
+
+pub struct Seating {
+    pub upper: Vec<(NodeId, Rect)>,
+    pub lower: Vec<(NodeId, Rect)>,
+    /// The network as it's drawn.
+    pub band: Rect,
+    /// The part of it that no card covers.
+    pub free: Rect,
+    pub is_narrow: bool,
+}
+
+impl Seating {
+    pub fn new(scene: &Scene, cards: &CardsView, size: Point) -> Self {
+        let picture = cards.picture.as_ref().map(|view| &view.picture);
+        let nodes: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();
+        let (upper, lower) = rows(&nodes, &scene.links, picture);
+        let is_narrow = size.x < NARROW;
+        let [upper_height, lower_height] = [&upper, &lower].map(|row| wanted_height(row, &nodes, picture, is_narrow));
+        // Above a single row, all lines are arcs, which need more room.
+        let band_share = if upper.is_empty() { 1.5 * BAND_SHARE_MIN } else { BAND_SHARE_MIN };
+        let scale = (size.y * (1.0 - band_share) / (upper_height + lower_height)).min(1.0);
+        let (upper_height, lower_height) = (upper_height * scale, lower_height * scale);
+        let height = (size.y - upper_height - lower_height).min(BAND_MAX);
+        let top = (size.y - upper_height - lower_height - height) / 2.0;
+        let free = Rect { left: 0.0, top: top + upper_height, width: size.x, height };
+        // Between cards that are close together, the network would only peek through.
+        let tuck = if is_narrow { -4.0 } else { TUCK };
+        let upper_tuck = if upper.is_empty() { 0.0 } else { tuck };
+        Self {
+            upper: spread(&upper, Rect { top, height: upper_height, ..free }, is_narrow),
+            lower: spread(&lower, Rect { top: free.top + height, height: lower_height, ..free }, is_narrow),
+            band: Rect { top: free.top - upper_tuck, height: height + upper_tuck + tuck, ..free },
+            free,
+            is_narrow,
+        }
+    }
+
+    pub fn cards(&self) -> impl Iterator<Item = (NodeId, Rect)> {
+        self.upper.iter().chain(&self.lower).copied()
+    }
+
+    /// The line from one node to another.
+    pub fn wire(&self, from: NodeId, to: NodeId) -> Option<Wire> {
+        let card = |node| self.cards().find(|(id, _)| *id == node).map(|(_, card)| card);
+        Some(Wire::between(&card(from)?, &card(to)?, &self.free))
+    }
+}
+
+/// The upper and the lower row, each from left to right.
+fn rows(nodes: &[NodeId], links: &[LinkView], picture: Option<&Picture>) -> (Vec<NodeId>, Vec<NodeId>) {
+    let (clients, servers): (Vec<NodeId>, Vec<NodeId>) = nodes.iter().partition(|id| id.is_client());
+    let raised = match picture {
+        Some(Picture::Votes { speakers, .. }) => speakers.iter().map(|speaker| speaker.node).collect(),
+        _ => opposite_sides(&clients, links).unwrap_or_default(),
+    };
+    let (raised, lower): (Vec<NodeId>, Vec<NodeId>) = servers.iter().partition(|id| raised.contains(id));
+    let (left, right) = clients.split_at(clients.len().div_ceil(2));
+    ([left, &raised, right].concat(), lower)
+}
+
+/// The nodes that have to be on the clients' side, so that every link crosses the network. `None` if that's impossible.
+fn opposite_sides(clients: &[NodeId], links: &[LinkView]) -> Option<Vec<NodeId>> {
+    let mut sides: Vec<(NodeId, bool)> = clients.iter().map(|client| (*client, true)).collect();
+    let mut next = 0;
+    while let Some(&(node, is_upper)) = sides.get(next) {
+        for link in links.iter().filter(|link| link.a == node || link.b == node) {
+            let peer = if link.a == node { link.b } else { link.a };
+            match sides.iter().find(|(id, _)| *id == peer) {
+                Some((_, side)) if *side == is_upper => return None,
+                Some(_) => {}
+                None => sides.push((peer, !is_upper)),
+            }
+        }
+        next += 1;
+    }
+    Some(sides.into_iter().filter(|(_, is_upper)| *is_upper).map(|(node, _)| node).collect())
+}
+
+fn wanted_height(row: &[NodeId], all: &[NodeId], picture: Option<&Picture>, is_narrow: bool) -> f64 {
+    let has_clients = all.iter().any(|id| id.is_client());
+    let height = match picture {
+        _ if row.is_empty() => return 0.0,
+        Some(Picture::Clocks(_)) if row.iter().all(|id| id.is_client()) => 116.0,
+        Some(Picture::Clocks(_)) => 166.0,
+        _ if row.iter().all(|id| id.is_client()) => 84.0,
+        Some(Picture::Votes { .. }) if row.iter().any(|id| id.is_client()) => 132.0,
+        Some(Picture::Databases(_) | Picture::Logs { .. }) if has_clients => 206.0,
+        _ if has_clients => 186.0,
+        _ => 204.0,
+    };
+    if is_narrow { height + 14.0 } else { height }
+}
+
+/// Gives each node of a row the same share of it.
+fn spread(nodes: &[NodeId], row: Rect, is_narrow: bool) -> Vec<(NodeId, Rect)> {
+    let (margin, gap) = if is_narrow { (0.0, 4.0) } else { (14.0, 14.0) };
+    let share = (row.width - 2.0 * margin + gap) / nodes.len() as f64;
+    let width = (share - gap).min(CARD_WIDTH_MAX);
+    let left = |index: usize| margin - gap / 2.0 + share * (index as f64 + 0.5) - width / 2.0;
+    nodes.iter().enumerate().map(|(index, node)| (*node, Rect { left: left(index), width, ..row })).collect()
+}
+
+/// The style that puts an element there.
+pub fn position(Rect { left, top, width, height }: &Rect) -> String {
+    format!("left:{left:.0}px;top:{top:.0}px;width:{width:.0}px;height:{height:.0}px")
+}
+
+/// The style that moves an element's center there.
+pub fn translate(Point { x, y }: Point) -> String {
+    format!("transform:translate({x:.1}px,{y:.1}px)")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn seated(nodes: &str, links: &str) -> String {
+        let id = |name: &str| name.parse::<NodeId>().expect("it's a node");
+        let link = |ends: &str| {
+            let (a, b) = ends.split_once('|').expect("it has two ends");
+            LinkView { a: id(a), b: id(b), cut_ab: false, cut_ba: false }
+        };
+        let (nodes, links): (Vec<_>, Vec<_>) =
+            (nodes.split(' ').map(id).collect(), links.split(' ').map(link).collect());
+        let (upper, lower) = rows(&nodes, &links, None);
+        [upper, lower].map(|row| row.iter().map(NodeId::to_string).collect::<Vec<_>>().join(" ")).join(" / ")
+    }
+
+    #[test]
+    fn every_link_crosses_the_network_if_that_is_possible() {
+        assert_eq!(seated("n1 n2 n3 n4 n5 c1", "n2|c1 n1|n2 n1|n3 n1|n4 n4|n5"), "c1 n1 n5 / n2 n3 n4");
+    }
+
+    #[test]
+    fn otherwise_clients_are_above_servers() {
+        assert_eq!(seated("n1 n2 c1 c2", "n1|n2 n1|c1 n2|c1 n1|c2"), "c1 c2 / n1 n2");
+        assert_eq!(seated("n1 n2 n3", "n1|n2 n2|n3"), " / n1 n2 n3");
+    }
+}

@@ -1,0 +1,290 @@
+//! What the narrator says at the cursor, and what the main button does next.
+
+use std::sync::Arc;
+
+use quorum_kernel::{NodeId, Text};
+use quorum_lesson_core::{
+    Step, StepTask,
+    prose::{Block, Inline, Section},
+};
+use quorum_scene_core::{
+    Caption, Fate, FixStatus, FlightView, LessonView, PuzzleOutcome, PuzzleView, Scene, TaskView, i18n::say,
+};
+
+use super::thoughts::paragraph;
+use crate::{controls::can_move, lesson::incident_kind, primitives::with_node_names, search::allowed, t};
+
+/// The line above the narrator's thought.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Heading {
+    /// The step's goal, its question or its title.
+    Task,
+    Success(String),
+    Failure(String),
+}
+
+/// What the main button does once the learner has read everything.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Next {
+    /// Starts the step's own moves.
+    Start,
+    /// Lets time run. The words say how far.
+    Run(String),
+    /// Tries the chosen answer.
+    Answer,
+    AnswerAgain,
+    WatchAttack,
+    Retry,
+    Leave,
+    /// Nothing. The words say what it waits for.
+    Wait(String),
+}
+
+pub struct Script {
+    pub heading: Heading,
+    pub text: Vec<Block>,
+    pub next: Next,
+}
+
+/// The open step.
+#[derive(Clone, Copy)]
+pub struct Situation<'a> {
+    pub scene: &'a Scene,
+    pub lesson: &'a LessonView,
+    pub step: &'a Step,
+    pub section: &'a Section,
+    pub is_playing: bool,
+}
+
+impl Situation<'_> {
+    pub fn script(self) -> Script {
+        if let Some(puzzle) = &self.lesson.puzzle {
+            return self.puzzle(puzzle);
+        }
+        match &self.lesson.task {
+            TaskView::Do { started: false, .. } => task(self.section.body.clone(), Next::Start),
+            TaskView::Predict { verdict: None, running: false, .. }
+            | TaskView::Quiz { right: None, .. }
+            | TaskView::Fix { chosen: None, .. }
+            | TaskView::Turn { chosen: None, .. } => self.question(),
+            TaskView::Predict { verdict: Some(verdict), .. } if verdict.right => {
+                self.success(t!("task-predicted"), self.why(&verdict.correct_answer))
+            }
+            TaskView::Predict { verdict: Some(verdict), chosen, .. } => {
+                let why = chosen.as_ref().map(|chosen| self.why(chosen)).unwrap_or_default();
+                let text = [self.quote(t!("task-outcome"), &verdict.correct_answer), why, self.closing()].concat();
+                Script { heading: Heading::Failure(t!("task-wrong-prediction")), text, next: Next::Leave }
+            }
+            TaskView::Quiz { chosen: Some(chosen), right: Some(true), .. } => {
+                self.success(t!("task-right"), self.why(chosen))
+            }
+            TaskView::Quiz { chosen: Some(chosen), .. } => self.wrong(t!("task-wrong"), chosen),
+            TaskView::Turn { turn, chosen: Some(chosen), running: false, .. } => match turn.answer(chosen) {
+                Some(answer) if answer.is_right => self.success(t!("turn-right"), self.why(chosen)),
+                _ => self.wrong(t!("turn-wrong"), chosen),
+            },
+            TaskView::Fix { chosen: Some((chosen, status)), is_own_attack, skips_moves, budget, .. } => {
+                let whose = if *is_own_attack { "own" } else { "known" };
+                let blocked = if *skips_moves {
+                    t!("fix-attack-skipped", whose = whose)
+                } else {
+                    t!("fix-attack-blocked", whose = whose)
+                };
+                match *status {
+                    FixStatus::Replaying => task(self.with_answer(t!("fix-attack-running", whose = whose)), self.run()),
+                    FixStatus::Searching => task(self.with_answer(blocked), Next::Wait(t!("screen-searching"))),
+                    FixStatus::FellToSearch if self.is_playing => {
+                        task(self.with_answer(t!("screen-attack-runs")), self.run())
+                    }
+                    // The run that the search has found ends with the violation.
+                    FixStatus::FellToSearch if self.scene.broke.is_none() => {
+                        task(vec![paragraph(t!("screen-attack-found"))], Next::WatchAttack)
+                    }
+                    FixStatus::FellToAttack | FixStatus::FellToSearch => self.wrong(t!("fix-falls"), chosen),
+                    FixStatus::Holds { states: n, complete } => {
+                        let faults = allowed(*budget);
+                        let proof = if complete {
+                            t!("fix-search-complete", n = n, faults = faults)
+                        } else {
+                            t!("fix-search-stopped", n = n, faults = faults)
+                        };
+                        self.success(t!("fix-holds"), [vec![paragraph(proof)], self.why(chosen)].concat())
+                    }
+                }
+            }
+            _ if self.lesson.settled => task([self.notes(), self.closing()].concat(), Next::Leave),
+            _ => task(self.news(), self.run()),
+        }
+    }
+
+    /// The step's text, followed by its answers.
+    pub fn question(self) -> Script {
+        task(self.section.body.clone(), Next::Answer)
+    }
+
+    /// The ID of the message that a puzzle holds, or that the learner has to react to in a turn.
+    pub fn waiting_message(self) -> Option<String> {
+        if !matches!(self.lesson.task, TaskView::Turn { chosen: None, .. }) {
+            return self.lesson.puzzle.as_ref()?.held.clone();
+        }
+        let StepTask::Turn { on, .. } = &self.step.ask else { return None };
+        let pattern = on.strip_prefix("deliver ")?;
+        Some(self.scene.flights.iter().find(|flight| flight.id.starts_with(pattern))?.id.clone())
+    }
+
+    fn puzzle(self, puzzle: &PuzzleView) -> Script {
+        match &puzzle.outcome {
+            PuzzleOutcome::Open => task(self.news(), self.run()),
+            PuzzleOutcome::Won if matches!(self.lesson.task, TaskView::Break { .. }) => {
+                self.success(t!("outcome-broke", n = puzzle.moves), Vec::new())
+            }
+            PuzzleOutcome::Won => self.success(t!("outcome-reached", n = puzzle.moves), Vec::new()),
+            PuzzleOutcome::Missed(id) => {
+                let named = self.section.misses.iter().find(|miss| Some(&miss.id) == id.as_ref());
+                let text = named.map_or_else(|| self.shortfall(), |miss| miss.text.clone());
+                Script { heading: Heading::Failure(t!("screen-missed")), text, next: Next::Retry }
+            }
+        }
+    }
+
+    /// Why an attempt has failed, if the lesson has no words for it: how the goal stands, or else how the run has ended.
+    fn shortfall(self) -> Vec<Block> {
+        let detail = match &self.lesson.task {
+            TaskView::Break { detail, .. } | TaskView::Reach { detail: Some(detail), .. } => {
+                std::slice::from_ref(detail)
+            }
+            _ => &self.scene.caption.lead,
+        };
+        vec![paragraph(format!("{} {}", t!("screen-out-of-moves"), sentences(detail)))]
+    }
+
+    fn run(self) -> Next {
+        let has_notes = !self.section.notes.is_empty() && self.lesson.puzzle.is_none();
+        match &self.lesson.puzzle {
+            Some(PuzzleView { held: Some(_), .. }) => Next::Run(t!("screen-let-pass")),
+            _ if self.scene.clock.next_us.is_none() => Next::Wait(t!("screen-make-move")),
+            _ if can_move(self.scene) => Next::Run(t!("screen-run-to-news")),
+            _ if has_notes => Next::Run(t!("screen-run-to-note")),
+            _ => Next::Run(t!("screen-run-to-end")),
+        }
+    }
+
+    /// The lesson's notes about the moment at the cursor. While time runs, the last ones stay, because they say what to watch.
+    fn notes(self) -> Vec<Block> {
+        let notes = self.lesson.notes.iter().filter(|note| self.is_playing || !note.is_old);
+        notes.filter_map(|note| self.section.note(&note.id)).flat_map(|note| note.text.clone()).collect()
+    }
+
+    /// What has happened since time last stood still.
+    fn news(self) -> Vec<Block> {
+        let (Scene { caption, clock, events, flights, .. }, notes) = (self.scene, self.notes());
+        if !notes.is_empty() {
+            return notes;
+        }
+        if self.is_playing {
+            return self.with_answer(t!("screen-running"));
+        }
+        if self.lesson.at_start && !self.lesson.tried {
+            return self.section.body.clone();
+        }
+        let held = self
+            .lesson
+            .puzzle
+            .as_ref()
+            .and_then(|puzzle| flights.iter().find(|it| Some(&it.id) == puzzle.held.as_ref()));
+        let is_now = clock.event_us == clock.now_us;
+        let is_dropped = |flight: &&Arc<FlightView>| matches!(&flight.fate, Fate::Lost { at_us, why } if *at_us == clock.now_us && why.id == "lost-dropped");
+        let event = match flights.iter().rfind(is_dropped) {
+            Some(flight) if caption.node.is_none_or(|node| node == flight.to) => {
+                Some(t!("screen-dropped", from = flight.from, to = flight.to))
+            }
+            // The learner has already read about their own move.
+            _ if !is_now && events.iter().any(|event| event.at_cursor && event.is_manual) => None,
+            _ => caption.rests.then(|| event(caption)),
+        };
+        let prompt = match held {
+            Some(flight) => Some(t!("screen-held", from = flight.from, to = flight.to)),
+            None => (!is_now || event.is_none()).then(|| t!("screen-quiet")),
+        };
+        vec![paragraph(event.into_iter().chain(prompt).collect::<Vec<_>>().join(" "))]
+    }
+
+    /// A sentence about the run, after the answer that the run tries.
+    fn with_answer(self, sentence: String) -> Vec<Block> {
+        let chosen = match &self.lesson.task {
+            TaskView::Predict { chosen, .. } | TaskView::Turn { chosen, .. } => chosen.as_ref(),
+            TaskView::Fix { chosen, .. } => chosen.as_ref().map(|(id, _)| id),
+            _ => None,
+        };
+        let answer = chosen.map(|id| self.quote(t!("screen-your-answer"), id)).unwrap_or_default();
+        [answer, vec![paragraph(sentence)]].concat()
+    }
+
+    /// An answer's text, after a few words.
+    fn quote(self, words: String, answer: &str) -> Vec<Block> {
+        let choice = self.section.question.as_ref().and_then(|question| question.choice(answer));
+        let mut blocks = choice.map(|choice| choice.text.clone()).unwrap_or_default();
+        if let Some(Block::Paragraph(line)) = blocks.first_mut() {
+            line.insert(0, Inline::Text(words + " "));
+        }
+        blocks
+    }
+
+    fn why(self, answer: &str) -> Vec<Block> {
+        self.section
+            .question
+            .as_ref()
+            .and_then(|question| question.choice(answer))
+            .map(|it| it.why.clone())
+            .unwrap_or_default()
+    }
+
+    /// The step's closing text, and its incident.
+    fn closing(self) -> Vec<Block> {
+        let mut blocks = self.section.then.clone();
+        if let (Some(incident), [Block::Paragraph(name), damage @ ..]) =
+            (&self.step.frame.incident, &self.section.incident[..])
+        {
+            let kind = Inline::Text(format!("{} · {} · ", incident_kind(incident.replay), incident.date));
+            blocks
+                .push(Block::Paragraph(vec![kind, Inline::Link { href: incident.source.clone(), text: name.clone() }]));
+            blocks.extend_from_slice(damage);
+        }
+        blocks
+    }
+
+    fn success(self, heading: String, reason: Vec<Block>) -> Script {
+        Script { heading: Heading::Success(heading), text: [reason, self.closing()].concat(), next: Next::Leave }
+    }
+
+    fn wrong(self, heading: String, answer: &str) -> Script {
+        Script { heading: Heading::Failure(heading), text: self.why(answer), next: Next::AnswerAgain }
+    }
+}
+
+fn task(text: Vec<Block>, next: Next) -> Script {
+    Script { heading: Heading::Task, text, next }
+}
+
+/// What has happened at the cursor. If that was a press of a lesson's button, the caption only has the button's words.
+fn event(Caption { lead, detail, .. }: &Caption) -> String {
+    match &lead[..] {
+        [button] if button.id == "picture-value" => {
+            format!("{} {}", t!("screen-moved", words = button.clone()), sentences(detail.as_slice()))
+        }
+        _ => sentences(lead),
+    }
+}
+
+/// The engine's captions as whole sentences.
+fn sentences(captions: &[Text]) -> String {
+    let sentence = |caption: &Text| {
+        let mut words = with_node_names(say(caption).trim_end_matches(['.', '。']));
+        let starts_with_node = words.split([' ', '’']).next().is_some_and(|word| word.parse::<NodeId>().is_ok());
+        if let Some(first) = words.get_mut(..1).filter(|_| !starts_with_node) {
+            first.make_ascii_uppercase();
+        }
+        t!("screen-sentence", words = words)
+    };
+    captions.iter().map(sentence).collect::<Vec<_>>().join(" ")
+}

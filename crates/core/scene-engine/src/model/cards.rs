@@ -1,0 +1,26 @@
+//! What the page needs to draw nodes as cards.
+
+use quorum_kernel::{NodeId, inspect::Field};
+use serde::{Deserialize, Serialize};
+
+use super::PictureView;
+
+/// The state of all nodes. The protocol's text says which fields are worth showing, and in which words.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct CardsView {
+    /// The start of the IDs of the protocol's texts.
+    pub texts: String,
+    pub picture: Option<PictureView>,
+    pub states: Vec<NodeState>,
+}
+
+/// What a node holds.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct NodeState {
+    pub node: NodeId,
+    pub disk: Vec<Field>,
+    /// Empty while the node is down.
+    pub memory: Vec<Field>,
+}

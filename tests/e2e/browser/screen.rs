@@ -1,0 +1,145 @@
+//! Lessons on one screen: the rule for time, the narrator, the moves, the cards and the drawer.
+
+use std::panic;
+
+use quorum_e2e::{LAPTOP, PHONE, Page, Screen, keep_browsers, visit};
+use serde_json::Value;
+
+use crate::walk::{
+    is_wanted,
+    screen::{answer, go_on_until, must_be_readable, prepare, press_main},
+    walk,
+};
+
+const LESSONS: [&str; 6] =
+    ["paxos-one-value", "redis-lock", "raft-election", "one-liar", "unheard-order", "raft-membership"];
+const LOW_LAPTOP: Screen = Screen { width: 1366, height: 650, ..LAPTOP };
+const SHORT_PHONE: Screen = Screen { height: 780, ..PHONE };
+
+fn open(page: &Page, lesson: &str, step: &str) {
+    page.go(&format!("#/lesson/{lesson}?step={step}"));
+    page.see(&format!(".screen[data-step={step}] .node-card"));
+    prepare(page);
+}
+
+fn walk_all(screen: Screen) {
+    let _browsers = keep_browsers();
+    let failure = |id: &&str| panic::catch_unwind(|| walk(screen.still(), id)).is_err();
+    let failed: Vec<_> = LESSONS.into_iter().filter(|id| is_wanted(id)).filter(failure).collect();
+    assert!(failed.is_empty(), "see above for {failed:?}");
+}
+
+#[test]
+#[ignore = "takes a minute"]
+fn every_step_can_be_read_on_a_low_laptop() {
+    walk_all(LOW_LAPTOP);
+}
+
+#[test]
+#[ignore = "takes a minute"]
+fn every_step_can_be_read_on_a_short_phone() {
+    walk_all(SHORT_PHONE);
+}
+
+#[test]
+#[ignore = "takes a minute"]
+fn every_chinese_step_can_be_read_on_a_short_phone() {
+    walk_all(SHORT_PHONE.chinese());
+}
+
+#[test]
+fn only_the_main_button_starts_time_and_a_reload_keeps_the_moves() {
+    visit("screen-time", SHORT_PHONE.dark().still(), |page| {
+        let time = || page.value("one('.screen').dataset.us", Value::Null);
+        open(page, "paxos-one-value", "spoil-it");
+        page.read(".letter[aria-pressed=true]", "Accept pizza, 1.Oslo");
+        page.must_be_accessible("a held letter");
+        let start = time();
+        page.click("[data-move=drop]");
+        page.read(".thought", "You dropped");
+        page.see("[data-playing=false] .letter.lost");
+        page.focus_on("[data-main=run]");
+        page.until("the attempt to be kept", "sessionStorage.length === 1", Value::Null);
+        assert_eq!(time(), start);
+
+        page.reload();
+        page.read("[data-move=drop]", "1 left");
+        prepare(page);
+        go_on_until(page, "the next letter", "one('.letter[aria-pressed=true]') != null");
+        page.click("[data-move=drop]:enabled");
+        go_on_until(page, "the win", "main === 'leave'");
+        page.see("[data-verdict=right] [data-medal=gold]");
+        page.must_be_accessible("a win");
+        page.until(
+            "the win to count",
+            "Object.values(localStorage).some(work => work.includes('drop n1>n3'))",
+            Value::Null,
+        );
+        page.until("the attempt to be forgotten", "sessionStorage.length === 0", Value::Null);
+    });
+}
+
+#[test]
+fn the_narrator_waits_at_each_note_and_the_drawer_keeps_them() {
+    visit("screen-narrator", LAPTOP.still(), |page| {
+        open(page, "paxos-one-value", "order-pizza");
+        press_main(page, "start");
+        for note in ["Phase 1", "promises to reject", "Phase 2"] {
+            page.read("[data-playing=false] .thought", note);
+            press_main(page, "run");
+        }
+        page.read("[data-playing=false] .thought", "announces");
+        let stage = "one('.network').offsetWidth + ' ' + one('.network').offsetHeight";
+        let size = page.value(stage, Value::Null);
+        page.click("[data-action=details]");
+        page.read("[data-rule=promise]", "Promise");
+        page.click("[data-tab=story]");
+        page.read(".story-so-far", "Phase 1");
+        page.must_be_accessible("the drawer");
+        page.click("[data-tab=state]");
+        page.read(".drawer", "promised");
+        page.click("[data-tab=timeline]");
+        page.see(".drawer [data-open-view=space-time]");
+        assert_eq!(page.value(stage, Value::Null), size);
+        page.click("[data-action=close-drawer]");
+        page.see_no(".drawer");
+    });
+}
+
+#[test]
+fn a_reboot_wipes_the_memory_and_keeps_the_disk() {
+    visit("screen-cards", LAPTOP.still(), |page| {
+        open(page, "paxos-one-value", "forget-a-promise");
+        page.read("[data-node=n3] .memory", "Promised 1.Oslo");
+        page.click("[data-move=reboot-n3]");
+        page.see_no("[data-node=n3] .memory");
+        page.see("[data-node=n4] .memory");
+
+        open(page, "raft-election", "two-at-once");
+        page.click("[data-node=n3] .tap");
+        page.read("[data-move=crash]", "Crash Pune");
+        page.click("[data-move=crash]");
+        page.read("[data-node=n3][data-status=down] .disk", "Term 1");
+        go_on_until(page, "the miss", "main === 'retry'");
+        assert_eq!(page.count(".node-card .hidden"), 0, "a laptop has room for everything");
+        page.read(".thought", "A crashed leader doesn’t count.");
+        must_be_readable(page);
+    });
+}
+
+#[test]
+fn a_wrong_fix_says_why_and_leads_back_to_the_question() {
+    visit("screen-fix", LOW_LAPTOP.still(), |page| {
+        open(page, "redis-lock", "one-step");
+        page.must_be_accessible("a question");
+        for (fix, why) in [("hurry", "The gap is before the work"), ("own-key", "overwrites the key")] {
+            answer(page, fix);
+            go_on_until(page, "the verdict", "main === 'again'");
+            page.read(".thought", why);
+            page.see(".stake.broken");
+            press_main(page, "again");
+        }
+        page.see(".answer-list");
+        must_be_readable(page);
+    });
+}

@@ -1,0 +1,52 @@
+// Defines `inspectScreen`, which notes in `screenProblems` what's wrong with a lesson's screen at this moment.
+const problems = window.screenProblems = new Set();
+const places = new Map();
+const box = element => element.getBoundingClientRect();
+const isInside = (inner, outer) => inner.left >= outer.left - 1 && inner.right <= outer.right + 1 && inner.top >= outer.top - 2 && inner.bottom <= outer.bottom + 2;
+const isForScreenReaders = element => element && (getComputedStyle(element).clipPath !== "none" || isForScreenReaders(element.parentElement));
+
+function checkPlaces(step, note) {
+  for (const part of document.querySelectorAll(".network, .desk, [data-main], .node-card, [data-move]")) {
+    const name = part.dataset.node ?? part.dataset.move ?? (part.classList[0] ?? "the main button");
+    const { left, top, width, height } = box(part), place = [left, top, width, height].map(Math.round).join(" ");
+    const before = places.get(`${step} ${name}`) ?? place;
+    places.set(`${step} ${name}`, before);
+    if (before !== place) note(`${name} has moved from ${before} to ${place}`);
+  }
+}
+
+function checkTexts(note) {
+  const texts = document.createTreeWalker(document.querySelector(".screen > main"), NodeFilter.SHOW_TEXT);
+  while (texts.nextNode()) {
+    const words = texts.currentNode.data.trim(), element = texts.currentNode.parentElement, range = new Range();
+    range.selectNode(texts.currentNode);
+    const lines = [...range.getClientRects()].filter(line => line.width > 1 && line.height > 1);
+    if (!words || !lines.length || !element.checkVisibility({ visibilityProperty: true }) || isForScreenReaders(element)) continue;
+    if (parseFloat(getComputedStyle(element).fontSize) < 12) note(`“${words}” is too small`);
+    const frames = [".thing", ".node-card", ".damage", ".hidden", ".letter", "button", ".desk", ".network"].map(css => element.closest(css));
+    // A badge can stick out of its card.
+    const own = element.closest(".damage, .hidden") ? [element] : frames.filter(Boolean);
+    const screen = new DOMRect(0, 0, innerWidth, innerHeight);
+    if (lines.some(line => ![screen, ...own.map(box)].every(frame => isInside(line, frame)))) note(`“${words}” doesn’t fit`);
+    const owner = element.closest(".letter, .node-card");
+    const covers = line => [0.1, 0.5, 0.9].some(share => !owner.contains(document.elementFromPoint(line.left + share * line.width, line.top + line.height / 2)));
+    if (owner && lines.some(covers)) note(`“${words}” is covered`);
+  }
+}
+
+function checkLetters(note) {
+  for (const letter of document.querySelectorAll(".letter")) {
+    const kind = /(\w+)#/.exec(letter.dataset.message)[1];
+    if (new RegExp(`(: |：)${kind}$`).test(letter.ariaLabel)) note(`${kind} has no words`);
+    if (letter.ariaPressed === "true" && !letter.textContent.trim()) note(`the held ${kind} is closed`);
+  }
+}
+
+window.inspectScreen = () => {
+  const { step } = document.querySelector(".screen").dataset, note = problem => problems.add(`${step}: ${problem}`);
+  if (!document.querySelector(".node-card")) return;
+  checkPlaces(step, note);
+  checkTexts(note);
+  checkLetters(note);
+  if (!document.querySelector(".thought").textContent.trim() && !document.querySelector(".answer-list")) note("the narrator says nothing");
+};
