@@ -318,7 +318,7 @@ fn a_damaged_link_shows_an_error_and_a_way_to_continue() {
         page.see(".notice [role=alert]");
         page.must_be_accessible("a damaged link");
         page.click("a.btn[href$='/lessons/raft-election/']");
-        page.see(".drawing [data-node]");
+        page.see(".node-card");
     });
 }
 

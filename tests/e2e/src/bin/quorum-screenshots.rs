@@ -31,7 +31,7 @@ fn take_previews(folder: &std::path::Path) {
                 page.type_in("Ada");
                 page.press("Enter");
             }
-            page.see(":is(.drawing, .subject) [data-node], .view-panel");
+            page.see(":is(.drawing, .subject, .network) [data-node], .view-panel");
             page.see_no(".waiting");
             let in_step = "all(arg).every(column => column.dataset.us === one('.clock').dataset.us)";
             page.until("the compared runs", in_step, ".compared .column");

@@ -18,8 +18,8 @@ pub fn divide(blocks: &[Block], room: usize) -> Vec<Thought> {
     for block in blocks {
         for (index, piece) in sentences(block).into_iter().enumerate() {
             let length = columns(&plain(std::slice::from_ref(&piece)));
-            // A new paragraph costs the rest of a line.
-            let gap = if index == 0 { room / 5 } else { 0 };
+            // A new paragraph costs the rest of a line, and the space above it.
+            let gap = if index == 0 { room / 3 } else { 0 };
             let Some(thought) = thoughts.last_mut().filter(|last| columns(&plain(last)) + gap + length <= room) else {
                 thoughts.push(vec![piece]);
                 continue;
