@@ -76,7 +76,8 @@ fn offline_address(path: &str) -> Option<&str> {
         // The start page can show the glossary and the lessons.
         return (!folder.starts_with("lessons/") && folder != "glossary/").then_some(folder);
     }
-    let is_loaded = [".js", ".wasm", ".json", ".md", ".ftl", ".svg", ".css"].iter().any(|end| path.ends_with(end));
+    let endings = [".js", ".wasm", ".json", ".md", ".ftl", ".svg", ".css", ".woff2"];
+    let is_loaded = endings.iter().any(|end| path.ends_with(end));
     // A browser that can install the site asks for the manifest's icon.
     (is_loaded && !path.ends_with(".schema.json") && path != SERVICE_WORKER || path == "icon.png").then_some(path)
 }
@@ -102,6 +103,7 @@ mod tests {
     fn site() -> BTreeMap<String, String> {
         let page = format!("<head>\n{}\n{PREVIEW_LINE} content=\"a\">\n</head>", release_line(""));
         let files = [
+            ("app-1/a.woff2", "font"),
             ("app-1/web.js", "program"),
             ("guide/index.html", &page),
             ("icon.png", "icon"),
@@ -128,7 +130,7 @@ mod tests {
         let settings: serde_json::Value = settings.trim_end_matches(";\nrest").parse().expect("JSON");
         assert_eq!(
             settings["files"],
-            json!(["app-1/web.js", "guide/", "icon.png", "", "lessons/a/en.md", "locales/zh.ftl"])
+            json!(["app-1/a.woff2", "app-1/web.js", "guide/", "icon.png", "", "lessons/a/en.md", "locales/zh.ftl"])
         );
         assert_eq!((&settings["programs"], &settings["languages"]), (&json!("app-1/"), &json!(["zh"])));
         // From a shell: printf abc | sha256sum

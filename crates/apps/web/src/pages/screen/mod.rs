@@ -140,7 +140,7 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
             html! { <StepView session={session.clone()} scene={scene.clone()} source={files.lesson.clone()} prose={prose.clone()} lang={*lang} {on_said} on_hint={props.on_hint.clone()} {on_leave} /> }
         }
         (None, Some(problem)) if scene.is_none() => {
-            html! { <main class="canvas waiting" role="alert"><p>{ say(&problem.text) }</p>{ fallback_link(Some(files.route())) }</main> }
+            html! { <main class="canvas waiting"><p role="alert">{ say(&problem.text) }</p>{ fallback_link(Some(files.route())) }</main> }
         }
         (None, _) => {
             html! { <main class="canvas waiting"><p role="status" data-loading="">{ t!("engine-starting") }</p></main> }

@@ -18,9 +18,12 @@ pub fn divide(blocks: &[Block], room: usize) -> Vec<Thought> {
     for block in blocks {
         for (index, piece) in sentences(block).into_iter().enumerate() {
             let length = columns(&plain(std::slice::from_ref(&piece)));
-            // A new paragraph costs the rest of a line, and the space above it.
-            let gap = if index == 0 { room / 3 } else { 0 };
-            let Some(thought) = thoughts.last_mut().filter(|last| columns(&plain(last)) + gap + length <= room) else {
+            let fits = |thought: &Thought| {
+                // Each paragraph after the first costs the rest of a line, and the space above it.
+                let gaps = thought.len() - usize::from(index > 0);
+                columns(&plain(thought)) + gaps * room / 3 + length <= room
+            };
+            let Some(thought) = thoughts.last_mut().filter(|last| fits(last)) else {
                 thoughts.push(vec![piece]);
                 continue;
             };
@@ -83,6 +86,12 @@ mod tests {
         assert_eq!(divided(&blocks, 26), ["Ballot 1.n1 is low. Why? ", "It’s the first one."]);
         assert_eq!(divided(&blocks, 1).len(), 3);
         assert_eq!(divided(&blocks, 100), [plain(&blocks)]);
+    }
+
+    #[test]
+    fn the_space_between_paragraphs_takes_room() {
+        let blocks = ["A title", "One thing. Another thing."].map(|text| paragraph(text.to_owned()));
+        assert_eq!(divided(&blocks, 39)[1], "Another thing.");
     }
 
     #[test]
