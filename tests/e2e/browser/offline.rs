@@ -44,9 +44,13 @@ fn a_language_works_offline_once_it_is_chosen() {
         first_visit(page, "");
         crate::languages::choose(page, "zh");
         // The service worker stores a language's files in any order.
-        for file in
-            ["locales/zh.ftl", "lessons/summaries/zh.json", "lessons/glossary/zh.json", "lessons/raft-election/zh.md"]
-        {
+        for file in [
+            "locales/zh.ftl",
+            "lessons/summaries/zh.json",
+            "lessons/glossary/zh.json",
+            "lessons/raft-election/zh.md",
+            "lessons/what-can-go-wrong/zh.md",
+        ] {
             page.until(&format!("{file} to be stored"), IS_STORED, file);
         }
         page.read("[data-card=raft-election]", "领导者");

@@ -13,7 +13,7 @@ const POSITIONS: &str = "all(arg).map(element => {
 fn the_text_shows_without_webassembly_and_does_not_shift() {
     let pages = [
         ("", "by breaking them", ".hero :is(h1, .lede, .go a), .sec .head h2, .unit:first-of-type h3"),
-        ("lessons/raft-replication/", "Raft", ".lesson h1, .lesson h1 + .prose > p"),
+        ("lessons/paxos-ballots/", "Paxos", ".lesson h1, .lesson h1 + .prose > p"),
         ("glossary/", "Glossary", "h1, dt"),
     ];
     for screen in [LAPTOP, PHONE] {

@@ -8,7 +8,7 @@ use crate::walk;
 /// A lesson for each kind of picture.
 const LESSONS: [&str; 9] = [
     "raft-figure-8",
-    "pbft-view-change",
+    "fifth-server",
     "commit-wait",
     "fencing-tokens",
     "retry-storm",
