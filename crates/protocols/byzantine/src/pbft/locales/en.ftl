@@ -79,8 +79,11 @@ pbft-letter-request = { $command }
 pbft-letter-pre-prepare = I propose: { $item }
 pbft-letter-prepare = I vote: { $item }
 pbft-letter-commit = I have enough votes
-pbft-letter-reply = Result: { $answer }
+pbft-letter-reply = { $answer ->
+    [ok] Done
+   *[other] Result: { $answer }
+}
 pbft-letter-view-change = Replace the primary!
 pbft-letter-new-view = I’m the new primary
-pbft-letter-status = I’ve executed { $executed }
+pbft-letter-status = Have I missed anything?
 pbft-letter-catch-up = You missed: { $item }

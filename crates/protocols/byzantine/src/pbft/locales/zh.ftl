@@ -79,8 +79,11 @@ pbft-letter-request = { $command }
 pbft-letter-pre-prepare = 我提议：{ $item }
 pbft-letter-prepare = 我投给：{ $item }
 pbft-letter-commit = 我的票够了
-pbft-letter-reply = 结果：{ $answer }
+pbft-letter-reply = { $answer ->
+    [ok] 完成
+   *[other] 结果：{ $answer }
+}
 pbft-letter-view-change = 换掉主节点！
 pbft-letter-new-view = 我是新的主节点
-pbft-letter-status = 我已执行 { $executed } 个
+pbft-letter-status = 我漏掉什么了吗？
 pbft-letter-catch-up = 你错过了：{ $item }

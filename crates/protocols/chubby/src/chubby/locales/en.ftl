@@ -98,3 +98,40 @@ chubby-rule-jeopardy = Jeopardy.
 chubby-rule-jeopardy-about = When your lease expires, empty your cache, and block all calls and work. Give up the session and the lock if the grace period ends without a new lease, or if the master says that the session has ended.
 chubby-rule-fence = Sequencer.
 chubby-rule-fence-about = As the lock’s holder, send your sequencer with every read and write of the counter. As the counter, save the highest sequencer that you’ve seen, and reject lower ones, unless the check is turned off.
+
+chubby-letter-call = Write “{ $item }”
+chubby-letter-call-otherwise = { $operation ->
+    [acquire] I want the lock
+    [release] I release the lock
+   *[other] Please { $operation }
+}
+chubby-letter-reply = { $answer ->
+    [done] Done
+    [file] { $contents ->
+        [none] No such file
+       *[other] It’s { $contents }
+    }
+   *[other] The lock is yours
+}
+chubby-letter-wait = Please wait
+chubby-letter-keep-alive = I need a new lease
+chubby-letter-lease = Forget “{ $invalidated-first }”
+chubby-letter-lease-otherwise = Here’s a new lease
+chubby-letter-not-master = Try { $master }
+chubby-letter-wrong-epoch = It’s epoch { $epoch } now
+chubby-letter-expired = Your session expired
+chubby-letter-prepare = Promise me { $ballot }?
+chubby-letter-promise = I promise
+chubby-letter-accept = Accept this in slot { $slot }
+chubby-letter-accepted = I accept slot { $slot }
+chubby-letter-chosen = Here’s what was chosen
+chubby-letter-refuse = No, I promised { $promised }
+chubby-letter-heartbeat = I’m still the leader
+chubby-letter-progress = I hear you
+chubby-letter-read = What’s the count?
+chubby-letter-value = It’s { $value }
+chubby-letter-write = Set it to { $value }
+chubby-letter-written = Saved
+chubby-letter-fenced = Your sequencer is too old
+chubby-card-timer-lease = lease
+chubby-card-timer-grace = grace

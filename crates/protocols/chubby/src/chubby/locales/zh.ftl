@@ -98,3 +98,40 @@ chubby-rule-jeopardy = 危险期。
 chubby-rule-jeopardy-about = 租约一到期，就清空缓存，阻塞所有调用和工作。如果宽限期结束时仍没有新租约，或者主节点告知会话已结束，就放弃会话和锁。
 chubby-rule-fence = 序列号。
 chubby-rule-fence-about = 作为锁的持有者，每次读写计数器都带上序列号。作为计数器，保存见过的最大序列号，并拒绝更小的，除非这项检查已关闭。
+
+chubby-letter-call = 写入“{ $item }”
+chubby-letter-call-otherwise = { $operation ->
+    [acquire] 我要这把锁
+    [release] 我释放锁
+   *[other] 请求：{ $operation }
+}
+chubby-letter-reply = { $answer ->
+    [done] 完成
+    [file] { $contents ->
+        [none] 没有这个文件
+       *[other] 是 { $contents }
+    }
+   *[other] 锁归你了
+}
+chubby-letter-wait = 请等待
+chubby-letter-keep-alive = 请给我新的租约
+chubby-letter-lease = 丢掉缓存的“{ $invalidated-first }”
+chubby-letter-lease-otherwise = 给你新的租约
+chubby-letter-not-master = 去问 { $master }
+chubby-letter-wrong-epoch = 现在是纪元 { $epoch }
+chubby-letter-expired = 你的会话已过期
+chubby-letter-prepare = 请承诺 { $ballot }
+chubby-letter-promise = 我承诺
+chubby-letter-accept = 请接受槽位 { $slot }
+chubby-letter-accepted = 我接受槽位 { $slot }
+chubby-letter-chosen = 这些已选定
+chubby-letter-refuse = 不行，我已承诺 { $promised }
+chubby-letter-heartbeat = 我还是领导者
+chubby-letter-progress = 听到了
+chubby-letter-read = 计数是多少？
+chubby-letter-value = 是 { $value }
+chubby-letter-write = 改成 { $value }
+chubby-letter-written = 已保存
+chubby-letter-fenced = 你的序列号太旧了
+chubby-card-timer-lease = 租约
+chubby-card-timer-grace = 宽限期

@@ -92,3 +92,29 @@ multi-paxos-rule-restart = Restart.
 multi-paxos-rule-restart-about = Read your promise and your slots from disk, execute the chosen entries before the first gap, and wait as a follower.
 multi-paxos-rule-client = Client.
 multi-paxos-rule-client-about = Number each command, and send it until you get an answer. After a timeout, try the next server.
+
+multi-paxos-letter-prepare = Promise me { $ballot }?
+multi-paxos-letter-promise = { $accepted ->
+   *[other] I promise, with my slots
+}
+multi-paxos-letter-accept = Accept { $item }, slot { $slot }
+multi-paxos-letter-accepted = I accept slot { $slot }
+multi-paxos-letter-chosen = Here’s what was chosen
+multi-paxos-letter-refuse = No, I promised { $promised }
+multi-paxos-letter-heartbeat = I’m still the leader
+multi-paxos-letter-progress = I need slot { $first-open } next
+multi-paxos-letter-promise-otherwise = I promise
+multi-paxos-letter-request = { $item }
+multi-paxos-letter-reply = { $answer ->
+    [ok] Done
+    [nothing] It has no value
+   *[other] It’s { $answer }
+}
+multi-paxos-letter-reply-otherwise = { $ask-instead ->
+    [none] I’m not the leader
+   *[other] Try { $ask-instead }
+}
+multi-paxos-card-disk-promised = { $promised ->
+    [none] { "" }
+   *[other] Promised { $promised }
+}

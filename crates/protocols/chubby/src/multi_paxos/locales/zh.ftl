@@ -92,3 +92,29 @@ multi-paxos-rule-restart = 重启。
 multi-paxos-rule-restart-about = 从磁盘读回承诺和各个槽位，执行第一个空洞之前已选定的条目，以跟随者的身份等待。
 multi-paxos-rule-client = 客户端。
 multi-paxos-rule-client-about = 给每条命令编号，反复发送，直到得到回复。超时后就换下一台服务器。
+
+multi-paxos-letter-prepare = 请承诺 { $ballot }
+multi-paxos-letter-promise = { $accepted ->
+   *[other] 我承诺，附上已接受的值
+}
+multi-paxos-letter-accept = 槽位 { $slot } 请接受 { $item }
+multi-paxos-letter-accepted = 我接受槽位 { $slot }
+multi-paxos-letter-chosen = 这些已选定
+multi-paxos-letter-refuse = 不行，我已承诺 { $promised }
+multi-paxos-letter-heartbeat = 我还是领导者
+multi-paxos-letter-progress = 我接下来要槽位 { $first-open }
+multi-paxos-letter-promise-otherwise = 我承诺
+multi-paxos-letter-request = { $item }
+multi-paxos-letter-reply = { $answer ->
+    [ok] 完成
+    [nothing] 它没有值
+   *[other] 是 { $answer }
+}
+multi-paxos-letter-reply-otherwise = { $ask-instead ->
+    [none] 我不是领导者
+   *[other] 去问 { $ask-instead }
+}
+multi-paxos-card-disk-promised = { $promised ->
+    [none] { "" }
+   *[other] 已承诺 { $promised }
+}

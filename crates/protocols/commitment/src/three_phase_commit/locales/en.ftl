@@ -81,3 +81,26 @@ three-pc-rule-restart = Restart.
 three-pc-rule-restart-about = If you have no decision, keep asking the others for it, and don’t take over. Only abort by yourself if all of them have restarted without a decision too.
 three-pc-rule-client = Client.
 three-pc-rule-client-about = Number each request, and send it to n1 until you get the outcome.
+
+three-pc-letter-request = Please { $transfer }
+three-pc-letter-reply = { $outcome ->
+    [committed] Transfer done
+   *[other] It was aborted
+}
+three-pc-letter-prepare = Can you commit?
+three-pc-letter-yes = I vote yes
+three-pc-letter-no = I vote no
+three-pc-letter-commit = Commit!
+three-pc-letter-abort = Abort!
+three-pc-letter-ack = Got it
+three-pc-letter-inquiry = What was decided?
+three-pc-letter-pre-commit = Everyone voted yes
+three-pc-letter-state-request = How far did you get?
+three-pc-letter-state = { $phase ->
+    [uncertain] I’m uncertain
+   *[other] I’m pre-committed
+}
+three-pc-card-disk-change = { $change ->
+    [0] { "" }
+   *[other] Change: { $change }
+}

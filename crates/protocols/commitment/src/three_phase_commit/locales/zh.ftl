@@ -81,3 +81,26 @@ three-pc-rule-restart = 重启。
 three-pc-rule-restart-about = 如果还没有决定，就不断询问其他服务器，不要接任。只有它们也全都重启过且没有决定，才自行中止。
 three-pc-rule-client = 客户端。
 three-pc-rule-client-about = 给每个请求编号，反复发给 n1，直到得知结果。
+
+three-pc-letter-request = 请求：{ $transfer }
+three-pc-letter-reply = { $outcome ->
+    [committed] 转账完成
+   *[other] 已中止
+}
+three-pc-letter-prepare = 你能提交吗？
+three-pc-letter-yes = 我赞成
+three-pc-letter-no = 我反对
+three-pc-letter-commit = 提交！
+three-pc-letter-abort = 中止！
+three-pc-letter-ack = 收到
+three-pc-letter-inquiry = 决定是什么？
+three-pc-letter-pre-commit = 大家都赞成
+three-pc-letter-state-request = 你到哪一步了？
+three-pc-letter-state = { $phase ->
+    [uncertain] 我还不确定
+   *[other] 我已预提交
+}
+three-pc-card-disk-change = { $change ->
+    [0] { "" }
+   *[other] 余额变动 { $change }
+}

@@ -203,3 +203,24 @@ tpc-rule-audit = Audit.
 tpc-rule-audit-about = Lock and read one account after the other. Release no lock before you have all of them.
 tpc-rule-client = Client.
 tpc-rule-client-about = Number each request. If the connection is lost, send the same request again.
+
+tpc-letter-request = { $request ->
+    [audit] Add up all accounts
+   *[other] Please { $request }
+}
+tpc-letter-reply = { $outcome ->
+    [committed] Transfer done
+    [aborted] It was aborted
+   *[other] Result: { $outcome }
+}
+tpc-letter-prepare = Can you commit?
+tpc-letter-yes = I vote yes
+tpc-letter-no = I vote no
+tpc-letter-commit = Commit!
+tpc-letter-abort = Abort!
+tpc-letter-ack = Got it
+tpc-letter-inquiry = What was decided?
+tpc-letter-uncertain = I don’t know either
+tpc-letter-read = What’s your balance?
+tpc-letter-balance = I have { $balance }
+tpc-letter-release = Unlock, and vote

@@ -194,3 +194,24 @@ tpc-rule-audit = 审计。
 tpc-rule-audit-about = 逐个锁住并读取账户。拿到所有的锁之前，不释放任何一个。
 tpc-rule-client = 客户端。
 tpc-rule-client-about = 给每个请求编号。如果连接断开，就重新发送同一个请求。
+
+tpc-letter-request = { $request ->
+    [audit] 请合计所有账户
+   *[other] 请求：{ $request }
+}
+tpc-letter-reply = { $outcome ->
+    [committed] 转账完成
+    [aborted] 已中止
+   *[other] 结果：{ $outcome }
+}
+tpc-letter-prepare = 你能提交吗？
+tpc-letter-yes = 我赞成
+tpc-letter-no = 我反对
+tpc-letter-commit = 提交！
+tpc-letter-abort = 中止！
+tpc-letter-ack = 收到
+tpc-letter-inquiry = 决定是什么？
+tpc-letter-uncertain = 我也不知道
+tpc-letter-read = 你的余额是多少？
+tpc-letter-balance = 余额是 { $balance }
+tpc-letter-release = 请解锁并投票

@@ -130,3 +130,37 @@ file-system-rule-repair = Repair.
 file-system-rule-repair-about = As the master, among the chunks that lack copies and have no lease, pick the one with the fewest. Raise its version, and have a current copy cloned to another server.
 file-system-rule-restart = Restart.
 file-system-rule-restart-about = As the master, read the versions from disk, and learn the locations from heartbeats. Wait for the length of a lease before you grant one or repair anything.
+
+file-system-letter-locate = { $is-append ->
+    [true] Where do I append?
+   *[other] Where’s chunk { $chunk }?
+}
+file-system-letter-location = { $servers ->
+    [0] No such chunk
+   *[other] { $is-append ->
+        [true] { $servers-first } is the primary
+       *[other] { $servers-first } has version { $version }
+    }
+}
+file-system-letter-push = Hold on to { $item }
+file-system-letter-push-otherwise = Hold on to this data
+file-system-letter-pushed = We all have your data
+file-system-letter-append = Append my record
+file-system-letter-apply = Write it at offset { $offset }
+file-system-letter-applied = I wrote it at offset { $offset }
+file-system-letter-appended = Appended at offset { $offset }
+file-system-letter-refused = { $is-full ->
+    [true] Chunk { $chunk } is full
+   *[other] I have no lease for version { $version }
+}
+file-system-letter-read = Send me chunk { $chunk }
+file-system-letter-records = Here are the records
+file-system-letter-heartbeat = I’m alive
+file-system-letter-set-version = Switch to version { $version }
+file-system-letter-has-version = I have version { $version }
+file-system-letter-grant = You’re the primary
+file-system-letter-clone = Copy chunk { $chunk } to { $target }
+file-system-letter-chunk = Store this copy of chunk { $chunk }
+file-system-letter-delete = Delete your stale copy
+file-system-letter-stuck = My appends keep failing
+file-system-card-memory-pushed-each = { $key }’s data

@@ -119,3 +119,37 @@ file-system-rule-repair = 修复。
 file-system-rule-repair-about = 作为主节点，在副本不足且没有租约的数据块中，选副本最少的一个。提升它的版本号，再让一个最新副本复制到另一台服务器。
 file-system-rule-restart = 重启。
 file-system-rule-restart-about = 作为主节点，从磁盘读回版本号，从心跳得知副本的位置。等满一个租约的时长，再发放租约或开始修复。
+
+file-system-letter-locate = { $is-append ->
+    [true] 我该往哪里追加？
+   *[other] 数据块 { $chunk } 在哪里？
+}
+file-system-letter-location = { $servers ->
+    [0] 没有这个数据块
+   *[other] { $is-append ->
+        [true] { $servers-first } 是主副本
+       *[other] { $servers-first } 有版本 { $version }
+    }
+}
+file-system-letter-push = 请暂存：{ $item }
+file-system-letter-push-otherwise = 请暂存这份数据
+file-system-letter-pushed = 我们都收到数据了
+file-system-letter-append = 请追加我的记录
+file-system-letter-apply = 请写在偏移量 { $offset }
+file-system-letter-applied = 已写在偏移量 { $offset }
+file-system-letter-appended = 已追加到偏移量 { $offset }
+file-system-letter-refused = { $is-full ->
+    [true] 数据块 { $chunk } 已满
+   *[other] 我没有版本 { $version } 的租约
+}
+file-system-letter-read = 把数据块 { $chunk } 发给我
+file-system-letter-records = 这是你要的记录
+file-system-letter-heartbeat = 我还活着
+file-system-letter-set-version = 请改用版本 { $version }
+file-system-letter-has-version = 我已是版本 { $version }
+file-system-letter-grant = 你是主副本
+file-system-letter-clone = 把数据块 { $chunk } 复制给 { $target }
+file-system-letter-chunk = 请保存数据块 { $chunk } 的副本
+file-system-letter-delete = 请删除过时的副本
+file-system-letter-stuck = 我的追加一再失败
+file-system-card-memory-pushed-each = { $key } 的数据

@@ -51,7 +51,7 @@ map-reduce-view-counts-about = The output of each client’s last job.
 map-reduce-board-words = Words
 map-reduce-rows = { $rows }
 map-reduce-idle = idle
-map-reduce-waits = waits
+map-reduce-waits = waiting
 map-reduce-left = { $left } to do
 map-reduce-files = { $count ->
     [0] no files
@@ -115,3 +115,29 @@ map-reduce-rule-blame = Failed attempt.
 map-reduce-rule-blame-about = As a worker, report it if you can’t get your input or publish your output. As the master, run the task again, and also a map whose output was out of reach. Prefer other workers to one that keeps failing.
 map-reduce-rule-backup = Stragglers.
 map-reduce-rule-backup-about = After “slow”, a worker takes ten times as long. As the master, if backups are on and the running tasks are late, give each of them to one more idle worker.
+
+map-reduce-letter-submit = Count these words
+map-reduce-letter-finished = Your job is done
+map-reduce-letter-assign = Run { $item }
+map-reduce-letter-assign-otherwise = Run { $task }
+map-reduce-letter-done = I’ve finished { $item }
+map-reduce-letter-done-otherwise = I’ve finished { $task }
+map-reduce-letter-failed = { $map ->
+    [none] I can’t finish my task
+   *[other] I can’t fetch my input
+}
+map-reduce-letter-fetch = Send my share of map { $map }
+map-reduce-letter-rows = { $counts ->
+    [none] I don’t have map { $map }
+   *[other] Your share of map { $map }
+}
+map-reduce-letter-rows-otherwise = Your share of map { $map } is empty
+map-reduce-letter-write-temp = Write my counts
+map-reduce-letter-append-temp = Add my other counts
+map-reduce-letter-rename = Publish my file
+map-reduce-letter-renamed = It’s published
+map-reduce-letter-heartbeat = I’m alive
+map-reduce-letter-read = Send me the counts
+map-reduce-letter-output = Here are the counts
+map-reduce-letter-slow = Slow down
+map-reduce-letter-input = More words to count

@@ -105,3 +105,29 @@ map-reduce-rule-blame = 尝试失败。
 map-reduce-rule-blame-about = 作为工作节点，取不到输入或发布不了输出就报告。作为主节点，重做这个任务；某个 map 的输出取不到，也要重做它。某个节点一再失败，就优先选用其他节点。
 map-reduce-rule-backup = 掉队者。
 map-reduce-rule-backup-about = 收到“slow”之后，工作节点的耗时变成十倍。作为主节点，如果开启了备份任务，而正在运行的任务迟迟不结束，就把每个任务再交给一个空闲的工作节点。
+
+map-reduce-letter-submit = 请统计这些单词
+map-reduce-letter-finished = 你的作业完成了
+map-reduce-letter-assign = 请执行 { $item }
+map-reduce-letter-assign-otherwise = 请执行 { $task }
+map-reduce-letter-done = { $item } 做完了
+map-reduce-letter-done-otherwise = { $task } 做完了
+map-reduce-letter-failed = { $map ->
+    [none] 我无法完成任务
+   *[other] 我取不到输入
+}
+map-reduce-letter-fetch = 我要 map { $map } 的那一份
+map-reduce-letter-rows = { $counts ->
+    [none] 我没有 map { $map } 的输出
+   *[other] map { $map } 给你的那一份
+}
+map-reduce-letter-rows-otherwise = map { $map } 给你的是空的
+map-reduce-letter-write-temp = 请写入我的计数
+map-reduce-letter-append-temp = 请追加其余的计数
+map-reduce-letter-rename = 请发布我的文件
+map-reduce-letter-renamed = 已发布
+map-reduce-letter-heartbeat = 我还活着
+map-reduce-letter-read = 把计数发给我
+map-reduce-letter-output = 这是计数结果
+map-reduce-letter-slow = 请变慢
+map-reduce-letter-input = 还有这些单词要统计

@@ -118,3 +118,47 @@ etcd-rule-hold = Hold the lock.
 etcd-rule-hold-about = The oldest key has the lock, and its create revision is the token. If you had to wait, first check that your key still exists. To unlock, delete it.
 etcd-rule-fence = Use the counter.
 etcd-rule-fence-about = As the holder, read the counter and write it back plus one, both with your token. With fencing, the counter rejects a token below the highest that it has seen.
+
+etcd-letter-request = { $local ->
+    [true] Read your own copy
+   *[other] Here’s my request
+}
+etcd-letter-response = Here’s your answer
+etcd-letter-forward = A request from { $client }
+etcd-letter-read-index = Apply up to entry { $index }
+etcd-letter-keep-alive = Renew the lease
+etcd-letter-lease-status = { $alive ->
+    [true] Lease renewed
+   *[other] The lease has ended
+}
+etcd-letter-watch = Watch “{ $key }”
+etcd-letter-cancel = Stop watching
+etcd-letter-events = Now { $item }
+etcd-letter-events-otherwise = That history is gone
+etcd-letter-request-vote = Vote for me in term { $term }?
+etcd-letter-vote = { $granted ->
+    [true] You have my vote
+   *[other] No vote for you
+}
+etcd-letter-append-entries = { $entries ->
+    [0] I’m still the leader
+   *[other] Add this to your log
+}
+etcd-letter-append-response = { $success ->
+    [true] Got it
+   *[other] I can’t add that
+}
+etcd-letter-pre-vote = Would you vote for me?
+etcd-letter-pre-vote-reply = { $granted ->
+    [true] I would
+   *[other] I wouldn’t
+}
+etcd-letter-install-snapshot = Here’s my snapshot
+etcd-letter-timeout-now = Take over now
+etcd-letter-read = What’s the count?
+etcd-letter-value = It’s { $value }
+etcd-letter-write = Set it to { $value }
+etcd-letter-written = Saved
+etcd-letter-fenced = Your token is too old
+etcd-card-timer-expiry = lease
+etcd-card-memory-revision = Revision { $revision }

@@ -118,3 +118,47 @@ etcd-rule-hold = 持有锁。
 etcd-rule-hold-about = 最早的键持有锁，它的创建修订号就是令牌。如果等待过，先检查自己的键是否还在。解锁就是删除这个键。
 etcd-rule-fence = 使用计数器。
 etcd-rule-fence-about = 作为持有者，读取计数器，加一后写回，两次都带上令牌。如果计数器检查令牌，它会拒绝比见过的最大令牌更小的令牌。
+
+etcd-letter-request = { $local ->
+    [true] 读你自己的副本
+   *[other] 这是我的请求
+}
+etcd-letter-response = 这是给你的答复
+etcd-letter-forward = { $client } 的请求
+etcd-letter-read-index = 先应用到条目 { $index }
+etcd-letter-keep-alive = 请续租
+etcd-letter-lease-status = { $alive ->
+    [true] 已续租
+   *[other] 租约已结束
+}
+etcd-letter-watch = 监听“{ $key }”
+etcd-letter-cancel = 停止监听
+etcd-letter-events = 现在 { $item }
+etcd-letter-events-otherwise = 那段历史已被压缩
+etcd-letter-request-vote = 任期 { $term } 请投给我
+etcd-letter-vote = { $granted ->
+    [true] 我投给你
+   *[other] 我不投给你
+}
+etcd-letter-append-entries = { $entries ->
+    [0] 我还是领导者
+   *[other] 请追加到日志
+}
+etcd-letter-append-response = { $success ->
+    [true] 收到
+   *[other] 我无法追加
+}
+etcd-letter-pre-vote = 你会投给我吗？
+etcd-letter-pre-vote-reply = { $granted ->
+    [true] 我会
+   *[other] 我不会
+}
+etcd-letter-install-snapshot = 这是我的快照
+etcd-letter-timeout-now = 现在由你接手
+etcd-letter-read = 计数是多少？
+etcd-letter-value = 是 { $value }
+etcd-letter-write = 改成 { $value }
+etcd-letter-written = 已保存
+etcd-letter-fenced = 你的令牌太旧了
+etcd-card-timer-expiry = 租约
+etcd-card-memory-revision = 修订号 { $revision }

@@ -165,3 +165,4 @@ raft-complete-letter-reply = { $answer ->
    *[other] { $answer }
 }
 raft-complete-letter-reply-otherwise = I’m not the leader
+raft-complete-card-disk-term = Term { $term }

@@ -162,3 +162,4 @@ raft-complete-letter-reply = { $answer ->
    *[other] { $answer }
 }
 raft-complete-letter-reply-otherwise = 我不是领导者
+raft-complete-card-disk-term = 任期 { $term }

@@ -101,3 +101,12 @@ causal-broadcast-rule-retry = Retry.
 causal-broadcast-rule-retry-about = Send your posts again until they’re acknowledged. With total order, also pass the first post in your queue to the nodes that you’re waiting for, except its author.
 causal-broadcast-rule-restart = Restart.
 causal-broadcast-rule-restart-about = Continue from your disk, and show the posts that are ready. Assume that your last post hasn’t been acknowledged.
+
+causal-broadcast-letter-post = “{ $text }”, stamped { $tag }
+causal-broadcast-letter-post-otherwise = “{ $text }”
+causal-broadcast-letter-ack = My clock is at { $tag }
+causal-broadcast-letter-ack-otherwise = { $received ->
+    [0] I don’t have your post 1
+    [1] Got your post 1
+   *[other] Got your posts 1 to { $received }
+}

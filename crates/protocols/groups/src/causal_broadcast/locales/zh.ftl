@@ -98,3 +98,12 @@ causal-broadcast-rule-retry = 重发。
 causal-broadcast-rule-retry-about = 反复发送自己的帖子，直到得到确认。采用全序时，还要把队首的帖子转给自己正在等待的节点（作者除外）。
 causal-broadcast-rule-restart = 重启。
 causal-broadcast-rule-restart-about = 从磁盘上的状态继续，显示不必再等的帖子。假定自己的最后一条帖子还没有得到确认。
+
+causal-broadcast-letter-post = “{ $text }”，时间戳 { $tag }
+causal-broadcast-letter-post-otherwise = “{ $text }”
+causal-broadcast-letter-ack = 我的时钟是 { $tag }
+causal-broadcast-letter-ack-otherwise = { $received ->
+    [0] 我没有你的第 1 条
+    [1] 收到你的第 1 条
+   *[other] 收到你的前 { $received } 条
+}

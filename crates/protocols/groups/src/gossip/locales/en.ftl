@@ -139,3 +139,22 @@ gossip-rule-start = Start.
 gossip-rule-start-about = At each start, raise your incarnation and save it. List all other servers as alive.
 gossip-rule-client = Client.
 gossip-rule-client-about = As a client, ask a server for its list, and try the next one after a timeout. As a server, name all servers that you don’t list as dead.
+
+gossip-letter-ping = { $origin } asks: are you alive?
+gossip-letter-ping-otherwise = { $news ->
+    [0] Are you alive?
+   *[other] Are you alive? (+ news)
+}
+gossip-letter-ack = { $news ->
+    [0] { $target } is alive
+   *[other] { $target } is alive (+ news)
+}
+gossip-letter-ping-req = Ping { $target } for me
+gossip-letter-query = Which servers are alive?
+gossip-letter-list = Servers on my list: { $members }
+gossip-card-disk-incarnation = { $incarnation ->
+    [1] { "" }
+   *[other] Incarnation { $incarnation }
+}
+gossip-card-memory-probe = Pinged { $probe-target }
+gossip-card-timer-period = Period

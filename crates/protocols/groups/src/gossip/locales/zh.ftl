@@ -137,3 +137,22 @@ gossip-rule-start = 启动。
 gossip-rule-start-about = 每次启动都增大化身号并保存。把其他所有服务器标为存活。
 gossip-rule-client = 客户端。
 gossip-rule-client-about = 作为客户端，向一台服务器索取列表，超时就换下一台。作为服务器，回复所有没被自己标为死亡的服务器。
+
+gossip-letter-ping = { $origin } 问：还活着吗？
+gossip-letter-ping-otherwise = { $news ->
+    [0] 还活着吗？
+   *[other] 还活着吗？（附新信息）
+}
+gossip-letter-ack = { $news ->
+    [0] { $target } 还活着
+   *[other] { $target } 还活着（附新信息）
+}
+gossip-letter-ping-req = 替我探测 { $target }
+gossip-letter-query = 哪些服务器还活着？
+gossip-letter-list = 我的列表上有 { $members } 台
+gossip-card-disk-incarnation = { $incarnation ->
+    [1] { "" }
+   *[other] 化身号 { $incarnation }
+}
+gossip-card-memory-probe = 正在探测 { $probe-target }
+gossip-card-timer-period = 协议周期

@@ -174,7 +174,10 @@ locks-letter-set = { $nx ->
 }
 locks-letter-get = Who has the lock?
 locks-letter-answer = { $outcome ->
-    [granted] The lock is yours
+    [granted] { $fence ->
+        [0] Locked for you
+       *[other] Locked for you, token { $fence }
+    }
     [free] It’s free
     [taken] Taken. Try later
    *[other] I’m only a replica
@@ -184,13 +187,15 @@ locks-letter-delete = { $compare ->
    *[other] Delete the key
 }
 locks-letter-replicate = A copy of my keys
-locks-letter-read = What’s the count?
+locks-letter-read = Token { $fence }: the count?
 locks-letter-value = { $value ->
     [none] You can’t read it
    *[other] It’s { $value }
 }
-locks-letter-write = Set it to { $value }
+locks-letter-write = Token { $fence }: set it to { $value }
 locks-letter-written = { $accepted ->
     [true] Saved
    *[other] Rejected
 }
+locks-letter-read-otherwise = What’s the count?
+locks-letter-write-otherwise = Set it to { $value }

@@ -167,7 +167,10 @@ locks-letter-set = { $nx ->
 }
 locks-letter-get = 锁在谁那里？
 locks-letter-answer = { $outcome ->
-    [granted] 锁归你了
+    [granted] { $fence ->
+        [0] 已为你上锁
+       *[other] 已上锁，令牌 { $fence }
+    }
     [free] 锁空着
     [taken] 被占了，稍后再试
    *[other] 我只是副本
@@ -177,13 +180,15 @@ locks-letter-delete = { $compare ->
    *[other] 删除这个键
 }
 locks-letter-replicate = 我的键的副本
-locks-letter-read = 计数是多少？
+locks-letter-read = 令牌 { $fence }：计数是多少？
 locks-letter-value = { $value ->
     [none] 你不能读
    *[other] 是 { $value }
 }
-locks-letter-write = 改成 { $value }
+locks-letter-write = 令牌 { $fence }：改成 { $value }
 locks-letter-written = { $accepted ->
     [true] 已保存
    *[other] 已拒绝
 }
+locks-letter-read-otherwise = 计数是多少？
+locks-letter-write-otherwise = 改成 { $value }

@@ -121,3 +121,33 @@ kafka-rule-restart = Restart.
 kafka-rule-restart-about = As a broker, count your start, and wait for the controller’s metadata. As the controller, remove a restarted broker from the ISR and the eligible replicas, even if it’s the last one. It might have lost records.
 kafka-rule-client = Client.
 kafka-rule-client-about = Number each request, and send it to the partition’s leader until you get an answer. After a timeout, try the next broker. With acks=0, send a record once and don’t wait.
+
+kafka-letter-produce = Store “{ $item }”
+kafka-letter-produced = It’s stored
+kafka-letter-consume = Read partition { $partition }
+kafka-letter-consumed = { $values ->
+    [0] Nothing to read
+    [1] Here’s “{ $values-first }”
+   *[other] Here are { $values } records
+}
+kafka-letter-error = { $leader ->
+    [none] No. I know of no leader
+   *[other] Refused. Leader: { $leader }
+}
+kafka-letter-fetch = { $offset ->
+    [0] Any records for me?
+   *[other] I have { $offset }. Any more?
+}
+kafka-letter-records = { $records ->
+    [0] Committed so far: { $high-watermark }
+    [1] Copy “{ $item }”
+   *[other] Copy { $records } records
+}
+kafka-letter-diverged = Cut your log back
+kafka-letter-heartbeat = I’m alive
+kafka-letter-change-isr = { $joins ->
+    [none] Shrink the ISR to { $isr }
+   *[other] Grow the ISR to { $isr }
+}
+kafka-letter-metadata = Latest leader and ISR
+kafka-letter-continue = Use boot number { $boot }

@@ -117,3 +117,33 @@ kafka-rule-restart = 重启。
 kafka-rule-restart-about = 作为 broker，把启动次数加 1，等待控制器的元数据。作为控制器，把重启过的 broker 移出 ISR 和合格副本，哪怕它是最后一个，因为它可能丢了记录。
 kafka-rule-client = 客户端。
 kafka-rule-client-about = 给每个请求编号，反复发给分区的领导者，直到得到回复。超时就换下一个 broker。acks=0 时，记录只发一次，不等回复。
+
+kafka-letter-produce = 请保存“{ $item }”
+kafka-letter-produced = 已保存
+kafka-letter-consume = 读取分区 { $partition }
+kafka-letter-consumed = { $values ->
+    [0] 没有可读的记录
+    [1] 给你“{ $values-first }”
+   *[other] 给你 { $values } 条记录
+}
+kafka-letter-error = { $leader ->
+    [none] 不行，不知道领导者
+   *[other] 拒绝，领导者是 { $leader }
+}
+kafka-letter-fetch = { $offset ->
+    [0] 有记录给我吗？
+   *[other] 我有 { $offset } 条，还有吗？
+}
+kafka-letter-records = { $records ->
+    [0] 已提交 { $high-watermark } 条
+    [1] 复制“{ $item }”
+   *[other] 复制 { $records } 条记录
+}
+kafka-letter-diverged = 请截断你的日志
+kafka-letter-heartbeat = 我还活着
+kafka-letter-change-isr = { $joins ->
+    [none] 把 ISR 缩小到 { $isr } 个
+   *[other] 把 ISR 扩大到 { $isr } 个
+}
+kafka-letter-metadata = 最新的领导者和 ISR
+kafka-letter-continue = 启动次数改用 { $boot }

@@ -118,3 +118,22 @@ work-queue-rule-rebalance = Rebalance.
 work-queue-rule-rebalance-about = As the broker, start a new generation when a group’s members change. Give each partition to one consumer, starting at its committed offset. As a consumer, finish your current job and drop the others.
 work-queue-rule-commit = Commit.
 work-queue-rule-commit-about = As the broker, save a group’s offset only if the commit is from the current generation, and that consumer has the job.
+
+work-queue-letter-publish = Publish “{ $item }”
+work-queue-letter-confirm = It’s in the queue
+work-queue-letter-subscribe = Send me jobs
+work-queue-letter-deliver = { $is-redelivered ->
+    [true] Another try: “{ $item }”
+   *[other] Your job: “{ $item }”
+}
+work-queue-letter-ack = You can delete the job
+work-queue-letter-apply = Record “{ $item }”
+work-queue-letter-applied = It’s recorded
+work-queue-letter-assign = { $partitions ->
+    [0] No partition for you
+    [1] Take partition { $partitions-first }
+   *[other] Take { $partitions } partitions
+}
+work-queue-letter-commit = Commit offset { $offset }
+work-queue-letter-rejected = No. Try again
+work-queue-letter-nack = I can’t do this job

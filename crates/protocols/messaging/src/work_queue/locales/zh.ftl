@@ -103,3 +103,22 @@ work-queue-rule-rebalance = 再平衡。
 work-queue-rule-rebalance-about = 作为 broker，消费者组的成员一变就开始新的一代。把每个分区交给一个消费者，从已提交的偏移量继续。作为消费者，做完手头的任务，丢掉其余的。
 work-queue-rule-commit = 提交。
 work-queue-rule-commit-about = 作为 broker，只有提交来自当前这一代，而且任务确实在该消费者手上，才保存偏移量。
+
+work-queue-letter-publish = 发布“{ $item }”
+work-queue-letter-confirm = 已放入队列
+work-queue-letter-subscribe = 把任务发给我
+work-queue-letter-deliver = { $is-redelivered ->
+    [true] 重新投递：“{ $item }”
+   *[other] 你的任务：“{ $item }”
+}
+work-queue-letter-ack = 可以删除这个任务了
+work-queue-letter-apply = 请把“{ $item }”入账
+work-queue-letter-applied = 已入账
+work-queue-letter-assign = { $partitions ->
+    [0] 没有分区给你
+    [1] 你负责分区 { $partitions-first }
+   *[other] 你负责 { $partitions } 个分区
+}
+work-queue-letter-commit = 提交偏移量 { $offset }
+work-queue-letter-rejected = 不行，请重试
+work-queue-letter-nack = 这个任务我做不了

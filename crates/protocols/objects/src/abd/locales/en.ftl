@@ -46,3 +46,11 @@ abd-rule-finish = Finish.
 abd-rule-finish-about = Once a majority has acknowledged your version, the request is done. Only now does a read return its value.
 abd-rule-retry = Retry.
 abd-rule-retry-about = If a phase takes too long, repeat your message to the servers that haven’t answered.
+
+abd-letter-query = What’s your { $key }?
+abd-letter-value = { $version ->
+    [none] I have no value
+   *[other] I have { $version-value }, version { $version-number }
+}
+abd-letter-store = Store { $version-value }, version { $version-number }
+abd-letter-ack = Got it

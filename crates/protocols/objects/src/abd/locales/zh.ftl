@@ -46,3 +46,11 @@ abd-rule-finish = 完成。
 abd-rule-finish-about = 多数派确认了你的版本，请求才算完成。读取到这时才返回值。
 abd-rule-retry = 重试。
 abd-rule-retry-about = 如果某个阶段迟迟不结束，就向还没回复的服务器重发消息。
+
+abd-letter-query = 你的 { $key } 是什么？
+abd-letter-value = { $version ->
+    [none] 我没有值
+   *[other] 我有 { $version-value }，版本 { $version-number }
+}
+abd-letter-store = 请保存 { $version-value }，版本 { $version-number }
+abd-letter-ack = 收到

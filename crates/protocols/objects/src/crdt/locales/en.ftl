@@ -63,3 +63,8 @@ crdt-rule-merge = Merge.
 crdt-rule-merge-about = When a state arrives, keep the higher value of each count, and the sign with the higher timestamp. The writer’s name breaks a tie. Save the result.
 crdt-rule-merge-cart = Merge carts.
 crdt-rule-merge-cart-about = Keep a dot if both carts have it, or if the cart without it has never seen it. Keep an item if it still has a dot. You’ve now seen all dots that either cart has seen.
+
+crdt-letter-state = { $sign ->
+    [none] Here’s my copy
+   *[other] My sign: “{ $sign-value }” at { $sign-timestamp }
+}

@@ -59,3 +59,8 @@ crdt-rule-merge = 合并。
 crdt-rule-merge-about = 收到状态后，每个计数取较大值，招牌取时间戳较大的，相同则比较写入者的名字。保存结果。
 crdt-rule-merge-cart = 合并购物车。
 crdt-rule-merge-cart-about = 一个点如果两边都有，或者没有它的一边从未见过它，就保留。商品只要还有点就保留。任何一边见过的点，现在都算你见过。
+
+crdt-letter-state = { $sign ->
+    [none] 这是我的副本
+   *[other] “{ $sign-value }”，时间戳 { $sign-timestamp }
+}

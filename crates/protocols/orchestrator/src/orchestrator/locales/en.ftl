@@ -132,3 +132,43 @@ orchestrator-rule-lease = Lease.
 orchestrator-rule-lease-about = With two controllers, only act while you have the lease. Keep renewing it, and stop if you can’t for 1 s. Take it if it’s free, or hasn’t changed for 1.5 s. Each write names the version that it replaces.
 orchestrator-rule-client = Client.
 orchestrator-rule-client-about = Send one request at a time to an API server. After a timeout, try the other one.
+
+orchestrator-letter-request = Please run “{ $request }”
+orchestrator-letter-reply = { $outcome ->
+    [done] Done
+    [not-found] No such pod
+   *[other] No, the set has changed
+}
+orchestrator-letter-list = List the pods
+orchestrator-letter-items = The pods at version { $objects-version }
+orchestrator-letter-read = Send me all objects
+orchestrator-letter-snapshot = All objects at version { $objects-version }
+orchestrator-letter-event = { $change ->
+    [Scaled] { $replicas ->
+        [1] { $set } should have 1 pod
+       *[other] { $set } should have { $replicas } pods
+    }
+    [Created] New: { $name } on { $pod-node }
+    [Marked] { $name } has to stop
+    [Removed] { $name } was removed
+   *[other] { $node } has the lease
+}
+orchestrator-letter-create = { $name ->
+    [none] Create a pod on { $node }
+   *[other] Create { $name } on { $node }
+}
+orchestrator-letter-delete = { $now ->
+    [true] Remove { $name } now
+   *[other] Delete { $name }
+}
+orchestrator-letter-heartbeat = { $node } is alive
+orchestrator-letter-redirect = Ask { $leader } instead
+orchestrator-letter-raft = Raft message
+orchestrator-letter-acquire = Give { $holder-node } the lease
+orchestrator-card-disk-version = { $version ->
+    [0] { "" }
+   *[other] Version { $version }
+}
+orchestrator-card-memory-cache = { $cache-replicas ->
+   *[other] Version { $cache-version }
+}

@@ -121,3 +121,43 @@ orchestrator-rule-lease = 租约。
 orchestrator-rule-lease-about = 有两个控制器时，只在持有租约期间工作。不断续约，1 秒内续不上就停止工作。租约空闲或者 1.5 秒没有变化，就去获取它。每次写入都指明要替换的版本。
 orchestrator-rule-client = 客户端。
 orchestrator-rule-client-about = 一次只向 API 服务器发送一个请求。超时后就换另一台。
+
+orchestrator-letter-request = 请执行“{ $request }”
+orchestrator-letter-reply = { $outcome ->
+    [done] 完成了
+    [not-found] 没有这个 Pod
+   *[other] 不行，版本已经变了
+}
+orchestrator-letter-list = 请列出 Pod
+orchestrator-letter-items = 版本 { $objects-version } 的 Pod 列表
+orchestrator-letter-read = 把所有对象发给我
+orchestrator-letter-snapshot = 版本 { $objects-version } 的所有对象
+orchestrator-letter-event = { $change ->
+    [Scaled] { $replicas ->
+        [1] { $set } 需要 1 个 Pod
+       *[other] { $set } 需要 { $replicas } 个 Pod
+    }
+    [Created] { $name } 分给 { $pod-node }
+    [Marked] { $name } 待删除
+    [Removed] { $name } 已移除
+   *[other] { $node } 持有租约
+}
+orchestrator-letter-create = { $name ->
+    [none] 在 { $node } 上创建 Pod
+   *[other] 在 { $node } 上创建 { $name }
+}
+orchestrator-letter-delete = { $now ->
+    [true] 立即移除 { $name }
+   *[other] 请删除 { $name }
+}
+orchestrator-letter-heartbeat = { $node } 还活着
+orchestrator-letter-redirect = 请改问 { $leader }
+orchestrator-letter-raft = Raft 消息
+orchestrator-letter-acquire = 请把租约给 { $holder-node }
+orchestrator-card-disk-version = { $version ->
+    [0] { "" }
+   *[other] 版本 { $version }
+}
+orchestrator-card-memory-cache = { $cache-replicas ->
+   *[other] 版本 { $cache-version }
+}

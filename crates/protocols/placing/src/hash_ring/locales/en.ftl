@@ -210,3 +210,25 @@ hash-ring-rule-take-over = Take over.
 hash-ring-rule-take-over-about = Save the copies that are newer than your own, and ask for missing ones. Once you have them from a majority of each key’s old owners, say that you’re ready.
 hash-ring-rule-settle = Settle.
 hash-ring-rule-settle-about = Once every new owner is ready, save a view with only the new members.
+
+hash-ring-letter-query = Do you have { $key }?
+hash-ring-letter-value = { $item ->
+    [none] I have no value
+   *[other] My value is { $item-value }
+}
+hash-ring-letter-store = Store { $key } = { $item-value }
+hash-ring-letter-stored = Got it
+hash-ring-letter-stale = Use this newer view
+hash-ring-letter-change = Please: { $change }
+hash-ring-letter-changed = { $outcome ->
+    [settled] The change is done
+   *[other] I can’t do that
+}
+hash-ring-letter-announce = Here’s the new view
+hash-ring-letter-ready = I’m ready in view { $epoch }
+hash-ring-letter-pull = Send me my keys
+hash-ring-letter-copy = { $items ->
+    [0] No keys for you
+    [1] Here’s 1 key
+   *[other] Here are { $items } keys
+}

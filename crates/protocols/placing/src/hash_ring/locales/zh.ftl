@@ -185,3 +185,25 @@ hash-ring-rule-take-over = 接管。
 hash-ring-rule-take-over-about = 保存比自己新的拷贝，并索要缺少的拷贝。每个键都收到多数旧所有者的拷贝之后，报告自己已就绪。
 hash-ring-rule-settle = 完成。
 hash-ring-rule-settle-about = 所有新所有者都就绪之后，保存一个只包含新成员的视图。
+
+hash-ring-letter-query = 你有 { $key } 吗？
+hash-ring-letter-value = { $item ->
+    [none] 我没有值
+   *[other] 我的值是 { $item-value }
+}
+hash-ring-letter-store = 请保存 { $key } = { $item-value }
+hash-ring-letter-stored = 收到
+hash-ring-letter-stale = 请改用这个新视图
+hash-ring-letter-change = 请求：{ $change }
+hash-ring-letter-changed = { $outcome ->
+    [settled] 变更完成
+   *[other] 无法变更
+}
+hash-ring-letter-announce = 这是新视图
+hash-ring-letter-ready = 我在视图 { $epoch } 已就绪
+hash-ring-letter-pull = 把我的键发给我
+hash-ring-letter-copy = { $items ->
+    [0] 没有键要给你
+    [1] 给你 1 个键
+   *[other] 给你 { $items } 个键
+}

@@ -227,7 +227,11 @@ raft-letter-append-response = { $success ->
    *[other] I can’t add that
 }
 raft-letter-request = { $item }
-raft-letter-reply = { $answer }
+raft-letter-reply = { $answer ->
+    [ok] Done
+    [nothing] It has no value
+   *[other] It’s { $answer }
+}
 raft-letter-reply-otherwise = I’m not the leader
 raft-card-disk-term = Term { $term }
 raft-card-disk-voted-for = { $voted-for ->

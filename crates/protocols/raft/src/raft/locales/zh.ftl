@@ -214,7 +214,11 @@ raft-letter-append-response = { $success ->
    *[other] 我无法追加
 }
 raft-letter-request = { $item }
-raft-letter-reply = { $answer }
+raft-letter-reply = { $answer ->
+    [ok] 完成
+    [nothing] 它没有值
+   *[other] 是 { $answer }
+}
 raft-letter-reply-otherwise = 我不是领导者
 raft-card-disk-term = 任期 { $term }
 raft-card-disk-voted-for = { $voted-for ->

@@ -29,3 +29,8 @@ rpc-rule-retry = Retry.
 rpc-rule-retry-about = If no reply comes in time, send the same ID again.
 rpc-rule-answer = Answer.
 rpc-rule-answer-about = As the server, sell a ticket if the ID is higher than the client’s last, and save the sale and the reply in one write. Either way, send the saved reply.
+
+rpc-letter-call = One ticket, order { $tag }
+rpc-letter-call-otherwise = One ticket, please
+rpc-letter-reply = Here’s ticket { $ticket }
+rpc-card-memory-bought = Tickets: { $bought }

@@ -28,3 +28,8 @@ rpc-rule-retry = 重试。
 rpc-rule-retry-about = 没有及时收到回复，就用同一个 ID 重发。
 rpc-rule-answer = 回复。
 rpc-rule-answer-about = 作为服务器，如果 ID 比该客户端上次的大，就卖一张票，并把这笔交易和回复一次写入磁盘。无论是否卖票，都发送保存的回复。
+
+rpc-letter-call = 一张票，订单 { $tag }
+rpc-letter-call-otherwise = 我要一张票
+rpc-letter-reply = 给你 { $ticket } 号票
+rpc-card-memory-bought = { $bought } 张票

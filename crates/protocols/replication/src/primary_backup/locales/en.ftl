@@ -150,3 +150,28 @@ primary-backup-rule-alone = Without a view service.
 primary-backup-rule-alone-about = This is optional, and unsafe. Send heartbeats to all servers. If all servers ahead of you are silent, make yourself the primary of those that you hear from.
 primary-backup-rule-client = Client.
 primary-backup-rule-client-about = Number each request, and send it to the primary. In a chain, send reads to the tail. Follow newer views, and try the next server after a timeout.
+
+primary-backup-letter-request = Please: { $item }
+primary-backup-letter-reply = { $answer ->
+    [ok] Done
+    [nothing] There’s no value
+   *[other] Answer: { $answer }
+}
+primary-backup-letter-update = { $entries ->
+    [0] Are you up to date?
+    [1] Copy “{ $item }”
+   *[other] Copy { $entries } requests
+}
+primary-backup-letter-transfer = Here’s my whole log
+primary-backup-letter-ack = { $position ->
+    [0] I’m up to date
+    [1] Got request 1
+   *[other] Got requests 1 to { $position }
+}
+primary-backup-letter-reject = No. I’m in view { $view-number }
+primary-backup-letter-heartbeat = { $restarted ->
+    [true] I’ve restarted
+   *[other] I’m alive
+}
+primary-backup-letter-view = View { $view-number }: { $view-servers-first } leads
+primary-backup-card-disk-number = View { $number }

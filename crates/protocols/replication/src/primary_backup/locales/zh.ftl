@@ -150,3 +150,28 @@ primary-backup-rule-alone = 没有视图服务时。
 primary-backup-rule-alone-about = 这是可选的，而且不安全。向所有服务器发心跳。如果排在你前面的服务器都没有音讯，就自任主节点，带领还有音讯的服务器。
 primary-backup-rule-client = 客户端。
 primary-backup-rule-client-about = 给每个请求编号，发给主节点；在链中，读请求发给链尾。得知更新的视图就改用它，超时就换下一台服务器。
+
+primary-backup-letter-request = 请求：{ $item }
+primary-backup-letter-reply = { $answer ->
+    [ok] 完成
+    [nothing] 没有值
+   *[other] 结果：{ $answer }
+}
+primary-backup-letter-update = { $entries ->
+    [0] 你跟上了吗？
+    [1] 复制“{ $item }”
+   *[other] 复制 { $entries } 个请求
+}
+primary-backup-letter-transfer = 这是我的完整日志
+primary-backup-letter-ack = { $position ->
+    [0] 我跟上了
+    [1] 已收到第 1 个请求
+   *[other] 已收到前 { $position } 个请求
+}
+primary-backup-letter-reject = 不行，我在视图 { $view-number }
+primary-backup-letter-heartbeat = { $restarted ->
+    [true] 我重启了
+   *[other] 我还活着
+}
+primary-backup-letter-view = 视图 { $view-number }：{ $view-servers-first } 为首
+primary-backup-card-disk-number = 视图 { $number }

@@ -129,3 +129,30 @@ quorum-store-rule-hand-off = Hinted handoff.
 quorum-store-rule-hand-off-about = As a substitute, keep offering a hinted write to its replica, which saves it and acknowledges it. Only then delete your copy.
 quorum-store-rule-sync = Anti-entropy.
 quorum-store-rule-sync-about = This is optional. As a replica, regularly send your data to the next replica, which merges it with its own.
+
+quorum-store-letter-request = { $version ->
+   *[other] Update { $key }
+}
+quorum-store-letter-request-otherwise = Look up { $key }
+quorum-store-letter-reply = { $result ->
+    [written] Your write is saved
+    [read] { $versions ->
+        [0] I found no value
+        [1] It’s { $versions-first }
+       *[other] I found { $versions } versions
+    }
+   *[other] Too few answered
+}
+quorum-store-letter-write = Keep { $key } for { $hint }
+quorum-store-letter-write-otherwise = Store { $item }
+quorum-store-letter-ack = Got it
+quorum-store-letter-read = What’s your { $key }?
+quorum-store-letter-value = { $versions ->
+    [0] I have no value
+    [1] I have { $versions-first }
+   *[other] I have { $versions } versions
+}
+quorum-store-letter-repair = Catch up on { $key }
+quorum-store-letter-handoff = I kept { $key } for you
+quorum-store-letter-handoff-ack = I have { $key } now
+quorum-store-letter-sync = Here’s all my data

@@ -122,3 +122,30 @@ quorum-store-rule-hand-off = 提示移交。
 quorum-store-rule-hand-off-about = 作为替补节点，反复把代存的写入交给对应的副本，由它保存并确认。之后才能删除你的那一份。
 quorum-store-rule-sync = 反熵。
 quorum-store-rule-sync-about = 这是可选的。作为副本，定期把自己的数据发给下一个副本，由它与自己的数据合并。
+
+quorum-store-letter-request = { $version ->
+   *[other] 请更新 { $key }
+}
+quorum-store-letter-request-otherwise = 请查询 { $key }
+quorum-store-letter-reply = { $result ->
+    [written] 你的写入已保存
+    [read] { $versions ->
+        [0] 没读到值
+        [1] 是 { $versions-first }
+       *[other] 读到 { $versions } 个版本
+    }
+   *[other] 回复的服务器太少
+}
+quorum-store-letter-write = 替 { $hint } 代存 { $key }
+quorum-store-letter-write-otherwise = 请保存 { $item }
+quorum-store-letter-ack = 收到
+quorum-store-letter-read = 你的 { $key } 是什么？
+quorum-store-letter-value = { $versions ->
+    [0] 我没有值
+    [1] 我有 { $versions-first }
+   *[other] 我有 { $versions } 个版本
+}
+quorum-store-letter-repair = 你的 { $key } 过时了
+quorum-store-letter-handoff = 我替你存了 { $key }
+quorum-store-letter-handoff-ack = 我有 { $key } 了
+quorum-store-letter-sync = 这是我的全部数据

@@ -105,3 +105,32 @@ sharding-rule-clean-up = Clean up.
 sharding-rule-clean-up-about = As a shard, delete your orphans after a while, except those that are still moving to you.
 sharding-rule-log = Log.
 sharding-rule-log-about = The directory and each shard are a group of servers that run Raft. As a group’s leader, put each message into the log, and only act once it’s committed. Followers execute it silently. A group of one uses its disk instead.
+
+sharding-letter-raft = Raft, within our group
+sharding-letter-request = Please: { $command }
+sharding-letter-reply = { $answer-first ->
+   *[other] { $answer ->
+        [1] I found 1 key
+       *[other] I found { $answer } keys
+    }
+}
+sharding-letter-reply-otherwise = { $answer ->
+    [ok] Done
+    [nothing] There’s no value
+   *[other] Answer: { $answer }
+}
+sharding-letter-scan = List your keys
+sharding-letter-wrong-shard = Wrong shard
+sharding-letter-get-map = Send me the map
+sharding-letter-map = Here’s map version { $version }
+sharding-letter-split = Split at { $key }
+sharding-letter-move = Move { $key }’s range to { $shard }
+sharding-letter-donate = Give range { $range } to { $recipient }
+sharding-letter-copy = A copy of range { $moving-range }
+sharding-letter-copied = Got the copy
+sharding-letter-changes = Here are the changes
+sharding-letter-ready = I’m ready to take over
+sharding-letter-commit-move = Commit the move
+sharding-letter-release = The move is committed
+sharding-letter-released = Got it
+sharding-card-memory-map = Map version { $map-version }

@@ -96,3 +96,32 @@ sharding-rule-clean-up = 清理。
 sharding-rule-clean-up-about = 作为分片，过一段时间后删除孤儿数据，但正在迁入的除外。
 sharding-rule-log = 日志。
 sharding-rule-log-about = 目录和每个分片各是一组运行 Raft 的服务器。作为组的领导者，把每条消息写入日志，提交之后才行动。跟随者只执行，不回复。只有一台服务器的组改用自己的磁盘。
+
+sharding-letter-raft = 组内的 Raft 消息
+sharding-letter-request = 请求：{ $command }
+sharding-letter-reply = { $answer-first ->
+   *[other] { $answer ->
+        [1] 找到 1 个键
+       *[other] 找到 { $answer } 个键
+    }
+}
+sharding-letter-reply-otherwise = { $answer ->
+    [ok] 完成
+    [nothing] 没有值
+   *[other] 结果：{ $answer }
+}
+sharding-letter-scan = 请列出你的键
+sharding-letter-wrong-shard = 找错分片了
+sharding-letter-get-map = 把映射表发给我
+sharding-letter-map = 这是第 { $version } 版映射表
+sharding-letter-split = 在 { $key } 处拆分
+sharding-letter-move = { $key } 的范围迁到 { $shard }
+sharding-letter-donate = 把 { $range } 交给 { $recipient }
+sharding-letter-copy = 范围 { $moving-range } 的副本
+sharding-letter-copied = 副本已收到
+sharding-letter-changes = 这是之后的改动
+sharding-letter-ready = 我可以接手了
+sharding-letter-commit-move = 请提交迁移
+sharding-letter-release = 迁移已提交
+sharding-letter-released = 收到
+sharding-card-memory-map = 第 { $map-version } 版映射表

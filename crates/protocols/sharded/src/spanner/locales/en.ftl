@@ -52,7 +52,7 @@ spanner-balance = { $key }: { $value }
 spanner-follower = follower
 spanner-uncertain = clock ±{ $ms } ms
 spanner-locked = locked
-spanner-waiting = waits for { $timestamp }
+spanner-waiting = waits until { $timestamp }
 spanner-leads = { $node } becomes its group’s leader
 spanner-begins = { $node } begins “{ $request }”
 spanner-reads-at = { $node }’s time is between { $earliest } and { $latest }, so it reads at the later one
@@ -94,3 +94,22 @@ spanner-rule-retry = Retry.
 spanner-rule-retry-about = As a client, repeat an unanswered message to all servers of its group. After an abort, begin again, but keep the transaction’s age.
 spanner-rule-log = Log.
 spanner-rule-log-about = Each group runs Raft. As its leader, put each message into the log with your clock’s interval, and only act once it’s committed. Followers execute it silently. A group of one uses its disk instead.
+
+spanner-letter-read = Lock and read
+spanner-letter-read-at = Read as of { $timestamp }
+spanner-letter-value = It’s { $version-value }
+spanner-letter-commit = { $write ->
+    [none] Commit. I only read { $key }
+   *[other] Commit { $key } = { $write }
+}
+spanner-letter-prepared = I’m prepared
+spanner-letter-inquiry = Abort, unless decided
+spanner-letter-outcome = { $timestamp ->
+    [none] Aborted
+   *[other] Committed at { $timestamp }
+}
+spanner-letter-raft = { $entries ->
+    [0] I’m still the leader
+   *[other] Add this to your log
+}
+spanner-letter-raft-otherwise = A Raft message

@@ -94,3 +94,22 @@ spanner-rule-retry = 重试。
 spanner-rule-retry-about = 作为客户端，消息没有得到回复，就向该组的所有服务器重发。事务被中止后就重新开始，但沿用最初的开始时间。
 spanner-rule-log = 日志。
 spanner-rule-log-about = 每个组都运行 Raft。作为领导者，把每条消息连同自己时钟的区间写入日志，提交之后才行动。跟随者只执行，不回复。只有一台服务器的组改用自己的磁盘。
+
+spanner-letter-read = 加锁并读取
+spanner-letter-read-at = 读 { $timestamp } 时的值
+spanner-letter-value = 是 { $version-value }
+spanner-letter-commit = { $write ->
+    [none] 请提交，{ $key } 只读不写
+   *[other] 请提交 { $key } = { $write }
+}
+spanner-letter-prepared = 我已准备
+spanner-letter-inquiry = 还没决定就中止
+spanner-letter-outcome = { $timestamp ->
+    [none] 已中止
+   *[other] 已在 { $timestamp } 提交
+}
+spanner-letter-raft = { $entries ->
+    [0] 我还是领导者
+   *[other] 请追加到日志
+}
+spanner-letter-raft-otherwise = Raft 组内消息

@@ -73,3 +73,14 @@ snapshot-rule-collect = Collect.
 snapshot-rule-collect-about = As c1, add up the reports once you have one from every bank, including your own.
 snapshot-rule-photo = Photo.
 snapshot-rule-photo-about = This is only for comparison. If you’re asked for a photo, record your balance, and send no markers.
+
+snapshot-letter-transfer = { $coins ->
+    [1] Here’s 1 coin
+   *[other] Here are { $coins } coins
+}
+snapshot-letter-marker = Marker: I took my photo
+snapshot-letter-report = My part is { $coins }
+snapshot-card-memory-photo = { $photo ->
+    [none] { "" }
+   *[other] Photo: { $photo }
+}

@@ -48,3 +48,14 @@ snapshot-rule-collect = 汇总。
 snapshot-rule-collect-about = 作为 c1，收齐每家银行（包括自己）的报告后，把它们加起来。
 snapshot-rule-photo = 拍照。
 snapshot-rule-photo-about = 这条规则只用于对比。被要求拍照时，只记录余额，不发标记。
+
+snapshot-letter-transfer = { $coins ->
+    [1] 给你 1 枚硬币
+   *[other] 给你 { $coins } 枚硬币
+}
+snapshot-letter-marker = 标记：我拍过照了
+snapshot-letter-report = 我这部分是 { $coins } 枚
+snapshot-card-memory-photo = { $photo ->
+    [none] { "" }
+   *[other] 照片：{ $photo }
+}

@@ -113,3 +113,16 @@ stream-rule-roll-back = Roll back.
 stream-rule-roll-back-about = Go back to your part of that checkpoint, report that you’re ready, and ignore the stream from other attempts. As the sink, first commit the transactions that the checkpoint names, and abort all others.
 stream-rule-start = Start.
 stream-rule-start-about = At your first start, begin with attempt 0. After a crash, wait to be restored. As the coordinator, treat your own restart as a failure.
+
+stream-letter-record = Here’s { $item }
+stream-letter-barrier = Barrier { $number }
+stream-letter-trigger = Start checkpoint { $number }
+stream-letter-saved = My part of checkpoint { $part-number }
+stream-letter-complete = Checkpoint { $number } is saved
+stream-letter-failed = I had to stop
+stream-letter-restore = { $checkpoint-number ->
+    [0] Go back to the start
+   *[other] Go back to checkpoint { $checkpoint-number }
+}
+stream-letter-ready = I’m ready
+stream-letter-start = Start sending again

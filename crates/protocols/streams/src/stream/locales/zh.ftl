@@ -102,3 +102,16 @@ stream-rule-roll-back = 回退。
 stream-rule-roll-back-about = 回到该检查点中属于自己的状态，报告就绪，并忽略其他尝试的数据流。作为输出端，先提交检查点列出的事务，再中止其余所有事务。
 stream-rule-start = 启动。
 stream-rule-start-about = 首次启动时从第 0 次尝试开始。崩溃之后等待恢复。作为协调者，把自己的重启也当作一次故障。
+
+stream-letter-record = 给你：{ $item }
+stream-letter-barrier = 屏障 { $number }
+stream-letter-trigger = 开始检查点 { $number }
+stream-letter-saved = 检查点 { $part-number }：我这部分
+stream-letter-complete = 检查点 { $number } 已保存
+stream-letter-failed = 我停下了
+stream-letter-restore = { $checkpoint-number ->
+    [0] 回到起点
+   *[other] 回到检查点 { $checkpoint-number }
+}
+stream-letter-ready = 我已就绪
+stream-letter-start = 继续发送

@@ -74,3 +74,23 @@ autoscaler-rule-restart = Restart.
 autoscaler-rule-restart-about = As the controller, begin with the saved number of workers in your window.
 autoscaler-rule-retry = Retry.
 autoscaler-rule-retry-about = As a client, retry after a rejection or a timeout, if the retry limit and your budget allow it. Otherwise, give up.
+
+autoscaler-letter-job = Please handle this
+autoscaler-letter-done = Done
+autoscaler-letter-busy = No room for this job
+autoscaler-letter-poll = { $is-wanted ->
+    [true] How busy are you?
+   *[other] I don’t need you now
+}
+autoscaler-letter-report = { $is-ready ->
+    [true] { $usage ->
+        [none] I’m ready
+       *[other] I’m { $usage }% busy
+    }
+   *[other] I’m not ready
+}
+autoscaler-letter-start = Start your worker
+autoscaler-letter-stop = Stop your worker
+autoscaler-letter-ready = I’m ready for jobs
+autoscaler-card-memory-ready = { $ready } ready
+autoscaler-card-timer-boot = Boot

@@ -74,3 +74,23 @@ autoscaler-rule-restart = 重启。
 autoscaler-rule-restart-about = 作为控制器，先把保存的工作节点数放进窗口。
 autoscaler-rule-retry = 重试。
 autoscaler-rule-retry-about = 作为客户端，被拒绝或超时后，只要重试次数和预算都允许就重试，否则放弃。
+
+autoscaler-letter-job = 请处理这个请求
+autoscaler-letter-done = 完成了
+autoscaler-letter-busy = 接不下这个任务
+autoscaler-letter-poll = { $is-wanted ->
+    [true] 你有多忙？
+   *[other] 现在不需要你
+}
+autoscaler-letter-report = { $is-ready ->
+    [true] { $usage ->
+        [none] 我已就绪
+       *[other] 我的使用率是 { $usage }%
+    }
+   *[other] 我没有就绪
+}
+autoscaler-letter-start = 请启动工作节点
+autoscaler-letter-stop = 请停掉工作节点
+autoscaler-letter-ready = 我可以接任务了
+autoscaler-card-memory-ready = { $ready } 个就绪
+autoscaler-card-timer-boot = 启动

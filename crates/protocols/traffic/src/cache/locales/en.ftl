@@ -107,3 +107,26 @@ cache-rule-bypass = Bypass.
 cache-rule-bypass-about = As a web server, read the database without a lease if your connection to the cache breaks twice in a row. Don’t fill the cache with that row.
 cache-rule-restart = Restart.
 cache-rule-restart-about = As the cache, restart without rows or leases. Count your starts, and put that number into each token, so that no token repeats.
+
+cache-letter-get = Do you have { $key }?
+cache-letter-hit = { $row-version ->
+    [0] Hit: here’s { $row-key }
+   *[other] Hit: { $row-key } = { $row-value }
+}
+cache-letter-miss = Miss: I don’t have it
+cache-letter-wait = Wait, then ask again
+cache-letter-set = { $row-version ->
+    [0] Set { $row-key }
+   *[other] Set { $row-key } = { $row-value }
+}
+cache-letter-read = Look up { $key }
+cache-letter-row = { $row-version ->
+    [0] Here’s { $row-key }
+   *[other] I have { $row-key } = { $row-value }
+}
+cache-letter-write = Write { $key } = { $value }
+cache-letter-written = It’s committed
+cache-letter-busy = My queue is full
+cache-letter-delete = Delete { $key }
+cache-letter-deleted = I’ve deleted { $key }
+cache-card-memory-leases = Expects a Set

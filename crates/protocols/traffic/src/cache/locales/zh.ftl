@@ -100,3 +100,26 @@ cache-rule-bypass = 绕过缓存。
 cache-rule-bypass-about = 作为 Web 服务器，与缓存的连接连续断开两次，就不带租约直接读数据库。读到的行不回填。
 cache-rule-restart = 重启。
 cache-rule-restart-about = 作为缓存，重启后没有数据，也没有租约。记下启动次数，并把它放进每个令牌，这样令牌就不会重复。
+
+cache-letter-get = 有 { $key } 吗？
+cache-letter-hit = { $row-version ->
+    [0] 命中：{ $row-key }
+   *[other] 命中：{ $row-key } = { $row-value }
+}
+cache-letter-miss = 未命中：我这里没有
+cache-letter-wait = 等一下再来问
+cache-letter-set = { $row-version ->
+    [0] 存入 { $row-key }
+   *[other] 存入 { $row-key } = { $row-value }
+}
+cache-letter-read = 请查询 { $key }
+cache-letter-row = { $row-version ->
+    [0] 这是 { $row-key }
+   *[other] 查到 { $row-key } = { $row-value }
+}
+cache-letter-write = 写入 { $key } = { $value }
+cache-letter-written = 已提交
+cache-letter-busy = 我的队列已满
+cache-letter-delete = 删除 { $key }
+cache-letter-deleted = 已删除 { $key }
+cache-card-memory-leases = 等待回填

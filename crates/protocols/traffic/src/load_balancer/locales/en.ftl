@@ -109,3 +109,12 @@ traffic-rule-breaker = Circuit breaker.
 traffic-rule-breaker-about = This is optional too. As a client, after several failures in a row, fail all attempts for a second without sending them. Then send one as a trial, and resume if it succeeds.
 traffic-rule-broken = Broken worker.
 traffic-rule-broken-about = This is a fault that you can cause. After “break”, a worker fails every new job at once until it restarts, but still answers probes.
+
+traffic-letter-job = Please handle this
+traffic-letter-done = Done
+traffic-letter-busy = The queue is full
+traffic-letter-no-worker = No worker is healthy
+traffic-letter-probe = Are you alive?
+traffic-letter-alive = I’m alive
+traffic-letter-failed = Sorry, it failed
+traffic-letter-break = Break { $worker }

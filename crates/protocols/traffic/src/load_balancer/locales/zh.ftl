@@ -109,3 +109,12 @@ traffic-rule-breaker = 熔断。
 traffic-rule-breaker-about = 这也是可选的。作为客户端，连续失败若干次后，一秒内的尝试都直接失败，不再发出。之后放行一个作为试探，成功了就恢复正常。
 traffic-rule-broken = 故障节点。
 traffic-rule-broken-about = 这是你可以制造的故障。收到“break”之后，工作节点让每个新任务立刻失败，直到重启为止，但仍然回应探测。
+
+traffic-letter-job = 请处理这个请求
+traffic-letter-done = 完成了
+traffic-letter-busy = 队列已满
+traffic-letter-no-worker = 没有健康的工作节点
+traffic-letter-probe = 你还活着吗？
+traffic-letter-alive = 我还活着
+traffic-letter-failed = 抱歉，出错了
+traffic-letter-break = 让 { $worker } 出故障

@@ -106,3 +106,38 @@ search-rule-index = Add a document.
 search-rule-index-about = As the coordinator, send one document at a time to all copies of its shard. Once all have saved it, make it visible and confirm. If one doesn’t answer, report an error.
 search-rule-restart = Restart.
 search-rule-restart-about = As a copy, rebuild your index from disk. Say that you’re unavailable until that’s done, or if you lack a visible document. As the coordinator, forget your open searches.
+
+search-letter-search = { $query-page ->
+    [1] Search { $query-word }
+   *[other] Page { $query-page } for “{ $query-word }”
+}
+search-letter-results = Top words: { $page-words }
+search-letter-results-otherwise = { $page-missing ->
+    [0] { $page-hits ->
+        [0] No results
+        [1] 1 result
+       *[other] { $page-hits } results
+    }
+   *[other] { $page-hits } found, incomplete
+}
+search-letter-error = Sorry, it failed
+search-letter-query = Any hits for “{ $query-word }”?
+search-letter-hits = { $hits ->
+    [0] I have no hits
+    [1] Here’s 1 hit
+   *[other] Here are { $hits } hits
+}
+search-letter-unavailable = I can’t answer now
+search-letter-count = Count your words
+search-letter-counts = Here are my counts
+search-letter-fetch = Send these documents
+search-letter-documents = Here are the documents
+search-letter-cancel = Never mind
+search-letter-index = Add this document
+search-letter-store = Store this document
+search-letter-indexed = It’s searchable now
+search-letter-stored = I’ve stored it
+search-card-memory-hedges = { $hedges ->
+    [0] { "" }
+   *[other] { $hedges } hedged
+}

@@ -102,3 +102,38 @@ search-rule-index = 添加文档。
 search-rule-index-about = 作为协调者，一次把一篇文档发给所属分片的全部副本。全部保存之后，才让它可见并确认。有副本不回复，就报错。
 search-rule-restart = 重启。
 search-rule-restart-about = 作为副本，从磁盘重建索引。重建完成之前，或者缺少某篇可见文档时，都回复不可用。作为协调者，忘掉未结束的搜索。
+
+search-letter-search = { $query-page ->
+    [1] 搜索 { $query-word }
+   *[other] “{ $query-word }”第 { $query-page } 页
+}
+search-letter-results = { $page-words } 个高频词
+search-letter-results-otherwise = { $page-missing ->
+    [0] { $page-hits ->
+        [0] 没有结果
+        [1] 1 条结果
+       *[other] { $page-hits } 条结果
+    }
+   *[other] { $page-hits } 条结果，不完整
+}
+search-letter-error = 抱歉，出错了
+search-letter-query = 有“{ $query-word }”吗？
+search-letter-hits = { $hits ->
+    [0] 我没有命中
+    [1] 给你 1 条命中
+   *[other] 给你 { $hits } 条命中
+}
+search-letter-unavailable = 我现在无法回答
+search-letter-count = 请统计词频
+search-letter-counts = 这是我的词频
+search-letter-fetch = 把这些文档发给我
+search-letter-documents = 这是你要的文档
+search-letter-cancel = 不用查了
+search-letter-index = 请添加这篇文档
+search-letter-store = 请保存这篇文档
+search-letter-indexed = 现在能搜到了
+search-letter-stored = 已保存
+search-card-memory-hedges = { $hedges ->
+    [0] { "" }
+   *[other] 对冲 { $hedges } 次
+}

@@ -69,3 +69,23 @@ service-mesh-rule-shed = Shed load.
 service-mesh-rule-shed-about = If your queue is full, reject the new call at once.
 service-mesh-rule-configure = Configure.
 service-mesh-rule-configure-about = This is your tool for experiments. It changes a service’s work or attempts, or breaks the service, until it restarts.
+
+service-mesh-letter-call = { $has-budget ->
+    [true] Answer within { $ms } ms
+   *[other] Part of a retry, { $ms } ms left
+}
+service-mesh-letter-call-otherwise = { $has-budget ->
+    [true] Please handle this
+   *[other] This is part of a retry
+}
+service-mesh-letter-done = Done
+service-mesh-letter-failed = { $is-final ->
+    [true] It failed. Don’t retry
+   *[other] Sorry, it failed
+}
+service-mesh-letter-configure = Use this new setting
+service-mesh-card-memory-calls = { $calls ->
+    [0] { "" }
+    [1] Got 1 call
+   *[other] Got { $calls } calls
+}

@@ -66,3 +66,23 @@ service-mesh-rule-shed = 减载。
 service-mesh-rule-shed-about = 队列满了，就立即拒绝新的调用。
 service-mesh-rule-configure = 配置。
 service-mesh-rule-configure-about = 这是你做实验的工具。它能修改服务的耗时或尝试次数，或者弄坏服务，直到服务重启为止。
+
+service-mesh-letter-call = { $has-budget ->
+    [true] 请在 { $ms } 毫秒内回复
+   *[other] 属于重试，限 { $ms } 毫秒
+}
+service-mesh-letter-call-otherwise = { $has-budget ->
+    [true] 请处理这个调用
+   *[other] 这个调用属于重试
+}
+service-mesh-letter-done = 完成了
+service-mesh-letter-failed = { $is-final ->
+    [true] 出错了，不要重试
+   *[other] 抱歉，出错了
+}
+service-mesh-letter-configure = 请使用新设置
+service-mesh-card-memory-calls = { $calls ->
+    [0] { "" }
+    [1] 收到 1 次调用
+   *[other] 收到 { $calls } 次调用
+}

@@ -223,3 +223,42 @@ zab-rule-watch = Keep in touch.
 zab-rule-watch-about = The leader pings its followers. Give up your role if you lose your leader or your quorum.
 zab-rule-client = Client.
 zab-rule-client-about = Number each command, and send it until you get an answer. After a timeout, try the next server.
+
+zab-letter-notification = { $state ->
+    [looking] I vote for { $leader }
+    [following] I follow { $leader }
+   *[other] I’m the leader
+}
+zab-letter-follower-info = I’ll follow you
+zab-letter-leader-info = Accept epoch { $epoch }?
+zab-letter-ack-epoch = { $current-epoch ->
+    [none] I already accepted it
+   *[other] I accept the epoch
+}
+zab-letter-diff = { $txns ->
+    [0] Nothing to add
+   *[other] Add what you missed
+}
+zab-letter-trunc = Drop your extra changes
+zab-letter-snap = Here’s my snapshot
+zab-letter-new-leader = Save my history
+zab-letter-up-to-date = Start serving clients
+zab-letter-proposal = Save “{ $item }”
+zab-letter-ack = Got it
+zab-letter-commit = Deliver { $zxid }
+zab-letter-ping = Are you there?
+zab-letter-pong = I’m here
+zab-letter-request = { $item }
+zab-letter-reply = { $answer ->
+    [ok] Done
+    [nothing] It has no value
+   *[other] It’s { $answer }
+}
+zab-letter-reply-otherwise = { $ask-instead ->
+    [none] I’m not the primary
+   *[other] Try { $ask-instead }
+}
+zab-card-disk-accepted-epoch = { $accepted-epoch ->
+    [0] { "" }
+   *[other] Epoch { $accepted-epoch }
+}

@@ -196,3 +196,42 @@ zab-rule-watch = 保持联系。
 zab-rule-watch-about = 领导者定期 ping 跟随者。失去领导者或法定人数时，就放弃自己的角色。
 zab-rule-client = 客户端。
 zab-rule-client-about = 给每条命令编号，反复发送，直到得到回答。超时后就换下一台服务器。
+
+zab-letter-notification = { $state ->
+    [looking] 我投给 { $leader }
+    [following] 我跟随 { $leader }
+   *[other] 我是领导者
+}
+zab-letter-follower-info = 我来跟随你
+zab-letter-leader-info = 请接受纪元 { $epoch }
+zab-letter-ack-epoch = { $current-epoch ->
+    [none] 我之前已接受过
+   *[other] 我接受这个纪元
+}
+zab-letter-diff = { $txns ->
+    [0] 没有要补的
+   *[other] 补上你缺的事务
+}
+zab-letter-trunc = 删掉你多出的事务
+zab-letter-snap = 这是我的快照
+zab-letter-new-leader = 请保存我的历史
+zab-letter-up-to-date = 开始服务客户端
+zab-letter-proposal = 保存“{ $item }”
+zab-letter-ack = 收到
+zab-letter-commit = 交付 { $zxid }
+zab-letter-ping = 你还在吗？
+zab-letter-pong = 我在
+zab-letter-request = { $item }
+zab-letter-reply = { $answer ->
+    [ok] 完成
+    [nothing] 它没有值
+   *[other] 是 { $answer }
+}
+zab-letter-reply-otherwise = { $ask-instead ->
+    [none] 我不是主节点
+   *[other] 去问 { $ask-instead }
+}
+zab-card-disk-accepted-epoch = { $accepted-epoch ->
+    [0] { "" }
+   *[other] 纪元 { $accepted-epoch }
+}

@@ -130,3 +130,71 @@ zookeeper-rule-look = Look first.
 zookeeper-rule-look-about = If the answer to that create is lost, look for a znode with your session’s ID in its name. Only create another one if there’s none.
 zookeeper-rule-fence = Fence.
 zookeeper-rule-fence-about = With the lock, read the counter, work, and write. Send your znode’s number plus one as a token. With fencing, the counter rejects a token that’s lower than the highest it has seen.
+
+zookeeper-letter-connect = { $attempt ->
+    [0] Open a session
+   *[other] Continue my session
+}
+zookeeper-letter-connected = You’re connected
+zookeeper-letter-expired = Your session has ended
+zookeeper-letter-call = { $op ->
+    [sync] Catch up first
+    [close] End my session
+   *[other] { $op }
+}
+zookeeper-letter-answer = { $outcome ->
+    [created] Created it
+    [version] It’s at version { $version }
+    [data] It’s { $data }, version { $version }
+    [children] { $names ->
+        [1] It has 1 child
+       *[other] It has { $names } children
+    }
+    [failed] { $why ->
+        [no-node] No such znode
+        [node-exists] It already exists
+        [bad-version] Wrong version
+       *[other] That failed
+    }
+   *[other] Done
+}
+zookeeper-letter-event = { $change ->
+    [created] { $path } was created
+    [deleted] Watched znode deleted
+   *[other] { $path } has changed
+}
+zookeeper-letter-heartbeat = I’m still here
+zookeeper-letter-alive = I hear you
+zookeeper-letter-forward = My client has a write
+zookeeper-letter-touch = My client is alive
+zookeeper-letter-sync = Have I missed anything?
+zookeeper-letter-synced = You’ve caught up
+zookeeper-letter-read = What’s the count?
+zookeeper-letter-value = It’s { $value }
+zookeeper-letter-write = Set it to { $value }
+zookeeper-letter-written = Saved
+zookeeper-letter-fenced = Your token is too old
+zookeeper-letter-notification = { $state ->
+    [looking] I vote for { $leader }
+    [following] I follow { $leader }
+   *[other] I’m the leader
+}
+zookeeper-letter-follower-info = I’ll follow you
+zookeeper-letter-leader-info = Accept epoch { $epoch }?
+zookeeper-letter-ack-epoch = { $current-epoch ->
+    [none] I already accepted it
+   *[other] I accept the epoch
+}
+zookeeper-letter-diff = { $txns ->
+    [0] Nothing to add
+   *[other] Add what you missed
+}
+zookeeper-letter-trunc = Drop your extra changes
+zookeeper-letter-snap = Here’s my snapshot
+zookeeper-letter-new-leader = Save my history
+zookeeper-letter-up-to-date = Start serving clients
+zookeeper-letter-proposal = Save change { $zxid }
+zookeeper-letter-ack = Got it
+zookeeper-letter-commit = Commit { $zxid }
+zookeeper-letter-ping = Are you there?
+zookeeper-letter-pong = I’m here

@@ -130,3 +130,71 @@ zookeeper-rule-look = 先找再建。
 zookeeper-rule-look-about = 如果这次 create 的应答丢了，先找名字里带有自己会话 ID 的节点。找不到才再创建一个。
 zookeeper-rule-fence = 隔离。
 zookeeper-rule-fence-about = 持有锁时，读取计数器，进行处理，然后写入。把自己节点的序号加一，作为令牌一并发送。启用隔离后，计数器拒绝比它见过的最大令牌更小的令牌。
+
+zookeeper-letter-connect = { $attempt ->
+    [0] 请开一个会话
+   *[other] 请继续我的会话
+}
+zookeeper-letter-connected = 你已连上
+zookeeper-letter-expired = 你的会话已结束
+zookeeper-letter-call = { $op ->
+    [sync] 请先追上进度
+    [close] 请结束我的会话
+   *[other] { $op }
+}
+zookeeper-letter-answer = { $outcome ->
+    [created] 已创建
+    [version] 版本是 { $version }
+    [data] 是 { $data }，版本 { $version }
+    [children] { $names ->
+        [1] 有 1 个子节点
+       *[other] 有 { $names } 个子节点
+    }
+    [failed] { $why ->
+        [no-node] 没有这个 znode
+        [node-exists] 它已存在
+        [bad-version] 版本不对
+       *[other] 失败了
+    }
+   *[other] 完成
+}
+zookeeper-letter-event = { $change ->
+    [created] { $path } 已创建
+    [deleted] 监听的 znode 已删除
+   *[other] { $path } 变了
+}
+zookeeper-letter-heartbeat = 我还在
+zookeeper-letter-alive = 听到了
+zookeeper-letter-forward = 我的客户端要写入
+zookeeper-letter-touch = 我的客户端还活着
+zookeeper-letter-sync = 我漏掉什么了吗？
+zookeeper-letter-synced = 你已追上进度
+zookeeper-letter-read = 计数是多少？
+zookeeper-letter-value = 是 { $value }
+zookeeper-letter-write = 改成 { $value }
+zookeeper-letter-written = 已保存
+zookeeper-letter-fenced = 你的令牌太旧了
+zookeeper-letter-notification = { $state ->
+    [looking] 我投给 { $leader }
+    [following] 我跟随 { $leader }
+   *[other] 我是领导者
+}
+zookeeper-letter-follower-info = 我来跟随你
+zookeeper-letter-leader-info = 请接受纪元 { $epoch }
+zookeeper-letter-ack-epoch = { $current-epoch ->
+    [none] 我之前已接受过
+   *[other] 我接受这个纪元
+}
+zookeeper-letter-diff = { $txns ->
+    [0] 没有要补的
+   *[other] 补上你缺的事务
+}
+zookeeper-letter-trunc = 删掉你多出的事务
+zookeeper-letter-snap = 这是我的快照
+zookeeper-letter-new-leader = 请保存我的历史
+zookeeper-letter-up-to-date = 开始服务客户端
+zookeeper-letter-proposal = 保存事务 { $zxid }
+zookeeper-letter-ack = 收到
+zookeeper-letter-commit = 提交 { $zxid }
+zookeeper-letter-ping = 你还在吗？
+zookeeper-letter-pong = 我在
