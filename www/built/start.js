@@ -62,17 +62,12 @@
     }
   };
 
-  // Reading the position when the live page takes over would force a layout of both pages.
-  let scrolled = 0;
-  text.addEventListener("scroll", event => { scrolled = event.target.scrollTop; }, true);
-
   const live = new Promise(done => addEventListener("DOMContentLoaded", () => {
     const app = document.getElementById("app");
     new MutationObserver((_, observer) => {
       if (!app.firstElementChild || app.querySelector("[data-loading]")) return;
       observer.disconnect();
       text.remove();
-      if (scrolled) app.querySelector(".scroll")?.scrollTo({ top: scrolled });
       done();
     }).observe(app, { childList: true, subtree: true, attributeFilter: ["data-loading"] });
   }));

@@ -73,7 +73,7 @@ export function drawSetup(language, lesson, step, say) {
  * @type {(language: Language, signal: AbortSignal) => void}
  */
 export function showApiInText(language, signal) {
-  const pane = document.querySelector(".app .left"), snippets = new Map(Object.entries(API[language]));
+  const pane = document.querySelector(".narration"), snippets = new Map(Object.entries(API[language]));
   if (!pane || signal.aborted) return;
   /** @type {Map<Text, string>} */
   const originals = new Map();

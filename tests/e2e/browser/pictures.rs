@@ -40,7 +40,7 @@ fn figure_8_is_won_on_the_picture_and_its_recap_shows_earlier_events() {
             page.focus_on(".card [data-shortcut=r]");
             page.press("Enter");
             page.focus_on(".subject [data-node=n5][data-status=up]");
-            walk::continue_until(page, "the win", "one('[data-outcome=won]') != null");
+            walk::screen::go_on_until(page, "the win", "one('[data-outcome=won]') != null");
             page.see("[data-stake=write].broken");
             assert_eq!((tickets(".item"), tickets(".erased")), (4, 3));
             page.read("[data-outcome=won]", "overwrote her write");
@@ -104,7 +104,7 @@ fn a_flow_shows_its_cut_links_and_a_silent_worker_is_not_booting() {
         page.click("[data-button=cut-workers]");
         page.read(".subject [data-node=n3]", "cut off");
         page.hurry();
-        walk::continue_until(page, "three silent workers", "one('.capacity[data-ready=\"1\"]') != null");
+        walk::screen::go_on_until(page, "three silent workers", "one('.capacity[data-ready=\"1\"]') != null");
         page.read(".capacity", "0 booting");
     });
 }
@@ -113,10 +113,10 @@ fn a_flow_shows_its_cut_links_and_a_silent_worker_is_not_booting() {
 fn a_double_click_only_delays_a_message_once() {
     visit("picture-double-click", LAPTOP.still(), |page| {
         open(page, "refund-first");
-        walk::continue_until(page, "a held message", "one('[data-move=delay]') != null");
+        walk::screen::go_on_until(page, "a held message", "one('[data-move=delay]') != null");
         let clicks = "(button => [1, 2].map(detail => button.dispatchEvent(new MouseEvent('click', { bubbles: true, detail }))))";
         page.value(&format!("{clicks}(one('[data-move=delay]'))"), Value::Null);
-        walk::continue_until(page, "the end", "one('[data-outcome]') != null");
+        walk::screen::go_on_until(page, "the end", "one('[data-outcome]') != null");
         assert_eq!(page.value("one('.recap').textContent.match(/your move/g).length", Value::Null), 1);
     });
 }

@@ -63,9 +63,6 @@
   }).observe(document, { subtree: true, childList: true, characterData: true, attributeFilter: ["aria-label", "title"] });
 })();
 
-// On a phone, a lesson's text has the room of the controls until the reader asks for less text.
-window.showControls = () => [...document.querySelectorAll(".expand[aria-expanded=true]")].find(toggle => toggle.checkVisibility())?.click();
-
 let isScrolling = false;
 
 // The middle of an element's visible part, after scrolling to it if necessary. Fails if something else is there.
@@ -76,7 +73,6 @@ window.clickTarget = element => {
     const point = [middle(left, right, innerWidth), middle(top, bottom, innerHeight)];
     return element.contains(document.elementFromPoint(...point)) && point;
   };
-  if (!element.checkVisibility() && element.closest(".transport, .story")) showControls();
   element.closest(".unit:not([open]) ol")?.parentElement.querySelector("summary").click();
   if (!target()) {
     element.scrollIntoView({ block: "center", inline: "nearest", behavior: "instant" });

@@ -52,32 +52,13 @@ impl Page {
         self.store(&format!("quorum.progress.{lesson}"), &progress);
         self.go(&format!("#/lesson/{lesson}?edition=1"));
         self.see(&format!("[data-step={step}]"));
-        self.see(".drawing [data-node], [data-open-view]");
+        self.see(".node-card, [data-open-view]");
     }
 
-    /// Shows a pane, such as `Lesson`, `Stage` or `Inspector`. In a lesson, the inspector opens as the details: next to
-    /// the stage on a wide screen, and in place of the text on a narrow one.
+    /// Shows a pane of the sandbox or of a lab on a narrow screen, such as `Lesson`, `Stage` or `Inspector`.
     #[track_caller]
     pub fn show(&self, pane: &str) {
-        self.see(".app:not(:has([data-loading]))");
-        if pane == "Inspector" {
-            self.until(
-                "the controls",
-                "(showControls(), !one('.expand[aria-expanded=true]')?.checkVisibility())",
-                Value::Null,
-            );
-        }
-        let toggle = |button: &str, wanted: bool| {
-            let other = format!("[data-action={button}][aria-pressed={}]", !wanted);
-            if self.value("one(arg)?.checkVisibility() ?? false", other.as_str()) == true {
-                self.click(&other);
-                self.see(&format!("[data-action={button}][aria-pressed={wanted}]"));
-            }
-        };
-        toggle("details-below", pane == "Inspector");
-        if pane == "Inspector" {
-            toggle("details", true);
-        }
+        self.see(":is(.app, .screen):not(:has([data-loading]))");
         // Three tabs are also found by their icons, because tests in other languages need them.
         let find_tab = "all('.tab-bar button').findIndex(tab => tab.checkVisibility()
             && (tab.textContent.trim() === arg
@@ -86,6 +67,23 @@ impl Page {
         let tab = format!(".tab-bar button:nth-child({})", index + 1);
         self.click(&tab);
         self.see(&format!("{tab}[aria-current=page]"));
+    }
+
+    /// Opens a tab of a lesson's drawer: `rules`, `story`, `state` or `timeline`.
+    #[track_caller]
+    pub fn open_drawer(&self, tab: &str) {
+        self.see("[data-main]");
+        if self.count(".drawer") == 0 {
+            self.click("[data-action=details]");
+        }
+        self.click(&format!(".drawer [data-tab={tab}]"));
+    }
+
+    /// Chooses an item of a lesson's menu.
+    #[track_caller]
+    pub fn use_menu(&self, action: &str) {
+        self.click("[data-action=lesson-menu]");
+        self.click(&format!("#screen-menu [data-action={action}]"));
     }
 
     /// Starts the cluster from the sandbox's form, pauses it, and rewinds to the start.
@@ -133,13 +131,17 @@ impl Page {
     #[track_caller]
     pub fn digest(&self) -> String {
         self.clock();
-        self.value("one('.controls .clock').dataset.digest", Value::Null).as_str().unwrap_or_default().to_owned()
+        self.value("one('[data-digest]').dataset.digest", Value::Null).as_str().unwrap_or_default().to_owned()
     }
 
     /// Opens the share dialog, reads the link, and closes the dialog.
     #[track_caller]
     pub fn link(&self) -> String {
-        self.click("[data-action=share]");
+        if self.count(".screen") > 0 {
+            self.use_menu("share");
+        } else {
+            self.click("[data-action=share]");
+        }
         let link = self.until("a link", "one('dialog [name=link]')?.value", Value::Null);
         self.press("Escape");
         self.see_no("dialog[open]");
@@ -178,8 +180,7 @@ impl Page {
     /// Reads the cursor's position.
     #[track_caller]
     pub fn clock(&self) -> Clock {
-        let data =
-            self.until("the clock", "one('.controls .clock') && { ...one('.controls .clock').dataset }", Value::Null);
+        let data = self.until("the clock", "one('[data-digest]') && { ...one('[data-digest]').dataset }", Value::Null);
         let number = |key: &str| data[key].as_str().and_then(|number| number.parse().ok());
         let read = || Some(Clock { event: number("event")?, events: number("events")?, us: number("us")? });
         read().unwrap_or_else(|| self.fail("a clock with numbers", &data.to_string()))
@@ -188,7 +189,7 @@ impl Page {
     /// Waits until the cursor is after this event.
     #[track_caller]
     pub fn at_event(&self, event: u64) {
-        self.see(&format!(".clock[data-event='{event}']"));
+        self.see(&format!("[data-digest][data-event='{event}']"));
     }
 
     /// Clicks the button that steps forward one event.

@@ -10,6 +10,7 @@ mod fixes;
 mod form;
 mod grading;
 mod learner;
+mod letters;
 mod locks_compared;
 mod pictures;
 mod predictions;

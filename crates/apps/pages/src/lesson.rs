@@ -1,13 +1,18 @@
 //! A lesson's page: the text of its steps, without questions and results.
 
 use maud::html;
-use quorum_lesson_core::{Bundle, edition_folder, prose::plain, student_copy};
+use quorum_lesson_core::{
+    Bundle, Step, StepTask, edition_folder,
+    prose::{Block, Section, plain},
+    student_copy,
+};
 use quorum_protocol_list::family_of;
+use quorum_scene_core::i18n::with_names;
 
 use crate::{
     course::{LessonText, read},
-    page::{Page, head, header},
-    prose::blocks,
+    page::{Page, head},
+    prose::{blocks, inlines},
 };
 
 /// An assigned repair task needs the lesson's files, from which its buggy servers are made.
@@ -17,40 +22,58 @@ fn copy_for_students(folder: &str, json: &str) -> String {
     student_copy(&bundle.json)
 }
 
+fn answer_count(section: &Section) -> usize {
+    section.question.as_ref().map_or(0, |question| question.answers.len())
+}
+
+/// The class that the live page will give to this step, so that its goal doesn't move.
+fn layout(step: &Step) -> &'static str {
+    let Some(puzzle) = &step.frame.puzzle else {
+        return match step.ask {
+            StepTask::Do { .. } | StepTask::Watch { .. } => "has-no-moves",
+            StepTask::Reach { .. } | StepTask::Break { .. } | StepTask::Write { .. } => "has-many-moves",
+            _ => "has-column",
+        };
+    };
+    let has_button =
+        |verb: &str| puzzle.buttons.iter().flat_map(|button| &button.acts).any(|act| act.starts_with(verb));
+    let verbs = step.frame.controls.iter().flatten().filter(|verb| !has_button(verb));
+    if puzzle.buttons.len() + verbs.count() > 2 { "has-many-moves" } else { "" }
+}
+
 pub fn page(text: &LessonText) -> Page {
     let LessonText { json, lesson, prose } = text;
     let mut sections = lesson.steps.iter().filter_map(|step| prose.section(step.id()));
     let (steps, summary) = (lesson.steps.len(), plain(&prose.summary));
-    let is_puzzle = lesson.steps[0].frame.puzzle.is_some();
-    let body = html! {
-        div.app data-game=[is_puzzle.then_some("many")] data-details="false" data-pane="lesson" data-split="true" {
-            (header("../../", Some((&prose.title, &t!("step-of", step = 1_u32, of = steps)))))
-            main.panes {
-                // On a phone, the live page starts with its text slid up, except in a puzzle.
-                div.left { div.lesson { span.expand aria-expanded=(!is_puzzle) aria-hidden="true" {} div.scroll {
-                    div.kicker {
-                        span { (t!("task-step-of", number = 1_u32, all = steps)) }
-                        span { (t!("task-minutes", minutes = lesson.minutes)) }
-                    }
+    let first = sections.next();
+    let body = || {
+        html! {
+            div.screen {
+                header.lesson-bar {
+                    a.brand href="../../" aria-label=(t!("back-home")) { svg.logo viewBox="0 0 22 22" aria-hidden="true" { use href="#logo" {} } }
+                    b { (prose.title) }
                     ol.steps aria-hidden="true" { @for step in 0..steps { li.now[step == 0] { button disabled {} } } }
-                    @if let Some(first) = sections.next() {
-                        h1 { (first.title) }
-                        div.prose { (blocks(&first.body)) }
-                    }
-                    details.before {
-                        summary { (t!("read-ahead")) }
-                        div.prose {
-                            @for section in sections.chain(&prose.end).filter(|section| !section.body.is_empty()) {
-                                h2 { (section.title) }
-                                (blocks(&section.body))
+                }
+                main.below-bar { div.frame { div.step-view.(layout(&lesson.steps[0])) style={ "--answers:" (first.map_or(0, answer_count)) } {
+                    div.scene.cover tabindex="0" {
+                        p { (summary) }
+                        p.starting { (t!("engine-starting")) }
+                        details {
+                            summary { (t!("read-ahead")) }
+                            div.prose {
+                                @for section in sections.chain(&prose.end).filter(|section| !section.body.is_empty()) {
+                                    h2 { (section.title) }
+                                    (blocks(&section.body))
+                                }
                             }
                         }
                     }
-                } } }
-                div.middle { div.canvas.waiting { div.cover {
-                    h2 { (prose.title) }
-                    p { (summary) }
-                    p.starting { (t!("engine-starting")) }
+                    @if let Some(first) = first {
+                        div.narration tabindex="0" { div.narrator {
+                            h1.aim { @if let [Block::Paragraph(goal)] = &first.goal[..] { (inlines(goal)) } @else { (first.title) } }
+                            div.thought { (blocks(&first.body)) }
+                        } }
+                    }
                 } } }
             }
         }
@@ -64,7 +87,7 @@ pub fn page(text: &LessonText) -> Page {
     Page {
         path: text.path(),
         head: head(&prose.title, &summary),
-        body: body.into(),
+        body: with_names(prose.names_in(lesson.steps[0].id()), body).into(),
         lesson: Some(lesson.id.clone()),
         student_copy: Some(copy_for_students(&lesson.id, json)),
         earlier_copies: (1..lesson.edition()).filter_map(earlier_copy).collect(),

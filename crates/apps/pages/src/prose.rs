@@ -2,6 +2,7 @@
 
 use maud::{Markup, html};
 use quorum_lesson_core::prose::{Block, Inline};
+use quorum_scene_core::i18n::name;
 
 pub fn blocks(content: &[Block]) -> Markup {
     html! {
@@ -17,7 +18,7 @@ pub fn blocks(content: &[Block]) -> Markup {
     }
 }
 
-fn inlines(line: &[Inline]) -> Markup {
+pub fn inlines(line: &[Inline]) -> Markup {
     html! {
         @for inline in line {
             @match inline {
@@ -27,9 +28,8 @@ fn inlines(line: &[Inline]) -> Markup {
                 Inline::Strong(text) => { b { (inlines(text)) } }
                 Inline::Break => { br; }
                 Inline::Link { href, text } => { a href=(href) rel="noreferrer" { (inlines(text)) } }
-                Inline::Node(id) => { b { (id) } }
-                // The empty box keeps room for the message's shape.
-                Inline::Kind(kind) => { span.kind { span.g {} (kind) } }
+                Inline::Node(id) => { b { (name(id)) } }
+                Inline::Kind(kind) => { span.kind { (name(kind)) } }
             }
         }
     }

@@ -165,7 +165,7 @@ function diagram(area) {
   const [side, height] = [names.getBoundingClientRect().width, sheet.getBoundingClientRect().height];
   const [width, pad] = [side + frame.width, 12];
   const whole = make("svg", { width: width + 2 * pad, height: height + 2 * pad, viewBox: `${-pad} ${-pad} ${width + 2 * pad} ${height + 2 * pad}` });
-  whole.append(make("rect", { x: -pad, y: -pad, width: width + 2 * pad, height: height + 2 * pad, fill: getComputedStyle(document.querySelector(".middle")).backgroundColor }));
+  whole.append(make("rect", { x: -pad, y: -pad, width: width + 2 * pad, height: height + 2 * pad, fill: getComputedStyle(document.querySelector(".middle") ?? document.body).backgroundColor }));
   for (const [drawing, x, part, from] of [[names, 0, side, 0], [sheet, side, frame.width, frame.left - sheet.getBoundingClientRect().left]]) {
     const bounds = drawing === sheet ? frame : names.getBoundingClientRect();
     const copy = styled(drawing, null, bounds.left, bounds.right);

@@ -3,10 +3,12 @@
 
 use quorum_kernel::NodeId;
 use quorum_scene_core::{
-    Fate, FlightView, OpenView, PictureView, PuzzleOutcome, PuzzleView, Scene, TaskView, ViewBody,
+    Fate, FlightView, LessonView, OpenView, PictureView, PuzzleOutcome, PuzzleView, Scene, TaskView, ViewBody,
 };
 
 use crate::{stage_props::Selection, t};
+
+pub const MESSAGE_VERBS: [&str; 4] = ["drop", "duplicate", "delay", "deliver"];
 
 /// The verbs of the actions that the learner can use, or `None` if all are allowed.
 pub fn allowed_verbs(scene: &Scene) -> Option<&[String]> {
@@ -24,9 +26,14 @@ pub fn picture_of(scene: &Scene) -> Option<(&OpenView, &PictureView)> {
     if let ViewBody::Picture(picture) = &view.body { Some((view, picture)) } else { None }
 }
 
-/// Whether the open view shows the nodes and their messages, so that moves can be made on it.
+/// Whether the open view shows the nodes and their messages.
 pub fn has_stage(scene: &Scene) -> bool {
     scene.view.is_none() || picture_of(scene).is_some()
+}
+
+/// Whether the learner makes moves in this step, but time doesn't wait for them as in a puzzle.
+pub fn is_free_play(lesson: &LessonView) -> bool {
+    lesson.puzzle.is_none() && matches!(lesson.task, TaskView::Reach { .. } | TaskView::Break { .. } | TaskView::Write)
 }
 
 /// Whether the open step asks for a fix.
@@ -39,11 +46,6 @@ pub fn is_turn(scene: &Scene) -> bool {
     scene.lesson.as_ref().is_some_and(|lesson| matches!(lesson.task, TaskView::Turn { .. }))
 }
 
-/// Whether the open step is a puzzle, a fix or a turn. They have their own controls instead of the timeline.
-pub fn is_game(scene: &Scene) -> bool {
-    puzzle_of(scene).is_some() || is_fixing(scene) || is_turn(scene)
-}
-
 /// Whether the open step runs in real time. Outside lessons, load does, unless the learner chooses each event.
 pub fn is_real_time(scene: &Scene) -> bool {
     scene.lesson.as_ref().map_or(scene.load.is_some() && scene.actions.is_none(), |lesson| lesson.real_time)
@@ -51,7 +53,7 @@ pub fn is_real_time(scene: &Scene) -> bool {
 
 /// The message in the learner's hand while time stands still: the selected one, or else the one that waits.
 pub fn in_hand<'a>(scene: &'a Scene, selected: Option<&Selection>) -> Option<&'a FlightView> {
-    let waiting = puzzle_of(scene)?.held.as_ref();
+    let waiting = puzzle_of(scene).and_then(|puzzle| puzzle.held.as_ref());
     let id = if let Some(Selection::Message(id)) = selected { Some(id) } else { waiting }?;
     scene
         .flights
@@ -60,12 +62,20 @@ pub fn in_hand<'a>(scene: &'a Scene, selected: Option<&Selection>) -> Option<&'a
         .find(|flight| flight.id == *id && matches!(flight.fate, Fate::Flying | Fate::Held))
 }
 
-/// Whether the open step is a puzzle in which the learner has a move left.
+/// Whether the open step is a challenge in which the learner has a move left.
 pub fn can_move(scene: &Scene) -> bool {
-    puzzle_of(scene).is_some_and(|puzzle| {
-        let has_buttons = puzzle.buttons.iter().any(|button| !button.actions.is_empty());
-        puzzle.outcome == PuzzleOutcome::Open && (has_buttons || !puzzle.verbs.is_empty())
-    })
+    let Some(lesson) = &scene.lesson else { return false };
+    let Some(puzzle) = &lesson.puzzle else {
+        return is_free_play(lesson) && !lesson.settled && lesson.task != TaskView::Write;
+    };
+    let has_buttons = puzzle.buttons.iter().any(|button| !button.actions.is_empty());
+    puzzle.outcome == PuzzleOutcome::Open && (has_buttons || !puzzle.verbs.is_empty())
+}
+
+/// Whether the learner has a move left on a message.
+pub fn can_move_letters(scene: &Scene) -> bool {
+    let is_their_turn = scene.lesson.as_ref().is_some_and(|lesson| lesson.puzzle.is_some() || is_free_play(lesson));
+    is_their_turn && MESSAGE_VERBS.iter().any(|verb| allows(allowed_verbs(scene), verb))
 }
 
 /// Whether a message between cards is too common to be read, such as a heartbeat. A client's messages never are.
@@ -81,26 +91,13 @@ pub fn allows(allowed: Option<&[String]>, label: &str) -> bool {
     allowed.is_none_or(|allowed| allowed.iter().any(|other| other == verb))
 }
 
-/// The nodes that the learner can click to answer the open prediction, each with whether it's the chosen answer. That
-/// works for answers whose ID is a node's name.
-pub fn answer_nodes(scene: &Scene) -> Vec<(NodeId, bool)> {
+/// The nodes that the learner can click to answer the open prediction. That works for answers whose ID is a node's name.
+pub fn answer_nodes(scene: &Scene) -> Vec<NodeId> {
     let task = scene.lesson.as_ref().map(|lesson| &lesson.task);
-    let Some(TaskView::Predict { answers, chosen, verdict: None, running: false }) = task else { return Vec::new() };
-    let node = |answer: &String| Some((answer.parse().ok()?, chosen.as_ref() == Some(answer)));
-    let nodes: Vec<_> = answers.iter().filter_map(node).collect();
+    let Some(TaskView::Predict { answers, verdict: None, running: false, .. }) = task else { return Vec::new() };
+    let nodes: Vec<NodeId> = answers.iter().filter_map(|answer| answer.parse().ok()).collect();
     // A single marked node would look like a hint.
     if nodes.len() > 1 { nodes } else { Vec::new() }
-}
-
-/// The CSS classes of a node that's among [`answer_nodes`].
-pub fn answer_class(answers: &[(NodeId, bool)], id: NodeId) -> Option<&'static str> {
-    answers.iter().find(|(node, _)| *node == id).map(|(_, chosen)| if *chosen { "answer chosen" } else { "answer" })
-}
-
-/// Whether the open step is about sending requests, and the ring has buttons for them.
-pub fn has_request_buttons(scene: &Scene) -> bool {
-    let is_ring = scene.view.as_ref().is_some_and(|view| matches!(view.body, ViewBody::Ring(_)));
-    is_ring && allowed_verbs(scene).is_some_and(|verbs| verbs == ["invoke"])
 }
 
 /// A sentence that lists the allowed actions.
@@ -112,20 +109,20 @@ pub fn allowed_actions_text(allowed: &[String]) -> String {
     t!("controls-some", verbs = words.join(&t!("list-between")))
 }
 
-/// The icon and the name of a kind of move in a puzzle's budget.
-pub fn budget_label(kind: &str) -> (&'static str, String) {
+/// The icon of a kind of move in a budget. Repairs have no kind.
+pub fn budget_icon(kind: Option<&str>) -> &'static str {
     match kind {
-        "crashes" => ("power", t!("act-crash")),
-        "wipes" => ("wipe", t!("act-wipe")),
-        "drops" => ("drop", t!("button-drop")),
-        "duplicates" => ("duplicate", t!("move-copy")),
-        "cuts" => ("cut", t!("move-cut")),
-        "pauses" => ("pause", t!("act-pause")),
-        "clocks" => ("clock", t!("act-clock")),
-        "deliveries" => ("forward", t!("move-rush")),
-        "delays" => ("timer", t!("move-delay")),
-        "fires" => ("timer", t!("act-fire")),
-        _ => ("client", t!("act-request")),
+        Some("crashes") => "power",
+        Some("wipes") => "wipe",
+        Some("drops") => "drop",
+        Some("duplicates") => "duplicate",
+        Some("cuts") => "cut",
+        Some("pauses") => "pause",
+        Some("clocks") => "clock",
+        Some("deliveries") => "forward",
+        Some("delays" | "fires") => "timer",
+        Some(_) => "client",
+        None => "heal",
     }
 }
 
@@ -143,7 +140,8 @@ pub fn verb_label(verb: &str) -> String {
         "restart" => t!("act-restart"),
         "pause" => t!("act-pause"),
         "resume" => t!("act-resume"),
-        "cut" => t!("button-cut"),
+        "cut" => t!("move-cut"),
+        "cross" => t!("screen-cross"),
         "heal" => t!("button-heal"),
         "isolate" => t!("act-isolate"),
         "clock" => t!("act-clock"),

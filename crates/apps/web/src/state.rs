@@ -2,15 +2,17 @@
 
 use std::rc::Rc;
 
-use quorum_scene_core::{Problem, Scene, TaskView};
+use quorum_scene_core::{Problem, Scene};
 use yew::Reducible;
 
 use crate::{controls::is_real_time, stage_props::Selection};
 
 /// The speeds that the reader can choose, in virtual seconds per second. The last two are real time, and faster.
-pub const SPEEDS: [f64; 7] = [0.0125, 0.025, SPEED_START, 0.1, 0.2, REAL_TIME, 4.0];
+pub const SPEEDS: [f64; 7] = [0.0125, 0.025, SPEED_START, 0.1, SPEED_HURRIED, REAL_TIME, 4.0];
 /// A message that takes 15 ms is visible for a third of a second.
 pub const SPEED_START: f64 = 0.05;
+/// The highest speed at which Play shows every event.
+pub const SPEED_HURRIED: f64 = 0.2;
 /// From this speed on, Play doesn't wait until captions are read.
 pub const REAL_TIME: f64 = 1.0;
 
@@ -92,8 +94,8 @@ pub struct AppState {
     pub dialog: Option<Dialog>,
     /// The pane that a narrow screen shows.
     pub pane: Pane,
-    /// Whether the reader opened or closed the details of a lesson's run. `None` means that the step decides.
-    pub details: Option<bool>,
+    /// Whether the reader has opened a lesson's drawer.
+    pub details: bool,
 }
 
 impl AppState {
@@ -105,22 +107,14 @@ impl AppState {
         }
     }
 
-    /// Whether a wide screen shows the run's details: state, faults, properties, events and cost. A lesson shows them when
-    /// its step asks the reader to start a search, or when the reader asked why something happened.
+    /// Whether the run's details are shown. A lesson shows them on request, or when the reader asked why something happened.
     pub fn shows_details(&self) -> bool {
         self.wants_details() || self.scene.as_ref().is_some_and(|scene| scene.why.is_some() || scene.without.is_some())
     }
 
-    /// Whether the inspector can be seen on a wide or a narrow screen.
-    pub fn shows_inspector(&self) -> bool {
-        self.shows_details() || self.pane == Pane::Inspector
-    }
-
     /// Whether the details would be shown without an open answer.
     pub fn wants_details(&self) -> bool {
-        let Some(scene) = &self.scene else { return false };
-        let Some(lesson) = &scene.lesson else { return true };
-        self.details.unwrap_or(matches!(lesson.task, TaskView::Search { .. }))
+        self.scene.as_ref().is_some_and(|scene| scene.lesson.is_none() || self.details)
     }
 }
 
@@ -135,7 +129,7 @@ impl Default for AppState {
             replaced: false,
             dialog: None,
             pane: Pane::Stage,
-            details: None,
+            details: false,
         }
     }
 }
@@ -196,10 +190,7 @@ impl Reducible for AppState {
             AppAction::Speed(speed) => next.speed = speed,
             AppAction::Open(dialog) => next.dialog = dialog,
             AppAction::Show(pane) => next.pane = pane,
-            AppAction::Details(shown) => {
-                next.details = Some(shown);
-                next.pane = if shown { Pane::Inspector } else { Pane::Lesson };
-            }
+            AppAction::Details(shown) => next.details = shown,
         }
         if next == *self { self } else { Rc::new(next) }
     }
@@ -272,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lesson_hides_details_until_they_are_needed() {
+    fn a_lesson_hides_details_until_they_are_opened() {
         let lesson = include_str!("../../../../lessons/editions/1/raft-replication/lesson.json");
         let mut lab = crate::engine::raft_engine();
         let mut ask = |command| {
@@ -283,13 +274,6 @@ mod tests {
         let watch = after([ask(Command::OpenLesson(LessonSource::new("raft-replication", lesson)))]);
         assert!(!watch.shows_details());
         assert!(watch.clone().reduce(AppAction::Details(true)).shows_details());
-        let steps = watch.scene.as_ref().and_then(|scene| scene.lesson.as_ref()).map_or(0, |lesson| lesson.steps.len());
-        let needed = |index| after([ask(Command::Step { index })]).shows_details();
-        let open = (0..u32::try_from(steps).expect("the number of steps fits in a u32"))
-            .map(needed)
-            .filter(|needed| *needed)
-            .count();
-        assert_eq!(open, 0, "the text has everything that's needed to break a property");
         assert!(after([AppAction::Arrived(scene(3))]).shows_details(), "the sandbox shows everything");
     }
 

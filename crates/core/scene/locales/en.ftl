@@ -118,7 +118,6 @@ mode-auto-words = Events happen at their scheduled times
 mode-manual = Manual
 mode-manual-words = You choose each event from everything that can happen next
 details = Details
-details-words = Show each server’s state, all events, and the number of messages and disk writes
 play-manual = Time is stopped in manual mode. Choose an event, or switch to Auto.
 actions-title = What can happen now
 actions-due = Scheduled, soonest first
@@ -440,8 +439,6 @@ meter-messages-words = Messages sent
 meter-lost-words = Messages lost
 meter-writes-words = Forced disk writes
 meter-time-words = Simulated time
-comparison-no-call = No request has been answered yet.
-comparison-view = This view shows only { $protocol }.
 meter-messages = sent
 meter-lost = lost
 meter-writes = { $n ->
@@ -611,37 +608,20 @@ card-delay-do = Delay
 card-delay-unit = ms
 card-request = Send request
 
-# Lesson pane
-task-step-of = Step { $number } of { $all }
-task-stuck = Nothing more will happen by itself, so it’s your move. You can also restart this step.
-task-minutes = about { $minutes } min
 task-steps = Steps
 task-step = Step { $number }
 task-step-done = Step { $number }, done
 task-step-missed = Step { $number }, done; your first answer was wrong
 task-goal = Goal:
-task-reached = reached
-task-not-reached = not reached yet
-task-predict = Predict what will happen
-task-quiz = Check yourself
 task-predicted = Your prediction was right.
 task-wrong-prediction = That isn’t what happened.
 task-right = Correct.
 task-wrong = Not quite.
 task-outcome = What happened:
-task-read-on = Read on
-caption-step-start = The step starts here
 details-back = Back to the lesson
-task-more-text = More text
-task-less-text = Less text
-task-acts = What the button does:
 task-hint = Hint:
 task-hint-button = Hint
-task-hint-new = There’s a new hint.
 break-title = Property to break
-break-holds = not broken yet
-break-false = broken
-break-budget = Budget used
 budget-crashes = Crashes
 budget-wipes = Disks lost
 budget-drops = Messages dropped
@@ -653,44 +633,20 @@ budget-deliveries = Messages delivered early
 budget-delays = Messages delayed
 budget-fires = Timers fired early
 budget-requests = Requests
-budget-used = { $used } of { $of }
-budget-over = ({ $n } over budget)
-break-done = You broke the property with { $n ->
-    [one] one manual action
-   *[other] { $n } manual actions
-}.
 break-over-budget = You broke the property, but you went over budget.
 break-overspent = You went over budget.
-break-go-back = Go back (←) until you’re within the budget again, and try something else. Or restart this step.
-break-best = Your best so far: { $n ->
-    [one] one manual action
-   *[other] { $n } manual actions
-}.
 break-par = { $n ->
     [one] One manual action is enough.
    *[other] { $n } manual actions are enough.
 }
-break-at-par = That’s the best known score.
 controls-some = Actions you can use in this step: { $verbs }.
 controls-none = You don’t need any manual actions in this step. Press Play, or answer the question.
 not-in-this-step = can’t be fixed in this step
 note = Note
-note-close = Close this note
-notes = Notes on this moment
-note-here = At this moment
-note-at-node = At { $node }
-note-at-link = Between { $a } and { $b }
-note-at-message = { $name } from { $from } to { $to }
 task-lock-in = Submit and run
-task-running = Running…
-task-continue = Continue
 task-do = Run it
-task-restart = Restart this step
 task-next = Next step
-task-done-before = You’ve already done this step. Here’s what it showed:
 task-finish = Finish
-task-before = Previous step
-task-after = Next step
 task-inspect = Inspect { $node }
 task-no-words = This step has no text yet.
 task-finished = You finished “{ $title }”
@@ -955,7 +911,6 @@ boot-reload = Reload
 
 ## Code that learners write. The rest is in node.en.ftl.
 code = Code
-task-restart-run = Restart the run
 lesson-no-workshop = The editor couldn’t be loaded. Check your connection and reload the page.
 review-title = This run contains code
 review-about = Someone wrote the code below. If you run it, it can’t reach the network or your data.
@@ -963,8 +918,6 @@ review-run = Run this code
 
 ## Puzzles, fixes, medals, incidents and the map
 
-hero-go-on = Go on
-hero-next = Next puzzle
 map-path = Start here
 map-path-about = A few short lessons. You don’t need to know anything yet.
 map-incidents = It really happened
@@ -986,26 +939,9 @@ map-shown = { $n ->
 }
 stakes = What’s at stake
 stake-broken = Broken!
-move-copy = Copy
-move-delay = Delay
-move-rush = Rush
 move-cut = Cut
-move-release = Let pass
 moves = Your moves
-moves-left = Moves left
 moves-go = Let it run
-moves-time-runs = Time runs
-moves-time-waits = Time waits
-moves-par = { $n ->
-    [one] Gold: one move
-   *[other] Gold: { $n } moves
-}
-moves-tip-held = Moves so far: { $n }. Letting a message pass is free.
-moves-tip-node = Choose a marked circle.
-moves-tip-dial = Drag a slider to start time.
-moves-tip-link = Choose a line between two circles.
-moves-tools = Show the timeline and the details
-caption-held = { $name } from { $from } to { $to }. Your move!
 outcome-broke = { $n ->
     [one] You broke it with one move!
    *[other] You broke it with { $n } moves!
@@ -1014,15 +950,12 @@ outcome-reached = { $n ->
     [one] Solved with one move!
    *[other] Solved with { $n } moves!
 }
-outcome-gold = Gold: that’s the best score we know.
 outcome-gold-unproved = Gold: that’s our best, but nobody has proved that it can’t be beaten.
 outcome-record = Gold, and a new record: our best is { $n }.
 outcome-par = { $n ->
     [one] For gold, do it with one move.
    *[other] For gold, do it with { $n } moves.
 }
-outcome-for-gold = Go for gold
-outcome-missed = That didn’t do it.
 outcome-again = Try again
 recap-won = How it happened. Choose an event to see it again.
 recap-missed = What happened instead. Choose an event to see it again.
@@ -1058,17 +991,9 @@ challenge-score = { $n ->
 challenge-won = You beat your friend, who needed { $n }.
 challenge-tied = You matched your friend’s score.
 challenge-lost = Your friend only needed { $n }.
-fix-choose = { $whose ->
-    [own] Pick a fix. Your own attack will test it first.
-   *[known] Pick a fix. A known attack will test it first.
-}
 fix-attack-running = { $whose ->
     [own] Round 1: your attack, once more…
    *[known] Round 1: a known attack…
-}
-fix-attack-works = { $whose ->
-    [own] Round 1: your attack still works. Pick another fix.
-   *[known] Round 1: the attack still works. Pick another fix.
 }
 fix-attack-blocked = { $whose ->
     [own] Round 1: it stopped your attack.
@@ -1078,11 +1003,8 @@ fix-attack-skipped = { $whose ->
     [own] Round 1: your attack couldn’t be repeated, because one of its moves is impossible with this fix.
    *[known] Round 1: the attack couldn’t be repeated, because one of its moves is impossible with this fix.
 }
-fix-search-running = Round 2: the computer searches for another attack… { $n }
-fix-search-found = Round 2: the computer strikes back with this attack.
 fix-search-complete = Round 2: the computer gives up! It tried all { $n } situations with { $faults }.
 fix-search-stopped = Round 2: the fix held in the first { $n } situations with { $faults }. The computer stopped there, so that isn’t a proof.
-fix-watch = Watch it again
 fix-holds = It holds!
 fix-falls = Broken again.
 
@@ -1094,11 +1016,6 @@ turn-right = That’s what the real code does.
 turn-wrong = The real code does something else.
 turn-bug = Your answer is this bug: { $bug }.
 turn-see-rules = Open the rules, and try again.
-turn-waits = Time waits for { $node }, and that’s you.
-turn-runs-right = The run continues with your answer.
-turn-runs-wrong = What if every node worked like that?
-turn-safe = Every guarantee still holds.
-turn-lucky = This run did no harm, but another one can.
 incident-replay = Replay of a real incident
 incident-based = Based on a real incident
 incident-source = Read the report
@@ -1107,6 +1024,5 @@ edition-open-new = Open the next edition
 edition-new = This lesson has changed since you worked on it.
 edition-open-earlier = Open your earlier work
 edition-title = { $title } (edition { $n })
-task-hint-more = Another hint
 task-menu = More options
 print-run-to = Wait until this message is halfway:

@@ -1,4 +1,4 @@
-# Lessons on one screen. A first visit doesn't need these texts.
+# A lesson's screen.
 
 screen-network = The network
 screen-network-is-you = The network: you
@@ -20,7 +20,7 @@ screen-your-answer = Your answer:
 screen-attack-runs = This is the computer’s attack on your fix.
 screen-wall = A partition cuts every link between the two sides
 screen-quiet = Time waits for your next move.
-screen-aim = { $verb } which server? Choose one of the marked cards.
+screen-aim = { $verb }: choose one of the marked cards.
 screen-out-of-moves = You’ve used all your moves without reaching the goal.
 screen-missed = Not this time
 screen-attack-found = That stopped the first attack, but the computer has found another one.
@@ -45,3 +45,32 @@ screen-left = { $n } left
 screen-drawer = Rules and more
 screen-story = Story so far
 screen-timeline = Timeline
+screen-aim-link = Which link? Choose the card at one of its ends.
+screen-aim-other-end = The link between { $node } and which other card?
+screen-aim-client = Who sends the request? Choose one of the marked cards.
+screen-own-request = Another request
+screen-cross = Change sides
+screen-choose-subject = Choose a card or a letter to see your moves.
+screen-restart = Start again
+screen-one-event = One event
+screen-next-event = Run the next event
+screen-faster = Faster
+screen-hint-new = New hint
+screen-tests-pass = All tests pass
+screen-goal-reached = You did it
+screen-subject-messages = Messages
+screen-subject-time = Time
+screen-subject-requests = Requests
+screen-summary = { $node }: { $status }
+screen-cost = { $messages ->
+    [one] 1 message
+   *[other] { $messages } messages
+}, { $writes ->
+    [one] 1 write
+   *[other] { $writes } writes
+}
+lecture-back = go back
+lecture-show-answer = Show the answer
+lecture-show-solution = Show a solution
+screen-waits = waiting
+screen-nothing-yet = nothing yet

@@ -56,16 +56,13 @@ pub fn english() -> Vec<&'static str> {
     [&FIRST_ENGLISH[..], &LATER_ENGLISH].concat()
 }
 
-const FIRST_ENGLISH: [&str; 3] = [
+const FIRST_ENGLISH: [&str; 4] = [
     include_str!("../locales/en.ftl"),
+    include_str!("../locales/screen.en.ftl"),
     include_str!("../locales/units.en.ftl"),
     include_str!("../locales/engine.en.ftl"),
 ];
-const LATER_ENGLISH: [&str; 3] = [
-    include_str!("../locales/errors.en.ftl"),
-    include_str!("../locales/screen.en.ftl"),
-    include_str!("../locales/editor.en.ftl"),
-];
+const LATER_ENGLISH: [&str; 2] = [include_str!("../locales/errors.en.ftl"), include_str!("../locales/editor.en.ftl")];
 
 /// The English text of protocols that are linked into the program. Submit it with `inventory::submit!`, and every thread
 /// can use it. The page has no protocols, and calls [`extend`] instead.

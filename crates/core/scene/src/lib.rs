@@ -2,6 +2,8 @@
 
 mod gradebook;
 pub mod i18n;
+#[doc(hidden)]
+pub mod stage_words;
 mod text_check;
 
 pub use gradebook::{

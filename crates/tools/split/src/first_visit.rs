@@ -61,16 +61,19 @@ fn play_first_step(page: &Page, screen: Screen, lesson: &str) {
     play_puzzle(page, screen);
 }
 
-/// Lets a message pass, and makes the first move that's offered, as a newcomer does. On an instructor's site, the first
-/// step can be any kind of step, and can take long.
+/// Reads on, lets a message pass, and makes the first move that's offered, as a newcomer does. On an instructor's site,
+/// the first step can be any kind of step, and can take long.
 fn play_puzzle(page: &Page, screen: Screen) {
-    const MOVE: &str = ".hand [data-move], .moves [data-button], [data-go]:enabled";
-    const STOP: &str = "one('[data-outcome], .hand, [data-next].primary') != null || performance.now() > arg";
-    for button in [".hand [data-move=release]", MOVE].into_iter().filter(|button| page.count(button) > 0) {
-        let press = if screen.width < 600 { Page::tap } else { Page::click };
-        press(page, button);
-        page.see_no(".hand");
-        page.until("the move to play out", STOP, page.value("performance.now() + 20000", Value::Null));
+    const GO_ON: &str = "[data-main=read], [data-main=start], [data-main=run]";
+    const STOP: &str = "one('[data-playing=false] [data-main]') != null || performance.now() > arg";
+    let press = if screen.width < 600 { Page::tap } else { Page::click };
+    for button in [GO_ON, GO_ON, ".move-bar [data-move]:enabled", GO_ON, GO_ON, GO_ON] {
+        if page.count(button) > 0 {
+            press(page, button);
+            // Another click right away would make it a double click.
+            page.run("setTimeout(arguments[0], 600)");
+            page.until("the move to play out", STOP, page.value("performance.now() + 20000", Value::Null));
+        }
     }
     resize(page, screen);
 }
@@ -82,7 +85,7 @@ fn look_around(page: &Page, screen: Screen) {
     page.press("Tab");
     let margin = (2.0, f64::from(screen.height) / 2.0);
     page.drag(margin, margin);
-    page.value("[window, ...all('.scroll')].forEach(pane => pane.scrollTo(0, 200))", Value::Null);
+    page.value("scrollTo(0, 200)", Value::Null);
     resize(page, screen);
 }
 

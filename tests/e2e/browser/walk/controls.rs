@@ -1,10 +1,10 @@
 //! Performs an action, given as its label, with the controls that a learner would use.
 
 use quorum_e2e::Page;
-use quorum_sim::parse_span;
+use quorum_sim::{MESSAGE_VERBS, parse_span};
 use serde_json::{Value, json};
 
-/// Uses the list of manual mode if it has the action, and otherwise a card on the stage.
+/// Uses the list of manual mode or a dial if they have the action, and otherwise the moves.
 pub fn perform(page: &Page, label: &str) {
     let row = format!(".actions [data-choice={}]", json!(label));
     if page.count(&row) > 0 {
@@ -12,21 +12,66 @@ pub fn perform(page: &Page, label: &str) {
         page.value("one(arg).scrollIntoView({ block: 'center' }) ?? true", row.as_str());
         return page.click(&row);
     }
-    if let ["invoke", _, "set", dial, _] = label.split(' ').collect::<Vec<_>>()[..]
-        && page.count(&format!("[data-dial={dial}]")) > 0
-    {
-        return turn_dial(page, dial, label);
-    }
-    // A step that starts with the picture has to offer its moves there.
-    if page.count(".drawing, [data-open-view=picture]") == 0 {
-        // If the step doesn't list the cluster among its views, its tab comes with the details.
-        if page.count("[data-view=cluster]") == 0 {
-            page.show("Inspector");
+    let before = page.value("one('[data-event]').dataset.event", Value::Null);
+    let (verb, nodes, typed) = match label.splitn(3, ' ').collect::<Vec<_>>()[..] {
+        ["invoke", _, request]
+            if dial_of(request).is_some_and(|dial| page.count(&format!("[data-dial={dial}]")) > 0) =>
+        {
+            return turn_dial(page, dial_of(request).unwrap_or_default(), label);
         }
-        page.click("[data-view=cluster]");
+        [verb, link, rest] if MESSAGE_VERBS.contains(&verb) => {
+            let (name, span) = rest.split_once(' ').unwrap_or((rest, "0ms"));
+            take_letter(page, &format!("{link} {name}"));
+            (verb, Vec::new(), (parse_span(span).unwrap_or_default() / 1_000).to_string())
+        }
+        [verb, nodes] => (verb, nodes.split(['|', '>']).collect(), String::new()),
+        [verb, node, rest] => (verb, vec![node], rest.to_owned()),
+        _ => page.fail(&format!("a control for “{label}”"), "it isn't a label"),
+    };
+    let button = format!("[data-move={verb}]");
+    if let (0, Some(node)) = (page.count(&button), nodes.first()) {
+        // The step has so many moves that it only shows those of the selected card.
+        page.click(&format!("[data-node={node}] .tap"));
     }
-    use_card(page, label);
-    page.see_no(".card");
+    page.click(&format!("{button}:enabled"));
+    answer_questions(page, label, &nodes, &typed, &before);
+}
+
+/// Chooses the cards and the way that a move asks for, until it has happened.
+fn answer_questions(page: &Page, label: &str, nodes: &[&str], typed: &str, event_before: &Value) {
+    const NEXT: &str = "(([before, label, nodes]) => {
+        if (one('[data-event]').dataset.event !== before) return 'done';
+        const other = label.replace(/(\\w+)\\|(\\w+)/, '$2|$1'), open = nodes.find(node => one(`[data-target=${node}]`));
+        const way = all('.way-list [data-act]').find(way => [label, other].includes(way.dataset.act));
+        if (way) return `.way-list [data-act='${way.dataset.act}']`;
+        if (open) return one('.aiming') ? `[data-node=${open}] .tap` : `[data-target=${open}]`;
+        return one('.way-list input') && 'type';
+    })(arg)";
+    loop {
+        let next = page.until(&format!("a control for “{label}”"), NEXT, json!([event_before, label, nodes]));
+        match next.as_str().unwrap_or_default() {
+            "done" => return,
+            "type" => {
+                page.click(".way-list input");
+                page.type_in(typed);
+                page.press("Enter");
+            }
+            control => page.click(control),
+        }
+    }
+}
+
+fn dial_of(request: &str) -> Option<&str> {
+    request.strip_prefix("set ")?.split(' ').next()
+}
+
+/// Other letters can cover it, so this uses the keyboard.
+fn take_letter(page: &Page, id: &str) {
+    let letter = format!("[data-message='{id}']");
+    if page.count(&format!("{letter}.in-hand")) == 0 {
+        page.until(&format!("the focus on {id}"), "(one(arg).focus(), document.activeElement === one(arg))", letter);
+        page.press("Enter");
+    }
 }
 
 /// Clicks the stop of a dial that has this action.
@@ -39,85 +84,4 @@ pub fn turn_dial(page: &Page, dial: &str, label: &str) {
     let at = page.until(&format!("a stop for “{label}”"), STOP, json!([dial, label]));
     let at: (f64, f64) = serde_json::from_value(at).expect("a point");
     page.drag(at, at);
-}
-
-fn use_card(page: &Page, label: &str) {
-    let (verb, subject) = label.split_once(' ').unwrap_or((label, ""));
-    let (first, rest) = subject.split_once(' ').unwrap_or((subject, ""));
-    let open_node = || page.open_card(&format!("[data-node='{first}']"));
-    let on_node = |key: char| {
-        open_node();
-        page.press_action(key);
-    };
-    let on_message = |key: char| {
-        open_by_keyboard(page, &format!("[data-message='{subject}']"));
-        page.press_action(key);
-    };
-    match (verb, rest) {
-        ("crash", "") => on_node('x'),
-        ("restart", "") => on_node('r'),
-        ("wipe", "") => on_node('w'),
-        ("pause" | "resume", "") => on_node('p'),
-        ("isolate" | "rejoin", "") => on_node('i'),
-        ("clock", "-300ms") => on_node('b'),
-        ("deliver", _) => on_message('d'),
-        ("drop", _) => on_message('x'),
-        ("duplicate", _) => on_message('c'),
-        ("cut" | "heal", "") => change_link(page, verb, subject),
-        ("delay", _) => {
-            let (message, span) = subject.rsplit_once(' ').unwrap_or_default();
-            open_by_keyboard(page, &format!("[data-message='{message}']"));
-            let ms = parse_span(span).expect("the plan has played it") / 1_000;
-            submit(page, ".card-delay input", &ms.to_string());
-        }
-        ("fire", timer) => {
-            const KEY: &str = "all('.card [data-shortcut]').filter(button => /[t1-9]/.test(button.dataset.shortcut))
-                .find((button, _, timers) => timers.length === 1 || button.textContent.includes(arg))?.dataset.shortcut";
-            open_node();
-            let key = page.until(&format!("a button for the timer {timer}"), KEY, timer);
-            page.click(&format!(".card [data-shortcut={key}]"));
-        }
-        ("invoke", request) => {
-            open_node();
-            let sample = page.value("all('.card .samples button').findIndex(one => one.textContent === arg)", request);
-            match sample.as_u64() {
-                Some(index) => page.click(&format!(".card .samples button:nth-child({})", index + 1)),
-                None => submit(page, ".card-request input", request),
-            }
-        }
-        _ => page.fail(&format!("a control for “{label}”"), "no card offers this action"),
-    }
-}
-
-/// Cuts or heals a link, such as `n1|n3` or `n3>n1`. The page names each link in only one of the two orders.
-fn change_link(page: &Page, verb: &str, link: &str) {
-    let (from, to) = link.split_once(['|', '>']).unwrap_or_default();
-    let is_in_order = page.count(&format!("[data-link='{from}|{to}']")) > 0;
-    let (a, b) = if is_in_order { (from, to) } else { (to, from) };
-    open_by_keyboard(page, &format!("[data-link='{a}|{b}']"));
-    page.press_action(match (verb, link.contains('|'), is_in_order) {
-        ("heal", ..) => 'h',
-        (_, true, _) => 'x',
-        (_, false, true) => '1',
-        (_, false, false) => '2',
-    });
-}
-
-/// Opens the card of a link or a message, which other messages can cover.
-fn open_by_keyboard(page: &Page, css: &str) {
-    press_enter_on(page, css);
-    page.see(".card");
-}
-
-pub fn press_enter_on(page: &Page, css: &str) {
-    page.until(&format!("the focus on {css}"), "(one(arg).focus(), document.activeElement === one(arg))", css);
-    page.press("Enter");
-}
-
-/// Replaces the text in a field, and presses Enter.
-fn submit(page: &Page, field: &str, text: &str) {
-    page.click(field);
-    page.value("document.activeElement.select()", Value::Null);
-    page.type_in(text);
-    page.press("Enter");
 }

@@ -6,7 +6,8 @@ const isInside = (inner, outer) => inner.left >= outer.left - 1 && inner.right <
 const isForScreenReaders = element => element && (getComputedStyle(element).clipPath !== "none" || isForScreenReaders(element.parentElement));
 
 function checkPlaces(step, note) {
-  for (const part of document.querySelectorAll(".network, .desk, [data-main], .node-card, [data-move]")) {
+  for (const part of document.querySelectorAll(".scene, .narration, [data-main], .node-card, .move-bar:not(:has(.time)) [data-move]")) {
+    if (!part.checkVisibility()) continue;
     const name = part.dataset.node ?? part.dataset.move ?? (part.classList[0] ?? "the main button");
     const { left, top, width, height } = box(part), place = [left, top, width, height].map(Math.round).join(" ");
     const before = places.get(`${step} ${name}`) ?? place;
@@ -16,14 +17,16 @@ function checkPlaces(step, note) {
 }
 
 function checkTexts(note) {
-  const texts = document.createTreeWalker(document.querySelector(".screen > main"), NodeFilter.SHOW_TEXT);
+  const texts = document.createTreeWalker(document.querySelector(".step-view"), NodeFilter.SHOW_TEXT);
   while (texts.nextNode()) {
     const words = texts.currentNode.data.trim(), element = texts.currentNode.parentElement, range = new Range();
     range.selectNode(texts.currentNode);
     const lines = [...range.getClientRects()].filter(line => line.width > 1 && line.height > 1);
     if (!words || !lines.length || !element.checkVisibility({ visibilityProperty: true }) || isForScreenReaders(element)) continue;
+    // These scroll.
+    if (element.closest(".has-code .narration, .workshop, .view-panel, .narration:has(.actions, [data-search])")) continue;
     if (parseFloat(getComputedStyle(element).fontSize) < 12) note(`“${words}” is too small`);
-    const frames = [".thing", ".node-card", ".damage", ".hidden", ".letter", "button", ".desk", ".network"].map(css => element.closest(css));
+    const frames = [".thing", ".node-card", ".damage", ".hidden", ".letter", "button", ".narration", ".scene"].map(css => element.closest(css));
     // A badge can stick out of its card.
     const own = element.closest(".damage, .hidden") ? [element] : frames.filter(Boolean);
     const screen = new DOMRect(0, 0, innerWidth, innerHeight);
@@ -35,16 +38,16 @@ function checkTexts(note) {
 }
 
 function checkLetters(note) {
-  for (const letter of document.querySelectorAll(".letter")) {
+  for (const letter of document.querySelectorAll(".step-view:not(.has-code) .letter")) {
     const kind = /(\w+)#/.exec(letter.dataset.message)[1];
-    if (new RegExp(`(: |：)${kind}$`).test(letter.ariaLabel)) note(`${kind} has no words`);
-    if (letter.ariaPressed === "true" && !letter.textContent.trim()) note(`the held ${kind} is closed`);
+    if (new RegExp(`(: |：)${kind}$`).test(letter.ariaLabel ?? `: ${letter.textContent}`)) note(`${kind} has no words`);
+    if (letter.matches(".in-hand") && !letter.textContent.trim()) note(`the held ${kind} is closed`);
   }
 }
 
 window.inspectScreen = () => {
   const { step } = document.querySelector(".screen").dataset, note = problem => problems.add(`${step}: ${problem}`);
-  if (!document.querySelector(".node-card")) return;
+  if (!document.querySelector(".node-card, [data-open-view]")) return;
   checkPlaces(step, note);
   checkTexts(note);
   checkLetters(note);

@@ -1,15 +1,17 @@
-//! Plays a lesson on one screen, with its main button. Whenever time stands still, it checks that nothing has moved, and
-//! that every text can be read.
+//! Plays a lesson's steps with the main button. Whenever time stands still, it checks that nothing has moved, and that
+//! every text can be read.
 
-use quorum_e2e::Page;
-use quorum_lesson_core::Lesson;
-use quorum_sim::MESSAGE_VERBS;
-use quorum_tests::plan::{self, Plan, PuzzleMove};
+use quorum_e2e::{Page, site_file};
+use quorum_lesson_core::{Lesson, Step, StepTask};
+use quorum_tests::plan::{self, Action, Plan, PuzzleMove};
 use serde_json::Value;
+
+use super::controls::perform;
+use crate::labs;
 
 /// Makes time run sixteen times as fast, and starts the checks.
 pub fn prepare(page: &Page) {
-    page.see(".node-card");
+    page.see("[data-main]");
     page.until(
         "the typeface",
         "document.fonts.check('16px Figtree') && document.fonts.status === 'loaded'",
@@ -24,11 +26,16 @@ pub fn prepare(page: &Page) {
 /// the main button does, and `clock`.
 pub fn go_on_until(page: &Page, what: &str, condition: &str) {
     let script = format!(
-        "((clock, main) => clock.playing === 'false' && (inspectScreen(), {condition}
+        "((clock, main) => clock.playing === 'false' && (window.inspectScreen?.(), {condition}
             || void one('[data-main=read], [data-main=start], [data-main=run], [data-main=watch]')?.click()))
-        (one('.screen').dataset, one('[data-main]').dataset.main)"
+        (one('[data-playing]').dataset, one('[data-main]').dataset.main)"
     );
     page.until(what, &script, Value::Null);
+}
+
+/// Reads all that the narrator has to say now.
+pub fn read_on(page: &Page) {
+    go_on_until(page, "the last thought", "main !== 'read'");
 }
 
 /// Presses the main button. A real click right after another one would count as a double click.
@@ -36,18 +43,31 @@ pub fn press_main(page: &Page, action: &str) {
     page.until(&format!("the main button to {action}"), "(one(`[data-main=${arg}]`).click(), true)", action);
 }
 
-/// Plays all steps, and opens the ending.
-pub fn finish_steps(page: &Page, lesson: &Lesson) {
+/// Plays all steps, and opens the ending. `seed` is the student's.
+pub fn finish_steps(page: &Page, lesson: &Lesson, seed: u64) {
     prepare(page);
     for (step, plan) in lesson.steps.iter().zip(plan::plans(lesson)) {
         page.part(&format!("step {}", step.id()), || {
             page.see(&format!(".screen[data-step='{}'][data-done=false]", step.id()));
-            finish_step(page, &plan);
+            if let StepTask::Write { solution, .. } = &step.ask {
+                let file = step.planted_bug(Some(seed)).map_or(solution, |bug| &bug.file);
+                let file = file.as_ref().unwrap_or_else(|| page.fail("a solution", "the step names none"));
+                pass_tests(page, &site_file(&format!("lessons/{}/{file}", lesson.id)));
+            }
+            finish_step(page, step, &plan);
+            shot(page, "z");
             page.must_fit("the finished step");
             press_main(page, "leave");
         });
     }
     must_be_readable(page);
+}
+
+fn shot(page: &Page, tag: &str) {
+    if let Ok(dir) = std::env::var("SHOTS") {
+        let name = page.value("(d => `${innerWidth}-${d.lesson}-${all('.steps li').indexOf(one('.steps .now'))}${arg}-${d.step}`)(one('.screen').dataset)", tag);
+        std::fs::write(format!("{dir}/{}.png", name.as_str().unwrap()), page.picture()).unwrap();
+    }
 }
 
 pub fn must_be_readable(page: &Page) {
@@ -57,46 +77,78 @@ pub fn must_be_readable(page: &Page) {
 
 pub fn answer(page: &Page, answer: &str) {
     go_on_until(page, "the question", "one('.answer-list') != null");
+    shot(page, "a");
     page.click(&format!("[data-answer='{answer}']"));
     press_main(page, "answer");
     page.see_no(".answer-list");
 }
 
-fn finish_step(page: &Page, plan: &Plan) {
+fn pass_tests(page: &Page, code: &str) {
+    page.show("Code");
+    page.until("the code", "one('.workshop .editor')?.shadowRoot.querySelector('.cm-line') != null", Value::Null);
+    labs::paste(page, code);
+    page.click("[data-action=run-tests]");
+    page.see(".workshop h2:is([data-status=running], [data-status=passed], [data-status=failed])");
+    labs::wait_for_results(page);
+    page.see(".workshop h2[data-status=passed]");
+    page.must_fit("the tests");
+    page.show("Lesson");
+}
+
+/// Plays a step until the main button leaves it.
+pub fn finish_step(page: &Page, step: &Step, plan: &Plan) {
     if let Some(right) = &plan.answer {
         answer(page, right);
     }
     for PuzzleMove { event, at, labels, button } in plan.moves.iter().flatten() {
         let is_there = format!("main !== 'read' && Number(clock.event) === {event} && Number(clock.us) >= {at}");
         go_on_until(page, &format!("time to wait for “{}”", labels[0]), &is_there);
-        make_move(page, button.as_deref(), &labels[0]);
-        page.until(
-            &format!("“{}” to happen", labels[0]),
-            "one('.screen').dataset.event >= arg",
-            *event as usize + labels.len(),
-        );
+        shot(page, "a");
+        match button {
+            Some(id) => page.click(&format!("[data-move='{id}']:enabled")),
+            None => perform(page, &labels[0]),
+        }
+        wait_for_event(page, u64::from(*event) + labels.len() as u64);
+    }
+    for Action { events_before, label } in &plan.actions {
+        read_on(page);
+        let target = page.clock().event + u64::from(*events_before);
+        page.value("document.activeElement.blur()", Value::Null);
+        page.press_repeatedly("ArrowRight", *events_before);
+        wait_for_event(page, target);
+        shot(page, "a");
+        perform(page, label);
+        wait_for_event(page, target + 1);
+    }
+    match &step.ask {
+        StepTask::Search { search, .. } => {
+            read_on(page);
+            press_main(page, "search");
+            wait_for_search(page, if search.finds.is_some() { "found" } else { "complete" });
+        }
+        StepTask::Break { search: Some(search), .. } if plan.moves.is_none() && search.finds.is_some() => {
+            page.click("[data-action=search-step]");
+            wait_for_search(page, "found");
+            page.see(&format!("[data-score='{}']", search.finds.unwrap_or_default()));
+        }
+        StepTask::Fix { .. } => {
+            go_on_until(page, "the search", "main !== 'run' && main !== 'read'");
+            page.wait_while("[data-main=wait]");
+        }
+        _ => {}
     }
     go_on_until(page, "the step's last thought", "main === 'leave'");
-    if plan.answer.is_some() || plan.moves.is_some() {
+    if plan.answer.is_some() || plan.moves.is_some() || !plan.actions.is_empty() {
         page.see("[data-verdict=right]");
     }
 }
 
-fn make_move(page: &Page, button: Option<&str>, label: &str) {
-    let click = |id: &str| page.click(&format!("[data-move='{id}']:enabled"));
-    match (button, label.split(' ').collect::<Vec<_>>().as_slice()) {
-        (Some(id), _) => click(id),
-        (None, [verb, link, name, ..]) if MESSAGE_VERBS.contains(verb) => {
-            let letter = format!("[data-message='{link} {name}']");
-            if page.count(&format!("{letter}[aria-pressed=true]")) == 0 {
-                super::controls::press_enter_on(page, &letter);
-            }
-            click(verb);
-        }
-        (None, [verb, node]) => {
-            click(verb);
-            page.click(&format!(".aiming [data-node={node}] .tap"));
-        }
-        _ => page.fail(&format!("a control for “{label}”"), "no button offers this move"),
-    }
+fn wait_for_event(page: &Page, event: u64) {
+    page.until(&format!("event {event}"), "one('.screen').dataset.event >= arg", event);
+}
+
+fn wait_for_search(page: &Page, result: &str) {
+    page.see(".narration [data-search]");
+    page.wait_while(".narration [data-search=under-way]");
+    page.see(&format!(".narration [data-search={result}]"));
 }

@@ -31,10 +31,10 @@ fn take_previews(folder: &std::path::Path) {
                 page.type_in("Ada");
                 page.press("Enter");
             }
-            page.see(":is(.drawing, .subject, .network) [data-node], .view-panel");
+            page.see(":is(.subject, .network) [data-node], .view-panel");
             page.see_no(".waiting");
-            let in_step = "all(arg).every(column => column.dataset.us === one('.clock').dataset.us)";
-            page.until("the compared runs", in_step, ".compared .column");
+            let in_step = "all(arg).every(column => column.dataset.us === one('.screen').dataset.us)";
+            page.until("the compared runs", in_step, "[data-run]");
             save(page, folder, lesson);
         }
     });
@@ -63,7 +63,7 @@ fn take_all(folder: &std::path::Path, kind: &str, screen: Screen) {
 
 fn landing(page: &Page) {
     page.see(".tracks");
-    page.see(".live .hand");
+    page.see(".live .letter.in-hand");
 }
 
 /// A puzzle with a message in the learner's hand.

@@ -3,12 +3,11 @@
 use std::rc::Rc;
 
 use quorum_kernel::Text;
-use quorum_scene_core::{Caption, LessonView, Scene, TaskView, i18n::say};
-use yew::{Callback, Html, Properties, classes, component, html, use_mut_ref};
+use quorum_scene_core::{Caption, Scene, i18n::say};
+use yew::{Callback, Html, Properties, component, html, use_mut_ref};
 
 use crate::{
-    controls::{is_game, puzzle_of},
-    primitives::with_node_names,
+    primitives::{pressed_button, with_node_names},
     t,
 };
 
@@ -33,8 +32,6 @@ struct LastRender {
     passed: Option<u32>,
     /// The event of the last scene, and whether events without a scene have happened since the caption's.
     last_scene: (u32, bool),
-    /// The open step, and the last event that set it up.
-    setup: Option<(u32, u32)>,
 }
 
 /// The caption on the page, with the event that it describes.
@@ -53,8 +50,7 @@ pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
     crate::hooks::use_translation();
     let before = use_mut_ref(LastRender::default);
     let Scene { clock, caption, .. } = &*props.scene;
-    let LastRender { shown, was_playing, passed, last_scene: (last_event, has_skipped), setup } =
-        &mut *before.borrow_mut();
+    let LastRender { shown, was_playing, passed, last_scene: (last_event, has_skipped) } = &mut *before.borrow_mut();
     let plays = std::mem::replace(was_playing, props.playing) || props.playing;
     if plays {
         *passed = Some(clock.event);
@@ -72,42 +68,10 @@ pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
         *shown = Some(ShownCaption { event: clock.event, at_us: clock.event_us, later_us, caption: caption.clone() });
     }
     let Some(ShownCaption { event, later_us, caption, .. }) = shown.clone() else { return Html::default() };
-    // The learner didn't see the events that set up a step, so the last one's caption would only confuse them.
-    let is_setup = |lesson: &LessonView| !lesson.tried && !matches!(lesson.task, TaskView::Quiz { .. });
-    let here = props.scene.lesson.as_ref().map(|lesson| (lesson.step, event));
-    if (event > 0 || is_game(&props.scene)) && props.scene.lesson.as_ref().is_some_and(is_setup) {
-        *setup = here;
-    } else if *setup != here {
-        *setup = None;
-    }
-    let held = puzzle_of(&props.scene).and_then(|puzzle| puzzle.held.as_ref()).filter(|_| !props.playing);
-    let held = held.and_then(|id| props.scene.flights.iter().find(|flight| flight.id == *id));
-    let (caption, later_us) = if let Some(flight) = held {
-        let lead = Text::new("caption-held")
-            .with("name", flight.kind.as_str())
-            .with("from", flight.from)
-            .with("to", flight.to);
-        let before = caption.lead.last().filter(|_| setup.is_none() && caption.rests).cloned();
-        (Caption { lead: vec![lead], detail: before, ..caption }, None)
-    } else if setup.is_some() && is_game(&props.scene) {
-        (Caption { lead: Vec::new(), detail: None, ..caption }, None)
-    } else if setup.is_some() {
-        (Caption { lead: vec![Text::new("caption-step-start")], detail: None, ..caption }, None)
-    } else {
-        (caption, later_us)
-    };
-    let violation = match props.scene.lesson.as_ref().map(|lesson| &lesson.task) {
-        Some(TaskView::Break { holds: false, detail, .. }) if !props.playing => Some(detail),
-        _ => None,
-    };
-    // The violation is what the learner was after, so the event's own headline moves to the second line.
-    let (lead, detail) = match violation {
-        Some(violation) => (headline(std::slice::from_ref(violation)), Some(headline(&caption.lead))),
-        None => (headline(&caption.lead), caption.detail.as_ref().map(say)),
-    };
+    let (lead, detail) = (headline(&caption.lead), caption.detail.as_ref().map(say));
     let later = later_us.map(|us| t!("caption-later", us = us as i64));
     let between = if later.is_some() && detail.is_some() { " · " } else { "" };
-    let why = props.on_why.as_ref().filter(|_| event > 0 && setup.is_none()).map(|on_why| {
+    let why = props.on_why.as_ref().filter(|_| event > 0).map(|on_why| {
         html! {
             <button class="why" data-action="why" title={t!("ask-why-of", label = lead.as_str())} onclick={on_why.reform(move |_| event)}>
                 { t!("ask-why") }
@@ -115,7 +79,7 @@ pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
         }
     });
     html! {
-        <div class={classes!("story", violation.map(|_| "violation"))} data-caption={event.to_string()}>
+        <div class="story" data-caption={event.to_string()}>
             <p class="lead" style={format!("--length:{}", crate::typography::columns(&lead))}>{ &lead }</p>
             <p><span class="detail">{ for later.map(|later| html! { <span class="later">{ later }{ between }</span> }) }{ for detail }</span>{ for why }</p>
         </div>
@@ -126,7 +90,7 @@ pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
 pub fn headline(sentences: &[Text]) -> String {
     sentences
         .iter()
-        .map(|text| with_node_names(say(text).trim_end_matches(['.', '。'])))
+        .map(|text| pressed_button(text).unwrap_or_else(|| with_node_names(say(text).trim_end_matches(['.', '。']))))
         .collect::<Vec<_>>()
         .join(" · ")
 }

@@ -20,12 +20,13 @@ pub fn keys_dialog(is_lecture: bool, on_close: &Callback<()>) -> Html {
                         { keys(&["Space", "K"], t!("key-play")) }
                         if is_lecture {
                             { keys(&["→", "PgDn"], t!("lecture-next")) }
+                            { keys(&["←", "PgUp"], t!("lecture-back")) }
                             { keys(&["N"], t!("lecture-next-step")) }
-                            { keys(&["P", "PgUp"], t!("lecture-previous-step")) }
+                            { keys(&["P"], t!("lecture-previous-step")) }
                         } else {
                             { keys(&["→"], t!("key-forward")) }
+                            { keys(&["←"], t!("key-back")) }
                         }
-                        { keys(&["←"], t!("key-back")) }
                         { keys(&["Home", "End"], t!("key-ends")) }
                         { keys(&["[", "]"], t!("key-speed")) }
                         { keys(&["M"], t!("key-manual")) }

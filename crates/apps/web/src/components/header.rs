@@ -7,7 +7,6 @@ use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
 use crate::{
     hooks::{CurrentLanguage, use_theme, use_translation},
     primitives::draw_icon,
-    query::{Layout, use_query},
     route::Route,
     state::Dialog,
     t,
@@ -28,9 +27,6 @@ pub struct HeaderProps {
     /// Opens a dialog. `None` if the page has no run to explain or share.
     #[prop_or_default]
     pub on_dialog: Option<Callback<Dialog>>,
-    /// The address of the lesson's normal view, for leaving the lecture or a frame.
-    #[prop_or_default]
-    pub exit: Option<String>,
     /// The page's own buttons.
     #[prop_or_default]
     pub children: Html,
@@ -39,7 +35,6 @@ pub struct HeaderProps {
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
     let spoken = use_translation();
-    let layout = use_query().layout;
     let (dark, flip) = use_theme();
     let dialog = |which: Dialog, icon: &'static str, words: String| {
         props.on_dialog.clone().map(|open| {
@@ -68,14 +63,7 @@ pub fn Header(props: &HeaderProps) -> Html {
             <span class="push" />
             { props.children.clone() }
             { language_chooser(&spoken) }
-            if layout == Layout::Lecture && props.exit.is_some() {
-                <p class="lecture-keys">
-                    <kbd>{ "→" }</kbd>{ t!("lecture-next") }<kbd>{ "N" }</kbd>{ t!("lecture-next-step") }<kbd>{ "P" }</kbd>{ t!("lecture-previous-step") }
-                </p>
-                <a class="btn small" data-action="exit" href={props.exit.clone()}>{ t!("lecture-exit") }</a>
-            } else if layout.is_embedded() && props.exit.is_some() {
-                <a class="btn small" data-action="exit" href={props.exit.clone()} target="_blank">{ t!("embed-exit") }</a>
-            } else if let Some(open) = &props.on_dialog {
+            if let Some(open) = &props.on_dialog {
                 <button class="btn small quiet teach-btn" data-action="teach" onclick={open.reform(|_| Dialog::Teach)}>{ draw_icon("teach") }{ t!("teach") }</button>
                 <button class="btn small share-btn" data-action="share" title={t!("share-title")}
                     onclick={open.reform(|_| Dialog::Share)}>{ draw_icon("share") }<span class="word">{ t!("share") }</span></button>

@@ -1,7 +1,5 @@
 //! The charts and dials below the stage of a run under load.
 
-use std::sync::Arc;
-
 use quorum_kernel::inspect::Dial;
 use quorum_scene_core::{LoadView, Trend, TrendLine, i18n::say};
 use web_sys::HtmlInputElement;
@@ -12,26 +10,16 @@ use crate::{primitives::tone_class, t};
 /// The height of a chart in its own units.
 const HEIGHT: u64 = 100;
 
-#[derive(Properties, PartialEq)]
-pub struct LoadPanelProps {
-    pub load: Arc<LoadView>,
-    /// Performs the action with this label.
-    pub on_action: Callback<String>,
+pub fn draw_trends(load: &LoadView) -> Html {
+    let chart = |trend: &Trend| html! { <TrendChart trend={trend.clone()} /> };
+    html! { if !load.trends.is_empty() { <div class="trends" role="group" aria-label={t!("trends")}>{ for load.trends.iter().map(chart) }</div> } }
 }
 
-#[component]
-pub fn LoadPanel(LoadPanelProps { load, on_action }: &LoadPanelProps) -> Html {
-    crate::hooks::use_translation();
-    let on_action = crate::hooks::use_stable(on_action.clone());
-    let chart = |trend: &Trend| html! { <TrendChart trend={trend.clone()} /> };
+/// `on_action` performs the action with a label.
+pub fn draw_dials(load: &LoadView, on_action: Callback<String>) -> Html {
     let slider =
         |dial: &Dial| html! { <Slider key={dial.id.clone()} dial={dial.clone()} on_action={on_action.clone()} /> };
-    html! {
-        <div class="load">
-            if !load.trends.is_empty() { <div class="trends" role="group" aria-label={t!("trends")}>{ for load.trends.iter().map(chart) }</div> }
-            if !load.dials.is_empty() { <div class="dials">{ for load.dials.iter().map(slider) }</div> }
-        </div>
-    }
+    html! { if !load.dials.is_empty() { <div class="dials">{ for load.dials.iter().map(slider) }</div> } }
 }
 
 #[derive(Properties, PartialEq)]

@@ -32,21 +32,6 @@ pub struct TransportProps {
     pub on_speed: Callback<f64>,
     /// Turns manual mode on or off.
     pub on_manual: Callback<bool>,
-    /// Where the run's details are shown; `None` if they always are.
-    pub details: Option<Details>,
-    /// Shows or hides the details.
-    pub on_details: Callback<bool>,
-}
-
-/// Whether the run's details are shown.
-#[derive(Clone, Copy, PartialEq)]
-pub struct Details {
-    /// Next to the stage, on a wide screen.
-    pub beside: bool,
-    /// Below the stage, on a narrow screen.
-    pub below: bool,
-    /// Whether they are open for their own sake, and not only for the answer to a question.
-    pub wanted: bool,
 }
 
 /// The controls below the stage.
@@ -75,10 +60,8 @@ pub fn Transport(props: &TransportProps) -> Html {
         let playing = props.playing;
         props.on_play.reform(move |_| !playing)
     };
-    // With the details closed, the basic controls are enough.
-    let all_controls = props.details.is_none_or(|details| details.wanted);
     let mut painters = Painters::default();
-    let clock_face = clock_face(&props.scene, all_controls, &mut painters);
+    let clock_face = clock_face(&props.scene, &mut painters);
     use_painters(painters);
     html! {
         <div class="controls" role="group" aria-label={t!("transport")}>
@@ -93,25 +76,12 @@ pub fn Transport(props: &TransportProps) -> Html {
                 { button("end", "last", t!("to-end"), at_end, jump(Command::Seek { event: clock.events })) }
             </div>
             { clock_face }
-            if all_controls || manual { { mode_switch(manual, &props.on_manual) } }
+            { mode_switch(manual, &props.on_manual) }
             <span class="push" />
             // In manual mode, there is no speed to choose.
             if !manual || props.playing { <SpeedMenu speed={props.speed} {on_speed} /> }
-            if all_controls {
-                <SeedButton seed={props.scene.seed.clone()} on_reset={props.on_jump.reform(|seed| Command::Reset { seed })} />
-            }
-            if let Some(Details { beside, below, .. }) = props.details {
-                { details_button("details", "btn small wide-only", beside, &props.on_details) }
-                { details_button("details-below", "icon-btn narrow-only", below, &props.on_details) }
-            }
+            <SeedButton seed={props.scene.seed.clone()} on_reset={props.on_jump.reform(|seed| Command::Reset { seed })} />
         </div>
-    }
-}
-
-fn details_button(action: &'static str, class: &'static str, shown: bool, on_details: &Callback<bool>) -> Html {
-    html! {
-        <button {class} data-action={action} aria-pressed={shown.to_string()} title={t!("details-words")}
-            onclick={on_details.reform(move |_| !shown)}>{ draw_icon("inspect") }<span class="word">{ t!("details") }</span></button>
     }
 }
 
@@ -132,7 +102,7 @@ fn mode_switch(manual: bool, on_manual: &Callback<bool>) -> Html {
 }
 
 /// The virtual time, updated in every frame, and the position of the cursor.
-fn clock_face(scene: &Scene, names_branch: bool, painters: &mut Painters) -> Html {
+fn clock_face(scene: &Scene, painters: &mut Painters) -> Html {
     let face = NodeRef::default();
     let painted = face.clone();
     painters.add(move |now_us| write(&painted, &i18n::time(now_us as i64)));
@@ -145,7 +115,7 @@ fn clock_face(scene: &Scene, names_branch: bool, painters: &mut Painters) -> Htm
         .map_or_else(String::new, |branch| branch.letter.clone());
     let place = if clock.event == clock.events { "clock-at-head" } else { "clock-within" };
     let place = i18n::say(&Text::new(place).with("event", clock.event).with("events", clock.events));
-    let where_text = if names_branch { t!("clock-on-branch", place = place, branch = letter) } else { place };
+    let where_text = t!("clock-on-branch", place = place, branch = letter);
     let last = scene.events.iter().find(|event| event.at_cursor);
     html! {
         <div class="clock" data-event={clock.event.to_string()} data-events={clock.events.to_string()} data-us={clock.now_us.to_string()}

@@ -1,25 +1,18 @@
 //! Draws what the people in a lesson care about, such as a wallet or a chat.
 
 use quorum_scene_core::{
-    Scene, StakeContent, StakeView,
+    StakeContent, StakeView,
     i18n::{name, own_name},
 };
 use yew::{Html, classes, html};
 
 use crate::{
-    controls::is_real_time,
-    primitives::{draw_picture, face, own_picture, stake_name},
+    primitives::{draw_picture, own_picture, stake_name},
     t,
 };
 
-/// The row of stakes above the stage. Empty if the step has none.
-pub fn draw_stakes(scene: &Scene) -> Html {
-    let stakes = scene.lesson.as_ref().map_or(&[][..], |lesson| &lesson.stakes);
-    html! { if !stakes.is_empty() { <ul class={classes!("stakes", is_real_time(scene).then_some("changing"))} aria-label={t!("stakes")}>{ for stakes.iter().map(draw_stake) }</ul> } }
-}
-
 pub fn draw_stake(stake: &StakeView) -> Html {
-    let StakeView { id, picture, owner, content, is_broken } = stake;
+    let StakeView { id, picture, content, is_broken, .. } = stake;
     let named = |value: &str| own_name(&format!("{id}.{value}")).unwrap_or_else(|| name(value));
     let empty = || own_name(&format!("{id}.empty")).unwrap_or_else(|| "–".to_owned());
     // Each item has a key, so that a new one gets a new element, which is animated.
@@ -48,9 +41,6 @@ pub fn draw_stake(stake: &StakeView) -> Html {
     let damage = own_name(&format!("{id}.broken")).unwrap_or_else(|| t!("stake-broken"));
     html! {
         <li key={id.clone()} class={classes!("stake", style, is_broken.then_some("broken"))} data-stake={id.clone()}>
-            if let Some(owner) = owner.filter(|owner| owner.is_client()) {
-                <svg class="owner" viewBox="0 0 48 48" aria-hidden="true">{ face(owner, *is_broken) }</svg>
-            }
             <div>
                 <p class="title">{ stake_name(id) }</p>
                 <p class="content">
@@ -58,10 +48,7 @@ pub fn draw_stake(stake: &StakeView) -> Html {
                     <span class="items">{ for items }</span>
                 </p>
             </div>
-            if *is_broken {
-                <svg class="crack" viewBox="0 0 30 100" preserveAspectRatio="none" aria-hidden="true"><path d="M18 0 9 22 21 37 8 58 19 74 12 100M21 37 30 43M8 58 0 55" /></svg>
-                <strong class="damage">{ damage }</strong>
-            }
+            if *is_broken { <strong class="damage">{ damage }</strong> }
         </li>
     }
 }

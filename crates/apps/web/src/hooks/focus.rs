@@ -89,21 +89,3 @@ fn make_focusable(element: &Element) -> Option<HtmlElement> {
     }
     (element.get_client_rects().length() > 0).then(|| element.clone())
 }
-
-/// Returns a ref for a button that takes the focus whenever `key` changes to `Some`, unless the reader is elsewhere. The
-/// control that they used last has then disappeared.
-#[yew::hook]
-pub fn use_focus_if_lost<K: PartialEq + 'static>(key: Option<K>) -> yew::NodeRef {
-    let button = yew::use_node_ref();
-    let target = button.clone();
-    yew::use_effect_with(key, move |key| {
-        let active = gloo::utils::document().active_element();
-        let is_lost = active.is_none_or(|active| {
-            active.matches("body, .middle, .drawing, .drawing *, .moves [data-continue]").unwrap_or(false)
-        });
-        if let Some(target) = target.cast::<HtmlElement>().filter(|_| key.is_some() && is_lost) {
-            let _unfocused = target.focus();
-        }
-    });
-    button
-}

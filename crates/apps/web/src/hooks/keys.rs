@@ -28,16 +28,18 @@ enum Shortcut {
     Why,
     Without,
     Escape,
-    NextBeat,
+    /// Presses the button that matches this selector.
+    Press(&'static str),
     SkipSteps(i32),
 }
 
 /// The keys of the lecture view. Presentation remotes send Page Down and Page Up.
 fn lecture_shortcut(key: &str) -> Option<Shortcut> {
     Some(match key {
-        "ArrowRight" | "PageDown" => Shortcut::NextBeat,
+        "ArrowRight" | "PageDown" => Shortcut::Press("[data-main]"),
+        "ArrowLeft" | "PageUp" => Shortcut::Press(".way-on [data-action=back]"),
         "n" | "N" => Shortcut::SkipSteps(1),
-        "p" | "P" | "PageUp" => Shortcut::SkipSteps(-1),
+        "p" | "P" => Shortcut::SkipSteps(-1),
         _ => return None,
     })
 }
@@ -103,8 +105,10 @@ pub fn use_keys(session: &Session) {
             let modified = event.ctrl_key() || event.alt_key() || event.meta_key();
             let in_lecture = lecture_shortcut(&event.key()).filter(|_| is_lecture);
             // After the lecturer has clicked an answer, the arrow key must not choose another one.
-            let on_answer =
-                event.target().and_then(|target| target.dyn_into::<Element>().ok()?.closest(".opt").ok()?).is_some();
+            let on_answer = event
+                .target()
+                .and_then(|target| target.dyn_into::<Element>().ok()?.closest(".answer-list").ok()?)
+                .is_some();
             let is_taken =
                 belongs_to_focus(event, by_mouse.get()) && !(in_lecture.is_some() && on_answer && by_mouse.get());
             if event.default_prevented() || modified || in_dialog() || is_taken {
@@ -160,7 +164,7 @@ fn run(session: &Session, shortcut: Shortcut) {
             None => session.play(!state.playing),
         },
         Shortcut::Forward => session.forward(),
-        Shortcut::NextBeat => session.next_beat(),
+        Shortcut::Press(selector) => find(selector).iter().for_each(web_sys::HtmlElement::click),
         Shortcut::SkipSteps(steps) => session.skip_steps(steps),
         Shortcut::Back => session.jump(Command::Back),
         Shortcut::Start => session.jump(Command::Seek { event: 0 }),
@@ -169,7 +173,7 @@ fn run(session: &Session, shortcut: Shortcut) {
         Shortcut::Faster => session.set_speed(faster(state.speed)),
         Shortcut::Filter if state.shows_details() => focus("[data-filter]"),
         Shortcut::Filter => state.dispatch(AppAction::Details(true)),
-        Shortcut::Details => state.dispatch(AppAction::Details(!state.shows_details())),
+        Shortcut::Details => session.show_details(!state.shows_details()),
         Shortcut::Keys => state.dispatch(AppAction::Open(Some(Dialog::Keys))),
         Shortcut::Manual => session.set_manual(!session.is_manual()),
         Shortcut::Why => ask(session, |event| Command::Why { event }),

@@ -26,7 +26,7 @@ mod work;
 pub use after_layout::use_after_layout;
 pub use drafts::{delete_draft, draft_ids, load_draft, save_draft};
 pub use fetch::fetch_text;
-pub use focus::{keep_focus, move_focus, use_focus_if_lost};
+pub use focus::{keep_focus, move_focus};
 pub use glossary::{fetch_glossary, use_glossary};
 pub use keys::use_keys;
 pub use language::{CurrentLanguage, LanguageAction, choose, use_languages, use_translation};

@@ -12,7 +12,7 @@ use quorum_scene_core::{
 use yew::{UseReducerHandle, hook, use_effect_with, use_memo, use_reducer};
 
 use crate::{
-    controls::{is_fixing, is_turn, puzzle_of},
+    controls::{is_fixing, is_turn},
     hooks::{SearchHandle, SearchState, use_search},
     playback::{CommandQueue, Due, Frames, Recipient},
     stage_props::Selection,
@@ -100,7 +100,7 @@ impl Session {
         }
     }
 
-    /// Moves a lecture on: plays until the next caption, or opens the next step once this one is done.
+    /// Moves a lecture on: gives the answer or starts the solution, and plays until the next caption.
     pub fn next_beat(&self) {
         let Some(scene) = &self.state.scene else { return };
         let Some(lesson) = &scene.lesson else { return };
@@ -110,10 +110,8 @@ impl Session {
         let is_waiting = !lesson.tried
             || matches!(lesson.task, TaskView::Do { started: false, .. } | TaskView::Predict { running: false, .. });
         match lesson.task {
-            _ if lesson.settled && self.queue.is_before_result() => self.run(true),
-            _ if lesson.settled => return self.skip_steps(1),
+            _ if lesson.settled => self.run(true),
             TaskView::Quiz { .. } => return self.ask(Command::Demonstrate),
-            TaskView::Search { .. } => return self.search_for_step(),
             TaskView::Turn { running: false, .. } => return self.ask_and_continue(Command::Demonstrate),
             TaskView::Fix { chosen: None | Some((_, FixStatus::FellToAttack | FixStatus::FellToSearch)), .. } => {
                 self.search.dismiss();
@@ -167,6 +165,19 @@ impl Session {
             Err(problem) => session.state.dispatch(AppAction::Failed(problem)),
         };
         self.queue.ask((Command::Show { json, property: Some(property) }, Recipient::Caller(Box::new(play))));
+    }
+
+    /// Plays the run that the search has found.
+    pub fn watch_found(&self) {
+        let SearchState::Ended { job, end, .. } = &*self.search.state else { return };
+        let SearchResult::Found(found) = &**end else { return };
+        let json = serde_json::to_string(&found.recording).unwrap_or_default();
+        self.play_found(json, found.property.clone(), job.start.events);
+    }
+
+    /// Whether the cursor is before the event that finished the open step.
+    pub fn is_before_result(&self) -> bool {
+        self.queue.is_before_result()
     }
 
     /// Whether manual mode is on, in which the reader chooses each event.
@@ -293,22 +304,16 @@ impl Session {
             self.frames.with_clock(|clock| clock.stop());
         }
         self.sync_cursor();
-        if self.state.scene.as_ref().is_some_and(|scene| puzzle_of(scene).is_some()) {
-            self.ask_and_continue(Command::Act { label });
-        } else {
-            self.ask(Command::Act { label });
-        }
+        self.ask(Command::Act { label });
         if matches!(self.state.selected, Some(Selection::Message(_))) {
             self.state.dispatch(AppAction::Select(None));
         }
     }
 
-    /// Performs the actions of a puzzle's button. Time only continues after the last one.
-    pub fn act_together(&self, mut labels: Vec<String>) {
-        let Some(last) = labels.pop() else { return };
+    /// Pauses, and performs the actions of one move.
+    pub fn act_together(&self, labels: Vec<String>) {
         self.play(false);
         labels.into_iter().for_each(|label| self.ask(Command::Act { label }));
-        self.ask_and_continue(Command::Act { label: last });
     }
 
     /// Sends a command, and starts time if the lesson continues by itself after it.
@@ -326,18 +331,6 @@ impl Session {
     pub fn release(&self) {
         self.select(None);
         self.play(true);
-    }
-
-    /// Performs a manual action, and plays what follows from it.
-    pub fn act_and_play(&self, label: String) {
-        self.sync_cursor();
-        let session = self.clone();
-        self.queue.ask((Command::Act { label }, Recipient::PageThen(Box::new(move || session.play(true)))));
-    }
-
-    /// Chooses a node as the answer to the open prediction.
-    pub fn answer(&self, node: NodeId) {
-        self.lesson_command(Command::Choose { answer: node.to_string() });
     }
 
     /// Selects something and pauses time, because it's hard to click on things that move. `None` clears the selection.
@@ -388,7 +381,7 @@ impl Session {
         self.queue.ask((Command::Log, Recipient::Caller(Box::new(callback))));
     }
 
-    /// Handles a command from the lesson pane. The step's own button also starts time.
+    /// Handles a command from a lesson's screen. The step's own button also starts time.
     pub fn lesson_command(&self, command: Command) {
         match command {
             Command::Go => {
@@ -398,8 +391,6 @@ impl Session {
                 self.sync_cursor();
                 self.ask(Command::Go);
                 self.run(true);
-                // On a narrow screen, the button and the run are in different panes.
-                self.state.dispatch(AppAction::Show(Pane::Stage));
             }
             Command::Choose { .. } if self.state.scene.as_deref().is_some_and(|it| is_fixing(it) || is_turn(it)) => {
                 self.search.dismiss();
@@ -411,8 +402,6 @@ impl Session {
                 self.jump(command);
             }
             Command::StepSearch => self.search_for_step(),
-            Command::Act { label } => self.act(label),
-            Command::Inspect { node: Some(node) } => self.select(Some(Selection::Node(node))),
             command => self.ask(command),
         }
     }
@@ -464,7 +453,7 @@ pub fn use_session(opening: Option<Rc<Command>>) -> Session {
 pub fn use_inspected_node(session: &Session) {
     let first = session
         .scene()
-        .filter(|scene| scene.inspector.is_none() && session.state.shows_inspector())
+        .filter(|scene| scene.inspector.is_none() && session.state.shows_details())
         .and_then(|scene| Some(scene.nodes.first()?.id));
     let session = session.clone();
     use_effect_with(first, move |first| {

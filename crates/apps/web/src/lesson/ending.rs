@@ -39,7 +39,7 @@ impl Ending<'_> {
                 </h1>
                 if has_puzzles { { medal_list(lesson, prose, go_to) } } else if all > 1 { <p class="first-answers">{ t!("task-score", right = right, all = all) }</p> }
                 if let Some(end) = words { <div class="prose">{ renderer.blocks(&end.body) }</div> }
-                if let (Some(incident), Some(end)) = (&source.incident, words) { { draw_incident(incident, &end.incident, true, renderer) } }
+                if let (Some(incident), Some(end)) = (&source.incident, words) { { draw_incident(incident, &end.incident, renderer) } }
                 <nav class="next" aria-label={t!("task-what-next")}>
                     <LessonAfter id={lesson.id.clone()} />
                     if scene.scenario.program.is_none() {

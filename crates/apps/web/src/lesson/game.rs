@@ -1,10 +1,10 @@
-//! The lesson's text in a game: a puzzle's goal and misses, the challenge link, incidents, and the medals at the end.
+//! The lesson's text in a game: the challenge link, incidents, and the medals at the end.
 
 use quorum_lesson_core::{
     Incident,
-    prose::{Block, Prose, Section},
+    prose::{Block, Prose},
 };
-use quorum_scene_core::{LessonView, PuzzleOutcome};
+use quorum_scene_core::LessonView;
 use yew::{Callback, Html, Properties, component, html};
 
 use super::prose::ProseRenderer;
@@ -17,52 +17,20 @@ use crate::{
     t,
 };
 
-/// Why the attempt has ended: the first paragraph of the step's closing text, or the text of the miss.
-pub fn outcome_text(lesson: &LessonView, section: &Section, renderer: &ProseRenderer) -> Option<Html> {
-    let blocks = match &lesson.puzzle.as_ref()?.outcome {
-        PuzzleOutcome::Won => section.then.get(..1)?,
-        PuzzleOutcome::Missed(Some(id)) => &section.misses.iter().find(|miss| miss.id == *id)?.text,
-        PuzzleOutcome::Missed(None) | PuzzleOutcome::Open => return None,
-    };
-    Some(renderer.blocks(blocks))
-}
-
-/// The part of a finished step's closing text that isn't on the stage.
-pub fn closing_text<'a>(lesson: &LessonView, section: &'a Section) -> &'a [Block] {
-    match &lesson.puzzle {
-        Some(puzzle) if puzzle.plays_on => &[],
-        Some(puzzle) if puzzle.outcome == PuzzleOutcome::Won => section.then.get(1..).unwrap_or_default(),
-        _ => &section.then,
-    }
-}
-
-/// A puzzle's hint. Each paragraph gives away more, so it waits for another click.
-pub fn hint_by_hint(blocks: &[Block], renderer: &ProseRenderer) -> Html {
-    let Some((first, rest)) = blocks.split_at_checked(1) else { return Html::default() };
-    html! {
-        <>
-            { renderer.blocks(first) }
-            if !rest.is_empty() { <details class="more-hint"><summary>{ t!("task-hint-more") }</summary>{ hint_by_hint(rest, renderer) }</details> }
-        </>
-    }
-}
-
 /// “Replay of a real incident”, or “Based on a real incident”.
 pub fn incident_kind(replay: bool) -> String {
     if replay { t!("incident-replay") } else { t!("incident-based") }
 }
 
-/// An incident's name and date. Its damage and its source only follow once they can't give anything away.
-pub fn draw_incident(incident: &Incident, text: &[Block], is_told: bool, renderer: &ProseRenderer) -> Html {
+/// An incident's date, name, damage and source.
+pub fn draw_incident(incident: &Incident, text: &[Block], renderer: &ProseRenderer) -> Html {
     let (name, damage) = text.split_at_checked(1).unwrap_or_default();
     html! {
         <div class="incident" data-incident={incident.date.clone()}>
             <p class="when">{ draw_icon("bolt") }{ incident_kind(incident.replay) }{ " · " }<time>{ &incident.date }</time></p>
             <p class="name">{ renderer.line(name) }</p>
-            if is_told {
-                { renderer.blocks(damage) }
-                <p><a href={incident.source.clone()} rel="noopener noreferrer" target="_blank">{ t!("incident-source") }</a></p>
-            }
+            { renderer.blocks(damage) }
+            <p><a href={incident.source.clone()} rel="noopener noreferrer" target="_blank">{ t!("incident-source") }</a></p>
         </div>
     }
 }

@@ -1,28 +1,20 @@
 //! Draws a lesson's text. It comes as plain data, so an author's HTML never reaches the page.
 
-use quorum_kernel::NodeId;
 use quorum_lesson_core::prose::{Block, Inline, names_kind};
 use quorum_scene_core::{
     LegendItem,
     i18n::{earlier_legend_names, name, own_name, say, say_in_english},
 };
-use yew::{Callback, Html, classes, html};
+use yew::{Html, html};
 
 use super::terms::definition_id;
-use crate::{
-    primitives::{draw_glyph, draw_picture, own_picture, tone_class},
-    route::Route,
-    t,
-    typography::separates_words,
-};
+use crate::{route::Route, typography::separates_words};
 
 /// Draws a lesson's text, including the message kinds and nodes that it mentions.
 #[derive(Clone, Default)]
 pub struct ProseRenderer {
     /// The kinds of message, for `{{Vote}}`.
     pub legend: Vec<LegendItem>,
-    /// Called with a node that was clicked. Without it, nodes are plain words.
-    pub on_node: Option<Callback<NodeId>>,
 }
 
 impl ProseRenderer {
@@ -83,34 +75,17 @@ impl ProseRenderer {
             Inline::Link { href, text } => {
                 html! { <a href={href.clone()} rel="noopener noreferrer" target="_blank">{ self.inlines(text) }</a> }
             }
-            Inline::Node(id) => self.node(*id),
+            Inline::Node(id) => html! { <b>{ name(id) }</b> },
             Inline::Kind(kind) => self.kind(kind),
             Inline::Term { id, text } => term(id, text),
         }
     }
 
-    fn node(&self, id: NodeId) -> Html {
-        match &self.on_node {
-            None => html! { <b>{ name(&id) }</b> },
-            Some(on_node) => {
-                let onclick = on_node.reform(move |_| id);
-                html! { <button type="button" class="node-chip" {onclick} title={t!("task-inspect", node = id)}>{ name(&id) }</button> }
-            }
-        }
-    }
-
-    /// Draws a message kind with its shape and color from the legend. `Vote` is the first entry that starts with this
-    /// word in English, such as “Vote, granted”. A whole name is translated like in the legend.
+    /// Draws a kind of message. A whole name from the legend is translated as it is there.
     fn kind(&self, kind: &str) -> Html {
-        match legend_item(&self.legend, kind) {
-            None => html! { <span class="kind">{ kind.to_owned() }</span> },
-            Some((item, is_whole_name)) => html! {
-                <span class={classes!("kind", "tone-ink", tone_class(item.look.tone))}>
-                    { own_picture(kind).map_or_else(|| draw_glyph(item.look), |own| draw_picture(&own)) }
-                    { own_name(kind).unwrap_or_else(|| if is_whole_name { say(&item.words) } else { kind.to_owned() }) }
-                </span>
-            },
-        }
+        let whole = legend_item(&self.legend, kind).filter(|(_, is_whole_name)| *is_whole_name);
+        let words = own_name(kind).or_else(|| whole.map(|(item, _)| say(&item.words)));
+        html! { <span class="kind">{ words.unwrap_or_else(|| kind.to_owned()) }</span> }
     }
 }
 

@@ -5,7 +5,7 @@ use quorum_kernel::{
     inspect::{Icon, ItemState},
 };
 use quorum_scene_core::{
-    NodeStatus, NodeView, StakeView, TaskView,
+    NodeStatus, NodeView, StakeContent, StakeView, TaskView,
     i18n::{name, own_name},
 };
 use yew::{Html, NodeRef, classes, html};
@@ -62,7 +62,8 @@ const ROOMY: Metrics = Metrics {
     margins: 50.0,
     icon: 28.0,
 };
-const COMPACT: Metrics = Metrics {
+const COMPACT: Metrics = Metrics { thing: 27.0, wrap: 14.0, letter: 6.9, icon: 21.0, ..SLIM };
+const SLIM: Metrics = Metrics {
     frame: 36.0,
     status_line: 15.0,
     title: 19.0,
@@ -73,6 +74,19 @@ const COMPACT: Metrics = Metrics {
     margins: 22.0,
     icon: 18.0,
 };
+
+/// The height of a card with this content, and room for one more thing on its shelf.
+pub fn height(content: &Content, stakes: &[&StakeView]) -> f64 {
+    let of_section = |it: &Section| it.things.len() as f64 * ROOMY.thing + it.storage.map_or(0.0, |_| ROOMY.title);
+    let footers = usize::from(content.count.is_some()) + usize::from(content.timer.is_some());
+    let spare = if content.has_shelf { ROOMY.thing } else { 0.0 };
+    let things: f64 = content.sections.iter().map(of_section).sum();
+    ROOMY.frame + 8.0 + things + spare + stakes_height(stakes) + footers as f64 * ROOMY.footer
+}
+
+fn stakes_height(stakes: &[&StakeView]) -> f64 {
+    stakes.iter().map(|stake| if matches!(stake.content, StakeContent::List(_)) { 74.0 } else { 34.0 }).sum()
+}
 
 pub struct Card<'a> {
     pub props: &'a NetworkProps,
@@ -90,17 +104,22 @@ impl Card<'_> {
         let (NetworkProps { scene, choices, chosen, on_select, is_playing, in_hand, .. }, id) =
             (self.props, self.node.id);
         let is_compact = self.place.width < COMPACT_BELOW || self.place.height < 72.0;
-        let metrics = if is_compact { &COMPACT } else { &ROOMY };
+        let metrics = match () {
+            () if self.place.width < SLIM_BELOW => &SLIM,
+            () if is_compact => &COMPACT,
+            () => &ROOMY,
+        };
         let (fault, status) = self.status();
         // Slim cards stand side by side, so their contents start at the same height.
         let lines_min = if self.place.width < SLIM_BELOW { 2.0 } else { 0.0 };
         let status_lines = ((metrics.width(&status) + 14.0) / (self.place.width - 10.0)).ceil().max(lines_min);
         let footers = usize::from(self.content.count.is_some()) + usize::from(self.content.timer.is_some());
         let head = metrics.frame + if status.is_empty() { 0.0 } else { status_lines * metrics.status_line };
-        let room =
-            self.place.height - head - footers as f64 * metrics.footer - self.stakes.len() as f64 * metrics.thing;
+        let room = self.place.height - head - footers as f64 * metrics.footer - stakes_height(&self.stakes);
         let hidden = fit(&mut self.content.sections, self.place.width, room, metrics);
-        let is_bare = self.content.sections.is_empty() && hidden == 0;
+        let is_empty = self.content.sections.is_empty() && hidden == 0;
+        let has_vacancy = is_empty && self.content.has_shelf && self.stakes.is_empty() && !id.is_client();
+        let is_bare = is_empty && !has_vacancy;
         let lesson = scene.lesson.as_ref();
         let is_subject = match scene.flights.iter().find(|flight| Some(&flight.id) == in_hand.as_ref()) {
             Some(flight) => flight.to == id,
@@ -121,7 +140,7 @@ impl Card<'_> {
             self.stakes.iter().any(|stake| stake.is_broken).then_some("hurt"),
             id.is_client().then_some("person"),
             is_bare.then_some("bare"),
-            (self.place.height > 118.0 && self.stakes.is_empty() && !id.is_client()).then_some("tall"),
+            (self.place.height > 118.0 && self.stakes.is_empty()).then_some("tall"),
         );
         let sections: Html =
             self.content.sections.iter().map(|own| section(own, self.place.width, metrics, painters)).collect();
@@ -134,6 +153,7 @@ impl Card<'_> {
                 </div>
                 if !self.stakes.is_empty() { <ul class="own">{ for self.stakes.iter().copied().map(draw_stake) }</ul> }
                 <>{ sections }</>
+                if has_vacancy && self.node.status != NodeStatus::Down { <p class="thing vacant">{ t!("screen-nothing-yet") }</p> }
                 if hidden > 0 { <p class="hidden">{ format!("+{hidden}") }</p> }
                 <div class="foot-of-card">{ self.content.count.map(count) }{ self.content.timer.map(|own| timer(own, painters)) }</div>
                 if choices.contains(&id) {
@@ -216,7 +236,7 @@ fn section(
     let rows: Html =
         things.iter().enumerate().map(|(index, own)| thing(index, own, width, metrics, painters)).collect();
     html! {
-        <div key={format!("{class} {title:?}")} class={classes!("holds", class)}>
+        <div class={classes!("holds", class)}>
             if let Some(place) = place {
                 <p>
                     if class == "disk" { { draw_icon("store") } }
@@ -249,7 +269,7 @@ fn thing(index: usize, thing: &Thing, width: f64, metrics: &Metrics, painters: &
         let style = drain(bar.clone(), from, to, painters);
         let written = left.clone();
         painters.add(move |now| write(&written, &words(now)));
-        html! { <><small ref={left}>{ words(painters.now()) }</small><i class="drain" ref={bar} {style} /></> }
+        html! { <><small ref={left} class={(spare < 46.0).then_some("sr")}>{ words(painters.now()) }</small><i class="drain" ref={bar} {style} /></> }
     });
     html! {
         <li key={format!("{index} {} {state}", thing.words)} class={classes!("thing", thing.color)} data-item={thing.id.clone()} data-state={state}>

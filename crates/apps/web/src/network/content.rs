@@ -5,18 +5,20 @@
 
 use quorum_kernel::{
     NodeId, Text,
-    inspect::{Field, Item, ItemState, Picture, Shelf, VoteState},
+    inspect::{Arrangement, Item, ItemState, Picture, Shelf, VoteState},
 };
 use quorum_scene_core::{
-    CardsView, NodeStatus, NodeView, Scene,
-    i18n::{kebab_case, say},
+    CardsView, NodeStatus, NodeView, Scene, TaskView,
+    i18n::say,
+    stage_words::{Values, fill, label, of_field},
 };
 
-use super::{
-    owners::{Color, Owners},
-    words::{fill, label, values},
+use super::owners::{Color, Owners};
+use crate::{
+    primitives::{own_picture, with_node_names},
+    stage::field_text,
+    t,
 };
-use crate::primitives::{own_picture, with_node_names};
 
 /// Where a node keeps something.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,6 +44,13 @@ pub struct Thing {
     pub lease: Option<(f64, f64)>,
 }
 
+impl Thing {
+    fn new(words: String) -> Self {
+        let (id, detail, picture, person, color, lease) = Default::default();
+        Self { id, words, detail, picture, person, color, state: ItemState::Open, is_lost: false, lease }
+    }
+}
+
 /// Things that are kept in the same place.
 pub struct Section {
     /// `None` if the protocol doesn't say.
@@ -54,6 +63,8 @@ pub struct Section {
 pub struct Content {
     pub status: Option<String>,
     pub sections: Vec<Section>,
+    /// Whether it has a log or a shelf, even if that's empty.
+    pub has_shelf: bool,
     /// The votes that have arrived, and those that are needed.
     pub count: Option<(usize, usize)>,
     /// A timer's name, and when it was set and is due, in microseconds.
@@ -63,6 +74,18 @@ pub struct Content {
 pub fn of_node(scene: &Scene, cards: &CardsView, node: &NodeView, owners: &Owners) -> Content {
     let mut content = Content { sections: facts(scene, cards, node, owners), ..Content::default() };
     let has_facts = !content.sections.is_empty();
+    if let Some(badge) = node
+        .badge
+        .as_ref()
+        .filter(|_| !has_facts && cards.picture.is_none() && matches!(scene.arrangement, Arrangement::Circle))
+    {
+        content.sections.push(Section { storage: None, title: None, things: vec![Thing::new(say(badge))] });
+    }
+    if let Arrangement::Ring(holders) | Arrangement::Buckets(holders) = &scene.arrangement
+        && let Some(holder) = holders.iter().find(|holder| holder.node == node.id && !holder.keys.is_empty())
+    {
+        content.sections.push(Section { storage: None, title: None, things: vec![Thing::new(holder.keys.join(" "))] });
+    }
     // Without clients, nothing worth showing gets into a log.
     let picture = cards.picture.as_ref().filter(|_| scene.nodes.iter().any(|node| node.id.is_client()));
     let status = picture.and_then(|view| add_picture(&mut content, &view.picture, scene, node.id, owners));
@@ -100,35 +123,35 @@ pub fn first_phrase(caption: &str) -> String {
 /// The fields that the protocol has words for, on disk and in memory.
 fn facts(scene: &Scene, cards: &CardsView, node: &NodeView, owners: &Owners) -> Vec<Section> {
     let Some(state) = cards.states.iter().find(|state| state.node == node.id) else { return Vec::new() };
+    // Where a buggy variant keeps something can be the answer.
+    let is_quiz = scene.lesson.as_ref().is_some_and(|lesson| matches!(lesson.task, TaskView::Quiz { .. }));
+    let asks_for_bug = is_quiz && scene.mutant.is_some();
     let section = |storage: Storage, place: &str| {
-        let fact = |field: &Field| {
-            let mut values = values(std::slice::from_ref(field));
-            let picture = values.iter().find_map(|(name, value)| own_picture(value).or_else(|| own_picture(name)));
-            let color = values.iter().find_map(|(_, value)| owners.of_value(value));
-            let id = values.iter().map(|(_, value)| value.as_str()).collect::<Vec<_>>().join(" ");
-            values.push(("variant".to_owned(), scene.mutant.clone().unwrap_or_default()));
-            let words = fill(format!("{}-card-{place}-{}", cards.texts, kebab_case(&field.name)), &values)?;
-            Some(Thing {
-                id,
-                words,
-                detail: None,
-                picture,
-                person: None,
-                color,
-                state: ItemState::Open,
-                is_lost: false,
-                lease: None,
-            })
+        let fact = |(words, values): (String, Values)| Thing {
+            id: values.iter().map(|(_, value)| value.as_str()).collect::<Vec<_>>().join(" "),
+            picture: values.iter().find_map(|(name, value)| own_picture(value).or_else(|| own_picture(name))),
+            color: values.iter().find_map(|(_, value)| owners.of_value(value)),
+            ..Thing::new(words)
         };
+        let variant = scene.mutant.as_deref().unwrap_or_default();
+        let lines = state.disk.iter().chain(&state.memory).flat_map(|field| of_field(cards, place, field, variant));
+        // A learner's own fields have no templates.
+        let own = if storage == Storage::Disk { &state.disk } else { &state.memory };
+        let own = own.iter().filter(|_| scene.scenario.program.is_some() && !node.id.is_client());
+        let own = own.map(|field| Thing::new(format!("{}: {}", field.name, field_text(field))));
         let mut things: Vec<Thing> = Vec::new();
         // Some protocols keep a copy of their disk in memory.
-        for thing in state.disk.iter().chain(&state.memory).filter_map(fact) {
+        for thing in lines.map(fact).chain(own) {
             if things.iter().all(|other| other.words != thing.words) {
                 things.push(thing);
             }
         }
         let is_wiped = storage == Storage::Memory && node.status == NodeStatus::Down;
-        (!things.is_empty() && !is_wiped).then_some(Section { storage: Some(storage), title: None, things })
+        (!things.is_empty() && !is_wiped).then_some(Section {
+            storage: (!asks_for_bug).then_some(storage),
+            title: None,
+            things,
+        })
     };
     section(Storage::Disk, "disk").into_iter().chain(section(Storage::Memory, "memory")).collect()
 }
@@ -152,6 +175,7 @@ fn add_picture(content: &mut Content, picture: &Picture, scene: &Scene, node: No
     let (status, things): (&Option<Text>, Vec<Thing>) = match picture {
         Picture::Logs { logs: shelves, .. } | Picture::Shelves(shelves) => {
             let Shelf { status, items, lost, .. } = shelves.iter().find(|shelf| shelf.node == node)?;
+            content.has_shelf = true;
             (status, with_losses(items, lost))
         }
         Picture::Databases(databases) => {
@@ -199,7 +223,12 @@ fn add_picture(content: &mut Content, picture: &Picture, scene: &Scene, node: No
             });
             (&row.status, things.collect())
         }
-        Picture::Flow(_) | Picture::Spans(_) => return None,
+        Picture::Flow(flow) => {
+            let station = flow.stations.iter().find(|station| station.node == node)?;
+            let waiting = station.jobs.len().checked_sub(1).filter(|waiting| *waiting > 0);
+            (&station.status, Vec::from_iter(waiting.map(|n| Thing::new(t!("picture-waiting", n = n)))))
+        }
+        Picture::Spans(_) => return None,
     };
     if !things.is_empty() {
         content.sections.insert(0, Section { storage: None, title: None, things });

@@ -1,7 +1,7 @@
 //! Messages as letters on their lines.
 
 use quorum_kernel::CompactSort;
-use quorum_scene_core::{CardsView, Fate, FlightView, PuzzleOutcome, Scene};
+use quorum_scene_core::{CardsView, Fate, FlightView, PuzzleOutcome, Scene, i18n::name, stage_words};
 use yew::{Html, NodeRef, classes, html};
 
 use super::{
@@ -10,10 +10,9 @@ use super::{
     props::NetworkProps,
     seating::{Seating, translate},
     wire::Wire,
-    words,
 };
 use crate::{
-    controls::{is_routine, puzzle_of},
+    controls::{MESSAGE_VERBS, can_move_letters, is_routine, puzzle_of},
     primitives::{draw_icon, draw_picture, own_picture},
     stage::{Painters, Point, Rect, is_cut, point, set},
     stage_props::Selection,
@@ -23,6 +22,8 @@ use crate::{
 
 /// Nobody reads more letters than this at once.
 const OPEN_MAX: usize = 3;
+/// More letters than this would only be a blur.
+const DRAWN_MAX: usize = 40;
 /// The part of its line on which a letter travels. At the ends, it would touch the cards.
 const TRAVEL: (f64, f64) = (0.26, 0.8);
 /// How far a letter gets on a link that's cut without a wall.
@@ -124,7 +125,7 @@ pub fn draw(
     let mut letters = Vec::new();
     for (flight, schedule) in scene.flights.iter().zip(&delays.0).filter(|(flight, _)| is_shown(props, flight)) {
         let Some(wire) = seating.wire(flight.from, flight.to) else { continue };
-        let (words, item) = (words::of_letter(cards, flight), words::cargo(cards, flight));
+        let (words, item) = (words_of(cards, flight), stage_words::cargo(cards, flight));
         let picture = item.and_then(|item| own_picture(&item.value)).or_else(|| own_picture(&flight.kind));
         let has_icon = schedule.parked.is_some() || matches!(flight.fate, Fate::Lost { .. });
         let length = columns(&words) + 3 * (usize::from(picture.is_some()) + usize::from(has_icon));
@@ -136,11 +137,28 @@ pub fn draw(
         letters.push(Letter { flight, schedule, wire, farthest, words, picture, color, size, form: Form::Closed });
     }
     open_some(&mut letters, props, seating, painters.now());
+    letters.truncate(DRAWN_MAX);
     // A finished letter is only worth its place if it can be read.
     letters.retain(|letter| letter.form == Form::Open || matches!(letter.flight.fate, Fate::Flying | Fate::Held));
     let (lines, marks): (Vec<Html>, Vec<Html>) =
         letters.into_iter().map(|letter| draw_letter(letter, props, seating.free, painters)).unzip();
     html! { <><svg class="lines" aria-hidden="true">{ for lines }</svg><div class="letters">{ for marks }</div></> }
+}
+
+/// What a letter says. Without a template, that's the name of its kind.
+fn words_of(cards: &CardsView, flight: &FlightView) -> String {
+    stage_words::of_letter(cards, flight).unwrap_or_else(|| name(&flight.kind))
+}
+
+/// The message that a puzzle holds, below a drawing that has no letters. Its row is there for the whole puzzle.
+pub fn letter_in_hand(NetworkProps { scene, in_hand, .. }: &NetworkProps) -> Html {
+    let mut verbs = scene.lesson.iter().flat_map(|lesson| lesson.controls.iter().flatten());
+    let has_row = verbs.any(|verb| MESSAGE_VERBS.contains(&verb.as_str()));
+    let flight = scene.flights.iter().find(|flight| Some(&flight.id) == in_hand.as_ref());
+    let letter = flight.zip(scene.cards.as_ref()).map(|(flight, cards)| {
+        html! { <><b>{ name(&flight.from) }</b><span class="letter in-hand" data-message={flight.id.clone()}>{ words_of(cards, flight) }</span>{ draw_icon("send") }<b>{ name(&flight.to) }</b></> }
+    });
+    html! { if has_row { <p class="mail">{ letter }</p> } }
 }
 
 /// Opens the letters that matter most, as long as they stay clear of each other until the next event.
@@ -159,6 +177,7 @@ fn open_some(letters: &mut [Letter<'_>], props: &NetworkProps, seating: &Seating
     let until_us = scene.clock.next_us.filter(|_| props.is_playing).map_or(now_us, |next| next as f64);
     let rooms =
         |letter: &Letter<'_>| [now_us, (now_us + until_us) / 2.0, until_us].map(|at| letter.room(at, &seating.free));
+    let can_be_taken = !props.is_playing && can_move_letters(scene);
     for index in 0..letters.len() {
         let letter = &letters[index];
         let open = || letters[..index].iter().filter(|other| other.form == Form::Open);
@@ -167,6 +186,7 @@ fn open_some(letters: &mut [Letter<'_>], props: &NetworkProps, seating: &Seating
         let says_same = |other: &Letter<'_>| (other.flight.from, &other.words) == (letter.flight.from, &letter.words);
         letters[index].form = match () {
             () if is_in_hand(letter) => Form::Open,
+            () if is_routine(scene, letter.flight) && can_be_taken => Form::Closed,
             () if is_routine(scene, letter.flight) => Form::Routine,
             () if open().any(says_same) => Form::Copy,
             () if open().count() == OPEN_MAX || open().any(collides) => Form::Closed,

@@ -10,14 +10,14 @@ mod owners;
 mod props;
 mod seating;
 mod wire;
-mod words;
 
 use quorum_kernel::NodeId;
 use quorum_lesson_core::Stake;
-use quorum_scene_core::{StakeContent, StakeView};
+use quorum_scene_core::{NodeView, StakeContent, StakeView};
 use yew::{Html, classes, component, html, use_context, use_mut_ref, use_node_ref};
 
-use self::{card::Card, cuts::Cuts, letters::Delays, owners::Owners, props::NetworkProps, seating::Seating};
+use self::{card::Card, cuts::Cuts, letters::Delays, owners::Owners, seating::Seating};
+pub use self::{content::first_phrase, letters::letter_in_hand, props::NetworkProps};
 use crate::{
     controls::puzzle_of,
     game::draw_stake,
@@ -30,16 +30,23 @@ use crate::{
 pub fn Network(props: &NetworkProps) -> Html {
     crate::hooks::use_translation();
     let (scene, root, delays) = (&props.scene, use_node_ref(), use_mut_ref(Delays::default));
-    let size = use_size(root.clone());
+    let (size, needs) = (use_size(root.clone()), use_mut_ref(|| None));
     let mut painters = Painters::at(use_context::<Frames>().map_or(scene.clock.now_us as f64, |frames| frames.now()));
     let stakes = scene.lesson.as_ref().map_or(&[][..], |lesson| &lesson.stakes);
     let shared: Vec<_> = stakes.iter().filter(|stake| holder(stake, &props.stakes).is_none()).collect();
     let drawing = size.zip(scene.cards.as_ref()).map(|(size, cards)| {
-        let seating = Seating::new(scene, cards, size);
+        let stakes_of = |node| Vec::from_iter(stakes.iter().filter(|it| holder(it, &props.stakes) == Some(node)));
+        // Cards keep their size for the whole step, so that depends on what they hold at first.
+        let mut needs = needs.borrow_mut();
+        let need = |node: &NodeView| {
+            (node.id, card::height(&content::of_node(scene, cards, node, &Owners::default()), &stakes_of(node.id)))
+        };
+        let needs = needs.get_or_insert_with(|| Vec::from_iter(scene.nodes.iter().map(need)));
+        let seating = Seating::new(scene, cards, needs, size);
         let (owners, cuts) = (Owners::new(&seating), Cuts::new(scene, &seating));
         let card = |(node, place)| {
             let node = scene.nodes.iter().find(|own| own.id == node)?;
-            let stakes = stakes.iter().filter(|stake| holder(stake, &props.stakes) == Some(node.id)).collect();
+            let stakes = stakes_of(node.id);
             let content = content::of_node(scene, cards, node, &owners);
             Some(Card { props, node, place, content, stakes, unheard: cuts.unheard(node.id), color: owners.of_node(node.id) }.draw(&mut painters))
         };
@@ -52,17 +59,23 @@ pub fn Network(props: &NetworkProps) -> Html {
     use_painters(painters);
     let at_start = scene.lesson.as_ref().is_some_and(|lesson| lesson.at_start);
     html! {
-        <section class={classes!("network", at_start.then_some("at-start"), props.is_aiming.then_some("aiming"))} aria-label={t!("stage")}>
-            <ul class="shared" aria-label={t!("stakes")} hidden={shared.is_empty()}>{ for shared.into_iter().map(draw_stake) }</ul>
+        <div class={classes!("network", at_start.then_some("at-start"), props.is_aiming.then_some("aiming"))}>
+            { shared_stakes(shared) }
             <div class="floor" ref={root}>{ drawing }</div>
-        </section>
+        </div>
     }
+}
+
+/// The row of stakes that aren't on a card.
+pub fn shared_stakes(stakes: Vec<&StakeView>) -> Html {
+    html! { <ul class="shared" aria-label={t!("stakes")} hidden={stakes.is_empty()}>{ for stakes.into_iter().map(draw_stake) }</ul> }
 }
 
 /// The node whose card shows a stake: its owner, or the node whose value it is. `None` if it concerns everybody.
 fn holder(stake: &StakeView, declared: &[Stake]) -> Option<NodeId> {
+    // A list only fits on a card that has little else.
     if matches!(stake.content, StakeContent::List(_)) {
-        return None;
+        return stake.owner;
     }
     let fact = declared.iter().find(|other| other.id == stake.id).and_then(|stake| stake.shows.as_ref());
     stake.owner.or_else(|| fact?.split(' ').next()?.parse().ok())

@@ -11,6 +11,7 @@ const COLORS: [&str; 3] = ["first", "second", "third"];
 pub type Color = Option<&'static str>;
 
 /// The nodes that have a color.
+#[derive(Default)]
 pub struct Owners(Vec<(NodeId, &'static str)>);
 
 impl Owners {

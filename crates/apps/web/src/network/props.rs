@@ -9,7 +9,7 @@ use yew::{Callback, Properties};
 
 use crate::stage_props::Selection;
 
-#[derive(Properties, PartialEq)]
+#[derive(Clone, Properties, PartialEq)]
 pub struct NetworkProps {
     pub scene: Rc<Scene>,
     /// The open step's stakes, as the lesson declares them.
@@ -23,4 +23,12 @@ pub struct NetworkProps {
     /// The ID of the message that the moves apply to.
     pub in_hand: Option<String>,
     pub on_select: Callback<Selection>,
+}
+
+impl NetworkProps {
+    /// A stage on which nothing can be chosen.
+    pub fn still(scene: Rc<Scene>) -> Self {
+        let (stakes, choices, on_select) = Default::default();
+        Self { scene, stakes, is_playing: false, choices, is_aiming: false, chosen: None, in_hand: None, on_select }
+    }
 }

@@ -1,6 +1,9 @@
 //! Which row each node is in, and where its card is. Both only depend on things that stay the same during a step.
 
-use quorum_kernel::{NodeId, inspect::Picture};
+use quorum_kernel::{
+    NodeId,
+    inspect::{Arrangement, NodeRow, Picture},
+};
 use quorum_scene_core::{CardsView, LinkView, Scene};
 
 use super::wire::Wire;
@@ -8,6 +11,9 @@ use crate::stage::{Point, Rect};
 
 /// On a narrower stage, cards are closer together.
 const NARROW: f64 = 600.0;
+/// A phone has no room for more cards in a row.
+const ROW_MAX: usize = 5;
+const CARD_HEIGHT_MAX: f64 = 230.0;
 const CARD_WIDTH_MAX: f64 = 250.0;
 /// How far the network reaches behind the cards.
 const TUCK: f64 = 18.0;
@@ -26,12 +32,17 @@ pub struct Seating {
 }
 
 impl Seating {
-    pub fn new(scene: &Scene, cards: &CardsView, size: Point) -> Self {
+    /// `needs` has the height that each card would like.
+    pub fn new(scene: &Scene, cards: &CardsView, needs: &[(NodeId, f64)], size: Point) -> Self {
         let picture = cards.picture.as_ref().map(|view| &view.picture);
         let nodes: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();
-        let (upper, lower) = rows(&nodes, &scene.links, picture);
+        let (upper, lower) = rows(&nodes, &scene.links, picture, &scene.arrangement);
         let is_narrow = size.x < NARROW;
-        let [upper_height, lower_height] = [&upper, &lower].map(|row| wanted_height(row, &nodes, picture, is_narrow));
+        let [upper_height, lower_height] = [&upper, &lower].map(|row| {
+            let own =
+                needs.iter().filter(|(node, _)| row.contains(node)).map(|(_, height)| height.min(CARD_HEIGHT_MAX));
+            own.fold(usual_height(row, &nodes, picture, is_narrow), f64::max)
+        });
         // Above a single row, all lines are arcs, which need more room.
         let band_share = if upper.is_empty() { 1.5 * BAND_SHARE_MIN } else { BAND_SHARE_MIN };
         let scale = (size.y * (1.0 - band_share) / (upper_height + lower_height)).min(1.0);
@@ -63,15 +74,37 @@ impl Seating {
 }
 
 /// The upper and the lower row, each from left to right.
-fn rows(nodes: &[NodeId], links: &[LinkView], picture: Option<&Picture>) -> (Vec<NodeId>, Vec<NodeId>) {
+fn rows(
+    nodes: &[NodeId],
+    links: &[LinkView],
+    picture: Option<&Picture>,
+    arrangement: &Arrangement,
+) -> (Vec<NodeId>, Vec<NodeId>) {
     let (clients, servers): (Vec<NodeId>, Vec<NodeId>) = nodes.iter().partition(|id| id.is_client());
     let raised = match picture {
         Some(Picture::Votes { speakers, .. }) => speakers.iter().map(|speaker| speaker.node).collect(),
         _ => opposite_sides(&clients, links).unwrap_or_default(),
     };
-    let (raised, lower): (Vec<NodeId>, Vec<NodeId>) = servers.iter().partition(|id| raised.contains(id));
+    let (mut raised, mut lower): (Vec<NodeId>, Vec<NodeId>) = servers.iter().partition(|id| raised.contains(id));
+    while lower.len() > ROW_MAX && lower.len() > clients.len() + raised.len() + 1 {
+        let loner = lower.iter().position(|node| has_own_job(*node, arrangement));
+        raised.push(lower.remove(loner.unwrap_or(0)));
+    }
     let (left, right) = clients.split_at(clients.len().div_ceil(2));
+    // Peers face each other.
+    if servers.is_empty() {
+        return (left.to_vec(), right.to_vec());
+    }
     ([left, &raised, right].concat(), lower)
+}
+
+fn has_own_job(node: NodeId, arrangement: &Arrangement) -> bool {
+    let is_alone_in = |rows: &[NodeRow]| rows.iter().any(|row| row.nodes == [node]);
+    match arrangement {
+        Arrangement::Rows(rows) => is_alone_in(rows),
+        Arrangement::Groups(groups) => groups.iter().any(|rows| is_alone_in(rows)),
+        _ => false,
+    }
 }
 
 /// The nodes that have to be on the clients' side, so that every link crosses the network. `None` if that's impossible.
@@ -92,17 +125,21 @@ fn opposite_sides(clients: &[NodeId], links: &[LinkView]) -> Option<Vec<NodeId>>
     Some(sides.into_iter().filter(|(_, is_upper)| *is_upper).map(|(node, _)| node).collect())
 }
 
-fn wanted_height(row: &[NodeId], all: &[NodeId], picture: Option<&Picture>, is_narrow: bool) -> f64 {
-    let has_clients = all.iter().any(|id| id.is_client());
+/// The height that a row's cards usually need later in a step.
+fn usual_height(row: &[NodeId], all: &[NodeId], picture: Option<&Picture>, is_narrow: bool) -> f64 {
+    let are_people = row.iter().all(|id| id.is_client());
     let height = match picture {
         _ if row.is_empty() => return 0.0,
-        Some(Picture::Clocks(_)) if row.iter().all(|id| id.is_client()) => 116.0,
-        Some(Picture::Clocks(_)) => 166.0,
-        _ if row.iter().all(|id| id.is_client()) => 84.0,
+        _ if all.iter().all(|id| id.is_client()) => 132.0,
+        _ if all.iter().all(|id| !id.is_client()) => 204.0,
+        Some(Picture::Clocks(_)) if are_people => 116.0,
+        _ if are_people => 84.0,
         Some(Picture::Votes { .. }) if row.iter().any(|id| id.is_client()) => 132.0,
-        Some(Picture::Databases(_) | Picture::Logs { .. }) if has_clients => 206.0,
-        _ if has_clients => 186.0,
-        _ => 204.0,
+        Some(Picture::Votes { .. }) => 186.0,
+        Some(Picture::Databases(_)) => 206.0,
+        Some(Picture::Logs { .. }) => 166.0,
+        Some(Picture::Clocks(_)) => 150.0,
+        _ => 132.0,
     };
     if is_narrow { height + 14.0 } else { height }
 }
@@ -138,7 +175,7 @@ mod tests {
         };
         let (nodes, links): (Vec<_>, Vec<_>) =
             (nodes.split(' ').map(id).collect(), links.split(' ').map(link).collect());
-        let (upper, lower) = rows(&nodes, &links, None);
+        let (upper, lower) = rows(&nodes, &links, None, &Arrangement::Circle);
         [upper, lower].map(|row| row.iter().map(NodeId::to_string).collect::<Vec<_>>().join(" ")).join(" / ")
     }
 

@@ -3,16 +3,16 @@
 use quorum_scene_core::{Command, LessonSource, i18n::say};
 use yew::{Callback, ContextProvider, Html, Properties, component, html, use_effect_with, use_memo};
 
-use super::progress::{use_saved_progress, use_saving};
+use super::{
+    progress::{use_saved_progress, use_saving},
+    screen::{StepView, use_cards},
+};
 use crate::{
-    components::{StoryCaption, toast},
-    game::{MoveBar, Outcome, draw_stakes, goal_bar},
+    components::toast,
     hooks::{LessonFiles, Loaded, use_lesson_files, use_session, use_work, use_work_tracking},
-    lesson::{ProseRenderer, outcome_text},
     playback::Frames,
-    primitives::{draw_icon, use_names},
+    primitives::use_names,
     query::Query,
-    stage::Cluster,
     state::AppAction,
     t,
 };
@@ -59,6 +59,7 @@ fn OpenPuzzle(OpenPuzzleProps { files, on_change }: &OpenPuzzleProps) -> Html {
     });
     let (session, steps) = (use_session(Some(opening)), files.steps());
     use_names(files, Some(steps[0].to_owned()));
+    use_cards(&session);
     let scene = session.scene();
     let lesson = scene.as_ref().and_then(|scene| scene.lesson.as_ref());
     use_saving(files, lesson);
@@ -69,33 +70,19 @@ fn OpenPuzzle(OpenPuzzleProps { files, on_change }: &OpenPuzzleProps) -> Html {
     use_effect_with(lesson.is_some_and(|lesson| lesson.settled), move |settled| {
         settled.then(|| on_change.emit(())).unwrap_or(())
     });
-    let (Some(scene), Some(lesson), Some(section)) = (&scene, lesson, files.prose.section(steps[0])) else {
+    let (Some(scene), Some(section)) = (&scene, files.prose.section(steps[0])) else {
         return waiting(
             session.state.problem.as_ref().map_or_else(|| t!("engine-starting"), |problem| say(&problem.text)),
         );
     };
-    let renderer = ProseRenderer { legend: scene.legend.clone(), on_node: None };
-    let words = outcome_text(lesson, section, &renderer);
     let next = files.route().href() + &files.query(steps.get(1).map(|step| (*step).to_owned())).suffix();
-    let (selecting, acting, releasing, dispatch) =
-        (session.clone(), session.clone(), session.clone(), session.state.dispatcher());
+    let on_leave = move |()| crate::site::navigate(&next);
+    let dispatch = session.state.dispatcher();
     html! {
         <ContextProvider<Frames> context={session.frames.clone()}>
-            <section class="live" data-game="few" data-playing={session.state.playing.to_string()} aria-label={section.title.clone()}>
-                { goal_bar(lesson, renderer.line(&section.goal), session.state.playing, None) }
-                { draw_stakes(scene) }
-                <div class="canvas">
-                    <Cluster scene={scene.clone()} motion={session.state.motion()} selected={session.state.selected.clone()}
-                        on_select={move |selected| selecting.select(selected)} on_action={move |label| acting.act(label)}
-                        on_release={move |()| releasing.release()} />
-                    { toast(session.state.problem.as_ref(), &Callback::from(move |()| dispatch.dispatch(AppAction::Dismiss))) }
-                </div>
-                <StoryCaption scene={scene.clone()} playing={session.state.playing} />
-                <MoveBar session={session.clone()}>
-                    <Outcome session={session.clone()} {words} is_brief=true>
-                        <a class="btn primary" data-action="next-puzzle" href={next}>{ t!("hero-next") }{ draw_icon("send") }</a>
-                    </Outcome>
-                </MoveBar>
+            <section class="live" data-playing={session.state.playing.to_string()} aria-label={section.title.clone()}>
+                <StepView session={session.clone()} scene={scene.clone()} source={files.lesson.clone()} prose={files.prose.clone()} {on_leave} is_teaser=true />
+                { toast(session.state.problem.as_ref(), &Callback::from(move |()| dispatch.dispatch(AppAction::Dismiss))) }
             </section>
         </ContextProvider<Frames>>
     }

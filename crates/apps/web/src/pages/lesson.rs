@@ -1,10 +1,10 @@
-//! A lesson next to its run.
+//! A lesson's page: its files, its progress and its dialogs.
 
 use std::rc::Rc;
 
 use quorum_lesson_core::{SavedProgress, Step, StepTask, StepWork, Term, prose::Prose};
 use quorum_scene_core::{
-    Command, LessonSource, LessonView, Recording, Scene, TaskView, Text,
+    Command, LessonSource, LessonView, Recording, TaskView, Text,
     i18n::{ENGLISH, say},
 };
 use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
@@ -13,22 +13,16 @@ use super::{
     print::PrintPage,
     progress::{use_resumed, use_saved_progress, use_saving},
     review::use_review,
-    screen::{LessonScreen, has_one_screen},
-    workbench::{Workbench, fallback_link},
+    screen::LessonScreen,
 };
 use crate::{
     components::{Crumb, Header, Modal},
-    game::{Outcome, goal_bar},
     hooks::{
         LessonFiles, LessonOrigin, Loaded, Session, Work, earlier_progress, forget_progress, use_glossary,
         use_lesson_files, use_session, use_title, use_translation, use_work, use_work_tracking,
     },
-    lesson::{
-        ChallengeDialog, HandInDialog, LessonPane, NameForm, ProseRenderer, Workshop, bubbles, outcome_text, spoken,
-    },
-    primitives::draw_icon,
+    lesson::{ChallengeDialog, HandInDialog, NameForm, Workshop},
     query::{Layout, Query, use_query},
-    search::search_status,
     state::{AppAction, Dialog},
     t,
     teach::CheckDialog,
@@ -163,7 +157,6 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
     use_stored_attack(files, work, &session, lesson.as_ref());
     use_stored_search(files);
     use_resumed(files, &saved.0, &session, lesson.is_some() && props.run.is_none());
-    let is_one_screen = has_one_screen(files, &query) && props.run.is_none();
     let counted = lesson.as_ref().filter(|_| !query.layout.is_for_show());
     let not_saved = use_saving(files, counted);
     let uncounted = use_work_tracking(work, &session, counted, files, *seed) && files.lesson.student_copy;
@@ -211,21 +204,6 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
             turn.set(*turn + 1);
         })
     };
-    let on_command = {
-        let session = session.clone();
-        Callback::from(move |command| session.lesson_command(command))
-    };
-    let on_play = {
-        let session = session.clone();
-        Callback::from(move |()| session.play(true))
-    };
-    let detail = lesson
-        .as_ref()
-        .map_or_else(String::new, |lesson| t!("step-of", step = lesson.step + 1, of = lesson.steps.len()));
-    let renderer =
-        ProseRenderer { legend: scene.as_ref().map(|scene| scene.legend.clone()).unwrap_or_default(), on_node: None };
-    let notes = lesson.as_ref().map_or_else(Vec::new, |lesson| bubbles(lesson, &files.prose, &renderer));
-    let announcement = lesson.as_ref().map(|lesson| spoken(lesson, &files.prose));
     let no_step = query
         .step
         .clone()
@@ -238,11 +216,11 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
         .chain(&files.in_english)
         .chain(&files.fault)
         .chain(&no_step)
+        .chain(scene.iter().flat_map(|scene| &scene.departure))
         .map(say)
+        .chain(uncounted.then(|| t!("hand-in-uncounted")))
         .collect();
     let lang = files.in_english.as_ref().map(|_| ENGLISH);
-    let playing = session.state.playing;
-    let search = scene.as_ref().map(|scene| search_of_step(&session, scene)).unwrap_or_default();
     if let Some(review) = review {
         return review;
     }
@@ -252,36 +230,12 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
         let key = format!("{} {} {}", lesson.step, *turn, language.code);
         html! { <Workshop {key} files={files.clone()} step={lesson.step} session={session.clone()} work={work.clone()} {shared} seed={*seed} /> }
     });
-    let game = lesson.as_ref().and_then(|lesson| {
-        let step = session.step_id()?;
-        let (section, beat) = (files.prose.section(&step)?, query.beat.filter(|_| query.step.as_ref() == Some(&step)));
-        let puzzle = files.lesson.steps.get(lesson.step as usize).and_then(|step| step.frame.puzzle.as_ref());
-        let is_par_unproved = puzzle.is_some_and(|puzzle| puzzle.par_unproved);
-        let outcome = html! {
-            <Outcome session={session.clone()} words={outcome_text(lesson, section, &renderer)} {beat} {is_par_unproved}>
-                <button class="btn" data-action="challenge" onclick={open(Some(Dialog::Challenge)).reform(|_| ())}>{ draw_icon("share") }{ t!("challenge") }</button>
-                <button class="btn primary wide-only" data-action="next-puzzle" onclick={|_| press_next()}>{ t!("hero-go-on") }{ draw_icon("send") }</button>
-            </Outcome>
-        };
-        Some((goal_bar(lesson, renderer.line(&section.goal), playing, beat), outcome))
-    });
     let challenged = lesson.as_ref().filter(|_| session.state.dialog == Some(Dialog::Challenge));
     let challenged = challenged.and_then(|lesson| session.step_id().zip(lesson.steps.get(lesson.step as usize)?.best));
     html! {
         <>
-            if is_one_screen {
-                <LessonScreen session={session.clone()} files={files.clone()} prose={text.0.clone()} terms={text.1.clone()} {lang} {banner} {notices}
-                    saved={saved.clone()} {is_assigned} {on_hint} on_forget={set_confirming(true)} turn={*turn} />
-            } else {
-                <Workbench game={game.unwrap_or_default()} session={session.clone()} lesson={files.clone()} crumb={Crumb { words: files.prose.title.clone(), detail }} left_tab={(t!("lesson"), "book")} split={workshop.is_none()} {workshop} {notes}
-                    fallback={fallback_link(Some(files.route()))}>
-                    if let Some(scene) = scene {
-                        <LessonPane {scene} source={files.lesson.clone()} {is_assigned} prose={text.0.clone()} terms={text.1.clone()} {lang} {playing} {on_command} {on_play} {notices} on_forget={set_confirming(true)} turn={*turn} {search}
-                            unlocked={files.lesson.student_copy || query.layout.is_for_show()} {banner} {uncounted} {on_hint} on_hand_in={open(Some(Dialog::HandIn))} />
-                    }
-                </Workbench>
-                <p class="sr" role="status" aria-live="polite" data-announcement="">{ announcement }</p>
-            }
+            <LessonScreen session={session.clone()} files={files.clone()} prose={text.0.clone()} terms={text.1.clone()} {lang} {banner} {notices} {workshop}
+                saved={saved.clone()} seed={*seed} is_shared={props.run.is_some()} {is_assigned} {on_hint} on_forget={set_confirming(true)} turn={*turn} />
             if let Some(lesson) = lesson.filter(|_| session.state.dialog == Some(Dialog::HandIn)) {
                 <HandInDialog files={files.clone()} work={work.clone()} marks={lesson.steps} on_close={open(None)} />
             }
@@ -352,13 +306,6 @@ fn use_terms(files: &LessonFiles, is_live: bool) -> Rc<(Rc<Prose>, Rc<[Term]>)> 
     })
 }
 
-/// The status of the search that the open step asked for.
-fn search_of_step(session: &Session, scene: &Scene) -> Html {
-    let step = scene.lesson.as_ref().and_then(|lesson| lesson.steps.get(lesson.step as usize));
-    let asked = session.search.step().filter(|asked| step.is_some_and(|step| step.id == *asked));
-    if asked.is_some() { search_status(session, scene) } else { Html::default() }
-}
-
 /// Asks for confirmation before a lesson starts over, which deletes the progress and the run.
 fn confirm(title: &str, keep: &Callback<()>, start_over: &Callback<()>) -> Html {
     html! {
@@ -369,12 +316,5 @@ fn confirm(title: &str, keep: &Callback<()>, start_over: &Callback<()>) -> Html 
                 <button class="btn" data-action="keep" onclick={keep.reform(|_| ())}>{ t!("keep-progress") }</button>
             </p>
         </Modal>
-    }
-}
-
-/// Presses the lesson pane's button that leaves a finished step. Only the pane knows whether that ends the lesson.
-fn press_next() {
-    if let Ok(Some(next)) = gloo::utils::document().query_selector(".foot [data-next]") {
-        wasm_bindgen::JsCast::unchecked_into::<web_sys::HtmlElement>(next).click();
     }
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorum_kernel::NodeId;
-use quorum_scene_core::{Command, OpenView, Scenario, Scene, ViewBody, i18n};
+use quorum_scene_core::{Command, OpenView, Scene, ViewBody, i18n};
 use yew::{Callback, Html, html};
 
 use crate::{
@@ -15,12 +15,10 @@ use crate::{
     primitives::{Deferred, draw_icon},
     search::{SearchDialog, search_status},
     setup::Variant,
-    state::{AppAction, Dialog, Pane},
+    state::{AppAction, Dialog},
     t,
     teach::{CheckDialog, TeachDialog},
-    views::{
-        Axis, Lanes, RingView, SpaceTimeView, board, chart, consistency, is_simple_ring, request_buttons, simple_ring,
-    },
+    views::{Axis, Lanes, RingView, SpaceTimeView, board, chart, consistency, is_simple_ring, simple_ring},
 };
 
 /// The open dialog.
@@ -49,20 +47,17 @@ pub fn dialog(
     })
 }
 
-/// The clusters that run next to this one in a comparison.
-pub fn comparisons(scene: &Scene) -> &[Scenario] {
-    scene.lesson.as_ref().map_or(&[], |lesson| &lesson.comparisons)
-}
-
 /// The view that's open instead of the cluster: its description, its findings and its content.
-pub fn open_view(session: &Session, scene: &Rc<Scene>, view: &OpenView, axis: &Axis, moved_keys: &[String]) -> Html {
-    let on_request = {
-        let session = session.clone();
-        Callback::from(move |label| session.act_and_play(label))
-    };
+pub fn open_view(
+    session: &Session,
+    scene: &Rc<Scene>,
+    view: &OpenView,
+    axis: &Axis,
+    moved_keys: &[String],
+    on_answer: &Callback<NodeId>,
+) -> Html {
     html! {
         <div class="view-panel" tabindex="0" data-open-view={view.id.clone()}>
-            if !comparisons(scene).is_empty() { <p class="about"><b>{ t!("comparison-view", protocol = i18n::say(&scene.title)) }</b></p> }
             <p class="about">{ i18n::say(&view.about) }</p>
             { for view.findings.iter().map(|finding| html! {
                 <p class={if finding.faulty { "finding faulty" } else { "finding" }}>
@@ -73,12 +68,11 @@ pub fn open_view(session: &Session, scene: &Rc<Scene>, view: &OpenView, axis: &A
                 ViewBody::SpaceTime(diagram) => html! { <SpaceTimeView session={session.clone()} scene={scene.clone()} diagram={diagram.clone()} /> },
                 ViewBody::Lanes(lanes) => html! { <Lanes scene={scene.clone()} lanes={lanes.clone()} axis={axis.clone()} motion={session.state.motion()} /> },
                 ViewBody::Board(table) => board(scene, table),
-                ViewBody::Ring(ring) if !session.state.shows_details() && is_simple_ring(ring) => simple_ring(scene, ring, moved_keys, &on_answer(session)),
+                ViewBody::Ring(ring) if !session.state.shows_details() && is_simple_ring(ring) => simple_ring(scene, ring, moved_keys, on_answer),
                 ViewBody::Ring(ring) => html! { <RingView ring={ring.clone()} /> },
                 ViewBody::Chart(bars) => chart(bars),
                 ViewBody::Picture(_) => unreachable!("a picture takes the place of the cluster"),
             } }
-            { request_buttons(scene, &on_request) }
             { consistency(&view.models) }
         </div>
     }
@@ -87,11 +81,6 @@ pub fn open_view(session: &Session, scene: &Rc<Scene>, view: &OpenView, axis: &A
 pub fn on_action(session: &Session) -> Callback<String> {
     let session = session.clone();
     Callback::from(move |label| session.act(label))
-}
-
-pub fn on_answer(session: &Session) -> Callback<NodeId> {
-    let session = session.clone();
-    Callback::from(move |node| session.answer(node))
 }
 
 fn on_ask(session: &Session) -> Callback<Command> {
@@ -141,21 +130,12 @@ pub fn events_pane(session: &Session, scene: &Rc<Scene>) -> Html {
         let session = session.clone();
         Callback::from(move |command| session.jump(command))
     };
-    let on_close = {
-        let session = session.clone();
-        Callback::from(move |()| {
-            session.ask_about(Command::DismissExplanation);
-            // If only the question opened the details, they close with its answer.
-            if !session.state.wants_details() {
-                session.state.dispatch(AppAction::Show(Pane::Stage));
-            }
-        })
-    };
+    let on_close = on_ask(session).reform(|()| Command::DismissExplanation);
     html! {
         <>
             <Explanations scene={scene.clone()} {on_jump} {on_close} />
             // A learner who only asked why doesn't need the labels of all events.
-            if session.state.wants_details() || !session.state.shows_details() {
+            if session.state.wants_details() {
                 <Events scene={scene.clone()} motion={session.state.motion()} {on_seek} on_action={on_action(session)} on_ask={on_ask(session)} />
                 { deferred(session, scene, |_, scene| meter_row(&scene.meters)) }
             }

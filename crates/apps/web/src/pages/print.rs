@@ -8,18 +8,15 @@ use quorum_lesson_core::{
     prose::{Question, Section},
 };
 use quorum_scene_core::{Command, LessonSource, Scene, TaskView, i18n::time};
-use yew::{Callback, ContextProvider, Html, Properties, component, html};
+use yew::{ContextProvider, Html, Properties, component, html};
 
 use crate::{
     components::{Crumb, Header, when_loaded},
-    controls::picture_of,
     engine::EngineClient,
     hooks::{LessonFiles, Loaded, use_task},
     lesson::{ProseRenderer, breaking, controls, prose_blocks, turn},
-    pictures::PictureStage,
+    network::NetworkProps,
     playback::Frames,
-    stage::Cluster,
-    stage_props::Selection,
     t,
 };
 
@@ -77,6 +74,7 @@ async fn play_all(files: LessonFiles) -> Result<Vec<PlayedStep>, Text> {
         reply.into_scene().map(Rc::new).ok_or_else(|| Text::new("problem-engine"))
     };
     scene(Command::OpenLesson(LessonSource::new(&files.id, &files.bundle.json))).await?;
+    scene(Command::ShowCards).await?;
     let mut played = Vec::new();
     for index in (0..).take(files.lesson.steps.len()) {
         let before = scene(Command::Step { index }).await?;
@@ -91,7 +89,7 @@ async fn play_all(files: LessonFiles) -> Result<Vec<PlayedStep>, Text> {
 }
 
 fn draw_step(number: u32, step: &Step, section: &Section, played: &PlayedStep, with_answers: bool) -> Html {
-    let renderer = ProseRenderer { legend: played.before.legend.clone(), on_node: None };
+    let renderer = ProseRenderer { legend: played.before.legend.clone() };
     let shows_result = with_answers || matches!(step.ask, StepTask::Watch { .. } | StepTask::Do { .. });
     let has_run = !matches!(
         step.ask,
@@ -104,7 +102,7 @@ fn draw_step(number: u32, step: &Step, section: &Section, played: &PlayedStep, w
                 { renderer.blocks(&section.body) }
                 if !section.goal.is_empty() { <p><b>{ t!("task-goal") }</b>{ " " }{ renderer.line(&section.goal) }</p> }
             </div>
-            { for played.before.lesson.as_ref().map(|lesson| breaking(lesson, &Callback::noop())) }
+            { for played.before.lesson.as_ref().map(breaking) }
             { for played.before.lesson.as_ref().filter(|_| step.is_replayed()).map(controls) }
             if has_run && shows_result {
                 { figure(&played.after, t!("print-after", number = number)) }
@@ -131,13 +129,7 @@ fn figure(scene: &Rc<Scene>, caption: String) -> Html {
     html! {
         <figure>
             <div class="picture" inert=true>
-                <ContextProvider<Frames> context={frames}>
-                    if picture_of(scene).is_some() {
-                        <PictureStage scene={scene.clone()} />
-                    } else {
-                        <Cluster scene={scene.clone()} selected={None::<Selection>} on_select={Callback::noop()} on_action={Callback::noop()} />
-                    }
-                </ContextProvider<Frames>>
+                <ContextProvider<Frames> context={frames}>{ super::screen::still(NetworkProps::still(scene.clone())) }</ContextProvider<Frames>>
             </div>
             <figcaption>{ format!("{caption} ({})", time(scene.clock.now_us as i64)) }</figcaption>
         </figure>

@@ -10,7 +10,6 @@ use yew::{hook, use_effect_with, use_memo, use_mut_ref, use_state_eq};
 use crate::{
     hooks::{LessonFiles, Session, is_first_warning, load_progress, save_progress},
     query::use_query,
-    state::{AppAction, Pane},
 };
 
 /// The progress that was saved before the lesson was opened, and what was wrong with it. It's only read once, because
@@ -36,10 +35,6 @@ pub fn use_resumed(files: &LessonFiles, saved: &SavedProgress, session: &Session
     let step = linked.or(saved.resume(&files.steps())).and_then(|step| u32::try_from(step).ok());
     let session = session.clone();
     use_effect_with(opened, move |opened| {
-        if *opened {
-            // On a narrow screen, the learner reads the text first.
-            session.state.dispatch(AppAction::Show(Pane::Lesson));
-        }
         if let Some(index) = step.filter(|step| *opened && *step > 0) {
             session.jump(Command::StartAt { index });
         }

@@ -7,7 +7,7 @@ use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
 
 use super::{
     review::{draw_code, use_review},
-    workbench::{Workbench, fallback_link},
+    workbench::Workbench,
 };
 use crate::{
     components::Crumb,
@@ -60,7 +60,7 @@ pub fn SandboxPage(props: &SandboxPageProps) -> Html {
         (_, None, _) => Some(first()),
     };
     html! {
-        <Workbench {session} crumb={Crumb { words: title, detail }} left_tab={(t!("setup"), "bench")} variant={(*variant).clone()} fallback={fallback_link(None)}>
+        <Workbench {session} crumb={Crumb { words: title, detail }} variant={(*variant).clone()}>
             if let Some(code) = code { { draw_code(&code) } } else if let Some(scenario) = shown { <SetupPanel {scenario} {on_open} {on_variant} /> }
         </Workbench>
     }

@@ -1,66 +1,38 @@
-//! The layout of every page with a run: a pane for text on the left, the stage in the middle, and the inspector on the
-//! right.
+//! The sandbox's layout: the setup on the left, the stage in the middle, and the inspector on the right.
 
 use quorum_kernel::Text;
 use quorum_scene_core::{Caption, Command, Scene, ViewBody, ViolationView, i18n};
 use std::rc::Rc;
 use yew::{Callback, ContextProvider, Html, Properties, UseStateHandle, component, html, use_state_eq};
 
-use super::panels::{
-    comparisons, deferred, dialog, events_pane, on_action, on_answer, open_view, rules_pane, state_pane,
-};
+use super::panels::{deferred, dialog, events_pane, on_action, open_view, rules_pane, state_pane};
 use crate::{
     components::{
-        Actions, Comparison, Crumb, Details, Header, LoadPanel, StoryCaption, TimelineView, Transport, column,
-        departed, headline, replaced_toast, toast,
+        Actions, Crumb, Header, StoryCaption, TimelineView, Transport, departed, draw_dials, draw_trends, headline,
+        replaced_toast, toast,
     },
-    controls::{has_stage, is_game, is_turn, picture_of, puzzle_of},
-    game::{FixBar, MoveBar, TurnBar, draw_stakes, rules_button},
-    hooks::{LessonFiles, Session, use_inspected_node, use_keys, use_stable},
+    controls::{has_stage, picture_of},
+    hooks::{Session, use_inspected_node, use_keys, use_stable},
     pictures::PictureStage,
     playback::{Frames, Turn},
     primitives::{Deferred, draw_icon},
-    query::{Layout, use_query},
     route::Route,
     setup::Variant,
-    stage::{Bubble, Cluster, is_crowded, use_moved_keys},
+    stage::{Cluster, is_crowded, use_moved_keys},
     stage_props::Selection,
     state::{AppAction, AppState, Motion, Pane},
     t,
-    views::{Axis, open_tabs, use_axis, view_tabs},
+    views::{Axis, use_axis, view_tabs},
 };
-
-/// A puzzle with at most this many nodes is drawn larger.
-const FEW_NODES: usize = 3;
 
 #[derive(Properties, PartialEq)]
 pub struct WorkbenchProps {
     pub session: Session,
-    /// The open lesson, or `None` in the sandbox.
-    #[prop_or_default]
-    pub lesson: Option<LessonFiles>,
     /// The name of the page.
     pub crumb: Crumb,
-    /// The name and the icon of the left pane.
-    pub left_tab: (String, &'static str),
-    /// Whether a narrow screen shows the stage and the left pane together, instead of one at a time.
-    #[prop_or_default]
-    pub split: bool,
-    /// A fourth pane, for code.
-    #[prop_or_default]
-    pub workshop: Option<Html>,
-    /// Notes for the stage.
-    #[prop_or_default]
-    pub notes: Vec<Bubble>,
-    /// A puzzle's goal, and the outcome of an attempt.
-    #[prop_or_default]
-    pub game: (Html, Html),
     /// The variant that's chosen in the sandbox's form, for searches.
     #[prop_or_default]
     pub variant: Option<Variant>,
-    /// A link to show if the run can't be opened.
-    #[prop_or_default]
-    pub fallback: Option<Html>,
     /// The content of the left pane.
     pub children: Html,
 }
@@ -74,7 +46,7 @@ pub fn fallback_link(lesson: Option<Route>) -> Html {
     html! { <a class="btn primary" href={route.href()}>{ words }</a> }
 }
 
-/// The three panes. A narrow screen shows one at a time, or the stage with one of the others below it.
+/// The three panes. A narrow screen shows one at a time.
 #[component]
 pub fn Workbench(props: &WorkbenchProps) -> Html {
     crate::hooks::use_translation();
@@ -87,47 +59,34 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
     let moved_keys = use_moved_keys(session.scene());
     use_keys(session);
     use_inspected_node(session);
-    let has_header = use_query().layout != Layout::Preview;
-    let layout = use_query().layout.name().filter(|_| props.lesson.is_some());
-    let exit =
-        layout.and(props.lesson.as_ref()).map(|files| files.route().href() + &files.query(session.step_id()).suffix());
     let dispatch = state.dispatcher();
     let on_dialog = use_stable(Callback::from(move |dialog| dispatch.dispatch(AppAction::Open(Some(dialog)))));
     let pane = match state.pane {
-        Pane::Lesson => "lesson",
-        Pane::Code => "code",
+        Pane::Lesson | Pane::Code => "lesson",
         Pane::Stage => "stage",
         Pane::Inspector => "inspector",
     };
-    let compared = session.scene().and_then(|scene| (!comparisons(&scene).is_empty()).then_some("true"));
-    let game = session
-        .scene()
-        .filter(|scene| is_game(scene))
-        .map(|scene| if scene.nodes.len() <= FEW_NODES { "few" } else { "many" });
     html! {
         <ContextProvider<Frames> context={session.frames.clone()}>
-            <div class="app" data-layout={layout} data-game={game} data-compared={compared} data-details={state.shows_details().to_string()} data-pane={pane} data-split={props.split.to_string()} data-playing={state.playing.to_string()}>
-                if has_header { <Header crumb={Some(props.crumb.clone())} on_dialog={on_dialog.clone()} {exit} /> } else { <p class="top">{ t!("editor-preview-about") }</p> }
+            <div class="app" data-pane={pane} data-playing={state.playing.to_string()}>
+                <Header crumb={Some(props.crumb.clone())} on_dialog={on_dialog.clone()} />
                 <main class="panes">
-                <aside class="left" aria-label={props.left_tab.0.clone()}>{ props.children.clone() }</aside>
-                { for props.workshop.clone() }
+                <aside class="left" aria-label={t!("setup")}>{ props.children.clone() }</aside>
                 <section class="middle" aria-label={t!("stage")}>
                     if let Some(scene) = session.scene() {
                         if let Some(departure) = scene.departure.as_ref().filter(|departure| dismissed.as_ref() != Some(departure)) {
                             { departed(departure, dismiss_departure(&dismissed, departure)) }
                         }
                         <p class="broke-line">{ for broke(&scene, state.playing).map(violation_text) }</p>
-                        { props.game.0.clone() }
-                        { draw_stakes(&scene) }
-                        { stage(props, &scene, &axis, moved_keys, &pointed) }
+                        { stage(session, &scene, &axis, moved_keys, &pointed) }
                     } else if let Some(problem) = &state.problem {
-                        <div class="canvas waiting" role="alert"><p>{ i18n::say(&problem.text) }</p>{ for props.fallback.clone() }</div>
+                        <div class="canvas waiting" role="alert"><p>{ i18n::say(&problem.text) }</p>{ fallback_link(None) }</div>
                     } else {
                         <div class="canvas waiting" role="status" data-loading=""><p>{ t!("engine-starting") }</p></div>
                     }
                 </section>
                 <aside class="inspector" aria-label={t!("inspector")}>
-                    if let Some(scene) = session.scene().filter(|_| state.shows_inspector()) {
+                    if let Some(scene) = session.scene() {
                         { inspector_tabs(session, &scene) }
                         // The answer to a question comes before the rules.
                         if scene.rules.is_some() && scene.why.is_none() {
@@ -139,9 +98,9 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                     }
                 </aside>
                 </main>
-                if !props.split { { tab_bar(session, &props.left_tab, props.workshop.is_some()) } }
+                { tab_bar(session, &[(Pane::Lesson, "bench", t!("setup")), (Pane::Stage, "cluster", t!("stage")), (Pane::Inspector, "inspect", t!("inspector"))]) }
                 if let Some(scene) = session.scene() { { live_region(&scene, state) } }
-                { dialog(session, props.lesson.clone(), props.variant.clone(), layout == Layout::Lecture.name(), on_dialog).unwrap_or_default() }
+                { dialog(session, None, props.variant.clone(), false, on_dialog).unwrap_or_default() }
             </div>
         </ContextProvider<Frames>>
     }
@@ -154,7 +113,7 @@ fn dismiss_departure(dismissed: &UseStateHandle<Option<Text>>, words: &Text) -> 
 }
 
 fn stage(
-    WorkbenchProps { session, notes, game: (_, outcome), .. }: &WorkbenchProps,
+    session: &Session,
     scene: &Rc<Scene>,
     axis: &Axis,
     moved_keys: Vec<String>,
@@ -185,16 +144,6 @@ fn stage(
         let session = session.clone();
         Callback::from(move |on| session.set_manual(on))
     };
-    let on_details = {
-        let session = session.clone();
-        Callback::from(move |shown| session.show_details(shown))
-    };
-    // Compared runs need the space of the details.
-    let details = (scene.lesson.is_some() && comparisons(scene).is_empty()).then(|| Details {
-        beside: state.shows_details(),
-        below: state.pane == Pane::Inspector,
-        wanted: state.wants_details(),
-    });
     let on_point = {
         let pointed = pointed.clone();
         Callback::from(move |at| pointed.set(at))
@@ -221,11 +170,10 @@ fn stage(
     };
     let cluster = html! {
         if picture_of(scene).is_some() {
-            <PictureStage scene={scene.clone()} selected={state.selected.clone()} motion={state.motion()} on_select={on_select.clone()}
-                on_action={on_action(session)} on_answer={on_answer(session)} on_release={with(Session::release)} />
+            <PictureStage scene={scene.clone()} selected={state.selected.clone()} on_select={on_select.clone()} on_action={on_action(session)} />
         } else {
-            <Cluster scene={scene.clone()} selected={state.selected.clone()} pointed={(**pointed).clone()} notes={notes.clone()} moved_keys={moved_keys.clone()}
-                motion={state.motion()} {on_select} on_action={on_action(session)} on_answer={on_answer(session)} on_release={with(Session::release)} />
+            <Cluster scene={scene.clone()} selected={state.selected.clone()} pointed={(**pointed).clone()} moved_keys={moved_keys.clone()}
+                motion={state.motion()} {on_select} on_action={on_action(session)} />
         }
     };
     // At high speeds, a small cluster's messages would have arrived by the next frame.
@@ -233,53 +181,37 @@ fn stage(
     let cluster = html! { <Deferred {turn} draw={move |()| cluster.clone()} /> };
     let draw_view = {
         let (session, scene, axis) = (session.clone(), scene.clone(), axis.clone());
-        move |()| scene.view.iter().map(|view| open_view(&session, &scene, view, &axis, &moved_keys)).collect::<Html>()
+        move |()| {
+            scene
+                .view
+                .iter()
+                .map(|view| open_view(&session, &scene, view, &axis, &moved_keys, &Callback::noop()))
+                .collect::<Html>()
+        }
     };
     let timeline = html! { <TimelineView scene={scene.clone()} axis={axis.clone()} on_jump={on_jump.clone()} /> };
     let has_own_caption = scene.view.as_ref().is_some_and(|view| matches!(view.body, ViewBody::SpaceTime(_)));
-    let has_caption = !has_own_caption && scene.lesson.as_ref().is_none_or(|lesson| !lesson.real_time);
-    let tools = html! {
-        if details.is_some() {
-            { rules_button(session) }
-            <button class="icon-btn tools" data-action="tools" aria-label={t!("moves-tools")} title={t!("moves-tools")} onclick={on_details.reform(|_| true)}>{ draw_icon("inspect") }</button>
-        }
-    };
-    let views = open_tabs(scene, state.shows_details());
-    let tab = (!views.is_empty()).then(|| format!("tab-{}", scene.view.as_ref().map_or("cluster", |view| &view.id)));
+    let tab = format!("tab-{}", scene.view.as_ref().map_or("cluster", |view| &view.id));
     html! {
         <>
-            { view_tabs(scene, &views, &on_view) }
-            <div class="canvas" id="view" role={tab.is_some().then_some("tabpanel")} aria-labelledby={tab}>
-                if !has_stage(scene) { <Deferred turn={state.playing.then_some(Turn::Next)} draw={draw_view} /> } else if comparisons(scene).is_empty() || scene.view.is_some() { { cluster } } else {
-                    <div class="compared">
-                        { column(scene, state.playing, cluster) }
-                        { for comparisons(scene).iter().enumerate().map(|(index, scenario)| html! {
-                            <Comparison key={scenario.protocol.clone()} {index} leader={session.clone()} scene={scene.clone()} scenario={scenario.clone()} />
-                        }) }
-                    </div>
-                }
+            { view_tabs(scene, &Vec::from_iter(&scene.views), true, &on_view) }
+            <div class="canvas" id="view" role="tabpanel" aria-labelledby={tab}>
+                if has_stage(scene) { { cluster } } else { <Deferred turn={state.playing.then_some(Turn::Next)} draw={draw_view} /> }
                 { toast(state.problem.as_ref(), &dismiss) }
                 if state.replaced && state.problem.is_none() { { replaced_toast(&with(Session::reopen), &seen) } }
             </div>
-            if has_caption && scene.actions.is_none() && comparisons(scene).is_empty() {
+            if !has_own_caption && scene.actions.is_none() {
                 <StoryCaption scene={scene.clone()} playing={state.playing} {on_why} />
             }
-            if let Some(load) = scene.load.clone().filter(|_| has_stage(scene)) {
-                <LoadPanel {load} on_action={on_action(session)} />
+            if let Some(load) = scene.load.as_ref().filter(|_| has_stage(scene)) {
+                <div class="load">{ draw_trends(load) }{ draw_dials(load, on_action(session)) }</div>
             }
             if let Some(actions) = &scene.actions {
                 <Actions actions={actions.clone()} hidden={scene.actions_hidden} clock_faults={scene.clock.clock_faults} on_action={on_action(session)} {on_point} />
             }
-            if puzzle_of(scene).is_some() {
-                <MoveBar session={session.clone()} {tools}>{ outcome.clone() }</MoveBar>
-            } else if is_turn(scene) {
-                <TurnBar session={session.clone()} {tools} />
-            } else if is_game(scene) {
-                <FixBar session={session.clone()} {tools} />
-            }
             <div class="transport">
                 <Transport scene={scene.clone()} playing={state.playing} speed={state.speed} {on_play}
-                    on_forward={with(Session::forward)} {on_jump} {on_speed} {on_manual} {details} {on_details} />
+                    on_forward={with(Session::forward)} {on_jump} {on_speed} {on_manual} />
                 <Deferred draw={move |()| timeline.clone()} />
             </div>
         </>
@@ -296,52 +228,31 @@ fn violation_text(broke: &ViolationView) -> String {
     t!("broke-here", property = broke.property.clone(), detail = broke.detail.clone())
 }
 
-/// The choice between the run's state and the protocol's rules. On a narrow screen, it also leads back to the lesson.
+/// The choice between the run's state and the protocol's rules.
 fn inspector_tabs(session: &Session, scene: &Scene) -> Html {
     let tab = |shown: bool, id: &'static str, words: String| {
         let (session, is_open) = (session.clone(), scene.rules.is_some() == shown);
         html! { <button class="btn small" data-inspect={id} aria-pressed={is_open.to_string()} onclick={move |_| session.show_rules(shown)}>{ words }</button> }
     };
-    let back = {
-        let session = session.clone();
-        move |_| session.show_details(false)
-    };
     html! {
-        if scene.has_rules || scene.lesson.is_some() {
-            <section class={yew::classes!("inspector-tabs", (!scene.has_rules).then_some("narrow-only"))}>
-                if scene.lesson.is_some() {
-                    <span class="narrow-only"><button class="btn small" onclick={back}>{ draw_icon("chevron-left") }{ t!("details-back") }</button></span>
-                }
-                if scene.has_rules { { tab(false, "state", t!("rules-tab-state")) }{ tab(true, "rules", t!("rules")) } }
-            </section>
-        }
+        if scene.has_rules { <section class="inspector-tabs">{ tab(false, "state", t!("rules-tab-state")) }{ tab(true, "rules", t!("rules")) }</section> }
     }
 }
 
 /// The bar at the bottom of a narrow screen, which switches between the panes.
-fn tab_bar(session: &Session, left: &(String, &'static str), has_code: bool) -> Html {
-    let tab = |pane: Pane, icon: &'static str, words: String| {
-        let state = session.state.clone();
+pub fn tab_bar(session: &Session, panes: &[(Pane, &'static str, String)]) -> Html {
+    let tab = |(pane, icon, words): &(Pane, &'static str, String)| {
+        let (state, pane) = (session.state.clone(), *pane);
         let current = (state.pane == pane).then_some("page");
-        html! {
-            <button aria-current={current} onclick={move |_| state.dispatch(AppAction::Show(pane))}>{ draw_icon(icon) }{ words }</button>
-        }
+        html! { <button aria-current={current} onclick={move |_| state.dispatch(AppAction::Show(pane))}>{ draw_icon(icon) }{ words }</button> }
     };
-    html! {
-        <nav class="tab-bar narrow-only" aria-label={t!("panes")}>
-            { tab(Pane::Lesson, left.1, left.0.clone()) }
-            if has_code { { tab(Pane::Code, "client", t!("code")) } }
-            { tab(Pane::Stage, "cluster", t!("stage")) }
-            { tab(Pane::Inspector, "inspect", t!("inspector")) }
-        </nav>
-    }
+    html! { <nav class="tab-bar narrow-only" aria-label={t!("panes")}>{ for panes.iter().map(tab) }</nav> }
 }
 
 /// Tells screen readers the caption. While time runs, only the captions that Play rests for leave time to speak.
 fn live_region(scene: &Scene, state: &AppState) -> Html {
     let Caption { lead, detail, rests, continues_beat, .. } = &scene.caption;
-    let is_setup = scene.lesson.as_ref().is_some_and(|lesson| lesson.at_start);
-    let is_announced = !is_setup && (!state.playing || state.motion() == Motion::Story && *rests && !continues_beat);
+    let is_announced = !state.playing || state.motion() == Motion::Story && *rests && !continues_beat;
     let announcement = [headline(lead)].into_iter().chain(detail.iter().map(i18n::say)).collect::<Vec<_>>().join(". ");
     html! { <p class="sr" role="status" aria-live="polite" data-live="">{ if is_announced { announcement.as_str() } else { "" } }</p> }
 }

@@ -10,9 +10,9 @@ use quorum_scene_core::{
 use yew::{Html, classes, html};
 
 use crate::{
-    controls::{answer_class, answer_nodes, puzzle_of},
+    controls::puzzle_of,
     primitives::{draw_icon, draw_picture, event_icon, face, own_picture, role_icon, tone_class, with_node_names},
-    stage::{has_move, is_cut},
+    stage::is_cut,
     stage_props::Selection,
     t,
 };
@@ -22,6 +22,8 @@ pub struct Cast<'a> {
     scene: &'a Scene,
     /// What the open card is about.
     card: Option<&'a Selection>,
+    /// The nodes that a lesson asks to choose from.
+    choices: &'a [NodeId],
     drawn: RefCell<Vec<NodeId>>,
 }
 
@@ -40,8 +42,8 @@ pub fn port(id: NodeId) -> Html {
 }
 
 impl<'a> Cast<'a> {
-    pub fn new(scene: &'a Scene, card: Option<&'a Selection>) -> Self {
-        Self { scene, card, drawn: RefCell::default() }
+    pub fn new(scene: &'a Scene, card: Option<&'a Selection>, choices: &'a [NodeId]) -> Self {
+        Self { scene, card, choices, drawn: RefCell::default() }
     }
 
     pub fn actor(&self, id: NodeId, words: Words<'_>) -> Html {
@@ -63,19 +65,17 @@ impl<'a> Cast<'a> {
         let lesson = scene.lesson.as_ref();
         let is_recalled = puzzle_of(scene).is_some_and(|puzzle| puzzle.recalled.is_some());
         let is_news = is_recalled || scene.caption.rests && lesson.is_none_or(|it| !it.at_start && !it.real_time);
-        let answers = answer_nodes(scene);
         let class = classes!(
             "actor",
             tone_class(node.tone),
             node.isolated.then_some("isolated"),
             (is_news && scene.caption.node == Some(id)).then_some("in-caption"),
-            has_move(scene, node).then_some("has-move"),
-            answer_class(&answers, id),
+            self.choices.contains(&id).then_some("has-move"),
         );
-        let chosen = answers.iter().find(|(answer, _)| *answer == id).map(|(_, chosen)| chosen.to_string());
-        let is_open = chosen.is_none().then(|| (self.card == Some(&Selection::Node(id))).to_string());
+        let is_open = lesson.is_none().then(|| (self.card == Some(&Selection::Node(id))).to_string());
+        let is_idle = lesson.is_some() && !self.choices.contains(&id);
         html! {
-            <button {class} data-node={id.to_string()} data-status={status} aria-expanded={is_open} aria-pressed={chosen}>
+            <button {class} data-node={id.to_string()} data-status={status} aria-expanded={is_open} disabled={is_idle}>
                 <span class="avatar">{ self.avatar(node, is_person) }</span>
                 <span class="tag-line"><b>{ name(&id) }</b>{ " " }<small>{ words }</small>{ " " }{ for trace }</span>
             </button>
@@ -100,16 +100,11 @@ impl<'a> Cast<'a> {
         }
     }
 
-    /// The nodes that the picture hasn't drawn. A lesson leaves them out, unless there's room or the learner needs one.
-    pub fn bystanders(&self, has_room: bool) -> Html {
+    /// The nodes that the picture hasn't drawn. A lesson leaves them out, unless the learner can choose one.
+    pub fn bystanders(&self) -> Html {
         let scene = self.scene;
         let others: Vec<_> = scene.nodes.iter().filter(|node| !self.drawn.borrow().contains(&node.id)).collect();
-        let is_needed = |node: &&NodeView| match &scene.lesson {
-            _ if has_room => true,
-            Some(lesson) if lesson.puzzle.is_some() => has_move(scene, node),
-            Some(_) => answer_class(&answer_nodes(scene), node.id).is_some(),
-            None => true,
-        };
+        let is_needed = |node: &&NodeView| scene.lesson.is_none() || self.choices.contains(&node.id);
         let draw =
             |node: &&NodeView| html! { <li>{ port(node.id) }{ self.actor(node.id, Words::OrCaption(&None)) }</li> };
         html! { if others.iter().any(is_needed) { <ul class="bystanders">{ for others.iter().map(draw) }</ul> } }

@@ -1,4 +1,4 @@
-//! Draws a protocol's picture, and lets the learner make moves on it. The layout is in `www/styles/pictures.css`, which
+//! Draws a protocol's picture. The layout is in `www/styles/pictures.css`, which
 //! only loads with the first picture.
 
 mod actor;
@@ -24,15 +24,11 @@ use yew::{
 
 use self::{actor::Cast, wires::Wires};
 use crate::{
-    controls::{allowed_verbs, answer_nodes, in_hand, picture_of, puzzle_of},
+    controls::picture_of,
     playback::Frames,
     site,
-    stage::{
-        Card, CardPlace, Hand, KeyAction, Painters, SHEET_BELOW, Subject, has_move, key_action, of_held_message,
-        place_hand_at, selection_of, set, use_painters,
-    },
+    stage::{Card, CardPlace, KeyAction, Painters, SHEET_BELOW, Subject, key_action, selection_of, set, use_painters},
     stage_props::Selection,
-    state::Motion,
 };
 
 #[derive(Clone, Properties, PartialEq)]
@@ -42,18 +38,13 @@ pub struct PictureStageProps {
     #[prop_or_default]
     pub selected: Option<Selection>,
     #[prop_or_default]
-    pub motion: Motion,
-    #[prop_or_default]
     pub on_select: Callback<Option<Selection>>,
-    /// Performs the action with this label.
+    /// Performs the action with this label. Without it, nothing has a card.
     #[prop_or_default]
-    pub on_action: Callback<String>,
-    /// Chooses a node as the answer to the lesson's question.
+    pub on_action: Option<Callback<String>>,
+    /// The nodes that a lesson asks to choose from.
     #[prop_or_default]
-    pub on_answer: Callback<NodeId>,
-    /// Lets go of the message in the learner's hand.
-    #[prop_or_default]
-    pub on_release: Callback<()>,
+    pub choices: Vec<NodeId>,
 }
 
 #[component]
@@ -74,14 +65,14 @@ pub fn PictureStage(props: &PictureStageProps) -> Html {
 #[component]
 fn StyledPicture(props: &PictureStageProps) -> Html {
     crate::hooks::use_translation();
-    let PictureStageProps { scene, selected, motion, on_select, on_action, on_release, .. } = props;
+    let PictureStageProps { scene, selected, on_select, on_action, choices } = props;
     let (root, figure) = (use_node_ref(), use_node_ref());
     let ports = wires::use_ports(&root);
     let opened = use_state_eq(|| None::<Selection>);
     let mut painters = Painters::at(use_context::<Frames>().map_or(scene.clock.now_us as f64, |frames| frames.now()));
     let (view, PictureView { picture, messages }) = picture_of(scene).expect("only a picture's scene gets here");
     let card = selected.as_ref().filter(|_| *opened == *selected);
-    let cast = Cast::new(scene, card);
+    let cast = Cast::new(scene, card, choices);
     let content = draw(&cast, picture, scene.clock.now_us);
     if matches!(picture, Picture::Clocks(_) | Picture::Flow(_)) {
         // Between two scenes, the style sheet moves everything on a time axis by this many milliseconds.
@@ -89,13 +80,7 @@ fn StyledPicture(props: &PictureStageProps) -> Html {
         painters.add(move |now| set(&figure, "style", &format!("--passed:{:.1}", (now - drawn_us) / 1_000.0)));
     }
     let wires = Wires { scene, picture, ports: &ports };
-    let held = in_hand(scene, selected.as_ref()).filter(|_| *motion == Motion::Paused && card.is_none());
-    let (lines, marks) = wires.draw(messages, held, &mut painters);
-    let hand = held.zip(puzzle_of(scene)).map(|(flight, puzzle)| {
-        let anchor = wires.anchor(&Selection::Message(flight.id.clone()));
-        let (at, has_begun) = (place_hand_at(anchor, flight, puzzle, &ports.actors, &ports.bounds), puzzle.moves > 0);
-        html! { <Hand flight={flight.clone()} actions={of_held_message(flight, puzzle)} {at} {has_begun} {on_action} {on_release} /> }
-    });
+    let (lines, marks) = wires.draw(messages, &mut painters);
     use_painters(painters);
     let close = {
         let (opened, root, on_select) = (opened.clone(), root.clone(), on_select.clone());
@@ -115,29 +100,26 @@ fn StyledPicture(props: &PictureStageProps) -> Html {
             bounds if anchor.y > bounds.height / 2.0 => CardPlace::Top,
             _ => CardPlace::Bottom,
         };
-        let (act, then_close) = (on_action.clone(), close.clone());
+        let (act, then_close) = (on_action.clone()?, close.clone());
         let on_action = Callback::from(move |label| {
             act.emit(label);
             then_close.emit(true);
         });
-        let allowed = allowed_verbs(scene).map(<[String]>::to_vec);
-        Some(html! { <Card key={format!("{selection:?}")} {subject} {at} {allowed} {on_action} on_close={close} /> })
+        Some(html! { <Card key={format!("{selection:?}")} {subject} {at} {on_action} on_close={close} /> })
     });
     let open = opened.setter();
-    let onclick = on_click(props, Callback::from(move |selection| open.set(selection)));
-    // Buttons make clients ask for something, so those are worth a tight fit.
-    let rows_max =
-        if puzzle_of(scene).is_some_and(|puzzle| puzzle.buttons.iter().any(|it| it.starts_time)) { 6 } else { 3 };
-    let has_room =
-        matches!(picture, Picture::Logs { logs: rows, .. } | Picture::Shelves(rows) if rows.len() <= rows_max);
+    let selecting = on_select.clone();
+    let onclick = move |event: MouseEvent| {
+        open.set(selection_of(&event));
+        selecting.emit(selection_of(&event));
+    };
     let OpenView { about, .. } = view;
     html! {
         <div class="subject" ref={root} data-open-view={view.id.clone()}>
             <div class="figure" ref={figure} {onclick} onkeydown={on_key(props)}>
-                { lines }{ cast.bystanders(has_room) }{ content }{ marks }
+                { lines }{ cast.bystanders() }{ content }{ marks }
             </div>
             <p class="reading-aid">{ say(about) }</p>
-            <>{ for hand }</>
             <>{ for card }</>
         </div>
     }
@@ -156,30 +138,12 @@ fn draw(cast: &Cast<'_>, picture: &Picture, now_us: u64) -> Html {
     }
 }
 
-/// A click does the same as in the cluster: it answers, takes a message in hand, or opens a card.
-fn on_click(props: &PictureStageProps, open: Callback<Option<Selection>>) -> Callback<MouseEvent> {
-    let PictureStageProps { scene, on_select, on_answer, .. } = props.clone();
-    Callback::from(move |event: MouseEvent| {
-        let selection = selection_of(&event);
-        let has_card = match &selection {
-            Some(Selection::Node(id)) if answer_nodes(&scene).iter().any(|(answer, _)| answer == id) => {
-                return on_answer.emit(*id);
-            }
-            _ if puzzle_of(&scene).is_none() => true,
-            Some(Selection::Node(id)) => scene.nodes.iter().any(|node| node.id == *id && has_move(&scene, node)),
-            other => matches!(other, Some(Selection::Link(..))),
-        };
-        open.emit(selection.clone().filter(|_| has_card));
-        on_select.emit(selection);
-    })
-}
-
 fn on_key(props: &PictureStageProps) -> Callback<KeyboardEvent> {
     let PictureStageProps { scene, on_action, .. } = props.clone();
     Callback::from(move |event: KeyboardEvent| {
         if let Some(KeyAction::Perform(labels)) = selection_of(&event).map(|on| key_action(&event, &scene, &on, false))
         {
-            labels.into_iter().for_each(|label| on_action.emit(label));
+            labels.into_iter().for_each(|label| on_action.iter().for_each(|act| act.emit(label.clone())));
             event.prevent_default();
         }
     })

@@ -4,14 +4,13 @@ use quorum_kernel::{
     NodeId,
     inspect::{Item, Picture, Voter},
 };
-use quorum_scene_core::{Fate, FlightView, LinkView, PuzzleOutcome, Scene, i18n::name};
+use quorum_scene_core::{Fate, FlightView, LinkView, Scene, i18n::name};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::{Callback, Html, NodeRef, classes, hook, html, use_effect, use_state_eq};
 
 use super::item::{color, icon, label};
 use crate::{
-    controls::{allowed_verbs, allows, puzzle_of},
     hooks::use_after_layout,
     primitives::{draw_glyph, draw_icon, draw_picture, own_picture},
     stage::{Painters, Point, Rect, is_cut, link_label, point, set, use_size},
@@ -21,8 +20,6 @@ use crate::{
 
 /// The most messages that are drawn.
 const MESSAGES_MAX: usize = 24;
-/// More scissors than this would pile up, so they're only drawn if the learner can use them.
-const SCISSORS_MAX: usize = 3;
 /// The farthest that a wire bends away from the line between its ends, in pixels.
 const BEND_MAX: f64 = 64.0;
 
@@ -31,8 +28,6 @@ const BEND_MAX: f64 = 64.0;
 pub struct Ports {
     pub bounds: Rect,
     places: Vec<(NodeId, Point)>,
-    /// The boxes of the nodes with their names, and of the rows in their databases.
-    pub actors: Vec<Rect>,
 }
 
 /// Measures the ports after each layout. Nodes keep their places, so that rarely causes another render.
@@ -69,8 +64,7 @@ fn measure(root: &NodeRef) -> Option<Ports> {
         Some((port.get_attribute("data-port")?.parse().ok()?, point(left, top)))
     };
     let bounds = Rect { left: 0.0, top: 0.0, width, height: root.client_height().into() };
-    let actors = all(".actor, .databases .item").map(|actor| rect(&actor)).collect();
-    Some(Ports { bounds, places: all("[data-port]").filter_map(place).collect(), actors })
+    Some(Ports { bounds, places: all("[data-port]").filter_map(place).collect() })
 }
 
 /// A quadratic curve between two ports.
@@ -151,45 +145,33 @@ impl Wires<'_> {
     }
 
     /// The lines, which belong behind the picture, and the buttons on them, which belong in front of it.
-    pub fn draw(
-        &self,
-        messages: &[(String, Option<Item>)],
-        held: Option<&FlightView>,
-        painters: &mut Painters,
-    ) -> (Html, Html) {
+    pub fn draw(&self, messages: &[(String, Option<Item>)], painters: &mut Painters) -> (Html, Html) {
         let (mut lines, mut marks) = (self.beliefs(), Vec::new());
-        let can_cut =
-            puzzle_of(self.scene).is_some_and(|it| it.outcome == PuzzleOutcome::Open && allows(Some(&it.verbs), "cut"));
-        let links: Vec<_> = self.scene.links.iter().filter(|link| can_cut || self.shows_cut(link)).collect();
-        let has_buttons = links.len() <= SCISSORS_MAX || can_cut || allows(allowed_verbs(self.scene), "heal");
-        for link in links {
+        for link in self.scene.links.iter().filter(|link| self.shows_cut(link)) {
             let Some(wire) = self.wire(link.a, link.b) else { continue };
             let ends = format!("{}|{}", link.a, link.b);
-            let class = if link.cut_ab || link.cut_ba { "cut" } else { "uncut" };
-            lines.push(html! { <path {class} d={wire.path()} /> });
-            marks.extend(has_buttons.then(|| html! {
-                <button key={ends.clone()} class={classes!("on-wire", class)} data-link={ends} aria-label={link_label(link)} style={position(wire.at(0.5))}>{ draw_icon("cut") }</button>
-            }));
+            lines.push(html! { <path class="cut" d={wire.path()} /> });
+            marks.push(html! {
+                <button key={ends.clone()} class="on-wire cut" data-link={ends} aria-label={link_label(link)} style={position(wire.at(0.5))}>{ draw_icon("cut") }</button>
+            });
         }
         let shown = self.scene.flights.iter().filter_map(|flight| {
-            let is_held = held.is_some_and(|held| held.id == flight.id);
             let cargo = messages.iter().find(|(id, _)| *id == flight.id).map(|(_, item)| item.as_ref());
             // A message that has arrived or is lost would hide the nodes, so only its wire tells of it.
             let is_moving = matches!(flight.fate, Fate::Flying | Fate::Held);
             // A flow has too many messages, and draws its requests itself.
             let cargo = cargo
                 .filter(|_| !matches!(self.picture, Picture::Flow(_)) && !self.is_outvoiced(flight.from, flight.to));
-            let is_shown = is_held || cargo.is_some() && (is_moving || flight.fate == Fate::Delivered);
-            is_shown.then_some((flight, self.wire_of(flight)?, cargo.flatten(), is_held, is_moving))
+            let is_shown = cargo.is_some() && (is_moving || flight.fate == Fate::Delivered);
+            is_shown.then_some((flight, self.wire_of(flight)?, cargo.flatten(), is_moving))
         });
-        let is_over = puzzle_of(self.scene).is_some_and(|puzzle| puzzle.outcome != PuzzleOutcome::Open);
-        for (flight, wire, item, is_held, is_moving) in shown.take(MESSAGES_MAX) {
+        for (flight, wire, item, is_moving) in shown.take(MESSAGES_MAX) {
             let has_both_ends = self.port(flight.from).and(self.port(flight.to)).is_some();
-            if is_held || !is_moving && has_both_ends {
+            if !is_moving && has_both_ends {
                 lines.push(html! { <path class={classes!("delivery", item.map(color))} d={wire.path()} /> });
             }
-            if is_moving && !is_over {
-                marks.push(message(flight, item, is_held, (wire, self.progress(flight)), painters));
+            if is_moving {
+                marks.push(message(flight, item, (wire, self.progress(flight)), painters));
             }
         }
         (
@@ -242,7 +224,6 @@ impl Wires<'_> {
 fn message(
     flight: &FlightView,
     item: Option<&Item>,
-    is_held: bool,
     (wire, progress): (Wire, impl Fn(f64) -> f64 + 'static),
     painters: &mut Painters,
 ) -> Html {
@@ -252,7 +233,7 @@ fn message(
     let what = item.map_or_else(|| name(&flight.kind), |item| format!("{} ({})", name(&flight.kind), label(item)));
     let words = t!("card-message", name = what, from = flight.from, to = flight.to);
     html! {
-        <button key={flight.id.clone()} ref={mark} class={classes!("on-wire", item.map(color), is_held.then_some("held"))} {style}
+        <button key={flight.id.clone()} ref={mark} class={classes!("on-wire", item.map(color))} {style}
             data-message={flight.id.clone()} aria-label={words.clone()} title={words}>
             { item.and_then(icon).or_else(|| own_picture(&flight.kind).map(|own| draw_picture(&own))).unwrap_or_else(|| draw_glyph(flight.look)) }
         </button>

@@ -7,5 +7,4 @@ mod queue;
 
 pub use clock::{Due, ViewClock};
 pub use frames::{Frames, Turn};
-pub use pacing::reading_ms;
 pub use queue::{CommandQueue, Recipient};

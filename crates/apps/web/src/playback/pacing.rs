@@ -5,7 +5,7 @@ use quorum_scene_core::{Caption, Command, Fate, FixStatus, Scene, TaskView, i18n
 
 use super::clock::Tempo;
 use crate::{
-    controls::{can_move, is_game, is_routine, puzzle_of},
+    controls::{can_move, is_routine, puzzle_of},
     typography::word_count,
 };
 
@@ -17,12 +17,8 @@ const READING_MS_MAX: f64 = 3_000.0;
 const GLANCE_MS: f64 = 550.0;
 /// How much of its rest a caption gets if only its names or numbers are new.
 const SIMILAR_SHARE: f64 = 0.6;
-/// How much of its rest a caption gets in a puzzle or a fix, where the learner looks at the stage.
-const GAME_SHARE: f64 = 0.45;
 /// How many captions the reader is assumed to remember.
 const REMEMBERED: usize = 16;
-/// The rest for each new note of a lesson.
-const NOTE_MS: f64 = 3_500.0;
 
 /// The rest in which a change lights up on a card.
 const CHANGE_MS: f64 = 350.0;
@@ -48,7 +44,7 @@ pub struct Pacing {
     pub last_event: Option<u32>,
     /// Whether Play stops as soon as there's a new caption to read.
     pub one_beat: bool,
-    /// Whether time should continue by itself, because the last scene shows a finished move or an attack on a fix.
+    /// Whether time should continue by itself, because the last scene shows an answer that's being tried.
     pub continues: bool,
     /// The time of the last scene.
     now_us: u64,
@@ -87,11 +83,6 @@ impl Pacing {
         let lesson = scene.lesson.as_ref();
         let notes = lesson.map_or(&[][..], |lesson| &lesson.notes);
         let new_notes: Vec<_> = notes.iter().filter(|note| !self.notes.contains(&note.id)).collect();
-        // If the learner only watches, a rest is enough. A stop would look like the end of the run.
-        let acts = lesson.is_some_and(|lesson| matches!(lesson.task, TaskView::Reach { .. } | TaskView::Break { .. }));
-        // Below cards, the narrator only speaks while time stands still.
-        let waits_for_reader = scene.cards.is_some();
-        let note_stops = new_notes.iter().any(|note| waits_for_reader || note.pause && (acts || !story));
         let plays_on = puzzle_of(scene).is_some_and(|puzzle| puzzle.plays_on);
         let step = lesson.map(|lesson| (lesson.step, is_complete(&lesson.task) && !plays_on));
         let completes_step = step != self.step && step.is_some_and(|(_, complete)| complete);
@@ -105,32 +96,27 @@ impl Pacing {
         let is_news = reading > 0.0 && !scene.caption.continues_beat && self.similar(&scene.caption).next().is_none();
         // If the puzzle waits before the next event anyway, the news can be told there.
         let waits_soon = scene.next.first().is_some_and(|next| Some(next.time_us) > scene.clock.next_us);
-        let news_stops = waits_for_reader && is_news && can_move(scene) && !waits_soon;
+        let news_stops = story && is_news && can_move(scene) && !waits_soon;
         let reading = if reading > 0.0 { self.remember(&scene.caption, reading) } else { 0.0 };
         if step != self.step {
             self.completed_at = completes_step.then_some(scene.clock.event);
         }
         let has_moved = (self.event, self.now_us) != (scene.clock.event, scene.clock.now_us);
         let waits = has_moved && puzzle_of(scene).is_some_and(|puzzle| puzzle.waits);
-        let reading = if is_game(scene) { reading * GAME_SHARE } else { reading };
-        self.continues = puzzle_of(scene).is_some_and(|puzzle| puzzle.continues && !waits_for_reader)
-            || lesson.is_some_and(|lesson| {
-                matches!(
-                    lesson.task,
-                    TaskView::Fix { chosen: Some((_, FixStatus::Replaying)), .. }
-                        | TaskView::Turn { running: true, .. }
-                )
-            });
+        self.continues = lesson.is_some_and(|lesson| {
+            matches!(
+                lesson.task,
+                TaskView::Fix { chosen: Some((_, FixStatus::Replaying)), .. } | TaskView::Turn { running: true, .. }
+            )
+        });
 
         (self.event, self.now_us, self.step) = (scene.clock.event, scene.clock.now_us, step);
         self.notes = notes.iter().map(|note| note.id.clone()).collect();
-        if waits || note_stops || news_stops || completes_step || ends || self.one_beat && starts_beat {
+        // The narrator only speaks while time stands still.
+        if waits || !new_notes.is_empty() || news_stops || completes_step || ends || self.one_beat && starts_beat {
             return Pace::Stop;
         }
-        if waits_for_reader {
-            return Pace::Rest { ms: reading.min(CHANGE_MS) };
-        }
-        Pace::Rest { ms: reading + new_notes.len() as f64 * NOTE_MS }
+        Pace::Rest { ms: if lesson.is_some() { reading.min(CHANGE_MS) } else { reading } }
     }
 
     /// The captions that the reader has seen, and that have the same sentences as this one, apart from names and numbers.
@@ -164,7 +150,7 @@ pub fn tempo(scene: &Scene) -> Tempo {
 }
 
 /// How long Play rests for a caption.
-pub fn reading_ms(caption: &Caption) -> f64 {
+fn reading_ms(caption: &Caption) -> f64 {
     if !caption.rests {
         return 0.0;
     }

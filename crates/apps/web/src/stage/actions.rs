@@ -1,14 +1,9 @@
 //! The actions that a card offers for a node, a message or a link.
 
 use quorum_lesson_core::CLOCK_BACK_MS;
-use quorum_scene_core::{
-    Fate, FlightView, LinkView, NodeStatus, NodeView, PuzzleOutcome, PuzzleView, Scene, i18n::say,
-};
+use quorum_scene_core::{Fate, FlightView, LinkView, NodeStatus, NodeView, i18n::say};
 
-use crate::{
-    controls::{allows, puzzle_of},
-    t,
-};
+use crate::t;
 
 /// An action on a node, a message or a link, as a button with a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,21 +49,6 @@ pub fn of_message(flight: &FlightView) -> Vec<StageAction> {
     }
 }
 
-/// The moves that a puzzle has left for a message.
-pub fn of_held_message(flight: &FlightView, puzzle: &PuzzleView) -> Vec<StageAction> {
-    let id = &flight.id;
-    let mut actions = vec![
-        fault('x', "drop", t!("button-drop"), format!("drop {id}")),
-        action('c', "duplicate", t!("move-copy"), format!("duplicate {id}")),
-    ];
-    if flight.fate == Fate::Flying {
-        actions.push(action('l', "timer", t!("move-delay"), format!("delay {id} {}ms", puzzle.delay_ms)));
-        actions.push(action('d', "forward", t!("move-rush"), format!("deliver {id}")));
-    }
-    actions.retain(|action| action.labels.iter().all(|label| allows(Some(&puzzle.verbs), label)));
-    actions
-}
-
 /// The actions on a node.
 pub fn of_node(node: &NodeView) -> Vec<StageAction> {
     let id = node.id;
@@ -99,17 +79,6 @@ pub fn of_node(node: &NodeView) -> Vec<StageAction> {
         }
     }
     actions
-}
-
-/// Whether an open puzzle has a move left on this node.
-pub fn has_move(scene: &Scene, node: &NodeView) -> bool {
-    let Some(puzzle) = puzzle_of(scene).filter(|puzzle| puzzle.outcome == PuzzleOutcome::Open) else { return false };
-    let allows = |label: &str| allows(Some(&puzzle.verbs), label);
-    let is_special = if node.id.is_client() { allows("invoke") } else { allows("clock") };
-    // Crashing a person is rarely the point.
-    let is_bystander = |label: &str| node.id.is_client() && (label.starts_with("crash") || label.starts_with("wipe"));
-    is_special
-        || of_node(node).iter().flat_map(|action| &action.labels).any(|label| allows(label) && !is_bystander(label))
 }
 
 /// The action that sets a node's clock back.

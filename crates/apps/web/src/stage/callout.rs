@@ -1,8 +1,8 @@
-//! Finds a place for a card or a note: next to what it's about, covering as little as possible.
+//! Finds a place for a card: next to what it's about, covering as little as possible.
 
 use super::geometry::{Point, Rect, point};
 
-/// On a stage narrower than this, a card is a sheet at the bottom, and notes are only in the lesson pane.
+/// On a stage narrower than this, a card is a sheet at the bottom.
 pub const SHEET_BELOW: f64 = 520.0;
 /// The distances between box and target to try, in pixels.
 const DISTANCES: [f64; 6] = [56.0, 82.0, 110.0, 150.0, 190.0, 250.0];
@@ -10,15 +10,6 @@ const DISTANCES: [f64; 6] = [56.0, 82.0, 110.0, 150.0, 190.0, 250.0];
 /// The best place for a box of this size that's about the item at `anchor`: on the stage, close to the item but not on
 /// top of it, and covering as little of `keep_clear` as possible.
 pub fn place_callout(anchor: Point, size: Point, keep_clear: &[Rect], stage: &Rect) -> Rect {
-    place(anchor, size, keep_clear, stage, &DISTANCES)
-}
-
-/// The same for buttons, which have to stay right next to their item.
-pub fn place_close(anchor: Point, size: Point, keep_clear: &[Rect], stage: &Rect) -> Rect {
-    place(anchor, size, keep_clear, stage, &[38.0, 56.0, 82.0])
-}
-
-fn place(anchor: Point, size: Point, keep_clear: &[Rect], stage: &Rect, distances: &[f64]) -> Rect {
     let rect_at = |right: f64, down: f64, distance: f64| {
         let off = point(right * (size.x / 2.0 + distance), down * (size.y / 2.0 + distance * 0.7));
         Rect::around(anchor + off, size.x, size.y).pushed_into(stage)
@@ -33,9 +24,8 @@ fn place(anchor: Point, size: Point, keep_clear: &[Rect], stage: &Rect, distance
     let sides = [(-1.0, 0.0), (1.0, 0.0), (-1.0, 0.7), (1.0, 0.7), (-1.0, -0.7), (1.0, -0.7), (0.0, 1.0), (0.0, -1.0)]
         .into_iter()
         .chain([(-0.5, 1.0), (0.5, 1.0), (-0.5, -1.0), (0.5, -1.0)]);
-    let places = distances
-        .iter()
-        .copied()
+    let places = DISTANCES
+        .into_iter()
         .flat_map(|distance| sides.clone().map(move |(right, down)| (rect_at(right, down, distance), distance)));
     let best = places.min_by(|(a, near), (b, far)| cost(a, *near).total_cmp(&cost(b, *far)));
     best.map(|(rect, _)| rect).unwrap_or_default()

@@ -9,10 +9,7 @@ use quorum_kernel::{
     CompactCollect, NodeId,
     inspect::{Slot, TimerPurpose},
 };
-use quorum_scene_core::{
-    NodeStatus, NodeView, TimerView,
-    i18n::{own_name, say},
-};
+use quorum_scene_core::{NodeStatus, NodeView, TimerView, i18n::say};
 use yew::{Html, NodeRef, Properties, classes, component, html};
 
 use crate::{
@@ -142,7 +139,6 @@ pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect], f
 /// An idle client says what it has asked last. If that's nothing and it's a person, their name is enough.
 fn caption_of(node: &NodeView, detail: Detail) -> String {
     match &node.asked {
-        None if node.is_idle() && own_name(&node.id.to_string()).is_some() => String::new(),
         asked => with_node_names(&say(asked
             .as_ref()
             .filter(|_| node.is_idle() || detail == Detail::Bare)

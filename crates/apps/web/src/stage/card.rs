@@ -14,7 +14,6 @@ use yew::{
 };
 
 use crate::{
-    controls::{allowed_actions_text, allows},
     primitives::{draw_icon, tone_class},
     stage_props::Selection,
     t,
@@ -43,8 +42,6 @@ pub enum Subject {
         node: NodeView,
         /// Sample requests, if it's a client.
         samples: Vec<String>,
-        /// Whether its clock can be changed. That's rarely useful, so a lesson's step has to ask for it.
-        has_clock: bool,
         /// The actions that move it to the other side of a partition, if it can go there.
         crossing: Option<Vec<String>>,
     },
@@ -63,9 +60,7 @@ impl Subject {
             Selection::Node(id) => {
                 let node = scene.nodes.iter().find(|node| node.id == *id)?;
                 let samples = if id.is_client() { scene.sample_requests.clone() } else { Vec::new() };
-                let mut controls = scene.lesson.iter().flat_map(|lesson| lesson.controls.iter().flatten());
-                let has_clock = !id.is_client() && controls.any(|control| control == "clock");
-                Some(Self::Node { node: node.clone(), samples, has_clock, crossing: crossing(scene, *id) })
+                Some(Self::Node { node: node.clone(), samples, crossing: crossing(scene, *id) })
             }
             Selection::Link(a, b) => {
                 scene.links.iter().find(|link| (link.a, link.b) == (*a, *b)).cloned().map(Self::Link)
@@ -77,10 +72,9 @@ impl Subject {
     pub fn actions(&self) -> Vec<StageAction> {
         match self {
             Self::Message(flight) => actions::of_message(flight),
-            Self::Node { node, has_clock, crossing, .. } => {
+            Self::Node { node, crossing, .. } => {
                 let mut actions = actions::of_node(node);
                 actions.extend(crossing.clone().map(actions::cross));
-                actions.extend(has_clock.then(|| actions::set_clock_back(node)));
                 actions
             }
             Self::Link(link) => actions::of_link(link),
@@ -122,8 +116,6 @@ pub enum CardPlace {
 pub struct CardProps {
     pub subject: Subject,
     pub at: CardPlace,
-    /// The verbs of the actions that the lesson's step allows. `None` if it allows all.
-    pub allowed: Option<Vec<String>>,
     /// Performs the action with this label.
     pub on_action: Callback<String>,
     /// Closes the card. `true` if the focus should return to the card's subject.
@@ -133,8 +125,7 @@ pub struct CardProps {
 #[component]
 pub fn Card(props: &CardProps) -> Html {
     crate::hooks::use_translation();
-    let CardProps { subject, at, allowed, on_action, on_close } = props;
-    let allowed = allowed.as_deref();
+    let CardProps { subject, at, on_action, on_close } = props;
     let card = use_node_ref();
     use_focus_inside(card.clone());
     use_close_outside(card.clone(), on_close.clone());
@@ -157,31 +148,17 @@ pub fn Card(props: &CardProps) -> Html {
             aria-label={title(subject)} {onkeydown} data-card=""
         >
             { head(subject) }
-            if !actions.is_empty() { { action_buttons(actions, allowed, on_action) } }
+            if !actions.is_empty() { <div class="card-actions">{ for actions.into_iter().map(|action| button(action, on_action)) }</div> }
             if let Subject::Message(flight) = subject {
-                if flight.fate == Fate::Flying && allows(allowed, "delay") { { delay_form(&flight.id, on_action) } }
+                if flight.fate == Fate::Flying { { delay_form(&flight.id, on_action) } }
             }
             if let Subject::Node { node, samples, .. } = subject {
-                if !samples.is_empty() && allows(allowed, "invoke") {
+                if !samples.is_empty() {
                     { request_form(node.id, samples, on_action) }
                 }
             }
             <button class="card-close" aria-label={t!("card-close")} onclick={close}>{ draw_icon("close") }</button>
         </div>
-    }
-}
-
-/// The buttons for the allowed actions. If the lesson's step doesn't allow all of them, a note says so.
-fn action_buttons(actions: Vec<StageAction>, allowed: Option<&[String]>, on_action: &Callback<String>) -> Html {
-    let all = actions.len();
-    let offered: Vec<_> =
-        actions.into_iter().filter(|action| action.labels.iter().all(|label| allows(allowed, label))).collect();
-    let barred = allowed.filter(|_| offered.len() < all).map(allowed_actions_text);
-    html! {
-        <>
-            <div class="card-actions">{ for offered.into_iter().map(|action| button(action, on_action)) }</div>
-            if let Some(words) = barred { <p class="card-note" data-barred="">{ words }</p> }
-        </>
     }
 }
 

@@ -2,10 +2,10 @@
 
 use std::{cell::Cell, rc::Rc};
 
-use quorum_kernel::{NodeId, Text};
+use quorum_kernel::Text;
 use quorum_scene_core::{
-    Fate, FlightView, LinkView, NodeView, Scene,
-    i18n::{name, own_name, say},
+    Fate, LinkView, NodeView, Scene,
+    i18n::{name, say},
 };
 use yew::{
     Callback, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, UseStateHandle, component, hook, html, use_context,
@@ -13,7 +13,6 @@ use yew::{
 };
 
 use crate::{
-    controls::{allowed_verbs, allows, answer_class, answer_nodes, in_hand, puzzle_of},
     playback::{Frames, Turn},
     primitives::Deferred,
     stage_props::Selection,
@@ -22,25 +21,21 @@ use crate::{
 };
 
 use super::{
-    actions::{self, has_move},
-    bubble::Bubble,
-    bubble_marks::{tether, use_bubbles},
     callout::SHEET_BELOW,
     caption::CaptionMark,
     card::{Card, CardPlace, Subject},
-    crossing::{all_can_cross, wall_to_cross},
+    crossing::wall_to_cross,
     drag::{pointer_position, use_drag},
     flight::{FlightMark, trail},
     focus::{self, KeyAction},
-    geometry::Point,
+    geometry::{Point, Rect},
     groups::GroupBox,
-    hand::{Hand, place_hand, use_grab},
     key_ring::{key_marks, ring_mark},
     last_tallies::use_last_tallies,
     legend::Legend,
     link::{Layer, Links, PlacedLink},
-    node::{NodeButton, NodeMark, node_accents, pill_words},
-    painter::{Painters, use_painters},
+    node::{NodeMark, node_accents, pill_words},
+    painter::{Painters, set, use_painters},
     picture::{Picture, is_crowded},
     reach::{self, reach_mark},
     route::RoutedFlight,
@@ -60,9 +55,6 @@ pub struct ClusterProps {
     pub selected: Option<Selection>,
     #[prop_or_default]
     pub motion: Motion,
-    /// Notes to show on the stage.
-    #[prop_or_default]
-    pub notes: Vec<Bubble>,
     /// The keys to highlight on a ring.
     #[prop_or_default]
     pub moved_keys: Vec<String>,
@@ -73,12 +65,6 @@ pub struct ClusterProps {
     pub on_select: Callback<Option<Selection>>,
     /// Performs the action with this label.
     pub on_action: Callback<String>,
-    /// Chooses a node as the answer to the lesson's question.
-    #[prop_or_default]
-    pub on_answer: Callback<NodeId>,
-    /// Lets go of the message in the learner's hand.
-    #[prop_or_default]
-    pub on_release: Callback<()>,
 }
 
 /// An open card, and where it is.
@@ -96,9 +82,7 @@ pub fn Cluster(props: &ClusterProps) -> Html {
     let scene = &use_last_tallies(&props.scene);
     let (canvas, drawing) = (use_node_ref(), use_node_ref());
     let size = use_size(canvas.clone());
-    let closed_notes = use_state_eq(Vec::<String>::new);
-    let notes: Vec<Bubble> = props.notes.iter().filter(|note| !closed_notes.contains(&note.id)).cloned().collect();
-    let picture = use_picture(scene.clone(), &notes, size, selected.clone(), props.motion);
+    let picture = use_picture(scene.clone(), size, selected.clone(), props.motion);
     let tabbing = focus::use_tabbing();
     let focused = focus::use_kept_focus(canvas.clone(), drawing.clone());
     let open_card = use_state_eq(|| None::<OpenCard>);
@@ -142,12 +126,6 @@ pub fn Cluster(props: &ClusterProps) -> Html {
     };
     let onkeydown = on_key(props, canvas.clone(), open, tabbing);
     let drag = use_drag(scene.clone(), picture.clone(), drawing.clone(), props.on_action.clone());
-    let grab =
-        use_grab(scene.clone(), picture.clone(), drawing.clone(), props.on_select.clone(), props.on_action.clone());
-    let drag = Callback::from(move |event: yew::PointerEvent| {
-        grab.emit(event.clone());
-        drag.emit(event);
-    });
     let card = (*open_card).clone().filter(|card| selected.as_ref() == Some(&card.selection));
     let subject = card.as_ref().and_then(|card| Subject::find(scene, &card.selection));
     let on_action = {
@@ -157,18 +135,10 @@ pub fn Cluster(props: &ClusterProps) -> Html {
             close.emit(true);
         })
     };
-    let allowed = allowed_verbs(scene).map(<[String]>::to_vec);
-    // Idle links are invisible, unless the learner is asked to cut some and can't drag nodes across a wall instead.
-    let shows_links = allowed.iter().flatten().any(|verb| verb == "cut") && !all_can_cross(scene);
     let still_at_us = frames.is_none().then_some(scene.clock.now_us as f64);
     let mut painters = Painters::at(frames.map_or(scene.clock.now_us as f64, |frames| frames.now()));
-    let bubbles = use_bubbles(&props.scene, &props.notes, closed_notes, picture.as_ref(), &canvas, &mut painters);
     // Pointing at something highlights it like a selection, for as long as it lasts.
-    let held = in_hand(scene, selected.as_ref()).filter(|_| props.motion == Motion::Paused && card.is_none());
-    let held_selection = held.map(|flight| Selection::Message(flight.id.clone()));
-    let highlighted = props.pointed.as_ref().or(held_selection.as_ref()).or(selected.as_ref());
-    let hand = held.and_then(|flight| hand(props, picture.as_ref()?, flight, &mut painters));
-    let (hand_tether, hand) = hand.unzip();
+    let highlighted = props.pointed.as_ref().or(selected.as_ref());
     let drawn = picture.as_ref().map(|picture| {
         html! {
             <>
@@ -183,7 +153,7 @@ pub fn Cluster(props: &ClusterProps) -> Html {
     let swarm = picture.as_ref().filter(has_swarm).map(|picture| swarm_canvas(picture, &mut painters));
     use_painters(painters);
     html! {
-        <div class={yew::classes!("cluster", shows_links.then_some("shows-links"))}>
+        <div class="cluster">
             <div class="canvas" ref={canvas}>
                 { swarm.unwrap_or_default() }
                 if let Some(picture) = &picture {
@@ -193,40 +163,19 @@ pub fn Cluster(props: &ClusterProps) -> Html {
                         onpointerdown={drag.clone()} onpointermove={drag.clone()} onpointerup={drag.clone()} onpointercancel={drag}
                     >
                         { drawn }
-                        <>{ for bubbles.iter().map(|(tether, _)| tether.clone()).chain(hand_tether) }</>
                     </svg>
                 }
             </div>
-            // The bubbles are in their own fragment. Otherwise Yew would recreate the canvas with each new note, and
-            // `use_size` would keep watching the old one.
-            <>{ for bubbles.into_iter().map(|(_, bubble)| bubble) }</>
-            <>{ for hand }</>
             // Outside the canvas, because a sheet can cover the legend.
             if let (Some(card), Some(subject)) = (card, subject) {
-                <Card key={format!("{:?}", card.selection)} {subject} at={card.at} {allowed} {on_action} on_close={close} />
+                <Card key={format!("{:?}", card.selection)} {subject} at={card.at} {on_action} on_close={close} />
             }
             <Legend items={scene.legend.clone()} />
         </div>
     }
 }
 
-/// The buttons for the message in the learner's hand, and the line that leads to them.
-fn hand(
-    props: &ClusterProps,
-    picture: &Rc<Picture>,
-    flight: &FlightView,
-    painters: &mut Painters,
-) -> Option<(Html, Html)> {
-    let ClusterProps { scene, on_action, on_release, .. } = props;
-    let puzzle = puzzle_of(scene)?;
-    let at = place_hand(scene, picture, flight, puzzle)?;
-    let buttons = html! {
-        <Hand flight={flight.clone()} actions={actions::of_held_message(flight, puzzle)} {at} has_begun={!is_set_up(scene)} {on_action} {on_release} />
-    };
-    Some((tether(picture, &Selection::Message(flight.id.clone()), at, painters), buttons))
-}
-
-/// Opens an item's card, next to where the item is now. A node that answers the lesson's question is chosen instead.
+/// Opens an item's card, next to where the item is now.
 #[hook]
 fn use_open(
     props: &ClusterProps,
@@ -234,23 +183,8 @@ fn use_open(
     picture: Option<Rc<Picture>>,
 ) -> Callback<Selection> {
     let frames = use_context::<Frames>();
-    let ClusterProps { scene, on_select, on_answer, .. } = props.clone();
+    let ClusterProps { scene, on_select, .. } = props.clone();
     Callback::from(move |selection: Selection| {
-        if let Some((node, _)) = answer_nodes(&scene).into_iter().find(|(id, _)| selection == Selection::Node(*id)) {
-            open_card.set(None);
-            on_select.emit(None);
-            return on_answer.emit(node);
-        }
-        if puzzle_of(&scene).is_some() && matches!(selection, Selection::Message(_)) {
-            open_card.set(None);
-            return on_select.emit(Some(selection));
-        }
-        // Its card would have no buttons, and would hide those of a held message.
-        let is_idle = |node: &NodeView| selection == Selection::Node(node.id) && !has_move(&scene, node);
-        if puzzle_of(&scene).is_some() && scene.nodes.iter().any(is_idle) {
-            open_card.set(None);
-            return on_select.emit(Some(selection));
-        }
         let now = frames.as_ref().map_or(scene.clock.now_us as f64, Frames::now);
         let at = picture.as_ref().and_then(|picture| place_card(&scene, picture, &selection, now));
         let at = at.unwrap_or(CardPlace::Bottom);
@@ -283,7 +217,6 @@ fn on_key(
 #[hook]
 fn use_picture(
     scene: Rc<Scene>,
-    notes: &[Bubble],
     size: Option<Point>,
     selected: Option<Selection>,
     motion: Motion,
@@ -291,11 +224,9 @@ fn use_picture(
     let before = use_mut_ref(|| None::<Rc<Picture>>);
     // The layout depends on the length of the text, and so on the language.
     let language = crate::hooks::use_translation().languages.spoken;
-    let note_ids: Vec<String> = notes.iter().map(|note| note.id.clone()).collect();
-    let picture = use_memo((scene, size, selected, motion, language, note_ids), move |(scene, size, selected, ..)| {
+    let picture = use_memo((scene, size, selected, motion, language), move |(scene, size, selected, ..)| {
         let mut before = before.borrow_mut();
-        let picture =
-            size.map(|size| Rc::new(Picture::new(scene, notes, size, selected.as_ref(), motion, before.as_deref())));
+        let picture = size.map(|size| Rc::new(Picture::new(scene, size, selected.as_ref(), motion, before.as_deref())));
         (*before).clone_from(&picture);
         picture
     });
@@ -371,12 +302,7 @@ fn texts(scene: &Scene, picture: &Picture, paused_at_us: Option<f64>) -> Html {
 fn links(scene: &Scene, picture: &Picture, selected: Option<&Selection>) -> Html {
     let in_reach = |link: &&LinkView| is_drawn(scene, link) && !picture.layout.partition.separates(link);
     let areas = reach::areas(scene, &picture.layout);
-    // If the learner can't heal a client's links anyway, its area says enough.
-    let is_shaded = |link: &LinkView| {
-        let has_area = areas.iter().any(|area| [link.a, link.b].contains(&area.client));
-        has_area && link.cut_ab && link.cut_ba && !allows(allowed_verbs(scene), "heal")
-    };
-    let links = scene.links.iter().filter(in_reach).filter(|link| !is_shaded(link));
+    let links = scene.links.iter().filter(in_reach);
     html! { <><g>{ for areas.iter().map(reach_mark) }</g><Links links={place_links(links, picture, selected)} layer={Layer::Lines} /></> }
 }
 
@@ -403,29 +329,18 @@ fn place_links<'a>(
 }
 
 fn nodes(scene: &Scene, picture: &Picture, selected: Option<&Selection>, card: Option<&OpenCard>) -> Html {
-    let (stage, answers) = (picture.layout.bounds(), answer_nodes(scene));
+    let stage = picture.layout.bounds();
     let mark = |node: &NodeView| {
         let place = picture.layout.place(node.id)?;
         let selection = Selection::Node(node.id);
         let in_past = scene.why.as_ref().map(|why| why.nodes.contains(&node.id));
-        let in_caption = scene.caption.rests && !is_set_up(scene) && scene.caption.node == Some(node.id);
+        let in_caption = scene.caption.rests && scene.caption.node == Some(node.id);
         let mut accents = node_accents(selected == Some(&selection), in_caption, in_past);
-        accents.push(answer_class(&answers, node.id));
         accents.push(wall_to_cross(scene, picture, node.id).map(|_| "movable"));
-        accents.push(has_move(scene, node).then_some("has-move"));
-        let is_upset = scene
-            .lesson
-            .iter()
-            .flat_map(|lesson| &lesson.stakes)
-            .any(|stake| stake.is_broken && stake.owner == Some(node.id));
         let badge = pill_words(node, &picture.layout);
         let fenced = node.isolated && picture.layout.walls.is_empty();
-        let button = match answers.iter().find(|(id, _)| *id == node.id) {
-            Some((_, chosen)) => NodeButton::Answer { chosen: *chosen },
-            None => NodeButton::Card { open: is_open(card, &selection) },
-        };
         Some(
-            html! { <NodeMark key={node.id.to_string()} node={node.clone()} place={*place} {stage} {badge} {accents} {fenced} {button} name={own_name(&node.id.to_string())} {is_upset} /> },
+            html! { <NodeMark key={node.id.to_string()} node={node.clone()} place={*place} {stage} {badge} {accents} {fenced} is_open={is_open(card, &selection)} /> },
         )
     };
     scene.nodes.iter().filter_map(mark).collect()
@@ -446,11 +361,6 @@ fn messages(
         }
     };
     flights.iter().map(mark).collect()
-}
-
-/// Whether the last event only set up a lesson's step. The learner didn't see it, so it isn't marked.
-fn is_set_up(scene: &Scene) -> bool {
-    scene.lesson.as_ref().is_some_and(|lesson| lesson.at_start)
 }
 
 fn is_open(card: Option<&OpenCard>, selection: &Selection) -> bool {
@@ -477,4 +387,21 @@ fn place_card(scene: &Scene, picture: &Picture, selection: &Selection, now_us: f
     }
     let subject = Subject::find(scene, selection)?;
     Some(CardPlace::Beside(subject.card_rect(anchor, &picture.keep_clear(scene, now_us), &picture.layout.bounds())))
+}
+
+/// The line from a message to its card.
+fn tether(picture: &Rc<Picture>, target: &Selection, card: Rect, painters: &mut Painters) -> Html {
+    /// The distance at which the line ends before the message.
+    const GAP: f64 = 16.0;
+    let line = NodeRef::default();
+    let (painted, picture, target) = (line.clone(), picture.clone(), target.clone());
+    painters.add(move |now| {
+        let Some(anchor) = picture.anchor(&target, now) else { return };
+        let start = card.nearest(anchor);
+        let end = anchor - (anchor - start).unit() * GAP;
+        for (name, value) in [("x1", start.x), ("y1", start.y), ("x2", end.x), ("y2", end.y)] {
+            set(&painted, name, &format!("{value:.1}"));
+        }
+    });
+    html! { <line class="tether" ref={line} /> }
 }

@@ -3,25 +3,17 @@
 use quorum_kernel::{NodeId, inspect::Arrangement};
 use quorum_scene_core::Scene;
 
-use crate::controls::{allowed_verbs, allows, answer_nodes};
-
 use super::{layout::Wall, partition::Partition, picture::Picture};
 
-/// The labels of the actions that move a node to the other side. `None` if there is none, or the lesson's step doesn't
-/// allow it.
+/// The labels of the actions that move a node to the other side. `None` if there is none.
 pub fn crossing(scene: &Scene, id: NodeId) -> Option<Vec<String>> {
     let ids: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();
     let labels = Partition::of(&ids, &scene.links).crossing(id, &scene.links)?;
     let has_walls = !matches!(scene.arrangement, Arrangement::Ring(_) | Arrangement::Buckets(_));
-    (has_walls && ["cut", "heal"].iter().all(|verb| allows(allowed_verbs(scene), verb))).then_some(labels)
-}
-
-/// Whether every node can move to the other side of a partition, so that the reader doesn't need single links.
-pub fn all_can_cross(scene: &Scene) -> bool {
-    scene.nodes.iter().all(|node| crossing(scene, node.id).is_some())
+    has_walls.then_some(labels)
 }
 
 /// The wall that this node can be dragged across.
 pub fn wall_to_cross<'a>(scene: &Scene, picture: &'a Picture, id: NodeId) -> Option<&'a Wall> {
-    picture.layout.walls.first().filter(|_| answer_nodes(scene).is_empty() && crossing(scene, id).is_some())
+    picture.layout.walls.first().filter(|_| crossing(scene, id).is_some())
 }

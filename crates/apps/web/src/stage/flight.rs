@@ -3,17 +3,10 @@
 use std::{cell::Cell, sync::Arc};
 
 use quorum_kernel::inspect::{Field, FieldValue};
-use quorum_scene_core::{
-    Fate, FlightView,
-    i18n::{own_name, say},
-};
+use quorum_scene_core::{Fate, FlightView, i18n::say};
 use yew::{Html, NodeRef, Properties, classes, component, html, use_context};
 
-use crate::{
-    playback::Frames,
-    primitives::{own_picture, stage_picture, tone_class},
-    t,
-};
+use crate::{playback::Frames, primitives::tone_class, t};
 
 use super::{
     countdown::whole_ms,
@@ -142,20 +135,17 @@ pub fn FlightMark(props: &FlightMarkProps) -> Html {
 }
 
 fn glyph(flight: &FlightView) -> Html {
-    match (&flight.fate, own_picture(&flight.kind)) {
-        (Fate::Lost { .. }, picture) => html! {
-            <>{ glyphs::lost(flight.look.glyph) }<g class="falling">{ for picture.map(|picture| stage_picture(&picture, 0.0, 27.0)) }</g></>
-        },
-        (_, Some(picture)) => stage_picture(&picture, 0.0, 27.0),
-        (_, None) => glyphs::shape(flight.look.glyph),
+    if matches!(flight.fate, Fate::Lost { .. }) {
+        glyphs::lost(flight.look.glyph)
+    } else {
+        glyphs::shape(flight.look.glyph)
     }
 }
 
 /// The first line of a message's label: its name in the legend. If `brief`, without the explanation
 /// after a colon.
 fn name_line(flight: &FlightView, brief: bool) -> String {
-    let title =
-        own_name(&flight.kind).unwrap_or_else(|| flight.title.as_ref().map_or_else(|| flight.kind.clone(), say));
+    let title = flight.title.as_ref().map_or_else(|| flight.kind.clone(), say);
     let title = title.split([':', '：']).next().filter(|_| brief).unwrap_or(&title);
     let title = flight.tag.as_ref().map_or_else(|| title.to_owned(), |tag| format!("{title} {tag}"));
     match flight.fate {

@@ -11,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, SvgElement};
 use yew::{Event, KeyboardEvent, NodeRef, hook, use_effect, use_effect_with, use_memo, use_mut_ref};
 
-use crate::{controls::puzzle_of, stage_props::Selection};
+use crate::stage_props::Selection;
 
 use super::{actions, card::Subject};
 
@@ -43,10 +43,7 @@ pub fn key_action(event: &KeyboardEvent, scene: &Scene, selection: &Selection, t
         "ArrowRight" | "ArrowDown" if tabbing => neighbor(1),
         "ArrowLeft" | "ArrowUp" if tabbing => neighbor(-1),
         key => {
-            let actions = match (Subject::find(scene, selection), puzzle_of(scene)) {
-                (Some(Subject::Message(flight)), Some(puzzle)) => actions::of_held_message(&flight, puzzle),
-                (subject, _) => subject.map(|subject| subject.actions()).unwrap_or_default(),
-            };
+            let actions = Subject::find(scene, selection).map(|subject| subject.actions()).unwrap_or_default();
             actions::labels_of_key(&actions, key).map_or(KeyAction::Ignore, KeyAction::Perform)
         }
     }

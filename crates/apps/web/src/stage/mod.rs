@@ -3,8 +3,6 @@
 //! Each scene is rendered once. Between scenes, painters move what changes with time (see [`painter`]).
 
 mod actions;
-mod bubble;
-mod bubble_marks;
 mod callout;
 mod caption;
 mod card;
@@ -18,7 +16,6 @@ mod focus;
 mod geometry;
 mod glyphs;
 mod groups;
-mod hand;
 mod key_ring;
 mod labels;
 mod last_tallies;
@@ -42,16 +39,14 @@ mod tracks;
 mod tray;
 mod wall;
 
-pub use actions::{StageAction, has_move, of_held_message, of_node};
-pub use bubble::Bubble;
+pub use actions::{StageAction, of_link, of_node, set_clock_back};
 pub use callout::SHEET_BELOW;
 pub use card::{Card, CardPlace, Subject};
 pub use cluster::Cluster;
-pub use crossing::all_can_cross;
+pub use crossing::crossing;
 pub use flight::field_text;
 pub use focus::{KeyAction, key_action, selection_of};
 pub use geometry::{Point, Rect, Segment, point};
-pub use hand::{Hand, place_hand_at};
 pub use key_ring::use_moved_keys;
 pub use link::{aria_label as link_label, is_cut};
 pub use painter::{Painters, set, use_painters, write};

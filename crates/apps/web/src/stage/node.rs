@@ -7,7 +7,7 @@ use quorum_scene_core::{NodeStatus, NodeView, TimerView, i18n::say};
 use yew::{Classes, Html, NodeRef, Properties, classes, component, html};
 
 use crate::{
-    primitives::{face, own_picture, role_icon, stage_picture, tone_class},
+    primitives::{role_icon, tone_class},
     t,
 };
 
@@ -32,13 +32,6 @@ pub fn node_accents(selected: bool, in_caption: bool, in_past: Option<bool>) -> 
     classes!(selected.then_some("selected"), in_caption.then_some("in-caption"), past_class(in_past))
 }
 
-/// What a click on a node does: it opens the node's card, or answers the lesson's question.
-#[derive(Clone, Copy, PartialEq)]
-pub enum NodeButton {
-    Card { open: bool },
-    Answer { chosen: bool },
-}
-
 #[derive(Properties, PartialEq)]
 pub struct NodeMarkProps {
     pub node: NodeView,
@@ -49,18 +42,15 @@ pub struct NodeMarkProps {
     pub accents: Classes,
     /// Whether it has a ring around it, because it's isolated.
     pub fenced: bool,
-    pub button: NodeButton,
-    /// The lesson's name for it. A client with a name is a person.
-    pub name: Option<String>,
-    /// Whether something that it cares about is broken.
-    pub is_upset: bool,
+    /// Whether its card is open.
+    pub is_open: bool,
 }
 
 /// A node. It's a component, because an event leaves most nodes as they are.
 #[component]
 pub fn NodeMark(props: &NodeMarkProps) -> Html {
     crate::hooks::use_translation();
-    let &NodeMarkProps { ref node, ref place, ref stage, ref accents, fenced, button, ref name, is_upset, .. } = props;
+    let &NodeMarkProps { ref node, ref place, ref stage, ref accents, fenced, is_open, .. } = props;
     let mut painters = Painters::default();
     let timer = node.timers.first().filter(|_| node.status != NodeStatus::Down);
     let arc = timer.map(|timer| timer_arc(timer, place.rim, node.tone == Tone::Calm, &mut painters));
@@ -72,23 +62,15 @@ pub fn NodeMark(props: &NodeMarkProps) -> Html {
         NodeStatus::Down => "down",
     };
     let class = classes!("node", status, tone_class(node.tone), accents.clone());
-    let (open, chosen) = match button {
-        NodeButton::Card { open } => (Some(open.to_string()), None),
-        NodeButton::Answer { chosen } => (None, Some(chosen.to_string())),
-    };
     let (icon, name_y) = match place.body {
         body if body > 22.0 => (18.0, 15.0),
         body if body > 16.0 => (13.0, 12.0),
         _ => (0.0, 4.0),
     };
-    let is_person = name.is_some() && node.id.is_client() && node.status == NodeStatus::Up && icon > 0.0;
-    let picture = own_picture(&node.id.to_string()).filter(|_| node.status == NodeStatus::Up && icon > 0.0);
-    let name_y = if is_person || picture.is_some() { place.body * 0.68 } else { name_y };
-    let fit = name.as_ref().map(|name| format!("font-size:{:.1}px", name_size(name, place).0));
     html! {
         <g
             {class} transform={translate(place.at)}
-            tabindex="0" role="button" aria-label={aria_label(node)} aria-expanded={open} aria-pressed={chosen}
+            tabindex="0" role="button" aria-label={aria_label(node)} aria-expanded={is_open.to_string()}
             data-node={node.id.to_string()} data-status={status} data-role={role_word(node)}
         >
             <circle class="node-halo" r={format!("{:.1}", place.rim + 4.0)} />
@@ -96,20 +78,14 @@ pub fn NodeMark(props: &NodeMarkProps) -> Html {
             { arc.unwrap_or_default() }
             <circle class="node-body" r={format!("{:.1}", place.body)} />
             if node.status == NodeStatus::Down { <circle class="node-hatch" r={format!("{:.1}", place.body)} /> }
-            if is_person {
-                <g transform={format!("translate({0:.1} {1:.1}) scale({2:.3})", -place.body * 0.62, -place.body * 0.96, place.body * 1.24 / 48.0)}>
-                    { face(node.id, is_upset) }
-                </g>
-            } else if let Some(picture) = &picture {
-                { stage_picture(picture, -place.body * 0.3, place.body * 1.1) }
-            } else if icon > 0.0 {
+            if icon > 0.0 {
                 <svg
                     class="node-icon" x={(-icon / 2.0).to_string()} y={format!("{:.1}", -place.body * 0.72)}
                     width={icon.to_string()} height={icon.to_string()} viewBox="0 0 16 16"
                 ><use href={format!("#i-{}", role_icon(node))} /></svg>
             }
-            <text class={if place.body > 22.0 { "node-name" } else { "node-name small" }} y={format!("{name_y:.1}")} style={fit}>
-                { name.clone().unwrap_or_else(|| node.id.to_string()) }
+            <text class={if place.body > 22.0 { "node-name" } else { "node-name small" }} y={format!("{name_y:.1}")}>
+                { node.id.to_string() }
             </text>
             // Accessibility checks compare the visible text with the label. The space keeps them from joining the two
             // words.
@@ -120,18 +96,9 @@ pub fn NodeMark(props: &NodeMarkProps) -> Html {
     }
 }
 
-/// The font size and the width of a lesson's name for a node. A long name shrinks, but can still stick out of a small disc.
-fn name_size(name: &str, place: &Place) -> (f64, f64) {
-    let size = if place.body > 22.0 { 13.0 } else { 11.0 };
-    let width = text_width(name, size, true);
-    let scale = (1.5 * place.body / width).clamp(0.75, 1.0);
-    (size * scale, width * scale)
-}
-
 /// The box around a node's icon and name.
-pub fn name_rect(name: Option<&str>, place: &Place) -> Rect {
-    let width = name.map_or(0.0, |name| name_size(name, place).1);
-    Rect::around(place.at, width.max(1.6 * place.body.max(12.0)), 1.6 * place.body)
+pub fn name_rect(place: &Place) -> Rect {
+    Rect::around(place.at, 1.6 * place.body.max(12.0), 1.6 * place.body)
 }
 
 /// While a causal past is shown, nodes outside of it are dimmed.

@@ -1,28 +1,19 @@
 //! The layout of one scene. It places everything that depends on where other things are.
 //!
-//! Each thing avoids the ones before it: nodes, vote counts, captions, cut links, messages, notes, labels of messages.
+//! Each thing avoids the ones before it: nodes, vote counts, captions, cut links, messages, labels of messages.
 //! If that leaves no room for a label that has to be there, the scene is laid out again, with a [`Fit::Tight`].
 
 use std::collections::BTreeMap;
 
 use quorum_kernel::{CompactSort, NodeId, Text};
-use quorum_scene_core::{
-    Fate, FlightView, LinkView, Scene,
-    i18n::{own_name, say},
-};
+use quorum_scene_core::{Fate, FlightView, LinkView, Scene, i18n::say};
 
-use crate::{
-    controls::{allowed_verbs, allows, in_hand},
-    stage_props::Selection,
-    state::Motion,
-};
+use crate::{stage_props::Selection, state::Motion};
 
 use super::{
-    bubble::Bubble,
-    callout::{SHEET_BELOW, place_callout},
     caption::{Caption, Fit, place_captions},
     flight::label_widths,
-    geometry::{Point, Rect, point},
+    geometry::{Point, Rect},
     labels::{self, LabelRequest, LabelRule, Spots},
     layout::Layout,
     link::{CutMark, is_cut},
@@ -63,8 +54,6 @@ pub struct Picture {
     pub tracks: Tracks,
     /// The keys, on a ring or below the captions.
     pub keys: Vec<KeyMark>,
-    /// The places of the notes that fit on the stage, by ID.
-    pub notes: BTreeMap<String, Rect>,
     /// The boxes of all text that doesn't move.
     pub texts: Vec<Rect>,
 }
@@ -101,22 +90,21 @@ impl Picture {
     /// Lays out a scene on a stage of this size. Moves as little as possible compared to the previous layout, `before`.
     pub fn new(
         scene: &Scene,
-        notes: &[Bubble],
         size: Point,
         selected: Option<&Selection>,
         motion: Motion,
         before: Option<&Self>,
     ) -> Self {
         let ids: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();
-        let mut partition = partition(scene, &ids);
+        let mut partition = Partition::of(&ids, &scene.links);
         if let Some(before) = before {
             partition = partition.aligned_with(&before.layout.partition);
         }
         let layout = Layout::new(&ids, &scene.arrangement, &scene.links, &partition, size);
-        let with = |layout, fit| Self::arrange(scene, notes, (layout, fit), selected, motion, before);
+        let with = |layout, fit| Self::arrange(scene, (layout, fit), selected, motion, before);
         let roomy = with(layout, Fit::Roomy);
         // While Play runs, captions would flicker between their two lengths.
-        if motion != Motion::Paused || is_crowded(scene) || roomy.names_each_kind(in_hand(scene, selected).is_some()) {
+        if motion != Motion::Paused || is_crowded(scene) || roomy.names_each_kind() {
             return roomy;
         }
         with(roomy.layout, Fit::Tight)
@@ -124,7 +112,6 @@ impl Picture {
 
     fn arrange(
         scene: &Scene,
-        notes: &[Bubble],
         (layout, fit): (Layout, Fit),
         selected: Option<&Selection>,
         motion: Motion,
@@ -136,7 +123,7 @@ impl Picture {
         let swarms = motion == Motion::Fast || motion == Motion::Story && is_crowded(scene);
         // A swarm doesn't avoid any text. If nothing else has to, the text can be placed when it's drawn.
         let has_trays = scene.nodes.iter().any(|node| !layout.bucket(node.id).is_empty());
-        let is_needed = has_trays || !(swarms && is_crowded(scene) && notes.is_empty());
+        let is_needed = has_trays || !(swarms && is_crowded(scene));
         let node_texts = is_needed.then(|| NodeTexts::new(scene, &layout, fit, &mut texts));
         keys.extend(node_texts.iter().flat_map(|placed| keys_in_trays(&layout, &placed.captions)));
         // In this order, a key's element stays where it is, so that it can glide to another server.
@@ -169,27 +156,10 @@ impl Picture {
                 flights.push((flight.clone(), Route::new(path, stops(scene, flight), &texts, &bounds)));
             }
         }
-        let mut picture = Self {
-            layout,
-            motion,
-            node_texts,
-            cuts,
-            flights,
-            swarm,
-            spots: Spots::new(),
-            tracks,
-            keys,
-            notes: BTreeMap::new(),
-            texts,
-        };
-        // Notes and labels only keep their places while the nodes do.
+        let mut picture =
+            Self { layout, motion, node_texts, cuts, flights, swarm, spots: Spots::new(), tracks, keys, texts };
+        // Labels only keep their places while the nodes do.
         let before = before.filter(|before| before.layout == picture.layout);
-        for note in notes {
-            let old = before.and_then(|before| before.notes.get(&note.id).copied());
-            let rect = old.filter(|rect| rect.covers(&picture.texts) < 1.0).or_else(|| picture.place_note(scene, note));
-            picture.texts.extend(rect);
-            picture.notes.extend(rect.map(|rect| (note.id.clone(), rect)));
-        }
         picture.spots = picture.place_labels(scene, selected, fit, before.map(|before| &before.spots));
         if !is_crowded(scene) {
             picture.hide_unnamed_losses(scene.clock.now_us);
@@ -198,12 +168,10 @@ impl Picture {
     }
 
     /// Whether each kind of message has a label, and no label covers anything.
-    fn names_each_kind(&self, is_holding: bool) -> bool {
-        let is_hidden = |flight: &FlightView| is_holding && flight.fate == Fate::Delivered;
+    fn names_each_kind(&self) -> bool {
         let named = self.flights.iter().filter(|(flight, _)| self.spots.contains_key(&flight.id));
         let is_named = |kind: &str| named.clone().any(|(flight, _)| flight.kind == kind);
-        self.spots.values().all(|spot| !spot.covers)
-            && self.flights.iter().all(|(flight, _)| is_hidden(flight) || is_named(&flight.kind))
+        self.spots.values().all(|spot| !spot.covers) && self.flights.iter().all(|(flight, _)| is_named(&flight.kind))
     }
 
     /// Leaves earlier losses to the event list if there's no room to say what was lost.
@@ -220,30 +188,9 @@ impl Picture {
             .unwrap_or_else(|| NodeTexts::new(scene, &self.layout, Fit::Roomy, &mut self.texts.clone()))
     }
 
-    /// A place near the note's target that doesn't cover any text. Without one, the note is only in the lesson pane.
-    fn place_note(&self, scene: &Scene, note: &Bubble) -> Option<Rect> {
-        if self.layout.size.x < SHEET_BELOW {
-            return None;
-        }
-        let now = scene.clock.now_us as f64;
-        let (stage, size, clear) = (self.layout.bounds(), note.size(), self.keep_clear(scene, now));
-        let anchor = note.target(scene).and_then(|target| self.anchor(&target, now));
-        let is_free = |rect: &Rect| rect.covers(&self.texts) < 1.0;
-        let anywhere = || {
-            let near = anchor.unwrap_or(point(0.0, stage.height));
-            let cost = |rect: &Rect| rect.covers(&clear) + (rect.nearest(near) - near).length();
-            let grid = (0..21 * 21)
-                .map(|index| point(f64::from(index % 21) * stage.width, f64::from(index / 21) * stage.height) * 0.05);
-            let rects = grid.map(|at| Rect::around(at, size.x, size.y).pushed_into(&stage));
-            let off_target = |rect: &Rect| anchor.is_none_or(|anchor| rect.nearest(anchor) != anchor);
-            rects.filter(is_free).filter(off_target).min_by(|a, b| cost(a).total_cmp(&cost(b)))
-        };
-        anchor.map(|anchor| place_callout(anchor, size, &clear, &stage)).filter(is_free).or_else(anywhere)
-    }
-
     fn place_labels(&self, scene: &Scene, selected: Option<&Selection>, fit: Fit, old: Option<&Spots>) -> Spots {
         let now = scene.clock.now_us as f64;
-        let requests: Vec<LabelRequest<'_>> = label_order(&self.flights, scene, selected, self.motion)
+        let requests: Vec<LabelRequest<'_>> = label_order(&self.flights, scene, selected)
             .into_iter()
             .map(|((flight, path), rule)| {
                 let at = stops(scene, flight).map(|stop| path.at(stop));
@@ -295,15 +242,6 @@ impl Picture {
     }
 }
 
-/// The sides that get walls between them. A wall makes all nodes move, so an isolated node only gets a fence, unless the
-/// learner can drag others to its side.
-fn partition(scene: &Scene, ids: &[NodeId]) -> Partition {
-    let partition = Partition::of(ids, &scene.links);
-    let is_fenced = |side: &&Vec<NodeId>| scene.nodes.iter().any(|node| node.isolated && side[..] == [node.id]);
-    let has_one_side = partition.sides.iter().filter(|side| !is_fenced(side)).count() == 1;
-    if has_one_side && !allows(allowed_verbs(scene), "cut") { Partition::none(ids) } else { partition }
-}
-
 fn is_selected(flight: &FlightView, selected: Option<&Selection>) -> bool {
     matches!(selected, Some(Selection::Message(id)) if *id == flight.id)
 }
@@ -325,7 +263,7 @@ fn shapes(layout: &Layout) -> impl Iterator<Item = Rect> {
 
 /// The boxes of the text that only has one possible place: names, pills, queues, titles, and sizes of sides.
 fn fixed_texts(scene: &Scene, layout: &Layout) -> Vec<Rect> {
-    let names = layout.places().map(|(id, place)| name_rect(own_name(&id.to_string()).as_deref(), place));
+    let names = layout.places().map(|(_, place)| name_rect(place));
     let pills = scene
         .nodes
         .iter()
@@ -374,19 +312,15 @@ fn cut_marks(scene: &Scene, layout: &Layout, texts: &mut Vec<Rect>) -> BTreeMap<
     scene.links.iter().filter(|link| !layout.partition.separates(link)).filter_map(mark).collect()
 }
 
-/// The messages in the order in which their labels are placed: the selected one or the one in the learner's hand, then
+/// The messages in the order in which their labels are placed: the selected one, then
 /// the next ones to arrive, then the lost ones, latest first. For a crowd, only the first few are returned.
 fn label_order<'a>(
     flights: &'a [RoutedFlight],
     scene: &Scene,
     selected: Option<&Selection>,
-    motion: Motion,
 ) -> Vec<(&'a RoutedFlight, LabelRule)> {
-    let held = in_hand(scene, selected).filter(|_| motion == Motion::Paused);
-    let chosen = |flight: &FlightView| is_selected(flight, selected) || held.is_some_and(|held| held.id == flight.id);
-    // While a message is held, the style sheet hides the delivered one, so a label there would be wasted.
-    let is_shown = |(flight, _): &&RoutedFlight| held.is_none() || flight.fate != Fate::Delivered;
-    let mut flights: Vec<&RoutedFlight> = flights.iter().filter(is_shown).collect();
+    let chosen = |flight: &FlightView| is_selected(flight, selected);
+    let mut flights: Vec<&RoutedFlight> = flights.iter().collect();
     flights.compact_sort_by_key(|(flight, _)| match flight.fate {
         _ if chosen(flight) => (0, 0),
         Fate::Lost { at_us, .. } => (2, u64::MAX - at_us),

@@ -8,18 +8,8 @@ use yew::{Callback, Html, NodeRef, html};
 
 use crate::{primitives::draw_icon, t};
 
-/// The views that have a tab. Unless the details are shown, a lesson only has those that its step uses.
-pub fn open_tabs(scene: &Scene, shows_details: bool) -> Vec<&ViewTab> {
-    let is_open = |tab: &ViewTab| scene.view.as_ref().is_some_and(|view| view.id == tab.id);
-    let is_used = |tab: &ViewTab| scene.lesson.as_ref().is_none_or(|lesson| lesson.views.contains(&tab.id));
-    scene.views.iter().filter(|tab| shows_details || is_open(tab) || is_used(tab)).collect()
-}
-
-/// The tabs of the cluster and of these views. Without other views, there are none.
-pub fn view_tabs(scene: &Scene, views: &[&ViewTab], on_view: &Callback<Option<String>>) -> Html {
-    if views.is_empty() {
-        return Html::default();
-    }
+/// The tabs of these views, and maybe of the cluster.
+pub fn view_tabs(scene: &Scene, views: &[&ViewTab], has_cluster: bool, on_view: &Callback<Option<String>>) -> Html {
     let open = scene.view.as_ref().map(|view| view.id.as_str());
     let list = NodeRef::default();
     let onkeydown = {
@@ -41,7 +31,7 @@ pub fn view_tabs(scene: &Scene, views: &[&ViewTab], on_view: &Callback<Option<St
     };
     html! {
         <div class="view-tabs" role="tablist" aria-label={t!("views")} ref={list} {onkeydown}>
-            { tab(None, t!("view-cluster"), None) }
+            <>if has_cluster { { tab(None, t!("view-cluster"), None) } }</>
             { for views.iter().map(|view| tab(Some(&view.id), say(&view.title), view.alarm.as_ref())) }
         </div>
     }

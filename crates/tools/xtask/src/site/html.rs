@@ -132,6 +132,7 @@ impl Template<'_> {
             format!("<div id=\"static\"><script>{start}</script>{}</div>{APP}", text("body"))
         };
         let frame = frame.replacen("href=\"icon.svg\"", &format!("href=\"{root}icon.svg\""), 1);
+        let frame = frame.replace("url(../fonts/", &format!("url({root}{}fonts/", self.programs));
         Ok(frame.replacen(APP, &body, 1).replacen(TITLE, &head, 1))
     }
 

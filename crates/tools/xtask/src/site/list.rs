@@ -13,13 +13,12 @@ use std::path::Path;
 const IN_ROOT: [&str; 6] =
     ["lessons", "www/locales", "www/icon.svg", "www/built/icon.png", "www/built/manifest.json", "www/built/previews"];
 /// The scripts, styles and fonts in the folder of programs. Those in `www/workshop` are there too.
-const WITH_PROGRAMS: [&str; 7] = [
+const WITH_PROGRAMS: [&str; 6] = [
     "www/boot.js",
     "www/engine.js",
     "www/built/offline.js",
     "www/styles/editor.css",
     "www/styles/pictures.css",
-    "www/styles/screen.css",
     "www/fonts",
 ];
 /// The folder of programs on a development server.

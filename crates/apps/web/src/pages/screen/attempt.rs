@@ -1,16 +1,12 @@
 //! Keeps the moves of an unfinished puzzle in the tab, so that a reload doesn't lose them.
 
-use quorum_lesson_core::SavedProgress;
 use quorum_scene_core::{Command, LessonSource, PuzzleOutcome, Recording};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Storage;
 use yew::{hook, use_effect_with, use_mut_ref};
 
-use crate::{
-    controls::puzzle_of,
-    hooks::{LessonFiles, Session},
-    query::use_query,
-};
+use super::LessonScreenProps;
+use crate::{controls::puzzle_of, query::use_query};
 
 fn storage() -> Option<Storage> {
     gloo::utils::window().session_storage().ok()?
@@ -19,17 +15,19 @@ fn storage() -> Option<Storage> {
 /// Opens the kept attempt, if it belongs to the step at which the learner continues. From then on, this stores the attempt
 /// whenever time stands still.
 #[hook]
-pub fn use_kept_attempt(session: &Session, files: &LessonFiles, saved: &SavedProgress) {
+pub fn use_kept_attempt(props: &LessonScreenProps, is_own_run: bool) {
+    let LessonScreenProps { session, files, saved, seed, .. } = props;
+    let (saved, seed) = (&saved.0, *seed);
     // By the time that the cards have arrived, the page has asked for that step, so it won't replace the attempt.
     let is_open = use_mut_ref(|| false);
     *is_open.borrow_mut() |= session.scene().is_some_and(|scene| scene.cards.is_some());
-    let key = is_open.borrow().then(|| format!("quorum.attempt.{}", files.id));
+    let key = (is_own_run && *is_open.borrow()).then(|| format!("quorum.attempt.{} {seed:?}", files.stored_name()));
     let step = use_query().step.or_else(|| saved.open.clone());
     let (opening, files, saved) = (session.clone(), files.clone(), saved.clone());
     use_effect_with(key.clone(), move |key| {
         let kept = key.as_ref().and_then(|key| storage()?.get_item(key).ok()?);
         if let Some(json) = kept.filter(|json| Recording::parse(json).is_ok_and(|recording| recording.step == step)) {
-            let lesson = LessonSource { saved, ..LessonSource::new(&files.id, &files.bundle.json) };
+            let lesson = LessonSource { saved, seed, ..LessonSource::new(&files.id, &files.bundle.json) };
             opening.jump(Command::OpenRecording { json, lesson: Some(lesson) });
         }
     });

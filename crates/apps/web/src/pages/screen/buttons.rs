@@ -1,62 +1,102 @@
 //! Draws a step's buttons: the moves, and the main button between the way back and the hint.
 
-use quorum_scene_core::{Command, PuzzleOutcome, TaskView};
-use yew::{Html, html};
+use quorum_scene_core::{Command, PuzzleOutcome, TaskView, i18n::name};
+use yew::{Callback, Html, html};
 
 use super::{
-    moves::{Effect, Move},
-    player::{Player, Reading},
+    moves::{Move, Question, are_many},
+    player::{LAST_PAGE, Player, Reading},
     script::{Heading, Next, Situation},
 };
 use crate::{
-    game::watch_found,
+    controls::{in_hand, is_free_play, is_real_time},
     hooks::Session,
     primitives::{draw_icon, on_single_click},
+    query::Layout,
+    state::{SPEED_HURRIED, SPEED_START},
     t,
 };
 
-/// More thoughts than any step has.
-const LAST_PAGE: usize = 1_000;
+/// The main button's name for tests, its words, and what it does.
+type MainButton = (&'static str, String, Option<Callback<()>>);
 
 impl Player<'_> {
-    pub fn move_button(&self, own: &Move) -> Html {
-        let is_aiming = self.reading.aiming.as_ref() == Some(&own.id);
-        let press = match &own.effect {
-            Effect::Act(labels) => Some(self.act(labels.clone())),
-            Effect::Aim(_) => {
-                let (session, aim) = (
-                    self.props.session.clone(),
-                    Reading { aiming: (!is_aiming).then(|| own.id.clone()), ..self.reading.clone() },
-                );
-                Some(self.set_reading.reform(move |()| {
-                    session.play(false);
-                    aim.clone()
-                }))
-            }
-            Effect::Nothing => None,
+    pub fn move_buttons(&self) -> Html {
+        if !are_many(&self.moves) {
+            return self.moves.iter().map(|own| self.move_button(own)).collect();
+        }
+        let has_letter = in_hand(&self.props.scene, self.props.session.state.selected.as_ref()).is_some();
+        let is_relevant = |own: &&Move| match (self.selected_node(), own.ways.first()) {
+            _ if own.icon.is_none() => true,
+            (_, None) => false,
+            (Some(node), Some(way)) => own.is_on(node) || way.nodes.is_empty() && !has_letter,
+            (None, Some(way)) => has_letter && way.nodes.is_empty(),
         };
+        let shown: Vec<Html> = self.moves.iter().filter(is_relevant).map(|own| self.move_button(own)).collect();
+        if shown.is_empty() {
+            html! { <p>{ t!("screen-choose-subject") }</p> }
+        } else {
+            shown.into_iter().collect()
+        }
+    }
+
+    fn move_button(&self, own: &Move) -> Html {
+        let is_aiming = self.aim().is_some_and(|(aimed, _)| aimed.id == own.id);
+        let chosen = Vec::from_iter(self.selected_node().filter(|node| own.is_on(*node)));
+        let (words, asks) = match own.question(&chosen) {
+            Question::Settled(way) if way.nodes.len() == 1 => {
+                (t!("screen-move-on", verb = own.words.as_str(), node = name(&way.nodes[0])), false)
+            }
+            Question::Settled(_) | Question::Impossible => (own.words.clone(), false),
+            _ => (t!("screen-move-aim", verb = own.words.as_str()), true),
+        };
+        let stop_aiming = || self.read(Reading { aiming: None, ..self.reading.clone() });
+        let press = if is_aiming { Some(stop_aiming()) } else { self.go_on_with(own, chosen) };
         html! {
-            <button key={own.id.clone()} data-move={own.id.clone()} disabled={press.is_none()} onclick={press.map(on_single_click)}
-                aria-pressed={matches!(own.effect, Effect::Aim(_)).then(|| is_aiming.to_string())}>
-                { own.icon.map(draw_icon) }<b>{ &own.words }</b>
+            <button key={own.id.clone()} data-move={own.id.clone()} disabled={press.is_none()} onclick={press.map(on_single_click)} aria-pressed={asks.then(|| is_aiming.to_string())}>
+                { own.icon.map(draw_icon) }<b>{ words }</b>
                 if let Some(left) = own.left { { " " }<small>{ t!("screen-left", n = left) }</small> }
             </button>
         }
     }
 
-    pub fn main_button(&self) -> Html {
-        let Situation { section, lesson, .. } = self.situation;
-        let (action, words, press) = match (&self.next, self.reading.answer.clone()) {
-            _ if self.situation.is_playing => {
-                ("pause", t!("pause"), Some(self.with_session(|session| session.play(false))))
+    /// Outside of puzzles, time doesn't wait at decisions, so the learner finds the right moment event by event.
+    pub fn time_buttons(&self) -> Html {
+        let Situation { lesson, scene, .. } = self.situation;
+        let button = |action: &'static str, icon: &'static str, words: String, press: Option<Callback<()>>| {
+            html! { <button class="time" data-action={action} disabled={press.is_none()} onclick={press.map(|it| it.reform(|_| ()))}>{ draw_icon(icon) }<b>{ words }</b></button> }
+        };
+        let session = self.props.session.clone();
+        let forward = scene.clock.next_us.map(|_| Callback::from(move |()| session.forward()));
+        html! {
+            if is_free_play(lesson) {
+                { button("retry", "first", t!("screen-restart"), lesson.tried.then(|| self.command(Command::Retry))) }
+                { button("forward", "forward", t!("screen-one-event"), forward) }
             }
-            _ if self.has_more_to_read() => (
-                "read",
-                t!("screen-read-on"),
-                Some(self.read(Reading { page: self.reading.page + 1, hints: 0, ..self.reading.clone() })),
-            ),
-            (Next::Start, _) => {
-                ("start", section.button.clone().unwrap_or_else(|| t!("task-do")), Some(self.command(Command::Go)))
+        }
+    }
+
+    pub fn main_button(&self) -> Html {
+        let (action, words, press) = match self.reading.page + 1 {
+            _ if self.situation.is_playing => ("pause", t!("pause"), Some(self.with_session(|it| it.play(false)))),
+            page if self.has_more_to_read() => {
+                ("read", t!("screen-read-on"), Some(self.read(Reading { page, hints: 0, ..self.reading.clone() })))
+            }
+            _ if self.surroundings.layout == Layout::Lecture => self.way_on_in_lecture(),
+            _ => self.way_on(),
+        };
+        // It's never disabled, because it would lose the focus.
+        html! { <button ref={&self.surroundings.main_button} data-main={action} aria-disabled={press.is_none().then_some("true")} onclick={press.map(on_single_click)}>{ words }</button> }
+    }
+
+    fn way_on(&self) -> MainButton {
+        let Situation { section, lesson, .. } = self.situation;
+        let own = |words: String| section.button.clone().unwrap_or(words);
+        match (&self.next, self.reading.answer.clone()) {
+            (Next::Start, _) => ("start", own(t!("task-do")), Some(self.command(Command::Go))),
+            (Next::Search, _) => ("search", own(t!("task-search")), Some(self.command(Command::StepSearch))),
+            (Next::Run(_), _) if self.props.session.is_manual() => {
+                ("run", t!("screen-next-event"), Some(self.with_session(Session::forward)))
             }
             (Next::Run(words), _) => ("run", words.clone(), Some(self.with_session(Session::release))),
             (Next::Answer, None) => ("wait", t!("screen-choose"), None),
@@ -68,65 +108,100 @@ impl Player<'_> {
                         session.lesson_command(Command::Go);
                     }
                 });
-                ("answer", if predicts { t!("task-lock-in") } else { t!("screen-try-answer") }, Some(submit))
+                ("answer", if predicts { own(t!("task-lock-in")) } else { t!("screen-try-answer") }, Some(submit))
             }
-            (Next::AnswerAgain, _) => (
-                "again",
-                t!("screen-try-another"),
-                Some(self.read(Reading { asks_again: true, page: LAST_PAGE, ..Reading::default() })),
-            ),
-            (Next::WatchAttack, _) => ("watch", t!("screen-watch-attack"), Some(self.with_session(watch_found))),
+            (Next::AnswerAgain, _) => {
+                let again = self.read(Reading { asks_again: true, page: LAST_PAGE, ..Reading::default() });
+                ("again", t!("screen-try-another"), Some(again))
+            }
+            (Next::WatchAttack, _) => {
+                ("watch", t!("screen-watch-attack"), Some(self.with_session(Session::watch_found)))
+            }
             (Next::Retry, _) => ("retry", t!("outcome-again"), Some(self.command(Command::Retry))),
+            (Next::Leave, _) if self.surroundings.layout == Layout::EmbedStep => {
+                ("retry", t!("screen-replay"), Some(self.command(Command::Retry)))
+            }
             (Next::Leave, _) => {
                 let is_last = lesson.step as usize + 1 == lesson.steps.len();
                 ("leave", if is_last { t!("task-finish") } else { t!("task-next") }, Some(self.props.on_leave.clone()))
             }
             (Next::Wait(words), _) => ("wait", words.clone(), None),
-        };
-        // It's never disabled, because it would lose the focus.
-        html! { <button ref={&self.main_button} data-main={action} aria-disabled={press.is_none().then_some("true")} onclick={press.map(on_single_click)}>{ words }</button> }
+        }
     }
 
-    /// Goes back by one thought, or else by one move, or else to the start of the step.
-    pub fn back_button(&self) -> Html {
-        let Situation { lesson, section, .. } = self.situation;
-        let page = self.reading.page.min(self.thoughts.len().saturating_sub(1));
-        let back = match &lesson.puzzle {
-            _ if page > 0 => Some((
-                "read-back",
-                "chevron-left",
-                t!("screen-read-back"),
-                self.read(Reading { page: page - 1, hints: 0, ..self.reading.clone() }),
-            )),
-            _ if !lesson.tried
-                || section.question.is_some() && !matches!(lesson.task, TaskView::Predict { verdict: Some(_), .. }) =>
-            {
-                None
+    /// If the lecturer hasn't answered or moved, the main button does that. Each press can be taken back.
+    fn way_on_in_lecture(&self) -> MainButton {
+        let (Situation { lesson, .. }, (action, words, press)) = (self.situation, self.way_on());
+        let is_challenge = matches!(lesson.task, TaskView::Reach { .. } | TaskView::Break { .. });
+        let next_beat = Some(self.with_session(Session::next_beat));
+        let (action, words, press) = match &self.next {
+            Next::Answer if press.is_none() => ("show", t!("lecture-show-answer"), next_beat),
+            Next::Run(_) | Next::Wait(_) if is_challenge && !lesson.tried => {
+                ("show", t!("lecture-show-solution"), next_beat)
             }
+            Next::Run(_) => (action, t!("screen-run-to-news"), next_beat),
+            Next::Start => (action, words, next_beat),
+            _ => (action, words, press),
+        };
+        let (trail, scene) = (self.surroundings.trail.clone(), self.props.scene.clone());
+        (action, words, press.map(|press| press.reform(move |()| trail.borrow_mut().leave(&scene))))
+    }
+
+    /// Goes back by one thought, or else by one move or event, or else to the start of the step.
+    pub fn back_button(&self) -> Html {
+        let (Situation { lesson, .. }, trail) = (self.situation, self.surroundings.trail.clone());
+        let page = self.reading.page.min(self.thoughts.len().saturating_sub(1));
+        let back = |press| Some(("back", "chevron-left", t!("screen-read-back"), press));
+        let has_asked = matches!(lesson.task, TaskView::Predict { verdict: Some(_), .. });
+        let button = match &lesson.puzzle {
+            _ if page > 0 => back(self.read(Reading { page: page - 1, hints: 0, ..self.reading.clone() })),
+            _ if !trail.borrow().is_empty() => {
+                let session = self.props.session.clone();
+                back(Callback::from(move |()| trail.borrow_mut().go_back(&session)))
+            }
+            _ if is_free_play(lesson) && !lesson.at_start => back(self.with_session(|it| it.jump(Command::Back))),
+            _ if !lesson.tried || is_free_play(lesson) || self.situation.answer_count() > 0 && !has_asked => None,
             Some(puzzle) if puzzle.outcome != PuzzleOutcome::Won => {
                 Some(("undo-move", "undo", t!("undo"), self.command(Command::Undo)))
             }
             _ => Some(("try-again", "undo", t!("screen-replay"), self.command(Command::Retry))),
         };
-        html! { <span>if let Some((action, icon, words, press)) = back { <button data-action={action} onclick={press.reform(|_| ())}>{ draw_icon(icon) }{ words }</button> }</span> }
+        html! { <span>if let Some((action, icon, words, press)) = button { <button data-action={action} onclick={press.reform(|_| ())}>{ draw_icon(icon) }{ words }</button> }</span> }
+    }
+
+    /// The hint, or the speed while time runs.
+    pub fn side_button(&self) -> Html {
+        let (Situation { scene, lesson, is_playing, .. }, session) = (self.situation, self.props.session.clone());
+        let button = match () {
+            () if is_playing && is_real_time(scene) => None,
+            () if is_playing => {
+                let is_hurried = session.state.speed > SPEED_START;
+                let toggle = move |_| session.set_speed(if is_hurried { SPEED_START } else { SPEED_HURRIED });
+                Some(
+                    html! { <button data-action="faster" aria-pressed={is_hurried.to_string()} onclick={toggle}>{ draw_icon("last") }{ t!("screen-faster") }</button> },
+                )
+            }
+            // In a lab, the main button leaves the step once the tests pass, but the run is still worth watching.
+            () if lesson.task == TaskView::Write && lesson.settled => Some(
+                html! { <button data-action="play" onclick={move |_| session.release()}>{ draw_icon("play") }{ t!("play") }</button> },
+            ),
+            () => self.hint_button(),
+        };
+        html! { <span>{ button }</span> }
     }
 
     /// Each press gives away more. After the last hint, the story comes back.
-    pub fn hint_button(&self) -> Html {
-        let (all, shown) = (self.situation.section.hint.len(), self.reading.hints);
-        let (on_hint, next) = (
-            self.props.on_hint.clone(),
-            Reading { hints: (shown + 1) % (all + 1), aiming: None, ..self.reading.clone() },
-        );
-        let press = self.set_reading.reform(move |_| {
-            on_hint.emit(());
-            next.clone()
-        });
+    fn hint_button(&self) -> Option<Html> {
+        let (all, shown) = (self.situation.hints().len(), self.reading.hints);
+        let on_hint = self.props.on_hint.clone();
+        let next = self.read(Reading { hints: (shown + 1) % (all + 1), aiming: None, ..self.reading.clone() });
         let words = match shown {
+            0 if !self.situation.lesson.hints.is_empty() => t!("screen-hint-new"),
             0 => t!("task-hint-button"),
             _ if shown < all => t!("screen-hint-more"),
             _ => t!("screen-hint-close"),
         };
-        html! { <span>if all > 0 && !matches!(self.heading, Heading::Success(_)) { <button data-hint="" onclick={press}>{ draw_icon("help") }{ words }</button> }</span> }
+        let is_offered = all > 0 && !matches!(self.heading, Heading::Success(_));
+        is_offered.then(|| html! { <button data-hint="" onclick={next.reform(move |_| on_hint.emit(()))}>{ draw_icon("help") }{ words }</button> })
     }
 }

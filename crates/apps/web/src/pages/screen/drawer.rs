@@ -2,63 +2,79 @@
 
 use std::rc::Rc;
 
-use quorum_lesson_core::views::SPACE_TIME;
+use quorum_lesson_core::views::{PICTURE, SPACE_TIME};
 use quorum_scene_core::Scene;
-use yew::{Callback, Html, Properties, component, html, use_effect_with, use_node_ref, use_state_eq};
+use yew::{Callback, Html, Properties, component, html, use_effect_with, use_node_ref};
 
 use super::{
     super::panels::{deferred, events_pane, open_view, rules_pane, state_pane},
     thoughts::Thought,
 };
 use crate::{
-    components::TimelineView, controls::puzzle_of, game::draw_recap, hooks::Session, lesson::ProseRenderer,
-    primitives::draw_icon, t, views::use_axis,
+    components::TimelineView,
+    controls::puzzle_of,
+    game::draw_recap,
+    hooks::Session,
+    lesson::ProseRenderer,
+    primitives::draw_icon,
+    t,
+    views::{use_axis, view_tabs},
 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Tab {
+pub enum Tab {
     Rules,
     Story,
     State,
     Timeline,
 }
 
+impl Tab {
+    /// The tab to show. The answer to a question is next to the events.
+    pub fn of(scene: &Scene, chosen: Option<Self>) -> Self {
+        match chosen {
+            _ if scene.why.is_some() || scene.without.is_some() => Self::State,
+            Some(tab) => tab,
+            None if scene.has_rules => Self::Rules,
+            None if scene.scenario.program.is_some() => Self::State,
+            None => Self::Story,
+        }
+    }
+}
+
 #[derive(Properties, PartialEq)]
 pub struct DrawerProps {
     pub session: Session,
     pub scene: Rc<Scene>,
+    pub tab: Tab,
+    pub on_tab: Callback<Tab>,
     /// What the narrator has said, oldest first.
     pub story: Vec<Thought>,
 }
 
 #[component]
-pub fn Drawer(DrawerProps { session, scene, story }: &DrawerProps) -> Html {
+pub fn Drawer(DrawerProps { session, scene, tab, on_tab, story }: &DrawerProps) -> Html {
     crate::hooks::use_translation();
-    let (chosen, axis, close_button) =
-        (use_state_eq(|| if scene.has_rules { Tab::Rules } else { Tab::Story }), use_axis(), use_node_ref());
-    // The answer to a question is next to the events.
-    let tab = if scene.why.is_some() || scene.without.is_some() { Tab::State } else { *chosen };
-    let asking = session.clone();
-    let wants_diagram = tab == Tab::Timeline;
-    let is_outdated = wants_diagram != scene.view.as_ref().is_some_and(|view| view.id == SPACE_TIME);
-    use_effect_with((tab, is_outdated), move |(tab, is_outdated)| {
+    let (tab, axis, close_button, asking) = (*tab, use_axis(), use_node_ref(), session.clone());
+    let view = scene.view.as_ref().filter(|view| view.id != PICTURE);
+    use_effect_with((tab, view.is_some()), move |(tab, has_view)| {
         asking.show_rules(*tab == Tab::Rules);
-        if *is_outdated {
-            asking.view(wants_diagram.then(|| SPACE_TIME.to_owned()));
+        if *tab == Tab::Timeline && !has_view {
+            asking.view(Some(SPACE_TIME.to_owned()));
         }
     });
     use_effect_with(close_button.clone(), |button| {
         let _unfocused = button.cast::<web_sys::HtmlElement>().map(|button| button.focus());
     });
     let tab_button = |own: Tab, id: &'static str, words: String| {
-        let (chosen, session) = (chosen.clone(), session.clone());
+        let (on_tab, session) = (on_tab.clone(), session.clone());
         let onclick = move |_| {
             session.dismiss_explanation();
-            chosen.set(own);
+            on_tab.emit(own);
         };
         html! { <button data-tab={id} aria-pressed={(tab == own).to_string()} {onclick}>{ words }</button> }
     };
-    let renderer = ProseRenderer { legend: scene.legend.clone(), on_node: None };
+    let renderer = ProseRenderer { legend: scene.legend.clone() };
     let content = match tab {
         Tab::Rules => deferred(session, scene, rules_pane),
         Tab::Story => html! {
@@ -69,18 +85,20 @@ pub fn Drawer(DrawerProps { session, scene, story }: &DrawerProps) -> Html {
         },
         Tab::State => html! { <>{ deferred(session, scene, state_pane) }{ deferred(session, scene, events_pane) }</> },
         Tab::Timeline => {
-            let jumping = session.clone();
-            let diagram = scene
-                .view
-                .as_ref()
-                .filter(|view| view.id == SPACE_TIME)
-                .map(|view| open_view(session, scene, view, &axis, &[]));
-            html! { <><div class="canvas">{ diagram }</div><TimelineView scene={scene.clone()} axis={axis.clone()} on_jump={Callback::from(move |command| jumping.jump(command))} /></> }
+            let (jumping, viewing) = (session.clone(), session.clone());
+            let views: Vec<_> = scene.views.iter().filter(|view| view.id != PICTURE).collect();
+            html! {
+                <>
+                    { view_tabs(scene, &views, false, &Callback::from(move |id| viewing.view(id))) }
+                    <div class="canvas" id="view">{ view.map(|view| open_view(session, scene, view, &axis, &[], &Callback::noop())) }</div>
+                    <TimelineView scene={scene.clone()} axis={axis.clone()} on_jump={Callback::from(move |command| jumping.jump(command))} />
+                </>
+            }
         }
     };
     let closing = session.clone();
     html! {
-        <aside class="drawer" aria-label={t!("screen-drawer")} data-wide={wants_diagram.then_some("")}>
+        <section class="drawer" aria-label={t!("screen-drawer")} data-wide={(tab == Tab::Timeline).then_some("")}>
             <nav aria-label={t!("screen-drawer")}>
                 if scene.has_rules { { tab_button(Tab::Rules, "rules", t!("rules")) } }
                 { tab_button(Tab::Story, "story", t!("screen-story")) }
@@ -89,6 +107,6 @@ pub fn Drawer(DrawerProps { session, scene, story }: &DrawerProps) -> Html {
                 <button ref={close_button} class="icon-btn" data-action="close-drawer" aria-label={t!("details-back")} onclick={move |_| closing.show_details(false)}>{ draw_icon("close") }</button>
             </nav>
             <div class="inspector">{ content }</div>
-        </aside>
+        </section>
     }
 }

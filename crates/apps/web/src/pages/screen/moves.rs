@@ -1,23 +1,37 @@
-//! A puzzle's moves. They keep their order for the whole step, and a move that isn't possible now is disabled.
+//! A step's moves. They keep their order for the whole step, and a move that isn't possible now is disabled.
 
 use quorum_kernel::NodeId;
-use quorum_lesson_core::{BudgetItem, Puzzle};
-use quorum_scene_core::{FlightView, NodeView, PuzzleOutcome, Scene, i18n::name};
+use quorum_lesson_core::{BudgetItem, Step};
+use quorum_scene_core::{
+    BudgetView, Fate, FlightView, LessonView, LinkView, NodeStatus, NodeView, PuzzleOutcome, Scene, TaskView,
+    i18n::name,
+};
 
 use crate::{
-    controls::{allows, budget_label, puzzle_of, verb_label},
-    stage::{StageAction, of_held_message, of_node},
+    controls::{MESSAGE_VERBS, allowed_verbs, allows, budget_icon, is_free_play, puzzle_of, verb_label},
+    primitives::button_name,
+    stage::{StageAction, crossing, of_link, of_node, set_clock_back},
     t,
 };
 
-/// What pressing a move's button does.
+const NODE_VERBS: [&str; 11] =
+    ["invoke", "crash", "restart", "pause", "resume", "isolate", "rejoin", "cut", "heal", "fire", "wipe"];
+/// With more verbs than this, the bar only has those for the selected card or letter.
+const VERBS_MAX: usize = 6;
+/// The delays that have a button outside of puzzles, in milliseconds.
+const DELAYS_MS: [u32; 3] = [50, 200, 1_000];
+
+/// One way to make a move.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Effect {
-    /// Performs the actions with these labels.
-    Act(Vec<String>),
-    /// Asks which of these nodes is meant. Each has the label of its action.
-    Aim(Vec<(NodeId, String)>),
-    Nothing,
+pub struct Way {
+    /// The cards that the learner chooses for it, in order.
+    pub nodes: Vec<NodeId>,
+    /// What distinguishes it from other ways with the same cards.
+    pub words: String,
+    /// The labels of its actions.
+    pub labels: Vec<String>,
+    /// Whether the learner types a part of the label, in the place of its `*`.
+    pub is_typed: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -28,54 +42,193 @@ pub struct Move {
     pub words: String,
     /// How often it can still be made, if that's limited.
     pub left: Option<u32>,
-    pub effect: Effect,
+    /// Empty if it isn't possible now.
+    pub ways: Vec<Way>,
 }
 
-/// The moves, for the message `in_hand` and the `selected` node.
-pub fn list(scene: &Scene, rules: &Puzzle, in_hand: Option<&FlightView>, selected: Option<NodeId>) -> Vec<Move> {
-    let (Some(lesson), Some(puzzle)) = (&scene.lesson, puzzle_of(scene)) else { return Vec::new() };
-    let is_open = puzzle.outcome == PuzzleOutcome::Open;
-    let named = puzzle.buttons.iter().map(|button| {
-        let effect =
-            if is_open && !button.actions.is_empty() { Effect::Act(button.actions.clone()) } else { Effect::Nothing };
-        Move { id: button.id.clone(), icon: None, words: name(&button.id), left: None, effect }
-    });
-    let has_button = |verb: &str| rules.buttons.iter().flat_map(|button| &button.acts).any(|act| has_verb(act, verb));
-    let of_verb = |verb: &String| {
-        let kind = BudgetItem::of_verb(verb).map(BudgetItem::word);
-        let line = puzzle.budget.iter().find(|line| Some(line.kind.as_str()) == kind);
-        let is_possible = is_open && allows(Some(&puzzle.verbs), verb);
-        let on_message = in_hand.and_then(|flight| label_of(of_held_message(flight, puzzle), verb));
-        // Crashing a person is rarely the point.
-        let on_node =
-            |node: &NodeView| Some((node.id, label_of(of_node(node), verb).filter(|_| !node.id.is_client())?));
-        let targets: Vec<_> = scene.nodes.iter().filter_map(on_node).collect();
-        let words = if verb == "delay" { t!("button-delay", ms = puzzle.delay_ms) } else { verb_label(verb) };
-        let (words, effect) = match (on_message, targets.iter().find(|(node, _)| Some(*node) == selected)) {
-            _ if !is_possible => (words, Effect::Nothing),
-            (Some(label), _) => (words, Effect::Act(vec![label])),
-            (None, Some((node, label))) => {
-                (t!("screen-move-on", verb = words, node = *node), Effect::Act(vec![label.clone()]))
+/// What's still open about a move.
+#[derive(Debug, PartialEq)]
+pub enum Question<'a> {
+    Impossible,
+    Settled(&'a Way),
+    /// Which of `next` follows the cards that are `known`.
+    WhichNode {
+        known: Vec<NodeId>,
+        next: Vec<NodeId>,
+    },
+    WhichWay(Vec<&'a Way>),
+}
+
+impl Move {
+    /// What the learner has to say after they've chosen these cards. Nothing is asked that has only one answer.
+    pub fn question(&self, chosen: &[NodeId]) -> Question<'_> {
+        let ways: Vec<&Way> = self.ways.iter().filter(|way| way.nodes.starts_with(chosen)).collect();
+        let mut next: Vec<NodeId> = Vec::new();
+        for node in ways.iter().filter_map(|way| way.nodes.get(chosen.len())) {
+            if !next.contains(node) {
+                next.push(*node);
             }
-            (None, None) if targets.is_empty() => (words, Effect::Nothing),
-            (None, None) => (t!("screen-move-aim", verb = words), Effect::Aim(targets)),
-        };
-        let icon = kind.map_or("heal", |kind| budget_label(kind).0);
+        }
+        match (&ways[..], &next[..]) {
+            ([], _) => Question::Impossible,
+            ([way], _) if !way.is_typed => Question::Settled(way),
+            (_, []) => Question::WhichWay(ways),
+            (_, [only]) => self.question(&[chosen, &[*only]].concat()),
+            _ => Question::WhichNode { known: chosen.to_vec(), next },
+        }
+    }
+
+    /// Whether the move can start at this card.
+    pub fn is_on(&self, node: NodeId) -> bool {
+        self.ways.iter().any(|way| way.nodes.first() == Some(&node))
+    }
+}
+
+/// The step's verbs that have neither a button of the lesson nor a dial.
+fn verbs(lesson: &LessonView, step: &Step) -> Vec<String> {
+    let buttons = step.frame.puzzle.iter().flat_map(|puzzle| &puzzle.buttons);
+    let dials = (!step.frame.dials.is_empty()).then_some("invoke");
+    let taken: Vec<&str> = buttons.flat_map(|button| &button.acts).map(|act| verb_of(act)).chain(dials).collect();
+    let all = || MESSAGE_VERBS.iter().chain(&NODE_VERBS).map(|verb| (*verb).to_owned()).collect();
+    let mut verbs: Vec<String> = lesson.controls.clone().unwrap_or_else(all);
+    verbs.retain(|verb| !taken.contains(&verb.as_str()));
+    if lesson.puzzle.is_none() && ["cut", "heal"].iter().all(|verb| allows(Some(&verbs), verb)) {
+        verbs.push("cross".to_owned());
+    }
+    verbs
+}
+
+/// The moves, for the message `in_hand`.
+pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>) -> Vec<Move> {
+    let Some(lesson) = scene.lesson.as_ref().filter(|it| it.puzzle.is_some() || is_free_play(it)) else {
+        return Vec::new();
+    };
+    let is_open = lesson.puzzle.as_ref().is_none_or(|puzzle| puzzle.outcome == PuzzleOutcome::Open);
+    let named = lesson.puzzle.iter().flat_map(|puzzle| &puzzle.buttons).map(|button| {
+        let is_possible = is_open && !button.actions.is_empty();
+        let ways = Vec::from_iter(is_possible.then(|| way(&[], String::new(), button.actions.clone())));
+        Move { id: button.id.clone(), icon: None, words: button_name(&button.id), left: None, ways }
+    });
+    let of_verb = |verb: String| {
+        let kind = (verb != "cross").then(|| BudgetItem::of_verb(&verb)).flatten().map(BudgetItem::word);
+        let line = budget(lesson).iter().find(|line| Some(line.kind.as_str()) == kind);
+        let is_possible = is_open && (verb == "cross" || allows(allowed_verbs(scene), &verb));
         Move {
-            id: verb.clone(),
-            icon: Some(icon),
-            words,
+            icon: Some(budget_icon(kind)),
+            words: match &lesson.puzzle {
+                Some(puzzle) if verb == "delay" => t!("button-delay", ms = puzzle.delay_ms),
+                _ => verb_label(&verb),
+            },
             left: line.map(|line| line.of.saturating_sub(line.used)),
-            effect,
+            ways: if is_possible { ways(scene, &verb, in_hand) } else { Vec::new() },
+            id: verb,
         }
     };
-    lesson.controls.iter().flatten().filter(|verb| !has_button(verb)).map(of_verb).chain(named).collect()
+    verbs(lesson, step).into_iter().map(of_verb).chain(named).collect()
 }
 
-fn has_verb(label: &str, verb: &str) -> bool {
-    label.split(' ').next() == Some(verb)
+/// Whether there are too many moves to show them all at once.
+pub fn are_many(moves: &[Move]) -> bool {
+    moves.iter().filter(|own| own.icon.is_some()).count() > VERBS_MAX
 }
 
-fn label_of(actions: Vec<StageAction>, verb: &str) -> Option<String> {
-    actions.into_iter().flat_map(|action| action.labels).find(|label| has_verb(label, verb))
+fn budget(lesson: &LessonView) -> &[BudgetView] {
+    match (&lesson.puzzle, &lesson.task) {
+        (Some(puzzle), _) => &puzzle.budget,
+        (None, TaskView::Break { budget, .. }) => budget,
+        _ => &[],
+    }
+}
+
+fn verb_of(label: &str) -> &str {
+    label.split(' ').next().unwrap_or_default()
+}
+
+fn way(nodes: &[NodeId], words: String, labels: Vec<String>) -> Way {
+    Way { nodes: nodes.to_vec(), words, labels, is_typed: false }
+}
+
+fn ways(scene: &Scene, verb: &str, in_hand: Option<&FlightView>) -> Vec<Way> {
+    match verb {
+        _ if MESSAGE_VERBS.contains(&verb) => in_hand.map(|it| on_message(scene, verb, it)).unwrap_or_default(),
+        "cut" | "heal" => on_links(&scene.links, verb),
+        _ => scene.nodes.iter().flat_map(|node| on_node(scene, verb, node)).collect(),
+    }
+}
+
+fn on_message(scene: &Scene, verb: &str, FlightView { id, fate, .. }: &FlightView) -> Vec<Way> {
+    let delay = |ms: u32| way(&[], t!("button-delay", ms = ms), vec![format!("delay {id} {ms}ms")]);
+    match (verb, puzzle_of(scene)) {
+        // Its receiver is paused.
+        ("delay" | "deliver", _) if *fate != Fate::Flying => Vec::new(),
+        ("delay", Some(puzzle)) => vec![delay(puzzle.delay_ms)],
+        ("delay", None) => {
+            let typed = Way { is_typed: true, ..way(&[], t!("card-delay"), vec![format!("delay {id} *ms")]) };
+            DELAYS_MS.into_iter().map(delay).chain([typed]).collect()
+        }
+        _ => vec![way(&[], String::new(), vec![format!("{verb} {id}")])],
+    }
+}
+
+/// The learner chooses a link by its ends, in either order.
+fn on_links(links: &[LinkView], verb: &str) -> Vec<Way> {
+    let actions = |link: &LinkView| of_link(link).into_iter().filter(|action| verb_of(&action.labels[0]) == verb);
+    let open: Vec<&LinkView> = links.iter().filter(|link| actions(link).next().is_some()).collect();
+    let of_ends = |link: &&LinkView| {
+        let orders = if open.len() == 1 { vec![vec![]] } else { vec![vec![link.a, link.b], vec![link.b, link.a]] };
+        let own = |ends: &Vec<NodeId>| Vec::from_iter(actions(link).map(|it| way(ends, it.words, it.labels)));
+        Vec::from_iter(orders.iter().flat_map(own))
+    };
+    open.iter().flat_map(of_ends).collect()
+}
+
+fn on_node(scene: &Scene, verb: &str, node: &NodeView) -> Vec<Way> {
+    let (id, allowed) = (node.id, allowed_verbs(scene));
+    let is_about_people = ["invoke", "fire", "pause", "isolate"].iter().any(|verb| allows(allowed, verb));
+    let actions: Vec<StageAction> = match verb {
+        // Crashing a person is rarely the point.
+        "crash" | "wipe" if id.is_client() && !is_about_people => Vec::new(),
+        "clock" => Vec::from_iter((!id.is_client()).then(|| set_clock_back(node))),
+        "cross" => return Vec::from_iter(crossing(scene, id).map(|labels| way(&[id], String::new(), labels))),
+        _ => of_node(node).into_iter().filter(|action| verb_of(&action.labels[0]) == verb).collect(),
+    };
+    let mut ways: Vec<Way> = actions.into_iter().map(|action| way(&[id], action.words, action.labels)).collect();
+    if verb == "invoke" && id.is_client() && node.status != NodeStatus::Down && !scene.sample_requests.is_empty() {
+        let sample = |request: &String| way(&[id], name(request), vec![format!("invoke {id} {request}")]);
+        ways.extend(scene.sample_requests.iter().map(sample));
+        ways.push(Way { is_typed: true, ..way(&[id], t!("screen-own-request"), vec![format!("invoke {id} *")]) });
+    }
+    ways
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn cut(links: &[(u8, u8)]) -> Move {
+        let link =
+            |(a, b): &(u8, u8)| LinkView { a: NodeId::server(*a), b: NodeId::server(*b), cut_ab: false, cut_ba: false };
+        let ways = on_links(&Vec::from_iter(links.iter().map(link)), "cut");
+        Move { id: "cut".to_owned(), icon: None, words: String::new(), left: None, ways }
+    }
+
+    fn labels(question: Question<'_>) -> Vec<&str> {
+        let Question::WhichWay(ways) = question else { panic!("{question:?}") };
+        ways.iter().map(|way| way.labels[0].as_str()).collect()
+    }
+
+    #[test]
+    fn a_link_is_chosen_by_its_ends_and_then_its_direction() {
+        let ([n1, n2, n3], star) = ([1, 2, 3].map(NodeId::server), cut(&[(1, 2), (1, 3)]));
+        assert_eq!(star.question(&[]), Question::WhichNode { known: vec![], next: vec![n1, n2, n3] });
+        assert_eq!(star.question(&[n1]), Question::WhichNode { known: vec![n1], next: vec![n2, n3] });
+        assert_eq!(labels(star.question(&[n1, n3])), ["cut n1|n3", "cut n1>n3", "cut n3>n1"]);
+        assert_eq!(star.question(&[n2, n3]), Question::Impossible);
+    }
+
+    #[test]
+    fn nothing_is_asked_that_has_only_one_answer() {
+        assert_eq!(labels(cut(&[(1, 2), (1, 3)]).question(&[NodeId::server(2)]))[0], "cut n1|n2");
+        assert_eq!(labels(cut(&[(1, 2)]).question(&[]))[0], "cut n1|n2");
+    }
 }

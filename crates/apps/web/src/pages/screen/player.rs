@@ -1,25 +1,35 @@
 //! How far the learner has read, and what follows from that for the narrator and the buttons.
 
-use std::rc::Rc;
+use std::{cell::RefCell, rc::Rc};
 
 use quorum_kernel::NodeId;
 use quorum_lesson_core::{Lesson, prose::Prose};
 use quorum_scene_core::{Command, Scene, i18n::say};
 use web_sys::HtmlElement;
-use yew::{Callback, NodeRef, Properties};
+use yew::{Callback, Html, NodeRef, Properties};
 
 use super::{
-    moves::{self, Effect, Move},
+    lecture::Trail,
+    moves::{self, Move},
     script::{Heading, Next, Script, Situation},
     thoughts::{Thought, divide, paragraph},
 };
 use crate::{
-    browser::matches_media,
     controls::in_hand,
     hooks::{SearchState, Session},
     lesson::ProseRenderer,
+    query::Layout,
+    stage::Point,
     stage_props::Selection,
+    t,
 };
+
+/// More thoughts than any step has.
+pub const LAST_PAGE: usize = 1_000;
+
+// The sizes at which `www/styles/screen.css` changes the layout, in pixels.
+const NARROW_BELOW: f64 = 760.0;
+const LOW_BELOW: f64 = 708.0;
 
 // How long a thought can be, in columns.
 const ROOM_ON_PHONE: usize = 165;
@@ -33,12 +43,33 @@ pub struct StepProps {
     pub source: Rc<Lesson>,
     pub prose: Rc<Prose>,
     /// The language of the lesson's text, if it isn't the page's.
+    #[prop_or_default]
     pub lang: Option<&'static str>,
     /// Called with each thought of the story.
+    #[prop_or_default]
     pub on_said: Callback<Thought>,
+    #[prop_or_default]
     pub on_hint: Callback<()>,
     /// Leaves the finished step.
     pub on_leave: Callback<()>,
+    /// The editor of a `write` step.
+    #[prop_or_default]
+    pub workshop: Option<Html>,
+    /// Whether the engine's open view is the drawer's.
+    #[prop_or_default]
+    pub lends_view: bool,
+    /// Whether it's on a page with another heading.
+    #[prop_or_default]
+    pub is_teaser: bool,
+}
+
+/// Where a step is shown.
+pub struct Surroundings {
+    /// The room for it, in pixels.
+    pub size: Point,
+    pub layout: Layout,
+    pub main_button: NodeRef,
+    pub trail: Rc<RefCell<Trail>>,
 }
 
 /// What the learner has done since the run last changed.
@@ -52,8 +83,8 @@ pub struct Reading {
     pub answer: Option<String>,
     /// Whether they want the question again, after a wrong answer.
     pub asks_again: bool,
-    /// The ID of the move that waits for its node.
-    pub aiming: Option<String>,
+    /// The ID of the move that waits for an answer, and the cards that they've chosen for it.
+    pub aiming: Option<(String, Vec<NodeId>)>,
 }
 
 /// Everything that one render of a step needs.
@@ -62,7 +93,7 @@ pub struct Player<'a> {
     pub situation: Situation<'a>,
     pub reading: Reading,
     pub set_reading: Callback<Reading>,
-    pub main_button: NodeRef,
+    pub surroundings: Surroundings,
     pub heading: Heading,
     pub thoughts: Vec<Thought>,
     pub next: Next,
@@ -76,32 +107,32 @@ impl<'a> Player<'a> {
         situation: Situation<'a>,
         reading: Reading,
         set_reading: Callback<Reading>,
-        main_button: NodeRef,
+        surroundings: Surroundings,
     ) -> Self {
         let Script { heading, mut text, mut next } =
             if reading.asks_again { situation.question() } else { situation.script() };
-        if let (SearchState::Failed(why), Next::Wait(_)) = (&*props.session.search.state, &next) {
-            (text, next) = (vec![paragraph(say(why))], Next::AnswerAgain);
+        match (&*props.session.search.state, &next) {
+            (SearchState::Failed(why), Next::Wait(_)) if situation.answer_count() > 0 => {
+                (text, next) = (vec![paragraph(say(why))], Next::AnswerAgain);
+            }
+            (SearchState::Running { .. }, Next::Search) => next = Next::Wait(t!("screen-searching")),
+            _ => {}
         }
-        let is_phone = matches_media("(max-width: 759px)");
-        let has_column = situation.section.question.is_some() || matches_media("(max-height: 759px)");
-        let room = match (is_phone, has_column) {
-            (true, _) => ROOM_ON_PHONE,
-            (false, true) => ROOM_IN_COLUMN,
-            (false, false) => ROOM_BELOW_STAGE,
+        let is_phone = surroundings.size.x < NARROW_BELOW;
+        let room = match () {
+            () if props.workshop.is_some() => usize::MAX / LAST_PAGE,
+            () if is_phone => ROOM_ON_PHONE,
+            () if situation.has_column() || surroundings.size.y < LOW_BELOW => ROOM_IN_COLUMN,
+            () => ROOM_BELOW_STAGE,
         };
         // While time runs, there's no button to read on.
         let mut thoughts = if situation.is_playing { vec![text] } else { divide(&text, room) };
         // On a phone, the answers take the narrator's place, so that the stage keeps its room.
         thoughts.extend((is_phone && next == Next::Answer).then(Vec::new));
-        let selected = props.session.state.selected.as_ref();
-        let node = if let Some(Selection::Node(node)) = selected { Some(*node) } else { None };
-        let rules = situation.step.frame.puzzle.as_ref();
-        let moves = rules
-            .map(|rules| moves::list(&props.scene, rules, in_hand(&props.scene, selected), node))
-            .unwrap_or_default();
-        let renderer = ProseRenderer { legend: props.scene.legend.clone(), on_node: None };
-        Self { props, situation, reading, set_reading, main_button, heading, thoughts, next, moves, renderer }
+        let in_hand = in_hand(&props.scene, props.session.state.selected.as_ref());
+        let moves = moves::list(&props.scene, situation.step, in_hand);
+        let renderer = ProseRenderer { legend: props.scene.legend.clone() };
+        Self { props, situation, reading, set_reading, surroundings, heading, thoughts, next, moves, renderer }
     }
 
     pub fn thought(&self) -> Option<&Thought> {
@@ -123,7 +154,7 @@ impl<'a> Player<'a> {
     /// A callback that changes the run. The main button gets the focus, because it's always the way on.
     pub fn with_session(&self, change: impl Fn(&Session) + 'static) -> Callback<()> {
         let (session, set_reading, main_button) =
-            (self.props.session.clone(), self.set_reading.clone(), self.main_button.clone());
+            (self.props.session.clone(), self.set_reading.clone(), self.surroundings.main_button.clone());
         Callback::from(move |()| {
             change(&session);
             set_reading.emit(Reading::default());
@@ -144,9 +175,7 @@ impl<'a> Player<'a> {
         })
     }
 
-    /// The nodes that the move which waits for one can be made on, each with its action.
-    pub fn targets(&self) -> Option<(&Move, &[(NodeId, String)])> {
-        let aimed = self.moves.iter().find(|own| self.reading.aiming.as_ref() == Some(&own.id))?;
-        if let Effect::Aim(targets) = &aimed.effect { Some((aimed, targets)) } else { None }
+    pub fn selected_node(&self) -> Option<NodeId> {
+        if let Some(Selection::Node(node)) = self.props.session.state.selected { Some(node) } else { None }
     }
 }

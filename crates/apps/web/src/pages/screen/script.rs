@@ -12,7 +12,13 @@ use quorum_scene_core::{
 };
 
 use super::thoughts::paragraph;
-use crate::{controls::can_move, lesson::incident_kind, primitives::with_node_names, search::allowed, t};
+use crate::{
+    controls::can_move,
+    lesson::incident_kind,
+    primitives::{pressed_button, with_node_names},
+    search::allowed,
+    t,
+};
 
 /// The line above the narrator's thought.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,6 +34,8 @@ pub enum Heading {
 pub enum Next {
     /// Starts the step's own moves.
     Start,
+    /// Starts the step's search.
+    Search,
     /// Lets time run. The words say how far.
     Run(String),
     /// Tries the chosen answer.
@@ -54,15 +62,59 @@ pub struct Situation<'a> {
     pub step: &'a Step,
     pub section: &'a Section,
     pub is_playing: bool,
+    /// Whether the cursor is before the event that finished the step.
+    pub is_before_result: bool,
+    /// The score of the challenge that led here.
+    pub beat: Option<u8>,
 }
 
-impl Situation<'_> {
+impl<'a> Situation<'a> {
+    pub fn answer_count(self) -> usize {
+        match &self.lesson.task {
+            TaskView::Turn { turn, .. } => turn.answers.len(),
+            _ => self.section.question.as_ref().map_or(0, |question| question.answers.len()),
+        }
+    }
+
+    pub fn has_search(self) -> bool {
+        matches!(self.lesson.task, TaskView::Search { .. } | TaskView::Break { searchable: true, .. })
+    }
+
+    /// Whether the narrator needs a column, for answers, a search or the list of manual mode.
+    pub fn has_column(self) -> bool {
+        self.answer_count() > 0 || self.has_search() || self.scene.actions.is_some()
+    }
+
+    /// The hints that fit what the learner has done, and then the step's own, paragraph by paragraph.
+    pub fn hints(self) -> Vec<&'a [Block]> {
+        let earned = self.lesson.hints.iter().rev().filter_map(|id| Some(&self.section.hint(id)?.text[..]));
+        earned.chain(self.section.hint.chunk_by(|_, next| !matches!(next, Block::Paragraph(_)))).collect()
+    }
+
     pub fn script(self) -> Script {
         if let Some(puzzle) = &self.lesson.puzzle {
             return self.puzzle(puzzle);
         }
         match &self.lesson.task {
-            TaskView::Do { started: false, .. } => task(self.section.body.clone(), Next::Start),
+            TaskView::Write if self.lesson.settled => self.success(t!("screen-tests-pass"), Vec::new()),
+            TaskView::Write => task([self.introduction(), self.section.goal.clone()].concat(), self.run()),
+            TaskView::Do { started: false, .. } => task(self.introduction(), Next::Start),
+            TaskView::Search { search_result: None, .. } => task(self.introduction(), Next::Search),
+            TaskView::Do { .. } | TaskView::Watch { .. } | TaskView::Predict { verdict: Some(_), .. }
+                if self.is_before_result =>
+            {
+                task(self.news(), self.run())
+            }
+            TaskView::Break { violated: Some(n), within: true, par, .. } => {
+                let par = par.filter(|par| par < n).map(|par| paragraph(t!("break-par", n = par)));
+                self.success(t!("outcome-broke", n = *n), Vec::from_iter(par))
+            }
+            TaskView::Break { violated, within: false, .. } => {
+                let why = if violated.is_some() { t!("break-over-budget") } else { t!("break-overspent") };
+                Script { heading: Heading::Failure(t!("screen-missed")), text: vec![paragraph(why)], next: Next::Retry }
+            }
+            TaskView::Break { violated: None, .. } => task(self.news(), self.run()),
+            TaskView::Reach { reached: true, .. } => self.success(t!("screen-goal-reached"), Vec::new()),
             TaskView::Predict { verdict: None, running: false, .. }
             | TaskView::Quiz { right: None, .. }
             | TaskView::Fix { chosen: None, .. }
@@ -81,6 +133,11 @@ impl Situation<'_> {
             TaskView::Quiz { chosen: Some(chosen), .. } => self.wrong(t!("task-wrong"), chosen),
             TaskView::Turn { turn, chosen: Some(chosen), running: false, .. } => match turn.answer(chosen) {
                 Some(answer) if answer.is_right => self.success(t!("turn-right"), self.why(chosen)),
+                Some(answer) if self.section.question.is_none() => {
+                    let bug = answer.variant.as_ref().map(|id| t!("turn-bug", bug = self.variant(id)));
+                    let text = vec![paragraph(bug.unwrap_or_else(|| t!("turn-see-rules")))];
+                    Script { text, ..self.wrong(t!("turn-wrong"), chosen) }
+                }
                 _ => self.wrong(t!("turn-wrong"), chosen),
             },
             TaskView::Fix { chosen: Some((chosen, status)), is_own_attack, skips_moves, budget, .. } => {
@@ -119,7 +176,27 @@ impl Situation<'_> {
 
     /// The step's text, followed by its answers.
     pub fn question(self) -> Script {
-        task(self.section.body.clone(), Next::Answer)
+        task(self.introduction(), Next::Answer)
+    }
+
+    fn variant(self, id: &str) -> Text {
+        Text::new(format!("{}-mutant-{id}", self.scene.protocol))
+    }
+
+    /// The step's text, and what it can't know: the student's own variation, and the score to beat.
+    fn introduction(self) -> Vec<Block> {
+        // A quiz asks for the bug.
+        let names_bug = !self.step.frame.variations.is_empty()
+            && !matches!(self.lesson.task, TaskView::Quiz { .. } | TaskView::Turn { .. });
+        let mut sentences = Vec::new();
+        if let Some(id) = self.scene.mutant.as_ref().filter(|_| names_bug) {
+            sentences.push(t!("task-bug", bug = self.variant(id)));
+            if let TaskView::Break { property, .. } = &self.lesson.task {
+                sentences.push(t!("task-guarantee", property = property.clone()));
+            }
+        }
+        sentences.extend(self.beat.map(|beat| t!("screen-sentence", words = t!("challenge-score", n = beat))));
+        self.section.body.iter().cloned().chain(sentences.into_iter().map(paragraph)).collect()
     }
 
     /// The ID of the message that a puzzle holds, or that the learner has to react to in a turn.
@@ -135,15 +212,31 @@ impl Situation<'_> {
     fn puzzle(self, puzzle: &PuzzleView) -> Script {
         match &puzzle.outcome {
             PuzzleOutcome::Open => task(self.news(), self.run()),
-            PuzzleOutcome::Won if matches!(self.lesson.task, TaskView::Break { .. }) => {
-                self.success(t!("outcome-broke", n = puzzle.moves), Vec::new())
+            PuzzleOutcome::Won => {
+                let (n, is_break) = (puzzle.moves, matches!(self.lesson.task, TaskView::Break { .. }));
+                let heading = if is_break { t!("outcome-broke", n = n) } else { t!("outcome-reached", n = n) };
+                let mut script = self.success(heading, Vec::new());
+                script.text.extend(self.score(n).map(paragraph));
+                script
             }
-            PuzzleOutcome::Won => self.success(t!("outcome-reached", n = puzzle.moves), Vec::new()),
             PuzzleOutcome::Missed(id) => {
                 let named = self.section.misses.iter().find(|miss| Some(&miss.id) == id.as_ref());
                 let text = named.map_or_else(|| self.shortfall(), |miss| miss.text.clone());
                 Script { heading: Heading::Failure(t!("screen-missed")), text, next: Next::Retry }
             }
+        }
+    }
+
+    /// How a win compares with the challenge or with the best known one, if that's worth saying.
+    fn score(self, moves: u32) -> Option<String> {
+        let par = self.lesson.steps.get(self.lesson.step as usize)?.par;
+        match (self.beat.map(u32::from), par) {
+            (Some(beat), _) if moves < beat => Some(t!("challenge-won", n = beat)),
+            (Some(beat), _) if moves == beat => Some(t!("challenge-tied")),
+            (Some(beat), _) => Some(t!("challenge-lost", n = beat)),
+            (None, Some(par)) if moves > par => Some(t!("outcome-par", n = par)),
+            (None, Some(par)) if moves < par => Some(t!("outcome-record", n = par)),
+            (None, _) => self.step.frame.puzzle.as_ref()?.par_unproved.then(|| t!("outcome-gold-unproved")),
         }
     }
 
@@ -163,6 +256,7 @@ impl Situation<'_> {
         match &self.lesson.puzzle {
             Some(PuzzleView { held: Some(_), .. }) => Next::Run(t!("screen-let-pass")),
             _ if self.scene.clock.next_us.is_none() => Next::Wait(t!("screen-make-move")),
+            _ if self.lesson.task == TaskView::Write || self.lesson.real_time => Next::Run(t!("moves-go")),
             _ if can_move(self.scene) => Next::Run(t!("screen-run-to-news")),
             _ if has_notes => Next::Run(t!("screen-run-to-note")),
             _ => Next::Run(t!("screen-run-to-end")),
@@ -185,7 +279,7 @@ impl Situation<'_> {
             return self.with_answer(t!("screen-running"));
         }
         if self.lesson.at_start && !self.lesson.tried {
-            return self.section.body.clone();
+            return self.introduction();
         }
         let held = self
             .lesson
@@ -268,11 +362,9 @@ fn task(text: Vec<Block>, next: Next) -> Script {
 
 /// What has happened at the cursor. If that was a press of a lesson's button, the caption only has the button's words.
 fn event(Caption { lead, detail, .. }: &Caption) -> String {
-    match &lead[..] {
-        [button] if button.id == "picture-value" => {
-            format!("{} {}", t!("screen-moved", words = button.clone()), sentences(detail.as_slice()))
-        }
-        _ => sentences(lead),
+    match lead.first().and_then(pressed_button) {
+        Some(words) => format!("{} {}", t!("screen-moved", words = words), sentences(detail.as_slice())),
+        None => sentences(lead),
     }
 }
 

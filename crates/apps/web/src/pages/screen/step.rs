@@ -2,14 +2,25 @@
 
 use quorum_kernel::NodeId;
 use quorum_scene_core::{PuzzleOutcome, Scene, TaskView};
-use yew::{Callback, Html, classes, component, html, use_effect_with, use_node_ref, use_state_eq};
+use yew::{Callback, Html, classes, component, html, use_effect_with, use_mut_ref, use_node_ref, use_state_eq};
 
 use super::{
-    moves::{self, Effect},
-    player::{Player, Reading, StepProps},
+    super::workbench::tab_bar,
+    lecture::Trail,
+    player::{LAST_PAGE, Player, Reading, StepProps, Surroundings},
     script::Situation,
+    stage::Stage,
 };
-use crate::{controls::answer_nodes, network::Network, stage_props::Selection, t};
+use crate::{
+    components::{StoryCaption, draw_dials},
+    controls::{answer_nodes, is_free_play},
+    network::NetworkProps,
+    query::use_query,
+    stage::use_size,
+    stage_props::Selection,
+    state::Pane,
+    t,
+};
 
 /// A moment of a lesson. The narrator starts again whenever it changes.
 type Moment = Option<(u32, u32, u64, TaskView)>;
@@ -23,82 +34,127 @@ pub fn StepView(props: &StepProps) -> Html {
     crate::hooks::use_translation();
     let StepProps { session, scene, source, prose, .. } = props;
     let (state, main_button) = (use_state_eq(|| (Moment::None, Reading::default())), use_node_ref());
+    let (frame, trail, query) = (use_node_ref(), use_mut_ref(Trail::default), use_query());
+    // Once the stage is there, it stays while a newly opened run waits for its cards.
+    let has_cards = use_mut_ref(|| false);
+    *has_cards.borrow_mut() |= scene.cards.is_some();
+    let size = use_size(frame.clone()).filter(|_| *has_cards.borrow());
     let moment = moment_of(scene);
-    let reading = if state.0 == moment { state.1.clone() } else { Reading::default() };
+    let first_page = if trail.borrow().is_returning { LAST_PAGE } else { 0 };
+    let reading = if state.0 == moment { state.1.clone() } else { Reading { page: first_page, ..Reading::default() } };
     let set_reading = Callback::from(move |reading| state.set((moment.clone(), reading)));
     let situation = scene.lesson.as_ref().and_then(|lesson| {
         let step = source.steps.get(lesson.step as usize)?;
-        Some(Situation { scene, lesson, step, section: prose.section(step.id())?, is_playing: session.state.playing })
+        Some(Situation {
+            scene,
+            lesson,
+            step,
+            section: prose.section(step.id())?,
+            is_playing: session.state.playing,
+            is_before_result: session.is_before_result(),
+            beat: query.beat.filter(|_| query.step.as_deref() == Some(step.id())),
+        })
     });
-    let player = situation.map(|situation| Player::new(props, situation, reading, set_reading, main_button));
-    let (said, on_said) = (
-        player.as_ref().filter(|_| !session.state.playing).and_then(|player| player.thought().cloned()),
-        props.on_said.clone(),
-    );
+    let player = situation.zip(size).map(|(situation, size)| {
+        let surroundings = Surroundings { size, layout: query.layout, main_button, trail };
+        Player::new(props, situation, reading, set_reading, surroundings)
+    });
+    let said = player.as_ref().filter(|_| !session.state.playing).and_then(|player| player.thought().cloned());
+    let on_said = props.on_said.clone();
     use_effect_with(said, move |said| said.iter().for_each(|thought| on_said.emit(thought.clone())));
-    player.map_or_else(|| html! { <main><p class="missing">{ t!("task-no-words") }</p></main> }, |player| player.draw())
+    html! {
+        <div class="frame" ref={frame} data-loading={size.is_none().then_some("")}>
+            if situation.is_none() { <p class="missing">{ t!("task-no-words") }</p> } else { { player.map(|player| player.draw()) } }
+        </div>
+    }
 }
 
 impl Player<'_> {
     fn draw(&self) -> Html {
-        let Situation { section, lesson, .. } = self.situation;
-        // Two buttons fit into one row, even on a phone.
+        let (Situation { lesson, scene, is_playing, .. }, session) = (self.situation, &self.props.session);
+        let dials = scene.load.as_ref().filter(|load| !load.dials.is_empty());
+        let move_count = self.moves.len() + if is_free_play(lesson) { 2 } else { 0 } + usize::from(dials.is_some());
         let class = classes!(
-            section.question.is_some().then_some("has-question"),
-            (self.moves.len() > 2).then_some("has-many-moves"),
-            self.moves.is_empty().then_some("has-no-moves")
+            "step-view",
+            self.situation.has_column().then_some("has-column"),
+            self.props.workshop.is_some().then_some("has-code"),
+            // Two buttons fit into one row, even on a phone.
+            (move_count > 2).then_some("has-many-moves"),
+            (move_count == 0).then_some("has-no-moves"),
         );
         let outcome = lesson.puzzle.as_ref().and_then(|puzzle| match puzzle.outcome {
             PuzzleOutcome::Open => None,
             PuzzleOutcome::Won => Some("won"),
             PuzzleOutcome::Missed(_) => Some("missed"),
         });
+        let pane = match session.state.pane {
+            Pane::Lesson => "lesson",
+            Pane::Code => "code",
+            Pane::Stage | Pane::Inspector => "stage",
+        };
+        let acting = session.clone();
         html! {
-            <main {class} data-outcome={outcome} style={section.question.as_ref().map(|question| format!("--answers:{}", question.answers.len()))}>
+            <div {class} data-outcome={outcome} data-pane={pane} style={format!("--answers:{}", self.situation.answer_count())}>
                 <>{ self.stage() }</>
-                <div class="desk" lang={self.props.lang}>{ self.narrator() }{ self.answers() }</div>
-                <div class="move-bar" role="group" aria-label={t!("moves")}>{ for self.moves.iter().map(|own| self.move_button(own)) }</div>
-                <div class="way-on">{ self.back_button() }{ self.main_button() }{ self.hint_button() }</div>
-            </main>
+                <div class="narration" lang={self.props.lang}>{ self.narrator() }{ self.answers() }{ self.panel() }</div>
+                <>{ for self.props.workshop.clone() }</>
+                if self.props.workshop.is_some() {
+                    <StoryCaption scene={self.props.scene.clone()} playing={is_playing} />
+                    { tab_bar(session, &[(Pane::Lesson, "book", t!("lesson")), (Pane::Code, "client", t!("code")), (Pane::Stage, "cluster", t!("stage"))]) }
+                }
+                <div class="move-bar" role="group" aria-label={t!("moves")}>
+                    { dials.map(|load| draw_dials(load, Callback::from(move |label| acting.act(label)))) }
+                    <>{ self.time_buttons() }</>
+                    <>{ self.move_buttons() }</>
+                </div>
+                <div class="way-on">{ self.back_button() }{ self.main_button() }{ self.side_button() }</div>
+            </div>
         }
     }
 
-    fn stage(&self) -> Html {
-        let (StepProps { session, scene, source, .. }, selected) =
-            (self.props, self.props.session.state.selected.clone());
-        let answers = if self.is_asking() { answer_nodes(scene) } else { Vec::new() };
-        let mut choices: Vec<(NodeId, Callback<()>)> = Vec::new();
-        let mut chosen = self.reading.answer.as_ref().and_then(|answer| answer.parse().ok());
-        choices.extend(
-            answers.iter().map(|(node, _)| {
-                (*node, self.read(Reading { answer: Some(node.to_string()), ..self.reading.clone() }))
-            }),
-        );
-        if let Some((_, targets)) = self.targets() {
-            choices.extend(targets.iter().map(|(node, label)| (*node, self.act(vec![label.clone()]))));
-        } else if let Some(rules) = &self.situation.step.frame.puzzle {
-            chosen = if let Some(Selection::Node(node)) = selected { Some(node) } else { None };
-            for own in moves::list(scene, rules, None, None) {
-                let Effect::Aim(targets) = own.effect else { continue };
-                choices.extend(targets.into_iter().map(|(node, _)| {
-                    let (session, wanted) = (session.clone(), (chosen != Some(node)).then_some(Selection::Node(node)));
-                    (node, Callback::from(move |()| session.select(wanted.clone())))
-                }));
-            }
+    /// The cards that can be chosen, each with what that does.
+    fn choices(&self) -> Vec<(NodeId, Callback<()>)> {
+        let StepProps { session, scene, .. } = self.props;
+        if self.aim().is_some() {
+            return self.targets();
         }
-        let nodes: Vec<NodeId> = choices.iter().map(|(node, _)| *node).collect();
+        if self.is_asking() {
+            let answer = |node: NodeId| self.read(Reading { answer: Some(node.to_string()), ..self.reading.clone() });
+            return answer_nodes(scene).into_iter().map(|node| (node, answer(node))).collect();
+        }
+        let select = |node: NodeId| {
+            let (session, wanted) = (session.clone(), (self.selected_node() != Some(node)).then_some(node));
+            (node, Callback::from(move |()| session.select(wanted.map(Selection::Node))))
+        };
+        let nodes = scene.nodes.iter().map(|node| node.id);
+        nodes.filter(|node| self.moves.iter().any(|own| own.is_on(*node))).map(select).collect()
+    }
+
+    fn stage(&self) -> Html {
+        let StepProps { session, scene, source, lends_view, .. } = self.props;
+        let (choices, selected) = (self.choices(), session.state.selected.clone());
+        let first_end = self.reading.aiming.as_ref().and_then(|(_, chosen)| chosen.last().copied());
+        let answer = self.reading.answer.as_ref().and_then(|answer| answer.parse().ok());
         let in_hand = match &selected {
             _ if self.situation.is_playing => None,
             Some(Selection::Message(id)) => Some(id.clone()),
             _ => self.situation.waiting_message(),
         };
-        let session = session.clone();
-        let on_select =
-            move |selection: Selection| match choices.iter().find(|(node, _)| selection == Selection::Node(*node)) {
-                Some((_, choose)) => choose.emit(()),
-                None => session.select(Some(selection).filter(|new| Some(new) != selected.as_ref())),
-            };
-        let stakes = self.situation.step.frame.stakes.clone().unwrap_or_else(|| source.stakes.clone());
-        html! { <Network key={self.situation.lesson.step} scene={scene.clone()} {stakes} is_playing={self.situation.is_playing} choices={nodes} is_aiming={self.targets().is_some()} {chosen} {in_hand} {on_select} /> }
+        let (nodes, selecting) = (choices.iter().map(|(node, _)| *node).collect(), session.clone());
+        let on_select = Callback::from(move |selection: Selection| match selection {
+            Selection::Node(id) => choices.iter().filter(|(node, _)| *node == id).for_each(|(_, it)| it.emit(())),
+            _ => selecting.select(Some(selection).filter(|new| Some(new) != selected.as_ref())),
+        });
+        let network = NetworkProps {
+            scene: scene.clone(),
+            stakes: self.situation.step.frame.stakes.clone().unwrap_or_else(|| source.stakes.clone()),
+            is_playing: self.situation.is_playing,
+            choices: nodes,
+            is_aiming: self.aim().is_some(),
+            chosen: first_end.or(answer).or(self.selected_node()),
+            in_hand,
+            on_select,
+        };
+        html! { <Stage key={self.situation.lesson.step} session={session.clone()} {network} {lends_view} /> }
     }
 }

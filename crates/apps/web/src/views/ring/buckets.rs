@@ -8,10 +8,7 @@ use quorum_scene_core::Scene;
 use yew::{Callback, Html, classes, html};
 
 use super::picture::color;
-use crate::{
-    controls::{answer_class, answer_nodes},
-    t,
-};
+use crate::{controls::answer_nodes, t};
 
 /// The distance between the centers of two boxes.
 const WIDTH: usize = 64;
@@ -29,7 +26,7 @@ pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<N
     let (width, floor) = (owners.len() * WIDTH, TOP + rows * PITCH + 8);
     let answers = answer_nodes(scene);
     let bucket = |(index, KeyOwner { node, .. }): (usize, &KeyOwner)| {
-        let (node, answer) = (*node, answer_class(&answers, *node));
+        let (node, answer) = (*node, answers.contains(node).then_some("answer"));
         let is_idle = scene.nodes.iter().any(|view| view.id == node && view.tone == Tone::Calm);
         html! {
             <g class={classes!("bucket", color(node), answer, is_idle.then_some("idle"))} data-point={node.to_string()}

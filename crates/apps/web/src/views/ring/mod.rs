@@ -18,7 +18,7 @@ use yew::{
     Callback, Html, KeyboardEvent, NodeRef, PointerEvent, Properties, component, html, use_node_ref, use_state_eq,
 };
 
-pub use self::simple::{draw as simple_ring, fits as is_simple_ring, request_buttons};
+pub use self::simple::{draw as simple_ring, fits as is_simple_ring};
 use self::{
     descriptions::{RingItem, items},
     hit::hit,

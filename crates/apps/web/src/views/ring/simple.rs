@@ -4,7 +4,7 @@ use quorum_kernel::{
     NodeId,
     inspect::{Arrangement, Ring, RingArc, RingKey, RingPoint},
 };
-use quorum_scene_core::{NodeView, Scene, i18n::say};
+use quorum_scene_core::Scene;
 use yew::{Callback, Html, classes, html};
 
 use super::{
@@ -13,11 +13,7 @@ use super::{
     picture::color,
     places::{Angle, Drawing, angle, arc_len, nodes, point_at, span},
 };
-use crate::{
-    controls::{answer_class, answer_nodes, has_request_buttons},
-    primitives::on_single_click,
-    t,
-};
+use crate::{controls::answer_nodes, t};
 
 /// With more points or keys than this, there's no room for their names.
 const ITEMS_MAX: usize = 24;
@@ -52,7 +48,8 @@ pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<N
     };
     let (inside, outside) = (RADIUS - 26.0, RADIUS + 24.0);
     let server = |(point, at): (&RingPoint, Angle)| {
-        let (node, name, answer) = (point.node, point.node.to_string(), answer_class(&answers, point.node));
+        let (node, name, answer) =
+            (point.node, point.node.to_string(), answers.contains(&point.node).then_some("answer"));
         let onclick = answer.map(|_| on_answer.reform(move |_| node));
         html! { <g class={classes!("server", color(node), answer)} {onclick} data-point={name.clone()}>{ label(&name, point.at, at, inside) }</g> }
     };
@@ -89,18 +86,6 @@ pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<N
             </table>
         </div>
     }
-}
-
-/// Buttons that add and remove servers, if the lesson's step asks the learner to send requests.
-pub fn request_buttons(scene: &Scene, on_request: &Callback<String>) -> Html {
-    let button = |node: &NodeView| {
-        let (words, label) = node.request.clone()?;
-        let onclick = on_single_click(on_request.reform(move |()| label.clone()));
-        Some(
-            html! { <button class={classes!("btn", "small", color(node.id))} {onclick} data-request={node.id.to_string()}><i />{ say(&words) }</button> },
-        )
-    };
-    html! { if has_request_buttons(scene) { <p class="ring-requests">{ for scene.nodes.iter().filter_map(button) }</p> } }
 }
 
 /// A name in a disc, with a line to its exact position on the ring.

@@ -1,0 +1,83 @@
+//! Asks what a move is meant for: which card, and then which of its ways.
+
+use quorum_kernel::NodeId;
+use quorum_scene_core::i18n::name;
+use web_sys::HtmlInputElement;
+use yew::{Callback, Html, NodeRef, SubmitEvent, html};
+
+use super::{
+    moves::{Move, Question, Way},
+    player::{Player, Reading},
+};
+use crate::{primitives::on_single_click, t};
+
+/// The longest request that can be typed.
+const TYPED_CHARS_MAX: &str = "80";
+
+impl Player<'_> {
+    /// The move that waits for an answer, and its question.
+    pub fn aim(&self) -> Option<(&Move, Question<'_>)> {
+        let (id, chosen) = self.reading.aiming.as_ref()?;
+        let aimed = self.moves.iter().find(|own| own.id == *id)?;
+        let question = aimed.question(chosen);
+        matches!(question, Question::WhichNode { .. } | Question::WhichWay(_)).then_some((aimed, question))
+    }
+
+    /// Makes a move on these cards, or asks what's still open about it.
+    pub fn go_on_with(&self, own: &Move, chosen: Vec<NodeId>) -> Option<Callback<()>> {
+        match own.question(&chosen) {
+            Question::Impossible => None,
+            Question::Settled(way) => Some(self.act(way.labels.clone())),
+            Question::WhichNode { .. } | Question::WhichWay(_) => {
+                let session = self.props.session.clone();
+                let aim = self.read(Reading { aiming: Some((own.id.clone(), chosen)), ..self.reading.clone() });
+                Some(aim.reform(move |()| session.play(false)))
+            }
+        }
+    }
+
+    /// The cards that answer the open question.
+    pub fn targets(&self) -> Vec<(NodeId, Callback<()>)> {
+        let Some((aimed, Question::WhichNode { known, next })) = self.aim() else { return Vec::new() };
+        let target = |node: NodeId| Some((node, self.go_on_with(aimed, [&known[..], &[node]].concat())?));
+        next.into_iter().filter_map(target).collect()
+    }
+
+    /// The question, in the narrator's place.
+    pub fn ask_about_move(&self) -> Option<Html> {
+        let (aimed, question) = self.aim()?;
+        let (words, options): (String, Html) = match question {
+            Question::WhichNode { known, .. } => {
+                let words = match (aimed.id.as_str(), known.first()) {
+                    (_, Some(first)) => t!("screen-aim-other-end", node = *first),
+                    ("cut" | "heal", None) => t!("screen-aim-link"),
+                    ("invoke", None) => t!("screen-aim-client"),
+                    _ => t!("screen-aim", verb = aimed.words.as_str()),
+                };
+                let button = |(node, choose): (NodeId, Callback<()>)| {
+                    html! { <button data-target={node.to_string()} onclick={choose.reform(|_| ())}>{ name(&node) }</button> }
+                };
+                (words, self.targets().into_iter().map(button).collect())
+            }
+            Question::WhichWay(ways) => (String::new(), ways.into_iter().map(|way| self.way_button(way)).collect()),
+            Question::Impossible | Question::Settled(_) => return None,
+        };
+        Some(
+            html! { <>if !words.is_empty() { <p>{ words }</p> }<div class="way-list" role="group" aria-label={aimed.words.clone()}>{ options }</div></> },
+        )
+    }
+
+    fn way_button(&self, Way { words, labels, is_typed, .. }: &Way) -> Html {
+        if !is_typed {
+            return html! { <button data-act={labels[0].clone()} onclick={on_single_click(self.act(labels.clone()))}>{ words }</button> };
+        }
+        let (field, pattern) = (NodeRef::default(), labels[0].clone());
+        let typed = field.clone();
+        let submit = self.with_session(move |session| {
+            let text = typed.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
+            session.act(pattern.replace('*', text.trim()));
+        });
+        let onsubmit = submit.reform(|event: SubmitEvent| event.prevent_default());
+        html! { <form {onsubmit}><input ref={field} required=true maxlength={TYPED_CHARS_MAX} placeholder={words.clone()} aria-label={words.clone()} enterkeyhint="go" /></form> }
+    }
+}

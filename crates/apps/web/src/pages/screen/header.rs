@@ -1,0 +1,135 @@
+//! The bar above a lesson: its title, its steps, the drawer's button and the menu.
+
+use quorum_scene_core::LessonView;
+use yew::{Callback, Html, Properties, classes, component, html, use_state_eq};
+
+use crate::{
+    components::{language_chooser, theme_button},
+    hooks::{LessonFiles, Session, use_theme, use_translation},
+    primitives::draw_icon,
+    query::{Layout, use_query},
+    route::Route,
+    state::Dialog,
+    t,
+};
+
+#[derive(Properties, PartialEq)]
+pub struct LessonHeaderProps {
+    pub session: Session,
+    pub files: LessonFiles,
+    /// Whether the lesson's last page is open.
+    pub has_ended: bool,
+    pub is_assigned: bool,
+    pub banner: Html,
+    pub notices: Vec<String>,
+    /// Opens the step with this index.
+    pub go_to: Callback<u32>,
+    pub on_dialog: Callback<Dialog>,
+    pub on_forget: Callback<()>,
+}
+
+#[component]
+pub fn LessonHeader(props: &LessonHeaderProps) -> Html {
+    let LessonHeaderProps { session, files, notices, on_dialog, .. } = props;
+    let (language, layout, (is_dark, flip_theme)) = (use_translation(), use_query().layout, use_theme());
+    let dismissed = use_state_eq(Vec::<String>::new);
+    let scene = session.scene();
+    let lesson = scene.as_ref().and_then(|scene| scene.lesson.as_ref());
+    let item = |action: &'static str, words: String, press: Callback<()>| {
+        html! { <button data-action={action} popovertarget="screen-menu" popovertargetaction="hide" onclick={press.reform(|_| ())}>{ words }</button> }
+    };
+    let open = |dialog: Dialog| on_dialog.reform(move |()| dialog);
+    let is_solved = lesson.and_then(|lesson| lesson.steps.get(lesson.step as usize)?.best).is_some();
+    // A student who is stuck must not lose the points of later steps.
+    let is_unlocked = files.lesson.student_copy || layout.is_for_show();
+    let exit = files.route().href() + &files.query(session.step_id()).suffix();
+    let (toggling, is_drawer_open) = (session.clone(), session.state.shows_details());
+    let news: Vec<&String> = notices.iter().filter(|notice| !dismissed.contains(notice)).collect();
+    let (dismiss, all) = (dismissed.setter(), notices.clone());
+    // The editor has a header of its own.
+    let tag = if layout == Layout::Preview { "div" } else { "header" };
+    html! {
+        <@{tag} class="lesson-bar">
+            if matches!(layout, Layout::Normal | Layout::Lecture) {
+                <a href={Route::Home.href()} class="brand" aria-label={t!("back-home")}><svg class="logo" viewBox="0 0 22 22" aria-hidden="true"><use href="#logo" /></svg></a>
+            }
+            <b>{ if layout == Layout::Preview { t!("editor-preview-about") } else { files.prose.title.clone() } }</b>
+            { lesson.filter(|_| layout != Layout::EmbedStep).map(|lesson| step_bar(lesson, props.has_ended, is_unlocked, &props.go_to)) }
+            <span class="push" />
+            if layout == Layout::Lecture {
+                <a class="btn small" data-action="exit" href={exit}>{ t!("lecture-exit") }</a>
+            } else if layout.is_embedded() {
+                <a class="btn small" data-action="exit" href={exit} target="_blank">{ t!("embed-exit") }</a>
+            }
+            if props.is_assigned && !layout.is_for_show() {
+                <button class="btn small" data-action="hand-in" onclick={open(Dialog::HandIn).reform(|_| ())}>{ t!("hand-in") }</button>
+            }
+            <button data-action="details" aria-expanded={is_drawer_open.to_string()} onclick={move |_| toggling.show_details(!is_drawer_open)}>{ draw_icon("book") }<span>{ t!("screen-drawer") }</span></button>
+            if layout != Layout::Preview {
+                <button class="icon-btn" data-action="lesson-menu" popovertarget="screen-menu" aria-label={t!("task-menu")}>{ draw_icon("more") }</button>
+                <div id="screen-menu" popover="auto">
+                    if layout == Layout::Normal {
+                        { item("share", t!("share"), open(Dialog::Share)) }
+                        if is_solved { { item("challenge", t!("challenge"), open(Dialog::Challenge)) } }
+                        { item("teach", t!("teach"), open(Dialog::Teach)) }
+                    }
+                    if layout != Layout::Lecture {
+                        if !props.is_assigned { { item("hand-in", t!("hand-in"), open(Dialog::HandIn)) } }
+                        { item("forget", t!("start-over"), props.on_forget.clone()) }
+                    }
+                    { item("keys", t!("keys-title"), open(Dialog::Keys)) }
+                    <p class="top">{ language_chooser(&language) }{ theme_button(is_dark, flip_theme) }</p>
+                </div>
+            }
+            <div class="banners">
+                { props.banner.clone() }
+                <div role="status">
+                    if !news.is_empty() {
+                        <div class="notice-words" data-notice="">
+                            <div>{ for news.iter().map(|words| html! { <p>{ words.as_str() }</p> }) }</div>
+                            <button class="icon-btn" aria-label={t!("dismiss")} onclick={move |_| dismiss.set(all.clone())}>{ draw_icon("close") }</button>
+                        </div>
+                    }
+                </div>
+            </div>
+        </@>
+    }
+}
+
+/// Whether the learner can open a step. They can open the steps that are done, and the first one that isn't.
+fn is_reachable(done: &[bool], index: usize) -> bool {
+    done[index] || done[..index].iter().all(|done| *done)
+}
+
+/// A bar for each step, which opens it.
+fn step_bar(lesson: &LessonView, has_ended: bool, is_unlocked: bool, go_to: &Callback<u32>) -> Html {
+    let done: Vec<bool> = lesson.steps.iter().map(|step| step.done).collect();
+    let steps = (0u32..).zip(&lesson.steps).map(|(index, step)| {
+        let is_open = index == lesson.step && !has_ended;
+        let words = match (step.done, step.right) {
+            (false, _) => t!("task-step", number = index + 1),
+            (true, Some(false)) => t!("task-step-missed", number = index + 1),
+            (true, _) => t!("task-step-done", number = index + 1),
+        };
+        html! {
+            <li class={classes!(step.done.then_some("done"), is_open.then_some("now"))} key={step.id.clone()}>
+                <button type="button" data-go-step={step.id.clone()} aria-label={words} onclick={go_to.reform(move |_| index)}
+                    aria-current={is_open.then_some("step")} disabled={!is_unlocked && !is_reachable(&done, index as usize)} />
+            </li>
+        }
+    });
+    html! { <ol class="steps" aria-label={t!("task-steps")}>{ for steps }</ol> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_reachable;
+
+    #[test]
+    fn steps_open_one_after_another() {
+        assert_eq!(
+            [0, 1, 2, 3].map(|index| is_reachable(&[true, false, false, true], index)),
+            [true, true, false, true]
+        );
+    }
+}

@@ -1,0 +1,133 @@
+//! What's on the stage: the network, or the own drawing of a subject that isn't nodes and letters.
+
+use quorum_kernel::{
+    Text,
+    inspect::{Arrangement, Picture},
+};
+use quorum_lesson_core::views::{PICTURE, RING};
+use quorum_scene_core::{Scene, i18n::say};
+use yew::{Callback, Html, Properties, component, html, use_effect_with, use_state_eq};
+
+use super::{super::panels::open_view, compared::Compared};
+use crate::{
+    components::draw_trends,
+    controls::{is_real_time, picture_of},
+    hooks::Session,
+    network::{Network, NetworkProps, letter_in_hand, shared_stakes},
+    pictures::PictureStage,
+    stage::use_moved_keys,
+    stage_props::Selection,
+    t,
+    views::use_axis,
+};
+
+/// What lesson files call the nodes with their messages.
+const NETWORK: &str = "cluster";
+
+#[derive(Properties, PartialEq)]
+pub struct StageProps {
+    pub session: Session,
+    pub network: NetworkProps,
+    /// Whether the engine's open view is the drawer's.
+    pub lends_view: bool,
+}
+
+/// Give it the step as its key.
+#[component]
+pub fn Stage(StageProps { session, network, lends_view }: &StageProps) -> Html {
+    crate::hooks::use_translation();
+    let (scene, axis) = (&network.scene, use_axis());
+    let (subjects, moved_keys) = (subjects(scene), use_moved_keys(Some(scene.clone())));
+    let chosen = use_state_eq(|| first_subject(scene, &subjects));
+    let wanted = (*chosen != NETWORK).then(|| (*chosen).clone());
+    let view = scene.view.as_ref().filter(|view| !lends_view && Some(&view.id) == wanted.as_ref());
+    let is_outdated = !lends_view && scene.view.as_ref().map(|view| &view.id) != wanted.as_ref();
+    let asking = session.clone();
+    use_effect_with((is_outdated, wanted), move |(is_outdated, wanted)| {
+        if *is_outdated {
+            asking.view(wanted.clone());
+        }
+    });
+    let button = |id: &String| {
+        let (chosen, own) = (chosen.clone(), id.clone());
+        html! { <button data-view={id.clone()} aria-pressed={(*chosen == own).to_string()} onclick={move |_| chosen.set(own.clone())}>{ title(scene, id) }</button> }
+    };
+    let drawing = view.map(|view| match picture_of(scene) {
+        Some(_) => {
+            let choose = network.on_select.clone();
+            let on_select = move |selection: Option<Selection>| selection.into_iter().for_each(|it| choose.emit(it));
+            html! { <PictureStage scene={scene.clone()} choices={network.choices.clone()} {on_select} /> }
+        }
+        None => open_view(session, scene, view, &axis, &moved_keys, &network.on_select.reform(Selection::Node)),
+    });
+    let is_compared = scene.lesson.as_ref().is_some_and(|lesson| !lesson.comparisons.is_empty());
+    let is_trace = matches!(picture(scene), Some(Picture::Spans(_)));
+    let trends = scene.load.as_ref().filter(|_| is_real_time(scene) && !is_trace).map(|load| draw_trends(load));
+    html! {
+        <section class="scene" aria-label={t!("stage")} data-subject={(*chosen).clone()}>
+            <div class="subjects" role="group" aria-label={t!("views")} hidden={subjects.len() < 2}>{ for subjects.iter().map(button) }</div>
+            if *chosen != NETWORK {
+                { shared_stakes(scene.lesson.iter().flat_map(|lesson| &lesson.stakes).collect()) }
+                <div class="canvas">{ drawing }</div>
+                { letter_in_hand(network) }
+            } else if is_compared {
+                <Compared leader={session.clone()} network={network.clone()} />
+            } else {
+                <Network ..network.clone() />
+            }
+            { trends }
+        </section>
+    }
+}
+
+/// A still of a step, with the subject that it starts with.
+pub fn still(network: NetworkProps) -> Html {
+    let scene = &network.scene;
+    if first_subject(scene, &subjects(scene)) == PICTURE && picture_of(scene).is_some() {
+        html! { <div class="scene"><PictureStage scene={scene.clone()} on_select={Callback::noop()} /></div> }
+    } else {
+        html! { <div class="scene"><Network ..network /></div> }
+    }
+}
+
+fn picture(scene: &Scene) -> Option<&Picture> {
+    Some(&scene.cards.as_ref()?.picture.as_ref()?.picture)
+}
+
+/// The IDs of the views that the learner can choose between. Most pictures are part of the cards.
+fn subjects(scene: &Scene) -> Vec<String> {
+    let listed = scene.lesson.as_ref().map_or(&[][..], |lesson| &lesson.views);
+    let of_view = |id: &str| match (id, picture(scene)) {
+        // Nobody can read letters at that speed.
+        (NETWORK, Some(Picture::Flow(_))) if is_real_time(scene) => vec![PICTURE.to_owned()],
+        (PICTURE, Some(Picture::Clocks(clocks))) if clocks.rows.iter().all(|row| row.clock.is_none()) => {
+            vec![NETWORK.to_owned(), PICTURE.to_owned()]
+        }
+        (PICTURE, Some(Picture::Clocks(_) | Picture::Flow(_) | Picture::Spans(_))) => vec![PICTURE.to_owned()],
+        (NETWORK, _) if matches!(scene.arrangement, Arrangement::Ring(_)) => vec![NETWORK.to_owned(), RING.to_owned()],
+        (PICTURE, _) => vec![NETWORK.to_owned()],
+        _ => vec![id.to_owned()],
+    };
+    let mut subjects: Vec<String> = Vec::new();
+    for id in listed.iter().map(String::as_str).chain(listed.is_empty().then_some(NETWORK)).flat_map(of_view) {
+        if !subjects.contains(&id) {
+            subjects.push(id);
+        }
+    }
+    subjects
+}
+
+/// A quiz keeps the view of the step before it, if it has that too.
+fn first_subject(scene: &Scene, subjects: &[String]) -> String {
+    let open = scene.view.as_ref().map(|view| &view.id).filter(|id| *id != PICTURE && subjects.contains(id));
+    open.or(subjects.first()).map_or(NETWORK, String::as_str).to_owned()
+}
+
+fn title(scene: &Scene, id: &str) -> String {
+    match (id, picture(scene)) {
+        (NETWORK, _) => t!("screen-subject-messages"),
+        (PICTURE, Some(Picture::Clocks(_))) => t!("screen-subject-time"),
+        (PICTURE, _) => t!("screen-subject-requests"),
+        _ => say(scene.views.iter().find(|view| view.id == id).map_or(&Text::new("views"), |view| &view.title)),
+    }
+}
