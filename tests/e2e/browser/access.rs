@@ -2,6 +2,11 @@
 
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 
+use crate::{
+    keyboard::step_forward,
+    walk::screen::{answer, go_on_until, prepare, press_main},
+};
+
 #[test]
 fn the_light_theme_is_accessible_on_a_laptop() {
     check_all_screens("axe-laptop-light", LAPTOP);
@@ -30,15 +35,17 @@ fn check_all_screens(name: &str, screen: Screen) {
         page.see(".live [data-node=n1]");
         page.must_be_accessible("the start page");
 
-        page.go(super::learner::LESSON);
-        page.see(".lesson");
+        page.open_step("raft-election", &[], "first-leader");
         page.must_be_accessible("a lesson's text");
-        page.show("Stage");
-        while page.count("[data-message][data-status=flying]") == 0 {
-            page.forward();
+        while page.count(".letter") == 0 {
+            step_forward(page);
         }
         page.must_be_accessible("a lesson's stage");
         check_question(page);
+        page.click("[data-action=lesson-menu]");
+        page.see("#screen-menu");
+        page.must_be_accessible("a lesson's menu");
+        page.press("Escape");
 
         page.open_sandbox();
         page.must_be_accessible("the sandbox");
@@ -62,12 +69,10 @@ fn check_all_screens(name: &str, screen: Screen) {
 
 /// Answers a question incorrectly, and checks the verdict and explanation.
 fn check_question(page: &Page) {
-    while page.count("[data-goal=reached]") == 0 {
-        page.forward();
-    }
-    page.show("Lesson");
-    page.click(".foot [data-next]");
-    page.click("[data-answer=timers] input");
+    prepare(page);
+    go_on_until(page, "the step's end", "main === 'leave'");
+    press_main(page, "leave");
+    answer(page, "timers");
     page.see("[data-verdict=wrong]");
     page.must_be_accessible("a question with its verdict");
 }

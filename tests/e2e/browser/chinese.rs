@@ -3,7 +3,11 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
 
-use crate::{languages::choose, walk::walk_from_start_page};
+use crate::{
+    keyboard::{self, press_on_until, step_forward},
+    languages::choose,
+    walk::walk_from_start_page,
+};
 
 /// Fails if the page has text that looks like an English sentence, or an accessibility problem.
 #[track_caller]
@@ -34,25 +38,22 @@ fn the_first_lesson_works_with_a_mouse() {
 fn the_first_lesson_works_with_a_keyboard() {
     visit("chinese-keyboard", LAPTOP.chinese().still(), |page| {
         page.go("lessons/what-can-go-wrong/?edition=1");
+        page.tab_to("[data-main]");
         page.full_speed();
-        for (step, answer, has_button) in [
-            ("a-call", None, true),
-            ("lost-call", None, true),
-            ("lost-reply", Some("two"), true),
-            ("call-id", None, true),
-            ("silence", Some("neither"), false),
+        for (step, answer) in [
+            ("a-call", None),
+            ("lost-call", None),
+            ("lost-reply", Some("two")),
+            ("call-id", None),
+            ("silence", Some("neither")),
         ] {
             page.see(&format!("[data-step={step}]"));
             if let Some(answer) = answer {
-                crate::keyboard::choose(page, answer);
+                keyboard::answer(page, answer);
             }
-            if has_button {
-                page.tab_to("[data-go]");
-                page.press("Enter");
-            }
-            page.see(".lesson[data-done=true]");
+            press_on_until(page, "[data-main=leave]");
+            page.see(".screen[data-done=true]");
             must_be_chinese(page, step);
-            page.tab_to(".foot [data-next]");
             page.press("Enter");
         }
         page.see("[data-ending]");
@@ -101,14 +102,14 @@ fn terms_have_their_english_names() {
 fn the_chosen_language_applies_without_a_reload_and_overrides_the_browser() {
     visit("chinese-switch", LAPTOP.chinese().still(), |page| {
         page.go("lessons/raft-election/?step=crash-the-leader");
-        page.see(".lesson .kind svg");
-        page.forward();
+        page.read(".aim", "领导者");
+        step_forward(page);
         let clock = page.clock();
         choose(page, "en");
-        page.read(".lesson h1", "The leader crashes");
+        page.read(".aim", "There’s a new leader in a later term.");
         assert_eq!(page.clock(), clock);
         page.reload();
-        page.read(".lesson h1", "The leader crashes");
+        page.read(".aim", "There’s a new leader in a later term.");
     });
 }
 

@@ -95,10 +95,7 @@ fn the_start_page_and_a_lesson_report_a_missing_engine() {
         page.host_loses(Some("engine-raft_bg.wasm"));
         page.expect_in_console("engine");
         page.read(".live", "couldn’t be loaded");
-        for (lesson, alert) in [("raft-replication", ".middle [role=alert]"), ("raft-election", ".screen [role=alert]")]
-        {
-            page.go(&format!("lessons/{lesson}/"));
-            page.read(alert, "couldn’t be loaded");
-        }
+        page.go("lessons/raft-election/");
+        page.read(".screen [role=alert]", "couldn’t be loaded");
     });
 }

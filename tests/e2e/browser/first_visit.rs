@@ -5,6 +5,8 @@ use std::time::Duration;
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::Value;
 
+use crate::walk::screen::read_on;
+
 const LESSON_PAGE: &str = "lessons/what-can-go-wrong/";
 /// None of these was recorded. Like most real browsers, they have several languages.
 const SCREENS: [Screen; 2] = [
@@ -17,9 +19,11 @@ fn lose_parts(page: &Page, parts: [&str; 2]) {
     parts.iter().for_each(|part| page.host_gives(&format!("_{part}.wasm"), "not a program"));
 }
 
-fn make_a_move(page: &Page) {
-    page.click(".hand [data-move=release]");
-    page.see(".hand[data-hand*=Reply]");
+/// Lets the first puzzle's order pass, and waits for the reply.
+pub fn make_a_move(page: &Page) {
+    read_on(page);
+    page.click("[data-main=run]");
+    page.see(".letter.in-hand[data-message*=Reply]");
 }
 
 #[test]
@@ -87,18 +91,22 @@ fn the_page_and_the_engine_wait_for_a_part_that_is_still_on_its_way() {
         page.before_each_page(HOLD_BACK);
         page.host_delays("_rest.wasm", Duration::from_secs(3));
         page.go(LESSON_PAGE);
-        page.click("[data-action=tools]");
-        page.click("[data-node=n1]");
+        page.open_drawer("state");
+        page.click("[data-inspect=n1]");
+        page.see("[data-inspect=n1][aria-pressed=true]");
         assert!(!page.text(".inspector").contains("is down"), "n1 is running, although it has nothing in its memory");
-        page.press("Escape");
-        page.click(".hand [data-move=drop]");
+        page.click("[data-action=close-drawer]");
+        page.click("[data-move=drop]:enabled");
+        page.read("[data-move=drop]", "1 left");
+        page.open_drawer("state");
         page.read(".events", "drop c1>n1 Call#1");
+        page.click("[data-action=close-drawer]");
         let blocking = "performance.getEntriesByType('resource').filter(entry => entry.initiatorType === 'xmlhttprequest' && entry.name.endsWith(arg)).length";
         assert_eq!(page.value(blocking, "_rest.wasm"), 1);
         // The download in the background ends too, and changes nothing.
         page.value("quorumParts.complete", Value::Null);
         page.click("[data-action=undo-move]");
-        page.see(".moves[data-moves='0']");
+        page.read("[data-move=drop]", "2 left");
     });
 }
 
@@ -110,12 +118,13 @@ fn a_part_that_cannot_be_downloaded_is_blamed_on_the_connection() {
             page.host_loses(Some(&format!("{program}_rest.wasm")));
             page.expect_in_console("couldn’t be downloaded");
             page.go(LESSON_PAGE);
-            page.click("[data-action=tools]");
+            page.see(".node-card");
+            page.click("[data-action=details]");
             page.read("dialog#broken[open]", "Check your connection");
             page.host_loses(None);
             page.click("#broken-again");
             page.see_no("#broken");
-            page.see(".hand");
+            page.see(".letter.in-hand");
         });
     }
 }

@@ -3,6 +3,9 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
+/// It isn't a puzzle, so it has buttons that go on by one event and that start it again.
+const STEP_WITH_MOVES: &str = "#/lesson/raft-election?edition=1&step=no-more-leaders";
+
 /// Focuses an element, steps forward one event, and checks that the element still has the focus.
 fn check_focus_survives_an_event(page: &Page, css: &str) {
     page.see(css);
@@ -18,12 +21,8 @@ fn check_focus_survives_an_event(page: &Page, css: &str) {
 #[test]
 fn the_focus_stays_when_the_scene_changes() {
     visit("focus-kept", LAPTOP.still(), |page| {
-        page.go("#/lesson/raft-election?edition=1");
-        page.see("[data-step=first-leader]");
-        page.show("Inspector");
-        page.see("#state-title");
+        page.open_sandbox();
         for css in [
-            "[data-hint]",
             "[data-action=play]",
             "[data-action=back]",
             "[data-action=seed]",
@@ -36,8 +35,6 @@ fn the_focus_stays_when_the_scene_changes() {
             ".acts [data-act='crash n1']",
             "[data-filter]",
             "[data-event='2']",
-            ".lesson .node-chip",
-            "[data-go-step=first-leader]",
             ".brand",
         ] {
             check_focus_survives_an_event(page, css);
@@ -45,8 +42,33 @@ fn the_focus_stays_when_the_scene_changes() {
         // The focus also stays during playback.
         page.value("one('[data-inspect=n4]').focus()", Value::Null);
         page.value("one('[data-action=play]').click()", Value::Null);
-        page.see("[data-goal=reached]");
+        let start = page.clock().event;
+        page.until("more events", "one('.clock').dataset.event > arg", start + 10);
         page.focus_on("[data-inspect=n4]");
+    });
+}
+
+#[test]
+fn the_focus_stays_when_a_lessons_scene_changes() {
+    visit("focus-kept-in-lesson", LAPTOP.still(), |page| {
+        page.go(STEP_WITH_MOVES);
+        for css in [
+            "[data-hint]",
+            "[data-main]",
+            "[data-move=crash]",
+            "[data-action=back]",
+            "[data-node=n1] .tap",
+            "[data-node=n3] .tap",
+            "[data-go-step=first-leader]",
+            "[data-action=details]",
+            ".brand",
+        ] {
+            check_focus_survives_an_event(page, css);
+        }
+        page.open_drawer("state");
+        for css in ["[data-tab=state]", "[data-inspect=n4]", "[data-filter]"] {
+            check_focus_survives_an_event(page, css);
+        }
     });
 }
 
@@ -54,19 +76,27 @@ fn the_focus_stays_when_the_scene_changes() {
 #[test]
 fn the_focus_moves_nearby_when_its_element_disappears() {
     visit("focus-nearby", LAPTOP.still(), |page| {
-        page.go("#/lesson/raft-election?edition=1");
-        page.see("[data-step=first-leader]");
-        page.show("Inspector");
-        page.click("[data-inspect=n2]");
-        page.click(".acts [data-act='crash n2']");
-        page.tab_to(".faults [data-act='restart n2']");
-        page.press("Enter");
-        page.node_is("n2", "up");
+        let crash_and_restart = || {
+            page.click("[data-inspect=n2]");
+            page.click(".acts [data-act='crash n2']");
+            page.tab_to(".faults [data-act='restart n2']");
+            page.press("Enter");
+            page.node_is("n2", "up");
+        };
+        page.open_sandbox();
+        crash_and_restart();
         page.focus_on(".inspector");
-        page.tab_to("[data-retry]");
+
+        page.go(STEP_WITH_MOVES);
+        page.open_drawer("state");
+        let start = page.clock().event;
+        crash_and_restart();
+        page.focus_on(".drawer");
+        page.click("[data-action=close-drawer]");
+        page.tab_to("[data-action=retry]");
         page.press("Enter");
-        page.at_event(0);
-        page.focus_on(".lesson h1");
+        page.at_event(start);
+        page.focus_on("[data-main]");
     });
 }
 
@@ -100,25 +130,34 @@ fn click_targets_are_large_enough() {
             .filter(([, box]) => box.width > 1 && (Math.round(box.width) < least || Math.round(box.height) < least))
             .map(([one, box]) => `${one.outerHTML.slice(0, 90)} is ${Math.round(box.width)} by ${Math.round(box.height)}`);
     })()";
+    let mut small = Vec::new();
     for (name, screen) in [("targets-laptop", LAPTOP), ("targets-phone", PHONE)] {
         visit(name, screen.still(), |page| {
-            let check_sizes = |what: &str, within: &str, min_size: u32| {
+            let mut check_sizes = |what: &str, within: &str, min_size: u32| {
+                page.see(within);
                 let found = page.value(SMALL, serde_json::json!([within, min_size]));
-                assert_eq!(found, serde_json::json!([]), "{what}: too small");
+                small
+                    .extend(found.as_array().expect("a list").iter().map(|target| format!("{name}, {what}: {target}")));
             };
             page.see(".tracks a");
             check_sizes("the start page", "main", 24);
-            page.go("#/lesson/raft-election?edition=1");
-            page.see("[data-step=first-leader]");
-            check_sizes("a lesson", ".app", 24);
+            page.go(STEP_WITH_MOVES);
+            page.see(".node-card");
+            check_sizes("a lesson", ".screen", 24);
             if screen.width < 600 {
-                check_sizes("a lesson's buttons", ".foot", 44);
-                check_sizes("a lesson's steps", ".kicker", 44);
+                check_sizes("a lesson's buttons", ":is(.way-on, .move-bar)", 44);
+                check_sizes("a lesson's steps", ".steps", 44);
             }
-            page.show("Stage");
-            check_sizes("its stage", ".app", 24);
+            page.click("[data-go-step=first-leader]");
+            page.see("[data-step=first-leader]");
+            page.open_drawer("state");
+            page.see("#state-title");
+            check_sizes("its drawer", ".drawer", 24);
+            page.open_sandbox();
+            check_sizes("the sandbox", ".app", 24);
             page.show("Inspector");
             check_sizes("its inspector", ".app", 24);
         });
     }
+    assert!(small.is_empty(), "too small:\n{}", small.join("\n"));
 }

@@ -1,24 +1,23 @@
 //! Using the site with a keyboard. The tests also check where the focus is along the way.
 
 use quorum_e2e::{LAPTOP, Page, visit};
+use serde_json::Value;
+
+const MAIN: &str = "[data-main]";
 
 #[test]
 #[ignore = "takes over 15 seconds"]
-fn a_learner_crashes_the_leader_forks_and_predicts_by_keyboard() {
+fn a_learner_crashes_the_leader_and_forks_by_keyboard() {
     visit("learner-with-a-keyboard", LAPTOP, |page| {
-        super::learner::begin_first_edition(page);
-        page.tab_to(super::learner::LINK);
-        page.press("Enter");
-        page.see("[data-step=first-leader]");
+        page.open_sandbox();
         page.press("]");
         page.press("]");
         page.speed_is("4×");
 
-        page.hurry();
         page.press("Space");
-        page.see("[data-goal=reached]");
+        let first = page.leader_after(0);
+        page.press("Space");
         page.see(".app[data-playing=false]");
-        let Some(first) = page.leader() else { page.fail("a leader", "the goal was reached without one") };
         let crash = crash(page, &first.node);
 
         page.press("k");
@@ -55,8 +54,6 @@ fn a_learner_crashes_the_leader_forks_and_predicts_by_keyboard() {
         page.press("k");
         page.see(".app[data-playing=false]");
 
-        page.tab_to("[data-action=details]");
-        page.press("Enter");
         page.tab_to("[data-branch='0']");
         page.press("Enter");
         page.see("[data-branch='0'][aria-pressed=true]");
@@ -68,8 +65,6 @@ fn a_learner_crashes_the_leader_forks_and_predicts_by_keyboard() {
         page.see(&format!("[data-branch='{}'][aria-pressed=true]", fork.id));
         page.node_is(&first.node, "up");
         assert_eq!(page.leader(), Some(third), "the fork is unchanged");
-
-        predict(page);
     });
 }
 
@@ -101,45 +96,63 @@ fn step_back(page: &Page) {
     page.at_event(before - 1);
 }
 
-fn predict(page: &Page) {
-    // At the end of the page, the focus wraps around to the top.
-    page.tab_to(".foot [data-next]");
-    page.press("Enter");
-    page.see("[data-step=one-leader-a-term]");
-    page.focus_on(".lesson h1");
-    choose(page, "never");
-    page.see("[data-verdict=right]");
-
-    page.tab_to(".foot [data-next]");
-    page.press("Enter");
-    page.see("[data-step=crash-the-leader]");
-    page.tab_to("[data-go]");
-    page.press("Space");
-    page.node_is("n3", "down");
-    page.see("[data-goal=reached]");
-
-    page.tab_to(".foot [data-next]");
-    page.press("Enter");
-    page.see("[data-step=split-vote]");
-    choose(page, "n2");
-    page.tab_to("[data-go]");
-    page.press("Enter");
-    page.see("[data-verdict=wrong]");
-
-    page.tab_to("[data-retry]");
-    page.press("Enter");
-    page.see_no("[data-verdict]");
-    page.tab_back_to("[data-answer] input");
-    choose_here(page, "nobody");
-    page.tab_to("[data-go]");
-    page.press("Enter");
-    page.see("[data-verdict=right]");
+/// Goes on by one event with the arrow key. Most steps of a lesson have no button for that.
+#[track_caller]
+pub fn step_forward(page: &Page) {
+    let before = page.clock().event;
+    page.press("ArrowRight");
+    page.at_event(before + 1);
 }
 
-/// Tabs to the answers and selects one.
-pub fn choose(page: &Page, answer: &str) {
-    page.tab_to("[data-answer] input");
+/// Presses Enter on the main button, which has to keep the focus, until time stands still with `css` on the screen.
+#[track_caller]
+pub fn press_on_until(page: &Page, css: &str) {
+    const PRESSES_MAX: usize = 100;
+    const NEXT: &str = "one('.screen[data-playing=false]')
+        && (one(arg) ? 'stop' : one('[data-main=read], [data-main=start], [data-main=run]') && 'press')";
+    for _ in 0..PRESSES_MAX {
+        let next = page.until(&format!("a way on to {css}"), NEXT, css);
+        page.focus_on(MAIN);
+        if next == "stop" {
+            return;
+        }
+        page.press("Enter");
+    }
+    page.fail(css, "the main button doesn't lead there");
+}
+
+/// Tabs back to a control and presses it.
+#[track_caller]
+fn press_earlier(page: &Page, css: &str) {
+    page.tab_back_to(css);
+    page.press("Enter");
+}
+
+#[test]
+fn a_wrong_prediction_can_be_tried_again_by_keyboard() {
+    visit("prediction-by-keyboard", LAPTOP.still(), |page| {
+        page.go("#/lesson/raft-election?step=split-vote");
+        page.tab_to(MAIN);
+        page.full_speed();
+        answer(page, "n2");
+        press_on_until(page, "[data-verdict=wrong]");
+        press_earlier(page, "[data-action=try-again]");
+        page.see_no("[data-verdict]");
+        answer(page, "nobody");
+        press_on_until(page, "[data-verdict=right]");
+    });
+}
+
+/// Reads on to the question, selects an answer and submits it. The focus starts and ends on the main button.
+pub fn answer(page: &Page, answer: &str) {
+    press_on_until(page, ".answer-list");
+    page.tab_back_to("[data-answer] input");
     choose_here(page, answer);
+    page.focus_on(&format!("[data-answer={answer}] input"));
+    page.tab_to("[data-main=answer]");
+    page.press("Enter");
+    page.see_no(".answer-list");
+    page.focus_on(MAIN);
 }
 
 /// Selects the focused answer, then presses the down arrow until `answer` is selected.
@@ -159,91 +172,88 @@ fn choose_here(page: &Page, answer: &str) {
 #[test]
 fn the_whole_lesson_works_with_a_keyboard() {
     visit("whole-lesson-by-keyboard", LAPTOP.still(), |page| {
-        const H1: &str = ".lesson h1";
         let press = |key: &str, then: &str| {
             page.press(key);
             page.focus_on(then);
         };
-        let next_step = |step: &str| {
-            page.see(".lesson[data-done=true]");
-            page.tab_to(".foot [data-next]");
+        let finish_step = || {
+            press_on_until(page, "[data-main=leave]");
+            page.see(".screen[data-done=true]");
             page.press("Enter");
+        };
+        let next_step = |step: &str| {
+            finish_step();
             page.see(&format!("[data-step={step}]"));
-            page.focus_on(H1);
+            page.focus_on(MAIN);
         };
         super::learner::begin_first_edition(page);
         page.tab_to(super::learner::LINK);
-        press("Enter", H1);
+        press("Enter", "h1.aim");
         page.see("[data-step=first-leader]");
         for _ in 0..5 {
-            press("]", H1);
+            press("]", "h1.aim");
         }
-        press("Space", H1);
-        page.see("[data-goal=reached]");
-        page.focus_on(H1);
+        page.tab_to(MAIN);
 
         next_step("one-leader-a-term");
-        choose(page, "never");
-        // The answers are now disabled, so the focus moves to the form with the verdict.
-        page.focus_on("form.question");
+        answer(page, "never");
+        page.see("[data-verdict=right]");
 
         next_step("crash-the-leader");
-        page.tab_to("[data-go]");
-        press("Space", H1);
+        press_on_until(page, "[data-main=start]");
+        press("Space", MAIN);
         page.node_is("n3", "down");
-        page.see("[data-goal=reached]");
 
-        for (step, answer) in [("split-vote", "nobody"), ("cut-off-a-minority", "elect"), ("minority-returns", "stays")]
-        {
+        for (step, choice, verdict) in [
+            ("split-vote", "nobody", "right"),
+            ("cut-off-a-minority", "elect", "wrong"),
+            ("minority-returns", "stays", "wrong"),
+        ] {
             next_step(step);
-            choose(page, answer);
-            page.focus_on(&format!("[data-answer={answer}] input"));
-            page.tab_to("[data-go]");
-            press("Enter", H1);
-            if step == "minority-returns" {
-                page.see("[data-note-words=higher-term]");
-                page.see(".app[data-playing=false]");
-                press("k", H1);
-            }
-            page.see("[data-verdict]");
-            page.focus_on(H1);
+            answer(page, choice);
+            press_on_until(page, &format!("[data-verdict={verdict}]"));
         }
 
+        // Here, the card comes before the move.
         next_step("cut-off-the-leader");
-        for (server, side) in [("n1", "n1, n5"), ("n2", "n1, n2, n5")] {
-            page.value("one(arg).focus()", format!("[data-node={server}]"));
-            page.press("s");
-            page.see(&format!("[data-wall][aria-label$='to {side}']"));
+        for server in ["n1", "n2"] {
+            let (card, before) = (format!("[data-node={server}] .tap"), page.clock().event);
+            page.tab_back_to(&card);
+            press("Enter", &format!("{card}[aria-pressed=true]"));
+            page.tab_to("[data-move=cross]");
+            press("Enter", MAIN);
+            page.until("the move", "one('.screen').dataset.event > arg", before);
         }
-        page.press("k");
-        page.see("[data-goal=reached]");
 
         next_step("heal");
         page.tab_to("[data-hint]");
         press("Enter", "[data-hint]");
-        page.see(".hint");
-        page.tab_to("[data-action=details]");
-        press("Enter", "[data-action=details]");
+        page.see("[data-hint-words]");
+        page.tab_back_to("[data-action=details]");
+        press("Enter", "[data-action=close-drawer]");
+        press_earlier(page, "[data-tab=state]");
         page.tab_to("#faults-title ~ button");
-        press("Enter", ".inspector");
+        press("Enter", ".drawer");
         page.see_no(".faults");
-        press("k", ".inspector");
-        page.see(".lesson[data-done=true]");
+        page.tab_to("[data-action=close-drawer]");
+        press("Enter", "main");
+        page.see_no(".drawer");
+        page.tab_to(MAIN);
 
+        // Here, the move asks for the card.
         next_step("no-more-leaders");
         for server in ["n1", "n2", "n3"] {
-            page.value("one(arg).focus()", format!("[data-node={server}]"));
-            page.press("x");
+            page.tab_back_to("[data-move=crash]");
+            press("Enter", "[data-move=crash][aria-pressed=true]");
+            page.tab_back_to(&format!("[data-node={server}] .tap"));
+            press("Enter", MAIN);
             page.node_is(server, "down");
         }
-        page.press("k");
-        page.see(".lesson[data-done=true]");
 
         next_step("how-many-may-crash");
-        choose(page, "one");
-        page.focus_on("form.question");
-        page.tab_to(".foot [data-next]");
-        press("Enter", ".ending h1");
+        answer(page, "one");
+        finish_step();
+        page.focus_on(".ending h1");
         page.tab_to(".ending a[href$='#/']");
         press("Enter", ".hero h1");
         page.read(".tracks", "finished");
@@ -335,7 +345,7 @@ fn shortcuts_work_after_clicks_but_not_in_text_fields() {
         page.press("ArrowLeft");
         page.at_event(1);
         page.press("End");
-        page.until("the end", "one('.clock').dataset.event === one('.clock').dataset.events", serde_json::Value::Null);
+        page.until("the end", "one('.clock').dataset.event === one('.clock').dataset.events", Value::Null);
         page.press("4");
         page.see("[data-inspect=n4][aria-pressed=true]");
 
@@ -379,7 +389,7 @@ fn a_number_opens_a_lessons_details_with_that_node() {
         page.go("lessons/raft-election/?edition=1");
         page.see("[data-node=n3]");
         page.press("3");
-        page.forward();
+        step_forward(page);
         page.see("[data-inspect=n3][aria-pressed=true]");
     });
 }

@@ -3,6 +3,8 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
 
+use crate::keyboard::step_forward;
+
 const ENGLISH: [&str; 7] = [
     include_str!("../../../crates/core/scene/locales/en.ftl"),
     include_str!("../../../crates/core/scene/locales/units.en.ftl"),
@@ -51,6 +53,11 @@ fn serve_languages(page: &Page) {
 /// Selects a language, as if with the keyboard.
 #[track_caller]
 pub fn choose(page: &Page, code: &str) {
+    page.see("[data-action=language], [data-action=lesson-menu]");
+    let opens_menu = page.count("#screen-menu:not(:popover-open)") > 0;
+    if opens_menu {
+        page.click("[data-action=lesson-menu]");
+    }
     page.see("[data-action=language]");
     page.value(
         "(list => { list.focus(); list.value = arg; list.dispatchEvent(new Event('change', { bubbles: true })); })
@@ -58,6 +65,10 @@ pub fn choose(page: &Page, code: &str) {
         code,
     );
     page.until("the language", "document.documentElement.lang === arg", code);
+    if opens_menu {
+        page.press("Escape");
+        page.see_no("#screen-menu:popover-open");
+    }
 }
 
 #[test]
@@ -110,7 +121,9 @@ fn all_text_on_the_start_page_is_translatable() {
         page.reload();
         choose(page, "eo");
         page.read(".hero h1", "‹");
-        const FROM_LESSONS: &str = ".aim, .stakes, .path li, .incident .name, .incident .name + p";
+        page.read(".live [data-main]", "‹");
+        const FROM_LESSONS: &str =
+            ".aim, .thought, .node-card, .letter, .stakes, .path li, .incident .name, .incident .name + p";
         // Skips data: node names, language names and numbers.
         const UNTRANSLATED: &str = "(() => {
             const walk = document.createTreeWalker(one('#app') ?? document.body, NodeFilter.SHOW_TEXT), bare = [];
@@ -135,25 +148,28 @@ fn an_untranslated_lesson_says_that_it_is_in_english() {
         page.go("#/lesson/raft-election?edition=1");
         page.reload();
         page.see("[data-step=first-leader]");
-        page.forward();
-        page.forward();
+        step_forward(page);
+        step_forward(page);
         let clock = page.clock();
         choose(page, "eo");
-        page.read(".lesson", "‹This lesson hasn’t been translated into Esperanto yet, so it’s shown in English.›");
-        page.see(".lesson [lang=en] h2, .lesson [lang=en] h3, .lesson [lang=en]");
+        page.read(
+            "[data-notice]",
+            "‹This lesson hasn’t been translated into Esperanto yet, so it’s shown in English.›",
+        );
+        page.see(".narration[lang=en] .aim");
         page.host_loses(None);
         choose(page, "en");
-        page.until("no note", "!one('.lesson').textContent.includes('translated into')", Value::Null);
+        page.see_no("[data-notice]");
         page.host_gives("/raft-election/eo.md", &prose.replacen("# Raft: electing a leader", "# Terminoj", 1));
         choose(page, "eo");
-        page.read(".crumbs", "Terminoj");
+        page.read(".lesson-bar > b", "Terminoj");
         assert_eq!(page.clock(), clock, "the run is unchanged");
         // The lesson stays open even if its translation has an error.
         choose(page, "en");
         page.host_gives("/raft-election/eo.md", "# Terminoj\n\n## Bad Id\n");
         choose(page, "eo");
         page.read(
-            ".lesson",
+            "[data-notice]",
             "‹This lesson is shown in English, because its translation has an error. ‹raft-election/eo.md, line 3:",
         );
         assert_eq!(page.clock(), clock);

@@ -92,7 +92,7 @@ fn an_incident_leads_to_its_lesson() {
     visit("map-incidents", LAPTOP.still(), |page| {
         page.read(".incidents", "2018-10-21");
         page.click(".incidents a[href$='/split-brain/']");
-        page.see(".lesson[data-lesson=split-brain]");
+        page.see(".screen[data-lesson=split-brain]");
     });
 }
 
@@ -113,7 +113,7 @@ fn the_map_works_with_a_keyboard() {
             page.focus_on(&format!("[data-card={}] a", id.as_str().expect("an id")));
         }
         page.press("Enter");
-        page.see(".lesson");
+        page.see(".screen .aim");
     });
 }
 
@@ -151,12 +151,12 @@ fn a_new_lesson_appears_on_the_map() {
 fn a_double_click_on_a_card_selects_nothing_in_the_lesson() {
     visit("map-double-click", LAPTOP.still(), |page| {
         page.click(&format!("{FIRST} a"));
-        page.see(".lesson");
+        page.see(".screen .aim");
         let second_click =
-            "one('.lesson').dispatchEvent(new MouseEvent('mousedown', { detail: 2, bubbles: true, cancelable: true }))";
+            "one('.aim').dispatchEvent(new MouseEvent('mousedown', { detail: 2, bubbles: true, cancelable: true }))";
         assert_eq!(page.value(second_click, Value::Null), json!(false));
         // A double click within the lesson still selects a word.
-        page.click(".lesson h1");
+        page.click(".aim");
         assert_eq!(page.value(second_click, Value::Null), json!(true));
     });
 }

@@ -3,7 +3,7 @@
 use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::Value;
 
-use crate::walk::walk_from_start_page;
+use crate::{keyboard::step_forward, walk::walk_from_start_page};
 
 /// The manifest is in the site's root, and every page links to it.
 const IS_STORED: &str = "(caches.match(new URL(arg, one('link[rel=manifest]').href))
@@ -98,12 +98,12 @@ fn one_button_downloads_the_rest() {
 fn an_update_waits_until_the_lesson_is_closed_and_keeps_the_offline_copy() {
     visit("update", LAPTOP.still(), |page| {
         first_visit(page, "lessons/raft-election/?edition=1");
-        page.forward();
+        step_forward(page);
         let old = page.value("quorumSite.programs", Value::Null);
         page.host_updates();
         page.value("document.dispatchEvent(new Event('visibilitychange'))", Value::Null);
         page.until("the new version", "quorumSite.offline.outdated", Value::Null);
-        page.forward();
+        step_forward(page);
         page.at_event(2);
         page.see_no("[data-action=update]");
 

@@ -10,19 +10,22 @@ fn walk(browser: &mut OtherBrowser) {
     let site = Site::serve();
     let at = |path: &str| format!("{}{path}", site.address());
     browser.go(&at(""));
-    browser
-        .until("!one('#static') && one('#app .drawing [data-node]') && !('old' in document.documentElement.dataset)");
+    browser.until("!one('#static') && one('#app .live .node-card') && !('old' in document.documentElement.dataset)");
     browser.picture("start");
 
     // A lesson, and a link to its run.
     browser.go(&at("#/lesson/raft-election?edition=1"));
-    browser.click("#app [data-play]");
-    browser.until("one('[data-goal=reached]')");
+    browser.until(
+        "one('#app [data-done=true] [data-main=leave]')
+            || void one('#app [data-playing=false] :is([data-main=read], [data-main=run])')?.click()",
+    );
     browser.picture("lesson");
+    let digest = browser.until("one('#app .screen').dataset.digest");
+    browser.click("[data-action=lesson-menu]");
     browser.click("[data-action=share]");
     let link = browser.until("one('dialog [name=link]')?.value");
     browser.go(&link);
-    browser.until("one('#app .drawing [data-node]') && one('#app .drawing').textContent.includes('leads term 1')");
+    browser.until(&format!("one('#app [data-digest=\"{digest}\"] .node-card')"));
 
     browser.go(&at("#/sandbox/raft"));
     browser.click("[data-action=search]");
@@ -37,20 +40,20 @@ fn walk(browser: &mut OtherBrowser) {
     browser
         .until("navigator.serviceWorker.controller && await caches.match(quorumSite.programs + 'engine-raft_bg.wasm')");
 
-    // These stages are zoomed. Nodes have to be on the screen, at the positions that the page compares with the pointer's.
+    // A lecture is zoomed. Cards have to be on the screen, where the pointer can reach them.
     for path in ["#/lesson/raft-election?lecture", "#/lesson/what-can-go-wrong"] {
         browser.go(&at(path));
         browser.until(
-            "one('#app .node') && [...document.querySelectorAll('#app .drawing .node')].every(node => (box =>
-                node.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2))
-            )(node.querySelector('circle').getBoundingClientRect()))",
+            "one('#app .node-card') && [...document.querySelectorAll('#app .node-card')].every(card => (box =>
+                card.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2))
+            )(card.getBoundingClientRect()))",
         );
     }
     browser.picture("puzzle");
 
     site.set_down(true);
     browser.go(&at("#/lesson/raft-figure-8"));
-    browser.until("one('#app [data-step]') && one('#app .subject [data-node]')");
+    browser.until("one('#app [data-step]') && one('#app .node-card')");
     site.set_down(false);
 
     // The lab comes last, because WebKit loads pages slowly after it.

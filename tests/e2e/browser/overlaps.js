@@ -1,4 +1,4 @@
-// Steps through the current lesson step's run, and lists the labels on the stage that can't be read.
+// Steps through the first events of the sandbox's run, and lists the labels on the stage that can't be read.
 const EVENTS_MAX = 60;
 const [done] = arguments;
 const one = css => document.querySelector(css), all = css => [...document.querySelectorAll(css)];
@@ -21,14 +21,13 @@ const unreadable = () => {
     const { left, right, top, bottom } = glyph.getBoundingClientRect();
     return { left: left + 3, right: right - 3, top: top + 3, bottom: bottom - 3, words: 'a message' };
   });
-  const notes = all('.bubble').filter(seen).map(note => ({ ...note.getBoundingClientRect().toJSON(), words: 'a note' }));
   const found = [];
   texts.forEach((text, index) => {
     const { stage } = text;
     if (text.left < stage.left || text.right > stage.right || text.top < stage.top || text.bottom > stage.bottom) {
       found.push(`“${text.words}” is cut off`);
     }
-    for (const other of [...texts.slice(index + 1), ...glyphs, ...notes]) {
+    for (const other of [...texts.slice(index + 1), ...glyphs]) {
       if (meet(text, other)) found.push(`“${text.words}” and “${other.words}” cover each other`);
     }
   });
@@ -64,8 +63,7 @@ const look = async () => {
 // This counts rounds and frames, and not time, so that a busy machine gets as many as an idle one.
 const until = async test => {
   let rounds = 1000, frames = 150;
-  const together = () => all('.compared .column').every(column => column.dataset.us === one('.clock').dataset.us);
-  do await new Promise(next => setTimeout(next)).then(settled); while (!(test() && together()) && --rounds);
+  do await new Promise(next => setTimeout(next)).then(settled); while (!test() && --rounds);
   // The stage is redrawn after it's resized.
   const fits = svg => Math.abs(svg.viewBox.baseVal.height - svg.parentElement.clientHeight) + Math.abs(svg.viewBox.baseVal.width - svg.parentElement.clientWidth) < 2;
   while (!all('.drawing').every(fits) && --frames) await new Promise(requestAnimationFrame);
@@ -74,20 +72,10 @@ const until = async test => {
 (async () => {
   await until(() => true);
   await look();
-  one('[data-answer] input, .turn [data-answer=right]')?.click();
-  await until(() => !one('.turn') || one('.turn [data-verdict]'));
-  await until(() => !one('[data-go]:disabled'));
-  if (one('[data-go]') && !one('[data-task=search]')) {
-    one('[data-go]').click();
-    await until(() => one('[data-action=play] use[href$=pause], .lesson[data-done=true]'));
-  }
-  if (one('.app[data-playing=true]')) one('[data-action=play]').click();
-  await until(() => one('.app[data-playing=false]'));
   for (let count = 0; count < EVENTS_MAX; count += 1) {
-    // A step can also end where one of the lesson's waits does.
     const moment = () => `${one('.clock').dataset.event} ${one('.clock').dataset.us}`, before = moment();
     const forward = one('[data-action=forward]');
-    if (forward.ariaDisabled === 'true' || one('.lesson[data-done=true]') && count > 12) break;
+    if (forward.ariaDisabled === 'true') break;
     forward.click();
     await until(() => moment() !== before);
     await look();

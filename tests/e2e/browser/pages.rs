@@ -7,13 +7,15 @@ const POSITIONS: &str = "all(arg).map(element => {
     const { x, y, height } = element.getBoundingClientRect();
     return [element.textContent, ...[x, y, height].map(Math.round)];
 })";
+const LESSON_TEXTS: &str = ".screen :is(.lesson-bar > b, h1.aim)";
 
 #[test]
 #[ignore = "takes over 15 seconds"]
 fn the_text_shows_without_webassembly_and_does_not_shift() {
     let pages = [
         ("", "by breaking them", ".hero :is(h1, .lede, .go a), .sec .head h2, .unit:first-of-type h3"),
-        ("lessons/paxos-ballots/", "Paxos", ".lesson h1, .lesson h1 + .prose > p"),
+        ("lessons/raft-election/", "Raft", LESSON_TEXTS),
+        ("lessons/raft-replication/", "Raft", LESSON_TEXTS),
         ("glossary/", "Glossary", "h1, dt"),
     ];
     for screen in [LAPTOP, PHONE] {
@@ -28,6 +30,7 @@ fn the_text_shows_without_webassembly_and_does_not_shift() {
                 page.must_be_accessible(path);
                 assert_eq!(page.value("fetch(one(arg).content).then(got => got.ok)", "[property='og:image']"), true);
                 let before = page.value(POSITIONS, texts);
+                assert!(before[1].is_array(), "/{path} lacks texts: {before}");
                 page.host_loses(None);
                 page.reload();
                 page.see_no("#static");

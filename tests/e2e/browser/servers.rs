@@ -11,7 +11,7 @@ use std::{
 use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::Value;
 
-use crate::{labs::wait_for_code, languages::choose};
+use crate::{first_visit::make_a_move, labs::wait_for_code, languages::choose};
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
@@ -78,8 +78,8 @@ fn open_every_kind_of_page(page: &Page, server: &Server) {
     let go = |path: &str| page.go_to(&format!("{}{path}", server.address));
     page.part("a lesson and its code", || {
         go("lessons/what-can-go-wrong/");
-        page.click(".hand [data-move=release]");
-        page.click(".moves [data-action=rules]");
+        make_a_move(page);
+        page.open_drawer("rules");
         page.click(".rules [data-action=code]");
         page.read(".source", "fx.");
     });
