@@ -9,6 +9,11 @@ use std::{
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
+use crate::walk::{
+    perform,
+    screen::{answer, go_on_until, press_main},
+};
+
 const LESSON: &str = include_str!("../../../lessons/starter/my-lesson/lesson.json");
 const TEXT: &str = include_str!("../../../lessons/starter/my-lesson/en.md");
 
@@ -70,23 +75,24 @@ fn write_lesson(page: &Page, root: &Path) -> String {
     page.see("[data-problems='0']");
     page.press("Escape");
     enter_name(page, "T");
-    page.click("[data-action=teach]");
+    page.use_menu("teach");
     let link = field(page, "lesson-link");
     page.must_be_accessible("the tools for instructors");
     link
 }
 
-/// Answers the question, presses a key on a node's card in the second step, and plays.
-fn solve(page: &Page, link: &str, name: &str, answer: &str, (node, key): (&str, char)) {
+/// Answers the question, and makes a move in the second step.
+fn solve(page: &Page, link: &str, name: &str, prediction: &str, label: &str) {
     open_as_new_visitor(page, link);
     enter_name(page, name);
-    page.click(&format!("[data-answer={answer}] input"));
+    answer(page, prediction);
     page.full_speed();
-    page.click("[data-go]");
-    page.click(".foot [data-next]");
-    page.see("[data-step=bring-it-back]");
-    page.open_card(&format!("[data-node={node}]"));
-    page.press_action(key);
+    go_on_until(page, "the outcome", "main === 'leave'");
+    press_main(page, "leave");
+    page.see("[data-step=bring-it-back] .node-card");
+    let (verb, node) = label.split_once(' ').expect("a verb and a node");
+    perform(page, label);
+    page.node_is(node, if verb == "crash" { "down" } else { "up" });
 }
 
 #[test]
@@ -97,9 +103,9 @@ fn a_lesson_goes_from_the_instructor_to_the_students_and_back() {
         let packed = quorum_scene::link::unpack(link.rsplit('/').next().expect("a payload")).expect("a lesson");
         assert!(packed.contains("crash n2") && !packed.contains("restart n2"), "the link has no solution");
 
-        solve(page, &link, "Ada", "new-leader", ("n1", 'r'));
-        page.click("[data-play]");
-        page.see("[data-goal=reached]");
+        solve(page, &link, "Ada", "new-leader", "restart n1");
+        go_on_until(page, "a leader", "main === 'leave'");
+        page.see("[data-verdict=right]");
         page.until(
             "the run to be saved",
             "JSON.parse(localStorage[arg]).steps['bring-it-back'].done",
@@ -116,7 +122,7 @@ fn a_lesson_goes_from_the_instructor_to_the_students_and_back() {
         let ada = page.downloaded(&hand_ins.join("my-lesson-Ada.json"));
 
         page.look_on(PHONE.still());
-        solve(page, &link, "Bob", "no-leader", ("n3", 'x'));
+        solve(page, &link, "Bob", "no-leader", "crash n3");
         page.click("[data-hint]");
         page.click("[data-action=hand-in]");
         page.read("[data-work=bring-it-back]", "not done yet");
@@ -210,8 +216,8 @@ fn the_check_in_the_page_solves_puzzles_as_the_command_line_does() {
     let lessons = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons"));
     visit("solver", LAPTOP.still(), |page| {
         page.go("#/lesson/what-can-go-wrong?step=amnesia");
-        page.see(".quest:not(:has(.score))");
-        page.click("[data-action=teach]");
+        page.see("[data-step=amnesia] .aim");
+        page.use_menu("teach");
         page.click("[data-action=check]");
         page.read("[data-solved=amnesia] .ways", "“Turn the shop off and on”");
         page.must_be_accessible("the solver's report");
@@ -244,12 +250,12 @@ fn a_run_becomes_a_single_file_lesson_that_can_be_shared_as_a_link() {
         page.drop_text("any-name.json", &lesson);
         page.see("[data-step=my-step]");
         page.reload();
-        page.click("[data-go]");
-        page.see("[data-goal=reached]");
+        go_on_until(page, "the end of the step", "main === 'leave'");
+        page.see("[data-step=my-step][data-done=true]");
         open_as_new_visitor(page, &page.link());
         page.see("[data-step=my-step]");
         assert_eq!(page.digest(), digest);
-        page.click("[data-retry]");
+        page.click("[data-action=try-again]");
         page.node_is("n2", "up");
     });
 }

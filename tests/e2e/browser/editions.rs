@@ -15,7 +15,7 @@ fn a_finished_lesson_stays_finished() {
             page.go("");
             page.read(CARD, "finished");
             page.click(&format!("{CARD} a"));
-            page.see(".lesson[data-step=pay-twice]");
+            page.see(".screen[data-step=pay-twice]");
             assert_eq!(page.value("localStorage[arg]", KEY), stored.to_string());
         });
     }
@@ -28,9 +28,9 @@ fn a_learner_continues_in_the_edition_that_they_began() {
         page.go("");
         page.read(CARD, "3 of 5");
         page.click(&format!("{CARD} a"));
-        page.see(".lesson[data-step=lost-reply]");
+        page.see(".screen[data-step=lost-reply]");
         page.click("[data-action=edition]");
-        page.see(".lesson[data-step=pay-twice]");
+        page.see(".screen[data-step=pay-twice]");
     });
 }
 
@@ -38,14 +38,16 @@ fn a_learner_continues_in_the_edition_that_they_began() {
 fn links_to_an_old_step_and_to_a_run_in_it_open_their_edition() {
     visit("editions-links", LAPTOP.still(), |page| {
         page.go("lessons/what-can-go-wrong/?step=lost-reply");
-        page.see(".lesson[data-step=lost-reply]");
-        page.forward();
+        page.see(".screen[data-step=lost-reply]");
+        let event = page.clock().event;
+        page.press("ArrowRight");
+        page.at_event(event + 1);
         let (link, digest) = (page.link(), page.digest());
         page.value("localStorage.clear()", Value::Null);
         page.go("#/sandbox");
         // Links from before editions have no query.
         page.follow(link.split('?').next().unwrap_or_default());
-        page.see(".lesson[data-step=lost-reply]");
+        page.see(".screen[data-step=lost-reply]");
         assert_eq!(page.digest(), digest);
     });
 }

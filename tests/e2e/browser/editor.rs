@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use crate::{
     class::{empty_folder, enter_name, field},
     search,
+    walk::screen::{answer, go_on_until, press_main},
 };
 
 /// Chooses the option with these words in one of the editor's lists.
@@ -35,7 +36,8 @@ fn titles(page: &Page, expected: &[&str]) {
 
 fn edit_copy(page: &Page, lesson: &str) {
     page.go(&format!("#/lesson/{lesson}"));
-    page.click("[data-action=teach]");
+    page.see("[data-main]");
+    page.use_menu("teach");
     page.click("[data-action=edit]");
     page.click("[data-action=copy-lesson]");
     works(page);
@@ -58,7 +60,7 @@ fn start_lesson(page: &Page) {
 fn write_lesson(page: &Page) {
     write(page, "[name=title]", "Pay twice");
     write(page, "[name=part-goal]", "Make **her** pay.");
-    page.read(".preview .quest b", "her");
+    page.read(".preview .aim b", "her");
     page.click("[name=allow-drop]");
     page.read(".solver li", "Drop: Reply");
     page.must_be_accessible("a puzzle in the editor");
@@ -88,18 +90,18 @@ fn write_lesson(page: &Page) {
 /// Returns the student's hand-in as a link.
 fn solve(page: &Page, link: &str) -> String {
     page.follow(link);
-    page.read("[data-step=puzzle-1]", "Pay twice");
+    page.read("[data-step=puzzle-1] .aim", "Make her pay.");
     page.hurry();
-    page.click("[data-button=button-1]");
+    page.click("[data-move=button-1]");
     // This isn't the search's run, which fires a timer early.
-    page.click(".hand[data-hand='c1>n1 Call#1'] [data-move=release]");
-    page.click(".hand[data-hand='n1>c1 Reply#1'] [data-move=drop]");
-    const GO_ON: &str = "one('.hand [data-move=release], [data-playing=false] [data-continue]')?.click()";
-    page.until("a win", &format!("one('[data-outcome=won]') != null || {GO_ON}"), Value::Null);
-    page.click(".foot [data-next]");
-    page.click("[data-answer=fix-1]");
-    page.click(".foot [data-next]");
-    page.click("[data-answer=answer-2] input");
+    go_on_until(page, "the reply", "one('.in-hand[data-message=\"n1>c1 Reply#1\"]') != null");
+    page.click("[data-move=drop]:enabled");
+    go_on_until(page, "a win", "main === 'leave'");
+    for right in ["fix-1", "answer-2"] {
+        press_main(page, "leave");
+        answer(page, right);
+        go_on_until(page, "the verdict", "main === 'leave'");
+    }
     page.click("[data-action=hand-in]");
     enter_name(page, "Grace");
     field(page, "hand-in-link")
@@ -127,7 +129,7 @@ fn a_lesson_is_written_assigned_solved_and_graded_in_the_page() {
 
         page.follow(frame.split('"').nth(1).expect("an address"));
         page.see("[data-step=puzzle-1]");
-        assert_eq!(page.value("all('.steps, .around').some(it => it.checkVisibility())", Value::Null), false);
+        assert_eq!(page.value("all('.steps, .brand').some(it => it.checkVisibility())", Value::Null), false);
     });
 }
 
@@ -151,7 +153,7 @@ fn a_copy_of_a_lesson_can_be_reordered_undone_downloaded_and_deleted() {
         page.look_on(PHONE.still());
         page.must_fit("the editor");
         page.click("[data-action=preview]");
-        page.see(".preview .hand");
+        page.see(".preview .letter.in-hand");
         page.look_on(LAPTOP.still());
 
         page.download_into(&folder);
@@ -174,17 +176,17 @@ fn a_copy_of_a_lesson_can_be_reordered_undone_downloaded_and_deleted() {
 }
 
 #[test]
-fn the_preview_only_asks_for_a_marked_circle_if_there_is_one() {
+fn the_preview_only_offers_a_card_that_has_a_move() {
     visit("editor-marks", LAPTOP.still(), |page| {
         edit_copy(page, "what-can-go-wrong");
         // No node is down, so none can be restarted.
         page.click("[name=allow-restart]");
-        page.read(".preview .quest ul", "Restart");
-        page.see_no(".preview .has-move");
-        page.read(".preview .tip", "Letting a message pass is free");
+        page.see(".preview [data-move=restart]:disabled");
+        page.see(".preview .node-card");
+        page.see_no(".preview .tap");
         page.click("[name=allow-crash]");
-        page.see(".preview .has-move");
-        page.read(".preview .tip", "Choose a marked circle");
+        page.see(".preview [data-move=crash]:enabled");
+        page.see(".preview [data-node=n1] .tap");
     });
 }
 

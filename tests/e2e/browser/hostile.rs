@@ -4,6 +4,8 @@
 use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::{Value, json};
 
+use crate::walk::screen::read_on;
+
 const LESSON: &str = r#"{ "format": 1, "id": "hostile", "minutes": 5, "scenario": { "protocol": "raft", "servers": 3, "seed": "1" },
   "steps": [{ "watch": { "id": "elect", "start": [], "until": { "leader": {} } } }] }"#;
 /// Ways to put a script into Markdown that still parses.
@@ -33,7 +35,7 @@ A <style>body{display:none}</style> leader.
 #[track_caller]
 fn assert_no_script_ran(page: &Page) {
     assert_eq!(page.value("window.harmed ?? null", Value::Null), Value::Null, "an injected script has run");
-    page.see("[data-action=theme]");
+    page.see("[data-action=theme], [data-action=lesson-menu]");
 }
 
 #[test]
@@ -49,10 +51,14 @@ fn scripts_in_a_lessons_text_are_not_run() {
         assert_no_script_ran(page);
         page.go("#/lesson/hostile");
         page.see("[data-step=elect]");
-        page.read(".lesson", "<script>window.harmed=11</script>");
-        let count_injected = "one('.lesson').querySelectorAll('script, img, iframe, details, style, svg[onload], #trap, [onclick]').length";
-        assert_eq!(page.value(count_injected, Value::Null), 0, "raw HTML has become elements");
-        page.forward();
+        // The drawer has all thoughts at once.
+        read_on(page);
+        page.open_drawer("story");
+        page.read(".story-so-far", "<script>window.harmed=11</script>");
+        let injected = ".screen :is(script, img, iframe, details, style, svg[onload], #trap, [onclick])";
+        assert_eq!(page.count(injected), 0, "raw HTML has become elements");
+        page.press("ArrowRight");
+        page.at_event(1);
         assert_no_script_ran(page);
     });
 }

@@ -67,6 +67,13 @@ pub fn wait_for_results(page: &Page) {
     page.wait_while(RUNNING);
 }
 
+/// Waits until the run has stopped at the violation.
+pub fn wait_for_two_holders(page: &Page) {
+    let holders =
+        "all('[data-playing=false] [data-node^=c]').filter(card => card.textContent.includes('holds the lock'))";
+    page.until("two clients with the lock", &format!("{holders}.length === 2"), Value::Null);
+}
+
 pub fn choose(page: &Page, action: &str) {
     page.click("[data-action=more]");
     page.click(&format!("[data-action={action}]"));
@@ -80,15 +87,16 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
         open_lab(page);
         page.click("[data-action=run-tests]");
         page.read("[data-test=several-clients][data-status=failed]", "both hold the lock");
-        page.read(".lesson .hint", "you don’t need a queue");
+        page.click("[data-hint]");
+        page.read("[data-hint-words]", "you don’t need a queue");
         page.must_be_accessible("a failed test");
         page.hurry();
         page.click("[data-action=watch]");
-        page.read(".broke-line", "both hold the lock");
+        wait_for_two_holders(page);
 
         test(page, SOLUTION, "All 14 tests passed");
-        page.read(".middle", "With your new code, the run on the stage differs");
-        page.see("[data-goal=reached]");
+        page.read(".story, [data-notice]", "With your new code, the run on the stage differs");
+        page.see("[data-done=true] [data-verdict=right]");
         page.click("[data-action=attack]");
         page.see(RUNNING);
         wait_for_results(page);
@@ -100,8 +108,7 @@ fn a_lab_goes_from_the_starter_to_the_grade() {
         wait_for_code(page, "TODO");
         page.click("[data-action=run-tests]");
         page.see("[data-status=failed] .why");
-        page.click("[data-action=lesson-menu]");
-        page.click("[data-action=hand-in]");
+        page.use_menu("hand-in");
         page.click("[name=student]");
         page.type_in("Ada");
         page.download_into(&hand_ins);
@@ -135,7 +142,7 @@ fn a_repair_only_counts_if_it_changes_few_lines() {
         page.go("#/lesson/repair-lock");
         page.store("quorum.programming-language", "go");
         enter_name(page, "Ada");
-        page.see(".lesson");
+        page.see("[data-main]");
         page.show("Code");
         wait_for_code(page, &bug.with);
         page.see_no("[data-action=programming-language]");
@@ -145,12 +152,12 @@ fn a_repair_only_counts_if_it_changes_few_lines() {
         paste(page, SOLUTION);
         page.click("[data-action=run-tests]");
         page.read(".workshop h2", "the limit for a repair is 3");
-        page.see(".lesson[data-done=false]");
+        page.see(".screen[data-done=false]");
 
         let file = bug.file.as_ref().expect("it has a server");
         paste(page, &page.site_file(&format!("lessons/repair-lock/{file}")));
         page.click("[data-action=run-tests]");
-        page.see("[data-goal=reached]");
+        page.see("[data-done=true] [data-verdict=right]");
     });
 }
 
@@ -160,7 +167,7 @@ fn a_class_site_says_that_a_repair_is_not_assigned() {
         page.host_gives(REPAIR, &student_copy(&page.site_file(REPAIR)));
         page.go("#/lesson/repair-lock");
         enter_name(page, "Ada");
-        page.see(".lesson");
+        page.see("[data-main]");
         page.show("Code");
         page.read(".workshop", "hasn’t assigned this repair task");
     });
@@ -172,12 +179,12 @@ fn a_hand_in_has_untested_code_and_the_help_that_was_used() {
     visit("lab-untested", LAPTOP.still(), |page| {
         open_lab(page);
         page.click("[data-action=run-tests]");
-        page.click(".lesson .hint summary");
+        page.read("[data-hint]", "New hint");
+        page.click("[data-hint]");
         choose(page, "show-solution");
         page.click("[data-action=own-code]");
         write(page, SOLUTION);
-        page.click("[data-action=lesson-menu]");
-        page.click("[data-action=hand-in]");
+        page.use_menu("hand-in");
         page.read("[data-work=lock]", "with the code in your editor");
         page.download_into(&folder);
         enter_name(page, "Ada");
@@ -251,10 +258,23 @@ fn the_page_and_the_command_line_find_the_same_run() {
             page.click("[data-action=watch]");
             page.see("[data-playing=true]");
             page.press("End");
-            page.read(".broke-line", "both hold the lock");
+            wait_for_two_holders(page);
             let printed = quorum(&root, &["node", command, "lock.js", "--contract", "lock"]);
             assert!(printed.contains(why.trim_end_matches('.')) && printed.contains(&page.digest()), "{printed}");
         }
+    });
+}
+
+#[test]
+fn a_watched_run_names_its_violation_where_it_stops() {
+    visit("lab-violation", LAPTOP.still(), |page| {
+        open_short_lab(page);
+        page.click("[data-action=run-tests]");
+        wait_for_results(page);
+        page.hurry();
+        page.click("[data-action=watch]");
+        wait_for_two_holders(page);
+        page.read(".step-view > :not(.workshop)", "both hold the lock");
     });
 }
 
@@ -270,8 +290,8 @@ fn bad_code_shows_an_error_and_the_page_keeps_working() {
         ] {
             test(page, &SOLUTION.replace("const isNew", &format!("{statement} const isNew")), message);
             page.forward();
-            page.read(".middle", "stopped by an error");
-            page.click("[data-retry]");
+            page.read(".scene", "stopped by an error");
+            page.click("[data-action=retry]:enabled");
         }
         page.read(".workshop dl", "request(\"c1\", {\"id\":1,\"kind\":\"acquire\"})");
         page.click("[data-action=go-to-line]");
@@ -292,14 +312,14 @@ fn the_editor_autocompletes_the_api_and_ignores_page_shortcuts() {
         write(page, "// Mine\n");
         page.type_in("m; this.setT");
         wait_for_code(page, "Calls timer(name) once");
-        page.see_no(".middle .actions, [data-playing=true]");
+        page.see_no(".narration .actions, [data-playing=true]");
         page.press("Enter");
         wait_for_code(page, "this.setTimer(name, ms)");
         choose(page, "show-solution");
         wait_for_code(page, "queue[0] holds the lock");
         page.click("[data-action=run-tests]");
         page.read(".workshop h2", "All 2 tests passed");
-        page.see("[data-goal=open]");
+        page.see("[data-done=false] .aim:not([data-verdict])");
         page.click("[data-action=own-code]");
         wait_for_code(page, "this.setTimer(name, ms)");
     });

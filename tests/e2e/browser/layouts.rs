@@ -1,18 +1,24 @@
 //! A lesson at a linked step, on a projector, in a frame and on paper.
 
-use quorum_e2e::{LAPTOP, Screen, visit};
+use quorum_e2e::{LAPTOP, Page, Screen, visit};
 use serde_json::Value;
+
+use crate::walk::screen::{must_be_readable, prepare, read_on};
+
+/// What the audience of a lecture sees: the step, the event, the narrator's words and the main button.
+const SLIDE: &str = "[one('.screen').dataset.step, one('.screen').dataset.event,
+    ...['.aim', '.thought', '[data-main]'].map(css => one(css).textContent)].join(' | ')";
 
 #[test]
 fn a_link_opens_any_step() {
     visit("step-link", LAPTOP.still(), |page| {
         page.go("lessons/raft-election/?step=crash-the-leader&edition=1");
         page.see("[data-step=crash-the-leader]");
-        page.click("[data-action=share]");
+        page.use_menu("share");
         page.until("the same link", "one('[name=step-link]').value === location.href", Value::Null);
         // This quiz is about the previous step's run.
         page.go("#/lesson/raft-election?step=one-leader-a-term");
-        page.see("[data-node=n3][data-role=leader]");
+        page.read("[data-node=n3] .head", "leads term 1");
         page.see("[data-step=one-leader-a-term]");
         assert_eq!(page.count(".steps .done"), 0);
         page.go("#/lesson/raft-election?step=gone&edition=1");
@@ -21,54 +27,139 @@ fn a_link_opens_any_step() {
 }
 
 #[test]
-fn a_lecture_advances_one_caption_at_a_time_and_saves_nothing() {
+fn each_press_in_a_lecture_has_a_caption_of_its_own() {
+    visit("lecture-captions", LAPTOP.still(), |page| {
+        page.go("lessons/raft-election/?edition=1&lecture");
+        read_on(page);
+        for caption in ["timer expired first", "n1 votes for"] {
+            page.press("ArrowRight");
+            page.read("[data-playing=false] .thought", caption);
+        }
+    });
+}
+
+#[test]
+fn a_lecture_advances_with_keys_and_saves_nothing() {
     visit("lecture", LAPTOP.still(), |page| {
         page.go("lessons/raft-election/?edition=1");
-        page.click("[data-action=teach]");
+        page.see("[data-main]");
+        page.use_menu("teach");
         page.click("[data-action=lecture]");
-        page.see("[data-layout=lecture] [data-step=first-leader]");
-        for (key, caption) in [("ArrowRight", "starts an election"), ("ArrowRight", "votes for")] {
-            page.press(key);
-            page.read(".app[data-playing=false] .story", caption);
+        page.see("[data-layout=lecture][data-step=first-leader]");
+        read_on(page);
+        for event in [1, 2] {
+            page.press("ArrowRight");
+            page.see(&format!(".screen[data-playing=false][data-event='{event}']"));
         }
         page.must_be_accessible("a lecture");
         page.press("n");
-        page.click("[data-answer=never] input");
+        page.see("[data-step=one-leader-a-term]");
+        read_on(page);
+        // After a click on an answer, the arrow key tries it, and doesn't choose the next one.
+        page.click("[data-answer=never]");
+        page.press("ArrowRight");
         page.see("[data-verdict=right]");
+        read_on(page);
         page.press("ArrowRight");
         page.see("[data-step=crash-the-leader]");
         assert_eq!(page.count("[data-go-step]:disabled"), 0);
         assert_eq!(page.value("Object.keys(localStorage).some(key => key.includes('raft'))", Value::Null), false);
         page.click("[data-action=exit]");
-        page.see(".app:not([data-layout]) [data-step=crash-the-leader]");
+        page.see(".screen:not([data-layout])[data-step=crash-the-leader]");
     });
+}
+
+fn press_on_until(page: &Page, result: &str) {
+    for _ in (0..60).take_while(|_| page.count(result) == 0) {
+        page.press("ArrowRight");
+        page.see(".screen[data-playing=false]");
+    }
+    page.see(result);
+}
+
+/// Shows the outcome of a prediction in a lecture, without choosing an answer.
+fn show_prediction(page: &Page) {
+    page.go("lessons/paxos-one-value/?step=only-n3-is-up&lecture");
+    page.see("[data-step=only-n3-is-up] .node-card");
+    page.full_speed();
+    press_on_until(page, "[data-step=only-n3-is-up][data-done=true]");
 }
 
 #[test]
 fn one_key_gets_through_a_prediction_a_task_and_a_quiz() {
     visit("remote", LAPTOP.still(), |page| {
-        page.go("lessons/paxos-one-value/?step=only-n3-is-up&lecture");
-        page.see("[data-step=only-n3-is-up]");
-        page.full_speed();
-        for result in ["[data-answer=promised].correct", "[data-goal=reached]", "[data-answer=ballot].correct"] {
-            for _ in (0..60).take_while(|_| page.count(result) == 0) {
-                page.press("ArrowRight");
-                page.see(".app[data-playing=false]");
-            }
-            page.see(result);
+        show_prediction(page);
+        page.read(".thought", "Make a promise,");
+        for step in ["bring-one-back", "after-phase-1"] {
+            press_on_until(page, &format!("[data-step={step}] [data-verdict=right]"));
         }
     });
+}
+
+#[test]
+fn a_prediction_that_nobody_made_is_not_called_wrong() {
+    visit("remote-verdict", LAPTOP.still(), |page| {
+        show_prediction(page);
+        assert_eq!(page.count("[data-verdict=wrong]"), 0, "{}", page.text(".narrator"));
+    });
+}
+
+/// Presses a key of a presentation remote, and returns the slide at which the lecture waits next.
+fn turn_page(page: &Page, key: &str) -> Value {
+    const PRESS: &str = "document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key: arg, bubbles: true, cancelable: true }))";
+    let before = page.value(SLIDE, Value::Null);
+    page.value(PRESS, key);
+    let has_changed = format!("one('.screen').dataset.playing === 'false' && {SLIDE} !== arg");
+    page.until(&format!("{key} to leave {before}"), &has_changed, before);
+    page.value(SLIDE, Value::Null)
+}
+
+/// Pages down from the start of a step until `goal` appears. Then checks that Page Up shows the same slides in reverse.
+fn page_down_and_up(name: &str, step: &str, goal: &str) {
+    visit(name, LAPTOP.still(), |page| {
+        page.go(&format!("lessons/raft-election/?edition=1&step={step}&lecture"));
+        page.see(&format!("[data-step={step}] .node-card"));
+        page.full_speed();
+        let mut slides = vec![page.value(SLIDE, Value::Null)];
+        while page.count(goal) == 0 {
+            assert!(slides.len() < 60, "Page Down doesn't reach {goal}: {slides:#?}");
+            slides.push(turn_page(page, "PageDown"));
+        }
+        for (index, slide) in slides.iter().enumerate().rev().skip(1) {
+            assert_eq!(turn_page(page, "PageUp"), *slide, "slide {index} of {slides:#?}");
+        }
+    });
+}
+
+#[test]
+fn page_up_undoes_each_page_down_within_a_step() {
+    page_down_and_up("lecture-back", "first-leader", "[data-main=leave]");
+}
+
+#[test]
+fn page_up_right_after_a_move_returns_to_the_last_thought() {
+    page_down_and_up("lecture-back-move", "crash-the-leader", "[data-status=down]");
+}
+
+/// The way leads from a run through a quiz to a step with a run of its own.
+#[test]
+fn page_up_undoes_each_page_down_across_the_start_of_a_step() {
+    page_down_and_up("lecture-back-steps", "first-leader", "[data-step=crash-the-leader]");
 }
 
 /// The second size is a Full HD screen at 200% zoom.
 #[test]
 fn a_frame_and_a_zoomed_projector_have_the_stage_next_to_the_text() {
-    const BESIDE: &str = "(box => box.height >= 300 && box.width >= 500 && box.bottom < innerHeight
-        && box.left >= one('.lesson').getBoundingClientRect().right)(one('.drawing').getBoundingClientRect())";
+    const BESIDE: &str = "((box, text) => box.height >= 300 && box.width >= innerWidth / 2 && box.bottom <= innerHeight
+        && (box.left >= text.right || box.right <= text.left))
+        (...['.scene', '.narration'].map(css => one(css).getBoundingClientRect()))";
     for (width, height, query) in [(800, 640, "&embed"), (960, 480, "")] {
         visit("low-screen", Screen { width, height, ..LAPTOP.still() }, |page| {
             page.go(&format!("lessons/raft-election/?edition=1{query}"));
             page.until("a large stage next to the text", BESIDE, Value::Null);
+            prepare(page);
+            read_on(page);
+            must_be_readable(page);
             page.must_fit("the lesson");
             page.must_be_accessible("the lesson");
             assert_eq!(page.count("[data-action=exit][target=_blank]"), u64::from(!query.is_empty()));
@@ -82,7 +173,7 @@ fn only_the_answer_key_has_answers() {
         for (query, answers, solutions) in [("handout", 0, 0), ("answer-key", 5, 3)] {
             page.go(&format!("#/lesson/raft-election?edition=1&{query}"));
             page.read("h1", if answers > 0 { "Answer key" } else { "Raft" });
-            page.until("all pictures", "all('figure .drawing').length === 8", Value::Null);
+            page.until("all pictures", "all('figure:has(.node-card)').length === 8", Value::Null);
             assert_eq!(
                 ["[data-printed]", "[data-right]", ".solution"].map(|css| page.count(css)),
                 [10, answers, solutions]

@@ -4,6 +4,11 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::{Value, json};
 
+use crate::walk::{
+    perform,
+    screen::{go_on_until, press_main, read_on},
+};
+
 const JSON: &str = include_str!("../../fixtures/lessons/try-it/lesson.json");
 const TEXT: &str = include_str!("../../fixtures/lessons/try-it/en.md");
 
@@ -14,83 +19,68 @@ fn open_at(page: &Page, step: &str, done: &[&str]) {
     let progress = json!({ "format": 2, "done": done, "open": step }).to_string();
     page.store("quorum.progress.try-it", &progress);
     page.go("#/lesson/try-it");
-    page.see(&format!("[data-step={step}]"));
+    page.see(&format!("[data-step={step}] .node-card"));
 }
 
-/// Checks that two elements don't overlap.
-fn assert_no_overlap(page: &Page, one: &str, other: &str) {
-    let script = "(() => { const [a, b] = arg.map(css => one(css).getBoundingClientRect());
-        return a.right <= b.left || b.right <= a.left || a.bottom <= b.top || b.bottom <= a.top; })()";
-    assert_eq!(page.value(script, json!([one, other])), true, "{one} covers {other}");
+/// Moves the cursor by one event with an arrow key.
+fn step(page: &Page, key: &str) {
+    let event = page.clock().event;
+    page.press(key);
+    page.at_event(if key == "ArrowLeft" { event - 1 } else { event + 1 });
 }
 
 #[test]
-fn notes_appear_next_to_their_subject() {
+fn the_narrator_says_each_note_at_its_event() {
+    const STANDS: &str = "The ring of n3 ran out, so it stands for election.";
     visit("notes", LAPTOP.still(), |page| {
         open_at(page, "notes", &[]);
-        page.see_no("[data-note]");
-        page.play();
-        // Playback holds for a moment, so that the note can be read.
-        page.see("[data-note=stands]");
-        page.pause();
-        page.at_cursor("fire n3 election");
-        page.read("[data-note=stands]", "stands for election");
-        assert_no_overlap(page, "[data-note=stands]", "[data-node=n3] .node-body");
-        page.see("line.tether[x1]");
-        // The note also appears in the lesson pane, and is announced to screen readers.
-        page.read("[data-note-words=stands]", "At n3");
-        page.read("[data-announcement]", "At n3: The ring of n3 ran out, so it stands for election.");
+        assert_eq!(page.text(".thought"), "Press play.");
+        press_main(page, "run");
+        // Time waits, so that the note can be read. Screen readers announce it.
+        page.read("[data-playing=false] [aria-live=polite] .thought", STANDS);
+        page.at_event(1);
+        page.see("[data-node=n3].subject-of-news");
 
-        page.forward();
-        page.see("[data-note=asked]");
-        page.see_no("[data-note=stands]");
-        page.read("[data-note-words=asked]", "RequestVote#1 from n3 to n1");
+        step(page, "ArrowRight");
+        assert_eq!(page.text(".thought"), "This RequestVote asks n1 for its vote.");
         // Stepping back shows the earlier note again.
-        page.back();
-        page.see("[data-note=stands]");
-        page.see_no("[data-note=asked]");
-        page.back();
-        page.see_no("[data-note]");
-        page.see_no("[data-note-words]");
-        page.until("the announcement to be cleared", "one('[data-announcement]').textContent === ''", Value::Null);
+        step(page, "ArrowLeft");
+        assert_eq!(page.text(".thought"), STANDS);
+        step(page, "ArrowLeft");
+        assert!(!page.text(".thought").contains(STANDS));
     });
 }
 
-#[test]
-fn closing_a_note_by_keyboard_keeps_its_text_in_the_lesson() {
-    visit("notes-closed", LAPTOP.still(), |page| {
-        open_at(page, "notes", &[]);
-        page.forward();
-        page.see("[data-note=stands]");
-        page.tab_to("[data-note=stands] button");
-        page.press("Enter");
-        page.see_no("[data-note=stands]");
-        page.focus_on("[data-node=n3]");
-        page.read("[data-note-words=stands]", "stands for election");
-        page.must_be_accessible("a note's text");
-    });
+/// Steps through the first step until its hint is offered.
+fn earn_hint(page: &Page) {
+    open_at(page, "notes", &[]);
+    page.value("one('[data-main]').focus()", Value::Null);
+    while page.count("[data-node] .head:has([href$=crown])") == 0 {
+        assert_eq!(page.count("[data-hint]"), 0, "there is no leader yet");
+        assert!(page.clock().event < 30, "a leader is elected");
+        step(page, "ArrowRight");
+    }
+    page.read("[data-hint]", "New hint");
 }
 
-/// A hint is announced to screen readers, doesn't take the focus, and only opens on request.
+/// A hint doesn't take the focus, and only opens on request.
 #[test]
 fn a_hint_is_offered_when_its_condition_is_true() {
     visit("hints", LAPTOP.still(), |page| {
-        open_at(page, "notes", &[]);
-        page.value("one('[data-action=forward]').focus()", Value::Null);
+        earn_hint(page);
         page.see_no("[data-hint-words]");
-        while page.leader().is_none() {
-            let at = page.clock().event;
-            page.press("Enter");
-            page.at_event(at + 1);
-        }
-        page.see("[data-hint-words=leader] summary");
-        page.see_no("[data-hint-words=leader] p");
-        page.read("[data-announcement]", "There’s a new hint.");
-        page.focus_on("[data-action=forward]");
-        page.press("ArrowLeft");
-        page.click("[data-hint-words=leader] summary");
-        page.see("[data-hint-words=leader] p");
-        page.read("[data-hint-words=leader]", "There is a leader.");
+        page.focus_on("[data-main]");
+        step(page, "ArrowLeft");
+        page.click("[data-hint]");
+        page.read("[data-hint-words]", "There is a leader.");
+    });
+}
+
+#[test]
+fn a_new_hint_is_announced_to_screen_readers() {
+    visit("hints-announced", LAPTOP.still(), |page| {
+        earn_hint(page);
+        page.read("[aria-live=polite], [role=status]", "hint");
     });
 }
 
@@ -99,25 +89,23 @@ fn a_hint_is_offered_when_its_condition_is_true() {
 fn a_phone_shows_notes_below_the_stage() {
     visit("notes-phone", PHONE.still(), |page| {
         open_at(page, "notes", &[]);
-        page.forward();
-        page.read("[data-note-words=stands]", "The ring of n3 ran out");
-        page.see("[data-note-words=stands]");
+        step(page, "ArrowRight");
+        page.read(".thought", "The ring of n3 ran out");
+        page.see(".thought");
         page.see("[data-node=n3]");
-        page.see_no(".bubble");
+        let is_below = "one('.thought').getBoundingClientRect().top >= one('.scene').getBoundingClientRect().bottom";
+        assert_eq!(page.value(is_below, Value::Null), true);
         page.must_fit("a note on a phone");
         page.must_be_accessible("a note on a phone");
     });
 }
 
-fn fire(page: &Page, node: &str) {
-    page.click(&format!("[data-inspect={node}]"));
-    page.click(&format!(".acts [data-act='fire {node} election']"));
-    page.just_did(&format!("fire {node} election"));
-}
-
-fn deliver(page: &Page, message: &str) {
-    page.open_card(&format!("[data-message='{message}']"));
-    page.press_action('d');
+fn make_moves(page: &Page, labels: &[&str]) {
+    for label in labels {
+        let event = page.clock().event;
+        perform(page, label);
+        page.at_event(event + 1);
+    }
 }
 
 /// Elects two leaders in one term. Also checks the message for going over budget.
@@ -125,67 +113,56 @@ fn deliver(page: &Page, message: &str) {
 fn a_property_is_broken_within_its_budget() {
     visit("break", LAPTOP.still(), |page| {
         open_at(page, "two-leaders", &["notes"]);
-        page.see("[data-task=break][data-holds=true][data-within=true]");
-        page.read("[data-task=break]", "Election safety");
-        page.read("[data-budget=fires]", "0 of 2");
-        page.see_no("[data-retry]");
-        page.show("Inspector");
-        fire(page, "n1");
-        page.read("[data-budget=fires]", "1 of 2");
-        page.see("[data-retry]");
-        deliver(page, "n1>n2 RequestVote#1");
-        deliver(page, "n2>n1 Vote#1");
-        page.read("[data-budget=deliveries]", "2 of 4");
-        fire(page, "n3");
+        page.read(".aim:not([data-verdict])", "Two leaders of one term.");
+        page.read("[data-move=fire]", "2 left");
+        page.see("[data-action=retry]:disabled");
+        make_moves(page, &["fire n1 election"]);
+        page.read("[data-move=fire]", "1 left");
+        page.see("[data-action=retry]:enabled");
+        make_moves(page, &["deliver n1>n2 RequestVote#1", "deliver n2>n1 Vote#1"]);
+        page.read("[data-move=deliver]", "2 left");
         // The budget allows one drop, so the second is too many.
-        for message in ["n3>n1 RequestVote#1", "n3>n2 RequestVote#1"] {
-            page.open_card(&format!("[data-message='{message}']"));
-            page.press_action('x');
-        }
-        page.see("[data-task=break][data-within=false]");
-        page.read("[data-budget=drops]", "2 of 1");
-        page.read("[data-budget=drops]", "1 over budget");
-        page.read("[data-task=break] [data-verdict=wrong]", "You went over budget.");
+        make_moves(page, &["fire n3 election", "drop n3>n1 RequestVote#1", "drop n3>n2 RequestVote#1"]);
+        page.see("[data-verdict=wrong]");
+        page.read("[data-move=drop]", "0 left");
+        page.read(".thought", "You went over budget.");
         page.must_be_accessible("an overspent budget");
         // Stepping back brings the run within budget again.
         page.back();
-        page.see("[data-task=break][data-within=true]");
+        page.see(".aim:not([data-verdict])");
         page.back();
-        page.read("[data-budget=drops]", "0 of 1");
-        deliver(page, "n3>n4 RequestVote#1");
-        deliver(page, "n4>n3 Vote#1");
-        page.see("[data-task=break][data-holds=false][data-within=true]");
-        page.read("[data-task=break]", "You broke the property with 6 manual actions.");
-        page.read("[data-task=break]", "That’s the best known score.");
-        page.see("[data-step=two-leaders][data-done=true]");
-        page.see("[data-goal=reached]");
+        page.read("[data-move=drop]", "1 left");
+        make_moves(page, &["deliver n3>n4 RequestVote#1", "deliver n4>n3 Vote#1"]);
+        page.read("[data-verdict=right]", "You broke it with 6 moves!");
+        assert!(page.text(".thought").starts_with("Two and two are four"), "no better score is known");
+        page.see("[data-step=two-leaders][data-done=true] [data-main=leave]");
         page.must_be_accessible("a broken property");
         page.back();
         page.see("[data-step=two-leaders][data-done=true]");
-        page.read("[data-task=break]", "Your best so far: 6 manual actions.");
-        page.click("[data-retry]");
+        page.click("[data-action=retry]");
         page.at_event(0);
-        page.read("[data-budget=fires]", "0 of 2");
-        page.see(".foot [data-next]");
+        page.read("[data-move=fire]", "2 left");
+        page.see("[data-go-step=by-hand]:enabled");
+        let best = "JSON.parse(localStorage[arg]).best['two-leaders'] === 6";
+        page.until("the best score to be kept", best, "quorum.progress.try-it");
     });
 }
 
-/// Controls that a step doesn't allow are hidden, with an explanation. Their shortcuts show an error.
+/// Controls that a step doesn't allow are hidden, in the drawer too.
 #[test]
 fn a_step_only_offers_the_controls_it_allows() {
     visit("controls", LAPTOP.still(), |page| {
+        let moves = || page.value("all('[data-move]').map(move => move.dataset.move)", Value::Null);
         open_at(page, "two-leaders", &["notes"]);
-        page.read("[data-controls]", "Fire timer, Deliver now, Drop");
-        page.show("Inspector");
-        page.see(".acts [data-act='fire n1 election']");
-        page.see_no(".acts [data-act='crash n1']");
-        page.open_card("[data-node=n2]");
-        page.see(".card [data-shortcut=t]");
-        page.see_no(".card [data-shortcut=x]");
-        page.read(".card [data-barred]", "Fire timer, Deliver now, Drop");
+        assert_eq!(moves(), json!(["fire", "deliver", "drop"]));
+        page.click("[data-node=n2] .tap");
+        page.read("[data-move=fire]:enabled", "n2");
+        assert_eq!(moves(), json!(["fire", "deliver", "drop"]));
         page.must_be_accessible("a card with restricted controls");
         page.press("x");
-        page.read(".toast", "You can only use fire, deliver and drop.");
+        page.open_drawer("state");
+        page.see(".acts [data-act='fire n2 election']");
+        page.see_no(".acts [data-act='crash n2']");
         page.at_event(0);
         page.node_is("n2", "up");
     });
@@ -195,11 +172,12 @@ fn a_step_only_offers_the_controls_it_allows() {
 fn a_step_switches_to_manual_mode() {
     visit("step-mode", LAPTOP.still(), |page| {
         open_at(page, "by-hand", &["notes", "two-leaders"]);
-        page.see("[data-action=manual][aria-pressed=true]");
-        page.see_no("[data-controls]");
-        page.click("[data-go]");
+        page.see(".narration .actions");
+        page.see_no("[data-move]");
+        page.read("[data-main=start]", "Crash n1");
+        go_on_until(page, "the end of the step", "main === 'leave'");
         page.node_is("n1", "down");
-        page.see(".lesson[data-done=true]");
+        page.see(".screen[data-done=true]");
     });
 }
 
@@ -220,12 +198,8 @@ fn every_part_is_accessible() {
             {
                 open_at(page, step, done);
                 page.must_be_accessible(&format!("the step {step}"));
-                if screen.width < LAPTOP.width {
-                    page.show("Stage");
-                    page.must_be_accessible(&format!("the stage of {step}"));
-                }
                 page.go("#/nowhere");
-                page.see_no(".lesson");
+                page.see_no(".screen");
             }
         });
     }
@@ -250,19 +224,22 @@ fn html_and_unsafe_links_in_a_lesson_have_no_effect() {
         page.see("[data-card=try-it] a[title*=Summary]");
         page.go("#/lesson/try-it");
         page.see("[data-step=notes]");
-        page.read(".lesson .prose", "a fine link");
-        page.see(".lesson .prose a[href='https://example.org/']");
+        // The drawer has all thoughts at once.
+        read_on(page);
+        page.open_drawer("story");
+        page.read(".story-so-far", "a fine link");
+        page.see(".story-so-far a[href='https://example.org/']");
         // The unsafe links are plain text. Only the safe one is still a link.
-        page.read(".lesson .prose", "out");
-        let links = page.value("all('.lesson .prose a').map(one => one.getAttribute('href'))", Value::Null);
+        page.read(".story-so-far", "out");
+        let links = page.value("all('.story-so-far a').map(one => one.getAttribute('href'))", Value::Null);
         assert_eq!(links, json!(["https://example.org/"]));
         page.read("[data-notice]", "try-it/en.md, line 4: the link to “javascript:");
         page.value(
-            "all('.lesson .prose *').forEach(one => one.click && one.tagName !== 'A' && one.click())",
+            "all(':is(.thought, .story-so-far) *').forEach(one => one.click && !one.closest('a') && one.click())",
             Value::Null,
         );
         assert_eq!(page.value("window.owned ?? null", Value::Null), Value::Null, "a script in the lesson ran");
-        assert_eq!(page.count(".lesson :is(script, iframe, img, svg[onload])"), 0);
+        assert_eq!(page.count(".screen :is(script, iframe, img, svg[onload])"), 0);
         page.go("#/");
         page.read("[data-card=raft-election]", "Raft: electing a leader");
     });

@@ -6,7 +6,7 @@ use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 
 use crate::{
     class::{empty_folder, quorum},
-    labs::wait_for_results,
+    labs::{wait_for_results, wait_for_two_holders},
     servers::Server,
 };
 
@@ -39,10 +39,10 @@ fn the_lab_shows_the_api_in_the_chosen_language() {
         choose("go");
         page.reload();
         page.read(".local-setup", "quorum node new lab-at-most-once --language go");
-        page.read(".lesson", "s.Disk");
+        page.read(".thought", "s.Disk");
         page.must_be_accessible("the setup for Go");
         choose("");
-        page.read(".lesson", "this.disk");
+        page.read(".thought", "this.disk");
         page.click("[data-action=run-tests]");
         follow_first_line(page, "this.reply(");
     });
@@ -59,17 +59,17 @@ fn a_failing_run_opens_without_its_program() {
             page.drop_paths(&[&folder.join("violation.json")]);
             page.read(".listing", "── server.py ──");
             page.click("[data-action=run-code]");
-            page.read(".middle", "holds");
+            page.read(".scene, .story", "holds");
             page.show("Code");
             page.read(".workshop .why", "both hold the lock");
             follow_first_line(page, "self.reply(");
             page.must_fit("a recorded program");
             page.must_be_accessible("a recorded program");
             page.click(".code-recap details [data-action=show-event]");
-            page.read(".clock", "event 1 of");
+            page.at_event(1);
             page.show("Code");
             page.click("[data-action=rewind]");
-            page.read(".clock", "event 0 of");
+            page.at_event(0);
         });
     }
 }
@@ -85,15 +85,15 @@ fn a_served_program_is_tested_again_when_it_changes() {
         page.read("[data-test=several-clients][data-status=failed]", "both hold the lock");
         page.hurry();
         page.click("[data-action=watch]");
-        page.read(".broke-line", "both hold the lock");
+        wait_for_two_holders(page);
         save("if if");
         page.read(".workshop .tests", "SyntaxError");
         save(SOLUTION);
         page.see("[data-test=several-clients][data-status=passed]");
         wait_for_results(page);
-        page.see("[data-goal=reached]");
+        page.see("[data-done=true] [data-verdict=right]");
         // Only the new program has a queue, so the stage has called it.
-        page.read(".middle", "queue");
+        page.read(".scene", "queue");
         page.must_be_accessible("a live program");
     });
 }

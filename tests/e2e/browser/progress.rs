@@ -3,6 +3,8 @@
 use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::Value;
 
+use crate::walk::screen::{answer, go_on_until, press_main};
+
 const KEY: &str = "quorum.progress.raft-election";
 const CARD: &str = "[data-card=raft-election]";
 
@@ -15,17 +17,23 @@ fn store(page: &Page, text: &str) {
     page.value("localStorage.setItem(arg[0], arg[1])", serde_json::json!([KEY, text]));
 }
 
+/// Plays the open step to its end.
+fn play_step(page: &Page) {
+    go_on_until(page, "the end of the step", "main === 'leave'");
+}
+
+fn leave_step(page: &Page) {
+    play_step(page);
+    press_main(page, "leave");
+}
+
 /// Completes the lesson's first two steps.
 fn complete_two_steps(page: &Page) {
     page.go("#/lesson/raft-election?edition=1");
     page.see("[data-step=first-leader]");
-    for _ in 0..5 {
-        page.press("]");
-    }
-    page.play();
-    page.see(".foot [data-next]");
-    page.click(".foot [data-next]");
-    page.click("[data-answer=never] input");
+    page.full_speed();
+    leave_step(page);
+    answer(page, "never");
     page.see("[data-step=one-leader-a-term][data-done=true]");
 }
 
@@ -45,7 +53,7 @@ fn progress_survives_a_reload_and_a_closed_tab() {
         page.reload();
         page.see("[data-step=one-leader-a-term][data-done=true]");
 
-        page.click(".foot [data-next]");
+        page.click("[data-go-step=crash-the-leader]");
         page.see("[data-step=crash-the-leader]");
         page.in_new_tab("#/lesson/raft-election?edition=1");
         page.see("[data-step=crash-the-leader]");
@@ -64,11 +72,11 @@ fn a_wrong_first_answer_survives_a_reload() {
         store(page, r#"{"format":2,"done":["first-leader"],"open":"one-leader-a-term"}"#);
         page.reload();
         page.see("[data-step=one-leader-a-term]");
-        page.click("[data-answer=timers] input");
+        answer(page, "timers");
         page.see("[data-verdict=wrong]");
         page.reload();
         page.see("[data-step=one-leader-a-term][data-done=false]");
-        page.click("[data-answer=never] input");
+        answer(page, "never");
         page.see("[data-step=one-leader-a-term][data-done=true]");
         page.see(".steps [data-go-step=one-leader-a-term][aria-label*=wrong]");
     });
@@ -82,9 +90,9 @@ fn two_tabs_do_not_overwrite_each_others_progress() {
         // Meanwhile another tab went further.
         let further = r#"{"format":2,"done":["first-leader","one-leader-a-term","crash-the-leader","split-vote"],"open":"cut-off-a-minority"}"#;
         store(page, further);
-        page.click(".foot [data-next]");
+        leave_step(page);
         page.see("[data-step=crash-the-leader]");
-        page.click("[data-go]");
+        play_step(page);
         page.see("[data-step=crash-the-leader][data-done=true]");
         let text = stored(page, KEY).unwrap_or_default();
         assert!(text.contains("split-vote"), "the other tab's progress was lost: {text}");
@@ -119,7 +127,7 @@ fn older_progress_is_read() {
         page.see("[data-step=one-leader-a-term][data-done=false]");
         page.see(".steps .done [data-go-step=heal]:enabled");
         page.see(".steps [data-go-step=crash-the-leader]:disabled");
-        page.click("[data-answer=never] input");
+        answer(page, "never");
         page.see("[data-step=one-leader-a-term][data-done=true]");
         let text = stored(page, KEY).unwrap_or_default();
         assert!(text.contains("gone-by-now") && text.contains("heal"), "some progress was lost: {text}");
@@ -156,9 +164,6 @@ fn a_reset_from_the_card_can_be_undone() {
 #[test]
 fn starting_a_lesson_over_asks_for_confirmation() {
     visit("progress-started-over", LAPTOP.still(), |page| {
-        page.go("#/lesson/raft-election?edition=1");
-        page.see("[data-step=first-leader]");
-        page.see_no("[data-action=lesson-menu]");
         complete_two_steps(page);
         page.tab_back_to("[data-action=lesson-menu]");
         page.press("Enter");
@@ -167,15 +172,16 @@ fn starting_a_lesson_over_asks_for_confirmation() {
         page.read("dialog[open]", "This deletes your progress");
         page.press("Escape");
         page.see_no("dialog");
-        page.focus_on("[data-action=forget]");
         page.see("[data-step=one-leader-a-term][data-done=true]");
 
+        page.tab_back_to("[data-action=lesson-menu]");
+        page.press("Enter");
+        page.tab_to("[data-action=forget]");
         page.press("Enter");
         page.tab_to("[data-action=start-over]");
         page.press("Enter");
         page.see_no("dialog");
         page.see("[data-step=first-leader][data-done=false]");
-        page.focus_on(".lesson h1");
         page.at_event(0);
         assert_eq!(stored(page, KEY), None);
         page.see_no(".steps .done");
@@ -184,6 +190,30 @@ fn starting_a_lesson_over_asks_for_confirmation() {
         // New progress is saved again.
         complete_two_steps(page);
         assert!(stored(page, KEY).is_some_and(|text| text.contains("one-leader-a-term")));
+    });
+}
+
+#[test]
+fn keeping_the_progress_returns_the_focus_to_the_menu() {
+    visit("progress-kept-focus", LAPTOP.still(), |page| {
+        page.open_step("raft-election", &["first-leader"], "one-leader-a-term");
+        page.tab_back_to("[data-action=lesson-menu]");
+        page.press("Enter");
+        page.tab_to("[data-action=forget]");
+        page.press("Enter");
+        page.see("dialog[open]");
+        page.press("Escape");
+        page.focus_on("[data-action=lesson-menu]");
+    });
+}
+
+#[test]
+fn starting_a_lesson_over_moves_the_focus_to_its_first_step() {
+    visit("progress-started-over-focus", LAPTOP.still(), |page| {
+        page.open_step("raft-election", &["first-leader"], "one-leader-a-term");
+        page.use_menu("forget");
+        page.click("[data-action=start-over]");
+        page.focus_on("[data-step=first-leader] :is(.aim, [data-main])");
     });
 }
 
@@ -200,7 +230,7 @@ fn corrupt_progress_is_reported_and_backed_up() {
         page.read("[data-card=lab-lock] .note", "can’t be read");
         page.see(".live [data-node=n1]");
         page.click(&format!("{CARD} a"));
-        page.read(".lesson [data-notice]", "can’t be read");
+        page.read("[data-notice]", "can’t be read");
         page.see("[data-step=first-leader][data-done=false]");
         assert_eq!(stored(page, KEY).as_deref(), Some(damaged), "nothing is written until there is new progress");
         page.click("[data-notice] button");
@@ -232,8 +262,9 @@ fn full_or_blocked_storage_is_reported_once() {
             page.read("[data-notice]", "your progress will be lost");
             page.click("[data-notice] button");
             page.see_no("[data-notice]");
-            page.click(".foot [data-next]");
-            page.click("[data-go]");
+            leave_step(page);
+            page.see("[data-step=crash-the-leader]");
+            play_step(page);
             page.see("[data-step=crash-the-leader][data-done=true]");
             page.see_no("[data-notice]");
         });

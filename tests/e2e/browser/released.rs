@@ -9,7 +9,10 @@ use std::{
 use quorum_e2e::{LAPTOP, Page, site_has, visit};
 use serde_json::{Map, Value};
 
-use crate::labs::{choose, wait_for_code};
+use crate::{
+    labs::{choose, wait_for_code},
+    walk::screen::read_on,
+};
 
 const RELEASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../compat/releases");
 
@@ -142,7 +145,12 @@ fn a_challenge_opens_its_step_with_its_score() {
         visit("released-challenge", LAPTOP.still(), |page| {
             page.go(link.trim());
             page.see(&format!("[data-step={}]", parameter("step=")));
-            page.see(&format!("[data-beat='{}']", parameter("beat=")));
+            read_on(page);
+            let score = match parameter("beat=") {
+                "1" => "one move".to_owned(),
+                moves => format!("{moves} moves"),
+            };
+            page.read(".thought", &format!("Your friend did it with {score}"));
         });
     }
 }

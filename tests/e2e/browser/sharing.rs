@@ -151,7 +151,7 @@ fn a_recording_is_saved_picked_and_dropped() {
         page.see(&format!(".transport .clock[data-digest='{}']", state.digest));
         assert_eq!(RunState::of(page), state);
         page.go("#/lesson/raft-election?edition=1");
-        page.see(".lesson [data-term]");
+        page.see(".screen .node-card");
         page.drop_paths(&[&file]);
         page.until("the recorded run", "one('.setup') && one('.clock')?.dataset.digest === arg", state.digest.as_str());
 
@@ -178,9 +178,10 @@ fn a_lesson_is_shared_at_its_step() {
     let mut digest = String::new();
     visit("share-lesson", LAPTOP.still(), |page| {
         page.go("#/lesson/raft-election?edition=1");
-        page.see(".transport");
-        for _ in 0..4 {
-            page.forward();
+        page.see(".screen .node-card");
+        for event in 1..=4 {
+            page.press("ArrowRight");
+            page.at_event(event);
         }
         digest = page.digest();
         link = page.link();
@@ -190,8 +191,8 @@ fn a_lesson_is_shared_at_its_step() {
     assert!(path.starts_with("#/lesson/raft-election/"), "{path}");
     visit("shared-lesson", LAPTOP.still(), |page| {
         page.go(&path);
-        page.see(&format!(".clock[data-digest='{digest}']"));
-        page.read(".crumbs", "step 1 of");
+        page.see(&format!(".screen[data-digest='{digest}']"));
+        page.see("[data-go-step=first-leader][aria-current=step]");
     });
 }
 
@@ -216,7 +217,7 @@ fn dropping_a_lesson_folder_opens_it() {
             "# A lesson of mine\nIt is short.\n\n## elect\n### Watch\nSomebody wins.\n\n## end\n### Done\nThat is all.\n",
         );
         page.drop_paths(&[&folder]);
-        page.read(".crumbs", "A lesson of mine");
+        page.read(".lesson-bar", "A lesson of mine");
         page.see("[data-node=n3]");
         page.see_no("[data-refused] .toast");
     });
