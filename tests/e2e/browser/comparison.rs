@@ -2,13 +2,16 @@
 
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use quorum_scene::{Command, Engine, LessonSource};
-use serde_json::{Value, json};
+use serde_json::json;
+
+use crate::walk::screen::go_on_until;
 
 const PROTOCOLS: [&str; 3] = ["raft", "paxos", "zab"];
 
-/// Reads a statistic below a protocol's cluster.
-fn figure(page: &Page, protocol: &str, id: &str) -> u64 {
-    page.text(&format!("[data-column={protocol}] [data-figure={id}] dd")).replace(',', "").parse().expect("a number")
+/// Puts a run on the stage, and waits until its n1 has this status.
+fn see_run(page: &Page, protocol: &str, status: &str) {
+    page.click(&format!("[data-run={protocol}] > button"));
+    page.see(&format!("[data-run={protocol}].open [data-node=n1][data-status={status}]"));
 }
 
 /// Each protocol's messages and forced writes up to this time, computed independently of the page.
@@ -31,16 +34,18 @@ fn costs(page: &Page, at_us: u64) -> Vec<(u32, u32)> {
 
 fn open(page: &Page) {
     page.go("#/lesson/consensus-compared?edition=1");
-    page.show("Stage");
     for protocol in PROTOCOLS {
-        page.see(&format!("[data-column={protocol}] [data-node=n3]"));
+        page.see(&format!("[data-run={protocol}] [data-summary=c1]"));
     }
 }
 
 fn check_layout(screen: Screen) {
     visit(&format!("beside-{}", screen.width), screen, |page| {
         open(page);
-        page.must_fit("protocols side by side");
+        for protocol in PROTOCOLS {
+            see_run(page, protocol, "up");
+            page.must_fit(protocol);
+        }
         page.must_be_accessible("protocols side by side");
     });
 }
@@ -61,41 +66,51 @@ fn all_runs_share_the_clock_and_the_manual_actions() {
     visit("beside-moment", LAPTOP.still(), |page| {
         open(page);
         page.full_speed();
-        page.play();
-        page.until("the step to be done", "one('.lesson').dataset.done === 'true'", Value::Null);
-        page.see(".app[data-playing=false]");
+        go_on_until(page, "the step to be done", "clock.done === 'true'");
         // Stepping forward one event syncs the engines with the time at which playback stopped.
-        page.forward();
+        let event = page.clock().event;
+        page.press("ArrowRight");
+        page.at_event(event + 1);
         for (protocol, (messages, writes)) in PROTOCOLS.into_iter().zip(costs(page, page.clock().us)) {
             page.until(
-                &format!("{protocol} to show the expected message count"),
-                "one(`[data-column=${arg[0]}] [data-figure=messages] dd`).textContent === arg[1]",
-                json!([protocol, messages.to_string()]),
+                &format!("{protocol} to show {messages} messages and {writes} forced writes"),
+                "one(`[data-run=${arg[0]}] [data-messages]`).textContent.match(/\\d+/g).join() === arg[1]",
+                json!([protocol, format!("{messages},{writes}")]),
             );
-            assert_eq!(figure(page, protocol, "writes"), u64::from(writes), "{protocol}");
         }
 
-        page.open_card("[data-column=raft] [data-node=n1]");
-        page.press_action('x');
+        page.open_drawer("state");
+        page.click("[data-inspect=n1]");
+        page.click(".acts [data-act='crash n1']");
+        page.click("[data-action=close-drawer]");
         for protocol in PROTOCOLS {
-            page.see(&format!("[data-column={protocol}] [data-node=n1][data-status=down]"));
+            see_run(page, protocol, "down");
         }
         // Step back to before the crash: n1 is up in every run.
-        page.back();
+        page.press("ArrowLeft");
         for protocol in PROTOCOLS {
-            page.see(&format!("[data-column={protocol}] [data-node=n1][data-status=up]"));
+            see_run(page, protocol, "up");
         }
     });
 }
 
 #[test]
-fn playback_shows_captions_for_each_run() {
+fn each_runs_summary_follows_its_own_client() {
     visit("compared-story", LAPTOP.still(), |page| {
-        open(page);
-        page.press("]");
-        page.press("]");
-        page.play();
-        page.see("[data-column=zab] .story:not([data-caption='0'])");
-        page.read("[data-column=raft] .story", "starts an election");
+        page.open_step("consensus-compared", &["before-any-call", "who-answers"], "n3-crashes");
+        let summaries = PROTOCOLS.map(|protocol| format!("[data-run={protocol}] [data-summary=c1]"));
+        let waiting = || summaries.iter().filter(|css| page.text(css).contains("waiting")).count();
+        assert_eq!(waiting(), 0);
+        while !page.text(&summaries[0]).contains("waiting") {
+            let event = page.clock().event;
+            page.press("ArrowRight");
+            page.at_event(event + 1);
+        }
+        for css in &summaries {
+            page.read(css, "waiting");
+        }
+        page.full_speed();
+        go_on_until(page, "the step to be done", "clock.done === 'true'");
+        page.until("Paxos to have answered", "!one(arg).textContent.includes('waiting')", summaries[1].as_str());
     });
 }

@@ -48,7 +48,7 @@ fn problem_after(page: &Page, change: impl FnOnce(&mut Value)) -> String {
 fn the_lesson_check_asks_the_family_of_each_compared_protocol() {
     visit("family-check", LAPTOP.still(), |page| {
         page.go("#/lesson/consensus-compared");
-        page.click("[data-action=teach]");
+        page.use_menu("teach");
         page.click("[data-action=check]");
         page.see("[data-problems='0']");
         assert_eq!(programs(page), json!(["paxos", "raft", "search-paxos", "search-raft", "search-zab", "zab"]));

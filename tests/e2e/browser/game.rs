@@ -1,7 +1,9 @@
-//! Puzzles and fixes by mouse, touch and keyboard: grabbing messages, undo, medals and challenge links.
+//! Puzzles and fixes by mouse, touch and keyboard: held letters, undo, medals and challenge links.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
+
+use crate::walk::screen::{answer, press_main};
 
 const LESSON: &str = "#/lesson/what-can-go-wrong";
 const ORDER: &str = "c1>n1 Call#1";
@@ -11,98 +13,126 @@ const TICKET: &str = "n1>c1 Reply#1";
 type Input = fn(&Page, &str);
 
 fn keyboard(page: &Page, css: &str) {
+    const IS_BEFORE_FOCUS: &str = "document.activeElement !== document.body
+        && one(arg).compareDocumentPosition(document.activeElement) === Node.DOCUMENT_POSITION_FOLLOWING";
     page.see(css);
-    if page.value("document.activeElement.matches(arg)", css) != true {
-        page.tab_to(css);
+    let is_answer = css.starts_with("[data-answer");
+    let stop = if is_answer { ".answer-list input" } else { css };
+    if page.value(IS_BEFORE_FOCUS, stop) == true {
+        page.tab_back_to(stop);
+    } else if page.value("document.activeElement.matches(arg)", stop) != true {
+        page.tab_to(stop);
     }
-    page.press("Enter");
+    if !is_answer {
+        return page.press("Enter");
+    }
+    for _ in 0..page.count("[data-answer]") {
+        if page.count(&format!("{css} :checked")) == 0 {
+            page.press("ArrowDown");
+        }
+    }
 }
 
-/// Waits until a message is in the learner's hand, and makes a move with it.
+/// The page's title. A click on it comes before each other one, because two in one place would be a double click.
+const TITLE: &str = ".lesson-bar > b, .hero h1";
+
+fn mouse(page: &Page, css: &str) {
+    page.click(TITLE);
+    page.click(css);
+}
+
+fn touch(page: &Page, css: &str) {
+    page.tap(TITLE);
+    page.tap(css);
+}
+
+/// Presses the main button until time stands still with a visible match of this selector.
+fn play_to(page: &Page, input: Input, css: &str) {
+    const NEXT: &str = "one('[data-playing]').dataset.playing === 'false'
+        && (all(arg).some(visible) ? 'there' : one('[data-main=read], [data-main=run]') && 'on')";
+    while page.until(css, NEXT, css) == "on" {
+        input(page, "[data-main]");
+    }
+}
+
+/// Plays until a letter is in the learner's hand, and makes a move with it. The verb `release` lets it pass.
 fn make(page: &Page, input: Input, message: &str, verb: &str) {
-    let hand = format!(".hand[data-hand='{message}']");
-    page.see(&hand);
+    let letter = format!(".letter.in-hand[data-message='{message}']");
+    play_to(page, input, ".step-view:has([data-main=run]) .letter.in-hand");
+    page.see(&letter);
     assert_eq!(page.value(COVERED, Value::Null), json!([]), "the buttons for {message} cover something");
-    input(page, &format!("{hand} [data-move={verb}]"));
-    page.see_no(&hand);
+    input(page, &if verb == "release" { "[data-main=run]".to_owned() } else { format!("[data-move={verb}]") });
+    page.see_no(&letter);
 }
 
-/// The nodes, messages and stakes that are behind the buttons of a held message.
-const COVERED: &str = "(hand => all('.node-disc, .flight.selected .flight-ring, .stake, .quest .aim').filter(other => {
-    const box = other.getBoundingClientRect();
-    return box.left < hand.right && hand.left < box.right && box.top < hand.bottom && hand.top < box.bottom;
-}).map(other => other.outerHTML.slice(0, 80)))(one('.hand').getBoundingClientRect())";
+/// The cards, letters and stakes that are behind a button.
+const COVERED: &str =
+    "all('.node-card, .letter.in-hand, .stake, .aim').filter(other => all('[data-move], [data-main]').some(button => {
+    const [box, own] = [other, button].map(element => element.getBoundingClientRect());
+    return box.left < own.right && own.left < box.right && box.top < own.bottom && own.top < box.bottom;
+})).map(other => other.outerHTML.slice(0, 80))";
 
 fn win(page: &Page, input: Input) {
     make(page, input, ORDER, "release");
     make(page, input, TICKET, "drop");
     make(page, input, "c1>n1 Call#2", "release");
     page.see("[data-outcome=won]");
+    page.read(".aim[data-verdict=right]", "with one move");
+}
+
+fn open(page: &Page, step: &str) {
+    page.go(&format!("{LESSON}?step={step}"));
+    page.see(&format!("[data-step={step}] .node-card"));
+}
+
+fn try_fix(page: &Page, input: Input, fix: &str) {
+    play_to(page, input, ".answer-list");
+    page.until("all fixes to be in view", FIXES_IN_VIEW, Value::Null);
+    input(page, &format!("[data-answer={fix}]"));
+    page.see(&format!("[data-answer={fix}]:has(:checked)"));
+    input(page, "[data-main=answer]");
+    page.see_no(".answer-list");
 }
 
 #[test]
 #[ignore = "takes over 15 seconds"]
 fn the_first_puzzle_can_be_won_on_the_start_page_in_every_way() {
-    for (name, screen, input) in [
-        ("mouse", LAPTOP, Page::click as Input),
-        ("touch", PHONE.dark(), Page::tap),
-        ("keys", LAPTOP.still(), keyboard),
-    ] {
+    for (name, screen, input) in
+        [("mouse", LAPTOP, mouse as Input), ("touch", PHONE.dark(), touch), ("keys", LAPTOP.still(), keyboard)]
+    {
         visit(&format!("game-start-{name}"), screen, |page| {
-            page.see(".hand");
-            assert_eq!(page.value("one('.hand').getBoundingClientRect().bottom < innerHeight", Value::Null), true);
-            page.until("the buttons to fade in", "getComputedStyle(one('.hand')).opacity === '1'", Value::Null);
+            page.see(".letter.in-hand");
+            let are_in_view =
+                "all('[data-move], [data-main]').every(it => it.getBoundingClientRect().bottom <= innerHeight)";
+            assert_eq!(page.value(are_in_view, Value::Null), true, "the buttons are on the first screen");
             page.must_be_accessible("a held message");
             win(page, input);
             page.read("[data-stake=wallet].broken", "Charged twice!");
             assert_eq!(page.count("[data-stake=wallet] .gone"), 2);
-            page.see("[data-outcome] [data-medal=gold]");
-            let moves = "all('.confetti i').some(piece => piece.checkVisibility())";
-            assert_eq!(page.value(moves, Value::Null), !screen.still, "confetti is only for those who want motion");
             page.must_fit("the win");
-            input(page, "[data-action=next-puzzle]");
-            page.see(".lesson[data-step=fix-the-shop]");
+            play_to(page, input, "[data-main=leave]");
+            input(page, "[data-main=leave]");
+            page.see(".screen[data-step=fix-the-shop]");
         });
     }
-}
-
-#[test]
-fn a_message_is_dropped_by_pulling_it_off_its_way() {
-    visit("game-drag", LAPTOP.still(), |page| {
-        page.go(LESSON);
-        page.see(".hand");
-        let middle = "(box => [box.x + box.width / 2, box.y + box.height / 2])(one('.flight.selected .flight-ring').getBoundingClientRect())";
-        let [x, y] = [0, 1].map(|axis| page.value(middle, Value::Null)[axis].as_f64().expect("a number"));
-        page.drag((x, y), (x + 10.0, y + 10.0));
-        page.see(&format!(".hand[data-hand='{ORDER}']"));
-        page.drag((x, y), (x + 120.0, y + 120.0));
-        page.see(".moves[data-moves='1']");
-    });
-    visit("game-swipe", PHONE.still(), |page| {
-        page.go(LESSON);
-        page.see(".hand");
-        page.swipe(".flight.selected .flight-ring", -100);
-        page.see(".moves[data-moves='1']");
-    });
 }
 
 #[test]
 fn a_miss_and_a_move_can_be_taken_back() {
     visit("game-undo", LAPTOP.still(), |page| {
         page.go(LESSON);
-        make(page, Page::click, ORDER, "release");
-        make(page, Page::click, TICKET, "release");
-        page.read("[data-outcome=missed]", "paid once");
+        make(page, mouse, ORDER, "release");
+        make(page, mouse, TICKET, "release");
+        page.read("[data-outcome=missed] .thought", "paid once");
         page.must_be_accessible("a miss");
-        page.focus_on("[data-action=try-again]");
+        page.focus_on("[data-main=retry]");
         page.press("Enter");
-        make(page, Page::click, ORDER, "drop");
-        page.see(".hand");
-        page.read("[data-left=drops]", "×1");
+        make(page, mouse, ORDER, "drop");
+        play_to(page, mouse, ".letter.in-hand");
+        page.read("[data-move=drop]", "1 left");
         page.click("[data-action=undo-move]");
-        page.read("[data-left=drops]", "×2");
-        win(page, Page::click);
-        page.see("[data-outcome] [data-medal=gold]");
+        page.read("[data-move=drop]", "2 left");
+        win(page, mouse);
     });
 }
 
@@ -110,26 +140,35 @@ fn a_miss_and_a_move_can_be_taken_back() {
 #[ignore = "takes over 15 seconds"]
 fn a_challenge_has_the_score_but_not_the_solution() {
     for (name, screen, input) in
-        [("mouse", LAPTOP, Page::click as Input), ("touch", PHONE, Page::tap), ("keys", LAPTOP, keyboard)]
+        [("mouse", LAPTOP, mouse as Input), ("touch", PHONE, touch), ("keys", LAPTOP, keyboard)]
     {
         visit(&format!("game-challenge-{name}"), screen.still(), |page| {
             page.go(LESSON);
             make(page, input, ORDER, "drop");
             make(page, input, "c1>n1 Call#2", "release");
             make(page, input, TICKET, "drop");
-            page.see("[data-outcome=won] [data-medal=solved]");
+            play_to(page, input, "[data-main=leave]");
+            page.read(".aim[data-verdict=right]", "with 2 moves");
+            page.read(".thought", "For gold, do it with one move.");
             page.must_be_accessible("a win");
-            input(page, "[data-action=challenge]");
+            input(page, "[data-action=lesson-menu]");
+            page.see("#screen-menu");
+            if name == "keys" {
+                keyboard(page, "[data-action=challenge]");
+            } else {
+                page.click("[data-action=challenge]");
+            }
             let link = page.until("a link", "one('dialog [name=challenge-link]')?.value", Value::Null);
             let link = link.as_str().expect("an address");
             assert!(link.ends_with("/lessons/what-can-go-wrong/?step=pay-twice&beat=2"), "{link}");
             page.value("localStorage.clear()", Value::Null);
             page.follow(link);
-            page.see("[data-beat='2']");
-            page.see(".moves[data-moves='0']");
+            play_to(page, input, "[data-main=run]");
+            page.read(".thought", "Your friend did it with 2 moves");
+            page.read("[data-move=drop]", "2 left");
             win(page, input);
-            page.read("[data-outcome=won]", "2");
-            page.see("[data-outcome=won] [data-medal=gold]");
+            play_to(page, input, "[data-main=leave]");
+            page.read(".thought", "You beat your friend, who needed 2.");
         });
     }
 }
@@ -138,13 +177,18 @@ fn a_challenge_has_the_score_but_not_the_solution() {
 const FIXES_IN_VIEW: &str = "all('[data-answer]').every(fix => (({ x, y, width, height }) =>
     fix.contains(document.elementFromPoint(x + width / 2, y + height / 2)))(fix.getBoundingClientRect()))";
 
+/// Collects all that the narrator says in `thoughts`, because some of it is only there while time runs.
+const RECORD_THOUGHTS: &str =
+    "(window.thoughts = '', new MutationObserver(() => thoughts += one('.thought')?.textContent)
+    .observe(one('.screen'), { subtree: true, childList: true, characterData: true }), true)";
+
 #[test]
 fn wrong_fixes_fall_and_the_right_one_holds() {
     for (name, screen, input) in
-        [("mouse", LAPTOP.dark(), Page::click as Input), ("touch", PHONE, Page::tap), ("keys", LAPTOP, keyboard)]
+        [("mouse", LAPTOP.dark(), mouse as Input), ("touch", PHONE, touch), ("keys", LAPTOP, keyboard)]
     {
         visit(&format!("game-fix-{name}"), screen.still(), |page| {
-            page.go(LESSON);
+            open(page, "pay-twice");
             page.full_speed();
             win(page, input);
             // The attack is still the learner's own on the next visit.
@@ -156,19 +200,20 @@ fn wrong_fixes_fall_and_the_right_one_holds() {
             page.reload();
             page.click(".steps [data-go-step=fix-the-shop]");
             page.full_speed();
-            page.read("[data-fix]", "Your own attack");
-            page.until("all fixes to be in view", FIXES_IN_VIEW, Value::Null);
-            input(page, "[data-answer=wait-longer]");
-            page.read("[data-fix=fell-to-attack]", "your attack still works");
+            page.value(RECORD_THOUGHTS, Value::Null);
+            try_fix(page, input, "wait-longer");
+            play_to(page, input, "[data-main=again], [data-main=watch]");
+            page.read(".aim[data-verdict=wrong]", "Broken again");
+            page.until("the learner's own attack", "thoughts.includes('your attack, once more')", Value::Null);
             page.see("[data-stake=wallet].broken");
             page.must_be_accessible("a fix that fell");
             page.must_fit("a fix that fell");
-            page.see(".lesson[data-done=false]");
-            page.value("one('[data-answer=numbers]').scrollIntoView()", Value::Null);
-            input(page, "[data-answer=numbers]");
-            page.see("[data-fix=holds]");
-            page.read(".trial", "It tried all");
-            page.see(".lesson[data-done=true]");
+            page.see(".screen[data-done=false]");
+            input(page, "[data-main=again]");
+            try_fix(page, input, "numbers");
+            page.read(".aim[data-verdict=right]", "It holds");
+            page.read(".thought", "It tried all");
+            page.see(".screen[data-done=true]");
         });
     }
 }
@@ -176,12 +221,13 @@ fn wrong_fixes_fall_and_the_right_one_holds() {
 #[test]
 fn the_run_that_the_search_finds_can_be_watched() {
     visit("game-found", LAPTOP.still(), |page| {
-        page.go(&format!("{LESSON}?step=fix-the-shop"));
-        page.click("[data-answer=never-again]");
-        page.see("[data-fix=fell-to-search]");
-        page.see("[data-stake=wallet].broken");
-        page.click("[data-action=show-found]");
+        open(page, "fix-the-shop");
+        answer(page, "never-again");
+        page.see("[data-main=watch]");
+        page.read(".thought", "the computer has found another one");
         page.see_no("[data-stake].broken");
+        press_main(page, "watch");
+        page.see(".aim[data-verdict=wrong]");
         page.see("[data-stake=wallet].broken");
     });
 }
@@ -189,26 +235,36 @@ fn the_run_that_the_search_finds_can_be_watched() {
 #[test]
 fn a_message_can_be_copied_and_delayed() {
     visit("game-tricks", PHONE.still(), |page| {
-        page.go(&format!("{LESSON}?step=clean-her-out"));
-        page.tap(".hand [data-move=duplicate]");
-        page.read("[data-left=duplicates]", "×2");
-        make(page, Page::tap, ORDER, "delay");
-        page.read("[data-left=delays]", "×2");
-        page.see(".hand:not([data-hand$='Call#1'])");
+        open(page, "clean-her-out");
+        page.tap("[data-move=duplicate]:enabled");
+        page.read("[data-move=duplicate]", "2 left");
+        make(page, touch, ORDER, "delay");
+        page.read("[data-move=delay]", "2 left");
+        play_to(page, touch, ".letter.in-hand");
+        page.see(".letter.in-hand:not([data-message$='Call#1'])");
     });
 }
 
 #[test]
-fn a_button_performs_all_of_its_actions() {
-    visit("game-button", LAPTOP.still(), |page| {
-        page.go(&format!("{LESSON}?step=amnesia"));
-        make(page, Page::click, ORDER, "release");
-        page.read("[data-stake=notes]", "#1");
-        page.click("[data-button=reboot]");
-        page.read("[data-stake=notes]", "None");
-        page.node_is("n1", "up");
-        page.see(".moves[data-moves='1']");
-    });
+fn a_button_performs_all_of_its_actions_as_one_move_and_par_earns_gold() {
+    for screen in [LAPTOP.still(), LAPTOP] {
+        visit("game-button", screen, |page| {
+            open(page, "amnesia");
+            page.full_speed();
+            make(page, mouse, ORDER, "release");
+            play_to(page, mouse, ".letter.in-hand");
+            page.read("[data-stake=notes]", "#1");
+            page.click("[data-move=reboot]");
+            page.read("[data-stake=notes]", "None");
+            page.node_is("n1", "up");
+            make(page, mouse, TICKET, "drop");
+            play_to(page, mouse, "[data-outcome=won]");
+            page.read(".aim", "with 2 moves");
+            page.see(".aim [data-medal=gold]");
+            let moves = "all('.confetti i').some(piece => piece.checkVisibility())";
+            assert_eq!(page.value(moves, Value::Null), !screen.still, "confetti is only for those who want motion");
+        });
+    }
 }
 
 #[test]
@@ -224,7 +280,7 @@ fn medals_stay_on_the_map() {
         page.go("");
         page.click("[data-unit=remote-calls] summary");
         page.see("[data-card=what-can-go-wrong] [data-medal=solved]");
-        win(page, Page::click);
+        win(page, mouse);
         page.see("[data-card=what-can-go-wrong] [data-medal=gold]");
         page.reload();
         page.see("[data-path=what-can-go-wrong] [data-medal=gold]");
@@ -235,7 +291,7 @@ fn medals_stay_on_the_map() {
 fn handing_in_is_in_a_menu_unless_the_lesson_is_assigned() {
     visit("game-hand-in", LAPTOP.still(), |page| {
         page.go(LESSON);
-        win(page, Page::click);
+        win(page, mouse);
         let is_shown = "all('[data-action=hand-in]').some(visible)";
         assert_eq!(page.value(is_shown, Value::Null), false);
         page.click("[data-action=lesson-menu]");

@@ -3,6 +3,8 @@
 use quorum_e2e::{LAPTOP, PHONE, visit};
 use serde_json::Value;
 
+use crate::walk::screen::go_on_until;
+
 const TERM: &str = "a.term[data-term=leader]";
 const DEFINITION: &str = "[data-definition=leader]";
 
@@ -17,7 +19,7 @@ fn hovering_or_focusing_a_term_shows_its_definition() {
         page.point_at(&format!("{DEFINITION} a"));
         page.point_at(&format!("{DEFINITION} b"));
         page.see(DEFINITION);
-        page.point_at(".lesson .foot");
+        page.point_at("[data-main]");
         page.see_no(DEFINITION);
 
         page.tab_to(TERM);
@@ -28,6 +30,7 @@ fn hovering_or_focusing_a_term_shows_its_definition() {
         page.see_no(DEFINITION);
         page.focus_on(TERM);
 
+        go_on_until(page, "another term", "one('a.term[data-term=election-timeout]') != null");
         page.tab_to("a.term[data-term=election-timeout]");
         page.see("[data-definition=election-timeout]");
         assert_eq!(page.count(".term-card:popover-open"), 1, "one definition at a time");
@@ -46,7 +49,7 @@ fn a_tap_shows_the_whole_definition_on_a_phone() {
         page.until("the whole definition", INSIDE, DEFINITION);
         assert_eq!(page.value("location.hash", Value::Null), "#/lesson/raft-election?edition=1");
         page.must_be_accessible("a definition on a phone");
-        page.click(".lesson h1");
+        page.click(".lesson-bar > b");
         page.see_no(DEFINITION);
     });
 }

@@ -3,7 +3,15 @@
 use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::Value;
 
-/// A lesson with the timeline, a prediction and a quiz.
+use crate::{
+    story::open_election,
+    walk::{
+        perform,
+        screen::{answer, go_on_until, press_main, read_on},
+    },
+};
+
+/// A lesson with a prediction and a quiz.
 pub const LESSON: &str = "#/lesson/raft-election?edition=1";
 
 /// The same lesson's link on the start page.
@@ -18,10 +26,9 @@ pub fn begin_first_edition(page: &Page) {
 
 #[test]
 #[ignore = "takes over 15 seconds"]
-fn a_learner_crashes_the_leader_forks_the_past_and_predicts() {
+fn a_learner_crashes_the_leader_and_forks_the_past() {
     visit("learner-with-a-mouse", LAPTOP, |page| {
-        page.go(LESSON);
-        page.see("[data-lesson=raft-election][data-step=first-leader]");
+        open_election(page);
         page.press("]");
         page.press("]");
         page.speed_is("4×");
@@ -29,8 +36,8 @@ fn a_learner_crashes_the_leader_forks_the_past_and_predicts() {
 
         page.hurry();
         page.play();
-        page.see("[data-goal=reached]");
-        let Some(first) = page.leader() else { page.fail("a leader", "the goal was reached without one") };
+        let first = page.leader_after(0);
+        page.pause();
 
         page.open_card(&format!("[data-node={}]", first.node));
         page.press_action('x');
@@ -78,151 +85,152 @@ fn a_learner_crashes_the_leader_forks_the_past_and_predicts() {
         page.node_is(&first.node, "up");
         assert_eq!(page.leader(), Some(third), "the fork is unchanged");
         assert!(!page.events().iter().any(|label| label.starts_with("crash")), "the crash is in the other branch");
-
-        predict(page);
     });
 }
 
-/// Continues to the lesson's first prediction, and answers it incorrectly, then correctly.
-fn predict(page: &Page) {
-    page.click(".foot [data-next]");
-    page.see("[data-step=one-leader-a-term]");
-    page.click("[data-answer=timers] input");
-    page.see("[data-verdict=wrong]");
-    page.click("[data-answer=never] input");
-    page.see("[data-verdict=right]");
+#[test]
+fn a_wrong_answer_can_be_corrected_but_stays_on_record() {
+    const MISSED: &str = "[data-go-step=split-vote][aria-label*='your first answer was wrong']";
+    visit("learner-predicts", LAPTOP.still(), |page| {
+        open(page);
+        next(page, "one-leader-a-term");
+        answer(page, "timers");
+        page.see("[data-done=false] [data-verdict=wrong]");
+        read_on(page);
+        press_main(page, "again");
+        answer(page, "never");
+        page.see("[data-verdict=right]");
 
-    page.click(".foot [data-next]");
-    page.see("[data-step=crash-the-leader]");
-    page.node_is("n3", "up");
-    page.click("[data-go]");
-    page.node_is("n3", "down");
-    page.see("[data-goal=reached]");
+        next(page, "crash-the-leader");
+        page.node_is("n3", "up");
+        read_on(page);
+        press_main(page, "start");
+        page.node_is("n3", "down");
 
-    page.click(".foot [data-next]");
-    page.see("[data-step=split-vote]");
-    page.see("[data-go]:disabled");
-    page.click("[data-answer=n2] input");
-    page.click("[data-go]");
-    page.see("[data-verdict=wrong]");
-    page.see("[data-answer=n2].wrong");
-    page.see("[data-answer=nobody].correct");
-    // The run has revealed the answer, so the step is done. The wrong prediction is still recorded.
-    page.see("[data-step=split-vote][data-done=true]");
-    page.see(".foot [data-next]");
-    page.see("[data-go-step=split-vote][aria-label*='your first answer was wrong']");
+        next(page, "split-vote");
+        read_on(page);
+        page.see("[data-main=wait][aria-disabled=true]");
+        let truth = page.text("[data-answer=nobody]");
+        answer(page, "n2");
+        go_on_until(page, "the verdict", "one('[data-verdict=wrong]') != null");
+        page.read(".thought", &truth);
+        // The run has revealed the answer, so the step is done. The wrong prediction is still recorded.
+        page.see("[data-step=split-vote][data-done=true]");
+        page.see(MISSED);
 
-    page.click("[data-retry]");
-    page.see_no("[data-verdict]");
-    page.click("[data-answer=nobody] input");
-    page.click("[data-go]");
-    page.see("[data-verdict=right]");
-    page.see("[data-go-step=split-vote][aria-label*='your first answer was wrong']");
-    page.see(".foot [data-next]");
+        page.click("[data-action=try-again]");
+        page.see_no("[data-verdict]");
+        answer(page, "nobody");
+        go_on_until(page, "the end of the step", "main === 'leave'");
+        page.see("[data-verdict=right]");
+        page.see(MISSED);
+    });
+}
+
+/// Opens the lesson's first step, at full speed.
+fn open(page: &Page) {
+    page.go(LESSON);
+    page.see("[data-step=first-leader] .node-card");
+    page.full_speed();
 }
 
 /// Follows the instructions in every step, up to the last page.
 #[test]
 fn the_whole_lesson_works_with_a_mouse() {
     visit("whole-lesson", LAPTOP, |page| {
-        page.go(LESSON);
-        page.see("[data-step=first-leader]");
-        for _ in 0..5 {
-            page.press("]");
-        }
-        page.play();
+        open(page);
         next(page, "one-leader-a-term");
-        page.click("[data-answer=never] input");
+        answer(page, "never");
         next(page, "crash-the-leader");
-        page.click("[data-go]");
         for (step, truth) in
             [("split-vote", "nobody"), ("cut-off-a-minority", "in-vain"), ("minority-returns", "steps-down")]
         {
             next(page, step);
-            page.click(&format!("[data-answer={truth}] input"));
-            page.click("[data-go]");
+            answer(page, truth);
             if step == "minority-returns" {
-                page.see("[data-note-words=higher-term]");
-                page.see(".app[data-playing=false]");
-                page.play();
+                page.read("[data-playing=false] .thought", "Now n3 steps down.");
             }
-            page.see("[data-verdict=right]");
+            go_on_until(page, "the verdict", "one('[data-verdict=right]') != null");
         }
         next(page, "cut-off-the-leader");
         for (server, side) in [("n1", "n1 and n5 can’t"), ("n2", "n1, n2 and n5 can’t")] {
-            page.open_card(&format!("[data-node={server}]"));
-            page.press_action('s');
-            page.read(".story", side);
+            perform(page, &format!("cross {server}"));
+            page.read(".thought", side);
         }
-        page.play();
         next(page, "heal");
         page.click("[data-hint]");
-        page.see(".hint");
-        page.click(".partition");
-        page.see_no(".partition");
-        page.play();
+        page.see("[data-hint-words]");
+        page.read("[data-node=n3]", "can’t hear n1, n2 and n5");
+        for server in ["n3", "n4"] {
+            perform(page, &format!("cross {server}"));
+        }
+        page.see_no(".brick-wall, .scissors, [data-status=deaf]");
         next(page, "no-more-leaders");
         for server in ["n3", "n4", "n5"] {
-            page.open_card(&format!("[data-node={server}]"));
-            page.press_action('x');
+            perform(page, &format!("crash {server}"));
         }
-        page.play();
         next(page, "how-many-may-crash");
-        page.click("[data-answer=one] input");
-        page.click(".foot [data-next]");
+        answer(page, "one");
+        leave(page);
         page.see("[data-ending]");
         page.click(".brand");
         page.read(".tracks", "finished");
     });
 }
 
-/// Waits until the current step is done, and moves to the next one.
+/// Plays the current step to its end, and leaves it.
+fn leave(page: &Page) {
+    go_on_until(page, "the end of the step", "main === 'leave'");
+    page.see(".screen[data-done=true]");
+    // The heading comes first, because two clicks in one place would be a double click.
+    page.click(".aim");
+    page.click("[data-main=leave]");
+}
+
 fn next(page: &Page, step: &str) {
-    page.see(".lesson[data-done=true]");
-    page.click(".foot [data-next]");
-    page.see(&format!(".lesson[data-step={step}]"));
+    leave(page);
+    page.see(&format!(".screen[data-step={step}]"));
 }
 
 /// If the learner has already done what the step's button does, the page says how to restart the step.
 #[test]
 #[ignore = "takes over 15 seconds"]
 fn a_stuck_step_can_be_restarted() {
+    const IS_COVERED: &str = "(({ x, y, width, height }) =>
+        !one(arg).contains(document.elementFromPoint(x + width / 2, y + height / 2)))(one(arg).getBoundingClientRect())";
     visit("step-again", LAPTOP.still(), |page| {
-        page.go(LESSON);
-        page.see("[data-step=first-leader]");
-        while page.count("[data-goal=reached]") == 0 {
-            page.forward();
-        }
+        open(page);
         next(page, "one-leader-a-term");
-        page.click("[data-answer=never] input");
+        answer(page, "never");
         next(page, "crash-the-leader");
-        page.show("Inspector");
+        page.open_drawer("state");
         page.click("[data-inspect=n3]");
         page.click(".acts [data-act='wipe n3']");
-        page.just_did("wipe n3");
+        page.node_is("n3", "down");
+        page.click("[data-action=close-drawer]");
+        read_on(page);
         // The engine is slow, so the clock asks for the next event before the error has arrived.
         page.value("window.engineDelayMs = arg", 1_000);
-        page.click("[data-go]");
+        page.click("[data-main=start]");
         page.value("window.engineDelayMs = arg", 0);
         page.read(".toast", "Restart this step to try again.");
-        page.click("[data-retry]");
+        let is_covered = page.value(IS_COVERED, "[data-action=try-again]");
+        page.click(".toast button");
+        page.click("[data-action=try-again]");
         page.node_is("n3", "up");
-        page.click("[data-go]");
+        read_on(page);
+        press_main(page, "start");
         page.node_is("n3", "down");
-        page.see("[data-goal=reached]");
+        next(page, "split-vote");
+        assert_eq!(is_covered, false, "the message covers the button that it asks for");
     });
 }
 
 #[test]
 fn a_lesson_resumes_where_the_learner_left_off() {
     visit("lesson-resumed", LAPTOP.still(), |page| {
-        page.go(LESSON);
-        page.see("[data-step=first-leader]");
-        while page.count("[data-goal=reached]") == 0 {
-            page.forward();
-        }
-        page.click(".foot [data-next]");
-        page.see("[data-step=one-leader-a-term]");
+        open(page);
+        next(page, "one-leader-a-term");
         page.reload();
         page.see("[data-step=one-leader-a-term]");
         page.click(".brand");
@@ -237,9 +245,9 @@ fn the_back_button_stops_a_running_lesson() {
         page.see(".hero");
         page.go(LESSON);
         page.see("[data-step=first-leader]");
-        page.play();
-        page.see("[data-message][data-status=flying]");
-        page.value("history.back()", Value::Null);
+        let leave_while_running = "one('[data-playing=true] .letter.flying') ? (history.back(), true)
+            : void one('[data-main=read], [data-main=run]')?.click()";
+        page.until("a letter on its way", leave_while_running, Value::Null);
         page.see(".hero");
         for key in ["k", "ArrowRight", "End", "?"] {
             page.press(key);
@@ -248,6 +256,6 @@ fn the_back_button_stops_a_running_lesson() {
         page.value("history.forward()", Value::Null);
         page.see("[data-step=first-leader]");
         page.at_event(0);
-        page.see(".app[data-playing=false]");
+        page.see(".screen[data-playing=false]");
     });
 }

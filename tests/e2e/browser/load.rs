@@ -3,7 +3,10 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
-use crate::walk::turn_dial;
+use crate::{
+    story::open_in_sandbox,
+    walk::{screen::go_on_until, turn_dial},
+};
 
 const LOAD: &str = "[data-dial=load]";
 
@@ -34,14 +37,11 @@ fn a_storm_fills_the_queue_with_wasted_jobs_and_shows_in_the_charts() {
         visit("load-storm", screen.still(), |page| {
             page.go("#/lesson/retry-storm");
             page.see(LOAD);
-            assert_eq!((page.count("[data-dial]"), page.count(".queue .wasted"), page.count(".story")), (1, 0, 0));
+            assert_eq!((page.count("[data-dial]"), page.count("[data-row=n2] .bad")), (1, 0));
             page.must_fit("the puzzle");
             turn_dial(page, "load", "invoke c1 set load 200");
-            page.see("[data-outcome=won]");
+            go_on_until(page, "the win", "one('[data-outcome=won]') != null");
             page.read("[data-row=n2]", "already timed out");
-            page.click("[data-view=cluster]");
-            page.see("[data-node=n2] .queue .wasted .remaining");
-            page.see("[data-node=c1] .queue .spill");
             let line = |name: &str| page.value("Number(one(`[data-line=trend-${arg}] b`).textContent)", name).as_u64();
             assert!(
                 line("waiting") > Some(50) && line("sent") > Some(200),
@@ -54,13 +54,33 @@ fn a_storm_fills_the_queue_with_wasted_jobs_and_shows_in_the_charts() {
 }
 
 #[test]
-fn a_step_in_real_time_changes_the_speed_until_it_is_left() {
-    visit("load-speed", LAPTOP.still(), |page| {
-        page.open_step("idle-servers", &["bad-host", "good-host"], "race-the-dice");
-        page.speed_is("Real time");
-        page.value("all('.steps button')[0].click() ?? true", Value::Null);
-        page.see(".lesson[data-step=bad-host]");
-        page.speed_is("1×");
-        page.see_no(".trends");
+fn a_storm_shows_in_the_queues_of_the_sandbox() {
+    visit("load-queues", LAPTOP.still(), |page| {
+        open_in_sandbox(page, "retry-storm", 0);
+        page.see(LOAD);
+        assert_eq!(page.count(".queue .wasted"), 0);
+        turn_dial(page, "load", "invoke c1 set load 200");
+        page.play();
+        page.see("[data-node=n2] .queue .wasted .remaining");
+        page.see("[data-node=c1] .queue .spill");
     });
+}
+
+/// A lesson only shows its speed as “Faster”, which is pressed at the speed just below real time.
+#[test]
+fn a_step_in_real_time_changes_the_speed_until_it_is_left() {
+    const IS_FASTER: &str =
+        "one('[data-action=faster]')?.ariaPressed ?? void one('[data-main=read], [data-main=run]')?.click()";
+    for (slows_down, is_faster) in [(false, "false"), (true, "true")] {
+        visit("load-speed", LAPTOP.still(), |page| {
+            page.open_step("idle-servers", &["bad-host", "good-host"], "race-the-dice");
+            if slows_down {
+                page.press("[");
+            }
+            page.click("[data-go-step=bad-host]");
+            page.see(".screen[data-step=bad-host]");
+            page.see_no(".trends");
+            assert_eq!(page.until("time to run", IS_FASTER, Value::Null), is_faster);
+        });
+    }
 }

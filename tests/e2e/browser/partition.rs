@@ -1,7 +1,9 @@
 //! A partition is drawn as one wall between its sides. Clicking the wall heals it.
 
-use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::{Value, json};
+
+use crate::{story::open_in_sandbox, walk::perform};
 
 /// Cuts n1 and n5 off from the other servers, with the links' keyboard shortcut.
 fn split(page: &Page) {
@@ -60,28 +62,23 @@ fn an_isolated_server_can_be_reconnected_by_keyboard() {
 #[ignore = "takes over 15 seconds"]
 fn a_server_can_be_dragged_across_the_wall() {
     const MIDDLE: &str = "(box => [box.x + box.width / 2, box.y + box.height / 2])(one(arg).getBoundingClientRect())";
-    const DONE: [&str; 6] = [
-        "first-leader",
-        "one-leader-a-term",
-        "crash-the-leader",
-        "split-vote",
-        "cut-off-a-minority",
-        "minority-returns",
-    ];
-    for screen in [LAPTOP, PHONE] {
+    // A swipe goes sideways, so the touch screen is wide enough for an upright wall.
+    let tablet = Screen { width: LAPTOP.width, height: LAPTOP.height, ..PHONE };
+    for (screen, is_touch) in [(LAPTOP, false), (tablet, true)] {
         visit("drag-across", screen.still(), |page| {
             let middle = |server: &str| -> (f64, f64) {
                 serde_json::from_value(page.value(MIDDLE, format!("[data-node={server}] .node-body"))).expect("a point")
             };
             let drag = |server: &str, right: f64| {
                 let (x, y) = middle(server);
-                if screen.width == PHONE.width {
+                if is_touch {
                     page.swipe(&format!("[data-node={server}] .node-body"), right as i32);
                 } else {
                     page.drag((x, y), (x + right, y));
                 }
             };
-            page.open_step("raft-election", &DONE, "cut-off-the-leader");
+            open_in_sandbox(page, "editions/1/raft-election", 6);
+            page.see("[data-wall]");
             let sides = |words: &str| page.see(&format!("[data-wall][aria-label$='{words}']"));
             drag("n2", -20.0);
             sides("n1, n2, n3, n4 to n5");
@@ -94,7 +91,7 @@ fn a_server_can_be_dragged_across_the_wall() {
             sides("n3, n4 to n1, n2, n5");
             page.hurry();
             page.play();
-            page.see("[data-goal=reached]");
+            assert!(["n1", "n2", "n5"].contains(&page.leader_after(1).node.as_str()), "the larger side elects");
         });
     }
 }
@@ -103,14 +100,12 @@ fn a_server_can_be_dragged_across_the_wall() {
 fn in_a_puzzle_an_isolated_node_gets_a_fence_and_all_nodes_keep_their_places() {
     visit("partition-fence", LAPTOP.still(), |page| {
         page.go("#/lesson/zab-is-not-an-election");
-        page.see(".drawing [data-node=n3]");
-        let places =
-            || page.value("all('.drawing [data-node]').map(node => node.getAttribute('transform'))", Value::Null);
+        page.see(".node-card[data-node=n3]");
+        let places = || page.value("all('.node-card').map(card => card.getAttribute('style'))", Value::Null);
         let before = places();
-        page.open_card(".drawing [data-node=n3]");
-        page.press_action('i');
-        page.see("[data-node=n3] .node-fence");
-        page.see_no("[data-wall]");
+        perform(page, "isolate n3");
+        page.node_is("n3", "isolated");
+        assert_eq!(page.count(".brick-wall"), 1);
         assert_eq!(places(), before);
     });
 }

@@ -3,7 +3,13 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
-use crate::walk;
+use crate::{
+    story::open_in_sandbox,
+    walk::{
+        perform,
+        screen::{answer, go_on_until, read_on},
+    },
+};
 
 /// A lesson for each kind of picture.
 const LESSONS: [&str; 9] = [
@@ -21,40 +27,59 @@ const LESSONS: [&str; 9] = [
 fn open(page: &Page, lesson: &str) {
     page.go(&format!("#/lesson/{lesson}"));
     page.see(&format!("[data-lesson={lesson}]"));
-    page.see(".subject [data-node]");
+    page.see(".scene [data-node]");
     page.full_speed();
     page.hurry();
 }
 
+fn open_picture_in_sandbox(page: &Page, lesson: &str) {
+    open_in_sandbox(page, lesson, 0);
+    page.click("[data-view=picture]");
+    page.see(".subject [data-node]");
+}
+
 #[test]
-fn figure_8_is_won_on_the_picture_and_its_recap_shows_earlier_events() {
+fn figure_8_is_won_on_the_cards_and_its_recap_shows_earlier_events() {
     for screen in [LAPTOP, PHONE.dark()] {
         visit("picture-figure-8", screen.still(), |page| {
-            let tickets = |css: &str| page.count(&format!("{css}[data-item='put x 1']"));
+            let tickets = |css: &str| page.count(&format!(".node-card {css}[data-item='put x 1']"));
             open(page, "raft-figure-8");
-            assert_eq!(tickets(".item"), 4);
+            assert_eq!(tickets(".thing"), 4);
+            perform(page, "crash n1");
+            perform(page, "restart n5");
+            go_on_until(page, "the win", "one('[data-outcome=won]') != null");
+            page.see("[data-stake=write].broken");
+            assert_eq!((tickets(".thing"), tickets("[data-state=lost]")), (4, 3));
+            page.read(".thought", "overwrote her write");
+            page.open_drawer("story");
+            page.see(".recap");
+            page.must_be_accessible("the cards with their recap");
+
+            page.click(".recap li:first-child button");
+            page.node_is("n5", "down");
+            page.see(".recap li:first-child [aria-pressed=true]");
+            assert_eq!((tickets("[data-state=lost]"), page.count(".stake.broken")), (0, 0));
+            page.click(".recap li:first-child button");
+            page.node_is("n5", "up");
+            page.see("[data-stake=write].broken");
+        });
+    }
+}
+
+#[test]
+fn a_pictures_nodes_have_cards_for_the_mouse_and_the_keyboard() {
+    for screen in [LAPTOP, PHONE.dark()] {
+        visit("picture-cards", screen.still(), |page| {
+            open_picture_in_sandbox(page, "raft-figure-8");
+            assert_eq!(page.count(".item[data-item='put x 1']"), 4);
             page.open_card(".subject [data-node=n1]");
             page.press_action('x');
+            page.see(".subject [data-node=n1][data-status=down]");
             page.tab_to(".subject [data-node=n5]");
             page.press("Enter");
             page.focus_on(".card [data-shortcut=r]");
             page.press("Enter");
             page.focus_on(".subject [data-node=n5][data-status=up]");
-            walk::screen::go_on_until(page, "the win", "one('[data-outcome=won]') != null");
-            page.see("[data-stake=write].broken");
-            assert_eq!((tickets(".item"), tickets(".erased")), (4, 3));
-            page.read("[data-outcome=won]", "overwrote her write");
-            page.must_be_accessible("a picture with its recap");
-
-            page.click(".recap li:first-child button");
-            page.see(".subject [data-node=n5][data-status=down]");
-            page.see(".recap li:first-child [aria-pressed=true]");
-            assert_eq!((tickets(".erased"), page.count(".stake.broken")), (0, 0));
-            page.click("[data-view=cluster]");
-            page.see(".drawing [data-node=n5][data-status=down]");
-            page.click(".recap li:first-child button");
-            page.see(".drawing [data-node=n5][data-status=up]");
-            page.see("[data-stake=write].broken");
         });
     }
 }
@@ -68,6 +93,9 @@ fn every_kind_of_picture_is_accessible() {
                 open(page, lesson);
                 page.must_fit(lesson);
                 page.must_be_accessible(lesson);
+                open_picture_in_sandbox(page, lesson);
+                page.must_fit(&format!("{lesson} in the sandbox"));
+                page.must_be_accessible(&format!("{lesson} in the sandbox"));
             }
         });
     }
@@ -77,7 +105,7 @@ fn every_kind_of_picture_is_accessible() {
 fn a_handout_has_the_picture() {
     visit("picture-handout", LAPTOP.still(), |page| {
         page.go("#/lesson/raft-figure-8?handout");
-        page.see("[data-printed=four-copies] .subject [data-item='put x 1']");
+        page.see("[data-printed=four-copies] .node-card [data-item='put x 1']");
     });
 }
 
@@ -86,9 +114,9 @@ fn the_first_lesson_does_not_load_the_pictures_styles() {
     const LOADED: &str = "performance.getEntriesByType('resource').some(file => file.name.endsWith('pictures.css'))";
     visit("picture-styles", LAPTOP.still(), |page| {
         page.go("#/lesson/what-can-go-wrong");
-        page.see(".lesson");
+        page.see(".node-card");
         assert_eq!(page.value(LOADED, Value::Null), false);
-        open(page, "raft-figure-8");
+        open(page, "scaling-too-late");
         assert_eq!(page.value(LOADED, Value::Null), true);
     });
 }
@@ -97,14 +125,14 @@ fn the_first_lesson_does_not_load_the_pictures_styles() {
 fn a_flow_shows_its_cut_links_and_a_silent_worker_is_not_booting() {
     visit("picture-cuts", LAPTOP.still(), |page| {
         page.go("#/lesson/scaling-too-late?step=false-calm");
-        page.click("[data-button=cut-users]");
+        page.click("[data-move=cut-users]");
         page.read(".stream.blocked", "cut off");
         page.click("[data-action=undo-move]");
         page.see_no(".stream.blocked");
-        page.click("[data-button=cut-workers]");
+        page.click("[data-move=cut-workers]");
         page.read(".subject [data-node=n3]", "cut off");
         page.hurry();
-        walk::screen::go_on_until(page, "three silent workers", "one('.capacity[data-ready=\"1\"]') != null");
+        go_on_until(page, "three silent workers", "one('.capacity[data-ready=\"1\"]') != null");
         page.read(".capacity", "0 booting");
     });
 }
@@ -113,24 +141,27 @@ fn a_flow_shows_its_cut_links_and_a_silent_worker_is_not_booting() {
 fn a_double_click_only_delays_a_message_once() {
     visit("picture-double-click", LAPTOP.still(), |page| {
         open(page, "refund-first");
-        walk::screen::go_on_until(page, "a held message", "one('[data-move=delay]') != null");
+        go_on_until(page, "a held message", "one('[data-move=delay]:enabled') != null");
         let clicks = "(button => [1, 2].map(detail => button.dispatchEvent(new MouseEvent('click', { bubbles: true, detail }))))";
         page.value(&format!("{clicks}(one('[data-move=delay]'))"), Value::Null);
-        walk::screen::go_on_until(page, "the end", "one('[data-outcome]') != null");
+        go_on_until(page, "the end", "one('[data-outcome]') != null");
+        page.open_drawer("story");
+        page.see(".recap");
         assert_eq!(page.value("one('.recap').textContent.match(/your move/g).length", Value::Null), 1);
     });
 }
 
 #[test]
 fn a_phone_shows_all_databases_in_a_turn() {
-    const FITS: &str = "(figure => figure.scrollHeight <= figure.clientHeight + 2)(one('.subject .figure'))";
+    const HIDDEN: &str = "all('.node-card:has(.hidden)').map(card => card.dataset.node).join(' ')";
     visit("picture-turn-phone", PHONE.still(), |page| {
         page.go("#/lesson/unheard-order?step=you-charge&beat=1");
-        page.see(".databases");
-        page.until("all rows before the answer", FITS, Value::Null);
+        page.see(".node-card .disk");
+        read_on(page);
+        assert_eq!(page.value(HIDDEN, Value::Null), "", "these cards leave out rows before the answer");
         page.hurry();
-        page.click("[data-answer=key-after-charge]");
-        page.see("[data-fix=fell]");
-        page.until("all rows after it", FITS, Value::Null);
+        answer(page, "key-after-charge");
+        go_on_until(page, "the verdict", "one('[data-verdict=wrong]') != null");
+        assert_eq!(page.value(HIDDEN, Value::Null), "", "these cards leave out rows after it");
     });
 }

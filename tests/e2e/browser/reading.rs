@@ -99,14 +99,10 @@ fn the_theme_survives_a_reload() {
     });
 }
 
-/// On a phone, the stage is always visible, with the text or the details below it. Cards open as bottom sheets.
 #[test]
-fn a_phone_shows_the_stage_with_the_text_or_the_details() {
-    visit("phone", PHONE.still(), |page| {
-        page.go(super::learner::LESSON);
-        page.see(".lesson");
-        page.see(".middle [data-node=n1]");
-        page.see_no(".inspector");
+fn a_phone_opens_cards_as_sheets() {
+    visit("phone-sheet", PHONE.still(), |page| {
+        page.open_sandbox();
         page.click("[data-node=n3]");
         page.see(".card.sheet");
         let inside = "(box => box.left >= 0 && box.right <= innerWidth && box.bottom <= innerHeight)
@@ -114,11 +110,20 @@ fn a_phone_shows_the_stage_with_the_text_or_the_details() {
         page.until("the sheet inside the screen", inside, Value::Null);
         page.press("Escape");
         page.see_no(".card");
-        page.show("Inspector");
+    });
+}
+
+#[test]
+fn a_phone_shows_a_lessons_details_only_in_the_drawer() {
+    visit("phone", PHONE.still(), |page| {
+        page.go(super::learner::LESSON);
+        page.see(".thought");
+        page.see(".node-card[data-node=n1]");
+        page.see_no(".inspector");
+        page.open_drawer("state");
         page.see("#state-title");
-        page.see(".middle [data-node=n1]");
-        page.see_no(".lesson");
-        page.show("Lesson");
+        page.must_fit("the drawer");
+        page.click("[data-action=close-drawer]");
         page.see_no("#state-title");
         let wide = page.value("document.documentElement.scrollWidth > innerWidth", json!(null));
         assert_eq!(wide, false, "the page is wider than the phone");

@@ -3,6 +3,18 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
+use crate::{
+    story::open_in_sandbox,
+    walk::screen::{answer, go_on_until, press_main, read_on},
+};
+
+const MODULO: &str = "editions/1/modulo-vs-ring";
+const BEFORE_ONE_LESS: [&str; 6] = ["nobody-is-asked", "one-more", "monotone", "the-circle", "leave", "one-more-again"];
+
+fn finish_step(page: &Page) {
+    go_on_until(page, "the end of the step", "main === 'leave'");
+}
+
 /// Opens a consistent hashing sandbox and stores two keys.
 fn store_two_keys(page: &Page) {
     page.open_sandbox();
@@ -140,22 +152,29 @@ fn check_bar_chart(page: &Page) {
 }
 
 #[test]
-fn a_new_step_returns_to_its_first_view_and_marks_the_keys_that_move() {
-    visit("moved-keys", LAPTOP.still(), |page| {
-        page.go("#/lesson/modulo-vs-ring?edition=1");
-        page.show("Inspector");
-        page.click("[data-view=operations]");
+fn a_new_step_returns_to_its_first_view() {
+    visit("first-view", LAPTOP.still(), |page| {
+        page.open_step("virtual-nodes", &[], "one-point-each");
+        page.click(".subjects [data-view=holdings]");
+        page.see("[data-open-view=holdings]");
         page.full_speed();
-        page.click("[data-answer=n3] input");
-        page.click("[data-go]");
-        page.click(".foot [data-next]");
-        page.see("[data-open-view=ring] [data-key=p]");
-        page.click("[data-view=cluster]");
+        finish_step(page);
+        press_main(page, "leave");
+        page.see("[data-step=who-inherits] [data-open-view=ring] [data-key=p]");
+    });
+}
+
+#[test]
+fn the_keys_that_have_moved_stay_marked_after_another_view() {
+    visit("moved-keys", LAPTOP.still(), |page| {
+        open_in_sandbox(page, MODULO, 1);
         page.see(".drawing [data-key=p]");
         assert_eq!(page.count(".ring-key-mark.moved"), 0);
-        page.click("[data-answer=most] input");
-        page.click("[data-go]");
-        page.see(".lesson[data-done=true]");
+        send_request(page, "c2", "join n6");
+        page.hurry();
+        page.play();
+        page.until("14 keys to move", "all('.ring-key-mark.moved').length === 14", Value::Null);
+        page.pause();
         page.click("[data-view=operations]");
         page.see_no(".drawing");
         page.click("[data-view=cluster]");
@@ -176,10 +195,7 @@ fn without_a_ring_every_key_is_right_below_its_servers_caption() {
     })()";
     for screen in [LAPTOP, PHONE] {
         visit("key-trays", screen.still(), |page| {
-            let progress = r#"{"format":2,"done":["nobody-is-asked"]}"#;
-            page.store("quorum.progress.modulo-vs-ring", progress);
-            page.go("lessons/modulo-vs-ring/?edition=1");
-            page.click("[data-view=cluster]");
+            open_in_sandbox(page, MODULO, 1);
             page.until("four groups of keys", &format!("{KEYS_BY_SERVER} === arg"), "bcjlp efhn gko adim");
         });
     }
@@ -193,12 +209,13 @@ fn a_lesson_draws_a_simple_ring_and_marks_the_keys_that_moved() {
         page.go("lessons/modulo-vs-ring/?edition=1");
         page.see(".simple-ring");
         page.full_speed();
-        page.click("[data-answer=few]");
-        page.click("[data-go]");
+        answer(page, "few");
+        finish_step(page);
         page.read(".simple-ring", "2 keys moved");
         assert_eq!(page.value("all(arg).map(key => key.dataset.key).sort().join()", ".simple-ring .moved"), "d,e");
-        page.show("Inspector");
-        page.see("[data-ring=keys]");
+        page.open_drawer("timeline");
+        page.click(".drawer [data-view=ring]");
+        page.see(".drawer [data-ring=keys]");
     });
 }
 
@@ -214,8 +231,8 @@ fn with_key_mod_n_a_lesson_moves_the_keys_between_boxes() {
             page.go("lessons/modulo-vs-ring/?edition=1");
             page.until("the keys on four servers", KEYS_BY_BOX, "bcjlp efhn gko adim ");
             page.full_speed();
-            page.click("[data-answer=most] input");
-            page.click("[data-go]");
+            answer(page, "most");
+            finish_step(page);
             page.until("the keys on five servers", KEYS_BY_BOX, "abfhjmn glop d k cei");
             assert_eq!(page.count(".buckets .moved"), 14);
             page.must_be_accessible("keys in boxes");
@@ -223,26 +240,47 @@ fn with_key_mod_n_a_lesson_moves_the_keys_between_boxes() {
     }
 }
 
+/// Removes a server from the ring, or adds it again.
+fn toggle(page: &Page, server: &str) {
+    page.click("[data-move=invoke]:enabled");
+    page.click(&format!("[data-target={server}]"));
+}
+
+/// Lets time run until a change has settled.
+fn settle(page: &Page) {
+    go_on_until(page, "the change to settle", "main === 'wait' || main === 'leave'");
+}
+
 #[test]
 fn a_double_click_only_removes_a_server_once() {
-    const SECOND_CLICK: &str =
-        "one('[data-request=n4]').dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 2 }))";
+    const DOUBLE_CLICK: &str = "(button => [1, 2].map(detail =>
+        button.dispatchEvent(new MouseEvent('click', { bubbles: true, detail }))))(one('[data-move=invoke]'))";
     visit("remove-once", LAPTOP.still(), |page| {
-        let done = ["nobody-is-asked", "one-more", "monotone", "the-circle", "leave", "one-more-again"];
-        page.open_step("modulo-vs-ring", &done, "one-less");
-        page.hurry();
-        page.click("[data-request=n4]");
-        page.read("[data-request=n4]", "Add n4");
-        page.see(".app[data-playing=false]");
-        page.value(SECOND_CLICK, Value::Null);
-        // A server's card has the same button.
-        page.click("[data-view=cluster]");
-        page.open_card("[data-node=n4]");
-        page.read("[data-shortcut=a]", "Add n4");
-        page.press_action('a');
-        page.show("Inspector");
-        page.just_did("invoke c1 join n4");
-        assert_eq!(page.events().iter().filter(|event| event.contains("invoke c1 join")).count(), 1);
+        page.open_step("modulo-vs-ring", &BEFORE_ONE_LESS, "one-less");
+        let before = page.clock().event;
+        page.value(DOUBLE_CLICK, Value::Null);
+        page.click("[data-target=n4]");
+        page.at_event(before + 1);
+        page.see_no("[data-target]");
+        page.open_drawer("state");
+        page.read(".drawer .events", "invoke c1 leave n4");
+        assert_eq!(page.events().iter().filter(|event| event.contains("invoke c1 leave")).count(), 1);
+    });
+}
+
+#[test]
+fn a_servers_card_removes_it_from_the_ring_and_adds_it_again() {
+    visit("ring-card", LAPTOP.still(), |page| {
+        open_in_sandbox(page, MODULO, 6);
+        page.full_speed();
+        for (words, request) in [("Remove n4", "leave"), ("Add n4", "join")] {
+            page.open_card("[data-node=n4]");
+            page.read("[data-shortcut=a]", words);
+            page.press_action('a');
+            page.just_did(&format!("invoke c1 {request} n4"));
+            page.play();
+            page.see("[data-action=forward][aria-disabled=true]");
+        }
     });
 }
 
@@ -254,6 +292,7 @@ fn clicking_a_server_in_the_boxes_or_on_the_ring_answers_a_prediction() {
     {
         visit("ring-answer", screen.still(), |page| {
             page.open_step("modulo-vs-ring", done, step);
+            read_on(page);
             page.click(&format!("[data-point=n3] {server}"));
             page.until("n3 to be the answer", "one('[data-answer=n3] input').checked", Value::Null);
         });
@@ -263,17 +302,17 @@ fn clicking_a_server_in_the_boxes_or_on_the_ring_answers_a_prediction() {
 #[test]
 fn the_rings_buttons_remove_and_add_servers_until_the_goal_is_reached() {
     visit("ring-buttons", PHONE.still(), |page| {
-        let done = ["nobody-is-asked", "one-more", "monotone", "the-circle", "leave", "one-more-again"];
-        page.open_step("modulo-vs-ring", &done, "one-less");
+        page.open_step("modulo-vs-ring", &BEFORE_ONE_LESS, "one-less");
         page.full_speed();
-        for (button, goal) in [("Add n3", "n4 has 7 keys"), ("Remove n3", "servers: 4")] {
-            page.click("[data-request=n3]");
-            // The goal changes before the change has settled.
-            page.read("[data-request=n3]", button);
-            page.see(".app[data-playing=false]");
-            page.read(".goal", goal);
-        }
-        page.click("[data-request=n5]");
-        page.see(".lesson[data-done=true]");
+        toggle(page, "n3");
+        settle(page);
+        page.see_no("[data-point=n3]");
+        page.until("n4 to have 7 keys", "all('.key-counts text').some(it => /^n4\\D+7\\b/.test(it.textContent))", "");
+        toggle(page, "n3");
+        settle(page);
+        page.see("[data-done=false] [data-point=n3]");
+        toggle(page, "n5");
+        settle(page);
+        page.see(".screen[data-done=true]");
     });
 }

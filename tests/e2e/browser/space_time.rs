@@ -5,6 +5,8 @@ use quorum_scene::{Command, Reply, protocols};
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
+use crate::walk::screen::{answer, go_on_until, press_main, read_on};
+
 /// Opens a sandbox, elects a leader, and shows the diagram.
 fn elect_leader(page: &Page) {
     page.open_sandbox();
@@ -281,18 +283,16 @@ fn the_diagram_can_be_saved_as_a_picture_and_as_a_log() {
 }
 
 #[test]
-fn a_lesson_only_offers_the_diagram_when_the_details_are_open() {
+fn a_lesson_only_offers_the_diagram_in_its_drawer() {
     visit("space-time-lesson", LAPTOP.still(), |page| {
-        page.go("#/lesson/raft-election?edition=1");
-        page.see(".transport");
+        page.open_step("raft-election", &[], "first-leader");
         page.see_no("[data-view=space-time]");
+        page.open_drawer("timeline");
+        page.see(".drawer [data-view=space-time][aria-selected=true]");
+        page.see(".drawer .diagram");
         page.click("[data-action=details]");
-        page.click("[data-view=space-time]");
-        page.see(".diagram");
-        page.click("[data-action=details]");
-        page.see("[data-view=space-time][aria-selected=true]");
-        page.click("[data-view=cluster]");
-        page.see_no("[data-view=space-time]");
+        page.see_no("[data-view=space-time], .diagram");
+        page.see(".node-card");
     });
 }
 
@@ -300,9 +300,7 @@ fn a_lesson_only_offers_the_diagram_when_the_details_are_open() {
 fn names_from_a_lesson_fit_next_to_their_lanes() {
     visit("space-time-names", LAPTOP.still(), |page| {
         page.go("#/lesson/refund-first?step=no-rollback");
-        page.see(".transport");
-        page.click("[data-action=details]");
-        page.click("[data-view=space-time]");
+        page.open_drawer("timeline");
         page.read(".diagram-names", "Payments");
         let fits = "(names => [...names.querySelectorAll('.name')].every(name =>
             name.getBoundingClientRect().right <= names.getBoundingClientRect().right))(one('.diagram-names'))";
@@ -314,13 +312,14 @@ fn names_from_a_lesson_fit_next_to_their_lanes() {
 fn events_and_messages_show_logical_clocks() {
     visit("space-time-clocks", LAPTOP.still(), |page| {
         page.go("#/lesson/vector-clocks?edition=1");
-        page.see(".lesson[data-step=one-counter-per-node]");
-        page.click("[data-go]");
-        page.read(".flight-label", "Post [1,0,0]");
+        page.see(".screen[data-step=one-counter-per-node]");
+        read_on(page);
+        press_main(page, "start");
+        page.read(".letter", "[1,0,0]");
         page.full_speed();
-        page.see(".lesson[data-done=true]");
+        go_on_until(page, "the end of the step", "main === 'leave'");
         page.read("[data-node=c3]", "[1,1,0]");
-        page.click(".foot [data-next]");
+        press_main(page, "leave");
         let labels =
             "all('.sheet .labels text').map(label => `${label.classList.contains('clock')} ${label.textContent}`)";
         page.until(
@@ -335,9 +334,8 @@ fn events_and_messages_show_logical_clocks() {
 fn a_snapshots_cut_goes_through_every_lane() {
     visit("space-time-cut", LAPTOP.still(), |page| {
         page.open_step("moving-money", &["too-little", "too-much"], "markers");
-        page.click("[data-answer=twenty] input");
-        page.click("[data-go]");
-        page.see("[data-next]");
+        answer(page, "twenty");
+        go_on_until(page, "the end of the step", "main === 'leave'");
         page.click("[data-view=space-time]");
         page.see("[data-cut='1']");
         assert_eq!(page.value("one('[data-cut]').getAttribute('d').match(/v/g).length", Value::Null), 2);

@@ -1,16 +1,44 @@
-//! During playback, each event gets a caption that stays long enough to read.
+//! What tells the story of a run: the captions and the stage in the sandbox, and the narrator in a lesson.
 
-use quorum_e2e::{LAPTOP, PHONE, Screen, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, Screen, site_file, visit};
+use quorum_lesson_core::Lesson;
+use quorum_scene::{Command, LessonSource, Recording, Reply};
+use quorum_tests::Ask;
 use serde_json::Value;
+
+use crate::walk::{
+    perform,
+    screen::{answer, go_on_until, press_main, read_on},
+};
+
+const BEFORE_SPLIT_VOTE: [&str; 3] = ["first-leader", "one-leader-a-term", "crash-the-leader"];
+
+/// Opens the sandbox with the run at which a step starts. `folder` is the lesson's, such as `editions/1/quorums`.
+pub fn open_in_sandbox(page: &Page, folder: &str, step: usize) {
+    let json = site_file(&format!("lessons/{folder}/lesson.json"));
+    let id = Lesson::parse(&json).expect("a lesson").id;
+    let mut lab = quorum_tests::engine();
+    lab.ask(Command::OpenLesson(LessonSource::new(&id, &json))).expect("it opens");
+    let scene = lab.ask(Command::Step { index: step as u32 }).expect("the step");
+    let Ok(Reply::Recording(saved)) = lab.handle(Command::Save) else { panic!("no recording") };
+    let run = Recording { lesson: None, step: None, step_from: None, ..Recording::parse(&saved).expect("a run") };
+    page.open_sandbox();
+    page.drop_text("run.json", &serde_json::to_string(&run).expect("JSON"));
+    page.until("the step's run", "one('.app [data-digest]').dataset.digest === arg", scene.digest.as_str());
+    page.show("Stage");
+}
+
+/// Opens five Raft servers in the sandbox, of which n3 starts the first election.
+pub fn open_election(page: &Page) {
+    open_in_sandbox(page, "editions/1/raft-election", 0);
+}
 
 #[test]
 #[ignore = "takes over 15 seconds"]
 fn playback_narrates_an_election() {
     for (screen, name) in [(LAPTOP, "story"), (PHONE, "story-on-a-phone")] {
         visit(name, screen, |page| {
-            page.go("#/lesson/raft-election?edition=1");
-            page.see("[data-step=first-leader]");
-            page.show("Stage");
+            open_election(page);
             if screen.width == PHONE.width {
                 page.hurry();
             }
@@ -21,12 +49,15 @@ fn playback_narrates_an_election() {
             page.see(".node.in-caption");
             page.read(".story", "in term 1: 2 of the 3 needed");
             page.read(".story", "becomes leader of term 1");
-            // Play stops at the goal, and the caption stays.
-            page.see(".app[data-playing=false]");
+            page.pause();
+            page.click("[data-action=start]");
+            while page.leader().is_none() {
+                page.forward();
+            }
             page.read(".story", "becomes leader of term 1");
             page.read(".story", "3 of 5. That’s a majority");
             page.back();
-            page.read(".story", "reached");
+            page.read(".story", "2 of the 3 needed");
         });
     }
 }
@@ -45,50 +76,31 @@ fn real_time_playback_does_not_pause_for_captions() {
 }
 
 #[test]
-fn a_phone_scrolls_to_the_question_and_then_to_the_verdict() {
-    const IN_VIEW: &str = "((box, pane) => box.top >= pane.top - 1 && box.bottom <= pane.bottom + 1)
-        (one(arg).getBoundingClientRect(), one('.lesson .scroll').getBoundingClientRect())";
-    visit("verdict-on-a-phone", PHONE.still(), |page| {
-        page.go("#/lesson/raft-election?edition=1");
-        page.see(".lesson");
-        page.full_speed();
-        page.play();
-        page.click(".foot [data-next]");
-        page.until("the question to be in view from the start", IN_VIEW, ".ask");
-        page.see(".expand[aria-expanded=true]");
-        page.until("the last answer to be in view", IN_VIEW, "[data-answer=never]");
-        page.click(".expand");
-        page.click(".read-on button");
-        page.see(".expand[aria-expanded=true]");
-        page.click(".expand");
-        page.click("[data-answer=never] input");
-        page.see(".prose.then");
-        page.until("the verdict to be in view", IN_VIEW, ".verdict-title");
-    });
-}
-
-#[test]
-fn a_phone_shows_the_stage_its_caption_and_the_question_together() {
+fn a_phone_shows_the_stage_together_with_the_goal_the_question_or_the_verdict() {
     // Nothing covers the top, the middle or the bottom of any of these, and they're all on the screen.
-    const ARE_IN_VIEW: &str = "['.drawing', '.story .lead', arg].map(css => one(css)).every(element => {
+    const ARE_IN_VIEW: &str = "one(arg) && all(`.network, [data-main], ${arg}`).every(element => {
         const { left, width, top, height } = element.getBoundingClientRect();
         const isAt = y => element.contains(document.elementFromPoint(left + width / 2, y));
         return height > 12 && [top + 2, top + height / 2, top + height - 2].every(isAt);
     })";
     let steps = [
-        ("first-leader", ".goal"),
-        ("one-leader-a-term", ".ask"),
-        ("crash-the-leader", ".goal"),
-        ("split-vote", ".ask"),
+        ("first-leader", None),
+        ("one-leader-a-term", Some("never")),
+        ("crash-the-leader", None),
+        ("split-vote", Some("nobody")),
     ];
-    for (index, (step, task)) in steps.into_iter().enumerate() {
+    for (index, (step, right)) in steps.into_iter().enumerate() {
         visit("together-on-a-phone", PHONE.still(), |page| {
-            page.open_step("raft-election", &steps.map(|(step, _)| step)[..index], step);
-            for has_more_text in [true, false] {
-                page.see(&format!(".expand[aria-expanded={has_more_text}]"));
-                page.until(&format!("everything to be in view in {step}"), ARE_IN_VIEW, task);
-                page.click(".expand");
-            }
+            let see_whole = |css: &str| page.until(&format!("{css} to be in view in {step}"), ARE_IN_VIEW, css);
+            page.open_step("raft-election", &BEFORE_SPLIT_VOTE[..index], step);
+            page.full_speed();
+            see_whole(".aim, .thought");
+            let Some(right) = right else { return };
+            read_on(page);
+            see_whole(".answer-list legend, [data-answer]");
+            answer(page, right);
+            go_on_until(page, "the verdict", "one('[data-verdict=right]') != null");
+            see_whole(".aim, .thought");
         });
     }
 }
@@ -98,12 +110,16 @@ fn a_run_that_ends_before_its_goal_says_what_to_do() {
     visit("stuck", LAPTOP.still(), |page| {
         page.store("quorum.progress.redlock-and-the-pause", r#"{"format":2,"done":["three-of-five"]}"#);
         page.go("lessons/redlock-and-the-pause/?edition=1");
-        page.see("[data-step=one-crash]");
+        page.see("[data-step=one-crash] .node-card");
         page.full_speed();
-        page.play();
-        page.read(".stuck", "restart this step");
-        page.click("[data-retry]");
-        page.see_no(".stuck");
+        go_on_until(page, "the end of the run", "main === 'wait'");
+        page.read("[data-hint]", "New hint");
+        page.click("[data-hint]");
+        page.read(".thought", "Restart this step");
+        page.click("[data-action=retry]");
+        page.see_no("[data-hint-words]");
+        read_on(page);
+        page.see("[data-main=run]");
     });
 }
 
@@ -111,7 +127,7 @@ fn a_run_that_ends_before_its_goal_says_what_to_do() {
 fn the_caption_leads_to_the_causes_of_its_event() {
     for screen in [LAPTOP, PHONE] {
         visit("caption-why", screen.still(), |page| {
-            page.go("#/lesson/raft-election?edition=1");
+            open_election(page);
             page.see(".story");
             page.see_no(".story .why");
             page.forward();
@@ -121,10 +137,8 @@ fn the_caption_leads_to_the_causes_of_its_event() {
             page.see("[data-why]");
             page.read("[data-why]", "starts an election");
             page.read("#asked-words", "RequestVote, which n3 sent");
-            page.see_no(".event-row");
             page.click("[data-why] h2 button");
-            page.see(".lesson .foot");
-            page.see_no(".inspector");
+            page.see_no("[data-why]");
         });
     }
 }
@@ -142,35 +156,32 @@ fn after_fast_playback_the_caption_is_about_the_last_event() {
 }
 
 #[test]
-fn a_lesson_only_names_branches_in_its_details() {
+fn a_lesson_only_names_branches_in_its_drawer() {
     visit("branch-names", LAPTOP.still(), |page| {
-        page.go("#/lesson/raft-election?edition=1");
-        page.forward();
-        page.back();
-        assert_eq!(page.text(".clock small"), "event 0 of 1");
+        page.open_step("raft-election", &[], "first-leader");
+        page.press("ArrowRight");
+        page.at_event(1);
         page.see_no(".branches");
-        page.show("Inspector");
-        page.read(".clock", "event 0 of 1, branch A");
-        page.see(".branches");
+        page.open_drawer("timeline");
+        page.read(".drawer [data-branch]", "A");
     });
 }
 
 #[test]
 fn a_click_on_a_server_answers_a_prediction_until_it_is_submitted() {
     visit("answer-by-click", PHONE.still(), |page| {
-        page.open_step("raft-election", &["first-leader", "one-leader-a-term", "crash-the-leader"], "split-vote");
-        page.see(".expand[aria-expanded=true]");
-        assert_eq!(page.count(".node.answer"), 2, "only n2 and n5 are answers");
-        page.click("[data-node=n5] .node-body");
-        page.see("[data-answer=n5] input:checked");
-        page.see(".chosen[data-node=n5][aria-pressed=true]");
-        page.see_no("[data-retry]");
-        page.see_no("[data-card]");
+        page.open_step("raft-election", &BEFORE_SPLIT_VOTE, "split-vote");
+        read_on(page);
+        page.see(".answer-list");
+        assert_eq!(page.count(".node-card .tap"), 2, "only n2 and n5 are answers");
+        page.click("[data-node=n5] .tap");
+        page.see("[data-answer=n5]:has(:checked)");
+        page.see("[data-node=n5] .tap[aria-pressed=true]");
+        page.see_no("[data-action=try-again]");
         page.full_speed();
-        page.click("[data-go]");
-        page.see("[data-verdict=wrong]");
-        page.see(".expand[aria-expanded=false]");
-        page.open_card("[data-node=n5]");
+        press_main(page, "answer");
+        go_on_until(page, "the verdict", "one('[data-verdict=wrong]') != null");
+        page.see_no(".node-card .tap");
     });
 }
 
@@ -179,7 +190,7 @@ fn a_phones_card_leaves_its_server_in_view() {
     const IS_UNCOVERED: &str = "((node, card) => node.bottom <= card.top || node.top >= card.bottom)
         (one(`[data-node=${arg}] .node-body`).getBoundingClientRect(), one('[data-card]').getBoundingClientRect())";
     visit("card-on-a-phone", PHONE.still(), |page| {
-        page.open_step("raft-election", &[], "first-leader");
+        open_election(page);
         for server in ["n1", "n3"] {
             page.open_card(&format!("[data-node={server}]"));
             page.until(&format!("{server} to be uncovered"), IS_UNCOVERED, server);
@@ -196,43 +207,50 @@ fn shaded_areas_show_which_servers_each_client_reaches() {
     }).map(node => node.dataset.node).join(' ')";
     for screen in [LAPTOP, PHONE] {
         visit("reach", screen.still(), |page| {
-            page.open_step("redlock-and-the-pause", &["three-of-five"], "one-crash");
+            open_in_sandbox(page, "editions/1/redlock-and-the-pause", 1);
+            page.see("[data-reach=c2]");
             assert_eq!(page.value(SERVERS_IN_AREA, "c1"), "n1 n2 n3");
             assert_eq!(page.value(SERVERS_IN_AREA, "c2"), "n3 n4 n5");
             assert_eq!(page.count(".reach.tone-lead[data-reach=c1], .node.tone-lead"), 5, "c1, its area and its keys");
-            page.see_no(".story.violation");
-            for key in ['x', 'r'] {
-                page.open_card("[data-node=n3]");
-                page.press_action(key);
-            }
-            // The violation is over after a moment, so fast playback has to stop at it.
-            page.hurry();
-            page.full_speed();
-            page.play();
-            page.read(".story.violation .lead", "c1 and c2");
         });
     }
 }
 
 #[test]
-fn a_note_leaves_the_stage_when_the_run_has_moved_on() {
-    visit("old-note", LAPTOP.still(), |page| {
-        page.open_step("raft-election", &["first-leader", "one-leader-a-term", "crash-the-leader"], "split-vote");
+fn fast_playback_stops_at_a_violation_that_is_over_after_a_moment() {
+    visit("short-violation", LAPTOP.still(), |page| {
+        page.open_step("redlock-and-the-pause", &["three-of-five"], "one-crash");
+        perform(page, "crash n3");
+        perform(page, "restart n3");
+        page.see_no("[data-verdict]");
         page.hurry();
-        page.click("[data-answer=nobody] input");
-        page.click("[data-go]");
-        page.see(".bubble[data-note=tie]");
         page.full_speed();
-        page.see("[data-verdict=right]");
-        page.see_no(".bubble");
-        page.see("[data-note-words=tie]");
+        go_on_until(page, "the win", "one('[data-verdict=right]') != null");
+        page.open_drawer("state");
+        page.read("[data-property=one-holder][data-status=no]", "c1 and c2");
+    });
+}
+
+#[test]
+fn a_note_moves_to_the_drawer_when_the_run_has_moved_on() {
+    const NOTE: &str = "That’s a tie.";
+    visit("old-note", LAPTOP.still(), |page| {
+        page.open_step("raft-election", &BEFORE_SPLIT_VOTE, "split-vote");
+        page.hurry();
+        answer(page, "nobody");
+        page.read("[data-playing=false] .thought", NOTE);
+        page.full_speed();
+        go_on_until(page, "the verdict", "one('[data-verdict=right]') != null");
+        assert!(!page.text(".thought").contains(NOTE));
+        page.open_drawer("story");
+        page.read(".story-so-far", NOTE);
     });
 }
 
 #[test]
 fn a_caption_says_how_long_the_wait_before_it_was() {
     visit("later", LAPTOP.still(), |page| {
-        page.open_step("raft-election", &[], "first-leader");
+        open_election(page);
         page.forward();
         page.read(".story .later", " ms later");
         page.forward();
@@ -245,13 +263,14 @@ fn each_protocol_places_its_nodes_by_their_roles() {
     // The nodes from top to bottom, with a bar between two heights.
     const ROWS: &str = "Object.values(Object.groupBy(all('.drawing [data-node]'), node => Math.round(new DOMMatrix(getComputedStyle(node).transform).f)))
         .map(row => row.map(node => node.dataset.node).join(' ')).join(' | ')";
-    for (lesson, step, rows) in [
-        ("paxos-one-value", "two-phases", "c1 c2 | n1 n2 | n3 n4 n5"),
-        ("redlock-and-the-pause", "three-of-five", "n1 n2 n3 n4 n5 | c1 c2 | n6"),
-        ("two-phase-commit", "can-you", "n2 n3 | n1 | c1"),
+    for (lesson, rows) in [
+        ("paxos-one-value", "c1 c2 | n1 n2 | n3 n4 n5"),
+        ("redlock-and-the-pause", "n1 n2 n3 n4 n5 | c1 c2 | n6"),
+        ("two-phase-commit", "n2 n3 | n1 | c1"),
     ] {
         visit("places", LAPTOP.still(), |page| {
-            page.open_step(lesson, &[], step);
+            open_in_sandbox(page, &format!("editions/1/{lesson}"), 0);
+            page.see(".drawing [data-node]");
             assert_eq!(page.value(ROWS, Value::Null), rows, "{lesson}");
         });
     }
@@ -261,8 +280,10 @@ fn each_protocol_places_its_nodes_by_their_roles() {
 fn long_code_wraps_in_a_lessons_text() {
     visit("long-code", Screen { width: 320, ..PHONE }.still(), |page| {
         page.open_step("modulo-vs-ring", &[], "nobody-is-asked");
-        page.value("all('.prose code').forEach(code => code.append('_and_a_long_name'.repeat(8)))", Value::Null);
-        let too_wide = "all('.lesson .scroll, .prose pre').filter(box => box.scrollWidth > box.clientWidth).length";
+        go_on_until(page, "the code", "one('.thought pre') != null");
+        page.value("all('.thought code').forEach(code => code.append('_and_a_long_name'.repeat(8)))", Value::Null);
+        let too_wide =
+            "all('.narration, .thought, .thought pre').filter(box => box.scrollWidth > box.clientWidth).length";
         assert_eq!(page.value(too_wide, Value::Null), 0);
     });
 }

@@ -1,7 +1,9 @@
 //! A step in which the learner is a node, with answers that the page finds by itself.
 
 use quorum_e2e::{LAPTOP, PHONE, visit};
-use serde_json::{Value, json};
+use serde_json::json;
+
+use crate::walk::screen::{go_on_until, press_main, read_on};
 
 #[test]
 fn a_wrong_answer_plays_on_until_it_does_harm() {
@@ -15,25 +17,30 @@ fn a_wrong_answer_plays_on_until_it_does_harm() {
     for screen in [LAPTOP, PHONE.dark()] {
         visit("turn", screen.still(), |page| {
             let choose = |words: &str| {
-                page.show("Lesson");
-                let id =
-                    page.value("all('.turn .fix').find(it => it.textContent.startsWith(arg)).dataset.answer", words);
-                page.click(&format!("[data-answer={id}]"));
+                let find = "all('[data-answer]').find(it => it.textContent.startsWith(arg)).dataset.answer";
+                page.click(&format!("[data-answer={}]", page.until("the answer", find, words)));
+                press_main(page, "answer");
+                go_on_until(page, "the verdict", "one('[data-verdict]') != null");
             };
             page.go("");
             page.see(".live [data-node]");
             page.drop_text("own-turn.json", &lesson.to_string());
+            page.see("[data-step=again]");
+            read_on(page);
             page.read(".situation", "Call arrives from c1.");
-            page.see("[data-fix=open]");
+            page.see_no("[data-verdict]");
             page.must_be_accessible("a turn");
 
             choose("Save sold");
-            page.read("[data-fix=fell]", "two tickets");
             page.see("[data-verdict=wrong]");
+            page.read("[data-node=n1]", "tickets sold: 2");
+            let verdict = page.text(".thought");
+            read_on(page);
+            press_main(page, "again");
             choose("Send Reply");
-            page.see("[data-fix=holds]");
-            page.see(".lesson[data-done=true] [data-verdict=right]");
-            assert_eq!(page.value("one('[data-fix]').textContent.includes('two tickets')", Value::Null), false);
+            page.see(".screen[data-done=true] [data-verdict=right]");
+            assert!(!page.text(".step-view").contains("two tickets"));
+            assert!(verdict.contains("two tickets"), "the narrator doesn't name the harm: {verdict}");
         });
     }
 }

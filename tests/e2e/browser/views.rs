@@ -109,17 +109,17 @@ fn a_step_starts_in_its_own_view_and_hides_the_others() {
     visit("step-views", LAPTOP.still(), |page| {
         page.go("#/lesson/virtual-nodes?edition=1");
         page.see("[data-open-view=ring]");
-        assert_eq!(page.count("[role=tab][data-view]"), 3);
-        page.show("Inspector");
-        page.see("[data-view=placements]");
+        assert_eq!(page.count(".subjects [data-view]"), 2);
+        page.see_no("[data-view=placements]");
+        page.open_drawer("timeline");
+        page.see(".drawer [data-view=placements]");
 
         let file = "lessons/editions/1/modulo-vs-ring/lesson.json";
         page.go("#/lesson/modulo-vs-ring?edition=1");
         page.see("[data-step=nobody-is-asked]");
+        page.see(".buckets");
         page.read("[data-view=ring]", "Keys");
-        page.click("[data-view=cluster]");
-        page.see(".drawing [data-node]");
-        assert_eq!(page.count(".key-ring"), 0, "key mod n has no ring");
+        assert_eq!(page.count(".simple-ring:not(.buckets), .ring"), 0, "key mod n has no ring");
         page.host_gives(file, &page.site_file(file).replace(r#"["ring"]"#, r#"["rnig"]"#));
         page.reload();
         page.read("[role=alert]", "no view called “rnig”. Choose from cluster");

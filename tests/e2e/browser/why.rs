@@ -190,13 +190,14 @@ fn asking_why_works_on_a_phone() {
 }
 
 #[test]
-fn closing_the_details_closes_the_answer() {
+fn closing_the_drawer_closes_the_answer() {
     visit("why-details", LAPTOP.still(), |page| {
-        page.go("#/lesson/raft-election?edition=1");
-        page.forward();
+        page.open_step("raft-election", &[], "first-leader");
+        page.press("ArrowRight");
+        page.at_event(1);
         page.press("y");
         page.see("[data-why='1']");
         page.click("[data-action=details]");
-        page.see_no(".inspector");
+        page.see_no(".drawer, [data-why]");
     });
 }
