@@ -146,9 +146,11 @@ fn click_targets_are_large_enough() {
             check_sizes("a lesson", ".screen", 24);
             if screen.width < 600 {
                 check_sizes("a lesson's buttons", ":is(.way-on, .move-bar)", 44);
-                check_sizes("a lesson's steps", ".steps", 44);
+                page.click("[data-action=lesson-menu]");
+                check_sizes("a lesson's steps", "#screen-menu nav", 44);
+                page.press("Escape");
             }
-            page.click("[data-go-step=first-leader]");
+            page.go_to_step("first-leader");
             page.see("[data-step=first-leader]");
             page.open_drawer("state");
             page.see("#state-title");

@@ -198,7 +198,7 @@ fn wrong_fixes_fall_and_the_right_one_holds() {
                 Value::Null,
             );
             page.reload();
-            page.click(".steps [data-go-step=fix-the-shop]");
+            page.go_to_step("fix-the-shop");
             page.full_speed();
             page.value(RECORD_THOUGHTS, Value::Null);
             try_fix(page, input, "wait-longer");

@@ -236,7 +236,7 @@ fn the_whole_lesson_works_with_a_keyboard() {
         press("Enter", ".drawer");
         page.see_no(".faults");
         page.tab_to("[data-action=close-drawer]");
-        press("Enter", "main");
+        press("Enter", "[data-action=details]");
         page.see_no(".drawer");
         page.tab_to(MAIN);
 

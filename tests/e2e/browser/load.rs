@@ -77,7 +77,7 @@ fn a_step_in_real_time_changes_the_speed_until_it_is_left() {
             if slows_down {
                 page.press("[");
             }
-            page.click("[data-go-step=bad-host]");
+            page.go_to_step("bad-host");
             page.see(".screen[data-step=bad-host]");
             page.see_no(".trends");
             assert_eq!(page.until("time to run", IS_FASTER, Value::Null), is_faster);

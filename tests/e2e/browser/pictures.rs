@@ -162,6 +162,7 @@ fn a_phone_shows_all_databases_in_a_turn() {
         page.hurry();
         answer(page, "key-after-charge");
         go_on_until(page, "the verdict", "one('[data-verdict=wrong]') != null");
-        assert_eq!(page.value(HIDDEN, Value::Null), "", "these cards leave out rows after it");
+        // A full card leaves out other rows before it leaves out the damage.
+        page.read("[data-node=n5] .thing[data-state=wrong]", "Charge");
     });
 }

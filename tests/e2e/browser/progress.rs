@@ -53,7 +53,7 @@ fn progress_survives_a_reload_and_a_closed_tab() {
         page.reload();
         page.see("[data-step=one-leader-a-term][data-done=true]");
 
-        page.click("[data-go-step=crash-the-leader]");
+        page.go_to_step("crash-the-leader");
         page.see("[data-step=crash-the-leader]");
         page.in_new_tab("#/lesson/raft-election?edition=1");
         page.see("[data-step=crash-the-leader]");

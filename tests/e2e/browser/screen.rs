@@ -6,13 +6,11 @@ use quorum_e2e::{LAPTOP, PHONE, Page, Screen, keep_browsers, visit};
 use serde_json::Value;
 
 use crate::walk::{
-    is_wanted,
+    curriculum, is_wanted,
     screen::{answer, go_on_until, must_be_readable, prepare, press_main},
     walk,
 };
 
-const LESSONS: [&str; 6] =
-    ["paxos-one-value", "redis-lock", "raft-election", "one-liar", "unheard-order", "raft-membership"];
 const LOW_LAPTOP: Screen = Screen { width: 1366, height: 650, ..LAPTOP };
 const SHORT_PHONE: Screen = Screen { height: 780, ..PHONE };
 
@@ -24,25 +22,26 @@ fn open(page: &Page, lesson: &str, step: &str) {
 
 fn walk_all(screen: Screen) {
     let _browsers = keep_browsers();
+    let curriculum = curriculum();
     let failure = |id: &&str| panic::catch_unwind(|| walk(screen.still(), id)).is_err();
-    let failed: Vec<_> = LESSONS.into_iter().filter(|id| is_wanted(id)).filter(failure).collect();
+    let failed: Vec<_> = curriculum.lessons().filter(|id| is_wanted(id)).filter(failure).collect();
     assert!(failed.is_empty(), "see above for {failed:?}");
 }
 
 #[test]
-#[ignore = "takes a minute"]
+#[ignore = "takes minutes"]
 fn every_step_can_be_read_on_a_low_laptop() {
     walk_all(LOW_LAPTOP);
 }
 
 #[test]
-#[ignore = "takes a minute"]
+#[ignore = "takes minutes"]
 fn every_step_can_be_read_on_a_short_phone() {
     walk_all(SHORT_PHONE);
 }
 
 #[test]
-#[ignore = "takes a minute"]
+#[ignore = "takes minutes"]
 fn every_chinese_step_can_be_read_on_a_short_phone() {
     walk_all(SHORT_PHONE.chinese());
 }

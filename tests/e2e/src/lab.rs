@@ -79,6 +79,17 @@ impl Page {
         self.click(&format!(".drawer [data-tab={tab}]"));
     }
 
+    /// Opens a step of the open lesson. A phone lists the steps in the menu.
+    #[track_caller]
+    pub fn go_to_step(&self, step: &str) {
+        if self.value("innerWidth < 760", Value::Null) == true {
+            self.click("[data-action=lesson-menu]");
+            self.click(&format!("[data-menu-step={step}]"));
+        } else {
+            self.click(&format!("[data-go-step={step}]"));
+        }
+    }
+
     /// Chooses an item of a lesson's menu.
     #[track_caller]
     pub fn use_menu(&self, action: &str) {

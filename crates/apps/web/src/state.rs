@@ -53,6 +53,15 @@ pub enum Pane {
     Inspector,
 }
 
+/// A part of a lesson's drawer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tab {
+    Rules,
+    Story,
+    State,
+    Timeline,
+}
+
 /// Which dialog is open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
@@ -96,6 +105,8 @@ pub struct AppState {
     pub pane: Pane,
     /// Whether the reader has opened a lesson's drawer.
     pub details: bool,
+    /// The part of it that they've chosen.
+    pub tab: Option<Tab>,
 }
 
 impl AppState {
@@ -130,6 +141,7 @@ impl Default for AppState {
             dialog: None,
             pane: Pane::Stage,
             details: false,
+            tab: None,
         }
     }
 }
@@ -157,6 +169,8 @@ pub enum AppAction {
     Show(Pane),
     /// Shows or hides the details, on screens of any width.
     Details(bool),
+    /// Opens a lesson's drawer at this part.
+    Tab(Tab),
 }
 
 impl Reducible for AppState {
@@ -191,6 +205,7 @@ impl Reducible for AppState {
             AppAction::Open(dialog) => next.dialog = dialog,
             AppAction::Show(pane) => next.pane = pane,
             AppAction::Details(shown) => next.details = shown,
+            AppAction::Tab(tab) => (next.details, next.tab) = (true, Some(tab)),
         }
         if next == *self { self } else { Rc::new(next) }
     }

@@ -74,3 +74,7 @@ lecture-show-answer = Show the answer
 lecture-show-solution = Show a solution
 screen-waits = waiting
 screen-nothing-yet = nothing yet
+screen-stuck = Nothing more will happen by itself. Make a move, or start again.
+screen-hint-offered = There’s a new hint.
+screen-answered = has an answer
+screen-idle = idle

@@ -39,9 +39,7 @@ function checkTexts(note) {
 
 function checkLetters(note) {
   for (const letter of document.querySelectorAll(".step-view:not(.has-code) .letter")) {
-    const kind = /(\w+)#/.exec(letter.dataset.message)[1];
-    if (new RegExp(`(: |：)${kind}$`).test(letter.ariaLabel ?? `: ${letter.textContent}`)) note(`${kind} has no words`);
-    if (letter.matches(".in-hand") && !letter.textContent.trim()) note(`the held ${kind} is closed`);
+    if (letter.matches(".in-hand") && !letter.textContent.trim()) note(`the held ${letter.dataset.message} has no words`);
   }
 }
 

@@ -7,7 +7,7 @@ use yew::{hook, use_effect_with, use_mut_ref};
 
 use super::Session;
 use crate::query::{Layout, use_query};
-use crate::state::{AppAction, Dialog, faster, slower};
+use crate::state::{AppAction, Dialog, Tab, faster, slower};
 use quorum_scene_core::Command;
 
 /// What a key does.
@@ -171,8 +171,8 @@ fn run(session: &Session, shortcut: Shortcut) {
         Shortcut::End => session.to_end(),
         Shortcut::Slower => session.set_speed(slower(state.speed)),
         Shortcut::Faster => session.set_speed(faster(state.speed)),
-        Shortcut::Filter if state.shows_details() => focus("[data-filter]"),
-        Shortcut::Filter => state.dispatch(AppAction::Details(true)),
+        Shortcut::Filter if find("[data-filter]").is_some() => focus("[data-filter]"),
+        Shortcut::Filter => state.dispatch(AppAction::Tab(Tab::State)),
         Shortcut::Details => session.show_details(!state.shows_details()),
         Shortcut::Keys => state.dispatch(AppAction::Open(Some(Dialog::Keys))),
         Shortcut::Manual => session.set_manual(!session.is_manual()),
@@ -205,7 +205,7 @@ fn find(selector: &str) -> Option<web_sys::HtmlElement> {
     gloo::utils::document().query_selector(selector).ok()??.dyn_into().ok()
 }
 
-fn focus(selector: &str) {
+pub fn focus(selector: &str) {
     if let Some(element) = find(selector) {
         let _unfocused = element.focus();
     }

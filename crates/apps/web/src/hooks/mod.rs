@@ -28,7 +28,7 @@ pub use drafts::{delete_draft, draft_ids, load_draft, save_draft};
 pub use fetch::fetch_text;
 pub use focus::{keep_focus, move_focus};
 pub use glossary::{fetch_glossary, use_glossary};
-pub use keys::use_keys;
+pub use keys::{focus, use_keys};
 pub use language::{CurrentLanguage, LanguageAction, choose, use_languages, use_translation};
 pub use lesson_files::{LessonFiles, LessonOrigin, Loaded, fetch_curriculum, use_lesson_after, use_lesson_files};
 pub use opened::{Files, OpenFiles, OpenedFiles, Outcome, use_files};

@@ -16,7 +16,7 @@ use crate::{
     hooks::{SearchHandle, SearchState, use_search},
     playback::{CommandQueue, Due, Frames, Recipient},
     stage_props::Selection,
-    state::{AppAction, AppState, Pane},
+    state::{AppAction, AppState, Pane, Tab},
 };
 
 /// How long one step forward is animated, in milliseconds. Same as `--t-step` in the style sheet.
@@ -354,7 +354,7 @@ impl Session {
     pub fn show_node(&self, node: NodeId) {
         self.sync_cursor();
         let dispatch = self.state.dispatcher();
-        let show = Box::new(move || dispatch.dispatch(AppAction::Details(true)));
+        let show = Box::new(move || dispatch.dispatch(AppAction::Tab(Tab::State)));
         self.queue.ask((Command::Inspect { node: Some(node) }, Recipient::PageThen(show)));
     }
 

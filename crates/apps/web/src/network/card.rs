@@ -4,10 +4,7 @@ use quorum_kernel::{
     Arg, NodeId,
     inspect::{Icon, ItemState},
 };
-use quorum_scene_core::{
-    NodeStatus, NodeView, StakeContent, StakeView, TaskView,
-    i18n::{name, own_name},
-};
+use quorum_scene_core::{NodeStatus, NodeView, StakeContent, StakeView, TaskView, i18n::name};
 use yew::{Html, NodeRef, classes, html};
 
 use super::{
@@ -18,7 +15,7 @@ use super::{
 };
 use crate::{
     game::draw_stake,
-    primitives::{draw_icon, draw_picture, face, own_picture},
+    primitives::{draw_icon, draw_picture, face, own_picture, stake_name},
     stage::{Painters, Rect, set, write},
     stage_props::Selection,
     t,
@@ -78,7 +75,7 @@ const SLIM: Metrics = Metrics {
 /// The height of a card with this content, and room for one more thing on its shelf.
 pub fn height(content: &Content, stakes: &[&StakeView]) -> f64 {
     let of_section = |it: &Section| it.things.len() as f64 * ROOMY.thing + it.storage.map_or(0.0, |_| ROOMY.title);
-    let footers = usize::from(content.count.is_some()) + usize::from(content.timer.is_some());
+    let footers = content.footers();
     let spare = if content.has_shelf { ROOMY.thing } else { 0.0 };
     let things: f64 = content.sections.iter().map(of_section).sum();
     ROOMY.frame + 8.0 + things + spare + stakes_height(stakes) + footers as f64 * ROOMY.footer
@@ -92,6 +89,8 @@ pub struct Card<'a> {
     pub props: &'a NetworkProps,
     pub node: &'a NodeView,
     pub place: Rect,
+    /// Whether it's above the network.
+    pub is_upper: bool,
     pub content: Content,
     pub stakes: Vec<&'a StakeView>,
     /// The servers that it can't hear.
@@ -113,7 +112,7 @@ impl Card<'_> {
         // Slim cards stand side by side, so their contents start at the same height.
         let lines_min = if self.place.width < SLIM_BELOW { 2.0 } else { 0.0 };
         let status_lines = ((metrics.width(&status) + 14.0) / (self.place.width - 10.0)).ceil().max(lines_min);
-        let footers = usize::from(self.content.count.is_some()) + usize::from(self.content.timer.is_some());
+        let footers = self.content.footers();
         let head = metrics.frame + if status.is_empty() { 0.0 } else { status_lines * metrics.status_line };
         let room = self.place.height - head - footers as f64 * metrics.footer - stakes_height(&self.stakes);
         let hidden = fit(&mut self.content.sections, self.place.width, room, metrics);
@@ -140,6 +139,7 @@ impl Card<'_> {
             self.stakes.iter().any(|stake| stake.is_broken).then_some("hurt"),
             id.is_client().then_some("person"),
             is_bare.then_some("bare"),
+            self.is_upper.then_some("upper"),
             (self.place.height > 118.0 && self.stakes.is_empty()).then_some("tall"),
         );
         let sections: Html =
@@ -151,11 +151,11 @@ impl Card<'_> {
                     <b>{ name(&id) }if is_learner { { " " }<mark>{ t!("screen-you") }</mark> }</b>
                     if !status.is_empty() { <small>{ status }</small> }
                 </div>
-                if !self.stakes.is_empty() { <ul class="own">{ for self.stakes.iter().copied().map(draw_stake) }</ul> }
+                if !self.stakes.is_empty() { <ul class={classes!("own", self.stakes.iter().any(|it| stake_name(&it.id) == name(&id)).then_some("namesake"))}>{ for self.stakes.iter().copied().map(draw_stake) }</ul> }
                 <>{ sections }</>
                 if has_vacancy && self.node.status != NodeStatus::Down { <p class="thing vacant">{ t!("screen-nothing-yet") }</p> }
                 if hidden > 0 { <p class="hidden">{ format!("+{hidden}") }</p> }
-                <div class="foot-of-card">{ self.content.count.map(count) }{ self.content.timer.map(|own| timer(own, painters)) }</div>
+                <div class="foot-of-card">if let Some(summary) = &self.content.summary { <p class="summary">{ draw_icon("store") }<span class="sr">{ t!("screen-disk") }</span>{ summary }</p> }{ self.content.count.map(count) }{ self.content.timer.map(|own| timer(own, painters)) }</div>
                 if choices.contains(&id) {
                     <button class="tap" aria-label={t!("screen-choose-node", node = id)} aria-pressed={(*chosen == Some(id)).to_string()}
                         onclick={on_select.reform(move |_| Selection::Node(id))} />
@@ -184,7 +184,7 @@ impl Card<'_> {
         if let Some(picture) = own_picture(&id.to_string()) {
             return draw_picture(&picture);
         }
-        if id.is_client() && own_name(&id.to_string()).is_some() {
+        if id.is_client() {
             let mut stakes = self.props.scene.lesson.iter().flat_map(|lesson| &lesson.stakes);
             let is_upset = stakes.any(|stake| stake.is_broken && stake.owner.is_none_or(|owner| owner == id));
             return html! { <svg class="art face" viewBox="0 0 48 48" aria-hidden="true">{ face(id, is_upset) }</svg> };

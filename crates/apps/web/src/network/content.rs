@@ -65,10 +65,19 @@ pub struct Content {
     pub sections: Vec<Section>,
     /// Whether it has a log or a shelf, even if that's empty.
     pub has_shelf: bool,
+    /// The first fact on disk. Beside a log, that's all that gets room.
+    pub summary: Option<String>,
     /// The votes that have arrived, and those that are needed.
     pub count: Option<(usize, usize)>,
     /// A timer's name, and when it was set and is due, in microseconds.
     pub timer: Option<(String, f64, f64)>,
+}
+
+impl Content {
+    /// How many lines it has at the bottom.
+    pub fn footers(&self) -> usize {
+        [self.summary.is_some(), self.count.is_some(), self.timer.is_some()].into_iter().filter(|has| *has).count()
+    }
 }
 
 pub fn of_node(scene: &Scene, cards: &CardsView, node: &NodeView, owners: &Owners) -> Content {
@@ -89,6 +98,11 @@ pub fn of_node(scene: &Scene, cards: &CardsView, node: &NodeView, owners: &Owner
     // Without clients, nothing worth showing gets into a log.
     let picture = cards.picture.as_ref().filter(|_| scene.nodes.iter().any(|node| node.id.is_client()));
     let status = picture.and_then(|view| add_picture(&mut content, &view.picture, scene, node.id, owners));
+    if content.has_shelf
+        && let Some(index) = content.sections.iter().position(|section| section.storage == Some(Storage::Disk))
+    {
+        content.summary = content.sections.remove(index).things.into_iter().next().map(|thing| thing.words);
+    }
     let is_listener = matches!(picture.map(|view| &view.picture),
         Some(Picture::Votes { listeners, .. }) if listeners.iter().any(|voter| voter.node == node.id));
     let role = is_listener.then(|| fill(format!("{}-card-listener", cards.texts), &[])).flatten();
@@ -100,6 +114,10 @@ pub fn of_node(scene: &Scene, cards: &CardsView, node: &NodeView, owners: &Owner
         _ => Some(&node.caption),
     };
     content.status = role.or_else(|| status.as_ref().or(caption).map(|text| with_node_names(&say(text))));
+    if has_facts && scene.scenario.program.is_some() {
+        // A learner's server has its whole state as its caption, unless it names a role.
+        content.status = content.status.filter(|status| !status.contains(':'));
+    }
     if has_facts {
         content.status = content.status.as_deref().map(first_phrase);
     }

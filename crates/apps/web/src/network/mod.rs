@@ -22,7 +22,7 @@ use crate::{
     controls::puzzle_of,
     game::draw_stake,
     playback::Frames,
-    stage::{Painters, use_painters, use_size},
+    stage::{Painters, Rect, use_painters, use_size},
     t,
 };
 
@@ -44,11 +44,12 @@ pub fn Network(props: &NetworkProps) -> Html {
         let needs = needs.get_or_insert_with(|| Vec::from_iter(scene.nodes.iter().map(need)));
         let seating = Seating::new(scene, cards, needs, size);
         let (owners, cuts) = (Owners::new(&seating), Cuts::new(scene, &seating));
-        let card = |(node, place)| {
+        let card = |(node, place): (NodeId, Rect)| {
             let node = scene.nodes.iter().find(|own| own.id == node)?;
             let stakes = stakes_of(node.id);
             let content = content::of_node(scene, cards, node, &owners);
-            Some(Card { props, node, place, content, stakes, unheard: cuts.unheard(node.id), color: owners.of_node(node.id) }.draw(&mut painters))
+            Some(Card { props, node, place, is_upper: place.top < seating.free.top,
+                    content, stakes, unheard: cuts.unheard(node.id), color: owners.of_node(node.id) }.draw(&mut painters))
         };
         let nodes: Html = seating.cards().filter_map(card).collect();
         delays.borrow_mut().update(scene);

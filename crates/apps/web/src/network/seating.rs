@@ -83,12 +83,14 @@ fn rows(
     let (clients, servers): (Vec<NodeId>, Vec<NodeId>) = nodes.iter().partition(|id| id.is_client());
     let raised = match picture {
         Some(Picture::Votes { speakers, .. }) => speakers.iter().map(|speaker| speaker.node).collect(),
-        _ => opposite_sides(&clients, links).unwrap_or_default(),
+        _ => opposite_sides(&clients, links).filter(|upper| upper.len() <= ROW_MAX).unwrap_or_default(),
     };
     let (mut raised, mut lower): (Vec<NodeId>, Vec<NodeId>) = servers.iter().partition(|id| raised.contains(id));
     while lower.len() > ROW_MAX && lower.len() > clients.len() + raised.len() + 1 {
+        // Equal servers rather stay together, even if that's tight.
         let loner = lower.iter().position(|node| has_own_job(*node, arrangement));
-        raised.push(lower.remove(loner.unwrap_or(0)));
+        let Some(next) = loner.or((lower.len() > ROW_MAX + 1).then_some(0)) else { break };
+        raised.push(lower.remove(next));
     }
     let (left, right) = clients.split_at(clients.len().div_ceil(2));
     // Peers face each other.
@@ -103,7 +105,9 @@ fn has_own_job(node: NodeId, arrangement: &Arrangement) -> bool {
     match arrangement {
         Arrangement::Rows(rows) => is_alone_in(rows),
         Arrangement::Groups(groups) => groups.iter().any(|rows| is_alone_in(rows)),
-        _ => false,
+        Arrangement::Star(center) => *center == node,
+        Arrangement::Ring(owners) | Arrangement::Buckets(owners) => owners.iter().all(|owner| owner.node != node),
+        Arrangement::Circle => false,
     }
 }
 
@@ -130,7 +134,7 @@ fn usual_height(row: &[NodeId], all: &[NodeId], picture: Option<&Picture>, is_na
     let are_people = row.iter().all(|id| id.is_client());
     let height = match picture {
         _ if row.is_empty() => return 0.0,
-        _ if all.iter().all(|id| id.is_client()) => 132.0,
+        _ if all.iter().all(|id| id.is_client()) => 176.0,
         _ if all.iter().all(|id| !id.is_client()) => 204.0,
         Some(Picture::Clocks(_)) if are_people => 116.0,
         _ if are_people => 84.0,

@@ -224,7 +224,7 @@ fn broke(scene: &Scene, playing: bool) -> Option<&ViolationView> {
     scene.broke.as_ref().filter(|_| !playing)
 }
 
-fn violation_text(broke: &ViolationView) -> String {
+pub fn violation_text(broke: &ViolationView) -> String {
     t!("broke-here", property = broke.property.clone(), detail = broke.detail.clone())
 }
 

@@ -1,7 +1,7 @@
 //! Gives the stage the lesson's names and pictures for nodes and messages.
 
 use quorum_kernel::{Arg, Text};
-use quorum_scene_core::i18n::{own_name, set_names};
+use quorum_scene_core::i18n::{name, own_name, set_names};
 use yew::{hook, use_memo};
 
 use crate::hooks::LessonFiles;
@@ -32,10 +32,12 @@ pub fn use_names(files: &LessonFiles, step: Option<String>) {
         for (id, _) in names.0.iter_mut().filter(|(id, _)| stakes().any(|stake| stake.id == *id)) {
             *id = stake_key(id);
         }
-        // So does a button's label.
-        let puzzles = || files.lesson.steps.iter().filter_map(|step| step.frame.puzzle.as_ref());
-        let is_button = |id: &str| puzzles().flat_map(|puzzle| &puzzle.buttons).any(|button| button.id == id);
-        for (id, _) in names.0.iter_mut().filter(|(id, _)| is_button(id)) {
+        // A button can have the ID of a value in its requests, but its label isn't that value's name.
+        let puzzles = files.lesson.steps.iter().filter_map(|step| step.frame.puzzle.as_ref());
+        let buttons: Vec<_> = puzzles.flat_map(|puzzle| &puzzle.buttons).collect();
+        let is_value =
+            |id: &str| buttons.iter().flat_map(|it| &it.acts).any(|act| act.split(' ').skip(3).any(|word| word == id));
+        for (id, _) in names.0.iter_mut().filter(|(id, _)| is_value(id) && buttons.iter().any(|it| it.id == *id)) {
             *id = button_key(id);
         }
         names.0.extend(pictures);
@@ -50,7 +52,7 @@ pub fn stake_name(id: &str) -> String {
 
 /// The label of a puzzle's button, or else its ID.
 pub fn button_name(id: &str) -> String {
-    own_name(&button_key(id)).unwrap_or_else(|| id.to_owned())
+    own_name(&button_key(id)).unwrap_or_else(|| name(id))
 }
 
 /// The label of the button, if a caption is about a press of one.

@@ -4,6 +4,7 @@ use quorum_scene_core::{Command, PuzzleOutcome, TaskView, i18n::name};
 use yew::{Callback, Html, html};
 
 use super::{
+    lecture::Stop,
     moves::{Move, Question, are_many},
     player::{LAST_PAGE, Player, Reading},
     script::{Heading, Next, Situation},
@@ -33,7 +34,7 @@ impl Player<'_> {
             (None, Some(way)) => has_letter && way.nodes.is_empty(),
         };
         let shown: Vec<Html> = self.moves.iter().filter(is_relevant).map(|own| self.move_button(own)).collect();
-        if shown.is_empty() {
+        if shown.is_empty() && self.props.scene.actions.is_none() {
             html! { <p>{ t!("screen-choose-subject") }</p> }
         } else {
             shown.into_iter().collect()
@@ -71,7 +72,7 @@ impl Player<'_> {
         html! {
             if is_free_play(lesson) {
                 { button("retry", "first", t!("screen-restart"), lesson.tried.then(|| self.command(Command::Retry))) }
-                { button("forward", "forward", t!("screen-one-event"), forward) }
+                if scene.actions.is_none() { { button("forward", "forward", t!("screen-one-event"), forward) } }
             }
         }
     }
@@ -143,8 +144,10 @@ impl Player<'_> {
             Next::Start => (action, words, next_beat),
             _ => (action, words, press),
         };
-        let (trail, scene) = (self.surroundings.trail.clone(), self.props.scene.clone());
-        (action, words, press.map(|press| press.reform(move |()| trail.borrow_mut().leave(&scene))))
+        let reading = Reading { asks_again: self.next == Next::Answer, ..self.reading.clone() };
+        let stop = Stop { step: lesson.step, tried: lesson.tried, event: self.props.scene.clock.event, reading };
+        let trail = self.surroundings.trail.clone();
+        (action, words, press.map(|press| press.reform(move |()| trail.borrow_mut().push(stop.clone()))))
     }
 
     /// Goes back by one thought, or else by one move or event, or else to the start of the step.
@@ -156,8 +159,11 @@ impl Player<'_> {
         let button = match &lesson.puzzle {
             _ if page > 0 => back(self.read(Reading { page: page - 1, hints: 0, ..self.reading.clone() })),
             _ if !trail.borrow().is_empty() => {
-                let session = self.props.session.clone();
-                back(Callback::from(move |()| trail.borrow_mut().go_back(&session)))
+                let on_return = self.surroundings.on_return.clone();
+                back(Callback::from(move |()| {
+                    let stop = trail.borrow_mut().pop();
+                    stop.into_iter().for_each(|stop| on_return.emit(stop));
+                }))
             }
             _ if is_free_play(lesson) && !lesson.at_start => back(self.with_session(|it| it.jump(Command::Back))),
             _ if !lesson.tried || is_free_play(lesson) || self.situation.answer_count() > 0 && !has_asked => None,

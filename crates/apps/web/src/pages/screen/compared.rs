@@ -53,6 +53,8 @@ fn run(network: NetworkProps, is_open: bool, on_open: &Callback<()>) -> Html {
     let line = |node: &NodeView| {
         let status = match node.status {
             NodeStatus::Up if node.caption.id == "client-waits" => t!("screen-waits"),
+            NodeStatus::Up if node.is_idle() && node.asked.is_some() => t!("screen-answered"),
+            NodeStatus::Up if node.is_idle() => t!("screen-idle"),
             NodeStatus::Up => first_phrase(&with_node_names(&say(&node.caption))),
             NodeStatus::Paused => t!("screen-frozen"),
             NodeStatus::Down => t!("stage-down"),

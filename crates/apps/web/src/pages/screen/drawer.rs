@@ -14,31 +14,22 @@ use crate::{
     components::TimelineView,
     controls::puzzle_of,
     game::draw_recap,
-    hooks::Session,
+    hooks::{Session, focus},
     lesson::ProseRenderer,
     primitives::draw_icon,
+    state::{AppAction, Tab},
     t,
     views::{use_axis, view_tabs},
 };
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tab {
-    Rules,
-    Story,
-    State,
-    Timeline,
-}
-
-impl Tab {
-    /// The tab to show. The answer to a question is next to the events.
-    pub fn of(scene: &Scene, chosen: Option<Self>) -> Self {
-        match chosen {
-            _ if scene.why.is_some() || scene.without.is_some() => Self::State,
-            Some(tab) => tab,
-            None if scene.has_rules => Self::Rules,
-            None if scene.scenario.program.is_some() => Self::State,
-            None => Self::Story,
-        }
+/// The tab to show. The answer to a question is next to the events.
+pub fn open_tab(scene: &Scene, chosen: Option<Tab>) -> Tab {
+    match chosen {
+        _ if scene.why.is_some() || scene.without.is_some() => Tab::State,
+        Some(tab) => tab,
+        None if scene.has_rules => Tab::Rules,
+        None if scene.scenario.program.is_some() => Tab::State,
+        None => Tab::Story,
     }
 }
 
@@ -47,13 +38,12 @@ pub struct DrawerProps {
     pub session: Session,
     pub scene: Rc<Scene>,
     pub tab: Tab,
-    pub on_tab: Callback<Tab>,
     /// What the narrator has said, oldest first.
     pub story: Vec<Thought>,
 }
 
 #[component]
-pub fn Drawer(DrawerProps { session, scene, tab, on_tab, story }: &DrawerProps) -> Html {
+pub fn Drawer(DrawerProps { session, scene, tab, story }: &DrawerProps) -> Html {
     crate::hooks::use_translation();
     let (tab, axis, close_button, asking) = (*tab, use_axis(), use_node_ref(), session.clone());
     let view = scene.view.as_ref().filter(|view| view.id != PICTURE);
@@ -67,10 +57,10 @@ pub fn Drawer(DrawerProps { session, scene, tab, on_tab, story }: &DrawerProps) 
         let _unfocused = button.cast::<web_sys::HtmlElement>().map(|button| button.focus());
     });
     let tab_button = |own: Tab, id: &'static str, words: String| {
-        let (on_tab, session) = (on_tab.clone(), session.clone());
+        let session = session.clone();
         let onclick = move |_| {
             session.dismiss_explanation();
-            on_tab.emit(own);
+            session.state.dispatch(AppAction::Tab(own));
         };
         html! { <button data-tab={id} aria-pressed={(tab == own).to_string()} {onclick}>{ words }</button> }
     };
@@ -97,6 +87,10 @@ pub fn Drawer(DrawerProps { session, scene, tab, on_tab, story }: &DrawerProps) 
         }
     };
     let closing = session.clone();
+    let close = move |_| {
+        focus("[data-action=details]");
+        closing.show_details(false);
+    };
     html! {
         <section class="drawer" aria-label={t!("screen-drawer")} data-wide={(tab == Tab::Timeline).then_some("")}>
             <nav aria-label={t!("screen-drawer")}>
@@ -104,7 +98,7 @@ pub fn Drawer(DrawerProps { session, scene, tab, on_tab, story }: &DrawerProps) 
                 { tab_button(Tab::Story, "story", t!("screen-story")) }
                 { tab_button(Tab::State, "state", t!("rules-tab-state")) }
                 { tab_button(Tab::Timeline, "timeline", t!("screen-timeline")) }
-                <button ref={close_button} class="icon-btn" data-action="close-drawer" aria-label={t!("details-back")} onclick={move |_| closing.show_details(false)}>{ draw_icon("close") }</button>
+                <button ref={close_button} class="icon-btn" data-action="close-drawer" aria-label={t!("details-back")} onclick={close}>{ draw_icon("close") }</button>
             </nav>
             <div class="inspector">{ content }</div>
         </section>

@@ -1,11 +1,12 @@
 //! The bar above a lesson: its title, its steps, the drawer's button and the menu.
 
-use quorum_scene_core::LessonView;
+use quorum_lesson_core::prose::Prose;
+use quorum_scene_core::{LessonView, StepMark};
 use yew::{Callback, Html, Properties, classes, component, html, use_state_eq};
 
 use crate::{
     components::{language_chooser, theme_button},
-    hooks::{LessonFiles, Session, use_theme, use_translation},
+    hooks::{LessonFiles, Session, focus, use_theme, use_translation},
     primitives::draw_icon,
     query::{Layout, use_query},
     route::Route,
@@ -36,12 +37,15 @@ pub fn LessonHeader(props: &LessonHeaderProps) -> Html {
     let scene = session.scene();
     let lesson = scene.as_ref().and_then(|scene| scene.lesson.as_ref());
     let item = |action: &'static str, words: String, press: Callback<()>| {
-        html! { <button data-action={action} popovertarget="screen-menu" popovertargetaction="hide" onclick={press.reform(|_| ())}>{ words }</button> }
+        // A dialog gives the focus back to where it was, and the menu is closed by then.
+        let onclick = press.reform(|_| focus("[data-action=lesson-menu]"));
+        html! { <button data-action={action} popovertarget="screen-menu" popovertargetaction="hide" {onclick}>{ words }</button> }
     };
     let open = |dialog: Dialog| on_dialog.reform(move |()| dialog);
     let is_solved = lesson.and_then(|lesson| lesson.steps.get(lesson.step as usize)?.best).is_some();
     // A student who is stuck must not lose the points of later steps.
     let is_unlocked = files.lesson.student_copy || layout.is_for_show();
+    let stepped = lesson.filter(|_| layout != Layout::EmbedStep);
     let exit = files.route().href() + &files.query(session.step_id()).suffix();
     let (toggling, is_drawer_open) = (session.clone(), session.state.shows_details());
     let news: Vec<&String> = notices.iter().filter(|notice| !dismissed.contains(notice)).collect();
@@ -54,7 +58,7 @@ pub fn LessonHeader(props: &LessonHeaderProps) -> Html {
                 <a href={Route::Home.href()} class="brand" aria-label={t!("back-home")}><svg class="logo" viewBox="0 0 22 22" aria-hidden="true"><use href="#logo" /></svg></a>
             }
             <b>{ if layout == Layout::Preview { t!("editor-preview-about") } else { files.prose.title.clone() } }</b>
-            { lesson.filter(|_| layout != Layout::EmbedStep).map(|lesson| step_bar(lesson, props.has_ended, is_unlocked, &props.go_to)) }
+            { stepped.map(|lesson| step_bar(lesson, props.has_ended, is_unlocked, &props.go_to)) }
             <span class="push" />
             if layout == Layout::Lecture {
                 <a class="btn small" data-action="exit" href={exit}>{ t!("lecture-exit") }</a>
@@ -68,6 +72,7 @@ pub fn LessonHeader(props: &LessonHeaderProps) -> Html {
             if layout != Layout::Preview {
                 <button class="icon-btn" data-action="lesson-menu" popovertarget="screen-menu" aria-label={t!("task-menu")}>{ draw_icon("more") }</button>
                 <div id="screen-menu" popover="auto">
+                    { stepped.map(|lesson| step_list(lesson, &files.prose, is_unlocked, &props.go_to)) }
                     if layout == Layout::Normal {
                         { item("share", t!("share"), open(Dialog::Share)) }
                         if is_solved { { item("challenge", t!("challenge"), open(Dialog::Challenge)) } }
@@ -99,6 +104,20 @@ pub fn LessonHeader(props: &LessonHeaderProps) -> Html {
 /// Whether the learner can open a step. They can open the steps that are done, and the first one that isn't.
 fn is_reachable(done: &[bool], index: usize) -> bool {
     done[index] || done[..index].iter().all(|done| *done)
+}
+
+/// The steps by their titles. On a phone, their bars are too small to press.
+fn step_list(lesson: &LessonView, prose: &Prose, is_unlocked: bool, go_to: &Callback<u32>) -> Html {
+    let done: Vec<bool> = lesson.steps.iter().map(|step| step.done).collect();
+    let steps = (0u32..).zip(&lesson.steps).filter(|(index, _)| is_unlocked || is_reachable(&done, *index as usize));
+    let item = |(index, step): (u32, &StepMark)| {
+        html! {
+            <button data-menu-step={step.id.clone()} popovertarget="screen-menu" popovertargetaction="hide" aria-current={(index == lesson.step).then_some("step")} onclick={go_to.reform(move |_| index)}>
+                { format!("{}. {}", index + 1, prose.section(&step.id).map_or("", |section| &section.title)) }
+            </button>
+        }
+    };
+    html! { <nav aria-label={t!("task-steps")}>{ for steps.map(item) }</nav> }
 }
 
 /// A bar for each step, which opens it.

@@ -26,7 +26,7 @@ use yew::{
 
 use self::{
     attempt::use_kept_attempt,
-    drawer::{Drawer, Tab},
+    drawer::{Drawer, open_tab},
     header::LessonHeader,
     thoughts::Thought,
 };
@@ -39,7 +39,7 @@ use crate::{
     lesson::{Definitions, Ending, ProseRenderer},
     playback::Frames,
     query::{Layout, use_query},
-    state::{AppAction, Dialog},
+    state::{AppAction, Dialog, Tab},
     t,
 };
 
@@ -76,7 +76,7 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
     let (language, layout) = (use_translation(), use_query().layout);
     let LessonScreenProps { session, files, prose, lang, turn, .. } = props;
     let (scene, is_drawer_open) = (session.scene(), session.state.shows_details());
-    let (ended, title, chosen_tab) = (use_state_eq(|| false), use_node_ref(), use_state_eq(|| None));
+    let (ended, title) = (use_state_eq(|| false), use_node_ref());
     let (story, on_said) = use_story((*turn, language.languages.spoken.code.clone()), is_drawer_open);
     use_keys(session);
     use_inspected_node(session);
@@ -103,7 +103,7 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
         })
     };
     let lesson = scene.as_ref().and_then(|scene| scene.lesson.as_ref());
-    let tab = scene.as_ref().filter(|_| is_drawer_open).map(|scene| Tab::of(scene, *chosen_tab));
+    let tab = scene.as_ref().filter(|_| is_drawer_open).map(|scene| open_tab(scene, session.state.tab));
     let content = match (scene.as_ref().zip(lesson), &session.state.problem) {
         (Some((scene, lesson)), _) if *ended => {
             let on_hand_in = on_dialog.reform(|()| Dialog::HandIn);
@@ -131,7 +131,7 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
             html! { <div class="canvas waiting"><p role="status" data-loading="">{ t!("engine-starting") }</p></div> }
         }
     };
-    let (dispatch, on_tab) = (session.state.dispatcher(), chosen_tab.setter());
+    let dispatch = session.state.dispatcher();
     let clock = scene.as_ref().map(|scene| &scene.clock);
     // The editor has a main part of its own.
     let main = if layout == Layout::Preview { "div" } else { "main" };
@@ -145,7 +145,7 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
                 <@{main} class="below-bar">
                     <>{ content }</>
                     if let Some((scene, tab)) = scene.clone().zip(tab) {
-                        <Drawer session={session.clone()} {scene} {tab} on_tab={move |tab| on_tab.set(Some(tab))} story={story.borrow().clone()} />
+                        <Drawer session={session.clone()} {scene} {tab} story={story.borrow().clone()} />
                     }
                 </@>
                 { toast(session.state.problem.as_ref().filter(|_| scene.is_some()), &Callback::from(move |()| dispatch.dispatch(AppAction::Dismiss))) }

@@ -63,6 +63,7 @@ impl Player<'_> {
             <div class="narrator" aria-live={if is_lab { "off" } else { "polite" }}>
                 <@{if self.props.is_teaser { "h2" } else { "h1" }} class="aim" data-verdict={verdict}>{ heading }</@>
                 <div class="thought" tabindex={is_lab.then_some("0")}>{ story }if let Some(aside) = aside { <div class="aside">{ aside }</div> }</div>
+                if !lesson.hints.is_empty() && !lesson.settled { <p class="sr">{ t!("screen-hint-offered") }</p> }
             </div>
         }
     }

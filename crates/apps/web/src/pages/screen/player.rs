@@ -9,7 +9,7 @@ use web_sys::HtmlElement;
 use yew::{Callback, Html, NodeRef, Properties};
 
 use super::{
-    lecture::Trail,
+    lecture::Stop,
     moves::{self, Move},
     script::{Heading, Next, Script, Situation},
     thoughts::{Thought, divide, paragraph},
@@ -69,7 +69,10 @@ pub struct Surroundings {
     pub size: Point,
     pub layout: Layout,
     pub main_button: NodeRef,
-    pub trail: Rc<RefCell<Trail>>,
+    /// The moments that a lecture has left, oldest first.
+    pub trail: Rc<RefCell<Vec<Stop>>>,
+    /// Lets the narrator continue where it was at one of them.
+    pub on_return: Callback<Stop>,
 }
 
 /// What the learner has done since the run last changed.
@@ -120,13 +123,13 @@ impl<'a> Player<'a> {
         }
         let is_phone = surroundings.size.x < NARROW_BELOW;
         let room = match () {
-            () if props.workshop.is_some() => usize::MAX / LAST_PAGE,
             () if is_phone => ROOM_ON_PHONE,
             () if situation.has_column() || surroundings.size.y < LOW_BELOW => ROOM_IN_COLUMN,
             () => ROOM_BELOW_STAGE,
         };
-        // While time runs, there's no button to read on.
-        let mut thoughts = if situation.is_playing { vec![text] } else { divide(&text, room) };
+        // While time runs, there's no button to read on. A lab's text is for looking things up.
+        let mut thoughts =
+            if situation.is_playing || props.workshop.is_some() { vec![text] } else { divide(&text, room) };
         // On a phone, the answers take the narrator's place, so that the stage keeps its room.
         thoughts.extend((is_phone && next == Next::Answer).then(Vec::new));
         let in_hand = in_hand(&props.scene, props.session.state.selected.as_ref());

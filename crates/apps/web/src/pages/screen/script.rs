@@ -13,7 +13,7 @@ use quorum_scene_core::{
 
 use super::thoughts::paragraph;
 use crate::{
-    controls::can_move,
+    controls::{can_move, is_free_play},
     lesson::incident_kind,
     primitives::{pressed_button, with_node_names},
     search::allowed,
@@ -61,6 +61,8 @@ pub struct Situation<'a> {
     pub lesson: &'a LessonView,
     pub step: &'a Step,
     pub section: &'a Section,
+    /// The IDs of the notes that have appeared at the cursor.
+    pub new_notes: &'a [String],
     pub is_playing: bool,
     /// Whether the cursor is before the event that finished the step.
     pub is_before_result: bool,
@@ -123,23 +125,31 @@ impl<'a> Situation<'a> {
                 self.success(t!("task-predicted"), self.why(&verdict.correct_answer))
             }
             TaskView::Predict { verdict: Some(verdict), chosen, .. } => {
-                let why = chosen.as_ref().map(|chosen| self.why(chosen)).unwrap_or_default();
+                // In a lecture, nobody may have answered.
+                let why = self.why(chosen.as_ref().unwrap_or(&verdict.correct_answer));
+                let heading =
+                    if chosen.is_some() { Heading::Failure(t!("task-wrong-prediction")) } else { Heading::Task };
                 let text = [self.quote(t!("task-outcome"), &verdict.correct_answer), why, self.closing()].concat();
-                Script { heading: Heading::Failure(t!("task-wrong-prediction")), text, next: Next::Leave }
+                Script { heading, text, next: Next::Leave }
             }
             TaskView::Quiz { chosen: Some(chosen), right: Some(true), .. } => {
                 self.success(t!("task-right"), self.why(chosen))
             }
             TaskView::Quiz { chosen: Some(chosen), .. } => self.wrong(t!("task-wrong"), chosen),
-            TaskView::Turn { turn, chosen: Some(chosen), running: false, .. } => match turn.answer(chosen) {
-                Some(answer) if answer.is_right => self.success(t!("turn-right"), self.why(chosen)),
-                Some(answer) if self.section.question.is_none() => {
-                    let bug = answer.variant.as_ref().map(|id| t!("turn-bug", bug = self.variant(id)));
-                    let text = vec![paragraph(bug.unwrap_or_else(|| t!("turn-see-rules")))];
-                    Script { text, ..self.wrong(t!("turn-wrong"), chosen) }
+            TaskView::Turn { turn, chosen: Some(chosen), running: false, harm } => {
+                let answer = turn.answer(chosen);
+                if answer.is_some_and(|answer| answer.is_right) {
+                    return self.success(t!("turn-right"), self.why(chosen));
                 }
-                _ => self.wrong(t!("turn-wrong"), chosen),
-            },
+                let mut script = self.wrong(t!("turn-wrong"), chosen);
+                if self.section.question.is_none() {
+                    let bug =
+                        answer.and_then(|it| it.variant.as_ref()).map(|id| t!("turn-bug", bug = self.variant(id)));
+                    script.text.push(paragraph(bug.unwrap_or_else(|| t!("turn-see-rules"))));
+                }
+                script.text.extend(harm.as_ref().map(|harm| paragraph(sentences(std::slice::from_ref(harm)))));
+                script
+            }
             TaskView::Fix { chosen: Some((chosen, status)), is_own_attack, skips_moves, budget, .. } => {
                 let whose = if *is_own_attack { "own" } else { "known" };
                 let blocked = if *skips_moves {
@@ -265,7 +275,7 @@ impl<'a> Situation<'a> {
 
     /// The lesson's notes about the moment at the cursor. While time runs, the last ones stay, because they say what to watch.
     fn notes(self) -> Vec<Block> {
-        let notes = self.lesson.notes.iter().filter(|note| self.is_playing || !note.is_old);
+        let notes = self.lesson.notes.iter().filter(|note| self.is_playing || self.new_notes.contains(&note.id));
         notes.filter_map(|note| self.section.note(&note.id)).flat_map(|note| note.text.clone()).collect()
     }
 
@@ -298,9 +308,15 @@ impl<'a> Situation<'a> {
         };
         let prompt = match held {
             Some(flight) => Some(t!("screen-held", from = flight.from, to = flight.to)),
+            None if is_free_play(self.lesson) && clock.next_us.is_none() => Some(t!("screen-stuck")),
             None => (!is_now || event.is_none()).then(|| t!("screen-quiet")),
         };
-        vec![paragraph(event.into_iter().chain(prompt).collect::<Vec<_>>().join(" "))]
+        let progress = match &self.lesson.task {
+            TaskView::Reach { detail, .. } if is_free_play(self.lesson) => detail.as_slice(),
+            _ => &[],
+        };
+        let progress = (!progress.is_empty()).then(|| sentences(progress));
+        vec![paragraph(event.into_iter().chain(progress).chain(prompt).collect::<Vec<_>>().join(" "))]
     }
 
     /// A sentence about the run, after the answer that the run tries.

@@ -2,12 +2,12 @@
 
 use quorum_kernel::NodeId;
 use quorum_scene_core::{PuzzleOutcome, Scene, TaskView};
-use yew::{Callback, Html, classes, component, html, use_effect_with, use_mut_ref, use_node_ref, use_state_eq};
+use yew::{Callback, Html, classes, component, hook, html, use_effect_with, use_mut_ref, use_node_ref, use_state_eq};
 
 use super::{
-    super::workbench::tab_bar,
-    lecture::Trail,
-    player::{LAST_PAGE, Player, Reading, StepProps, Surroundings},
+    super::workbench::{tab_bar, violation_text},
+    lecture::Stop,
+    player::{Player, Reading, StepProps, Surroundings},
     script::Situation,
     stage::Stage,
 };
@@ -22,27 +22,53 @@ use crate::{
     t,
 };
 
-/// A moment of a lesson. The narrator starts again whenever it changes.
-type Moment = Option<(u32, u32, u64, TaskView)>;
+/// The cursor and the task in a step. The narrator starts again whenever they change.
+type Moment = (u32, u64, TaskView);
 
-fn moment_of(scene: &Scene) -> Moment {
-    scene.lesson.as_ref().map(|lesson| (lesson.step, scene.clock.event, scene.clock.now_us, lesson.task.clone()))
+/// What the learner has done at a moment of a step. Without a moment, it applies until they do something else.
+type Bookmark = (u32, Option<Moment>, Reading);
+
+/// The IDs of the notes that have appeared at the cursor. They last a while, but the narrator only tells each once.
+#[hook]
+fn use_new_notes(scene: &Scene) -> Vec<String> {
+    let first_events = use_mut_ref(Vec::<(u32, String, u32)>::new);
+    let (mut first_events, event) = (first_events.borrow_mut(), scene.clock.event);
+    let Some(lesson) = &scene.lesson else { return Vec::new() };
+    first_events.retain(|(step, _, first)| *step != lesson.step || *first <= event);
+    let mut new = Vec::new();
+    for note in lesson.notes.iter().filter(|note| !note.is_old) {
+        let known = first_events.iter().find(|(step, id, _)| *step == lesson.step && *id == note.id);
+        match known.map(|(.., first)| *first) {
+            Some(first) if first < event => continue,
+            Some(_) => {}
+            None => first_events.push((lesson.step, note.id.clone(), event)),
+        }
+        new.push(note.id.clone());
+    }
+    new
 }
 
 #[component]
 pub fn StepView(props: &StepProps) -> Html {
     crate::hooks::use_translation();
     let StepProps { session, scene, source, prose, .. } = props;
-    let (state, main_button) = (use_state_eq(|| (Moment::None, Reading::default())), use_node_ref());
-    let (frame, trail, query) = (use_node_ref(), use_mut_ref(Trail::default), use_query());
+    let (bookmark, main_button) = (use_state_eq(Bookmark::default), use_node_ref());
+    let (frame, trail, query) = (use_node_ref(), use_mut_ref(Vec::new), use_query());
     // Once the stage is there, it stays while a newly opened run waits for its cards.
     let has_cards = use_mut_ref(|| false);
     *has_cards.borrow_mut() |= scene.cards.is_some();
     let size = use_size(frame.clone()).filter(|_| *has_cards.borrow());
-    let moment = moment_of(scene);
-    let first_page = if trail.borrow().is_returning { LAST_PAGE } else { 0 };
-    let reading = if state.0 == moment { state.1.clone() } else { Reading { page: first_page, ..Reading::default() } };
-    let set_reading = Callback::from(move |reading| state.set((moment.clone(), reading)));
+    let new_notes = use_new_notes(scene);
+    let step = scene.lesson.as_ref().map_or(0, |lesson| lesson.step);
+    let moment = scene.lesson.as_ref().map(|lesson| (scene.clock.event, scene.clock.now_us, lesson.task.clone()));
+    let is_current = bookmark.0 == step && (bookmark.1.is_none() || bookmark.1 == moment);
+    let reading = if is_current { bookmark.2.clone() } else { Reading::default() };
+    let (returning, setter) = (session.clone(), bookmark.setter());
+    let on_return = Callback::from(move |stop: Stop| {
+        stop.restore(&returning);
+        setter.set((stop.step, None, stop.reading));
+    });
+    let set_reading = Callback::from(move |reading| bookmark.set((step, moment.clone(), reading)));
     let situation = scene.lesson.as_ref().and_then(|lesson| {
         let step = source.steps.get(lesson.step as usize)?;
         Some(Situation {
@@ -50,13 +76,14 @@ pub fn StepView(props: &StepProps) -> Html {
             lesson,
             step,
             section: prose.section(step.id())?,
+            new_notes: &new_notes,
             is_playing: session.state.playing,
             is_before_result: session.is_before_result(),
             beat: query.beat.filter(|_| query.step.as_deref() == Some(step.id())),
         })
     });
     let player = situation.zip(size).map(|(situation, size)| {
-        let surroundings = Surroundings { size, layout: query.layout, main_button, trail };
+        let surroundings = Surroundings { size, layout: query.layout, main_button, trail, on_return };
         Player::new(props, situation, reading, set_reading, surroundings)
     });
     let said = player.as_ref().filter(|_| !session.state.playing).and_then(|player| player.thought().cloned());
@@ -73,7 +100,8 @@ impl Player<'_> {
     fn draw(&self) -> Html {
         let (Situation { lesson, scene, is_playing, .. }, session) = (self.situation, &self.props.session);
         let dials = scene.load.as_ref().filter(|load| !load.dials.is_empty());
-        let move_count = self.moves.len() + if is_free_play(lesson) { 2 } else { 0 } + usize::from(dials.is_some());
+        let move_count =
+            self.moves.len() + if is_free_play(lesson) { 2 } else { 0 } + if dials.is_some() { 3 } else { 0 };
         let class = classes!(
             "step-view",
             self.situation.has_column().then_some("has-column"),
@@ -99,7 +127,11 @@ impl Player<'_> {
                 <div class="narration" lang={self.props.lang}>{ self.narrator() }{ self.answers() }{ self.panel() }</div>
                 <>{ for self.props.workshop.clone() }</>
                 if self.props.workshop.is_some() {
-                    <StoryCaption scene={self.props.scene.clone()} playing={is_playing} />
+                    if let Some(broke) = scene.broke.as_ref().filter(|_| !is_playing) {
+                        <div class="story" role="status"><p class="lost-ink">{ violation_text(broke) }</p></div>
+                    } else {
+                        <StoryCaption scene={self.props.scene.clone()} playing={is_playing} />
+                    }
                     { tab_bar(session, &[(Pane::Lesson, "book", t!("lesson")), (Pane::Code, "client", t!("code")), (Pane::Stage, "cluster", t!("stage"))]) }
                 }
                 <div class="move-bar" role="group" aria-label={t!("moves")}>
