@@ -78,3 +78,8 @@ screen-stuck = Nothing more will happen by itself. Make a move, or start again.
 screen-hint-offered = There’s a new hint.
 screen-answered = has an answer
 screen-idle = idle
+screen-enough-votes = { $n ->
+    [one] 1 vote is enough
+   *[other] { $n } votes are enough
+}
+screen-delay = Delay { $ms } ms

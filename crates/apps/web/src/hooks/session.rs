@@ -128,6 +128,25 @@ impl Session {
         self.queue.stop_at_next_beat(true);
     }
 
+    /// Opens a step, and plays its solution up to an event. The page only shows the result.
+    pub fn demonstrate_until(&self, step: u32, event: u32) {
+        for command in [Command::StartAt { index: step }, Command::Demonstrate] {
+            self.queue.ask((command, Recipient::Caller(Box::new(drop))));
+        }
+        self.forward_until(event);
+    }
+
+    fn forward_until(&self, event: u32) {
+        let session = self.clone();
+        let go_on = move |answer: Answer| match answer {
+            Ok(Reply::Scene(scene)) if scene.clock.event < event && scene.clock.next_us.is_some() => {
+                session.forward_until(event);
+            }
+            _ => session.jump(Command::Seek { event }),
+        };
+        self.queue.ask((Command::Forward, Recipient::Caller(Box::new(go_on))));
+    }
+
     /// Asks the engine for a search job, with [`Command::StepSearch`] or [`Command::DeclaredSearch`].
     pub fn request_search_job(&self, command: Command, callback: impl FnOnce(Result<SearchJob, Problem>) + 'static) {
         let callback = move |answer: Answer| match answer {

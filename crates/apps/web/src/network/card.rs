@@ -2,7 +2,7 @@
 
 use quorum_kernel::{
     Arg, NodeId,
-    inspect::{Icon, ItemState},
+    inspect::{Icon, ItemState, Slot},
 };
 use quorum_scene_core::{NodeStatus, NodeView, StakeContent, StakeView, TaskView, i18n::name};
 use yew::{Html, NodeRef, classes, html};
@@ -117,7 +117,7 @@ impl Card<'_> {
         let room = self.place.height - head - footers as f64 * metrics.footer - stakes_height(&self.stakes);
         let hidden = fit(&mut self.content.sections, self.place.width, room, metrics);
         let is_empty = self.content.sections.is_empty() && hidden == 0;
-        let has_vacancy = is_empty && self.content.has_shelf && self.stakes.is_empty() && !id.is_client();
+        let has_vacancy = is_empty && self.content.can_hold && self.stakes.is_empty() && !id.is_client();
         let is_bare = is_empty && !has_vacancy;
         let lesson = scene.lesson.as_ref();
         let is_subject = match scene.flights.iter().find(|flight| Some(&flight.id) == in_hand.as_ref()) {
@@ -140,7 +140,6 @@ impl Card<'_> {
             id.is_client().then_some("person"),
             is_bare.then_some("bare"),
             self.is_upper.then_some("upper"),
-            (self.place.height > 118.0 && self.stakes.is_empty()).then_some("tall"),
         );
         let sections: Html =
             self.content.sections.iter().map(|own| section(own, self.place.width, metrics, painters)).collect();
@@ -153,9 +152,9 @@ impl Card<'_> {
                 </div>
                 if !self.stakes.is_empty() { <ul class={classes!("own", self.stakes.iter().any(|it| stake_name(&it.id) == name(&id)).then_some("namesake"))}>{ for self.stakes.iter().copied().map(draw_stake) }</ul> }
                 <>{ sections }</>
-                if has_vacancy && self.node.status != NodeStatus::Down { <p class="thing vacant">{ t!("screen-nothing-yet") }</p> }
-                if hidden > 0 { <p class="hidden">{ format!("+{hidden}") }</p> }
-                <div class="foot-of-card">if let Some(summary) = &self.content.summary { <p class="summary">{ draw_icon("store") }<span class="sr">{ t!("screen-disk") }</span>{ summary }</p> }{ self.content.count.map(count) }{ self.content.timer.map(|own| timer(own, painters)) }</div>
+                if has_vacancy && room >= metrics.thing && self.node.status != NodeStatus::Down { <p class="thing vacant">{ t!("screen-nothing-yet") }</p> }
+                if hidden > 0 { <p class="hidden">{ t!("picture-more", n = hidden) }</p> }
+                <div class="foot-of-card">{ log(&self.content.slots) }if let Some(summary) = &self.content.summary { <p class="summary">{ draw_icon("store") }<span class="sr">{ t!("screen-disk") }</span>{ summary }</p> }{ self.content.count.map(count) }{ self.content.timer.map(|own| timer(own, painters)) }</div>
                 if choices.contains(&id) {
                     <button class="tap" aria-label={t!("screen-choose-node", node = id)} aria-pressed={(*chosen == Some(id)).to_string()}
                         onclick={on_select.reform(move |_| Selection::Node(id))} />
@@ -295,12 +294,17 @@ fn timer((name, from, to): (String, f64, f64), painters: &mut Painters) -> Html 
     html! { <p class="timer">{ draw_icon("timer") }<small>{ name }</small><span><i class="drain" ref={bar} {style} /></span></p> }
 }
 
+fn log(slots: &[Slot]) -> Html {
+    let entry = |slot: &Slot| html! { <i class={slot.settled.then_some("settled")}>{ &slot.text }</i> };
+    html! { if !slots.is_empty() { <p class="log-end">{ for slots.iter().map(entry) }</p> } }
+}
+
 fn count((given, needed): (usize, usize)) -> Html {
     html! {
         <p class="vote-count" data-votes={given.to_string()}>
             <>{ for (0..given.max(needed)).map(|index| html! { <i class={(index < given).then_some("given")} /> }) }</>
             <small aria-hidden="true">{ format!("{given}/{needed}") }</small>
-            <span>{ t!("picture-votes", given = given, needed = needed) }</span>
+            <span>{ if given < needed { t!("picture-votes", given = given, needed = needed) } else { t!("screen-enough-votes", n = given) } }</span>
         </p>
     }
 }

@@ -5,7 +5,7 @@
 
 use quorum_kernel::{
     NodeId, Text,
-    inspect::{Arrangement, Item, ItemState, Picture, Shelf, VoteState},
+    inspect::{Arrangement, Item, ItemState, Picture, Shelf, Slot, VoteState},
 };
 use quorum_scene_core::{
     CardsView, NodeStatus, NodeView, Scene, TaskView,
@@ -19,6 +19,9 @@ use crate::{
     stage::field_text,
     t,
 };
+
+/// How much of a learner's field a card shows.
+const FIELD_CHARS_MAX: usize = 36;
 
 /// Where a node keeps something.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,8 +68,12 @@ pub struct Content {
     pub sections: Vec<Section>,
     /// Whether it has a log or a shelf, even if that's empty.
     pub has_shelf: bool,
+    /// Whether the picture can give it things later.
+    pub can_hold: bool,
     /// The first fact on disk. Beside a log, that's all that gets room.
     pub summary: Option<String>,
+    /// The end of the log on a learner's server.
+    pub slots: Vec<Slot>,
     /// The votes that have arrived, and those that are needed.
     pub count: Option<(usize, usize)>,
     /// A timer's name, and when it was set and is due, in microseconds.
@@ -76,12 +83,18 @@ pub struct Content {
 impl Content {
     /// How many lines it has at the bottom.
     pub fn footers(&self) -> usize {
-        [self.summary.is_some(), self.count.is_some(), self.timer.is_some()].into_iter().filter(|has| *has).count()
+        [self.summary.is_some(), !self.slots.is_empty(), self.count.is_some(), self.timer.is_some()]
+            .into_iter()
+            .filter(|has| *has)
+            .count()
     }
 }
 
 pub fn of_node(scene: &Scene, cards: &CardsView, node: &NodeView, owners: &Owners) -> Content {
     let mut content = Content { sections: facts(scene, cards, node, owners), ..Content::default() };
+    if scene.scenario.program.is_some() {
+        content.slots.clone_from(&node.slots);
+    }
     let has_facts = !content.sections.is_empty();
     if let Some(badge) = node
         .badge
@@ -156,7 +169,15 @@ fn facts(scene: &Scene, cards: &CardsView, node: &NodeView, owners: &Owners) -> 
         // A learner's own fields have no templates.
         let own = if storage == Storage::Disk { &state.disk } else { &state.memory };
         let own = own.iter().filter(|_| scene.scenario.program.is_some() && !node.id.is_client());
-        let own = own.map(|field| Thing::new(format!("{}: {}", field.name, field_text(field))));
+        let own = own.filter(|field| field.name != "log" || node.slots.is_empty()).map(|field| {
+            let words = format!("{}: {}", field.name, field_text(field));
+            Thing::new(
+                words
+                    .char_indices()
+                    .nth(FIELD_CHARS_MAX)
+                    .map_or(words.clone(), |(end, _)| format!("{}…", &words[..end])),
+            )
+        });
         let mut things: Vec<Thing> = Vec::new();
         // Some protocols keep a copy of their disk in memory.
         for thing in lines.map(fact).chain(own) {
@@ -193,11 +214,12 @@ fn add_picture(content: &mut Content, picture: &Picture, scene: &Scene, node: No
     let (status, things): (&Option<Text>, Vec<Thing>) = match picture {
         Picture::Logs { logs: shelves, .. } | Picture::Shelves(shelves) => {
             let Shelf { status, items, lost, .. } = shelves.iter().find(|shelf| shelf.node == node)?;
-            content.has_shelf = true;
+            (content.has_shelf, content.can_hold) = (true, true);
             (status, with_losses(items, lost))
         }
         Picture::Databases(databases) => {
             let database = databases.iter().find(|database| database.node == node)?;
+            content.can_hold = true;
             let tables = database.tables.iter().filter(|table| !table.items.is_empty() || !table.lost.is_empty());
             content.sections.extend(tables.map(|table| Section {
                 storage: Some(if table.is_durable { Storage::Disk } else { Storage::Memory }),
@@ -208,6 +230,7 @@ fn add_picture(content: &mut Content, picture: &Picture, scene: &Scene, node: No
         }
         Picture::Votes { speakers, listeners } => {
             let voter = speakers.iter().chain(listeners).find(|voter| voter.node == node)?;
+            content.can_hold = true;
             content.count = voter.count.as_ref().map(|count| (count.voters.len(), count.needed as usize));
             let facts = || content.sections.iter().flat_map(|section| &section.things);
             let is_new = |item: &&Item| !facts().any(|fact| fact.id.split(' ').any(|value| value == item.value));
@@ -225,6 +248,7 @@ fn add_picture(content: &mut Content, picture: &Picture, scene: &Scene, node: No
         }
         Picture::Clocks(clocks) => {
             let row = clocks.rows.iter().find(|row| row.node == node)?;
+            content.can_hold = true;
             let is_frozen = scene.nodes.iter().any(|own| own.id == node && own.status == NodeStatus::Paused);
             let now_ms = scene.clock.now_us / 1_000;
             // A frozen node doesn't notice that its time is up, so its span ends now.

@@ -6,7 +6,7 @@ use yew::{Html, NodeRef, classes, html};
 
 use super::{
     cuts::{Cuts, is_isolated, is_lie},
-    owners::{Color, Owners},
+    owners::{Color, Owners, leader_color},
     props::NetworkProps,
     seating::{Seating, translate},
     wire::Wire,
@@ -78,7 +78,7 @@ enum Form {
     Open,
     /// As a bead, because an open letter of the same broadcast has its words.
     Copy,
-    /// As a bead on a faint line, because there's no room for its words.
+    /// As a bead with a tail, because there's no room for its words.
     Closed,
     /// As a speck that can't be chosen.
     Routine,
@@ -131,7 +131,8 @@ pub fn draw(
         let length = columns(&words) + 3 * (usize::from(picture.is_some()) + usize::from(has_icon));
         let size = point(length as f64 * if seating.is_narrow { 7.2 } else { 9.0 } + 30.0, LETTER_HEIGHT);
         let concerned = item.and_then(|item| item.owner).into_iter().chain([flight.from, flight.to]);
-        let color = concerned.filter_map(|node| owners.of_node(node)).next();
+        let color =
+            concerned.filter_map(|node| owners.of_node(node)).next().or_else(|| leader_color(scene, flight.from));
         let is_blocked = is_cut(&scene.links, flight.from, flight.to) && !is_isolated(scene, flight.to);
         let farthest = if is_blocked { cuts.wall_on(wire).unwrap_or(BLOCKED_AT) } else { TRAVEL.1 };
         letters.push(Letter { flight, schedule, wire, farthest, words, picture, color, size, form: Form::Closed });
@@ -199,19 +200,22 @@ fn open_some(letters: &mut [Letter<'_>], props: &NetworkProps, seating: &Seating
 fn draw_letter(letter: Letter<'_>, props: &NetworkProps, network: Rect, painters: &mut Painters) -> (Html, Html) {
     let progress = letter.progress();
     let Letter { flight, schedule, wire, words, picture, color, size, form, .. } = letter;
-    let size = if form == Form::Open { size } else { point(16.0, 16.0) };
+    let size = if form == Form::Open { size } else { point(24.0, 18.0) };
     let place = move |share: f64| {
         let room = Rect::around(wire.at(share), size.x, size.y).pushed_into(&network);
         translate(point(room.left + size.x / 2.0, room.top + size.y / 2.0))
     };
     let (behind, mark, share) = (NodeRef::default(), NodeRef::default(), progress(painters.now()));
+    let is_in_hand = props.in_hand.as_ref() == Some(&flight.id);
+    // Too many whole lines are a tangle, so only the letters that the reader follows have one.
+    let has_line = is_in_hand || form == Form::Open || form == Form::Copy && props.in_hand.is_none();
+    let trail = move |share: f64| if has_line { wire.until(share) } else { wire.tail(share) }.path();
     let painted = (behind.clone(), mark.clone());
     painters.add(move |now| {
         let share = progress(now);
-        set(&painted.0, "d", &wire.until(share).path());
+        set(&painted.0, "d", &trail(share));
         set(&painted.1, "style", &place(share));
     });
-    let is_in_hand = props.in_hand.as_ref() == Some(&flight.id);
     let fate = match flight.fate {
         Fate::Flying | Fate::Held => "flying",
         Fate::Delivered => "delivered",
@@ -224,11 +228,11 @@ fn draw_letter(letter: Letter<'_>, props: &NetworkProps, network: Rect, painters
         Form::Routine => "speck",
     };
     let class = |own: &'static str| classes!(own, color, fate, form_class, is_in_hand.then_some("in-hand"));
-    let arrives = fate != "lost" && !is_cut(&props.scene.links, flight.from, flight.to);
+    let arrives = has_line && fate != "lost" && !is_cut(&props.scene.links, flight.from, flight.to);
     let line = html! {
         <g key={flight.id.clone()} class={class("line")}>
             if arrives { <path class="ahead" d={wire.path()} /><path d={wire.arrow()} /> }
-            <path ref={behind} d={wire.until(share).path()} />
+            <path ref={behind} d={trail(share)} />
         </g>
     };
     if form == Form::Routine {

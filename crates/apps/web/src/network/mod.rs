@@ -16,7 +16,13 @@ use quorum_lesson_core::Stake;
 use quorum_scene_core::{NodeView, StakeContent, StakeView};
 use yew::{Html, classes, component, html, use_context, use_mut_ref, use_node_ref};
 
-use self::{card::Card, cuts::Cuts, letters::Delays, owners::Owners, seating::Seating};
+use self::{
+    card::Card,
+    cuts::Cuts,
+    letters::Delays,
+    owners::{Owners, leader_color},
+    seating::Seating,
+};
 pub use self::{content::first_phrase, letters::letter_in_hand, props::NetworkProps};
 use crate::{
     controls::puzzle_of,
@@ -49,7 +55,7 @@ pub fn Network(props: &NetworkProps) -> Html {
             let stakes = stakes_of(node.id);
             let content = content::of_node(scene, cards, node, &owners);
             Some(Card { props, node, place, is_upper: place.top < seating.free.top,
-                    content, stakes, unheard: cuts.unheard(node.id), color: owners.of_node(node.id) }.draw(&mut painters))
+                    content, stakes, unheard: cuts.unheard(node.id), color: owners.of_node(node.id).or_else(|| leader_color(scene, node.id)) }.draw(&mut painters))
         };
         let nodes: Html = seating.cards().filter_map(card).collect();
         delays.borrow_mut().update(scene);

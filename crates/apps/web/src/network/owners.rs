@@ -1,8 +1,10 @@
 //! Color means owner: Ada's things are orange wherever they are.
 
-use quorum_kernel::NodeId;
+use quorum_kernel::{NodeId, inspect::Icon};
+use quorum_scene_core::Scene;
 
 use super::seating::Seating;
+use crate::primitives::own_picture;
 
 /// The classes of the owners' colors, in the order of the faces.
 const COLORS: [&str; 3] = ["first", "second", "third"];
@@ -32,4 +34,10 @@ impl Owners {
     pub fn of_value(&self, value: &str) -> Color {
         value.split(|letter: char| !letter.is_ascii_alphanumeric()).find_map(|word| self.of_node(word.parse().ok()?))
     }
+}
+
+/// A leader has the color of its crown, and so do its own messages.
+pub fn leader_color(scene: &Scene, node: NodeId) -> Color {
+    let is_leader = scene.nodes.iter().any(|own| own.id == node && own.icon == Some(Icon::Leader));
+    (is_leader && own_picture(&node.to_string()).is_none()).then_some("crowned")
 }

@@ -19,7 +19,7 @@ const CARD_WIDTH_MAX: f64 = 250.0;
 const TUCK: f64 = 18.0;
 /// The cards give way until the network has this share of the stage's height.
 const BAND_SHARE_MIN: f64 = 0.33;
-const BAND_MAX: f64 = 420.0;
+const BAND_MAX: f64 = 350.0;
 
 pub struct Seating {
     pub upper: Vec<(NodeId, Rect)>,

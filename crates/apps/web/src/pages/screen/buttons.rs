@@ -34,7 +34,7 @@ impl Player<'_> {
             (None, Some(way)) => has_letter && way.nodes.is_empty(),
         };
         let shown: Vec<Html> = self.moves.iter().filter(is_relevant).map(|own| self.move_button(own)).collect();
-        if shown.is_empty() && self.props.scene.actions.is_none() {
+        if shown.is_empty() {
             html! { <p>{ t!("screen-choose-subject") }</p> }
         } else {
             shown.into_iter().collect()

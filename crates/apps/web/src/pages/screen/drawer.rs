@@ -2,20 +2,23 @@
 
 use std::rc::Rc;
 
+use quorum_kernel::inspect::Picture;
 use quorum_lesson_core::views::{PICTURE, SPACE_TIME};
 use quorum_scene_core::Scene;
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_node_ref};
 
 use super::{
     super::panels::{deferred, events_pane, open_view, rules_pane, state_pane},
+    stage::picture,
     thoughts::Thought,
 };
 use crate::{
     components::TimelineView,
-    controls::puzzle_of,
+    controls::{picture_of, puzzle_of},
     game::draw_recap,
     hooks::{Session, focus},
     lesson::ProseRenderer,
+    pictures::PictureStage,
     primitives::draw_icon,
     state::{AppAction, Tab},
     t,
@@ -46,7 +49,11 @@ pub struct DrawerProps {
 pub fn Drawer(DrawerProps { session, scene, tab, story }: &DrawerProps) -> Html {
     crate::hooks::use_translation();
     let (tab, axis, close_button, asking) = (*tab, use_axis(), use_node_ref(), session.clone());
-    let view = scene.view.as_ref().filter(|view| view.id != PICTURE);
+    // The other pictures are part of the cards.
+    let is_listed = |id: &str| {
+        id != PICTURE || matches!(picture(scene), Some(Picture::Clocks(_) | Picture::Flow(_) | Picture::Spans(_)))
+    };
+    let view = scene.view.as_ref().filter(|view| is_listed(&view.id));
     use_effect_with((tab, view.is_some()), move |(tab, has_view)| {
         asking.show_rules(*tab == Tab::Rules);
         if *tab == Tab::Timeline && !has_view {
@@ -76,11 +83,17 @@ pub fn Drawer(DrawerProps { session, scene, tab, story }: &DrawerProps) -> Html 
         Tab::State => html! { <>{ deferred(session, scene, state_pane) }{ deferred(session, scene, events_pane) }</> },
         Tab::Timeline => {
             let (jumping, viewing) = (session.clone(), session.clone());
-            let views: Vec<_> = scene.views.iter().filter(|view| view.id != PICTURE).collect();
+            let views: Vec<_> = scene.views.iter().filter(|view| is_listed(&view.id)).collect();
             html! {
                 <>
                     { view_tabs(scene, &views, false, &Callback::from(move |id| viewing.view(id))) }
-                    <div class="canvas" id="view">{ view.map(|view| open_view(session, scene, view, &axis, &[], &Callback::noop())) }</div>
+                    <div class="canvas" id="view">
+                        if picture_of(scene).is_some() && view.is_some() {
+                            <PictureStage scene={scene.clone()} />
+                        } else {
+                            { view.map(|view| open_view(session, scene, view, &axis, &[], &Callback::noop())) }
+                        }
+                    </div>
                     <TimelineView scene={scene.clone()} axis={axis.clone()} on_jump={Callback::from(move |command| jumping.jump(command))} />
                 </>
             }

@@ -20,15 +20,10 @@ impl Stop {
     pub fn restore(&self, session: &Session) {
         let Self { step, tried, event, .. } = *self;
         let is_open = session.scene().is_some_and(|scene| scene.lesson.as_ref().is_some_and(|it| it.step == step));
-        if !is_open || !tried {
-            session.jump(Command::StartAt { index: step });
-        }
-        if tried {
-            if !is_open {
-                session.ask(Command::Demonstrate);
-                session.ask(Command::Solve);
-            }
-            session.jump(Command::Seek { event });
+        match (tried, is_open) {
+            (false, _) => session.jump(Command::StartAt { index: step }),
+            (true, true) => session.jump(Command::Seek { event }),
+            (true, false) => session.demonstrate_until(step, event),
         }
     }
 }

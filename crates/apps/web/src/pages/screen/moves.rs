@@ -103,6 +103,10 @@ pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>) -> Vec<Mov
     let Some(lesson) = scene.lesson.as_ref().filter(|it| it.puzzle.is_some() || is_free_play(it)) else {
         return Vec::new();
     };
+    // The list of manual mode has all moves.
+    if scene.actions.is_some() {
+        return Vec::new();
+    }
     let is_open = lesson.puzzle.as_ref().is_none_or(|puzzle| puzzle.outcome == PuzzleOutcome::Open);
     let named = lesson.puzzle.iter().flat_map(|puzzle| &puzzle.buttons).map(|button| {
         let is_possible = is_open && !button.actions.is_empty();
@@ -116,7 +120,7 @@ pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>) -> Vec<Mov
         Move {
             icon: Some(budget_icon(kind)),
             words: match &lesson.puzzle {
-                Some(puzzle) if verb == "delay" => t!("button-delay", ms = puzzle.delay_ms),
+                Some(puzzle) if verb == "delay" => t!("screen-delay", ms = puzzle.delay_ms),
                 _ => verb_label(&verb),
             },
             left: line.map(|line| line.of.saturating_sub(line.used)),

@@ -3,7 +3,10 @@
 use std::{cell::RefCell, rc::Rc};
 
 use quorum_kernel::NodeId;
-use quorum_lesson_core::{Lesson, prose::Prose};
+use quorum_lesson_core::{
+    Lesson,
+    prose::{Prose, plain},
+};
 use quorum_scene_core::{Command, Scene, i18n::say};
 use web_sys::HtmlElement;
 use yew::{Callback, Html, NodeRef, Properties};
@@ -22,6 +25,7 @@ use crate::{
     stage::Point,
     stage_props::Selection,
     t,
+    typography::columns,
 };
 
 /// More thoughts than any step has.
@@ -34,7 +38,9 @@ const LOW_BELOW: f64 = 708.0;
 // How long a thought can be, in columns.
 const ROOM_ON_PHONE: usize = 165;
 const ROOM_BELOW_STAGE: usize = 200;
-const ROOM_IN_COLUMN: usize = 420;
+const ROOM_IN_COLUMN: usize = 360;
+const ROOM_WITH_ANSWERS: usize = 640;
+const COLUMNS_PER_ANSWER: usize = 130;
 
 #[derive(Properties, PartialEq)]
 pub struct StepProps {
@@ -130,8 +136,11 @@ impl<'a> Player<'a> {
         // While time runs, there's no button to read on. A lab's text is for looking things up.
         let mut thoughts =
             if situation.is_playing || props.workshop.is_some() { vec![text] } else { divide(&text, room) };
-        // On a phone, the answers take the narrator's place, so that the stage keeps its room.
-        thoughts.extend((is_phone && next == Next::Answer).then(Vec::new));
+        // On a phone, the answers take the narrator's place, so that the stage keeps its room. A low screen has room for both if they're short.
+        let last_length = thoughts.last().map_or(0, |last| columns(&plain(last)));
+        let is_tight = surroundings.size.y < LOW_BELOW
+            && last_length + COLUMNS_PER_ANSWER * situation.answer_count() > ROOM_WITH_ANSWERS;
+        thoughts.extend(((is_phone || is_tight) && next == Next::Answer).then(Vec::new));
         let in_hand = in_hand(&props.scene, props.session.state.selected.as_ref());
         let moves = moves::list(&props.scene, situation.step, in_hand);
         let renderer = ProseRenderer { legend: props.scene.legend.clone() };

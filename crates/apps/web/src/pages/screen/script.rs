@@ -143,11 +143,11 @@ impl<'a> Situation<'a> {
                 }
                 let mut script = self.wrong(t!("turn-wrong"), chosen);
                 if self.section.question.is_none() {
+                    script.text.extend(harm.as_ref().map(|harm| paragraph(sentences(std::slice::from_ref(harm)))));
                     let bug =
                         answer.and_then(|it| it.variant.as_ref()).map(|id| t!("turn-bug", bug = self.variant(id)));
                     script.text.push(paragraph(bug.unwrap_or_else(|| t!("turn-see-rules"))));
                 }
-                script.text.extend(harm.as_ref().map(|harm| paragraph(sentences(std::slice::from_ref(harm)))));
                 script
             }
             TaskView::Fix { chosen: Some((chosen, status)), is_own_attack, skips_moves, budget, .. } => {

@@ -90,7 +90,7 @@ pub fn still(network: NetworkProps) -> Html {
     }
 }
 
-fn picture(scene: &Scene) -> Option<&Picture> {
+pub fn picture(scene: &Scene) -> Option<&Picture> {
     Some(&scene.cards.as_ref()?.picture.as_ref()?.picture)
 }
 
@@ -100,8 +100,9 @@ fn subjects(scene: &Scene) -> Vec<String> {
     let of_view = |id: &str| match (id, picture(scene)) {
         // Nobody can read letters at that speed.
         (NETWORK, Some(Picture::Flow(_))) if is_real_time(scene) => vec![PICTURE.to_owned()],
+        // Without clocks, it only has leases, which are bars on the cards.
         (PICTURE, Some(Picture::Clocks(clocks))) if clocks.rows.iter().all(|row| row.clock.is_none()) => {
-            vec![NETWORK.to_owned(), PICTURE.to_owned()]
+            vec![NETWORK.to_owned()]
         }
         (PICTURE, Some(Picture::Clocks(_) | Picture::Flow(_) | Picture::Spans(_))) => vec![PICTURE.to_owned()],
         (NETWORK, _) if matches!(scene.arrangement, Arrangement::Ring(_)) => vec![NETWORK.to_owned(), RING.to_owned()],
