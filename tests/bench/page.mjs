@@ -80,10 +80,12 @@ async function play(page) {
     }).observe(document, { childList: true, subtree: true }));
     const painted = () => new Promise(done => requestAnimationFrame(() => setTimeout(done)));
     window.moves = (async () => {
-      const button = await appears("body:not(:has(#static)) [data-move=release]");
+      const button = await appears("body:not(:has(#static)) [data-main]");
       await painted();
-      button.click();
-      await appears("[data-message][data-status=flying]");
+      while (!document.querySelector("[data-playing=true]")) {
+        button.click();
+        await painted();
+      }
       await painted();
       return performance.now();
     })();
@@ -124,6 +126,22 @@ async function frames(page, { protocol = "raft", ...fields }, view, speed) {
   const messages = await page.evaluate(countMessages);
   await page.click(`[data-view=${view}]`);
   await setSpeed(page, speed);
+  return { messages, ...await trace(page) };
+}
+
+// Plays a lesson's step again and again, and presses the main button whenever time stands still.
+async function lessonFrames(page, lesson, step) {
+  await page.setViewport({ width: 1440, height: 900 });
+  await page.goto(`${site}lessons/${lesson}/?step=${step}&lecture`);
+  await page.waitForSelector(`[data-step=${step}] [data-main]`);
+  await page.evaluate(() => setInterval(() => {
+    const isOver = document.querySelector("[data-main=leave]");
+    document.querySelector(isOver ? "[aria-current=step]" : "[data-main]:not([data-main=pause])")?.click();
+  }, 10));
+  return { messages: await page.$$eval(".letter", letters => letters.length), ...await trace(page) };
+}
+
+async function trace(page) {
   await sleep(200);
   await page.tracing.start({ categories: ["devtools.timeline", "disabled-by-default-devtools.timeline", "v8.execute"] });
   await sleep(1000 * TRACE_SECONDS);
@@ -140,7 +158,7 @@ async function frames(page, { protocol = "raft", ...fields }, view, speed) {
     cpuTimes[times.length - 1] += tdur / 1000;
     end = ts + dur;
   }
-  return { messages, times, cpuTimes, longestTask, restyled };
+  return { times, cpuTimes, longestTask, restyled };
 }
 
 // With few cores, a script also has to wait for the engine, the tracing, and drawing without a GPU. CPU time leaves that out.
@@ -157,11 +175,14 @@ const COLUMNS = [
 ];
 const tableRow = (label, cells) => console.log(`  ${label.padEnd(36)}${cells.map(cell => `${cell}`.padStart(13)).join("")}`);
 
-async function smoothness(fields, view, speed) {
+async function medianRow(label, measure) {
   const runs = [];
-  while (runs.length < 3) runs.push(await inBrowser(page => frames(page, fields, view, speed)));
-  tableRow(`${fields.protocol ?? `${fields.servers} servers`}, ${view}, ${speed}`, COLUMNS.map(([, , read]) => quantile(runs.map(read), 0.5).toFixed(1)));
+  while (runs.length < 3) runs.push(await inBrowser(measure));
+  tableRow(label, COLUMNS.map(([, , read]) => quantile(runs.map(read), 0.5).toFixed(1)));
 }
+
+const smoothness = (fields, view, speed) =>
+  medianRow(`${fields.protocol ?? `${fields.servers} servers`}, ${view}, ${speed}`, page => frames(page, fields, view, speed));
 
 await load("");
 await load(firstLesson);
@@ -169,6 +190,9 @@ await firstPlay();
 console.log("\nScript time per frame in ms, median of 3");
 tableRow("", COLUMNS.map(([name]) => name));
 tableRow("target", COLUMNS.map(([, target]) => target));
+for (const [lesson, step] of [["raft-election", "an-election"], ["retry-storm", "rush-hour"]]) {
+  await medianRow(`the lesson ${lesson}`, page => lessonFrames(page, lesson, step));
+}
 await smoothness({ servers: 5 }, "cluster", "1×");
 for (const view of ["cluster", "space-time", "roles"]) {
   // With this latency, no election ever ends.

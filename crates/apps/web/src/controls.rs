@@ -36,6 +36,11 @@ pub fn is_free_play(lesson: &LessonView) -> bool {
     lesson.puzzle.is_none() && matches!(lesson.task, TaskView::Reach { .. } | TaskView::Break { .. } | TaskView::Write)
 }
 
+/// Whether the learner chooses each event in the open step. A step that has no use for manual mode ends it.
+pub fn chooses_events(scene: &Scene) -> bool {
+    scene.actions.is_some() && scene.lesson.as_ref().is_some_and(|it| it.manual == Some(true) || is_free_play(it))
+}
+
 /// Whether the open step asks for a fix.
 pub fn is_fixing(scene: &Scene) -> bool {
     scene.lesson.as_ref().is_some_and(|lesson| matches!(lesson.task, TaskView::Fix { .. }))

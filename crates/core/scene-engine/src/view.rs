@@ -79,7 +79,7 @@ pub(crate) fn scene(open_run: &mut OpenRun) -> Scene {
             // A lesson's next step can have a smaller cluster.
             .filter(|id| run.world().members().index(*id).is_some())
             .map(|id| state::inspector(id, run.world(), open_run.before.as_deref(), &open_run.since)),
-        cards: open_run.shows_cards.then(|| cards::view(open_run, view.as_ref()).into()),
+        cards: open_run.shows_cards.then(|| cards::view(open_run).into()),
         has_rules: !protocol.rules.is_empty(),
         rules: open_run.shows_rules.then(|| rules::sheet(open_run)),
         broke: broke(open_run, &properties).or_else(|| quizzed(open_run, &properties)),

@@ -108,7 +108,7 @@ impl<'a> Builder<'a> {
                 first_visit.extend([".js", "_bg", "_lesson"].map(|end| format!("{programs}{name}{end}")));
             }
         }
-        first_visit.extend(html::loaded_files(first_lesson));
+        first_visit.extend(html::loaded_files(first_lesson).chain([format!("{programs}fonts/figtree")]));
         sizes.extend(chromium.map(|_| ("first-visit", size(&first_visit))));
         budget::report(&sizes, &read_text(&self.project.root.join("www/built/budget.json"))?)
     }

@@ -1,15 +1,13 @@
-//! The actions that the page has a control for. This follows `crates/apps/web/src/stage`, and has to change with it.
+//! The actions that the page has a control for. This follows `crates/apps/web/src/pages/screen/moves.rs`, and has to change with it.
 
 use quorum_kernel::NodeId;
 use quorum_scene::{Availability, Fate, FlightView, LinkView, NodeStatus, NodeView, PuzzleView, Scene};
 use quorum_sim::parse_span;
 
-/// The longest request that a client's card lets you type.
+/// The longest request that you can type.
 const REQUEST_CHARS_MAX: usize = 80;
-/// The longest delay that a message's card lets you type.
+/// The longest delay that the tests type.
 const DELAY_US_MAX: u64 = 60_000_000;
-/// With more clients than this, the stage only draws their links if they're cut.
-const CLIENT_LINKS_MAX: usize = 3;
 /// How many of a node's timers have a button.
 const TIMERS_MAX: usize = 9;
 
@@ -38,31 +36,25 @@ fn is_on_stage(scene: &Scene, label: &str) -> bool {
     let on_node = |node: &NodeView| {
         let on_card = after(&node.id.to_string()).is_some_and(|rest| node_offers(scene, node, verb, rest.trim()));
         let is_request = node.request.as_ref().is_some_and(|(_, request)| request == label);
-        (on_card || is_request) && opens_card(scene, node)
+        on_card || is_request
     };
     let on_message =
         |flight: &FlightView| after(&flight.id).is_some_and(|rest| message_offers(scene, flight, verb, rest.trim()));
     allows(scene, verb)
         && (scene.nodes.iter().any(on_node)
             || scene.flights.iter().any(|flight| on_message(flight))
-            || scene.links.iter().any(|link| is_drawn(scene, link) && link_offers(link, verb, subject)))
+            || scene.links.iter().any(|link| link_offers(link, verb, subject)))
 }
 
-/// In a puzzle, a client has no card if all that's left is to crash or wipe it.
-fn opens_card(scene: &Scene, node: &NodeView) -> bool {
-    let is_other_move = |verb: &String| match verb.as_str() {
-        "crash" | "wipe" | "clock" => false,
-        "invoke" => true,
-        "fire" => node.status == NodeStatus::Up && !node.timers.is_empty(),
-        verb => node_offers(scene, node, verb, ""),
-    };
-    !node.id.is_client() || puzzle(scene).is_none_or(|puzzle| puzzle.verbs.iter().any(is_other_move))
+/// A client can only be crashed in a step that has other moves on clients.
+fn can_crash(scene: &Scene, node: &NodeView) -> bool {
+    !node.id.is_client() || ["invoke", "fire", "pause", "isolate"].iter().any(|verb| allows(scene, verb))
 }
 
 /// `rest` is what follows the node's name in the label.
 fn node_offers(scene: &Scene, node: &NodeView, verb: &str, rest: &str) -> bool {
     match (verb, rest) {
-        ("crash" | "wipe", "") => node.status != NodeStatus::Down,
+        ("crash" | "wipe", "") => node.status != NodeStatus::Down && can_crash(scene, node),
         ("restart", "") => node.status == NodeStatus::Down,
         ("pause", "") => node.status == NodeStatus::Up,
         ("resume", "") => node.status == NodeStatus::Paused,
@@ -74,7 +66,10 @@ fn node_offers(scene: &Scene, node: &NodeView, verb: &str, rest: &str) -> bool {
             node.status == NodeStatus::Up && node.timers.iter().take(TIMERS_MAX).any(|timer| timer.name == name)
         }
         ("invoke", request) => {
-            node.id.is_client() && !scene.sample_requests.is_empty() && request.chars().count() <= REQUEST_CHARS_MAX
+            node.id.is_client()
+                && node.status != NodeStatus::Down
+                && !scene.sample_requests.is_empty()
+                && request.chars().count() <= REQUEST_CHARS_MAX
         }
         _ => false,
     }
@@ -89,11 +84,6 @@ fn message_offers(scene: &Scene, flight: &FlightView, verb: &str, rest: &str) ->
         }),
         _ => false,
     }
-}
-
-fn is_drawn(scene: &Scene, link: &LinkView) -> bool {
-    let clients = scene.nodes.iter().filter(|node| node.id.is_client()).count();
-    link.a.is_client() == link.b.is_client() || link.cut_ab || link.cut_ba || clients <= CLIENT_LINKS_MAX
 }
 
 /// `ends` is written as `n1|n3`, or as `n3>n1` for one direction.

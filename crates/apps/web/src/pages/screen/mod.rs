@@ -34,7 +34,7 @@ pub use self::{stage::still, step::StepView};
 use super::{panels::dialog, workbench::fallback_link};
 use crate::{
     components::toast,
-    controls::is_free_play,
+    controls::chooses_events,
     hooks::{LessonFiles, Session, use_inspected_node, use_keys, use_translation},
     lesson::{Definitions, Ending, ProseRenderer},
     playback::Frames,
@@ -185,8 +185,7 @@ pub fn use_cards(session: &Session) {
 /// Ends manual mode in steps that have no use for it, because the screen has no switch for that.
 #[hook]
 fn use_automatic_mode(session: &Session) {
-    let lesson = session.scene().and_then(|scene| scene.lesson.clone());
-    let is_unwanted = session.is_manual() && lesson.is_some_and(|it| it.manual != Some(true) && !is_free_play(&it));
+    let is_unwanted = session.is_manual() && session.scene().is_some_and(|scene| !chooses_events(&scene));
     let session = session.clone();
     use_effect_with(is_unwanted, move |is_unwanted| {
         if *is_unwanted {

@@ -8,7 +8,9 @@ use quorum_scene_core::{
 };
 
 use crate::{
-    controls::{MESSAGE_VERBS, allowed_verbs, allows, budget_icon, is_free_play, puzzle_of, verb_label},
+    controls::{
+        MESSAGE_VERBS, allowed_verbs, allows, budget_icon, chooses_events, is_free_play, puzzle_of, verb_label,
+    },
     primitives::button_name,
     stage::{StageAction, crossing, of_link, of_node, set_clock_back},
     t,
@@ -104,7 +106,7 @@ pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>) -> Vec<Mov
         return Vec::new();
     };
     // The list of manual mode has all moves.
-    if scene.actions.is_some() {
+    if chooses_events(scene) {
         return Vec::new();
     }
     let is_open = lesson.puzzle.as_ref().is_none_or(|puzzle| puzzle.outcome == PuzzleOutcome::Open);

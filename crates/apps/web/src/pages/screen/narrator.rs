@@ -11,6 +11,7 @@ use super::{
 };
 use crate::{
     components::Actions,
+    controls::chooses_events,
     game::{Medal, confetti, draw_medal},
     lesson::{draw_search, score, turn},
     primitives::draw_icon,
@@ -117,7 +118,7 @@ impl Player<'_> {
                 { draw_search(&lesson.task) }
                 { score(&lesson.task, &Callback::from(move |()| searching.search_for_step())) }
                 if is_searching { { search_status(session, scene) } }
-                if let Some(actions) = &scene.actions {
+                if let Some(actions) = scene.actions.as_ref().filter(|_| chooses_events(scene)) {
                     <Actions actions={actions.clone()} hidden={scene.actions_hidden} clock_faults={scene.clock.clock_faults} on_action={on_action(session)} on_point={Callback::noop()} />
                 }
             </>

@@ -36,7 +36,7 @@ const NARROW_BELOW: f64 = 760.0;
 const LOW_BELOW: f64 = 708.0;
 
 // How long a thought can be, in columns.
-const ROOM_ON_PHONE: usize = 165;
+const ROOM_ON_PHONE: usize = 155;
 const ROOM_BELOW_STAGE: usize = 200;
 const ROOM_IN_COLUMN: usize = 360;
 const ROOM_WITH_ANSWERS: usize = 640;

@@ -13,7 +13,7 @@ use quorum_scene_core::{
 
 use super::thoughts::paragraph;
 use crate::{
-    controls::{can_move, is_free_play},
+    controls::{can_move, chooses_events, is_free_play},
     lesson::incident_kind,
     primitives::{pressed_button, with_node_names},
     search::allowed,
@@ -84,7 +84,7 @@ impl<'a> Situation<'a> {
 
     /// Whether the narrator needs a column, for answers, a search or the list of manual mode.
     pub fn has_column(self) -> bool {
-        self.answer_count() > 0 || self.has_search() || self.scene.actions.is_some()
+        self.answer_count() > 0 || self.has_search() || chooses_events(self.scene)
     }
 
     /// The hints that fit what the learner has done, and then the step's own, paragraph by paragraph.
