@@ -1720,6 +1720,7 @@ screen-answered = 已收到回答
 screen-idle = 空闲
 screen-enough-votes = { $n } 票，够了
 screen-delay = 延迟 { $ms } ms
+screen-down = 已停机
 screen-story = 前文
 screen-timeline = 时间线
 print-run-to = 等这条消息走到半路：

@@ -261,8 +261,8 @@ fn a_button_performs_all_of_its_actions_as_one_move_and_par_earns_gold() {
             play_to(page, mouse, "[data-outcome=won]");
             page.read(".aim", "with 2 moves");
             page.see(".aim [data-medal=gold]");
-            let moves = "all('.confetti i').some(piece => piece.checkVisibility())";
-            assert_eq!(page.value(moves, Value::Null), !screen.still, "confetti is only for those who want motion");
+            let moves = "getComputedStyle(one('.narrator .medal')).animationName !== 'none'";
+            assert_eq!(page.value(moves, Value::Null), !screen.still, "the medal only moves for those who want motion");
         });
     }
 }

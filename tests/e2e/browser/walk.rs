@@ -5,7 +5,7 @@ mod controls;
 pub mod screen;
 
 use quorum_e2e::{Page, Screen, site_file, visit};
-use quorum_lesson_core::{Curriculum, HandIn, Lesson, StepTask};
+use quorum_lesson_core::{Curriculum, HandIn, Lesson, StepTask, edition_folder};
 use serde_json::json;
 
 pub use controls::{perform, turn_dial};
@@ -54,6 +54,16 @@ pub fn walk(screen: Screen, id: &str) {
     });
 }
 
+/// Walks through the steps of a lesson's first edition.
+pub fn walk_first_edition(screen: Screen, id: &str) {
+    let json = site_file(&format!("lessons/{}/lesson.json", edition_folder(id, 1)));
+    let lesson = Lesson::parse(&json).unwrap_or_else(|fault| panic!("{id}: {fault}"));
+    visit(&format!("{id}-first-edition"), screen, |page| {
+        page.go(&format!("{}?edition=1", address(id)));
+        finish_steps(page, lesson);
+    });
+}
+
 /// Walks through a lesson, from the start page and back to it.
 pub fn walk_from_start_page(page: &Page, screen: Screen, id: &str) {
     page.click(&format!(".tracks a[href$='/{}']", address(id)));
@@ -63,14 +73,19 @@ pub fn walk_from_start_page(page: &Page, screen: Screen, id: &str) {
 }
 
 fn finish_lesson(page: &Page, id: &str) {
-    let mut lesson = lesson(id);
-    let seed = HandIn { name: STUDENT.to_owned(), ..HandIn::new(id) }.seed_in(&lesson);
+    let lesson = finish_steps(page, lesson(id));
+    page.part("the ending", || check_ending(page, &lesson));
+}
+
+/// Returns the lesson with the student's own tasks.
+fn finish_steps(page: &Page, mut lesson: Lesson) -> Lesson {
+    let seed = HandIn { name: STUDENT.to_owned(), ..HandIn::new(&lesson.id) }.seed_in(&lesson);
     if lesson.has_student_seeds() {
         crate::class::enter_name(page, STUDENT);
         lesson = lesson.with_seed(seed);
     }
     screen::finish_steps(page, &lesson, seed);
-    page.part("the ending", || check_ending(page, &lesson));
+    lesson
 }
 
 fn check_ending(page: &Page, lesson: &Lesson) {

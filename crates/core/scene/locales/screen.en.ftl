@@ -83,3 +83,4 @@ screen-enough-votes = { $n ->
    *[other] { $n } votes are enough
 }
 screen-delay = Delay { $ms } ms
+screen-down = down

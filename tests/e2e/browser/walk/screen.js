@@ -28,7 +28,7 @@ function checkTexts(note) {
     if (parseFloat(getComputedStyle(element).fontSize) < 12) note(`“${words}” is too small`);
     const frames = [".thing", ".node-card", ".damage", ".hidden", ".letter", "button", ".narration", ".scene"].map(css => element.closest(css));
     // A badge can stick out of its card.
-    const own = element.closest(".damage, .hidden") ? [element] : frames.filter(Boolean);
+    const own = element.closest(".damage, .hidden, mark") ? [element] : frames.filter(Boolean);
     const screen = new DOMRect(0, 0, innerWidth, innerHeight);
     if (lines.some(line => ![screen, ...own.map(box)].every(frame => isInside(line, frame)))) note(`“${words}” doesn’t fit`);
     const owner = element.closest(".letter, .node-card");

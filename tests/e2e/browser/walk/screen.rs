@@ -55,19 +55,11 @@ pub fn finish_steps(page: &Page, lesson: &Lesson, seed: u64) {
                 pass_tests(page, &site_file(&format!("lessons/{}/{file}", lesson.id)));
             }
             finish_step(page, step, &plan);
-            shot(page, "z");
             page.must_fit("the finished step");
             press_main(page, "leave");
         });
     }
     must_be_readable(page);
-}
-
-fn shot(page: &Page, tag: &str) {
-    if let Ok(dir) = std::env::var("SHOTS") {
-        let name = page.value("(d => `${innerWidth}-${d.lesson}-${all('.steps li').indexOf(one('.steps .now'))}${arg}-${d.step}`)(one('.screen').dataset)", tag);
-        std::fs::write(format!("{dir}/{}.png", name.as_str().unwrap()), page.picture()).unwrap();
-    }
 }
 
 pub fn must_be_readable(page: &Page) {
@@ -77,7 +69,6 @@ pub fn must_be_readable(page: &Page) {
 
 pub fn answer(page: &Page, answer: &str) {
     go_on_until(page, "the question", "one('.answer-list') != null");
-    shot(page, "a");
     page.click(&format!("[data-answer='{answer}']"));
     press_main(page, "answer");
     page.see_no(".answer-list");
@@ -103,7 +94,6 @@ pub fn finish_step(page: &Page, step: &Step, plan: &Plan) {
     for PuzzleMove { event, at, labels, button } in plan.moves.iter().flatten() {
         let is_there = format!("main !== 'read' && Number(clock.event) === {event} && Number(clock.us) >= {at}");
         go_on_until(page, &format!("time to wait for “{}”", labels[0]), &is_there);
-        shot(page, "a");
         match button {
             Some(id) => page.click(&format!("[data-move='{id}']:enabled")),
             None => perform(page, &labels[0]),
@@ -116,7 +106,6 @@ pub fn finish_step(page: &Page, step: &Step, plan: &Plan) {
         page.value("document.activeElement.blur()", Value::Null);
         page.press_repeatedly("ArrowRight", *events_before);
         wait_for_event(page, target);
-        shot(page, "a");
         perform(page, label);
         wait_for_event(page, target + 1);
     }

@@ -4,8 +4,6 @@ use yew::{Html, html};
 
 use crate::t;
 
-const CONFETTI_PIECES: u8 = 18;
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Medal {
     Solved,
@@ -30,8 +28,4 @@ pub fn draw_medal(medal: Medal) -> Html {
             <title>{ words }</title><use href={format!("#medal-{name}")} />
         </svg>
     }
-}
-
-pub fn confetti() -> Html {
-    html! { <span class="confetti" aria-hidden="true">{ for (0..CONFETTI_PIECES).map(|piece| html! { <i style={format!("--piece:{piece}")} /> }) }</span> }
 }

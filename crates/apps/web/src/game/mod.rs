@@ -4,6 +4,6 @@ mod medal;
 mod recap;
 mod stakes;
 
-pub use medal::{Medal, confetti, draw_medal};
+pub use medal::{Medal, draw_medal};
 pub use recap::draw_recap;
 pub use stakes::draw_stake;

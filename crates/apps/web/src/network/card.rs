@@ -102,7 +102,8 @@ impl Card<'_> {
     pub fn draw(mut self, painters: &mut Painters) -> Html {
         let (NetworkProps { scene, choices, chosen, on_select, is_playing, in_hand, .. }, id) =
             (self.props, self.node.id);
-        let is_compact = self.place.width < COMPACT_BELOW || self.place.height < 72.0;
+        let is_compact = self.place.width < COMPACT_BELOW
+            || self.place.height < (ROOMY.frame + stakes_height(&self.stakes) - 8.0).max(72.0);
         let metrics = match () {
             () if self.place.width < SLIM_BELOW => &SLIM,
             () if is_compact => &COMPACT,
@@ -152,7 +153,7 @@ impl Card<'_> {
                 </div>
                 if !self.stakes.is_empty() { <ul class={classes!("own", self.stakes.iter().any(|it| stake_name(&it.id) == name(&id)).then_some("namesake"))}>{ for self.stakes.iter().copied().map(draw_stake) }</ul> }
                 <>{ sections }</>
-                if has_vacancy && room >= metrics.thing && self.node.status != NodeStatus::Down { <p class="thing vacant">{ t!("screen-nothing-yet") }</p> }
+                if has_vacancy && self.content.has_shelf && room >= metrics.thing && self.node.status != NodeStatus::Down { <p class="thing vacant">{ t!("screen-nothing-yet") }</p> }
                 if hidden > 0 { <p class="hidden">{ t!("picture-more", n = hidden) }</p> }
                 <div class="foot-of-card">{ log(&self.content.slots) }if let Some(summary) = &self.content.summary { <p class="summary">{ draw_icon("store") }<span class="sr">{ t!("screen-disk") }</span>{ summary }</p> }{ self.content.count.map(count) }{ self.content.timer.map(|own| timer(own, painters)) }</div>
                 if choices.contains(&id) {
@@ -165,9 +166,11 @@ impl Card<'_> {
 
     /// The node's fault for the style sheet, and the words below its name. A fault comes before its role.
     fn status(&self) -> (&'static str, String) {
-        let role = self.content.status.clone().filter(|_| self.stakes.is_empty()).unwrap_or_default();
+        // A stake usually says the same as the status, but peers have no server whose card shows their state.
+        let is_peer = self.props.scene.nodes.iter().all(|node| node.id.is_client());
+        let role = self.content.status.clone().filter(|_| self.stakes.is_empty() || is_peer).unwrap_or_default();
         match self.node.status {
-            NodeStatus::Down => ("down", t!("stage-down")),
+            NodeStatus::Down => ("down", t!("screen-down")),
             NodeStatus::Paused => ("paused", t!("screen-frozen")),
             NodeStatus::Up if self.node.isolated => ("isolated", t!("picture-isolated")),
             NodeStatus::Up if !self.unheard.is_empty() => {

@@ -76,11 +76,11 @@ impl Delays {
 enum Form {
     /// With its words.
     Open,
-    /// As a bead, because an open letter of the same broadcast has its words.
+    /// As an envelope, because an open letter of the same broadcast has its words.
     Copy,
-    /// As a bead with a tail, because there's no room for its words.
+    /// As an envelope, because there's no room for its words.
     Closed,
-    /// As a speck that can't be chosen.
+    /// As a speck, and only while time runs.
     Routine,
 }
 
@@ -139,6 +139,7 @@ pub fn draw(
     }
     open_some(&mut letters, props, seating, painters.now());
     letters.truncate(DRAWN_MAX);
+    letters.retain(|letter| letter.form != Form::Routine || props.is_playing);
     // A finished letter is only worth its place if it can be read.
     letters.retain(|letter| letter.form == Form::Open || matches!(letter.flight.fate, Fate::Flying | Fate::Held));
     let (lines, marks): (Vec<Html>, Vec<Html>) =
@@ -207,13 +208,10 @@ fn draw_letter(letter: Letter<'_>, props: &NetworkProps, network: Rect, painters
     };
     let (behind, mark, share) = (NodeRef::default(), NodeRef::default(), progress(painters.now()));
     let is_in_hand = props.in_hand.as_ref() == Some(&flight.id);
-    // Too many whole lines are a tangle, so only the letters that the reader follows have one.
-    let has_line = is_in_hand || form == Form::Open || form == Form::Copy && props.in_hand.is_none();
-    let trail = move |share: f64| if has_line { wire.until(share) } else { wire.tail(share) }.path();
     let painted = (behind.clone(), mark.clone());
     painters.add(move |now| {
         let share = progress(now);
-        set(&painted.0, "d", &trail(share));
+        set(&painted.0, "d", &wire.until(share).path());
         set(&painted.1, "style", &place(share));
     });
     let fate = match flight.fate {
@@ -228,11 +226,15 @@ fn draw_letter(letter: Letter<'_>, props: &NetworkProps, network: Rect, painters
         Form::Routine => "speck",
     };
     let class = |own: &'static str| classes!(own, color, fate, form_class, is_in_hand.then_some("in-hand"));
-    let arrives = has_line && fate != "lost" && !is_cut(&props.scene.links, flight.from, flight.to);
+    let arrives = fate != "lost" && !is_cut(&props.scene.links, flight.from, flight.to);
     let line = html! {
         <g key={flight.id.clone()} class={class("line")}>
-            if arrives { <path class="ahead" d={wire.path()} /><path d={wire.arrow()} /> }
-            <path ref={behind} d={trail(share)} />
+            if form == Form::Open {
+                if arrives { <path class="ahead" d={wire.path()} /><path d={wire.arrow()} /> }
+                <path ref={behind} d={wire.until(share).path()} />
+            } else if form != Form::Routine {
+                <path d={wire.path()} />
+            }
         </g>
     };
     if form == Form::Routine {

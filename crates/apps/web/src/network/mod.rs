@@ -45,7 +45,10 @@ pub fn Network(props: &NetworkProps) -> Html {
         // Cards keep their size for the whole step, so that depends on what they hold at first.
         let mut needs = needs.borrow_mut();
         let need = |node: &NodeView| {
-            (node.id, card::height(&content::of_node(scene, cards, node, &Owners::default()), &stakes_of(node.id)))
+            let height = card::height(&content::of_node(scene, cards, node, &Owners::default()), &stakes_of(node.id));
+            // A learner's server can come to hold anything.
+            let is_learners = scene.scenario.program.is_some() && !node.id.is_client();
+            (node.id, if is_learners { f64::INFINITY } else { height })
         };
         let needs = needs.get_or_insert_with(|| Vec::from_iter(scene.nodes.iter().map(need)));
         let seating = Seating::new(scene, cards, needs, size);

@@ -142,7 +142,7 @@ fn usual_height(row: &[NodeId], all: &[NodeId], picture: Option<&Picture>, is_na
         Some(Picture::Votes { .. }) => 186.0,
         Some(Picture::Databases(_)) => 206.0,
         Some(Picture::Logs { .. }) => 166.0,
-        Some(Picture::Clocks(_)) => 150.0,
+        Some(Picture::Clocks(_)) => 170.0,
         _ => 132.0,
     };
     if is_narrow { height + 14.0 } else { height }

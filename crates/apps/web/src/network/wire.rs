@@ -5,9 +5,6 @@ use crate::stage::{Point, Rect, point};
 /// The distance between a card's edge and the end of a line.
 const GAP: f64 = 4.0;
 
-/// The share of a line that a tail covers.
-const TAIL: f64 = 0.12;
-
 /// A cubic Bézier curve.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Wire([Point; 4]);
@@ -40,12 +37,6 @@ impl Wire {
         let (ab, bc, cd) = (a.toward(b, share), b.toward(c, share), c.toward(d, share));
         let (abc, bcd) = (ab.toward(bc, share), bc.toward(cd, share));
         Self([a, ab, abc, abc.toward(bcd, share)])
-    }
-
-    /// The short piece of the line that ends at this share of it.
-    pub fn tail(self, share: f64) -> Self {
-        let [a, b, c, d] = self.until(share).0;
-        Self([d, c, b, a]).until((TAIL / share).min(1.0))
     }
 
     pub fn at(self, share: f64) -> Point {

@@ -57,7 +57,7 @@ fn run(network: NetworkProps, is_open: bool, on_open: &Callback<()>) -> Html {
             NodeStatus::Up if node.is_idle() => t!("screen-idle"),
             NodeStatus::Up => first_phrase(&with_node_names(&say(&node.caption))),
             NodeStatus::Paused => t!("screen-frozen"),
-            NodeStatus::Down => t!("stage-down"),
+            NodeStatus::Down => t!("screen-down"),
         };
         html! { <span data-summary={node.id.to_string()}>{ t!("screen-summary", node = name(&node.id), status = status) }</span> }
     };

@@ -109,7 +109,9 @@ fn is_reachable(done: &[bool], index: usize) -> bool {
 /// The steps by their titles. On a phone, their bars are too small to press.
 fn step_list(lesson: &LessonView, prose: &Prose, is_unlocked: bool, go_to: &Callback<u32>) -> Html {
     let done: Vec<bool> = lesson.steps.iter().map(|step| step.done).collect();
-    let steps = (0u32..).zip(&lesson.steps).filter(|(index, _)| is_unlocked || is_reachable(&done, *index as usize));
+    let steps = (0u32..)
+        .zip(&lesson.steps)
+        .filter(|(index, _)| is_unlocked || *index == lesson.step || is_reachable(&done, *index as usize));
     let item = |(index, step): (u32, &StepMark)| {
         html! {
             <button data-menu-step={step.id.clone()} popovertarget="screen-menu" popovertargetaction="hide" aria-current={(index == lesson.step).then_some("step")} onclick={go_to.reform(move |_| index)}>

@@ -12,7 +12,7 @@ use super::{
 use crate::{
     components::Actions,
     controls::chooses_events,
-    game::{Medal, confetti, draw_medal},
+    game::{Medal, draw_medal},
     lesson::{draw_search, score, turn},
     primitives::draw_icon,
     search::search_status,
@@ -129,5 +129,5 @@ impl Player<'_> {
 /// The medal for a win. A puzzle that takes a single move has none here, because that rarely takes thought.
 fn medal(lesson: &LessonView) -> Option<Html> {
     let par = lesson.steps.get(lesson.step as usize)?.par.filter(|par| *par > 1)?;
-    Some(html! { <>{ confetti() }{ draw_medal(Medal::of(lesson.puzzle.as_ref()?.moves, Some(par))) }</> })
+    Some(draw_medal(Medal::of(lesson.puzzle.as_ref()?.moves, Some(par))))
 }

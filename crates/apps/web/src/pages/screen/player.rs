@@ -131,6 +131,8 @@ impl<'a> Player<'a> {
         let room = match () {
             () if is_phone => ROOM_ON_PHONE,
             () if situation.has_column() || surroundings.size.y < LOW_BELOW => ROOM_IN_COLUMN,
+            // A long goal takes one of the lines.
+            () if columns(&plain(&situation.section.goal)) > ROOM_BELOW_STAGE / 3 => ROOM_BELOW_STAGE * 2 / 3,
             () => ROOM_BELOW_STAGE,
         };
         // While time runs, there's no button to read on. A lab's text is for looking things up.

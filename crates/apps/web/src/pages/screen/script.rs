@@ -94,12 +94,32 @@ impl<'a> Situation<'a> {
     }
 
     pub fn script(self) -> Script {
+        let mut script = self.written_script();
+        if script.text.is_empty() && script.next == Next::Leave {
+            script.text.push(paragraph(sentences(self.result())));
+        }
+        script
+    }
+
+    /// How the goal stands, or else what has happened last.
+    fn result(self) -> &'a [Text] {
+        match &self.lesson.task {
+            TaskView::Break { detail, .. } | TaskView::Reach { detail: Some(detail), .. } => {
+                std::slice::from_ref(detail)
+            }
+            _ => &self.scene.caption.lead,
+        }
+    }
+
+    fn written_script(self) -> Script {
         if let Some(puzzle) = &self.lesson.puzzle {
             return self.puzzle(puzzle);
         }
         match &self.lesson.task {
             TaskView::Write if self.lesson.settled => self.success(t!("screen-tests-pass"), Vec::new()),
-            TaskView::Write => task([self.introduction(), self.section.goal.clone()].concat(), self.run()),
+            TaskView::Write => {
+                task([self.introduction(), after(t!("task-goal"), &self.section.goal)].concat(), self.run())
+            }
             TaskView::Do { started: false, .. } => task(self.introduction(), Next::Start),
             TaskView::Search { search_result: None, .. } => task(self.introduction(), Next::Search),
             TaskView::Do { .. } | TaskView::Watch { .. } | TaskView::Predict { verdict: Some(_), .. }
@@ -250,15 +270,9 @@ impl<'a> Situation<'a> {
         }
     }
 
-    /// Why an attempt has failed, if the lesson has no words for it: how the goal stands, or else how the run has ended.
+    /// Why an attempt has failed, if the lesson has no words for it.
     fn shortfall(self) -> Vec<Block> {
-        let detail = match &self.lesson.task {
-            TaskView::Break { detail, .. } | TaskView::Reach { detail: Some(detail), .. } => {
-                std::slice::from_ref(detail)
-            }
-            _ => &self.scene.caption.lead,
-        };
-        vec![paragraph(format!("{} {}", t!("screen-out-of-moves"), sentences(detail)))]
+        vec![paragraph(format!("{} {}", t!("screen-out-of-moves"), sentences(self.result())))]
     }
 
     fn run(self) -> Next {
@@ -333,11 +347,7 @@ impl<'a> Situation<'a> {
     /// An answer's text, after a few words.
     fn quote(self, words: String, answer: &str) -> Vec<Block> {
         let choice = self.section.question.as_ref().and_then(|question| question.choice(answer));
-        let mut blocks = choice.map(|choice| choice.text.clone()).unwrap_or_default();
-        if let Some(Block::Paragraph(line)) = blocks.first_mut() {
-            line.insert(0, Inline::Text(words + " "));
-        }
-        blocks
+        choice.map(|choice| after(words, &choice.text)).unwrap_or_default()
     }
 
     fn why(self, answer: &str) -> Vec<Block> {
@@ -370,6 +380,15 @@ impl<'a> Situation<'a> {
     fn wrong(self, heading: String, answer: &str) -> Script {
         Script { heading: Heading::Failure(heading), text: self.why(answer), next: Next::AnswerAgain }
     }
+}
+
+/// A text with a few words at its start.
+fn after(words: String, text: &[Block]) -> Vec<Block> {
+    let mut blocks = text.to_vec();
+    if let Some(Block::Paragraph(line)) = blocks.first_mut() {
+        line.insert(0, Inline::Text(words + " "));
+    }
+    blocks
 }
 
 fn task(text: Vec<Block>, next: Next) -> Script {

@@ -17,11 +17,11 @@ pub fn divide(blocks: &[Block], room: usize) -> Vec<Thought> {
     let mut thoughts: Vec<Thought> = Vec::new();
     for block in blocks {
         for (index, piece) in sentences(block).into_iter().enumerate() {
-            let length = columns(&plain(std::slice::from_ref(&piece)));
+            let length = length_of(std::slice::from_ref(&piece), room);
             let fits = |thought: &Thought| {
                 // Each paragraph after the first costs the rest of a line, and the space above it.
                 let gaps = thought.len() - usize::from(index > 0);
-                columns(&plain(thought)) + gaps * room / 3 + length <= room
+                length_of(thought, room) + gaps * room / 3 + length <= room
             };
             let Some(thought) = thoughts.last_mut().filter(|last| fits(last)) else {
                 thoughts.push(vec![piece]);
@@ -34,6 +34,11 @@ pub fn divide(blocks: &[Block], room: usize) -> Vec<Thought> {
         }
     }
     thoughts
+}
+
+/// How many columns these blocks take. Code and lists leave much of their lines empty.
+fn length_of(blocks: &[Block], room: usize) -> usize {
+    columns(&plain(blocks)) + room / 2 * blocks.iter().filter(|block| !matches!(block, Block::Paragraph(_))).count()
 }
 
 /// A paragraph's sentences, each as a paragraph. Other blocks stay whole.
