@@ -154,6 +154,8 @@ fn term(id: &str, text: &str) -> Html {
 
 #[cfg(test)]
 mod tests {
+    use quorum_kernel::NodeId;
+
     use super::*;
 
     #[test]

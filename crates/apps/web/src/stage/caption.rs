@@ -58,8 +58,6 @@ struct Lines {
     strong: Vec<String>,
     /// Secondary lines, such as “paused”.
     small: Vec<String>,
-    /// What has happened to the node.
-    trace: Option<String>,
     /// Whether the remaining time of the node's timer is below the other lines.
     has_timer: bool,
     has_slots: bool,
@@ -97,8 +95,14 @@ pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect], f
     let has_room = |place: &&Place| place.caption_width > 0.0;
     let nodes: Vec<_> = nodes.iter().filter_map(|node| Some((node, layout.place(node.id).filter(has_room)?))).collect();
     let suggested = |&(node, place): &(&NodeView, &Place)| {
-        let text =
-            Lines::new(node, caption_of(node, most), place, layout.bucket(node.id).len(), place.caption_width, most);
+        let text = Lines::new(
+            node,
+            with_node_names(&say(&node.caption)),
+            place,
+            layout.bucket(node.id).len(),
+            place.caption_width,
+            most,
+        );
         let rect = rect_beside(node, place, text.size, place.side, 0.0)
             .pushed_into(&layout.caption_area(node.id).unwrap_or(layout.bounds()));
         (node.id, Caption::new(text, place, place.side, rect))
@@ -136,16 +140,6 @@ pub fn place_captions(nodes: &[NodeView], layout: &Layout, obstacles: &[Rect], f
     captions
 }
 
-/// An idle client says what it has asked last. If that's nothing and it's a person, their name is enough.
-fn caption_of(node: &NodeView, detail: Detail) -> String {
-    match &node.asked {
-        asked => with_node_names(&say(asked
-            .as_ref()
-            .filter(|_| node.is_idle() || detail == Detail::Bare)
-            .unwrap_or(&node.caption))),
-    }
-}
-
 /// How many square pixels of a caption cover something, or are outside its area in a group.
 fn misfit(rect: &Rect, taken: &[Rect], layout: &Layout, id: NodeId) -> f64 {
     rect.covers(taken) + layout.caption_area(id).map_or(0.0, |area| rect.outside(&area))
@@ -157,7 +151,7 @@ fn best_compromise(node: &NodeView, place: &Place, layout: &Layout, taken: &[Rec
     let details = [(Detail::All, 0.0), (Detail::Main, 0.5), (Detail::Role, 2.0), (Detail::Bare, 8.0)];
     let least = if layout.groups.is_empty() { most.max(Detail::Role) } else { Detail::Bare };
     for (detail, omitted) in details.into_iter().filter(|(detail, _)| (most..=least).contains(detail)) {
-        let caption = caption_of(node, detail);
+        let caption = with_node_names(&say(&node.caption));
         for width in [place.caption_width, 180.0, 120.0, 90.0, 64.0] {
             let text_cost = omitted * OMIT_COST + if width == place.caption_width { 0.0 } else { REWRAP_COST };
             if text_cost >= lowest {
@@ -238,7 +232,7 @@ impl Lines {
     fn new(node: &NodeView, caption: String, place: &Place, keys: usize, width: f64, detail: Detail) -> Self {
         let (strong, small) = match node.status {
             NodeStatus::Up => {
-                let jump = node.clock_jump_ms.filter(|_| detail < Detail::Role && node.trace.is_none());
+                let jump = node.clock_jump_ms.filter(|_| detail < Detail::Role);
                 (caption, jump.map(|ms| t!("stage-clock-jump", ms = format!("{ms:+}"))))
             }
             NodeStatus::Paused if detail != Detail::All => (t!("stage-paused"), None),
@@ -255,25 +249,22 @@ impl Lines {
         }
         let slots = if detail == Detail::Bare { &[] } else { &node.slots[..] };
         let has_slots = !slots.is_empty();
-        let trace = node.trace.as_ref().filter(|_| node.status == NodeStatus::Up && detail != Detail::Bare);
-        let trace = trace.map(|trace| say(&trace.words));
-        let rows = strong.len() + small.len() + usize::from(trace.is_some()) + usize::from(has_slots);
+        let rows = strong.len() + small.len() + usize::from(has_slots);
         // The ring around the node shows the timer too.
         let has_room = detail == Detail::All && !compact && rows < CAPTION_LINES;
         let timer = node.timers.first().filter(|_| has_room && node.status == NodeStatus::Up);
         let timer = timer.map(|timer| timer_text(&timer.purpose, whole_ms(timer.due_us as f64 - timer.set_us as f64)));
         let widths = strong.iter().map(|line| text_width(line, font_size, !compact));
         let widths = widths.chain(small.iter().chain(&timer).map(|line| text_width(line, 11.0, false)));
-        let widths = widths.chain(trace.iter().map(|line| text_width(line, 11.0, true)));
         let has_timer = timer.is_some();
         let height = (rows + usize::from(has_timer)) as f64 * line_height(compact) + 1.0;
         let tray = tray::size(keys);
         let size = point(widths.fold(slots_width(slots).max(tray.x), f64::max), height + tray.y);
-        Self { strong, small, trace, has_timer, has_slots, size, tray, compact }
+        Self { strong, small, has_timer, has_slots, size, tray, compact }
     }
 
     fn lines(&self) -> usize {
-        self.strong.len() + self.small.len() + usize::from(self.trace.is_some()) + usize::from(self.has_timer)
+        self.strong.len() + self.small.len() + usize::from(self.has_timer)
     }
 }
 
@@ -341,7 +332,6 @@ pub fn CaptionMark(CaptionMarkProps { node, caption, paused_at_us }: &CaptionMar
     let x = format!("{:.1}", at.x);
     let strong = caption.text.strong.iter().map(|line| ("caption-role", line));
     let lines = strong.chain(caption.text.small.iter().map(|line| ("small", line)));
-    let lines = lines.chain(caption.text.trace.iter().map(|line| ("small trace", line)));
     let mut painters = Painters::at(paused_at_us.unwrap_or_default());
     let timer = node.timers.first().filter(|_| caption.text.has_timer && paused_at_us.is_some());
     let timer = timer.map(|timer| timer_label(timer, x.clone(), line_at(caption.text.lines() - 1), &mut painters));

@@ -156,9 +156,6 @@ fn aria_label(node: &NodeView) -> String {
     if node.isolated {
         label = format!("{label}, {}", t!("stage-isolated"));
     }
-    if let Some(trace) = &node.trace {
-        label = format!("{label}, {}", say(&trace.words));
-    }
     label
 }
 
