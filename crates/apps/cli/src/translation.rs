@@ -113,7 +113,7 @@ mod tests {
         let english = english().join("\n");
         let broken = english
             .replacen("play = Play\n", "plai = Play\n", 1)
-            .replacen("task-inspect = Inspect { $node }\n", "task-inspect = Inspect { $nod }\n", 1)
+            .replacen("screen-choose-node = Choose { $node }\n", "screen-choose-node = Choose { $nod }\n", 1)
             .replacen("pause = Pause\n", "pause = { DATE($x) }\n", 1)
             .replacen("speed = Speed\n", "speed = Speed\nspeed = Speed\n", 1)
             .replacen("seed = seed\n", "seed = { \n", 1);
@@ -123,8 +123,11 @@ mod tests {
         let last = broken.lines().count();
         for expected in [
             format!("{}: plai: English has no such message", line("plai =")),
-            format!("{}: task-inspect: {{ $nod }} can’t be used here. Available: {{ $node }}", line("task-inspect =")),
-            format!("{}: task-inspect: is missing {{ $node }}", line("task-inspect =")),
+            format!(
+                "{}: screen-choose-node: {{ $nod }} can’t be used here. Available: {{ $node }}",
+                line("screen-choose-node =")
+            ),
+            format!("{}: screen-choose-node: is missing {{ $node }}", line("screen-choose-node =")),
             format!("{}: pause: there’s no function called DATE", line("pause =")),
             format!("{}: speed: appears twice", line("speed =") + 1),
             format!("{}: this isn’t valid Fluent: ", line("seed = {")),

@@ -640,14 +640,13 @@ break-par = { $n ->
    *[other] { $n } manual actions are enough.
 }
 controls-some = Actions you can use in this step: { $verbs }.
-controls-none = You don’t need any manual actions in this step. Press Play, or answer the question.
+controls-none = You don’t need any manual actions in this step. Go on, or answer the question.
 not-in-this-step = can’t be fixed in this step
 note = Note
 task-lock-in = Submit and run
 task-do = Run it
 task-next = Next step
 task-finish = Finish
-task-inspect = Inspect { $node }
 task-no-words = This step has no text yet.
 task-finished = You finished “{ $title }”
 task-score = You got { $right } of { $all } questions right on the first try.

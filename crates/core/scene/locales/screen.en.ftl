@@ -51,7 +51,7 @@ screen-aim-client = Who sends the request? Choose one of the marked cards.
 screen-own-request = Another request
 screen-cross = Change sides
 screen-choose-subject = Choose a card or a letter to see your moves.
-screen-restart = Start again
+task-restart-run = Start again
 screen-one-event = One event
 screen-next-event = Run the next event
 screen-faster = Faster
@@ -84,3 +84,6 @@ screen-enough-votes = { $n ->
 }
 screen-delay = Delay { $ms } ms
 screen-down = down
+details-words = Show the rules, all events and each server’s state
+turn-safe = Every guarantee still holds.
+caption-step-start = The step starts here

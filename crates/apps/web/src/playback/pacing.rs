@@ -178,31 +178,38 @@ mod tests {
 
     use super::*;
 
-    /// Plays the first election until Play stops. Returns the scene there, and the number of rests on the way.
-    fn play(mut pacing: Pacing) -> (Scene, usize) {
+    /// Plays the first election to its goal. Returns the scenes at which Play stopped, and the number of rests between them.
+    fn play(mut pacing: Pacing) -> (Vec<Scene>, usize) {
         let json = include_str!("../../../../../lessons/editions/1/raft-election/lesson.json");
-        let (mut lab, mut rests) = (crate::engine::raft_engine(), 0);
+        let (mut lab, mut stops, mut rests) = (crate::engine::raft_engine(), Vec::new(), 0);
         lab.handle(Command::OpenLesson(LessonSource::new("raft-election", json))).expect("it opens");
         for _ in 0..100 {
             let scene = lab.handle(Command::Forward).ok().and_then(Reply::into_scene).expect("a scene");
+            let is_settled = scene.lesson.as_ref().is_some_and(|lesson| lesson.settled);
             match pacing.after(&scene, true) {
-                Pace::Stop => return (scene, rests),
+                Pace::Stop => stops.push(scene),
                 Pace::Rest { ms } => rests += usize::from(ms > 0.0),
             }
+            if is_settled {
+                return (stops, rests);
+            }
         }
-        panic!("Play never stops");
+        panic!("the run never reaches its goal");
     }
 
     #[test]
-    fn play_rests_for_captions_and_stops_at_the_goal() {
-        let (scene, rests) = play(Pacing::default());
-        assert!(scene.lesson.is_some_and(|lesson| lesson.settled));
-        assert!(rests >= 6, "{rests}");
+    fn play_rests_for_captions_and_stops_at_each_note_and_at_the_goal() {
+        let (stops, rests) = play(Pacing::default());
+        let lessons: Vec<_> = stops.iter().map(|scene| scene.lesson.as_ref().expect("a lesson")).collect();
+        let [asks, wins, goal] = lessons[..] else { panic!("{} stops", lessons.len()) };
+        assert_eq!([asks, wins].map(|lesson| lesson.notes[0].id.as_str()), ["asks", "wins"]);
+        assert!(goal.settled);
+        assert!(rests >= 4, "{rests}");
     }
 
     #[test]
     fn a_repeated_caption_gets_a_glance_unless_the_reader_went_back() {
-        let (mut scene, _) = play(Pacing { one_beat: true, ..Pacing::default() });
+        let mut scene = play(Pacing::default()).0.remove(0);
         let (mut pacing, ms) = (Pacing::default(), reading_ms(&scene.caption));
         assert!(ms > GLANCE_MS);
         scene.lesson = None;
@@ -217,7 +224,10 @@ mod tests {
 
     #[test]
     fn play_can_stop_earlier() {
-        assert_eq!(play(Pacing { one_beat: true, ..Pacing::default() }).0.clock.event, 1);
-        assert_eq!(play(Pacing { last_event: Some(3), ..Pacing::default() }).0.clock.event, 3);
+        let stops = |pacing| Vec::from_iter(play(pacing).0.iter().map(|scene| scene.clock.event));
+        let usual = stops(Pacing::default());
+        assert!(!usual.contains(&3));
+        assert!(stops(Pacing { last_event: Some(3), ..Pacing::default() }).contains(&3));
+        assert!(stops(Pacing { one_beat: true, ..Pacing::default() }).len() > usual.len());
     }
 }

@@ -78,19 +78,19 @@ fn arguments_can_be_lists_and_sentences() {
 
 #[test]
 fn missing_and_faulty_messages_are_shown_in_english() {
-    let inspect = Text::new("task-inspect").with("node", "n3");
-    assert_eq!(formatted("other = x", &inspect), "Inspect n3", "missing");
-    assert_eq!(formatted("task-inspect = { $nod } ansehen", &inspect), "Inspect n3", "a misspelled argument");
-    let (catalog, broken) = Catalog::read("de", Direction::Ltr, &["task-inspect = { $node \nplay = Los"]);
+    let choose = Text::new("screen-choose-node").with("node", "n3");
+    assert_eq!(formatted("other = x", &choose), "Choose n3", "missing");
+    assert_eq!(formatted("screen-choose-node = { $nod } wählen", &choose), "Choose n3", "a misspelled argument");
+    let (catalog, broken) = Catalog::read("de", Direction::Ltr, &["screen-choose-node = { $node \nplay = Los"]);
     assert_eq!(broken.len(), 1);
     set_language(Some(catalog));
-    assert_eq!((say(&inspect), say(&Text::new("play"))), ("Inspect n3".to_owned(), "Los".to_owned()));
+    assert_eq!((say(&choose), say(&Text::new("play"))), ("Choose n3".to_owned(), "Los".to_owned()));
     set_language(None);
 }
 
 #[test]
 fn missing_messages_and_arguments_are_visible() {
-    assert_eq!(say(&Text::new("task-inspect")), "⟦Inspect {$node}⟧");
+    assert_eq!(say(&Text::new("screen-choose-node")), "⟦Choose {$node}⟧");
     assert_eq!(say(&Text::new("no-such-message")), "⟦no-such-message⟧");
 }
 

@@ -7,7 +7,8 @@ use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 
 use super::{
     moves::{Move, Question, Way},
-    player::{Player, Reading},
+    player::Player,
+    reading::Reading,
 };
 use crate::{primitives::on_single_click, t};
 

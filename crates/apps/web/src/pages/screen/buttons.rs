@@ -6,7 +6,8 @@ use yew::{Callback, Html, html};
 use super::{
     lecture::Stop,
     moves::{Move, Question, are_many},
-    player::{LAST_PAGE, Player, Reading},
+    player::Player,
+    reading::{LAST_PAGE, Reading},
     script::{Heading, Next, Situation},
 };
 use crate::{
@@ -71,7 +72,7 @@ impl Player<'_> {
         let forward = scene.clock.next_us.map(|_| Callback::from(move |()| session.forward()));
         html! {
             if is_free_play(lesson) {
-                { button("retry", "first", t!("screen-restart"), lesson.tried.then(|| self.command(Command::Retry))) }
+                { button("retry", "first", t!("task-restart-run"), lesson.tried.then(|| self.command(Command::Retry))) }
                 if scene.actions.is_none() { { button("forward", "forward", t!("screen-one-event"), forward) } }
             }
         }

@@ -2,7 +2,7 @@
 
 use quorum_scene_core::Command;
 
-use super::player::Reading;
+use super::reading::Reading;
 use crate::hooks::Session;
 
 /// A moment at which the lecture has waited.

@@ -10,6 +10,7 @@ mod lecture;
 mod moves;
 mod narrator;
 mod player;
+mod reading;
 mod script;
 mod stage;
 mod step;

@@ -6,7 +6,8 @@ use yew::{Callback, Html, html};
 
 use super::{
     super::panels::on_action,
-    player::{Player, Reading},
+    player::Player,
+    reading::Reading,
     script::{Heading, Situation},
 };
 use crate::{

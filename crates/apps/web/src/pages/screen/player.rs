@@ -1,4 +1,4 @@
-//! How far the learner has read, and what follows from that for the narrator and the buttons.
+//! What follows from the run and the learner's reading, for the narrator and the buttons.
 
 use std::{cell::RefCell, rc::Rc};
 
@@ -14,6 +14,7 @@ use yew::{Callback, Html, NodeRef, Properties};
 use super::{
     lecture::Stop,
     moves::{self, Move},
+    reading::Reading,
     script::{Heading, Next, Script, Situation},
     thoughts::{Thought, divide, paragraph},
 };
@@ -27,9 +28,6 @@ use crate::{
     t,
     typography::columns,
 };
-
-/// More thoughts than any step has.
-pub const LAST_PAGE: usize = 1_000;
 
 // The sizes at which `www/styles/screen.css` changes the layout, in pixels.
 const NARROW_BELOW: f64 = 760.0;
@@ -79,21 +77,6 @@ pub struct Surroundings {
     pub trail: Rc<RefCell<Vec<Stop>>>,
     /// Lets the narrator continue where it was at one of them.
     pub on_return: Callback<Stop>,
-}
-
-/// What the learner has done since the run last changed.
-#[derive(Clone, Default, PartialEq)]
-pub struct Reading {
-    /// The index of the thought.
-    pub page: usize,
-    /// How often they've asked for a hint.
-    pub hints: usize,
-    /// The ID of the answer that they've chosen, but not tried yet.
-    pub answer: Option<String>,
-    /// Whether they want the question again, after a wrong answer.
-    pub asks_again: bool,
-    /// The ID of the move that waits for an answer, and the cards that they've chosen for it.
-    pub aiming: Option<(String, Vec<NodeId>)>,
 }
 
 /// Everything that one render of a step needs.

@@ -159,7 +159,11 @@ impl<'a> Situation<'a> {
             TaskView::Turn { turn, chosen: Some(chosen), running: false, harm } => {
                 let answer = turn.answer(chosen);
                 if answer.is_some_and(|answer| answer.is_right) {
-                    return self.success(t!("turn-right"), self.why(chosen));
+                    let mut script = self.success(t!("turn-right"), self.why(chosen));
+                    if self.section.question.is_none() && harm.is_none() {
+                        script.text.push(paragraph(t!("turn-safe")));
+                    }
+                    return script;
                 }
                 let mut script = self.wrong(t!("turn-wrong"), chosen);
                 if self.section.question.is_none() {
@@ -225,7 +229,8 @@ impl<'a> Situation<'a> {
                 sentences.push(t!("task-guarantee", property = property.clone()));
             }
         }
-        sentences.extend(self.beat.map(|beat| t!("screen-sentence", words = t!("challenge-score", n = beat))));
+        let score = self.beat.map(|beat| t!("challenge-score", n = beat));
+        sentences.extend(score.map(|words| t!("screen-sentence", words = words)));
         self.section.body.iter().cloned().chain(sentences.into_iter().map(paragraph)).collect()
     }
 
@@ -313,6 +318,8 @@ impl<'a> Situation<'a> {
         let is_now = clock.event_us == clock.now_us;
         let is_dropped = |flight: &&Arc<FlightView>| matches!(&flight.fate, Fate::Lost { at_us, why } if *at_us == clock.now_us && why.id == "lost-dropped");
         let event = match flights.iter().rfind(is_dropped) {
+            // The learner didn't see the events that set up the step.
+            _ if self.lesson.at_start => Some(t!("screen-sentence", words = t!("caption-step-start"))),
             Some(flight) if caption.node.is_none_or(|node| node == flight.to) => {
                 Some(t!("screen-dropped", from = flight.from, to = flight.to))
             }

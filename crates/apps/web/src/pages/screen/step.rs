@@ -7,7 +7,8 @@ use yew::{Callback, Html, classes, component, hook, html, use_effect_with, use_m
 use super::{
     super::workbench::{tab_bar, violation_text},
     lecture::Stop,
-    player::{Player, Reading, StepProps, Surroundings},
+    player::{Player, StepProps, Surroundings},
+    reading::Reading,
     script::Situation,
     stage::Stage,
 };

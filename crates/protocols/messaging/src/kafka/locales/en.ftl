@@ -136,7 +136,7 @@ kafka-letter-error = { $leader ->
 }
 kafka-letter-fetch = { $offset ->
     [0] Any records for me?
-   *[other] I have { $offset }. Any more?
+   *[other] I have { $offset }. What’s next?
 }
 kafka-letter-records = { $records ->
     [0] Committed so far: { $high-watermark }

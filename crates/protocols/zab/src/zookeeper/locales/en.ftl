@@ -198,3 +198,5 @@ zookeeper-letter-ack = Got it
 zookeeper-letter-commit = Commit { $zxid }
 zookeeper-letter-ping = Are you there?
 zookeeper-letter-pong = I’m here
+zookeeper-letter-request = Please make this change
+zookeeper-letter-reply = Here’s your answer

@@ -198,3 +198,5 @@ zookeeper-letter-ack = 收到
 zookeeper-letter-commit = 提交 { $zxid }
 zookeeper-letter-ping = 你还在吗？
 zookeeper-letter-pong = 我在
+zookeeper-letter-request = 请执行这项修改
+zookeeper-letter-reply = 这是给你的答复
