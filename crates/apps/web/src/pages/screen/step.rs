@@ -53,7 +53,7 @@ fn use_new_notes(scene: &Scene) -> Vec<String> {
 pub fn StepView(props: &StepProps) -> Html {
     crate::hooks::use_translation();
     let StepProps { session, scene, source, prose, .. } = props;
-    let (bookmark, main_button) = (use_state_eq(Bookmark::default), use_node_ref());
+    let (bookmarks, main_button) = (use_state_eq(Vec::<Bookmark>::new), use_node_ref());
     let (frame, trail, query) = (use_node_ref(), use_mut_ref(Vec::new), use_query());
     // Once the stage is there, it stays while a newly opened run waits for its cards.
     let has_cards = use_mut_ref(|| false);
@@ -62,14 +62,15 @@ pub fn StepView(props: &StepProps) -> Html {
     let new_notes = use_new_notes(scene);
     let step = scene.lesson.as_ref().map_or(0, |lesson| lesson.step);
     let moment = scene.lesson.as_ref().map(|lesson| (scene.clock.event, scene.clock.now_us, lesson.task.clone()));
-    let is_current = bookmark.0 == step && (bookmark.1.is_none() || bookmark.1 == moment);
-    let reading = if is_current { bookmark.2.clone() } else { Reading::default() };
-    let (returning, setter) = (session.clone(), bookmark.setter());
+    let bookmark = bookmarks.iter().find(|(marked, ..)| *marked == step);
+    let reading = bookmark.filter(|(_, at, _)| at.is_none() || *at == moment).map(|(.., reading)| reading.clone());
+    let (returning, setter, bookmark) = (session.clone(), bookmarks.setter(), bookmark.cloned());
     let on_return = Callback::from(move |stop: Stop| {
         stop.restore(&returning);
-        setter.set((stop.step, None, stop.reading));
+        // The open step keeps its text until the earlier one has arrived.
+        setter.set([(stop.step, None, stop.reading)].into_iter().chain(bookmark.clone()).collect());
     });
-    let set_reading = Callback::from(move |reading| bookmark.set((step, moment.clone(), reading)));
+    let set_reading = Callback::from(move |reading| bookmarks.set(vec![(step, moment.clone(), reading)]));
     let situation = scene.lesson.as_ref().and_then(|lesson| {
         let step = source.steps.get(lesson.step as usize)?;
         Some(Situation {
@@ -85,7 +86,7 @@ pub fn StepView(props: &StepProps) -> Html {
     });
     let player = situation.zip(size).map(|(situation, size)| {
         let surroundings = Surroundings { size, layout: query.layout, main_button, trail, on_return };
-        Player::new(props, situation, reading, set_reading, surroundings)
+        Player::new(props, situation, reading.unwrap_or_default(), set_reading, surroundings)
     });
     let said = player.as_ref().filter(|_| !session.state.playing).and_then(|player| player.thought().cloned());
     let on_said = props.on_said.clone();
