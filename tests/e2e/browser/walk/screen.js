@@ -6,6 +6,9 @@ const isInside = (inner, outer) => inner.left >= outer.left - 1 && inner.right <
 const isForScreenReaders = element => element && (getComputedStyle(element).clipPath !== "none" || isForScreenReaders(element.parentElement));
 
 function checkPlaces(step, note) {
+  // When a step opens with another layout, the cards only follow once the browser has reported the new size.
+  const floor = document.querySelector(".floor");
+  if (floor?.checkVisibility() && floor.clientHeight !== Number(floor.dataset.height)) return;
   for (const part of document.querySelectorAll(".scene, .narration, [data-main], .node-card, .move-bar:not(:has(.time)) [data-move]")) {
     if (!part.checkVisibility()) continue;
     const name = part.dataset.node ?? part.dataset.move ?? (part.classList[0] ?? "the main button");

@@ -71,7 +71,7 @@ pub fn Network(props: &NetworkProps) -> Html {
     html! {
         <div class={classes!("network", at_start.then_some("at-start"), props.is_aiming.then_some("aiming"))}>
             { shared_stakes(shared) }
-            <div class="floor" ref={root}>{ drawing }</div>
+            <div class="floor" ref={root} data-height={size.map(|size| size.y.to_string())}>{ drawing }</div>
         </div>
     }
 }
