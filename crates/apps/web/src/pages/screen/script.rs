@@ -145,7 +145,7 @@ impl<'a> Situation<'a> {
                 self.success(t!("task-predicted"), self.why(&verdict.correct_answer))
             }
             TaskView::Predict { verdict: Some(verdict), chosen, .. } => {
-                // In a lecture, nobody may have answered.
+                // A lecture can show the result without an answer.
                 let why = self.why(chosen.as_ref().unwrap_or(&verdict.correct_answer));
                 let heading =
                     if chosen.is_some() { Heading::Failure(t!("task-wrong-prediction")) } else { Heading::Task };
