@@ -1,6 +1,11 @@
 //! `quorum explore`.
 
-use std::{io::IsTerminal, path::PathBuf, thread, time::Instant};
+use std::{
+    io::IsTerminal,
+    path::{Path, PathBuf},
+    thread,
+    time::Instant,
+};
 
 use anyhow::{Context, Result, anyhow, bail};
 use indicatif::{ProgressBar, ProgressStyle};
@@ -33,6 +38,10 @@ pub struct Explore {
     /// The property to check, or “all” for every safety property.
     #[arg(long)]
     property: Option<String>,
+    /// Look for the shortest run in which this condition becomes true, instead of a violation: '{"leader": {"term": 2}}'.
+    /// `quorum predicates` lists the conditions.
+    #[arg(long, value_name = "CONDITION", conflicts_with_all = ["property", "depth_first", "walks", "seeds", "up_to_names"])]
+    until: Option<String>,
     /// The number of servers.
     #[arg(long, visible_alias = "servers")]
     nodes: Option<u8>,
@@ -108,7 +117,7 @@ pub struct Explore {
     /// The number of threads [default: one per core]. It doesn't affect the result.
     #[arg(long)]
     threads: Option<usize>,
-    /// Where to save the recording of a violation.
+    /// Where to save the recording of the run that was found.
     #[arg(long, default_value = "violation.json")]
     out: PathBuf,
 }
@@ -130,6 +139,9 @@ pub fn explore(explore: Explore) -> Result<Outcome> {
     };
     progress_bar.finish_and_clear();
     print_summary(&*search, begun);
+    if job.goal().is_some() {
+        return print_answer(&end, search.progress().depth, job.budget, &explore.out);
+    }
     match end {
         SearchResult::Complete { sometimes } => {
             for (property, met) in sometimes {
@@ -143,8 +155,34 @@ pub fn explore(explore: Explore) -> Result<Outcome> {
             Ok(Outcome::Stopped)
         }
         SearchResult::Found(found) => {
-            print_violation(&found, &explore.out)?;
+            println!("{} is false: {}", found.property, say(&found.detail));
+            print_run(&found, &explore.out)?;
             Ok(Outcome::Wrong)
+        }
+    }
+}
+
+/// Says whether a condition can become true, and otherwise how far the search went.
+fn print_answer(end: &SearchResult, depth: u32, budget: Budget, out: &Path) -> Result<Outcome> {
+    let allowed = Fault::ALL.into_iter().filter(|fault| budget.left(*fault) > 0);
+    let allowed: Vec<_> = allowed.map(|fault| format!("--{} {}", fault.word(), budget.left(fault))).collect();
+    let allowed = if allowed.is_empty() { "no faults".to_owned() } else { allowed.join(" ") };
+    match end {
+        SearchResult::Found(found) => {
+            println!("yes, this can happen");
+            print_run(found, out)?;
+            Ok(Outcome::Good)
+        }
+        SearchResult::Complete { .. } => {
+            println!("no: the condition is false in every state that this cluster can reach with {allowed}");
+            Ok(Outcome::Wrong)
+        }
+        SearchResult::Stopped(limit) => {
+            let limit = limit_name(*limit);
+            println!(
+                "unknown: stopped by the limit on {limit}. With {allowed}, no run of up to {depth} actions reaches it"
+            );
+            Ok(Outcome::Stopped)
         }
     }
 }
@@ -185,10 +223,20 @@ impl Explore {
             (.., Some(seeds)) => Method::Sweep { seeds },
             _ => job.method,
         };
+        if let Some(json) = &self.until {
+            job = SearchJob { method: Method::BreadthFirst, ..job.looking_for(&self.condition(json)?) };
+        }
         job.limits.depth = self.depth.unwrap_or(job.limits.depth);
         job.limits.states = self.states;
         job.limits.bytes = self.megabytes.saturating_mul(1 << 20);
         Ok(job)
+    }
+
+    fn condition(&self, json: &str) -> Result<serde_json::Value> {
+        let advice = || format!("--until needs a condition in JSON. To list them: quorum predicates {}", self.protocol);
+        let condition = serde_json::from_str(json).with_context(advice)?;
+        crate::any_protocol::listed(&self.protocol)?.condition(&condition).with_context(advice)?;
+        Ok(condition)
     }
 
     /// Changes where the search starts, if the options say so: where a recording ends, or at the start of another
@@ -277,9 +325,8 @@ fn limit_name(limit: Limit) -> &'static str {
     }
 }
 
-/// Prints a violation and saves its recording.
-fn print_violation(found: &FoundViolation, out: &std::path::Path) -> Result<()> {
-    println!("{} is false: {}", found.property, say(&found.detail));
+/// Prints the run that was found, and saves its recording.
+fn print_run(found: &FoundViolation, out: &Path) -> Result<()> {
     println!("{} run found, {} actions:", if found.shortest { "shortest" } else { "short" }, found.actions);
     for act in &found.recording.actions {
         println!("  {:>4}  {}", act.event, act.action);

@@ -338,6 +338,33 @@ fn explore_finds_a_shortest_run_that_replays() {
 }
 
 #[test]
+fn explore_says_whether_a_condition_can_become_true() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let out = folder.path().join("found.json");
+    let out = out.to_str().expect("a path");
+    let ask = |condition: &str, more: &[&str], code| {
+        output_of(
+            &[&["explore", "raft", "--out", out, "--crashes", "0", "--until", condition][..], more].concat(),
+            code,
+        )
+    };
+    let leads = |node: &str| format!(r#"{{"role": {{"node": "{node}", "role": "leader"}}}}"#);
+    let both_lead = format!(r#"{{"all": [{}, {}]}}"#, leads("n1"), leads("n2"));
+    // Each election takes a timeout, a request and a vote.
+    let yes = ask(&both_lead, &["--fires", "3"], 0);
+    assert!(yes.contains("yes, this can happen") && yes.contains("shortest run found, 7 actions:"), "{yes}");
+    assert!(output_of(&["replay", out], 0).contains("replays to the same state"));
+    let no = ask(&both_lead, &["--fires", "1"], 1);
+    assert!(no.contains("no: the condition is false in every state") && no.contains("--fires 1"), "{no}");
+    assert!(ask(&both_lead, &["--fires", "3", "--depth", "4"], 3).contains("no run of up to 4 actions reaches it"));
+    assert!(ask(r#"{"no-leader": {}}"#, &[], 0).contains("found, 0 actions"));
+    // This condition reads what the properties remember.
+    assert!(ask(r#"{"broken": {}}"#, &["--mutant", "votes-twice", "--fires", "2"], 0).contains("yes"));
+    assert!(ask(r#"{"leeder": {}}"#, &[], 2).contains("unknown condition `leeder`"));
+    assert!(ask("leader", &[], 2).contains("quorum predicates raft"));
+}
+
+#[test]
 fn explore_says_whether_the_search_is_complete() {
     let clean = output_of(&["explore", "raft", "--fires", "1", "--crashes", "1", "--property", "log-matching"], 0);
     assert!(clean.contains("complete: every property is true"), "{clean}");

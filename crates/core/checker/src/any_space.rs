@@ -27,7 +27,7 @@ pub trait AnySpace: Send + Sync {
     fn kinds(&self) -> Vec<PartKind>;
     /// All ways to rename the nodes, first the one that changes nothing.
     fn renamings(&self) -> Vec<Renaming>;
-    /// Whether any `Eventually` or `Sometimes` property is checked.
+    /// Whether there's a goal, or any `Eventually` or `Sometimes` property is checked.
     fn checks_more_than_safety(&self) -> bool;
     /// A cursor at the start.
     fn cursor(self: Arc<Self>) -> Box<dyn Cursor>;
@@ -58,7 +58,7 @@ pub trait Cursor: Send + Sync {
     fn undo(&mut self);
     /// The first `Always` property that's false.
     fn broken(&self) -> Option<usize>;
-    /// The first `Eventually` property that doesn't become true from here.
+    /// The first `Eventually` property that doesn't become true from here. If the space has a goal instead, 0 once it's reached.
     fn never_settles(&mut self) -> Option<usize>;
     /// One bit for each `Sometimes` property that's true.
     fn met(&self) -> u64;
@@ -107,7 +107,8 @@ pub struct Found {
 
 /// A [`Violation`](crate::Violation) of any protocol.
 pub struct ErasedViolation {
-    pub property: &'static str,
+    /// `None` if the run reaches a goal.
+    pub property: Option<&'static str>,
     /// The run, followed by the fair schedule.
     pub actions: Vec<Action<Erased>>,
     /// The length of the run alone.

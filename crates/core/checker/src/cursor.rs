@@ -28,15 +28,20 @@ fn into<T: Send + Sync + 'static>(part: Part) -> Arc<T> {
 }
 
 impl<P: Spec> Space<P> {
-    /// Replays a run that a search found, and shortens it if necessary.
-    pub(crate) fn replayed(&self, found: &Found) -> Violation<P> {
+    /// The actions of a run that a search found.
+    fn run_of(&self, found: &Found) -> Vec<Action<P>> {
         let (mut state, mut trace, mut run) = (self.start().clone(), Trace::default(), Vec::new());
         for ordinal in &found.ordinals {
             let action = self.actions(&state).swap_remove((*ordinal).into());
             self.take(&mut state, &action, &mut trace);
             run.push(action);
         }
-        let property = self.property(found.property);
+        run
+    }
+
+    /// Replays a run that a search found, and shortens it if necessary.
+    pub(crate) fn replayed(&self, found: &Found) -> Violation<P> {
+        let (property, run) = (self.property(found.property), self.run_of(found));
         if found.is_shortest { self.violation(property, run) } else { self.shrunk(property, run) }
     }
 }
@@ -115,13 +120,18 @@ impl<P: Spec> AnySpace for Space<P> {
     }
 
     fn erased_violation(&self, found: &Found) -> ErasedViolation {
-        let Violation { property, mut run, mut fair } = self.replayed(found);
+        let (property, mut run, mut fair) = if self.has_goal() {
+            (None, self.run_of(found), Vec::new())
+        } else {
+            let Violation { property, run, fair } = self.replayed(found);
+            (Some(property.id), run, fair)
+        };
         let (run_length, mut actions) = (run.len(), Vec::new());
         run.append(&mut fair);
         for action in run {
             actions.push(erase_action(action));
         }
-        ErasedViolation { property: property.id, actions, run_length }
+        ErasedViolation { property, actions, run_length }
     }
 }
 
@@ -247,6 +257,9 @@ impl<P: Spec> Cursor for SpaceCursor<P> {
     }
 
     fn never_settles(&mut self) -> Option<usize> {
+        if self.space.has_goal() {
+            return self.space.is_goal(&self.state).then_some(0);
+        }
         Some(self.space.index_of(self.space.never_settles(&self.state, &mut self.fair)?))
     }
 

@@ -29,6 +29,16 @@ pub struct Space<P: Spec> {
     fair_actions_max: u32,
     /// Whether states that only differ in the names of interchangeable nodes count as one.
     up_to_names: bool,
+    /// See [`Space::looking_for`].
+    goal: Option<Goal<P>>,
+}
+
+/// A condition that ends a search when it's true.
+#[derive(Debug)]
+pub(crate) struct Goal<P: Spec> {
+    pub condition: serde_json::Value,
+    /// Reads the condition and checks it. A protocol's parsed conditions can't be shared between threads.
+    pub holds: fn(&serde_json::Value, &World<P>, &Monitor<P>) -> bool,
 }
 
 impl<P: Spec> Space<P> {
@@ -46,6 +56,7 @@ impl<P: Spec> Space<P> {
             checked: Vec::new(),
             fair_actions_max: FAIR_ACTIONS_MAX,
             up_to_names: false,
+            goal: None,
         }
     }
 
@@ -115,6 +126,23 @@ impl<P: Spec> Space<P> {
         checked.into_iter().fold(self, Self::checking)
     }
 
+    /// Looks for a state in which a condition is true, instead of a violation. No property stops the search, but all of
+    /// them keep their memory, because conditions can ask for it.
+    pub(crate) fn looking_for(self, goal: Goal<P>) -> Self {
+        assert!(self.checked.is_empty(), "the ghosts have to be in the monitor's order");
+        let properties = P::properties_in(self.start.world.config());
+        Self { goal: Some(goal), ..properties.iter().fold(self, Self::checking) }
+    }
+
+    pub(crate) fn has_goal(&self) -> bool {
+        self.goal.is_some()
+    }
+
+    pub(crate) fn is_goal(&self, state: &State<P>) -> bool {
+        let holds = |goal: &Goal<P>| (goal.holds)(&goal.condition, &state.world, &Monitor::with_ghosts(&state.ghosts));
+        self.goal.as_ref().is_some_and(holds)
+    }
+
     /// The state where the search starts.
     pub fn start(&self) -> &State<P> {
         &self.start
@@ -182,15 +210,18 @@ impl<P: Spec> Space<P> {
 
     /// The first `Always` property that's false in a state.
     pub(crate) fn broken_in(&self, state: &State<P>) -> Option<&'static Property<P>> {
+        if self.has_goal() {
+            return None;
+        }
         let broken = |(ghost, property): &(&Shared<P::Ghost>, &&'static Property<P>)| {
             property.mode == Mode::Always && !(property.holds)(ghost, &state.world)
         };
         state.ghosts.iter().zip(&self.checked).find(broken).map(|(_, property)| *property)
     }
 
-    /// Whether any `Eventually` or `Sometimes` property is checked.
+    /// Whether there's a goal, or any `Eventually` or `Sometimes` property is checked.
     pub(crate) fn checks_more_than_safety(&self) -> bool {
-        self.checked.iter().any(|property| property.mode != Mode::Always)
+        self.has_goal() || self.checked.iter().any(|property| property.mode != Mode::Always)
     }
 
     /// The first `Eventually` property that doesn't become true from a state.

@@ -170,6 +170,13 @@ impl<P: Spec> Default for Monitor<P> {
 }
 
 impl<P: Spec> Monitor<P> {
+    /// A monitor with these ghost states for the first of [`Spec::properties`]. The others remember nothing.
+    #[doc(hidden)]
+    pub fn with_ghosts(first: &[Shared<P::Ghost>]) -> Self {
+        let ghost = |index| first.get(index).cloned().unwrap_or_default();
+        Self { ghosts: (0..P::properties().len()).map(ghost).collect() }
+    }
+
     /// Updates all properties with the events of one action. `world` is the state after it.
     pub fn observe(&mut self, world: &World<P>, happened: &[TraceEvent<P>]) {
         for (property, ghost) in P::properties_in(world.config()).iter().zip(&mut self.ghosts) {

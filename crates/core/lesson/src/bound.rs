@@ -306,6 +306,13 @@ impl<'a> BoundCluster<'a> {
             };
             return Err(LessonFault::new(at("dials"), problem.with("id", quoted(id))));
         }
+        if let Some(kind) = frame.letters.iter().find(|kind| !self.protocol.info.kinds.contains(&kind.as_str())) {
+            let kinds = self.protocol.info.kinds.join(", ");
+            return Err(LessonFault::new(
+                at("letters"),
+                Text::new("json-no-kind").with("kind", quoted(kind)).with("kinds", kinds),
+            ));
+        }
         let notes =
             frame.notes.iter().enumerate().map(|(index, note)| self.bind_note(&at(&format!("notes[{index}]")), note));
         Ok(BoundStep {

@@ -97,6 +97,9 @@ pub fn of_letter(cards: &CardsView, flight: &FlightView) -> Option<String> {
 
 /// The lines of a card that are about one field, each with the values in it. `place` is `disk` or `memory`.
 pub fn of_field(cards: &CardsView, place: &str, field: &Field, variant: &str) -> Vec<(String, Values)> {
+    if cards.hides.contains(&kebab_case(&field.name)) {
+        return Vec::new();
+    }
     let id = format!("{}-card-{place}-{}", cards.texts, kebab_case(&field.name));
     let line = |id: String, values: Values| {
         let words =
@@ -132,11 +135,13 @@ mod tests {
     #[test]
     fn each_part_of_a_field_can_have_a_line() {
         extend("test-card-disk-store-each = { $key } is { $value }\n");
-        let cards = CardsView { texts: "test".to_owned(), picture: None, states: Vec::new() };
+        let cards = CardsView { texts: "test".to_owned(), ..CardsView::default() };
         let store = Field::fields("store", vec![Field::one("x", 1), Field::one("y", "two")]);
         let lines = |place| Vec::from_iter(of_field(&cards, place, &store, "").into_iter().map(|(words, _)| words));
         assert_eq!(lines("disk"), ["x is 1", "y is two"]);
         assert!(lines("memory").is_empty());
+        let cards = CardsView { hides: vec!["store".to_owned()], ..cards.clone() };
+        assert!(of_field(&cards, "disk", &store, "").is_empty());
     }
 
     #[test]

@@ -18,7 +18,8 @@ pub const REQUESTS_MAX: usize = 32;
 pub struct SearchJob {
     /// The search starts at this recording's cursor. If time is bounded, that has to be the start of the run.
     pub start: Recording,
-    /// The ID of the property to check, several joined with `+`, or `None` to check every safety property.
+    /// The ID of the property to check, several joined with `+`, or `None` to check every safety property. It can
+    /// also be a [goal](Self::goal).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub property: Option<String>,
     /// Client requests, in order, such as `c1 put x 1`.
@@ -66,7 +67,7 @@ pub enum BadSearchJob {
     Label(NotALabel),
     /// If time is bounded, a search has to begin at the start of a run.
     Timed,
-    /// The protocol has no such property.
+    /// The protocol has no such property, or can't read this goal.
     Property {
         /// The unknown ID.
         id: String,
@@ -107,6 +108,7 @@ impl BadSearchJob {
             }
             BadSearchJob::Label(why) => why.text(),
             BadSearchJob::Timed => Text::new("search-timed"),
+            BadSearchJob::Property { id, .. } if is_goal(id) => Text::new("search-bad-goal").with("goal", quoted(id)),
             BadSearchJob::Property { id, known: all } => {
                 known(Text::new("search-property").with("id", quoted(id)), all)
             }
@@ -128,7 +130,25 @@ impl core::fmt::Display for BadSearchJob {
 
 impl core::error::Error for BadSearchJob {}
 
+/// No property's ID starts like a condition.
+fn is_goal(property: &str) -> bool {
+    property.starts_with('{')
+}
+
 impl SearchJob {
+    /// The same search for the shortest run in which a condition becomes true, such as `{"leader": {"term": 2}}`. It checks
+    /// no properties, and reports that run as [`SearchResult::Found`](super::SearchResult::Found).
+    #[must_use]
+    pub fn looking_for(self, condition: &serde_json::Value) -> Self {
+        Self { property: Some(condition.to_string()), ..self }
+    }
+
+    /// The condition that the search [looks for](Self::looking_for), as JSON. Such a search is always breadth first, and
+    /// distinguishes nodes by their names.
+    pub fn goal(&self) -> Option<&str> {
+        self.property.as_deref().filter(|property| is_goal(property))
+    }
+
     /// The job for a search that a protocol declares, for the correct protocol or for a buggy variant.
     ///
     /// # Errors

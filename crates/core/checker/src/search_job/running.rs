@@ -53,7 +53,7 @@ pub enum SearchResult {
     },
     /// This limit stopped the search. No violation had been found by then.
     Stopped(Limit),
-    /// A property is violated.
+    /// A property is violated, or the goal is reached.
     Found(Box<FoundViolation>),
 }
 
@@ -61,7 +61,7 @@ pub enum SearchResult {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub struct FoundViolation {
-    /// The ID of the violated property.
+    /// The ID of the violated property. Empty if the run reaches the job's goal.
     pub property: String,
     /// Why the property is false.
     pub detail: Text,
@@ -86,7 +86,8 @@ fn begin_with(
     space: CreateSpace,
     job: &SearchJob,
 ) -> Result<Box<dyn RunningSearch>, BadSearchJob> {
-    if let Method::Sweep { seeds } = job.method {
+    let method = if job.goal().is_some() { Method::BreadthFirst } else { job.method };
+    if let Method::Sweep { seeds } = method {
         return Ok(Box::new(RunningSweep { protocol, scenario: job.start.scenario.clone(), next: 1, last: seeds }));
     }
     let history = replayed(protocol, &job.start)?;
@@ -94,9 +95,9 @@ fn begin_with(
         return Err(BadSearchJob::Timed);
     }
     let space = space(job, history.run())?;
-    let search = any_search(job.method, space.clone(), job.limits, job.start.scenario.seed);
+    let search = any_search(method, space.clone(), job.limits, job.start.scenario.seed);
     let search = search.expect("no sweep: it has begun above");
-    let shortest = job.method == Method::BreadthFirst;
+    let shortest = method == Method::BreadthFirst;
     Ok(Box::new(RunningStateSearch { space, search, shortest, timing: job.timing, history }))
 }
 
@@ -152,10 +153,10 @@ impl RunningStateSearch {
             followed => followed,
         }
         .map_err(BadSearchJob::NotARun)?;
-        let verdict = self.history.run().verdicts().into_iter().find(|(other, _)| other.id == property);
+        let verdict = self.history.run().verdicts().into_iter().find(|(other, _)| Some(other.id) == property);
         Ok(FoundViolation {
-            property: property.to_owned(),
-            detail: verdict.map(|(_, verdict)| verdict.detail).expect("a property of this protocol"),
+            property: property.unwrap_or_default().to_owned(),
+            detail: verdict.map_or_else(|| Text::new("search-goal-reached"), |(_, verdict)| verdict.detail),
             actions: u32::try_from(run_length).unwrap_or(u32::MAX),
             shortest: self.shortest,
             recording: Recording::of(&self.history),

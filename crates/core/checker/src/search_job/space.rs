@@ -2,11 +2,13 @@
 
 use std::sync::Arc;
 
-use quorum_kernel::{LabProtocol, Members, NodeId, Timing, Trace, World, joined_ids};
+use quorum_kernel::{Condition, LabProtocol, Members, Monitor, NodeId, Timing, Trace, World, joined_ids};
 use quorum_sim::Run;
+use serde::Deserialize;
+use serde_json::Value;
 
 use super::job::{BadSearchJob, REQUESTS_MAX, SearchJob};
-use crate::{Space, any_space::AnySpace};
+use crate::{Space, any_space::AnySpace, space::Goal};
 
 /// The space of a job for the protocol `P`. It starts at the end of a run.
 pub fn space<P: LabProtocol>(job: &SearchJob, run: &Run) -> Result<Arc<dyn AnySpace>, BadSearchJob> {
@@ -27,6 +29,11 @@ pub fn space<P: LabProtocol>(job: &SearchJob, run: &Run) -> Result<Arc<dyn AnySp
     }
     let space = Space::new(world, job.budget).remembering(monitor.clone()).asking(requests);
     let space = if job.within_steps { space } else { space.crashing_between_steps() };
+    if let Some(json) = job.goal() {
+        let condition = serde_json::from_str(json).ok().filter(|it: &Value| Condition::<P>::deserialize(it).is_ok());
+        let condition = condition.ok_or_else(|| BadSearchJob::Property { id: json.to_owned(), known: Vec::new() })?;
+        return Ok(Arc::new(space.looking_for(Goal { condition, holds: holds::<P> })));
+    }
     let space = if job.up_to_names { space.up_to_names() } else { space };
     let mut space = if job.property.is_none() { space.checking_all() } else { space };
     for id in joined_ids(job.property.as_deref()) {
@@ -39,6 +46,10 @@ pub fn space<P: LabProtocol>(job: &SearchJob, run: &Run) -> Result<Arc<dyn AnySp
         Some(property) => Err(BadSearchJob::Broken(property.id)),
         None => Ok(Arc::new(space)),
     }
+}
+
+fn holds<P: LabProtocol>(condition: &Value, world: &World<P>, monitor: &Monitor<P>) -> bool {
+    Condition::<P>::deserialize(condition).is_ok_and(|condition| condition.holds(world, monitor))
 }
 
 /// The index of a property that the run's cluster checks.

@@ -176,6 +176,13 @@ steps! {
         /// Whether a new part of a long lesson begins with this step. The page offers a break before it.
         #[serde(default)]
         new_part: bool,
+        /// What the cards leave out, because the lesson hasn't introduced it yet: fields and timers, such as `term`, and
+        /// `details` for the small print next to entries.
+        #[serde(default)]
+        hides: Vec<String>,
+        /// The kinds of routine messages that show their words in this step, because it's about them: `["Probe"]`.
+        #[serde(default)]
+        letters: Vec<String>,
     }
 
     /// Let the run continue until a condition is true.

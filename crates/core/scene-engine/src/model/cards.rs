@@ -7,12 +7,16 @@ use super::PictureView;
 
 /// The state of all nodes. The protocol's text says which fields are worth showing, and in which words.
 #[doc(hidden)]
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct CardsView {
     /// The start of the IDs of the protocol's texts.
     pub texts: String,
     pub picture: Option<PictureView>,
     pub states: Vec<NodeState>,
+    /// What the cards leave out in the open step.
+    pub hides: Vec<String>,
+    /// The kinds of messages that aren't routine in the open step.
+    pub letters: Vec<String>,
 }
 
 /// What a node holds.
