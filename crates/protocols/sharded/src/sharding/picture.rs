@@ -1,4 +1,4 @@
-//! The keys on each shard. A key that a shard stores but doesn't own is an orphan.
+//! The directory's map, and the keys on each shard. A key that a shard stores but doesn't own is an orphan.
 
 use quorum_common::picture::stored;
 use quorum_kernel::{
@@ -19,7 +19,12 @@ fn draw(&PictureSource { world, .. }: &PictureSource<'_, Sharding>) -> Picture {
                 false => Item { detail: Some(text!("sharding-picture-orphan")), color: 0, ..stored(key, value) },
             })
         });
-        Shelf::new(node.id, items)
+        let ranges = machine(&node).and_then(Machine::directory).into_iter().flat_map(|it| it.map.ranges());
+        let owners = ranges.map(|(range, shard)| {
+            let item = Item::new(format_args!("{range} {shard}"));
+            Item { words: text!("sharding-range-of", range, shard), ..item }
+        });
+        Shelf::new(node.id, items.chain(owners))
     };
     Picture::Shelves(world.servers().map(shelf).collect())
 }

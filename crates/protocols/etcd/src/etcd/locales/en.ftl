@@ -45,8 +45,20 @@ etcd-group = etcd
 etcd-revision = rev { $revision }
 etcd-view-picture-about = The keys on each server, each client’s place in the lock’s queue, and the changes that each client has seen.
 etcd-picture-ticket = number { $number }
+etcd-picture-grant = Give me a lease
+etcd-picture-revoke = End my lease
+etcd-picture-join = Add my key to the queue
+etcd-picture-ahead = Who’s ahead of me?
+etcd-picture-put = Set { $key } to { $value }
+etcd-picture-put-if = If my check passes, set { $key } to { $value }
+etcd-picture-get = Read “{ $key }”
+etcd-picture-delete = Delete “{ $key }”
+etcd-picture-else = Rejected: your check failed
+etcd-picture-error = Failed: { $error }
+etcd-picture-no-key = No such key
 etcd-picture-waits = waits
 etcd-picture-first = “I’m first”
+etcd-face-asks = asking for the lock
 etcd-face-waits = waiting for the lock
 etcd-face-rechecks = checking its key
 etcd-face-holds = has the lock
@@ -121,11 +133,13 @@ etcd-rule-fence-about = As the lock’s holder, read the counter, increment it, 
 
 etcd-letter-request = { $local ->
     [true] Read your own copy
-   *[other] Here’s my request
+   *[other] { $item }
 }
-etcd-letter-response = Here’s your answer
+etcd-letter-request-otherwise = Here’s my request
+etcd-letter-response = { $item }
+etcd-letter-response-otherwise = Done
 etcd-letter-forward = { $client } has a request
-etcd-letter-read-index = Apply up to entry { $index }
+etcd-letter-read-index = Catch up with me, then answer
 etcd-letter-keep-alive = Renew my lease
 etcd-letter-lease-status = { $alive ->
     [true] Lease renewed

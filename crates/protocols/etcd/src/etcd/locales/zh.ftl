@@ -45,8 +45,20 @@ etcd-group = etcd
 etcd-revision = 修订 { $revision }
 etcd-view-picture-about = 每台服务器上的键，以及每个客户端在锁队列中的位置和它看到的变更。
 etcd-picture-ticket = { $number } 号
+etcd-picture-grant = 请给我一份租约
+etcd-picture-revoke = 结束我的租约
+etcd-picture-join = 把我的键加入队列
+etcd-picture-ahead = 我前面还有谁？
+etcd-picture-put = 把 { $key } 设为 { $value }
+etcd-picture-put-if = 检查通过才把 { $key } 设为 { $value }
+etcd-picture-get = 读取“{ $key }”
+etcd-picture-delete = 删除“{ $key }”
+etcd-picture-else = 已拒绝：检查未通过
+etcd-picture-error = 失败：{ $error }
+etcd-picture-no-key = 没有这个键
 etcd-picture-waits = 等待中
 etcd-picture-first = “我排第一”
+etcd-face-asks = 正在申请锁
 etcd-face-waits = 正在等锁
 etcd-face-rechecks = 正在检查自己的键
 etcd-face-holds = 持有锁
@@ -121,11 +133,13 @@ etcd-rule-fence-about = 作为锁的持有者，读取计数器，加一后写�
 
 etcd-letter-request = { $local ->
     [true] 读你自己的副本
-   *[other] 这是我的请求
+   *[other] { $item }
 }
-etcd-letter-response = 这是给你的答复
+etcd-letter-request-otherwise = 这是我的请求
+etcd-letter-response = { $item }
+etcd-letter-response-otherwise = 完成
 etcd-letter-forward = { $client } 的请求
-etcd-letter-read-index = 先应用到条目 { $index }
+etcd-letter-read-index = 先追上我，再回答
 etcd-letter-keep-alive = 请续租
 etcd-letter-lease-status = { $alive ->
     [true] 已续租

@@ -23,6 +23,7 @@ use super::{
     config::{Config, TTL},
     database::Database,
     message::{Api, Note},
+    request::Request,
     searches,
     state::{Client, Disk, LOCK, Phase, Purpose, State},
 };
@@ -205,6 +206,9 @@ fn client_face(client: &Client) -> Face {
         }
         (Phase::Calling(Purpose::Recheck, _), _) => plain(Icon::Locked, Tone::Ask, text!("etcd-face-rechecks")),
         _ if client.holds => plain(Icon::Holder, Tone::Lead, text!("etcd-face-holds")),
+        _ if matches!(client.requests.front(), Some(Request::Lock)) => {
+            plain(Icon::Client, Tone::Ask, text!("etcd-face-asks"))
+        }
         (Phase::Idle, Some(watch)) => {
             plain(Icon::Client, Tone::Client, text!("etcd-face-watches", key = *watch.key, server = client.server))
         }

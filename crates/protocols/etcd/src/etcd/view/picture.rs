@@ -10,10 +10,11 @@ use quorum_kernel::{
 use super::board::saved_store;
 use crate::etcd::{
     Etcd,
+    database::{Answer, Command},
     message::{Api, Message},
     state::{Client, LOCK, State},
     store::{Event, KeyValue},
-    txn::Revision,
+    txn::{Op, Revision},
 };
 
 pub const PICTURE: PictureInfo<Etcd> = PictureInfo { draw, cargo };
@@ -59,9 +60,46 @@ fn draw(&PictureSource { world, .. }: &PictureSource<'_, Etcd>) -> Picture {
     Picture::Shelves(world.nodes().map(shelf).collect())
 }
 
+/// What a client asks for, in words.
+fn asked(command: &Command) -> Option<Item> {
+    let words = match command {
+        Command::Grant { .. } => text!("etcd-picture-grant"),
+        Command::Revoke { .. } => text!("etcd-picture-revoke"),
+        Command::Txn(txn) => match txn.then.first()? {
+            Op::Put { key, .. } if key.starts_with(LOCK) => text!("etcd-picture-join"),
+            Op::Put { key, value, .. } if txn.compare.is_some() => {
+                text!("etcd-picture-put-if", key = **key, value = **value)
+            }
+            Op::Put { key, value, .. } => text!("etcd-picture-put", key = **key, value = **value),
+            Op::Get { key, .. } => text!("etcd-picture-get", key = **key),
+            Op::Delete { key } => text!("etcd-picture-delete", key = **key),
+            Op::Oldest { .. } | Op::Newest { .. } => text!("etcd-picture-ahead"),
+        },
+        Command::Compact { .. } | Command::ReadIndex { .. } => return None,
+    };
+    Some(Item { words, ..Item::new(command) })
+}
+
+/// What an answer says. `None` if it only says that the call succeeded.
+fn answered(answer: &Answer) -> Option<Item> {
+    let words = match &answer.result {
+        Err(error) => text!("etcd-picture-error", error = error.to_string()),
+        Ok(outcome) if outcome.took_else => text!("etcd-picture-else"),
+        Ok(outcome) if outcome.changed => return None,
+        Ok(outcome) => match outcome.found.first()? {
+            Some(found) if found.key.starts_with(LOCK) => text!("etcd-picture-ticket", number = found.create_revision),
+            Some(found) => return Some(stored(&found.key, &found.value)),
+            None => text!("etcd-picture-no-key"),
+        },
+    };
+    Some(Item { words, ..Item::new(answer) })
+}
+
 fn cargo(message: &Message) -> Cargo {
     match message {
         Message::Api(Api::Events { events, .. }) => events.last().map_or(Cargo::Plain, |last| Cargo::Item(seen(last))),
+        Message::Api(Api::Request { command, .. }) => asked(command).map_or(Cargo::Plain, Cargo::Item),
+        Message::Api(Api::Response { answer, .. }) => answered(answer).map_or(Cargo::Plain, Cargo::Item),
         Message::Api(Api::KeepAlive { .. } | Api::LeaseStatus { .. }) | Message::Raft(_) => Cargo::Hidden,
         Message::Api(_) | Message::Counter(_) => Cargo::Plain,
     }

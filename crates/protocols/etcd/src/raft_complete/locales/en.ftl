@@ -137,8 +137,8 @@ raft-complete-rule-client-about = Number each request, and keep sending it until
 
 raft-complete-letter-request-vote = Vote for me in term { $term }?
 raft-complete-letter-vote = { $granted ->
-    [true] You have my vote
-   *[other] No vote for you
+    [true] My vote for term { $term }
+   *[other] No vote for you in term { $term }
 }
 raft-complete-letter-append-entries = { $entries ->
     [0] I’m still the leader

@@ -134,8 +134,8 @@ raft-complete-rule-client-about = 给每个请求编号，反复发送，直到�
 
 raft-complete-letter-request-vote = 任期 { $term } 请投给我
 raft-complete-letter-vote = { $granted ->
-    [true] 我投给你
-   *[other] 我不投给你
+    [true] 任期 { $term }：我投给你
+   *[other] 任期 { $term }：我不投给你
 }
 raft-complete-letter-append-entries = { $entries ->
     [0] 我还是领导者

@@ -231,7 +231,7 @@ paxos-letter-promise-otherwise = { $accepted ->
    *[other] I promise. I have { $accepted-value } from { $accepted-ballot }
 }
 paxos-letter-accept = Accept { $value }, { $ballot }
-paxos-letter-accepted = You have my vote
+paxos-letter-accepted = My vote for { $ballot }
 paxos-letter-nack = { $tag ->
    *[other] No, I accepted { $promised }
 }
@@ -268,6 +268,13 @@ paxos-card-memory-promised = { $variant ->
    *[other] { "" }
 }
 paxos-card-disk-accepted = { $accepted-value }, { $accepted-ballot }
+paxos-card-disk-tried = { $variant ->
+    [reuses-ballots] { "" }
+   *[other] { $tried ->
+        [0] { "" }
+       *[other] Counter: { $tried }
+    }
+}
 paxos-card-disk-vote = { $vote }
 paxos-card-memory-chosen = { $chosen ->
     [none] { "" }

@@ -222,7 +222,7 @@ paxos-letter-promise-otherwise = { $accepted ->
    *[other] 我承诺，但我已接受 { $accepted-value }（{ $accepted-ballot }）
 }
 paxos-letter-accept = 请接受 { $value }（{ $ballot }）
-paxos-letter-accepted = 我投你一票
+paxos-letter-accepted = 我投给 { $ballot }
 paxos-letter-nack = { $tag ->
    *[other] 不行，我已接受 { $promised }
 }
@@ -259,6 +259,13 @@ paxos-card-memory-promised = { $variant ->
    *[other] { "" }
 }
 paxos-card-disk-accepted = { $accepted-value }（{ $accepted-ballot }）
+paxos-card-disk-tried = { $variant ->
+    [reuses-ballots] { "" }
+   *[other] { $tried ->
+        [0] { "" }
+       *[other] 计数器：{ $tried }
+    }
+}
 paxos-card-disk-vote = { $vote }
 paxos-card-memory-chosen = { $chosen ->
     [none] { "" }

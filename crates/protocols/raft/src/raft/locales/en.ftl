@@ -234,8 +234,8 @@ raft-rule-client-about = Number each command, and resend it until it’s answere
 
 raft-letter-request-vote = Vote for me in term { $term }?
 raft-letter-vote = { $granted ->
-    [true] You have my vote
-   *[other] No vote for you
+    [true] My vote for term { $term }
+   *[other] No vote for you in term { $term }
 }
 raft-letter-append-entries = { $entries ->
     [0] I’m the leader

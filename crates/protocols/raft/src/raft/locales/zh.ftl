@@ -221,8 +221,8 @@ raft-rule-client-about = 给每条命令编号，反复发送，直到得到回�
 
 raft-letter-request-vote = 任期 { $term } 请投给我
 raft-letter-vote = { $granted ->
-    [true] 我投给你
-   *[other] 我不投给你
+    [true] 任期 { $term }：我投给你
+   *[other] 任期 { $term }：我不投给你
 }
 raft-letter-append-entries = { $entries ->
     [0] 我是领导者

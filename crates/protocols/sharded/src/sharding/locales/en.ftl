@@ -50,12 +50,12 @@ sharding-directory = Directory
 sharding-shard = Shard { $number }
 sharding-map = map { $version }
 sharding-follower = follower
-sharding-ranges = { $count } ranges
+sharding-ranges = map of { $count } ranges
 sharding-moving = moving { $range }
 sharding-frozen = pausing { $range }
 sharding-load = { $count ->
-    [one] 1 request
-   *[other] { $count } requests
+    [one] served 1 request
+   *[other] served { $count } requests
 }
 sharding-leads = { $node } becomes its group’s leader
 sharding-serves = { $node } handles the request “{ $command }”

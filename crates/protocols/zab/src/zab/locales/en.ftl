@@ -306,8 +306,12 @@ zab-card-disk-accepted-epoch = { $variant ->
     [epoch-has-id] { "" }
     [merges-slots] { "" }
     [keeps-leftovers] { "" }
+    [epoch-not-forced] { $accepted-epoch ->
+        [0] { "" }
+       *[other] Promised epoch { $accepted-epoch }, not flushed
+    }
    *[other] { $accepted-epoch ->
         [0] { "" }
-       *[other] Promised { $accepted-epoch }
+       *[other] Promised epoch { $accepted-epoch }
     }
 }

@@ -276,6 +276,10 @@ zab-card-disk-accepted-epoch = { $variant ->
     [epoch-has-id] { "" }
     [merges-slots] { "" }
     [keeps-leftovers] { "" }
+    [epoch-not-forced] { $accepted-epoch ->
+        [0] { "" }
+       *[other] 已承诺纪元 { $accepted-epoch }（未刷盘）
+    }
    *[other] { $accepted-epoch ->
         [0] { "" }
        *[other] 已承诺纪元 { $accepted-epoch }
