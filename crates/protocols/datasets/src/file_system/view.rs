@@ -6,7 +6,7 @@ use quorum_common::view::{face, group, member};
 use quorum_kernel::{
     BadChoice, Choice, Endurance, Inspect, LabProtocol, Members, Monitor, Mutant, NodeId, NodeRef, ProtocolCondition,
     Rule, SearchPlan, Setting, Text, World,
-    inspect::{Arrangement, Board, BoardRow, Cell, Face, Icon, PictureInfo, Slot, Tone},
+    inspect::{Arrangement, Board, BoardRow, Cell, Face, Field, Icon, PictureInfo, Slot, Tone, fields},
     text,
 };
 use serde::Deserialize;
@@ -126,6 +126,13 @@ impl Inspect for FileSystem {
         Rule::new("restart", &["forgets-lease"]),
     ];
     const PICTURE: Option<PictureInfo<Self>> = Some(super::picture::PICTURE);
+
+    fn durable(_: &Config, _: NodeId, disk: &Disk) -> Vec<Field> {
+        let mut fields = fields(disk);
+        // The picture shows the last chunk, so a card shows that chunk's version.
+        fields.extend(disk.chunks.values().last().map(|replica| Field::one("last_chunk_version", replica.version)));
+        fields
+    }
 
     fn arrangement(world: &World<Self>) -> Arrangement {
         let clients = group(text!("file-system-group-clients"), world.members().client_ids());

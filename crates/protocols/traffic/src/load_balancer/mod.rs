@@ -85,7 +85,6 @@ pub struct Visit {
 pub struct Job {
     pub call: Call,
     pub timeout: u32,
-    #[serde(skip)]
     pub visit: Visit,
 }
 

@@ -2,7 +2,7 @@
 
 use quorum_common::queue::Queue;
 use quorum_kernel::{Input, text};
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
 use super::{
     Job, LoadBalancer, Message, Timer,
@@ -15,10 +15,14 @@ pub struct Worker {
     #[serde(flatten)]
     pub queue: Queue<Call>,
     /// The latest unanswered probe, and the number of jobs ahead of it. It's too late for earlier ones.
-    #[serde(skip)]
+    #[serde(rename = "has_waiting_probe", skip_serializing_if = "Option::is_none", serialize_with = "is_some")]
     probe: Option<(u32, u32)>,
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub is_broken: bool,
+}
+
+fn is_some<S: Serializer>(probe: &Option<(u32, u32)>, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_bool(probe.is_some())
 }
 
 impl Handler<'_, '_, LoadBalancer, Worker> {

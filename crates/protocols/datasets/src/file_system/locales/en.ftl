@@ -163,3 +163,4 @@ file-system-letter-clone = Copy chunk { $chunk } to { $target }
 file-system-letter-chunk = Store this copy of chunk { $chunk }
 file-system-letter-delete = Delete your stale copy
 file-system-letter-stuck = My appends keep failing
+file-system-card-disk-last-chunk-version = Version { $last-chunk-version }

@@ -152,3 +152,4 @@ file-system-letter-clone = 把数据块 { $chunk } 复制给 { $target }
 file-system-letter-chunk = 请保存数据块 { $chunk } 的副本
 file-system-letter-delete = 请删除过时的副本
 file-system-letter-stuck = 我的追加一再失败
+file-system-card-disk-last-chunk-version = 版本 { $last-chunk-version }

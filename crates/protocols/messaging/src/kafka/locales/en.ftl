@@ -60,7 +60,7 @@ kafka-partition = Partition { $number }
 kafka-records = { $records }
 kafka-watermark = { $offset } of { $length } committed
 kafka-isr = controller, in sync: { $isr }
-kafka-isr-and-elr = controller, in sync: { $isr } (eligible: { $elr })
+kafka-isr-and-elr = controller, in sync: { $isr } ({ $elr } could also lead)
 kafka-only-eligible = waits for { $elr }
 kafka-none-eligible = no broker can lead
 kafka-epoch = epoch { $epoch }
@@ -132,7 +132,7 @@ kafka-letter-consumed = { $values ->
 }
 kafka-letter-error = { $leader ->
     [none] No. I know of no leader
-   *[other] Refused. Leader: { $leader }
+   *[other] No: too few in sync, or wrong broker
 }
 kafka-letter-fetch = { $offset ->
     [0] Any records for me?
@@ -146,8 +146,8 @@ kafka-letter-records = { $records ->
 kafka-letter-diverged = Cut your log back
 kafka-letter-heartbeat = I’m alive
 kafka-letter-change-isr = { $joins ->
-    [none] Shrink the ISR to { $isr }
-   *[other] Grow the ISR to { $isr }
+    [none] Fewer brokers in sync: { $isr }
+   *[other] More brokers in sync: { $isr }
 }
 kafka-letter-metadata = Who leads, who’s in sync
 kafka-letter-continue = Use boot number { $boot }

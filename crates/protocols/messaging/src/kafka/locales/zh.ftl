@@ -60,7 +60,7 @@ kafka-partition = 分区 { $number }
 kafka-records = { $records }
 kafka-watermark = 共 { $length } 条，已提交 { $offset } 条
 kafka-isr = 控制器，同步：{ $isr }
-kafka-isr-and-elr = 控制器，同步：{ $isr }（合格：{ $elr }）
+kafka-isr-and-elr = 控制器，同步：{ $isr }（{ $elr } 也能当选）
 kafka-only-eligible = 等待 { $elr }
 kafka-none-eligible = 没有 broker 能当选
 kafka-epoch = 纪元 { $epoch }
@@ -128,7 +128,7 @@ kafka-letter-consumed = { $values ->
 }
 kafka-letter-error = { $leader ->
     [none] 不行，不知道领导者
-   *[other] 拒绝，领导者是 { $leader }
+   *[other] 不行：同步副本太少，或找错了 broker
 }
 kafka-letter-fetch = { $offset ->
     [0] 有记录给我吗？
@@ -142,8 +142,8 @@ kafka-letter-records = { $records ->
 kafka-letter-diverged = 请截断你的日志
 kafka-letter-heartbeat = 我还活着
 kafka-letter-change-isr = { $joins ->
-    [none] 把 ISR 缩小到 { $isr } 个
-   *[other] 把 ISR 扩大到 { $isr } 个
+    [none] 同步副本减少到 { $isr } 个
+   *[other] 同步副本增加到 { $isr } 个
 }
 kafka-letter-metadata = 最新的领导者和同步名单
 kafka-letter-continue = 启动次数改用 { $boot }

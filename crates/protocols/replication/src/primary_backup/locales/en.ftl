@@ -178,7 +178,7 @@ primary-backup-letter-heartbeat = { $restarted ->
     [true] I’ve restarted
    *[other] I’m alive
 }
-primary-backup-letter-view = Decision { $view-number }: { $view-servers-first } leads
+primary-backup-letter-view = { $view-servers-first } is in charge
 primary-backup-card-disk-number = { $number ->
     [1] { "" }
    *[other] Roles changed

@@ -178,7 +178,7 @@ primary-backup-letter-heartbeat = { $restarted ->
     [true] 我重启了
    *[other] 我还活着
 }
-primary-backup-letter-view = 第 { $view-number } 号决定：{ $view-servers-first } 为首
+primary-backup-letter-view = 现在由 { $view-servers-first } 负责
 primary-backup-card-disk-number = { $number ->
     [1] { "" }
    *[other] 角色已调整

@@ -110,7 +110,7 @@ traffic-rule-breaker-about = This is optional too. As a client, after several fa
 traffic-rule-broken = Broken worker.
 traffic-rule-broken-about = This is a fault that you can cause. After “break”, a worker fails every new job at once until it restarts, but still answers probes.
 
-traffic-letter-job = Please handle this
+traffic-letter-job = Request: { $visit-work } ms of work
 traffic-letter-done = Done
 traffic-letter-busy = The queue is full
 traffic-letter-no-worker = No server is healthy
@@ -118,3 +118,4 @@ traffic-letter-probe = Are you alive?
 traffic-letter-alive = I’m alive
 traffic-letter-failed = Sorry, it failed
 traffic-letter-break = Break { $worker }
+traffic-card-memory-has-waiting-probe = Health check waits in line

@@ -110,7 +110,7 @@ traffic-rule-breaker-about = 这也是可选的。作为客户端，连续失败
 traffic-rule-broken = 故障节点。
 traffic-rule-broken-about = 这是你可以制造的故障。收到“break”之后，工作节点让每个新任务立刻失败，直到重启为止，但仍然回应探测。
 
-traffic-letter-job = 请处理这个请求
+traffic-letter-job = 请求：要处理 { $visit-work } 毫秒
 traffic-letter-done = 完成了
 traffic-letter-busy = 队列已满
 traffic-letter-no-worker = 没有健康的服务器
@@ -118,3 +118,4 @@ traffic-letter-probe = 你还活着吗？
 traffic-letter-alive = 我还活着
 traffic-letter-failed = 抱歉，出错了
 traffic-letter-break = 让 { $worker } 出故障
+traffic-card-memory-has-waiting-probe = 健康检查在排队
