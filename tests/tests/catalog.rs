@@ -99,6 +99,15 @@ fn the_catalog_has_the_same_text_as_the_html() {
 }
 
 #[test]
+fn the_catalog_has_the_same_text_as_the_site_search() {
+    let script = include_str!("../../www/search/site-search-texts.js");
+    for line in script.lines().filter_map(|line| line.strip_prefix("  \"")?.strip_suffix("\",")) {
+        let message = format!("\n{}\n", line.replacen("\": \"", " = ", 1));
+        assert!(english().iter().any(|catalog| catalog.contains(&message)), "the catalog is missing {message}");
+    }
+}
+
+#[test]
 fn every_component_is_rendered_again_when_the_language_changes() {
     // A component whose properties don't change is only rendered again if it calls `use_translation`.
     let code = code("apps/web");

@@ -37,9 +37,8 @@ pub fn clippy_wasm(project: &Project) -> Result<()> {
 
 /// Checks and lints the JavaScript that has types in JSDoc comments.
 pub fn javascript(project: &Project) -> Result<()> {
-    const FILES: [&str; 8] = [
+    const FILES: [&str; 7] = [
         "crates/tools/xtask/src/site/development.js",
-        "www/chapters/chapters.js",
         "lessons/lab-checkout/starter.js",
         "lessons/lab-checkout/keys.js",
         "lessons/lab-checkout/saga.js",
@@ -78,10 +77,13 @@ pub fn javascript(project: &Project) -> Result<()> {
         ["api", "elements", "language", "local", "recap"].map(|name| format!("www/workshop/workshop-{name}.js"));
     let others = [
         "crates/tools/xtask/src/serve/reload.js",
+        "www/chapters/chapters.js",
         "www/playground/playground.js",
         "www/playground/playground-owners.js",
     ];
-    let workshop = [&workshop[..], &others.map(str::to_owned)].concat();
+    let search = ["", "-files", "-index", "-loader", "-pages", "-result", "-texts", "-words"]
+        .map(|name| format!("www/search/site-search{name}.js"));
+    let workshop = [&workshop[..], &search, &others.map(str::to_owned)].concat();
     let options = ["--noEmit", "--allowJs", "--strict", "--target", "es2023", "--module", "preserve"];
     shell::run(project.command("node").arg(tsc).args(options).args(&workshop))?;
     shell::run(project.command("node").arg(&oxlint).arg("--deny-warnings").args(workshop))?;

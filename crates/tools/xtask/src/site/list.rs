@@ -13,7 +13,7 @@ use std::path::Path;
 /// The files and folders in the site's root, which keep their names.
 const IN_ROOT: [&str; 6] =
     ["lessons", "www/locales", "www/icon.svg", "www/built/icon.png", "www/built/manifest.json", "www/built/previews"];
-/// The scripts, styles and fonts in the folder of programs. Those in `www/workshop` are there too.
+/// The scripts, styles and fonts in the folder of programs. Those in [`FLAT_FOLDERS`] are there too.
 const WITH_PROGRAMS: [&str; 11] = [
     "www/boot.js",
     "www/engine.js",
@@ -27,6 +27,8 @@ const WITH_PROGRAMS: [&str; 11] = [
     "www/styles/ring.css",
     "www/fonts",
 ];
+/// Folders whose scripts and styles are in the folder of programs. Their subfolders only build libraries.
+const FLAT_FOLDERS: [&str; 2] = ["www/search", "www/workshop"];
 /// The folder of programs on a development server.
 pub const DEVELOPMENT_PROGRAMS: &str = "app-dev/";
 
@@ -98,10 +100,12 @@ impl Site<'_> {
     fn code(&self) -> Result<Files> {
         let mut code = Files::default();
         WITH_PROGRAMS.iter().try_for_each(|file| code.copy(&self.root.join(file)))?;
-        for entry in std::fs::read_dir(self.root.join("www/workshop"))? {
-            let file = entry?.path();
-            if file.extension().is_some_and(|end| end == "js" || end == "css") {
-                code.copy(&file)?;
+        for folder in FLAT_FOLDERS {
+            for entry in std::fs::read_dir(self.root.join(folder))? {
+                let file = entry?.path();
+                if file.extension().is_some_and(|end| end == "js" || end == "css") {
+                    code.copy(&file)?;
+                }
             }
         }
         for program in self.programs {
@@ -109,9 +113,9 @@ impl Site<'_> {
             program.files().into_iter().chain(parts).try_for_each(|file| code.copy(&self.compiled.join(file)))?;
         }
         code.copy(&self.compiled.join("snippets"))?;
-        // The workshop has text for learners in its strings, and a library with its license.
-        for (_, script) in code.0.iter_mut().filter(|(path, _)| path.ends_with(".js") && !path.starts_with("workshop"))
-        {
+        // The workshop has text for learners in its strings, and libraries have their licenses.
+        let keeps_comments = |path: &str| path.starts_with("workshop") || path == "site-search-library.js";
+        for (_, script) in code.0.iter_mut().filter(|(path, _)| path.ends_with(".js") && !keeps_comments(path)) {
             *script = comments::out_of_script(&String::from_utf8_lossy(script)).into_bytes();
         }
         add_sources(&mut code, self.root)?;
