@@ -54,6 +54,18 @@ pub fn header(root: &str, crumb: Option<(&str, &str)>) -> Markup {
             @if let Some((name, detail)) = crumb {
                 div.crumbs { span.sep.wide-only aria-hidden="true" { "/" } b { (name) } small { (detail) } }
             }
+            (search_field())
+        }
+    }
+}
+
+/// The site search's input, at the far end of a header.
+pub fn search_field() -> Markup {
+    html! {
+        span.push {}
+        label.site-search {
+            (icon("search"))
+            input type="search" data-site-search="" placeholder=(t!("site-search")) aria-label=(t!("site-search"));
         }
     }
 }

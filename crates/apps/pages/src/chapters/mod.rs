@@ -15,7 +15,7 @@ use quorum_scene_core::i18n::{Catalog, Direction, ENGLISH, set_language};
 
 use crate::{
     course::{Course, read},
-    page::head,
+    page::{head, search_field},
 };
 use article::Chapter;
 
@@ -58,9 +58,6 @@ fn index(chapters: &[Chapter]) -> Markup {
     html! {
         h1 { (t!("chapters")) }
         p.lede { (t!("chapters-about")) " " a href=(ALL) { (t!("chapters-all")) } }
-        input.find type="search" data-source=(ALL) aria-label=(t!("chapters-search")) placeholder=(t!("chapters-search"));
-        p.found role="status" data-none=(t!("chapters-none")) data-failed=(t!("chapters-failed")) {}
-        ul.results {}
         ul.index {
             @for chapter in chapters { li { a href={ (chapter.id) "/" } { (chapter.title) } p { (chapter.summary) } } }
         }
@@ -74,6 +71,7 @@ fn page(language: &str, path: &str, (title, summary): (&str, &str), main: &Marku
         header {
             a.brand href=(root) { svg viewBox="0 0 22 22" aria-hidden="true" { use href="#logo" {} } (t!("brand")) }
             a href={ (root) (folder(language)) } { (t!("chapters")) }
+            (search_field())
             @for (code, name) in LANGUAGES.iter().filter(|(code, _)| *code != language) {
                 a.language href={ (root) (folder(code)) (path) } lang=(code) hreflang=(code) { (name) }
             }
@@ -83,7 +81,8 @@ fn page(language: &str, path: &str, (title, summary): (&str, &str), main: &Marku
     let styles = read("www/styles/tokens.css")? + &read("www/chapters/chapters.css")?;
     let document = html! {
         (DOCTYPE)
-        html lang=(language) {
+        // The build fills in the folder of programs.
+        html lang=(language) data-programs={ (root) "app-PROGRAMS/" } {
             head {
                 meta charset="utf-8";
                 meta name="viewport" content="width=device-width, initial-scale=1";

@@ -11,6 +11,8 @@ use std::{collections::BTreeMap, path::Path};
 /// The places in `www/index.html` where a page's own head and text go.
 const TITLE: &str = "<title>Quorum Lab</title>";
 const APP: &str = "<div id=\"app\">";
+/// The place in a chapter where the folder of programs goes.
+const PROGRAMS: &str = "app-PROGRAMS/";
 
 /// What `crates/apps/pages` makes from the lessons.
 pub struct Contents {
@@ -75,7 +77,7 @@ impl Template<'_> {
             files.add(file(content), self.finish(&self.fill(&frame, content, &contents.pages)?)?);
         }
         for (path, chapter) in &contents.chapters {
-            files.add(format!("{path}index.html"), self.finish(chapter)?);
+            files.add(format!("{path}index.html"), self.finish(&chapter.replacen(PROGRAMS, self.programs, 1))?);
         }
         Ok(files)
     }
