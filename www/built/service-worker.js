@@ -15,8 +15,9 @@ let slowUntil = 0;
 const pathOf = url => url.slice(root.length).replace(/[?#].*/, "");
 // One version can have a program in parts, and another as a whole.
 const coreOf = path => path.replace(/_(home|lesson|rest)\.wasm$/, "_bg.wasm");
-const isGuide = path => path.endsWith("/") && files.includes(path);
-const languageOf = path => languages.find(code => path.split(/[/.]/).at(-2) === code);
+// The site search reads the page with all chapters, so that one is stored like a lesson's text.
+const isGuide = path => path.endsWith("/") && files.includes(path) && path !== "chapters/all/";
+const languageOf = path => languages.find(code => path.split(/[/.]/).at(-2) === code || path === `chapters-${code}/all/`);
 // Other sites on the same host have caches too.
 const olderCaches = async () => (await caches.keys())
   .filter(name => name !== cacheName && name.startsWith(root) && PROGRAMS.test(pathOf(name)));
@@ -92,9 +93,16 @@ async function copyOf(path, wanted = release) {
 // The start page can show the glossary and the lessons, so their own pages aren't stored.
 async function copyOfPage(path, { hash, search }) {
   const page = path.replace(/index\.html$/, "");
-  if (!/^(glossary|lessons\/[a-z0-9-]+)\/$/.test(page)) return copyOf(page);
+  if (!/^(glossary|lessons\/[a-z0-9-]+)\/$/.test(page)) return await copyOf(page) ?? chapterAmongAll(page, hash);
   const route = page === "glossary/" ? `#/${page}${hash.slice(1)}` : `#/${page.replace("lessons/", "lesson/")}${search}`;
   return Response.redirect(root + (hash.startsWith("#/") ? hash : route));
+}
+
+// A search result can lead to a chapter that was never opened.
+async function chapterAmongAll(page, hash) {
+  const [, folder, id] = /^(chapters[\w-]*)\/([\w-]+)\/$/.exec(page) ?? [];
+  if (!id || !files.includes(page) || !await copyOf(`${folder}/all/`)) return undefined;
+  return Response.redirect(`${root}${folder}/all/#${id}-${hash.slice(1) || "problem"}`);
 }
 
 async function program(event, path) {
