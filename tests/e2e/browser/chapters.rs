@@ -3,6 +3,8 @@
 use quorum_e2e::{LAPTOP, PHONE, visit};
 use serde_json::Value;
 
+use crate::finding::ask;
+
 const FRAME: &str = "figure li[aria-current]";
 
 #[test]
@@ -44,21 +46,15 @@ fn every_chapter_fits_a_phone_in_both_languages() {
 }
 
 #[test]
-fn the_search_finds_a_passage_and_says_when_it_cannot() {
+fn the_search_leads_to_a_section() {
     visit("chapters-search", LAPTOP.still(), |page| {
-        page.go("");
-        page.click(".head a[href$='chapters/']");
-        page.click(".find");
-        page.type_in("raft matchINDEX");
-        page.read(".results mark", "matchIndex");
-        page.must_be_accessible("the results");
-        page.type_in(" <img>");
-        page.read(".found", "No chapter");
+        page.go("chapters/");
+        ask(page, "raft matchINDEX");
+        page.read("[data-page='chapter/raft'] mark", "matchIndex");
 
         page.go("chapters-zh/");
-        page.click(".find");
-        page.type_in("空操作");
-        page.click(".results a[href='raft/#why']");
-        page.read("#why h2", "为什么正确");
+        ask(page, "Raft 空操作");
+        page.click("[data-page='chapter/raft']");
+        page.see("[data-chapter=raft] section:target");
     });
 }

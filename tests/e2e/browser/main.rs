@@ -13,6 +13,7 @@ mod editor;
 mod engines;
 mod failures;
 mod families;
+mod finding;
 mod first_visit;
 mod focus;
 mod game;

@@ -44,6 +44,7 @@ const RULES: [Rule; 14] = [
         native: &[(ENGINE, "chapters::")],
         browser: &["chapters::"],
     },
+    Rule { paths: &["www/search/"], native: &[(ENGINE, "catalog::")], browser: &["finding::", "chapters::"] },
     Rule { paths: &["lessons/index.json"], native: &[], browser: &["map::"] },
     Rule { paths: &["lessons/glossary/"], native: &[], browser: &["glossary::"] },
     Rule {
