@@ -83,7 +83,8 @@ pub fn javascript(project: &Project) -> Result<()> {
     ];
     let search = ["", "-files", "-index", "-loader", "-pages", "-result", "-texts", "-words"]
         .map(|name| format!("www/search/site-search{name}.js"));
-    let workshop = [&workshop[..], &search, &others.map(str::to_owned)].concat();
+    let export = ["", "-content", "-drawing", "-gif", "-shapes"].map(|end| format!("www/share/stage-export{end}.js"));
+    let workshop = [&workshop[..], &search, &export, &others.map(str::to_owned)].concat();
     let options = ["--noEmit", "--allowJs", "--strict", "--target", "es2023", "--module", "preserve"];
     shell::run(project.command("node").arg(tsc).args(options).args(&workshop))?;
     shell::run(project.command("node").arg(&oxlint).arg("--deny-warnings").args(workshop))?;

@@ -103,6 +103,7 @@ impl<'a> Builder<'a> {
         let mut first_visit: Vec<String> = scripts.into_iter().chain([html::file(first_lesson)]).collect();
         let mut sizes = vec![("html-css-js", size(&first_visit)), ("workshop", size(&[format!("{programs}workshop")]))];
         sizes.push(("search", size(&[format!("{programs}site-search")])));
+        sizes.push(("stage-export", size(&[format!("{programs}stage-export")])));
         for program in &self.programs {
             let name = &program.name;
             sizes.push((name, size(&[".js", "_"].map(|end| format!("{programs}{name}{end}")))));

@@ -14,7 +14,7 @@ use std::path::Path;
 const IN_ROOT: [&str; 6] =
     ["lessons", "www/locales", "www/icon.svg", "www/built/icon.png", "www/built/manifest.json", "www/built/previews"];
 /// The scripts, styles and fonts in the folder of programs. Those in [`FLAT_FOLDERS`] are there too.
-const WITH_PROGRAMS: [&str; 11] = [
+const WITH_PROGRAMS: [&str; 12] = [
     "www/boot.js",
     "www/engine.js",
     "www/built/offline.js",
@@ -25,10 +25,11 @@ const WITH_PROGRAMS: [&str; 11] = [
     "www/styles/pictures.css",
     "www/styles/protocol-card.css",
     "www/styles/ring.css",
+    "www/styles/sandbox.css",
     "www/fonts",
 ];
 /// Folders whose scripts and styles are in the folder of programs. Their subfolders only build libraries.
-const FLAT_FOLDERS: [&str; 2] = ["www/search", "www/workshop"];
+const FLAT_FOLDERS: [&str; 3] = ["www/share", "www/search", "www/workshop"];
 /// The folder of programs on a development server.
 pub const DEVELOPMENT_PROGRAMS: &str = "app-dev/";
 
@@ -114,7 +115,7 @@ impl Site<'_> {
         }
         code.copy(&self.compiled.join("snippets"))?;
         // The workshop has text for learners in its strings, and libraries have their licenses.
-        let keeps_comments = |path: &str| path.starts_with("workshop") || path == "site-search-library.js";
+        let keeps_comments = |path: &str| path.starts_with("workshop") || ["site-search-library.js", "stage-export-gifenc.js"].contains(&path);
         for (_, script) in code.0.iter_mut().filter(|(path, _)| path.ends_with(".js") && !keeps_comments(path)) {
             *script = comments::out_of_script(&String::from_utf8_lossy(script)).into_bytes();
         }

@@ -1,0 +1,1 @@
+export { GIFEncoder, quantize } from "gifenc";
