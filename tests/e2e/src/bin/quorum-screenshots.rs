@@ -3,7 +3,11 @@
 
 use std::{env, fs, path::PathBuf};
 
+use base64::{Engine, engine::general_purpose::STANDARD};
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, palette, visit};
+
+/// With its margin, the animation is 1,000 pixels wide, so its text isn't scaled.
+const FILM_SCREEN: Screen = Screen { width: 976, height: 720, ..LAPTOP };
 
 fn main() {
     let folder = env::args_os().nth(1).map(PathBuf::from).unwrap_or_else(|| panic!("pass the output folder"));
@@ -13,9 +17,24 @@ fn main() {
             take_all(&folder, &format!("{size}-{theme}"), screen);
         }
     }
+    record_puzzle(&folder, "puzzle-light", FILM_SCREEN);
+    record_puzzle(&folder, "puzzle-dark", FILM_SCREEN.dark());
     if let Some(folder) = env::args_os().nth(2) {
         take_previews(folder.as_ref());
     }
+}
+
+/// Saves a GIF of the first lesson's first puzzle, from its start until it's won.
+fn record_puzzle(folder: &std::path::Path, name: &str, screen: Screen) {
+    visit(name, screen, |page| {
+        page.go("#/lesson/what-can-go-wrong");
+        page.see(".screen .letter.in-hand");
+        let encoded = page.value(include_str!("../record_puzzle.js"), "");
+        let gif = STANDARD.decode(encoded.as_str().unwrap_or_default()).unwrap_or_else(|why| panic!("{name}: {why}"));
+        let file = folder.join(format!("{name}.gif"));
+        fs::write(&file, &gif).unwrap_or_else(|why| panic!("{}: {why}", file.display()));
+        println!("{:>8} bytes  {}", gif.len(), file.display());
+    });
 }
 
 /// The pictures for link previews: the start page, and the first step of each lesson.
