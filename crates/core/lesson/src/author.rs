@@ -11,7 +11,7 @@ use quorum_sim::Micros;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-pub use self::goals::{Goal, Predicate};
+pub use self::goals::{Argument, Goal, Predicate};
 use self::tape::Tape;
 use crate::{
     any_protocol::AnyProtocol,

@@ -23,6 +23,9 @@ pub struct Curriculum {
     /// The IDs of a few lessons for beginners, in order.
     #[serde(default)]
     pub path: Vec<String>,
+    /// The IDs of the lessons in which learners invent a system. The start page shows them below the path.
+    #[serde(default)]
+    pub invent: Vec<String>,
     /// Selections of lessons by interest.
     #[serde(default)]
     pub tracks: Vec<Track>,
@@ -119,8 +122,8 @@ impl Curriculum {
         }
         let tracks =
             self.tracks.iter().enumerate().map(|(index, track)| (format!("tracks[{index}].lessons"), &track.lessons));
-        for (place, lessons) in tracks.chain([("path".to_owned(), &self.path), ("optional".to_owned(), &self.optional)])
-        {
+        let lists = [("path", &self.path), ("invent", &self.invent), ("optional", &self.optional)];
+        for (place, lessons) in tracks.chain(lists.map(|(place, lessons)| (place.to_owned(), lessons))) {
             if let Some((at, id)) = lessons.iter().enumerate().find(|(_, id)| !seen.contains(id)) {
                 let problem = Text::new("index-not-in-unit").with("id", crate::format::quoted(id));
                 return Err(LessonFault::new(format!("{place}[{at}]"), problem));
@@ -228,6 +231,7 @@ mod tests {
         let curriculum = Curriculum {
             units: vec![Unit { id: "u".to_owned(), lessons: ids }],
             path: Vec::new(),
+            invent: Vec::new(),
             tracks: Vec::new(),
             optional: Vec::new(),
         };

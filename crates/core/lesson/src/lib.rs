@@ -33,6 +33,7 @@ mod summary;
 mod tool_request;
 mod trail;
 mod turn;
+mod unit_map;
 pub mod views;
 
 pub use any_protocol::{AnyCondition, AnyProtocol};
@@ -66,3 +67,5 @@ pub use stakes::{BoundStake, StakeContent, StakeView};
 pub use summary::{IncidentSummary, Summary, summaries_file};
 pub use tool_request::ToolRequest;
 pub use turn::{Turn, TurnAnswer, TurnLine};
+#[doc(hidden)]
+pub use unit_map::{Station, UnitMap};

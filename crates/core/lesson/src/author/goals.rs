@@ -35,16 +35,21 @@ pub struct Predicate {
     /// What it means, in English.
     pub about: String,
     /// Its value, if it has no named arguments.
-    takes: Option<Argument>,
+    pub takes: Option<Argument>,
     /// Each argument's name and type, and whether it's required.
-    arguments: Vec<(String, Argument, bool)>,
+    pub arguments: Vec<(String, Argument, bool)>,
 }
 
+/// The type of a predicate's argument.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum Argument {
+pub enum Argument {
+    /// A node's ID.
     Node,
+    /// A whole number.
     Number,
+    /// Any text.
     Text,
+    /// One of these values. There are none for a list or a nested condition.
     OneOf(Vec<Value>),
 }
 

@@ -115,7 +115,9 @@ impl Site<'_> {
         }
         code.copy(&self.compiled.join("snippets"))?;
         // The workshop has text for learners in its strings, and libraries have their licenses.
-        let keeps_comments = |path: &str| path.starts_with("workshop") || ["site-search-library.js", "stage-export-gifenc.js"].contains(&path);
+        let keeps_comments = |path: &str| {
+            path.starts_with("workshop") || ["site-search-library.js", "stage-export-gifenc.js"].contains(&path)
+        };
         for (_, script) in code.0.iter_mut().filter(|(path, _)| path.ends_with(".js") && !keeps_comments(path)) {
             *script = comments::out_of_script(&String::from_utf8_lossy(script)).into_bytes();
         }
