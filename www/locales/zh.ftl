@@ -649,10 +649,10 @@ task-step-done = 第 { $number } 步，已完成
 task-step-missed = 第 { $number } 步，已完成；首次作答有误
 task-goal = 目标：
 task-predicted = 你预测对了。
-task-wrong-prediction = 实际情况并非如此。
+task-wrong-prediction = 不太对。
 task-right = 答对了。
 task-wrong = 不太对。
-task-outcome = 实际情况：
+task-outcome = 正确答案：
 details-back = 返回课程
 task-hint = 提示：
 task-hint-button = 提示
@@ -1656,9 +1656,7 @@ fix-attack-skipped = { $whose ->
     [own] 你的攻击无法重放，因为在这个方案下，其中有一步做不了。
    *[known] 攻击无法重放，因为在这个方案下，其中有一步做不了。
 }
-fix-search-complete = 我们还自动测试了你的修复。在{ $faults }的条件下，这个局面共有 { $n } 种走向，它全都扛住了。
-fix-search-stopped = 我们还在{ $faults }的条件下自动测试了你的修复。它扛住了 { $n } 种情况，但我们没有试遍所有情况。
-fix-holds = 扛住了！
+fix-holds = 守住了！同样的攻击这次失败了。
 fix-falls = 又被攻破了。
 incident-replay = 真实事故重现
 incident-based = 根据真实事故改编
@@ -1670,6 +1668,7 @@ edition-open-earlier = 打开之前的进度
 edition-title = { $title }（第 { $n } 版）
 task-menu = 更多选项
 screen-network = 网络
+site-search = 搜索
 screen-network-is-you = 网络：由你控制
 screen-disk = 在磁盘上
 screen-memory = 在内存中
@@ -1701,6 +1700,12 @@ screen-hint-close = 收起
 screen-read-on = 继续读
 screen-read-back = 上一句
 screen-let-pass = 放行
+screen-hold-next = 截住下一条消息
+screen-after-move = 可以再走一步，也可以让时间继续。
+screen-incident = { $replay ->
+    [1] 这件事真的发生过（{ $date }）：
+   *[other] 类似的事真的发生过（{ $date }）：
+}
 screen-run-to-news = 运行到下一个变化
 screen-run-to-note = 看看接下来
 screen-run-to-end = 运行到结束
@@ -1712,8 +1717,10 @@ screen-watch-attack = 观看这次攻击
 screen-part = 第 { $number }/{ $of } 部分
 screen-part-done = 你完成了第 { $number } 部分，一共 { $of } 个部分。可以在这里休息一下，下次会从这里继续。
 screen-part-next = 开始第 { $number } 部分
-fix-holds-so-far = 目前扛住了。
+fix-holds-so-far = 暂时守住了。
 fix-stalls = 它卡住了。
+fix-survived-all = 计算机又试了这个局面的 { $n } 种其他走向，没有一种能攻破你的修复。
+fix-survived-some = 计算机又试了 { $n } 种办法来攻破你的修复，最后放弃了。这不算证明，但是个好兆头。
 screen-attack-found-first = 电脑找到了一种攻击。
 take-apart-breaks = 这样就坏了。
 take-apart-off = 已关掉：

@@ -1,6 +1,8 @@
 //! The actions that the learner can use in the open step of a lesson. The page hides the others, and the engine refuses
 //! them.
 
+use std::sync::Arc;
+
 use quorum_kernel::NodeId;
 use quorum_scene_core::{
     Fate, FlightView, LessonView, OpenView, PictureView, PuzzleOutcome, PuzzleView, Scene, TaskView, ViewBody,
@@ -85,9 +87,27 @@ pub fn can_move_letters(scene: &Scene) -> bool {
 
 /// Whether a message between cards is too common to be read, such as a heartbeat. A client's messages never are.
 pub fn is_routine(scene: &Scene, flight: &FlightView) -> bool {
-    let picture = scene.cards.as_ref().and_then(|cards| cards.picture.as_ref());
+    let cards = scene.cards.as_ref().filter(|cards| !cards.letters.contains(&flight.kind));
+    let picture = cards.and_then(|cards| cards.picture.as_ref());
     let is_hidden = picture.is_some_and(|picture| picture.messages.iter().all(|(id, _)| *id != flight.id));
     is_hidden && !flight.from.is_client() && !flight.to.is_client()
+}
+
+/// Whether the open step's cards leave out a field, a timer or the `details`.
+pub fn is_hidden(scene: &Scene, part: &str) -> bool {
+    scene.cards.iter().flat_map(|cards| &cards.hides).any(|hidden| hidden == part)
+}
+
+/// Whether time next stops for a letter that the puzzle holds, before anything else happens.
+pub fn holds_letter_next(scene: &Scene) -> bool {
+    let Some((next_us, event)) = scene.clock.next_us.zip(scene.next.first()) else { return false };
+    let is_halfway = |flight: &Arc<FlightView>| {
+        flight.fate == Fate::Flying && (flight.sent_us.midpoint(flight.due_us)..flight.due_us).contains(&next_us)
+    };
+    puzzle_of(scene).is_some()
+        && can_move_letters(scene)
+        && next_us < event.time_us
+        && scene.flights.iter().any(is_halfway)
 }
 
 /// Whether an action is allowed. Only its verb counts, which is the first word of its label.

@@ -613,10 +613,10 @@ task-step-done = Step { $number }, done
 task-step-missed = Step { $number }, done; your first answer was wrong
 task-goal = Goal:
 task-predicted = Your prediction was right.
-task-wrong-prediction = That isn’t what happened.
+task-wrong-prediction = Not quite.
 task-right = Correct.
 task-wrong = Not quite.
-task-outcome = What happened:
+task-outcome = The right answer:
 details-back = Back to the lesson
 task-hint = Hint:
 task-hint-button = Hint
@@ -1002,9 +1002,7 @@ fix-attack-skipped = { $whose ->
     [own] Your attack couldn’t be repeated, because one of its moves is impossible with this fix.
    *[known] The attack couldn’t be repeated, because one of its moves is impossible with this fix.
 }
-fix-search-complete = We also tested your fix automatically. It survives all { $n } ways in which this situation can go on, with { $faults }.
-fix-search-stopped = We also tested your fix automatically, with { $faults }. It survived { $n } cases, but we didn’t try them all.
-fix-holds = It holds!
+fix-holds = It holds! The same attack now fails.
 fix-falls = Broken again.
 
 # A step in which the learner is a node.

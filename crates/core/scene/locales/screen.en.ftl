@@ -1,6 +1,7 @@
 # A lesson's screen.
 
 screen-network = The network
+site-search = Search
 screen-network-is-you = The network: you
 screen-disk = on disk
 screen-memory = in memory
@@ -32,6 +33,12 @@ screen-hint-close = Close
 screen-read-on = Read on
 screen-read-back = Back
 screen-let-pass = Let it pass
+screen-hold-next = Catch the next message
+screen-after-move = Make another move, or let time run.
+screen-incident = { $replay ->
+    [1] This really happened ({ $date }):
+   *[other] Something like this really happened ({ $date }):
+}
 screen-run-to-news = Run to the next change
 screen-run-to-note = See what’s next
 screen-run-to-end = Run to the end
@@ -45,6 +52,8 @@ screen-part-done = You’ve finished part { $number } of { $of }. This is a good
 screen-part-next = Start part { $number }
 fix-holds-so-far = It holds, so far.
 fix-stalls = It’s stuck.
+fix-survived-all = The computer then tried { $n } other ways in which this situation could go on. None of them breaks your fix.
+fix-survived-some = The computer then tried { $n } other ways to break your fix, and gave up. That isn’t a proof, but it’s a good sign.
 screen-attack-found-first = The computer has found an attack.
 take-apart-breaks = That breaks it.
 take-apart-off = Switched off:

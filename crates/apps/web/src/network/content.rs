@@ -15,6 +15,7 @@ use quorum_scene_core::{
 
 use super::owners::{Color, Owners};
 use crate::{
+    controls::is_hidden,
     primitives::{own_picture, with_node_names},
     stage::field_text,
     t,
@@ -152,7 +153,7 @@ pub fn of_node(scene: &Scene, cards: &CardsView, node: &NodeView, owners: &Owner
             (tally.votes.iter().filter(|vote| vote.state == VoteState::Given).count(), tally.needed as usize)
         });
     content.count = content.count.or(tally);
-    content.timer = node.timers.iter().find_map(|timer| {
+    content.timer = node.timers.iter().filter(|timer| !is_hidden(scene, &timer.name)).find_map(|timer| {
         let name = fill(format!("{}-card-timer-{}", cards.texts, timer.name), &[])?;
         Some((name, timer.set_us as f64, timer.due_us as f64))
     });
@@ -213,7 +214,11 @@ fn add_picture(content: &mut Content, picture: &Picture, scene: &Scene, node: No
     let thing = |item: &Item| Thing {
         id: item.value.clone(),
         words: label(item),
-        detail: item.detail.as_ref().map(|detail| with_node_names(&say(detail))),
+        detail: item
+            .detail
+            .as_ref()
+            .filter(|_| !is_hidden(scene, "details"))
+            .map(|detail| with_node_names(&say(detail))),
         picture: own_picture(&item.value),
         person: item.owner.filter(|owner| owner.is_client()),
         color: item.owner.and_then(|owner| owners.of_node(owner)).or(owners.of_node(node)),

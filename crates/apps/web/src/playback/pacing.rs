@@ -5,7 +5,7 @@ use quorum_scene_core::{Caption, Command, Fate, FixStatus, Scene, TaskView, i18n
 
 use super::clock::Tempo;
 use crate::{
-    controls::{can_move, is_routine, puzzle_of},
+    controls::{can_move, holds_letter_next, is_routine, puzzle_of},
     typography::word_count,
 };
 
@@ -120,8 +120,9 @@ impl Pacing {
                 self.notes.push(note.id.clone());
             }
         }
-        // The narrator only speaks while time stands still.
-        if waits || !new_notes.is_empty() || news_stops || completes_step || ends || self.one_beat && starts_beat {
+        // The narrator only speaks while time stands still. If a letter is about to be held, that stop is enough.
+        let notes_stop = !new_notes.is_empty() && !holds_letter_next(scene);
+        if waits || notes_stop || news_stops || completes_step || ends || self.one_beat && starts_beat {
             return Pace::Stop;
         }
         Pace::Rest { ms: if lesson.is_some() { reading.min(CHANGE_MS) } else { reading } }
@@ -248,6 +249,29 @@ mod tests {
             open.filter(|scene| pacing.after(scene, true) == Pace::Stop).count()
         };
         assert!(stops(true) < stops(false), "{} and {}", stops(true), stops(false));
+    }
+
+    #[test]
+    fn a_note_waits_for_the_letter_that_is_about_to_be_held() {
+        let json = include_str!("../../../../../lessons/editions/3/raft-election/lesson.json");
+        let mut lesson: serde_json::Value = serde_json::from_str(json).expect("it's JSON");
+        let step = lesson["steps"][3].as_object_mut().and_then(|kinds| kinds.values_mut().next()).expect("a step");
+        step["puzzle"]["hold"] = serde_json::json!(["RequestVote"]);
+        step["controls"] = serde_json::json!(["isolate", "drop"]);
+        step["notes"] = serde_json::json!([{ "id": "asks", "on": "fire * election" }]);
+        let (mut lab, mut pacing) = (crate::engine::raft_engine(), Pacing { is_narrated: true, ..Pacing::default() });
+        lab.handle(Command::OpenLesson(LessonSource::new("raft-election", lesson.to_string()))).expect("it opens");
+        lab.handle(Command::StartAt { index: 3 }).expect("it's a puzzle");
+        let mut scene = lab.handle(Command::Act { label: "isolate n3".to_owned() }).ok().and_then(Reply::into_scene);
+        pacing.after(scene.as_ref().expect("that's allowed"), true);
+        while let Some(to_us) = scene.and_then(|scene| scene.clock.next_us) {
+            scene = lab.handle(Command::Advance { to_us }).ok().and_then(Reply::into_scene);
+            if let Some(stop) = scene.as_ref().filter(|scene| pacing.after(scene, true) == Pace::Stop) {
+                assert_eq!(stop.lesson.as_ref().expect("a lesson").notes[0].id, "asks");
+                return assert!(puzzle_of(stop).is_some_and(|puzzle| puzzle.held.is_some()));
+            }
+        }
+        panic!("Play never stops");
     }
 
     #[test]

@@ -26,7 +26,7 @@ const CLI: &str = "--test=cli";
 const PAGES: (&str, &str) = ("--test=pages", "");
 const WORDING: (&str, &str) = (ENGINE, "wording::");
 
-const RULES: [Rule; 14] = [
+const RULES: [Rule; 15] = [
     Rule {
         paths: &["lessons/", "tests/claims/"],
         native: &[

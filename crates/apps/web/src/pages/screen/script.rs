@@ -14,8 +14,7 @@ use quorum_scene_core::{
 
 use super::thoughts::paragraph;
 use crate::{
-    controls::{can_move, chooses_events, is_free_play, is_routine},
-    lesson::incident_kind,
+    controls::{can_move, chooses_events, holds_letter_next, is_free_play, is_routine},
     playback::is_plain_arrival,
     primitives::{pressed_button, with_node_names},
     t,
@@ -65,6 +64,8 @@ pub struct Situation<'a> {
     pub section: &'a Section,
     /// The IDs of the notes that have appeared at the cursor.
     pub new_notes: &'a [String],
+    /// Whether time has stood still before since the last event, so that its notes were told.
+    pub has_stopped_before: bool,
     pub is_playing: bool,
     /// Whether the cursor is before the event that finished the step.
     pub is_before_result: bool,
@@ -260,6 +261,7 @@ impl<'a> Situation<'a> {
             Some(PuzzleView { held: Some(_), .. }) => Next::Run(t!("screen-let-pass")),
             _ if self.scene.clock.next_us.is_none() => Next::Wait(t!("screen-make-move")),
             _ if self.lesson.task == TaskView::Write || self.lesson.real_time => Next::Run(t!("moves-go")),
+            _ if holds_letter_next(self.scene) => Next::Run(t!("screen-hold-next")),
             _ if can_move(self.scene) => Next::Run(t!("screen-run-to-news")),
             _ if has_notes => Next::Run(t!("screen-run-to-note")),
             _ => Next::Run(t!("screen-run-to-end")),
@@ -281,8 +283,7 @@ impl<'a> Situation<'a> {
             .as_ref()
             .and_then(|puzzle| flights.iter().find(|it| Some(&it.id) == puzzle.held.as_ref()));
         let is_now = clock.event_us == clock.now_us;
-        // Time has stopped for these notes, and then run on to a message.
-        let was_told = !notes.is_empty() && held.is_some() && !is_now && !self.is_playing;
+        let was_told = !notes.is_empty() && held.is_some() && self.has_stopped_before && !self.is_playing;
         if !notes.is_empty() && !was_told {
             return notes;
         }
@@ -293,6 +294,7 @@ impl<'a> Situation<'a> {
             return self.introduction();
         }
         let is_dropped = |flight: &&Arc<FlightView>| matches!(&flight.fate, Fate::Lost { at_us, why } if *at_us == clock.now_us && why.id == "lost-dropped");
+        let is_own_move = is_now && events.iter().any(|event| event.at_cursor && event.is_manual);
         let event = match flights.iter().rfind(is_dropped) {
             _ if was_told => None,
             // The learner didn't see the events that set up the step.
@@ -307,6 +309,7 @@ impl<'a> Situation<'a> {
         };
         let prompt = match held {
             Some(flight) => Some(t!("screen-held", from = flight.from, to = flight.to)),
+            None if is_own_move && can_move(self.scene) => Some(t!("screen-after-move")),
             None if is_free_play(self.lesson) && clock.next_us.is_none() => Some(t!("screen-stuck")),
             None if can_move(self.scene) => (!is_now || event.is_none()).then(|| t!("screen-quiet")),
             None => event.is_none().then(|| t!("screen-stopped")),
@@ -362,10 +365,19 @@ impl<'a> Situation<'a> {
         if let (Some(incident), [Block::Paragraph(name), damage @ ..]) =
             (&self.step.frame.incident, &self.section.incident[..])
         {
-            let kind = Inline::Text(format!("{} · {} · ", incident_kind(incident.replay), incident.date));
-            blocks
-                .push(Block::Paragraph(vec![kind, Inline::Link { href: incident.source.clone(), text: name.clone() }]));
-            blocks.extend_from_slice(damage);
+            // The name alone isn't worth a press, so it shares a paragraph with the story.
+            let link = Inline::Link { href: incident.source.clone(), text: name.clone() };
+            let about = t!("screen-incident", replay = u32::from(incident.replay), date = incident.date.as_str());
+            let mut line = vec![Inline::Text(about + " "), link, Inline::Text(t!("screen-sentence", words = "") + " ")];
+            let rest = match damage {
+                [Block::Paragraph(first), rest @ ..] => {
+                    line.extend_from_slice(first);
+                    rest
+                }
+                _ => damage,
+            };
+            blocks.push(Block::Paragraph(line));
+            blocks.extend_from_slice(rest);
         }
         blocks
     }

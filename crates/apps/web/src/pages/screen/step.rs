@@ -1,7 +1,7 @@
 //! The three parts of a step: the stage, the narrator and the moves.
 
 use quorum_kernel::NodeId;
-use quorum_scene_core::{PuzzleOutcome, Scene, TaskView};
+use quorum_scene_core::{Clock, PuzzleOutcome, Scene, TaskView};
 use yew::{Callback, Html, classes, component, hook, html, use_effect_with, use_mut_ref, use_node_ref, use_state_eq};
 
 use super::{
@@ -49,6 +49,15 @@ fn use_new_notes(scene: &Scene) -> Vec<String> {
     new
 }
 
+/// Whether time has already stood still at an earlier moment since the last event.
+#[hook]
+fn use_earlier_stop(scene: &Scene, is_playing: bool) -> bool {
+    let first_stop = use_mut_ref(|| None::<(u32, u64)>);
+    let (mut first_stop, Clock { event, now_us, .. }) = (first_stop.borrow_mut(), &scene.clock);
+    *first_stop = first_stop.filter(|(at, _)| at == event).or((!is_playing).then_some((*event, *now_us)));
+    first_stop.is_some_and(|(_, us)| us < *now_us)
+}
+
 /// The thought that the narrator starts with. If a puzzle starts again, the learner has already read its introduction.
 #[hook]
 fn use_first_page(scene: &Scene) -> usize {
@@ -70,7 +79,7 @@ pub fn StepView(props: &StepProps) -> Html {
     let has_cards = use_mut_ref(|| false);
     *has_cards.borrow_mut() |= scene.cards.is_some();
     let size = use_size(frame.clone()).filter(|_| *has_cards.borrow());
-    let new_notes = use_new_notes(scene);
+    let (new_notes, has_stopped_before) = (use_new_notes(scene), use_earlier_stop(scene, session.state.playing));
     let step = scene.lesson.as_ref().map_or(0, |lesson| lesson.step);
     let moment = scene.lesson.as_ref().map(|lesson| (scene.clock.event, scene.clock.now_us, lesson.task.clone()));
     let bookmark = bookmarks.iter().find(|(marked, ..)| *marked == step);
@@ -93,6 +102,7 @@ pub fn StepView(props: &StepProps) -> Html {
             prose,
             section: prose.section(step.id())?,
             new_notes: &new_notes,
+            has_stopped_before,
             is_playing: session.state.playing,
             is_before_result: session.is_before_result(),
             beat: query.beat.filter(|_| query.step.as_deref() == Some(step.id())),

@@ -7,11 +7,11 @@ use super::{
     script::{Heading, Next, Script, Situation, sentences, task},
     thoughts::paragraph,
 };
-use crate::{search::allowed, t};
+use crate::t;
 
 impl Situation<'_> {
     pub fn trial(self, chosen: &str, status: FixStatus) -> Script {
-        let TaskView::Fix { is_own_attack, skips_moves, stalled, budget, .. } = &self.lesson.task else {
+        let TaskView::Fix { is_own_attack, skips_moves, stalled, .. } = &self.lesson.task else {
             return self.question();
         };
         let (whose, takes_apart) = (if *is_own_attack { "own" } else { "known" }, self.step.takes_apart());
@@ -46,12 +46,7 @@ impl Situation<'_> {
             FixStatus::FellToAttack if stalled.is_some() => self.wrong(t!("fix-stalls"), chosen),
             FixStatus::FellToAttack | FixStatus::FellToSearch => self.wrong(t!("fix-falls"), chosen),
             FixStatus::Holds { states: n, complete } => {
-                let faults = allowed(*budget);
-                let searched = if complete {
-                    t!("fix-search-complete", n = n, faults = faults)
-                } else {
-                    t!("fix-search-stopped", n = n, faults = faults)
-                };
+                let searched = if complete { t!("fix-survived-all", n = n) } else { t!("fix-survived-some", n = n) };
                 // In a lesson that invents a protocol, the next puzzle breaks every rule but the last.
                 let last_rule = self.prose.sections.iter().rfind(|section| !section.rule.is_empty());
                 let is_draft = !self.section.rule.is_empty() && last_rule != Some(self.section);
