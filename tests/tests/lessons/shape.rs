@@ -26,7 +26,7 @@ fn an_unknown_field_is_reported_with_its_line_and_the_valid_fields() {
     let text = text.replace("\"id\":\"q\"", "\"id\":\"q\",\n\"until\":{}");
     let found = Lesson::parse(&text).map_err(|fault| say(&fault.text())).expect_err("it is invalid");
     assert!(found.starts_with("line 2, column 7: unknown field `until`, expected one of `id`, `start`, "), "{found}");
-    assert!(found.contains("`incident`, `code`, `new-part`, `answers`, `right`"), "{found}");
+    assert!(found.contains("`hides`, `letters`, `answers`, `right`"), "{found}");
 }
 
 #[test]

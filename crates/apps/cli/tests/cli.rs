@@ -352,7 +352,7 @@ fn explore_says_whether_a_condition_can_become_true() {
     let both_lead = format!(r#"{{"all": [{}, {}]}}"#, leads("n1"), leads("n2"));
     // Each election takes a timeout, a request and a vote.
     let yes = ask(&both_lead, &["--fires", "3"], 0);
-    assert!(yes.contains("yes, this can happen") && yes.contains("shortest run found, 7 actions:"), "{yes}");
+    assert!(yes.contains("yes, this can happen") && yes.contains("shortest run found, 6 actions:"), "{yes}");
     assert!(output_of(&["replay", out], 0).contains("replays to the same state"));
     let no = ask(&both_lead, &["--fires", "1"], 1);
     assert!(no.contains("no: the condition is false in every state") && no.contains("--fires 1"), "{no}");

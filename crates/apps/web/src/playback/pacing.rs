@@ -257,12 +257,13 @@ mod tests {
         let mut lesson: serde_json::Value = serde_json::from_str(json).expect("it's JSON");
         let step = lesson["steps"][3].as_object_mut().and_then(|kinds| kinds.values_mut().next()).expect("a step");
         step["puzzle"]["hold"] = serde_json::json!(["RequestVote"]);
-        step["controls"] = serde_json::json!(["isolate", "drop"]);
+        step["controls"] = serde_json::json!(["crash", "drop"]);
+        step["budget"] = serde_json::json!({ "crashes": 1, "drops": 1 });
         step["notes"] = serde_json::json!([{ "id": "asks", "on": "fire * election" }]);
         let (mut lab, mut pacing) = (crate::engine::raft_engine(), Pacing { is_narrated: true, ..Pacing::default() });
         lab.handle(Command::OpenLesson(LessonSource::new("raft-election", lesson.to_string()))).expect("it opens");
         lab.handle(Command::StartAt { index: 3 }).expect("it's a puzzle");
-        let mut scene = lab.handle(Command::Act { label: "isolate n3".to_owned() }).ok().and_then(Reply::into_scene);
+        let mut scene = lab.handle(Command::Act { label: "crash n3".to_owned() }).ok().and_then(Reply::into_scene);
         pacing.after(scene.as_ref().expect("that's allowed"), true);
         while let Some(to_us) = scene.and_then(|scene| scene.clock.next_us) {
             scene = lab.handle(Command::Advance { to_us }).ok().and_then(Reply::into_scene);
