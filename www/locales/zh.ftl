@@ -84,6 +84,13 @@ share-link-words = 链接包含本次运行的全部事件，以及你正在查�
 share-copy = 复制
 copy-named = 复制：{ $what }
 share-step = 本步骤起点的链接
+share-embed = 把这次运行嵌入博客或课程页面
+share-pictures = 用于幻灯片的图片
+share-png = 舞台 PNG
+share-svg = 舞台 SVG
+share-gif = 动画 GIF
+share-drawing = 正在绘制…
+share-picture-failed = 无法生成图片。请检查网络连接后重试。
 share-file-needs-lesson = 本站没有这一课。链接里带有课程内容，运行记录里却没有，所以请一并发送课程文件（见“教学”）。
 share-copied = 已复制。
 share-by-hand = 浏览器阻止了复制。文本已选中，可以用键盘复制。
@@ -116,7 +123,6 @@ mode-auto-words = 事件按预定时间发生
 mode-manual = 手动
 mode-manual-words = 由你从所有可能的事件中挑选下一个
 details = 详情
-play-manual = 手动模式下时间静止。请选择一个事件，或切换到“自动”。
 actions-title = 现在可能发生什么
 actions-due = 预定事件，按时间先后排列
 actions-count = { $n } 个操作
@@ -132,8 +138,22 @@ settings = 设置
 
 # The sandbox
 sandbox = 沙盒
+sandbox-with-bug = { $protocol }（有缺陷）
+sandbox-restart = 从头开始
+sandbox-try = 集群已就绪。试试看：
+sandbox-try-leader = 发出一个请求，再按“播放”。然后让领导者崩溃，或者把它隔离，看看什么能保住。
+sandbox-tip = 选中一张卡片或一封信，还有更多操作。
+sandbox-holds = 所有保证都成立
+sandbox-broken = 你攻破了“{ $property }”
+sandbox-write = 写入 { $key } = { $value }
+sandbox-send = 发送“{ $request }”
+sandbox-split = 分区 { $few } | { $many }
+sandbox-heal = 修复网络
+sandbox-step = 单步
+sandbox-links = 切断或修复链路…
+sandbox-link-to = 到 { $node } 的链路：{ $action }
+sandbox-show-state = 查看它的状态
 setup = 配置
-sandbox-words = 这是你自己的集群，可以随意实验。点击节点、消息或链路，看看能做哪些操作。
 protocol = 协议
 servers = 服务器
 clients = 客户端
@@ -194,7 +214,6 @@ seed-wrong = 请输入 0 到 18446744073709551615 之间的整数。
 
 # Views and timeline
 views = 视图
-view-cluster = 集群
 view-picture = 图示
 picture-value = { $value }
 picture-final = 已确定
@@ -482,9 +501,6 @@ step-of = 第 { $step }/{ $of } 步
 keys-title = 键盘快捷键
 keys-run = 运行
 keys-page = 页面
-keys-stage = 舞台
-keys-message = 消息卡片
-keys-card = 打开节点或链路的卡片，可以看到对应的快捷键。
 key-play = 播放或暂停
 key-forward = 前进一个事件
 key-back = 后退一个事件
@@ -493,21 +509,15 @@ key-speed = 减速或加速
 key-tab = 移到下一个控件、节点或消息
 key-inspect = 查看节点状态
 key-manual = 切换手动和自动模式
-key-details = 显示或隐藏详情（课程中）
+key-details = 打开或关闭抽屉
 key-filter = 筛选事件
 key-why = 查看所选事件或当前事件的起因
 key-without = 查看所选故障或当前故障有没有影响
 key-keys = 显示本列表
-key-escape = 关闭对话框或卡片
-key-arrows = 移到另一个节点
-key-enter = 打开节点、消息或链路的卡片
-key-deliver = 立即送达
-key-drop = 丢弃
-key-duplicate = 重复
-key-delay = 延迟
+key-escape = 关闭对话框或抽屉，或取消选择
 help-title = 界面说明
 help-stage = 舞台
-help-stage-words = 圆圈是节点，连线是链路，线上的图形是传输中的消息。✕ 表示消息丢失。点击节点、消息或链路，看看能做哪些操作。
+help-stage-words = 卡片是节点，上面写着它保存的内容。信件是正在路上的消息。选中一张卡片或一封信，就能看到可以对它做什么。
 help-time = 时间
 help-time-words = 时间是模拟的，可以加速、停止或倒退。速度低于“实时”时，较长的等待会被缩短；每逢重要事件，播放还会稍作停顿，让你看清发生了什么。节点外的圆环表示下一个计时器还有多久到期。
 help-fault = 故障
@@ -525,71 +535,12 @@ help-property-words = 性质是协议做出的保证。页面会根据当前状�
 
 
 # Stage: nodes, messages, links
-stage-cluster = 集群：{ $nodes }
-stage-node = { $node } { $badge }，{ $caption }
-stage-node-title = { $node }，{ $caption }
 stage-clock-jump = 时钟 { $ms } ms
 stage-paused = 已暂停，但时钟仍在走
-stage-isolated = 已与其他所有节点隔离
 stage-down = 已崩溃
-stage-timer = { $timer ->
-    [valid] 有效期剩 { MS($us) }
-    [work] 还要工作 { MS($us) }
-    [use] { MS($us) } 后写入
-    [patience] { MS($us) } 后超时
-    [backoff] 退避 { MS($us) }
-    [period] { MS($us) } 后发 Ping
-    [give-up] { MS($us) } 后放弃
-    [lease] 租约剩 { MS($us) }
-    [promise] 承诺剩 { MS($us) }
-    [votes] { MS($us) } 后投票截止
-    [election] { MS($us) } 后选举
-    [heartbeat] { MS($us) } 后发心跳
-    [retry] { MS($us) } 后重试
-    [resend] { MS($us) } 后重发
-    [inquire] { MS($us) } 后询问
-    [rejoin] { MS($us) } 后重新加入
-    [failover] { MS($us) } 后故障转移
-    [decide] { MS($us) } 后确定领导者
-    [ping] { MS($us) } 后发 Ping
-    [arrival] { MS($us) } 后来用户
-    [breaker] { MS($us) } 后再试
-    [probe] { MS($us) } 后探测
-    [recovery] { MS($us) } 后恢复
-    [checkpoint] { MS($us) } 后做检查点
-    [restart] { MS($us) } 后恢复
-    [flush] { MS($us) } 后落盘
-    [backup] { MS($us) } 后派备份
-    [commit-wait] { MS($us) } 后提交可见
-    [cleanup] { MS($us) } 后清理
-    [resync] { MS($us) } 后重新同步
-   *[other] { $timer }：{ MS($us) } 后
-}
-stage-timer-for = 再等 { $node } { MS($us) }
-stage-timer-key = { MS($us) } 后过期
-stage-message = { $from } 发给 { $to } 的 { $name }，{ $fate }
-stage-flying = 传输中
-stage-reaches = { MS($us) } 后到达 { $node }
-stage-will-be-lost = 将会丢失：{ $why }
-stage-held = 等待中：{ $node } 已暂停
-stage-delivered = 刚刚送达
-stage-lost = { $name } 丢失
-stage-lost-why = 已丢失：{ $why }
 stage-link = { $a } 和 { $b } 之间的链路
 stage-link-cut = { $a } 和 { $b } 之间的链路，已双向切断
 stage-link-cut-from = 从 { $from } 到 { $to } 的链路已切断，反方向仍然畅通
-stage-cut = { $a }–{ $b } 已切断
-stage-cut-from = { $from } → { $to } 已切断
-stage-side = { $all } 台中的 { $count } 台
-stage-wall = 网络分区：重新连接 { $before } 与 { $after }
-stage-majority = 多数派 = { $all } 台中的 { $needed } 台
-stage-needed = 需要 { $all } 台中的 { $needed } 台
-stage-legend = 消息类型
-ballot-given = { $node } 已同意
-ballot-coming = { $node } 的回复正在传输
-ballot-open = { $node } 尚未回复
-ballot-refused = { $node } 已拒绝
-ballot-down = { $node } 已宕机
 
 # Stage: what you can do
 button-deliver = 立即送达
@@ -603,7 +554,6 @@ button-pause = 暂停
 button-resume = 恢复
 button-isolate = 隔离
 button-rejoin = 重新连接
-button-cross = 移到另一边
 button-fire = { $timer ->
     [election] 触发选举计时器
     [period] 触发周期计时器
@@ -634,14 +584,8 @@ button-cut = 双向切断
 button-cut-from = 只切断 { $from } → { $to }
 button-heal = 恢复网络
 card-message = { $from } 发给 { $to } 的 { $name }
-card-way = { $from } 发给 { $to }
-card-link = { $a } 和 { $b }
-card-delivered = 已在本事件中送达
-card-close = 关闭
 card-delay = 延迟的毫秒数
 card-delay-do = 延迟
-card-delay-unit = ms
-card-request = 发送请求
 
 task-steps = 步骤
 task-step = 第 { $number } 步
@@ -691,6 +635,25 @@ task-lessons = 全部课程
 # Searching every order of events for a run that breaks a property.
 search-open = 查找违例…
 search-ask = 查找违例
+ask-title = 这会发生吗？
+ask-words = 描述一种情形。搜索会尝试消息、超时和故障的每一种顺序，并给出到达这种情形的最短运行。
+ask-legend = 以下各项同时满足
+ask-truth = 成立或不成立
+ask-true = 成立：
+ask-false = 不成立：
+ask-predicate = 条件
+ask-value = 数字或取值
+ask-any = 任意
+ask-add = 添加条件
+ask-remove = 删除这个条件
+ask-limits = 修改限制。节点：{ $nodes } 个。请求：{ $requests } 个。允许：{ $faults }。
+ask-yes = 会，这种情形能够发生。
+ask-shortest = { $n ->
+    [0] 它在起点就已经成立。
+   *[other] 到达这种情形的最短运行有 { $n } 个动作。
+}
+ask-no = 不会。搜索试遍了这个集群在限制之内能到达的全部 { $n } 个状态。集群更大或故障更多时，仍有可能发生。
+ask-unknown = 在 { $depth } 个动作之内不会。搜索在 { $n } 个状态后停止，所以更长的运行仍有可能到达。
 search-words = 搜索程序会在下面限定的范围内，尝试消息、崩溃和超时的每一种先后顺序，找出违反性质的最短运行。搜索在后台进行，用的是与本页面相同的协议代码。
 search-title = 搜索
 search-close = 关闭结果
@@ -1504,8 +1467,6 @@ trend-latency = 延迟（毫秒）
 trend-p50 = p50
 trend-p99 = p99
 trends = 最近十秒
-queue-jobs = 任务：{ $length }，已拒绝：{ $lost }
-queue-users = 等待中：{ $length }，已放弃：{ $lost }
 
 ## Making a step from a run
 
@@ -1560,19 +1521,23 @@ grades-same-name = 另一份作业也署了这个姓名。
 
 map-path = 从这里开始
 map-path-about = 几节短课，不需要任何基础。
+map-invent = 亲手发明
+map-invent-about = 从最显而易见的方案开始。攻破它，加一条规则，再迎接下一次攻击，直到你造出真正的系统。
+map-title = 全部课程地图
+map-about = 选一个主题，看看它有哪些课。连线从一个主题通向以它为基础的主题。没有连线的主题可以直接学。
+map-here = 你在这里
+map-units = 主题
+map-tracks = 按兴趣筛选课程
+map-places = 其他页面
+map-incidents-more = 更多事故（{ $n }）
 map-incidents = 真实发生过的事故
 map-incidents-about = 亲手重现真实的故障和缺陷，再试试怎么修。
-map-search = 搜索课程
 map-all = 全部
 map-unit-count = { $done ->
     [0] { $all } 课
    *[other] 已学 { $done }/{ $all } 课
 }
 map-minutes = { $n } 分钟
-map-shown = { $n ->
-    [0] 没有符合条件的课程。请换个词试试。
-   *[other] { $n } 节课
-}
 stakes = 事关什么
 stake-broken = 出问题了！
 move-cut = 切断

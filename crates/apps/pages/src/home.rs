@@ -1,31 +1,32 @@
 //! The start page.
 
 use maud::{Markup, html};
-use quorum_lesson_core::{Unit, prose::plain};
+use quorum_lesson_core::{Summary, Unit, UnitMap, prose::plain};
 use quorum_protocol_list::family_of;
 use quorum_scene_core::{Text, i18n::known};
 
 use crate::{
     course::{Course, LessonText},
-    page::{Page, head, header, icon},
+    page::{Page, head, header_with},
 };
 
 pub fn page(course: &Course) -> anyhow::Result<Page> {
     let first = course.lessons.first();
+    let places = html! {
+        nav.places aria-label=(t!("map-places")) {
+            a href="#/sandbox" { (t!("sandbox")) }
+            a href="chapters/" { (t!("chapters")) }
+            a href="glossary/" { (t!("glossary")) }
+        }
+    };
     let body = html! {
         div.landing {
-            (header("./", None))
+            (header_with("./", None, &places))
             main {
                 (hero(course))
-                (path(course))
-                section.sec {
-                    div.head {
-                        h2 { (t!("lessons")) }
-                        @for (href, words) in [("chapters/", t!("chapters")), ("glossary/", t!("glossary"))] { a.more href=(href) { (words) (icon("send")) } }
-                    }
-                    div.finder {}
-                    div.tracks { @for listed in &course.curriculum.units { (unit(course, listed)) } }
-                }
+                (cards(course, "path", &course.curriculum.path, &t!("map-path"), &t!("map-path-about")))
+                (cards(course, "invent", &course.curriculum.invent, &t!("map-invent"), &t!("map-invent-about")))
+                section.sec { h2 { (t!("map-title")) } p.sub { (t!("map-about")) } div.finder {} (journey(course)) }
             }
             footer.page-foot { p { (t!("foot")) } }
         }
@@ -64,15 +65,15 @@ fn hero(course: &Course) -> Markup {
     }
 }
 
-fn path(course: &Course) -> Markup {
+fn cards(course: &Course, class: &str, lessons: &[String], title: &str, about: &str) -> Markup {
     html! {
-        @if !course.curriculum.path.is_empty() {
+        @if !lessons.is_empty() {
             section.sec {
-                h2 { (t!("map-path")) }
-                p.sub { (t!("map-path-about")) }
-                ol.path {
-                    @for text in course.find(&course.curriculum.path) {
-                        li { (picture(text)) h3 { (link(text)) } p.q { (plain(&text.prose.summary)) } (minutes(text)) }
+                h2 { (title) }
+                p.sub { (about) }
+                ol class=(class) {
+                    @for text in course.find(lessons) {
+                        li { (picture(text.lesson.picture.as_deref())) h3 { (link(text)) } p.q { (plain(&text.prose.summary)) } (minutes(text)) }
                     }
                 }
             }
@@ -80,23 +81,51 @@ fn path(course: &Course) -> Markup {
     }
 }
 
-fn unit(course: &Course, Unit { id, lessons }: &Unit) -> Markup {
-    let text = |end: &str| known(&Text::new(format!("unit-{id}{end}")));
+/// The map as a newcomer sees it.
+fn journey(course: &Course) -> Markup {
+    let summaries: Vec<Summary> = course.lessons.iter().map(|text| Summary::of(&text.lesson, &text.prose)).collect();
+    let (units, map) = (&course.curriculum.units, UnitMap::new(&course.curriculum, &Vec::from_iter(&summaries)));
     html! {
-        details.unit open[course.curriculum.units.first().is_some_and(|first| first.id == *id)] {
-            summary {
-                h3 { (text("").as_ref().unwrap_or(id)) }
-                span.m { (t!("map-unit-count", done = 0_u32, all = lessons.len())) }
+        div.journey {
+            div.stations style={ "--columns:" (map.columns) ";--rows:" (map.rows) } {
+                svg viewBox={ "0 0 " (100 * map.columns) " " (100 * map.rows) } preserveAspectRatio="none" aria-hidden="true" {
+                    @for (to, station) in map.stations.iter().enumerate() {
+                        @for from in &station.after { path d=(map.line(*from, to)) {} }
+                    }
+                }
+                @for (station, listed) in map.stations.iter().zip(units) {
+                    span style={ "grid-area:" (station.row + 1) "/" (station.column + 1) } {
+                        (picture(station.picture.as_deref()))
+                        b { (title(listed).split(':').next().unwrap_or_default()) }
+                    }
+                }
             }
-            p.about { (text("-about").unwrap_or_default()) }
-            ol { @for text in course.find(lessons) { li.track { (picture(text)) h4 { (link(text)) } (minutes(text)) } } }
+            div.units { @for (index, listed) in units.iter().enumerate() { (unit(course, listed, index == 0)) } }
         }
     }
 }
 
-fn picture(text: &LessonText) -> Markup {
-    let name = text.lesson.picture.as_deref().unwrap_or("book");
-    html! { svg.art viewBox="0 0 48 48" aria-hidden="true" { use href={ "#p-" (name) } {} } }
+fn title(Unit { id, .. }: &Unit) -> String {
+    known(&Text::new(format!("unit-{id}"))).unwrap_or_else(|| id.clone())
+}
+
+fn unit(course: &Course, listed: &Unit, is_open: bool) -> Markup {
+    html! {
+        section.unit hidden[!is_open] {
+            h3 { (title(listed)) }
+            p.about { (known(&Text::new(format!("unit-{}-about", listed.id))).unwrap_or_default()) }
+            p.m { (t!("map-unit-count", done = 0_u32, all = listed.lessons.len())) }
+            ol {
+                @for text in course.find(&listed.lessons) {
+                    li.track { (picture(text.lesson.picture.as_deref())) h4 { (link(text)) } (minutes(text)) }
+                }
+            }
+        }
+    }
+}
+
+fn picture(name: Option<&str>) -> Markup {
+    html! { svg.art viewBox="0 0 48 48" aria-hidden="true" { use href={ "#p-" (name.unwrap_or("book")) } {} } }
 }
 
 fn link(text: &LessonText) -> Markup {

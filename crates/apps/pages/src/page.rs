@@ -44,6 +44,11 @@ pub fn head(title: &str, description: &str) -> String {
 
 /// The bar at the top. `root` leads to the start page, and `crumb` is the page's name with a detail.
 pub fn header(root: &str, crumb: Option<(&str, &str)>) -> Markup {
+    header_with(root, crumb, &html! {})
+}
+
+/// The same with the page's own links.
+pub fn header_with(root: &str, crumb: Option<(&str, &str)>, links: &Markup) -> Markup {
     html! {
         header.top {
             a.brand href=(root) {
@@ -54,15 +59,16 @@ pub fn header(root: &str, crumb: Option<(&str, &str)>) -> Markup {
             @if let Some((name, detail)) = crumb {
                 div.crumbs { span.sep.wide-only aria-hidden="true" { "/" } b { (name) } small { (detail) } }
             }
+            span.push {}
+            (links)
             (search_field())
         }
     }
 }
 
-/// The site search's input, at the far end of a header.
+/// The site search's input.
 pub fn search_field() -> Markup {
     html! {
-        span.push {}
         label.site-search {
             (icon("search"))
             input type="search" data-site-search="" placeholder=(t!("site-search")) aria-label=(t!("site-search"));

@@ -102,15 +102,7 @@ export const copy = async text => navigator.clipboard.writeText(text);
 // Stores the recording that the error screen offers to save if the engine breaks.
 export const keep = json => { window.quorumBlackBox = json; };
 
-function save(name, file) {
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(file);
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-}
-
-export const save_text = (name, text) => save(name, new Blob([text], { type: "application/octet-stream" }));
+export const save_text = (name, text) => quorumDownload(name, new Blob([text], { type: "application/octet-stream" }));
 
 // The styles that a drawing needs outside of the page. A child inherits all of them but the last two.
 const INHERITED = ["color", "fill", "stroke", "stroke-width", "stroke-opacity", "stroke-dasharray", "stroke-linecap", "stroke-linejoin",
@@ -182,7 +174,7 @@ function diagram(area) {
 export async function save_diagram(area, name, as_picture) {
   const drawing = diagram(area);
   const file = new Blob([new XMLSerializer().serializeToString(drawing)], { type: "image/svg+xml" });
-  if (!as_picture) return save(`${name}.svg`, file);
+  if (!as_picture) return quorumDownload(`${name}.svg`, file);
   const image = new Image();
   image.src = URL.createObjectURL(file);
   await image.decode();
@@ -191,64 +183,8 @@ export async function save_diagram(area, name, as_picture) {
   canvas.height = drawing.getAttribute("height") * scale;
   canvas.getContext("2d").drawImage(image, 0, 0, canvas.width, canvas.height);
   URL.revokeObjectURL(image.src);
-  canvas.toBlob(picture => save(`${name}.png`, picture), "image/png");
+  canvas.toBlob(picture => quorumDownload(`${name}.png`, picture), "image/png");
 }
-
-// The width and height of a glyph's stamp, in CSS pixels.
-const STAMP_SIZE = 24;
-const stamps = new Map(), dark = matchMedia("(prefers-color-scheme: dark)");
-
-// Paints a glyph from the page's sprite on a small canvas, so that it looks as it does in the drawing.
-function make_stamp(glyph, tone) {
-  const probe = document.body.appendChild(Object.assign(document.createElement("i"), { className: tone }));
-  const color = value => { probe.style.color = value.replace("currentColor", "var(--tone)").replace("none", "transparent"); return getComputedStyle(probe).color; };
-  const size = Math.ceil(STAMP_SIZE * devicePixelRatio), stamp = new OffscreenCanvas(size, size), pen = stamp.getContext("2d");
-  pen.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, size / 2, size / 2);
-  pen.fillStyle = color("var(--surface)");
-  pen.arc(0, 0, STAMP_SIZE / 2, 0, 2 * Math.PI);
-  pen.fill();
-  pen.scale(1.1, 1.1);
-  pen.lineCap = pen.lineJoin = "round";
-  for (const shape of document.querySelector(glyph).children) {
-    const get = name => shape.getAttribute(name), path = new Path2D(get("d") ?? "");
-    if (shape.tagName === "circle") path.arc(0, 0, get("r"), 0, 2 * Math.PI);
-    if (shape.tagName === "rect") path.roundRect(...["x", "y", "width", "height", "rx"].map(get).map(Number));
-    Object.assign(pen, { fillStyle: color(get("fill") ?? "none"), strokeStyle: color(get("stroke") ?? "none"), lineWidth: get("stroke-width") });
-    pen.fill(path);
-    pen.stroke(path);
-  }
-  probe.remove();
-  return stamp.transferToImageBitmap();
-}
-
-export function clear_canvas(canvas, ...size) {
-  const [width, height] = size.map(length => Math.round(length * devicePixelRatio));
-  if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
-  canvas.getContext("2d").clearRect(0, 0, width, height);
-  canvas.stamped = [];
-}
-
-export function stamp_glyph(canvas, glyph, tone, is_faded, coordinates) {
-  const ratio = devicePixelRatio, key = [glyph, tone, ratio, dark.matches, document.documentElement.dataset.theme].join();
-  if (!stamps.has(key)) stamps.set(key, make_stamp(glyph, tone));
-  const stamp = stamps.get(key), half = stamp.width / 2, pen = canvas.getContext("2d");
-  pen.globalAlpha = is_faded ? 0.45 : 1;
-  // Copying to whole pixels is faster, and keeps the glyphs sharp.
-  const corner = at => Math.round(coordinates[at] * ratio - half);
-  for (let at = 0; at < coordinates.length; at += 2) pen.drawImage(stamp, corner(at), corner(at + 1));
-  canvas.stamped.push([glyph, tone, is_faded, coordinates.slice()]);
-}
-
-// Nothing is painted while Play rests, so a new theme has to paint the same glyphs again.
-function stamp_again() {
-  for (const canvas of document.querySelectorAll(".swarm")) {
-    const { stamped = [], width, height } = canvas;
-    clear_canvas(canvas, width / devicePixelRatio, height / devicePixelRatio);
-    for (const group of stamped) stamp_glyph(canvas, ...group);
-  }
-}
-dark.onchange = stamp_again;
-new MutationObserver(stamp_again).observe(document.documentElement, { attributeFilter: ["data-theme"] });
 
 let ruler;
 

@@ -7,7 +7,7 @@ use wasm_bindgen::{JsCast, JsValue, closure::Closure, prelude::wasm_bindgen};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, Element, FileList};
 
-pub use script::{char_width, clear_canvas, keep_in_view, select_text, show_fault, stamp_glyph};
+pub use script::{char_width, keep_in_view, select_text, show_fault};
 
 mod script {
     use js_sys::Promise;
@@ -28,10 +28,6 @@ mod script {
         pub fn copy(text: &str) -> Promise;
         /// The width of a character in the page's font, in pixels.
         pub fn char_width(character: char, size: f64, bold: bool) -> f64;
-        /// Empties a canvas, and gives it this size in CSS pixels.
-        pub fn clear_canvas(canvas: &web_sys::Node, width: f64, height: f64);
-        /// Paints a glyph at each of these points: x, y, x, y, …. `glyph` selects it in the sprite, and `tone` is its class.
-        pub fn stamp_glyph(canvas: &web_sys::Node, glyph: &str, tone: &str, is_faded: bool, coordinates: &[f64]);
         pub fn keep(json: &str);
         /// Focuses a text field and selects its content.
         pub fn select_text(field: Option<web_sys::Node>);

@@ -8,7 +8,7 @@ use quorum_scene_core::{
     Fate, FlightView, LessonView, OpenView, PictureView, PuzzleOutcome, PuzzleView, Scene, TaskView, ViewBody,
 };
 
-use crate::{stage_props::Selection, t};
+use crate::{stage::Selection, t};
 
 pub const MESSAGE_VERBS: [&str; 4] = ["drop", "duplicate", "delay", "deliver"];
 
@@ -26,11 +26,6 @@ pub fn puzzle_of(scene: &Scene) -> Option<&PuzzleView> {
 pub fn picture_of(scene: &Scene) -> Option<(&OpenView, &PictureView)> {
     let view = scene.view.as_ref()?;
     if let ViewBody::Picture(picture) = &view.body { Some((view, picture)) } else { None }
-}
-
-/// Whether the open view shows the nodes and their messages.
-pub fn has_stage(scene: &Scene) -> bool {
-    scene.view.is_none() || picture_of(scene).is_some()
 }
 
 /// Whether the learner makes moves in this step, but time doesn't wait for them as in a puzzle.
@@ -81,7 +76,7 @@ pub fn can_move(scene: &Scene) -> bool {
 
 /// Whether the learner has a move left on a message.
 pub fn can_move_letters(scene: &Scene) -> bool {
-    let is_their_turn = scene.lesson.as_ref().is_some_and(|lesson| lesson.puzzle.is_some() || is_free_play(lesson));
+    let is_their_turn = scene.lesson.as_ref().is_none_or(|lesson| lesson.puzzle.is_some() || is_free_play(lesson));
     is_their_turn && MESSAGE_VERBS.iter().any(|verb| allows(allowed_verbs(scene), verb))
 }
 

@@ -22,7 +22,6 @@ mod search;
 mod setup;
 mod site;
 mod stage;
-mod stage_props;
 mod state;
 mod teach;
 mod typography;

@@ -11,6 +11,8 @@ pub enum Layout {
     Embed,
     /// The same with only one step.
     EmbedStep,
+    /// The same with only a shared run, which the reader can play but not change.
+    EmbedRun,
     /// Next to the editor. As in a lecture, all steps are open and no progress is saved. It has no address.
     Preview,
     /// All steps on paper.
@@ -20,16 +22,17 @@ pub enum Layout {
 }
 
 impl Layout {
-    const NAMED: [(Self, &str); 5] = [
+    const NAMED: [(Self, &str); 6] = [
         (Self::Lecture, "lecture"),
         (Self::Embed, "embed"),
         (Self::EmbedStep, "embed-step"),
+        (Self::EmbedRun, "embed-run"),
         (Self::Handout, "handout"),
         (Self::AnswerKey, "answer-key"),
     ];
 
     pub fn is_embedded(self) -> bool {
-        matches!(self, Self::Embed | Self::EmbedStep)
+        matches!(self, Self::Embed | Self::EmbedStep | Self::EmbedRun)
     }
 
     /// Whether a teacher is looking at the lesson, so that nothing counts as a learner's work.

@@ -54,6 +54,19 @@ export const has_update = () => Boolean(site.offline?.outdated);
 export const download_all = () => { site.offline.downloadAll(); };
 export const share_translation = text => window.quorumTranslate(text);
 
+const stage = () => document.querySelector(".scene");
+const exporter = () => import(`${site.programs}stage-export.js`);
+export const has_stage = () => stage() !== null;
+/** @param {string} name @param {"png" | "svg"} format */
+export const save_stage = async (name, format) => quorumDownload(name, await (await exporter()).picture(stage(), format));
+
+export async function film_stage() {
+  const film = new (await exporter()).Film(stage());
+  // Yew can run effects one frame after their render.
+  const drawn = () => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)));
+  return { add: ms => drawn().then(() => film.add(ms)), save: name => quorumDownload(name, film.finish()) };
+}
+
 // Loads `www/workshop` and draws it into `root`. Returns a function that removes it. `handle` is in `lesson/workshop.rs`.
 export function open_workshop(root, lesson, step, shared, isHosted, failed, handle) {
   let isOpen = true;

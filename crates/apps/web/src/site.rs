@@ -40,6 +40,17 @@ extern "C" {
         failed: &str,
         handle: &JsValue,
     ) -> Function;
+    pub fn has_stage() -> bool;
+    /// Downloads the stage as a `png` or an `svg` file.
+    pub fn save_stage(name: &str, format: &str) -> Promise;
+    /// Resolves to a [`Film`] without frames.
+    pub fn film_stage() -> Promise;
+    pub type Film;
+    /// Adds the stage as a frame, once the page has drawn its last scene.
+    #[wasm_bindgen(method)]
+    pub fn add(this: &Film, ms: u32) -> Promise;
+    #[wasm_bindgen(method)]
+    pub fn save(this: &Film, name: &str);
     /// Passes a Fluent file to `www/index.html`, which has to show its messages even if this program breaks.
     pub fn share_translation(text: &str);
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use quorum_scene_core::{Problem, Scene};
 use yew::Reducible;
 
-use crate::{controls::is_real_time, stage_props::Selection};
+use crate::{controls::is_real_time, stage::Selection};
 
 /// The speeds that the reader can choose, in virtual seconds per second. The last two are real time, and faster.
 pub const SPEEDS: [f64; 7] = [0.0125, 0.025, SPEED_START, 0.1, SPEED_HURRIED, REAL_TIME, 4.0];
@@ -40,7 +40,7 @@ pub enum Motion {
     Fast,
 }
 
-/// Which pane a narrow screen shows.
+/// Which pane of a lab a narrow screen shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pane {
     /// The lesson.
@@ -49,15 +49,15 @@ pub enum Pane {
     Code,
     /// The stage.
     Stage,
-    /// The inspector.
-    Inspector,
 }
 
-/// A part of a lesson's drawer.
+/// A part of the drawer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
     /// The rules that the learner has invented.
     Protocol,
+    /// The sandbox's form.
+    Setup,
     Rules,
     Story,
     State,
@@ -75,6 +75,8 @@ pub enum Dialog {
     Share,
     /// The search for violations.
     Search,
+    /// The search for a run in which a condition is true.
+    Ask,
     /// The tools for instructors.
     Teach,
     /// The lesson check.
@@ -105,7 +107,7 @@ pub struct AppState {
     pub dialog: Option<Dialog>,
     /// The pane that a narrow screen shows.
     pub pane: Pane,
-    /// Whether the reader has opened a lesson's drawer.
+    /// Whether the reader has opened the drawer.
     pub details: bool,
     /// The part of it that they've chosen.
     pub tab: Option<Tab>,
@@ -120,14 +122,14 @@ impl AppState {
         }
     }
 
-    /// Whether the run's details are shown. A lesson shows them on request, or when the reader asked why something happened.
+    /// Whether the run's details are shown. The drawer has them on request, or when the reader asked why something happened.
     pub fn shows_details(&self) -> bool {
         self.wants_details() || self.scene.as_ref().is_some_and(|scene| scene.why.is_some() || scene.without.is_some())
     }
 
     /// Whether the details would be shown without an open answer.
     pub fn wants_details(&self) -> bool {
-        self.scene.as_ref().is_some_and(|scene| scene.lesson.is_none() || self.details)
+        self.scene.is_some() && self.details
     }
 }
 
@@ -171,7 +173,7 @@ pub enum AppAction {
     Show(Pane),
     /// Shows or hides the details, on screens of any width.
     Details(bool),
-    /// Opens a lesson's drawer at this part.
+    /// Opens the drawer at this part.
     Tab(Tab),
 }
 
@@ -219,7 +221,6 @@ fn still_exists(selected: &Selection, scene: &Scene) -> bool {
     match selected {
         Selection::Node(id) => scene.nodes.iter().any(|node| node.id == *id),
         Selection::Message(id) => scene.flights.iter().any(|flight| flight.id == *id),
-        Selection::Link(a, b) => scene.links.iter().any(|link| (link.a, link.b) == (*a, *b)),
     }
 }
 

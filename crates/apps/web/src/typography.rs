@@ -21,11 +21,6 @@ pub fn word_count(text: &str) -> usize {
     text.split(|c| c == ' ' || is_wide(c)).filter(|word| !word.is_empty()).count() + wide * 2 / 3
 }
 
-/// Splits a short label after spaces and Chinese commas, so that no word is split.
-pub fn phrases(text: &str) -> impl Iterator<Item = &str> {
-    text.split_inclusive([' ', '，', '、', '；', '：'])
-}
-
 /// Removes each space between two Chinese characters. A template has spaces around a name, which only a Latin one needs.
 pub fn without_chinese_gaps(text: &str) -> String {
     // Korean comes later in Unicode, and has spaces between its words.

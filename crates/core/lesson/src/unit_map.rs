@@ -10,7 +10,9 @@ const COLUMNS_MIN: usize = 4;
 /// A unit's place on the map.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Station {
+    /// From the left, starting at 0.
     pub column: usize,
+    /// From the top, starting at 0.
     pub row: usize,
     /// The indices of the units that it builds on directly.
     pub after: Vec<usize>,
@@ -18,11 +20,14 @@ pub struct Station {
     pub picture: Option<String>,
 }
 
-/// The stations are in the order of the units. Units without any line are in rows of their own, at the bottom.
+/// The map. Units without any line are in rows of their own, at the bottom.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct UnitMap {
+    /// In the order of the units.
     pub stations: Vec<Station>,
+    /// The number of columns.
     pub columns: usize,
+    /// The number of rows.
     pub rows: usize,
 }
 

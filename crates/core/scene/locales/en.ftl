@@ -87,6 +87,13 @@ share-link-words = Anyone who opens the link to this run sees all the same event
 share-copy = Copy
 copy-named = Copy: { $what }
 share-step = Link to the start of this step
+share-embed = Embed this run in a blog or a course page
+share-pictures = Pictures for slides
+share-png = Stage as PNG
+share-svg = Stage as SVG
+share-gif = Animation as GIF
+share-drawing = Drawing…
+share-picture-failed = The picture couldn’t be made. Check your connection, and try again.
 share-file-needs-lesson = This lesson isn’t on this site. The links contain the lesson, but the recording doesn’t. If you send the recording, also send the lesson’s file (download it under Teach).
 share-copied = Copied.
 share-by-hand = Your browser blocked copying. The text is selected, so you can copy it with your keyboard.
@@ -118,7 +125,6 @@ mode-auto-words = Events happen at their scheduled times
 mode-manual = Manual
 mode-manual-words = You choose each event from everything that can happen next
 details = Details
-play-manual = Time is stopped in manual mode. Choose an event, or switch to Auto.
 actions-title = What can happen now
 actions-due = Scheduled, soonest first
 actions-count = { $n ->
@@ -140,8 +146,22 @@ settings = Settings
 
 # The sandbox
 sandbox = Sandbox
+sandbox-with-bug = { $protocol }, with a bug
+sandbox-restart = Start from the beginning
+sandbox-try = Your cluster is ready. Try this:
+sandbox-try-leader = Send a request, and press Play. Then crash or isolate the leader, and see what survives.
+sandbox-tip = Choose a card or a letter to get more moves.
+sandbox-holds = Every guarantee holds
+sandbox-broken = You broke “{ $property }”
+sandbox-write = Write { $key } = { $value }
+sandbox-send = Send “{ $request }”
+sandbox-split = Split { $few } | { $many }
+sandbox-heal = Heal the network
+sandbox-step = Step
+sandbox-links = Cut or heal a link…
+sandbox-link-to = Link to { $node }: { $action }
+sandbox-show-state = Show its state
 setup = Setup
-sandbox-words = Your own cluster to experiment with. Click a node, a message or a link to see what you can do to it.
 protocol = Protocol
 servers = Servers
 clients = Clients
@@ -202,7 +222,6 @@ seed-wrong = Enter a whole number from 0 to 18446744073709551615.
 
 # Views and timeline
 views = Views
-view-cluster = Cluster
 view-picture = Picture
 picture-value = { $value }
 picture-final = final
@@ -488,9 +507,6 @@ step-of = step { $step } of { $of }
 keys-title = Keyboard shortcuts
 keys-run = The run
 keys-page = The page
-keys-stage = The stage
-keys-message = Message card
-keys-card = To see the shortcuts for a node or a link, open its card.
 key-play = play or pause
 key-forward = go forward one event
 key-back = go back one event
@@ -499,21 +515,15 @@ key-speed = play slower or faster
 key-tab = go to the next control, node or message
 key-inspect = inspect a node
 key-manual = switch between manual and auto mode
-key-details = show or hide the details (in lessons)
+key-details = open or close the drawer
 key-filter = filter the events
 key-why = ask why the selected or current event happened
 key-without = ask whether the selected or current fault mattered
 key-keys = show this list
-key-escape = close the open dialog or card
-key-arrows = move to another node
-key-enter = open a card with actions for the selected node, message or link
-key-deliver = deliver now
-key-drop = drop
-key-duplicate = duplicate
-key-delay = delay
+key-escape = close the dialog or the drawer, or clear the selection
 help-title = How to read this screen
 help-stage = The stage
-help-stage-words = Circles are nodes, lines are links, and the shapes on the lines are messages in transit. A ✕ marks a lost message. Click a node, a message or a link to see what you can do to it.
+help-stage-words = Cards are nodes, and show what each one holds. Letters are messages on their way. Choose a card or a letter to see everything that you can do to it.
 help-time = Time
 help-time-words = Time is simulated: you can speed it up, stop it or go back. At speeds below “Real time”, long waits are shortened, and the run pauses after important events so that you can read what happened. The ring around a node shows the time until its next timer expires.
 help-fault = Faults
@@ -531,53 +541,12 @@ help-property-words = Properties are the protocol’s guarantees. You can see wh
 
 
 # Stage: nodes, messages, links
-stage-cluster = Cluster: { $nodes }
-stage-node = { $node } { $badge }, { $caption }
-stage-node-title = { $node }, { $caption }
 stage-clock-jump = clock { $ms } ms
 stage-paused = paused, but its clock keeps running
-stage-isolated = isolated from all other nodes
 stage-down = crashed
-stage-timer = { $timer ->
-    [valid] valid for { MS($us) }
-    [work] works for { MS($us) }
-    [use] writes in { MS($us) }
-    [patience] timeout in { MS($us) }
-    [backoff] backs off for { MS($us) }
-    [period] next ping in { MS($us) }
-    [give-up] gives up in { MS($us) }
-    [lease] lease: { MS($us) } left
-    [promise] promise: { MS($us) } left
-    [votes] votes due in { MS($us) }
-    [arrival] next user in { MS($us) }
-    [breaker] tries again in { MS($us) }
-   *[other] { $timer } in { MS($us) }
-}
-stage-timer-for = waits { MS($us) } for { $node }
-stage-timer-key = expires in { MS($us) }
-stage-message = { $name } from { $from } to { $to }, { $fate }
-stage-flying = in transit
-stage-reaches = reaches { $node } in { MS($us) }
-stage-will-be-lost = will be lost: { $why }
-stage-held = waiting: { $node } is paused
-stage-delivered = delivered just now
-stage-lost = { $name } lost
-stage-lost-why = lost: { $why }
 stage-link = link between { $a } and { $b }
 stage-link-cut = link between { $a } and { $b }, cut in both directions
 stage-link-cut-from = link cut from { $from } to { $to }, but not in the other direction
-stage-cut = { $a }–{ $b } cut
-stage-cut-from = { $from } → { $to } cut
-stage-side = { $count } of { $all } servers
-stage-wall = Network partition: reconnect { $before } to { $after }
-stage-majority = majority = { $needed } of { $all }
-stage-needed = needed: { $needed } of { $all }
-stage-legend = Message kinds
-ballot-given = { $node } answered yes
-ballot-coming = { $node }’s answer is in transit
-ballot-open = { $node } hasn’t answered yet
-ballot-refused = { $node } answered no
-ballot-down = { $node } is down
 
 # Stage: what you can do
 button-deliver = Deliver now
@@ -591,21 +560,14 @@ button-pause = Pause
 button-resume = Resume
 button-isolate = Isolate
 button-rejoin = Reconnect
-button-cross = Move to the other side
 button-fire = Fire { $timer } timer
 button-clock-back = Set clock back { $ms } ms
 button-cut = Cut both directions
 button-cut-from = Cut only { $from } → { $to }
 button-heal = Heal
 card-message = { $name } from { $from } to { $to }
-card-way = { $from } to { $to }
-card-link = { $a } and { $b }
-card-delivered = delivered by this event
-card-close = Close
 card-delay = Delay in milliseconds
 card-delay-do = Delay
-card-delay-unit = ms
-card-request = Send request
 
 task-steps = Steps
 task-step = Step { $number }
@@ -658,6 +620,26 @@ task-lessons = All lessons
 # Searching every order of events for a run that breaks a property.
 search-open = Find a violation…
 search-ask = Find a violation
+ask-title = Can this happen?
+ask-words = Describe a situation. The search tries every order of messages, timeouts and faults, and shows you the shortest run that gets there.
+ask-legend = All of these at the same moment
+ask-truth = True or false
+ask-true = True:
+ask-false = False:
+ask-predicate = Condition
+ask-value = number or value
+ask-any = any
+ask-add = Add a condition
+ask-remove = Remove this condition
+ask-limits = Change the limits. Nodes: { $nodes }. Requests: { $requests }. Allowed: { $faults }.
+ask-yes = Yes, this can happen.
+ask-shortest = { $n ->
+    [0] It’s already true at the start.
+    [one] One action is enough.
+   *[other] The shortest run that gets there has { $n } actions.
+}
+ask-no = No. The search tried all { $n } states that this cluster can reach within the limits. A larger cluster or more faults could still get there.
+ask-unknown = Not in { $depth } actions or fewer. The search stopped after { $n } states, so a longer run could still get there.
 search-words = The search tries every order of messages, crashes and timeouts (within the limits below) to find the shortest run that breaks a property. It works in the background, and uses the same protocol code as your own runs.
 search-title = Search
 search-close = Close the result
@@ -919,9 +901,17 @@ review-run = Run this code
 
 map-path = Start here
 map-path-about = A few short lessons. You don’t need to know anything yet.
+map-invent = Invent it yourself
+map-invent-about = Start with the obvious solution. Break it, add a rule, and meet the next attack, until you’ve built the real thing.
+map-title = The whole map
+map-about = Choose a topic to see its lessons. A line leads from a topic to those that build on it. Topics without a line need nothing else.
+map-here = You’re here
+map-units = Topics
+map-tracks = Show the lessons for one interest
+map-places = Other pages
+map-incidents-more = More incidents ({ $n })
 map-incidents = It really happened
 map-incidents-about = Cause a real outage or bug yourself, and then try the fix.
-map-search = Search lessons
 map-all = All
 map-unit-count = { $done ->
     [0] { $all ->
@@ -931,11 +921,6 @@ map-unit-count = { $done ->
    *[other] { $done } of { $all } done
 }
 map-minutes = { $n } min
-map-shown = { $n ->
-    [0] No lesson matches. Try another word.
-    [one] One lesson
-   *[other] { $n } lessons
-}
 stakes = What’s at stake
 stake-broken = Broken!
 move-cut = Cut

@@ -303,5 +303,3 @@ trend-latency = Latency (ms)
 trend-p50 = p50
 trend-p99 = p99
 trends = The last ten seconds
-queue-jobs = jobs: { $length }, rejected: { $lost }
-queue-users = waiting: { $length }, gave up: { $lost }

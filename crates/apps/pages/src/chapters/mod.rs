@@ -71,6 +71,7 @@ fn page(language: &str, path: &str, (title, summary): (&str, &str), main: &Marku
         header {
             a.brand href=(root) { svg viewBox="0 0 22 22" aria-hidden="true" { use href="#logo" {} } (t!("brand")) }
             a href={ (root) (folder(language)) } { (t!("chapters")) }
+            span.push {}
             (search_field())
             @for (code, name) in LANGUAGES.iter().filter(|(code, _)| *code != language) {
                 a.language href={ (root) (folder(code)) (path) } lang=(code) hreflang=(code) { (name) }

@@ -9,7 +9,6 @@ use yew::{AttrValue, Callback, Html, InputEvent, Properties, TargetCast, compone
 use crate::{
     hooks::move_focus,
     primitives::{draw_event, draw_icon},
-    stage_props::Selection,
     t,
 };
 
@@ -26,8 +25,6 @@ pub struct ActionsProps {
     pub clock_faults: u32,
     /// Performs the action with this label.
     pub on_action: Callback<String>,
-    /// Highlights the message, link or node that an action is about, while its row has the pointer or the focus.
-    pub on_point: Callback<Option<Selection>>,
 }
 
 #[component]
@@ -62,7 +59,7 @@ pub fn Actions(props: &ActionsProps) -> Html {
             let (entry, label) = (entry.clone(), action.label.clone());
             Callback::from(move |()| entry.set((label.clone(), place)))
         };
-        row(action, place == entry_place, enter, props.on_action.clone(), &props.on_point)
+        row(action, place == entry_place, enter, props.on_action.clone())
     };
     let on_arrow_key = {
         let list = list.clone();
@@ -85,7 +82,7 @@ pub fn Actions(props: &ActionsProps) -> Html {
                     </label>
                 }
             </h2>
-            <div class="action-groups" ref={list} onkeydown={on_arrow_key} onmouseleave={props.on_point.reform(|_| None)}>
+            <div class="action-groups" ref={list} onkeydown={on_arrow_key}>
                 { for groups.iter().map(|(group, members)| html! {
                     <div class="action-group" key={group.key()} role="group" aria-label={group.words()} data-group={group.key()}>
                         <h3>{ group.words() }</h3>
@@ -158,13 +155,7 @@ fn groups<'a>(actions: &[&'a ActionView]) -> Vec<(Group, Vec<&'a ActionView>)> {
     groups
 }
 
-fn row(
-    action: &ActionView,
-    entry: bool,
-    enter: Callback<()>,
-    on_action: Callback<String>,
-    on_point: &Callback<Option<Selection>>,
-) -> Html {
+fn row(action: &ActionView, entry: bool, enter: Callback<()>, on_action: Callback<String>) -> Html {
     let (class, why) = match &action.availability {
         Availability::Yes => ("action", None),
         Availability::ClockFault => ("action early", Some(t!("action-early"))),
@@ -177,22 +168,9 @@ fn row(
             on_action.emit(label.clone());
         }
     };
-    let about = about(action);
-    let over = {
-        let about = about.clone();
-        on_point.reform(move |_| about.clone())
-    };
-    let focused = {
-        let on_point = on_point.clone();
-        move |_| {
-            enter.emit(());
-            on_point.emit(about.clone());
-        }
-    };
     html! {
         <button key={action.label.clone()} {class} tabindex={if entry { "0" } else { "-1" }} data-choice={action.label.clone()}
-            aria-disabled={forbidden.then_some("true")} {onclick}
-            onmouseenter={over} onfocus={focused} onblur={on_point.reform(|_| None)}>
+            aria-disabled={forbidden.then_some("true")} {onclick} onfocus={enter.reform(|_| ())}>
             { draw_event(action.icon, action.look) }
             <span class="label">{ words(action) }</span>
             if let Some(due) = action.due_us.filter(|_| !forbidden) { <time>{ t!("elapsed-s", us = due) }</time> }
@@ -204,20 +182,6 @@ fn row(
 /// The text of an action in the list.
 fn words(action: &ActionView) -> String {
     action.words.as_ref().map_or_else(|| action.label.clone(), say)
-}
-
-/// The message, link or node that an action is about.
-fn about(action: &ActionView) -> Option<Selection> {
-    let mut words = action.label.split(' ').skip(1);
-    let first = words.next()?;
-    if let (true, Some(name)) = (first.contains('>'), words.next()) {
-        return Some(Selection::Message(format!("{first} {name}")));
-    }
-    let ends = first.split_once('|').or_else(|| first.split_once('>'));
-    if let Some((a, b)) = ends.and_then(|(a, b)| Some((a.parse::<NodeId>().ok()?, b.parse::<NodeId>().ok()?))) {
-        return Some(Selection::Link(a.min(b), a.max(b)));
-    }
-    action.node.or_else(|| first.parse().ok()).map(Selection::Node)
 }
 
 #[cfg(test)]
@@ -236,22 +200,6 @@ mod tests {
             due_us: None,
             availability: Availability::Yes,
             rare: false,
-        }
-    }
-
-    #[test]
-    fn an_action_points_at_what_it_is_about() {
-        let (n1, n2) = (NodeId::server(1), NodeId::server(2));
-        let cases = [
-            ("deliver n1>n2 Vote#1", Some(n2), Selection::Message("n1>n2 Vote#1".to_owned())),
-            ("delay n1>n2 Vote#1 50ms", Some(n2), Selection::Message("n1>n2 Vote#1".to_owned())),
-            ("cut n2>n1", None, Selection::Link(n1, n2)),
-            ("heal n1|n2", None, Selection::Link(n1, n2)),
-            ("fire n1 election", Some(n1), Selection::Node(n1)),
-            ("isolate n2", Some(n2), Selection::Node(n2)),
-        ];
-        for (label, node, expected) in cases {
-            assert_eq!(about(&action(label, node)), Some(expected), "{label}");
         }
     }
 

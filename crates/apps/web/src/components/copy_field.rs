@@ -55,6 +55,14 @@ pub fn CopyField(props: &CopyFieldProps) -> Html {
     }
 }
 
+/// The HTML that shows a page of the site in another site.
+pub fn embed_code(link: &str, title: &str) -> String {
+    let title = title.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
+    format!(
+        r#"<iframe src="{link}" title="{title}" width="800" height="640" style="max-width:100%;border:1px solid #ccc" allow="clipboard-write"></iframe>"#
+    )
+}
+
 /// A link to copy, with a warning if it's too long for some apps.
 pub fn link_field(name: &'static str, label: String, link: String) -> Html {
     let length = link.len();

@@ -34,6 +34,8 @@ pub fn keys_dialog(is_lecture: bool, on_close: &Callback<()>) -> Html {
                         { keys(&["Y"], t!("key-why")) }
                         { keys(&["O"], t!("key-without")) }
                     </dl>
+                </section>
+                <section>
                     <h3>{ t!("keys-page") }</h3>
                     <dl>
                         { keys(&["Tab"], t!("key-tab")) }
@@ -42,21 +44,6 @@ pub fn keys_dialog(is_lecture: bool, on_close: &Callback<()>) -> Html {
                         { keys(&["?"], t!("key-keys")) }
                         { keys(&["Esc"], t!("key-escape")) }
                     </dl>
-                </section>
-                <section>
-                    <h3>{ t!("keys-stage") }</h3>
-                    <dl>
-                        { keys(&["←", "↑", "→", "↓"], t!("key-arrows")) }
-                        { keys(&["Enter"], t!("key-enter")) }
-                    </dl>
-                    <h3>{ t!("keys-message") }</h3>
-                    <dl>
-                        { keys(&["D"], t!("key-deliver")) }
-                        { keys(&["X"], t!("key-drop")) }
-                        { keys(&["C"], t!("key-duplicate")) }
-                        { keys(&["L"], t!("key-delay")) }
-                    </dl>
-                    <p class="note">{ t!("keys-card") }</p>
                 </section>
             </div>
         </Modal>

@@ -8,7 +8,6 @@ use crate::{
     hooks::{CurrentLanguage, use_theme, use_translation},
     primitives::draw_icon,
     route::Route,
-    state::Dialog,
     t,
 };
 
@@ -24,9 +23,6 @@ pub struct Crumb {
 pub struct HeaderProps {
     /// The name of the page, or `None` on the start page.
     pub crumb: Option<Crumb>,
-    /// Opens a dialog. `None` if the page has no run to explain or share.
-    #[prop_or_default]
-    pub on_dialog: Option<Callback<Dialog>>,
     /// The page's own buttons.
     #[prop_or_default]
     pub children: Html,
@@ -36,16 +32,6 @@ pub struct HeaderProps {
 pub fn Header(props: &HeaderProps) -> Html {
     let spoken = use_translation();
     let (dark, flip) = use_theme();
-    let dialog = |which: Dialog, icon: &'static str, words: String| {
-        props.on_dialog.clone().map(|open| {
-            html! {
-                <button class="icon-btn wide-only" aria-label={words.clone()} title={words}
-                    onclick={open.reform(move |_| which)}>
-                    { draw_icon(icon) }
-                </button>
-            }
-        })
-    };
     html! {
         <header class="top">
             <a href={Route::Home.href()} class="brand">
@@ -62,16 +48,19 @@ pub fn Header(props: &HeaderProps) -> Html {
             }
             <span class="push" />
             { props.children.clone() }
+            <div class="search-place">{ search_field() }</div>
             { language_chooser(&spoken) }
-            if let Some(open) = &props.on_dialog {
-                <button class="btn small quiet teach-btn" data-action="teach" onclick={open.reform(|_| Dialog::Teach)}>{ draw_icon("teach") }{ t!("teach") }</button>
-                <button class="btn small share-btn" data-action="share" title={t!("share-title")}
-                    onclick={open.reform(|_| Dialog::Share)}>{ draw_icon("share") }<span class="word">{ t!("share") }</span></button>
-            }
             { theme_button(dark, flip) }
-            { dialog(Dialog::Keys, "keys", t!("keys-title")) }
-            { dialog(Dialog::Help, "help", t!("help-title")) }
         </header>
+    }
+}
+
+/// The site's search. `www/index.html` loads it, and it adds its results after the label.
+pub fn search_field() -> Html {
+    html! {
+        <label class="site-search">
+            { draw_icon("search") }<input type="search" data-site-search="" placeholder={t!("site-search")} aria-label={t!("site-search")} />
+        </label>
     }
 }
 

@@ -1,14 +1,16 @@
-//! The dialog that shares a run as a link or a file, and opens files.
+//! The dialog that shares a run as a link, an embed, a picture or a file, and opens files.
 
 use quorum_kernel::Text;
-use quorum_scene_core::i18n::say;
+use quorum_scene_core::{Recording, i18n::say};
 use yew::{Callback, Html, Properties, component, html};
 
-use super::{FilePicker, Modal, link_field, when_loaded};
+use super::{CopyField, FilePicker, Modal, embed_code, link_field, pictures::PictureButtons, when_loaded};
 use crate::{
     browser::save_file,
     hooks::{LessonFiles, Session, pack, use_task},
+    playback::Clip,
     primitives::draw_icon,
+    query::{Layout, Query},
     route::Route,
     t,
 };
@@ -37,19 +39,27 @@ pub fn Share(props: &ShareProps) -> Html {
         Ok((links(&json, lesson, session.step_id()).await, json))
     });
     let body = when_loaded(&shared, t!("share-saving"), |(links, json)| {
-        let json = json.clone();
+        let (json, clip) = (json.clone(), Recording::parse(json).ok().as_ref().map(Clip::of));
+        let title = props.session.scene().map(|scene| say(&scene.title)).unwrap_or_default();
+        let embedded = |run: &str| run.to_owned() + &Query { layout: Layout::EmbedRun, ..Query::default() }.suffix();
         html! {
             <>
                 { match links.clone() {
                     Ok(Links { run, step }) => html! {
                         <>
                             <p>{ t!("share-link-words") }</p>
-                            { link_field("link", t!("share-link"), run) }
+                            { link_field("link", t!("share-link"), run.clone()) }
+                            <CopyField name="embed-run" label={t!("share-embed")} text={embed_code(&embedded(&run), &title)} />
                             { for step.map(|link| link_field("step-link", t!("share-step"), link)) }
                         </>
                     },
                     Err(why) => html! { <p class="lost-ink">{ say(&why) }</p> },
                 } }
+                // A lesson's last page has no stage.
+                if let Some(clip) = clip.filter(|_| crate::site::has_stage()) {
+                    <h3>{ t!("share-pictures") }</h3>
+                    <PictureButtons session={props.session.clone()} {clip} />
+                }
                 <h3>{ t!("share-file") }</h3>
                 <p>{ t!("share-file-words") }</p>
                 if props.lesson.as_ref().is_some_and(|lesson| !lesson.is_hosted()) { <p>{ t!("share-file-needs-lesson") }</p> }

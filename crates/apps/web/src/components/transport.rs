@@ -1,4 +1,4 @@
-//! Play, pause, step, speed, seed, and the clock.
+//! Single events, the clock, manual mode, the speed and the seed.
 
 use quorum_kernel::Text;
 use quorum_scene_core::{Command, Scene, i18n};
@@ -8,6 +8,7 @@ use yew::{Callback, Event, Html, NodeRef, Properties, TargetCast, component, htm
 
 use super::seed::SeedButton;
 use crate::{
+    hooks::Session,
     primitives::draw_icon,
     stage::{Painters, use_painters, write},
     state::{REAL_TIME, SPEED_START, SPEEDS},
@@ -16,30 +17,18 @@ use crate::{
 
 #[derive(Properties, PartialEq)]
 pub struct TransportProps {
-    /// The world at the cursor.
+    pub session: Session,
     pub scene: Rc<Scene>,
-    /// Whether time runs.
-    pub playing: bool,
-    /// Virtual seconds per second.
-    pub speed: f64,
-    /// Starts or pauses time.
-    pub on_play: Callback<bool>,
-    /// Moves to the next event.
-    pub on_forward: Callback<()>,
-    /// Moves the cursor.
-    pub on_jump: Callback<Command>,
-    /// Sets the speed.
-    pub on_speed: Callback<f64>,
-    /// Turns manual mode on or off.
-    pub on_manual: Callback<bool>,
 }
 
-/// The controls below the stage.
+/// The controls above the sandbox's timeline.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
     crate::hooks::use_translation();
-    let on_speed = crate::hooks::use_stable(props.on_speed.clone());
-    let clock = &props.scene.clock;
+    let (session, scene) = (props.session.clone(), &props.scene);
+    let (on_speed, on_manual) = (with(&session, Session::set_speed), with(&session, Session::set_manual));
+    let (on_speed, on_jump) = (crate::hooks::use_stable(on_speed), with(&session, Session::jump));
+    let clock = &scene.clock;
     let (at_start, at_end) = (clock.event == 0 && clock.now_us == 0, clock.event >= clock.events);
     let button = |action: &'static str, icon: &'static str, words: String, disabled: bool, then: Callback<()>| {
         html! {
@@ -49,40 +38,32 @@ pub fn Transport(props: &TransportProps) -> Html {
             </button>
         }
     };
-    let jump = |command: Command| props.on_jump.reform(move |()| command.clone());
-    let manual = props.scene.actions.is_some();
-    let (play_icon, play_text) = match (props.playing, manual) {
-        (true, _) => ("pause", t!("pause")),
-        (false, false) => ("play", t!("play")),
-        (false, true) => ("play", t!("play-manual")),
-    };
-    let play = {
-        let playing = props.playing;
-        props.on_play.reform(move |_| !playing)
-    };
+    let jump = |command: Command| on_jump.reform(move |()| command.clone());
+    let manual = scene.actions.is_some();
     let mut painters = Painters::default();
-    let clock_face = clock_face(&props.scene, &mut painters);
+    let clock_face = clock_face(scene, &mut painters);
     use_painters(painters);
     html! {
         <div class="controls" role="group" aria-label={t!("transport")}>
             <div class="keys">
                 { button("start", "first", t!("to-start"), at_start, jump(Command::Seek { event: 0 })) }
                 { button("back", "back", t!("one-back"), at_start, jump(Command::Back)) }
-                <button class="icon-btn play" data-action="play" aria-label={play_text.clone()} title={play_text}
-                    aria-disabled={(manual && !props.playing).then_some("true")} onclick={play}>
-                    { draw_icon(play_icon) }
-                </button>
-                { button("forward", "forward", t!("one-forward"), clock.next_us.is_none(), props.on_forward.clone()) }
+                { button("forward", "forward", t!("one-forward"), clock.next_us.is_none(), with(&session, |session, ()| session.forward())) }
                 { button("end", "last", t!("to-end"), at_end, jump(Command::Seek { event: clock.events })) }
             </div>
             { clock_face }
-            { mode_switch(manual, &props.on_manual) }
+            { mode_switch(manual, &on_manual) }
             <span class="push" />
             // In manual mode, there is no speed to choose.
-            if !manual || props.playing { <SpeedMenu speed={props.speed} {on_speed} /> }
-            <SeedButton seed={props.scene.seed.clone()} on_reset={props.on_jump.reform(|seed| Command::Reset { seed })} />
+            if !manual || session.state.playing { <SpeedMenu speed={session.state.speed} {on_speed} /> }
+            <SeedButton seed={scene.seed.clone()} on_reset={on_jump.reform(|seed| Command::Reset { seed })} />
         </div>
     }
+}
+
+fn with<T: 'static>(session: &Session, run: fn(&Session, T)) -> Callback<T> {
+    let session = session.clone();
+    Callback::from(move |value| run(&session, value))
 }
 
 /// The switch between automatic and manual mode. It shows both names, so that the reader knows the choice.

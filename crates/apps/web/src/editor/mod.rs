@@ -18,3 +18,4 @@ mod words;
 
 pub use desk::{Desk, Preview};
 pub use start::{CaptureDialog, DraftList};
+pub use state::fetch_predicates;

@@ -13,7 +13,6 @@ use quorum_scene_core::Command;
 /// What a key does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Shortcut {
-    Play,
     Forward,
     Back,
     Start,
@@ -46,7 +45,7 @@ fn lecture_shortcut(key: &str) -> Option<Shortcut> {
 
 fn shortcut(key: &str) -> Option<Shortcut> {
     Some(match key {
-        " " | "k" | "K" => Shortcut::Play,
+        " " | "k" | "K" => Shortcut::Press("[data-main]"),
         "ArrowRight" => Shortcut::Forward,
         "ArrowLeft" => Shortcut::Back,
         "Home" => Shortcut::Start,
@@ -159,10 +158,6 @@ fn belongs_to_focus(event: &KeyboardEvent, by_mouse: bool) -> bool {
 fn run(session: &Session, shortcut: Shortcut) {
     let state = &session.state;
     match shortcut {
-        Shortcut::Play => match find("[data-main]") {
-            Some(main_button) => main_button.click(),
-            None => session.play(!state.playing),
-        },
         Shortcut::Forward => session.forward(),
         Shortcut::Press(selector) => find(selector).iter().for_each(web_sys::HtmlElement::click),
         Shortcut::SkipSteps(steps) => session.skip_steps(steps),

@@ -12,15 +12,17 @@ use quorum_scene_core::{
 use yew::{UseReducerHandle, hook, use_effect_with, use_memo, use_reducer};
 
 use crate::{
-    controls::{is_fixing, is_turn},
+    controls::{is_fixing, is_real_time, is_turn},
     hooks::{SearchHandle, SearchState, use_search},
-    playback::{CommandQueue, Due, Frames, Recipient},
-    stage_props::Selection,
+    playback::{Clip, CommandQueue, Due, Frames, Recipient},
+    stage::Selection,
     state::{AppAction, AppState, Pane, Tab},
 };
 
 /// How long one step forward is animated, in milliseconds. Same as `--t-step` in the style sheet.
 const STEP_MS: f64 = 320.0;
+/// How many routine events [`Session::step`] passes at most. That's enough for an isolated leader's followers to time out.
+const STEP_EVENTS_MAX: u32 = 48;
 
 /// A handle to an open run. Cheap to clone.
 #[derive(Clone, PartialEq)]
@@ -50,7 +52,7 @@ impl Session {
             // The result of a search in the old cluster says nothing about the new one.
             session.search.dismiss();
             session.state.dispatch(AppAction::Replaced(replaces));
-            session.state.dispatch(AppAction::Show(Pane::Stage));
+            session.state.dispatch(AppAction::Details(false));
             session.run(true);
         };
         self.queue.ask((Command::Open(Box::new(scenario)), Recipient::PageThen(Box::new(then))));
@@ -60,6 +62,20 @@ impl Session {
     pub fn reopen(&self) {
         self.state.dispatch(AppAction::Replaced(false));
         self.jump(Command::Reopen);
+    }
+
+    /// Sends a command, and returns its scene without showing it.
+    pub async fn peek(&self, command: Command) -> Option<Scene> {
+        let (sender, answer) = oneshot::channel();
+        self.queue.ask((command, Recipient::Caller(Box::new(move |answer| drop(sender.send(answer))))));
+        answer.await.ok()?.ok()?.into_scene()
+    }
+
+    /// Sends a command, and waits until the page has its answer.
+    pub async fn show(&self, command: Command) {
+        let (sender, shown) = oneshot::channel();
+        self.queue.ask((command, Recipient::PageThen(Box::new(move || sender.send(()).unwrap_or(())))));
+        let _refused = shown.await;
     }
 
     /// Returns the run up to the moment that the page shows, as a recording in JSON.
@@ -171,19 +187,34 @@ impl Session {
         self.jump(Command::Manual { on: false });
         let session = self.clone();
         let play = move |answer: Answer| match answer {
-            Ok(Reply::Scene(scene)) => {
-                let queue = session.queue.clone();
-                let then = move || {
-                    session.queue.stop_at(scene.clock.event);
-                    session.state.dispatch(AppAction::Show(Pane::Stage));
-                    session.run(scene.clock.event > from_event);
-                };
-                queue.ask((Command::Seek { event: from_event }, Recipient::PageThen(Box::new(then))));
-            }
+            Ok(Reply::Scene(scene)) => session.play_clip(Clip { from: from_event, to: scene.clock.event }),
             Ok(_) => unreachable!("a run is shown as a scene"),
             Err(problem) => session.state.dispatch(AppAction::Failed(problem)),
         };
         self.queue.ask((Command::Show { json, property: Some(property) }, Recipient::Caller(Box::new(play))));
+    }
+
+    /// Plays a part of the open run, and stops at its end.
+    pub fn play_clip(&self, Clip { from, to }: Clip) {
+        let session = self.clone();
+        let then = move || {
+            session.queue.stop_at(to);
+            session.state.dispatch(AppAction::Show(Pane::Stage));
+            session.run(to > from);
+        };
+        self.queue.ask((Command::Seek { event: from }, Recipient::PageThen(Box::new(then))));
+    }
+
+    /// Runs until there's a new letter or something new to read. If only heartbeats are left, it stops after a few.
+    pub fn step(&self) {
+        match &self.state.scene {
+            Some(scene) if !self.is_manual() && !is_real_time(scene) => {
+                self.run(true);
+                self.queue.stop_at_next_beat(true);
+                self.queue.stop_at(scene.clock.event + STEP_EVENTS_MAX);
+            }
+            _ => self.forward(),
+        }
     }
 
     /// Plays the run that the search has found.

@@ -16,8 +16,8 @@ use super::{
 use crate::{
     game::draw_stake,
     primitives::{draw_icon, draw_picture, face, own_picture, stake_name},
+    stage::Selection,
     stage::{Painters, Rect, set, write},
-    stage_props::Selection,
     t,
     typography::columns,
 };
@@ -137,7 +137,7 @@ impl Card<'_> {
                 !is_playing
                     && scene.caption.rests
                     && scene.caption.node == Some(id)
-                    && lesson.is_some_and(|it| !it.at_start)
+                    && lesson.is_none_or(|it| !it.at_start)
             }
         };
         let is_learner = lesson.is_some_and(|it| matches!(&it.task, TaskView::Turn { turn, .. } if turn.node == id));

@@ -135,7 +135,7 @@ pub fn of_node(scene: &Scene, cards: &CardsView, node: &NodeView, owners: &Owner
     let role = is_listener.then(|| fill(format!("{}-card-listener", cards.texts), &[])).flatten();
     let is_plain_client = node.caption.id.starts_with("client-");
     let caption = match picture.map(|view| &view.picture) {
-        _ if is_plain_client => node.asked.as_ref(),
+        _ if is_plain_client && scene.lesson.is_some() => node.asked.as_ref(),
         // It would only repeat the tables.
         Some(Picture::Databases(_)) => None,
         _ => Some(&node.caption),

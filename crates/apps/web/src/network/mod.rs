@@ -1,4 +1,4 @@
-//! A lesson's stage: nodes as cards in two rows, and their messages as letters in the network between them.
+//! The stage: nodes as cards in two rows, and their messages as letters in the network between them.
 //!
 //! Cards own their rows and letters own the network, so neither has to avoid the other.
 
@@ -45,10 +45,11 @@ pub fn Network(props: &NetworkProps) -> Html {
         // Cards keep their size for the whole step, so that depends on what they hold at first.
         let mut needs = needs.borrow_mut();
         let need = |node: &NodeView| {
-            let height = card::height(&content::of_node(scene, cards, node, &Owners::default()), &stakes_of(node.id));
-            // A learner's server can come to hold anything.
-            let is_learners = scene.scenario.program.is_some() && !node.id.is_client();
-            (node.id, if is_learners { f64::INFINITY } else { height })
+            let content = content::of_node(scene, cards, node, &Owners::default());
+            let height = card::height(&content, &stakes_of(node.id));
+            // A learner's server can come to hold anything, and in the sandbox, a log can grow without end.
+            let can_grow = scene.scenario.program.is_some() || scene.lesson.is_none() && content.has_shelf;
+            (node.id, if can_grow && !node.id.is_client() { f64::INFINITY } else { height })
         };
         let needs = needs.get_or_insert_with(|| Vec::from_iter(scene.nodes.iter().map(need)));
         let seating = Seating::new(scene, cards, needs, size);

@@ -6,7 +6,7 @@ use yew::{Callback, Html, component, html, use_state_eq};
 use super::{
     catalog::{Catalog, use_catalog},
     first_puzzle::{FirstPuzzle, waiting},
-    map::{LessonMap, LessonStatus, Plan, draw_incidents, draw_path},
+    map::{LessonMap, LessonStatus, Plan, draw_incidents, draw_paths},
 };
 use crate::{
     components::{Crumb, FilePicker, Header, Offline},
@@ -31,7 +31,13 @@ pub fn HomePage() -> Html {
     use_title(&t!("lessons"));
     html! {
         <div class="landing">
-            <Header crumb={None::<Crumb>} />
+            <Header crumb={None::<Crumb>}>
+                <nav class="places" aria-label={t!("map-places")}>
+                    <a href={Route::Sandbox(None).href()}>{ t!("sandbox") }</a>
+                    <a href={crate::site::chapters(&language.code)}>{ t!("chapters") }</a>
+                    <a href={Route::Glossary(None).href()}>{ t!("glossary") }</a>
+                </nav>
+            </Header>
             <main>
                 <section class="hero">
                     <h1>{ t!("hero-title") }</h1>
@@ -46,13 +52,10 @@ pub fn HomePage() -> Html {
                         <p class="under">{ t!("hero-under") }</p>
                     </div>
                 </section>
-                { for plan.as_ref().map(draw_path) }
+                { for plan.as_ref().map(draw_paths) }
                 <section class="sec" aria-labelledby="lessons-title">
-                    <div class="head">
-                        <h2 id="lessons-title">{ t!("lessons") }</h2>
-                        <a href={crate::site::chapters(&language.code)} class="more">{ t!("chapters") }{ draw_icon("send") }</a>
-                        <a href={Route::Glossary(None).href()} class="more">{ t!("glossary") }{ draw_icon("send") }</a>
-                    </div>
+                    <h2 id="lessons-title">{ t!("map-title") }</h2>
+                    <p class="sub">{ t!("map-about") }</p>
                     { lessons(&catalog, plan.as_ref(), &on_change) }
                 </section>
                 { for plan.as_ref().map(draw_incidents) }

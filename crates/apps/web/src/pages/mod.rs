@@ -2,6 +2,7 @@
 
 mod catalog;
 mod editor;
+mod embedded_run;
 mod first_puzzle;
 mod glossary;
 mod grades;
@@ -17,7 +18,6 @@ mod review;
 mod sandbox;
 mod screen;
 mod shared;
-mod workbench;
 
 pub use editor::EditorPage;
 pub use glossary::GlossaryPage;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorum_kernel::NodeId;
-use quorum_scene_core::{Command, OpenView, Scene, ViewBody, i18n};
+use quorum_scene_core::{Command, OpenView, Scene, ViewBody, ViolationView, i18n};
 use yew::{Callback, Html, html};
 
 use crate::{
@@ -13,9 +13,10 @@ use crate::{
     editor::CaptureDialog,
     hooks::{LessonFiles, Session},
     primitives::{Deferred, Styled, draw_icon},
+    route::Route,
     search::{SearchDialog, search_status},
     setup::Variant,
-    state::{AppAction, Dialog},
+    state::{AppAction, Dialog, Pane},
     t,
     teach::{CheckDialog, TeachDialog},
     views::{Axis, Lanes, RingView, SpaceTimeView, board, chart, consistency, is_simple_ring, simple_ring},
@@ -35,8 +36,8 @@ pub fn dialog(
     Some(match open {
         Dialog::Keys => keys_dialog(is_lecture, &on_close),
         Dialog::Help => help_dialog(&on_close),
-        Dialog::Search => {
-            html! { <SearchDialog scene={session.scene()?} session={session.clone()} {variant} {on_close} /> }
+        Dialog::Search | Dialog::Ask => {
+            html! { <SearchDialog scene={session.scene()?} session={session.clone()} {variant} has_goal={open == Dialog::Ask} {on_close} /> }
         }
         Dialog::Share => html! { <Share {session} {lesson} {on_close} /> },
         Dialog::Teach => html! { <TeachDialog {lesson} step={session.step_id()} {on_dialog} {on_close} /> },
@@ -116,7 +117,7 @@ pub fn state_pane(session: &Session, scene: &Rc<Scene>) -> Html {
     };
     html! {
         <div class="inspector-state" data-explaining={scene.why.is_some().to_string()}>
-            if session.search.step().is_none() { { search_status(session, scene) } }
+            if scene.lesson.is_some() && session.search.step().is_none() { { search_status(session, scene) } }
             { inspector(scene, &on_inspect, &on_action(session)) }
             { fault_list(scene, &on_action(session)) }
             { deferred(session, scene, properties) }
@@ -161,4 +162,27 @@ fn search_button(session: &Session) -> Html {
             <button class="btn small" data-action="search" {onclick}>{ draw_icon("search") }{ t!("search-open") }</button>
         </section>
     }
+}
+
+/// A link to the lesson or the sandbox, for when the run can't be opened.
+pub fn fallback_link(lesson: Option<Route>) -> Html {
+    let (route, words) = match lesson {
+        None => (Route::Sandbox(None), t!("shared-sandbox")),
+        Some(route) => (route, t!("shared-lesson")),
+    };
+    html! { <a class="btn primary" href={route.href()}>{ words }</a> }
+}
+
+pub fn violation_text(broke: &ViolationView) -> String {
+    t!("broke-here", property = broke.property.clone(), detail = broke.detail.clone())
+}
+
+/// The bar at the bottom of a narrow screen, which switches between a lab's panes.
+pub fn tab_bar(session: &Session, panes: &[(Pane, &'static str, String)]) -> Html {
+    let tab = |(pane, icon, words): &(Pane, &'static str, String)| {
+        let (state, pane) = (session.state.clone(), *pane);
+        let current = (state.pane == pane).then_some("page");
+        html! { <button aria-current={current} onclick={move |_| state.dispatch(AppAction::Show(pane))}>{ draw_icon(icon) }{ words }</button> }
+    };
+    html! { <nav class="tab-bar narrow-only" aria-label={t!("panes")}>{ for panes.iter().map(tab) }</nav> }
 }

@@ -9,12 +9,14 @@ use yew::{Html, Properties, component, html};
 
 use super::{
     LessonPage, SandboxPage,
+    embedded_run::{HostedRun, NamedRun},
     lesson::{lesson_failed, lesson_loading},
-    workbench::fallback_link,
+    panels::fallback_link,
 };
 use crate::{
     components::{Crumb, Header},
     hooks::{LessonFiles, LessonOrigin, Loaded, unpack, use_task, use_title},
+    query::{Layout, use_query},
     route::Route,
     t,
 };
@@ -33,11 +35,15 @@ pub struct SharedPageProps {
 #[component]
 pub fn SharedPage(props: &SharedPageProps) -> Html {
     crate::hooks::use_translation();
-    let run = props.run.clone();
+    let (run, layout) = (props.run.clone(), use_query().layout);
     let unpacked = use_task((), async move { unpack(&run).await.map(Rc::<str>::from) });
     use_title(&t!("shared-title"));
     match (&unpacked, &props.lesson) {
         (Loaded::Ready(run), None) => html! { <SandboxPage run={run.clone()} /> },
+        (Loaded::Ready(run), Some(id)) if layout == Layout::EmbedRun => match props.files.clone() {
+            Some(files) => html! { <NamedRun {files} run={run.clone()} /> },
+            None => html! { <HostedRun id={id.clone()} run={run.clone()} /> },
+        },
         (Loaded::Ready(run), Some(id)) => {
             html! { <LessonPage id={id.clone()} files={props.files.clone()} run={run.clone()} /> }
         }

@@ -13,16 +13,13 @@ use crate::{
     controls::puzzle_of,
     primitives::{draw_icon, draw_picture, event_icon, face, own_picture, role_icon, tone_class, with_node_names},
     stage::is_cut,
-    stage_props::Selection,
     t,
 };
 
 /// The nodes of a scene, and which of them a picture has drawn so far.
 pub struct Cast<'a> {
     scene: &'a Scene,
-    /// What the open card is about.
-    card: Option<&'a Selection>,
-    /// The nodes that a lesson asks to choose from.
+    /// The nodes that the reader can choose.
     choices: &'a [NodeId],
     drawn: RefCell<Vec<NodeId>>,
 }
@@ -42,8 +39,8 @@ pub fn port(id: NodeId) -> Html {
 }
 
 impl<'a> Cast<'a> {
-    pub fn new(scene: &'a Scene, card: Option<&'a Selection>, choices: &'a [NodeId]) -> Self {
-        Self { scene, card, choices, drawn: RefCell::default() }
+    pub fn new(scene: &'a Scene, choices: &'a [NodeId]) -> Self {
+        Self { scene, choices, drawn: RefCell::default() }
     }
 
     pub fn actor(&self, id: NodeId, words: Words<'_>) -> Html {
@@ -70,12 +67,10 @@ impl<'a> Cast<'a> {
             tone_class(node.tone),
             node.isolated.then_some("isolated"),
             (is_news && scene.caption.node == Some(id)).then_some("in-caption"),
-            self.choices.contains(&id).then_some("has-move"),
+            (lesson.is_some() && self.choices.contains(&id)).then_some("has-move"),
         );
-        let is_open = lesson.is_none().then(|| (self.card == Some(&Selection::Node(id))).to_string());
-        let is_idle = lesson.is_some() && !self.choices.contains(&id);
         html! {
-            <button {class} data-node={id.to_string()} data-status={status} aria-expanded={is_open} disabled={is_idle}>
+            <button {class} data-node={id.to_string()} data-status={status} disabled={!self.choices.contains(&id)}>
                 <span class="avatar">{ self.avatar(node, is_person) }</span>
                 <span class="tag-line"><b>{ name(&id) }</b>{ " " }<small>{ words }</small>{ " " }{ for trace }</span>
             </button>

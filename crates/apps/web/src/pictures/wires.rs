@@ -14,7 +14,6 @@ use crate::{
     hooks::use_after_layout,
     primitives::{draw_glyph, draw_icon, draw_picture, own_picture},
     stage::{Painters, Point, Rect, is_cut, link_label, point, set, use_size},
-    stage_props::Selection,
     t,
 };
 
@@ -130,18 +129,6 @@ impl Wires<'_> {
         let (sent, due) = (flight.sent_us as f64, flight.due_us as f64);
         let farthest = if is_cut(&self.scene.links, flight.from, flight.to) { 0.42 } else { 1.0 };
         move |now| ((now.min(stop) - sent) / (due - sent).max(1.0)).clamp(0.0, farthest)
-    }
-
-    /// Where a node, a message or a link is now.
-    pub fn anchor(&self, selection: &Selection) -> Point {
-        let found = match selection {
-            Selection::Node(id) => self.port(*id).map(|port| port + point(24.0, 0.0)),
-            Selection::Link(a, b) => self.wire(*a, *b).map(|wire| wire.at(0.5)),
-            Selection::Message(id) => self.scene.flights.iter().find(|flight| flight.id == *id).and_then(|flight| {
-                Some(self.wire_of(flight)?.at(self.progress(flight)(self.scene.clock.now_us as f64)))
-            }),
-        };
-        found.unwrap_or(point(self.ports.bounds.width / 2.0, self.ports.bounds.height / 2.0))
     }
 
     /// The lines, which belong behind the picture, and the buttons on them, which belong in front of it.

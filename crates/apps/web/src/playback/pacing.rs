@@ -1,7 +1,7 @@
 //! Decides where Play rests so that the reader can keep up, and where it stops.
 
 use quorum_kernel::Text;
-use quorum_scene_core::{Caption, Command, Fate, FixStatus, Scene, TaskView, i18n::say};
+use quorum_scene_core::{Caption, Command, Fate, FixStatus, FlightView, Scene, TaskView, i18n::say};
 
 use super::clock::Tempo;
 use crate::{
@@ -91,7 +91,11 @@ impl Pacing {
         let ends = self.last_event.take_if(|last| scene.clock.event >= *last).is_some()
             || scene.broke.is_some() && self.event != scene.clock.event;
         let reading = if self.event == scene.clock.event { 0.0 } else { reading_ms(&scene.caption) };
-        let starts_beat = reading > 0.0 && !scene.caption.continues_beat || !new_notes.is_empty();
+        let is_new_letter = |flight: &FlightView| flight.sent_us == scene.clock.now_us && !is_routine(scene, flight);
+        // Outside lessons, no puzzle holds a letter, so the reader needs a chance to drop it.
+        let sends_letter =
+            lesson.is_none() && self.event != scene.clock.event && scene.flights.iter().any(|it| is_new_letter(it));
+        let starts_beat = reading > 0.0 && !scene.caption.continues_beat || !new_notes.is_empty() || sends_letter;
         if step != self.step || scene.clock.event < self.event {
             self.read.clear();
             self.notes.clear();
@@ -123,6 +127,10 @@ impl Pacing {
         // The narrator only speaks while time stands still. If a letter is about to be held, that stop is enough.
         let notes_stop = !new_notes.is_empty() && !holds_letter_next(scene);
         if waits || notes_stop || news_stops || completes_step || ends || self.one_beat && starts_beat {
+            // A step's limit doesn't apply to the next Play.
+            if self.one_beat && lesson.is_none() {
+                self.last_event = None;
+            }
             return Pace::Stop;
         }
         Pace::Rest { ms: if lesson.is_some() { reading.min(CHANGE_MS) } else { reading } }

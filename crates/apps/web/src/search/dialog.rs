@@ -1,8 +1,8 @@
-//! The dialog that configures a search for violations.
+//! The dialog that configures a search for a violation, or for a condition.
 
 use std::rc::Rc;
 
-use quorum_kernel::{Fault, Text};
+use quorum_kernel::{Fault, NodeId, Text};
 use quorum_scene_core::{Command, Limits, PropertyMode, Recording, Scene, i18n::say, search_job::SearchJob};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::{
@@ -10,12 +10,16 @@ use yew::{
     use_effect_with, use_state,
 };
 
+use super::{
+    conditions::{Part, Vocabulary},
+    status::allowed,
+};
 use crate::{
     components::Modal,
-    hooks::Session,
+    hooks::{Loaded, Session, use_task},
     primitives::draw_icon,
     setup::Variant,
-    state::{AppAction, Pane},
+    state::AppAction,
     t,
 };
 
@@ -55,6 +59,8 @@ struct Form {
     requests: String,
     within_steps: bool,
     states: u32,
+    /// The condition to look for instead of a violation.
+    goal: Option<serde_json::Value>,
 }
 
 impl Form {
@@ -68,7 +74,22 @@ impl Form {
             requests: declared.requests.join("\n"),
             within_steps: declared.within_steps,
             states: STATES[2],
+            goal: None,
         }
+    }
+
+    /// The same for a goal. Most conditions are about a request, and a question that has no run should end soon.
+    fn for_goal(declared: &SearchJob, scene: &Scene) -> Self {
+        let form = Self { states: STATES[1], ..Self::of(declared) };
+        let can_add_request = form.requests.is_empty() && declared.start.events == 0 && scene.scenario.clients > 0;
+        if can_add_request { Self { requests: sample_request(scene), ..form } } else { form }
+    }
+
+    /// The nodes of the cluster that's searched.
+    fn nodes(&self, declared: &SearchJob, scene: &Scene) -> Vec<NodeId> {
+        let job = self.job(declared, None);
+        let scenario = if self.start == SearchStart::Declared { &job.start.scenario } else { &scene.scenario };
+        (1..=scenario.servers).map(NodeId::server).chain((1..=scenario.clients).map(NodeId::client)).collect()
     }
 
     fn count(&self, fault: Fault) -> Option<u8> {
@@ -99,7 +120,12 @@ impl Form {
         }
         job.within_steps = self.within_steps;
         job.limits = Limits { states: self.states, bytes: BYTES_MAX, ..Limits::default() };
-        job
+        if job.start.events == 0 && job.start.scenario.clients == 0 && !job.requests.is_empty() {
+            job.start.scenario.clients = 1;
+            // The recording's checksums are those of the cluster without that client.
+            job.start = job.start.begun();
+        }
+        self.goal.iter().fold(job, SearchJob::looking_for)
     }
 }
 
@@ -110,6 +136,8 @@ pub struct SearchDialogProps {
     pub scene: Rc<Scene>,
     /// The variant that's chosen in the sandbox's form, if there is a form.
     pub variant: Option<Variant>,
+    /// Whether the reader asks if a condition can become true.
+    pub has_goal: bool,
     /// Called when the dialog closes.
     pub on_close: Callback<()>,
 }
@@ -124,7 +152,11 @@ fn proposed_variant(scene: &Scene, chosen: Option<&Variant>) -> Option<String> {
 /// The dialog. It opens with the search that the [`proposed_variant`] declares, once the engine has returned it.
 #[component]
 pub fn SearchDialog(props: &SearchDialogProps) -> Html {
-    crate::hooks::use_translation();
+    let language = crate::hooks::use_translation().languages.spoken.code;
+    let (protocol, has_goal) = (props.scene.protocol.clone(), props.has_goal);
+    let vocabulary = use_task(language.clone(), async move {
+        Ok(if has_goal { Some(Vocabulary::fetch(&protocol, &language).await?) } else { None })
+    });
     let declared = use_state(|| None::<Result<Rc<SearchJob>, Text>>);
     let ask = {
         let (declared, session) = (declared.clone(), props.session.clone());
@@ -140,13 +172,13 @@ pub fn SearchDialog(props: &SearchDialogProps) -> Html {
         use_effect_with((), move |()| ask.emit(mutant));
     }
     html! {
-        <Modal title={t!("search-ask")} on_close={props.on_close.clone()}>
-            { match &*declared {
-                None => Html::default(),
-                Some(Err(why)) => html! { <p class="lost-ink" role="alert">{ say(why) }</p> },
-                Some(Ok(declared)) => html! {
+        <Modal title={if has_goal { t!("ask-title") } else { t!("search-ask") }} on_close={props.on_close.clone()}>
+            { match (&*declared, &vocabulary) {
+                (None, _) | (_, Loaded::Loading) => html! { <p role="status" data-loading="">{ t!("search-loading") }</p> },
+                (Some(Err(why)), _) | (_, Loaded::Failed(why)) => html! { <p class="lost-ink" role="alert">{ say(why) }</p> },
+                (Some(Ok(declared)), Loaded::Ready(vocabulary)) => html! {
                     <SearchForm session={props.session.clone()} scene={props.scene.clone()} on_close={props.on_close.clone()}
-                        declared={declared.clone()} on_variant={ask} />
+                        declared={declared.clone()} vocabulary={vocabulary.clone()} on_variant={ask} />
                 },
             } }
         </Modal>
@@ -160,6 +192,8 @@ struct SearchFormProps {
     on_close: Callback<()>,
     /// The search that the chosen variant declares.
     declared: Rc<SearchJob>,
+    /// The conditions to choose from, if the search has a goal.
+    vocabulary: Option<Vocabulary>,
     /// Called when another variant is chosen.
     on_variant: Callback<Option<String>>,
 }
@@ -168,27 +202,31 @@ struct SearchFormProps {
 fn SearchForm(props: &SearchFormProps) -> Html {
     crate::hooks::use_translation();
     let scene = &props.scene;
-    let form = use_state(|| Form::of(&props.declared));
+    let first =
+        if props.vocabulary.is_some() { Form::for_goal(&props.declared, scene) } else { Form::of(&props.declared) };
+    let (form, parts) = (use_state(|| first.clone()), use_state(|| vec![Part::default()]));
     let error = use_state(|| None::<Text>);
     {
         let form = form.clone();
-        use_effect_with(props.declared.clone(), move |declared| form.set(Form::of(declared)));
+        use_effect_with(props.declared.clone(), move |_| form.set(first));
     }
+    let nodes = form.nodes(&props.declared, scene);
+    let goal = props.vocabulary.as_ref().and_then(|vocabulary| vocabulary.condition(&parts, &nodes));
+    let is_valid = form.is_valid() && goal.is_some() == props.vocabulary.is_some();
     let submit = {
         let (form, error, session, on_close, declared) =
             (form.clone(), error.clone(), props.session.clone(), props.on_close.clone(), props.declared.clone());
         move |event: SubmitEvent| {
             event.prevent_default();
-            if form.is_valid() {
-                begin(&form, &declared, &session, &error, &on_close);
+            if is_valid {
+                begin(&Form { goal: goal.clone(), ..(*form).clone() }, &declared, &session, &error, &on_close);
             }
         }
     };
-    html! {
-        <form class="search-form" onsubmit={submit} novalidate=true>
-            <p>{ t!("search-words") }</p>
+    let limits = html! {
+        <>
             { variant(&form, scene, &props.on_variant) }
-            { property(&form, scene) }
+            if props.vocabulary.is_none() { { property(&form, scene) } }
             <fieldset>
                 <legend>{ t!("search-budget") }</legend>
                 <div class="counts">{ for COUNTED_FAULTS.iter().map(|(fault, words)| count(&form, *fault, words)) }</div>
@@ -206,8 +244,22 @@ fn SearchForm(props: &SearchFormProps) -> Html {
             </label>
             { start_field(&form) }
             { states(&form) }
+        </>
+    };
+    let (job, set_parts) = (form.job(&props.declared, None), parts.setter());
+    let summary = t!("ask-limits", nodes = nodes.len(), requests = job.requests.len(), faults = allowed(job.budget));
+    html! {
+        <form class="search-form" onsubmit={submit} novalidate=true>
+            if let Some(vocabulary) = &props.vocabulary {
+                <p>{ t!("ask-words") }</p>
+                { vocabulary.draw(&parts, &nodes, &Callback::from(move |parts| set_parts.set(parts))) }
+                <details><summary>{ summary }</summary><div>{ limits }</div></details>
+            } else {
+                <p>{ t!("search-words") }</p>
+                { limits }
+            }
             <p class="lost-ink" role="alert">{ for error.iter().map(say) }</p>
-            <p class="line"><button class="btn primary" data-action="begin-search" disabled={!form.is_valid()}>{ draw_icon("search") }{ t!("search-begin") }</button></p>
+            <p class="line"><button class="btn primary" data-action="begin-search" disabled={!is_valid}>{ draw_icon("search") }{ t!("search-begin") }</button></p>
         </form>
     }
 }
@@ -223,7 +275,9 @@ fn begin(
         let (form, declared, session, on_close) = (form.clone(), declared.clone(), session.clone(), on_close.clone());
         move |recording: Option<Recording>| {
             on_close.emit(());
-            session.state.dispatch(AppAction::Show(Pane::Inspector));
+            session.select(None);
+            // In a lesson, the drawer shows the search. The sandbox has it next to the stage.
+            session.state.dispatch(AppAction::Details(session.step_id().is_some()));
             session.search.begin(form.job(&declared, recording));
         }
     };

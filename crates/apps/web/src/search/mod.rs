@@ -1,5 +1,6 @@
-//! Searching for violations: a dialog that configures a search, and a panel with its progress and result.
+//! Searching for violations, and for runs in which a condition is true: a dialog that configures a search, and a panel with its progress and result.
 
+mod conditions;
 mod dialog;
 mod status;
 

@@ -150,6 +150,11 @@ fn ended(
     end: &SearchResult,
 ) -> Html {
     let (class, icon, words) = match end {
+        SearchResult::Found(_) if job.goal().is_some() => ("clean", "check", t!("ask-yes")),
+        SearchResult::Complete { .. } if job.goal().is_some() => ("clean", "close", t!("ask-no", n = progress.states)),
+        SearchResult::Stopped(_) if job.goal().is_some() => {
+            ("stopped", "timer", t!("ask-unknown", n = progress.states, depth = progress.depth))
+        }
         SearchResult::Found(found) => ("broken", "close", found_text(scene, found)),
         SearchResult::Complete { .. } => ("clean", "check", t!("search-complete", n = progress.states)),
         SearchResult::Stopped(limit) => {
@@ -159,7 +164,7 @@ fn ended(
     html! {
         <>
             <p class={classes!("end", class)} role="status">{ draw_icon(icon) }<span>{ words }</span></p>
-            if let SearchResult::Found(found) = end { { found_run(session, found) } } else { { fault_model_of(scene, job) } }
+            if let SearchResult::Found(found) = end { { found_run(session, found, job.goal().is_some()) } } else { { fault_model_of(scene, job) } }
             { figures(job, progress, spent_ms) }
         </>
     }
@@ -179,14 +184,17 @@ fn found_text(scene: &Scene, found: &FoundViolation) -> String {
     t!("search-found", property = title, detail = found.detail.clone())
 }
 
-fn found_run(session: &Session, found: &FoundViolation) -> Html {
+fn found_run(session: &Session, found: &FoundViolation, is_goal: bool) -> Html {
     let show = {
         let (session, json) = (session.clone(), serde_json::to_string(&found.recording).unwrap_or_default());
         let property = found.property.clone();
         move |_| session.play_found(json.clone(), property.clone(), 0)
     };
-    let words =
-        if found.shortest { t!("search-shortest", n = found.actions) } else { t!("search-short", n = found.actions) };
+    let words = match (is_goal, found.shortest) {
+        (true, _) => t!("ask-shortest", n = found.actions),
+        (false, true) => t!("search-shortest", n = found.actions),
+        (false, false) => t!("search-short", n = found.actions),
+    };
     html! {
         <>
             <p>{ words }</p>
@@ -197,9 +205,11 @@ fn found_run(session: &Session, found: &FoundViolation) -> Html {
 
 /// The faults that the search allowed, and the faults that the property is supposed to tolerate.
 fn fault_model_of(scene: &Scene, job: &SearchJob) -> Html {
+    // In a lesson, the guarantee would seem to be about the buggy variant.
     let fault_models: Vec<&PropertyView> = scene
         .properties
         .iter()
+        .filter(|_| scene.lesson.is_none())
         .filter(|property| job.property.as_ref().is_none_or(|id| *id == property.id))
         .take(1)
         .collect();

@@ -93,8 +93,6 @@ pub fn SetupPanel(props: &SetupPanelProps) -> Html {
     html! {
         <form class="setup" onsubmit={submit} ref={place} novalidate=true>
             <div class="scroll">
-                <h1>{ t!("sandbox") }</h1>
-                <p class="lead">{ t!("sandbox-words") }</p>
                 <label class="field">{ t!("protocol") }
                     <select name="protocol" onchange={choose_protocol}>
                         { for register.iter().map(|view| html! {

@@ -42,17 +42,6 @@ impl Point {
         (self.x * self.x + self.y * self.y).sqrt()
     }
 
-    /// The same direction with length 1. Points right if the length is 0.
-    pub fn unit(self) -> Self {
-        let length = self.length();
-        if length > 0.0 { self * (1.0 / length) } else { point(1.0, 0.0) }
-    }
-
-    /// Turned by 90 degrees to the right, as seen when moving in this direction.
-    pub const fn turned_right(self) -> Self {
-        point(-self.y, self.x)
-    }
-
     /// A point between this one (`fraction` 0) and another (1).
     pub fn toward(self, other: Self, fraction: f64) -> Self {
         self + (other - self) * fraction
@@ -96,11 +85,6 @@ impl Rect {
         (right.min(other_right) - self.left.max(other.left)) * (bottom.min(other_bottom) - self.top.max(other.top))
     }
 
-    /// The sum of the areas that this box shares with others.
-    pub fn covers<'a>(&self, others: impl IntoIterator<Item = &'a Self>) -> f64 {
-        others.into_iter().map(|other| self.overlap(other)).sum()
-    }
-
     /// The area of this box that lies outside another.
     pub fn outside(&self, other: &Self) -> f64 {
         (self.width * self.height - self.overlap(other)).max(0.0)
@@ -114,19 +98,6 @@ impl Rect {
             top: fit(self.top, self.height, other.top, other.height),
             ..*self
         }
-    }
-
-    /// The point of this box that's closest to `to`.
-    pub fn nearest(&self, to: Point) -> Point {
-        point(to.x.clamp(self.left, self.left + self.width), to.y.clamp(self.top, self.top + self.height))
-    }
-
-    /// Roughly how much of a path is inside the box, from 0 to 1.
-    pub fn crossed_by(&self, path: &Segment) -> f64 {
-        const SAMPLES: u8 = 16;
-        let inside = |p: Point| self.nearest(p) == p;
-        let hits = (0..=SAMPLES).filter(|i| inside(path.at(f64::from(*i) / f64::from(SAMPLES)))).count();
-        hits as f64 / f64::from(SAMPLES + 1)
     }
 }
 
@@ -149,10 +120,5 @@ mod tests {
         let card = Rect { left: 90.0, top: -20.0, width: 30.0, height: 80.0 };
         let pushed = card.pushed_into(&stage);
         assert_eq!((pushed.left, pushed.top), (70.0, 0.0));
-    }
-
-    #[test]
-    fn the_right_hand_side_points_down_when_moving_right() {
-        assert_eq!(point(1.0, 0.0).turned_right(), point(0.0, 1.0));
     }
 }

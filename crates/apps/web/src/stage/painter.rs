@@ -80,8 +80,3 @@ pub fn write(target: &NodeRef, words: &str) {
         }
     }
 }
-
-/// The value of a `transform` attribute. WebKit would zoom a CSS transform twice.
-pub fn translate(at: Point) -> String {
-    format!("translate({:.1} {:.1})", at.x, at.y)
-}

@@ -1,7 +1,15 @@
 //! Which parts of the cluster can't reach each other.
 
-use quorum_kernel::{CompactSort, NodeId};
-use quorum_scene_core::LinkView;
+use quorum_kernel::{CompactSort, NodeId, inspect::Arrangement};
+use quorum_scene_core::{LinkView, Scene};
+
+/// The labels of the actions that move a node to the other side of a partition. `None` if there is none.
+pub fn crossing(scene: &Scene, id: NodeId) -> Option<Vec<String>> {
+    let ids: Vec<NodeId> = scene.nodes.iter().map(|node| node.id).collect();
+    let labels = Partition::of(&ids, &scene.links).crossing(id, &scene.links)?;
+    let has_walls = !matches!(scene.arrangement, Arrangement::Ring(_) | Arrangement::Buckets(_));
+    has_walls.then_some(labels)
+}
 
 /// The sides of a network partition. A cluster that isn't partitioned has one side.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,22 +90,6 @@ impl Partition {
         };
         Some(links.iter().filter_map(label).collect())
     }
-
-    /// Swaps two sides if that leaves more nodes on the side where they were `before`.
-    pub fn aligned_with(mut self, before: &Self) -> Self {
-        if let ([first, second], [_, _]) = (&self.sides[..], &before.sides[..]) {
-            let were_on = |nodes: &[NodeId], side| nodes.iter().filter(|id| before.side_of(**id) == Some(side)).count();
-            if were_on(first, 1) + were_on(second, 0) > were_on(first, 0) + were_on(second, 1) {
-                self.sides.reverse();
-            }
-        }
-        self
-    }
-
-    /// Whether the ends of a link are on different sides.
-    pub fn separates(&self, link: &LinkView) -> bool {
-        matches!((self.side_of(link.a), self.side_of(link.b)), (Some(a), Some(b)) if a != b)
-    }
 }
 
 #[cfg(test)]
@@ -136,12 +128,6 @@ mod tests {
         assert_eq!(partition.crossing(NodeId::client(1), &links), None, "it reaches both sides");
         let (whole, links) = cluster(&[]);
         assert_eq!(whole.crossing(NodeId::server(1), &links), None);
-    }
-
-    #[test]
-    fn the_other_servers_stay_on_their_sides_when_n1_crosses() {
-        let (after, _) = cluster(&["n1|n2", "n1|n3", "n2|n4", "n2|n5", "n3|n4", "n3|n5"]);
-        assert_eq!(names(&after.aligned_with(&cluster(&THREE_AND_TWO).0)), ["n2 n3", "n1 n4 n5"]);
     }
 
     #[test]

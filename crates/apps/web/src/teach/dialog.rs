@@ -5,7 +5,7 @@ use yew::{Callback, Html, Properties, component, html};
 
 use super::download_button;
 use crate::{
-    components::{CopyField, FilePicker, Modal, link_field, when_loaded},
+    components::{CopyField, FilePicker, Modal, embed_code, link_field, when_loaded},
     hooks::{LessonFiles, LessonOrigin, load_draft, use_task},
     query::{Layout, Query},
     route::Route,
@@ -92,15 +92,10 @@ pub fn Assignment(AssignmentProps { files, step }: &AssignmentProps) -> Html {
 }
 
 fn assignment(files: &LessonFiles, route: &Route, step: Option<&String>) -> Html {
-    let title = files.prose.title.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;");
     // A copy for students is always assigned work.
     let link =
         |layout, step| route.href() + &Query { assigned: files.is_hosted(), layout, ..files.query(step) }.suffix();
-    let frame = |link: String| {
-        format!(
-            r#"<iframe src="{link}" title="{title}" width="800" height="640" style="max-width:100%;border:1px solid #ccc" allow="clipboard-write"></iframe>"#
-        )
-    };
+    let frame = |link: String| embed_code(&link, &files.prose.title);
     let (stem, file) = (files.file_stem(), files.bundle.single_file());
     html! {
         <>

@@ -1,4 +1,4 @@
-//! The tabs above the stage: the cluster, and the run's other views.
+//! The tabs of a run's views.
 
 use quorum_kernel::Text;
 use quorum_scene_core::{Scene, ViewTab, i18n::say};
@@ -8,19 +8,17 @@ use yew::{Callback, Html, NodeRef, html};
 
 use crate::{primitives::draw_icon, t};
 
-/// The tabs of these views, and maybe of the cluster.
-pub fn view_tabs(scene: &Scene, views: &[&ViewTab], has_cluster: bool, on_view: &Callback<Option<String>>) -> Html {
+/// The tabs of these views.
+pub fn view_tabs(scene: &Scene, views: &[&ViewTab], on_view: &Callback<Option<String>>) -> Html {
     let open = scene.view.as_ref().map(|view| view.id.as_str());
     let list = NodeRef::default();
     let onkeydown = {
         let list = list.clone();
         move |event: KeyboardEvent| step(&event, &list)
     };
-    let tab = |id: Option<&str>, words: String, alarm: Option<&Text>| {
-        let here = open == id;
-        let wanted = id.map(str::to_owned);
-        let onclick = on_view.reform(move |_| wanted.clone());
-        let name = id.unwrap_or("cluster").to_owned();
+    let tab = |id: &str, words: String, alarm: Option<&Text>| {
+        let (here, name, wanted) = (open == Some(id), id.to_owned(), id.to_owned());
+        let onclick = on_view.reform(move |_| Some(wanted.clone()));
         html! {
             <button key={name.clone()} role="tab" id={format!("tab-{name}")} data-view={name} aria-selected={here.to_string()}
                 aria-controls="view" tabindex={if here { "0" } else { "-1" }} {onclick}>
@@ -31,8 +29,7 @@ pub fn view_tabs(scene: &Scene, views: &[&ViewTab], has_cluster: bool, on_view: 
     };
     html! {
         <div class="view-tabs" role="tablist" aria-label={t!("views")} ref={list} {onkeydown}>
-            <>if has_cluster { { tab(None, t!("view-cluster"), None) } }</>
-            { for views.iter().map(|view| tab(Some(&view.id), say(&view.title), view.alarm.as_ref())) }
+            { for views.iter().map(|view| tab(&view.id, say(&view.title), view.alarm.as_ref())) }
         </div>
     }
 }

@@ -18,7 +18,7 @@ use crate::{
     t,
 };
 
-/// A large card on the beginner's path.
+/// A large card, on the beginner's path or among the systems to invent.
 pub fn path_card(stop: &Stop, is_next: bool) -> Option<Html> {
     let summary = stop.ready()?;
     Some(html! {

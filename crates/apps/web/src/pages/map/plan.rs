@@ -1,7 +1,7 @@
 //! The data for the map: how far the learner is in each lesson, and which lesson comes next.
 
 use quorum_kernel::Text;
-use quorum_lesson_core::{Curriculum, SavedProgress, Summary, Track};
+use quorum_lesson_core::{Curriculum, SavedProgress, Summary, Track, UnitMap};
 
 use crate::{
     game::Medal,
@@ -50,32 +50,15 @@ impl Stop {
         self.ready().map_or(&self.id, |summary| &summary.title)
     }
 
-    /// Whether the learner is in the middle of it, or something is wrong with it.
-    pub fn needs_attention(&self) -> bool {
-        matches!(self.status, LessonStatus::Begun { .. })
-            || self.saved.is_err()
-            || matches!(self.summary, Loaded::Failed(_))
+    /// Whether its files or its saved progress can't be read.
+    pub fn has_problem(&self) -> bool {
+        self.saved.is_err() || matches!(self.summary, Loaded::Failed(_))
     }
 
     /// The names under which the progress in each of its editions is stored.
     pub fn stored_names(&self) -> Vec<String> {
         let editions = self.ready().map_or(0, |summary| summary.earlier_editions.len()) + 1;
         (1..=editions).map(|edition| stored_name(&self.id, edition)).collect()
-    }
-
-    /// Whether each of these lowercase words is in its ID, title, summary or incidents, or in the name of its unit.
-    pub fn mentions(&self, words: &[String], unit: &str) -> bool {
-        let mut text = format!("{} {} {unit}", self.id, self.title());
-        if let Some(summary) = self.ready() {
-            text.extend(
-                [&summary.text]
-                    .into_iter()
-                    .chain(summary.incidents.iter().map(|one| &one.name))
-                    .flat_map(|more| [" ", more]),
-            );
-        }
-        let text = text.to_lowercase();
-        words.iter().all(|word| text.contains(word))
     }
 }
 
@@ -87,6 +70,9 @@ pub struct Plan {
     pub stops: Vec<Stop>,
     /// The indices of the lessons for beginners.
     pub path: Vec<usize>,
+    /// The indices of the lessons in which learners invent a system.
+    pub invent: Vec<usize>,
+    pub map: UnitMap,
     pub tracks: Vec<Track>,
     /// The index of the lesson to do next. `None` if all are done.
     pub next: Option<usize>,
@@ -117,7 +103,22 @@ impl Plan {
         let is_left = |at: &usize| matches!(stops[*at].status, LessonStatus::Open | LessonStatus::Begun { .. });
         let next = in_track.find(is_left).or_else(|| next(&statuses, &path));
         let units = listed.iter().map(|unit| unit.id.clone()).collect();
-        Self { units, stops, path, tracks: curriculum.tracks.clone(), next }
+        let invent = curriculum.invent.iter().filter_map(|id| index_in(&stops, id)).collect();
+        let map = UnitMap::new(curriculum, &Vec::from_iter(stops.iter().filter_map(Stop::ready)));
+        Self { units, stops, path, invent, map, tracks: curriculum.tracks.clone(), next }
+    }
+
+    /// The index of the unit that the map opens with: one with a problem, or else the next lesson's.
+    pub fn first_unit(&self) -> usize {
+        let next = self.next.map(|next| &self.stops[next]);
+        self.stops.iter().find(|stop| stop.has_problem()).or(next).map_or(0, |stop| stop.unit)
+    }
+
+    /// The index of the unit with a track's first unfinished lesson.
+    pub fn first_unit_of(&self, track: Option<&Track>) -> usize {
+        let stop = |id: &String| self.stops.iter().find(|stop| stop.id == *id);
+        let mut stops = track.into_iter().flat_map(|track| &track.lessons).filter_map(stop);
+        stops.find(|stop| !matches!(stop.status, LessonStatus::Done(_))).map_or(self.first_unit(), |stop| stop.unit)
     }
 
     /// The lessons of a unit, each with its index in the map.

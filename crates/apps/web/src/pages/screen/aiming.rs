@@ -60,25 +60,29 @@ impl Player<'_> {
                 };
                 (words, self.targets().into_iter().map(button).collect())
             }
-            Question::WhichWay(ways) => (String::new(), ways.into_iter().map(|way| self.way_button(way)).collect()),
+            Question::WhichWay(ways) => {
+                (String::new(), ways.into_iter().map(|way| draw_way(way, &self.act_on())).collect())
+            }
             Question::Impossible | Question::Settled(_) => return None,
         };
         Some(
             html! { <>if !words.is_empty() { <p>{ words }</p> }<div class="way-list" role="group" aria-label={aimed.words.clone()}>{ options }</div></> },
         )
     }
+}
 
-    fn way_button(&self, Way { words, labels, is_typed, .. }: &Way) -> Html {
-        if !is_typed {
-            return html! { <button data-act={labels[0].clone()} onclick={on_single_click(self.act(labels.clone()))}>{ words }</button> };
-        }
-        let (field, pattern) = (NodeRef::default(), labels[0].clone());
-        let typed = field.clone();
-        let submit = self.with_session(move |session| {
-            let text = typed.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
-            session.act(pattern.replace('*', text.trim()));
-        });
-        let onsubmit = submit.reform(|event: SubmitEvent| event.prevent_default());
-        html! { <form {onsubmit}><input ref={field} required=true maxlength={TYPED_CHARS_MAX} placeholder={words.clone()} aria-label={words.clone()} enterkeyhint="go" /></form> }
+/// A way's button, or its field if the reader types a part of it. `act` performs the actions of one move.
+pub fn draw_way(Way { words, labels, is_typed, .. }: &Way, act: &Callback<Vec<String>>) -> Html {
+    let (first, labels) = (labels.first().cloned().unwrap_or_default(), labels.clone());
+    if !is_typed {
+        return html! { <button data-act={first} onclick={on_single_click(act.reform(move |()| labels.clone()))}>{ words }</button> };
     }
+    let field = NodeRef::default();
+    let typed = field.clone();
+    let onsubmit = act.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        let text = typed.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
+        vec![first.replace('*', text.trim())]
+    });
+    html! { <form {onsubmit}><input ref={field} required=true maxlength={TYPED_CHARS_MAX} placeholder={words.clone()} aria-label={words.clone()} enterkeyhint="go" /></form> }
 }

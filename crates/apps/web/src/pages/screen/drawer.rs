@@ -1,4 +1,4 @@
-//! The drawer: the story so far, the rules and their code, the nodes' full state, and the timeline.
+//! The drawer: the story so far or the sandbox's form, the rules and their code, the nodes' full state, and the timeline.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ use super::{
     thoughts::Thought,
 };
 use crate::{
-    components::TimelineView,
+    components::{TimelineView, Transport},
     controls::{picture_of, puzzle_of},
     game::draw_recap,
     hooks::{Session, focus},
@@ -46,18 +46,25 @@ pub struct DrawerProps {
     pub scene: Rc<Scene>,
     pub tab: Tab,
     /// The learner's protocol, if the lesson has one.
+    #[prop_or_default]
     pub card: Option<Html>,
     /// What the narrator has said, oldest first.
+    #[prop_or_default]
     pub story: Vec<Thought>,
+    /// The sandbox's form. It takes the story's place.
+    #[prop_or_default]
+    pub setup: Option<Html>,
 }
 
 #[component]
-pub fn Drawer(DrawerProps { session, scene, tab, card, story }: &DrawerProps) -> Html {
+pub fn Drawer(DrawerProps { session, scene, tab, card, story, setup }: &DrawerProps) -> Html {
     crate::hooks::use_translation();
     let (tab, axis, close_button, asking) = (*tab, use_axis(), use_node_ref(), session.clone());
-    // The other pictures are part of the cards.
+    // The other pictures are part of the cards, which is enough for a lesson.
     let is_listed = |id: &str| {
-        id != PICTURE || matches!(picture(scene), Some(Picture::Clocks(_) | Picture::Flow(_) | Picture::Spans(_)))
+        id != PICTURE
+            || setup.is_some()
+            || matches!(picture(scene), Some(Picture::Clocks(_) | Picture::Flow(_) | Picture::Spans(_)))
     };
     let view = scene.view.as_ref().filter(|view| is_listed(&view.id));
     use_effect_with((tab, view.is_some()), move |(tab, has_view)| {
@@ -80,6 +87,7 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story }: &DrawerProps) ->
     let renderer = ProseRenderer { legend: scene.legend.clone() };
     let content = match tab {
         Tab::Protocol => card.clone().unwrap_or_default(),
+        Tab::Setup => setup.clone().unwrap_or_default(),
         Tab::Rules => deferred(session, scene, rules_pane),
         Tab::Story => html! {
             <div class="prose story-so-far" tabindex="0">
@@ -93,7 +101,7 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story }: &DrawerProps) ->
             let views: Vec<_> = scene.views.iter().filter(|view| is_listed(&view.id)).collect();
             html! {
                 <>
-                    { view_tabs(scene, &views, false, &Callback::from(move |id| viewing.view(id))) }
+                    { view_tabs(scene, &views, &Callback::from(move |id| viewing.view(id))) }
                     <div class="canvas" id="view">
                         if picture_of(scene).is_some() && view.is_some() {
                             <PictureStage scene={scene.clone()} />
@@ -101,6 +109,7 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story }: &DrawerProps) ->
                             { view.map(|view| open_view(session, scene, view, &axis, &[], &Callback::noop())) }
                         }
                     </div>
+                    if setup.is_some() { <Transport session={session.clone()} scene={scene.clone()} /> }
                     <TimelineView scene={scene.clone()} axis={axis.clone()} on_jump={Callback::from(move |command| jumping.jump(command))} />
                 </>
             }
@@ -114,9 +123,10 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story }: &DrawerProps) ->
     html! {
         <section class="drawer" aria-label={t!("screen-drawer")} data-wide={(tab == Tab::Timeline).then_some("")}>
             <nav aria-label={t!("screen-drawer")}>
+                if setup.is_some() { { tab_button(Tab::Setup, "setup", t!("setup")) } }
                 // The real protocol's rules would give the next one away.
                 if card.is_some() { { tab_button(Tab::Protocol, "protocol", t!("protocol-yours")) } } else if scene.has_rules { { tab_button(Tab::Rules, "rules", t!("rules")) } }
-                { tab_button(Tab::Story, "story", t!("screen-story")) }
+                if setup.is_none() { { tab_button(Tab::Story, "story", t!("screen-story")) } }
                 { tab_button(Tab::State, "state", t!("rules-tab-state")) }
                 { tab_button(Tab::Timeline, "timeline", t!("screen-timeline")) }
                 <button ref={close_button} class="icon-btn" data-action="close-drawer" aria-label={t!("details-back")} onclick={close}>{ draw_icon("close") }</button>

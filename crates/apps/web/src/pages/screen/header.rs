@@ -4,12 +4,11 @@ use quorum_lesson_core::{Part, prose::Prose};
 use quorum_scene_core::{LessonView, StepMark};
 use yew::{Callback, Html, Properties, classes, component, html, use_state_eq};
 
+use super::chrome::{ScreenMenu, details_button, home_link, menu_item};
 use crate::{
-    components::{language_chooser, theme_button},
-    hooks::{LessonFiles, Session, focus, use_theme, use_translation},
+    hooks::{LessonFiles, Session, use_translation},
     primitives::draw_icon,
     query::{Layout, use_query},
-    route::Route,
     state::Dialog,
     t,
 };
@@ -32,22 +31,16 @@ pub struct LessonHeaderProps {
 #[component]
 pub fn LessonHeader(props: &LessonHeaderProps) -> Html {
     let LessonHeaderProps { session, files, notices, on_dialog, .. } = props;
-    let (language, layout, (is_dark, flip_theme)) = (use_translation(), use_query().layout, use_theme());
-    let dismissed = use_state_eq(Vec::<String>::new);
+    use_translation();
+    let (layout, dismissed) = (use_query().layout, use_state_eq(Vec::<String>::new));
     let scene = session.scene();
     let lesson = scene.as_ref().and_then(|scene| scene.lesson.as_ref());
-    let item = |action: &'static str, words: String, press: Callback<()>| {
-        // A dialog gives the focus back to where it was, and the menu is closed by then.
-        let onclick = press.reform(|_| focus("[data-action=lesson-menu]"));
-        html! { <button data-action={action} popovertarget="screen-menu" popovertargetaction="hide" {onclick}>{ words }</button> }
-    };
     let open = |dialog: Dialog| on_dialog.reform(move |()| dialog);
     let is_solved = lesson.and_then(|lesson| lesson.steps.get(lesson.step as usize)?.best).is_some();
     // A student who is stuck must not lose the points of later steps.
     let is_unlocked = files.lesson.student_copy || layout.is_for_show();
     let stepped = lesson.filter(|_| layout != Layout::EmbedStep);
     let exit = files.route().href() + &files.query(session.step_id()).suffix();
-    let (toggling, is_drawer_open) = (session.clone(), session.state.shows_details());
     let news: Vec<&String> = notices.iter().filter(|notice| !dismissed.contains(notice)).collect();
     let (dismiss, all) = (dismissed.setter(), notices.clone());
     // The editor has a header of its own.
@@ -55,7 +48,7 @@ pub fn LessonHeader(props: &LessonHeaderProps) -> Html {
     html! {
         <@{tag} class="lesson-bar">
             if matches!(layout, Layout::Normal | Layout::Lecture) {
-                <a href={Route::Home.href()} class="brand" aria-label={t!("back-home")}><svg class="logo" viewBox="0 0 22 22" aria-hidden="true"><use href="#logo" /></svg></a>
+                { home_link() }
             }
             <b>{ if layout == Layout::Preview { t!("editor-preview-about") } else { files.prose.title.clone() } }</b>
             { stepped.map(|lesson| step_bar(lesson, Part::around(&files.lesson, lesson.step), props.has_ended, is_unlocked, &props.go_to)) }
@@ -68,23 +61,21 @@ pub fn LessonHeader(props: &LessonHeaderProps) -> Html {
             if props.is_assigned && !layout.is_for_show() {
                 <button class="btn small" data-action="hand-in" onclick={open(Dialog::HandIn).reform(|_| ())}>{ t!("hand-in") }</button>
             }
-            <button data-action="details" title={t!("details-words")} aria-expanded={is_drawer_open.to_string()} onclick={move |_| toggling.show_details(!is_drawer_open)}>{ draw_icon("book") }<span>{ if crate::lesson::has_card(&files.prose) { t!("protocol-yours") } else { t!("screen-drawer") } }</span></button>
+            { details_button(session, if crate::lesson::has_card(&files.prose) { t!("protocol-yours") } else { t!("screen-drawer") }) }
             if layout != Layout::Preview {
-                <button class="icon-btn" data-action="lesson-menu" popovertarget="screen-menu" aria-label={t!("task-menu")}>{ draw_icon("more") }</button>
-                <div id="screen-menu" popover="auto">
+                <ScreenMenu>
                     { stepped.map(|lesson| step_list(lesson, &files.prose, is_unlocked, &props.go_to)) }
                     if layout == Layout::Normal {
-                        { item("share", t!("share"), open(Dialog::Share)) }
-                        if is_solved { { item("challenge", t!("challenge"), open(Dialog::Challenge)) } }
-                        { item("teach", t!("teach"), open(Dialog::Teach)) }
+                        { menu_item("share", t!("share"), open(Dialog::Share)) }
+                        if is_solved { { menu_item("challenge", t!("challenge"), open(Dialog::Challenge)) } }
+                        { menu_item("teach", t!("teach"), open(Dialog::Teach)) }
                     }
                     if layout != Layout::Lecture {
-                        if !props.is_assigned { { item("hand-in", t!("hand-in"), open(Dialog::HandIn)) } }
-                        { item("forget", t!("start-over"), props.on_forget.clone()) }
+                        if !props.is_assigned { { menu_item("hand-in", t!("hand-in"), open(Dialog::HandIn)) } }
+                        { menu_item("forget", t!("start-over"), props.on_forget.clone()) }
                     }
-                    { item("keys", t!("keys-title"), open(Dialog::Keys)) }
-                    <p class="top">{ language_chooser(&language) }{ theme_button(is_dark, flip_theme) }</p>
-                </div>
+                    { menu_item("keys", t!("keys-title"), open(Dialog::Keys)) }
+                </ScreenMenu>
             }
             <div class="banners">
                 { props.banner.clone() }

@@ -3,6 +3,7 @@
 mod aiming;
 mod attempt;
 mod buttons;
+mod chrome;
 mod compared;
 mod drawer;
 mod header;
@@ -22,24 +23,25 @@ use std::{cell::RefCell, rc::Rc};
 use quorum_lesson_core::{SavedProgress, Term, prose::Prose};
 use quorum_scene_core::{Command, Text, i18n::say};
 use yew::{
-    Callback, ContextProvider, Html, Properties, component, hook, html, use_effect_with, use_force_update, use_memo,
-    use_node_ref, use_state_eq,
+    Callback, Html, Properties, component, hook, html, use_effect_with, use_force_update, use_memo, use_node_ref,
+    use_state_eq,
 };
 
-use self::{
-    attempt::use_kept_attempt,
-    drawer::{Drawer, open_tab},
-    header::LessonHeader,
-    thoughts::Thought,
+pub use self::{
+    aiming::draw_way,
+    chrome::{ScreenMenu, ScreenRoot, details_button, home_link, menu_item},
+    drawer::Drawer,
+    moves::{Way, on_message, on_node},
+    stage::{Stage, still},
+    step::StepView,
 };
-pub use self::{stage::still, step::StepView};
-use super::{panels::dialog, workbench::fallback_link};
+use self::{attempt::use_kept_attempt, drawer::open_tab, header::LessonHeader, thoughts::Thought};
+use super::panels::{dialog, fallback_link};
 use crate::{
     components::toast,
     controls::chooses_events,
     hooks::{LessonFiles, Session, use_inspected_node, use_keys, use_translation},
     lesson::{Definitions, Ending, ProseRenderer, ProtocolCard, has_card},
-    playback::Frames,
     query::{Layout, use_query},
     state::{AppAction, Dialog, Tab},
     t,
@@ -151,27 +153,22 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
         }
     };
     let dispatch = session.state.dispatcher();
-    let clock = scene.as_ref().map(|scene| &scene.clock);
     // The editor has a main part of its own.
     let main = if layout == Layout::Preview { "div" } else { "main" };
     html! {
-        <ContextProvider<Frames> context={session.frames.clone()}>
-            <div class="screen" data-layout={layout.name()} data-lesson={lesson.map(|lesson| lesson.id.clone())} data-step={session.step_id().filter(|_| !*ended)}
-                data-done={lesson.map(|lesson| lesson.done.to_string())} data-playing={session.state.playing.to_string()} data-drawer={is_drawer_open.then_some("")}
-                data-event={clock.map(|clock| clock.event.to_string())} data-events={clock.map(|clock| clock.events.to_string())} data-us={clock.map(|clock| clock.now_us.to_string())} data-digest={scene.as_ref().map(|scene| scene.digest.clone())}>
-                <LessonHeader session={session.clone()} files={files.clone()} has_ended={*ended} is_assigned={props.is_assigned} banner={props.banner.clone()}
-                    notices={props.notices.clone()} go_to={go_to.clone()} on_dialog={on_dialog.clone()} on_forget={props.on_forget.clone()} />
-                <@{main} class="below-bar">
-                    <>{ content }</>
-                    if let Some((scene, tab)) = scene.clone().zip(tab) {
-                        <Drawer session={session.clone()} {scene} {tab} {card} story={story.borrow().clone()} />
-                    }
-                </@>
-                { toast(session.state.problem.as_ref().filter(|_| scene.is_some()), &Callback::from(move |()| dispatch.dispatch(AppAction::Dismiss))) }
-                <Definitions terms={props.terms.clone()} />
-                { dialog(session, Some(files.clone()), None, layout == Layout::Lecture, on_dialog.clone()) }
-            </div>
-        </ContextProvider<Frames>>
+        <ScreenRoot session={session.clone()} has_ended={*ended}>
+            <LessonHeader session={session.clone()} files={files.clone()} has_ended={*ended} is_assigned={props.is_assigned} banner={props.banner.clone()}
+                notices={props.notices.clone()} go_to={go_to.clone()} on_dialog={on_dialog.clone()} on_forget={props.on_forget.clone()} />
+            <@{main} class="below-bar">
+                <>{ content }</>
+                if let Some((scene, tab)) = scene.clone().zip(tab) {
+                    <Drawer session={session.clone()} {scene} {tab} {card} story={story.borrow().clone()} />
+                }
+            </@>
+            { toast(session.state.problem.as_ref().filter(|_| scene.is_some()), &Callback::from(move |()| dispatch.dispatch(AppAction::Dismiss))) }
+            <Definitions terms={props.terms.clone()} />
+            <>{ dialog(session, Some(files.clone()), None, layout == Layout::Lecture, on_dialog.clone()) }</>
+        </ScreenRoot>
     }
 }
 

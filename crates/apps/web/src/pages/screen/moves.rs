@@ -162,7 +162,7 @@ fn ways(scene: &Scene, verb: &str, in_hand: Option<&FlightView>) -> Vec<Way> {
     }
 }
 
-fn on_message(scene: &Scene, verb: &str, FlightView { id, fate, .. }: &FlightView) -> Vec<Way> {
+pub fn on_message(scene: &Scene, verb: &str, FlightView { id, fate, .. }: &FlightView) -> Vec<Way> {
     let delay = |ms: u32| way(&[], t!("button-delay", ms = ms), vec![format!("delay {id} {ms}ms")]);
     match (verb, puzzle_of(scene)) {
         // Its receiver is paused.
@@ -178,17 +178,17 @@ fn on_message(scene: &Scene, verb: &str, FlightView { id, fate, .. }: &FlightVie
 
 /// The learner chooses a link by its ends, in either order.
 fn on_links(links: &[LinkView], verb: &str) -> Vec<Way> {
-    let actions = |link: &LinkView| of_link(link).into_iter().filter(|action| verb_of(&action.labels[0]) == verb);
+    let actions = |link: &LinkView| of_link(link).into_iter().filter(|action| verb_of(&action.label) == verb);
     let open: Vec<&LinkView> = links.iter().filter(|link| actions(link).next().is_some()).collect();
     let of_ends = |link: &&LinkView| {
         let orders = if open.len() == 1 { vec![vec![]] } else { vec![vec![link.a, link.b], vec![link.b, link.a]] };
-        let own = |ends: &Vec<NodeId>| Vec::from_iter(actions(link).map(|it| way(ends, it.words, it.labels)));
+        let own = |ends: &Vec<NodeId>| Vec::from_iter(actions(link).map(|it| way(ends, it.words, vec![it.label])));
         Vec::from_iter(orders.iter().flat_map(own))
     };
     open.iter().flat_map(of_ends).collect()
 }
 
-fn on_node(scene: &Scene, verb: &str, node: &NodeView) -> Vec<Way> {
+pub fn on_node(scene: &Scene, verb: &str, node: &NodeView) -> Vec<Way> {
     let (id, allowed) = (node.id, allowed_verbs(scene));
     let is_about_people = ["invoke", "fire", "pause", "isolate"].iter().any(|verb| allows(allowed, verb));
     let actions: Vec<StageAction> = match verb {
@@ -196,9 +196,9 @@ fn on_node(scene: &Scene, verb: &str, node: &NodeView) -> Vec<Way> {
         "crash" | "wipe" if id.is_client() && !is_about_people => Vec::new(),
         "clock" => Vec::from_iter((!id.is_client()).then(|| set_clock_back(node))),
         "cross" => return Vec::from_iter(crossing(scene, id).map(|labels| way(&[id], String::new(), labels))),
-        _ => of_node(node).into_iter().filter(|action| verb_of(&action.labels[0]) == verb).collect(),
+        _ => of_node(node).into_iter().filter(|action| verb_of(&action.label) == verb).collect(),
     };
-    let mut ways: Vec<Way> = actions.into_iter().map(|action| way(&[id], action.words, action.labels)).collect();
+    let mut ways: Vec<Way> = actions.into_iter().map(|action| way(&[id], action.words, vec![action.label])).collect();
     if verb == "invoke" && id.is_client() && node.status != NodeStatus::Down && !scene.sample_requests.is_empty() {
         let sample = |request: &String| way(&[id], name(request), vec![format!("invoke {id} {request}")]);
         ways.extend(scene.sample_requests.iter().map(sample));

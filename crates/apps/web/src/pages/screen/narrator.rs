@@ -17,8 +17,8 @@ use crate::{
     lesson::{draw_search, score, turn},
     primitives::draw_icon,
     search::search_status,
+    stage::Selection,
     stage::field_text,
-    stage_props::Selection,
     t,
 };
 
@@ -134,7 +134,7 @@ impl Player<'_> {
                 { score(&lesson.task, &Callback::from(move |()| searching.search_for_step())) }
                 if is_searching { { search_status(session, scene) } }
                 if let Some(actions) = scene.actions.as_ref().filter(|_| chooses_events(scene)) {
-                    <Actions actions={actions.clone()} hidden={scene.actions_hidden} clock_faults={scene.clock.clock_faults} on_action={on_action(session)} on_point={Callback::noop()} />
+                    <Actions actions={actions.clone()} hidden={scene.actions_hidden} clock_faults={scene.clock.clock_faults} on_action={on_action(session)} />
                 }
             </>
         }

@@ -24,7 +24,7 @@ use crate::{
     lesson::ProseRenderer,
     query::Layout,
     stage::Point,
-    stage_props::Selection,
+    stage::Selection,
     t,
     typography::columns,
 };
@@ -169,11 +169,17 @@ impl<'a> Player<'a> {
         self.with_session(move |session| session.lesson_command(command.clone()))
     }
 
-    pub fn act(&self, labels: Vec<String>) -> Callback<()> {
-        self.with_session(move |session| {
+    /// A callback that performs the actions of one move.
+    pub fn act_on(&self) -> Callback<Vec<String>> {
+        let (session, done) = (self.props.session.clone(), self.with_session(|_| ()));
+        done.reform(move |labels| {
             session.select(None);
-            session.act_together(labels.clone());
+            session.act_together(labels);
         })
+    }
+
+    pub fn act(&self, labels: Vec<String>) -> Callback<()> {
+        self.act_on().reform(move |()| labels.clone())
     }
 
     pub fn selected_node(&self) -> Option<NodeId> {

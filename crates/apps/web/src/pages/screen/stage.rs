@@ -15,8 +15,8 @@ use crate::{
     hooks::Session,
     network::{Network, NetworkProps, letter_in_hand, shared_stakes},
     pictures::PictureStage,
+    stage::Selection,
     stage::use_moved_keys,
-    stage_props::Selection,
     t,
     views::{ring_playground, use_axis},
 };
@@ -98,7 +98,8 @@ pub fn picture(scene: &Scene) -> Option<&Picture> {
 
 /// The IDs of the views that the learner can choose between. Most pictures are part of the cards.
 fn subjects(scene: &Scene) -> Vec<String> {
-    let listed = scene.lesson.as_ref().map_or(&[][..], |lesson| &lesson.views);
+    let all = [NETWORK, PICTURE].map(str::to_owned);
+    let listed = scene.lesson.as_ref().map_or(&all[..], |lesson| &lesson.views);
     let of_view = |id: &str| match (id, picture(scene)) {
         // Nobody can read letters at that speed.
         (NETWORK, Some(Picture::Flow(_))) if is_real_time(scene) => vec![PICTURE.to_owned()],

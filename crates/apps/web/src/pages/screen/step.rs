@@ -5,7 +5,7 @@ use quorum_scene_core::{Clock, PuzzleOutcome, Scene, TaskView};
 use yew::{Callback, Html, classes, component, hook, html, use_effect_with, use_mut_ref, use_node_ref, use_state_eq};
 
 use super::{
-    super::workbench::{tab_bar, violation_text},
+    super::panels::{tab_bar, violation_text},
     lecture::Stop,
     player::{Player, StepProps, Surroundings},
     reading::{LAST_PAGE, Reading},
@@ -17,8 +17,8 @@ use crate::{
     controls::{answer_nodes, is_free_play},
     network::NetworkProps,
     query::use_query,
+    stage::Selection,
     stage::use_size,
-    stage_props::Selection,
     state::Pane,
     t,
 };
@@ -146,7 +146,7 @@ impl Player<'_> {
         let pane = match session.state.pane {
             Pane::Lesson => "lesson",
             Pane::Code => "code",
-            Pane::Stage | Pane::Inspector => "stage",
+            Pane::Stage => "stage",
         };
         let acting = session.clone();
         html! {

@@ -17,11 +17,14 @@ use super::{
 };
 use crate::{
     primitives::tone_class,
-    stage::{CROWD_ABOVE, Painters, Point, Rect, Segment, point, set},
+    stage::{Painters, Point, Rect, Segment, point, set},
     state::Motion,
     t,
     views::lines::Lines,
 };
+
+/// More messages in transit than this are only thin lines.
+const CROWD_ABOVE: usize = 40;
 
 /// The smallest distance between two times above the lanes.
 const TIMES_APART: f64 = 66.0;

@@ -1,0 +1,51 @@
+//! An embed of a run that was made in a lesson. It has that lesson's names and pictures, but not its text.
+
+use std::rc::Rc;
+
+use quorum_scene_core::Recording;
+use yew::{Html, Properties, component, html, use_memo};
+
+use super::{lesson::lesson_loading, sandbox::SandboxPage};
+use crate::{
+    hooks::{LessonFiles, Loaded, use_lesson_files, use_translation},
+    primitives::use_names,
+    query::Query,
+};
+
+#[derive(Properties, PartialEq)]
+pub struct HostedRunProps {
+    /// The lesson's ID.
+    pub id: String,
+    pub run: Rc<str>,
+}
+
+/// A run from one of the site's lessons.
+#[component]
+pub fn HostedRun(HostedRunProps { id, run }: &HostedRunProps) -> Html {
+    use_translation();
+    let step = use_memo(run.clone(), |run| step_of(run));
+    match use_lesson_files(id, Query { step: (*step).clone(), ..Query::default() }) {
+        Loaded::Loading => lesson_loading(),
+        Loaded::Ready(files) => html! { <NamedRun {files} run={run.clone()} /> },
+        // The run doesn't need its lesson.
+        Loaded::Failed(_) => html! { <SandboxPage run={run.clone()} /> },
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct NamedRunProps {
+    pub files: LessonFiles,
+    pub run: Rc<str>,
+}
+
+#[component]
+pub fn NamedRun(NamedRunProps { files, run }: &NamedRunProps) -> Html {
+    use_translation();
+    let step = use_memo(run.clone(), |run| step_of(run));
+    use_names(files, (*step).clone());
+    html! { <SandboxPage run={run.clone()} /> }
+}
+
+fn step_of(recording: &str) -> Option<String> {
+    Recording::parse(recording).ok()?.step
+}

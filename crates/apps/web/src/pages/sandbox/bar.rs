@@ -1,0 +1,86 @@
+//! The bar above the sandbox: what runs in it, the question to ask it, and the menu.
+
+use quorum_kernel::Text;
+use quorum_scene_core::{Command, i18n::say};
+use yew::{Callback, Html, Properties, component, html, use_state_eq};
+
+use super::super::screen::{ScreenMenu, details_button, home_link, menu_item};
+use crate::{
+    components::departed,
+    hooks::Session,
+    primitives::draw_icon,
+    query::{Layout, use_query},
+    state::{AppAction, Dialog, Tab},
+    t,
+};
+
+#[derive(Properties, PartialEq)]
+pub struct SandboxBarProps {
+    pub session: Session,
+    pub on_dialog: Callback<Dialog>,
+    pub on_layout: Callback<Layout>,
+}
+
+#[component]
+pub fn SandboxBar(SandboxBarProps { session, on_dialog, on_layout }: &SandboxBarProps) -> Html {
+    crate::hooks::use_translation();
+    let (layout, scene, dismissed) = (use_query().layout, session.scene(), use_state_eq(|| None::<Text>));
+    let title = scene.as_ref().map_or_else(
+        || t!("sandbox"),
+        |scene| match scene.mutant {
+            Some(_) => t!("sandbox-with-bug", protocol = scene.title.clone()),
+            None => say(&scene.title),
+        },
+    );
+    if layout.is_embedded() {
+        let address = gloo::utils::window().location().href().unwrap_or_default();
+        let exit = address.rsplit_once('?').map_or(address.as_str(), |(run, _)| run).to_owned();
+        return html! {
+            <header class="lesson-bar">
+                <b>{ title }</b><span class="push" />
+                <a class="btn small" data-action="exit" href={exit} target="_blank">{ t!("embed-exit") }</a>
+            </header>
+        };
+    }
+    let open = |dialog: Dialog| on_dialog.reform(move |()| dialog);
+    let (dispatch, restarting) = (session.state.dispatcher(), session.clone());
+    let restart = Callback::from(move |()| {
+        restarting.scene().into_iter().for_each(|scene| restarting.jump(Command::Reset { seed: scene.seed.clone() }));
+    });
+    // A learner's own servers have no conditions to ask about.
+    let can_ask = scene.as_ref().is_some_and(|scene| scene.scenario.program.is_none());
+    let departure =
+        scene.as_ref().and_then(|scene| scene.departure.clone()).filter(|it| dismissed.as_ref() != Some(it));
+    html! {
+        <header class="lesson-bar">
+            { home_link() }
+            <b>{ t!("sandbox") }</b>
+            <button class="cluster-name" data-action="setup" title={t!("setup")} onclick={move |_| dispatch.dispatch(AppAction::Tab(Tab::Setup))}>
+                <span>{ title }</span>{ draw_icon("chevron-down") }
+            </button>
+            <span class="push" />
+            if layout == Layout::Lecture {
+                <button class="btn small" data-action="exit" onclick={on_layout.reform(|_| Layout::Normal)}>{ t!("lecture-exit") }</button>
+            } else {
+                if can_ask { { tool("ask", "question", t!("ask-title"), open(Dialog::Ask)) } }
+                { tool("share", "share", t!("share"), open(Dialog::Share)) }
+            }
+            { details_button(session, t!("screen-drawer")) }
+            <ScreenMenu>
+                { menu_item("restart-run", t!("sandbox-restart"), restart) }
+                if can_ask { { menu_item("find-violation", t!("search-open"), open(Dialog::Search)) } }
+                if layout == Layout::Normal { { menu_item("lecture", t!("teach-lecture"), on_layout.reform(|()| Layout::Lecture)) } }
+                { menu_item("teach", t!("teach"), open(Dialog::Teach)) }
+                { menu_item("help", t!("help-title"), open(Dialog::Help)) }
+                { menu_item("keys", t!("keys-title"), open(Dialog::Keys)) }
+            </ScreenMenu>
+            <div class="banners">
+                if let Some(words) = departure { { departed(&words.clone(), Callback::from(move |()| dismissed.set(Some(words.clone())))) } }
+            </div>
+        </header>
+    }
+}
+
+fn tool(action: &'static str, icon: &'static str, words: String, press: Callback<()>) -> Html {
+    html! { <button class="tool" data-action={action} onclick={press.reform(|_| ())}>{ draw_icon(icon) }<span>{ words }</span></button> }
+}

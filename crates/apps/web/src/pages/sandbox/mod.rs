@@ -1,0 +1,129 @@
+//! The sandbox: a cluster to experiment with, on the same screen as a lesson.
+
+mod bar;
+mod frame;
+mod moves;
+mod selected;
+mod warm_up;
+
+use std::rc::Rc;
+
+use quorum_scene_core::{Command, Recording, Scenario, i18n::say};
+use yew::{Callback, ContextProvider, Html, Properties, component, html, use_memo, use_state_eq};
+
+use self::{bar::SandboxBar, frame::SandboxFrame, warm_up::use_warm_up};
+use super::{
+    panels::{dialog, fallback_link},
+    review::{draw_code, use_review},
+    screen::{Drawer, ScreenRoot, use_cards},
+};
+use crate::{
+    components::{replaced_toast, toast},
+    hooks::{use_inspected_node, use_keys, use_session, use_stable, use_title},
+    primitives::Styled,
+    query::{Layout, Query, use_query},
+    setup::{SetupPanel, Variant, default_scenario},
+    state::{AppAction, Tab},
+    t,
+};
+
+#[derive(Properties, PartialEq)]
+pub struct SandboxPageProps {
+    /// The ID of the protocol to start with, or `None` for the first one.
+    #[prop_or_default]
+    pub protocol: Option<String>,
+    /// The recording to open, if there is one.
+    #[prop_or_default]
+    pub run: Option<Rc<str>>,
+}
+
+#[component]
+pub fn SandboxPage(props: &SandboxPageProps) -> Html {
+    crate::hooks::use_translation();
+    // The lecture view starts and ends without a new address, which would open a new run.
+    let addressed = use_query().layout;
+    let layout = use_state_eq(|| addressed);
+    let (code, review) = use_review(props.run.clone());
+    use_title(&t!("sandbox"));
+    let on_layout = layout.setter();
+    review.unwrap_or_else(|| html! {
+        <ContextProvider<Query> context={Query { layout: *layout, ..Query::default() }}>
+            <Sandbox protocol={props.protocol.clone()} run={props.run.clone()} {code} on_layout={move |layout| on_layout.set(layout)} />
+        </ContextProvider<Query>>
+    })
+}
+
+#[derive(Properties, PartialEq)]
+struct SandboxProps {
+    protocol: Option<String>,
+    run: Option<Rc<str>>,
+    /// The learner's code in that run.
+    code: Option<Rc<str>>,
+    on_layout: Callback<Layout>,
+}
+
+#[component]
+fn Sandbox(SandboxProps { protocol, run, code, on_layout }: &SandboxProps) -> Html {
+    crate::hooks::use_translation();
+    let (variant, layout) = (use_state_eq(|| None::<Variant>), use_query().layout);
+    let opening = use_memo(run.clone(), |run| match run {
+        Some(run) => Command::OpenRecording { json: run.to_string(), lesson: None },
+        None => Command::Open(Box::new(default_scenario(protocol.as_deref()))),
+    });
+    let recorded = use_memo(run.clone(), |run| Recording::parse(run.as_deref()?).ok());
+    let clip = recorded.as_ref().as_ref().filter(|_| layout.is_embedded()).map(crate::playback::Clip::of);
+    let session = use_session(Some(opening));
+    use_keys(&session);
+    use_cards(&session);
+    use_inspected_node(&session);
+    let is_ready = use_warm_up(&session, run.is_none(), clip);
+    let (opening, chosen, dispatch) = (session.clone(), variant.setter(), session.state.dispatcher());
+    let on_open = use_stable(Callback::from(move |scenario: Scenario| opening.run_cluster(scenario)));
+    let on_variant = use_stable(Callback::from(move |variant| chosen.set(Some(variant))));
+    let pausing = session.clone();
+    let on_dialog = Callback::from(move |dialog| {
+        pausing.play(false);
+        pausing.state.dispatch(AppAction::Open(Some(dialog)));
+    });
+    let (state, scene) = (&session.state, session.scene().filter(|_| is_ready));
+    let tab = scene.as_ref().filter(|_| state.shows_details()).map(|scene| match state.tab {
+        _ if scene.why.is_some() || scene.without.is_some() => Tab::State,
+        tab => tab.unwrap_or(if scene.has_rules { Tab::Rules } else { Tab::State }),
+    });
+    let content = match (&scene, &state.problem) {
+        (Some(scene), _) => {
+            html! { <SandboxFrame session={session.clone()} scene={scene.clone()} is_new={run.is_none()} {clip} lends_view={tab == Some(Tab::Timeline)} /> }
+        }
+        (None, Some(problem)) => {
+            html! { <div class="canvas waiting" role="alert"><p>{ say(&problem.text) }</p>{ fallback_link(None) }</div> }
+        }
+        (None, None) => {
+            html! { <div class="canvas waiting"><p role="status" data-loading="">{ t!("engine-starting") }</p></div> }
+        }
+    };
+    let setup = scene.as_ref().map(|scene| match code {
+        Some(code) => draw_code(code),
+        None => html! { <SetupPanel scenario={(*scene.scenario).clone()} {on_open} {on_variant} /> },
+    });
+    let on = |action: AppAction| {
+        let dispatch = dispatch.clone();
+        Callback::from(move |()| dispatch.dispatch(action.clone()))
+    };
+    let reopening = session.clone();
+    html! {
+        <Styled file="sandbox.css">
+            <ScreenRoot session={session.clone()} class="sandbox">
+                <SandboxBar session={session.clone()} on_dialog={on_dialog.clone()} on_layout={on_layout.clone()} />
+                <main class="below-bar">
+                    <>{ content }</>
+                    if let Some((scene, tab)) = scene.clone().zip(tab) { <Drawer session={session.clone()} {scene} {tab} {setup} /> }
+                </main>
+                { toast(state.problem.as_ref().filter(|_| scene.is_some()), &on(AppAction::Dismiss)) }
+                if state.replaced && state.problem.is_none() {
+                    { replaced_toast(&Callback::from(move |()| reopening.reopen()), &on(AppAction::Replaced(false))) }
+                }
+                <>{ dialog(&session, None, (*variant).clone(), layout == Layout::Lecture, on_dialog) }</>
+            </ScreenRoot>
+        </Styled>
+    }
+}

@@ -1,0 +1,153 @@
+//! The sandbox's moves. Each takes one press, because it chooses the most interesting target unless the reader has
+//! selected another.
+
+use quorum_kernel::{NodeId, inspect::Icon};
+use quorum_scene_core::{Fate, FlightView, LinkView, NodeStatus, NodeView, Scene, i18n::name};
+
+use crate::{
+    controls::{in_hand, is_routine},
+    stage::Selection,
+    t,
+};
+
+/// A button in the row of moves.
+#[derive(Debug, PartialEq)]
+pub struct QuickMove {
+    /// Its place in the row, which stays the same when a fault's button turns into the repair.
+    pub id: &'static str,
+    pub icon: &'static str,
+    pub words: String,
+    /// The labels of its actions. Empty if it isn't possible now.
+    pub labels: Vec<String>,
+}
+
+/// `writes` is how many requests the reader has sent with these buttons.
+pub fn list(scene: &Scene, selected: Option<&Selection>, writes: u32) -> Vec<QuickMove> {
+    let chosen = scene.nodes.iter().find(|node| selected == Some(&Selection::Node(node.id)));
+    // Without servers, the clients are the cluster.
+    let has_servers = scene.nodes.iter().any(|node| !node.id.is_client());
+    let members: Vec<&NodeView> = scene.nodes.iter().filter(|node| node.id.is_client() != has_servers).collect();
+    let find = |is_wanted: fn(&NodeView) -> bool| members.iter().copied().find(|node| is_wanted(node));
+    let leader = find(|node| node.icon == Some(Icon::Leader) && node.status == NodeStatus::Up && !node.isolated);
+    let Some(usual) = leader.or(members.first().copied()) else { return Vec::new() };
+    let labels = Vec::from_iter(next_letter(scene, selected).map(|flight| format!("drop {}", flight.id)));
+    [
+        // Under load, the dials make the requests.
+        request(scene, chosen, writes).filter(|_| scene.load.is_none()),
+        Some(QuickMove { id: "drop", icon: "drop", words: t!("button-drop"), labels }),
+        Some(crash(chosen.or_else(|| find(|node| node.status == NodeStatus::Down)).unwrap_or(usual))),
+        Some(isolate(chosen.or_else(|| find(|node| node.isolated)).unwrap_or(usual))),
+        split(scene, &Vec::from_iter(members.iter().map(|node| node.id)), chosen.unwrap_or(usual).id),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
+}
+
+/// The letter that the moves apply to: the selected one, or else the next to arrive. Routine ones come last.
+pub fn next_letter<'a>(scene: &'a Scene, selected: Option<&Selection>) -> Option<&'a FlightView> {
+    let flying = scene.flights.iter().map(|flight| &**flight).filter(|flight| flight.fate == Fate::Flying);
+    let arriving = flying.filter(|flight| flight.expected_loss.is_none());
+    in_hand(scene, selected).or_else(|| arriving.min_by_key(|flight| (is_routine(scene, flight), flight.due_us)))
+}
+
+fn request(scene: &Scene, chosen: Option<&NodeView>, writes: u32) -> Option<QuickMove> {
+    let clients = || scene.nodes.iter().filter(|node| node.id.is_client());
+    let client = chosen.filter(|node| node.id.is_client()).or_else(|| clients().next())?;
+    let sample = scene.sample_requests.first()?;
+    let (words, request) = match sample.split(' ').collect::<Vec<_>>()[..] {
+        // Each write has a value of its own, so that the reader can tell which one was lost.
+        ["put", key, "1"] => (t!("sandbox-write", key = key, value = writes + 1), format!("put {key} {}", writes + 1)),
+        _ => (t!("sandbox-send", request = sample.as_str()), sample.clone()),
+    };
+    let labels = Vec::from_iter((client.status == NodeStatus::Up).then(|| format!("invoke {} {request}", client.id)));
+    Some(QuickMove { id: "request", icon: "send", words, labels })
+}
+
+fn on_node(id: &'static str, icon: &'static str, verb: &str, words: String, node: NodeId) -> QuickMove {
+    let words = t!("screen-move-on", verb = words, node = name(&node));
+    QuickMove { id, icon, words, labels: vec![format!("{verb} {node}")] }
+}
+
+fn crash(node: &NodeView) -> QuickMove {
+    match node.status {
+        NodeStatus::Down => on_node("crash", "heal", "restart", t!("act-restart"), node.id),
+        _ => on_node("crash", "power", "crash", t!("act-crash"), node.id),
+    }
+}
+
+fn isolate(node: &NodeView) -> QuickMove {
+    match node.isolated {
+        true => on_node("isolate", "heal", "rejoin", t!("act-rejoin"), node.id),
+        false => on_node("isolate", "cut", "isolate", t!("act-isolate"), node.id),
+    }
+}
+
+/// Cuts a minority off from the other members, or heals all cut links. Clients still reach both sides.
+fn split(scene: &Scene, members: &[NodeId], target: NodeId) -> Option<QuickMove> {
+    let side = minority(members, target);
+    let is_member = |node| members.contains(&node);
+    let crosses =
+        |link: &&LinkView| is_member(link.a) && is_member(link.b) && side.contains(&link.a) != side.contains(&link.b);
+    let labels =
+        |verb: &str, links: Vec<&LinkView>| links.iter().map(|it| format!("{verb} {}|{}", it.a, it.b)).collect();
+    let crossing: Vec<&LinkView> = scene.links.iter().filter(crosses).collect();
+    let cut: Vec<&LinkView> = scene.links.iter().filter(|link| link.cut_ab || link.cut_ba).collect();
+    let is_isolated = |id| scene.nodes.iter().any(|node| node.id == id && node.isolated);
+    if crossing.is_empty() {
+        return None;
+    }
+    if cut.iter().any(|link| !is_isolated(link.a) && !is_isolated(link.b)) {
+        return Some(QuickMove { id: "split", icon: "heal", words: t!("sandbox-heal"), labels: labels("heal", cut) });
+    }
+    let words = t!("sandbox-split", few = side.len(), many = members.len() - side.len());
+    let open = crossing.into_iter().filter(|link| !cut.contains(link)).collect();
+    Some(QuickMove { id: "split", icon: "cut", words, labels: labels("cut", open) })
+}
+
+/// The largest minority at the end of the row that's nearer to `target`, so that one wall separates it.
+fn minority(members: &[NodeId], target: NodeId) -> &[NodeId] {
+    let count = (members.len().saturating_sub(1) / 2).max(1).min(members.len());
+    match members.iter().position(|member| *member == target) {
+        Some(index) if 2 * index >= members.len() => &members[members.len() - count..],
+        _ => &members[..count],
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use quorum_scene_core::{Command, Reply};
+
+    use super::*;
+
+    /// Opens Raft with an elected leader, presses these buttons, and returns the words of all buttons.
+    fn after(presses: &[&str]) -> Vec<String> {
+        let mut engine = crate::engine::raft_engine();
+        let mut ask = |command| engine.handle(command).ok().and_then(Reply::into_scene).expect("it's possible");
+        ask(Command::Open(Box::new(crate::setup::default_scenario(None))));
+        let mut scene = ask(Command::Advance { to_us: 400_000 });
+        for id in presses {
+            let pressed = list(&scene, None, 0).into_iter().find(|own| own.id == *id).expect("it has a button");
+            pressed.labels.into_iter().for_each(|label| scene = ask(Command::Act { label }));
+        }
+        let leader = scene.nodes.iter().find(|node| node.icon == Some(Icon::Leader)).map(|node| node.id.to_string());
+        let words = |own: QuickMove| own.words.replace(leader.as_deref().unwrap_or("?"), "the leader");
+        list(&scene, None, 0).into_iter().map(words).collect()
+    }
+
+    #[test]
+    fn the_moves_aim_at_the_leader_and_turn_into_repairs() {
+        assert_eq!(after(&[]), ["Write x = 1", "Drop", "Crash the leader", "Isolate the leader", "Split 2 | 3"]);
+        assert!(after(&["crash"])[2].starts_with("Restart"));
+        assert_eq!(after(&["isolate"])[3..], ["Reconnect the leader", "Split 2 | 3"]);
+        assert_eq!(after(&["split"])[4], "Heal the network");
+        assert_eq!(after(&["split", "split", "isolate", "isolate"]), after(&[]));
+    }
+
+    #[test]
+    fn the_minority_is_at_the_targets_end_of_the_row() {
+        let row = [1, 2, 3, 4, 5].map(NodeId::server);
+        assert_eq!([minority(&row, row[1]), minority(&row, row[3])], [&row[..2], &row[3..]]);
+        assert_eq!(minority(&row[..2], row[1]), &row[1..2]);
+    }
+}

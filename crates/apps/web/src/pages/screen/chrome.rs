@@ -1,0 +1,79 @@
+//! The parts around the frame that a lesson's screen and the sandbox share.
+
+use yew::{Callback, ContextProvider, Html, Properties, classes, component, html};
+
+use crate::{
+    components::{language_chooser, search_field, theme_button},
+    hooks::{Session, focus, use_theme, use_translation},
+    playback::Frames,
+    primitives::draw_icon,
+    query::use_query,
+    route::Route,
+    t,
+};
+
+#[derive(Properties, PartialEq)]
+pub struct ScreenRootProps {
+    pub session: Session,
+    #[prop_or_default]
+    pub class: Option<&'static str>,
+    /// Whether the lesson's last page is open instead of a step.
+    #[prop_or_default]
+    pub has_ended: bool,
+    pub children: Html,
+}
+
+/// The whole screen. Its attributes tell styles and tests where the run is. Wrap a child that can be absent in `<>…</>`, or
+/// Yew replaces its siblings when it appears.
+#[component]
+pub fn ScreenRoot(ScreenRootProps { session, class, has_ended, children }: &ScreenRootProps) -> Html {
+    use_translation();
+    let (layout, scene) = (use_query().layout, session.scene());
+    let (lesson, clock) = (scene.as_ref().and_then(|scene| scene.lesson.as_ref()), scene.as_ref().map(|it| &it.clock));
+    html! {
+        <ContextProvider<Frames> context={session.frames.clone()}>
+            <div class={classes!("screen", *class)} data-layout={layout.name()} data-lesson={lesson.map(|lesson| lesson.id.clone())} data-step={session.step_id().filter(|_| !has_ended)}
+                data-done={lesson.map(|lesson| lesson.done.to_string())} data-playing={session.state.playing.to_string()} data-drawer={session.state.shows_details().then_some("")}
+                data-event={clock.map(|clock| clock.event.to_string())} data-events={clock.map(|clock| clock.events.to_string())} data-us={clock.map(|clock| clock.now_us.to_string())} data-digest={scene.as_ref().map(|scene| scene.digest.clone())}>
+                { children.clone() }
+            </div>
+        </ContextProvider<Frames>>
+    }
+}
+
+pub fn home_link() -> Html {
+    html! { <a href={Route::Home.href()} class="brand" aria-label={t!("back-home")}><svg class="logo" viewBox="0 0 22 22" aria-hidden="true"><use href="#logo" /></svg></a> }
+}
+
+/// The button that opens and closes the drawer.
+pub fn details_button(session: &Session, words: String) -> Html {
+    let (session, is_open) = (session.clone(), session.state.shows_details());
+    html! { <button class="tool" data-action="details" title={t!("details-words")} aria-expanded={is_open.to_string()} onclick={move |_| session.show_details(!is_open)}>{ draw_icon("book") }<span>{ words }</span></button> }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct ScreenMenuProps {
+    pub children: Html,
+}
+
+/// The menu's button, and the menu with the search, these items, the language and the theme.
+#[component]
+pub fn ScreenMenu(ScreenMenuProps { children }: &ScreenMenuProps) -> Html {
+    let (language, (is_dark, flip_theme), layout) = (use_translation(), use_theme(), use_query().layout);
+    html! {
+        <>
+            <button class="icon-btn" data-action="lesson-menu" popovertarget="screen-menu" aria-label={t!("task-menu")}>{ draw_icon("more") }</button>
+            <div id="screen-menu" popover="auto">
+                if !layout.is_embedded() { <div>{ search_field() }</div> }
+                { children.clone() }
+                <p class="top">{ language_chooser(&language) }{ theme_button(is_dark, flip_theme) }</p>
+            </div>
+        </>
+    }
+}
+
+pub fn menu_item(action: &'static str, words: String, press: Callback<()>) -> Html {
+    // A dialog gives the focus back to where it was, and the menu is closed by then.
+    let onclick = press.reform(|_| focus("[data-action=lesson-menu]"));
+    html! { <button data-action={action} popovertarget="screen-menu" popovertargetaction="hide" {onclick}>{ words }</button> }
+}

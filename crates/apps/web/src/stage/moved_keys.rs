@@ -1,0 +1,25 @@
+//! Remembers which keys have moved to another server.
+
+use std::{collections::BTreeMap, rc::Rc};
+
+use quorum_kernel::{NodeId, inspect::Arrangement};
+use quorum_scene_core::Scene;
+use yew::{hook, use_mut_ref};
+
+/// The keys whose owner has changed since the run or the lesson's step was opened.
+#[hook]
+pub fn use_moved_keys(scene: Option<Rc<Scene>>) -> Vec<String> {
+    let state = use_mut_ref(|| (None, BTreeMap::<String, NodeId>::new()));
+    let (since, first_owners) = &mut *state.borrow_mut();
+    let Some(scene) = scene else { return Vec::new() };
+    let (Arrangement::Ring(owners) | Arrangement::Buckets(owners)) = &scene.arrangement else { return Vec::new() };
+    let run = Some((scene.scenario.clone(), scene.lesson.as_ref().map(|lesson| lesson.step)));
+    if *since != run {
+        *since = run;
+        first_owners.clear();
+    }
+    let keys = owners.iter().flat_map(|owner| owner.keys.iter().map(|key| (key, owner.node)));
+    keys.filter(|(key, node)| first_owners.entry((*key).clone()).or_insert(*node) != node)
+        .map(|(key, _)| key.clone())
+        .collect()
+}
