@@ -9,6 +9,7 @@ mod captions;
 mod catalog;
 mod chapters;
 mod comparison;
+mod conditions;
 mod driver;
 mod engine;
 mod explanations;
