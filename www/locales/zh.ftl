@@ -141,6 +141,7 @@ sandbox = 沙盒
 sandbox-with-bug = { $protocol }（有缺陷）
 sandbox-restart = 从头开始
 sandbox-try = 集群已就绪。试试看：
+sandbox-press-play = 按“播放”观看，也可以单步查看。
 sandbox-try-leader = 发出一个请求，再按“播放”。然后让领导者崩溃，或者把它隔离，看看什么能保住。
 sandbox-tip = 选中一张卡片或一封信，还有更多操作。
 sandbox-holds = 所有保证都成立

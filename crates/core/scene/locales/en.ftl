@@ -149,6 +149,7 @@ sandbox = Sandbox
 sandbox-with-bug = { $protocol }, with a bug
 sandbox-restart = Start from the beginning
 sandbox-try = Your cluster is ready. Try this:
+sandbox-press-play = Press Play to watch it, or go through it step by step.
 sandbox-try-leader = Send a request, and press Play. Then crash or isolate the leader, and see what survives.
 sandbox-tip = Choose a card or a letter to get more moves.
 sandbox-holds = Every guarantee holds

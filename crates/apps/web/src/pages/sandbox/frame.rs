@@ -144,6 +144,9 @@ impl Sandbox<'_> {
                 t!("sandbox-broken", property = property.title.clone()),
                 html! { <><p class="reason">{ t!("screen-sentence", words = property.detail.clone()) }</p>{ caption }</> },
             ),
+            _ if clip.is_some_and(|clip| clip.from == scene.clock.event) && !session.state.playing => {
+                (t!("shared-title"), html! { <p>{ t!("sandbox-press-play") }</p> })
+            }
             (.., Some(advice)) => {
                 (t!("sandbox-try"), html! { <><p>{ advice }</p><p class="tip">{ t!("sandbox-tip") }</p></> })
             }

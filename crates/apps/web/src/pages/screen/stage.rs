@@ -98,7 +98,10 @@ pub fn picture(scene: &Scene) -> Option<&Picture> {
 
 /// The IDs of the views that the learner can choose between. Most pictures are part of the cards.
 fn subjects(scene: &Scene) -> Vec<String> {
-    let all = [NETWORK, PICTURE].map(str::to_owned);
+    // The sandbox has them all. Under load, the picture says more than the letters.
+    let mut all =
+        if scene.load.is_some() { [PICTURE, NETWORK] } else { [NETWORK, PICTURE] }.map(str::to_owned).to_vec();
+    all.extend(scene.views.iter().map(|view| view.id.clone()).filter(|id| id == RING));
     let listed = scene.lesson.as_ref().map_or(&all[..], |lesson| &lesson.views);
     let of_view = |id: &str| match (id, picture(scene)) {
         // Nobody can read letters at that speed.
