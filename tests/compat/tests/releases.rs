@@ -174,7 +174,7 @@ fn puzzles_fixes_and_challenges_play_the_same() {
     assert_unchanged(|check| matches!(check, Check::Play(_) | Check::Challenge(_)));
 }
 
-/// If this fails, restore the lesson's released folder as an earlier edition. `lessons/README.md` says how.
+/// If this fails, restore the lesson's released folder as an earlier edition. `docs/teaching/writing.md` says how.
 #[test]
 fn released_editions_of_lessons_keep_their_steps() {
     assert_unchanged(|check| matches!(check, Check::Edition { .. }));

@@ -24,7 +24,7 @@ fn every_lesson_is_played_within_its_first_two_steps() {
     assert_eq!(late, [""; 0]);
 }
 
-/// Whether one of the last three steps is an open puzzle or a counter-attack, as `lessons/README.md` defines them.
+/// Whether one of the last three steps is an open puzzle or a counter-attack, see `docs/teaching/writing.md`.
 /// The command line's tests demand that the solver has no warning about a later puzzle.
 fn ends_with_a_challenge(lesson: &Lesson) -> bool {
     let is_puzzle = |step: &Step| step.frame.puzzle.is_some();

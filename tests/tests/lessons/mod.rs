@@ -48,6 +48,24 @@ fn file(name: &str) -> String {
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
+/// The path from `lessons/` to a page for instructors.
+fn teaching(name: &str) -> String {
+    format!("../docs/teaching/{name}")
+}
+
+/// The parts of the guide that have examples.
+fn authoring_guide() -> String {
+    file(&teaching("writing.md")) + &file(&teaching("format.md"))
+}
+
+/// Fails unless a generated file has this text. `UPDATE_GOLDENFILES=1` writes it first.
+fn assert_current(name: &str, text: &str) {
+    if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
+        fs::write(folder().join(name), text).expect("it can be written");
+    }
+    assert!(file(name) == text, "{name} is outdated. Run this test again with UPDATE_GOLDENFILES=1");
+}
+
 fn curriculum() -> Curriculum {
     Curriculum::parse(&file("index.json")).unwrap_or_else(|fault| panic!("{fault}"))
 }
@@ -121,7 +139,7 @@ fn blocks<'a>(markdown: &'a str, fence: &str) -> Vec<&'a str> {
 
 #[test]
 fn the_examples_in_the_authoring_guide_work() {
-    let guide = file("README.md");
+    let guide = authoring_guide();
     let [example, scenario, step] = blocks(&guide, "```json\n")[..] else {
         panic!("the guide shows a lesson, a scenario and a step")
     };

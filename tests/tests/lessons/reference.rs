@@ -1,4 +1,4 @@
-//! Generates `lessons/reference.md` from the code. `UPDATE_GOLDENFILES=1` writes it.
+//! Generates `docs/teaching/reference.md` from the code. `UPDATE_GOLDENFILES=1` writes it.
 
 use quorum_kernel::{LabProtocol, Mode, Text};
 use quorum_lesson::{
@@ -8,7 +8,7 @@ use quorum_lesson::{
 use quorum_protocols::{Visitor, visit};
 use quorum_scene::{ProtocolView, SettingView, i18n::say, protocols};
 
-use super::{file, folder};
+use super::{assert_current, teaching};
 
 #[test]
 fn the_reference_is_current() {
@@ -24,10 +24,7 @@ fn the_reference_is_current() {
         text += &visit(&view.id, Section(view)).expect("it's registered");
         text += &condition_table(own.iter().filter(|doc| !is_general(doc)));
     }
-    if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
-        std::fs::write(folder().join("reference.md"), &text).expect("it can be written");
-    }
-    assert!(file("reference.md") == text, "run this test again with UPDATE_GOLDENFILES=1");
+    assert_current(&teaching("reference.md"), &text);
 }
 
 struct Section<'a>(&'a ProtocolView);

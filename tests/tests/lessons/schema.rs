@@ -6,7 +6,7 @@ use jsonschema::Validator;
 use quorum_lesson::schema::{predicates, schema};
 use serde_json::{Value, json};
 
-use super::{blocks, curriculum, file, folder, one_step_lesson, two_leaders, with};
+use super::{authoring_guide, blocks, curriculum, file, folder, one_step_lesson, two_leaders, with};
 
 static VALIDATOR: LazyLock<Validator> =
     LazyLock::new(|| jsonschema::validator_for(&schema()).unwrap_or_else(|error| panic!("{error}")));
@@ -32,7 +32,7 @@ fn every_lesson_and_every_example_fits_the_schema() {
     for id in curriculum().lessons() {
         assert_eq!(faults(&file(&format!("{id}/lesson.json"))), Vec::<String>::new(), "{id}");
     }
-    let guide = file("README.md");
+    let guide = authoring_guide();
     let [example, _, step] = blocks(&guide, "```json\n")[..] else { panic!("a lesson, a scenario and a step") };
     assert_eq!(faults(example), Vec::<String>::new());
     assert_eq!(faults(&one_step_lesson(serde_json::from_str(step).expect("a step"))), Vec::<String>::new());

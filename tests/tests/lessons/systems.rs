@@ -1,4 +1,4 @@
-//! Generates the index of systems from the code and the lessons. `UPDATE_GOLDENFILES=1` writes it.
+//! Generates the index of systems, and the table in `lessons/README.md`. `UPDATE_GOLDENFILES=1` writes them.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use quorum_scene::{
 };
 use quorum_sim::ProtocolInfo;
 
-use super::{curriculum, file, folder, lesson};
+use super::{assert_current, curriculum, file, folder, lesson, teaching};
 
 /// The page's own words in one language.
 struct Words {
@@ -92,29 +92,53 @@ const PRODUCTS: [(&str, &str); 12] = [
     ("Storm", "exactly-once"),
 ];
 
-/// A link to a lesson, with its title.
-fn link(id: &str, code: &str) -> String {
+/// The path from `docs/teaching/` to the lessons.
+const LESSONS: &str = "../../lessons/";
+
+fn title(id: &str, code: &str) -> String {
     let text = file(&format!("{id}/{code}.md"));
-    format!("[{}]({id}/{code}.md)", text.lines().next().unwrap_or_default().trim_start_matches("# "))
+    text.lines().next().unwrap_or_default().trim_start_matches("# ").to_owned()
+}
+
+/// A link from `docs/teaching/` to a lesson, with its title.
+fn link(id: &str, code: &str) -> String {
+    format!("[{}]({LESSONS}{id}/{code}.md)", title(id, code))
+}
+
+fn use_language(code: &'static str) {
+    if code != "en" {
+        let source = quorum_families::catalog(&folder().join(".."), code).expect("it can be read");
+        set_language(Some(Catalog::read(code, Direction::Ltr, &[&source]).0));
+    }
+}
+
+#[test]
+fn the_table_of_lessons_by_unit_is_current() {
+    let curriculum = curriculum();
+    for (name, code, titles) in [("README.md", "en", "Unit | Lessons"), ("README.zh.md", "zh", "单元 | 课程")] {
+        use_language(code);
+        let rows = curriculum.units.iter().map(|unit| {
+            let links = Vec::from_iter(unit.lessons.iter().map(|id| format!("[{}]({id}/{code}.md)", title(id, code))));
+            (say(&Text::new(format!("unit-{}", unit.id))), links.join(" · "))
+        });
+        let page = file(name);
+        let (top, _) = page.split_once(&format!("\n| {titles} |")).expect("the page ends with the table");
+        assert_current(name, &format!("{top}{}", table(titles, rows)));
+    }
+    set_language(None);
 }
 
 #[test]
 fn the_index_of_systems_is_current() {
     for words in &LANGUAGES {
-        if words.code != "en" {
-            let source = quorum_families::catalog(&folder().join(".."), words.code).expect("it can be read");
-            set_language(Some(Catalog::read(words.code, Direction::Ltr, &[&source]).0));
-        }
+        use_language(words.code);
         let sections = protocols()
             .iter()
             .map(|view| visit(&view.id, Section(view, words)).expect("it's registered"))
             .collect::<String>();
         let products = PRODUCTS.iter().map(|(product, id)| ((*product).to_owned(), link(id, words.code)));
         let text = format!("{}{sections}\n## {}\n{}", words.top, words.products[0], table(words.products[1], products));
-        if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
-            std::fs::write(folder().join(words.file), &text).expect("it can be written");
-        }
-        assert!(file(words.file) == text, "run this test again with UPDATE_GOLDENFILES=1");
+        assert_current(&teaching(words.file), &text);
     }
     set_language(None);
 }
@@ -122,7 +146,7 @@ fn the_index_of_systems_is_current() {
 #[test]
 fn the_syllabus_has_every_lesson_in_the_order_of_its_prerequisites() {
     for (name, code) in [("syllabus.md", "en"), ("syllabus.zh.md", "zh")] {
-        let syllabus = file(name);
+        let syllabus = file(&teaching(name));
         let place =
             |id: &str| syllabus.find(&link(id, code)).unwrap_or_else(|| panic!("{name} lacks {}", link(id, code)));
         for id in curriculum().lessons() {
@@ -200,9 +224,10 @@ fn links(protocol: &str, words: &Words) -> String {
         let path = format!("{id}/{}.md", words.code);
         let text = file(&path);
         let summary = Summary::of(&lesson, &Prose::parse(&text).expect("it's valid"));
-        lessons.push(format!("[{}]({path})", summary.title));
-        incidents
-            .extend(summary.incidents.iter().map(|incident| format!("[{}]({path}), {}", incident.name, incident.date)));
+        lessons.push(format!("[{}]({LESSONS}{path})", summary.title));
+        incidents.extend(
+            summary.incidents.iter().map(|incident| format!("[{}]({LESSONS}{path}), {}", incident.name, incident.date)),
+        );
         let terms = glossary.terms.iter().filter(|term| term.lessons.iter().any(|other| other == id));
         for source in terms.map(|term| &glossary.sources[&term.source]) {
             sources.insert(source.url.clone(), format!("[{}]({})", source.name, source.url));

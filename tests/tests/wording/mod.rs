@@ -13,7 +13,7 @@ use std::{
 use rules::{Finding, Rules};
 
 /// The files to check, relative to the project root. `*` matches within one name. Translations have their own rules.
-const TEXTS: [&str; 16] = [
+const TEXTS: [&str; 19] = [
     "README.md",
     "ARCHITECTURE.md",
     "CHANGELOG.md",
@@ -29,6 +29,9 @@ const TEXTS: [&str; 16] = [
     "crates/tools/xtask/src/*.rs",
     "docs/*.md",
     "docs/architecture/*.md",
+    "docs/teaching/README.md",
+    "docs/teaching/*ing.md",
+    "docs/teaching/format.md",
     "www/*.html",
 ];
 

@@ -1,6 +1,8 @@
-//! The guide for instructors, the syllabus and the index of systems, from the project's own Markdown files.
+//! The guide for instructors, the syllabus and the index of systems, from the Markdown in `docs/teaching/`.
+//!
+//! The site has the guide's parts on one page, and each page's Markdown in `lessons/`, because people link to both.
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 use maud::{PreEscaped, html};
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
@@ -9,7 +11,7 @@ use crate::{
     page::{Page, head, header},
 };
 
-/// Each file in `lessons/`, with the address and the language of its page.
+/// Each file, with the address and the language of its page.
 const FILES: [(&str, &str, &str); 7] = [
     ("README.md", "guide/", "en"),
     ("README.zh.md", "guide-zh/", "zh"),
@@ -20,17 +22,42 @@ const FILES: [(&str, &str, &str); 7] = [
     ("systems.zh.md", "systems-zh/", "zh"),
 ];
 
+/// The files that follow the guide's `README`, in order.
+const GUIDE_PARTS: [&str; 4] = ["writing", "assigning", "grading", "format"];
+
 pub fn pages() -> Result<Vec<Page>> {
     let page = |&(file, path, language): &(&str, &str, &str)| {
-        let markdown = read(&format!("lessons/{file}"))?;
+        let markdown = published(file)?;
         let title = markdown.lines().next().unwrap_or_default().trim_start_matches("# ");
         let body = html! {
             div.notice { (header("../", None)) main.guide.prose lang=(language) { (PreEscaped(to_html(&markdown))) } }
         };
         let head = head(title, &t!("instructors-about"));
-        Ok(Page { path: path.to_owned(), head, body: body.into(), is_plain: true, ..Page::default() })
+        let generated = [(format!("lessons/{file}"), markdown)].into();
+        Ok(Page { path: path.to_owned(), head, body: body.into(), is_plain: true, generated, ..Page::default() })
     };
     FILES.iter().map(page).collect()
+}
+
+/// A file as the site has it in `lessons/`, with links that work from there.
+fn published(file: &str) -> Result<String> {
+    let mut markdown = read(&format!("docs/teaching/{file}"))?;
+    if let Some(ending) = file.strip_prefix("README") {
+        for part in GUIDE_PARTS {
+            let path = format!("docs/teaching/{part}{ending}");
+            let text = read(&path)?.replace("\r\n", "\n");
+            let (title, rest) = text.split_once("\n\n").with_context(|| format!("{path} needs a title"))?;
+            let (_languages, body) = rest.split_once("\n\n").with_context(|| format!("{path} needs text"))?;
+            markdown += &format!("\n#{title}\n\n{body}");
+        }
+    }
+    for part in GUIDE_PARTS {
+        for ending in [".md", ".zh.md"] {
+            // A link to a part has to name a heading, because the part has no page of its own here.
+            markdown = markdown.replace(&format!("]({part}{ending}#"), &format!("](README{ending}#"));
+        }
+    }
+    Ok(markdown.replace(&format!("]({file}#"), "](#").replace("](../../lessons/", "]("))
 }
 
 fn to_html(markdown: &str) -> String {

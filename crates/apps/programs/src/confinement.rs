@@ -1,4 +1,5 @@
-//! Keeps a student's program away from everything that isn't its own. `lessons/README.md` says what remains open.
+//! Keeps a student's program away from everything that isn't its own. `docs/teaching/grading.md` says what
+//! remains open.
 
 use std::{
     ffi::OsString,

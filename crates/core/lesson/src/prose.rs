@@ -1,6 +1,6 @@
 //! The text of a lesson: one Markdown file per language, with a section for every step.
 //!
-//! `lessons/README.md` explains the format to authors. This module turns a file into plain data, which the page draws
+//! `docs/teaching/format.md` explains the format. This module turns a file into plain data, which the page draws
 //! and the lesson check compares with `lesson.json`. An author's HTML never reaches the page.
 
 mod comments;

@@ -36,7 +36,7 @@ pub fn serve(project: Project, mut options: Arguments) -> Result<()> {
         let rest = rest.join(" ");
         bail!("unexpected: {rest}. The options are --port PORT and --open. For more, use trunk: `trunk serve --help`");
     }
-    let watch = Watch::new(&["crates", "www", "lessons"].map(|folder| project.root.join(folder)))?;
+    let watch = Watch::new(&["crates", "www", "lessons", "docs/teaching"].map(|folder| project.root.join(folder)))?;
     let programs = Binary::all(&project);
     let host = Arc::new(Host::new(project, programs));
     let server = {

@@ -28,7 +28,7 @@ const WORDING: (&str, &str) = (ENGINE, "wording::");
 
 const RULES: [Rule; 15] = [
     Rule {
-        paths: &["lessons/", "tests/claims/"],
+        paths: &["lessons/", "docs/teaching/", "tests/claims/"],
         native: &[
             (ENGINE, "lessons::"),
             (ENGINE, "glossary::"),
