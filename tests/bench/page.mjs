@@ -105,27 +105,41 @@ async function firstPlay() {
   row("downloaded for that, KB", quantile(runs.map(([, bytes]) => bytes), 0.5) / 1000, 600);
 }
 
-const countMessages = () => document.querySelectorAll("[data-status=flying]").length + Number(document.querySelector(".swarm")?.dataset.count ?? 0);
+const countMessages = () => document.querySelectorAll(".letter, .letters .speck").length;
+
+async function openTab(page, tab) {
+  if (!await page.$(".drawer")) await page.click("[data-action=details]");
+  await page.locator(`[data-tab=${tab}]`).click();
+  await page.waitForSelector(`[data-tab=${tab}][aria-pressed=true]`);
+}
 
 const setSpeed = (page, speed) => page.select("[data-action=speed]", speed);
 
-// Plays a protocol in the sandbox for two seconds in real time. Then records a trace of a view at this speed.
+// Plays a protocol in the sandbox for two seconds in real time. Then records a trace at this speed, of the cluster or of
+// a view in the drawer.
 async function frames(page, { protocol = "raft", ...fields }, view, speed) {
   await page.setViewport({ width: 1440, height: 900 });
   await page.goto(`${site}#/sandbox/${protocol}`);
-  await page.waitForSelector(".transport");
+  await page.waitForSelector(".sandbox [data-main]");
+  await openTab(page, "timeline");
+  await setSpeed(page, "Real time");
+  await openTab(page, "setup");
   for (const [name, value] of Object.entries(fields)) {
     await page.$eval(`form.setup [name=${name}]`, (field, value) => {
       field[field.type === "checkbox" ? "checked" : "value"] = value;
       for (const kind of ["input", "change"]) field.dispatchEvent(new Event(kind, { bubbles: true }));
     }, value);
   }
-  await setSpeed(page, "Real time");
   await page.click("[data-action=run-cluster]");
-  await page.waitForFunction(() => document.querySelector(".clock").dataset.us > 2e6, { polling: 100 });
+  await page.waitForFunction(() => document.querySelector(".sandbox:not([data-drawer])")?.dataset.us > 2e6, { polling: 100 });
   const messages = await page.evaluate(countMessages);
-  await page.click(`[data-view=${view}]`);
+  await openTab(page, "timeline");
   await setSpeed(page, speed);
+  await page.waitForSelector(".drawer [data-open-view]");
+  if (view === "cluster") {
+    await page.click("[data-action=close-drawer]");
+    await page.$eval(".subjects [data-view=cluster]", button => button.click());
+  } else await page.click(`.drawer [data-view=${view}]`);
   return { messages, ...await trace(page) };
 }
 

@@ -31,7 +31,7 @@ fn the_dark_theme_is_accessible_on_a_phone() {
 
 fn check_all_screens(name: &str, screen: Screen) {
     visit(name, screen.still(), |page| {
-        page.see(".tracks");
+        page.see(".units");
         page.see(".live [data-node=n1]");
         page.must_be_accessible("the start page");
 
@@ -49,11 +49,11 @@ fn check_all_screens(name: &str, screen: Screen) {
 
         page.open_sandbox();
         page.must_be_accessible("the sandbox");
-        page.click("[data-node=n2]");
-        page.see(".card");
-        page.must_be_accessible("a card");
-        page.click(".card [data-shortcut=x]");
+        page.select_card("n2");
+        page.must_be_accessible("a card's moves");
+        page.click("[data-move=crash]");
         page.node_is("n2", "down");
+        page.open_drawer("timeline");
         page.click("[data-action=seed]");
         page.see(".popover");
         page.must_be_accessible("the seed's panel");
@@ -62,7 +62,7 @@ fn check_all_screens(name: &str, screen: Screen) {
         page.see("dialog[open]");
         page.must_be_accessible("the list of shortcuts");
         page.press("Escape");
-        page.show("Inspector");
+        page.open_drawer("state");
         page.must_be_accessible("the inspector");
     });
 }

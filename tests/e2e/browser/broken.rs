@@ -32,6 +32,7 @@ fn after_an_engine_trap_the_run_can_be_saved_and_progress_is_kept() {
     visit("broken", LAPTOP.still(), |page| {
         page.download_into(&folder);
         page.open_sandbox();
+        page.open_drawer("state");
         page.value("localStorage.setItem('quorum.test', 'kept')", Value::Null);
         for _ in 0..6 {
             page.forward();
@@ -40,7 +41,7 @@ fn after_an_engine_trap_the_run_can_be_saved_and_progress_is_kept() {
         page.just_did("crash n1");
         let digest = page.digest();
         corrupt_memory(page);
-        press(page, "[data-action=forward]");
+        press(page, ".way-on [data-action=step]");
         page.read("dialog#broken[open]", "Something in this page broke");
         page.see("#broken-save");
         page.must_be_accessible("the error dialog");
@@ -62,7 +63,7 @@ fn after_an_engine_trap_the_run_can_be_saved_and_progress_is_kept() {
         assert_eq!(scene.departure, None);
 
         page.click("#broken-again");
-        page.see(".transport");
+        page.see(".sandbox [data-main]");
         page.see_no("#broken");
         assert_eq!(page.value("localStorage.getItem('quorum.test')", Value::Null), "kept");
     });

@@ -1,7 +1,6 @@
-//! Actions on messages, nodes and links, from their cards and from the inspector.
+//! Actions on messages, nodes and links, from the stage and from the inspector.
 
 use quorum_e2e::{LAPTOP, Page, visit};
-use serde_json::{Value, json};
 
 /// Steps forward until a message of this kind is in flight, and returns its name.
 fn next_message(page: &Page, kind: &str) -> String {
@@ -21,36 +20,35 @@ fn message(id: &str) -> String {
 fn a_message_is_delivered_dropped_duplicated_and_delayed() {
     visit("message-cards", LAPTOP.still(), |page| {
         page.open_sandbox();
+        page.open_drawer("state");
 
         let delivered = next_message(page, "RequestVote");
         let before = page.clock();
-        page.open_card(&message(&delivered));
-        page.read(".card", "term");
-        page.press_action('d');
+        page.click(&message(&delivered));
+        page.read(".aim", "RequestVote from");
+        page.read(".narrator .fields", "term: 1");
+        page.click(&format!(".narrator [data-act='deliver {delivered}']"));
         page.just_did(&format!("deliver {delivered}"));
-        page.see(&format!("{}[data-status=delivered]", message(&delivered)));
+        page.see_no(&format!("{}.flying", message(&delivered)));
         assert_eq!(page.clock().us, before.us, "delivering now takes no time");
 
         let dropped = next_message(page, "RequestVote");
-        page.open_card(&message(&dropped));
-        page.press_action('x');
+        page.act(&format!("drop {dropped}"));
         page.just_did(&format!("drop {dropped}"));
-        page.see(&format!("{}[data-status=lost][aria-label*=dropped]", message(&dropped)));
+        page.see_no(&format!("{}.flying", message(&dropped)));
 
         let duplicated = next_message(page, "RequestVote");
-        page.open_card(&message(&duplicated));
-        page.press_action('c');
+        page.act(&format!("duplicate {duplicated}"));
         page.just_did(&format!("duplicate {duplicated}"));
-        page.see(&format!("{}[data-status=flying]", message(&duplicated)));
-        page.see(&format!("{}[data-status=flying]", message(&format!("{duplicated}.1"))));
+        page.see(&format!("{}.flying", message(&duplicated)));
+        page.see(&format!("{}.flying", message(&format!("{duplicated}.1"))));
 
         let delayed = next_message(page, "Vote");
         let arrives = format!("deliver {delayed}");
         let due = due(page, &arrives);
-        page.open_card(&message(&delayed));
-        page.press_action('l');
+        page.act(&format!("delay {delayed} 50ms"));
         page.just_did(&format!("delay {delayed} 50000us"));
-        page.see(&format!("{}[data-status=flying]", message(&delayed)));
+        page.see(&format!("{}.flying", message(&delayed)));
         let later = self::due(page, &arrives);
         assert!((later - due - 0.05).abs() < 1e-6, "due at {due} s before and at {later} s after");
     });
@@ -66,34 +64,33 @@ fn due(page: &Page, label: &str) -> f64 {
 fn a_nodes_card_injects_and_repairs_faults() {
     visit("node-cards", LAPTOP.still(), |page| {
         page.open_sandbox();
-        let node = "[data-node=n2]";
-        let press_action = |key: char, label: &str| {
-            page.open_card(node);
-            page.press_action(key);
+        page.open_drawer("state");
+        let act = |label: &str| {
+            page.act(label);
             page.just_did(label);
         };
-        press_action('p', "pause n2");
+        act("pause n2");
         page.node_is("n2", "paused");
-        press_action('p', "resume n2");
+        act("resume n2");
         page.node_is("n2", "up");
-        press_action('i', "isolate n2");
-        page.see("[data-wall]");
+        act("isolate n2");
+        page.see(".brick-wall");
         page.read(".faults", "n2 is isolated from all other nodes");
-        press_action('i', "rejoin n2");
-        page.see_no("[data-wall]");
+        act("rejoin n2");
+        page.see_no(".brick-wall");
         page.see_no(".faults");
-        press_action('t', "fire n2 election");
-        page.see(&format!("{node}[data-role=candidate]"));
+        act("fire n2 election");
+        page.see("[data-node=n2] .head [href$=ballot]");
         page.read(".faults", "earlier than any correct clock allows");
-        press_action('x', "crash n2");
+        act("crash n2");
         page.node_is("n2", "down");
         page.read(".inspector", "its memory is gone");
-        press_action('r', "restart n2");
+        act("restart n2");
         page.node_is("n2", "up");
         page.read("[data-field=term] dd", "1");
-        press_action('w', "wipe n2");
+        act("wipe n2");
         page.node_is("n2", "down");
-        press_action('r', "restart n2");
+        act("restart n2");
         page.read("[data-field=term] dd", "0");
     });
 }
@@ -102,6 +99,7 @@ fn a_nodes_card_injects_and_repairs_faults() {
 fn the_inspector_injects_and_repairs_faults() {
     visit("inspector-acts", LAPTOP.still(), |page| {
         page.open_sandbox();
+        page.open_drawer("state");
         page.click("[data-inspect=n4]");
         page.read("#state-title", "n4’s state");
         for act in ["pause n4", "resume n4", "isolate n4", "rejoin n4", "fire n4 election", "crash n4", "restart n4"] {
@@ -113,12 +111,12 @@ fn the_inspector_injects_and_repairs_faults() {
         page.click(".faults [data-act='restart n4']");
         page.node_is("n4", "up");
         page.click(".acts [data-act='isolate n4']");
-        page.see("[data-wall]");
+        page.see(".brick-wall");
         page.click(".acts [data-act='crash n4']");
         page.node_is("n4", "down");
         page.click("#faults-title ~ button");
         page.node_is("n4", "up");
-        page.see_no("[data-wall]");
+        page.see_no(".brick-wall");
     });
 }
 
@@ -126,37 +124,34 @@ fn the_inspector_injects_and_repairs_faults() {
 fn a_link_is_cut_and_healed_in_one_or_both_directions() {
     visit("link-cards", LAPTOP.still(), |page| {
         page.open_sandbox();
-        let link = "[data-link='n1|n2']";
-        let line = "[data-link-line='n1|n2'] .link-hit";
-        let scissors = "[data-link-line='n1|n2'] .cut-ground";
-        let press_action = |place: &str, key: char, label: &str| {
-            page.open_card(place);
-            page.press_action(key);
+        page.open_drawer("state");
+        let act = |label: &str| {
+            page.act(label);
             page.just_did(label);
         };
-        press_action(line, 'x', "cut n1|n2");
-        page.see(&format!("{link}[aria-label*='cut in both directions']"));
+        act("cut n1|n2");
+        page.see(".scissors[aria-label*='cut in both directions']");
         page.read(".faults", "The link between n1 and n2 is cut in both directions");
         page.click(".faults [data-act='heal n1|n2']");
         page.just_did("heal n1|n2");
-        press_action(line, '1', "cut n1>n2");
-        page.see(&format!("{link}[aria-label*='cut from n1 to n2']"));
+        act("cut n1>n2");
+        page.see(".scissors[aria-label*='cut from n1 to n2']");
         page.read(".faults", "The link from n1 to n2 is cut");
-        press_action(scissors, '2', "cut n2>n1");
-        page.see(&format!("{link}[aria-label*='cut in both directions']"));
-        press_action(scissors, 'h', "heal n1|n2");
-        page.see(&format!("{link}[data-cut=false]"));
+        act("cut n2>n1");
+        page.see(".scissors[aria-label*='cut in both directions']");
+        act("heal n1|n2");
+        page.see_no(".scissors");
         page.see_no(".faults");
 
-        // A message sent over a cut link is lost, and its label says why.
-        press_action(line, '1', "cut n1>n2");
+        // A message sent over a cut link is lost, and the caption says why.
+        act("cut n1>n2");
         page.click("[data-inspect=n1]");
         page.click(".acts [data-act='fire n1 election']");
-        let request = "n1>n2 RequestVote#1";
-        while page.count(&format!("{}[data-status=lost]", message(request))) == 0 {
+        while !page.text(".event.at .label").starts_with("lost n1>n2 RequestVote#1") {
+            assert!(page.clock().event < 30, "the request is lost");
             page.forward();
         }
-        page.see(&format!("{}[data-status=lost][aria-label*=cut]", message(request)));
+        page.read(".story", "cut");
     });
 }
 
@@ -164,6 +159,7 @@ fn a_link_is_cut_and_healed_in_one_or_both_directions() {
 fn a_client_sends_a_request_and_gets_a_reply() {
     visit("client-requests", LAPTOP.still(), |page| {
         page.open_sandbox();
+        page.open_drawer("state");
         page.press("]");
         page.press("]");
         page.hurry();
@@ -171,36 +167,25 @@ fn a_client_sends_a_request_and_gets_a_reply() {
         page.leader_after(0);
         page.pause();
 
-        page.open_card("[data-node=c1]");
-        let request = page.text(".card .samples button");
-        page.click(".card .samples button");
-        page.see_no(".card");
-        page.just_did(&format!("invoke c1 {request}"));
-        page.see(&format!("[data-node=c1][aria-label*='{request}']"));
+        page.act("invoke c1 put x 1");
+        page.just_did("invoke c1 put x 1");
+        page.read("[data-node=c1]", "put x 1");
         page.play();
         page.see("[data-property=entry-committed][data-status=yes]");
-        page.until("the client to have its answer", CLIENT_IS_IDLE, Value::Null);
+        page.see("[data-inspect=c1][aria-label*='idle client']");
         page.pause();
 
-        page.click("[data-inspect=c1]");
-        page.click(".inspector .request input");
-        page.type_in("put lab 7");
-        page.press("Enter");
+        page.send_request("c1", "put lab 7");
         page.just_did("invoke c1 put lab 7");
     });
 }
-
-const CLIENT_IS_IDLE: &str = "one('[data-node=c1]').getAttribute('aria-label').includes('idle client')";
 
 /// An invalid request shows an error message that the user can dismiss.
 #[test]
 fn an_invalid_request_shows_an_error() {
     visit("refusals", LAPTOP.still(), |page| {
         page.open_sandbox();
-        page.click("[data-inspect=c1]");
-        page.click(".inspector .request input");
-        page.type_in("dance");
-        page.press("Enter");
+        page.send_request("c1", "dance");
         page.read(".toast", "dance");
         page.at_event(0);
         page.click(".toast button");
@@ -212,36 +197,20 @@ fn an_invalid_request_shows_an_error() {
     });
 }
 
-/// A card takes the focus when it opens, and returns it when it closes.
 #[test]
-fn escape_the_close_button_and_an_outside_click_close_a_card() {
+fn escape_a_second_click_and_another_card_end_a_selection() {
     visit("card-closing", LAPTOP.still(), |page| {
-        page.open_sandbox();
-        page.open_card("[data-node=n3]");
-        page.focus_on(".card *");
+        page.open_ready_sandbox("raft");
+        page.select_card("n3");
         page.press("Escape");
-        page.see_no(".card");
-        page.focus_on("[data-node=n3]");
-        page.open_card("[data-node=n3]");
-        page.click(".card .card-close");
-        page.see_no(".card");
-        page.open_card("[data-node=n3]");
-        page.click(".clock");
-        page.see_no(".card");
-        page.open_card("[data-node=n3]");
-        page.click("[data-node=n1]");
-        page.read(".card .card-title", "n1");
-    });
-}
-
-/// The longest message kind leaves no room for the sender and receiver on the same line.
-#[test]
-fn a_cards_title_only_wraps_between_its_parts() {
-    visit("card-title", LAPTOP.still(), |page| {
-        page.open_sandbox();
-        let id = next_message(page, "AppendResponse");
-        page.open_card(&message(&id));
-        let lines = "all('.card-title > *').map(part => Math.round(part.getBoundingClientRect().height / 18))";
-        assert_eq!(page.value(lines, Value::Null), json!([1, 1]));
+        page.see_no(".way-list, .tap[aria-pressed=true]");
+        page.focus_on("[data-node=n3] .tap");
+        page.select_card("n3");
+        page.click("[data-node=n3] .tap");
+        page.see_no(".way-list, .tap[aria-pressed=true]");
+        page.select_card("n3");
+        page.select_card("n1");
+        page.read(".aim", "n1");
+        assert_eq!(page.count(".tap[aria-pressed=true]"), 1);
     });
 }

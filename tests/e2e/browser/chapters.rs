@@ -25,7 +25,6 @@ fn a_figure_is_stepped_through_and_leads_to_its_rules_and_its_run() {
 
             page.click(".keys a");
             page.see("[data-node=c1]");
-            page.show("Stage");
             page.forward();
             page.at_event(1);
         });

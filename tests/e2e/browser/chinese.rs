@@ -26,7 +26,7 @@ fn the_first_lesson_works_with_a_mouse() {
     for screen in [LAPTOP, PHONE.dark()] {
         let screen = screen.chinese().still();
         visit("chinese-mouse", screen, |page| {
-            page.read(".tracks", "选举");
+            page.read(".units", "选举");
             must_be_chinese(page, "the start page");
             walk_from_start_page(page, screen, "what-can-go-wrong");
         });
@@ -68,9 +68,14 @@ fn the_sandbox_the_diagram_and_the_search_are_translated() {
         page.read(".story", "任期");
         (0..11).for_each(|_| page.forward());
         must_be_chinese(page, "the sandbox");
-        page.click("[data-view=space-time]");
+        page.open_view("space-time");
         page.see(".mark.here");
         must_be_chinese(page, "the diagram");
+        page.close_drawer();
+        page.click("[data-action=ask]");
+        page.see(".condition");
+        must_be_chinese(page, "the question");
+        page.press("Escape");
         crate::search::open_dialog(page, "forgets-vote");
         must_be_chinese(page, "the search dialog");
         crate::search::begin(page);

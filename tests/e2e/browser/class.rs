@@ -241,11 +241,10 @@ fn a_run_becomes_a_single_file_lesson_that_can_be_shared_as_a_link() {
     visit("capture", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.forward();
-        page.open_card("[data-node=n2]");
-        page.press_action('x');
+        page.act("crash n2");
         page.node_is("n2", "down");
         let digest = page.digest();
-        page.click("[data-action=teach]");
+        page.use_menu("teach");
         page.click("[data-action=capture]");
         page.click("[data-action=as-json]");
         assert!(field(page, "step").contains("crash n2"));

@@ -45,12 +45,12 @@ fn edit_copy(page: &Page, lesson: &str) {
 
 /// Lets the search find a double charge, and makes that the puzzle of a new lesson.
 fn start_lesson(page: &Page) {
-    page.go("#/sandbox/rpc");
+    page.open_ready_sandbox("rpc");
     search::open_dialog(page, "forgets-calls");
     search::begin(page);
     page.click("[data-action=show-found]");
-    page.see(".app[data-playing=true]");
-    page.click("[data-action=teach]");
+    page.see(".screen[data-playing=true]");
+    page.use_menu("teach");
     page.click("[data-action=capture]");
     page.must_be_accessible("making a puzzle");
     page.click("[data-action=new-lesson]");

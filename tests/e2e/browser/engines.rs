@@ -46,8 +46,11 @@ fn an_engine_that_fails_to_load_shows_an_error_and_keeps_the_open_run() {
         page.read(".toast", "The engine for this protocol couldn’t be loaded.");
         assert_eq!(page.digest(), digest, "the run is unchanged");
         page.host_loses(None);
+        page.close_drawer();
         page.forward();
         choose(page, "two-phase-commit");
+        page.see_no(".drawer");
+        page.open_drawer("state");
         page.see("[data-property=money-conserved]");
     });
 }
@@ -61,6 +64,8 @@ fn the_run_can_be_saved_after_an_engine_crashes_in_its_worker() {
         page.download_into(&folder);
         page.open_sandbox();
         choose(page, "zab");
+        page.see_no(".drawer");
+        page.open_drawer("state");
         page.see("[data-property=total-order]");
         page.pause();
         page.forward();

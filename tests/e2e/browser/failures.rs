@@ -40,7 +40,7 @@ fn the_start_page_leads_to_the_sandbox_without_the_lesson_index() {
         page.reload();
         page.read(".sec [role=alert]", "lessons/index.json couldn’t be loaded (error 404)");
         page.click(".sec a[href$='#/sandbox']");
-        page.see(".transport");
+        page.see(".sandbox [data-main]");
     });
 }
 

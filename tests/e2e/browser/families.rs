@@ -81,7 +81,7 @@ fn the_form_shows_another_familys_settings_and_variants_before_its_engine_loads(
         (LAPTOP.chinese(), "用“比较并设置”实现隔离", "把半数服务器也算作多数派"),
     ] {
         visit("family-form", screen.still(), |page| {
-            page.open_sandbox();
+            page.open_ready_sandbox("raft");
             page.fill("protocol", "redlock");
             page.read("form.setup label:has([name=fencing])", setting);
             page.read("form.setup [name=variant] [value=counts-half]", variant);

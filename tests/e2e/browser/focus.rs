@@ -12,7 +12,11 @@ fn check_focus_survives_an_event(page: &Page, css: &str) {
     page.value("one(arg).focus()", css);
     page.focus_on(css);
     let before = page.clock().event;
-    page.value("one('[data-action=forward]').click()", Value::Null);
+    // The focused control might use the key itself.
+    page.value(
+        "document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }))",
+        Value::Null,
+    );
     page.at_event(before + 1);
     let has_focus = page.value("document.activeElement.matches(arg)", css);
     assert_eq!(has_focus, true, "the focus moved from {css} to {}", page.focus());
@@ -22,28 +26,18 @@ fn check_focus_survives_an_event(page: &Page, css: &str) {
 fn the_focus_stays_when_the_scene_changes() {
     visit("focus-kept", LAPTOP.still(), |page| {
         page.open_sandbox();
-        for css in [
-            "[data-action=play]",
-            "[data-action=back]",
-            "[data-action=seed]",
-            "[data-action=speed]",
-            "[data-timeline]",
-            "[data-node=n1]",
-            "[data-node=n3]",
-            "[data-link='n1|n2']",
-            "[data-inspect=n4]",
-            ".acts [data-act='crash n1']",
-            "[data-filter]",
-            "[data-event='2']",
-            ".brand",
-        ] {
-            check_focus_survives_an_event(page, css);
-        }
+        let check = |all: &[&str]| all.iter().for_each(|css| check_focus_survives_an_event(page, css));
+        check(&["[data-main]", "[data-action=back]", "[data-action=step]", "[data-move=drop]", "[data-move=crash]"]);
+        check(&["[data-node=n1] .tap", "[data-node=n3] .tap", ".brand"]);
+        page.open_drawer("timeline");
+        check(&["[data-action=forward]", "[data-action=seed]", "[data-action=speed]", "[data-timeline]"]);
+        page.open_drawer("state");
+        check(&["[data-inspect=n4]", ".acts [data-act='crash n1']", "[data-filter]", ".event[data-event='2']"]);
         // The focus also stays during playback.
         page.value("one('[data-inspect=n4]').focus()", Value::Null);
-        page.value("one('[data-action=play]').click()", Value::Null);
+        page.value("one('[data-main=play]').click()", Value::Null);
         let start = page.clock().event;
-        page.until("more events", "one('.clock').dataset.event > arg", start + 10);
+        page.until("more events", "one('.screen').dataset.event > arg", start + 10);
         page.focus_on("[data-inspect=n4]");
     });
 }
@@ -84,8 +78,9 @@ fn the_focus_moves_nearby_when_its_element_disappears() {
             page.node_is("n2", "up");
         };
         page.open_sandbox();
+        page.open_drawer("state");
         crash_and_restart();
-        page.focus_on(".inspector");
+        page.focus_on(".drawer");
 
         page.go(STEP_WITH_MOVES);
         page.open_drawer("state");
@@ -139,7 +134,7 @@ fn click_targets_are_large_enough() {
                 small
                     .extend(found.as_array().expect("a list").iter().map(|target| format!("{name}, {what}: {target}")));
             };
-            page.see(".tracks a");
+            page.see(".units a");
             check_sizes("the start page", "main", 24);
             page.go(STEP_WITH_MOVES);
             page.see(".node-card");
@@ -156,9 +151,15 @@ fn click_targets_are_large_enough() {
             page.see("#state-title");
             check_sizes("its drawer", ".drawer", 24);
             page.open_sandbox();
-            check_sizes("the sandbox", ".app", 24);
-            page.show("Inspector");
-            check_sizes("its inspector", ".app", 24);
+            page.select_card("n1");
+            check_sizes("the sandbox", ".sandbox", 24);
+            if screen.width < 600 {
+                check_sizes("the sandbox's buttons", ":is(.way-on, .move-bar)", 44);
+            }
+            for tab in ["setup", "state", "timeline"] {
+                page.open_drawer(tab);
+                check_sizes(&format!("the sandbox's {tab}"), ".drawer", 24);
+            }
         });
     }
     assert!(small.is_empty(), "too small:\n{}", small.join("\n"));

@@ -215,7 +215,7 @@ fn wrong_fixes_fall_and_the_right_one_holds() {
             try_fix(page, input, "numbers");
             page.read(".aim[data-verdict=right]", "It holds");
             play_to(page, input, "[data-main=leave]");
-            page.until("the search's result", "thoughts.includes('It survives all')", Value::Null);
+            page.until("the search's result", "thoughts.includes('None of them breaks your fix')", Value::Null);
             page.see(".screen[data-done=true]");
         });
     }
@@ -281,7 +281,7 @@ fn medals_stay_on_the_map() {
             &json!({ "format": 2, "done": done, "best": best }).to_string(),
         );
         page.go("");
-        page.click("[data-unit=remote-calls] summary");
+        page.click("[data-station=remote-calls]");
         page.see("[data-card=what-can-go-wrong] [data-medal=solved]");
         win(page, mouse);
         page.see("[data-card=what-can-go-wrong] [data-medal=gold]");

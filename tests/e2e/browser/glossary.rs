@@ -58,7 +58,7 @@ fn a_tap_shows_the_whole_definition_on_a_phone() {
 fn the_glossary_finds_terms_and_links_to_lessons() {
     for screen in [LAPTOP, PHONE.dark()] {
         visit("glossary-page", screen.still(), |page| {
-            page.click(".sec .head a[href$='/glossary/']");
+            page.click(".places a[href$='/glossary/']");
             page.see("[data-entry=quorum]");
             page.must_be_accessible("the glossary");
             page.click(".glossary input");

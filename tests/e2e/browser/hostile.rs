@@ -95,8 +95,7 @@ fn a_malformed_lesson_shows_an_error_and_the_site_keeps_working() {
             page.go("#/lesson/broken");
             page.read("body", message.trim());
             assert_no_script_ran(page);
-            page.go("#/sandbox");
-            page.see(".transport");
+            page.open_sandbox();
             page.forward();
             assert_eq!(page.clock().event, 1, "after {what} the sandbox runs");
         }

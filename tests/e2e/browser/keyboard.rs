@@ -4,6 +4,7 @@ use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::Value;
 
 const MAIN: &str = "[data-main]";
+const VOTE: &str = ".letter.flying[data-message*=' Vote#']";
 
 #[test]
 #[ignore = "takes over 15 seconds"]
@@ -17,42 +18,45 @@ fn a_learner_crashes_the_leader_and_forks_by_keyboard() {
         page.press("Space");
         let first = page.leader_after(0);
         page.press("Space");
-        page.see(".app[data-playing=false]");
+        page.see(".screen[data-playing=false]");
         let crash = crash(page, &first.node);
 
         page.press("k");
         let second = page.leader_after(first.term);
         page.press("k");
-        page.see(".app[data-playing=false]");
+        page.see(".screen[data-playing=false]");
         assert_ne!(second.node, first.node, "the crashed server is still the leader");
         let end = page.clock().events;
 
+        open_timeline(page);
         page.tab_to("[data-timeline]");
         while page.clock().event >= crash {
             step_back(page);
         }
         page.node_is(&first.node, "up");
         assert_eq!(page.leader(), Some(first.clone()), "it was the leader before it crashed");
-        while page.reachable_message("Vote").is_none() {
+        while page.count(VOTE) == 0 {
             step_back(page);
         }
         page.focus_on("[data-timeline]");
 
         let branches = page.branches().len();
-        let vote = page.reachable_message("Vote").unwrap_or_else(|| page.fail("a vote", "it was there a moment ago"));
-        page.tab_back_to(&format!("[data-message='{vote}']"));
+        let vote = page.value("one(arg).dataset.message", VOTE);
+        let vote = vote.as_str().expect("an ID");
+        page.press("Escape");
+        page.see_no(".drawer");
+        page.tab_to(&format!("[data-message='{vote}']"));
         page.press("Enter");
-        page.focus_on(".card [data-shortcut=d]");
-        page.press("ArrowDown");
-        page.focus_on(".card [data-shortcut=x]");
+        page.read(".aim", "Vote from");
+        page.tab_to("[data-move=drop]");
         page.press("Enter");
-        page.see_no(".card");
         page.just_did(&format!("drop {vote}"));
+        open_timeline(page);
         let fork = page.new_branch(branches + 1);
         page.press("k");
         let third = page.leader_after(0);
         page.press("k");
-        page.see(".app[data-playing=false]");
+        page.see(".screen[data-playing=false]");
 
         page.tab_to("[data-branch='0']");
         page.press("Enter");
@@ -68,26 +72,21 @@ fn a_learner_crashes_the_leader_and_forks_by_keyboard() {
     });
 }
 
-/// Moves the focus to a node, crashes it from its card, and returns the crash's event number.
+/// Selects a node's card, crashes it, and returns the crash's event number.
 fn crash(page: &Page, node: &str) -> u64 {
-    let at = format!("[data-node={node}]");
-    page.tab_to("[data-node=n1]");
-    while page.value("document.activeElement.matches(arg)", at.as_str()) == false {
-        page.press("ArrowRight");
-    }
+    page.tab_to(&format!("[data-node={node}] .tap"));
     page.press("Enter");
-    page.focus_on(".card button");
-    page.press("Escape");
-    page.see_no(".card");
-    page.focus_on(&at);
+    page.tab_to("[data-move=crash]");
     page.press("Enter");
-    page.focus_on(".card button");
-    page.press("x");
-    page.see_no(".card");
-    page.just_did(&format!("crash {node}"));
     page.node_is(node, "down");
-    page.focus_on(&at);
+    page.focus_on("[data-move=crash]");
     page.clock().event
+}
+
+fn open_timeline(page: &Page) {
+    page.press("d");
+    page.focus_on("[data-action=close-drawer]");
+    press_earlier(page, "[data-tab=timeline]");
 }
 
 fn step_back(page: &Page) {
@@ -187,6 +186,8 @@ fn the_whole_lesson_works_with_a_keyboard() {
             page.focus_on(MAIN);
         };
         super::learner::begin_first_edition(page);
+        page.tab_to("[data-station=replicated-log]");
+        press("Enter", "[data-unit=replicated-log]");
         page.tab_to(super::learner::LINK);
         press("Enter", "h1.aim");
         page.see("[data-step=first-leader]");
@@ -256,46 +257,45 @@ fn the_whole_lesson_works_with_a_keyboard() {
         page.focus_on(".ending h1");
         page.tab_to(".ending a[href$='#/']");
         press("Enter", ".hero h1");
-        page.read(".tracks", "finished");
+        page.read(".units", "finished");
     });
 }
 
-/// A card's letter shortcuts also work without the card, while the node, message or link has the focus.
 #[test]
-fn letter_shortcuts_act_on_the_focused_element() {
+fn the_moves_of_cards_letters_and_links_work_with_a_keyboard() {
     visit("letters", LAPTOP.still(), |page| {
+        let select = |css: &str| press_earlier(page, css);
+        let make = |css: &str| {
+            let before = page.clock().event;
+            page.tab_to(css);
+            page.press("Enter");
+            page.at_event(before + 1);
+            page.focus_on(".step-view *");
+        };
         page.open_sandbox();
-        page.tab_to("[data-node=n1]");
-        for (key, act) in [("p", "pause n1"), ("p", "resume n1"), ("i", "isolate n1"), ("i", "rejoin n1")] {
-            page.press(key);
-            page.just_did(act);
+        page.tab_to(MAIN);
+        for act in ["pause n1", "resume n1", "fire n1 election"] {
+            select("[data-node=n1] .tap");
+            make(&format!(".narrator [data-act='{act}']"));
         }
-        for (key, act) in [("x", "crash n1"), ("r", "restart n1"), ("w", "wipe n1"), ("r", "restart n1")] {
-            page.press(key);
-            page.just_did(act);
-        }
-        page.press("t");
-        page.just_did("fire n1 election");
-        page.focus_on("[data-node=n1]");
-
-        let in_flight = |to: &str| format!("[data-message='n1>{to} RequestVote#1'][data-status=flying]");
-        page.tab_to(&in_flight("n2"));
-        page.press("c");
-        page.just_did("duplicate n1>n2 RequestVote#1");
-        page.press("l");
-        page.just_did("delay n1>n2 RequestVote#1 50000us");
-        page.press("d");
-        page.just_did("deliver n1>n2 RequestVote#1");
-        page.tab_to(&in_flight("n3"));
-        page.press("x");
-        page.just_did("drop n1>n3 RequestVote#1");
-
-        page.tab_to("[data-link='n1|n4']");
-        for (key, act) in [("1", "cut n1>n4"), ("2", "cut n4>n1"), ("h", "heal n1|n4"), ("x", "cut n1|n4")] {
-            page.press(key);
-            page.just_did(act);
-        }
-        page.focus_on("[data-link='n1|n4']");
+        select("[data-message='n1>n2 RequestVote#1']");
+        make("[data-act='duplicate n1>n2 RequestVote#1']");
+        select("[data-message='n1>n3 RequestVote#1']");
+        make("[data-move=drop]");
+        select("[data-node=n1] .tap");
+        page.tab_to("[name=link]");
+        page.press("ArrowDown");
+        page.at_event(6);
+        page.focus_on(".step-view *");
+        let done = [
+            "cut n1|n2",
+            "drop n1>n3 RequestVote#1",
+            "duplicate n1>n2 RequestVote#1",
+            "fire n1 election",
+            "resume n1",
+            "pause n1",
+        ];
+        assert_eq!(page.events(), done);
     });
 }
 
@@ -304,6 +304,7 @@ fn letter_shortcuts_act_on_the_focused_element() {
 fn the_event_list_works_with_a_keyboard() {
     visit("event-list-keys", LAPTOP.still(), |page| {
         page.open_sandbox();
+        page.open_drawer("state");
         page.tab_to(".event.next");
         let label = page.text(".event.next:focus .label");
         page.press("Enter");
@@ -313,15 +314,15 @@ fn the_event_list_works_with_a_keyboard() {
             page.at_event(event);
         }
         page.tab_back_to("[data-filter]");
-        page.tab_to("[data-event='5']");
+        page.tab_to(".event[data-event='5']");
         page.press("ArrowDown");
         page.press("ArrowDown");
-        page.focus_on("[data-event='3']");
+        page.focus_on(".event[data-event='3']");
         page.press("Enter");
         page.at_event(3);
-        page.focus_on("[data-event='3']");
+        page.focus_on(".event[data-event='3']");
         page.press("ArrowUp");
-        page.focus_on("[data-event='4']");
+        page.focus_on(".event[data-event='4']");
     });
 }
 
@@ -329,12 +330,14 @@ fn the_event_list_works_with_a_keyboard() {
 fn shortcuts_work_after_clicks_but_not_in_text_fields() {
     visit("shortcuts", LAPTOP.still(), |page| {
         page.open_sandbox();
+        page.open_drawer("timeline");
         page.click("[data-action=forward]");
         page.at_event(1);
         page.press("Space");
-        page.see(".app[data-playing=true]");
+        page.see(".screen[data-playing=true]");
         page.press("Space");
-        page.see(".app[data-playing=false]");
+        page.see(".screen[data-playing=false]");
+        page.open_drawer("state");
         page.click("[data-inspect=n2]");
         page.press("Home");
         page.at_event(0);
@@ -345,7 +348,7 @@ fn shortcuts_work_after_clicks_but_not_in_text_fields() {
         page.press("ArrowLeft");
         page.at_event(1);
         page.press("End");
-        page.until("the end", "one('.clock').dataset.event === one('.clock').dataset.events", Value::Null);
+        page.until("the end", "one('.screen').dataset.event === one('.screen').dataset.events", Value::Null);
         page.press("4");
         page.see("[data-inspect=n4][aria-pressed=true]");
 
@@ -356,7 +359,7 @@ fn shortcuts_work_after_clicks_but_not_in_text_fields() {
         page.press("Home");
         page.read("[data-inspect=n4][aria-pressed=true]", "n4");
         assert_eq!(page.clock(), before, "keys in a field moved the run");
-        page.see(".app[data-playing=false]");
+        page.see(".screen[data-playing=false]");
     });
 }
 
@@ -365,7 +368,7 @@ fn shortcuts_work_after_clicks_but_not_in_text_fields() {
 fn the_list_of_shortcuts_opens_and_closes() {
     visit("shortcuts-dialog", LAPTOP.still(), |page| {
         page.open_sandbox();
-        page.tab_to("[data-action=play]");
+        page.tab_to(MAIN);
         page.press("?");
         page.see("dialog[open]");
         page.read("dialog[open]", "Keyboard shortcuts");
@@ -375,11 +378,11 @@ fn the_list_of_shortcuts_opens_and_closes() {
         page.press("Space");
         page.press("ArrowRight");
         page.see("dialog[open]");
-        page.see(".app[data-playing=false]");
+        page.see(".screen[data-playing=false]");
         page.at_event(0);
         page.press("Escape");
         page.see_no("dialog");
-        page.focus_on("[data-action=play]");
+        page.focus_on(MAIN);
     });
 }
 

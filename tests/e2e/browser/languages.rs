@@ -75,7 +75,7 @@ pub fn choose(page: &Page, code: &str) {
 fn there_is_no_language_menu_if_english_is_the_only_language() {
     visit("words-alone", LAPTOP.still(), |page| {
         page.host_gives("/locales/languages.json", r#"[{ "code": "en", "name": "English" }]"#);
-        page.see(".tracks");
+        page.see(".units");
         assert_eq!(page.count("[data-action=language]"), 0);
         assert_eq!(page.value("document.documentElement.lang", Value::Null), "en");
     });
@@ -90,27 +90,27 @@ fn switching_to_an_added_language_keeps_the_run() {
         for _ in 0..4 {
             page.forward();
         }
-        page.open_card("[data-node=n2]");
-        page.press_action('x');
+        page.act("crash n2");
         page.node_is("n2", "down");
         page.back();
         page.back();
         page.forward();
-        let (clock, branches) = (page.clock(), page.count(".branches button"));
+        let (clock, branches) = (page.clock(), page.branches().len());
+        page.open_drawer("state");
         choose(page, "eo");
-        page.see("[data-action=play][aria-label^='‹']");
+        page.focus_on("[data-action=lesson-menu]");
+        page.read("[data-main]", "‹Play›");
         page.read(".inspector", "‹Properties›");
-        page.read("[data-event]", "‹");
+        page.read(".event[data-event]", "‹");
         assert_eq!(page.clock(), clock);
-        assert_eq!(page.count(".branches button"), branches);
-        page.focus_on("[data-action=language]");
+        assert_eq!(page.branches().len(), branches);
         page.until("the tab's title", "document.title.includes('‹Sandbox›')", Value::Null);
         page.must_be_accessible("the sandbox in another language");
         // The choice survives a reload, and switching back to English doesn't need one.
         page.reload();
-        page.see("[data-action=play][aria-label='‹Play›']");
+        page.read("[data-main]", "‹Play›");
         choose(page, "en");
-        page.see("[data-action=play][aria-label=Play]");
+        page.until("English", "one('[data-main]').textContent === 'Play'", Value::Null);
     });
 }
 
@@ -123,15 +123,15 @@ fn all_text_on_the_start_page_is_translatable() {
         page.read(".hero h1", "‹");
         page.read(".live [data-main]", "‹");
         const FROM_LESSONS: &str =
-            ".aim, .thought, .node-card, .letter, .stakes, .path li, .incident .name, .incident .name + p";
+            ".aim, .thought, .node-card, .letter, .stakes, .path li, .invent li, .incident .name, .incident .name + p";
         // Skips data: node names, language names and numbers.
         const UNTRANSLATED: &str = "(() => {
             const walk = document.createTreeWalker(one('#app') ?? document.body, NodeFilter.SHOW_TEXT), bare = [];
             while (walk.nextNode()) {
                 const text = walk.currentNode, at = text.parentElement;
                 const data = /^[nc]?[\\d., s]*$/.test(text.data.trim()), seen = at.checkVisibility({ visibilityProperty: true });
-                if (data || !seen || at.closest('select, .track, .drawing, [data-left], script, style') || at.closest(arg)) continue;
-                if (!at.closest('p, h1, h2, h3, a, button, b, span, small, li, text')?.textContent.includes('‹')) bare.push(text.data);
+                if (data || !seen || at.closest('select, .track, [data-left], script, style') || at.closest(arg)) continue;
+                if (!at.closest('p, h1, h2, h3, a, button, b, span, small, li, summary, text')?.textContent.includes('‹')) bare.push(text.data);
             }
             return bare;
         })()";

@@ -15,12 +15,12 @@ use crate::{
 pub const LESSON: &str = "#/lesson/raft-election?edition=1";
 
 /// The same lesson's link on the start page.
-pub const LINK: &str = ".tracks a[href$='/lessons/raft-election/']";
+pub const LINK: &str = ".units a[href$='/lessons/raft-election/']";
 
 /// Makes [`LINK`] open the first edition, as it does for a learner with work in it.
 pub fn begin_first_edition(page: &Page) {
-    page.see(".tracks a");
-    page.value("one(arg).closest('.unit').open = true", LINK);
+    page.see(".units a");
+
     page.store("quorum.work.raft-election", &quorum_lesson_core::HandIn::new("raft-election").write());
 }
 
@@ -32,15 +32,14 @@ fn a_learner_crashes_the_leader_and_forks_the_past() {
         page.press("]");
         page.press("]");
         page.speed_is("4×");
-        page.show("Inspector");
+        page.open_drawer("state");
 
         page.hurry();
         page.play();
         let first = page.leader_after(0);
         page.pause();
 
-        page.open_card(&format!("[data-node={}]", first.node));
-        page.press_action('x');
+        page.act(&format!("crash {}", first.node));
         page.just_did(&format!("crash {}", first.node));
         page.node_is(&first.node, "down");
         let crash = page.clock().event;
@@ -54,7 +53,7 @@ fn a_learner_crashes_the_leader_and_forks_the_past() {
         // The list only shows the latest events, so filter it to find the crash.
         page.click("[data-filter]");
         page.type_in("crash");
-        page.click(&format!("[data-event='{crash}']"));
+        page.click(&format!(".event[data-event='{crash}']"));
         page.at_event(crash);
         page.click("[data-filter]");
         (0.."crash".len()).for_each(|_| page.press("Backspace"));
@@ -67,12 +66,12 @@ fn a_learner_crashes_the_leader_and_forks_the_past() {
 
         let branches = page.branches().len();
         let vote = page.reachable_message("Vote").unwrap_or_else(|| page.fail("a vote", "it was there a moment ago"));
-        page.open_card(&format!("[data-message='{vote}']"));
-        page.press_action('x');
+        page.click(&format!("[data-message='{vote}']"));
+        page.click("[data-move=drop]");
         page.just_did(&format!("drop {vote}"));
         let fork = page.new_branch(branches + 1);
         assert!(fork.tooltip.contains(&format!("drop {vote}")), "the tooltip names the action: {}", fork.tooltip);
-        page.see(&format!("[data-message='{vote}'][data-status=lost]"));
+        page.see(&format!("[data-message='{vote}'].lost"));
         page.play();
         let third = page.leader_after(0);
         page.pause();
@@ -174,7 +173,7 @@ fn the_whole_lesson_works_with_a_mouse() {
         leave(page);
         page.see("[data-ending]");
         page.click(".brand");
-        page.read(".tracks", "finished");
+        page.read(".units", "finished");
     });
 }
 
@@ -234,7 +233,7 @@ fn a_lesson_resumes_where_the_learner_left_off() {
         page.reload();
         page.see("[data-step=one-leader-a-term]");
         page.click(".brand");
-        page.read(".tracks", "2 of 10");
+        page.read(".units", "2 of 10");
     });
 }
 

@@ -17,7 +17,7 @@ fn load_is(page: &Page, value: &str) {
 #[test]
 fn a_dial_is_an_action_that_the_keyboard_can_make_and_going_back_undoes() {
     visit("load-dial", LAPTOP.still(), |page| {
-        page.go("#/sandbox/load-balancer");
+        page.open_ready_sandbox("load-balancer");
         load_is(page, "20/s");
         page.speed_is("Real time");
         page.value("one(arg).focus() ?? true", LOAD);
@@ -25,7 +25,7 @@ fn a_dial_is_an_action_that_the_keyboard_can_make_and_going_back_undoes() {
         page.just_did("invoke c1 set load 40");
         load_is(page, "40/s");
         page.must_be_accessible("the dials and charts");
-        page.back();
+        page.click("[data-action=back]");
         load_is(page, "20/s");
         assert_eq!(page.value("one(arg).value", LOAD), "2");
     });
@@ -58,11 +58,11 @@ fn a_storm_shows_in_the_queues_of_the_sandbox() {
     visit("load-queues", LAPTOP.still(), |page| {
         open_in_sandbox(page, "editions/2/retry-storm", 0);
         page.see(LOAD);
-        assert_eq!(page.count(".queue .wasted"), 0);
+        assert_eq!(page.count("[data-row=n2] .bad"), 0);
         turn_dial(page, "load", "invoke c1 set load 200");
         page.play();
-        page.see("[data-node=n2] .queue .wasted .remaining");
-        page.see("[data-node=c1] .queue .spill");
+        page.see("[data-row=n2] .bad");
+        page.read("[data-row=n2]", "already timed out");
     });
 }
 

@@ -1,6 +1,7 @@
 //! End-to-end tests that run the built site in a real browser.
 
 mod access;
+mod asking;
 mod broken;
 mod cards;
 mod chapters;
@@ -32,7 +33,6 @@ mod manual;
 mod map;
 mod offline;
 mod other_browsers;
-mod overlaps;
 mod pages;
 mod partition;
 mod parts;
@@ -44,6 +44,7 @@ mod reading;
 mod released;
 mod ring;
 mod rules;
+mod sandbox;
 mod screen;
 mod search;
 mod servers;

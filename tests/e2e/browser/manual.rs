@@ -11,6 +11,13 @@ fn start_election(page: &Page) {
     }
 }
 
+fn switch_to(page: &Page, mode: &str) {
+    page.open_drawer("timeline");
+    page.click(&format!("[data-action={mode}]"));
+    page.see(&format!("[data-action={mode}][aria-pressed=true]"));
+    page.close_drawer();
+}
+
 fn rows(page: &Page, css: &str) -> u64 {
     page.count(&format!(".actions {css}"))
 }
@@ -20,13 +27,12 @@ fn actions_can_be_chosen_with_a_mouse() {
     visit("manual", LAPTOP.still(), |page| {
         start_election(page);
         let before = page.digest();
-        page.click("[data-action=manual]");
+        switch_to(page, "manual");
         page.see(".actions");
         page.see("[data-action=play][aria-disabled=true]");
         assert_eq!(page.digest(), before, "switching changes nothing");
         page.click("[data-action=play]");
-        page.press("Space");
-        page.see(".app[data-playing=false]");
+        page.see(".screen[data-playing=false]");
         page.must_fit("manual mode");
         page.must_be_accessible("manual mode");
 
@@ -56,11 +62,11 @@ fn actions_can_be_chosen_with_a_mouse() {
         page.see("[data-clock-faults='1']");
 
         let (digest, events) = (page.digest(), page.clock().events);
-        page.click("[data-action=auto]");
+        switch_to(page, "auto");
         page.see_no(".actions");
         assert_eq!((page.digest(), page.clock().events), (digest, events), "switching back changes nothing");
         page.play();
-        page.until("time to run", "Number(one('.clock').dataset.events) > arg", events);
+        page.until("time to run", "Number(one('.screen').dataset.events) > arg", events);
         page.pause();
     });
 }
@@ -87,15 +93,14 @@ fn actions_can_be_chosen_with_a_keyboard() {
     visit("manual-keys", LAPTOP.still(), |page| {
         start_election(page);
         page.press("m");
-        page.tab_back_to(".action");
-        page.until("the stage to highlight the focused action", "one('.flight.selected, .node.selected')", Value::Null);
+        page.tab_to(".action");
         page.press("ArrowDown");
         page.focus_on(".action:nth-of-type(2)");
         page.press("ArrowUp");
         page.focus_on(".action:nth-of-type(1)");
         let before = page.clock();
         page.press("Enter");
-        page.until("one more event", "Number(one('.clock').dataset.event) > arg", before.event);
+        page.until("one more event", "Number(one('.screen').dataset.event) > arg", before.event);
         page.focus_on(".actions .action[tabindex='0']");
         // The slash key focuses the filter.
         page.press("/");
@@ -118,15 +123,14 @@ fn actions_can_be_chosen_with_a_keyboard() {
 fn the_stage_and_the_action_list_both_fit_on_a_phone() {
     visit("manual-phone", PHONE.still(), |page| {
         page.open_sandbox();
-        page.show("Stage");
         for _ in 0..4 {
             page.forward();
         }
-        page.click("[data-action=manual]");
+        switch_to(page, "manual");
         page.see(".actions");
         page.must_fit("manual mode on a phone");
         page.must_be_accessible("manual mode on a phone");
-        let heights = page.value("[one('.canvas').clientHeight, one('.actions').clientHeight]", Value::Null);
+        let heights = page.value("[one('.scene').clientHeight, one('.actions').clientHeight]", Value::Null);
         let height = |at: usize| heights[at].as_f64().unwrap_or_default();
         assert!(height(0) > 200.0 && height(1) > 160.0, "the heights of the stage and the list are {heights}");
         assert!(rows(page, "button") > 10);

@@ -1,4 +1,4 @@
-//! The lesson map on the start page: the next lesson, progress, tracks, search, incidents and keyboard use.
+//! The lesson map on the start page: the next lesson, progress, topics, tracks, incidents and keyboard use.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
@@ -43,7 +43,7 @@ fn the_map_shows_progress_and_the_next_lesson() {
         // After a reset on its card, a different lesson is next.
         page.tab_to("[data-card=redis-lock] [data-action=forget]");
         page.press("Enter");
-        page.see("[data-card=stale-cache].next");
+        page.see("[data-path=stale-cache].next");
         page.focus_on("[data-card=redis-lock] [data-action=undo]");
         page.press("Enter");
         page.see("[data-card=redis-lock].next");
@@ -51,33 +51,60 @@ fn the_map_shows_progress_and_the_next_lesson() {
 }
 
 #[test]
-fn tracks_and_search_narrow_the_map() {
+fn a_track_narrows_the_map() {
     visit("map-filter", LAPTOP.still(), |page| {
-        let cards = || page.value("all('[data-card]').map(card => card.dataset.card)", Value::Null);
+        const ON_TRACK: &str = "all('[data-station]:not(.off-track)')
+            .flatMap(station => all(`[data-unit=${station.dataset.station}] [data-card]`)).map(card => card.dataset.card)";
         page.see(FIRST);
-        assert_eq!(cards(), curriculum(page));
+        assert_eq!(page.value(ON_TRACK, Value::Null), curriculum(page));
         page.click("[data-track=code]");
         page.see_no(FIRST);
         let labs = ["at-most-once", "raft", "paxos", "lock", "map-reduce", "checkout"];
-        assert_eq!(cards(), json!(labs.map(|lab| [format!("lab-{lab}"), format!("repair-{lab}")]).concat()));
-        page.click("input[name=lessons]");
-        page.type_in("PAXOS");
-        page.see_no("[data-card=lab-lock]");
-        page.see("[data-card=lab-paxos]");
-        page.type_in("xyz");
-        page.see("[data-shown='0'].sub");
+        let labs = labs.map(|lab| [format!("lab-{lab}"), format!("repair-{lab}")]).concat();
+        assert_eq!(page.value(ON_TRACK, Value::Null), json!(labs));
+    });
+}
+
+/// The ends of each highlighted line, as the topics that are nearest to them.
+const OPEN_LINES: &str = "all('.stations path.open').map(line => [0, line.getTotalLength()].map(length => {
+    const { x, y } = line.getPointAtLength(length).matrixTransform(line.getScreenCTM());
+    const distance = station => (box => Math.hypot(box.x + box.width / 2 - x, box.y + box.height / 2 - y))(station.getBoundingClientRect());
+    return all('[data-station]').sort((a, b) => distance(a) - distance(b))[0].dataset.station;
+}))";
+
+#[test]
+fn choosing_a_topic_shows_its_lessons_and_its_lines_but_you_are_still_here() {
+    visit("map-topics", LAPTOP.still(), |page| {
+        page.read("[data-station=remote-calls][aria-pressed=true] mark", "You’re here");
+        assert_eq!(page.count(".invent li"), 6);
+        page.click("[data-station=replicated-log]");
+        page.focus_on("[data-unit=replicated-log]");
+        page.see(ELECTION);
+        page.see_no(FIRST);
+        page.see("[data-station=remote-calls][aria-pressed=false] mark");
+        assert_eq!(["[data-station] mark", ".unit:not([hidden])"].map(|css| page.count(css)), [1, 1]);
+
+        let lines: Vec<[String; 2]> = serde_json::from_value(page.value(OPEN_LINES, Value::Null)).expect("lines");
+        assert!(lines.iter().all(|ends| ends.iter().filter(|end| *end == "replicated-log").count() == 1), "{lines:?}");
+        assert!(lines.iter().any(|[from, _]| from == "remote-calls"), "it builds on remote calls: {lines:?}");
+        assert!(lines.iter().any(|[from, _]| from == "replicated-log"), "other topics build on it: {lines:?}");
+        assert!(page.count(".stations > svg path:not(.open)") > 5);
+
+        mark_done(page, "redis-lock", Some(2));
+        page.reload();
+        page.read("[data-station=locks][aria-pressed=true] mark", "You’re here");
     });
 }
 
 #[test]
-fn the_map_unfolds_the_next_unit_and_follows_the_chosen_track() {
+fn the_map_opens_the_next_unit_and_follows_the_chosen_track() {
     visit("map-track", LAPTOP.still(), |page| {
         page.see(FIRST);
         mark_done(page, "what-can-go-wrong", None);
         page.reload();
         page.see("[data-card=stale-cache].next");
-        assert_eq!(page.count(".unit[open]"), 1);
-        page.read("[data-unit=remote-calls] summary", "1 of 4 done");
+        assert_eq!(page.count(".unit:not([hidden])"), 1);
+        page.read("[data-unit=remote-calls] > .m", "1 of 4 done");
         page.read("[data-card=vector-clocks] .builds-on", "Builds on");
         page.click("[data-track=code]");
         page.see("[data-card=lab-at-most-once].next");
@@ -90,13 +117,18 @@ fn the_map_unfolds_the_next_unit_and_follows_the_chosen_track() {
 #[test]
 fn an_incident_leads_to_its_lesson() {
     visit("map-incidents", LAPTOP.still(), |page| {
+        page.see(".incidents");
+        assert_eq!(page.count(".incident"), 6);
+        page.see_no(".more-incidents a");
+        page.click(".more-incidents summary");
+        page.see(".more-incidents a");
         page.read(".incidents", "2018-10-21");
         page.click(".incidents a[href$='/split-brain/']");
         page.see(".screen[data-lesson=split-brain]");
     });
 }
 
-/// The map is a list of links in curriculum order.
+/// A topic is a button, and its lessons are links in curriculum order.
 #[test]
 fn the_map_works_with_a_keyboard() {
     visit("map-keys", LAPTOP.still(), |page| {
@@ -104,12 +136,12 @@ fn the_map_works_with_a_keyboard() {
         let ids = curriculum(page);
         page.tab_to(&format!("{FIRST} a"));
         for (index, id) in ids.as_array().expect("ids").iter().enumerate().take(5).skip(1) {
-            page.press("Tab");
             if index == 4 {
-                page.focus_on("[data-unit=time] summary");
+                page.tab_back_to("[data-station=time]");
                 page.press(" ");
-                page.press("Tab");
+                page.focus_on("[data-unit=time]");
             }
+            page.press("Tab");
             page.focus_on(&format!("[data-card={}] a", id.as_str().expect("an id")));
         }
         page.press("Enter");
@@ -142,7 +174,7 @@ fn a_new_lesson_appears_on_the_map() {
         page.host_gives("/one-more/lesson.json", &lesson);
         page.host_gives("/one-more/en.md", &page.site_file("lessons/raft-figure-8/en.md"));
         page.reload();
-        page.click("[data-unit=replicated-log] summary");
+        page.click("[data-station=replicated-log]");
         page.see("[data-card=raft-figure-8] + [data-card=one-more] a");
     });
 }

@@ -85,9 +85,8 @@ fn one_button_downloads_the_rest() {
         page.click("[data-step='1']");
         page.read("figure li[aria-current]", "n1 becomes leader of term 1");
         page.open_sandbox();
-        page.open_card("[data-node=n2]");
-        page.press_action('t');
-        page.click("[data-inspect=rules]");
+        page.act("fire n2 election");
+        page.open_drawer("rules");
         page.click(".fired li:last-child button");
         page.read(".source", "fn election_timeout");
     });

@@ -28,7 +28,9 @@ fn walk(browser: &mut OtherBrowser) {
     browser.until(&format!("one('#app [data-digest=\"{digest}\"] .node-card')"));
 
     browser.go(&at("#/sandbox/raft"));
-    browser.click("[data-action=search]");
+    browser.until("one('#app .sandbox .node-card')");
+    browser.click("[data-action=lesson-menu]");
+    browser.click("[data-action=find-violation]");
     browser.until(
         "(field => field && (field.value = 'forgets-vote') && field.dispatchEvent(new Event('change', { bubbles: true })))\
          (one('[name=search-variant]'))",

@@ -13,7 +13,11 @@ const LESSON_TEXTS: &str = ".screen :is(.lesson-bar > b, h1.aim)";
 #[ignore = "takes over 15 seconds"]
 fn the_text_shows_without_webassembly_and_does_not_shift() {
     let pages = [
-        ("", "by breaking them", ".hero :is(h1, .lede, .go a), .sec .head h2, .unit:first-of-type h3"),
+        (
+            "",
+            "by breaking them",
+            ".hero :is(h1, .lede, .go a), .sec > h2:not(#incidents-title), .unit:first-of-type h3",
+        ),
         ("lessons/raft-election/", "Raft", LESSON_TEXTS),
         ("lessons/raft-replication/", "Raft", LESSON_TEXTS),
         ("glossary/", "Glossary", "h1, dt"),

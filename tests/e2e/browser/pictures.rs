@@ -41,8 +41,8 @@ fn open(page: &Page, (lesson, edition): Edition) {
 
 fn open_picture_in_sandbox(page: &Page, (lesson, edition): Edition) {
     open_in_sandbox(page, &edition_folder(lesson, edition), 0);
-    page.click("[data-view=picture]");
-    page.see(".subject [data-node]");
+    page.open_view("picture");
+    page.see(".drawer .subject [data-node]");
 }
 
 #[test]
@@ -74,19 +74,26 @@ fn figure_8_is_won_on_the_cards_and_its_recap_shows_earlier_events() {
 }
 
 #[test]
-fn a_pictures_nodes_have_cards_for_the_mouse_and_the_keyboard() {
+fn the_drawer_has_the_picture_of_the_logs() {
+    visit("picture-drawer", PHONE.dark().still(), |page| {
+        open_picture_in_sandbox(page, FIGURE_8);
+        assert_eq!(page.count(".drawer .item[data-item='put x 1']"), 4);
+    });
+}
+
+#[test]
+fn a_pictures_nodes_are_selected_by_mouse_and_by_keyboard() {
     for screen in [LAPTOP, PHONE.dark()] {
         visit("picture-cards", screen.still(), |page| {
-            open_picture_in_sandbox(page, FIGURE_8);
-            assert_eq!(page.count(".item[data-item='put x 1']"), 4);
-            page.open_card(".subject [data-node=n1]");
-            page.press_action('x');
-            page.see(".subject [data-node=n1][data-status=down]");
-            page.tab_to(".subject [data-node=n5]");
+            page.open_ready_sandbox("load-balancer");
+            page.click(".subject [data-node=n2]");
+            page.click("[data-move=crash]");
+            page.see(".subject [data-node=n2][data-status=down]");
+            page.tab_back_to(".subject [data-node=n3]");
             page.press("Enter");
-            page.focus_on(".card [data-shortcut=r]");
+            page.tab_to(".narrator [data-act='pause n3']");
             page.press("Enter");
-            page.focus_on(".subject [data-node=n5][data-status=up]");
+            page.see(".subject [data-node=n3][data-status=paused]");
         });
     }
 }

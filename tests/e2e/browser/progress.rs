@@ -115,7 +115,7 @@ fn the_lesson_list_shows_progress_from_another_tab() {
 #[test]
 fn older_progress_is_read() {
     visit("progress-older", LAPTOP.still(), |page| {
-        page.see(".tracks a");
+        page.see(".units a");
         store(page, r#"{"step":2,"done":2,"of":8}"#);
         page.reload();
         page.read(CARD, "step 3 of 10");
@@ -138,7 +138,7 @@ fn older_progress_is_read() {
 #[test]
 fn a_reset_from_the_card_can_be_undone() {
     visit("progress-forgotten", LAPTOP.still(), |page| {
-        page.see(".tracks a");
+        page.see(".units a");
         page.see_no("[data-action=forget]");
         let text = r#"{"format":2,"done":["first-leader"],"open":"one-leader-a-term"}"#;
         store(page, text);
@@ -222,7 +222,7 @@ fn starting_a_lesson_over_moves_the_focus_to_its_first_step() {
 fn corrupt_progress_is_reported_and_backed_up() {
     const BACKUP_KEY: &str = "quorum.progress.raft-election.damaged";
     visit("progress-damaged", LAPTOP.still(), |page| {
-        page.see(".tracks a");
+        page.see(".units a");
         let damaged = r#"{"format":2,"done":["first-leader""#;
         store(page, damaged);
         page.store("quorum.progress.lab-lock", damaged);
@@ -256,7 +256,7 @@ fn full_or_blocked_storage_is_reported_once() {
         { get: () => { throw new DOMException('no', 'SecurityError') } })";
     for (name, script) in [("full", FULL), ("forbidden", FORBIDDEN)] {
         visit(&format!("progress-{name}"), LAPTOP.still(), |page| {
-            page.see(".tracks a");
+            page.see(".units a");
             page.value(&format!("(() => {{ {script} }})()"), Value::Null);
             complete_two_steps(page);
             page.read("[data-notice]", "your progress will be lost");
@@ -275,7 +275,7 @@ fn full_or_blocked_storage_is_reported_once() {
 #[test]
 fn a_broken_lesson_does_not_affect_the_others() {
     visit("broken-lesson", LAPTOP.still(), |page| {
-        page.see(".tracks a");
+        page.see(".units a");
         page.host_gives(
             "/index.json",
             r#"{"units":[{"id":"of-ours","lessons":["bad-words","raft-election"]},{"id":"locks","lessons":["bad-json","../x","nowhere"]}]}"#,

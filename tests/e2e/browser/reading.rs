@@ -1,4 +1,4 @@
-//! The panes around the stage (state changes, properties and events), the theme, and the phone layout.
+//! The drawer (state changes, properties and events), the theme, and the phone layout.
 
 use quorum_e2e::{LAPTOP, PHONE, visit};
 use serde_json::{Value, json};
@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 fn the_inspector_shows_what_changed() {
     visit("inspector-changes", LAPTOP.still(), |page| {
         page.open_sandbox();
+        page.open_drawer("state");
         page.click("[data-inspect=n2]");
         page.click(".acts [data-act='fire n2 election']");
         page.just_did("fire n2 election");
@@ -29,19 +30,19 @@ fn a_false_property_says_why() {
     visit("false-property", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.set_up(4, 0, "counts-half");
+        page.open_drawer("state");
         page.see("[data-property=election-safety][data-status=yes]");
         for (candidate, voter) in [("n1", "n2"), ("n3", "n4")] {
             page.click(&format!("[data-inspect={candidate}]"));
             page.click(&format!(".acts [data-act='fire {candidate} election']"));
             page.just_did(&format!("fire {candidate} election"));
-            page.click(&format!("[data-message='{candidate}>{voter} RequestVote#1']"));
-            page.press_action('d');
-            page.click(&format!("[data-message='{voter}>{candidate} Vote#1']"));
-            page.press_action('d');
-            page.see(&format!("[data-node={candidate}][data-role=leader]"));
+            page.act(&format!("deliver {candidate}>{voter} RequestVote#1"));
+            page.act(&format!("deliver {voter}>{candidate} Vote#1"));
+            page.see(&format!("[data-node={candidate}] .head [href$=crown]"));
         }
         page.see("[data-property=election-safety][data-status=no]");
         page.read("[data-property=election-safety] [open]", "n1 and n3 both won the election in term 1");
+        page.read(".aim[data-verdict=wrong]", "You broke “Election safety”");
         page.back();
         page.see("[data-property=election-safety][data-status=yes]");
     });
@@ -51,15 +52,16 @@ fn a_false_property_says_why() {
 fn the_event_list_seeks_filters_and_runs_events() {
     visit("event-list", LAPTOP.still(), |page| {
         page.open_sandbox();
+        page.open_drawer("state");
         for _ in 0..9 {
             page.forward();
         }
-        page.click("[data-event='5']");
+        page.click(".event[data-event='5']");
         page.at_event(5);
-        page.see("[data-event='5'][aria-current=step]");
-        page.see("[data-event='6'].ahead");
+        page.see(".event[data-event='5'][aria-current=step]");
+        page.see(".event[data-event='6'].ahead");
 
-        page.click("[data-event='9']");
+        page.click(".event[data-event='9']");
         page.at_event(9);
         page.click("[data-filter]");
         page.type_in("fire");
@@ -96,20 +98,6 @@ fn the_theme_survives_a_reload() {
         page.click("[data-action=theme]");
         page.see("html[data-theme=light]");
         page.until("the light background again", &format!("{background} === arg"), light);
-    });
-}
-
-#[test]
-fn a_phone_opens_cards_as_sheets() {
-    visit("phone-sheet", PHONE.still(), |page| {
-        page.open_sandbox();
-        page.click("[data-node=n3]");
-        page.see(".card.sheet");
-        let inside = "(box => box.left >= 0 && box.right <= innerWidth && box.bottom <= innerHeight)
-            (one('.card').getBoundingClientRect())";
-        page.until("the sheet inside the screen", inside, Value::Null);
-        page.press("Escape");
-        page.see_no(".card");
     });
 }
 

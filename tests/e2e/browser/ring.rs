@@ -17,30 +17,18 @@ fn finish_step(page: &Page) {
 
 /// Opens a consistent hashing sandbox and stores two keys.
 fn store_two_keys(page: &Page) {
-    page.open_sandbox();
-    page.show("Setup");
-    page.fill("protocol", "hash-ring");
+    page.open_ready_sandbox("hash-ring");
     page.fill("latency", "5");
     page.set_up(5, 2, "");
     for (client, request) in [("c1", "put x 1"), ("c2", "put y 2")] {
-        page.show("Inspector");
-        send_request(page, client, request);
+        page.send_request(client, request);
     }
-    page.show("Stage");
     page.hurry();
     page.play();
-    page.click("[data-view=ring]");
+    page.open_view("ring");
     page.see(".ring [data-key=x] .ring-dot.first");
     page.see(".ring [data-key=y] .ring-dot.first");
     page.pause();
-}
-
-/// Sends a request from a client's form.
-fn send_request(page: &Page, client: &str, request: &str) {
-    page.click(&format!("[data-inspect={client}]"));
-    page.click("form.request input");
-    page.type_in(request);
-    page.press("Enter");
 }
 
 /// Each node's share of the ring, in tenths of a percent, from the table of nodes.
@@ -67,8 +55,9 @@ fn the_ring_shows_owners_and_handovers() {
         page.must_be_accessible("the ring");
 
         // A node joins. Its ranges are hatched and have an arrow until the handover is complete.
-        send_request(page, "c1", "join n5");
+        page.send_request("c1", "join n5");
         page.just_did("invoke c1 join n5");
+        page.open_view("ring");
         while page.count("[data-moving$=n5]") == 0 {
             page.forward();
         }
@@ -132,7 +121,7 @@ fn the_bar_chart_matches_its_table() {
         visit("bars", screen.still(), |page| {
             store_two_keys(page);
             check_bar_chart(page);
-            page.click("[data-view=moved]");
+            page.open_view("moved");
             page.see("[data-open-view=moved] [data-chart]");
             page.must_be_accessible("moved keys");
         });
@@ -141,7 +130,7 @@ fn the_bar_chart_matches_its_table() {
 
 /// Checks the chart of keys per node.
 fn check_bar_chart(page: &Page) {
-    page.click("[data-view=load]");
+    page.open_view("load");
     page.see("[data-open-view=load] .plot .plot-bar");
     assert_eq!(page.count(".plot .plot-bar"), page.count("[data-chart] tbody tr"), "one bar per row");
     const HAS_LABELS: &str =
@@ -168,35 +157,30 @@ fn a_new_step_returns_to_its_first_view() {
 fn the_keys_that_have_moved_stay_marked_after_another_view() {
     visit("moved-keys", LAPTOP.still(), |page| {
         open_in_sandbox(page, MODULO, 1);
-        page.see(".drawing [data-key=p]");
-        assert_eq!(page.count(".ring-key-mark.moved"), 0);
-        send_request(page, "c2", "join n6");
-        page.hurry();
+        page.click(".subjects [data-view=ring]");
+        page.see(".buckets [data-key=p]");
+        assert_eq!(page.count(".buckets .moved"), 0);
+        page.send_request("c2", "join n6");
+        page.close_drawer();
+        page.full_speed();
         page.play();
-        page.until("14 keys to move", "all('.ring-key-mark.moved').length === 14", Value::Null);
+        page.until("14 keys to move", "all('.buckets .moved').length === 14", Value::Null);
         page.pause();
-        page.click("[data-view=operations]");
-        page.see_no(".drawing");
-        page.click("[data-view=cluster]");
-        page.see(".ring-key-mark.moved");
-        assert_eq!(page.count(".ring-key-mark.moved"), 14);
+        page.click(".subjects [data-view=cluster]");
+        page.see_no(".buckets");
+        page.click(".subjects [data-view=ring]");
+        page.see(".buckets .moved");
+        assert_eq!(page.count(".buckets .moved"), 14);
     });
 }
 
 #[test]
-fn without_a_ring_every_key_is_right_below_its_servers_caption() {
-    const KEYS_BY_SERVER: &str = "(() => {
-        const box = element => element.getBoundingClientRect();
-        const isBelow = (key, caption) => key.left >= caption.left - 20 && key.right <= caption.right + 20
-            && key.top > caption.top && key.top < caption.bottom + 48;
-        const keys = caption => all('.drawing [data-key]').filter(key => isBelow(box(key), box(caption)));
-        return all('[data-caption-of]').filter(caption => caption.textContent.includes('keys'))
-            .map(caption => keys(caption).map(key => key.dataset.key).join('')).join(' ');
-    })()";
+fn without_a_ring_every_key_is_on_its_servers_card() {
+    const KEYS_BY_SERVER: &str = "all('.node-card[data-node^=n] .loose .thing b').map(keys => keys.textContent.split(' ').sort().join('')).join(' ')";
     for screen in [LAPTOP, PHONE] {
         visit("key-trays", screen.still(), |page| {
             open_in_sandbox(page, MODULO, 1);
-            page.until("four groups of keys", &format!("{KEYS_BY_SERVER} === arg"), "bcjlp efhn gko adim");
+            assert_eq!(page.until("the keys", KEYS_BY_SERVER, Value::Null), "bcjlp efhn gko adim");
         });
     }
 }
@@ -274,12 +258,13 @@ fn a_servers_card_removes_it_from_the_ring_and_adds_it_again() {
         open_in_sandbox(page, MODULO, 6);
         page.full_speed();
         for (words, request) in [("Remove n4", "leave"), ("Add n4", "join")] {
-            page.open_card("[data-node=n4]");
-            page.read("[data-shortcut=a]", words);
-            page.press_action('a');
+            let button = format!(".narrator [data-act='invoke c1 {request} n4']");
+            page.select_card("n4");
+            page.read(&button, words);
+            page.click(&button);
             page.just_did(&format!("invoke c1 {request} n4"));
             page.play();
-            page.see("[data-action=forward][aria-disabled=true]");
+            page.see("[data-action=step][aria-disabled=true]");
         }
     });
 }

@@ -9,11 +9,8 @@ fn a_rule_lights_up_and_leads_to_the_line_that_has_run() {
     for screen in [LAPTOP, PHONE.dark()] {
         visit("rules", screen.still(), |page| {
             page.open_sandbox();
-            page.show("Stage");
-            page.open_card("[data-node=n2]");
-            page.press_action('t');
-            page.show("Inspector");
-            page.click("[data-inspect=rules]");
+            page.act("fire n2 election");
+            page.open_drawer("rules");
             page.read(".fired[data-rule=timeout]", "n2 sends RequestVote to n1, n3, n4 and n5");
             page.must_be_accessible("the rules");
             assert_eq!(page.value(LOADED, Value::Null), false);
@@ -24,7 +21,7 @@ fn a_rule_lights_up_and_leads_to_the_line_that_has_run() {
             page.must_be_accessible("a handler's code");
             page.press("Escape");
             page.see_no(".source");
-            page.click("[data-inspect=state]");
+            page.open_drawer("state");
             page.see_no(".rules");
         });
     }

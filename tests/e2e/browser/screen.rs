@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::walk::{
     curriculum, is_wanted, lesson,
-    screen::{answer, go_on_until, must_be_readable, prepare, press_main},
+    screen::{answer, go_on_until, must_be_readable, prepare, press_main, read_on},
     walk, walk_first_edition,
 };
 
@@ -184,4 +184,27 @@ fn a_puzzle_starts_again_after_its_introduction() {
         page.see("[data-main=run]");
         page.read(".thought", "You’re the network");
     });
+}
+
+#[test]
+fn a_step_hides_a_field_and_gives_words_to_routine_letters() {
+    const FILE: &str = "lessons/appended-twice/lesson.json";
+    for has_options in [true, false] {
+        visit("screen-hides", LAPTOP.still(), |page| {
+            let mut lesson: Value = page.site_file(FILE).parse().expect("JSON");
+            let step = lesson["steps"][0]["do"].as_object_mut().expect("a step");
+            step.retain(|key, _| has_options || !["hides", "letters"].contains(&key.as_str()));
+            page.host_gives(FILE, &lesson.to_string());
+            open(page, "appended-twice", "first-sale");
+            read_on(page);
+            press_main(page, "start");
+            // The first note is about the Grant's arrival.
+            page.until("the first note", "one('.screen[data-playing=false]').dataset.event > 1", Value::Null);
+            assert_eq!(page.events()[0], "deliver n1>n2 Grant#1");
+            page.back();
+            assert_eq!(page.count(".letter.open[data-message*=' Grant#']"), u64::from(has_options));
+            go_on_until(page, "the end of the step", "main === 'leave'");
+            assert_eq!(page.text(".floor").contains("Version"), !has_options);
+        });
+    }
 }

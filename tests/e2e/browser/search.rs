@@ -3,23 +3,18 @@
 use std::time::Duration;
 
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 /// Opens the search dialog and selects a variant of the current protocol.
 pub fn open_dialog(page: &Page, variant: &str) {
-    page.show("Inspector");
-    page.click("[data-action=search]");
-    page.see("form.search-form");
+    page.see("[data-main]");
+    page.use_menu("find-violation");
     choose(page, "search-variant", variant);
 }
 
 /// Sets a field in the dialog.
-fn choose(page: &Page, name: &str, value: &str) {
-    page.value(
-        "(field => { field.value = arg[1]; for (const kind of ['input', 'change'])
-            field.dispatchEvent(new Event(kind, { bubbles: true })); })(one(arg[0]))",
-        json!([format!("form.search-form [name={name}]"), value]),
-    );
+pub fn choose(page: &Page, name: &str, value: &str) {
+    page.choose(&format!("form.search-form [name={name}]"), value);
 }
 
 pub fn begin(page: &Page) {
@@ -45,16 +40,16 @@ fn figure(page: &Page, id: &str) -> u64 {
 /// Opens the run that was found, and plays it at full speed.
 fn skip_to_violation(page: &Page) {
     page.click("[data-action=show-found]");
-    page.see(".app[data-playing=true]");
+    page.see(".screen[data-playing=true]");
     page.full_speed();
-    page.see(".app[data-playing=false]");
+    page.see(".screen[data-playing=false]");
 }
 
 #[test]
 fn a_violation_is_found_stepped_through_and_shared() {
     let (mut link, mut digest) = (String::new(), String::new());
     visit("search", LAPTOP.still(), |page| {
-        page.open_sandbox();
+        page.open_ready_sandbox("raft");
         open_dialog(page, "forgets-vote");
         page.must_be_accessible("the search dialog");
         page.must_fit("the search dialog");
@@ -70,8 +65,9 @@ fn a_violation_is_found_stepped_through_and_shared() {
         page.click("[data-action=show-found]");
         // It's played from the start, and stops at the violation.
         page.read(".story", "starts an election");
+        page.open_drawer("state");
         page.see("[data-property=election-safety][data-status=no]");
-        page.see(".app[data-playing=false]");
+        page.see(".screen[data-playing=false]");
         page.at_event(7);
         // It's an ordinary run, so you can step through it.
         page.back();
@@ -84,6 +80,7 @@ fn a_violation_is_found_stepped_through_and_shared() {
     let path = link.split_once('#').map(|(_, path)| format!("#{path}")).unwrap_or_default();
     visit("search-shared", LAPTOP.still(), |page| {
         page.go(&path);
+        page.open_drawer("state");
         page.see("[data-property=election-safety][data-status=no]");
         page.at_event(7);
         assert_eq!(page.digest(), digest);
@@ -93,32 +90,30 @@ fn a_violation_is_found_stepped_through_and_shared() {
 #[test]
 fn the_search_works_on_a_phone() {
     visit("search-phone", PHONE.still(), |page| {
-        page.open_sandbox();
+        page.open_ready_sandbox("raft");
         open_dialog(page, "counts-half");
         page.must_fit("the search dialog on a phone");
         begin(page);
         page.see("[data-search=found]");
         page.must_fit("the search result on a phone");
         skip_to_violation(page);
-        page.show("Inspector");
+        page.open_drawer("state");
         page.see("[data-property=election-safety][data-status=no]");
     });
 }
 
-/// In a protocol with many properties, the search button is far below the place where the result appears.
 #[test]
 fn the_result_is_in_view_and_the_form_shows_its_variant() {
     for (name, screen) in [("search-told", LAPTOP.still()), ("search-told-phone", PHONE.still())] {
         visit(name, screen, |page| {
-            page.go("#/sandbox/zab");
-            page.see(".app");
+            page.open_ready_sandbox("zab");
             open_dialog(page, "delivers-proposals");
             begin(page);
             page.see("[data-search=found]");
             see_uncovered(page, ".search .end");
             see_uncovered(page, "[data-action=show-found]");
             skip_to_violation(page);
-            page.show("Setup");
+            page.open_drawer("setup");
             page.until(
                 "the form to show the variant",
                 "one('form.setup [name=variant]')?.value === arg",
@@ -131,7 +126,7 @@ fn the_result_is_in_view_and_the_form_shows_its_variant() {
 #[test]
 fn a_search_without_a_violation_reports_its_size_and_fault_model() {
     visit("search-clean", LAPTOP.still(), |page| {
-        page.open_sandbox();
+        page.open_ready_sandbox("raft");
         open_dialog(page, "");
         choose(page, "fires", "1");
         begin(page);
@@ -149,7 +144,7 @@ fn a_search_without_a_violation_reports_its_size_and_fault_model() {
 #[test]
 fn a_long_search_keeps_the_page_responsive_and_can_be_paused_and_canceled() {
     visit("search-long", LAPTOP, |page| {
-        page.open_sandbox();
+        page.open_ready_sandbox("raft");
         open_dialog(page, "");
         choose(page, "fires", "3");
         begin(page);
@@ -185,7 +180,7 @@ fn a_long_search_keeps_the_page_responsive_and_can_be_paused_and_canceled() {
 #[test]
 fn a_search_reports_that_it_reached_its_limit() {
     visit("search-limit", LAPTOP.still(), |page| {
-        page.open_sandbox();
+        page.open_ready_sandbox("raft");
         open_dialog(page, "");
         choose(page, "search-states", "100000");
         begin(page);
@@ -200,7 +195,7 @@ fn a_search_can_start_at_the_cursor() {
         page.open_sandbox();
         page.set_up(3, 0, "forgets-vote");
         // One server is already a candidate, so the search needs one fewer timeout.
-        while page.count("[data-message][data-status=flying]") == 0 {
+        while page.count(".letter.flying") == 0 {
             page.forward();
         }
         let event = page.clock().event;
@@ -212,6 +207,7 @@ fn a_search_can_start_at_the_cursor() {
         page.read(".search", "The shortest run that breaks this property has 6 actions.");
         skip_to_violation(page);
         page.at_event(event + 6);
+        page.open_drawer("state");
         page.see("[data-property=election-safety][data-status=no]");
     });
 }
@@ -219,7 +215,7 @@ fn a_search_can_start_at_the_cursor() {
 #[test]
 fn a_worker_that_fails_to_load_shows_an_error_and_the_page_keeps_working() {
     visit("search-lost", LAPTOP.still(), |page| {
-        page.open_sandbox();
+        page.open_ready_sandbox("raft");
         page.host_loses(Some("engine-search-raft.js"));
         page.expect_in_console("engine-search-raft.js");
         open_dialog(page, "");
@@ -238,7 +234,7 @@ fn an_invalid_request_shows_an_error() {
 
 fn assert_rejected(name: &str, screen: Screen, request: &str, message: &str) {
     visit(name, screen, |page| {
-        page.open_sandbox();
+        page.open_ready_sandbox("raft");
         open_dialog(page, "");
         choose(page, "requests", request);
         begin(page);
@@ -253,17 +249,18 @@ fn a_search_uses_the_forms_variant_and_is_cleared_with_its_cluster() {
         page.open_sandbox();
         // Select the variant, but don't run it.
         page.fill("variant", "forgets-vote");
+        page.open_drawer("state");
         page.click("[data-action=search]");
         page.until("the chosen variant", "one('[name=search-variant]')?.value === arg", "forgets-vote");
         begin(page);
         page.see("[data-search=found]");
         skip_to_violation(page);
         // One of the two leaders has stepped down by now, so the message has to say what happened.
-        page.read(".broke-line", "both won the election in term 1");
+        page.read(".narrator .reason", "both won the election in term 1");
         page.must_fit("the violation message");
         page.must_be_accessible("the violation message");
         page.back();
-        page.see_no(".broke-line");
+        page.see_no(".narrator .reason");
         page.fill("variant", "");
         page.run_cluster();
         page.see_no("[data-search]");

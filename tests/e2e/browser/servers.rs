@@ -109,7 +109,7 @@ fn open_every_kind_of_page(page: &Page, server: &Server) {
         go("");
         choose(page, "zh");
         page.read("[data-card=raft-election]", "领导者");
-        page.click(".head a[href$='chapters-zh/']");
+        page.click(".places a[href$='chapters-zh/']");
         page.read("main", "Raft");
     });
     page.part("the files that no page loads", || {

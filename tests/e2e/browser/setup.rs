@@ -1,13 +1,16 @@
 //! The sandbox's form: it runs any valid cluster, and explains invalid input.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
-use serde_json::{Value, json};
+use serde_json::json;
+
+use crate::search;
 
 #[test]
 fn an_invalid_field_shows_an_error_and_keeps_the_current_run() {
     visit("form", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.forward();
+        page.open_drawer("setup");
         let before = page.digest();
         for (field, typed, message) in [
             ("servers", "12", "Choose 1 to 9 servers."),
@@ -33,6 +36,7 @@ fn an_invalid_field_shows_an_error_and_keeps_the_current_run() {
 fn a_custom_cluster_uses_the_forms_settings() {
     visit("form-run", LAPTOP.still(), |page| {
         page.open_sandbox();
+        page.open_drawer("setup");
         page.click("[data-preset=network-lossy]");
         page.see("[data-preset=network-lossy][aria-pressed=true]");
         page.fill("latency", "100");
@@ -42,17 +46,14 @@ fn a_custom_cluster_uses_the_forms_settings() {
         page.click("[data-action=draw-seed]");
         page.fill("seed", "7");
         page.set_up(3, 0, "counts-half");
+        page.open_drawer("timeline");
         page.read("[data-action=seed]", "7");
         // Every message is lost, 100 ms after it was sent.
         page.press("]");
         for _ in 0..4 {
             page.forward();
         }
-        page.until(
-            "a lost message",
-            "all('[data-event] .label').some(l => l.textContent.startsWith('lost'))",
-            Value::Null,
-        );
+        assert!(page.events().iter().any(|label| label.starts_with("lost")), "{:?}", page.events());
         // Submitting the same settings again restarts the run.
         page.run_cluster();
     });
@@ -63,36 +64,32 @@ fn a_new_cluster_starts_immediately_and_the_previous_run_can_be_restored() {
     for screen in [LAPTOP.still(), PHONE.still()] {
         visit("form-undo", screen, |page| {
             page.open_sandbox();
-            page.show("Stage");
             for _ in 0..6 {
                 page.forward();
             }
             page.back();
-            page.open_card("[data-node=n1]");
-            page.press_action('x');
+            page.act("crash n1");
             page.just_did("crash n1");
             let (digest, branches) = (page.digest(), page.branches());
-            page.show("Setup");
+            page.open_drawer("setup");
             page.click("[data-action=run-cluster]");
-            page.see(".app[data-playing=true]");
+            page.see(".screen[data-playing=true]");
             page.node_is("n1", "up");
             page.pause();
             page.see("[data-replaced]");
             page.must_fit("the undo notice");
             page.must_be_accessible("the undo notice");
             page.click("[data-replaced] [data-action=undo]");
-            page.see(&format!(".clock[data-digest='{digest}']"));
+            page.see(&format!(".screen[data-digest='{digest}']"));
             page.see_no("[data-replaced]");
             assert_eq!(page.branches(), branches);
             // Undo also works after switching to another family's engine.
-            page.show("Setup");
             page.fill("protocol", "zab");
             page.click("[data-action=run-cluster]");
-            // On a phone, the property is in another pane.
-            page.until("Zab to run", "one('[data-property=total-order]') != null", Value::Null);
+            page.read(".cluster-name", "Zab");
             page.click("[data-replaced] [data-action=undo]");
-            page.see(&format!(".clock[data-digest='{digest}']"));
-            page.until("Raft again", "one('[data-property=election-safety]') != null", Value::Null);
+            page.see(&format!(".screen[data-digest='{digest}']"));
+            page.read(".cluster-name", "Raft");
         });
     }
 }
@@ -105,6 +102,7 @@ fn wait_for_field(page: &Page, field: &str, value: &str) {
 
 /// Reruns the cluster with a different seed, without using the form.
 fn rerun_with_seed(page: &Page, seed: &str) {
+    page.open_drawer("timeline");
     page.click("[data-action=seed]");
     page.focus_on(".popover input");
     page.type_in(seed);
@@ -115,16 +113,27 @@ fn rerun_with_seed(page: &Page, seed: &str) {
 #[test]
 fn the_form_follows_the_current_run_until_it_is_edited() {
     visit("form-told", LAPTOP.still(), |page| {
-        page.open_sandbox();
+        // The result of a search opens another scenario while the form is in view.
+        let show_found = || {
+            page.click("[data-action=show-found]");
+            page.read(".cluster-name", "with a bug");
+            page.pause();
+        };
+        page.open_ready_sandbox("raft");
         rerun_with_seed(page, "9");
+        search::open_dialog(page, "forgets-vote");
+        search::begin(page);
+        page.see("[data-search=found]");
+        page.open_drawer("setup");
         wait_for_field(page, "seed", "9");
-        page.fill("servers", "3");
-        rerun_with_seed(page, "11");
-        wait_for_field(page, "servers", "3");
+        page.fill("servers", "7");
+        show_found();
+        wait_for_field(page, "servers", "7");
         wait_for_field(page, "seed", "9");
         page.run_cluster();
-        page.read("[data-action=seed] .mono", "9");
+        page.see("[data-node=n7]");
         rerun_with_seed(page, "12");
+        page.open_drawer("setup");
         wait_for_field(page, "seed", "12");
     });
 }
@@ -133,12 +142,14 @@ fn the_form_follows_the_current_run_until_it_is_edited() {
 fn the_address_selects_the_sandboxs_protocol() {
     visit("form-address", LAPTOP.still(), |page| {
         page.go("#/sandbox/hash-ring");
-        page.see(".transport");
-        page.read(".crumbs", "Consistent hashing");
+        page.see(".sandbox [data-main]");
+        page.read(".cluster-name", "Consistent hashing");
+        page.open_drawer("setup");
         wait_for_field(page, "protocol", "hash-ring");
         page.read(".tries", "join n6");
         page.go("#/sandbox/zab");
-        page.read(".crumbs", "Zab");
+        page.read(".cluster-name", "Zab");
+        page.open_drawer("setup");
         wait_for_field(page, "protocol", "zab");
         assert!(!page.text(".tries").contains("n6"), "each protocol has its own things to try");
         page.go("#/sandbox/nonsense");
@@ -152,13 +163,14 @@ fn the_address_selects_the_sandboxs_protocol() {
 fn a_hashing_scheme_is_selected_by_name() {
     visit("form-named", LAPTOP.still(), |page| {
         page.go("#/sandbox/hash-ring");
-        page.see("select[name=placement]");
+        page.open_drawer("setup");
         page.read("select[name=placement]", "rendezvous");
         page.fill("placement", "1");
         page.click("[data-action=run-cluster]");
-        page.click("[data-view=moved]");
+        page.see_no(".drawer");
+        page.open_view("moved");
         page.read("[data-open-view=moved]", "Nothing has moved yet");
-        page.click("[data-view=placements]");
+        page.open_view("placements");
         // The chart highlights the cluster's hashing scheme.
         page.see(".plot-bar.tone-lead");
     });

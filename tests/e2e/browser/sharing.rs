@@ -1,10 +1,12 @@
-//! Sharing runs as links and files, and opening them in a fresh profile and in the native engine.
+//! Sharing runs as links, embeds, pictures and files, and opening them in a fresh profile and in the native engine.
 
 use std::{collections::BTreeSet, fs, ops::RangeInclusive, path::PathBuf};
 
-use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use quorum_scene::{Command, Scene, link, link::LinkTarget, recorded_lesson};
 use serde_json::{Value, json};
+
+use crate::{sandbox::press, walk::screen::go_on_until};
 
 /// The state that has to be the same wherever a run is opened.
 #[derive(Debug, PartialEq, Eq)]
@@ -20,6 +22,8 @@ struct RunState {
 impl RunState {
     #[track_caller]
     fn of(page: &Page) -> Self {
+        page.open_drawer("state");
+        page.see(".events");
         let clock = page.clock();
         let listed = "all('.event[data-event]').map(row => [row.querySelector('.label').textContent, row.querySelector('.hand') != null])";
         Self {
@@ -35,6 +39,7 @@ impl RunState {
 /// Creates a run with a fork, and leaves the cursor inside the second branch.
 fn fork_a_run(page: &Page) {
     page.open_sandbox();
+    page.open_drawer("state");
     for _ in 0..9 {
         page.forward();
     }
@@ -81,14 +86,14 @@ fn a_link_opens_the_same_moment_and_branch_in_a_fresh_profile() {
     let path = link.split_once('#').map(|(_, path)| format!("#{path}")).unwrap_or_default();
     visit("shared", LAPTOP.still(), |page| {
         page.go(&path);
-        page.see(".clock");
+
         assert_eq!(Some(RunState::of(page)), state);
         assert_eq!(page.value("location.hash", Value::Null), json!(path), "the address stays the link");
         // Continuing the run doesn't change the address, so a reload returns to the shared moment.
         page.forward();
         page.click(".acts [data-act='crash n1'], .acts [data-act='restart n1']");
         page.reload();
-        page.see(".clock");
+
         assert_eq!(Some(RunState::of(page)), state);
         assert_eq!(unpack_link(&page.link()), unpack_link(&link), "sharing again gives the same recording");
     });
@@ -136,24 +141,25 @@ fn a_recording_is_saved_picked_and_dropped() {
         page.press("Escape");
         page.see_no("dialog[open]");
 
-        page.click("[data-action=start]");
+        page.press_shortcut("Home");
+        page.at_event(0);
         page.click("[data-action=share]");
         page.see("dialog [data-action=copy-link]");
         page.pick("input[name=recording]", &[&file]);
         page.see_no("dialog[open]");
-        page.see(&format!(".clock[data-digest='{}']", state.digest));
+        page.see(&format!(".screen[data-digest='{}']", state.digest));
         assert_eq!(RunState::of(page), state);
 
         // Dropping works on any page, with an in-memory file or a real one.
         page.go("#/");
         page.see(".hero");
         page.drop_text("run.json", &json);
-        page.see(&format!(".transport .clock[data-digest='{}']", state.digest));
+        page.see(&format!(".sandbox[data-digest='{}']", state.digest));
         assert_eq!(RunState::of(page), state);
         page.go("#/lesson/raft-election?edition=1");
         page.see(".screen .node-card");
         page.drop_paths(&[&file]);
-        page.until("the recorded run", "one('.setup') && one('.clock')?.dataset.digest === arg", state.digest.as_str());
+        page.until("the recorded run", "one('.sandbox')?.dataset.digest === arg", state.digest.as_str());
 
         // An invalid file shows an error, and the current run is unchanged.
         for (name, text, words) in [
@@ -290,8 +296,7 @@ fn a_run_from_another_engine_version_shows_a_notice_and_where_it_diverges() {
 #[test]
 fn a_damaged_link_shows_an_error_and_a_way_to_continue() {
     visit("damaged-link", LAPTOP.still(), |page| {
-        page.open_sandbox();
-        page.forward();
+        page.open_ready_sandbox("raft");
         let link = page.link();
         let payload = link.rsplit('/').next().unwrap_or_default().to_owned();
         let half = &payload[..payload.len() / 2];
@@ -313,7 +318,7 @@ fn a_damaged_link_shows_an_error_and_a_way_to_continue() {
                 words,
             );
             page.click("a.btn[href$='#/sandbox']");
-            page.see(".transport");
+            page.see(".sandbox [data-main]");
         }
         page.go("#/lesson/raft-election/1Zg");
         page.see(".notice [role=alert]");
@@ -321,6 +326,96 @@ fn a_damaged_link_shows_an_error_and_a_way_to_continue() {
         page.click("a.btn[href$='/lessons/raft-election/']");
         page.see(".node-card");
     });
+}
+
+/// Opens the address in the embed code of the open share dialog, at the size of its frame.
+fn open_embed(page: &Page) {
+    const FRAME: &str = "(({ src, width, height }) => [src, Number(width), Number(height)])
+        (new DOMParser().parseFromString(one('[name=embed-run]').value, 'text/html').querySelector('iframe'))";
+    let (link, width, height): (String, u32, u32) =
+        serde_json::from_value(page.until("the embed code", FRAME, Value::Null)).expect("a frame");
+    page.look_on(Screen { width, height, ..LAPTOP.still() });
+    page.in_new_tab(&link[link.find('#').expect("a route")..]);
+    page.see("[data-layout=embed-run] .node-card");
+}
+
+/// Checks that an embed starts at an event, plays until its digest, and offers no way to change the run.
+fn must_only_play(page: &Page, start: u64, digest: &str) {
+    page.at_event(start);
+    page.see("[data-action=back][aria-disabled=true]");
+    page.see("[data-action=exit][target=_blank]:not([href*=embed])");
+    page.must_be_accessible("an embedded run");
+    page.full_speed();
+    page.play();
+    page.see(&format!("[data-playing=false][data-digest='{digest}'] [data-action=step][aria-disabled=true]"));
+    assert_eq!(page.count("[data-move], [data-act], .tap, [data-action=details]"), 0);
+}
+
+#[test]
+fn an_embed_plays_a_run_from_its_first_move_to_the_cursor() {
+    visit("embed-run", LAPTOP.still(), |page| {
+        page.open_ready_sandbox("raft");
+        let start = page.clock().event;
+        press(page, "[data-move=isolate]");
+        press(page, "[data-move=request]");
+        (0..4).for_each(|_| page.forward());
+        let digest = page.digest();
+        page.click("[data-action=share]");
+        open_embed(page);
+        must_only_play(page, start, &digest);
+        page.see("[data-status=isolated]");
+    });
+}
+
+#[test]
+fn an_embed_of_a_lessons_run_has_its_names() {
+    visit("embed-lesson-run", LAPTOP.still(), |page| {
+        page.go("#/lesson/what-can-go-wrong");
+        page.see(".letter.in-hand");
+        let start = page.clock().event;
+        page.hurry();
+        go_on_until(page, "the reply", "one('.letter.in-hand[data-message*=Reply]') != null");
+        page.click("[data-move=drop]");
+        page.see(".letter.lost");
+        let digest = page.digest();
+        page.use_menu("share");
+        open_embed(page);
+        page.read("[data-node=c1] .head", "Ada");
+        must_only_play(page, start, &digest);
+    });
+}
+
+#[test]
+fn the_stage_is_saved_as_pictures_and_the_cursor_stays() {
+    let folder = folder("pictures");
+    visit("share-pictures", LAPTOP.still(), |page| {
+        page.download_into(&folder);
+        page.open_ready_sandbox("raft");
+        for button in ["request", "request", "crash"] {
+            press(page, &format!("[data-move={button}]"));
+        }
+        page.forward();
+        page.back();
+        let before = (page.clock(), page.digest());
+        page.click("[data-action=share]");
+        let save = |format: &str| {
+            page.click(&format!("[data-action=save-{format}]"));
+            page.wait_while("[data-action^=save-][aria-disabled]");
+            let file = page.downloaded_bytes(&folder.join(format!("quorum-raft.{format}")));
+            assert_eq!((page.clock(), page.digest()), before, "{format}");
+            file
+        };
+        let png = save("png");
+        assert!(png.starts_with(b"\x89PNG") && png.len() > 10_000, "{} bytes", png.len());
+        let svg = String::from_utf8(save("svg")).expect("a text");
+        assert!(svg.contains("<svg") && svg.contains(">n5<") && !svg.contains("var("), "{svg}");
+        let gif = save("gif");
+        // Each frame starts with a graphic control extension.
+        let frames = gif.windows(3).filter(|bytes| bytes == b"\x21\xF9\x04").count();
+        assert!(gif.starts_with(b"GIF89a") && frames >= 3, "{frames} frames");
+        assert_eq!(page.text("[data-move=request]"), "Write x = 3", "the earlier writes still count");
+    });
+    let _ignored = fs::remove_dir_all(&folder);
 }
 
 /// Plays a run with the page's controls. A seed determines the cluster, the network and the actions. It's a single
@@ -352,6 +447,7 @@ const PLAY: &str = "
         await new Promise(next => setTimeout(next, 12));
         await window.settled();
     };
+    const press = key => settled(() => document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true })));
     (async () => {
         await fill('servers', 1 + draw(5));
         await fill('clients', draw(3));
@@ -360,28 +456,28 @@ const PLAY: &str = "
         await fill('variant', variants[draw(variants.length)]);
         await fill('seed', String(draw(1e9)));
         one('[data-action=run-cluster]').click();
-        // It runs at once.
-        await until(() => one('[data-action=play] use[href$=pause]'));
-        one('[data-action=play]').click();
-        await until(() => one('[data-action=play] use[href$=play]'));
-        one('[data-action=start]').click();
-        await until(() => one(`.clock[data-event='0'][data-us='0']`));
+        // It runs at once, unless nothing is scheduled.
+        await until(() => !one('.drawer'));
+        await until(() => one('[data-playing=false]') ?? one('[data-main=pause]').click());
+        await press('Home');
+        await until(() => one(`.sandbox[data-event='0'][data-us='0']`));
+        one('[data-action=details]').click();
+        (await until(() => one('[data-tab=state]'))).click();
+        await until(() => one('.acts'));
         for (let i = 0; i < 14 + draw(10); i++) {
             const what = draw(10);
-            if (what < 5) await settled(() => one('[data-action=forward]').click());
-            else if (what < 6) await settled(() => one('[data-action=back]').click());
-            else if (what < 7) await settled(() => one(`[data-action=${draw(2) ? 'manual' : 'auto'}]`).click());
+            if (what < 5) await press('ArrowRight');
+            else if (what < 6) await press('ArrowLeft');
+            else if (what < 7) await press('m');
             else {
-                const choices = all('.action:not(.no), .acts [data-act], [data-next]');
+                const choices = all('.action:not(.no), .acts [data-act], [data-next], [data-move]');
                 if (choices.length) await settled(() => choices[draw(choices.length)].click());
             }
         }
-        one('[data-action=auto]').click();
-        await until(() => one('[data-action=auto][aria-pressed=true]'));
         one('[data-action=share]').click();
         const link = (await until(() => one('dialog [name=link]'))).value;
         one('dialog [aria-label]').closest('dialog').close();
-        const { digest, event, events, us } = one('.clock').dataset;
+        const { digest, event, events, us } = one('.screen').dataset;
         done({ link, digest, event, events, us });
     })().catch(why => done({ why: String(why) }));";
 
@@ -401,7 +497,8 @@ fn check_session_links(seeds: RangeInclusive<u32>) {
     let mut played = Vec::new();
     visit("sessions", LAPTOP.still(), |page| {
         for seed in seeds.clone() {
-            page.open_sandbox();
+            page.open_ready_sandbox("raft");
+            page.open_drawer("setup");
             let session = page.run(&PLAY.replace("SEED", &seed.to_string()));
             assert!(session["link"].is_string(), "session {seed}: {session}");
             played.push(session);
@@ -422,7 +519,7 @@ fn check_session_links(seeds: RangeInclusive<u32>) {
             page.value("localStorage.clear()", Value::Null);
             page.go(&path);
             page.reload();
-            let look = "one('.transport .clock') && (({ digest, event, events, us }) => ({ digest, event, events, us }))(one('.clock').dataset)";
+            let look = "one('.sandbox [data-main]') && (({ digest, event, events, us }) => ({ digest, event, events, us }))(one('.screen').dataset)";
             let found = page.until(&format!("the run of session {seed}"), look, Value::Null);
             for key in ["digest", "event", "events", "us"] {
                 assert_eq!(found[key], session[key], "session {seed}: {key} of {link}");

@@ -9,15 +9,14 @@ use crate::walk::screen::{answer, go_on_until, press_main, read_on};
 
 /// Opens a sandbox, elects a leader, and shows the diagram.
 fn elect_leader(page: &Page) {
-    page.open_sandbox();
-    page.show("Setup");
+    page.open_ready_sandbox("raft");
     page.set_up(3, 1, "");
     (0..2).for_each(|_| page.press("]"));
     page.hurry();
     page.play();
     page.leader_after(0);
     page.pause();
-    page.click("[data-view=space-time]");
+    page.open_view("space-time");
     see_cursor(page);
 }
 
@@ -90,8 +89,10 @@ fn kinds_of_messages_can_be_hidden_and_branches_compared() {
         // Create another branch, in which n1 crashes.
         page.click(&mark(end - 2));
         page.at_event(end - 2);
+        page.open_drawer("state");
         page.click("[data-inspect=n1]");
-        page.click("[data-act='crash n1']");
+        page.click(".acts [data-act='crash n1']");
+        page.open_view("space-time");
         page.see(".sheet .down");
         page.value("one('[data-action=compare]').selectedIndex = 1", Value::Null);
         page.value("one('[data-action=compare]').dispatchEvent(new Event('change', { bubbles: true }))", Value::Null);
@@ -134,7 +135,7 @@ fn arrow_keys_move_between_events() {
         page.press("Escape");
         page.see_no(".mark.pointed");
         page.press("Space");
-        page.see(".app[data-playing=true]");
+        page.see(".screen[data-playing=true]");
     });
 }
 
@@ -162,16 +163,15 @@ fn touch_scrolls_and_selects() {
 #[test]
 fn a_hidden_diagram_scrolls_to_the_cursor_when_it_is_shown() {
     visit("space-time-hidden", PHONE.still(), |page| {
-        page.open_sandbox();
+        page.open_ready_sandbox("raft");
         page.drop_text("long.json", &long_run(1));
         page.at_event(1);
-        page.click("[data-view=space-time]");
+        page.open_view("space-time");
         see_cursor(page);
-        page.show("Setup");
-        page.value("one('[data-action=end]').click()", Value::Null);
-        page.until("the end", "one('.clock').dataset.event > 100", Value::Null);
-        page.value("new Promise(done => requestAnimationFrame(() => setTimeout(done, 0, true)))", Value::Null);
-        page.show("Stage");
+        page.close_drawer();
+        page.press("End");
+        page.until("the end", "one('.screen').dataset.event > 100", Value::Null);
+        page.open_view("space-time");
         see_cursor(page);
     });
 }
@@ -194,10 +194,10 @@ fn long_run(event: u32) -> String {
 #[test]
 fn a_long_run_is_loaded_in_parts_while_the_reader_scrolls() {
     visit("space-time-long", LAPTOP.still(), |page| {
-        page.open_sandbox();
+        page.open_ready_sandbox("raft");
         page.drop_text("long.json", &long_run(10_000));
         page.at_event(10_000);
-        page.click("[data-view=space-time]");
+        page.open_view("space-time");
         page.see(&mark(10_000));
         see_cursor(page);
         let drawn = page.count("[data-mark]");
@@ -229,10 +229,10 @@ fn a_long_run_is_loaded_in_parts_while_the_reader_scrolls() {
 #[test]
 fn while_play_runs_the_diagram_is_only_drawn_near_the_cursor_unless_the_reader_scrolls_away() {
     visit("space-time-play", LAPTOP.still(), |page| {
-        page.open_sandbox();
+        page.open_ready_sandbox("raft");
         page.drop_text("long.json", &long_run(1_000));
         page.at_event(1_000);
-        page.click("[data-view=space-time]");
+        page.open_view("space-time");
         see_cursor(page);
         assert!(page.count("[data-mark]") > 200);
 

@@ -22,10 +22,11 @@ pub fn open_in_sandbox(page: &Page, folder: &str, step: usize) {
     let scene = lab.ask(Command::Step { index: step as u32 }).expect("the step");
     let Ok(Reply::Recording(saved)) = lab.handle(Command::Save) else { panic!("no recording") };
     let run = Recording { lesson: None, step: None, step_from: None, ..Recording::parse(&saved).expect("a run") };
-    page.open_sandbox();
+    page.go("#/nowhere");
+    page.see_no(".screen");
     page.drop_text("run.json", &serde_json::to_string(&run).expect("JSON"));
-    page.until("the step's run", "one('.app [data-digest]').dataset.digest === arg", scene.digest.as_str());
-    page.show("Stage");
+    page.until("the step's run", "one('.sandbox').dataset.digest === arg", scene.digest.as_str());
+    page.see(".scene [data-node]");
 }
 
 /// Opens five Raft servers in the sandbox, of which n3 starts the first election.
@@ -46,11 +47,12 @@ fn playback_narrates_an_election() {
             page.read(".story", "starts an election in term 1");
             page.read("[data-live]", "n3 starts an election in term 1");
             page.read(".story", "votes for");
-            page.see(".node.in-caption");
+
             page.read(".story", "in term 1: 2 of the 3 needed");
             page.read(".story", "becomes leader of term 1");
             page.pause();
-            page.click("[data-action=start]");
+            page.press("Home");
+            page.at_event(0);
             while page.leader().is_none() {
                 page.forward();
             }
@@ -70,7 +72,7 @@ fn real_time_playback_does_not_pause_for_captions() {
             page.press("]");
         }
         page.play();
-        page.until("two seconds of virtual time to pass", "one('.clock').dataset.us > 2e6", Value::Null);
+        page.until("two seconds of virtual time to pass", "one('.screen').dataset.us > 2e6", Value::Null);
         page.pause();
     });
 }
@@ -149,9 +151,9 @@ fn after_fast_playback_the_caption_is_about_the_last_event() {
         page.open_sandbox();
         page.full_speed();
         page.play();
-        page.until("two seconds of virtual time to pass", "one('.clock').dataset.us > 2e6", Value::Null);
+        page.until("two seconds of virtual time to pass", "one('.screen').dataset.us > 2e6", Value::Null);
         page.pause();
-        page.until("the last event's caption", "one('.story').dataset.caption === one('.clock').dataset.event", "");
+        page.until("the last event's caption", "one('.story').dataset.caption === one('.screen').dataset.event", "");
     });
 }
 
@@ -186,32 +188,12 @@ fn a_click_on_a_server_answers_a_prediction_until_it_is_submitted() {
 }
 
 #[test]
-fn a_phones_card_leaves_its_server_in_view() {
-    const IS_UNCOVERED: &str = "((node, card) => node.bottom <= card.top || node.top >= card.bottom)
-        (one(`[data-node=${arg}] .node-body`).getBoundingClientRect(), one('[data-card]').getBoundingClientRect())";
-    visit("card-on-a-phone", PHONE.still(), |page| {
-        open_election(page);
-        for server in ["n1", "n3"] {
-            page.open_card(&format!("[data-node={server}]"));
-            page.until(&format!("{server} to be uncovered"), IS_UNCOVERED, server);
-            page.click(".card-close");
-        }
-    });
-}
-
-#[test]
-fn shaded_areas_show_which_servers_each_client_reaches() {
-    const SERVERS_IN_AREA: &str = "all('.node[data-node^=n]').filter(node => {
-        const { e: x, f: y } = new DOMMatrix(getComputedStyle(node).transform);
-        return one(`[data-reach=${arg}]`).isPointInStroke(new DOMPoint(x, y));
-    }).map(node => node.dataset.node).join(' ')";
+fn a_clients_card_says_which_servers_it_cannot_reach() {
     for screen in [LAPTOP, PHONE] {
         visit("reach", screen.still(), |page| {
             open_in_sandbox(page, "editions/1/redlock-and-the-pause", 1);
-            page.see("[data-reach=c2]");
-            assert_eq!(page.value(SERVERS_IN_AREA, "c1"), "n1 n2 n3");
-            assert_eq!(page.value(SERVERS_IN_AREA, "c2"), "n3 n4 n5");
-            assert_eq!(page.count(".reach.tone-lead[data-reach=c1], .node.tone-lead"), 5, "c1, its area and its keys");
+            page.read("[data-node=c1][data-status=deaf]", "can’t hear n4 and n5");
+            page.read("[data-node=c2][data-status=deaf]", "can’t hear n1 and n2");
         });
     }
 }
@@ -261,16 +243,16 @@ fn a_caption_says_how_long_the_wait_before_it_was() {
 #[test]
 fn each_protocol_places_its_nodes_by_their_roles() {
     // The nodes from top to bottom, with a bar between two heights.
-    const ROWS: &str = "Object.values(Object.groupBy(all('.drawing [data-node]'), node => Math.round(new DOMMatrix(getComputedStyle(node).transform).f)))
+    const ROWS: &str = "Object.values(Object.groupBy(all('.node-card'), card => card.matches('.upper')))
         .map(row => row.map(node => node.dataset.node).join(' ')).join(' | ')";
     for (lesson, rows) in [
-        ("paxos-one-value", "c1 c2 | n1 n2 | n3 n4 n5"),
-        ("redlock-and-the-pause", "n1 n2 n3 n4 n5 | c1 c2 | n6"),
-        ("two-phase-commit", "n2 n3 | n1 | c1"),
+        ("paxos-one-value", "c1 n1 n2 c2 | n3 n4 n5"),
+        ("redlock-and-the-pause", "c1 n6 c2 | n1 n2 n3 n4 n5"),
+        ("two-phase-commit", "c1 n1 | n2 n3"),
     ] {
         visit("places", LAPTOP.still(), |page| {
             open_in_sandbox(page, &format!("editions/1/{lesson}"), 0);
-            page.see(".drawing [data-node]");
+
             assert_eq!(page.value(ROWS, Value::Null), rows, "{lesson}");
         });
     }

@@ -14,6 +14,7 @@ fn forward(page: &Page, events: u64) {
 fn the_cursor_steps_forward_and_back_and_jumps_to_both_ends() {
     visit("transport", LAPTOP.still(), |page| {
         page.open_sandbox();
+        page.open_drawer("timeline");
         forward(page, 8);
         let there = page.clock();
         page.click("[data-action=start]");
@@ -35,11 +36,15 @@ fn the_cursor_steps_forward_and_back_and_jumps_to_both_ends() {
 fn a_step_moves_the_message_to_its_receiver() {
     visit("step-with-motion", LAPTOP, |page| {
         page.open_sandbox();
-        forward(page, 3);
+        forward(page, 1);
+        let next = page.value("one('.letter.in-hand').dataset.message", Value::Null);
+        let next = next.as_str().expect("an ID");
+        page.open_drawer("timeline");
         page.click("[data-action=forward]");
         page.click("[data-action=forward]");
-        page.until("two more events", "Number(one('.clock').dataset.event) >= 4", Value::Null);
-        page.see("[data-message][data-status=delivered]");
+        page.until("another event", "Number(one('.screen').dataset.event) >= 2", Value::Null);
+        page.see_no(&format!(".letter.flying[data-message='{next}']"));
+        assert!(page.events().contains(&format!("deliver {next}")));
     });
 }
 
@@ -52,7 +57,7 @@ fn new_elements_on_the_stage_are_positioned_before_the_first_paint() {
         let late = 0;
         Date.now = () => real() + (late += 20);
         window.watched = { placed: 0, astray: [] };
-        const wanted = new Map([['.flight', ['transform']], ['.trail .behind', ['x2', 'y2']], ['.trail .ahead', ['x1', 'y1']]]);
+        const wanted = new Map([['.letter', ['style']], ['.line path', ['d']]]);
         const look = element => wanted.forEach((names, css) => {
             if (!element.matches(css)) return;
             if (names.every(name => element.hasAttribute(name))) watched.placed++;
@@ -78,6 +83,7 @@ fn new_elements_on_the_stage_are_positioned_before_the_first_paint() {
 fn dragging_on_the_timeline_moves_the_cursor() {
     visit("scrubbing", LAPTOP.still(), |page| {
         page.open_sandbox();
+        page.open_drawer("timeline");
         page.press("]");
         page.press("]");
         page.hurry();
@@ -94,7 +100,7 @@ fn dragging_on_the_timeline_moves_the_cursor() {
             (number(0) + number(2) * part, number(1) + 21.0)
         };
         page.drag(at(0.3), at(0.1));
-        page.until("an earlier moment", "Number(one('.clock').dataset.us) < arg", end.us / 2);
+        page.until("an earlier moment", "Number(one('.screen').dataset.us) < arg", end.us / 2);
         let early = page.clock();
         assert!(early.event < end.event, "it is {early:?}, the end was {end:?}");
         page.drag(at(0.02), at(0.99));
@@ -112,6 +118,7 @@ fn dragging_on_the_timeline_moves_the_cursor() {
 fn the_speed_is_chosen_from_a_menu_and_by_keys() {
     visit("speed", LAPTOP.still(), |page| {
         page.open_sandbox();
+        page.open_drawer("timeline");
         page.speed_is("1×");
         page.press("]");
         page.speed_is("2×");
@@ -125,7 +132,7 @@ fn the_speed_is_chosen_from_a_menu_and_by_keys() {
         page.press("]");
         page.speed_is("4× real time");
         page.play();
-        page.until("a second to have passed", "Number(one('.clock').dataset.us) > 1000000", Value::Null);
+        page.until("a second to have passed", "Number(one('.screen').dataset.us) > 1000000", Value::Null);
         page.pause();
     });
 }
@@ -134,6 +141,7 @@ fn the_speed_is_chosen_from_a_menu_and_by_keys() {
 fn the_seed_determines_the_run() {
     visit("seed", LAPTOP.still(), |page| {
         page.open_sandbox();
+        page.open_drawer("timeline");
         forward(page, 12);
         let first = page.events();
 
@@ -175,8 +183,9 @@ fn the_seed_determines_the_run() {
 fn repeating_an_action_in_the_past_reuses_its_branch() {
     visit("branches", LAPTOP.still(), |page| {
         page.open_sandbox();
+        page.open_drawer("state");
         forward(page, 6);
-        page.click("[data-event='3']");
+        page.click(".event[data-event='3']");
         page.at_event(3);
         page.click(".acts [data-act='pause n1']");
         let fork = page.new_branch(2);
@@ -185,7 +194,7 @@ fn repeating_an_action_in_the_past_reuses_its_branch() {
 
         page.go_to_branch(0);
         page.at_event(6);
-        page.click("[data-event='3']");
+        page.click(".event[data-event='3']");
         page.at_event(3);
         page.click(".acts [data-act='pause n1']");
         page.at_event(4);

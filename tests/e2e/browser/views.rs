@@ -1,48 +1,41 @@
-//! The views other than the cluster, with a mouse, with a keyboard, and on a phone.
+//! The views in the drawer, with a mouse, with a keyboard, and on a phone.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
 /// Wipes all three servers after an acknowledged write, so that the client reads nothing.
 fn lose_a_write(page: &Page) {
-    page.open_sandbox();
+    page.open_ready_sandbox("raft");
     page.set_up(3, 1, "");
     (0..2).for_each(|_| page.press("]"));
     page.hurry();
     page.play();
     page.leader_after(0);
-    page.show("Inspector");
-    send_request(page, "put x 1");
-    page.click("[data-view=operations]");
+    page.send_request("c1", "put x 1");
+    page.open_view("operations");
     page.until("an answer", "all('.bar:not(.open)').length === 1", Value::Null);
     page.pause();
+    page.open_drawer("state");
     for node in ["n1", "n2", "n3"] {
         page.click(&format!("[data-inspect={node}]"));
-        page.click(&format!("[data-act='wipe {node}']"));
-        page.click(&format!("[data-act='restart {node}']"));
+        page.click(&format!(".acts [data-act='wipe {node}']"));
+        page.click(&format!(".acts [data-act='restart {node}']"));
     }
-    send_request(page, "get x");
+    page.send_request("c1", "get x");
+    page.open_view("operations");
     page.play();
     page.until("an answer", "all('.bar:not(.open)').length === 2", Value::Null);
     page.pause();
 }
 
-/// Sends a request from the client's form, and starts playback.
-fn send_request(page: &Page, request: &str) {
-    page.click("[data-inspect=c1]");
-    page.click("form.request input");
-    page.type_in(request);
-    page.press("Enter");
-    page.play();
-}
-
 #[test]
 fn a_typed_document_appears_in_the_index_and_does_not_widen_the_page() {
     visit("views-index", LAPTOP.still(), |page| {
-        page.go("#/sandbox/search");
-        page.click("[data-view=index]");
-        send_request(page, "index Pho is a soup with rice noodles, basil and chili");
-        page.until("the new word", "one('.middle').textContent.includes('noodles: pho')", Value::Null);
+        page.open_ready_sandbox("search");
+        page.send_request("c1", "index Pho is a soup with rice noodles, basil and chili");
+        page.open_view("index");
+        page.play();
+        page.until("the new word", "one('[data-open-view=index]').textContent.includes('noodles: pho')", Value::Null);
         page.pause();
         page.must_fit("a long request");
     });
@@ -63,7 +56,7 @@ fn a_non_linearizable_result_is_highlighted_and_explained() {
         page.see("[data-lane=c1] .bar:not(.faulty) u");
         page.must_fit("the operations");
         page.must_be_accessible("the operations");
-        page.click("[data-view=logs]");
+        page.open_view("logs");
         page.read("[data-board=logs] tbody tr:first-child th", "n1");
         page.must_be_accessible("a table");
     });
@@ -73,18 +66,18 @@ fn a_non_linearizable_result_is_highlighted_and_explained() {
 fn views_can_be_selected_by_keyboard_and_stay_open_while_stepping() {
     visit("views-keys", LAPTOP.still(), |page| {
         page.open_sandbox();
-        page.see("[data-view=cluster][aria-selected=true]");
-        page.tab_to("[data-view=cluster]");
+        page.open_drawer("timeline");
+        page.tab_to("[data-view=space-time][aria-selected=true]");
         let event = page.clock().event;
-        (0..4).for_each(|_| page.press("ArrowRight"));
+        (0..2).for_each(|_| page.press("ArrowRight"));
         page.see("[data-view=roles][aria-selected=true]");
         page.see("[data-open-view=roles]");
         assert_eq!(page.clock().event, event, "the arrow went to the next tab, not to the next event");
         page.press("End");
         page.see("[data-open-view=logs]");
         page.press("Home");
-        page.see("[data-node=n1]");
-        (0..4).for_each(|_| page.press("ArrowRight"));
+        page.see(".drawer [data-open-view=picture]");
+        (0..3).for_each(|_| page.press("ArrowRight"));
         page.forward();
         page.see("[data-open-view=roles] [data-lane=n1]");
     });
@@ -94,11 +87,11 @@ fn views_can_be_selected_by_keyboard_and_stay_open_while_stepping() {
 fn views_work_on_a_phone() {
     visit("views-phone", PHONE, |page| {
         page.open_sandbox();
-        page.click("[data-view=roles]");
+        page.open_view("roles");
         page.see("[data-lane=n5]");
         page.must_fit("lanes on a phone");
         page.must_be_accessible("lanes on a phone");
-        page.click("[data-view=logs]");
+        page.open_view("logs");
         page.see("[data-board=logs]");
         page.must_fit("a table on a phone");
     });

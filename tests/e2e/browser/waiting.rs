@@ -8,7 +8,7 @@ use serde_json::Value;
 /// Runs a test in the sandbox, with waits that fail after two seconds without progress.
 fn visit_impatiently(name: &str, test: impl FnOnce(&Page)) {
     visit(name, LAPTOP.still(), |page| {
-        page.open_sandbox();
+        page.open_ready_sandbox("raft");
         page.set_patience(Duration::from_secs(2));
         test(page);
     });

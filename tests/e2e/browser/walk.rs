@@ -66,7 +66,7 @@ pub fn walk_first_edition(screen: Screen, id: &str) {
 
 /// Walks through a lesson, from the start page and back to it.
 pub fn walk_from_start_page(page: &Page, screen: Screen, id: &str) {
-    page.click(&format!(".tracks a[href$='/{}']", address(id)));
+    page.click(&format!(".units a[href$='/{}']", address(id)));
     finish_lesson(page, id);
     page.go("#/");
     page.read(&format!("[data-card='{id}']"), if screen.language == "en-US" { "finished" } else { "已完成" });

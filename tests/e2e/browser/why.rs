@@ -5,21 +5,15 @@ use serde_json::Value;
 
 /// Four servers that treat half as a majority elect two leaders in one term. Event 6 breaks election safety.
 fn two_leaders(page: &Page) {
-    page.open_sandbox();
-    page.show("Setup");
+    page.open_ready_sandbox("raft");
     page.set_up(4, 0, "counts-half");
-    page.show("Stage");
     for (candidate, voter) in [("n1", "n2"), ("n3", "n4")] {
-        page.open_card(&format!("[data-node={candidate}]"));
-        page.press_action('t');
-        page.see(&format!("[data-message='{candidate}>{voter} RequestVote#1']"));
-        page.open_card(&format!("[data-message='{candidate}>{voter} RequestVote#1']"));
-        page.press_action('d');
-        page.open_card(&format!("[data-message='{voter}>{candidate} Vote#1']"));
-        page.press_action('d');
-        page.see(&format!("[data-node={candidate}][data-role=leader]"));
+        page.act(&format!("fire {candidate} election"));
+        page.act(&format!("deliver {candidate}>{voter} RequestVote#1"));
+        page.act(&format!("deliver {voter}>{candidate} Vote#1"));
+        page.see(&format!("[data-node={candidate}] .head [href$=crown]"));
     }
-    page.show("Inspector");
+    page.open_drawer("state");
     page.see("[data-property=election-safety][data-status=no]");
 }
 
@@ -47,9 +41,7 @@ fn a_false_property_links_to_the_event_that_broke_it_and_its_causes() {
         page.read("[data-cause='5'].direct", "n4 votes for n3");
         page.see("[data-row='5'].related.direct");
         page.see("[data-row='2']:not(.related)");
-        page.see(".timeline.asking [data-past='3']");
-        page.see("[data-node=n1].aside");
-        page.see("[data-node=n3].related");
+
         page.must_fit("the causes");
         page.must_be_accessible("the causes");
         for (button, event) in [("next", 4), ("next", 5), ("next", 6), ("back", 5)] {
@@ -57,9 +49,7 @@ fn a_false_property_links_to_the_event_that_broke_it_and_its_causes() {
             page.at_event(event);
         }
         page.read(".story", "n4 votes for n3");
-        page.click("[data-view=space-time]");
-        page.see(".sheet.asking");
-        page.click("[data-view=cluster]");
+
         // Each row goes to its event, and the causes stay visible.
         page.click("[data-cause='4']");
         page.at_event(4);
@@ -67,7 +57,7 @@ fn a_false_property_links_to_the_event_that_broke_it_and_its_causes() {
         page.see("[data-why='6']");
         page.click("[data-asked-close]");
         page.see_no("[data-why]");
-        page.see_no(".timeline.asking");
+
         page.see_no(".related");
         page.press("End");
         page.at_event(late.events);
@@ -78,9 +68,9 @@ fn a_false_property_links_to_the_event_that_broke_it_and_its_causes() {
 fn the_keyboard_can_ask_why_about_any_event() {
     visit("why-keys", LAPTOP.still(), |page| {
         two_leaders(page);
-        page.tab_to("[data-event='6']");
+        page.tab_to(".event[data-event='6']");
         page.press("ArrowDown");
-        page.focus_on("[data-event='5']");
+        page.focus_on(".event[data-event='5']");
         page.press("y");
         page.see("[data-why='5']");
         page.at_event(6);
@@ -99,7 +89,7 @@ fn the_keyboard_can_ask_why_about_any_event() {
         page.read("#asked-words", "No earlier event led to this");
         // A focused row shows its button.
         page.press("Escape");
-        page.tab_to("[data-event='4']");
+        page.tab_to(".event[data-event='4']");
         page.tab_to("[data-row='4'] [data-ask=why]");
         page.press("Enter");
         page.see("[data-why='4']");
@@ -109,26 +99,26 @@ fn the_keyboard_can_ask_why_about_any_event() {
 #[test]
 fn removing_a_fault_creates_a_branch_that_can_be_opened() {
     visit("without", LAPTOP.still(), |page| {
-        page.open_sandbox();
+        page.open_ready_sandbox("raft");
         page.set_up(3, 0, "");
         while page.leader().is_none() {
             page.forward();
         }
         let leader = page.leader_after(0);
-        page.open_card(&format!("[data-node={}]", leader.node));
-        page.press_action('x');
         let crash = format!("crash {}", leader.node);
+        page.act(&crash);
+        page.open_drawer("state");
         page.just_did(&crash);
         let fault = page.clock().event;
         for _ in 0..12 {
             page.forward();
         }
         let (clock, digest, branches) = (page.clock(), page.digest(), page.branches().len());
-        page.click(&format!("[data-event='{fault}']"));
+        page.click(&format!(".event[data-event='{fault}']"));
         page.at_event(fault);
         page.press("End");
         page.at_event(clock.event);
-        page.value("one(arg).focus()", format!("[data-event='{fault}']"));
+        page.value("one(arg).focus()", format!(".event[data-event='{fault}']"));
         page.click(&format!("[data-row='{fault}'] [data-ask=without]"));
         page.see(&format!("[data-without='{fault}'][data-same=false]"));
         page.focus_on("#asked-title");
@@ -138,18 +128,17 @@ fn removing_a_fault_creates_a_branch_that_can_be_opened() {
         page.must_fit("the report");
         page.must_be_accessible("the report");
         assert_eq!((page.clock(), page.digest()), (clock, digest), "the cursor stays");
-        assert_eq!(page.branches().len(), branches + 1);
         page.click("[data-visit]");
         page.node_is(&leader.node, "up");
+        page.see("[data-visit]:disabled");
+        page.press("Escape");
+        page.see_no("[data-without]");
         let branch = page.new_branch(branches + 1);
         assert!(
             branch.tooltip.contains(&format!("without “{crash}”")),
             "the tooltip names the fault: {}",
             branch.tooltip
         );
-        page.see("[data-visit]:disabled");
-        page.press("Escape");
-        page.see_no("[data-without]");
     });
 }
 
@@ -158,12 +147,13 @@ fn removing_a_fault_creates_a_branch_that_can_be_opened() {
 fn a_fault_that_touched_nothing_did_not_matter() {
     visit("without-effect", LAPTOP.still(), |page| {
         page.open_sandbox();
+        page.open_drawer("state");
         page.click("[data-inspect=n2]");
         for act in ["pause n2", "resume n2"] {
             page.click(&format!(".acts [data-act='{act}']"));
             page.just_did(act);
         }
-        page.value("one(arg).focus()", "[data-event='1']");
+        page.value("one(arg).focus()", ".event[data-event='1']");
         page.press("o");
         page.see("[data-without='1'][data-same=true]");
         page.read("[data-outcome]", "didn’t matter: without it");

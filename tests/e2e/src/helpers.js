@@ -73,7 +73,8 @@ window.clickTarget = element => {
     const point = [middle(left, right, innerWidth), middle(top, bottom, innerHeight)];
     return element.contains(document.elementFromPoint(...point)) && point;
   };
-  element.closest(".unit:not([open]) ol")?.parentElement.querySelector("summary").click();
+  const unit = element.closest(".unit[hidden]")?.dataset.unit;
+  if (unit) document.querySelector(`[data-station="${unit}"]`).click();
   if (!target()) {
     element.scrollIntoView({ block: "center", inline: "nearest", behavior: "instant" });
     // The page only hears of this in the next frame, and may then close what the click opened.

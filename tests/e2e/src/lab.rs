@@ -36,13 +36,19 @@ pub struct Branch {
 }
 
 impl Page {
-    /// Goes to the sandbox and waits for its cluster.
+    /// Goes to Raft's sandbox, and to the start of its run.
     #[track_caller]
     pub fn open_sandbox(&self) {
-        self.go("#/sandbox");
-        self.see(".transport");
-        // The page inspects the first node one frame later, which would undo a click on another one.
-        self.until("the inspector", "one('#state-title') != null", Value::Null);
+        self.open_ready_sandbox("raft");
+        self.use_menu("restart-run");
+        self.see(".sandbox[data-events='0'][data-us='0']");
+    }
+
+    /// Goes to a protocol's sandbox as a visitor finds it: after the election, if there is one.
+    #[track_caller]
+    pub fn open_ready_sandbox(&self, protocol: &str) {
+        self.go(&format!("#/sandbox/{protocol}"));
+        self.see(".sandbox .scene [data-node]");
     }
 
     /// Opens a lesson's first edition at a step. The steps in `done` count as done.
@@ -55,11 +61,11 @@ impl Page {
         self.see(".node-card, [data-open-view]");
     }
 
-    /// Shows a pane of the sandbox or of a lab on a narrow screen, such as `Lesson`, `Stage` or `Inspector`.
+    /// Shows a pane of a lab on a narrow screen: `Lesson`, `Code` or `Stage`.
     #[track_caller]
     pub fn show(&self, pane: &str) {
-        self.see(":is(.app, .screen):not(:has([data-loading]))");
-        // Three tabs are also found by their icons, because tests in other languages need them.
+        self.see(".screen:not(:has([data-loading]))");
+        // The tabs are also found by their icons, because tests in other languages need them.
         let find_tab = "all('.tab-bar button').findIndex(tab => tab.checkVisibility()
             && (tab.textContent.trim() === arg
                 || tab.innerHTML.includes({ Lesson: '#i-book', Stage: '#i-cluster', Code: '#i-client' }[arg])))";
@@ -69,14 +75,53 @@ impl Page {
         self.see(&format!("{tab}[aria-current=page]"));
     }
 
-    /// Opens a tab of a lesson's drawer: `rules`, `story`, `state` or `timeline`.
+    /// Opens a tab of the drawer: `setup`, `rules`, `story`, `state` or `timeline`.
     #[track_caller]
     pub fn open_drawer(&self, tab: &str) {
         self.see("[data-main]");
         if self.count(".drawer") == 0 {
-            self.click("[data-action=details]");
+            self.click(if tab == "setup" { "[data-action=setup]" } else { "[data-action=details]" });
         }
-        self.click(&format!(".drawer [data-tab={tab}]"));
+        let (button, pressed) =
+            (format!(".drawer [data-tab={tab}]"), format!(".drawer [data-tab={tab}][aria-pressed=true]"));
+        if self.count(&pressed) == 0 {
+            self.click(&button);
+        }
+        self.see(&pressed);
+        if tab == "state" {
+            // The page inspects the first node one frame later, which would undo a click on another one.
+            self.until("the inspector", "one('#state-title') != null", Value::Null);
+        }
+    }
+
+    /// Closes the drawer with its button.
+    #[track_caller]
+    pub fn close_drawer(&self) {
+        self.click("[data-action=close-drawer]");
+        self.see_no(".drawer");
+    }
+
+    /// Does something in a tab of the drawer, and then leaves the drawer as it was.
+    #[track_caller]
+    fn in_tab<T>(&self, tab: &str, action: impl FnOnce() -> T) -> T {
+        let before = self.value("one('.drawer [data-tab][aria-pressed=true]')?.dataset.tab", Value::Null);
+        self.open_drawer(tab);
+        let result = action();
+        match before.as_str() {
+            Some(before) => self.open_drawer(before),
+            None => self.close_drawer(),
+        }
+        result
+    }
+
+    /// Opens one of the views above the timeline.
+    #[track_caller]
+    pub fn open_view(&self, view: &str) {
+        self.open_drawer("timeline");
+        // The drawer first asks for a view of its own choice.
+        self.see(".drawer [data-open-view]");
+        self.click(&format!(".drawer [data-view={view}]"));
+        self.see(&format!(".drawer [data-open-view={view}]"));
     }
 
     /// Opens a step of the open lesson. A phone lists the steps in the menu.
@@ -90,26 +135,23 @@ impl Page {
         }
     }
 
-    /// Chooses an item of a lesson's menu.
+    /// Chooses an item of the menu.
     #[track_caller]
     pub fn use_menu(&self, action: &str) {
         self.click("[data-action=lesson-menu]");
         self.click(&format!("#screen-menu [data-action={action}]"));
     }
 
-    /// Starts the cluster from the sandbox's form, pauses it, and rewinds to the start.
+    /// Starts the cluster from the sandbox's form, pauses it, and rewinds to the start. That closes the drawer.
     #[track_caller]
     pub fn run_cluster(&self) {
         self.pause();
+        self.open_drawer("setup");
         self.click("[data-action=run-cluster]");
-        // If no event is scheduled, playback stops immediately.
-        let runs = "one('.app[data-playing=true], [data-action=forward][aria-disabled=true]') != null";
-        self.until("the new cluster to run", runs, Value::Null);
+        self.see_no(".drawer");
         self.pause();
-        if self.clock().us > 0 {
-            self.click("[data-action=start]");
-        }
-        self.see(".clock[data-event='0'][data-us='0']");
+        self.press_shortcut("Home");
+        self.see(".sandbox[data-event='0'][data-us='0']");
     }
 
     /// Restarts the sandbox with a different cluster.
@@ -126,16 +168,13 @@ impl Page {
         );
     }
 
-    /// Sets a field in the sandbox's form, and fires the same events as typing or selecting.
+    /// Sets a field in the sandbox's form.
     #[track_caller]
     pub fn fill(&self, name: &str, value: &str) {
-        let css = format!("form.setup [name={name}]");
-        self.see(&css);
-        self.value(
-            "(field => { field.value = arg[1]; for (const kind of ['input', 'change'])
-                field.dispatchEvent(new Event(kind, { bubbles: true })); })(one(arg[0]))",
-            json!([css, value]),
-        );
+        if self.count("form.setup") == 0 {
+            self.open_drawer("setup");
+        }
+        self.choose(&format!("form.setup [name={name}]"), value);
     }
 
     /// The digest of the world at the cursor.
@@ -148,7 +187,7 @@ impl Page {
     /// Opens the share dialog, reads the link, and closes the dialog.
     #[track_caller]
     pub fn link(&self) -> String {
-        if self.count(".screen") > 0 {
+        if self.count(".sandbox") == 0 {
             self.use_menu("share");
         } else {
             self.click("[data-action=share]");
@@ -163,7 +202,7 @@ impl Page {
     #[track_caller]
     pub fn speed_is(&self, words: &str) {
         let chosen = "one('[data-action=speed]').selectedOptions[0].textContent === arg";
-        self.until(&format!("the speed to be {words}"), chosen, words);
+        self.in_tab("timeline", || self.until(&format!("the speed to be {words}"), chosen, words));
     }
 
     /// Chooses the highest speed.
@@ -174,18 +213,19 @@ impl Page {
     /// Starts playback.
     #[track_caller]
     pub fn play(&self) {
-        if self.count(".app[data-playing=true]") == 0 {
-            self.click("[data-action=play]");
+        if self.count(".screen[data-playing=true]") == 0 {
+            self.click("[data-main=play]");
         }
     }
 
-    /// Pauses playback.
+    /// Pauses playback. It can end by itself at any moment, and a real click would then start it again.
     #[track_caller]
     pub fn pause(&self) {
-        if self.count(".app[data-playing=true]") > 0 {
-            self.click("[data-action=play]");
-        }
-        self.see(".app[data-playing=false]");
+        self.until(
+            "a pause",
+            "one('.screen[data-playing=false]') != null || void one('[data-main=pause]').click()",
+            Value::Null,
+        );
     }
 
     /// Reads the cursor's position.
@@ -203,19 +243,32 @@ impl Page {
         self.see(&format!("[data-digest][data-event='{event}']"));
     }
 
-    /// Clicks the button that steps forward one event.
+    /// Presses a key without a focused control, which might use the key itself.
+    #[track_caller]
+    pub fn press_shortcut(&self, key: &str) {
+        self.value("document.activeElement.blur()", Value::Null);
+        self.press(key);
+    }
+
+    /// Clicks a button if the page has it, and otherwise presses its shortcut.
+    #[track_caller]
+    fn click_or_press(&self, button: &str, key: &str) {
+        if self.count(button) > 0 { self.click(button) } else { self.press_shortcut(key) }
+    }
+
+    /// Steps forward one event.
     #[track_caller]
     pub fn forward(&self) {
         let before = self.clock().event;
-        self.click("[data-action=forward]");
+        self.click_or_press("[data-action=forward]", "ArrowRight");
         self.at_event(before + 1);
     }
 
-    /// Clicks the button that steps back one event.
+    /// Steps back one event. The sandbox's own *Back* takes back a whole press.
     #[track_caller]
     pub fn back(&self) {
         let before = self.clock().event;
-        self.click("[data-action=back]");
+        self.click_or_press(":is(.controls, .screen:not(.sandbox)) [data-action=back]", "ArrowLeft");
         self.at_event(before - 1);
     }
 
@@ -232,7 +285,7 @@ impl Page {
         leader(&json!([found])).unwrap_or_else(|| self.fail("a leader with a term", &found.to_string()))
     }
 
-    /// Waits until a node is `up`, `paused` or `down`.
+    /// Waits until a node is `up`, `paused`, `isolated`, `deaf` or `down`.
     #[track_caller]
     pub fn node_is(&self, node: &str, status: &str) {
         self.see(&format!("[data-node={node}][data-status={status}]"));
@@ -242,7 +295,7 @@ impl Page {
     #[track_caller]
     pub fn reachable_message(&self, kind: &str) -> Option<String> {
         let found = self.value(
-            "all(`[data-message][data-kind=${arg}][data-status=flying]`).filter(message => {
+            "all(`.letter.flying[data-message*=' ${arg}#']`).filter(message => {
                 const box = message.getBoundingClientRect();
                 const top = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
                 return message.contains(top);
@@ -252,48 +305,86 @@ impl Page {
         found.as_str().map(str::to_owned)
     }
 
-    /// Opens the card of a node, a message or a link with the mouse.
+    /// Selects a node's card in the sandbox.
     #[track_caller]
-    pub fn open_card(&self, css: &str) {
-        self.click(css);
-        self.see(".card");
+    pub fn select_card(&self, node: &str) {
+        self.click(&format!("[data-node={node}] .tap"));
+        self.see(&format!("[data-node={node}] .tap[aria-pressed=true]"));
     }
 
-    /// Clicks the button on the open card that has this shortcut key.
+    /// Selects a letter in the sandbox. Other letters can cover it, so this uses the keyboard.
     #[track_caller]
-    pub fn press_action(&self, key: char) {
-        self.click(&format!(".card [data-shortcut='{key}']"));
-        self.see_no(".card");
+    pub fn select_letter(&self, id: &str) {
+        let letter = format!("[data-message='{id}']");
+        self.until(&format!("the focus on {id}"), "(one(arg).focus(), document.activeElement === one(arg))", letter);
+        self.press("Enter");
+        self.see(&format!(".narrator [data-act='duplicate {id}']"));
+    }
+
+    /// Performs the action with this label on the sandbox's stage: selects its card or letter, and makes the move.
+    #[track_caller]
+    pub fn act(&self, label: &str) {
+        let (before, words) = (self.clock().event, Vec::from_iter(label.split(' ')));
+        match words[..] {
+            ["deliver" | "drop" | "duplicate" | "delay", link, name, ..] => {
+                self.select_letter(&format!("{link} {name}"))
+            }
+            [_, nodes, ..] => self.select_card(nodes.split(['|', '>']).next().unwrap_or_default()),
+            _ => self.fail(&format!("a control for “{label}”"), "it isn't a label"),
+        }
+        match words[0] {
+            "drop" => self.click("[data-move=drop]"),
+            "crash" | "restart" => self.click("[data-move=crash]"),
+            "isolate" | "rejoin" => self.click("[data-move=isolate]"),
+            "cut" | "heal" => self.choose(".narrator [name=link]", label),
+            _ => self.click(&format!(".narrator [data-act='{label}']")),
+        }
+        self.at_event(before + 1);
+    }
+
+    /// Sets a field, and fires the same events as typing or selecting. A list has to have this option.
+    #[track_caller]
+    pub fn choose(&self, css: &str, value: &str) {
+        const SET: &str = "(field => {
+            field.value = arg[1];
+            if (field.value !== arg[1]) throw `it only has ${[...field.options].map(option => option.value)}`;
+            return ['input', 'change'].map(kind => field.dispatchEvent(new Event(kind, { bubbles: true })));
+        })(one(arg[0]))";
+        self.see(css);
+        self.until(&format!("to choose “{value}” in {css}"), SET, json!([css, value]));
+    }
+
+    /// Sends a typed request from a client's form in the drawer.
+    #[track_caller]
+    pub fn send_request(&self, client: &str, request: &str) {
+        self.open_drawer("state");
+        self.click(&format!("[data-inspect={client}]"));
+        self.click("form.request input");
+        self.value("one('form.request input').select()", Value::Null);
+        self.type_in(request);
+        self.press("Enter");
     }
 
     /// The labels of the listed events, latest first.
     #[track_caller]
     pub fn events(&self) -> Vec<String> {
-        strings(&self.value("all('[data-event] .label').map(label => label.textContent)", Value::Null))
+        let labels = "one('.events') && all('.event[data-event] .label').map(label => label.textContent)";
+        strings(&self.in_tab("state", || self.until("the events", labels, Value::Null)))
     }
 
     /// Waits until the last event before the cursor is a manual action with this label.
     #[track_caller]
     pub fn just_did(&self, label: &str) {
         let what = format!("“{label}” to be the last event and a manual action");
-        self.until(&what, "one('.controls .clock[data-manual=true]')?.dataset.label === arg", label);
-    }
-
-    /// Waits until the last event before the cursor has this label, whether it's manual or not.
-    #[track_caller]
-    pub fn at_cursor(&self, label: &str) {
-        let what = format!("“{label}” to be the last event");
-        self.until(&what, "one('.controls .clock')?.dataset.label === arg", label);
+        self.in_tab("state", || self.until(&what, "one('.event.at:has(.hand) .label')?.textContent === arg", label));
     }
 
     /// The branches, oldest first.
     #[track_caller]
     pub fn branches(&self) -> Vec<Branch> {
-        let listed = self.value(
-            "all('[data-branch]').map(branch => [Number(branch.dataset.branch),
-                branch.title, branch.getAttribute('aria-pressed') === 'true'])",
-            Value::Null,
-        );
+        const BRANCHES: &str = "all('[data-branch]').map(branch => [Number(branch.dataset.branch),
+            branch.title, branch.getAttribute('aria-pressed') === 'true'])";
+        let listed = self.in_tab("timeline", || self.value(BRANCHES, Value::Null));
         let read = |branch: &Value| {
             Some(Branch {
                 id: branch[0].as_u64()?,
@@ -310,21 +401,26 @@ impl Page {
     pub fn new_branch(&self, count: usize) -> Branch {
         let is_on_newest =
             "all('[data-branch]').length === arg && all('[data-branch]').at(-1).matches('[aria-pressed=true]')";
-        self.until(&format!("branch {count}"), is_on_newest, count);
-        self.branches().pop().unwrap_or_else(|| self.fail("a branch", "there is none"))
+        let newest = self.in_tab("timeline", || {
+            self.until(&format!("branch {count}"), is_on_newest, count);
+            self.branches().pop()
+        });
+        newest.unwrap_or_else(|| self.fail("a branch", "there is none"))
     }
 
     /// Clicks a branch's button in the timeline.
     #[track_caller]
     pub fn go_to_branch(&self, id: u64) {
-        self.click(&format!("[data-branch='{id}']"));
-        self.see(&format!("[data-branch='{id}'][aria-pressed=true]"));
+        self.in_tab("timeline", || {
+            self.click(&format!("[data-branch='{id}']"));
+            self.see(&format!("[data-branch='{id}'][aria-pressed=true]"));
+        });
     }
 }
 
 /// The name and term of each running leader with a term later than `arg`, highest term first.
-const LEADERS: &str = "all('[data-node][data-role=leader][data-status=up]')
-    .map(node => [node.dataset.node, Number(node.querySelector('.pill-words')?.textContent.replace(/\\D/g, ''))])
+const LEADERS: &str = "all('.node-card:not([data-status=down], [data-status=paused]):has(.head [href$=crown])')
+    .map(card => [card.dataset.node, Number(card.textContent.match(/term (\\d+)/i)?.[1])])
     .filter(([, term]) => term > arg).sort((a, b) => b[1] - a[1])";
 
 fn leader(leaders: &Value) -> Option<Leader> {

@@ -359,7 +359,7 @@ impl Page {
     pub fn must_fit(&self, what: &str) {
         const FITS: &str = "(() => {
             const edge = element => element.getBoundingClientRect().right;
-            const pane = element => element.closest('.left, .middle, .inspector, .live, dialog') ?? document.body;
+            const pane = element => element.closest('.inspector, .live, dialog') ?? document.body;
             const root = document.documentElement;
             const wide = root.scrollWidth > innerWidth ? [`the page is ${root.scrollWidth} wide`] : [];
             const found = wide.concat(all('button, a, input, select')

@@ -1,4 +1,4 @@
-// Defines `inspectScreen`, which notes in `screenProblems` what's wrong with a lesson's screen at this moment.
+// Defines `inspectScreen`, which notes in `screenProblems` what's wrong with the screen at this moment.
 const problems = window.screenProblems = new Set();
 const places = new Map();
 const box = element => element.getBoundingClientRect();
@@ -49,7 +49,7 @@ function checkLetters(note) {
 }
 
 window.inspectScreen = () => {
-  const { step } = document.querySelector(".screen").dataset, note = problem => problems.add(`${step}: ${problem}`);
+  const { step = "sandbox" } = document.querySelector(".screen").dataset, note = problem => problems.add(`${step}: ${problem}`);
   if (!document.querySelector(".node-card, [data-open-view]")) return;
   checkPlaces(step, note);
   checkTexts(note);

@@ -11,14 +11,19 @@ use crate::labs;
 
 /// Makes time run sixteen times as fast, and starts the checks.
 pub fn prepare(page: &Page) {
+    watch(page);
+    page.press_repeatedly("]", 2);
+    page.hurry();
+}
+
+/// Starts the checks, which look at the screen whenever `inspectScreen` is called.
+pub fn watch(page: &Page) {
     page.see("[data-main]");
     page.until(
         "the typeface",
         "document.fonts.check('16px Figtree') && document.fonts.status === 'loaded'",
         Value::Null,
     );
-    page.press_repeatedly("]", 2);
-    page.hurry();
     page.value(&format!("(() => {{ {}\nreturn true; }})()", include_str!("screen.js")), Value::Null);
 }
 

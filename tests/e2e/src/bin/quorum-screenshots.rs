@@ -81,7 +81,7 @@ fn take_all(folder: &std::path::Path, kind: &str, screen: Screen) {
 }
 
 fn landing(page: &Page) {
-    page.see(".tracks");
+    page.see(".stations");
     page.see(".live .letter.in-hand");
 }
 
@@ -91,11 +91,11 @@ fn lesson(page: &Page) {
     page.see(".letter[aria-pressed=true]");
 }
 
-/// A leader, with messages in flight.
+/// A leader that's replicating a write.
 fn sandbox(page: &Page) {
-    page.open_sandbox();
-    page.show("Stage");
-    while page.leader().is_none() || page.count("[data-message][data-status=flying]") < 3 {
+    page.open_ready_sandbox("raft");
+    page.click("[data-move=request]");
+    while page.count(".letter.flying:is(.open, .bead:not(.faint))") < 3 {
         page.forward();
     }
 }

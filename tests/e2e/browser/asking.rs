@@ -1,0 +1,73 @@
+//! “Can this happen?”: building a condition in the sandbox, and searching for a run in which it's true.
+
+use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+
+use crate::search::{begin, choose};
+
+fn open_dialog(page: &Page) {
+    page.open_ready_sandbox("raft");
+    page.click("[data-action=ask]");
+    page.see(".condition");
+}
+
+/// Sets a field of the last condition.
+fn set(page: &Page, name: &str, value: &str) {
+    page.choose(&format!(".condition:last-of-type [name={name}]"), value);
+}
+
+#[test]
+fn a_situation_that_can_happen_comes_with_its_shortest_run() {
+    for screen in [LAPTOP, PHONE.dark()] {
+        visit("ask-yes", screen.still(), |page| {
+            open_dialog(page);
+            set(page, "predicate", "leader");
+            set(page, "argument-node", "n2");
+            page.must_be_accessible("the question");
+            begin(page);
+            page.read("[data-search=found] .end", "Yes, this can happen.");
+            page.read(".search", "has 3 actions");
+            page.must_be_accessible("the answer");
+            page.hurry();
+            page.click("[data-action=show-found]");
+            page.see(".sandbox[data-playing=false][data-event='3'] [data-node=n2] .head [href$=crown]");
+            page.see_no("[data-verdict=wrong]");
+        });
+    }
+}
+
+#[test]
+fn a_situation_that_cannot_happen_says_how_far_the_search_went() {
+    visit("ask-no", LAPTOP.still(), |page| {
+        open_dialog(page);
+        for (index, node) in ["n1", "n2"].into_iter().enumerate() {
+            if index > 0 {
+                page.click("[data-action=add-condition]");
+            }
+            set(page, "predicate", "leader");
+            set(page, "argument-node", node);
+        }
+        // Two leaders need two elections.
+        page.click(".search-form summary");
+        for (field, value) in [("fires", "1"), ("crashes", "0"), ("requests", "")] {
+            choose(page, field, value);
+        }
+        begin(page);
+        page.read("[data-search=complete] .end", "No. The search tried all ");
+        page.read(".search", "Allowed: one timeout.");
+        page.see_no("[data-action=show-found]");
+        page.must_be_accessible("the answer");
+    });
+}
+
+#[test]
+fn the_search_waits_for_a_missing_value() {
+    visit("ask-missing", LAPTOP.still(), |page| {
+        open_dialog(page);
+        set(page, "predicate", "committed");
+        for (value, is_wrong) in [("", true), ("many", true), ("1", false)] {
+            page.choose(".condition input", value);
+            page.see(&format!(".condition input[aria-invalid={is_wrong}]"));
+            assert_eq!(page.count("[data-action=begin-search]:disabled"), u64::from(is_wrong), "“{value}”");
+        }
+    });
+}

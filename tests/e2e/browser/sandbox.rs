@@ -1,0 +1,170 @@
+//! The sandbox as a visitor finds it: ready to use, with one press for each move.
+
+use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
+use quorum_kernel::Family;
+use quorum_protocols::families::All;
+use serde_json::Value;
+
+use crate::walk::screen::{must_be_readable, prepare, watch};
+
+/// Presses a button, and waits until it has had an effect and time stands still.
+pub fn press(page: &Page, button: &str) {
+    let before = page.clock().event;
+    page.click(button);
+    page.until(&format!("the effect of {button}"), "one('.sandbox[data-playing=false]').dataset.event != arg", before);
+}
+
+fn inspect(page: &Page) {
+    page.value("inspectScreen()", Value::Null);
+}
+
+#[test]
+fn each_move_takes_one_press_and_back_takes_it_back() {
+    for screen in [LAPTOP, PHONE.dark()] {
+        visit("sandbox-moves", screen.still(), |page| {
+            page.open_ready_sandbox("raft");
+            prepare(page);
+            let leader = page.leader().expect("a leader is elected").node;
+            page.read(".aim", "Your cluster is ready");
+            page.see_no(".letter, .drawer, [data-playing=true]");
+            page.see("[data-move=drop][aria-disabled=true]");
+            page.must_be_accessible("the ready sandbox");
+
+            let mut digests = Vec::new();
+            let mut make = |button: &str, result: &str| {
+                digests.push(page.digest());
+                press(page, button);
+                page.see(result);
+                inspect(page);
+            };
+            make("[data-move=request]", ".letter.in-hand[data-message^='c1>']");
+            page.read("[data-move=request]", "Write x = 2");
+            make("[data-action=step]", ".letter.in-hand:not([data-message^='c1>'])");
+            make("[data-move=drop]", ".letter.lost");
+            make("[data-move=isolate]", &format!("[data-node={leader}][data-status=isolated]"));
+            make("[data-move=isolate]", &format!("[data-node={leader}][data-status=up]"));
+            page.read("[data-move=split]", "Split 2 | 3");
+            make("[data-move=split]", ".brick-wall");
+            page.read("[data-move=split]", "Heal the network");
+            make("[data-move=split]", ".floor:not(:has(.brick-wall, .scissors, [data-status=deaf]))");
+            make("[data-move=crash]", &format!("[data-node={leader}][data-status=down]"));
+            page.read("[data-move=crash]", &format!("Restart {leader}"));
+            must_be_readable(page);
+
+            for digest in digests.iter().rev() {
+                press(page, ".way-on [data-action=back]");
+                assert_eq!(page.digest(), *digest);
+            }
+            page.read("[data-move=request]", "Write x = 1");
+        });
+    }
+}
+
+#[test]
+fn a_selected_card_or_letter_has_more_moves() {
+    for screen in [LAPTOP.dark(), PHONE] {
+        visit("sandbox-selected", screen.still(), |page| {
+            page.open_ready_sandbox("raft");
+            prepare(page);
+            for node in ["n4", "c1"] {
+                page.select_card(node);
+                page.read("[data-move=crash]", &format!("Crash {node}"));
+                page.see(&format!(".narrator [data-act='pause {node}']"));
+                inspect(page);
+            }
+            page.must_be_accessible("a client's moves");
+            page.click(".narrator input");
+            page.type_in("put y 7");
+            page.press("Enter");
+
+            page.click(".letter.in-hand");
+            page.read(".aim", "Request from c1");
+            inspect(page);
+            page.must_be_accessible("a letter's moves");
+            press(page, ".narrator [data-act^=duplicate]");
+            assert_eq!(page.count(".letter[data-message^='c1>']"), 2);
+            must_be_readable(page);
+
+            page.select_card("n4");
+            page.click("[data-action=show-state]");
+            page.read("#state-title", "n4’s state");
+            assert_eq!(page.events()[1], "invoke c1 put y 7");
+        });
+    }
+}
+
+#[test]
+fn the_lecture_view_keeps_the_run() {
+    visit("sandbox-lecture", LAPTOP.still(), |page| {
+        page.open_ready_sandbox("raft");
+        page.hurry();
+        press(page, "[data-move=request]");
+        let (digest, event) = (page.digest(), page.clock().event);
+        page.use_menu("lecture");
+        page.see("[data-layout=lecture] [data-main=step]");
+        assert_eq!(page.digest(), digest);
+        page.must_be_accessible("the lecture view");
+        for (key, reached) in [("ArrowRight", "event > arg"), ("ArrowLeft", "event == arg")] {
+            page.press(key);
+            page.until(key, &format!("one('.sandbox[data-playing=false]').dataset.{reached}"), event);
+        }
+        page.click("[data-action=exit]");
+        page.see(".sandbox:not([data-layout]) [data-main=play]");
+        assert_eq!(page.digest(), digest);
+    });
+}
+
+#[test]
+fn every_text_of_two_protocols_can_be_read() {
+    check_protocols(LAPTOP, &["raft", "two-phase-commit"]);
+}
+
+#[test]
+#[ignore = "takes minutes"]
+fn every_protocol_can_be_read_on_a_laptop() {
+    check_protocols(LAPTOP, All::IDS);
+}
+
+#[test]
+#[ignore = "takes minutes"]
+fn every_protocol_can_be_read_on_a_phone() {
+    check_protocols(PHONE, All::IDS);
+}
+
+#[test]
+#[ignore = "takes minutes"]
+fn every_protocol_can_be_read_in_chinese() {
+    check_protocols(LAPTOP.chinese(), All::IDS);
+}
+
+/// Sends a request in each protocol's sandbox, and checks the screen after each of the next events.
+fn check_protocols(screen: Screen, protocols: &[&str]) {
+    const EVENTS: usize = 16;
+    let mut problems = Vec::new();
+    visit(&format!("sandbox-{}px-{}", screen.width, screen.language), screen.still(), |page| {
+        for protocol in protocols {
+            page.part(protocol, || {
+                // The previous run must be gone before the next one is checked.
+                page.go("#/nowhere");
+                page.see_no(".screen");
+                page.open_ready_sandbox(protocol);
+                watch(page);
+                inspect(page);
+                let start = page.clock().event;
+                if page.count("[data-move=request]") > 0 {
+                    press(page, "[data-move=request]");
+                }
+                for _ in (0..EVENTS).take_while(|_| page.count("[data-action=step][aria-disabled]") == 0) {
+                    inspect(page);
+                    page.forward();
+                }
+                inspect(page);
+                assert!(page.clock().event > start + 1, "nothing happens in {protocol}");
+                page.must_fit(protocol);
+                let found = page.value("[...screenProblems].join('; ')", Value::Null);
+                problems.extend((found != "").then(|| format!("{protocol}: {found}")));
+            });
+        }
+    });
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
