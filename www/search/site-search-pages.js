@@ -17,6 +17,9 @@ import { chapterAddress, lessonAddress, termAddress } from "./site-search-files.
  */
 /** @typedef {{ id: string, term: string, definition: string, forms?: string[], lessons?: string[] }} Term */
 
+/** How a lesson's list of sources starts. As a passage, it would answer nothing. */
+const CITATION = /^(?:Sources?:|来源：|参考资料：)/;
+
 /** @param {string} text */
 const oneLine = text => text.replace(/\s+/g, " ").trim();
 
@@ -60,7 +63,8 @@ export function readLesson(id, markdown) {
         const passages = paragraphs.slice(1).map(text => ({ text })), href = `${lesson.href}?step=${encodeURIComponent(step)}`;
         pages.push({ ...lesson, kind: "incident", href, title: paragraphs[0] ?? lesson.title, headings: [], passages, spoilers: [] });
       } else if (part === "Text" || (part === "Then" && !hasQuestion)) {
-        lesson.passages.push(...paragraphs.map(text => ({ text })));
+        lesson.passages.push(...paragraphs.filter(text => !CITATION.test(text)).map(text => ({ text })));
+        lesson.spoilers.push(...paragraphs.filter(text => CITATION.test(text)));
       } else if (["Then", "Goal", "Note", "Question", "Rule"].includes(part)) {
         lesson.spoilers.push(...paragraphs);
       }
@@ -85,11 +89,12 @@ export function readChapters(html, language) {
       const anchor = `#${section.getAttribute("data-section")}`, heading = textOf(section.querySelector("h2"));
       return [...parts].map(part => ({ text: textOf(part), anchor, heading }));
     });
+    const isCitation = (/** @type {Passage} */ { anchor }) => anchor === "#sources";
     const id = article.dataset.chapter ?? "";
     return {
       id: `chapter/${id}`, kind: "chapter", href: chapterAddress(language, id), title: textOf(article.querySelector("h1")),
-      names: [], headings: [...article.querySelectorAll("h3")].map(textOf), spoilers: [],
-      passages: [{ text: textOf(article.querySelector(".lede")) }, ...passages],
+      names: [], headings: [...article.querySelectorAll("h3")].map(textOf), spoilers: passages.filter(isCitation).map(({ text }) => text),
+      passages: [{ text: textOf(article.querySelector(".lede")) }, ...passages.filter(passage => !isCitation(passage))],
     };
   });
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use quorum_kernel::Text;
 use serde::Deserialize;
 
-use crate::format::{LessonFault, check_id, is_id, unreadable};
+use crate::format::{LessonFault, check_id, check_picture, is_id, unreadable};
 
 /// The maximum size of `index.json`, in bytes.
 pub const INDEX_BYTES_MAX: usize = 64 * 1024;
@@ -50,6 +50,9 @@ pub struct Track {
 pub struct Unit {
     /// The unit's ID. In the text catalog, `unit-ID` is its name and `unit-ID-about` its description.
     pub id: String,
+    /// The name of its picture on the map. If left out, its first lesson's.
+    #[serde(default)]
+    pub picture: Option<String>,
     /// The IDs of the unit's lessons, in the recommended order. An ID is also the name of the lesson's folder.
     pub lessons: Vec<String>,
 }
@@ -110,6 +113,7 @@ impl Curriculum {
         for (index, unit) in self.units.iter().enumerate() {
             let place = format!("units[{index}]");
             check_id(&format!("{place}.id"), &unit.id)?;
+            unit.picture.iter().try_for_each(|picture| check_picture(&format!("{place}.picture"), picture))?;
             if !units.insert(&unit.id) {
                 return Err(LessonFault::new(format!("{place}.id"), twice(&unit.id)));
             }
@@ -229,7 +233,7 @@ mod tests {
     fn misplaced(lesson: &str, lessons: &[(&str, &[&str])]) -> Vec<(String, Text)> {
         let ids = lessons.iter().map(|(id, _)| (*id).to_owned()).collect();
         let curriculum = Curriculum {
-            units: vec![Unit { id: "u".to_owned(), lessons: ids }],
+            units: vec![Unit { id: "u".to_owned(), picture: None, lessons: ids }],
             path: Vec::new(),
             invent: Vec::new(),
             tracks: Vec::new(),

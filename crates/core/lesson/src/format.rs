@@ -23,6 +23,7 @@ use crate::prose::ExpectedSection;
 pub use comparison::Comparison;
 pub use parts::{Cluster, Hint, Move, Statement};
 pub use puzzle::{Button, FixChoice, Incident, PICTURES, ProgressCheck, Puzzle, Stake, StakeStyle};
+pub(crate) use puzzle_shape::check_picture;
 pub use repair::{PlantedBug, Repair};
 pub use shape::is_id;
 pub(crate) use shape::{MOVES_MAX, STEPS_MAX, check_id, quoted};

@@ -16,7 +16,7 @@ pub struct Station {
     pub row: usize,
     /// The indices of the units that it builds on directly.
     pub after: Vec<usize>,
-    /// One of its lessons' pictures. If possible, no earlier unit has it.
+    /// The name of its picture.
     pub picture: Option<String>,
 }
 
@@ -40,9 +40,7 @@ impl UnitMap {
             let is_required = |other: &usize| {
                 lessons().flat_map(|it| &it.requires).any(|id| curriculum.units[*other].lessons.contains(id))
             };
-            let pictures = || lessons().filter_map(|summary| summary.picture.as_ref());
-            let is_unused = |picture: &&String| map.stations.iter().all(|it| it.picture.as_ref() != Some(*picture));
-            let picture = pictures().find(is_unused).or_else(|| pictures().next()).cloned();
+            let picture = unit.picture.clone().or_else(|| lessons().find_map(|summary| summary.picture.clone()));
             map.add((0..index).filter(is_required).collect(), picture);
         }
         map.arrange();

@@ -50,6 +50,7 @@ pub fn Share(props: &ShareProps) -> Html {
                             <p>{ t!("share-link-words") }</p>
                             { link_field("link", t!("share-link"), run.clone()) }
                             <CopyField name="embed-run" label={t!("share-embed")} text={embed_code(&embedded(&run), &title)} />
+                            <p><a class="preview" href={embedded(&run)} target="_blank">{ t!("share-preview") }</a></p>
                             { for step.map(|link| link_field("step-link", t!("share-step"), link)) }
                         </>
                     },

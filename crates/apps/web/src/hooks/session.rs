@@ -317,6 +317,10 @@ impl Session {
         }
         self.sync_cursor();
         self.ask(command);
+        // The timeline would hide the answer.
+        if self.state.tab == Some(Tab::Timeline) {
+            self.state.dispatch(AppAction::Tab(Tab::State));
+        }
     }
 
     /// Closes the answer to a question about the run, if one is open.

@@ -18,7 +18,7 @@ use crate::{
 };
 
 /// “Replay of a real incident”, or “Based on a real incident”.
-pub fn incident_kind(replay: bool) -> String {
+fn incident_kind(replay: bool) -> String {
     if replay { t!("incident-replay") } else { t!("incident-based") }
 }
 

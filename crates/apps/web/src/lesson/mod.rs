@@ -15,7 +15,7 @@ use quorum_lesson_core::prose::Block;
 use yew::Html;
 
 pub use ending::Ending;
-pub use game::{ChallengeDialog, incident_kind};
+pub use game::ChallengeDialog;
 pub use hand_in::{HandInDialog, NameForm};
 pub use prose::ProseRenderer;
 pub use protocol_card::{ProtocolCard, has_card};

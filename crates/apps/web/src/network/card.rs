@@ -181,9 +181,14 @@ impl Card<'_> {
         // A stake usually says the same as the status, but peers have no server whose card shows their state.
         let is_peer = self.props.scene.nodes.iter().all(|node| node.id.is_client());
         let role = self.content.status.clone().filter(|_| self.stakes.is_empty() || is_peer).unwrap_or_default();
+        let is_leader = self.node.icon == Some(Icon::Leader);
         match self.node.status {
             NodeStatus::Down => ("down", t!("screen-down")),
             NodeStatus::Paused => ("paused", t!("screen-frozen")),
+            // A lesson says that in its own words.
+            NodeStatus::Up if self.node.isolated && is_leader && self.props.scene.lesson.is_none() => {
+                ("isolated", t!("sandbox-cut-off-leader"))
+            }
             NodeStatus::Up if self.node.isolated => ("isolated", t!("picture-isolated")),
             NodeStatus::Up if !self.unheard.is_empty() => {
                 ("deaf", t!("screen-deaf", nodes = self.unheard.iter().copied().collect::<Arg>()))

@@ -65,7 +65,7 @@ fn StyledPicture(props: &PictureStageProps) -> Html {
     let OpenView { about, .. } = view;
     html! {
         <div class="subject" ref={root} data-open-view={view.id.clone()}>
-            <div class="figure" ref={figure} {onclick}>
+            <div class="figure" tabindex="0" ref={figure} {onclick}>
                 { lines }{ cast.bystanders() }{ content }{ marks }
             </div>
             <p class="reading-aid">{ say(about) }</p>

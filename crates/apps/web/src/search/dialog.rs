@@ -247,7 +247,12 @@ fn SearchForm(props: &SearchFormProps) -> Html {
         </>
     };
     let (job, set_parts) = (form.job(&props.declared, None), parts.setter());
-    let summary = t!("ask-limits", nodes = nodes.len(), requests = job.requests.len(), faults = allowed(job.budget));
+    let summary = t!(
+        "ask-limits",
+        servers = nodes.iter().filter(|node| !node.is_client()).count(),
+        requests = job.requests.len(),
+        faults = allowed(job.budget)
+    );
     html! {
         <form class="search-form" onsubmit={submit} novalidate=true>
             if let Some(vocabulary) = &props.vocabulary {

@@ -114,7 +114,7 @@ fn check_cases(place: &str, cases: &[Hint]) -> CheckResult {
     cases.iter().enumerate().try_for_each(check)
 }
 
-fn check_picture(place: &str, picture: &str) -> CheckResult {
+pub(crate) fn check_picture(place: &str, picture: &str) -> CheckResult {
     if PICTURES.contains(&picture) {
         return Ok(());
     }

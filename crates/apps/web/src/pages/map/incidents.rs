@@ -5,7 +5,7 @@ use quorum_lesson_core::IncidentSummary;
 use yew::{Html, html};
 
 use super::plan::{Plan, Stop};
-use crate::{lesson::incident_kind, primitives::draw_icon, route::Route, t};
+use crate::{primitives::draw_picture, route::Route, t};
 
 /// How many incidents have a card. The others are in a folded list.
 const CARDS: usize = 6;
@@ -32,7 +32,8 @@ pub fn draw_incidents(plan: &Plan) -> Html {
     let card = |(stop, incident): &(&Stop, &IncidentSummary)| {
         html! {
             <li class="incident">
-                <p class="when">{ draw_icon("bolt") }{ incident_kind(incident.replay) }{ " · " }<time>{ &incident.date }</time></p>
+                { draw_picture(stop.ready().and_then(|summary| summary.picture.as_deref()).unwrap_or("bolt")) }
+                <p class="when"><time>{ &incident.date }</time></p>
                 { link(stop, incident) }
                 <p>{ stop.title() }</p>
             </li>

@@ -4,7 +4,10 @@ use quorum_kernel::Text;
 use quorum_scene_core::{Command, i18n::say};
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
-use super::super::screen::{ScreenMenu, details_button, home_link, menu_item};
+use super::{
+    super::screen::{ScreenMenu, details_button, home_link, menu_item},
+    warm_up::start_over,
+};
 use crate::{
     components::departed,
     hooks::Session,
@@ -43,7 +46,7 @@ pub fn SandboxBar(SandboxBarProps { session, on_dialog, on_layout }: &SandboxBar
         };
     }
     let open = |dialog: Dialog| on_dialog.reform(move |()| dialog);
-    let (dispatch, restarting) = (session.state.dispatcher(), session.clone());
+    let (dispatch, restarting, starting) = (session.state.dispatcher(), session.clone(), session.clone());
     let restart = Callback::from(move |()| {
         restarting.scene().into_iter().for_each(|scene| restarting.jump(Command::Reset { seed: scene.seed.clone() }));
     });
@@ -67,6 +70,7 @@ pub fn SandboxBar(SandboxBarProps { session, on_dialog, on_layout }: &SandboxBar
             }
             { details_button(session, t!("screen-drawer")) }
             <ScreenMenu>
+                { menu_item("start-over", t!("sandbox-start-over"), Callback::from(move |()| start_over(&starting))) }
                 { menu_item("restart-run", t!("sandbox-restart"), restart) }
                 if can_ask { { menu_item("find-violation", t!("search-open"), open(Dialog::Search)) } }
                 if layout == Layout::Normal { { menu_item("lecture", t!("teach-lecture"), on_layout.reform(|()| Layout::Lecture)) } }

@@ -1,20 +1,23 @@
 //! The sandbox's three parts: the stage, the narrator and the moves.
 
-use std::{cell::RefCell, rc::Rc};
+use std::{cell::RefCell, rc::Rc, sync::Arc};
 
-use quorum_kernel::inspect::Icon;
-use quorum_scene_core::{Command, PropertyMode, Scene, i18n::say};
+use quorum_kernel::inspect::Picture;
+use quorum_scene_core::{Command, PropertyMode, Scenario, Scene, i18n::say, stage_words::label};
 use yew::{Callback, Html, Properties, classes, component, html, use_memo, use_mut_ref};
 
 use super::{
-    super::{panels::on_action, screen::Stage},
+    super::{
+        panels::on_action,
+        screen::{Stage, picture},
+    },
     moves::{self, QuickMove},
     selected,
 };
 use crate::{
     components::{Actions, StoryCaption, draw_dials, headline},
     controls::is_routine,
-    hooks::{SearchState, Session},
+    hooks::{SearchState, Session, focus},
     network::NetworkProps,
     playback::Clip,
     primitives::{draw_icon, on_single_click},
@@ -44,28 +47,32 @@ struct Press {
     sent_request: bool,
 }
 
+/// The run when it was first shown.
+struct Opened {
+    scenario: Arc<Scenario>,
+    event: u32,
+}
+
 /// Everything that one render needs.
 struct Sandbox<'a> {
     props: &'a SandboxFrameProps,
     layout: Layout,
-    /// The presses that led to the cursor, oldest first.
+    /// The presses, oldest first. After *Back*, some are later than the cursor.
     presses: Rc<RefCell<Vec<Press>>>,
-    /// The event and the time at which the run was first shown.
-    first_moment: Rc<(u32, u64)>,
+    opened: Rc<Opened>,
 }
 
 #[component]
 pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
     crate::hooks::use_translation();
     let SandboxFrameProps { session, scene, clip, .. } = props;
-    let first_moment = use_memo((), |()| (scene.clock.event, scene.clock.now_us));
-    let sandbox = Sandbox { props, layout: use_query().layout, presses: use_mut_ref(Vec::new), first_moment };
-    sandbox.presses.borrow_mut().retain(|press| press.event <= scene.clock.event);
+    let opened = use_memo((), |()| Opened { scenario: scene.scenario.clone(), event: scene.clock.event });
+    let sandbox = Sandbox { props, layout: use_query().layout, presses: use_mut_ref(Vec::new), opened };
     let has_search = !matches!(*session.search.state, SearchState::None);
     let dials = scene.load.as_ref().filter(|load| !load.dials.is_empty() && clip.is_none());
     let class = classes!(
         "step-view",
-        if clip.is_some() { "has-no-moves" } else { "has-many-moves" },
+        "has-many-moves",
         (has_search || scene.actions.is_some()).then_some("has-column"),
         has_search.then_some("has-search"),
         dials.is_some().then_some("has-dials"),
@@ -91,12 +98,22 @@ pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
     }
 }
 
+/// Says that a node has lost something of a client's since the last move.
+fn lost_item(scene: &Scene) -> Option<String> {
+    let (Picture::Logs { logs: shelves, .. } | Picture::Shelves(shelves)) = picture(scene)? else { return None };
+    shelves.iter().find_map(|shelf| {
+        let item = shelf.lost.iter().find(|item| item.owner.is_some_and(|owner| owner.is_client()))?;
+        Some(t!("sandbox-lost", node = shelf.node, item = label(item)))
+    })
+}
+
 impl Sandbox<'_> {
     /// A callback for a press that *Back* can take back.
     fn press<T>(&self, sent_request: bool, run: impl Fn(&Session, T) + 'static) -> Callback<T> {
         let (session, presses) = (self.props.session.clone(), self.presses.clone());
         let event = self.props.scene.clock.event;
         Callback::from(move |value| {
+            presses.borrow_mut().retain(|press| press.event < event);
             presses.borrow_mut().push(Press { event, sent_request });
             run(&session, value);
             session.select(None);
@@ -136,7 +153,12 @@ impl Sandbox<'_> {
         let asking = session.clone();
         let on_why = clip.is_none().then(|| Callback::from(move |event| asking.ask_about(Command::Why { event })));
         let caption = html! { <StoryCaption scene={scene.clone()} playing={session.state.playing} {on_why} /> };
-        let selected = selected::draw(session, scene, &self.act(false)).filter(|_| clip.is_none());
+        // These buttons disappear when they're pressed.
+        let act = self.act(false).reform(|labels| {
+            focus("[data-main]");
+            labels
+        });
+        let selected = selected::draw(session, scene, &act).filter(|_| clip.is_none());
         let verdict = broken.filter(|_| selected.is_none()).map(|_| "wrong");
         let (heading, thought) = match (selected, broken, self.advice()) {
             (Some(selected), ..) => selected,
@@ -147,10 +169,10 @@ impl Sandbox<'_> {
             _ if clip.is_some_and(|clip| clip.from == scene.clock.event) && !session.state.playing => {
                 (t!("shared-title"), html! { <p>{ t!("sandbox-press-play") }</p> })
             }
-            (.., Some(advice)) => {
-                (t!("sandbox-try"), html! { <><p>{ advice }</p><p class="tip">{ t!("sandbox-tip") }</p></> })
+            (.., Some(advice)) => (t!("sandbox-try"), html! { <p class="advice">{ advice }</p> }),
+            _ => {
+                (lost_item(scene).unwrap_or_else(|| t!("sandbox-holds")), html! { <>{ caption }{ self.reminder() }</> })
             }
-            _ => (t!("sandbox-holds"), caption),
         };
         // While time runs, only the captions that Play rests for leave a screen reader time to speak.
         let is_announced = match session.state.motion() {
@@ -170,16 +192,35 @@ impl Sandbox<'_> {
     /// What to try first, until somebody has touched the run.
     fn advice(&self) -> Option<String> {
         let SandboxFrameProps { session, scene, is_new, .. } = self.props;
-        let is_untouched =
-            self.presses.borrow().is_empty() && *self.first_moment == (scene.clock.event, scene.clock.now_us);
+        let is_untouched = self.presses.borrow().is_empty()
+            && self.opened.event == scene.clock.event
+            && self.opened.scenario == scene.scenario;
         if !is_new || !is_untouched || session.state.playing {
             return None;
         }
-        // The protocol's own advice starts before the election.
-        if scene.clock.event > 0 && scene.nodes.iter().any(|node| node.icon == Some(Icon::Leader)) {
+        if self.can_lose_write() {
             return Some(t!("sandbox-try-leader"));
         }
         quorum_protocol_list::listing(&scene.protocol)?.view.tries.first().map(say)
+    }
+
+    /// Whether the sandbox has opened with an elected leader of a log. The protocol's own advice starts before that.
+    fn can_lose_write(&self) -> bool {
+        let SandboxFrameProps { scene, is_new, .. } = self.props;
+        let (has_logs, was_elected) = (matches!(picture(scene), Some(Picture::Logs { .. })), self.opened.event > 0);
+        *is_new && has_logs && was_elected && scene.scenario == self.opened.scenario
+    }
+
+    /// The advice stays in view for the first presses, and then gives way to a tip.
+    fn reminder(&self) -> Html {
+        let SandboxFrameProps { scene, clip, .. } = self.props;
+        let words = match self.presses.borrow().len() {
+            _ if clip.is_some() || scene.load.is_some() => None,
+            ..8 if self.can_lose_write() => Some(t!("sandbox-try-leader")),
+            ..12 => Some(t!("sandbox-tip")),
+            _ => None,
+        };
+        html! { if let Some(words) = words { <p class="tip">{ words }</p> } }
     }
 
     fn moves(&self) -> Html {

@@ -15,7 +15,7 @@ use self::{bar::SandboxBar, frame::SandboxFrame, warm_up::use_warm_up};
 use super::{
     panels::{dialog, fallback_link},
     review::{draw_code, use_review},
-    screen::{Drawer, ScreenRoot, use_cards},
+    screen::{Drawer, ScreenRoot, open_tab, use_cards},
 };
 use crate::{
     components::{replaced_toast, toast},
@@ -86,10 +86,7 @@ fn Sandbox(SandboxProps { protocol, run, code, on_layout }: &SandboxProps) -> Ht
         pausing.state.dispatch(AppAction::Open(Some(dialog)));
     });
     let (state, scene) = (&session.state, session.scene().filter(|_| is_ready));
-    let tab = scene.as_ref().filter(|_| state.shows_details()).map(|scene| match state.tab {
-        _ if scene.why.is_some() || scene.without.is_some() => Tab::State,
-        tab => tab.unwrap_or(if scene.has_rules { Tab::Rules } else { Tab::State }),
-    });
+    let tab = scene.as_ref().filter(|_| state.shows_details()).map(|scene| open_tab(scene, false, state.tab));
     let content = match (&scene, &state.problem) {
         (Some(scene), _) => {
             html! { <SandboxFrame session={session.clone()} scene={scene.clone()} is_new={run.is_none()} {clip} lends_view={tab == Some(Tab::Timeline)} /> }

@@ -20,18 +20,33 @@ pub fn use_warm_up(session: &Session, is_new: bool, clip: Option<Clip>) -> bool 
     use_effect_with(is_open, move |is_open| {
         let Some(scene) = session.scene().filter(|_| *is_open) else { return };
         spawn_local(async move {
-            let command = match clip {
-                Some(clip) => Command::Seek { event: clip.from },
-                // Under load, the start is what there is to see.
-                None if !is_new || scene.load.is_some() || scene.clock.next_us.is_none() => Command::Look,
-                None if elects_leader(&session, &scene).await => Command::Look,
-                None => Command::Reset { seed: scene.seed.clone() },
-            };
-            session.show(command).await;
+            match clip {
+                Some(clip) => session.show(Command::Seek { event: clip.from }).await,
+                None if is_new => warm_up(&session, &scene).await,
+                None => {}
+            }
             ready.set(true);
         });
     });
     *is_ready
+}
+
+/// Opens the same cluster again, as a new sandbox would.
+pub fn start_over(session: &Session) {
+    let (session, Some(seed)) = (session.clone(), session.scene().map(|scene| scene.seed.clone())) else { return };
+    session.play(false);
+    spawn_local(async move {
+        if let Some(start) = session.peek(Command::Reset { seed }).await {
+            warm_up(&session, &start).await;
+        }
+    });
+}
+
+/// Shows a new run after its first election, or else at its start.
+async fn warm_up(session: &Session, start: &Scene) {
+    // Under load, the start is what there is to see.
+    let stays = start.load.is_some() || start.clock.next_us.is_none() || elects_leader(session, start).await;
+    session.show(if stays { Command::Look } else { Command::Reset { seed: start.seed.clone() } }).await;
 }
 
 /// Lets time run until a leader has made itself known, and stops between its heartbeats if it can.

@@ -3,10 +3,7 @@
 use std::rc::Rc;
 
 use quorum_kernel::inspect::Picture;
-use quorum_lesson_core::{
-    prose::Prose,
-    views::{PICTURE, SPACE_TIME},
-};
+use quorum_lesson_core::views::{PICTURE, SPACE_TIME};
 use quorum_scene_core::Scene;
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_node_ref};
 
@@ -20,7 +17,7 @@ use crate::{
     controls::{picture_of, puzzle_of},
     game::draw_recap,
     hooks::{Session, focus},
-    lesson::{ProseRenderer, has_card},
+    lesson::ProseRenderer,
     pictures::PictureStage,
     primitives::draw_icon,
     state::{AppAction, Tab},
@@ -28,14 +25,15 @@ use crate::{
     views::{use_axis, view_tabs},
 };
 
-/// The tab to show. The answer to a question is next to the events.
-pub fn open_tab(scene: &Scene, prose: &Prose, chosen: Option<Tab>) -> Tab {
+/// The tab to show. The answer to a question is next to the events, and the timeline marks its causes.
+pub fn open_tab(scene: &Scene, has_card: bool, chosen: Option<Tab>) -> Tab {
     match chosen {
+        Some(Tab::Timeline) => Tab::Timeline,
         _ if scene.why.is_some() || scene.without.is_some() => Tab::State,
         Some(tab) => tab,
-        None if has_card(prose) => Tab::Protocol,
+        None if has_card => Tab::Protocol,
         None if scene.has_rules => Tab::Rules,
-        None if scene.scenario.program.is_some() => Tab::State,
+        None if scene.scenario.program.is_some() || scene.lesson.is_none() => Tab::State,
         None => Tab::Story,
     }
 }
@@ -79,7 +77,9 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story, setup }: &DrawerPr
     let tab_button = |own: Tab, id: &'static str, words: String| {
         let session = session.clone();
         let onclick = move |_| {
-            session.dismiss_explanation();
+            if own != Tab::Timeline {
+                session.dismiss_explanation();
+            }
             session.state.dispatch(AppAction::Tab(own));
         };
         html! { <button data-tab={id} aria-pressed={(tab == own).to_string()} {onclick}>{ words }</button> }
@@ -87,7 +87,7 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story, setup }: &DrawerPr
     let renderer = ProseRenderer { legend: scene.legend.clone() };
     let content = match tab {
         Tab::Protocol => card.clone().unwrap_or_default(),
-        Tab::Setup => setup.clone().unwrap_or_default(),
+        Tab::Setup => Html::default(),
         Tab::Rules => deferred(session, scene, rules_pane),
         Tab::Story => html! {
             <div class="prose story-so-far" tabindex="0">
@@ -129,9 +129,11 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story, setup }: &DrawerPr
                 if setup.is_none() { { tab_button(Tab::Story, "story", t!("screen-story")) } }
                 { tab_button(Tab::State, "state", t!("rules-tab-state")) }
                 { tab_button(Tab::Timeline, "timeline", t!("screen-timeline")) }
-                <button ref={close_button} class="icon-btn" data-action="close-drawer" aria-label={t!("details-back")} onclick={close}>{ draw_icon("close") }</button>
+                <button ref={close_button} class="icon-btn" data-action="close-drawer" aria-label={if setup.is_some() { t!("close") } else { t!("details-back") }} onclick={close}>{ draw_icon("close") }</button>
             </nav>
-            <div class="inspector">{ content }</div>
+            <div class="inspector" hidden={tab == Tab::Setup}>{ content }</div>
+            // The form keeps its edits while another tab is open.
+            if let Some(setup) = setup.clone() { <div class="inspector" hidden={tab != Tab::Setup}>{ setup }</div> }
         </section>
     }
 }

@@ -30,12 +30,12 @@ use yew::{
 pub use self::{
     aiming::draw_way,
     chrome::{ScreenMenu, ScreenRoot, details_button, home_link, menu_item},
-    drawer::Drawer,
+    drawer::{Drawer, open_tab},
     moves::{Way, on_message, on_node},
-    stage::{Stage, still},
+    stage::{Stage, picture, still},
     step::StepView,
 };
-use self::{attempt::use_kept_attempt, drawer::open_tab, header::LessonHeader, thoughts::Thought};
+use self::{attempt::use_kept_attempt, header::LessonHeader, thoughts::Thought};
 use super::panels::{dialog, fallback_link};
 use crate::{
     components::toast,
@@ -107,7 +107,8 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
         })
     };
     let lesson = scene.as_ref().and_then(|scene| scene.lesson.as_ref());
-    let tab = scene.as_ref().filter(|_| is_drawer_open).map(|scene| open_tab(scene, prose, session.state.tab));
+    let tab =
+        scene.as_ref().filter(|_| is_drawer_open).map(|scene| open_tab(scene, has_card(prose), session.state.tab));
     let card = scene.clone().filter(|_| has_card(prose)).map(|scene| {
         let (session, setter) = (session.clone(), ended.setter());
         let on_replay = Callback::from(move |step| {
