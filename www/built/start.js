@@ -67,7 +67,10 @@
     new MutationObserver((_, observer) => {
       if (!app.firstElementChild || app.querySelector("[data-loading]")) return;
       observer.disconnect();
+      const early = text.querySelector("[data-site-search]:focus"), field = app.querySelector(".search-place input");
       text.remove();
+      // A question that was typed meanwhile moves to the live field.
+      if (early && field) Object.assign(field, { value: early.value }).focus();
       done();
     }).observe(app, { childList: true, subtree: true, attributeFilter: ["data-loading"] });
   }));

@@ -139,6 +139,7 @@ settings = 设置
 
 # The sandbox
 sandbox = 沙盒
+sandbox-words = 选一个协议，搭一个你自己的集群来做实验。
 sandbox-with-bug = { $protocol }（有缺陷）
 sandbox-restart = 从零时刻重新开始
 sandbox-start-over = 重新开始
@@ -543,6 +544,8 @@ help-property-words = 性质是协议做出的保证。页面会根据当前状�
 stage-clock-jump = 时钟 { $ms } ms
 stage-paused = 已暂停，但时钟仍在走
 stage-down = 已崩溃
+stage-lost-why = 已丢失：{ $why }
+ballot-down = { $node } 已宕机
 stage-link = { $a } 和 { $b } 之间的链路
 stage-link-cut = { $a } 和 { $b } 之间的链路，已双向切断
 stage-link-cut-from = 从 { $from } 到 { $to } 的链路已切断，反方向仍然畅通
@@ -1538,6 +1541,10 @@ map-incidents-more = 更多事故（{ $n }）
 map-incidents = 真实发生过的事故
 map-incidents-about = 亲手重现真实的故障和缺陷，再试试怎么修。
 map-all = 全部
+map-shown = { $n ->
+    [0] 没有符合条件的课程。请换个词试试。
+   *[other] { $n } 节课
+}
 map-unit-count = { $done ->
     [0] { $all } 课
    *[other] 已学 { $done }/{ $all } 课

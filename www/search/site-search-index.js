@@ -59,8 +59,10 @@ export class Index {
     });
     const candidates = best(scored).slice(0, CANDIDATES).map(({ page, score }) => {
       // Words that share a passage are more likely to be about the question.
-      const [found] = best(page.passages.map(passage => ({ passage, score: this.#weightIn(passage, clues) })));
-      return { page, passage: found?.passage ?? page.passages[0], score: score * (1 + (found?.score ?? 0) / total) };
+      const found = best(page.passages.map(passage => ({ passage, score: this.#weightIn(passage, clues) })));
+      // A list of sources says what a page is about, but answers nothing.
+      const passage = found.find(({ passage }) => !passage.isCitation)?.passage ?? page.passages[0];
+      return { page, passage, score: score * (1 + (found[0]?.score ?? 0) / total) };
     });
 
     const defined = this.#definedBy(question, clues);

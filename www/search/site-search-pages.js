@@ -2,7 +2,7 @@
 // Reads lessons, chapters and the glossary into pages of plain text.
 import { chapterAddress, lessonAddress, termAddress } from "./site-search-files.js";
 
-/** @typedef {{ text: string, anchor?: string, heading?: string }} Passage */
+/** @typedef {{ text: string, anchor?: string, heading?: string, isCitation?: boolean }} Passage */
 /**
  * @typedef {object} Page
  * @property {string} id The same for a lesson and its incidents: `lesson/split-brain`.
@@ -17,7 +17,7 @@ import { chapterAddress, lessonAddress, termAddress } from "./site-search-files.
  */
 /** @typedef {{ id: string, term: string, definition: string, forms?: string[], lessons?: string[] }} Term */
 
-/** How a lesson's list of sources starts. As a passage, it would answer nothing. */
+/** How a lesson's list of sources starts. */
 const CITATION = /^(?:Sources?:|来源：|参考资料：)/;
 
 /** @param {string} text */
@@ -63,8 +63,7 @@ export function readLesson(id, markdown) {
         const passages = paragraphs.slice(1).map(text => ({ text })), href = `${lesson.href}?step=${encodeURIComponent(step)}`;
         pages.push({ ...lesson, kind: "incident", href, title: paragraphs[0] ?? lesson.title, headings: [], passages, spoilers: [] });
       } else if (part === "Text" || (part === "Then" && !hasQuestion)) {
-        lesson.passages.push(...paragraphs.filter(text => !CITATION.test(text)).map(text => ({ text })));
-        lesson.spoilers.push(...paragraphs.filter(text => CITATION.test(text)));
+        lesson.passages.push(...paragraphs.map(text => ({ text, isCitation: CITATION.test(text) })));
       } else if (["Then", "Goal", "Note", "Question", "Rule"].includes(part)) {
         lesson.spoilers.push(...paragraphs);
       }
@@ -87,14 +86,13 @@ export function readChapters(html, language) {
     const passages = [...article.querySelectorAll("[data-section]")].flatMap(section => {
       const parts = section.querySelectorAll(":scope > p, :scope > :is(ul, ol) > li, tbody tr, .sheet > p, .sheet li, .caption p");
       const anchor = `#${section.getAttribute("data-section")}`, heading = textOf(section.querySelector("h2"));
-      return [...parts].map(part => ({ text: textOf(part), anchor, heading }));
+      return [...parts].map(part => ({ text: textOf(part), anchor, heading, isCitation: anchor === "#sources" }));
     });
-    const isCitation = (/** @type {Passage} */ { anchor }) => anchor === "#sources";
     const id = article.dataset.chapter ?? "";
     return {
       id: `chapter/${id}`, kind: "chapter", href: chapterAddress(language, id), title: textOf(article.querySelector("h1")),
-      names: [], headings: [...article.querySelectorAll("h3")].map(textOf), spoilers: passages.filter(isCitation).map(({ text }) => text),
-      passages: [{ text: textOf(article.querySelector(".lede")) }, ...passages.filter(passage => !isCitation(passage))],
+      names: [], headings: [...article.querySelectorAll("h3")].map(textOf), spoilers: [],
+      passages: [{ text: textOf(article.querySelector(".lede")) }, ...passages],
     };
   });
 }

@@ -25,7 +25,7 @@ fn each_move_takes_one_press_and_back_takes_it_back() {
             page.open_ready_sandbox("raft");
             prepare(page);
             let leader = page.leader().expect("a leader is elected").node;
-            page.read(".aim", "Your cluster is ready");
+            page.read(".thought", "To lose a write");
             page.see_no(".letter, .drawer, [data-playing=true]");
             page.see("[data-move=drop][aria-disabled=true]");
             page.must_be_accessible("the ready sandbox");

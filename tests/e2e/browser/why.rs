@@ -42,6 +42,12 @@ fn a_false_property_links_to_the_event_that_broke_it_and_its_causes() {
         page.see("[data-row='5'].related.direct");
         page.see("[data-row='2']:not(.related)");
 
+        page.click("[data-tab=timeline]");
+        page.see(".timeline.asking [data-past='3']");
+        page.see(".sheet.asking");
+        page.click("[data-tab=state]");
+        page.see("[data-why='6']");
+
         page.must_fit("the causes");
         page.must_be_accessible("the causes");
         for (button, event) in [("next", 4), ("next", 5), ("next", 6), ("back", 5)] {

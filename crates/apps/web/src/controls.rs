@@ -8,7 +8,7 @@ use quorum_scene_core::{
     Fate, FlightView, LessonView, OpenView, PictureView, PuzzleOutcome, PuzzleView, Scene, TaskView, ViewBody,
 };
 
-use crate::{stage::Selection, t};
+use crate::{selection::Selection, t};
 
 pub const MESSAGE_VERBS: [&str; 4] = ["drop", "duplicate", "delay", "deliver"];
 

@@ -19,6 +19,7 @@ mod primitives;
 mod query;
 mod route;
 mod search;
+mod selection;
 mod setup;
 mod site;
 mod stage;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use quorum_scene_core::{Problem, Scene};
 use yew::Reducible;
 
-use crate::{controls::is_real_time, stage::Selection};
+use crate::{controls::is_real_time, selection::Selection};
 
 /// The speeds that the reader can choose, in virtual seconds per second. The last two are real time, and faster.
 pub const SPEEDS: [f64; 7] = [0.0125, 0.025, SPEED_START, 0.1, SPEED_HURRIED, REAL_TIME, 4.0];
@@ -292,7 +292,7 @@ mod tests {
         let watch = after([ask(Command::OpenLesson(LessonSource::new("raft-replication", lesson)))]);
         assert!(!watch.shows_details());
         assert!(watch.clone().reduce(AppAction::Details(true)).shows_details());
-        assert!(after([AppAction::Arrived(scene(3))]).shows_details(), "the sandbox shows everything");
+        assert!(!after([AppAction::Arrived(scene(3))]).shows_details(), "so does the sandbox");
     }
 
     #[test]

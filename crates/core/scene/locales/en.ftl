@@ -147,6 +147,7 @@ settings = Settings
 
 # The sandbox
 sandbox = Sandbox
+sandbox-words = Choose a protocol, and build your own cluster to experiment with.
 sandbox-with-bug = { $protocol }, with a bug
 sandbox-restart = Start over at time zero
 sandbox-start-over = Start over
@@ -549,6 +550,8 @@ help-property-words = Properties are the protocol’s guarantees. You can see wh
 stage-clock-jump = clock { $ms } ms
 stage-paused = paused, but its clock keeps running
 stage-down = crashed
+stage-lost-why = lost: { $why }
+ballot-down = { $node } is down
 stage-link = link between { $a } and { $b }
 stage-link-cut = link between { $a } and { $b }, cut in both directions
 stage-link-cut-from = link cut from { $from } to { $to }, but not in the other direction
@@ -918,6 +921,11 @@ map-incidents-more = More incidents ({ $n })
 map-incidents = It really happened
 map-incidents-about = Cause a real outage or bug yourself, and then try the fix.
 map-all = All
+map-shown = { $n ->
+    [0] No lesson matches. Try another word.
+    [one] One lesson
+   *[other] { $n } lessons
+}
 map-unit-count = { $done ->
     [0] { $all ->
         [one] one lesson

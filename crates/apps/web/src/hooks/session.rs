@@ -15,7 +15,7 @@ use crate::{
     controls::{is_fixing, is_real_time, is_turn},
     hooks::{SearchHandle, SearchState, use_search},
     playback::{Clip, CommandQueue, Due, Frames, Recipient},
-    stage::Selection,
+    selection::Selection,
     state::{AppAction, AppState, Pane, Tab},
 };
 

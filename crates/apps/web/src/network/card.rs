@@ -16,7 +16,7 @@ use super::{
 use crate::{
     game::draw_stake,
     primitives::{draw_icon, draw_picture, face, own_picture, stake_name},
-    stage::Selection,
+    selection::Selection,
     stage::{Painters, Rect, set, write},
     t,
     typography::columns,

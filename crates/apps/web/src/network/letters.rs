@@ -14,7 +14,7 @@ use super::{
 use crate::{
     controls::{MESSAGE_VERBS, can_move_letters, is_routine, puzzle_of},
     primitives::{draw_icon, draw_picture, own_picture},
-    stage::Selection,
+    selection::Selection,
     stage::{Painters, Point, Rect, is_cut, point, set},
     t,
     typography::columns,

@@ -7,7 +7,7 @@ use quorum_lesson_core::Stake;
 use quorum_scene_core::Scene;
 use yew::{Callback, Properties};
 
-use crate::stage::Selection;
+use crate::selection::Selection;
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct NetworkProps {

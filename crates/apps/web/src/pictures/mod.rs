@@ -23,7 +23,8 @@ use crate::{
     controls::picture_of,
     playback::Frames,
     primitives::Styled,
-    stage::{Painters, Selection, selection_of, set, use_painters},
+    selection::{Selection, selection_of},
+    stage::{Painters, set, use_painters},
 };
 
 #[derive(Clone, Properties, PartialEq)]

@@ -93,6 +93,7 @@ pub fn SetupPanel(props: &SetupPanelProps) -> Html {
     html! {
         <form class="setup" onsubmit={submit} ref={place} novalidate=true>
             <div class="scroll">
+                <p>{ t!("sandbox-words") }</p>
                 <label class="field">{ t!("protocol") }
                     <select name="protocol" onchange={choose_protocol}>
                         { for register.iter().map(|view| html! {

@@ -1,4 +1,4 @@
-//! What all drawings of a run share: geometry, painters, the selection, and the actions on nodes and links.
+//! What all drawings of a run share: geometry, painters, and the actions on nodes and links.
 //!
 //! Each scene is rendered once. Between scenes, painters move what changes with time (see [`painter`]).
 
@@ -9,7 +9,6 @@ mod link;
 mod moved_keys;
 mod painter;
 mod partition;
-mod selection;
 mod size;
 mod text;
 
@@ -20,6 +19,5 @@ pub use link::{aria_label as link_label, is_cut};
 pub use moved_keys::use_moved_keys;
 pub use painter::{Painters, set, use_painters, write};
 pub use partition::crossing;
-pub use selection::{Selection, selection_of};
 pub use size::use_size;
 pub use text::text_width;

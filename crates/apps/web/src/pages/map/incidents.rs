@@ -33,7 +33,7 @@ pub fn draw_incidents(plan: &Plan) -> Html {
         html! {
             <li class="incident">
                 { draw_picture(stop.ready().and_then(|summary| summary.picture.as_deref()).unwrap_or("bolt")) }
-                <p class="when"><time>{ &incident.date }</time></p>
+                <p class="when"><time>{ incident.date.get(..4) }</time></p>
                 { link(stop, incident) }
                 <p>{ stop.title() }</p>
             </li>

@@ -65,6 +65,7 @@ pub fn LessonMap(props: &LessonMapProps) -> Html {
             <div class="finder" role="group" aria-label={t!("map-tracks")}>
                 if !plan.tracks.is_empty() { { chip(None, t!("map-all")) }{ for plan.tracks.iter().map(track_chip) } }
             </div>
+            <p class="sr" role="status">{ t!("map-shown", n = plan.stops.iter().filter(|stop| map.is_in_track(stop)).count()) }</p>
             <div class="journey">
                 <div class="stations" role="group" aria-label={t!("map-units")} style={format!("--columns:{columns};--rows:{rows}")}>
                     <svg viewBox={format!("0 0 {} {}", 100 * columns, 100 * rows)} preserveAspectRatio="none" aria-hidden="true">{ map.lines() }</svg>

@@ -23,7 +23,7 @@ use crate::{
     primitives::{draw_icon, on_single_click},
     query::{Layout, use_query},
     search::search_status,
-    stage::Selection,
+    selection::Selection,
     state::Motion,
     t,
 };

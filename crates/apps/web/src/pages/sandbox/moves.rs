@@ -6,7 +6,7 @@ use quorum_scene_core::{Fate, FlightView, LinkView, NodeStatus, NodeView, Scene,
 
 use crate::{
     controls::{in_hand, is_routine},
-    stage::Selection,
+    selection::Selection,
     t,
 };
 

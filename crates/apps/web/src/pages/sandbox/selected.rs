@@ -1,13 +1,15 @@
 //! What else the reader can do to the selected card or letter. It takes the narrator's place.
 
-use quorum_scene_core::{FlightView, NodeView, Scene, i18n::name};
+use quorum_scene_core::{Fate, FlightView, NodeStatus, NodeView, Scene, i18n::name};
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 
 use super::super::screen::{Way, draw_way, on_message, on_node};
 use crate::{
+    controls::{in_hand, verb_label},
     hooks::Session,
-    stage::{Selection, field_text, of_link},
+    selection::Selection,
+    stage::{StageAction, field_text, of_link},
     t,
 };
 
@@ -27,7 +29,7 @@ pub fn draw(session: &Session, scene: &Scene, act: &Callback<Vec<String>>) -> Op
 fn buttons(verbs: &[&str], ways: &dyn Fn(&str) -> Vec<Way>, act: &Callback<Vec<String>>) -> Html {
     let button = |verb: &str, mut way: Way| {
         if way.words.is_empty() {
-            way.words = crate::controls::verb_label(verb);
+            way.words = verb_label(verb);
         }
         draw_way(&way, act)
     };
@@ -37,7 +39,7 @@ fn buttons(verbs: &[&str], ways: &dyn Fn(&str) -> Vec<Way>, act: &Callback<Vec<S
 fn of_card(session: &Session, scene: &Scene, node: &NodeView, act: &Callback<Vec<String>>) -> (String, Html) {
     let (id, session) = (node.id, session.clone());
     let links = scene.links.iter().filter(|link| link.a == id || link.b == id);
-    let option = |peer, action: crate::stage::StageAction| {
+    let option = |peer, action: StageAction| {
         html! { <option value={action.label}>{ t!("sandbox-link-to", node = peer, action = action.words) }</option> }
     };
     let options = links.flat_map(|link| {
@@ -54,15 +56,19 @@ fn of_card(session: &Session, scene: &Scene, node: &NodeView, act: &Callback<Vec
             <button data-action="show-state" onclick={move |_| session.show_node(id)}>{ t!("sandbox-show-state") }</button>
         </div>
     };
-    (t!("node-summary", node = id, caption = node.caption.clone()), content)
+    match node.status {
+        NodeStatus::Down => (t!("ballot-down", node = id), content),
+        _ => (t!("node-summary", node = id, caption = node.caption.clone()), content),
+    }
 }
 
 fn of_letter(scene: &Scene, flight: &FlightView, act: &Callback<Vec<String>>) -> (String, Html) {
     let fields: Vec<String> = flight.fields.iter().map(|it| format!("{}: {}", it.name, field_text(it))).collect();
-    let can_move = crate::controls::in_hand(scene, Some(&Selection::Message(flight.id.clone()))).is_some();
+    let can_move = in_hand(scene, Some(&Selection::Message(flight.id.clone()))).is_some();
     let content = html! {
         <>
             if !fields.is_empty() { <p class="fields"><code>{ fields.join(", ") }</code></p> }
+            if let Fate::Lost { why, .. } = &flight.fate { <p>{ t!("stage-lost-why", why = why.clone()) }</p> }
             if can_move {
                 <div class="way-list" role="group" aria-label={t!("moves")}>{ buttons(&MESSAGE_VERBS, &|verb| on_message(scene, verb, flight), act) }</div>
             }

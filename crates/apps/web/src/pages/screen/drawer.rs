@@ -77,7 +77,7 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story, setup }: &DrawerPr
     let tab_button = |own: Tab, id: &'static str, words: String| {
         let session = session.clone();
         let onclick = move |_| {
-            if own != Tab::Timeline {
+            if !matches!(own, Tab::State | Tab::Timeline) {
                 session.dismiss_explanation();
             }
             session.state.dispatch(AppAction::Tab(own));

@@ -17,7 +17,7 @@ use crate::{
     lesson::{draw_search, score, turn},
     primitives::draw_icon,
     search::search_status,
-    stage::Selection,
+    selection::Selection,
     stage::field_text,
     t,
 };

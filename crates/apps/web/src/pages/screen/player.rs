@@ -23,8 +23,8 @@ use crate::{
     hooks::{SearchState, Session},
     lesson::ProseRenderer,
     query::Layout,
+    selection::Selection,
     stage::Point,
-    stage::Selection,
     t,
     typography::columns,
 };

@@ -15,7 +15,7 @@ use crate::{
     hooks::Session,
     network::{Network, NetworkProps, letter_in_hand, shared_stakes},
     pictures::PictureStage,
-    stage::Selection,
+    selection::Selection,
     stage::use_moved_keys,
     t,
     views::{ring_playground, use_axis},

@@ -17,7 +17,7 @@ use crate::{
     controls::{answer_nodes, is_free_play},
     network::NetworkProps,
     query::use_query,
-    stage::Selection,
+    selection::Selection,
     stage::use_size,
     state::Pane,
     t,
