@@ -1660,7 +1660,7 @@ screen-held = 现在，{ $from } 发给 { $to } 的一条消息在你手里。
 screen-selected = 这条消息从 { $from } 发往 { $to }。它在协议中叫做 { $name }。
 screen-moved = 你选择了：{ $words }。
 screen-running = 时间在流动，请看网络中的消息。
-screen-arrived = { $to } 收到了 { $from } 的消息：“{ $words }”
+screen-arrived = { $to } 收到了 { $from } 的消息“{ $words }”。
 screen-dropped = 你丢弃了 { $from } 发给 { $to } 的消息。
 screen-your-answer = 你的答案：
 screen-attack-runs = 这是电脑发起的攻击。
@@ -1680,8 +1680,8 @@ screen-let-pass = 放行
 screen-hold-next = 截住下一条消息
 screen-after-move = 可以再走一步，也可以让时间继续。
 screen-incident = { $replay ->
-    [1] 这件事真的发生过（{ $date }）：
-   *[other] 类似的事真的发生过（{ $date }）：
+    [1] （真实事故，{ $year } 年）：
+   *[other] （类似的真实事故，{ $year } 年）：
 }
 screen-run-to-news = 运行到下一个变化
 screen-run-to-note = 看看接下来

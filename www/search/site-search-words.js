@@ -27,6 +27,7 @@ follower slave secondary standby backup replica
 crash die fail down
 twice duplicate double repeat
 acknowledge ack
+pay charge bill
 delete remove
 stale outdated old
 database db

@@ -19,6 +19,24 @@ fn inspect(page: &Page) {
 }
 
 #[test]
+fn play_stops_where_a_write_is_lost() {
+    visit("sandbox-loss", LAPTOP.still(), |page| {
+        page.open_ready_sandbox("raft");
+        let leader = page.leader().expect("a leader is elected");
+        page.click("[data-move=request]");
+        let has_write = format!("[data-node={}] [data-item='put x 1']", leader.node);
+        let step = "one(arg) != null || void one('[data-playing=false] [data-action=step]')?.click()";
+        page.until("the leader to have the write", step, has_write.as_str());
+        page.click("[data-move=isolate]");
+        page.play();
+        page.leader_after(leader.term);
+        page.click("[data-move=isolate]");
+        page.see(&format!("[data-playing=false] {has_write}[data-state=lost]"));
+        page.read(".aim", &format!("{} has lost “put x 1”", leader.node));
+    });
+}
+
+#[test]
 fn each_move_takes_one_press_and_back_takes_it_back() {
     for screen in [LAPTOP, PHONE.dark()] {
         visit("sandbox-moves", screen.still(), |page| {

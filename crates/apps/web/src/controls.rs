@@ -3,7 +3,10 @@
 
 use std::sync::Arc;
 
-use quorum_kernel::NodeId;
+use quorum_kernel::{
+    NodeId,
+    inspect::{Item, Picture},
+};
 use quorum_scene_core::{
     Fate, FlightView, LessonView, OpenView, PictureView, PuzzleOutcome, PuzzleView, Scene, TaskView, ViewBody,
 };
@@ -88,9 +91,17 @@ pub fn is_routine(scene: &Scene, flight: &FlightView) -> bool {
     is_hidden && !flight.from.is_client() && !flight.to.is_client()
 }
 
-/// Whether the open step's cards leave out a field, a timer or the `details`.
+/// Whether the open step's cards leave out a field, a timer, the `details` or what was `lost`.
 pub fn is_hidden(scene: &Scene, part: &str) -> bool {
     scene.cards.iter().flat_map(|cards| &cards.hides).any(|hidden| hidden == part)
+}
+
+/// Something of a client's that a node has lost since the last move.
+pub fn lost_request(scene: &Scene) -> Option<(NodeId, &Item)> {
+    let picture = &scene.cards.as_ref()?.picture.as_ref()?.picture;
+    let (Picture::Logs { logs: shelves, .. } | Picture::Shelves(shelves)) = picture else { return None };
+    let mut lost = shelves.iter().flat_map(|shelf| shelf.lost.iter().map(|item| (shelf.node, item)));
+    lost.find(|(_, item)| item.owner.is_some_and(NodeId::is_client))
 }
 
 /// Whether time next stops for a letter that the puzzle holds, before anything else happens.

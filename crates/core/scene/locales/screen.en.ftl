@@ -16,7 +16,7 @@ screen-held = Now you hold a message from { $from } to { $to }.
 screen-selected = This message goes from { $from } to { $to }. The protocol calls it { $name }.
 screen-moved = You chose: { $words }.
 screen-running = Time is running. Watch the network.
-screen-arrived = { $to } gets a message from { $from }: “{ $words }”
+screen-arrived = The message “{ $words }” from { $from } reaches { $to }.
 screen-dropped = You dropped the message from { $from } to { $to }.
 screen-your-answer = Your answer:
 screen-attack-runs = This is the computer’s attack.
@@ -36,8 +36,8 @@ screen-let-pass = Let it pass
 screen-hold-next = Catch the next message
 screen-after-move = Make another move, or let time run.
 screen-incident = { $replay ->
-    [1] This really happened ({ $date }):
-   *[other] Something like this really happened ({ $date }):
+    [1] (a real incident, { $year }):
+   *[other] (a similar real incident, { $year }):
 }
 screen-run-to-news = Run to the next change
 screen-run-to-note = See what’s next

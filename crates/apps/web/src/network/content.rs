@@ -228,7 +228,8 @@ fn add_picture(content: &mut Content, picture: &Picture, scene: &Scene, node: No
         lease: None,
     };
     let with_losses = |items: &[Item], lost: &[Item]| {
-        items.iter().map(thing).chain(lost.iter().map(|item| Thing { is_lost: true, ..thing(item) })).collect()
+        let lost = lost.iter().filter(|_| !is_hidden(scene, "lost"));
+        items.iter().map(thing).chain(lost.map(|item| Thing { is_lost: true, ..thing(item) })).collect()
     };
     let (status, things): (&Option<Text>, Vec<Thing>) = match picture {
         Picture::Logs { logs: shelves, .. } | Picture::Shelves(shelves) => {

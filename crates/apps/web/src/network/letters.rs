@@ -1,5 +1,7 @@
 //! Messages as letters on their lines.
 
+use std::sync::Arc;
+
 use quorum_kernel::CompactSort;
 use quorum_scene_core::{CardsView, Fate, FlightView, NodeStatus, PuzzleOutcome, Scene, i18n::name, stage_words};
 use yew::{Html, NodeRef, classes, html};
@@ -123,7 +125,11 @@ pub fn draw(
 ) -> Html {
     let scene = &props.scene;
     let mut letters = Vec::new();
-    for (flight, schedule) in scene.flights.iter().zip(&delays.0).filter(|(flight, _)| is_shown(props, flight)) {
+    // A delayed letter stays at the end of an attempt too, because it's often the reason for the result.
+    let is_drawn = |(flight, schedule): &(&Arc<FlightView>, &Schedule)| {
+        is_shown(props, flight) || schedule.parked.is_some() && flight.fate == Fate::Flying
+    };
+    for (flight, schedule) in scene.flights.iter().zip(&delays.0).filter(is_drawn) {
         let Some(wire) = seating.wire(flight.from, flight.to) else { continue };
         let (words, item) = (words_of(cards, flight), stage_words::cargo(cards, flight));
         let picture = item.and_then(|item| own_picture(&item.value)).or_else(|| own_picture(&flight.kind));

@@ -48,7 +48,8 @@ pub fn Network(props: &NetworkProps) -> Html {
             let content = content::of_node(scene, cards, node, &Owners::default());
             let height = card::height(&content, &stakes_of(node.id));
             // A learner's server can come to hold anything, and in the sandbox, a log can grow without end.
-            let can_grow = scene.scenario.program.is_some() || scene.lesson.is_none() && content.has_shelf;
+            // A phone needs its room for the network.
+            let can_grow = scene.scenario.program.is_some() || scene.lesson.is_none() && content.has_shelf && size.x >= seating::NARROW;
             (node.id, if can_grow && !node.id.is_client() { f64::INFINITY } else { height })
         };
         let needs = needs.get_or_insert_with(|| Vec::from_iter(scene.nodes.iter().map(need)));

@@ -10,7 +10,7 @@ use super::wire::Wire;
 use crate::stage::{Point, Rect};
 
 /// On a narrower stage, cards are closer together.
-const NARROW: f64 = 600.0;
+pub const NARROW: f64 = 600.0;
 /// A phone has no room for more cards in a row.
 const ROW_MAX: usize = 5;
 const CARD_HEIGHT_MAX: f64 = 230.0;

@@ -5,7 +5,7 @@ use quorum_scene_core::{Caption, Command, Fate, FixStatus, FlightView, Scene, Ta
 
 use super::clock::Tempo;
 use crate::{
-    controls::{can_move, holds_letter_next, is_routine, puzzle_of},
+    controls::{can_move, holds_letter_next, is_routine, lost_request, puzzle_of},
     typography::word_count,
 };
 
@@ -52,6 +52,8 @@ pub struct Pacing {
     now_us: u64,
     /// The event at which the open step was completed.
     completed_at: Option<u32>,
+    /// Whether the last scene shows that a client's request was lost.
+    has_loss: bool,
 }
 
 impl Pacing {
@@ -126,7 +128,10 @@ impl Pacing {
         }
         // The narrator only speaks while time stands still. If a letter is about to be held, that stop is enough.
         let notes_stop = !new_notes.is_empty() && !holds_letter_next(scene);
-        if waits || notes_stop || news_stops || completes_step || ends || self.one_beat && starts_beat {
+        // In the sandbox, nobody else points out a loss. A run that's only shown plays to its end.
+        let had_loss = std::mem::replace(&mut self.has_loss, lesson.is_none() && lost_request(scene).is_some());
+        let loses = self.has_loss && !had_loss && story && self.last_event.is_none();
+        if waits || loses || notes_stop || news_stops || completes_step || ends || self.one_beat && starts_beat {
             // A step's limit doesn't apply to the next Play.
             if self.one_beat && lesson.is_none() {
                 self.last_event = None;

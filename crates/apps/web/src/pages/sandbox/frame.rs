@@ -1,10 +1,10 @@
 //! The sandbox's three parts: the stage, the narrator and the moves.
 
-use std::{cell::RefCell, rc::Rc, sync::Arc};
+use std::{cell::RefCell, rc::Rc};
 
 use quorum_kernel::inspect::Picture;
-use quorum_scene_core::{Command, PropertyMode, Scenario, Scene, i18n::say, stage_words::label};
-use yew::{Callback, Html, Properties, classes, component, html, use_memo, use_mut_ref};
+use quorum_scene_core::{Command, PropertyMode, Scene, i18n::say, stage_words::label};
+use yew::{Callback, Html, Properties, classes, component, html, use_memo};
 
 use super::{
     super::{
@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     components::{Actions, StoryCaption, draw_dials, headline},
-    controls::is_routine,
+    controls::{is_routine, lost_request},
     hooks::{SearchState, Session, focus},
     network::NetworkProps,
     playback::Clip,
@@ -24,7 +24,7 @@ use crate::{
     query::{Layout, use_query},
     search::search_status,
     selection::Selection,
-    state::Motion,
+    state::{AppAction, Motion},
     t,
 };
 
@@ -47,18 +47,18 @@ struct Press {
     sent_request: bool,
 }
 
-/// The run when it was first shown.
+/// What belongs to the open cluster.
 struct Opened {
-    scenario: Arc<Scenario>,
+    /// The event at which it was first shown.
     event: u32,
+    /// The presses since then, oldest first. After *Back*, some are later than the cursor.
+    presses: Rc<RefCell<Vec<Press>>>,
 }
 
 /// Everything that one render needs.
 struct Sandbox<'a> {
     props: &'a SandboxFrameProps,
     layout: Layout,
-    /// The presses, oldest first. After *Back*, some are later than the cursor.
-    presses: Rc<RefCell<Vec<Press>>>,
     opened: Rc<Opened>,
 }
 
@@ -66,8 +66,8 @@ struct Sandbox<'a> {
 pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
     crate::hooks::use_translation();
     let SandboxFrameProps { session, scene, clip, .. } = props;
-    let opened = use_memo((), |()| Opened { scenario: scene.scenario.clone(), event: scene.clock.event });
-    let sandbox = Sandbox { props, layout: use_query().layout, presses: use_mut_ref(Vec::new), opened };
+    let opened = use_memo(scene.scenario.clone(), |_| Opened { event: scene.clock.event, presses: Rc::default() });
+    let sandbox = Sandbox { props, layout: use_query().layout, opened };
     let has_search = !matches!(*session.search.state, SearchState::None);
     let dials = scene.load.as_ref().filter(|load| !load.dials.is_empty() && clip.is_none());
     let class = classes!(
@@ -98,25 +98,17 @@ pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
     }
 }
 
-/// Says that a node has lost something of a client's since the last move.
-fn lost_item(scene: &Scene) -> Option<String> {
-    let (Picture::Logs { logs: shelves, .. } | Picture::Shelves(shelves)) = picture(scene)? else { return None };
-    shelves.iter().find_map(|shelf| {
-        let item = shelf.lost.iter().find(|item| item.owner.is_some_and(|owner| owner.is_client()))?;
-        Some(t!("sandbox-lost", node = shelf.node, item = label(item)))
-    })
-}
-
 impl Sandbox<'_> {
     /// A callback for a press that *Back* can take back.
     fn press<T>(&self, sent_request: bool, run: impl Fn(&Session, T) + 'static) -> Callback<T> {
-        let (session, presses) = (self.props.session.clone(), self.presses.clone());
+        let (session, presses) = (self.props.session.clone(), self.opened.presses.clone());
         let event = self.props.scene.clock.event;
         Callback::from(move |value| {
             presses.borrow_mut().retain(|press| press.event < event);
             presses.borrow_mut().push(Press { event, sent_request });
             run(&session, value);
             session.select(None);
+            session.state.dispatch(AppAction::Replaced(false));
         })
     }
 
@@ -159,6 +151,8 @@ impl Sandbox<'_> {
             labels
         });
         let selected = selected::draw(session, scene, &act).filter(|_| clip.is_none());
+        let lost = lost_request(scene).map(|(node, item)| t!("sandbox-lost", node = node, item = label(item)));
+        let heading = lost.unwrap_or_else(|| t!("sandbox-holds"));
         let verdict = broken.filter(|_| selected.is_none()).map(|_| "wrong");
         let (heading, thought) = match (selected, broken, self.advice()) {
             (Some(selected), ..) => selected,
@@ -170,9 +164,7 @@ impl Sandbox<'_> {
                 (t!("shared-title"), html! { <p>{ t!("sandbox-press-play") }</p> })
             }
             (.., Some(advice)) => (t!("sandbox-try"), html! { <p class="advice">{ advice }</p> }),
-            _ => {
-                (lost_item(scene).unwrap_or_else(|| t!("sandbox-holds")), html! { <>{ caption }{ self.reminder() }</> })
-            }
+            _ => (heading, html! { <>{ caption }{ self.reminder() }</> }),
         };
         // While time runs, only the captions that Play rests for leave a screen reader time to speak.
         let is_announced = match session.state.motion() {
@@ -192,9 +184,7 @@ impl Sandbox<'_> {
     /// What to try first, until somebody has touched the run.
     fn advice(&self) -> Option<String> {
         let SandboxFrameProps { session, scene, is_new, .. } = self.props;
-        let is_untouched = self.presses.borrow().is_empty()
-            && self.opened.event == scene.clock.event
-            && self.opened.scenario == scene.scenario;
+        let is_untouched = self.opened.presses.borrow().is_empty() && self.opened.event == scene.clock.event;
         if !is_new || !is_untouched || session.state.playing {
             return None;
         }
@@ -208,13 +198,13 @@ impl Sandbox<'_> {
     fn can_lose_write(&self) -> bool {
         let SandboxFrameProps { scene, is_new, .. } = self.props;
         let (has_logs, was_elected) = (matches!(picture(scene), Some(Picture::Logs { .. })), self.opened.event > 0);
-        *is_new && has_logs && was_elected && scene.scenario == self.opened.scenario
+        *is_new && has_logs && was_elected
     }
 
     /// The advice stays in view for the first presses, and then gives way to a tip.
     fn reminder(&self) -> Html {
         let SandboxFrameProps { scene, clip, .. } = self.props;
-        let words = match self.presses.borrow().len() {
+        let words = match self.opened.presses.borrow().len() {
             _ if clip.is_some() || scene.load.is_some() => None,
             ..8 if self.can_lose_write() => Some(t!("sandbox-try-leader")),
             ..12 => Some(t!("sandbox-tip")),
@@ -225,7 +215,8 @@ impl Sandbox<'_> {
 
     fn moves(&self) -> Html {
         let SandboxFrameProps { session, scene, .. } = self.props;
-        let writes = self.presses.borrow().iter().filter(|it| it.sent_request && it.event < scene.clock.event).count();
+        let writes =
+            self.opened.presses.borrow().iter().filter(|it| it.sent_request && it.event < scene.clock.event).count();
         let button = |QuickMove { id, icon, words, labels }| {
             let press = (!labels.is_empty()).then(|| self.act(id == "request").reform(move |()| labels.clone()));
             // A disabled button would lose the focus.
@@ -266,7 +257,8 @@ impl Sandbox<'_> {
         let steps_first = (self.layout == Layout::Lecture || session.is_manual()) && !session.state.playing;
         let (main, side) = if steps_first { (step, play) } else { (play, step) };
         let first = clip.map_or(0, |clip| clip.from);
-        let earlier = self.presses.borrow().iter().rev().map(|press| press.event).find(|pressed| *pressed < event);
+        let earlier =
+            self.opened.presses.borrow().iter().rev().map(|press| press.event).find(|pressed| *pressed < event);
         let (going_back, before) = (session.clone(), earlier.unwrap_or(event.saturating_sub(1)));
         let back = (event > first).then(|| Callback::from(move |()| going_back.jump(Command::Seek { event: before })));
         let beside = |(action, icon, words, press): (&'static str, &'static str, String, Option<Callback<()>>)| {

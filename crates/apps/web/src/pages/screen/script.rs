@@ -365,10 +365,11 @@ impl<'a> Situation<'a> {
         if let (Some(incident), [Block::Paragraph(name), damage @ ..]) =
             (&self.step.frame.incident, &self.section.incident[..])
         {
-            // The name alone isn't worth a press, so it shares a paragraph with the story.
+            // The name alone isn't worth a press, so it starts the story's first sentence.
             let link = Inline::Link { href: incident.source.clone(), text: name.clone() };
-            let about = t!("screen-incident", replay = u32::from(incident.replay), date = incident.date.as_str());
-            let mut line = vec![Inline::Text(about + " "), link, Inline::Text(t!("screen-sentence", words = "") + " ")];
+            let year = incident.date.split('-').next().unwrap_or_default();
+            let about = t!("screen-incident", replay = u32::from(incident.replay), year = year);
+            let mut line = vec![link, Inline::Text(format!(" {about} "))];
             let rest = match damage {
                 [Block::Paragraph(first), rest @ ..] => {
                     line.extend_from_slice(first);
