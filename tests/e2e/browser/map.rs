@@ -122,7 +122,7 @@ fn an_incident_leads_to_its_lesson() {
         page.see_no(".more-incidents a");
         page.click(".more-incidents summary");
         page.see(".more-incidents a");
-        page.read(".incidents", "2018-10-21");
+        page.read(".incidents", "GitHub’s 43 seconds");
         page.click(".incidents a[href$='/split-brain/']");
         page.see(".screen[data-lesson=split-brain]");
     });

@@ -87,8 +87,10 @@ fn landing(page: &Page) {
 
 /// A puzzle with a message in the learner's hand.
 fn lesson(page: &Page) {
-    page.go("#/lesson/raft-election?step=spoil");
-    page.see(".letter[aria-pressed=true]");
+    page.go("#/lesson/raft-election?step=one-vote-each");
+    let go_on = "one('.letter.in-hand') != null && !one('[data-main=read]')
+        || void one('[data-playing=false] :is([data-main=read], [data-main=run])')?.click()";
+    page.until("a letter to be held", go_on, "");
 }
 
 /// A leader that's replicating a write.

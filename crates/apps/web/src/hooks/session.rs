@@ -141,7 +141,7 @@ impl Session {
             _ if scene.clock.next_us.is_none() => return self.skip_steps(1),
             _ => self.run(true),
         }
-        self.queue.stop_at_next_beat(true);
+        self.queue.stop_at_next_beat(true, None);
     }
 
     /// Opens a step, and plays its solution up to an event. The page only shows the result.
@@ -205,13 +205,14 @@ impl Session {
         self.queue.ask((Command::Seek { event: from }, Recipient::PageThen(Box::new(then))));
     }
 
-    /// Runs until there's a new letter or something new to read. If only heartbeats are left, it stops after a few.
-    pub fn step(&self) {
+    /// Runs until there's a new letter or something new to read. If only heartbeats are left, it stops after a few, and
+    /// never goes past `last_event`.
+    pub fn step(&self, last_event: Option<u32>) {
         match &self.state.scene {
             Some(scene) if !self.is_manual() && !is_real_time(scene) => {
                 self.run(true);
-                self.queue.stop_at_next_beat(true);
-                self.queue.stop_at(scene.clock.event + STEP_EVENTS_MAX);
+                let limit = (scene.clock.event + STEP_EVENTS_MAX).min(last_event.unwrap_or(u32::MAX));
+                self.queue.stop_at_next_beat(true, Some(limit));
             }
             _ => self.forward(),
         }
@@ -262,7 +263,7 @@ impl Session {
     /// Starts or pauses time, even in manual mode. The run pauses at the moment that the page shows, which can be
     /// between two events.
     fn run(&self, playing: bool) {
-        self.queue.stop_at_next_beat(false);
+        self.queue.stop_at_next_beat(false, None);
         if playing {
             self.frames.with_clock(|clock| clock.run(self.state.speed));
         } else {

@@ -44,6 +44,8 @@ pub struct Pacing {
     pub last_event: Option<u32>,
     /// Whether Play stops as soon as there's a new caption to read.
     pub one_beat: bool,
+    /// The event at which it then stops anyway.
+    pub beat_limit: Option<u32>,
     /// Whether the open step is a puzzle with notes. They say what's worth reading, so Play doesn't stop for captions.
     pub is_narrated: bool,
     /// Whether time should continue by itself, because the last scene shows an answer that's being tried.
@@ -97,7 +99,9 @@ impl Pacing {
         // Outside lessons, no puzzle holds a letter, so the reader needs a chance to drop it.
         let sends_letter =
             lesson.is_none() && self.event != scene.clock.event && scene.flights.iter().any(|it| is_new_letter(it));
-        let starts_beat = reading > 0.0 && !scene.caption.continues_beat || !new_notes.is_empty() || sends_letter;
+        let is_at_limit = self.beat_limit.is_some_and(|limit| scene.clock.event >= limit);
+        let has_news = reading > 0.0 && !scene.caption.continues_beat || !new_notes.is_empty();
+        let starts_beat = has_news || sends_letter || is_at_limit;
         if step != self.step || scene.clock.event < self.event {
             self.read.clear();
             self.notes.clear();
@@ -132,10 +136,6 @@ impl Pacing {
         let had_loss = std::mem::replace(&mut self.has_loss, lesson.is_none() && lost_request(scene).is_some());
         let loses = self.has_loss && !had_loss && story && self.last_event.is_none();
         if waits || loses || notes_stop || news_stops || completes_step || ends || self.one_beat && starts_beat {
-            // A step's limit doesn't apply to the next Play.
-            if self.one_beat && lesson.is_none() {
-                self.last_event = None;
-            }
             return Pace::Stop;
         }
         Pace::Rest { ms: if lesson.is_some() { reading.min(CHANGE_MS) } else { reading } }

@@ -68,8 +68,10 @@ impl CommandQueue {
         self.pacing.borrow_mut().last_event = Some(event);
     }
 
-    pub fn stop_at_next_beat(&self, on: bool) {
-        self.pacing.borrow_mut().one_beat = on;
+    /// Makes Play stop at the next news, or else at the event `limit`.
+    pub fn stop_at_next_beat(&self, on: bool, limit: Option<u32>) {
+        let mut pacing = self.pacing.borrow_mut();
+        (pacing.one_beat, pacing.beat_limit) = (on, limit);
     }
 
     pub fn set_narrated(&self, is_narrated: bool) {

@@ -1,9 +1,12 @@
 //! The sandbox: a cluster to experiment with, on the same screen as a lesson.
 
 mod bar;
+mod buttons;
 mod frame;
 mod moves;
+mod narrator;
 mod selected;
+mod view;
 mod warm_up;
 
 use std::rc::Rc;

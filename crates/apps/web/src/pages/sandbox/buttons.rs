@@ -1,0 +1,79 @@
+//! Draws the sandbox's buttons: the moves, and those that move time.
+
+use quorum_scene_core::Command;
+use yew::{Callback, Html, html};
+
+use super::{
+    moves::{self, QuickMove},
+    view::{Sandbox, SandboxFrameProps},
+};
+use crate::{
+    playback::Clip,
+    primitives::{draw_icon, on_single_click},
+    query::Layout,
+    t,
+};
+
+impl Sandbox<'_> {
+    pub fn moves(&self) -> Html {
+        let SandboxFrameProps { session, scene, .. } = self.props;
+        let writes =
+            self.opened.presses.borrow().iter().filter(|it| it.sent_request && it.event < scene.clock.event).count();
+        let button = |QuickMove { id, icon, words, labels }| {
+            let press = (!labels.is_empty()).then(|| self.act(id == "request").reform(move |()| labels.clone()));
+            // A disabled button would lose the focus.
+            html! {
+                <button key={id} data-move={id} aria-disabled={press.is_none().then_some("true")} onclick={press.map(on_single_click)}>
+                    { draw_icon(icon) }<b>{ words }</b>
+                </button>
+            }
+        };
+        moves::list(scene, session.state.selected.as_ref(), writes as u32).into_iter().map(button).collect()
+    }
+
+    /// *Back*, the main button, and the other way to go on. A lecturer's remote presses the main button, so there it steps.
+    pub fn time_buttons(&self) -> Html {
+        let SandboxFrameProps { session, scene, clip, .. } = self.props;
+        let (event, can_go_on, pausing) = (scene.clock.event, scene.clock.next_us.is_some(), session.clone());
+        let last_event = clip.map(|clip| clip.to);
+        let is_at_end = last_event.is_some_and(|last| event >= last);
+        let step = self.press(false, move |session, ()| session.step(last_event));
+        let step = ("step", "forward", t!("sandbox-step"), (can_go_on && !is_at_end).then_some(step));
+        let play = match *clip {
+            _ if session.state.playing => {
+                ("pause", "pause", t!("pause"), Some(Callback::from(move |()| pausing.play(false))))
+            }
+            Some(Clip { from, to }) => {
+                let (from, words) = if is_at_end { (from, t!("screen-replay")) } else { (event, t!("play")) };
+                (
+                    "play",
+                    "play",
+                    words,
+                    Some(self.press(false, move |session, ()| session.play_clip(Clip { from, to }))),
+                )
+            }
+            None if !can_go_on => ("play", "play", t!("screen-make-move"), None),
+            None => {
+                ("play", "play", t!("play"), (!session.is_manual()).then(|| self.press(false, |it, ()| it.play(true))))
+            }
+        };
+        let steps_first = (self.layout == Layout::Lecture || session.is_manual()) && !session.state.playing;
+        let (main, side) = if steps_first { (step, play) } else { (play, step) };
+        let first = clip.map_or(0, |clip| clip.from);
+        let earlier =
+            self.opened.presses.borrow().iter().rev().map(|press| press.event).find(|pressed| *pressed < event);
+        let (going_back, before) = (session.clone(), earlier.unwrap_or(event.saturating_sub(1)));
+        let back = (event > first).then(|| Callback::from(move |()| going_back.jump(Command::Seek { event: before })));
+        let beside = |(action, icon, words, press): (&'static str, &'static str, String, Option<Callback<()>>)| {
+            html! { <span><button data-action={action} aria-disabled={press.is_none().then_some("true")} onclick={press.map(|it| it.reform(|_| ()))}>{ draw_icon(icon) }{ words }</button></span> }
+        };
+        let (action, _, words, press) = main;
+        html! {
+            <>
+                { beside(("back", "undo", t!("screen-read-back"), back)) }
+                <button data-main={action} aria-disabled={press.is_none().then_some("true")} onclick={press.map(on_single_click)}>{ words }</button>
+                { beside(side) }
+            </>
+        }
+    }
+}
