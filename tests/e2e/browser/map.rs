@@ -66,7 +66,7 @@ fn a_track_narrows_the_map() {
 }
 
 /// The ends of each highlighted line, as the topics that are nearest to them.
-const OPEN_LINES: &str = "all('.stations path.open').map(line => [0, line.getTotalLength()].map(length => {
+const OPEN_LINES: &str = "all('.topics path.open').map(line => [0, line.getTotalLength()].map(length => {
     const { x, y } = line.getPointAtLength(length).matrixTransform(line.getScreenCTM());
     const distance = station => (box => Math.hypot(box.x + box.width / 2 - x, box.y + box.height / 2 - y))(station.getBoundingClientRect());
     return all('[data-station]').sort((a, b) => distance(a) - distance(b))[0].dataset.station;
@@ -88,7 +88,7 @@ fn choosing_a_topic_shows_its_lessons_and_its_lines_but_you_are_still_here() {
         assert!(lines.iter().all(|ends| ends.iter().filter(|end| *end == "replicated-log").count() == 1), "{lines:?}");
         assert!(lines.iter().any(|[from, _]| from == "remote-calls"), "it builds on remote calls: {lines:?}");
         assert!(lines.iter().any(|[from, _]| from == "replicated-log"), "other topics build on it: {lines:?}");
-        assert!(page.count(".stations > svg path:not(.open)") > 5);
+        assert!(page.count(".topics > svg path:not(.open)") > 5);
 
         mark_done(page, "redis-lock", Some(2));
         page.reload();

@@ -87,7 +87,7 @@ fn journey(course: &Course) -> Markup {
     let (units, map) = (&course.curriculum.units, UnitMap::new(&course.curriculum, &Vec::from_iter(&summaries)));
     html! {
         div.journey {
-            div.stations style={ "--columns:" (map.columns) ";--rows:" (map.rows) } {
+            div.topics style={ "--columns:" (map.columns) ";--rows:" (map.rows) } {
                 svg viewBox={ "0 0 " (100 * map.columns) " " (100 * map.rows) } preserveAspectRatio="none" aria-hidden="true" {
                     @for (to, station) in map.stations.iter().enumerate() {
                         @for from in &station.after { path d=(map.line(*from, to)) {} }

@@ -29,7 +29,7 @@ function checkTexts(note) {
     const lines = [...range.getClientRects()].filter(line => line.width > 1 && line.height > 1);
     if (!words || !lines.length || !element.checkVisibility({ visibilityProperty: true }) || isForScreenReaders(element)) continue;
     // These scroll.
-    if (element.closest(".has-code .narration, .workshop, .view-panel, .sandbox .figure, .narration:has(.actions, [data-search])")) continue;
+    if (element.closest(".has-code .narration, .workshop, .view-panel, .narration:has(.actions, [data-search])")) continue;
     if (parseFloat(getComputedStyle(element).fontSize) < 12) note(`“${words}” is too small`);
     const frames = [".thing", ".node-card", ".damage", ".hidden", ".letter", "button", ".narration", ".scene"].map(css => element.closest(css));
     // A badge can stick out of its card.

@@ -81,7 +81,7 @@ fn take_all(folder: &std::path::Path, kind: &str, screen: Screen) {
 }
 
 fn landing(page: &Page) {
-    page.see(".stations");
+    page.see(".topics");
     page.see(".live .letter.in-hand");
 }
 

@@ -67,7 +67,7 @@ pub fn LessonMap(props: &LessonMapProps) -> Html {
             </div>
             <p class="sr" role="status">{ t!("map-shown", n = plan.stops.iter().filter(|stop| map.is_in_track(stop)).count()) }</p>
             <div class="journey">
-                <div class="stations" role="group" aria-label={t!("map-units")} style={format!("--columns:{columns};--rows:{rows}")}>
+                <div class="topics" role="group" aria-label={t!("map-units")} style={format!("--columns:{columns};--rows:{rows}")}>
                     <svg viewBox={format!("0 0 {} {}", 100 * columns, 100 * rows)} preserveAspectRatio="none" aria-hidden="true">{ map.lines() }</svg>
                     <>{ for plan.map.stations.iter().enumerate().map(|(unit, station)| map.station(unit, station, &choose)) }</>
                 </div>

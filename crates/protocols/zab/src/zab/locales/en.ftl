@@ -308,7 +308,7 @@ zab-card-disk-accepted-epoch = { $variant ->
     [keeps-leftovers] { "" }
     [epoch-not-forced] { $accepted-epoch ->
         [0] { "" }
-       *[other] Promised epoch { $accepted-epoch }, not flushed
+       *[other] Unsaved promise { $accepted-epoch }
     }
    *[other] { $accepted-epoch ->
         [0] { "" }

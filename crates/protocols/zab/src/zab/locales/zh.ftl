@@ -278,7 +278,7 @@ zab-card-disk-accepted-epoch = { $variant ->
     [keeps-leftovers] { "" }
     [epoch-not-forced] { $accepted-epoch ->
         [0] { "" }
-       *[other] 已承诺纪元 { $accepted-epoch }（未刷盘）
+       *[other] 承诺 { $accepted-epoch } 未刷盘
     }
    *[other] { $accepted-epoch ->
         [0] { "" }
