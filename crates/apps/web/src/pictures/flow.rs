@@ -22,8 +22,10 @@ pub fn draw(cast: &Cast<'_>, Flow { users, served, sent, routers, stations, capa
     let moods: Vec<bool> = (0..served.len()).map(|at| at < happy).collect();
     let dots = |of_retries: bool| -> String {
         let own = sent.iter().filter(|(_, is_retry)| *is_retry == of_retries);
-        let places = own.map(|(at, _)| (100.0 * (now - f64::from(*at)) / CROSSING_MS, 8 + at.wrapping_mul(37) % 84));
-        places.filter(|(x, _)| *x <= 100.0).map(|(x, y)| format!("M{x:.1} {y}h0")).collect()
+        // In tenths, because whole numbers are much faster to write.
+        let tenths = |at: u32| (1_000.0 * (now - f64::from(at)) / CROSSING_MS) as u32;
+        let places = own.map(|(at, _)| (tenths(*at), 8 + at.wrapping_mul(37) % 84));
+        places.filter(|(x, _)| *x <= 1_000).map(|(x, y)| format!("M{}.{} {y}h0", x / 10, x % 10)).collect()
     };
     let is_blocked = matches!(routers[..], [(router, _)] if cast.is_cut(*users, router));
     let flow = html! {

@@ -20,9 +20,9 @@ use yew::{Callback, Html, MouseEvent, Properties, component, html, use_context, 
 
 use self::{actor::Cast, wires::Wires};
 use crate::{
-    controls::picture_of,
-    playback::Frames,
-    primitives::Styled,
+    controls::{is_real_time, picture_of},
+    playback::{Frames, Turn},
+    primitives::{Deferred, Styled},
     selection::{Selection, selection_of},
     stage::{Painters, set, use_painters},
 };
@@ -41,7 +41,11 @@ pub struct PictureStageProps {
 #[component]
 pub fn PictureStage(props: &PictureStageProps) -> Html {
     crate::hooks::use_translation();
-    html! { <div class="canvas"><Styled file="pictures.css"><StyledPicture ..props.clone() /></Styled></div> }
+    // In real time, every frame has a new scene. Reading it and drawing its picture then take turns.
+    let turn = is_real_time(&props.scene).then_some(Turn::Next);
+    let props = props.clone();
+    let draw = Callback::from(move |()| html! { <StyledPicture ..props.clone() /> });
+    html! { <div class="canvas"><Styled file="pictures.css"><Deferred {turn} {draw} /></Styled></div> }
 }
 
 #[component]

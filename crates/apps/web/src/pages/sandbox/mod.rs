@@ -18,7 +18,7 @@ use self::{bar::SandboxBar, frame::SandboxFrame, warm_up::use_warm_up};
 use super::{
     panels::{dialog, fallback_link},
     review::{draw_code, use_review},
-    screen::{Drawer, ScreenRoot, open_tab, use_cards},
+    screen::{Drawer, ScreenRoot, bar_between_scenes, open_tab, use_cards},
 };
 use crate::{
     components::{replaced_toast, toast},
@@ -113,7 +113,7 @@ fn Sandbox(SandboxProps { protocol, run, code, on_layout }: &SandboxProps) -> Ht
     html! {
         <Styled file="sandbox.css">
             <ScreenRoot session={session.clone()} class="sandbox">
-                <SandboxBar session={session.clone()} on_dialog={on_dialog.clone()} on_layout={on_layout.clone()} />
+                { bar_between_scenes(&session, html! { <SandboxBar session={session.clone()} on_dialog={on_dialog.clone()} on_layout={on_layout.clone()} /> }) }
                 <main class="below-bar">
                     <>{ content }</>
                     if let Some((scene, tab)) = scene.clone().zip(tab) { <Drawer session={session.clone()} {scene} {tab} {setup} /> }

@@ -4,9 +4,10 @@ use yew::{Callback, ContextProvider, Html, Properties, classes, component, html}
 
 use crate::{
     components::{language_chooser, search_field, theme_button},
+    controls::is_real_time,
     hooks::{Session, focus, use_theme, use_translation},
-    playback::Frames,
-    primitives::draw_icon,
+    playback::{Frames, Turn},
+    primitives::{Deferred, draw_icon},
     query::use_query,
     route::Route,
     t,
@@ -39,6 +40,12 @@ pub fn ScreenRoot(ScreenRootProps { session, class, has_ended, children }: &Scre
             </div>
         </ContextProvider<Frames>>
     }
+}
+
+/// Draws the bar. In real time, it waits for a frame that has nothing else to draw.
+pub fn bar_between_scenes(session: &Session, bar: Html) -> Html {
+    let turn = session.scene().is_some_and(|scene| is_real_time(&scene)).then_some(Turn::Idle);
+    html! { <Deferred {turn} draw={Callback::from(move |()| bar.clone())} /> }
 }
 
 pub fn home_link() -> Html {

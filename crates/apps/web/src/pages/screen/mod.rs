@@ -29,7 +29,7 @@ use yew::{
 
 pub use self::{
     aiming::draw_way,
-    chrome::{ScreenMenu, ScreenRoot, details_button, home_link, menu_item},
+    chrome::{ScreenMenu, ScreenRoot, bar_between_scenes, details_button, home_link, menu_item},
     drawer::{Drawer, open_tab},
     moves::{Way, on_message, on_node},
     script::sentences,
@@ -155,12 +155,15 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
         }
     };
     let dispatch = session.state.dispatcher();
+    let header = html! {
+        <LessonHeader session={session.clone()} files={files.clone()} has_ended={*ended} is_assigned={props.is_assigned} banner={props.banner.clone()}
+            notices={props.notices.clone()} go_to={go_to.clone()} on_dialog={on_dialog.clone()} on_forget={props.on_forget.clone()} />
+    };
     // The editor has a main part of its own.
     let main = if layout == Layout::Preview { "div" } else { "main" };
     html! {
         <ScreenRoot session={session.clone()} has_ended={*ended}>
-            <LessonHeader session={session.clone()} files={files.clone()} has_ended={*ended} is_assigned={props.is_assigned} banner={props.banner.clone()}
-                notices={props.notices.clone()} go_to={go_to.clone()} on_dialog={on_dialog.clone()} on_forget={props.on_forget.clone()} />
+            { bar_between_scenes(session, header) }
             <@{main} class="below-bar">
                 <>{ content }</>
                 if let Some((scene, tab)) = scene.clone().zip(tab) {
