@@ -11,7 +11,7 @@ const { default: lighthouse } = await import(pathToFileURL(entry));
 const puppeteer = createRequire(entry)("puppeteer-core");
 
 const RUNS = 5, TRACE_SECONDS = 8;
-const TYPES = { ".html": "text/html", ".js": "text/javascript", ".wasm": "application/wasm", ".svg": "image/svg+xml" };
+const TYPES = { ".html": "text/html", ".css": "text/css", ".js": "text/javascript", ".wasm": "application/wasm", ".svg": "image/svg+xml" };
 let sent = [];
 const server = createServer((request, response) => {
   const file = join(dist, new URL(request.url, "http://host").pathname.replace(/\/$/, "/index.html"));
@@ -104,7 +104,9 @@ async function onSlowPhone(page, measure) {
 
 const playFirstVisit = (page, path) => onSlowPhone(page, async () => {
   await page.goto(site + path, { waitUntil: "domcontentloaded" });
-  return [await page.evaluate(lesson => window.untilMoving(lesson), path), await neededKilobytes(page)];
+  const [ms, kilobytes] = [await page.evaluate(lesson => window.untilMoving(lesson), path), await neededKilobytes(page)];
+  // The first screen is in the page before anything is painted, and a test checks that it's complete.
+  return [ms, kilobytes, await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0].startTime)];
 });
 
 // Stays in the first lesson until its downloads have ended, and then follows a link to the next one.
@@ -122,12 +124,14 @@ const playNextLesson = page => onSlowPhone(page, async () => {
   return [ms];
 });
 
-async function timeToPlay(title, play, [targetMs, targetKilobytes]) {
+async function timeToPlay(title, play, [targetMs, targetKilobytes], languages = undefined) {
   const runs = [];
-  while (runs.length < RUNS) runs.push(await inBrowser(play));
+  while (runs.length < RUNS) runs.push(await inBrowser(play, languages));
   console.log(`\n${title}, with the same network and CPU, median of ${RUNS}`);
   row("time until a message moves, ms", quantile(runs.map(([ms]) => ms), 0.5), targetMs);
-  if (targetKilobytes) row("downloaded for that, KB", quantile(runs.map(([, kilobytes]) => kilobytes), 0.5), targetKilobytes);
+  if (!targetKilobytes) return;
+  row("downloaded for that, KB", quantile(runs.map(([, kilobytes]) => kilobytes), 0.5), targetKilobytes);
+  row("time until the first screen, ms", quantile(runs.map(([, , ms]) => ms), 0.5), 1200);
 }
 
 // The first lesson of each family. A lesson's page names its engine.
@@ -165,7 +169,7 @@ async function openTab(page, tab) {
 
 const setSpeed = (page, speed) => page.select("[data-action=speed]", speed);
 
-// Plays a protocol in the sandbox for two seconds in real time. Then records a trace at this speed, of the cluster or of
+// Plays a protocol in the sandbox for two seconds in real time. Then records a trace at this speed, of the stage or of
 // a view in the drawer.
 async function frames(page, { protocol = "raft", ...fields }, view, speed) {
   await page.setViewport({ width: 1440, height: 900 });
@@ -186,10 +190,7 @@ async function frames(page, { protocol = "raft", ...fields }, view, speed) {
   await openTab(page, "timeline");
   await setSpeed(page, speed);
   await page.waitForSelector(".drawer [data-open-view]");
-  if (view === "cluster") {
-    await page.click("[data-action=close-drawer]");
-    await page.$eval(".subjects [data-view=cluster]", button => button.click());
-  } else await page.click(`.drawer [data-view=${view}]`);
+  await page.click(view === "stage" ? "[data-action=close-drawer]" : `.drawer [data-view=${view}]`);
   return { messages, ...await trace(page) };
 }
 
@@ -250,9 +251,11 @@ const smoothness = (fields, view, speed) =>
 
 await load("");
 await load(firstLesson);
+await load(otherLesson);
 await downloads();
 await timeToPlay("The first lesson", page => playFirstVisit(page, firstLesson), [3000, 500]);
 await timeToPlay("Another family's lesson", page => playFirstVisit(page, otherLesson), [4500, 800]);
+await timeToPlay("The same in Chinese", page => playFirstVisit(page, otherLesson), [4500, 800], "zh-CN,zh");
 await timeToPlay("The next lesson, after the click", playNextLesson, [500]);
 console.log("\nScript time per frame in ms, median of 3");
 tableRow("", COLUMNS.map(([name]) => name));
@@ -260,14 +263,14 @@ tableRow("target", COLUMNS.map(([, target]) => target));
 for (const [lesson, step] of [["raft-election", "an-election"], ["retry-storm", "rush-hour"]]) {
   await medianRow(`the lesson ${lesson}`, page => lessonFrames(page, lesson, step));
 }
-await smoothness({ servers: 5 }, "cluster", "1×");
-for (const view of ["cluster", "space-time", "roles"]) {
+await smoothness({ servers: 5 }, "stage", "1×");
+for (const view of ["stage", "space-time", "roles"]) {
   // With this latency, no election ever ends.
   for (const speed of ["1×", "4×", "Real time", "4× real time"]) await smoothness({ servers: 9, latency: 380 }, view, speed);
 }
 // A retry storm: each user times out and tries three times.
 const storm = { protocol: "load-balancer", load: 100, queue: 100, retries: 2, budget: false };
-for (const view of ["cluster", "picture"]) await smoothness(storm, view, "Real time");
+for (const view of ["stage", "picture"]) await smoothness(storm, view, "Real time");
 // Logs, clocks and shelves. In the protocols with votes, nothing happens without a request.
 for (const protocol of ["raft", "spanner", "orchestrator"]) await smoothness({ protocol }, "picture", "1×");
 server.close();

@@ -15,10 +15,15 @@ const store = urls => new Promise(done => {
   registration.active.postMessage(urls, [port2]);
 });
 
+// An author has to be able to open those offline.
+function hasDrafts() {
+  try { return Object.keys(localStorage).some(key => key.startsWith("quorum.draft.")); } catch { return false; }
+}
+
 // On a first visit, some files were loaded before there was a service worker.
 async function storeLoaded() {
   const loaded = performance.getEntriesByType("resource").map(entry => entry.name.replace(/\?release=.*/, ""));
-  const { complete, release } = await store(loaded.concat(site.guide ?? [], site.needed ?? []));
+  const { complete, release } = await store(loaded.concat(site.guide ?? [], site.needed ?? [], hasDrafts() ? `${site.programs}quorum-tools` : []));
   if (complete || !["downloading", "failed"].includes(site.offline.state)) report({ state: complete ? "complete" : "partial" });
   report({ outdated: await isOutdated(release) });
 }

@@ -45,13 +45,13 @@ async function store(isWanted) {
   }));
 }
 
-// Stores everything except translations, the guides, the workshop and the workers' programs. Those are only stored if
-// an older version had them.
+// Stores everything except translations, the guides, the workshop, the instructors' tools and the workers' programs.
+// Those are only stored if an older version had them.
 self.addEventListener("install", event => event.waitUntil((async () => {
   const before = (await Promise.all((await olderCaches()).map(storedIn))).flat().map(path => path.replace(PROGRAMS, programs));
   const isNew = !await caches.has(cacheName);
   try {
-    const isOptional = path => PROGRAMS.test(path) ? /engine-|workshop/.test(path) : languageOf(path) || isGuide(path);
+    const isOptional = path => PROGRAMS.test(path) ? /engine-|workshop|quorum-tools/.test(path) : languageOf(path) || isGuide(path);
     await store(path => !isOptional(path) || before.includes(coreOf(path)));
   } catch (why) {
     if (isNew) await caches.delete(cacheName);

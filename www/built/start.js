@@ -15,11 +15,6 @@
   const wanted = navigator.languages.flatMap(tag => [tag, tag.split("-")[0]]);
   try { wanted.unshift(localStorage.getItem("quorum.language")); } catch {}
   const language = wanted.find(code => code === "en" || page.languages.includes(code)) ?? "en";
-  if (language !== "en") {
-    const file = `locales/${language}.ftl`, download = site.fetch(file);
-    site.started.set(file, download);
-    download.then(response => response.clone().text()).then(quorumTranslate, () => site.started.delete(file));
-  }
 
   // The text is wrong for another route, another language or layout, or a lesson that continues at a later step.
   const isElsewhere = () => /^#\/./.test(location.hash) || (location.hash === "#/" && page.path !== "");
@@ -29,12 +24,24 @@
       return Object.keys(localStorage).filter(isOwn).some(key => JSON.parse(localStorage[key])?.done.length > 0);
     } catch { return false; }
   };
-  if (isElsewhere() || language !== "en" || isStarted() || /[?&](step|lecture|embed|handout|answer-key)\b/.test(location.search)) text.remove();
+  // The same pages as in `crates/apps/web/src/pages/tool.rs`.
+  site.opensTool = /#\/(edit|grade|history)\b|[?&](handout|answer-key)\b/.test(location.href);
+  const startsAsBuilt = !isElsewhere() && !isStarted() && !site.opensTool && !/[?&](step|edition|lecture|embed)\b/.test(location.search);
+  const leaveFirstScreen = startsAsBuilt ? showFirstScreen(text, language) : undefined;
+  if (!startsAsBuilt || language !== "en" && !leaveFirstScreen) text.remove();
   addEventListener("hashchange", () => { if (isElsewhere()) text.remove(); });
 
   // The build has recorded which code this page starts with, so it doesn't have to wait for the rest. With a service
   // worker, there's usually nothing to wait for.
-  site.entry = text.isConnected && !navigator.serviceWorker?.controller ? page.entry : "";
+  site.entry = startsAsBuilt && !navigator.serviceWorker?.controller ? page.entry : "";
+
+  if (language !== "en") {
+    // A short translation is enough at first. The program notices that, and asks for the whole one later.
+    const file = `locales/${language}.ftl`;
+    const download = site.fetch(site.entry ? `locales/first/${page.engine}.${language}.txt` : file);
+    site.started.set(file, download);
+    download.then(response => response.clone().text()).then(quorumTranslate, () => site.started.delete(file));
+  }
 
   // Downloads wait for the first paint, so that they can't delay it. A tab in the background is never painted.
   site.painted = new Promise(done => {
@@ -53,9 +60,11 @@
       worker.onmessage = worker.onerror = event => { event.preventDefault(); worker.missed = event; };
       site.started.set(script, worker);
       // The engine's last part arrives after the page's program, which can start in the meantime.
-      if (site.entry) almostLoaded.then(() => worker.missed || worker.postMessage("download"));
+      if (["home", "lesson"].includes(site.entry)) almostLoaded.then(() => worker.missed || worker.postMessage("download"));
     }
-    for (const file of ["locales/languages.json", ...page.files]) {
+    // A lesson's English text is the fallback for its translation.
+    const files = page.files.flatMap(file => [file.replace(/\/en\.(md|json)$/, `/${language}.$1`), file.replace("/en.json", `/${language}.json`)]);
+    for (const file of new Set(["locales/languages.json", ...files])) {
       const download = site.fetch(file, { priority: "low" });
       download.catch(() => site.started.delete(file));
       site.started.set(file, download);
@@ -68,6 +77,7 @@
       if (!app.firstElementChild || app.querySelector("[data-loading]")) return;
       observer.disconnect();
       const early = text.querySelector("[data-site-search]:focus"), field = app.querySelector(".search-place input");
+      leaveFirstScreen?.(app);
       text.remove();
       // A question that was typed meanwhile moves to the live field.
       if (early && field) Object.assign(field, { value: early.value }).focus();

@@ -9,10 +9,6 @@ import { sentence, summary, testList } from "./workshop-results.js";
 
 const FILE_BYTES_MAX = 64 * 1024;
 
-await new Promise((onload, onerror) => {
-  document.head.append(element("link", { rel: "stylesheet", href: new URL("workshop.css", import.meta.url), onload, onerror }));
-});
-
 // A lesson's step, its files, and the learner's code in the browser's storage.
 class Step {
   /** @type {string | undefined} In a repair task: the server with its bug, once it has loaded. */

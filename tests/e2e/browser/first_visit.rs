@@ -1,21 +1,22 @@
-//! The page and the first engine come in parts (`crates/tools/split`), and a first visit only waits for the parts that it needs.
+//! The page and the engines come in parts (`crates/tools/split`), and a first visit only waits for the parts that it needs.
 
 use std::time::Duration;
 
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::Value;
 
-use crate::walk::screen::read_on;
+use crate::{downloads::lesson_of_each_engine, walk::screen::read_on};
 
 const LESSON_PAGE: &str = "lessons/what-can-go-wrong/";
 /// None of these was recorded. Like most real browsers, they have several languages.
-const SCREENS: [Screen; 2] = [
+const SCREENS: [Screen; 3] = [
     Screen { width: 412, height: 823, language: "en-GB,en", ..PHONE.dark() },
     Screen { width: 1366, height: 768, language: "fr-FR,fr,es,en-US,en", ..LAPTOP },
+    Screen { width: 360, height: 700, language: "zh-TW,zh-CN,en", ..PHONE },
 ];
 
 /// Makes these parts of both programs missing.
-fn lose_parts(page: &Page, parts: [&str; 2]) {
+fn lose_parts(page: &Page, parts: &[&str]) {
     parts.iter().for_each(|part| page.host_gives(&format!("_{part}.wasm"), "not a program"));
 }
 
@@ -31,7 +32,7 @@ pub fn make_a_move(page: &Page) {
 fn the_first_puzzle_plays_on_the_start_page_without_the_other_parts() {
     for screen in SCREENS {
         visit("first-visit-start", screen, |page| {
-            lose_parts(page, ["lesson", "rest"]);
+            lose_parts(page, &["lesson", "rest"]);
             page.hurry();
             make_a_move(page);
             page.see_no("#broken");
@@ -49,7 +50,7 @@ fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
     })()";
     for screen in SCREENS {
         visit("first-visit-lesson", screen, |page| {
-            lose_parts(page, ["home", "rest"]);
+            lose_parts(page, &["home", "lesson", "rest"]);
             page.go(LESSON_PAGE);
             page.see("[data-node=n1]");
             page.run("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
@@ -60,6 +61,40 @@ fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
             page.see_no("#broken");
         });
     }
+}
+
+#[test]
+#[ignore = "needs the optimized site"]
+fn a_lesson_of_each_family_has_its_first_screen_and_plays_without_the_other_parts() {
+    const PRESS: &str = "one('[data-playing=true]')
+        || void (one('.answer-list:not(:has(:checked)) input') ?? one('[data-main]'))?.click()";
+    let lessons = lesson_of_each_engine().into_iter().filter(|(engine, _)| engine != "node").map(|(_, lesson)| lesson);
+    // This one has the family's other protocol.
+    for (lesson, screen) in lessons.chain(["raft-election".to_owned()]).zip(SCREENS.into_iter().cycle()) {
+        visit(&format!("first-visit-{lesson}"), screen, |page| {
+            lose_parts(page, &["home", "rest"]);
+            page.go_without_program(&format!("lessons/{lesson}/"));
+            page.see(".first-screen [data-main]");
+            let aim = page.text(".first-screen .aim");
+            page.let_program_arrive();
+            page.read(".aim", &aim);
+            page.until("time to run", PRESS, Value::Null);
+            page.see_no("#broken");
+        });
+    }
+}
+
+#[test]
+#[ignore = "needs the optimized site"]
+fn the_whole_translation_replaces_the_short_one() {
+    visit("first-visit-chinese", LAPTOP.still().chinese(), |page| {
+        page.host_delays("/zh.ftl", Duration::from_secs(2));
+        page.go(LESSON_PAGE);
+        page.click("[data-action=lesson-menu]");
+        page.click("[data-action=teach]");
+        page.until("the dialog to be in Chinese", "/[一-龥]{6}/.test(one('dialog[open] p').textContent)", Value::Null);
+        assert!(page.requested().iter().any(|path| path.ends_with("first/raft.zh.txt")));
+    });
 }
 
 #[test]

@@ -9,6 +9,11 @@ const RESULTS: &str = "one('.workshop .results')?.textContent";
 fn walk(browser: &mut OtherBrowser) {
     let site = Site::serve();
     let at = |path: &str| format!("{}{path}", site.address());
+    // This comes first, because only a visit without a service worker starts on parts.
+    browser.go(&at("lessons/paxos-one-value/"));
+    browser.until("!one('#static') && (one('[data-playing=true]') || void one('[data-main]')?.click())");
+    browser.picture("first-visit");
+
     browser.go(&at(""));
     browser.until("!one('#static') && one('#app .live .node-card') && !('old' in document.documentElement.dataset)");
     browser.picture("start");
@@ -41,6 +46,14 @@ fn walk(browser: &mut OtherBrowser) {
 
     browser
         .until("navigator.serviceWorker.controller && await caches.match(quorumSite.programs + 'engine-raft_bg.wasm')");
+
+    // The tools take over from the player.
+    browser.until("location.hash = '#/edit'");
+    browser.until("one('#app [data-action=copy-lesson]')");
+
+    browser.go(&at("chapters/paxos/#figure-run"));
+    browser.until("one('[data-live]')");
+    browser.picture("figure");
 
     // A lecture is zoomed. Cards have to be on the screen, where the pointer can reach them.
     for path in ["#/lesson/raft-election?lecture", "#/lesson/what-can-go-wrong"] {

@@ -3,7 +3,7 @@
 use quorum_e2e::{LAPTOP, PHONE, visit};
 use serde_json::Value;
 
-const POSITIONS: &str = "all(arg).map(element => {
+const POSITIONS: &str = "all(arg).filter(visible).map(element => {
     const { x, y, height } = element.getBoundingClientRect();
     return [element.textContent, ...[x, y, height].map(Math.round)];
 })";

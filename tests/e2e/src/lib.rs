@@ -10,6 +10,7 @@
 mod axe;
 mod devtools;
 mod driver;
+mod first_screen;
 mod input;
 mod lab;
 mod other_browsers;
@@ -22,10 +23,10 @@ mod stopwatch;
 
 pub use lab::{Branch, Clock, Leader};
 pub use other_browsers::OtherBrowser;
-pub use page::{Page, visit};
+pub use page::{Page, explore, visit};
 pub use palette::palette;
 pub use pool::{BrowserLease, keep_browsers};
-pub use site::{Site, site_file, site_has};
+pub use site::{Site, compressed_size, site_file, site_has};
 
 /// The screen and browser settings that a test emulates.
 #[derive(Clone, Copy, Debug)]

@@ -51,6 +51,15 @@ pub struct Page {
 /// Runs a test on the site, beginning at the start page. Then checks that the console is clean and that every requested
 /// file exists. If the test fails, a screenshot is saved under `name`.
 pub fn visit(name: &str, screen: Screen, test: impl FnOnce(&Page)) {
+    explore(name, screen, |page| {
+        test(page);
+        page.set_patience(QUIET_MAX);
+        page.must_be_clean();
+    });
+}
+
+/// Like [`visit`], without the checks at the end.
+pub fn explore(name: &str, screen: Screen, look: impl FnOnce(&Page)) {
     let site = Site::serve();
     let page = Page {
         name: name.to_owned(),
@@ -71,9 +80,7 @@ pub fn visit(name: &str, screen: Screen, test: impl FnOnce(&Page)) {
     page.prepare_tab();
     // Most tests change what the host answers, and a service worker would hide that.
     page.host_gives("/offline.js", "");
-    test(&page);
-    page.set_patience(QUIET_MAX);
-    page.must_be_clean();
+    look(&page);
 }
 
 impl Page {
@@ -159,6 +166,25 @@ impl Page {
     /// Goes to an address relative to the site, such as `#/sandbox`.
     pub fn go(&self, path: &str) {
         self.go_to(&format!("{}{path}", self.site.address()));
+    }
+
+    /// Like [`Page::go`], but the page's program doesn't arrive until [`Page::let_program_arrive`].
+    pub fn go_without_program(&self, path: &str) {
+        const HOLD_BACK: &str = "(() => {
+            const arrival = window.arrival = Promise.withResolvers(), download = fetch;
+            window.fetch = (url, ...args) =>
+                String(url).endsWith('.wasm') ? arrival.promise.then(() => download(url, ...args)) : download(url, ...args);
+        })()";
+        let script = self.driver.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": HOLD_BACK }));
+        self.driver.go(&format!("{}{path}", self.site.address())).unwrap_or_else(|error| panic!("{path}: {error}"));
+        self.is_open.set(true);
+        self.driver.devtools("Page.removeScriptToEvaluateOnNewDocument", script);
+    }
+
+    /// Waits until the live page has taken over.
+    pub fn let_program_arrive(&self) {
+        self.value("arrival.resolve()", Value::Null);
+        self.wait_for_live_page();
     }
 
     /// Goes to a copy of the site that the test serves itself.

@@ -67,6 +67,14 @@ pub fn site_has(path: &str) -> bool {
     folder().0.join(path).is_file()
 }
 
+/// The size of what a host that compresses sends for a requested path, in bytes.
+pub fn compressed_size(path: &str) -> u64 {
+    let (folder, base) = folder();
+    let file = path.trim_start_matches(&base).to_owned() + if path.ends_with('/') { "index.html" } else { "" };
+    let found = fs::metadata(folder.join(format!("{file}.gz"))).or_else(|_| fs::metadata(folder.join(&file)));
+    found.unwrap_or_else(|why| panic!("{file}: {why}")).len()
+}
+
 /// Adds the files in and below a folder of the site. Only the names of programs and compressed copies matter.
 fn read_folder(site: &Path, folder: &str, files: &mut BTreeMap<String, Vec<u8>>) {
     for entry in fs::read_dir(site.join(folder)).expect("the site can be read").flatten() {

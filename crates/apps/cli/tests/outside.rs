@@ -385,6 +385,20 @@ fn a_class_site_has_no_solution_left() {
 }
 
 #[test]
+fn a_replaced_lesson_does_not_start_with_the_first_screen_of_the_original() {
+    const PAGE: &str = "<body>\n<template data-first-screen=\"all\">cards</template>\n<div>text</div>";
+    let folder = Folder::new();
+    small_site(&folder);
+    folder.write("built/lessons/my-lesson/lesson.json", "{}");
+    for lesson in ["my-lesson", "lab-lock"] {
+        folder.write(&format!("built/lessons/{lesson}/index.html"), PAGE);
+    }
+    folder.run("site out --site built --lessons my-lesson", 0);
+    assert_eq!(folder.read("out/lessons/my-lesson/index.html"), "<body>\n\n<div>text</div>");
+    assert_eq!(folder.read("out/lessons/lab-lock/index.html"), PAGE);
+}
+
+#[test]
 fn a_reload_shows_a_changed_lesson() {
     let folder = Folder::new();
     small_site(&folder);

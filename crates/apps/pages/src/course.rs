@@ -47,10 +47,7 @@ impl Course {
 
     /// The path and the content of each file with summaries: one for English, and one for each translation of the site.
     pub fn summaries(&self) -> Result<BTreeMap<String, String>> {
-        let mut languages = vec![ENGLISH.to_owned()];
-        for entry in std::fs::read_dir(TRANSLATIONS).with_context(|| format!("cannot read {TRANSLATIONS}"))? {
-            languages.extend(entry?.file_name().to_string_lossy().strip_suffix(".ftl").map(str::to_owned));
-        }
+        let languages = [vec![ENGLISH.to_owned()], translations()?].concat();
         let file = |language: &String| {
             let summaries: Vec<Summary> = self.lessons.iter().filter_map(|text| text.summary(language)).collect();
             Ok((summaries_file(language), serde_json::to_string(&summaries)?))
@@ -87,6 +84,15 @@ impl LessonText {
         let text = (!self.lesson.text.contains_key(ENGLISH)).then_some("en.md");
         ["lesson.json"].into_iter().chain(text).map(|file| self.path() + file).collect()
     }
+}
+
+/// The codes of the site's languages other than English.
+pub fn translations() -> Result<Vec<String>> {
+    let mut languages = Vec::new();
+    for entry in std::fs::read_dir(TRANSLATIONS).with_context(|| format!("cannot read {TRANSLATIONS}"))? {
+        languages.extend(entry?.file_name().to_string_lossy().strip_suffix(".ftl").map(str::to_owned));
+    }
+    Ok(languages)
 }
 
 pub fn read(file: &str) -> Result<String> {

@@ -8,6 +8,7 @@ use quorum_scene_core::{Text, i18n::known};
 use crate::{
     course::{Course, LessonText},
     page::{Page, head, header_with},
+    short_translations,
 };
 
 pub fn page(course: &Course) -> anyhow::Result<Page> {
@@ -40,10 +41,11 @@ pub fn page(course: &Course) -> anyhow::Result<Page> {
         student_copy: None,
         is_plain: false,
         engine: first.and_then(|first| family_of(&first.lesson.scenario.protocol)),
+        is_personal: false,
         earlier_copies: Default::default(),
         student_texts: Default::default(),
         files: course.files().into_iter().chain(first.into_iter().flat_map(LessonText::files)).collect(),
-        generated: course.summaries()?,
+        generated: course.summaries()?.into_iter().chain(short_translations::files()?).collect(),
     })
 }
 

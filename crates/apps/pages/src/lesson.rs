@@ -108,6 +108,7 @@ pub fn page(text: &LessonText) -> Page {
             .chain([lesson.id.clone()])
             .flat_map(texts_for_students)
             .collect(),
+        is_personal: lesson.has_student_seeds(),
         engine: family_of(&lesson.scenario.protocol),
         files: text.files(),
         ..Page::default()

@@ -19,6 +19,7 @@ mod home;
 mod lesson;
 mod page;
 mod prose;
+mod short_translations;
 
 fn main() -> anyhow::Result<()> {
     // The files can be newer than this program, and it has no protocol's text of its own.

@@ -22,6 +22,8 @@ pub struct Page {
     pub student_texts: BTreeMap<String, String>,
     /// Whether it's only text, so that no live page takes over.
     pub is_plain: bool,
+    /// Whether its lesson is different for each student.
+    pub is_personal: bool,
     /// The family whose engine the live page will need.
     pub engine: Option<&'static str>,
     /// The files that the live page will need.

@@ -7,10 +7,7 @@ use yew::{Callback, ContextProvider, Html, component, html, use_callback};
 use crate::{
     components::{drop_veil, success_toast, toast, toast_with},
     hooks::{CurrentLanguage, Files, LanguageAction, OpenFiles, Outcome, choose, use_files, use_languages},
-    pages::{
-        EditorPage, GlossaryPage, GradesPage, HistoryPage, HomePage, LessonPage, MissingPage, PackedPage, SandboxPage,
-        SharedPage,
-    },
+    pages::{GlossaryPage, HomePage, LessonPage, MissingPage, PackedPage, SandboxPage, SharedPage, Tool},
     query::Query,
     route::{Route, use_route},
     t,
@@ -60,10 +57,10 @@ fn page(route: &Route, query: &Query, files: &Files) -> Html {
         }
         Route::Packed { lesson, run } => html! { <PackedPage {key} lesson={lesson.clone()} run={run.clone()} /> },
         Route::Grades(_) => {
-            html! { <GradesPage opened={(**opened).clone()} on_clear={files.clear_hand_ins.clone()} /> }
+            Tool::Grades { opened: (**opened).clone(), on_clear: files.clear_hand_ins.clone() }.draw("grades")
         }
-        Route::Editor(id) => html! { <EditorPage {key} id={id.clone()} /> },
-        Route::History => html! { <HistoryPage {key} file={opened.history.clone()} /> },
+        Route::Editor(id) => Tool::Editor(id.clone()).draw(&key),
+        Route::History => Tool::History(opened.history.clone()).draw(&key),
         Route::Missing => html! { <MissingPage /> },
     }
 }

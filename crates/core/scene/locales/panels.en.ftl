@@ -125,21 +125,6 @@ picture-clock-slow = { $ms } ms slow
 picture-clock-misses = The true time is outside this interval.
 picture-really = Real order
 picture-stamped = Timestamps
-picture-served = { $n } of the last { $of } were served
-picture-new = { $n } new per second
-picture-retries = { $n } retries per second
-picture-wasted = { $n } already timed out
-picture-work = work for { $servers }
-picture-ready = { $n } ready
-picture-booting = { $n } booting
-picture-excess = too much
-picture-ms = { $ms } ms
-picture-deadline = gives up at { $ms } ms
-picture-span = A call from { $start } to { $end } ms, with { $queued } ms in the queue: { $state }.
-picture-span-open = no answer yet
-picture-span-done = answered
-picture-span-failed = failed
-picture-span-wasted = its caller had left
 view-earlier = Anything that started before { TIME($us) } isn’t shown.
 diagram-messages = Messages
 diagram-messages-words = Hide the messages that you don’t need. Events that only involve hidden messages disappear too.
@@ -181,29 +166,9 @@ point-description = { $label }, at { TIME($us) }
 down-description = Down from { TIME($from) } to { TIME($to) }
 down-description-open = Down since { TIME($from) }
 consistency-title = Does a weaker model allow these replies?
-board-node = node
 board-down = down
-ring-walk = The ring: use the arrow keys to move around it
-ring-walk-none = Nothing selected
-ring-hint = Each node has its own track: the arcs are the ranges it owns, and the dots are the keys it stores. Point at an arc or a dot to see the details. The arrow keys work too.
 ring-no-places = This scheme doesn’t place nodes on the ring, so there are no ranges to show.
-ring-arc-description = { $owner } owns the range after { $from }, up to and including { $to }: { $share } of the ring.
-ring-arc-moves = This range is being handed over to { $to }.
-ring-key-description = { $key } is at position { $at }. It’s stored on { $first }, with copies on { $copies }.
-ring-key-alone = { $key } is at position { $at }. It’s only stored on { $first }.
-ring-key-lost = { $key } is at position { $at }, but no node stores it.
-ring-share = { $percent }.{ $tenths }%
-ring-moved = { $n ->
-    [one] 1 key moved
-   *[other] { $n } keys moved
-}
-ring-count = { $node }: { $n ->
-    [one] 1 key
-   *[other] { $n } keys
-}
-ring-owns = share
 ring-points = points
-ring-answers = keys owned
 ring-copies = copies
 ring-keys = Keys: { $n }
 ring-key = key
@@ -214,7 +179,6 @@ ring-arcs = Ranges: { $n }
 ring-more = And { $n } more on the ring.
 ring-from = after
 ring-to = up to
-ring-owner = owner
 ring-moving-to = moving to
 chart-expected = expected
 timeline-value = { TIME($us) }, event { $event }
@@ -368,13 +332,10 @@ help-why-words = Click “Why?” next to an event or a violated property to see
 help-property-words = Properties are the protocol’s guarantees. You can see whether each one is true right now, and if not, why.
 
 # Stage: nodes, messages, links
-stage-paused = paused, but its clock keeps running
-stage-down = crashed
 stage-lost-why = lost: { $why }
 ballot-down = { $node } is down
 
 # Stage: what you can do
-card-message = { $name } from { $from } to { $to }
 not-in-this-step = can’t be fixed in this step
 
 # Searching every order of events for a run that breaks a property.
@@ -498,7 +459,6 @@ glossary-none = No term matches “{ $text }”.
 
 ## Handing in
 hand-in-about = If this lesson is an assignment, download the file and send it to your instructor. This site doesn’t send it for you. The file contains your name, your first answer to each question, the hints and solutions that you opened, your runs, and your code.
-hand-in-name = Your name
 hand-in-name-fixed = Your tasks are based on this name. To change the name, start the lesson over.
 hand-in-download = Download the file
 hand-in-link = Or send this link instead
@@ -510,7 +470,6 @@ hand-in-solved = solved, with your run
 hand-in-done = done
 hand-in-open = not done yet
 hand-in-solve-again = no valid run: restart this step and solve it again
-name-begin = Start the lesson
 
 ## For instructors
 teach-in-class = Use it in class

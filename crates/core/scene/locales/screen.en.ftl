@@ -124,3 +124,52 @@ screen-down = down
 details-words = Show the rules, all events and each server’s state
 turn-safe = Every guarantee still holds.
 caption-step-start = You’re back at the start
+
+# The pictures and rings that a lesson can start with
+picture-deadline = gives up at { $ms } ms
+picture-ms = { $ms } ms
+picture-span = A call from { $start } to { $end } ms, with { $queued } ms in the queue: { $state }.
+picture-span-done = answered
+picture-span-failed = failed
+picture-span-open = no answer yet
+picture-span-wasted = its caller had left
+stage-down = crashed
+stage-paused = paused, but its clock keeps running
+picture-new = { $n } new per second
+picture-retries = { $n } retries per second
+picture-served = { $n } of the last { $of } were served
+picture-wasted = { $n } already timed out
+picture-booting = { $n } booting
+picture-excess = too much
+picture-ready = { $n } ready
+picture-work = work for { $servers }
+board-node = node
+ring-answers = keys owned
+ring-count = { $node }: { $n ->
+    [one] 1 key
+   *[other] { $n } keys
+}
+ring-moved = { $n ->
+    [one] 1 key moved
+   *[other] { $n } keys moved
+}
+ring-owns = share
+ring-share = { $percent }.{ $tenths }%
+ring-hint = Each node has its own track: the arcs are the ranges it owns, and the dots are the keys it stores. Point at an arc or a dot to see the details. The arrow keys work too.
+ring-walk = The ring: use the arrow keys to move around it
+ring-walk-none = Nothing selected
+ring-owner = owner
+ring-arc-description = { $owner } owns the range after { $from }, up to and including { $to }: { $share } of the ring.
+ring-arc-moves = This range is being handed over to { $to }.
+ring-key-alone = { $key } is at position { $at }. It’s only stored on { $first }.
+ring-key-description = { $key } is at position { $at }. It’s stored on { $first }, with copies on { $copies }.
+ring-key-lost = { $key } is at position { $at }, but no node stores it.
+card-message = { $name } from { $from } to { $to }
+
+# An assigned lesson
+name-begin = Start the lesson
+hand-in-name = Your name
+storage-frame = In a frame, this browser deletes your work when it quits.
+storage-save = Download a copy
+storage-tab = Open in a tab
+storage-week = This browser deletes your work if you don’t come back for a week.

@@ -56,7 +56,9 @@ pub fn english() -> Vec<&'static str> {
     [&FIRST_ENGLISH[..], &LATER_ENGLISH].concat()
 }
 
-const FIRST_ENGLISH: [&str; 4] = [
+/// The part of it that a first visit needs.
+#[doc(hidden)]
+pub const FIRST_ENGLISH: [&str; 4] = [
     include_str!("../locales/en.ftl"),
     include_str!("../locales/screen.en.ftl"),
     include_str!("../locales/units.en.ftl"),
@@ -67,6 +69,10 @@ const LATER_ENGLISH: [&str; 3] = [
     include_str!("../locales/errors.en.ftl"),
     include_str!("../locales/editor.en.ftl"),
 ];
+
+/// The first line of a translation that only has the messages of a first visit, under their current names.
+#[doc(hidden)]
+pub const SHORT_TRANSLATION: &str = "### short\n";
 
 /// The English text of protocols that are linked into the program. Submit it with `inventory::submit!`, and every thread
 /// can use it. The page has no protocols, and calls [`extend`] instead.
@@ -125,6 +131,15 @@ pub fn say(text: &Text) -> String {
 /// The same, but `None` if no catalog has the message or if an argument is missing.
 pub fn known(text: &Text) -> Option<String> {
     TRANSLATOR.with_borrow(|translator| translator.try_say(text).ok())
+}
+
+/// Like [`known`], for a message that only a protocol's text can have. In the page, it doesn't read the later English text.
+pub(crate) fn known_to_protocol(text: &Text) -> Option<String> {
+    let has_linked_protocols = inventory::iter::<LinkedEnglish>.into_iter().next().is_some();
+    let is_loaded = TRANSLATOR.with_borrow(|translator| {
+        translator.english.has(&text.id) || translator.chosen.as_ref().is_some_and(|chosen| chosen.has(&text.id))
+    });
+    if is_loaded || has_linked_protocols { known(text) } else { None }
 }
 
 /// Whether the English text has a message, whatever its arguments are.

@@ -16,6 +16,8 @@ pub const RELEASE_FILE: &str = "release.txt";
 pub const RELEASE_LINE: &str = "<meta name=\"quorum-release\"";
 /// The start of the only line in a page that depends on the site's address.
 pub const PREVIEW_LINE: &str = "<meta property=\"og:image\"";
+/// The start of the line in a lesson's page that has its first screens.
+pub const FIRST_SCREENS_LINE: &str = "<template data-first-screen";
 /// The start of the service worker's line with its settings.
 const SETTINGS_LINE: &str = "const { programs, files, languages";
 

@@ -1,55 +1,49 @@
-//! Records a first visit to the site, and splits the page and its first engine accordingly. `cargo xtask build` runs this.
+//! Adds probes to one of the site's programs, or splits it by those that were hit. `cargo xtask build` runs this.
 
-mod first_visit;
-
-use std::{fs, path::Path};
+use std::{collections::BTreeSet, fs, path::Path};
 
 use anyhow::{Context, Result, bail, ensure};
 use quorum_split::{Part, Program, Symbols};
 
-use crate::first_visit::Hits;
-
-const USAGE: &str = "usage: quorum-split LINKED COMPILED IN_SITE HITS LESSON PAGE ENGINE
-  LINKED    the folder with the programs as the linker wrote them
+const USAGE: &str = "usage: quorum-split PROGRAM COMPILED probes IN_SITE
+       quorum-split PROGRAM COMPILED parts LINKED HITS
   COMPILED  the folder with the finished programs, which the parts replace
-  IN_SITE   the programs' folder in a copy of the site, which QUORUM_SITE names
-  HITS      the file for what was recorded. If it exists, nothing is recorded again
-  LESSON    the first lesson's ID
-  PAGE and ENGINE are the names of the two programs";
+  IN_SITE   the programs' folder in a copy of the site
+  LINKED    the folder with the programs as the linker wrote them
+  HITS      the file with the probes that each entry has hit, from quorum-first-visits";
 
 fn main() -> Result<()> {
     let args: Vec<String> = std::env::args().skip(1).collect();
-    let [linked, compiled, in_site, hits, lesson, page, engine] = &args[..] else { bail!(USAGE) };
-    let ([linked, compiled, in_site], names) = ([linked, compiled, in_site].map(Path::new), [page.as_str(), engine]);
-    let [page_file, engine_file] = names.map(|name| load(&compiled.join(format!("{name}_named.wasm"))));
-    let files = [page_file?, engine_file?];
-    let programs = [Program::read(&files[0])?, Program::read(&files[1])?];
-
-    if !Path::new(hits).is_file() {
-        for (name, program) in names.into_iter().zip(&programs) {
+    let [name, compiled, job, paths @ ..] = &args[..] else { bail!(USAGE) };
+    let compiled = Path::new(compiled);
+    let file = load(&compiled.join(format!("{name}_named.wasm")))?;
+    let program = Program::read(&file)?;
+    match (job.as_str(), paths) {
+        ("probes", [in_site]) => {
+            let in_site = Path::new(in_site);
             fs::write(in_site.join(format!("{name}_bg.wasm")), program.with_probes())?;
-            fs::write(in_site.join(format!("{name}.js")), script(compiled, name, include_str!("probes.js"))?)?;
+            Ok(fs::write(in_site.join(format!("{name}.js")), script(compiled, name, include_str!("probes.js"))?)?)
         }
-        fs::write(hits, serde_json::to_vec(&first_visit::record(lesson, &names))?)?;
+        ("parts", [linked, hits]) => split(name, program, compiled, linked.as_ref(), hits.as_ref())
+            .with_context(|| format!("can't split {name}")),
+        _ => bail!(USAGE),
     }
-    let hits: [Hits; 2] = serde_json::from_slice(&load(Path::new(hits))?)?;
+}
 
-    for ((name, mut program), [home, lesson]) in names.into_iter().zip(programs).zip(hits) {
-        program.set_hits(|probe| Part::needed_by(home.contains(&probe), lesson.contains(&probe)));
-        // An engine needs no margin, because it always does the same for the same commands.
-        if name == page {
-            program.add_margin();
-        }
-        let mut script = script(compiled, name, include_str!("parts.js"))?;
-        program.shorten_imports(&mut script);
-        fs::write(compiled.join(format!("{name}.js")), script)?;
-        let symbols = Symbols::read(&load(&linked.join(format!("{name}.wasm")))?);
-        let files = symbols
-            .and_then(|symbols| program.split(&symbols, name == page))
-            .with_context(|| format!("can't split {name}"))?;
-        for (part, file) in Part::ALL.into_iter().zip(files) {
-            fs::write(compiled.join(format!("{name}_{}.wasm", part.name())), file)?;
-        }
+fn split(name: &str, mut program: Program, compiled: &Path, linked: &Path, hits: &Path) -> Result<()> {
+    let [home, lesson]: [BTreeSet<usize>; 2] = serde_json::from_slice(&load(hits)?)?;
+    program.set_hits(|probe| Part::needed_by(home.contains(&probe), lesson.contains(&probe)));
+    let is_page = !name.starts_with("engine-");
+    // An engine needs no margin, because it always does the same for the same commands.
+    if is_page {
+        program.add_margin();
+    }
+    let mut script = script(compiled, name, include_str!("parts.js"))?;
+    program.shorten_imports(&mut script);
+    let files = program.split(&Symbols::read(&load(&linked.join(format!("{name}.wasm")))?)?, is_page)?;
+    fs::write(compiled.join(format!("{name}.js")), script)?;
+    for (part, file) in Part::ALL.into_iter().zip(files) {
+        fs::write(compiled.join(format!("{name}_{}.wasm", part.name())), file)?;
     }
     Ok(())
 }

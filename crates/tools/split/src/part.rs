@@ -9,9 +9,9 @@ impl Part {
     pub const REST: Self = Self(0b00);
     /// The code that only the start page starts with.
     pub const HOME: Self = Self(0b01);
-    /// The code that only the first lesson starts with.
+    /// The code that only later lessons start with.
     pub const LESSON: Self = Self(0b10);
-    /// The code that both start with.
+    /// The code that both start with. That includes all of the first lesson's.
     pub const CORE: Self = Self(0b11);
     /// The parts in the order in which they can be loaded. `parts.js` has the same list.
     pub const ALL: [Self; 4] = [Self::CORE, Self::HOME, Self::LESSON, Self::REST];

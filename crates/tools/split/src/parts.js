@@ -1,6 +1,6 @@
 // Loads a program that's split into parts (crates/tools/split). `quorumParts` says how:
 // - `folder` is the URL of the programs.
-// - `entry` can be "home" or "lesson". The program then starts with the core and that part. It downloads that part after
+// - `entry` can be "bg", "home" or "lesson". The program then starts with the core and that part. It downloads that part after
 //   the promise `soon`, and the others after the promise `later`.
 // - `started` has the downloads that have already begun, by part.
 // - `progress` returns a stream for a download to pass through.
@@ -31,7 +31,7 @@ async function loadProgram(name, imports, loadCore) {
   };
   const load = slot => PARTS.forEach(part => linked[part] || linked.bg.Table0.get(slot) || loadNow(part));
 
-  const needed = entry ? [entry] : PARTS.slice(1);
+  const needed = PARTS.slice(1).filter(part => !entry || part === entry);
   const [core, ...modules] = await Promise.all([loadCore({ ...imports, parts: { load } }), ...needed.map(async part => { await soon; return download(part); })]);
   linked.bg = core.instance.exports;
   needed.forEach((part, at) => link(part, modules[at]));
@@ -44,12 +44,12 @@ async function loadProgram(name, imports, loadCore) {
   return core;
 }
 
-// Compiles the core and one part in a worker (`warm_up.rs`). If that fails or takes too long, the page compiles them as usual.
+// Compiles the first parts in a worker (`warm_up.rs`). If that fails or takes too long, the page compiles them as usual.
 function warmUp(modules) {
-  const inWorker = ({ data: [core, part] }) => {
+  const inWorker = ({ data: [core, ...parts] }) => {
     const always = value => new Proxy({}, { get: () => value });
     const bg = new WebAssembly.Instance(core, always(always(() => {}))).exports;
-    for (const { warm_up } of [bg, new WebAssembly.Instance(part, { bg }).exports]) warm_up();
+    for (const { warm_up } of [bg, ...parts.map(part => new WebAssembly.Instance(part, { bg }).exports)]) warm_up();
     postMessage("done");
   };
   return new Promise(done => {

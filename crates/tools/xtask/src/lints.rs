@@ -77,6 +77,8 @@ pub fn javascript(project: &Project) -> Result<()> {
         ["api", "elements", "language", "local", "recap"].map(|name| format!("www/workshop/workshop-{name}.js"));
     let others = [
         "crates/tools/xtask/src/serve/reload.js",
+        "tests/e2e/src/first_screen.js",
+        "www/built/first-screen.js",
         "www/chapters/chapters.js",
         "www/playground/playground.js",
         "www/playground/playground-owners.js",

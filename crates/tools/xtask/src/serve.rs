@@ -157,7 +157,7 @@ mod tests {
     fn only_code_waits_for_the_compiler() {
         let root = Path::new("/lab");
         for file in
-            ["crates/apps/web/src/main.rs", "crates/apps/web/src/site.js", "crates/core/scene/locales/renamed.txt"]
+            ["crates/apps/web/src/lib.rs", "crates/apps/web/src/site.js", "crates/core/scene/locales/renamed.txt"]
         {
             assert!(needs_compiler(root, &root.join(file)), "{file}");
         }

@@ -4,18 +4,19 @@ mod budget;
 mod class;
 mod comments;
 mod files;
+mod first_visits;
 mod html;
 mod list;
 mod parts;
 mod programs;
 mod sections;
 mod sources;
-mod split;
 mod tested;
 
 use crate::{browser, project::Project};
 use anyhow::{Context, Result, bail, ensure};
 use files::read_text;
+use first_visits::WholeSite;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -93,39 +94,36 @@ impl<'a> Builder<'a> {
         println!("\nWrote {}\n", dist.display());
         if chromium.is_none() {
             println!(
-                "A first visit would start twice as fast if this build had Chromium. Install it, or name it in CHROME.\n"
+                "Lessons would start twice as fast if this build had Chromium. Install it, or name it in CHROME.\n"
             );
         }
 
-        let first_lesson = self.contents.first_lesson()?;
         let size = |files: &[String]| budget::kilobytes(&site, files);
         let scripts = ["snippets/", "boot.js", "engine.js", "offline.js"].map(|path| format!("{programs}{path}"));
-        let mut first_visit: Vec<String> = scripts.into_iter().chain([html::file(first_lesson)]).collect();
-        let mut sizes = vec![("html-css-js", size(&first_visit)), ("workshop", size(&[format!("{programs}workshop")]))];
+        let frame: Vec<String> = scripts.into_iter().chain([html::file(self.contents.first_lesson()?)]).collect();
+        let mut sizes = vec![("html-css-js", size(&frame)), ("workshop", size(&[format!("{programs}workshop")]))];
         sizes.push(("search", size(&[format!("{programs}site-search")])));
         sizes.push(("stage-export", size(&[format!("{programs}stage-export")])));
         for program in &self.programs {
             let name = &program.name;
             sizes.push((name, size(&[".js", "_"].map(|end| format!("{programs}{name}{end}")))));
-            if parts::PROGRAMS.contains(&name.as_str()) {
-                first_visit.extend([".js", "_bg", "_lesson"].map(|end| format!("{programs}{name}{end}")));
-            }
         }
-        first_visit.extend(html::loaded_files(first_lesson).chain([format!("{programs}fonts/figtree")]));
-        sizes.extend(chromium.map(|_| ("first-visit", size(&first_visit))));
         budget::report(&sizes, &read_text(&self.project.root.join("www/built/budget.json"))?)
     }
 
-    /// Like [`Self::assemble`], with the programs of a first visit in parts. If that fails, they stay whole.
+    /// Like [`Self::assemble`], with the lessons' first screens, and with the programs of a first visit in parts. If that
+    /// fails, they stay whole.
     fn assemble_in_parts(&self, chromium: &Path) -> Result<(Files, String)> {
-        let (site, programs) = self.assemble()?;
-        match split::split(self.project, chromium, &site, &programs, self.contents.first_lesson()?, &self.compiled) {
+        let (files, folder) = self.assemble()?;
+        let Self { project, programs, contents, compiled, .. } = self;
+        let site = WholeSite { project, files: &files, folder: &folder, programs, contents, compiled };
+        match site.prepare_first_visits(chromium) {
             Ok(()) => self.assemble(),
             Err(why) => {
                 eprintln!(
                     "\nwarning: the site works, but a first visit is slower, because its programs stay whole: {why:#}"
                 );
-                Ok((site, programs))
+                Ok((files, folder))
             }
         }
     }

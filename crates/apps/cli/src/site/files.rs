@@ -98,8 +98,17 @@ impl Site {
     fn add_bundle(&mut self, folder: &str, bundle: &Bundle) {
         let folder = format!("lessons/{folder}/");
         self.0.retain(|path, _| !path.starts_with(&folder) || path.ends_with("index.html"));
+        self.remove_first_screens(&format!("{folder}index.html"));
         self.set(&format!("{folder}lesson.json"), &bundle.json);
         bundle.texts.iter().for_each(|(language, text)| self.set(&format!("{folder}{language}.md"), text));
+    }
+
+    /// A page would otherwise start with the cards of the lesson that was replaced.
+    fn remove_first_screens(&mut self, page: &str) {
+        let html = self.text(page);
+        if let Some(line) = html.lines().find(|line| line.starts_with(quorum_offline::FIRST_SCREENS_LINE)) {
+            self.set(page, &html.replacen(line, "", 1));
+        }
     }
 
     /// Puts new lessons on the start page. It reads a lesson's own files if there's no summary.

@@ -3,8 +3,8 @@
 use std::{cell::Cell, rc::Rc};
 
 use quorum_kernel::Text;
-use quorum_scene_core::i18n::{Catalog, ENGLISH, Language, languages, pick, set_language};
-use wasm_bindgen_futures::spawn_local;
+use quorum_scene_core::i18n::{Catalog, ENGLISH, Language, SHORT_TRANSLATION, languages, pick, set_language};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::{Callback, Reducible, UseReducerDispatcher, hook, use_context, use_effect_with, use_reducer_eq};
 
 use super::{fetch::fetch_text, progress::storage};
@@ -22,6 +22,8 @@ pub struct Languages {
     pub problem: Option<Text>,
     /// Whether the reader's language is still loading.
     pub waiting: bool,
+    /// How many catalogs were loaded, so that the page is drawn again when a whole translation replaces a short one.
+    loads: u32,
 }
 
 impl Default for Languages {
@@ -30,7 +32,7 @@ impl Default for Languages {
         let is_translated =
             stored().or_else(|| preferred().into_iter().next()).is_some_and(|code| !code.starts_with(ENGLISH));
         let waiting = is_translated || crate::site::is_in_development();
-        Self { all: Rc::new([english.clone()]), spoken: english, problem: None, waiting }
+        Self { all: Rc::new([english.clone()]), spoken: english, problem: None, waiting, loads: 0 }
     }
 }
 
@@ -54,6 +56,7 @@ impl Reducible for Languages {
         match action {
             LanguageAction::Listed(all) => next.all = all.into(),
             LanguageAction::Changed(spoken, problem) => {
+                next.loads += u32::from(spoken.code != ENGLISH);
                 (next.spoken, next.problem, next.waiting) = (spoken, problem, false)
             }
             LanguageAction::Failed(why) => (next.problem, next.waiting) = (Some(why), false),
@@ -87,7 +90,7 @@ pub fn use_languages() -> (Languages, UseReducerDispatcher<Languages>) {
                     Ok(all) => {
                         let wanted = pick(&all, framed().or_else(stored).as_deref(), &preferred()).clone();
                         dispatch.dispatch(LanguageAction::Listed(all));
-                        load_language(wanted, &dispatch).await;
+                        load_first_language(wanted, &dispatch).await;
                     }
                     Err(why) => dispatch.dispatch(LanguageAction::Failed(why)),
                 }
@@ -104,15 +107,29 @@ pub fn choose(code: &str, all: &[Language], dispatch: &UseReducerDispatcher<Lang
         let _forgotten = storage.set_item(LANGUAGE, code);
     }
     let dispatch = dispatch.clone();
-    spawn_local(async move { load_language(wanted, &dispatch).await });
+    spawn_local(async move {
+        load_language(wanted, &dispatch).await;
+    });
 }
 
 thread_local! {
     static CHOICES: Cell<u32> = const { Cell::new(0) };
 }
 
-/// Loads a language's text and switches to it.
-async fn load_language(language: Language, dispatch: &UseReducerDispatcher<Languages>) {
+/// A first visit gets a short translation (`www/built/start.js`), so it loads the whole one once it can play.
+async fn load_first_language(language: Language, dispatch: &UseReducerDispatcher<Languages>) {
+    let is_short = load_language(language.clone(), dispatch).await;
+    if is_short {
+        let turn = CHOICES.get();
+        let _due = JsFuture::from(crate::site::whole_program_is_loaded()).await;
+        if CHOICES.get() == turn {
+            load_language(language, dispatch).await;
+        }
+    }
+}
+
+/// Loads a language's text and switches to it. Returns whether that was a short translation.
+async fn load_language(language: Language, dispatch: &UseReducerDispatcher<Languages>) -> bool {
     // If the reader chooses twice in a row, the second choice wins, no matter which file loads first.
     let turn = CHOICES.get() + 1;
     CHOICES.set(turn);
@@ -121,14 +138,17 @@ async fn load_language(language: Language, dispatch: &UseReducerDispatcher<Langu
         set_language(None);
         crate::site::share_translation("");
         finish_switch(language, None, dispatch);
-        return;
+        return false;
     }
     let file = format!("locales/{}.ftl", language.code);
     let text = fetch_text(&file).await;
+    let is_short = text.as_ref().is_ok_and(|text| text.starts_with(SHORT_TRANSLATION));
     match text {
         _ if CHOICES.get() != turn => {}
         Ok(text) => {
-            quorum_protocol_list::load_renames();
+            if !is_short {
+                quorum_protocol_list::load_renames();
+            }
             let (catalog, broken) = Catalog::read(&language.code, language.dir, &[&text]);
             let problem = broken.first().map(|first| {
                 let text = Text::new("words-broken").with("file", file).with("line", first.line);
@@ -140,6 +160,7 @@ async fn load_language(language: Language, dispatch: &UseReducerDispatcher<Langu
         }
         Err(why) => dispatch.dispatch(LanguageAction::Failed(why)),
     }
+    is_short
 }
 
 fn finish_switch(language: Language, problem: Option<Text>, dispatch: &UseReducerDispatcher<Languages>) {

@@ -1,7 +1,7 @@
 //! Opens runs, lessons, hand-ins and progress from files, which can be dropped anywhere or chosen in a file picker. If a
 //! file can't be opened, the page says why and the current run stays open.
 
-use std::rc::Rc;
+use std::{cell::RefCell, rc::Rc};
 
 use gloo::events::{EventListener, EventListenerOptions};
 use quorum_kernel::{CompactSort, Text};
@@ -12,7 +12,7 @@ use web_sys::{DragEvent, FileList};
 use yew::{Callback, UseStateHandle, hook, use_callback, use_effect_with, use_mut_ref, use_state, use_state_eq};
 
 use super::{
-    LessonFiles,
+    LessonFiles, LessonOrigin,
     file_content::{FILE_MAX, FileContent, Refusal, read_content},
     progress::import_progress,
     roster::{RosterFile, take_roster},
@@ -21,6 +21,7 @@ use crate::{
     browser::{GivenFile, Source, has_files, read_files},
     files_worker::{HandInFile, convert_encodings},
     route::Route,
+    site,
 };
 
 /// Opens the files from a file picker.
@@ -87,6 +88,40 @@ impl OpenedFiles {
     }
 }
 
+thread_local! {
+    /// Reading a file takes time. Its content is added to this state, which may have changed in the meantime.
+    static LATEST: RefCell<OpenedFiles> = RefCell::new(take_over_files().unwrap_or_default());
+}
+
+/// The opened lessons, hand-ins and roster, and the history's name. An opened run closes when its page is left.
+type HandedFiles = (Vec<Rc<Bundle>>, Rc<Vec<HandInFile>>, Option<RosterFile>, Option<String>);
+
+/// Leaves the opened files for the program that takes over the page.
+pub fn hand_over_files() {
+    let OpenedFiles { lessons, hand_ins, roster, history, .. } = LATEST.take();
+    let bundles = lessons.into_iter().map(|files| files.bundle).collect();
+    let (history_name, history) = history.map(|file| (file.path, file.source)).unzip();
+    let handed: HandedFiles = (bundles, hand_ins, roster, history_name);
+    site::hand_over(&serde_json::to_string(&handed).unwrap_or_default(), &history.unwrap_or_default());
+}
+
+fn take_over_files() -> Option<OpenedFiles> {
+    let (bundles, hand_ins, roster, history_name): HandedFiles = serde_json::from_str(&site::handed_files()?).ok()?;
+    let lessons = bundles.into_iter().flat_map(|bundle| LessonFiles::unhosted(bundle, LessonOrigin::File)).collect();
+    // Only a worker reads a history, from its source.
+    let history = history_name.map(|path| GivenFile {
+        path,
+        source: site::handed_history(),
+        text: Ok(String::new()),
+        is_too_long: false,
+    });
+    Some(OpenedFiles { lessons, hand_ins, roster, history, ..OpenedFiles::default() })
+}
+
+fn latest() -> OpenedFiles {
+    LATEST.with_borrow(OpenedFiles::clone)
+}
+
 /// Whether the last files could be opened.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Outcome {
@@ -117,27 +152,25 @@ pub struct Files {
 /// Opens files that are dropped on the page or picked. `route` is the current address.
 #[hook]
 pub fn use_files(route: &Route) -> Files {
-    let opened = use_state(OpenedFiles::default);
+    let opened = use_state(latest);
     let outcome = use_state_eq(|| None::<Outcome>);
     let dragging = use_state_eq(|| false);
-    // Reading a file takes time. Its content is added to the latest state, which may have changed in the meantime.
-    let latest = use_mut_ref(OpenedFiles::default);
     let current = use_mut_ref(|| Route::Home);
     let on_files = {
-        let (opened, outcome, latest, current) = (opened.clone(), outcome.clone(), latest.clone(), current.clone());
+        let (opened, outcome, current) = (opened.clone(), outcome.clone(), current.clone());
         Callback::from(move |files: Option<Vec<GivenFile>>| {
             let Some(mut files) = files else {
                 return outcome.set(Some(Outcome::Refused(Text::new("file-too-many"), None)));
             };
-            let (opened, outcome, latest) = (opened.clone(), outcome.clone(), latest.clone());
+            let (opened, outcome) = (opened.clone(), outcome.clone());
             let is_grading = matches!(*current.borrow(), Route::Grades(_));
             spawn_local(async move {
                 convert_encodings(&mut files).await;
                 match take_roster(&mut files, is_grading).await {
                     Ok(None) => {}
                     Ok(Some((name, roster))) => {
-                        latest.borrow_mut().roster = Some((name.clone(), roster));
-                        opened.set(latest.borrow().clone());
+                        LATEST.with_borrow_mut(|latest| latest.roster = Some((name.clone(), roster)));
+                        opened.set(latest());
                         if files.is_empty() {
                             return outcome.set(Some(Outcome::Opened(name)));
                         }
@@ -155,12 +188,12 @@ pub fn use_files(route: &Route) -> Files {
                         };
                         let setter = outcome.setter();
                         let open = Callback::from(move |()| {
-                            let (next, route) = latest.take().with(content.clone());
-                            latest.replace(next.clone());
+                            let (next, route) = LATEST.take().with(content.clone());
+                            LATEST.set(next.clone());
                             opened.set(next);
                             setter.set(Some(done.clone()));
                             if !is_grading {
-                                crate::site::navigate(&route.href());
+                                site::navigate(&route.href());
                             }
                         });
                         if needs_confirmation {
@@ -182,11 +215,10 @@ pub fn use_files(route: &Route) -> Files {
         })
     };
     let clear_hand_ins = {
-        let (opened, latest) = (opened.clone(), latest.clone());
+        let opened = opened.clone();
         Callback::from(move |()| {
-            latest.borrow_mut().hand_ins = Rc::default();
-            latest.borrow_mut().roster = None;
-            opened.set(latest.borrow().clone());
+            LATEST.set(OpenedFiles { hand_ins: Rc::default(), roster: None, ..latest() });
+            opened.set(latest());
         })
     };
     {
@@ -203,9 +235,9 @@ pub fn use_files(route: &Route) -> Files {
                     is_too_long: false,
                 }]));
             }
-            if before != *route && latest.borrow().run_at(&before).is_some() {
-                latest.borrow_mut().run = None;
-                opened.set(latest.borrow().clone());
+            if before != *route && latest().run_at(&before).is_some() {
+                LATEST.with_borrow_mut(|latest| latest.run = None);
+                opened.set(latest());
             }
         });
     }

@@ -11,7 +11,6 @@ use super::{
     content::{Content, Section, Storage, Thing, first_phrase},
     owners::Color,
     props::NetworkProps,
-    seating::position,
 };
 use crate::{
     game::draw_stake,
@@ -91,6 +90,8 @@ pub struct Card<'a> {
     pub props: &'a NetworkProps,
     pub node: &'a NodeView,
     pub place: Rect,
+    /// The style that puts it there.
+    pub seat: String,
     /// Whether it's above the network.
     pub is_upper: bool,
     pub content: Content,
@@ -160,7 +161,7 @@ impl Card<'_> {
         let sections: Html =
             self.content.sections.iter().map(|own| section(own, self.place.width, metrics, painters)).collect();
         html! {
-            <div key={id.to_string()} {class} style={position(&self.place)} data-node={id.to_string()} data-status={fault} role="group" aria-label={name(&id)}>
+            <div key={id.to_string()} {class} style={self.seat.clone()} data-node={id.to_string()} data-status={fault} role="group" aria-label={name(&id)}>
                 <div class="head">
                     { self.avatar() }
                     <b>{ name(&id) }if is_learner { { " " }<mark>{ t!("screen-you") }</mark> }</b>

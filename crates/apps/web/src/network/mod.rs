@@ -51,7 +51,8 @@ pub fn Network(props: &NetworkProps) -> Html {
             let height = card::height(&content, &stakes_of(node.id));
             // A learner's server can come to hold anything, and in the sandbox, a log can grow without end.
             // A phone needs its room for the network.
-            let can_grow = scene.scenario.program.is_some() || scene.lesson.is_none() && content.has_shelf && size.x >= seating::NARROW;
+            let can_grow = scene.scenario.program.is_some()
+                || scene.lesson.is_none() && content.has_shelf && size.x >= seating::NARROW;
             (node.id, if can_grow && !node.id.is_client() { f64::INFINITY } else { height })
         };
         let needs = needs.get_or_insert_with(|| Vec::from_iter(scene.nodes.iter().map(need)));
@@ -61,8 +62,20 @@ pub fn Network(props: &NetworkProps) -> Html {
             let node = scene.nodes.iter().find(|own| own.id == node)?;
             let stakes = stakes_of(node.id);
             let content = content::of_node(scene, cards, node, &owners);
-            Some(Card { props, node, place, is_upper: place.top < seating.free.top,
-                    content, stakes, unheard: cuts.unheard(node.id), color: owners.of_node(node.id).or_else(|| leader_color(scene, node.id)) }.draw(&mut painters))
+            Some(
+                Card {
+                    props,
+                    node,
+                    place,
+                    seat: seating.seat_of(node.id),
+                    is_upper: place.top < seating.free.top,
+                    content,
+                    stakes,
+                    unheard: cuts.unheard(node.id),
+                    color: owners.of_node(node.id).or_else(|| leader_color(scene, node.id)),
+                }
+                .draw(&mut painters),
+            )
         };
         let nodes: Html = seating.cards().filter_map(card).collect();
         delays.borrow_mut().update(scene);
@@ -72,14 +85,16 @@ pub fn Network(props: &NetworkProps) -> Html {
         let floor = Floor { seating: &seating, cuts: &cuts, marks };
         let letters = letters::draw(props, cards, floor, &owners, &delays.borrow(), &mut painters);
         let title = if puzzle_of(scene).is_some() { t!("screen-network-is-you") } else { t!("screen-network") };
-        html! { <><p class="band" style={seating::position(&seating.band)}>{ title }</p><>{ nodes }</><>{ cuts.draw(&seating) }</>{ letters }</> }
+        let drawing = html! { <><p class="band">{ title }</p><>{ nodes }</><>{ cuts.draw(&seating) }</>{ letters }</> };
+        (drawing, seating.style.clone())
     });
+    let (drawing, style) = drawing.unzip();
     use_painters(painters);
     let at_start = scene.lesson.as_ref().is_some_and(|lesson| lesson.at_start);
     html! {
         <div class={classes!("network", at_start.then_some("at-start"), props.is_aiming.then_some("aiming"))}>
             { shared_stakes(shared) }
-            <div class="floor" ref={root} data-height={size.map(|size| size.y.to_string())}>{ drawing }</div>
+            <div class="floor" ref={root} {style} data-height={size.map(|size| size.y.to_string())}>{ drawing }</div>
         </div>
     }
 }

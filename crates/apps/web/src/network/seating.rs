@@ -1,5 +1,8 @@
 //! Which row each node is in, and where its card is. That stays the same during a step, except that
 //! clients go to their own side of a partition.
+//!
+//! `www/styles/network.css` places the cards by the same rules, so that a lesson's first screen fits any window before the
+//! program is there. The numbers here are for the lines, and for what fits on a card.
 
 use quorum_kernel::{
     CompactSort, NodeId,
@@ -26,11 +29,11 @@ const BAND_MAX: f64 = 350.0;
 pub struct Seating {
     pub upper: Vec<(NodeId, Rect)>,
     pub lower: Vec<(NodeId, Rect)>,
-    /// The network as it's drawn.
-    pub band: Rect,
-    /// The part of it that no card covers.
+    /// The part of the network that no card covers.
     pub free: Rect,
     pub is_narrow: bool,
+    /// The measures that the style sheet needs.
+    pub style: String,
 }
 
 impl Seating {
@@ -48,7 +51,10 @@ impl Seating {
         });
         // Above a single row, all lines are arcs, which need more room.
         let band_share = if upper.is_empty() { 1.5 * BAND_SHARE_MIN } else { BAND_SHARE_MIN };
-        let scale = (size.y * (1.0 - band_share) / (upper_height + lower_height)).min(1.0);
+        let share_per_pixel = (1.0 - band_share) / (upper_height + lower_height);
+        let [upper_rule, lower_rule] = [upper_height, lower_height]
+            .map(|height| format!("min({height:.0}px,{:.2}%)", 100.0 * height * share_per_pixel));
+        let scale = (size.y * share_per_pixel).min(1.0);
         let (upper_height, lower_height) = (upper_height * scale, lower_height * scale);
         let height = (size.y - upper_height - lower_height).min(BAND_MAX);
         let top = (size.y - upper_height - lower_height - height) / 2.0;
@@ -56,13 +62,24 @@ impl Seating {
         // Between cards that are close together, the network would only peek through.
         let tuck = if is_narrow { -4.0 } else { TUCK };
         let upper_tuck = if upper.is_empty() { 0.0 } else { tuck };
+        let (margin, gap) = margin_and_gap(is_narrow);
         Self {
             upper: spread(&upper, Rect { top, height: upper_height, ..free }, is_narrow),
             lower: spread(&lower, Rect { top: free.top + height, height: lower_height, ..free }, is_narrow),
-            band: Rect { top: free.top - upper_tuck, height: height + upper_tuck + tuck, ..free },
             free,
             is_narrow,
+            style: format!(
+                "--upper:{upper_rule};--lower:{lower_rule};--upper-tuck:{upper_tuck:.0}px;--tuck:{tuck:.0}px;--margin:{margin:.0}px;\
+                 --gap:{gap:.0}px;--band-max:{BAND_MAX:.0}px;--card-max:{CARD_WIDTH_MAX:.0}px"
+            ),
         }
+    }
+
+    /// The style that says which seat of its row a card has.
+    pub fn seat_of(&self, node: NodeId) -> String {
+        let seat = |row: &Vec<(NodeId, Rect)>| Some((row.iter().position(|(id, _)| *id == node)?, row.len()));
+        let (seat, seats) = seat(&self.upper).or_else(|| seat(&self.lower)).unwrap_or_default();
+        format!("--seat:{seat};--seats:{seats}")
     }
 
     pub fn cards(&self) -> impl Iterator<Item = (NodeId, Rect)> {
@@ -174,9 +191,14 @@ fn usual_height(row: &[NodeId], all: &[NodeId], picture: Option<&Picture>, is_na
     if is_narrow { height + 14.0 } else { height }
 }
 
+/// The room at the ends of a row, and between its cards.
+fn margin_and_gap(is_narrow: bool) -> (f64, f64) {
+    if is_narrow { (0.0, 4.0) } else { (14.0, 14.0) }
+}
+
 /// Gives each node of a row the same share of it.
 fn spread(nodes: &[NodeId], row: Rect, is_narrow: bool) -> Vec<(NodeId, Rect)> {
-    let (margin, gap) = if is_narrow { (0.0, 4.0) } else { (14.0, 14.0) };
+    let (margin, gap) = margin_and_gap(is_narrow);
     let share = (row.width - 2.0 * margin + gap) / nodes.len() as f64;
     let width = (share - gap).min(CARD_WIDTH_MAX);
     let left = |index: usize| margin - gap / 2.0 + share * (index as f64 + 0.5) - width / 2.0;

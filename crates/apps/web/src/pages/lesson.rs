@@ -10,10 +10,10 @@ use quorum_scene_core::{
 use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
 
 use super::{
-    print::PrintPage,
     progress::{use_resumed, use_saved_progress, use_saving},
     review::use_review,
     screen::LessonScreen,
+    tool::Tool,
 };
 use crate::{
     components::{Crumb, Header, Modal},
@@ -22,6 +22,7 @@ use crate::{
         use_lesson_files, use_session, use_title, use_translation, use_work, use_work_tracking,
     },
     lesson::{ChallengeDialog, HandInDialog, NameForm, Workshop},
+    primitives::Styled,
     query::{Layout, Query, use_query},
     state::{AppAction, Dialog},
     t,
@@ -103,7 +104,7 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
     match (layout, student) {
         (Layout::AnswerKey, _) if files.lesson.student_copy => lesson_failed(&Text::new("print-no-key")),
         (Layout::Handout | Layout::AnswerKey, _) => {
-            html! { <PrintPage {files} with_answers={layout == Layout::AnswerKey} /> }
+            Tool::Print { files, with_answers: layout == Layout::AnswerKey }.draw("print")
         }
         (_, Some(student)) if student.name.is_empty() => notice(
             files.prose.title.clone(),
@@ -174,7 +175,9 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
         })
     };
     let is_draft = files.is_draft() && query.layout == Layout::Normal;
-    let banner = if is_draft { draft_banner(&open(Some(Dialog::Check))) } else { edition_banner(files, &query) };
+    // That reads the storage, which is too slow for every scene.
+    let editions = use_memo((files.stored_name(), language.code.clone()), |_| edition_banner(files, &query));
+    let banner = if is_draft { draft_banner(&open(Some(Dialog::Check))) } else { (*editions).clone() };
     // Firefox asks the reader before it keeps the storage, so a casual visit doesn't request that.
     let is_assigned = query.assigned || files.lesson.student_copy || seed.is_some();
     let has_work = is_assigned || files.lesson.runs_programs() || query.layout.is_embedded();
@@ -228,7 +231,11 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
         let running = scene.as_ref().and_then(|scene| scene.scenario.program.as_ref());
         let shared = shared.filter(|shared| running.is_some_and(|program| *program.code == **shared));
         let key = format!("{} {} {}", lesson.step, *turn, language.code);
-        html! { <Workshop {key} files={files.clone()} step={lesson.step} session={session.clone()} work={work.clone()} {shared} seed={*seed} /> }
+        html! {
+            <Styled file="workshop.css">
+                <Workshop {key} files={files.clone()} step={lesson.step} session={session.clone()} work={work.clone()} {shared} seed={*seed} />
+            </Styled>
+        }
     });
     let challenged = lesson.as_ref().filter(|_| session.state.dialog == Some(Dialog::Challenge));
     let challenged = challenged.and_then(|lesson| session.step_id().zip(lesson.steps.get(lesson.step as usize)?.best));

@@ -19,13 +19,14 @@ mod review;
 mod sandbox;
 mod screen;
 mod shared;
+mod tool;
+mod tool_pages;
 
-pub use editor::EditorPage;
 pub use glossary::GlossaryPage;
-pub use grades::GradesPage;
-pub use history::HistoryPage;
 pub use home::HomePage;
 pub use lesson::LessonPage;
 pub use missing::MissingPage;
 pub use sandbox::SandboxPage;
 pub use shared::{PackedPage, SharedPage};
+pub use tool::Tool;
+pub use tool_pages::include_tools;

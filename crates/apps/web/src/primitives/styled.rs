@@ -6,7 +6,7 @@ use crate::site;
 
 #[derive(Properties, PartialEq)]
 pub struct StyledProps {
-    /// The name of a file in `www/styles` that `crates/tools/xtask/src/site/list.rs` lists.
+    /// The name of a style sheet that `crates/tools/xtask/src/site/list.rs` lists.
     pub file: &'static str,
     pub children: Html,
 }

@@ -6,7 +6,8 @@ use yew::{Html, html};
 use crate::{primitives::draw_icon, t};
 
 pub fn consistency(verdicts: &[ModelVerdict]) -> Html {
-    verdict_table(t!("consistency-title"), verdicts)
+    // A lesson can start with a view that has none, and shouldn't wait for this title.
+    html! { if !verdicts.is_empty() { { verdict_table(t!("consistency-title"), verdicts) } } }
 }
 
 pub fn verdict_table(title: String, verdicts: &[ModelVerdict]) -> Html {

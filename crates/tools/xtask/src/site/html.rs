@@ -11,8 +11,8 @@ use std::{collections::BTreeMap, path::Path};
 /// The places in `www/index.html` where a page's own head and text go.
 const TITLE: &str = "<title>Quorum Lab</title>";
 const APP: &str = "<div id=\"app\">";
-/// The place in a chapter where the folder of programs goes.
-const PROGRAMS: &str = "app-PROGRAMS/";
+/// The place in a chapter or a first screen where the folder of programs goes.
+pub const PROGRAMS: &str = "app-PROGRAMS/";
 
 /// What `crates/apps/pages` makes from the lessons.
 pub struct Contents {
@@ -63,11 +63,6 @@ pub fn file(content: &Value) -> String {
     format!("{}index.html", content["path"].as_str().unwrap_or_default())
 }
 
-/// The files that a page's program loads when it starts.
-pub fn loaded_files(content: &Value) -> impl Iterator<Item = String> {
-    content["files"].as_array().into_iter().flatten().filter_map(Value::as_str).map(String::from)
-}
-
 impl Template<'_> {
     pub fn fill_all(&self, contents: &Contents) -> Result<Files> {
         let frame = self.frame()?;
@@ -108,21 +103,17 @@ impl Template<'_> {
         let text = |key: &str| content[key].as_str().unwrap_or_default();
         let root = format!("./{}", "../".repeat(text("path").matches('/').count()));
         let is_plain = content["is_plain"] == true;
-        let entry = ["home", "lesson"].into_iter().zip(all).find(|(_, page)| page["path"] == content["path"]);
-        let is_split = parts::files(parts::PROGRAMS[0]).iter().all(|file| self.compiled.join(file).is_file());
-        // An instructor's site can start with a lesson whose engine isn't split.
-        let has_split_engine = parts::PROGRAMS[1].strip_prefix("engine-") == Some(text("engine"));
-        let entry = entry.map(|(part, _)| part).filter(|_| is_split && has_split_engine);
+        let entry = self.entry(content, all);
         let settings = json!({
             "root": root, "programs": self.programs, "pages": all.iter().map(|page| &page["path"]).collect::<Vec<_>>(),
             "path": content["path"], "lesson": content["lesson"], "engine": content["engine"], "files": content["files"],
-            "languages": self.languages, "entry": entry.unwrap_or_default(),
+            "languages": self.languages, "entry": entry,
         });
-        let start = read_text(&self.www.join(if is_plain { "built/guide.js" } else { "built/start.js" }))?;
+        let script = |file: &str| read_text(&self.www.join("built").join(file));
+        let start = if is_plain { script("guide.js")? } else { script("first-screen.js")? + &script("start.js")? };
         let start = comments::out_of_script(&start).replace("PAGE", &settings.to_string());
-        let head_start =
-            if is_plain || !is_split { String::new() } else { self.head_start(&root, entry.unwrap_or("lesson")) };
-        let load = if is_plain { String::new() } else { loader(&format!("{root}{}", self.programs), self.compiled)? };
+        let head_start = if entry.is_empty() { String::new() } else { self.head_start(&root, entry) };
+        let load = if is_plain { String::new() } else { loader(self.compiled) };
         let head = format!(
             "{head_start}{}\n<meta property=\"og:image\" content=\"{}\">\n<link rel=\"manifest\" href=\"{root}manifest.json\">\n\
              <link rel=\"apple-touch-icon\" href=\"{root}icon.png\">\n{load}",
@@ -132,16 +123,37 @@ impl Template<'_> {
         let body = if is_plain {
             format!("<div id=\"plain\">{}</div><script type=\"module\">{start}</script>{APP}", text("body"))
         } else {
-            format!("<div id=\"static\"><script>{start}</script>{}</div>{APP}", text("body"))
+            let screens = self.first_screens(text("lesson"));
+            format!("{screens}\n<div id=\"static\"><script>{start}</script>{}</div>{APP}", text("body"))
         };
         let frame = frame.replacen("href=\"icon.svg\"", &format!("href=\"{root}icon.svg\""), 1);
         let frame = frame.replace("url(../fonts/", &format!("url({root}{}fonts/", self.programs));
         Ok(frame.replacen(APP, &body, 1).replacen(TITLE, &head, 1))
     }
 
+    /// The part of the programs that a page starts with, apart from their cores. Empty if it waits for all parts.
+    fn entry(&self, content: &Value, all: &[Value]) -> &'static str {
+        let engine = format!("engine-{}", content["engine"].as_str().unwrap_or_default());
+        if !parts::is_split(parts::PAGE, self.compiled) || !parts::is_split(&engine, self.compiled) {
+            return "";
+        }
+        match all.iter().position(|page| page["path"] == content["path"]) {
+            Some(0) => "home",
+            // The cores have everything that the first lesson starts with.
+            Some(1) => "bg",
+            _ => "lesson",
+        }
+    }
+
+    /// The line with a lesson's first screens. It's empty unless the build has recorded them.
+    fn first_screens(&self, lesson: &str) -> String {
+        let file = self.compiled.join(parts::FIRST_SCREENS).join(format!("{lesson}.html"));
+        read_text(&file).unwrap_or_default().replace(PROGRAMS, self.programs)
+    }
+
     /// The network would be idle while the browser lays out the text, so this script already asks for one part of the program.
     fn head_start(&self, root: &str, part: &str) -> String {
-        let file = format!("{}_{part}.wasm", parts::PROGRAMS[0]);
+        let file = format!("{}_{part}.wasm", parts::PAGE);
         format!("<script>window.quorumHeadStart = {{ {part}: fetch(\"{root}{}{file}\") }};</script>\n", self.programs)
     }
 

@@ -125,7 +125,7 @@ impl Site<'_> {
         // A change to what the pages contain is a new version too, and decides which code a first visit runs.
         let mut inlined = Files::default();
         inlined.copy(&self.root.join("www/styles"))?;
-        for file in ["www/index.html", "www/built/start.js", "www/built/guide.js"] {
+        for file in ["www/index.html", "www/built/start.js", "www/built/first-screen.js", "www/built/guide.js"] {
             inlined.add(file, read_text(&self.root.join(file))?);
         }
         code.add("pages.hash", inlined.hash());

@@ -1,13 +1,16 @@
 try {
   const site = window.quorumSite;
   await site.painted;
-  const downloads = Promise.all([fetch("WASM"), import("SCRIPT"), import("BOOT")]);
+  const program = site.programs + (site.opensTool ? "quorum-tools" : "quorum-web");
+  const core = !site.opensTool && window.quorumHeadStart?.bg || fetch(`${program}_bg.wasm`);
+  const downloads = Promise.all([core, import(`${program}.js`), import(`${site.programs}boot.js`)]);
   site.startDownloads();
   const [response, bindings, boot] = await downloads;
   const steps = boot.default();
-  if (!response.ok) throw new Error(`WASM: the server answered ${response.status}`);
+  if (!response.ok) throw new Error(`${response.url}: the server answered ${response.status}`);
   // `Content-Length` may be the compressed length, so the build fills in the real ones.
-  const sizes = SIZES, entry = site.entry, total = sizes.core + (sizes[entry] ?? sizes.home + sizes.lesson + sizes.rest);
+  const sizes = { bg: 0, ...SIZES }, entry = site.entry;
+  const total = site.opensTool ? sizes.tools : sizes.core + (sizes[entry] ?? sizes.home + sizes.lesson + sizes.rest);
   let current = 0;
   const progress = () => new TransformStream({
     async transform(bytes, next) {

@@ -1,6 +1,7 @@
 //! The site's WebAssembly programs: compiled by cargo, connected to JavaScript by wasm-bindgen, shrunk by wasm-opt.
 
-use super::{parts, sections::without_sections};
+use super::parts::{self, FIRST_SCREENS, PAGE};
+use super::{comments, files::Files, sections::without_sections};
 use crate::project::{Project, cargo_home};
 use crate::{clang, shell};
 use anyhow::{Context, Result};
@@ -9,8 +10,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 const TARGET: &str = "wasm32-unknown-unknown";
-/// The page's own program.
-const PAGE: &str = "quorum-web";
+/// The page's program with the editor, grading, printing and histories.
+const TOOLS: &str = "quorum-tools";
 /// The profile of a release.
 const RELEASE: &str = "wasm-release";
 /// The profile of a release's programs that search.
@@ -65,6 +66,7 @@ impl Binary {
         all.extend(quorum_families::ids().map(Self::engine));
         all.extend(clang::is_installed_or_warn(project).then(|| Self::engine("node")));
         all.extend(["files", "encodings"].map(Self::engine));
+        all.push(Self { name: TOOLS.to_owned(), job: Job::Page });
         all.extend(quorum_families::ids().map(|id| Self { name: format!("engine-search-{id}"), job: Job::Search }));
         all
     }
@@ -118,31 +120,40 @@ pub fn release(project: &Project, programs: &[Binary]) -> Result<PathBuf> {
         compile_with_helpers(project, compile)?;
     }
     let out = project.target.join("programs");
+    // Those of an earlier build can be out of date.
+    let _removed = fs::remove_dir_all(out.join(FIRST_SCREENS));
     shell::side_by_side(programs, |program| {
         shell::run(&mut bind(project, program, profile_of(program), &out))?;
         // An earlier build may have split the program.
         let _removed = parts::files(&program.name).map(|file| fs::remove_file(out.join(file)));
-        let [wasm, named] = ["bg", "named"].map(|end| out.join(format!("{}_{end}.wasm", program.name)));
-        // wasm-opt can't handle relocations.
-        copy_without_sections(&wasm, &named, |name| name == "linking" || name.starts_with("reloc."))?;
-        let mut shrink = wasm_opt(project);
-        let is_split = parts::PROGRAMS.contains(&program.name.as_str());
-        if is_split || program.name == "engine-files" {
-            shrink.args(SLOW_PASSES);
-        }
-        // This puts similar functions next to each other for gzip. `-Oz` is much slower, and its result is larger after
-        // gzip.
-        shrink.args(["--reorder-functions-by-name", "--debuginfo"]).arg(&named).arg("--output").arg(&named);
-        let shrunk = shell::run(&mut shrink).inspect_err(|why| {
-            eprintln!(
-                "\nwarning: {} is a little larger than it could be, because wasm-opt failed: {why:#}",
-                program.name
-            );
-        });
-        copy_without_sections(if shrunk.is_ok() { &named } else { &wasm }, &wasm, |_| true)?;
-        if is_split { Ok(()) } else { Ok(fs::remove_file(named)?) }
+        shrink(project, &program.name, &out)
     })?;
     Ok(out)
+}
+
+/// Runs wasm-opt on a program, unless an earlier build has done that for the same one. `NAME_named.wasm` keeps the
+/// functions' names.
+fn shrink(project: &Project, name: &str, out: &Path) -> Result<()> {
+    let [wasm, named, stamp] = ["bg.wasm", "named.wasm", "named.hash"].map(|end| out.join(format!("{name}_{end}")));
+    let mut shrink = wasm_opt(project);
+    if parts::is_for_first_visit(name) || name == "engine-files" {
+        shrink.args(SLOW_PASSES);
+    }
+    // This puts similar functions next to each other for gzip. `-Oz` is much slower, and its result is larger after gzip.
+    shrink.args(["--reorder-functions-by-name", "--debuginfo"]).arg(&named).arg("--output").arg(&named);
+    let mut inputs = Files::default();
+    inputs.add(format!("{:?}", Vec::from_iter(shrink.get_args())), fs::read(&wasm)?);
+    if fs::read_to_string(&stamp).ok() != Some(inputs.hash()) {
+        let _removed = fs::remove_file(&stamp);
+        // wasm-opt can't handle relocations.
+        copy_without_sections(&wasm, &named, |name| name == "linking" || name.starts_with("reloc."))?;
+        if let Err(why) = shell::run(&mut shrink) {
+            eprintln!("\nwarning: {name} is a little larger than it could be, because wasm-opt failed: {why:#}");
+            return copy_without_sections(&wasm, &wasm, |_| true);
+        }
+        fs::write(&stamp, inputs.hash())?;
+    }
+    copy_without_sections(&named, &wasm, |_| true)
 }
 
 /// npm's wasm-opt is WebAssembly itself. It's faster if Node.js doesn't optimize it while it runs.
@@ -203,17 +214,17 @@ fn compiler_flags(given: Option<String>, cargo_home: Option<PathBuf>) -> String 
     flags.join("\x1f")
 }
 
-/// Returns the script that loads the page's program from the folder at `url`, and shows the progress.
-pub fn loader(url: &str, out: &Path) -> Result<String> {
-    let file = out.join(format!("{PAGE}_bg.wasm"));
-    let size = fs::metadata(&file).with_context(|| format!("cannot read {}", file.display()))?.len();
-    let [home, lesson, rest] = parts::files(PAGE).map(|file| fs::metadata(out.join(file)).map_or(0, |part| part.len()));
-    let code = include_str!("loader.js")
-        .replace("SCRIPT", &format!("{url}{PAGE}.js"))
-        .replace("WASM", &format!("{url}{PAGE}_bg.wasm"))
-        .replace("BOOT", &format!("{url}boot.js"))
-        .replace("SIZES", &format!("{{ core: {size}, home: {home}, lesson: {lesson}, rest: {rest} }}"));
-    Ok(format!("<script type=\"module\">{code}</script>"))
+/// Returns the script that loads the page's program, and shows the progress.
+pub fn loader(out: &Path) -> String {
+    // A missing part has no size, and neither have the tools until a development server has built them.
+    let size = |file: String| fs::metadata(out.join(file)).map_or(0, |file| file.len());
+    let [core, tools] = [PAGE, TOOLS].map(|program| size(format!("{program}_bg.wasm")));
+    let [home, lesson, rest] = parts::files(PAGE).map(size);
+    let sizes = format!("{{ core: {core}, home: {home}, lesson: {lesson}, rest: {rest}, tools: {tools} }}");
+    format!(
+        "<script type=\"module\">{}</script>",
+        comments::out_of_script(include_str!("loader.js")).replace("SIZES", &sizes)
+    )
 }
 
 #[cfg(test)]

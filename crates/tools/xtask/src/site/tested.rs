@@ -1,9 +1,9 @@
 //! `cargo xtask build --from`: the site for another address or for a class, with the programs of a site that was tested.
 
-use super::{Builder, Files, Solutions, empty};
+use super::{Builder, Files, Solutions, empty, html::PROGRAMS, parts::FIRST_SCREENS};
 use crate::project::Project;
 use anyhow::{Context, Result, ensure};
-use quorum_offline::{PREVIEW_LINE, RELEASE_FILE, RELEASE_LINE, SERVICE_WORKER};
+use quorum_offline::{FIRST_SCREENS_LINE, PREVIEW_LINE, RELEASE_FILE, RELEASE_LINE, SERVICE_WORKER};
 use std::{fs, path::Path};
 
 /// Writes the site into `dist` without compiling its programs. Fails if it isn't the site in `from`, apart from the link
@@ -18,6 +18,7 @@ pub fn build_from(project: &Project, from: &Path, public_url: &str, dist: &Path,
     // It's missing the first time.
     let _removed = fs::remove_dir_all(&compiled);
     programs(&tested).write(&compiled)?;
+    first_screens(&tested).write(&compiled)?;
     let builder = Builder::new(project, public_url, solutions, |_, _| project.build_helpers().map(|()| compiled))?;
     let (mut site, _) = builder.assemble().with_context(|| format!("cannot use the programs of {}", from.display()))?;
     let untested = differences(&site, &tested, &builder.solutions);
@@ -42,6 +43,17 @@ fn programs(site: &Files) -> Files {
         Some((file.to_owned(), content.clone()))
     });
     Files(inside.collect())
+}
+
+/// The first screens in a site's pages, as the build has recorded them.
+fn first_screens(site: &Files) -> Files {
+    let folder = site.0.keys().find_map(|path| path.split_inclusive('/').next().filter(|it| it.starts_with("app-")));
+    let screens = site.0.iter().filter_map(|(path, content)| {
+        let lesson = path.strip_prefix("lessons/")?.strip_suffix("/index.html")?;
+        let line = str::from_utf8(content).ok()?.lines().find(|line| line.starts_with(FIRST_SCREENS_LINE))?;
+        Some((format!("{FIRST_SCREENS}/{lesson}.html"), line.replace(folder?, PROGRAMS).into_bytes()))
+    });
+    Files(screens.collect())
 }
 
 /// The files that are new, changed or missing, unless the address or the missing solutions explain it.
@@ -101,6 +113,14 @@ mod tests {
     #[test]
     fn the_programs_are_taken_without_their_compressed_copies() {
         assert_eq!(programs(&tested()).0, files(&[("snippets/a.js", "script"), ("web_bg.wasm", "program")]).0);
+    }
+
+    #[test]
+    fn the_first_screens_are_taken_from_the_pages() {
+        let mut tested = tested();
+        tested.add("lessons/a/index.html", "<body>\n<template data-first-screen=all><link href=app-1/a.css>\n<div>");
+        let expected = [("first-screens/a.html", "<template data-first-screen=all><link href=app-PROGRAMS/a.css>")];
+        assert_eq!(first_screens(&tested).0, files(&expected).0);
     }
 
     #[test]

@@ -80,7 +80,7 @@ const RULES: [Rule; 15] = [
             "crates/apps/pages/",
         ],
         native: &[],
-        browser: &["offline::", "pages::", "servers::"],
+        browser: &["first_screen::", "offline::", "pages::", "servers::", "tools::"],
     },
     Rule {
         paths: &["tests/class/", "tests/histories/"],
@@ -295,7 +295,7 @@ mod tests {
         let selection = select("crates/apps/web/src/editor/draft.rs");
         assert_eq!((names(&selection.packages), names(&selection.browser)), (vec!["quorum-web"], vec!["editor::"]));
         assert_eq!(names(&select("www/styles/stage.css").browser), ["cards::", "partition::"]);
-        assert_eq!(names(&select("crates/apps/web/src/main.rs").lessons), [FIRST_LESSON]);
+        assert_eq!(names(&select("crates/apps/web/src/lib.rs").lessons), [FIRST_LESSON]);
     }
 
     #[test]

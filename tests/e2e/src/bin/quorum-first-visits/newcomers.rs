@@ -1,49 +1,57 @@
-//! What visitors do in their first seconds. The code that this runs doesn't have to wait for the rest.
+//! What visitors do in their first seconds, on the start page and in the first lesson.
 
-use std::{collections::BTreeSet, sync::Mutex, thread, time::Duration};
+use std::{thread, time::Duration};
 
-use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, Screen, explore, site_file, site_has};
 use serde_json::Value;
 
+use crate::{
+    lessons::Lesson,
+    recording::{Entry, PAGE, Recording},
+};
+
 /// Each visitor's screen and languages, and the file that arrives last. They decide which code runs.
-const VISITORS: [(Screen, &str); 4] = [
+const VISITORS: [(Screen, &str); 5] = [
     (Screen { language: "en-US,en", ..LAPTOP }, "engine.js"),
     (PHONE, "languages.json"),
     (Screen { width: 1024, height: 768, language: "de-DE,de,nl,en-US,en", ..LAPTOP.still() }, "en.json"),
     (Screen { width: 844, height: 390, language: "it", ..PHONE }, "en.md"),
+    (Screen { language: "zh-CN,zh,en", ..PHONE }, "lesson.json"),
 ];
 /// The stage is laid out for these sizes too.
 const OTHER_SIZES: [(u32, u32); 4] = [(320, 568), (667, 375), (768, 1024), (1920, 1080)];
 const DELAY: Duration = Duration::from_millis(1500);
 
-/// The probes of one program that were hit on the start page, and those that were hit in the first lesson.
-pub type Hits = [BTreeSet<usize>; 2];
-
-/// Visits the site that `QUORUM_SITE` names, and returns each program's hits.
-pub fn record(lesson: &str, programs: &[&str; 2]) -> [Hits; 2] {
-    let all = Mutex::new(<[Hits; 2]>::default());
-    let note = |page: &Page, entry: usize| {
-        let found = probes(page, programs);
-        all.lock()
-            .expect("nothing panics here")
-            .iter_mut()
-            .zip(found)
-            .for_each(|(hits, found)| hits[entry].extend(found));
+pub fn record(lesson: &Lesson, recording: &Recording) {
+    let note = |page: &Page, entries: &[Entry]| {
+        for program in lesson.engine.as_deref().into_iter().chain([PAGE]) {
+            recording.note_hits(page, program, entries);
+        }
     };
     thread::scope(|scope| {
         for (screen, late_file) in VISITORS {
             scope.spawn(move || {
-                visit("first-visit", screen, |page| {
+                explore("first-visit", screen, |page| {
                     page.host_delays(late_file, DELAY);
+                    give_short_translation(page, lesson);
                     play_on_start_page(page, screen);
-                    note(page, 0);
-                    play_first_step(page, screen, lesson);
-                    note(page, 1);
+                    note(page, &[Entry::Home]);
+                    play_first_step(page, screen, &lesson.id);
+                    // What both entries need goes into the core, so the first lesson needs no other part.
+                    note(page, &[Entry::Home, Entry::Lesson]);
                 });
             });
         }
     });
-    all.into_inner().expect("nothing panics here")
+}
+
+/// The site only chooses that by itself once its programs are in parts.
+fn give_short_translation(page: &Page, lesson: &Lesson) {
+    let family = lesson.engine.as_deref().unwrap_or_default().trim_start_matches("engine-");
+    let short = format!("locales/first/{family}.zh.txt");
+    if site_has(&short) {
+        page.host_gives("locales/zh.ftl", &site_file(&short));
+    }
 }
 
 fn play_on_start_page(page: &Page, screen: Screen) {
@@ -94,15 +102,4 @@ fn resize(page: &Page, screen: Screen) {
         page.look_on(Screen { width, height, ..screen });
         page.run("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
     }
-}
-
-/// The probes that were hit in each program since the page was loaded. `probes.js` answers.
-fn probes(page: &Page, programs: &[&str]) -> Vec<Vec<usize>> {
-    const ASK: &str = "Promise.all(arg.map(name => new Promise(done => {
-        if (name.startsWith('engine-') && !workers.some(({ url }) => url.endsWith(name.replace('engine-', '?')))) return done([]);
-        const channel = new BroadcastChannel(name);
-        channel.onmessage = ({ data }) => done(data);
-        channel.postMessage(null);
-    })))";
-    serde_json::from_value(page.value(ASK, Value::from(programs))).expect("lists of probes")
 }

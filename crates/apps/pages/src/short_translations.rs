@@ -1,0 +1,63 @@
+//! The part of a translation that a first visit starts with: the screen's own text, and that of one family.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    path::Path,
+};
+
+use anyhow::Result;
+use quorum_scene_core::i18n::{FIRST_ENGLISH, SHORT_TRANSLATION, with_current_names};
+
+use crate::course::{read, translations};
+
+/// The path and the content of a file for each family and language. `www/built/start.js` knows the paths.
+pub fn files() -> Result<BTreeMap<String, String>> {
+    quorum_protocol_list::load_renames();
+    let root = Path::new(".");
+    let mut files = BTreeMap::new();
+    for language in translations()? {
+        let whole = with_current_names(&quorum_families::catalog(root, &language)?);
+        for family in quorum_families::ids() {
+            let english = FIRST_ENGLISH.join("\n") + &english_of(family)?;
+            let short = SHORT_TRANSLATION.to_owned() + &with_ids_of(&english, &whole);
+            files.insert(format!("locales/first/{family}.{language}.txt"), short);
+        }
+    }
+    Ok(files)
+}
+
+/// The English text of a family, and of those that it builds on.
+fn english_of(family: &str) -> Result<String> {
+    let folder = |family| quorum_families::folder(Path::new("."), family);
+    let manifest = read(&folder(family).join("Cargo.toml").to_string_lossy())?;
+    let used = quorum_families::ids().filter(|other| *other == family || manifest.contains(&format!("\"../{other}\"")));
+    let texts = used.flat_map(|family| quorum_families::texts(&folder(family), "en"));
+    texts.map(|file| Ok(format!("\n{}", read(&file.to_string_lossy())?))).collect()
+}
+
+/// The messages of a translation that `english` has too, without comments.
+fn with_ids_of(english: &str, translation: &str) -> String {
+    let wanted: BTreeSet<&str> = english.lines().filter_map(id_of).collect();
+    let mut is_wanted = false;
+    let lines = translation.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).filter(|line| {
+        is_wanted = id_of(line).map_or(is_wanted, |id| wanted.contains(id));
+        is_wanted
+    });
+    lines.flat_map(|line| [line, "\n"]).collect()
+}
+
+/// The ID of the message that starts in this line. A message's other lines are indented, or close a brace.
+fn id_of(line: &str) -> Option<&str> {
+    let (id, _) = line.split_once('=').filter(|_| line.starts_with(|first: char| first.is_ascii_alphabetic()))?;
+    Some(id.trim_end())
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_message_stays_or_goes_with_all_of_its_lines() {
+        let translation = "# a = comment\na = { $n ->\n  *[other] x = y\n}\n\nb =\n  two\n  lines\nc=short";
+        assert_eq!(super::with_ids_of("a = 1\nc = 3", translation), "a = { $n ->\n  *[other] x = y\n}\nc=short\n");
+        assert_eq!(super::with_ids_of("# a = 1\nb = 2", translation), "b =\n  two\n  lines\n");
+    }
+}

@@ -1,0 +1,5 @@
+//! The program that learners download.
+
+fn main() {
+    quorum_web::start_player();
+}

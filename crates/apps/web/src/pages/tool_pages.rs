@@ -1,0 +1,25 @@
+//! The only code that refers to the pages of the instructors' tools.
+
+use yew::{Html, html};
+
+use super::{
+    editor::EditorPage,
+    grades::GradesPage,
+    history::HistoryPage,
+    print::PrintPage,
+    tool::{DRAW, Tool},
+};
+
+/// Makes these pages a part of the calling program.
+pub fn include_tools() {
+    DRAW.set(Some(draw));
+}
+
+fn draw(tool: Tool) -> Html {
+    match tool {
+        Tool::Editor(id) => html! { <EditorPage {id} /> },
+        Tool::Grades { opened, on_clear } => html! { <GradesPage {opened} {on_clear} /> },
+        Tool::History(file) => html! { <HistoryPage {file} /> },
+        Tool::Print { files, with_answers } => html! { <PrintPage {files} {with_answers} /> },
+    }
+}

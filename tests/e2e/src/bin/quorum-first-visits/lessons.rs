@@ -1,0 +1,102 @@
+//! A short visit to each lesson: its first screen in each language, and the first seconds of its run.
+
+use std::collections::BTreeMap;
+
+use quorum_e2e::{LAPTOP, Page, explore};
+use serde_json::Value;
+
+use crate::recording::{Entry, PAGE, Recording};
+
+/// How many lessons one browser opens. It often waits for a frame, so several work side by side.
+const TOUR_MAX: usize = 60;
+
+/// Presses the main button whenever time stands still, until the run has played for a while or the step is over.
+const PLAY: &str = "(async () => {
+    for (let presses = 0, frames = 0; presses < 12 && frames < 40; await new Promise(requestAnimationFrame)) {
+        if (one('[data-playing=true]')) { frames += 1; continue; }
+        const button = one('.answer-list:not(:has(:checked)) input') ?? one('[data-main]:not([data-main=leave], [aria-disabled])');
+        if (!button || one('.has-search')) break;
+        button.click();
+        presses += 1;
+        await settled();
+    }
+})()";
+
+pub struct Lesson {
+    pub id: String,
+    /// Its engine's program, if that has probes.
+    pub engine: Option<String>,
+    languages: Vec<String>,
+    /// Whether it asks for the student's name, and then looks different for each one.
+    is_personal: bool,
+}
+
+impl Lesson {
+    pub fn read(json: &Value) -> Self {
+        let text = |value: &Value| value.as_str().map(str::to_owned);
+        Self {
+            id: text(&json["id"]).expect("a lesson has an ID"),
+            engine: text(&json["engine"]),
+            languages: json["languages"].as_array().into_iter().flatten().filter_map(text).collect(),
+            is_personal: json["is_personal"] == true,
+        }
+    }
+}
+
+/// The lessons that one browser opens.
+pub struct Tour<'a> {
+    language: &'a str,
+    /// Whether the code that it runs counts. An engine does the same in every language, and a lab waits for all parts.
+    notes_hits: bool,
+    lessons: Vec<&'a Lesson>,
+}
+
+/// Divides the work among browsers. Lessons with the same engine follow each other, so that it only loads once.
+pub fn tours(lessons: &[Lesson]) -> Vec<Tour<'_>> {
+    let mut groups: BTreeMap<(&str, bool), Vec<&Lesson>> = BTreeMap::new();
+    for lesson in lessons {
+        for language in &lesson.languages {
+            let notes_hits = language == "en" && lesson.engine.is_some();
+            if notes_hits || !lesson.is_personal {
+                groups.entry((language, notes_hits)).or_default().push(lesson);
+            }
+        }
+    }
+    let mut tours = Vec::new();
+    for ((language, notes_hits), mut lessons) in groups {
+        lessons.sort_by_key(|lesson| &lesson.engine);
+        tours.extend(lessons.chunks(TOUR_MAX).map(|lessons| Tour { language, notes_hits, lessons: lessons.to_vec() }));
+    }
+    tours
+}
+
+impl Tour<'_> {
+    pub fn record(&self, recording: &Recording) {
+        explore("first-screens", LAPTOP, |page| {
+            page.store("quorum.language", self.language);
+            page.reload();
+            page.hurry();
+            self.lessons.iter().for_each(|lesson| self.visit(page, lesson, recording));
+            if self.notes_hits {
+                // An instructor's link adds a button and a warning.
+                page.go(&format!("#/lesson/{}?assigned", self.lessons[0].id));
+                page.see(".step-view, [name=student]");
+                recording.note_hits(page, PAGE, &[Entry::Lesson]);
+            }
+        });
+    }
+
+    fn visit(&self, page: &Page, lesson: &Lesson, recording: &Recording) {
+        page.go(&format!("#/lesson/{}", lesson.id));
+        // The other parts arrive while the student types their name.
+        if lesson.is_personal {
+            return page.see("[name=student]");
+        }
+        page.see(&format!("[data-lesson={}] .step-view", lesson.id));
+        recording.note_screens(&lesson.id, self.language, page.first_screens(LAPTOP));
+        if let Some(engine) = lesson.engine.as_ref().filter(|_| self.notes_hits) {
+            page.value(PLAY, Value::Null);
+            recording.note_hits(page, engine, &[Entry::Lesson]);
+        }
+    }
+}
