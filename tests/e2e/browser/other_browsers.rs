@@ -49,7 +49,7 @@ fn walk(browser: &mut OtherBrowser) {
 
     // The tools take over from the player.
     browser.until("location.hash = '#/edit'");
-    browser.until("one('#app [data-action=copy-lesson]')");
+    browser.until("one('#app [data-action=open-sandbox]')");
 
     browser.go(&at("chapters/paxos/#figure-run"));
     browser.until("one('[data-live]')");

@@ -17,7 +17,7 @@ fn a_learner_does_not_download_the_tools_even_for_offline_use() {
         assert!(!has_requested(page, TOOLS));
 
         page.host_is_down(true);
-        page.go("#/edit");
+        page.value("location.hash = '#/edit'", "");
         page.read("main [role=alert]", "Check your connection");
     });
 }
@@ -43,7 +43,7 @@ fn the_tools_take_over_without_a_reload_and_then_work_offline() {
 #[test]
 fn the_address_of_a_tool_does_not_download_the_player_first() {
     for (address, css) in [
-        ("#/edit", "[data-action=copy-lesson]"),
+        ("#/edit", "[data-action=open-sandbox]"),
         ("#/grade", "main.grades"),
         ("#/history", "main.grades"),
         ("lessons/majorities/?handout", "[data-printed]"),
@@ -64,7 +64,8 @@ fn a_lesson_from_a_file_can_be_printed_even_if_the_tab_cannot_store_it() {
             "Object.defineProperty(window, 'sessionStorage', { get() { throw new Error('blocked'); } })",
         );
         let mut lesson: serde_json::Value = page.site_file("lessons/majorities/lesson.json").parse().expect("JSON");
-        lesson["text"]["en"] = page.site_file("lessons/majorities/en.md").replacen("# ", "# My own ", 1).into();
+        lesson["text"]["en"] =
+            page.site_file("lessons/majorities/en.md").replacen("# ", "# My own ", 1).lines().collect();
         page.drop_text("mine.json", &lesson.to_string());
         page.read(".lesson-bar", "My own");
         page.go("lessons/majorities/#/lesson/majorities?handout");

@@ -156,7 +156,8 @@ pub struct DraftListProps {
 pub fn DraftList(props: &DraftListProps) -> Html {
     let (languages, redraw) = (use_translation().languages, use_force_update());
     let (language, all, original) = (languages.spoken.code.clone(), languages.all.to_vec(), props.original.clone());
-    let copy = use_task((), async move {
+    // The list of languages can arrive after the first render.
+    let copy = use_task(all.clone(), async move {
         let Some(id) = original else { return Ok(None) };
         copy_of(id, all).await.map(Some)
     });

@@ -30,7 +30,7 @@ pub enum Tool {
     },
 }
 
-type Draw = fn(Tool) -> Html;
+type Draw = fn(Tool, &str) -> Html;
 
 thread_local! {
     /// The player never sets this, so the linker leaves the tools out of it.
@@ -41,7 +41,7 @@ impl Tool {
     /// Draws the page. A new `key` starts it again.
     pub fn draw(self, key: &str) -> Html {
         match DRAW.get() {
-            Some(draw) => html! { <key={key}>{ draw(self) }</> },
+            Some(draw) => draw(self, key),
             None => html! { <ToolsLoader /> },
         }
     }

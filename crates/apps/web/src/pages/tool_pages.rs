@@ -15,11 +15,11 @@ pub fn include_tools() {
     DRAW.set(Some(draw));
 }
 
-fn draw(tool: Tool) -> Html {
+fn draw(tool: Tool, key: &str) -> Html {
     match tool {
-        Tool::Editor(id) => html! { <EditorPage {id} /> },
-        Tool::Grades { opened, on_clear } => html! { <GradesPage {opened} {on_clear} /> },
-        Tool::History(file) => html! { <HistoryPage {file} /> },
-        Tool::Print { files, with_answers } => html! { <PrintPage {files} {with_answers} /> },
+        Tool::Editor(id) => html! { <EditorPage {key} {id} /> },
+        Tool::Grades { opened, on_clear } => html! { <GradesPage {key} {opened} {on_clear} /> },
+        Tool::History(file) => html! { <HistoryPage {key} {file} /> },
+        Tool::Print { files, with_answers } => html! { <PrintPage {key} {files} {with_answers} /> },
     }
 }
