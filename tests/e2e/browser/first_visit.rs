@@ -170,9 +170,11 @@ fn the_other_parts_are_downloaded_once_the_network_is_back() {
     visit("first-visit-online", LAPTOP.still(), |page| {
         page.host_loses(Some("quorum-web_rest.wasm"));
         page.go(LESSON_PAGE);
-        page.value("quorumParts.complete", Value::Null);
+        let has_failed = "performance.getEntriesByType('resource').some(entry => entry.name.endsWith(arg))";
+        page.until("the failed download", has_failed, "quorum-web_rest.wasm");
         page.host_loses(None);
-        page.value("dispatchEvent(new Event('online'))", Value::Null);
+        page.value("quorumParts.complete.then(() => { window.isComplete = true; }) && null", Value::Null);
+        page.until("the retry", "(dispatchEvent(new Event('online')), window.isComplete)", Value::Null);
         let is_loaded = "performance.getEntriesByType('resource').some(entry => entry.name.endsWith(arg) && entry.responseStatus === 200)";
         page.until("the last part", is_loaded, "quorum-web_rest.wasm");
     });

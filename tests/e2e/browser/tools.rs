@@ -17,6 +17,7 @@ fn a_learner_does_not_download_the_tools_even_for_offline_use() {
         assert!(!has_requested(page, TOOLS));
 
         page.host_is_down(true);
+        page.expect_in_console("net::ERR_FAILED");
         page.value("location.hash = '#/edit'", "");
         page.read("main [role=alert]", "Check your connection");
     });

@@ -37,7 +37,7 @@ async function loadProgram(name, imports, loadCore) {
   needed.forEach((part, at) => link(part, modules[at]));
   if (entry && linked.bg.warm_up) await warmUp([core.module, ...modules]);
   const downloadOthers = async () => { for (const part of PARTS) if (!linked[part]) link(part, await download(part)); };
-  const tryOthers = () => downloadOthers().catch(() => addEventListener("online", tryOthers, { once: true }));
+  const tryOthers = () => downloadOthers().catch(() => new Promise(done => addEventListener("online", done, { once: true })).then(tryOthers));
   quorumParts.complete = Promise.resolve(later).then(tryOthers);
   // Starting the program in the same task would block the page for longer.
   await globalThis.scheduler?.yield?.();
