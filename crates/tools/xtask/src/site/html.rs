@@ -14,6 +14,9 @@ const APP: &str = "<div id=\"app\">";
 /// The place in a chapter or a first screen where the folder of programs goes.
 pub const PROGRAMS: &str = "app-PROGRAMS/";
 
+/// Asks for the font before the first screen is laid out. Its text moves if the font comes after the first paint.
+const LOAD_FONT: &str = "<script>document.fonts.load(\"1em Figtree\").catch(() => {});</script>\n";
+
 /// What `crates/apps/pages` makes from the lessons.
 pub struct Contents {
     /// The text of each page: first the start page, then the lessons in their order.
@@ -124,7 +127,8 @@ impl Template<'_> {
             format!("<div id=\"plain\">{}</div><script type=\"module\">{start}</script>{APP}", text("body"))
         } else {
             let screens = self.first_screens(text("lesson"));
-            format!("{screens}\n<div id=\"static\"><script>{start}</script>{}</div>{APP}", text("body"))
+            let font = if screens.is_empty() { "" } else { LOAD_FONT };
+            format!("{font}{screens}\n<div id=\"static\"><script>{start}</script>{}</div>{APP}", text("body"))
         };
         let frame = frame.replacen("href=\"icon.svg\"", &format!("href=\"{root}icon.svg\""), 1);
         let frame = frame.replace("url(../fonts/", &format!("url({root}{}fonts/", self.programs));
