@@ -10,7 +10,7 @@ use crate::recording::{Entry, PAGE, Recording};
 /// How many lessons one browser opens. It often waits for a frame, so several work side by side.
 const TOUR_MAX: usize = 60;
 
-/// Presses the main button whenever time stands still, until the run has played for a while or the step is over.
+/// Presses the main button at each pause. It stops after 40 frames of play, or at the end of the step.
 const PLAY: &str = "(async () => {
     for (let presses = 0, frames = 0; presses < 12 && frames < 40; await new Promise(requestAnimationFrame)) {
         if (one('[data-playing=true]')) { frames += 1; continue; }
