@@ -14,18 +14,20 @@ use std::path::Path;
 const IN_ROOT: [&str; 6] =
     ["lessons", "www/locales", "www/icon.svg", "www/built/icon.png", "www/built/manifest.json", "www/built/previews"];
 /// The scripts, styles and fonts in the folder of programs. Those in [`FLAT_FOLDERS`] are there too.
-const WITH_PROGRAMS: [&str; 12] = [
+const WITH_PROGRAMS: [&str; 14] = [
     "www/boot.js",
     "www/engine.js",
     "www/built/offline.js",
     "www/playground/playground.js",
     "www/playground/playground-owners.js",
     "www/styles/diagram.css",
+    "www/styles/drawer.css",
     "www/styles/editor.css",
     "www/styles/pictures.css",
     "www/styles/protocol-card.css",
     "www/styles/ring.css",
     "www/styles/sandbox.css",
+    "www/styles/tools.css",
     "www/fonts",
 ];
 /// Folders whose scripts and styles are in the folder of programs. Their subfolders only build libraries.

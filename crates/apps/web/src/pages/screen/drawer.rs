@@ -19,7 +19,7 @@ use crate::{
     hooks::{Session, focus},
     lesson::ProseRenderer,
     pictures::PictureStage,
-    primitives::draw_icon,
+    primitives::{Styled, draw_icon},
     state::{AppAction, Tab},
     t,
     views::{use_axis, view_tabs},
@@ -131,9 +131,11 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story, setup }: &DrawerPr
                 { tab_button(Tab::Timeline, "timeline", t!("screen-timeline")) }
                 <button ref={close_button} class="icon-btn" data-action="close-drawer" aria-label={if setup.is_some() { t!("close") } else { t!("details-back") }} onclick={close}>{ draw_icon("close") }</button>
             </nav>
-            <div class="inspector" hidden={tab == Tab::Setup}>{ content }</div>
-            // The form keeps its edits while another tab is open.
-            if let Some(setup) = setup.clone() { <div class="inspector" hidden={tab != Tab::Setup}>{ setup }</div> }
+            <Styled file="drawer.css">
+                <div class="inspector" hidden={tab == Tab::Setup}>{ content }</div>
+                // The form keeps its edits while another tab is open.
+                if let Some(setup) = setup.clone() { <div class="inspector" hidden={tab != Tab::Setup}>{ setup }</div> }
+            </Styled>
         </section>
     }
 }
