@@ -56,7 +56,13 @@ function startFigure(figure) {
   }
 
   back.addEventListener("click", goBack);
-  next.addEventListener("click", goOn);
+  // The first click on "Play" turns it into "Next", so a double click would skip the frame.
+  let wasPlay = false;
+  next.addEventListener("click", ({ detail }) => {
+    if (detail === 2 && wasPlay) return;
+    wasPlay = next.dataset.does === "play";
+    goOn();
+  });
   figure.querySelector(".keys")?.addEventListener("keydown", event => {
     const { key } = /** @type {KeyboardEvent} */ (event);
     if (key === "ArrowLeft") goBack();

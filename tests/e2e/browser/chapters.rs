@@ -61,6 +61,21 @@ fn a_figure_loads_in_view_and_is_played_frame_by_frame() {
 }
 
 #[test]
+fn a_double_click_on_play_skips_no_frame() {
+    const DOUBLE_CLICK: &str = "[1, 2].map(detail => one(arg).dispatchEvent(new MouseEvent('click', { detail })))";
+    visit("chapter-double-click", LAPTOP.still(), |page| {
+        page.go("chapters/raft/");
+        scroll_to_stage(page);
+        page.value(DOUBLE_CLICK, NEXT);
+        page.read(FRAME, "1/6");
+        // From then on, quick clicks are meant to skip.
+        page.click(NEXT);
+        page.value(DOUBLE_CLICK, NEXT);
+        page.read(FRAME, "4/6");
+    });
+}
+
+#[test]
 fn a_run_without_a_rule_ends_with_the_harm_that_it_does() {
     visit("chapter-harm", PHONE.still(), |page| {
         let harm = "one('#figure-own-value iframe').contentDocument.querySelector('.harm')";
