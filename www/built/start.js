@@ -26,14 +26,17 @@
   };
   // The same pages as in `crates/apps/web/src/pages/tool.rs`.
   site.opensTool = /#\/(edit|grade|history)\b|[?&](handout|answer-key)\b/.test(location.href);
-  const startsAsBuilt = !isElsewhere() && !isStarted() && !site.opensTool && !/[?&](step|edition|lecture|embed)\b/.test(location.search);
-  const leaveFirstScreen = startsAsBuilt ? showFirstScreen(text, language) : undefined;
-  if (!startsAsBuilt || language !== "en" && !leaveFirstScreen) text.remove();
+  const startsAtBeginning = !isElsewhere() && !isStarted() && !site.opensTool && !/[?&](step|edition|lecture|embed-\w+)\b/.test(location.search);
+  const isEmbedded = /[?&]embed\b/.test(location.search), looksAsBuilt = startsAtBeginning && !isEmbedded;
+  const leaveFirstScreen = looksAsBuilt ? showFirstScreen(text, language) : undefined;
+  if (!looksAsBuilt || language !== "en" && !leaveFirstScreen) text.remove();
   addEventListener("hashchange", () => { if (isElsewhere()) text.remove(); });
 
   // The build has recorded which code this page starts with, so it doesn't have to wait for the rest. With a service
   // worker, there's usually nothing to wait for.
-  site.entry = startsAsBuilt && !navigator.serviceWorker?.controller ? page.entry : "";
+  site.entry = startsAtBeginning && !navigator.serviceWorker?.controller ? page.entry : "";
+  // The core alone only has the first lesson's usual layout.
+  if (isEmbedded && site.entry === "bg") site.entry = "lesson";
 
   if (language !== "en") {
     // A short translation is enough at first. The program notices that, and asks for the whole one later.

@@ -15,6 +15,10 @@ const SCREENS: [Screen; 3] = [
     Screen { width: 360, height: 700, language: "zh-TW,zh-CN,en", ..PHONE },
 ];
 
+/// Presses the main button, or chooses an answer, until time runs.
+const PRESS: &str = "one('[data-playing=true]')
+    || void (one('.answer-list:not(:has(:checked)) input') ?? one('[data-main]'))?.click()";
+
 /// Makes these parts of both programs missing.
 fn lose_parts(page: &Page, parts: &[&str]) {
     parts.iter().for_each(|part| page.host_gives(&format!("_{part}.wasm"), "not a program"));
@@ -66,8 +70,6 @@ fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
 #[test]
 #[ignore = "needs the optimized site"]
 fn a_lesson_of_each_family_has_its_first_screen_and_plays_without_the_other_parts() {
-    const PRESS: &str = "one('[data-playing=true]')
-        || void (one('.answer-list:not(:has(:checked)) input') ?? one('[data-main]'))?.click()";
     let lessons = lesson_of_each_engine().into_iter().filter(|(engine, _)| engine != "node").map(|(_, lesson)| lesson);
     // This one has the family's other protocol.
     for (lesson, screen) in lessons.chain(["raft-election".to_owned()]).zip(SCREENS.into_iter().cycle()) {
@@ -78,6 +80,20 @@ fn a_lesson_of_each_family_has_its_first_screen_and_plays_without_the_other_part
             let aim = page.text(".first-screen .aim");
             page.let_program_arrive();
             page.read(".aim", &aim);
+            page.until("time to run", PRESS, Value::Null);
+            page.see_no("#broken");
+        });
+    }
+}
+
+#[test]
+#[ignore = "needs the optimized site"]
+fn an_embedded_lesson_plays_without_the_other_parts() {
+    let links = ["what-can-go-wrong/?assigned&embed", "paxos-one-value/?embed", "raft-election/?assigned&embed"];
+    for (link, screen) in links.into_iter().zip(SCREENS) {
+        visit("first-visit-embedded", screen, |page| {
+            lose_parts(page, &["home", "rest"]);
+            page.go(&format!("lessons/{link}"));
             page.until("time to run", PRESS, Value::Null);
             page.see_no("#broken");
         });

@@ -78,12 +78,20 @@ impl Tour<'_> {
             page.hurry();
             self.lessons.iter().for_each(|lesson| self.visit(page, lesson, recording));
             if self.notes_hits {
-                // An instructor's link adds a button and a warning.
-                page.go(&format!("#/lesson/{}?assigned", self.lessons[0].id));
-                page.see(".step-view, [name=student]");
-                recording.note_hits(page, PAGE, &[Entry::Lesson]);
+                self.follow_instructors_links(page, recording);
             }
         });
+    }
+
+    /// They add a button and a warning, and can leave out the site's own bar.
+    fn follow_instructors_links(&self, page: &Page, recording: &Recording) {
+        let Some(lesson) = self.lessons.iter().find(|lesson| !lesson.is_personal) else { return };
+        for query in ["assigned", "embed", "assigned&embed"] {
+            page.go(&format!("#/lesson/{}?{query}", lesson.id));
+            page.see(".step-view");
+            page.value(PLAY, Value::Null);
+            recording.note_hits(page, PAGE, &[Entry::Lesson]);
+        }
     }
 
     fn visit(&self, page: &Page, lesson: &Lesson, recording: &Recording) {
