@@ -165,6 +165,7 @@ async function openTab(page, tab) {
   if (!await page.$(".drawer")) await page.click("[data-action=details]");
   await page.locator(`[data-tab=${tab}]`).click();
   await page.waitForSelector(`[data-tab=${tab}][aria-pressed=true]`);
+  await page.waitForSelector(".drawer .inspector");
 }
 
 const setSpeed = (page, speed) => page.select("[data-action=speed]", speed);

@@ -458,7 +458,7 @@ const PLAY: &str = "
         one('[data-action=run-cluster]').click();
         // It runs at once, unless nothing is scheduled.
         await until(() => !one('.drawer'));
-        await until(() => one('[data-playing=false]') ?? one('[data-main=pause]').click());
+        await until(() => one('[data-playing=false]') ?? one('[data-main=pause]')?.click());
         await press('Home');
         await until(() => one(`.sandbox[data-event='0'][data-us='0']`));
         one('[data-action=details]').click();

@@ -88,6 +88,7 @@ impl Page {
             self.click(&button);
         }
         self.see(&pressed);
+        self.see(".drawer .inspector:not([hidden])");
         if tab == "state" {
             // The page inspects the first node one frame later, which would undo a click on another one.
             self.until("the inspector", "one('#state-title') != null", Value::Null);
