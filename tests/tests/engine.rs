@@ -36,6 +36,15 @@ fn leader(scene: &Scene) -> Option<&quorum_scene::NodeView> {
 }
 
 #[test]
+fn only_the_page_gets_a_waiting_request_as_a_property() {
+    let (mut lab, _) = open(42);
+    let answered =
+        |scene: Scene| scene.properties.iter().find(|it| it.id == quorum_sim::REQUESTS_ANSWERED).map(|it| it.holds);
+    assert_eq!(answered(lab.ask(act("invoke c1 put x 1")).expect("c1 is idle")), None);
+    assert_eq!(answered(lab.ask(Command::ShowCards).expect("a run is open")), Some(false));
+}
+
+#[test]
 fn a_new_leader_is_elected_after_the_leader_crashes() {
     let (mut lab, first) = open(42);
     assert_eq!((first.clock.event, first.nodes.len(), first.flights.len()), (0, 6, 0));

@@ -44,7 +44,11 @@ pub(crate) fn scene(open_run: &mut OpenRun) -> Scene {
     let (next, next_hidden) = events::next(history, NEXT_SHOWN);
     let (actions, actions_hidden) = if open_run.manual { actions::list(open_run) } else { (None, 0) };
     let scenario = run.scenario();
-    let properties = properties(run);
+    let mut properties = properties(run);
+    // Only the page asks for cards. Outside programs rely on getting just the protocol's own properties.
+    if open_run.shows_cards {
+        properties.extend(requests_answered(run, &properties));
+    }
     let tallies = run.world().tallies();
     let before = open_run.before.as_deref();
     let happened = events::happened(history);
@@ -152,13 +156,15 @@ fn properties(run: &Run) -> Vec<PropertyView> {
         detail: verdict.detail,
         fault_model: fault_model(property.fault_model),
     };
-    let mut views: Vec<_> = run.verdicts().into_iter().map(view).collect();
-    if let Some((Verdict { holds, detail }, first)) = run.requests_answered().zip(views.first()) {
-        let (id, fault_model) = (quorum_sim::REQUESTS_ANSWERED, first.fault_model.clone());
-        let mode = PropertyMode::Eventually;
-        views.push(PropertyView { id: id.to_owned(), title: Text::new(id), mode, holds, detail, fault_model });
-    }
-    views
+    run.verdicts().into_iter().map(view).collect()
+}
+
+/// Whether every request has its answer. It's promised under the same faults as the first of the protocol's `own` properties.
+fn requests_answered(run: &Run, own: &[PropertyView]) -> Option<PropertyView> {
+    let Verdict { holds, detail } = run.requests_answered()?;
+    let (id, fault_model) = (quorum_sim::REQUESTS_ANSWERED, own.first()?.fault_model.clone());
+    let mode = PropertyMode::Eventually;
+    Some(PropertyView { id: id.to_owned(), title: Text::new(id), mode, holds, detail, fault_model })
 }
 
 /// The property that the learner asked about, if the event at the cursor made it false.
