@@ -57,6 +57,16 @@ fn start_lesson(page: &Page) {
     works(page);
 }
 
+/// The fields for messages arrive later. If that replaced the others, somebody who's typing would lose letters.
+fn open_lessons_own_fields(page: &Page) {
+    const KEEP_FIRST_FIELD: &str = "new MutationObserver(() => { window.firstField ??= one('[name=name-c1]'); })
+        .observe(one('.forms'), { childList: true, subtree: true })";
+    page.value(KEEP_FIRST_FIELD, Value::Null);
+    page.click("[data-open-step=lesson]");
+    page.see("[name=name-Call]");
+    assert_eq!(page.value("firstField.isConnected", Value::Null), true, "the field was replaced");
+}
+
 fn write_lesson(page: &Page) {
     write(page, "[name=title]", "Pay twice");
     write(page, "[name=part-goal]", "Make **her** pay.");
@@ -78,7 +88,7 @@ fn write_lesson(page: &Page) {
     write(page, "[data-answer-id=answer-2] [name=answer]", "The shop");
     page.click("[data-answer-id=answer-2] [name=right]");
 
-    page.click("[data-open-step=lesson]");
+    open_lessons_own_fields(page);
     write(page, "[name=name-c1]", "Ada");
     page.click("[data-action=add-stake]");
     page.read(".preview [data-node=c1]", "Ada");

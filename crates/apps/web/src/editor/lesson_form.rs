@@ -94,7 +94,13 @@ fn names(editor: &Editor, choices: &Choices) -> Html {
             </div>
         }
     };
-    html! { <fieldset><legend>{ t!("editor-names") }</legend><p class="note">{ t!("editor-names-about") }</p>{ for ids.iter().enumerate().map(row) }</fieldset> }
+    html! {
+        <fieldset>
+            <legend>{ t!("editor-names") }</legend>
+            <p class="note">{ t!("editor-names-about") }</p>
+            <>{ for ids.iter().enumerate().map(row) }</>
+        </fieldset>
+    }
 }
 
 /// Lets a stake show a fact, or else whether a guarantee is broken.
