@@ -126,7 +126,7 @@ fn arrow_keys_move_between_events() {
         page.press("ArrowDown");
         page.press("ArrowUp");
         page.press("ArrowUp");
-        assert_ne!(page.value(lane, Value::Null), before, "up and down change the lane");
+        page.until("up and down to change the lane", &format!("{lane} !== arg"), before);
         page.press("Home");
         at(1);
         page.press("Enter");
