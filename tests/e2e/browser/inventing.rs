@@ -55,13 +55,14 @@ fn rules_can_be_switched_off_and_the_ending_has_their_code() {
 
 #[test]
 fn a_wrong_rule_replays_and_a_part_ends_with_a_break() {
-    const EVENT: &str = "Number(one('.screen').dataset.event)";
-    const RECORD_EARLIEST: &str = "(screen => {
-        window.earliest = Infinity;
-        const record = () => earliest = Math.min(earliest, Number(screen.dataset.event));
+    // The replay can be over between two looks at the page. The verdict also shows briefly before a search's run plays,
+    // so the run's end is only known at the click.
+    const WATCH_REPLAY: &str = "addEventListener('click', () => {
+        const screen = one('.screen'), event = () => Number(screen.dataset.event);
+        window.earliest = window.end = event();
+        const record = () => earliest = Math.min(earliest, event());
         new MutationObserver(record).observe(screen, { attributeFilter: ['data-event'] });
-        return true;
-    })(one('.screen'))";
+    }, { capture: true, once: true })";
     visit("invent-parts", PHONE.still(), |page| {
         page.go("#/lesson/invent-lock?step=own-key");
         page.see("[data-step=own-key]");
@@ -72,13 +73,10 @@ fn a_wrong_rule_replays_and_a_part_ends_with_a_break() {
             let is_explained = format!("one('.thought')?.textContent.startsWith('{why}')");
             answer(page, wrong);
             go_on_until(page, "the failure", &is_explained);
-            let end = page.value(EVENT, Value::Null);
-            // The replay can be over between two looks at the page.
-            page.value(RECORD_EARLIEST, Value::Null);
+            page.value(WATCH_REPLAY, Value::Null);
             page.click("[data-action=replay-failure]");
-            page.until("an earlier event", "earliest < arg", end.clone());
-            go_on_until(page, "the same failure", &is_explained);
-            assert_eq!(page.value(EVENT, Value::Null), end);
+            page.until("an earlier event", "earliest < end", Value::Null);
+            go_on_until(page, "the same failure", &format!("{is_explained} && Number(clock.event) === end"));
             press_main(page, "again");
         }
         answer(page, "compare");
