@@ -54,9 +54,26 @@ fn rules_can_be_switched_off_and_the_ending_has_their_code() {
 }
 
 #[test]
+fn a_second_press_on_watch_does_not_give_the_verdict_away() {
+    const NOTE_FIRST_CHANGE: &str =
+        "new MutationObserver(() => { window.wasPlaying ??= one('[data-playing]').dataset.playing; })
+        .observe(one('.screen'), { attributeFilter: ['data-event'] })";
+    visit("invent-watch-twice", PHONE.still(), |page| {
+        page.go("#/lesson/invent-lock?step=own-key");
+        page.see("[data-step=own-key]");
+        prepare(page);
+        answer(page, "longer");
+        go_on_until(page, "the search's run", "main === 'watch'");
+        page.value(NOTE_FIRST_CHANGE, Value::Null);
+        page.value("(button => { button.click(); button.click(); })(one('[data-main]'))", Value::Null);
+        assert_eq!(page.until("another event", "window.wasPlaying", Value::Null), "true");
+        go_on_until(page, "the verdict", "main === 'again'");
+    });
+}
+
+#[test]
 fn a_wrong_rule_replays_and_a_part_ends_with_a_break() {
-    // The replay can be over between two looks at the page. The verdict also shows briefly before a search's run plays,
-    // so the run's end is only known at the click.
+    // The replay can be over between two looks at the page.
     const WATCH_REPLAY: &str = "addEventListener('click', () => {
         const screen = one('.screen'), event = () => Number(screen.dataset.event);
         window.earliest = window.end = event();

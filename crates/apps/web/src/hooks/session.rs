@@ -184,7 +184,10 @@ impl Session {
 
     /// Opens the run that a search found, and plays it from an event to the one that violates the property.
     pub fn play_found(&self, json: String, property: String, from_event: u32) {
-        self.jump(Command::Manual { on: false });
+        self.frames.with_clock(|clock| clock.stop());
+        self.state.dispatch(AppAction::Play(false));
+        // After a second press, this answer would show the run's end, and give the verdict away.
+        self.queue.ask((Command::Manual { on: false }, Recipient::Caller(Box::new(drop))));
         let session = self.clone();
         let play = move |answer: Answer| match answer {
             Ok(Reply::Scene(scene)) => session.play_clip(Clip { from: from_event, to: scene.clock.event }),
