@@ -198,7 +198,8 @@ pub enum Command {
     },
     /// Asks for the learner's run in the open step. The answer is [`Reply::Attempt`].
     Attempt,
-    /// Adds the content of the nodes' cards to every scene of the open run.
+    /// Adds what only the page's stage needs to every scene of the open run: the content of the nodes' cards, and whether
+    /// all requests were answered.
     #[doc(hidden)]
     ShowCards,
 }
