@@ -16,12 +16,13 @@
   try { wanted.unshift(localStorage.getItem("quorum.language")); } catch {}
   const language = wanted.find(code => code === "en" || page.languages.includes(code)) ?? "en";
 
-  // The text is wrong for another route, another language or layout, or a lesson that continues at a later step.
+  // The text is wrong for another route, another language or layout, or a lesson that the student has begun.
   const isElsewhere = () => /^#\/./.test(location.hash) || (location.hash === "#/" && page.path !== "");
   const isStarted = () => {
     try {
-      const isOwn = key => `${key}.`.startsWith(`quorum.progress.${page.lesson}.`);
-      return Object.keys(localStorage).filter(isOwn).some(key => JSON.parse(localStorage[key])?.done.length > 0);
+      const stored = kind => Object.keys(localStorage)
+        .filter(key => `${key}.`.startsWith(`quorum.${kind}.${page.lesson}.`)).map(key => JSON.parse(localStorage[key]));
+      return stored("progress").some(progress => progress?.done.length > 0) || stored("work").some(work => work?.name);
     } catch { return false; }
   };
   // The same pages as in `crates/apps/web/src/pages/tool.rs`.
@@ -76,11 +77,11 @@
 
   const live = new Promise(done => addEventListener("DOMContentLoaded", () => {
     const app = document.getElementById("app");
-    new MutationObserver((_, observer) => {
+    new MutationObserver(async (_, observer) => {
       if (!app.firstElementChild || app.querySelector("[data-loading]")) return;
       observer.disconnect();
+      await leaveFirstScreen?.(app);
       const early = text.querySelector("[data-site-search]:focus"), field = app.querySelector(".search-place input");
-      leaveFirstScreen?.(app);
       text.remove();
       // A question that was typed meanwhile moves to the live field.
       if (early && field) Object.assign(field, { value: early.value }).focus();

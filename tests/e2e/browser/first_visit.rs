@@ -88,6 +88,23 @@ fn a_lesson_of_each_family_has_its_first_screen_and_plays_without_the_other_part
 
 #[test]
 #[ignore = "needs the optimized site"]
+fn a_problem_set_asks_for_the_name_before_the_program_is_there() {
+    for (screen, lesson) in SCREENS.into_iter().zip(["problems-locks", "problems-time", "problems-one-value"]) {
+        visit("first-visit-problems", screen, |page| {
+            page.go_without_program(&format!("lessons/{lesson}/"));
+            let title = page.text(".first-screen h1");
+            page.click(".first-screen [name=student]");
+            page.type_in("Ada");
+            page.press("Enter");
+            page.let_program_arrive();
+            page.read(".lesson-bar", &title);
+            page.see(".step-view");
+        });
+    }
+}
+
+#[test]
+#[ignore = "needs the optimized site"]
 fn an_embedded_lesson_plays_without_the_other_parts() {
     let links = ["what-can-go-wrong/?assigned&embed", "paxos-one-value/?embed", "raft-election/?assigned&embed"];
     for (link, screen) in links.into_iter().zip(SCREENS) {

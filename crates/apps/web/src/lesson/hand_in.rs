@@ -120,6 +120,8 @@ fn name_field(typed: &UseStateHandle<String>, readonly: bool) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub struct NameFormProps {
+    /// The lesson's ID.
+    pub lesson: String,
     pub work: Work,
 }
 
@@ -135,7 +137,7 @@ pub fn NameForm(props: &NameFormProps) -> Html {
         work.set_name(name.clone());
     };
     html! {
-        <form class="name-form" {onsubmit}>
+        <form class="name-form" data-name-for={props.lesson.clone()} {onsubmit}>
             { name_field(&typed, false) }
             <button class="btn primary" data-action="begin" {disabled}>{ t!("name-begin") }</button>
         </form>

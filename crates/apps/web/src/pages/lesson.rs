@@ -115,7 +115,7 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
             },
             html! {
                 <>
-                    <NameForm {work} />
+                    <NameForm lesson={files.id.clone()} {work} />
                     if files.is_draft() { { draft_banner(&check.reform(|()| true)) } }
                     if *is_checking { <CheckDialog bundle={files.bundle.clone()} on_close={check.reform(|()| false)} /> }
                 </>

@@ -57,9 +57,7 @@ pub fn tours(lessons: &[Lesson]) -> Vec<Tour<'_>> {
     for lesson in lessons {
         for language in &lesson.languages {
             let notes_hits = language == "en" && lesson.engine.is_some();
-            if notes_hits || !lesson.is_personal {
-                groups.entry((language, notes_hits)).or_default().push(lesson);
-            }
+            groups.entry((language, notes_hits)).or_default().push(lesson);
         }
     }
     let mut tours = Vec::new();
@@ -96,13 +94,10 @@ impl Tour<'_> {
 
     fn visit(&self, page: &Page, lesson: &Lesson, recording: &Recording) {
         page.go(&format!("#/lesson/{}", lesson.id));
-        // The other parts arrive while the student types their name.
-        if lesson.is_personal {
-            return page.see("[name=student]");
-        }
-        page.see(&format!("[data-lesson={}] .step-view", lesson.id));
+        page.see(&format!("[data-lesson={0}] .step-view, [data-name-for={0}]", lesson.id));
         recording.note_screens(&lesson.id, self.language, page.first_screens(LAPTOP));
-        if let Some(engine) = lesson.engine.as_ref().filter(|_| self.notes_hits) {
+        // The other parts arrive while a student types their name.
+        if let Some(engine) = lesson.engine.as_ref().filter(|_| self.notes_hits && !lesson.is_personal) {
             page.value(PLAY, Value::Null);
             recording.note_hits(page, engine, &[Entry::Lesson]);
         }
