@@ -19,8 +19,8 @@ fn audits() -> Vec<Audit> {
         Audit {
             protocol: "redlock",
             requests: verbs::<quorum_locks::redis::Request>(),
-            // Its masters have no replicas.
-            unreached: &["Get", "Replicate"],
+            // Its masters have no replicas, and its clients don't renew the lock.
+            unreached: &["Get", "Replicate", "Extend"],
             rare: &[("redlock-limit-disk", "new-disk")],
             planted: &[("exclusion", Planted::Variant("deletes-anyones"))],
             states: 6_614_764,

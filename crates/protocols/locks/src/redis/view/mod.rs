@@ -26,6 +26,10 @@ impl<K: Deployment> LabProtocol for Lock<K> {
     const ID: &'static str = K::ID;
     const MUTANTS: &'static [Mutant<Config>] = K::MUTANTS;
     const SETTINGS: &'static [Setting] = K::SETTINGS;
+    const SWEPT_OPTIONS: &'static [&'static [(&'static str, u32)]] = match K::SCHEME {
+        Scheme::Single => &[&[("renews", 1)]],
+        Scheme::Majority => &[],
+    };
     const ENGLISH: &'static str = K::ENGLISH;
     const RENAMED: &'static str = include_str!("../locales/renamed.txt");
     const ENDURANCE: Option<Endurance<Self>> = Some(super::endurance::endurance());
