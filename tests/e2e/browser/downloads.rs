@@ -5,6 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use quorum_e2e::{PHONE, Page, compressed_size, site_file, visit};
 use serde_json::Value;
 
+/// A figure asks for its font at about the time that it starts to play, so the count would depend on timing.
+const FIGURES_HAVE_FONT: &str = "all('[data-live] iframe')
+    .every(frame => [...frame.contentDocument.fonts].some(font => font.family === 'Figtree' && font.status === 'loaded'))";
+
 /// The first lesson of each family, and the first lab, each with its engine.
 pub fn lesson_of_each_engine() -> BTreeMap<String, String> {
     let index: Value = site_file("lessons/index.json").parse().expect("JSON");
@@ -53,6 +57,7 @@ fn no_first_visit_downloads_more_than_its_limit() {
             visit("downloads", screen.still(), |page| {
                 page.go(&path);
                 page.see(ready);
+                page.until("the font of each playing figure", FIGURES_HAVE_FONT, Value::Null);
                 let (name, size) = (format!("visit-{kind}{suffix}"), kilobytes(page));
                 let limit = limits
                     .get(&name)
