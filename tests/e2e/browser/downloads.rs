@@ -6,8 +6,8 @@ use quorum_e2e::{PHONE, Page, compressed_size, site_file, visit};
 use serde_json::Value;
 
 /// A figure asks for its font at about the time that it starts to play, so the count would depend on timing.
-const FIGURES_HAVE_FONT: &str = "all('[data-live] iframe')
-    .every(frame => [...frame.contentDocument.fonts].some(font => font.family === 'Figtree' && font.status === 'loaded'))";
+const FIGURE_HAS_FONT: &str = "all('[data-live] iframe')
+    .some(frame => [...frame.contentDocument.fonts].some(font => font.family === 'Figtree' && font.status === 'loaded'))";
 
 /// The first lesson of each family, and the first lab, each with its engine.
 pub fn lesson_of_each_engine() -> BTreeMap<String, String> {
@@ -57,7 +57,9 @@ fn no_first_visit_downloads_more_than_its_limit() {
             visit("downloads", screen.still(), |page| {
                 page.go(&path);
                 page.see(ready);
-                page.until("the font of each playing figure", FIGURES_HAVE_FONT, Value::Null);
+                if kind == "figure" {
+                    page.until("the figure's font", FIGURE_HAS_FONT, Value::Null);
+                }
                 let (name, size) = (format!("visit-{kind}{suffix}"), kilobytes(page));
                 let limit = limits
                     .get(&name)
