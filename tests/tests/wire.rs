@@ -3,8 +3,10 @@
 use std::{fs, path::Path};
 
 use quorum_scene::{
-    Answer, Command, Engine, FAMILIES, Family, LessonSource, Reply, WorkerMessage, families, family_of, protocols,
+    Answer, Command, Engine, EngineRequest, FAMILIES, Family, LessonSource, Reply, WorkerMessage, families, family_of,
+    protocols,
 };
+use serde_json::json;
 
 /// A lab whose commands and replies are serialized and parsed again, as they are for a worker.
 struct SerializedLab(Engine);
@@ -15,11 +17,18 @@ impl Default for SerializedLab {
     }
 }
 
+/// The request as a worker gets it.
+fn delivered(command: Command) -> EngineRequest {
+    let sent = EngineRequest::new(command).expect("a lesson without faults");
+    let received = EngineRequest::from_bytes(&sent.to_bytes()).expect("a serialized request parses");
+    assert_eq!(received, sent);
+    received
+}
+
 impl SerializedLab {
     fn ask(&mut self, command: Command) -> Answer {
-        let arrived = Command::from_json(&command.to_json()).expect("a serialized command parses");
-        assert_eq!(arrived, command);
-        let sent = WorkerMessage::Answer(self.0.handle(arrived));
+        assert_eq!(Command::from_json(&command.to_json()).as_ref(), Some(&command));
+        let sent = WorkerMessage::Answer(self.0.answer(delivered(command.clone())));
         let received = WorkerMessage::from_bytes(&sent.to_bytes());
         assert_eq!(received.as_ref(), Some(&sent), "after {command:?}");
         let Some(WorkerMessage::Answer(answer)) = received else { unreachable!("it is equal") };
@@ -73,6 +82,7 @@ fn every_lessons_scenes_survive_serialization() {
         assert!(family_of(&protocol).is_some(), "{protocol} has no family");
         // The labs have an engine of their own, which the browser tests use.
         if protocol == quorum_kernel::Program::PROTOCOL {
+            delivered(command);
             continue;
         }
         let mut lab = SerializedLab::default();
@@ -87,6 +97,31 @@ fn every_lessons_scenes_survive_serialization() {
         opened += 1;
     }
     assert!(opened > 0);
+}
+
+#[test]
+fn a_steps_cluster_survives_serialization() {
+    let clusters = [
+        json!({}),
+        json!({ "mutant": null }),
+        json!({ "mutant": "no-such-bug", "seed": u64::MAX }),
+        json!({ "seed": "7", "network": { "links": { "n1>n2": { "loss-ppm": 5 } } } }),
+    ];
+    for cluster in clusters {
+        let step =
+            json!({ "quiz": { "id": "a", "start": [], "cluster": cluster, "answers": ["x", "y"], "right": "x" } });
+        let scenario = json!({ "protocol": "raft", "servers": 3, "seed": 1 });
+        let lesson = json!({ "format": 1, "id": "mine", "minutes": 1, "scenario": scenario, "steps": [step] });
+        delivered(Command::OpenLesson(LessonSource::new("mine", lesson.to_string())));
+    }
+}
+
+#[test]
+fn a_lesson_is_not_written_as_json_that_could_not_be_read() {
+    let lesson =
+        quorum_lesson::Lesson::parse(include_str!("../../lessons/raft-election/lesson.json")).expect("a lesson");
+    let error = serde_json::to_string(&lesson).expect_err("its steps refuse");
+    assert_eq!(error.to_string(), "a lesson can only be written in a binary format");
 }
 
 #[test]
@@ -106,5 +141,7 @@ fn malformed_messages_are_rejected() {
     assert_eq!(WorkerMessage::from_bytes(&[&bytes[..], &[0]].concat()), None, "there is a trailing byte");
     assert_eq!(WorkerMessage::from_bytes(&[9]), None);
     assert_eq!(WorkerMessage::from_bytes(&[]), None);
+    let request = EngineRequest::new(Command::Look).expect("it opens no lesson").to_bytes();
+    assert_eq!(EngineRequest::from_bytes(&request[..request.len() - 1]), None);
     assert_eq!(Command::from_json(r#"{"fly":{}}"#), None);
 }

@@ -12,7 +12,7 @@ use futures_channel::oneshot;
 use js_sys::Uint8Array;
 use quorum_kernel::{Program, Text};
 use quorum_protocol_list::{FIRST_FAMILY, IDS, family_of};
-use quorum_scene_core::{Answer, Command, Engine, Problem, WorkerMessage, i18n};
+use quorum_scene_core::{Answer, Command, Engine, EngineRequest, Problem, WorkerMessage, i18n};
 use wasm_bindgen::{JsCast, JsValue};
 
 use crate::{browser, worker::Worker};
@@ -123,12 +123,13 @@ impl EngineWorker {
 
     async fn ask(&self, command: Command) -> Answer {
         let unavailable = || Problem { text: Text::new("problem-engine") };
+        let request = EngineRequest::new(command)?.to_bytes();
         if !self.replies.ready.get() {
             self.load().await.ok_or_else(unavailable)?;
         }
         let answer = self.replies.next();
         if let Some(worker) = &*self.worker.borrow() {
-            worker.send(&command.to_json());
+            worker.send_value(&Uint8Array::from(&request[..]));
         }
         match answer.await {
             Ok(WorkerMessage::Answer(answer)) => answer,

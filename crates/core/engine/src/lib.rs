@@ -1,6 +1,6 @@
 //! The two programs of a family, which the page starts in workers when it needs them.
 //!
-//! The engine receives [`Command`]s and answers each with a [`WorkerMessage`]. The other program is in [`search`], so
+//! The engine receives [`EngineRequest`]s and answers each with a [`WorkerMessage`]. The other program is in [`search`], so
 //! that watching a run doesn't download it.
 
 pub mod search;
@@ -8,7 +8,9 @@ mod worker;
 
 pub use worker::{now_ms, send_json};
 
-use quorum_scene_engine::{Command, Engine, Family, Problem, Text, WorkerMessage};
+use quorum_scene_engine::{Engine, EngineRequest, Family, Problem, Text, WorkerMessage};
+
+use crate::worker::Message;
 
 /// Handles commands for as long as the worker lives.
 pub fn serve<F: Family>() {
@@ -16,13 +18,17 @@ pub fn serve<F: Family>() {
 }
 
 /// Like [`serve`], for an engine that has more English text than its protocols' and can do other jobs. `other_job` gets
-/// every message that isn't a command, and returns whether it has handled it.
+/// every message that's a text, and returns whether it has handled it.
 pub fn serve_with<F: Family>(words: &str, other_job: fn(&str) -> bool) {
     let mut engine = Engine::of::<F>();
-    worker::on_message(move |json| {
-        let answer = match Command::from_json(json) {
-            Some(command) => engine.handle(command),
-            None if other_job(json) => return,
+    worker::on_message(move |message| {
+        let request = match message {
+            Message::Bytes(bytes) => EngineRequest::from_bytes(&bytes),
+            Message::Json(json) if other_job(&json) => return,
+            Message::Json(_) => None,
+        };
+        let answer = match request {
+            Some(request) => engine.answer(request),
             // The page is another version, so it's told to reload.
             None => Err(Problem { text: Text::new("problem-engine") }),
         };

@@ -15,7 +15,7 @@ use quorum_kernel::{Family, Method, Text};
 use quorum_lesson_core::ToolRequest;
 use quorum_scene_engine::WorkerMessage;
 
-use crate::worker::{allocated_bytes, later, now_ms, on_message, send_bytes, send_json};
+use crate::worker::{Message, allocated_bytes, later, now_ms, on_message, send_bytes, send_json};
 
 /// The length of a slice, in milliseconds. After each slice, the worker reports its progress and handles messages.
 const SLICE_MS: f64 = 100.0;
@@ -46,7 +46,11 @@ pub fn serve<F: Family>(jobs: Jobs) {
         scheduled: false,
         spent_ms: 0.0,
     }));
-    on_message(move |json| handle(&jobs, &worker, json));
+    on_message(move |message| {
+        if let Message::Json(json) = message {
+            handle(&jobs, &worker, &json);
+        }
+    });
     send_bytes(WorkerMessage::ready_bytes(&F::english().concat()));
 }
 

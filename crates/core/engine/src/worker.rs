@@ -8,6 +8,8 @@ extern "C" {
     type MessageEvent;
     #[wasm_bindgen(method, getter)]
     fn data(event: &MessageEvent) -> JsValue;
+    #[wasm_bindgen(method, getter, js_name = data)]
+    fn bytes(event: &MessageEvent) -> Vec<u8>;
     type Memory;
     #[wasm_bindgen(method, getter)]
     fn buffer(memory: &Memory) -> Buffer;
@@ -28,9 +30,19 @@ extern "C" {
     pub fn now_ms() -> f64;
 }
 
+/// A message from the page.
+pub enum Message {
+    /// A request for the engine.
+    Bytes(Vec<u8>),
+    /// Any other job.
+    Json(String),
+}
+
 /// Calls `handle` with each of the page's messages.
-pub fn on_message(mut handle: impl FnMut(&str) + 'static) {
-    let listener = move |event: MessageEvent| handle(&event.data().as_string().unwrap_or_default());
+pub fn on_message(mut handle: impl FnMut(Message) + 'static) {
+    let listener = move |event: MessageEvent| {
+        handle(event.data().as_string().map_or_else(|| Message::Bytes(event.bytes()), Message::Json));
+    };
     listen("message", Closure::<dyn FnMut(MessageEvent)>::new(listener).into_js_value());
 }
 

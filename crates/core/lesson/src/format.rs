@@ -1,4 +1,6 @@
 //! The format of `lesson.json`: the structure of a lesson, without its text.
+//!
+//! The page also sends these types to an engine, as postcard. Only that uses `Serialize`, which can't write a `lesson.json`.
 
 mod comparison;
 mod framed;
@@ -14,8 +16,8 @@ mod variation;
 use std::{collections::BTreeMap, fmt};
 
 use quorum_kernel::{Members, Program, Text};
-use quorum_sim::{Scenario, json_words};
-use serde::Deserialize;
+use quorum_sim::{Scenario, as_json, json_words};
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::prose::ExpectedSection;
@@ -44,7 +46,7 @@ pub fn edition_folder(id: &str, edition: usize) -> String {
 }
 
 /// A lesson as its author wrote it.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Lesson {
@@ -80,6 +82,8 @@ pub struct Lesson {
     #[serde(default)]
     pub stakes: Vec<Stake>,
     /// The cluster that runs next to the text.
+    #[serde(with = "as_json::if_binary")]
+    #[cfg_attr(feature = "schema", schemars(with = "Scenario"))]
     pub scenario: Scenario,
     /// Up to two other protocols to run side by side, in the same cluster with the same faults. Put all faults into the
     /// scenario's `script`: steps can't use actions then.

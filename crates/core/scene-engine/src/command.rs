@@ -4,20 +4,20 @@
 use quorum_checker::search_job::SearchJob;
 use quorum_kernel::NodeId;
 use quorum_lesson_core::{Attempt, SavedProgress, StepSearchResult};
-use quorum_sim::Scenario;
+use quorum_sim::{Scenario, as_json};
 use serde::{Deserialize, Serialize};
 
-use crate::{DiagramOptions, ManualAction, Problem, Scene, as_json};
+use crate::{DiagramOptions, ManualAction, Problem, Scene};
 
 /// A command from the page to the engine.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Command {
     /// Starts a new run of a protocol, without a lesson.
-    Open(Box<Scenario>),
+    Open(#[serde(with = "as_json::if_binary")] Box<Scenario>),
     /// Starts a run that's shown side by side with another one and follows it. See [`Command::Follow`].
     #[serde(rename = "open-beside")]
-    OpenComparison(Box<Scenario>),
+    OpenComparison(#[serde(with = "as_json::if_binary")] Box<Scenario>),
     /// Opens a lesson.
     OpenLesson(LessonSource),
     /// Replays a recording and puts the cursor where it was. If the run differs from the recording, it's opened up to
@@ -220,6 +220,19 @@ impl Command {
             }
             _ => None,
         }
+    }
+
+    /// Encodes the command for [`Command::from_json`].
+    ///
+    /// # Panics
+    /// Never, because it's plain data.
+    pub fn to_json(&self) -> String {
+        serde_json::to_string(self).expect("plain data")
+    }
+
+    /// Decodes a command from [`Command::to_json`]. `None` if the text isn't one.
+    pub fn from_json(json: &str) -> Option<Self> {
+        serde_json::from_str(json).ok()
     }
 }
 

@@ -4,7 +4,7 @@ use quorum_kernel::{Family, LabProtocol, Text, Visitor};
 use quorum_lesson_core::AnyProtocol;
 use quorum_sim::Recording;
 
-use crate::{Answer, Command, Problem, Reply, open_run::OpenRun, opening::RunSource, shiviz};
+use crate::{Answer, Command, Problem, Reply, EngineRequest, open_run::OpenRun, opening::RunSource, shiviz};
 
 /// The engine, with at most one open run. It supports the protocols of one family, so that a program doesn't contain
 /// the code of the others.
@@ -30,7 +30,7 @@ impl Engine {
     /// Always.
     pub fn refuse(command: Command, known: &'static [&'static str]) -> Answer {
         // This doesn't go through `handle`, so that the page doesn't contain an engine.
-        Err(RunSource::of(command)?.unknown_protocol(known))
+        Err(RunSource::of(EngineRequest::new(command)?)?.unknown_protocol(known))
     }
 
     /// Handles a command and returns the result, which usually is the new scene.
@@ -38,9 +38,15 @@ impl Engine {
     /// # Errors
     /// Returns a problem if the command fails. The run is then unchanged.
     pub fn handle(&mut self, command: Command) -> Answer {
-        match command {
+        self.answer(EngineRequest::new(command)?)
+    }
+
+    /// Like [`Engine::handle`], without the code that reads lessons.
+    #[doc(hidden)]
+    pub fn answer(&mut self, request: EngineRequest) -> Answer {
+        match request.command {
             Command::Open(_) => {
-                let opened = self.open(command)?;
+                let opened = self.open(request)?;
                 self.replaced = self.open_run.replace(opened);
             }
             Command::Reopen => {
@@ -49,7 +55,7 @@ impl Engine {
                 self.open_run.insert(replaced).handle(Command::Look)?;
             }
             Command::OpenComparison(_) | Command::OpenLesson(_) | Command::OpenRecording { .. } => {
-                self.open_run = Some(self.open(command)?);
+                self.open_run = Some(self.open(request)?);
             }
             Command::DeclaredSearch { mutant } => {
                 return Ok(Reply::SearchJob(Box::new(self.open_run()?.declared(mutant.as_deref())?)));
@@ -63,8 +69,8 @@ impl Engine {
         Ok(Reply::Scene(Box::new(self.open_run()?.scene())))
     }
 
-    fn open(&self, command: Command) -> Result<OpenRun, Problem> {
-        let source = RunSource::of(command)?;
+    fn open(&self, request: EngineRequest) -> Result<OpenRun, Problem> {
+        let source = RunSource::of(request)?;
         let protocol = (self.protocol)(source.protocol()).ok_or_else(|| source.unknown_protocol(self.known))?;
         source.open(protocol)
     }

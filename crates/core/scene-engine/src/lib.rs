@@ -2,7 +2,6 @@
 //!
 //! It has no text, so changing one compiles none of the page's engines. `quorum-scene-core` adds the text.
 
-mod as_json;
 mod command;
 mod comparison;
 mod diagram;
@@ -44,4 +43,6 @@ pub use quorum_sim::{
     ScriptedAction, SettingView, link, saved,
 };
 pub use view::views::{answered, model_verdicts};
+#[doc(hidden)]
+pub use wire::EngineRequest;
 pub use wire::WorkerMessage;

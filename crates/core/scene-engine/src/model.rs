@@ -45,7 +45,7 @@ pub struct Scene {
     /// The seed of this run, as a decimal string because it doesn't fit into a JavaScript number.
     pub seed: String,
     /// How this run started: cluster, network and seed.
-    #[serde(with = "crate::as_json")]
+    #[serde(with = "quorum_sim::as_json")]
     pub scenario: Arc<Scenario>,
     /// Where the cursor is.
     pub clock: Clock,

@@ -5,7 +5,8 @@ use quorum_lesson_core::{AnyProtocol, BoundLesson, Lesson, LessonFault, SavedPro
 use quorum_sim::{Recording, Scenario};
 
 use crate::{
-    Command, LessonSource, Problem, lesson_files::broken_structure, open_run::OpenRun, problem::bad_recording,
+    Command, EngineRequest, LessonSource, Problem, lesson_files::broken_structure, open_run::OpenRun,
+    problem::bad_recording,
 };
 
 /// What to open a run from.
@@ -21,20 +22,20 @@ pub(crate) enum RunSource {
 }
 
 impl RunSource {
-    /// Reads a command, as far as that's possible without its protocol.
-    pub fn of(command: Command) -> Result<Self, Problem> {
+    /// Reads a request, as far as that's possible without its protocol.
+    pub fn of(EngineRequest { command, lesson }: EngineRequest) -> Result<Self, Problem> {
+        let parsed = |source| ParsedLesson { lesson: *lesson.expect("the request has read it"), source };
         match command {
             Command::Open(scenario) => Ok(Self::Run(*scenario)),
             Command::OpenComparison(scenario) => Ok(Self::Comparison(*scenario)),
-            Command::OpenLesson(source) => Ok(Self::Lesson(ParsedLesson::of(source)?)),
-            Command::OpenRecording { json, lesson } => Self::of_recording(&json, lesson),
+            Command::OpenLesson(source) => Ok(Self::Lesson(parsed(source))),
+            Command::OpenRecording { json, lesson } => Self::of_recording(&json, lesson.map(parsed)),
             _ => Err(Problem { text: Text::new("problem-nothing-open") }),
         }
     }
 
-    fn of_recording(json: &str, source: Option<LessonSource>) -> Result<Self, Problem> {
+    fn of_recording(json: &str, lesson: Option<ParsedLesson>) -> Result<Self, Problem> {
         let recording = Recording::parse(json).map_err(|error| bad_recording(&error))?;
-        let lesson = source.map(ParsedLesson::of).transpose()?;
         if let Some(ParsedLesson { lesson, .. }) = &lesson
             && (recording.lesson.as_ref() != Some(&lesson.id)
                 || recording.scenario.protocol != lesson.scenario.protocol)
@@ -100,16 +101,14 @@ pub(crate) struct ParsedLesson {
     source: LessonSource,
 }
 
-impl ParsedLesson {
-    fn of(source: LessonSource) -> Result<Self, Problem> {
-        let lesson = Lesson::parse(&source.json).map_err(|fault| bad_lesson(&source.id, &fault))?;
-        if lesson.id != source.id {
-            let text = Text::new("problem-lesson-id").with("id", lesson.id).with("folder", source.id.as_str());
-            return Err(Problem { text });
-        }
-        let lesson = if let Some(seed) = source.seed { lesson.with_seed(seed) } else { lesson };
-        Ok(Self { lesson, source })
+/// Reads a lesson, checks what can be checked without its protocol, and gives it the student's seed.
+pub(crate) fn checked_lesson(source: &LessonSource) -> Result<Lesson, Problem> {
+    let lesson = Lesson::parse(&source.json).map_err(|fault| bad_lesson(&source.id, &fault))?;
+    if lesson.id != source.id {
+        let text = Text::new("problem-lesson-id").with("id", lesson.id).with("folder", source.id.as_str());
+        return Err(Problem { text });
     }
+    Ok(if let Some(seed) = source.seed { lesson.with_seed(seed) } else { lesson })
 }
 
 /// Parses the lesson's actions and conditions for its protocol, and returns it with the learner's progress.

@@ -1,12 +1,48 @@
-//! The messages between the page and an engine in a worker: commands as JSON, answers as bytes.
+//! The messages between the page and an engine in a worker.
 //!
-//! Answers are large and frequent, and the page has to stay small. Postcard stores fields without their names, so it
-//! takes less code to read than JSON. Both sides are built together, so nothing is
-//! ever stored in this format.
+//! Both programs have to stay small. Postcard stores fields without their names, so it takes less code to read than JSON.
+//! Both sides are built together, so nothing is ever stored in this format.
 
-use serde::{Deserialize, Serialize};
+use quorum_lesson_core::Lesson;
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
-use crate::{Answer, Command};
+use crate::{Answer, Command, Problem, opening::checked_lesson};
+
+/// A command, and the lesson that it opens. The page can already read and check a lesson, so no engine has to contain that code.
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub struct EngineRequest {
+    pub(crate) command: Command,
+    pub(crate) lesson: Option<Box<Lesson>>,
+}
+
+impl EngineRequest {
+    /// Reads the lesson that the command opens, if there is one.
+    ///
+    /// # Errors
+    /// If the lesson has a fault that can be found without its protocol.
+    pub fn new(command: Command) -> Result<Self, Problem> {
+        let lesson = match &command {
+            Command::OpenLesson(source) | Command::OpenRecording { lesson: Some(source), .. } => {
+                Some(Box::new(checked_lesson(source)?))
+            }
+            _ => None,
+        };
+        Ok(Self { command, lesson })
+    }
+
+    /// Encodes the request for [`EngineRequest::from_bytes`].
+    ///
+    /// # Panics
+    /// Never, because it's plain data.
+    pub fn to_bytes(&self) -> Vec<u8> {
+        postcard::to_allocvec(self).expect("plain data")
+    }
+
+    /// Decodes a request from [`EngineRequest::to_bytes`]. `None` if another version of the page sent it.
+    pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        decode(bytes)
+    }
+}
 
 /// What an engine in a worker sends: first that it's ready, then one answer per command.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -37,22 +73,11 @@ impl WorkerMessage {
 
     /// Decodes a message from [`WorkerMessage::to_bytes`]. `None` if another version of the engine sent it.
     pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
-        let (message, rest) = postcard::take_from_bytes(bytes).ok()?;
-        rest.is_empty().then_some(message)
+        decode(bytes)
     }
 }
 
-impl Command {
-    /// Encodes the command for [`Command::from_json`].
-    ///
-    /// # Panics
-    /// Never, because it's plain data.
-    pub fn to_json(&self) -> String {
-        serde_json::to_string(self).expect("plain data")
-    }
-
-    /// Decodes a command from [`Command::to_json`]. `None` if another version of the page sent it.
-    pub fn from_json(json: &str) -> Option<Self> {
-        serde_json::from_str(json).ok()
-    }
+fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
+    let (message, rest) = postcard::take_from_bytes(bytes).ok()?;
+    rest.is_empty().then_some(message)
 }

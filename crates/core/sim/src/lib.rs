@@ -6,6 +6,8 @@
 mod absorb;
 mod activity_log;
 mod any_history;
+#[doc(hidden)]
+pub mod as_json;
 mod causes;
 mod counterfactual;
 pub mod draw;

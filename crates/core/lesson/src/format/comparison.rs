@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use quorum_kernel::{Arg, NodeId, Options, Program, Text};
 use quorum_sim::{Scenario, ScriptedAction};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::{Lesson, LessonFault, Move, StepTask, quoted, shape::out_of_range};
 
@@ -14,7 +14,7 @@ const COMPARISONS_MAX: usize = 4;
 const REQUESTS_MAX: usize = 20;
 
 /// Another protocol that runs side by side with the lesson's own.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Comparison {

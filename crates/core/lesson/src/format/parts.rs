@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use quorum_sim::{Network, Scenario};
-use serde::{Deserialize, Deserializer};
+use quorum_sim::{Network, Scenario, as_json};
+use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::Value;
 
 /// How the cluster differs in one step. Fields you leave out stay as in the lesson's scenario.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case", default)]
 pub struct Cluster {
@@ -26,16 +26,26 @@ pub struct Cluster {
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>", regex(pattern = "^[0-9]{1,20}$"), extend("type" = ["string", "integer"])))]
     pub seed: Option<u64>,
     /// Latency, message loss and duplication.
+    #[serde(with = "as_json::if_binary")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<Network>"))]
     pub network: Option<Network>,
 }
 
 /// Reads a field that is present. Its value can be `null`, which is different from a missing field.
 fn nullable<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Option<String>>, D::Error> {
-    Option::deserialize(deserializer).map(Some)
+    if deserializer.is_human_readable() {
+        Option::deserialize(deserializer).map(Some)
+    } else {
+        Option::deserialize(deserializer)
+    }
 }
 
 fn seed<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<u64>, D::Error> {
-    quorum_sim::decimal::deserialize(deserializer).map(Some)
+    if deserializer.is_human_readable() {
+        quorum_sim::decimal::deserialize(deserializer).map(Some)
+    } else {
+        Option::deserialize(deserializer)
+    }
 }
 
 impl Cluster {
@@ -53,7 +63,7 @@ impl Cluster {
 }
 
 /// A condition with an ID. A hint's text is below `#### Hint (id)`.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Hint {
@@ -64,12 +74,12 @@ pub struct Hint {
 }
 
 /// A condition on the cluster, using the predicates of the lesson's protocol: `{"leader": {}}`.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Statement(pub Value);
+pub struct Statement(#[serde(with = "as_json::if_binary")] pub Value);
 
 /// One move of a script.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Move {

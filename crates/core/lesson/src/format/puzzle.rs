@@ -1,6 +1,6 @@
 //! The parts of `lesson.json` that make a step a game: puzzles, fixes, stakes and incidents.
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::parts::{Cluster, Hint, Move, Statement};
 
@@ -11,7 +11,7 @@ pub const PICTURES: [&str; 22] = [
 ];
 
 /// How a `reach` or `break` step is played as a puzzle. Time then runs by itself, and waits at every decision.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case", default)]
 pub struct Puzzle {
@@ -34,7 +34,7 @@ pub struct Puzzle {
 }
 
 /// A move with a button. Its label is in the list below `#### Names`.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Button {
@@ -45,7 +45,7 @@ pub struct Button {
 }
 
 /// A run in which a fix has to get something done. Without one, a fix that does nothing at all would hold.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct ProgressCheck {
@@ -60,7 +60,7 @@ pub struct ProgressCheck {
 }
 
 /// One of the fixes that a `fix` step offers.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct FixChoice {
@@ -76,7 +76,7 @@ pub struct FixChoice {
 }
 
 /// Something that the people in a lesson care about. It's drawn above the cluster, from the state of the run.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Stake {
@@ -103,7 +103,7 @@ pub struct Stake {
 }
 
 /// How a stake is drawn.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum StakeStyle {
@@ -117,7 +117,7 @@ pub enum StakeStyle {
 }
 
 /// A real bug or outage. Its name and its damage are below `#### Incident`.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Incident {

@@ -1,11 +1,11 @@
 //! Repair tasks: `write` steps that start from a server with a planted bug.
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::Lesson;
 
 /// The bugs of a repair task, and how much the learner can change.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Repair {
@@ -20,7 +20,7 @@ pub struct Repair {
 }
 
 /// A change that adds one bug to a correct server. Only a copy for students can leave out fields.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct PlantedBug {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use quorum_kernel::{Contract, Fault};
-use serde::{Deserialize, de::MapAccess};
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de::MapAccess, ser};
 
 use super::{
     framed::{Framed, SharedFields},
@@ -14,13 +14,31 @@ use super::{
 use crate::prose::ExpectedSection;
 
 /// One step of a lesson.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[serde(from = "wire::Step")]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
     /// The fields that every step can have.
     pub frame: Frame,
     /// The task, which depends on the kind of step.
     pub ask: StepTask,
+}
+
+impl Serialize for Step {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        if serializer.is_human_readable() {
+            return Err(ser::Error::custom("a lesson can only be written in a binary format"));
+        }
+        (&self.frame, &self.ask).serialize(serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for Step {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        if deserializer.is_human_readable() {
+            written::Step::deserialize(deserializer).map(Self::from)
+        } else {
+            Deserialize::deserialize(deserializer).map(|(frame, ask)| Self { frame, ask })
+        }
+    }
 }
 
 /// Declares the fields that every step can have, and the kinds of steps with their own fields.
@@ -52,7 +70,7 @@ macro_rules! steps {
 
     (@frame { $($(#[doc = $common_doc:literal])* $(#[serde($($serde:tt)*)])? $common:ident: $common_type:ty,)* }) => {
         /// The fields that every step can have.
-        #[derive(Clone, Debug, Default, PartialEq, Eq)]
+        #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
         pub struct Frame {
             $($(#[doc = $common_doc])* pub $common: $common_type,)*
         }
@@ -74,7 +92,7 @@ macro_rules! steps {
         { $($(#[doc = $field_doc:literal])* $field:ident: $type:ty,)* }
     )*) => {
         /// What the learner has to do in a step.
-        #[derive(Clone, Debug, PartialEq, Eq)]
+        #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum StepTask {
             $($(#[doc = $kind_doc])* $kind { $($(#[doc = $field_doc])* $field: $type,)* },)*
         }
@@ -89,7 +107,7 @@ macro_rules! steps {
         }
 
         /// The steps as they're read from `lesson.json`.
-        mod wire {
+        mod written {
             use super::*;
 
             #[derive(Deserialize)]
@@ -306,7 +324,7 @@ steps! {
 }
 
 /// A change that adds one bug to the solution of a `write` step.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct WrongSolution {
@@ -319,7 +337,7 @@ pub struct WrongSolution {
 }
 
 /// A search through every order of events, from the start of the step.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct StepSearch {
@@ -342,7 +360,7 @@ fn yes() -> bool {
 }
 
 /// Whether the learner chooses each event, or events happen in order of time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Mode {
@@ -353,7 +371,7 @@ pub enum Mode {
 }
 
 /// A note that appears on the stage when something happens. Its text is below `#### Note (id)`.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Note {
@@ -372,7 +390,7 @@ pub struct Note {
 }
 
 /// How manual actions are counted in a `break` step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum BudgetItem {
@@ -401,7 +419,7 @@ pub enum BudgetItem {
 }
 
 /// An answer that the run can confirm.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Outcome {
@@ -412,7 +430,7 @@ pub struct Outcome {
 }
 
 /// Another task for the same step and the same text. Fields you leave out stay as in the step.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case", default)]
 pub struct Variation {

@@ -42,7 +42,7 @@ pub struct LessonView {
     /// The IDs of the views that the step uses. It starts in the first one.
     pub views: Vec<String>,
     /// The runs of other protocols to show side by side with this one.
-    #[serde(with = "crate::as_json")]
+    #[serde(with = "quorum_sim::as_json")]
     pub comparisons: Vec<Scenario>,
     /// The manual actions before the cursor, which those runs have to repeat. Empty if there are no other runs.
     pub manual_actions: Vec<ManualAction>,
