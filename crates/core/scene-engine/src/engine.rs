@@ -4,7 +4,13 @@ use quorum_kernel::{Family, LabProtocol, Text, Visitor};
 use quorum_lesson_core::AnyProtocol;
 use quorum_sim::Recording;
 
-use crate::{Answer, Command, Problem, Reply, EngineRequest, open_run::OpenRun, opening::RunSource, shiviz};
+use crate::{
+    Answer, Command, EngineRequest, Problem, Reply,
+    open_run::OpenRun,
+    opening::RunSource,
+    operations::{Operations, ReadCall, read_call},
+    shiviz,
+};
 
 /// The engine, with at most one open run. It supports the protocols of one family, so that a program doesn't contain
 /// the code of the others.
@@ -13,7 +19,7 @@ pub struct Engine {
     /// The run that the last [`Command::Open`] replaced, so that the learner can go back to it.
     replaced: Option<OpenRun>,
     /// Returns the protocol with an ID.
-    protocol: fn(&str) -> Option<AnyProtocol>,
+    protocol: fn(&str) -> Option<(AnyProtocol, ReadCall)>,
     /// The IDs that errors suggest.
     known: &'static [&'static str],
 }
@@ -71,8 +77,9 @@ impl Engine {
 
     fn open(&self, request: EngineRequest) -> Result<OpenRun, Problem> {
         let source = RunSource::of(request)?;
-        let protocol = (self.protocol)(source.protocol()).ok_or_else(|| source.unknown_protocol(self.known))?;
-        source.open(protocol)
+        let (protocol, read_call) =
+            (self.protocol)(source.protocol()).ok_or_else(|| source.unknown_protocol(self.known))?;
+        Ok(OpenRun { operations: Operations::new(read_call), ..source.open(protocol)? })
     }
 
     fn open_run(&mut self) -> Result<&mut OpenRun, Problem> {
@@ -94,9 +101,9 @@ pub fn recorded_code(json: &str) -> Option<String> {
 struct Describe;
 
 impl Visitor for Describe {
-    type Output = AnyProtocol;
+    type Output = (AnyProtocol, ReadCall);
 
-    fn visit<P: LabProtocol>(self) -> AnyProtocol {
-        AnyProtocol::erased::<P>()
+    fn visit<P: LabProtocol>(self) -> Self::Output {
+        (AnyProtocol::erased::<P>(), read_call::<P>)
     }
 }

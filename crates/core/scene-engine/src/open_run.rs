@@ -91,7 +91,8 @@ impl OpenRun {
             inspected: None,
             view: None,
             diagram: Diagram::default(),
-            operations: Operations::default(),
+            // The engine replaces this, because it knows the protocol's types.
+            operations: Operations::new(|_| None),
             before: None,
             since,
             marks: Marks::default(),

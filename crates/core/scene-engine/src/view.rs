@@ -31,7 +31,7 @@ const NEXT_SHOWN: usize = 8;
 /// Everything that the page draws.
 pub(crate) fn scene(open_run: &mut OpenRun) -> Scene {
     let protocol = open_run.history.protocol();
-    open_run.operations.update(protocol, open_run.history.run().activity_log());
+    open_run.operations.update(open_run.history.run().activity_log());
     if open_run.view.as_deref() == Some(views::SPACE_TIME) {
         open_run.diagram.update(&open_run.history);
     }

@@ -82,6 +82,12 @@ impl ErasedLabel {
         Self(Rc::new(value))
     }
 
+    /// The value with its type, or `None` if it has another one.
+    #[doc(hidden)]
+    pub fn downcast<T: Any>(&self) -> Option<&T> {
+        <dyn Any>::downcast_ref(&*self.0)
+    }
+
     pub(crate) fn get<T: Any>(&self) -> &T {
         downcast(&*self.0)
     }
