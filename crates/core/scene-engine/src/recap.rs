@@ -1,7 +1,6 @@
 //! Picks the few events that explain how an attempt at a puzzle has ended.
 
-use std::collections::BTreeMap;
-
+use litemap::LiteMap;
 use quorum_kernel::{CompactSort, Text};
 use quorum_lesson_core::{MadeMove, PuzzleState};
 use quorum_sim::{Causes, History, LabeledAction};
@@ -111,11 +110,11 @@ fn notable_events(history: &History) -> Vec<Notable> {
         let notes = notes.into_iter().flatten().filter(|(_, note)| !(protocol.is_routine)(note));
         said.extend(notes.map(|(node, note)| (index, (protocol.describe_note)(note).with("node", *node))));
     }
-    let mut counts = BTreeMap::<&str, usize>::new();
+    let mut counts = LiteMap::<&str, usize>::new_vec();
     said.iter().for_each(|(_, sentence)| *counts.entry(&sentence.id).or_default() += 1);
     let rarest = |of_event: &[(u32, Text)]| {
-        let (event, sentence) = of_event.iter().min_by_key(|(_, sentence)| counts[&*sentence.id])?;
-        Some(Notable { event: *event, sentence: sentence.clone(), count: counts[&*sentence.id] })
+        let (event, sentence) = of_event.iter().min_by_key(|(_, sentence)| counts[&sentence.id.as_str()])?;
+        Some(Notable { event: *event, sentence: sentence.clone(), count: counts[&sentence.id.as_str()] })
     };
     said.chunk_by(|one, other| one.0 == other.0).filter_map(rarest).collect()
 }

@@ -3,8 +3,7 @@
 //! Each event has two lines: `n3 {"n1":2, "n3":5}` with its node and that node's clock, and the event's label. Cut links and
 //! lost messages belong to an extra node called `network`. It hears from senders, but no node hears from it.
 
-use std::collections::BTreeMap;
-
+use litemap::LiteMap;
 use quorum_kernel::{Members, NodeId, Status, Text};
 use quorum_sim::{Event, FlightName, History, LabeledAction, MessageChange, MessageStatus};
 
@@ -46,7 +45,7 @@ struct Log {
     /// The clocks of the nodes and of the network.
     clocks: Vec<Clock>,
     /// The sender's clock for each message in transit.
-    in_transit: BTreeMap<FlightName, Clock>,
+    in_transit: LiteMap<FlightName, Clock>,
     text: String,
 }
 
@@ -54,7 +53,7 @@ impl Log {
     fn new(members: Members) -> Self {
         let names: Vec<String> = members.iter().map(|node| node.to_string()).chain(["network".to_owned()]).collect();
         let clocks = vec![vec![0; names.len()]; names.len()];
-        Self { members, names, clocks, in_transit: BTreeMap::new(), text: HEADER.to_owned() }
+        Self { members, names, clocks, in_transit: LiteMap::new_vec(), text: HEADER.to_owned() }
     }
 
     /// The index of a node, or of the network.

@@ -1,7 +1,8 @@
 //! What a run remembers for views over time: client calls, what protocols draw, outages, and measurements.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
+use litemap::LiteMap;
 use quorum_kernel::{
     NodeId, SharedVec, Status, TraceEvent,
     inspect::{Sample, Stroke},
@@ -121,7 +122,7 @@ impl<P: Runnable> ActivityLog<P> {
     pub fn calls(&self) -> Vec<ClientCall<P>> {
         let mut calls: Vec<ClientCall<P>> = Vec::new();
         // For each client: the index of its current call, and the requests that wait.
-        let mut clients: BTreeMap<NodeId, (Option<usize>, VecDeque<P::Request>)> = BTreeMap::new();
+        let mut clients: LiteMap<NodeId, (Option<usize>, VecDeque<P::Request>)> = LiteMap::new_vec();
         for (position, (at, event)) in (0..).zip(self.calls.iter()) {
             let (ClientEvent::Asked(client, _) | ClientEvent::Answered(client, _) | ClientEvent::Crashed(client)) =
                 event;

@@ -1,8 +1,7 @@
 //! Lists what a person can do in the current state of a run, for manual mode.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use quorum_kernel::{CompactCollect, CompactSort, NodeId, Status};
+use litemap::LiteMap;
+use quorum_kernel::{CompactSort, NodeId, Status};
 
 use crate::{ActionError, AnyWorld, Erased, LabeledAction, LinkEnds, Micros, Origin, Run, Runnable};
 
@@ -54,7 +53,7 @@ impl<P: Runnable> Run<P> {
     /// Where there are countless variants, such as delays of any length, only a few are listed. Links can be cut and
     /// healed in both directions or in one.
     pub fn offers(&self, at: Micros) -> Vec<Offer<P>> {
-        let mut due = BTreeMap::new();
+        let mut due = LiteMap::new_vec();
         for (when, action, _) in self.upcoming() {
             due.entry(action).or_insert(when);
         }
@@ -100,7 +99,9 @@ impl<P: Runnable> Run<P> {
             ]);
         }
         // A connection can close more than once, but the node learns about one close at a time.
-        let closing: BTreeSet<_> = self.closing().compact_collect();
+        let mut closing: Vec<_> = self.closing().collect();
+        closing.compact_sort();
+        closing.dedup();
         actions.extend(closing.into_iter().map(|(from, to)| (Listing::Always, LabeledAction::Disconnect { from, to })));
     }
 

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use litemap::LiteMap;
 use quorum_kernel::{Kind, NodeId, Trace, TraceEvent};
 
 use crate::{ClientCall, Erased, History, Micros, ProtocolInfo, Runnable};
@@ -66,7 +67,7 @@ struct CostCounter<P: Runnable> {
     protocol: &'static ProtocolInfo<P>,
     client: NodeId,
     /// The nodes that the call has reached, and how many messages, one after the other, it took to get there.
-    heard: BTreeMap<NodeId, u32>,
+    heard: LiteMap<NodeId, u32>,
     /// Messages in flight from these nodes, each with its sender, its receiver, and the length of the chain of messages
     /// up to it.
     in_flight: Vec<(NodeId, NodeId, P::Message, u32)>,
@@ -80,7 +81,7 @@ impl<P: Runnable> CostCounter<P> {
         Self {
             protocol,
             client,
-            heard: BTreeMap::new(),
+            heard: LiteMap::new_vec(),
             in_flight: Vec::new(),
             messages: BTreeMap::new(),
             bytes: 0,

@@ -2,11 +2,12 @@
 
 use std::{
     cell::{Cell, RefCell},
-    collections::{BTreeMap, VecDeque},
+    collections::VecDeque,
     rc::Rc,
 };
 
 use gloo::render::{AnimationFrame, request_animation_frame};
+use litemap::LiteMap;
 
 use super::{Due, ViewClock};
 
@@ -31,7 +32,7 @@ pub struct Frames(Rc<Inner>);
 
 struct Inner {
     clock: RefCell<ViewClock>,
-    painters: RefCell<BTreeMap<u32, Painter>>,
+    painters: RefCell<LiteMap<u32, Painter>>,
     next_key: Cell<u32>,
     on_due: RefCell<Rc<dyn Fn(Due)>>,
     /// The requested frame. Dropping it would cancel it.

@@ -240,7 +240,7 @@ impl ser::Serializer for TreeSerializer {
         let mut fields = Vec::new();
         match value.serialize(self)? {
             Tree::Fields(inner) => fields = inner,
-            Tree::Text(text, Some(name)) => fields.push(Field::one(&name.to_lowercase(), text)),
+            Tree::Text(text, Some(name)) => fields.push(Field::one(&name.to_ascii_lowercase(), text)),
             other => other.add_to(&mut fields, variant.to_owned()),
         }
         Ok(Tree::Variant(variant, fields))

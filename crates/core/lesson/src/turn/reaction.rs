@@ -1,7 +1,7 @@
 //! What a node saves and sends when it gets an input, in words that fit any protocol.
 
 use quorum_kernel::{
-    Arg, CompactCollect, Effect, NodeId, Text, Trace,
+    Arg, CompactSort, Effect, NodeId, Text, Trace,
     inspect::{Field, FieldValue, Look, Tone},
     text,
 };
@@ -166,7 +166,9 @@ impl Reaction {
             }
             Action::Close(peer) => line(text!("turn-close", peer), &[]),
             Action::Send { name, to, content } => {
-                let to: std::collections::BTreeSet<NodeId> = to.iter().copied().compact_collect();
+                let mut to = to.clone();
+                to.compact_sort();
+                to.dedup();
                 line(text!("turn-send", name, to = to.into_iter().collect::<Arg>()), content)
             }
         };

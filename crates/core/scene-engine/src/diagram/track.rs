@@ -2,8 +2,7 @@
 //!
 //! This is computed once per event and kept, because positions depend on everything before them.
 
-use std::collections::BTreeMap;
-
+use litemap::LiteMap;
 use quorum_kernel::{LossReason, NodeId, inspect::Look};
 use quorum_sim::{FlightName, MessageChange, MessageStatus, Micros};
 
@@ -69,7 +68,7 @@ pub struct Track {
     /// All messages, in the order in which they were sent.
     journeys: Vec<Journey>,
     /// The messages in transit, with their index in `journeys`.
-    in_transit: BTreeMap<FlightName, usize>,
+    in_transit: LiteMap<FlightName, usize>,
     /// The events at which nodes went down (`true`) or came back.
     outages: Vec<(u32, NodeId, bool)>,
 }
@@ -84,7 +83,7 @@ impl Track {
             spots: vec![start],
             drawn: Vec::new(),
             journeys: Vec::new(),
-            in_transit: BTreeMap::new(),
+            in_transit: LiteMap::new_vec(),
             outages: Vec::new(),
         };
         track.follow_messages(0, sent_at_start);

@@ -1,7 +1,7 @@
 //! The queues, dials and charts of a protocol under load.
 
 use quorum_kernel::{
-    NodeId, SharedVec, Text,
+    CompactSort, NodeId, SharedVec, Text,
     inspect::{Queue, QueueItem, Sample, Tone},
 };
 use quorum_sim::{AnyWorld, ErasedLabel, Micros};
@@ -75,7 +75,7 @@ fn measure(queued: u32, window: &[(Micros, Sample)]) -> [Option<u32>; 5] {
     let sent = window.iter().filter(|(_, sample)| *sample == Sample::Sent).count();
     let served = window.iter().filter_map(|(_, sample)| if let Sample::Served(ms) = sample { Some(*ms) } else { None });
     let mut served: Vec<u32> = served.collect();
-    served.sort_unstable();
+    served.compact_sort();
     // The nearest rank: the smallest value that this share of all values doesn't exceed.
     let percentile = |percent: usize| served.get((served.len() * percent).div_ceil(100).checked_sub(1)?).copied();
     [Some(queued), u32::try_from(sent).ok(), u32::try_from(served.len()).ok(), percentile(50), percentile(99)]

@@ -7,7 +7,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
-use quorum_kernel::Text;
+use quorum_kernel::{CompactCollect, Text};
 
 /// The tables of protocols that are linked into the program. Submit them with `inventory::submit!`. The page has no
 /// protocols, and calls [`add_renames`] instead.
@@ -54,8 +54,8 @@ fn legend_names<'a>(tables: &'a str, id: &str) -> impl Iterator<Item = &'a str> 
 }
 
 fn update(tables: &str, source: &str) -> String {
-    let renamed: BTreeMap<&str, &str> = lines(tables).collect();
-    let mut defined: BTreeSet<&str> = source.lines().filter_map(message_id).collect();
+    let renamed: BTreeMap<&str, &str> = lines(tables).compact_collect();
+    let mut defined: BTreeSet<&str> = source.lines().filter_map(message_id).compact_collect();
     let (mut result, mut is_left_out, mut arguments) = (String::new(), false, Vec::new());
     for mut line in source.split_inclusive('\n') {
         if let Some(id) = message_id(line) {

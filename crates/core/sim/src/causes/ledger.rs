@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use litemap::LiteMap;
 use quorum_kernel::{Action, Channel, CompactCollect, CompactSort, NodeId, Status, Trace, TraceEvent};
 
 use crate::{AnyWorld, Differences, Event, FlightName, LabeledAction, Run, Runnable, in_transit::Fate};
@@ -14,10 +15,10 @@ use super::{Cause, Reason};
 pub(super) struct Ledger<P: Runnable> {
     /// The number that represents all events before the ledger began. `None` if it began with the run.
     before: Option<u32>,
-    nodes: BTreeMap<NodeId, NodeEvents>,
-    timers: BTreeMap<(NodeId, P::Timer), u32>,
+    nodes: LiteMap<NodeId, NodeEvents>,
+    timers: LiteMap<(NodeId, P::Timer), u32>,
     messages: BTreeMap<FlightName, MessageEvents>,
-    links: BTreeMap<(NodeId, NodeId), LinkEvents>,
+    links: LiteMap<(NodeId, NodeId), LinkEvents>,
     trace: Trace<P>,
 }
 
@@ -63,19 +64,24 @@ impl<P: Runnable> Ledger<P> {
             crashed: before,
             ..NodeEvents::default()
         };
-        let nodes = run.world().members().iter().map(|id| (id, node())).compact_collect();
+        let mut nodes = LiteMap::new_vec();
+        for id in run.world().members().iter() {
+            nodes.insert(id, node());
+        }
         let mut ledger = Self {
             before,
             nodes,
-            timers: BTreeMap::new(),
+            timers: LiteMap::new_vec(),
             messages: BTreeMap::new(),
-            links: BTreeMap::new(),
+            links: LiteMap::new_vec(),
             trace: Trace::default(),
         };
         ledger.update_messages(run, before.unwrap_or(0));
         if let Some(before) = before {
             let armed = |id| run.timers(id).into_iter().map(move |(timer, ..)| ((id, timer), before));
-            ledger.timers = run.world().members().iter().flat_map(armed).compact_collect();
+            for (timer, event) in run.world().members().iter().flat_map(armed) {
+                ledger.timers.insert(timer, event);
+            }
         }
         ledger
     }

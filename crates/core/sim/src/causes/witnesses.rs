@@ -1,9 +1,8 @@
 //! Finds the other half of a violation. If two servers disagree, the first one's decision isn't a cause of the second
 //! one's, but the property wouldn't be false without it.
 
-use std::collections::BTreeMap;
-
-use quorum_kernel::{Arg, NodeId, Text, Trace, TraceEvent};
+use litemap::LiteMap;
+use quorum_kernel::{Arg, CompactSort, NodeId, Text, Trace, TraceEvent};
 
 use super::{WINDOW, ledger::actor};
 use crate::{AnyWorld, History, Runnable, seam::Machine};
@@ -18,7 +17,7 @@ impl<P: Runnable> History<P> {
         let Some(property) = self.run().property_index(property) else { return Vec::new() };
         let first = event.saturating_sub(WINDOW);
         let (mut run, mut trace) = (self.run_at(first), Trace::default());
-        let (mut remembered, mut wrote, mut node) = (BTreeMap::new(), BTreeMap::new(), None);
+        let (mut remembered, mut wrote, mut node) = (LiteMap::new_vec(), LiteMap::new_vec(), None);
         for index in first + 1..=event {
             let (before, next) = (run.clone(), self.event(self.branch(), index).expect("within the branch"));
             run.perform(next.at, &next.action, next.origin, &mut trace).expect("the event has happened before");
@@ -39,7 +38,7 @@ impl<P: Runnable> History<P> {
         } else {
             named.iter().filter_map(|other| remembered.get(other).or(wrote.get(other)).copied()).collect()
         };
-        witnesses.sort_unstable();
+        witnesses.compact_sort();
         witnesses
     }
 }

@@ -3,9 +3,10 @@
 mod branch_rows;
 mod past;
 
-use std::{collections::BTreeMap, rc::Rc};
+use std::rc::Rc;
 
 use branch_rows::{BranchRows, LINE, ROW, TONES, marks};
+use litemap::LiteMap;
 use past::draw_past;
 use quorum_scene_core::{BranchView, Command, Scene, i18n};
 use web_sys::{Element, PointerEvent};
@@ -223,7 +224,7 @@ fn draw_marks(branch: &BranchView, scale: &Scale, row: usize, shared: Option<u64
 fn draw_eras(scene: &Scene, rows: &BranchRows<'_>, scale: &Scale) -> Vec<Html> {
     let mut drawn = Vec::new();
     // Where the last name on each row ends, so that the next one doesn't overlap it.
-    let mut taken: BTreeMap<usize, f64> = BTreeMap::new();
+    let mut taken: LiteMap<usize, f64> = LiteMap::new_vec();
     for era in &scene.timeline.eras {
         let ends = era.to_us.map_or(f64::INFINITY, |to_us| scale.x(to_us as f64));
         let start = scale.x(era.from_us as f64);

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use litemap::LiteMap;
 use quorum_kernel::{CompactCollect, NodeId};
 use quorum_scene_core::{CausalPastView, DiagramBranch, DiagramMessage, DiagramPlace};
 
@@ -32,7 +33,7 @@ impl Relations {
         let events = &branch.events;
         let places = places(branch);
         let mut causes: Vec<Vec<usize>> = vec![Vec::new(); events.len()];
-        let mut last: BTreeMap<NodeId, usize> = BTreeMap::new();
+        let mut last: LiteMap<NodeId, usize> = LiteMap::new_vec();
         for (index, event) in events.iter().enumerate() {
             if let DiagramPlace::Node(node) = event.place {
                 causes[index].extend(last.insert(node, index));

@@ -3,6 +3,7 @@
 //! No label covers another label, an event or a lane. Rare kinds of message come first, because heartbeats would
 //! otherwise take all the space. Whatever has no label is described when the reader points at it.
 
+use litemap::LiteMap;
 use quorum_kernel::CompactSort;
 
 use crate::stage::{Point, Rect, Segment};
@@ -53,7 +54,7 @@ pub struct Label {
 /// Places the labels. Those from `before` come first, and then words that occur less often. `taken` is what they must not
 /// cover.
 pub fn place(requests: Vec<LabelRequest>, mut taken: Vec<Rect>, bounds: &Rect, before: &[Label]) -> Vec<Label> {
-    let mut counts = std::collections::BTreeMap::new();
+    let mut counts = LiteMap::new_vec();
     for request in &requests {
         *counts.entry(request.words.clone()).or_insert(0_u32) += 1;
     }

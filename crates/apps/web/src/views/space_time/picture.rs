@@ -1,7 +1,8 @@
 //! Draws the diagram: lanes, messages, events and their labels.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
+use litemap::LiteMap;
 use quorum_kernel::{CompactCollect, NodeId, inspect::Tone};
 use quorum_scene_core::{
     DiagramBar, DiagramBranch, DiagramEvent, DiagramFate, DiagramMessage, DiagramPlace, EventIcon, Scene, i18n::say,
@@ -103,7 +104,7 @@ impl Picture<'_> {
     /// Highlights the parts of lanes that connect related events.
     fn draw_related(&self, side: Side, branch: &DiagramBranch) -> Html {
         let Some((_, relations)) = self.pointed.filter(|(at, _)| *at == side) else { return Html::default() };
-        let mut spans: BTreeMap<(NodeId, bool), (u32, u32)> = BTreeMap::new();
+        let mut spans: LiteMap<(NodeId, bool), (u32, u32)> = LiteMap::new_vec();
         for (index, event) in branch.events.iter().enumerate() {
             let DiagramPlace::Node(node) = event.place else { continue };
             let groups: &[bool] = match relations.of(index) {

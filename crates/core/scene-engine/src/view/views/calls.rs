@@ -1,7 +1,5 @@
 //! The view of client requests and their replies: one bar per request, with a tick at its position in a valid order.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use quorum_checker::linear::{OrderConflict, PartVerdict, Verdict, verdict};
 use quorum_kernel::{
     Arg, Text,
@@ -76,7 +74,7 @@ pub fn lanes(operations: &Operations, run: &Run, now: Micros) -> LanesView {
     let first = operations.calls.len().saturating_sub(CALLS_SHOWN);
     let mut lanes = empty(run, LaneOwners::Clients);
     for (place, (call, meaning)) in operations.calls.iter().enumerate() {
-        let at_fault = faulty.contains(&place);
+        let at_fault = faulty[place];
         if place < first && !at_fault {
             continue;
         }
@@ -86,7 +84,7 @@ pub fn lanes(operations: &Operations, run: &Run, now: Micros) -> LanesView {
             label: label(call, meaning).into(),
             tone: Tone::Client,
             faulty: at_fault,
-            tick: ticks.get(&place).copied(),
+            tick: ticks[place],
         };
         if let Some(lane) = lanes.iter_mut().find(|lane| lane.node == call.client) {
             lane.bars.push(bar);
@@ -96,15 +94,15 @@ pub fn lanes(operations: &Operations, run: &Run, now: Micros) -> LanesView {
     LanesView { lanes, from_us }
 }
 
-/// Returns the time and number of each request's tick, and the requests that are part of a problem. If there is no
+/// Returns for each request the time and number of its tick, and whether it's part of a problem. If there is no
 /// valid order, the ticks show the longest one that could be found.
-fn ticks_and_faults(operations: &Operations, now: Micros) -> (BTreeMap<usize, (Micros, u32)>, BTreeSet<usize>) {
-    let (mut ticks, mut faulty) = (BTreeMap::new(), BTreeSet::new());
+fn ticks_and_faults(operations: &Operations, now: Micros) -> (Vec<Option<(Micros, u32)>>, Vec<bool>) {
+    let (mut ticks, mut faulty) = (vec![None; operations.calls.len()], vec![false; operations.calls.len()]);
     for part in operations.parts.iter().flatten() {
         let order = match &part.found {
             PartVerdict::Order(order) => order,
             PartVerdict::OrderConflict(order_conflict) => {
-                faulty.extend(order_conflict.stuck.iter().chain([&order_conflict.breaks]));
+                order_conflict.stuck.iter().chain([&order_conflict.breaks]).for_each(|place| faulty[*place] = true);
                 &order_conflict.longest
             }
             PartVerdict::Undecided => continue,
@@ -114,7 +112,9 @@ fn ticks_and_faults(operations: &Operations, now: Micros) -> (BTreeMap<usize, (M
             .map(|place| &operations.calls[*place].0)
             .map(|call| (call.call, call.reply.as_ref().map_or(now.max(call.call), |(at, _)| *at)))
             .collect();
-        ticks.extend(order.iter().zip(moments(&spans).into_iter().zip(1..)).map(|(place, tick)| (*place, tick)));
+        for (place, tick) in order.iter().zip(moments(&spans).into_iter().zip(1..)) {
+            ticks[*place] = Some(tick);
+        }
     }
     (ticks, faulty)
 }

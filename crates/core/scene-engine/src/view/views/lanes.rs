@@ -1,7 +1,6 @@
 //! Lanes with what a protocol draws in them.
 
-use std::collections::BTreeMap;
-
+use litemap::LiteMap;
 use quorum_kernel::inspect::{LaneOwners, StrokeKind};
 use quorum_sim::{Micros, Run};
 
@@ -36,7 +35,7 @@ pub fn draw(run: &Run, who: LaneOwners) -> LanesView {
     let first = strokes.len().saturating_sub(STROKES_MAX);
     let mut lanes = empty(run, who);
     // The index of each bar that hasn't ended, by lane and name.
-    let mut open: BTreeMap<(usize, &str), usize> = BTreeMap::new();
+    let mut open: LiteMap<(usize, &str), usize> = LiteMap::new_vec();
     for (at, stroke) in strokes.iter_from(first) {
         let Some(place) = lanes.iter().position(|lane| lane.node == stroke.lane) else { continue };
         let lane = &mut lanes[place];
