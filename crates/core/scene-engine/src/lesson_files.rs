@@ -7,6 +7,8 @@ use quorum_lesson_core::{
     prose::{Prose, ProseProblem},
 };
 
+use crate::{LessonSource, Problem};
+
 /// Reads a lesson's `lesson.json` and its text in one language, such as `en`. `id` is the name of the lesson's folder.
 ///
 /// If the text has faults, the result contains the first one, together with the text as far as it could be read.
@@ -26,8 +28,22 @@ pub fn read_lesson(id: &str, json: &str, language: &str, words: &str) -> Result<
     Ok((lesson, prose, fault))
 }
 
+/// Reads a lesson, checks what can be checked without its protocol, and gives it the student's seed.
+pub(crate) fn checked_lesson(source: &LessonSource) -> Result<Lesson, Problem> {
+    let lesson = Lesson::parse(&source.json).map_err(|fault| bad_lesson(&source.id, &fault))?;
+    if lesson.id != source.id {
+        let text = Text::new("problem-lesson-id").with("id", lesson.id).with("folder", source.id.as_str());
+        return Err(Problem { text });
+    }
+    Ok(if let Some(seed) = source.seed { lesson.with_seed(seed) } else { lesson })
+}
+
+pub(crate) fn bad_lesson(id: &str, fault: &LessonFault) -> Problem {
+    Problem::because("problem-lesson", broken_structure(id, fault))
+}
+
 /// Describes a fault in a `lesson.json`.
-pub(crate) fn broken_structure(id: &str, fault: &LessonFault) -> Text {
+fn broken_structure(id: &str, fault: &LessonFault) -> Text {
     Text::new("lesson-broken-json").with("lesson", id).with("why", fault.text())
 }
 

@@ -5,8 +5,7 @@ use quorum_lesson_core::{AnyProtocol, BoundLesson, Lesson, LessonFault, SavedPro
 use quorum_sim::{Recording, Scenario};
 
 use crate::{
-    Command, EngineRequest, LessonSource, Problem, lesson_files::broken_structure, open_run::OpenRun,
-    problem::bad_recording,
+    Command, EngineRequest, LessonSource, Problem, lesson_files::bad_lesson, open_run::OpenRun, problem::bad_recording,
 };
 
 /// What to open a run from.
@@ -101,16 +100,6 @@ pub(crate) struct ParsedLesson {
     source: LessonSource,
 }
 
-/// Reads a lesson, checks what can be checked without its protocol, and gives it the student's seed.
-pub(crate) fn checked_lesson(source: &LessonSource) -> Result<Lesson, Problem> {
-    let lesson = Lesson::parse(&source.json).map_err(|fault| bad_lesson(&source.id, &fault))?;
-    if lesson.id != source.id {
-        let text = Text::new("problem-lesson-id").with("id", lesson.id).with("folder", source.id.as_str());
-        return Err(Problem { text });
-    }
-    Ok(if let Some(seed) = source.seed { lesson.with_seed(seed) } else { lesson })
-}
-
 /// Parses the lesson's actions and conditions for its protocol, and returns it with the learner's progress.
 fn bind(
     protocol: AnyProtocol,
@@ -123,8 +112,4 @@ fn bind(
 
 fn quoted(id: &str) -> String {
     id.chars().take(60).collect()
-}
-
-fn bad_lesson(id: &str, fault: &LessonFault) -> Problem {
-    Problem::because("problem-lesson", broken_structure(id, fault))
 }

@@ -6,7 +6,7 @@
 use quorum_lesson_core::Lesson;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
-use crate::{Answer, Command, Problem, opening::checked_lesson};
+use crate::{Answer, Command, Problem, lesson_files::checked_lesson};
 
 /// A command, and the lesson that it opens. The page can already read and check a lesson, so no engine has to contain that code.
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
