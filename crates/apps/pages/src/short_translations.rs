@@ -6,7 +6,7 @@ use std::{
 };
 
 use anyhow::Result;
-use quorum_scene_core::i18n::{FIRST_ENGLISH, SHORT_TRANSLATION, with_current_names};
+use quorum_scene_core::i18n::{FIRST_ENGLISH, SHORT_TRANSLATION, message_id, with_current_names};
 
 use crate::course::{read, translations};
 
@@ -37,19 +37,13 @@ fn english_of(family: &str) -> Result<String> {
 
 /// The messages of a translation that `english` has too, without comments.
 fn with_ids_of(english: &str, translation: &str) -> String {
-    let wanted: BTreeSet<&str> = english.lines().filter_map(id_of).collect();
+    let wanted: BTreeSet<&str> = english.lines().filter_map(message_id).collect();
     let mut is_wanted = false;
     let lines = translation.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).filter(|line| {
-        is_wanted = id_of(line).map_or(is_wanted, |id| wanted.contains(id));
+        is_wanted = message_id(line).map_or(is_wanted, |id| wanted.contains(id));
         is_wanted
     });
     lines.flat_map(|line| [line, "\n"]).collect()
-}
-
-/// The ID of the message that starts in this line. A message's other lines are indented, or close a brace.
-fn id_of(line: &str) -> Option<&str> {
-    let (id, _) = line.split_once('=').filter(|_| line.starts_with(|first: char| first.is_ascii_alphabetic()))?;
-    Some(id.trim_end())
 }
 
 #[cfg(test)]

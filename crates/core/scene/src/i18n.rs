@@ -26,6 +26,8 @@ pub use language::{Direction, ENGLISH, Language, languages, pick};
 #[doc(hidden)]
 pub use quorum_fluent::kebab_case;
 pub use quorum_fluent::{BYTES_MAX, CatalogError, Entry, entries};
+#[doc(hidden)]
+pub use renamed::message_id;
 pub use renamed::{LinkedRenames, add_renames, earlier_legend_names, with_current_names};
 use style::{STYLE, Style};
 

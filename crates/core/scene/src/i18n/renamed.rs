@@ -84,7 +84,7 @@ fn update(tables: &str, source: &str) -> String {
 }
 
 /// The ID of the message that begins in this line, if one does.
-fn message_id(line: &str) -> Option<&str> {
+pub fn message_id(line: &str) -> Option<&str> {
     let (id, rest) = line.split_at(name_length(line));
     (!id.is_empty() && rest.trim_start_matches(' ').starts_with('=')).then_some(id)
 }
