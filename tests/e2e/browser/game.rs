@@ -48,7 +48,8 @@ fn touch(page: &Page, css: &str) {
 
 /// Presses the main button until time stands still with a visible match of this selector.
 fn play_to(page: &Page, input: Input, css: &str) {
-    const NEXT: &str = "one('[data-playing]').dataset.playing === 'false'
+    // A new step has its buttons a moment before its stage, and a press would then let the first letter pass.
+    const NEXT: &str = "one('[data-playing]').dataset.playing === 'false' && !one('.floor:empty')
         && (all(arg).some(visible) ? 'there' : one('[data-main=read], [data-main=run]') && 'on')";
     while page.until(css, NEXT, css) == "on" {
         input(page, "[data-main]");
