@@ -152,3 +152,16 @@ fn a_line_ends_at_the_edge_of_its_card() {
         }
     });
 }
+
+#[test]
+fn the_page_counts_as_loading_until_its_stage_has_cards() {
+    const WATCH: &str = "window.engineDelayMs = 200; new MutationObserver(() => {
+        window.wasEmpty ||= document.querySelector('.floor:empty') != null && !document.querySelector('[data-loading]');
+    }).observe(document, { childList: true, subtree: true, attributes: true })";
+    visit("first-screen-cards", LAPTOP.still(), |page| {
+        page.before_each_page(WATCH);
+        page.go("#/lesson/what-can-go-wrong");
+        page.see(".node-card");
+        assert_eq!(page.value("window.wasEmpty", Value::Null), false, "an empty stage would replace the first screen");
+    });
+}

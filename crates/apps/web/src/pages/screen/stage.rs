@@ -65,7 +65,7 @@ pub fn Stage(StageProps { session, network, lends_view }: &StageProps) -> Html {
     let is_compared = scene.lesson.as_ref().is_some_and(|lesson| !lesson.comparisons.is_empty());
     let is_trace = matches!(picture(scene), Some(Picture::Spans(_)));
     let trends = scene.load.as_ref().filter(|_| is_real_time(scene) && !is_trace).map(|load| draw_trends(load));
-    let is_loading = is_outdated && session.state.problem.is_none();
+    let is_loading = (is_outdated || scene.cards.is_none()) && session.state.problem.is_none();
     html! {
         <section class="scene" aria-label={t!("stage")} data-loading={is_loading.then_some("")} data-subject={(*chosen).clone()}>
             <div class="subjects" role="group" aria-label={t!("views")} hidden={subjects.len() < 2}>{ for subjects.iter().map(button) }</div>
