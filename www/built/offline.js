@@ -23,7 +23,7 @@ function hasDrafts() {
 // On a first visit, some files were loaded before there was a service worker.
 async function storeLoaded() {
   const loaded = performance.getEntriesByType("resource").map(entry => entry.name.replace(/\?release=.*/, ""));
-  const { complete, release } = await store(loaded.concat(site.guide ?? [], site.needed ?? [], hasDrafts() ? `${site.programs}quorum-tools` : []));
+  const { complete, release } = await store(loaded.concat(site.guide ?? [], site.needed ?? [], hasDrafts() ? `${site.programs}on-demand/split_tools` : []));
   if (complete || !["downloading", "failed"].includes(site.offline.state)) report({ state: complete ? "complete" : "partial" });
   report({ outdated: await isOutdated(release) });
 }

@@ -51,7 +51,7 @@ self.addEventListener("install", event => event.waitUntil((async () => {
   const before = (await Promise.all((await olderCaches()).map(storedIn))).flat().map(path => path.replace(PROGRAMS, programs));
   const isNew = !await caches.has(cacheName);
   try {
-    const isOptional = path => PROGRAMS.test(path) ? /engine-|workshop|quorum-tools/.test(path) : languageOf(path) || isGuide(path);
+    const isOptional = path => PROGRAMS.test(path) ? /engine-|workshop|split_tools/.test(path) : languageOf(path) || isGuide(path);
     await store(path => !isOptional(path) || before.includes(coreOf(path)));
   } catch (why) {
     if (isNew) await caches.delete(cacheName);

@@ -25,9 +25,7 @@
       return stored("progress").some(progress => progress?.done.length > 0) || stored("work").some(work => work?.name);
     } catch { return false; }
   };
-  // The same pages as in `crates/apps/web/src/pages/tool.rs`.
-  site.opensTool = /#\/(edit|grade|history)\b|[?&](handout|answer-key)\b/.test(location.href);
-  const startsAtBeginning = !isElsewhere() && !isStarted() && !site.opensTool && !/[?&](step|edition|lecture|embed-\w+)\b/.test(location.search);
+  const startsAtBeginning = !isElsewhere() && !isStarted() && !/[?&](step|edition|lecture|handout|answer-key|embed-\w+)\b/.test(location.search);
   const isEmbedded = /[?&]embed\b/.test(location.search), looksAsBuilt = startsAtBeginning && !isEmbedded;
   const leaveFirstScreen = looksAsBuilt ? showFirstScreen(text, language) : undefined;
   if (!looksAsBuilt || language !== "en" && !leaveFirstScreen) text.remove();

@@ -47,7 +47,7 @@ fn walk(browser: &mut OtherBrowser) {
     browser
         .until("navigator.serviceWorker.controller && await caches.match(quorumSite.programs + 'engine-raft_bg.wasm')");
 
-    // The tools take over from the player.
+    // The tools' code loads on demand.
     browser.until("location.hash = '#/edit'");
     browser.until("one('#app [data-action=open-sandbox]')");
 

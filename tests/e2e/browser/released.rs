@@ -50,7 +50,6 @@ fn open_lesson(page: &Page, release: &Path, id: &str, edition: Option<&&str>) {
         page.go(&format!("#/lesson/{id}?edition={}", edition.unwrap_or(&"1")));
     } else {
         page.go("#/history");
-        // Until then, the player is still handing over to the tools.
         page.see(".grades");
         page.drop_paths(&[&release.join("lessons").join(id)]);
     }

@@ -7,11 +7,10 @@ use yew::{Callback, ContextProvider, Html, component, html, use_callback};
 use crate::{
     components::{drop_veil, success_toast, toast, toast_with},
     hooks::{CurrentLanguage, Files, LanguageAction, OpenFiles, Outcome, choose, use_files, use_languages},
-    pages::{GlossaryPage, HomePage, LessonPage, MissingPage, PackedPage, SandboxPage, SharedPage, Tool},
+    pages::{Detail, GlossaryPage, HomePage, LessonPage, MissingPage, PackedPage, SandboxPage, SharedPage, Tool},
     query::Query,
     route::{Route, use_route},
     t,
-    teach::CheckDialog,
 };
 
 #[component]
@@ -92,7 +91,7 @@ fn file_messages(files: &Files) -> Html {
     };
     html! {
         <>
-            if let Some(Outcome::Checking(bundle)) = &*files.outcome { <CheckDialog bundle={bundle.clone()} on_close={dismiss.clone()} /> }
+            if let Some(Outcome::Checking(bundle)) = &*files.outcome { { Detail::Check { bundle: bundle.clone(), on_close: dismiss.clone() }.draw() } }
             <p class="sr" role="status">{ opened }</p>
             <div class="page-toast" data-refused={problem.is_some().to_string()}>{ toast_with(problem.as_ref(), button, &dismiss) }</div>
             if let Some(Outcome::Imported(text)) = &*files.outcome { <div class="page-toast" data-imported="">{ success_toast(text, &dismiss) }</div> }

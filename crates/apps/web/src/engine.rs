@@ -151,11 +151,6 @@ impl EngineWorker {
     }
 }
 
-/// Stops the worker that was kept for the next page.
-pub fn stop_idle_worker() {
-    IDLE.take();
-}
-
 /// Decodes an engine's message. The first one brings its protocols' English text, which is added to the catalog.
 pub fn read(data: JsValue) -> Option<WorkerMessage> {
     let message = WorkerMessage::from_bytes(&data.dyn_into::<Uint8Array>().ok()?.to_vec())?;

@@ -1,4 +1,4 @@
-//! The web page of Quorum Lab. Its two programs are in `bin`, and nothing else is meant to use this library.
+//! The web page of Quorum Lab. Its program is in `bin`, and nothing else is meant to use this library.
 #![doc(hidden)]
 
 mod app;
@@ -13,11 +13,11 @@ mod hooks;
 mod i18n;
 mod lesson;
 mod network;
+mod on_demand;
 mod pages;
 mod pictures;
 mod playback;
 mod primitives;
-mod program;
 mod query;
 mod route;
 mod search;
@@ -31,23 +31,20 @@ mod typography;
 mod views;
 mod worker;
 
-/// Starts the page without the instructors' tools. It loads the other program when one of them is opened.
-pub fn start_player() {
-    // If this program takes over from the player, that one goes on doing this.
-    if !site::has_taken_over() {
-        hooks::keep_focus();
-    }
+/// Starts the page.
+pub fn start() {
+    hooks::keep_focus();
+    pages::include_tools();
     if site::shows_static_text() {
         // The reader already has the text, and may be scrolling it. Two short tasks disturb that less than a long one.
         quorum_scene_core::i18n::set_language(None);
-        gloo::timers::callback::Timeout::new(0, program::render::<app::App>).forget();
+        gloo::timers::callback::Timeout::new(0, render).forget();
     } else {
-        program::render::<app::App>();
+        render();
     }
 }
 
-/// Starts the whole page.
-pub fn start_with_tools() {
-    pages::include_tools();
-    start_player();
+fn render() {
+    let root = gloo::utils::document().get_element_by_id("app");
+    root.map_or_else(yew::Renderer::<app::App>::new, yew::Renderer::with_root).render();
 }

@@ -56,25 +56,6 @@ export const download_all = () => { site.offline.downloadAll(); };
 export const share_translation = text => window.quorumTranslate(text);
 export const whole_program_is_loaded = () => site.settled.then(() => quorumParts.complete);
 
-export async function download_tools() {
-  const response = await fetch(`${site.programs}quorum-tools_bg.wasm`);
-  // Browsers remember a failed import, so it comes second.
-  site.tools = { module: await WebAssembly.compile(await response.arrayBuffer()), script: await import(`${site.programs}quorum-tools.js`) };
-}
-
-export function start_tools() {
-  // The player can take its time to remove what it has drawn.
-  const app = document.getElementById("app");
-  app.replaceWith(app.cloneNode());
-  site.tools.script.default({ module_or_path: site.tools.module });
-}
-
-/** @param {string} files @param {Blob | string | undefined} history */
-export const hand_over = (files, history) => { site.handed = { files, history }; };
-export const handed_files = () => site.handed?.files;
-export const handed_history = () => site.handed.history;
-export const has_taken_over = () => Boolean(site.handed);
-
 const stage = () => document.querySelector(".scene");
 const exporter = () => import(`${site.programs}stage-export.js`);
 export const has_stage = () => stage() !== null;

@@ -42,15 +42,6 @@ extern "C" {
         failed: &str,
         handle: &JsValue,
     ) -> Function;
-    /// Resolves once the program with the instructors' tools is ready to start.
-    pub fn download_tools() -> Promise;
-    pub fn start_tools();
-    /// Leaves the opened files for that program: a history as it was given, and everything else as JSON.
-    pub fn hand_over(files: &str, history: &JsValue);
-    pub fn handed_files() -> Option<String>;
-    pub fn handed_history() -> JsValue;
-    /// Whether the player has run in this page before.
-    pub fn has_taken_over() -> bool;
     /// Resolves once the page plays, and all parts of its program have arrived.
     pub fn whole_program_is_loaded() -> Promise;
     pub fn has_stage() -> bool;

@@ -12,7 +12,8 @@ fn main() -> Result<()> {
     if kind == "worker" {
         bindgen.no_modules(true)?;
     } else {
-        bindgen.web(true)?;
+        // Code that loads on demand needs the table of functions, which is one of the linker's exports.
+        bindgen.web(true)?.keep_lld_exports(true);
     }
     bindgen.input_path(program).typescript(false).omit_default_module_path(false).generate(out)
 }

@@ -32,7 +32,10 @@ pub fn clippy_wasm(project: &Project) -> Result<()> {
     // QuickJS's build script compiles its C code, although nothing runs it here.
     let mut selection = vec!["--target", WASM, "--config", "profile.dev.package.rquickjs-sys.opt-level=0"];
     selection.extend(packages.iter().flat_map(|package| ["--package", package]));
-    clippy(project, &selection)
+    selection.push("--features=quorum-web/on-demand");
+    clippy(project, &selection)?;
+    // The other runs of clippy leave this program out.
+    clippy(project, &["--package", "quorum-on-demand"])
 }
 
 /// Checks and lints the JavaScript that has types in JSDoc comments.
@@ -76,6 +79,7 @@ pub fn javascript(project: &Project) -> Result<()> {
     let workshop =
         ["api", "elements", "language", "local", "recap"].map(|name| format!("www/workshop/workshop-{name}.js"));
     let others = [
+        "crates/tools/on-demand/src/fetch.js",
         "crates/tools/xtask/src/serve/reload.js",
         "tests/e2e/src/first_screen.js",
         "www/built/first-screen.js",

@@ -17,6 +17,7 @@ use crate::{browser, project::Project};
 use anyhow::{Context, Result, bail, ensure};
 use files::read_text;
 use first_visits::WholeSite;
+use programs::ON_DEMAND;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -104,6 +105,10 @@ impl<'a> Builder<'a> {
         let mut sizes = vec![("html-css-js", size(&frame)), ("workshop", size(&[format!("{programs}workshop")]))];
         sizes.push(("search", size(&[format!("{programs}site-search")])));
         sizes.push(("stage-export", size(&[format!("{programs}stage-export")])));
+        // A chunk has the code that both of these need.
+        for (part, file) in [("details", "split_details"), ("tools", "split_tools")] {
+            sizes.push((part, size(&[file, "chunk", "loader"].map(|start| format!("{programs}{ON_DEMAND}/{start}")))));
+        }
         for program in &self.programs {
             let name = &program.name;
             sizes.push((name, size(&[".js", "_"].map(|end| format!("{programs}{name}{end}")))));

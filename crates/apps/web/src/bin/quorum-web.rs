@@ -1,5 +1,5 @@
-//! The program that learners download.
+//! The page's program.
 
 fn main() {
-    quorum_web::start_player();
+    quorum_web::start();
 }

@@ -30,7 +30,7 @@ pub fn toast_with(problem: Option<&Problem>, button: Html, on_dismiss: &Callback
     }
 }
 
-/// Says that something has worked.
+/// Says that something has worked, or is under way.
 pub fn success_toast(text: &Text, on_dismiss: &Callback<()>) -> Html {
     html! {
         <div class="toast-place" role="alert">

@@ -31,7 +31,7 @@ pub use glossary::{fetch_glossary, use_glossary};
 pub use keys::{focus, use_keys};
 pub use language::{CurrentLanguage, LanguageAction, choose, use_languages, use_translation};
 pub use lesson_files::{LessonFiles, LessonOrigin, Loaded, fetch_curriculum, use_lesson_files, use_lessons_after};
-pub use opened::{Files, OpenFiles, OpenedFiles, Outcome, hand_over_files, use_files};
+pub use opened::{Files, OpenFiles, OpenedFiles, Outcome, use_files};
 pub use packing::{pack, unpack};
 pub use progress::{
     DeletedProgress, EarlierProgress, earlier_progress, export_progress, forget_progress, is_first_warning,

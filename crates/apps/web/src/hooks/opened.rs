@@ -12,7 +12,7 @@ use web_sys::{DragEvent, FileList};
 use yew::{Callback, UseStateHandle, hook, use_callback, use_effect_with, use_mut_ref, use_state, use_state_eq};
 
 use super::{
-    LessonFiles, LessonOrigin,
+    LessonFiles,
     file_content::{FILE_MAX, FileContent, Refusal, read_content},
     progress::import_progress,
     roster::{RosterFile, take_roster},
@@ -90,32 +90,7 @@ impl OpenedFiles {
 
 thread_local! {
     /// Reading a file takes time. Its content is added to this state, which may have changed in the meantime.
-    static LATEST: RefCell<OpenedFiles> = RefCell::new(take_over_files().unwrap_or_default());
-}
-
-/// The opened lessons, hand-ins and roster, and the history's name. An opened run closes when its page is left.
-type HandedFiles = (Vec<Rc<Bundle>>, Rc<Vec<HandInFile>>, Option<RosterFile>, Option<String>);
-
-/// Leaves the opened files for the program that takes over the page.
-pub fn hand_over_files() {
-    let OpenedFiles { lessons, hand_ins, roster, history, .. } = LATEST.take();
-    let bundles = lessons.into_iter().map(|files| files.bundle).collect();
-    let (history_name, history) = history.map(|file| (file.path, file.source)).unzip();
-    let handed: HandedFiles = (bundles, hand_ins, roster, history_name);
-    site::hand_over(&serde_json::to_string(&handed).unwrap_or_default(), &history.unwrap_or_default());
-}
-
-fn take_over_files() -> Option<OpenedFiles> {
-    let (bundles, hand_ins, roster, history_name): HandedFiles = serde_json::from_str(&site::handed_files()?).ok()?;
-    let lessons = bundles.into_iter().flat_map(|bundle| LessonFiles::unhosted(bundle, LessonOrigin::File)).collect();
-    // Only a worker reads a history, from its source.
-    let history = history_name.map(|path| GivenFile {
-        path,
-        source: site::handed_history(),
-        text: Ok(String::new()),
-        is_too_long: false,
-    });
-    Some(OpenedFiles { lessons, hand_ins, roster, history, ..OpenedFiles::default() })
+    static LATEST: RefCell<OpenedFiles> = RefCell::default();
 }
 
 fn latest() -> OpenedFiles {

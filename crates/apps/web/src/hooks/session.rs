@@ -9,7 +9,7 @@ use quorum_scene_core::{
     Answer, Command, DiagramOptions, FixStatus, Problem, Reply, Scenario, Scene, TaskView,
     search_job::{SearchJob, SearchResult},
 };
-use yew::{UseReducerHandle, hook, use_effect_with, use_memo, use_reducer};
+use yew::{Callback, UseReducerHandle, hook, use_effect_with, use_memo, use_reducer};
 
 use crate::{
     controls::{is_fixing, is_real_time, is_turn},
@@ -37,6 +37,12 @@ pub struct Session {
 }
 
 impl Session {
+    /// A callback that performs the action with a label.
+    pub fn on_action(&self) -> Callback<String> {
+        let session = self.clone();
+        Callback::from(move |label| session.act(label))
+    }
+
     /// Sends a command to the engine. The page shows the answer.
     pub fn ask(&self, command: Command) {
         self.queue.ask((command, Recipient::Page));

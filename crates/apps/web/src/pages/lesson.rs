@@ -10,6 +10,7 @@ use quorum_scene_core::{
 use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
 
 use super::{
+    details::{self, Detail},
     progress::{use_resumed, use_saved_progress, use_saving},
     review::use_review,
     screen::LessonScreen,
@@ -26,7 +27,6 @@ use crate::{
     query::{Layout, Query, use_query},
     state::{AppAction, Dialog},
     t,
-    teach::CheckDialog,
 };
 
 #[derive(Properties, PartialEq)]
@@ -106,21 +106,25 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
         (Layout::Handout | Layout::AnswerKey, _) => {
             Tool::Print { files, with_answers: layout == Layout::AnswerKey }.draw("print")
         }
-        (_, Some(student)) if student.name.is_empty() => notice(
-            files.prose.title.clone(),
-            match () {
-                () if files.is_draft() => t!("name-about-draft"),
-                () if files.lesson.has_variations() || files.lesson.runs_programs() => t!("name-about-problems"),
-                () => t!("name-about"),
-            },
-            html! {
-                <>
-                    <NameForm lesson={files.id.clone()} {work} />
-                    if files.is_draft() { { draft_banner(&check.reform(|()| true)) } }
-                    if *is_checking { <CheckDialog bundle={files.bundle.clone()} on_close={check.reform(|()| false)} /> }
-                </>
-            },
-        ),
+        (_, Some(student)) if student.name.is_empty() => {
+            // Most problem sets start with a space-time diagram.
+            details::download_ahead();
+            notice(
+                files.prose.title.clone(),
+                match () {
+                    () if files.is_draft() => t!("name-about-draft"),
+                    () if files.lesson.has_variations() || files.lesson.runs_programs() => t!("name-about-problems"),
+                    () => t!("name-about"),
+                },
+                html! {
+                    <>
+                        <NameForm lesson={files.id.clone()} {work} />
+                        if files.is_draft() { { draft_banner(&check.reform(|()| true)) } }
+                        if *is_checking { { Detail::Check { bundle: files.bundle.clone(), on_close: check.reform(|()| false) }.draw() } }
+                    </>
+                },
+            )
+        }
         _ => html! { <OpenLesson {files} run={props.run.clone()} {work} {seed} /> },
     }
 }

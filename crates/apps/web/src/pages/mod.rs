@@ -1,6 +1,7 @@
 //! The pages, one per route.
 
 mod catalog;
+mod details;
 mod editor;
 mod embedded_run;
 mod figure;
@@ -22,6 +23,7 @@ mod shared;
 mod tool;
 mod tool_pages;
 
+pub use details::Detail;
 pub use glossary::GlossaryPage;
 pub use home::HomePage;
 pub use lesson::LessonPage;

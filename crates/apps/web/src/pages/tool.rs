@@ -1,21 +1,18 @@
-//! The pages that a learner doesn't download. Only the program `quorum-tools` has their code, so the player hands the
-//! page over to that one.
+//! The instructors' pages. Their code is downloaded when one of them is opened.
 
-use std::cell::Cell;
+use std::cell::OnceCell;
 
-use quorum_kernel::Text;
-use wasm_bindgen_futures::JsFuture;
-use yew::{Callback, Html, component, html};
+use yew::{Callback, Html, Properties, component, html};
 
 use crate::{
     browser::GivenFile,
     components::{Crumb, Header, when_loaded},
-    engine::stop_idle_worker,
-    hooks::{LessonFiles, OpenedFiles, hand_over_files, use_task, use_translation},
-    program, site, t,
+    hooks::{LessonFiles, Loaded, OpenedFiles, use_task, use_translation},
+    on_demand::Download,
+    t,
 };
 
-/// `www/built/start.js` knows their addresses, and starts with the right program.
+#[derive(Clone, PartialEq)]
 pub enum Tool {
     /// The editor, with the ID of a draft or of a lesson to copy.
     Editor(Option<String>),
@@ -30,38 +27,35 @@ pub enum Tool {
     },
 }
 
-type Draw = fn(Tool, &str) -> Html;
-
 thread_local! {
-    /// The player never sets this, so the linker leaves the tools out of it.
-    pub(super) static DRAW: Cell<Option<Draw>> = const { Cell::new(None) };
+    /// The editor shows a lesson's page, and that page can be a tool. Naming the tools' code here would be an import cycle.
+    pub(super) static DOWNLOAD: OnceCell<fn() -> Download<Tool>> = const { OnceCell::new() };
 }
 
 impl Tool {
     /// Draws the page. A new `key` starts it again.
     pub fn draw(self, key: &str) -> Html {
-        match DRAW.get() {
-            Some(draw) => draw(self, key),
-            None => html! { <ToolsLoader /> },
-        }
+        html! { <ToolPage {key} tool={self} /> }
     }
 }
 
+#[derive(Properties, PartialEq)]
+struct ToolPageProps {
+    tool: Tool,
+}
+
 #[component]
-fn ToolsLoader() -> Html {
+fn ToolPage(ToolPageProps { tool }: &ToolPageProps) -> Html {
     use_translation();
-    let loaded = use_task((), async {
-        JsFuture::from(site::download_tools()).await.map_err(|_| Text::new("boot-failed"))?;
-        hand_over_files();
-        stop_idle_worker();
-        program::end();
-        site::start_tools();
-        Ok(())
-    });
-    html! {
-        <div class="notice">
-            <Header crumb={None::<Crumb>} />
-            <main>{ when_loaded(&loaded, t!("boot-loading"), |()| Html::default()) }</main>
-        </div>
+    match use_task((), DOWNLOAD.with(|download| download.get().expect("the page has included its tools")())) {
+        Loaded::Ready(draw) => draw(tool.clone()),
+        missing => html! {
+            <div class="notice">
+                <Header crumb={None::<Crumb>} />
+                <main data-loading={matches!(missing, Loaded::Loading).then_some("")}>
+                    { when_loaded(&missing, t!("part-loading"), |_| Html::default()) }
+                </main>
+            </div>
+        },
     }
 }

@@ -7,22 +7,22 @@ use super::{
     grades::GradesPage,
     history::HistoryPage,
     print::PrintPage,
-    tool::{DRAW, Tool},
+    tool::{DOWNLOAD, Tool},
 };
-use crate::primitives::Styled;
+use crate::{on_demand::download, primitives::Styled};
 
-/// Makes these pages a part of the calling program.
+/// Tells the page where to get these pages' code.
 pub fn include_tools() {
-    DRAW.set(Some(draw));
+    let _is_included = DOWNLOAD.with(|cell| cell.set(|| download!(tools, draw, Tool)));
 }
 
-fn draw(tool: Tool, key: &str) -> Html {
+fn draw(tool: Tool) -> Html {
     let page = match tool {
         // It has a style sheet of its own.
-        Tool::Editor(id) => return html! { <EditorPage {key} {id} /> },
-        Tool::Grades { opened, on_clear } => html! { <GradesPage {key} {opened} {on_clear} /> },
-        Tool::History(file) => html! { <HistoryPage {key} {file} /> },
-        Tool::Print { files, with_answers } => html! { <PrintPage {key} {files} {with_answers} /> },
+        Tool::Editor(id) => return html! { <EditorPage {id} /> },
+        Tool::Grades { opened, on_clear } => html! { <GradesPage {opened} {on_clear} /> },
+        Tool::History(file) => html! { <HistoryPage {file} /> },
+        Tool::Print { files, with_answers } => html! { <PrintPage {files} {with_answers} /> },
     };
     html! { <Styled file="tools.css">{ page }</Styled> }
 }

@@ -5,7 +5,7 @@ use super::comments;
 use super::files::{Files, read_text};
 use super::html::{Contents, Template};
 use super::parts;
-use super::programs::Binary;
+use super::programs::{Binary, ON_DEMAND};
 use super::sources::add_sources;
 use anyhow::{Context, Result};
 use std::path::Path;
@@ -14,12 +14,13 @@ use std::path::Path;
 const IN_ROOT: [&str; 6] =
     ["lessons", "www/locales", "www/icon.svg", "www/built/icon.png", "www/built/manifest.json", "www/built/previews"];
 /// The scripts, styles and fonts in the folder of programs. Those in [`FLAT_FOLDERS`] are there too.
-const WITH_PROGRAMS: [&str; 14] = [
+const WITH_PROGRAMS: [&str; 15] = [
     "www/boot.js",
     "www/engine.js",
     "www/built/offline.js",
     "www/playground/playground.js",
     "www/playground/playground-owners.js",
+    "www/styles/details.css",
     "www/styles/diagram.css",
     "www/styles/drawer.css",
     "www/styles/editor.css",
@@ -116,6 +117,10 @@ impl Site<'_> {
             program.files().into_iter().chain(parts).try_for_each(|file| code.copy(&self.compiled.join(file)))?;
         }
         code.copy(&self.compiled.join("snippets"))?;
+        // Only an optimized site has it.
+        if self.compiled.join(ON_DEMAND).is_dir() {
+            code.copy(&self.compiled.join(ON_DEMAND))?;
+        }
         // The workshop has text for learners in its strings, and libraries have their licenses.
         let keeps_comments = |path: &str| {
             path.starts_with("workshop") || ["site-search-library.js", "stage-export-gifenc.js"].contains(&path)

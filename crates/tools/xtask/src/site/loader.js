@@ -1,8 +1,8 @@
 try {
   const site = window.quorumSite;
   await site.painted;
-  const program = site.programs + (site.opensTool ? "quorum-tools" : "quorum-web");
-  const core = !site.opensTool && window.quorumHeadStart?.bg || fetch(`${program}_bg.wasm`);
+  const program = `${site.programs}quorum-web`;
+  const core = window.quorumHeadStart?.bg || fetch(`${program}_bg.wasm`);
   const downloads = Promise.all([core, import(`${program}.js`), import(`${site.programs}boot.js`)]);
   site.startDownloads();
   const [response, bindings, boot] = await downloads;
@@ -10,7 +10,7 @@ try {
   if (!response.ok) throw new Error(`${response.url}: the server answered ${response.status}`);
   // `Content-Length` may be the compressed length, so the build fills in the real ones.
   const sizes = { bg: 0, ...SIZES }, entry = site.entry;
-  const total = site.opensTool ? sizes.tools : sizes.core + (sizes[entry] ?? sizes.home + sizes.lesson + sizes.rest);
+  const total = sizes.core + (sizes[entry] ?? sizes.home + sizes.lesson + sizes.rest);
   let current = 0;
   const progress = () => new TransformStream({
     async transform(bytes, next) {
@@ -26,8 +26,11 @@ try {
   });
   const counted = new Response(response.body.pipeThrough(progress()), { headers: { "Content-Type": "application/wasm" } });
   window.wasmBindings = bindings;
+  // The other parts come once the page has settled, or when `crates/tools/on-demand/src/fetch.js` needs them.
+  const { promise: later, resolve: hurry } = Promise.withResolvers();
+  site.settled.then(hurry);
   // If the program is split, `crates/tools/split/src/parts.js` reads this.
-  window.quorumParts = { folder: site.programs, entry, later: site.settled, started: window.quorumHeadStart, progress };
+  window.quorumParts = { folder: site.programs, entry, later, hurry, started: window.quorumHeadStart, progress };
   await bindings.default({ module_or_path: counted });
   steps.onComplete();
   steps.onSuccess();

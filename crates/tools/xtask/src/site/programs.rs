@@ -10,8 +10,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 const TARGET: &str = "wasm32-unknown-unknown";
-/// The page's program with the editor, grading, printing and histories.
-const TOOLS: &str = "quorum-tools";
+/// The folder with the page's code that loads on demand, next to the programs.
+pub const ON_DEMAND: &str = "on-demand";
 /// The profile of a release.
 const RELEASE: &str = "wasm-release";
 /// The profile of a release's programs that search.
@@ -66,7 +66,6 @@ impl Binary {
         all.extend(quorum_families::ids().map(Self::engine));
         all.extend(clang::is_installed_or_warn(project).then(|| Self::engine("node")));
         all.extend(["files", "encodings"].map(Self::engine));
-        all.push(Self { name: TOOLS.to_owned(), job: Job::Page });
         all.extend(quorum_families::ids().map(|id| Self { name: format!("engine-search-{id}"), job: Job::Search }));
         all
     }
@@ -96,7 +95,7 @@ pub fn develop(project: &Project, programs: &[Binary]) -> Result<PathBuf> {
         if program.files().into_iter().all(|file| changed_at(out.join(file)) > linked) {
             return Ok(());
         }
-        shell::run(&mut bind(project, program, DEVELOP, &out))
+        shell::run(&mut bind(project, program, &linked_file(project, program, DEVELOP), &out))
     })?;
     Ok(out)
 }
@@ -117,18 +116,50 @@ pub fn release(project: &Project, programs: &[Binary]) -> Result<PathBuf> {
         let own: Vec<Binary> = programs.iter().filter(|program| profile_of(program) == profile).cloned().collect();
         let mut compile = cargo_build(project, &own, profile);
         compile.env("CARGO_ENCODED_RUSTFLAGS", &flags);
+        if profile == RELEASE {
+            compile.arg(format!("--features={PAGE}/on-demand"));
+        }
         compile_with_helpers(project, compile)?;
     }
     let out = project.target.join("programs");
     // Those of an earlier build can be out of date.
     let _removed = fs::remove_dir_all(out.join(FIRST_SCREENS));
     shell::side_by_side(programs, |program| {
-        shell::run(&mut bind(project, program, profile_of(program), &out))?;
+        let mut linked = linked_file(project, program, profile_of(program));
+        if program.job == Job::Page {
+            linked = move_out_code_on_demand(project, &linked, &out)?;
+        }
+        shell::run(&mut bind(project, program, &linked, &out))?;
         // An earlier build may have split the program.
         let _removed = parts::files(&program.name).map(|file| fs::remove_file(out.join(file)));
         shrink(project, &program.name, &out)
     })?;
     Ok(out)
+}
+
+/// Fills the folder [`ON_DEMAND`] in `out`. Returns the page's program without that code.
+fn move_out_code_on_demand(project: &Project, page: &Path, out: &Path) -> Result<PathBuf> {
+    let (player, folder) = (out.join(PAGE).with_extension("wasm"), out.join(ON_DEMAND));
+    // The names of its files can change between builds.
+    let _removed = fs::remove_dir_all(&folder);
+    shell::run(&mut project.cargo(&["build", "--package=quorum-on-demand"]))?;
+    shell::run(project.helper("quorum-on-demand").arg(page).arg(&player).arg(&folder))?;
+    for entry in fs::read_dir(&folder)? {
+        let file = entry?.path();
+        if file.extension().is_some_and(|end| end == "wasm") {
+            // wasm-opt warns about a kind of names that it doesn't know.
+            copy_without_sections(&file, &file, |name| name == "name")?;
+            if let Err(why) = shell::run(wasm_opt(project).args(SLOW_PASSES).arg(&file).arg("--output").arg(&file)) {
+                warn_of_size(&file.display().to_string(), &why);
+            }
+            copy_without_sections(&file, &file, |_| true)?;
+        }
+    }
+    Ok(player)
+}
+
+fn warn_of_size(name: &str, why: &anyhow::Error) {
+    eprintln!("\nwarning: {name} is a little larger than it could be, because wasm-opt failed: {why:#}");
 }
 
 /// Runs wasm-opt on a program, unless an earlier build has done that for the same one. `NAME_named.wasm` keeps the
@@ -148,7 +179,7 @@ fn shrink(project: &Project, name: &str, out: &Path) -> Result<()> {
         // wasm-opt can't handle relocations.
         copy_without_sections(&wasm, &named, |name| name == "linking" || name.starts_with("reloc."))?;
         if let Err(why) = shell::run(&mut shrink) {
-            eprintln!("\nwarning: {name} is a little larger than it could be, because wasm-opt failed: {why:#}");
+            warn_of_size(name, &why);
             return copy_without_sections(&wasm, &wasm, |_| true);
         }
         fs::write(&stamp, inputs.hash())?;
@@ -193,10 +224,10 @@ fn cargo_build(project: &Project, programs: &[Binary], profile: &str) -> Command
     command
 }
 
-fn bind(project: &Project, program: &Binary, profile: &str, out: &Path) -> Command {
+fn bind(project: &Project, program: &Binary, linked: &Path, out: &Path) -> Command {
     let mut command = project.helper("quorum-bindgen");
     command.arg(if program.job == Job::Page { "page" } else { "worker" });
-    command.arg(linked_file(project, program, profile)).arg(out);
+    command.arg(linked).arg(out);
     command
 }
 
@@ -209,18 +240,18 @@ fn compiler_flags(given: Option<String>, cargo_home: Option<PathBuf>) -> String 
     let mut flags: Vec<String> = given.iter().flat_map(|flags| flags.split_whitespace()).map(str::to_string).collect();
     // Panics name their source files, and the site shouldn't contain the names of the builder's folders.
     flags.extend(cargo_home.map(|home| format!("--remap-path-prefix={}=cargo", home.display())));
-    // `crates/tools/split` has to know which numbers are addresses.
+    // `crates/tools/split` and `crates/tools/on-demand` have to know which numbers are addresses.
     flags.push("-Clink-arg=--emit-relocs".to_owned());
     flags.join("\x1f")
 }
 
 /// Returns the script that loads the page's program, and shows the progress.
 pub fn loader(out: &Path) -> String {
-    // A missing part has no size, and neither have the tools until a development server has built them.
+    // A missing part has no size.
     let size = |file: String| fs::metadata(out.join(file)).map_or(0, |file| file.len());
-    let [core, tools] = [PAGE, TOOLS].map(|program| size(format!("{program}_bg.wasm")));
+    let core = size(format!("{PAGE}_bg.wasm"));
     let [home, lesson, rest] = parts::files(PAGE).map(size);
-    let sizes = format!("{{ core: {core}, home: {home}, lesson: {lesson}, rest: {rest}, tools: {tools} }}");
+    let sizes = format!("{{ core: {core}, home: {home}, lesson: {lesson}, rest: {rest} }}");
     format!(
         "<script type=\"module\">{}</script>",
         comments::out_of_script(include_str!("loader.js")).replace("SIZES", &sizes)

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::{Callback, Html, classes, component, html, use_memo};
 
 use super::{
-    super::{panels::on_action, screen::Stage},
+    super::screen::Stage,
     moves,
     view::{Opened, Sandbox, SandboxFrameProps},
 };
@@ -43,11 +43,11 @@ pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
                     { sandbox.narrator() }
                     { search_status(session, scene) }
                     if let Some(actions) = &scene.actions {
-                        <Actions actions={actions.clone()} hidden={scene.actions_hidden} clock_faults={scene.clock.clock_faults} on_action={on_action(session)} />
+                        <Actions actions={actions.clone()} hidden={scene.actions_hidden} clock_faults={scene.clock.clock_faults} on_action={session.on_action()} />
                     }
                 </div>
                 <div class="move-bar" role="group" aria-label={t!("moves")}>
-                    { dials.map(|load| draw_dials(load, on_action(session))) }
+                    { dials.map(|load| draw_dials(load, session.on_action())) }
                     <>if clip.is_none() { { sandbox.moves() } }</>
                 </div>
                 <div class="way-on">{ sandbox.time_buttons() }</div>

@@ -5,24 +5,18 @@ use std::rc::Rc;
 use quorum_kernel::inspect::Picture;
 use quorum_lesson_core::views::{PICTURE, SPACE_TIME};
 use quorum_scene_core::Scene;
-use yew::{Callback, Html, Properties, component, html, use_effect_with, use_node_ref};
+use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 
-use super::{
-    super::panels::{deferred, events_pane, open_view, rules_pane, state_pane},
-    stage::picture,
-    thoughts::Thought,
-};
+use super::{super::details::Detail, stage::picture, thoughts::Thought};
 use crate::{
-    components::{TimelineView, Transport},
-    controls::{picture_of, puzzle_of},
+    controls::puzzle_of,
     game::draw_recap,
     hooks::{Session, focus},
     lesson::ProseRenderer,
-    pictures::PictureStage,
     primitives::{Styled, draw_icon},
     state::{AppAction, Tab},
     t,
-    views::{use_axis, view_tabs},
+    views::use_axis,
 };
 
 /// The tab to show. The answer to a question is next to the events, and the timeline marks its causes.
@@ -59,13 +53,10 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story, setup }: &DrawerPr
     crate::hooks::use_translation();
     let (tab, axis, close_button, asking) = (*tab, use_axis(), use_node_ref(), session.clone());
     // The other pictures are part of the cards, which is enough for a lesson.
-    let is_listed = |id: &str| {
-        id != PICTURE
-            || setup.is_some()
-            || matches!(picture(scene), Some(Picture::Clocks(_) | Picture::Flow(_) | Picture::Spans(_)))
-    };
-    let view = scene.view.as_ref().filter(|view| is_listed(&view.id));
-    use_effect_with((tab, view.is_some()), move |(tab, has_view)| {
+    let lists_picture =
+        setup.is_some() || matches!(picture(scene), Some(Picture::Clocks(_) | Picture::Flow(_) | Picture::Spans(_)));
+    let has_view = scene.view.as_ref().is_some_and(|view| view.id != PICTURE || lists_picture);
+    use_effect_with((tab, has_view), move |(tab, has_view)| {
         asking.show_rules(*tab == Tab::Rules);
         if *tab == Tab::Timeline && !has_view {
             asking.view(Some(SPACE_TIME.to_owned()));
@@ -88,31 +79,17 @@ pub fn Drawer(DrawerProps { session, scene, tab, card, story, setup }: &DrawerPr
     let content = match tab {
         Tab::Protocol => card.clone().unwrap_or_default(),
         Tab::Setup => Html::default(),
-        Tab::Rules => deferred(session, scene, rules_pane),
+        Tab::Rules => Detail::Rules { session: session.clone(), scene: scene.clone() }.draw(),
         Tab::Story => html! {
             <div class="prose story-so-far" tabindex="0">
                 { puzzle_of(scene).map(|puzzle| draw_recap(session, puzzle)) }
                 <>{ for story.iter().map(|thought| renderer.blocks(thought)) }</>
             </div>
         },
-        Tab::State => html! { <>{ deferred(session, scene, state_pane) }{ deferred(session, scene, events_pane) }</> },
+        Tab::State => Detail::State { session: session.clone(), scene: scene.clone() }.draw(),
         Tab::Timeline => {
-            let (jumping, viewing) = (session.clone(), session.clone());
-            let views: Vec<_> = scene.views.iter().filter(|view| is_listed(&view.id)).collect();
-            html! {
-                <>
-                    { view_tabs(scene, &views, &Callback::from(move |id| viewing.view(id))) }
-                    <div class="canvas" id="view">
-                        if picture_of(scene).is_some() && view.is_some() {
-                            <PictureStage scene={scene.clone()} />
-                        } else {
-                            { view.map(|view| open_view(session, scene, view, &axis, &[], &Callback::noop())) }
-                        }
-                    </div>
-                    if setup.is_some() { <Transport session={session.clone()} scene={scene.clone()} /> }
-                    <TimelineView scene={scene.clone()} axis={axis.clone()} on_jump={Callback::from(move |command| jumping.jump(command))} />
-                </>
-            }
+            let (session, scene) = (session.clone(), scene.clone());
+            Detail::Timeline { session, scene, axis, lists_picture, has_transport: setup.is_some() }.draw()
         }
     };
     let closing = session.clone();

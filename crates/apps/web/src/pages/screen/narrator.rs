@@ -5,7 +5,6 @@ use quorum_scene_core::{LessonView, TaskView};
 use yew::{Callback, Html, html};
 
 use super::{
-    super::panels::on_action,
     player::Player,
     reading::Reading,
     script::{Heading, Next, Situation},
@@ -136,7 +135,7 @@ impl Player<'_> {
                 { score(&lesson.task, &Callback::from(move |()| searching.search_for_step())) }
                 if is_searching { { search_status(session, scene) } }
                 if let Some(actions) = scene.actions.as_ref().filter(|_| chooses_events(scene)) {
-                    <Actions actions={actions.clone()} hidden={scene.actions_hidden} clock_faults={scene.clock.clock_faults} on_action={on_action(session)} />
+                    <Actions actions={actions.clone()} hidden={scene.actions_hidden} clock_faults={scene.clock.clock_faults} on_action={session.on_action()} />
                 }
             </>
         }

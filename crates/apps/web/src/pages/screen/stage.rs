@@ -8,17 +8,18 @@ use quorum_lesson_core::views::{PICTURE, PLAY_MODULO, PLAY_POINTS, PLAY_RING, RI
 use quorum_scene_core::{Scene, ViewBody, i18n::say};
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_state_eq};
 
-use super::{super::panels::open_view, compared::Compared};
+use super::{super::details::Detail, compared::Compared};
 use crate::{
     components::draw_trends,
     controls::{is_real_time, picture_of},
     hooks::Session,
     network::{Network, NetworkProps, letter_in_hand, shared_stakes},
     pictures::PictureStage,
+    primitives::Styled,
     selection::Selection,
     stage::use_moved_keys,
     t,
-    views::{ring_playground, use_axis},
+    views::{RingView, is_simple_ring, ring_playground, simple_ring, use_axis, view_panel},
 };
 
 /// What lesson files call the nodes with their messages.
@@ -60,7 +61,16 @@ pub fn Stage(StageProps { session, network, lends_view }: &StageProps) -> Html {
             let on_select = move |selection: Option<Selection>| selection.into_iter().for_each(|it| choose.emit(it));
             html! { <PictureStage scene={scene.clone()} choices={network.choices.clone()} {on_select} /> }
         }
-        _ => open_view(session, scene, view, &axis, &moved_keys, &network.on_select.reform(Selection::Node)),
+        // Lessons start with a ring, so it doesn't wait for the other views' code.
+        ViewBody::Ring(ring) => {
+            let drawing = if !session.state.shows_details() && is_simple_ring(ring) {
+                simple_ring(scene, ring, &moved_keys, &network.on_select.reform(Selection::Node))
+            } else {
+                html! { <RingView ring={ring.clone()} /> }
+            };
+            view_panel(view, html! { <Styled file="ring.css">{ drawing }</Styled> })
+        }
+        _ => Detail::View { session: session.clone(), scene: scene.clone(), axis }.draw(),
     });
     let is_compared = scene.lesson.as_ref().is_some_and(|lesson| !lesson.comparisons.is_empty());
     let is_trace = matches!(picture(scene), Some(Picture::Spans(_)));

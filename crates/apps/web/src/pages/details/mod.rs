@@ -1,0 +1,128 @@
+//! The experts' panes, views and dialogs. Their code is downloaded when one of them is opened.
+
+mod panes;
+mod views;
+
+use std::rc::Rc;
+
+use quorum_lesson_core::Bundle;
+use quorum_scene_core::{Problem, Scene, Text, i18n::say};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use yew::{Callback, Html, Properties, component, html, use_state};
+
+use self::{
+    panes::{deferred, events_pane, rules_pane, state_pane},
+    views::{open_view, timeline_pane},
+};
+use crate::{
+    components::{success_toast, toast_with},
+    editor::CaptureDialog,
+    hooks::{LessonFiles, Loaded, Session, use_task, use_translation},
+    on_demand::{Download, download},
+    primitives::Styled,
+    search::SearchDialog,
+    setup::Variant,
+    site,
+    state::Dialog,
+    t,
+    teach::{CheckDialog, TeachDialog},
+    views::Axis,
+};
+
+/// A pane of the drawer, a view on the stage, or a dialog.
+#[derive(Clone, PartialEq)]
+pub enum Detail {
+    Rules { session: Session, scene: Rc<Scene> },
+    State { session: Session, scene: Rc<Scene> },
+    Timeline { session: Session, scene: Rc<Scene>, axis: Axis, lists_picture: bool, has_transport: bool },
+    View { session: Session, scene: Rc<Scene>, axis: Axis },
+    Search { session: Session, scene: Rc<Scene>, variant: Option<Variant>, has_goal: bool, on_close: Callback<()> },
+    Teach { session: Session, lesson: Option<LessonFiles>, on_dialog: Callback<Dialog>, on_close: Callback<()> },
+    Check { bundle: Rc<Bundle>, on_close: Callback<()> },
+    Capture { session: Session, on_close: Callback<()> },
+}
+
+impl Detail {
+    pub fn draw(self) -> Html {
+        html! { <DetailOnDemand detail={self} /> }
+    }
+
+    /// The callback that closes it, if it's a dialog.
+    fn on_close(&self) -> Option<&Callback<()>> {
+        match self {
+            Self::Rules { .. } | Self::State { .. } | Self::Timeline { .. } | Self::View { .. } => None,
+            Self::Search { on_close, .. }
+            | Self::Teach { on_close, .. }
+            | Self::Check { on_close, .. }
+            | Self::Capture { on_close, .. } => Some(on_close),
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct DetailProps {
+    detail: Detail,
+}
+
+#[component]
+fn DetailOnDemand(DetailProps { detail }: &DetailProps) -> Html {
+    use_translation();
+    let tries = use_state(|| 0_u32);
+    let content = match (use_task(*tries, download()), detail.on_close()) {
+        (Loaded::Ready(draw), _) => draw(detail.clone()),
+        (Loaded::Loading, None) => {
+            html! { <div class="canvas waiting delayed" role="status" data-loading="">{ t!("part-loading") }</div> }
+        }
+        (Loaded::Loading, Some(on_close)) => {
+            html! { <div class="page-toast delayed" data-loading="">{ success_toast(&Text::new("part-loading"), on_close) }</div> }
+        }
+        (Loaded::Failed(text), on_close) => {
+            let onclick = move |_| tries.set(*tries + 1);
+            let button = html! { <button class="btn small" data-action="download-again" {onclick}>{ t!("part-again") }</button> };
+            match on_close {
+                Some(on_close) => {
+                    html! { <div class="page-toast">{ toast_with(Some(&Problem { text }), button, on_close) }</div> }
+                }
+                None => {
+                    html! { <div class="canvas waiting" role="alert"><div><p>{ say(&text) }</p>{ button }</div></div> }
+                }
+            }
+        }
+    };
+    html! { <Styled file="details.css">{ content }</Styled> }
+}
+
+/// Downloads the code ahead of time, after the player's own. If that fails, opening a detail tries again.
+pub fn download_ahead() {
+    spawn_local(async {
+        let _is_loaded = JsFuture::from(site::whole_program_is_loaded()).await;
+        let _draw = download().await;
+    });
+}
+
+fn download() -> Download<Detail> {
+    download!(details, draw, Detail)
+}
+
+fn draw(detail: Detail) -> Html {
+    match detail {
+        Detail::Rules { session, scene } => deferred(&session, &scene, rules_pane),
+        Detail::State { session, scene } => {
+            html! { <>{ deferred(&session, &scene, state_pane) }{ deferred(&session, &scene, events_pane) }</> }
+        }
+        Detail::Timeline { session, scene, axis, lists_picture, has_transport } => {
+            timeline_pane(&session, &scene, &axis, lists_picture, has_transport)
+        }
+        Detail::View { session, scene, axis } => {
+            scene.view.as_ref().map(|view| open_view(&session, &scene, view, &axis)).unwrap_or_default()
+        }
+        Detail::Search { session, scene, variant, has_goal, on_close } => {
+            html! { <SearchDialog {session} {scene} {variant} {has_goal} {on_close} /> }
+        }
+        Detail::Teach { session, lesson, on_dialog, on_close } => {
+            html! { <TeachDialog {lesson} step={session.step_id()} {on_dialog} {on_close} /> }
+        }
+        Detail::Check { bundle, on_close } => html! { <CheckDialog {bundle} {on_close} /> },
+        Detail::Capture { session, on_close } => html! { <CaptureDialog {session} {on_close} /> },
+    }
+}
