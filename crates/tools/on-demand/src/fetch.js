@@ -4,7 +4,7 @@
  * @param {URL} url
  * @returns {Promise<Response>}
  */
-async function fetch(url) {
+export async function fetch(url) {
   // That code can call any function of the player, so it waits for all of the player's parts (crates/tools/split).
   const parts = /** @type {{ hurry: () => void, complete?: Promise<void> }} */ (Reflect.get(window, "quorumParts"));
   parts.hurry();

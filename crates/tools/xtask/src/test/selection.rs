@@ -80,7 +80,7 @@ const RULES: [Rule; 15] = [
             "crates/apps/pages/",
         ],
         native: &[],
-        browser: &["first_screen::", "offline::", "pages::", "servers::", "tools::"],
+        browser: &["first_screen::", "offline::", "on_demand::", "pages::", "servers::"],
     },
     Rule {
         paths: &["tests/class/", "tests/histories/"],
