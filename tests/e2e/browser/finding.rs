@@ -19,6 +19,11 @@ fn enter(page: &Page, question: &str) {
 /// Like [`enter`], but also waits until all pages are in the index.
 pub fn ask(page: &Page, question: &str) {
     enter(page, question);
+    // On a slow machine, indexing goes on long after the last download. Each indexed source sets this attribute.
+    page.value(
+        "new MutationObserver(() => reportProgress('work')).observe(one(arg), { attributeFilter: ['data-state'] })",
+        RESULTS,
+    );
     page.see(&format!("{RESULTS}[data-state=complete]"));
 }
 
