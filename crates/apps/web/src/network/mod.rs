@@ -15,7 +15,7 @@ mod wire;
 use quorum_kernel::NodeId;
 use quorum_lesson_core::Stake;
 use quorum_scene_core::{NodeView, StakeContent, StakeView};
-use yew::{Html, classes, component, html, use_context, use_mut_ref, use_node_ref};
+use yew::{Html, classes, component, html, use_context, use_effect_with, use_mut_ref, use_node_ref, use_state_eq};
 
 use self::{
     card::Card,
@@ -39,6 +39,9 @@ pub fn Network(props: &NetworkProps) -> Html {
     crate::hooks::use_translation();
     let (scene, root, delays) = (&props.scene, use_node_ref(), use_mut_ref(Delays::default));
     let (size, needs) = (use_size(root.clone()), use_mut_ref(|| None));
+    // Yew can paint a frame before it has measured the floor. In a hidden pane, the size stays unknown after that.
+    let is_measured = use_state_eq(|| false);
+    use_effect_with(is_measured.setter(), |is_measured| is_measured.set(true));
     let mut painters = Painters::at(use_context::<Frames>().map_or(scene.clock.now_us as f64, |frames| frames.now()));
     let stakes = scene.lesson.as_ref().map_or(&[][..], |lesson| &lesson.stakes);
     let shared: Vec<_> = stakes.iter().filter(|stake| holder(stake, &props.stakes).is_none()).collect();
@@ -94,7 +97,8 @@ pub fn Network(props: &NetworkProps) -> Html {
     html! {
         <div class={classes!("network", at_start.then_some("at-start"), props.is_aiming.then_some("aiming"))}>
             { shared_stakes(shared) }
-            <div class="floor" ref={root} {style} data-height={size.map(|size| size.y.to_string())}>{ drawing }</div>
+            <div class="floor" ref={root} {style} data-height={size.map(|size| size.y.to_string())}
+                data-loading={(!*is_measured).then_some("")}>{ drawing }</div>
         </div>
     }
 }
