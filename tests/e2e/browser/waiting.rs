@@ -41,3 +41,12 @@ fn a_wait_fails_if_the_page_hangs() {
         page.until("an endless loop", "(() => { for (;;); })()", Value::Null);
     });
 }
+
+#[test]
+fn opening_the_drawer_waits_for_its_styles() {
+    visit("wait-styles", LAPTOP.still(), |page| {
+        page.host_delays("/details.css", Duration::from_secs(1));
+        page.open_ready_sandbox("raft");
+        assert_eq!(page.branches().len(), 1);
+    });
+}

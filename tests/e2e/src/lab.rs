@@ -75,7 +75,7 @@ impl Page {
         self.see(&format!("{tab}[aria-current=page]"));
     }
 
-    /// Opens a tab of the drawer: `setup`, `rules`, `story`, `state` or `timeline`.
+    /// Opens a tab of the drawer, and waits for its code and styles: `setup`, `rules`, `story`, `state` or `timeline`.
     #[track_caller]
     pub fn open_drawer(&self, tab: &str) {
         self.see("[data-main]");
@@ -89,6 +89,7 @@ impl Page {
         }
         self.see(&pressed);
         self.see(".drawer .inspector:not([hidden])");
+        self.wait_while(".drawer [data-loading]");
         if tab == "state" {
             // The page inspects the first node one frame later, which would undo a click on another one.
             self.until("the inspector", "one('#state-title') != null", Value::Null);
@@ -386,6 +387,7 @@ impl Page {
         const BRANCHES: &str = "all('[data-branch]').map(branch => [Number(branch.dataset.branch),
             branch.title, branch.getAttribute('aria-pressed') === 'true'])";
         let listed = self.in_tab("timeline", || self.value(BRANCHES, Value::Null));
+        assert_ne!(listed, json!([]), "every run has a branch");
         let read = |branch: &Value| {
             Some(Branch {
                 id: branch[0].as_u64()?,
