@@ -84,6 +84,22 @@ fn views_can_be_selected_by_keyboard_and_stay_open_while_stepping() {
 }
 
 #[test]
+fn lanes_show_whole_names_and_line_up_with_their_cursor_and_axis() {
+    const LEFT_EDGES: &str = "new Set(all('.lane-track, .lane-over, .lane-axis svg')
+        .map(part => Math.round(part.getBoundingClientRect().left))).size";
+    const CUT_NAMES: &str = "all('.lane-row > b').filter(name => name.scrollWidth > name.clientWidth).length";
+    for screen in [LAPTOP.still(), PHONE.still()] {
+        visit("views-lanes", screen, |page| {
+            page.go("#/lesson/paxos-ballots");
+            page.open_view("ballots");
+            page.read(".lane-row > b", "App B");
+            assert_eq!(page.value(LEFT_EDGES, Value::Null), 1);
+            assert_eq!(page.value(CUT_NAMES, Value::Null), 0);
+        });
+    }
+}
+
+#[test]
 fn views_work_on_a_phone() {
     visit("views-phone", PHONE, |page| {
         page.open_sandbox();

@@ -64,7 +64,7 @@ pub fn Lanes(props: &LanesProps) -> Html {
             <div class="lane-rows">
                 { for drawn }
                 // Lies over all lanes, and is as wide as their tracks.
-                <div class="lane-over" aria-hidden="true"><div ref={track} class="lane-measure"><i ref={cursor} class="lane-cursor" /></div></div>
+                <div ref={track} class="lane-over" aria-hidden="true"><i ref={cursor} class="lane-cursor" /></div>
             </div>
             <div class="lane-axis" aria-hidden="true"><svg width={width.to_string()} height="18">{ draw_axis(&scale) }</svg></div>
         </div>
