@@ -60,6 +60,22 @@ fn details_that_could_not_be_downloaded_say_so_and_work_on_the_next_try() {
 
 #[test]
 #[ignore = "needs the optimized site"]
+fn a_tool_that_could_not_be_downloaded_says_so_and_works_on_the_next_try() {
+    visit("on-demand-tool-lost", LAPTOP.still(), |page| {
+        page.host_loses(Some(TOOLS));
+        page.expect_in_console("the server answered 404");
+        page.go("");
+        page.drop_text("history.edn", include_str!("../../histories/stale-read.edn"));
+        page.read("main [role=alert]", "Check your connection");
+
+        page.host_loses(None);
+        page.click("main [data-action=download-again]");
+        page.read("main > .finding.faulty", "read → 1");
+    });
+}
+
+#[test]
+#[ignore = "needs the optimized site"]
 fn a_problem_set_downloads_its_diagram_while_the_student_types_their_name() {
     visit("on-demand-problems", LAPTOP.still(), |page| {
         page.go("lessons/problems-locks/");

@@ -3,10 +3,26 @@
 use std::pin::Pin;
 
 use quorum_kernel::Text;
-use yew::Html;
+use yew::{Html, hook, html, use_state};
+
+use crate::{
+    hooks::{Loaded, use_task},
+    t,
+};
+
+type Draw<T> = fn(T) -> Html;
 
 /// Resolves to a function that draws a `T`, once its code has arrived.
-pub type Download<T> = Pin<Box<dyn Future<Output = Result<fn(T) -> Html, Text>>>>;
+pub type Download<T> = Pin<Box<dyn Future<Output = Result<Draw<T>, Text>>>>;
+
+/// Runs a download. Also returns a button that starts it again, for when it has failed.
+#[hook]
+pub fn use_download<T: 'static>(download: Download<T>) -> (Loaded<Draw<T>>, Html) {
+    let tries = use_state(|| 0_u32);
+    let loaded = use_task(*tries, download);
+    let onclick = move |_| tries.set(*tries + 1);
+    (loaded, html! { <button class="btn small" data-action="download-again" {onclick}>{ t!("part-again") }</button> })
+}
 
 /// Returns the [`Download`] of the function `$draw`. Everything that only this function reaches goes into the file
 /// `split_$file.wasm`, so nothing else may name the function.

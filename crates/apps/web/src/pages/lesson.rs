@@ -10,7 +10,7 @@ use quorum_scene_core::{
 use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
 
 use super::{
-    details::{self, Detail},
+    details::{Detail, DownloadAhead},
     progress::{use_resumed, use_saved_progress, use_saving},
     review::use_review,
     screen::LessonScreen,
@@ -107,8 +107,6 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
             Tool::Print { files, with_answers: layout == Layout::AnswerKey }.draw("print")
         }
         (_, Some(student)) if student.name.is_empty() => {
-            // Most problem sets start with a space-time diagram.
-            details::download_ahead();
             notice(
                 files.prose.title.clone(),
                 match () {
@@ -119,6 +117,8 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
                 html! {
                     <>
                         <NameForm lesson={files.id.clone()} {work} />
+                        // Most problem sets start with a space-time diagram.
+                        <DownloadAhead />
                         if files.is_draft() { { draft_banner(&check.reform(|()| true)) } }
                         if *is_checking { { Detail::Check { bundle: files.bundle.clone(), on_close: check.reform(|()| false) }.draw() } }
                     </>

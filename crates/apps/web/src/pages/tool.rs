@@ -7,8 +7,8 @@ use yew::{Callback, Html, Properties, component, html};
 use crate::{
     browser::GivenFile,
     components::{Crumb, Header, when_loaded},
-    hooks::{LessonFiles, Loaded, OpenedFiles, use_task, use_translation},
-    on_demand::Download,
+    hooks::{LessonFiles, Loaded, OpenedFiles, use_translation},
+    on_demand::{Download, use_download},
     t,
 };
 
@@ -47,13 +47,16 @@ struct ToolPageProps {
 #[component]
 fn ToolPage(ToolPageProps { tool }: &ToolPageProps) -> Html {
     use_translation();
-    match use_task((), DOWNLOAD.with(|download| download.get().expect("the page has included its tools")())) {
+    let download = DOWNLOAD.with(|download| download.get().expect("the page has included its tools")());
+    let (loaded, try_again) = use_download(download);
+    match loaded {
         Loaded::Ready(draw) => draw(tool.clone()),
         missing => html! {
             <div class="notice">
                 <Header crumb={None::<Crumb>} />
                 <main data-loading={matches!(missing, Loaded::Loading).then_some("")}>
                     { when_loaded(&missing, t!("part-loading"), |_| Html::default()) }
+                    if matches!(missing, Loaded::Failed(_)) { <p>{ try_again }</p> }
                 </main>
             </div>
         },

@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 use quorum_lesson_core::Bundle;
 use quorum_scene_core::{Problem, Scene, Text, i18n::say};
-use wasm_bindgen_futures::{JsFuture, spawn_local};
-use yew::{Callback, Html, Properties, component, html, use_state};
+use wasm_bindgen_futures::JsFuture;
+use yew::{Callback, Html, Properties, component, html};
 
 use self::{
     panes::{deferred, events_pane, rules_pane, state_pane},
@@ -18,7 +18,7 @@ use crate::{
     components::{success_toast, toast_with},
     editor::CaptureDialog,
     hooks::{LessonFiles, Loaded, Session, use_task, use_translation},
-    on_demand::{Download, download},
+    on_demand::{Download, download, use_download},
     primitives::Styled,
     search::SearchDialog,
     setup::Variant,
@@ -67,8 +67,8 @@ struct DetailProps {
 #[component]
 fn DetailOnDemand(DetailProps { detail }: &DetailProps) -> Html {
     use_translation();
-    let tries = use_state(|| 0_u32);
-    let content = match (use_task(*tries, download()), detail.on_close()) {
+    let (loaded, try_again) = use_download(download());
+    let content = match (loaded, detail.on_close()) {
         (Loaded::Ready(draw), _) => draw(detail.clone()),
         (Loaded::Loading, None) => {
             html! { <div class="canvas waiting delayed" role="status" data-loading="">{ t!("part-loading") }</div> }
@@ -76,28 +76,25 @@ fn DetailOnDemand(DetailProps { detail }: &DetailProps) -> Html {
         (Loaded::Loading, Some(on_close)) => {
             html! { <div class="page-toast delayed" data-loading="">{ success_toast(&Text::new("part-loading"), on_close) }</div> }
         }
-        (Loaded::Failed(text), on_close) => {
-            let onclick = move |_| tries.set(*tries + 1);
-            let button = html! { <button class="btn small" data-action="download-again" {onclick}>{ t!("part-again") }</button> };
-            match on_close {
-                Some(on_close) => {
-                    html! { <div class="page-toast">{ toast_with(Some(&Problem { text }), button, on_close) }</div> }
-                }
-                None => {
-                    html! { <div class="canvas waiting" role="alert"><div><p>{ say(&text) }</p>{ button }</div></div> }
-                }
-            }
+        (Loaded::Failed(text), None) => {
+            html! { <div class="canvas waiting" role="alert"><div><p>{ say(&text) }</p>{ try_again }</div></div> }
+        }
+        (Loaded::Failed(text), Some(on_close)) => {
+            html! { <div class="page-toast">{ toast_with(Some(&Problem { text }), try_again, on_close) }</div> }
         }
     };
     html! { <Styled file="details.css">{ content }</Styled> }
 }
 
 /// Downloads the code ahead of time, after the player's own. If that fails, opening a detail tries again.
-pub fn download_ahead() {
-    spawn_local(async {
+#[component]
+pub fn DownloadAhead() -> Html {
+    use_translation();
+    use_task((), async {
         let _is_loaded = JsFuture::from(site::whole_program_is_loaded()).await;
-        let _draw = download().await;
+        download().await
     });
+    Html::default()
 }
 
 fn download() -> Download<Detail> {
