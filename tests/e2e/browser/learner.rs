@@ -258,3 +258,27 @@ fn the_back_button_stops_a_running_lesson() {
         page.see(".screen[data-playing=false]");
     });
 }
+
+/// Presses a lesson's start button while a slow engine is still changing the stage's view.
+/// Play has to go on to the first event.
+pub fn start_early(page: &Page) {
+    // The tests' own clicks would wait for the engine.
+    const START_AT_ONCE: &str = "window.engineDelayMs = 500; window.hasStopped = false;
+        new MutationObserver(([{ target }]) => {
+            hasStopped ||= target.matches(`[data-events='0'][data-playing=false]`);
+        }).observe(document, { subtree: true, attributeFilter: ['data-playing'] });
+        const pressing = setInterval(() => {
+            const button = document.querySelector('#app [data-main]');
+            if (button?.dataset.main === 'start') clearInterval(pressing);
+            button?.click();
+        }, 20)";
+    page.before_each_page(START_AT_ONCE);
+    page.go("lessons/paxos-one-value/?embed");
+    page.until("the first event", "one('.screen').dataset.events > 0 || hasStopped", Value::Null);
+    assert_eq!(page.value("hasStopped", Value::Null), false, "a scene from before the start has stopped Play");
+}
+
+#[test]
+fn a_step_that_is_started_while_the_engine_is_busy_plays_on() {
+    visit("start-early", LAPTOP.still(), start_early);
+}

@@ -104,7 +104,7 @@ impl CommandQueue {
             let next = self.waiting.borrow_mut().pop_front();
             let Some((command, recipient)) = next else { break };
             let is_go = matches!(command, Command::Go | Command::Demonstrate);
-            let can_wait = matches!(command, Command::Act { .. } | Command::Advance { .. } | Command::Inspect { .. });
+            let can_wait = can_be_held_back(&command);
             let command = self.pacing.borrow_mut().limit(command, matches!(recipient, Recipient::Time));
             let answer = self.engine.ask(command).await;
             if let Ok(Reply::Scene(scene)) = &answer
@@ -187,4 +187,18 @@ impl CommandQueue {
             }
         }
     }
+}
+
+/// Whether the page can skip this command's scene and show the next one. Pacing has to see every jump to another run or step.
+fn can_be_held_back(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Act { .. }
+            | Command::Advance { .. }
+            | Command::Inspect { .. }
+            | Command::Rules { .. }
+            | Command::View { .. }
+            | Command::Diagram(_)
+            | Command::ShowCards
+    )
 }
