@@ -5,7 +5,7 @@ use std::time::Duration;
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::Value;
 
-use crate::{downloads::lesson_of_each_engine, walk::screen::read_on};
+use crate::{downloads::lesson_of_each_engine, learner::start_early, walk::screen::read_on};
 
 const LESSON_PAGE: &str = "lessons/what-can-go-wrong/";
 /// None of these was recorded. Like most real browsers, they have several languages.
@@ -115,6 +115,16 @@ fn an_embedded_lesson_plays_without_the_other_parts() {
             page.see_no("#broken");
         });
     }
+}
+
+#[test]
+#[ignore = "needs the optimized site"]
+fn an_early_start_needs_no_other_parts() {
+    visit("first-visit-early", LAPTOP, |page| {
+        lose_parts(page, &["home", "rest"]);
+        start_early(page);
+        page.see_no("#broken");
+    });
 }
 
 #[test]

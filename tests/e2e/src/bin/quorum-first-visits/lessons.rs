@@ -9,17 +9,37 @@ use crate::recording::{Entry, PAGE, Recording};
 
 /// How many lessons one browser opens. It often waits for a frame, so several work side by side.
 const TOUR_MAX: usize = 60;
+/// How many lessons of a tour are also started early. About one in three still waits for its view then.
+const EARLY_STARTS: usize = 5;
 
 /// Presses the main button at each pause. It stops after 40 frames of play, or at the end of the step.
+/// Returns whether the step has a start button.
 const PLAY: &str = "(async () => {
+    let hasStart = false;
     for (let presses = 0, frames = 0; presses < 12 && frames < 40; await new Promise(requestAnimationFrame)) {
         if (one('[data-playing=true]')) { frames += 1; continue; }
         const button = one('.answer-list:not(:has(:checked)) input') ?? one('[data-main]:not([data-main=leave], [aria-disabled])');
         if (!button || one('.has-search')) break;
+        hasStart ||= button.dataset.main === 'start';
         button.click();
         presses += 1;
         await settled();
     }
+    return hasStart;
+})()";
+
+/// Opens a lesson afresh, and presses its start button as soon as it can, while a slow engine may still be busy.
+const START_EARLY: &str = "(async () => {
+    localStorage.clear();
+    window.engineDelayMs = 1500;
+    location.hash = `#/lesson/${arg}`;
+    for (let pressed; pressed !== 'start'; await new Promise(requestAnimationFrame)) {
+        const button = one('[data-main]');
+        pressed = button?.dataset.main;
+        button?.click();
+    }
+    window.engineDelayMs = 0;
+    await settled();
 })()";
 
 pub struct Lesson {
@@ -74,7 +94,17 @@ impl Tour<'_> {
             page.store("quorum.language", self.language);
             page.reload();
             page.hurry();
-            self.lessons.iter().for_each(|lesson| self.visit(page, lesson, recording));
+            let mut with_start_button = Vec::new();
+            for lesson in &self.lessons {
+                if self.visit(page, lesson, recording) {
+                    with_start_button.push(lesson);
+                }
+            }
+            for lesson in with_start_button.iter().take(EARLY_STARTS) {
+                page.go("#/nowhere");
+                page.see_no("[data-main]");
+                page.value(START_EARLY, lesson.id.as_str());
+            }
             if self.notes_hits {
                 self.follow_instructors_links(page, recording);
             }
@@ -92,14 +122,17 @@ impl Tour<'_> {
         }
     }
 
-    fn visit(&self, page: &Page, lesson: &Lesson, recording: &Recording) {
+    /// Returns whether it has pressed a start button.
+    fn visit(&self, page: &Page, lesson: &Lesson, recording: &Recording) -> bool {
         page.go(&format!("#/lesson/{}", lesson.id));
         page.see(&format!("[data-lesson={0}] .step-view, [data-name-for={0}]", lesson.id));
         recording.note_screens(&lesson.id, self.language, page.first_screens(LAPTOP));
         // The other parts arrive while a student types their name.
-        if let Some(engine) = lesson.engine.as_ref().filter(|_| self.notes_hits && !lesson.is_personal) {
-            page.value(PLAY, Value::Null);
-            recording.note_hits(page, engine, &[Entry::Lesson]);
-        }
+        let Some(engine) = lesson.engine.as_ref().filter(|_| self.notes_hits && !lesson.is_personal) else {
+            return false;
+        };
+        let has_start_button = page.value(PLAY, Value::Null) == true;
+        recording.note_hits(page, engine, &[Entry::Lesson]);
+        has_start_button
     }
 }
