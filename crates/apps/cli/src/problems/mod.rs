@@ -74,8 +74,11 @@ fn from_attacks(lesson: &Value, scenario: &quorum_sim::Scenario, runs: u64, with
         steps.extend(template.step(&Vec::from_iter(in_turn(in_attacks).chain(others).filter(is_new).take(TASKS))));
     }
     steps.extend(prediction_step(lesson, &found));
-    steps.extend(puzzle_step(lesson, &found, "choose-one", 1, 25));
-    steps.extend(puzzle_step(lesson, &found, "choose-two", 2, 15));
+    for (id, par, blind_percent) in [("choose-one", 1, 25), ("choose-two", 2, 15)] {
+        let common = json!({ "id": id, "par": par, "puzzle": { "delay-ms": DELAY_MS } });
+        let puzzles = Puzzles { template: Template { lesson, kind: "break", common }, par, blind_percent };
+        steps.extend(puzzle_step(&puzzles, &found, &steps));
+    }
     steps.extend(quiz_step(lesson, &found));
     ensure!(!steps.is_empty(), "no short attack was found. Try more --runs, or a smaller cluster with two clients");
     Ok(steps)
@@ -92,15 +95,13 @@ fn prediction_step(lesson: &Value, found: &[Attacks<'_>]) -> Option<Value> {
     template.step(&Vec::from_iter(pairs.filter(|pair| pair.iter().all(&mut works)).flatten().take(TASKS)))
 }
 
-fn puzzle_step(lesson: &Value, found: &[Attacks<'_>], id: &str, par: usize, blind_percent: u32) -> Option<Value> {
-    let common = json!({ "id": id, "par": par, "puzzle": { "delay-ms": DELAY_MS } });
-    let puzzles = Puzzles { template: Template { lesson, kind: "break", common }, par, blind_percent };
+fn puzzle_step(puzzles: &Puzzles<'_>, found: &[Attacks<'_>], earlier: &[Value]) -> Option<Value> {
     let mut tasks = puzzles.make(found, true, PUZZLES);
     // A fault can only hide some bugs, such as a wrong merge. The learner then has to choose among the requests.
     if tasks.len() < 2 {
         tasks = puzzles.make(found, false, PUZZLES);
     }
-    let first = tasks.iter().position(|task| puzzles.has_no_warning(task));
+    let first = tasks.iter().position(|task| puzzles.has_no_warning(earlier, task));
     tasks.rotate_left(first.unwrap_or(0));
     puzzles.template.step(&tasks)
 }

@@ -84,10 +84,12 @@ impl Puzzles<'_> {
         })
     }
 
-    /// Whether the whole solver has no objection. The lesson check runs it on a step's first task.
-    pub fn has_no_warning(&self, task: &Value) -> bool {
-        let reports = quorum_dispatch::solve(&self.template.lesson_with(task));
-        reports.first().is_some_and(|report| report.warnings.is_empty() && report.blind_percent() < self.blind_percent)
+    /// Whether the whole solver has no objection. The lesson check runs it on a step's first task. It needs the `earlier`
+    /// steps, because it only objects to guessing after a lesson's first puzzle.
+    pub fn has_no_warning(&self, earlier: &[Value], task: &Value) -> bool {
+        let reports = quorum_dispatch::solve(&self.template.lesson_after(earlier, task));
+        let own = reports.iter().find(|report| self.template.common["id"] == report.step);
+        own.is_some_and(|report| report.warnings.is_empty() && report.blind_percent() < self.blind_percent)
     }
 }
 
@@ -160,4 +162,25 @@ fn puzzle(target: &Target<'_>, plan: &Plan, par: usize) -> Option<Value> {
     };
     let patiences = if is_at_once { &[300][..] } else { &[400, 800, 200, 100, gap] };
     patiences.iter().filter(|patience| **patience >= 15).find_map(|patience| with_patience(*patience))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_second_puzzle_that_pressing_every_button_wins_has_a_warning() {
+        let set = include_str!("../../../../../lessons/problems-one-value/lesson.json");
+        let lesson: Value = set.parse().expect("it's JSON");
+        let mut common = lesson["steps"][2]["break"].clone();
+        let others = common.as_object_mut().and_then(|step| step.remove("variations")).expect("it has some");
+        let template = Template { lesson: &lesson, kind: "break", common };
+        let puzzles = Puzzles { template, par: 2, blind_percent: 15 };
+        let first_puzzle = [lesson["steps"][1].clone()];
+
+        let reboot_the_last_server = json!({});
+        assert!(puzzles.has_no_warning(&[], &reboot_the_last_server));
+        assert!(!puzzles.has_no_warning(&first_puzzle, &reboot_the_last_server));
+        assert!(puzzles.has_no_warning(&first_puzzle, &others[0]));
+    }
 }

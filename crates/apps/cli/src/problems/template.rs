@@ -23,17 +23,17 @@ impl Template<'_> {
         json!({ self.kind: step })
     }
 
-    /// A `lesson.json` that only has this task.
-    pub fn lesson_with(&self, task: &Value) -> String {
+    /// A `lesson.json` that has the `earlier` steps, and then this task.
+    pub fn lesson_after(&self, earlier: &[Value], task: &Value) -> String {
         let fields = self.lesson.as_object().into_iter().flatten().filter(|(name, _)| *name != "steps");
-        let mut alone = Value::from_iter(fields.map(|(name, value)| (name.clone(), value.clone())));
-        alone["steps"] = json!([self.with(task)]);
-        alone.to_string()
+        let mut lesson = Value::from_iter(fields.map(|(name, value)| (name.clone(), value.clone())));
+        lesson["steps"] = earlier.iter().cloned().chain([self.with(task)]).collect();
+        lesson.to_string()
     }
 
     /// The lesson that only has this task, if it passes the check.
     pub fn checked(&self, task: &Value) -> Option<Lesson> {
-        Lesson::parse(&self.lesson_with(task)).ok().filter(|alone| quorum_dispatch::check(alone).is_ok())
+        Lesson::parse(&self.lesson_after(&[], task)).ok().filter(|alone| quorum_dispatch::check(alone).is_ok())
     }
 
     /// The step with the first task as its own, and the others as its variations. `None` if there are no others.
