@@ -166,14 +166,29 @@ fn a_recorded_run_replays_from_its_file_and_from_its_link() {
     assert!(rejected.contains("n1 isn’t down"), "{rejected}");
 }
 
+/// Pressing every button in turn wins the first task of `choose-two` in these sets. Hand-ins are graded against their
+/// tasks, so only a new edition can replace those.
+const GUESSABLE_SETS: [&str; 3] = ["problems-replicated-log", "problems-one-value", "problems-byzantine"];
+
 /// Checks a lesson, or a folder of them. This solves the puzzles, and tests a lab's starters and its right and wrong solutions.
 fn assert_passes_the_check(path: &str) {
     let report = output_of(&["lesson", "check", path], 0);
     assert!(report.contains(" 0 problems"));
-    // The first lesson ends with a playground in which many tricks work.
-    let is_exempt = |lesson: &&str| lesson.starts_with("what-can-go-wrong");
-    let warned = report.split("lessons/").filter(|lesson| !is_exempt(lesson) && lesson.contains("warning: "));
-    assert_eq!(warned.collect::<Vec<_>>(), [""; 0]);
+    let unexpected = report.split("lessons/").filter(|about| !has_expected_warnings(about));
+    assert_eq!(unexpected.collect::<Vec<_>>(), [""; 0]);
+}
+
+/// `about` is one lesson's part of a report. It starts with the lesson's ID.
+fn has_expected_warnings(about: &str) -> bool {
+    let warnings: Vec<_> = about.lines().filter(|line| line.contains("warning: ")).collect();
+    match about.split(':').next().unwrap_or_default() {
+        // The first lesson ends with a playground in which many tricks work.
+        "what-can-go-wrong" => true,
+        id if GUESSABLE_SETS.contains(&id) => {
+            matches!(warnings[..], [only] if only.contains("steps[2].break.puzzle: pressing every button in turn"))
+        }
+        _ => warnings.is_empty(),
+    }
 }
 
 #[test]
