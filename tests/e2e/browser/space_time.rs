@@ -309,6 +309,19 @@ fn names_from_a_lesson_fit_next_to_their_lanes() {
 }
 
 #[test]
+fn a_long_badge_is_whole_on_a_phone() {
+    visit("space-time-badge", PHONE.still(), |page| {
+        page.open_ready_sandbox("two-phase-commit");
+        page.open_view("space-time");
+        page.read(".diagram-names", "balance");
+        let cut_off = "(frame => all('.diagram-names .badge').filter(badge =>
+            (box => box.right > frame.right || box.bottom > frame.bottom)(badge.getBoundingClientRect())
+        ).map(badge => badge.textContent))(one('.diagram-names').getBoundingClientRect())";
+        assert_eq!(page.value(cut_off, Value::Null), json!([]));
+    });
+}
+
+#[test]
 fn events_and_messages_show_logical_clocks() {
     visit("space-time-clocks", LAPTOP.still(), |page| {
         page.go("#/lesson/vector-clocks?edition=1");

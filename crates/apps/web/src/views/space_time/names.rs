@@ -15,6 +15,8 @@ use crate::{
 
 /// A longer name is cut off, so that a phone has room for the lanes.
 const WIDTH_MAX: f64 = 110.0;
+/// A badge of this width still fits on a phone, where the style sheet makes it smaller.
+const BADGE_WIDTH: f64 = 50.0;
 
 /// The width that the names from a lesson need. The style sheet has the width for other names.
 pub fn width(scene: &Scene) -> f64 {
@@ -30,6 +32,7 @@ pub fn draw(scene: &Scene, paper: &Paper<'_>) -> Html {
         html! { <text class="letter" x="0" {y}>{ t!("diagram-branch", letter = letter) }</text> }
     };
     let current = scene.timeline.branches.iter().find(|branch| branch.id == scene.clock.branch);
+    let badge_room = width(scene).max(BADGE_WIDTH);
     html! {
         <svg class="diagram-names" aria-hidden="true" {height}>
             if let (Some(compared), Some(current)) = (compared, current) {
@@ -45,7 +48,7 @@ pub fn draw(scene: &Scene, paper: &Paper<'_>) -> Html {
                             <g class="icon" transform="translate(0 -8)"><use href={format!("#i-{}", role_icon(node))} /></g>
                             <text class="name" x="21" y="4.5">{ node.id.to_string() }</text>
                         }
-                        if let Some(badge) = &node.badge { <text class="badge" x="0" y="21">{ say(badge) }</text> }
+                        if let Some(badge) = &node.badge { { draw_badge(&say(badge), badge_room) } }
                     </g>
                 }
             }) }
@@ -56,5 +59,14 @@ pub fn draw(scene: &Scene, paper: &Paper<'_>) -> Html {
                 }) }
             }
         </svg>
+    }
+}
+
+/// A badge that's wider than its `room` takes two lines. If it were cut off, “balance 100” would read “balance 10”.
+fn draw_badge(badge: &str, room: f64) -> Html {
+    let line = |words: &str, y: &'static str| html! { <text class="badge" x="0" {y}>{ words }</text> };
+    match badge.rsplit_once(' ').filter(|_| text_width(badge, 11.0, false) > room) {
+        Some((first, last)) => html! { <>{ line(first, "18") }{ line(last, "29") }</> },
+        None => line(badge, "21"),
     }
 }
