@@ -302,9 +302,13 @@ impl Page {
         let send = |kind: &str| {
             self.driver.devtools("Input.dispatchDragEvent", json!({ "type": kind, "x": 180, "y": 300, "data": data }));
         };
-        ["dragEnter", "dragOver"].into_iter().for_each(send);
+        // A real drag keeps reporting its position. If the element under it has changed, a report causes no `dragover`.
+        send("dragEnter");
+        let mut patience = self.driver.patience();
+        while self.value("!one('.drop-veil')", Value::Null) == true && !patience.is_over() {
+            send("dragOver");
+        }
         self.see(".drop-veil");
-        // A real drag keeps reporting its position, so it follows if the element under it is replaced.
         ["dragOver", "dragOver", "drop"].into_iter().for_each(send);
         self.see_no(".drop-veil");
     }
