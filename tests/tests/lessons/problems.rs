@@ -1,6 +1,6 @@
 //! Every student gets problems that can be solved, and a classmate's solutions earn nothing.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use quorum_dispatch::{check, grade};
 use quorum_lesson::{
@@ -181,6 +181,40 @@ fn each_puzzle_needs_a_chosen_move_and_breaks_a_stake() {
             assert!(number % 10 > 0 || step.is_good_puzzle(&protocol, 50), "{name}");
         }
     }
+}
+
+/// Hand-ins are graded against these tasks, so only a new edition can replace them. `docs/teaching/assigning.md` has the figures.
+const WON_BY_EVERY_BUTTON: [(&str, usize); 13] = [
+    ("problems-atomic-commitment", 5),
+    ("problems-byzantine", 12),
+    ("problems-caches", 1),
+    ("problems-coordination", 5),
+    ("problems-load", 2),
+    ("problems-locks", 1),
+    ("problems-messaging", 2),
+    ("problems-one-value", 14),
+    ("problems-primary-order", 9),
+    ("problems-remote-calls", 15),
+    ("problems-replicated-log", 4),
+    ("problems-replication", 7),
+    ("problems-services", 2),
+];
+
+#[test]
+#[ignore = "it plays every task eight times"]
+fn pressing_every_button_only_wins_the_listed_second_puzzles() {
+    let mut won = BTreeMap::new();
+    for set in problem_sets() {
+        let protocol = visit(&set.scenario.protocol, Describe).expect("it's registered");
+        let second = set.steps.iter().rposition(Step::is_graded).expect("it has puzzles");
+        for (_, own, _) in tasks(&set).into_iter().filter(|(_, _, index)| *index == second) {
+            let bound = BoundLesson::new(protocol.clone(), own).expect("it's valid");
+            if bound.steps[second].is_won_by_every_button(&protocol) {
+                *won.entry(set.id.clone()).or_default() += 1;
+            }
+        }
+    }
+    assert_eq!(won, BTreeMap::from(WON_BY_EVERY_BUTTON.map(|(id, count)| (id.to_owned(), count))));
 }
 
 #[test]

@@ -451,18 +451,32 @@ fn a_history_of_transactions_is_judged_on_both_levels() {
     assert!(folder.run("serializable broken.edn", 2).contains("broken.edn"));
 }
 
+/// Removes `choose-two` from a problem set, and returns its tasks.
+fn take_second_puzzles(set: &mut Value) -> Vec<[Value; 5]> {
+    let step = set["steps"][2]["break"].take();
+    let tasks = [&step].into_iter().chain(step["variations"].as_array().expect("it has some"));
+    tasks.map(|task| ["cluster", "start", "controls", "budget", "solution"].map(|name| task[name].clone())).collect()
+}
+
 #[test]
-fn a_generated_problem_set_is_the_one_on_the_site() {
+fn a_generated_problem_set_is_the_one_on_the_site_without_its_guessable_tasks() {
     let folder = Folder::new();
     folder.run("lesson new set", 0);
-    let on_site: Value = ours("lessons/problems-remote-calls/lesson.json").parse().expect("JSON");
+    let mut on_site: Value = ours("lessons/problems-remote-calls/lesson.json").parse().expect("JSON");
     let mut empty = on_site.clone();
     empty["steps"] = json!([]);
     folder.write("set/lesson.json", empty.to_string());
     assert!(folder.run("lesson problems set --runs 0", 2).contains("no short attack"));
     folder.run("lesson problems set", 0);
     let written = fs::read_to_string(folder.0.path().join("set/lesson.json")).expect("it was written");
-    assert_eq!(written.parse::<Value>().expect("JSON"), on_site);
+    let mut written: Value = written.parse().expect("JSON");
+    let generated = take_second_puzzles(&mut written);
+    let released = take_second_puzzles(&mut on_site);
+    assert_eq!(written, on_site);
+    // Pressing every button in turn wins the other 15.
+    let kept = Vec::from_iter((0..released.len()).filter(|index| generated.contains(&released[*index])));
+    assert_eq!(kept, [0, 2, 3, 4, 5, 6, 8, 9, 14, 17, 18, 19, 21, 22, 25]);
+    assert_eq!(generated.len(), 18);
 
     folder.run("lesson problems set --runs 200 --turns", 0);
     let written = fs::read_to_string(folder.0.path().join("set/lesson.json")).expect("it was written");

@@ -5,7 +5,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
-use quorum_lesson::{BoundLesson, BudgetItem, Lesson};
+use quorum_lesson::{AnyProtocol, BoundLesson, BudgetItem, Lesson};
 use serde_json::{Value, json};
 
 use super::{
@@ -71,17 +71,22 @@ impl Puzzles<'_> {
             let mut task = puzzle(&found.target, &plan, self.par)?;
             let (controls, budget) = offered_moves(&plan[own..], &found.unfair_verbs, dice);
             (task["controls"], task["budget"]) = (json!(controls), json!(budget));
-            let is_good = |lesson: Lesson| {
-                let (protocol, percent) = (found.target.protocol, self.blind_percent);
-                BoundLesson::new(protocol.clone(), lesson).is_ok_and(|it| it.steps[0].is_good_puzzle(protocol, percent))
-            };
-            if self.template.checked(&task).is_some_and(is_good) {
+            if self.template.checked(&task).is_some_and(|lesson| self.takes_thought(found.target.protocol, lesson)) {
                 taken.borrow_mut().push(actions);
                 return Some(task);
             }
             rejects += 1;
             None
         })
+    }
+
+    /// A quick verdict on the only step of a `lesson`.
+    fn takes_thought(&self, protocol: &AnyProtocol, lesson: Lesson) -> bool {
+        let Ok(bound) = BoundLesson::new(protocol.clone(), lesson) else { return false };
+        let step = &bound.steps[0];
+        // A puzzle of one move comes first, and the solver allows a lesson's first puzzle to be easy.
+        let is_too_easy = self.par > 1 && step.is_won_by_every_button(protocol);
+        !is_too_easy && step.is_good_puzzle(protocol, self.blind_percent)
     }
 
     /// Whether the whole solver has no objection. The lesson check runs it on a step's first task. It needs the `earlier`

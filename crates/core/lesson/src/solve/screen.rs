@@ -28,6 +28,11 @@ impl BoundStep {
         board.effect_wait = EFFECT_WAIT_US;
         ways::proves_par(&mut board, par)
     }
+
+    /// Whether this is a puzzle that somebody wins by pressing every button in turn.
+    pub fn is_won_by_every_button(&self, protocol: &AnyProtocol) -> bool {
+        Board::new(protocol, self.clone(), &[]).is_some_and(|mut board| blind::wins_with_every_button(&mut board))
+    }
 }
 
 /// Whether the solution wins if each of its moves is made at the first wait from its time on.
