@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use crate::{
     class::{empty_folder, enter_name, field},
     search,
-    walk::screen::{answer, go_on_until, press_main},
+    walk::screen::{answer, go_on_to_letter, go_on_until, press_main},
 };
 
 /// Chooses the option with these words in one of the editor's lists.
@@ -104,7 +104,7 @@ fn solve(page: &Page, link: &str) -> String {
     page.hurry();
     page.click("[data-move=button-1]");
     // This isn't the search's run, which fires a timer early.
-    go_on_until(page, "the reply", "one('.in-hand[data-message=\"n1>c1 Reply#1\"]') != null");
+    go_on_to_letter(page, "[data-message='n1>c1 Reply#1']");
     page.click("[data-move=drop]:enabled");
     go_on_until(page, "a win", "main === 'leave'");
     for right in ["fix-1", "answer-2"] {

@@ -3,7 +3,7 @@
 use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::{Value, json};
 
-use crate::walk::screen::{answer, press_main};
+use crate::walk::screen::{STAGE_IS_BEHIND, answer, press_main};
 
 const LESSON: &str = "#/lesson/what-can-go-wrong";
 const ORDER: &str = "c1>n1 Call#1";
@@ -49,9 +49,11 @@ fn touch(page: &Page, css: &str) {
 /// Presses the main button until time stands still with a visible match of this selector.
 fn play_to(page: &Page, input: Input, css: &str) {
     // A new step has its buttons a moment before its stage, and a press would then let the first letter pass.
-    const NEXT: &str = "one('[data-playing]').dataset.playing === 'false' && !one('.floor:empty')
-        && (all(arg).some(visible) ? 'there' : one('[data-main=read], [data-main=run]') && 'on')";
-    while page.until(css, NEXT, css) == "on" {
+    let next = format!(
+        "one('[data-playing]').dataset.playing === 'false' && !one('.floor:empty') && !{STAGE_IS_BEHIND}
+        && (all(arg).some(visible) ? 'there' : one('[data-main=read], [data-main=run]') && 'on')"
+    );
+    while page.until(css, &next, css) == "on" {
         input(page, "[data-main]");
     }
 }

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::walk::{
     curriculum, is_wanted, lesson,
-    screen::{answer, go_on_until, must_be_readable, prepare, press_main, read_on},
+    screen::{answer, go_on_to_letter, go_on_until, must_be_readable, prepare, press_main, read_on},
     walk, walk_first_edition,
 };
 
@@ -78,7 +78,7 @@ fn only_the_main_button_starts_time_and_a_reload_keeps_the_moves() {
         page.reload();
         page.read("[data-move=drop]", "1 left");
         prepare(page);
-        go_on_until(page, "the next letter", "one('.letter[aria-pressed=true]') != null");
+        go_on_to_letter(page, "[data-message]");
         page.click("[data-move=drop]:enabled");
         page.see("[data-playing=false] .letter.lost");
         go_on_until(page, "the win", "main === 'leave'");
@@ -164,7 +164,8 @@ fn a_move_leads_straight_to_the_next_held_letter_and_a_win_keeps_its_letters_apa
     visit("screen-next-letter", PHONE.still(), |page| {
         let held = "one('[data-playing=false] .letter.in-hand')?.dataset.message";
         open(page, "never-deciding", "late-votes");
-        go_on_until(page, "the first vote", &format!("main !== 'read' && {held} != null"));
+        go_on_to_letter(page, "[data-message]");
+        read_on(page);
         let (first, event) = (page.value(held, Value::Null), page.clock().event);
         page.click("[data-move=delay]:enabled");
         page.until("the second vote", &format!("![undefined, arg].includes({held})"), first);

@@ -6,7 +6,7 @@ use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use quorum_scene::{Command, Scene, link, link::LinkTarget, recorded_lesson};
 use serde_json::{Value, json};
 
-use crate::{sandbox::press, walk::screen::go_on_until};
+use crate::{sandbox::press, walk::screen::go_on_to_letter};
 
 /// The state that has to be the same wherever a run is opened.
 #[derive(Debug, PartialEq, Eq)]
@@ -374,7 +374,7 @@ fn an_embed_of_a_lessons_run_has_its_names() {
         page.see(".letter.in-hand");
         let start = page.clock().event;
         page.hurry();
-        go_on_until(page, "the reply", "one('.letter.in-hand[data-message*=Reply]') != null");
+        go_on_to_letter(page, "[data-message*=Reply]");
         page.click("[data-move=drop]");
         page.see(".letter.lost");
         let digest = page.digest();

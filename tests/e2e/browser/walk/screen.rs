@@ -27,6 +27,18 @@ pub fn watch(page: &Page) {
     page.value(&format!("(() => {{ {}\nreturn true; }})()", include_str!("screen.js")), Value::Null);
 }
 
+/// On a busy machine, the buttons are drawn before the stage. A press would then let a letter pass unseen.
+pub const STAGE_IS_BEHIND: &str = "(one('[data-main=run]')?.textContent === 'Let it pass' && !one('.letter.in-hand'))";
+
+/// Reads on and lets time run, until the letter in hand matches this selector.
+pub fn go_on_to_letter(page: &Page, css: &str) {
+    let script = format!(
+        "one('[data-playing]').dataset.playing === 'false' && !{STAGE_IS_BEHIND}
+        && (one('.letter.in-hand')?.matches(arg) || void one('[data-main=read], [data-main=run]')?.click())"
+    );
+    page.until(&format!("the letter {css}"), &script, css);
+}
+
 /// Reads on and lets time run, until it stands still with this condition true. The condition can use `main`, which is what
 /// the main button does, and `clock`.
 pub fn go_on_until(page: &Page, what: &str, condition: &str) {
