@@ -451,11 +451,9 @@ fn a_history_of_transactions_is_judged_on_both_levels() {
     assert!(folder.run("serializable broken.edn", 2).contains("broken.edn"));
 }
 
-/// Removes `choose-two` from a problem set, and returns its tasks.
-fn take_second_puzzles(set: &mut Value) -> Vec<[Value; 5]> {
-    let step = set["steps"][2]["break"].take();
-    let tasks = [&step].into_iter().chain(step["variations"].as_array().expect("it has some"));
-    tasks.map(|task| ["cluster", "start", "controls", "budget", "solution"].map(|name| task[name].clone())).collect()
+/// Removes the variations of `choose-two` from a problem set, and returns them.
+fn take_second_puzzles(set: &mut Value) -> Vec<Value> {
+    serde_json::from_value(set["steps"][2]["break"]["variations"].take()).expect("it has some")
 }
 
 #[test]
@@ -475,8 +473,8 @@ fn a_generated_problem_set_is_the_one_on_the_site_without_its_guessable_tasks() 
     assert_eq!(written, on_site);
     // Pressing every button in turn wins the other 15.
     let kept = Vec::from_iter((0..released.len()).filter(|index| generated.contains(&released[*index])));
-    assert_eq!(kept, [0, 2, 3, 4, 5, 6, 8, 9, 14, 17, 18, 19, 21, 22, 25]);
-    assert_eq!(generated.len(), 18);
+    assert_eq!(kept, [1, 2, 3, 4, 5, 7, 8, 13, 16, 17, 18, 20, 21, 24]);
+    assert_eq!(generated.len(), 17);
 
     folder.run("lesson problems set --runs 200 --turns", 0);
     let written = fs::read_to_string(folder.0.path().join("set/lesson.json")).expect("it was written");
