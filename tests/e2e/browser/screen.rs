@@ -62,6 +62,18 @@ fn every_first_edition_can_be_finished() {
 }
 
 #[test]
+fn a_reload_keeps_the_moves_of_a_lessons_first_step() {
+    visit("screen-first-step", LAPTOP.still(), |page| {
+        page.go("#/lesson/what-can-go-wrong");
+        page.see(".letter.in-hand");
+        page.click("[data-move=drop]:enabled");
+        page.until("the attempt to be kept", "sessionStorage.length === 1", Value::Null);
+        page.reload();
+        page.read("[data-move=drop]", "1 left");
+    });
+}
+
+#[test]
 fn only_the_main_button_starts_time_and_a_reload_keeps_the_moves() {
     visit("screen-time", SHORT_PHONE.dark().still(), |page| {
         open(page, "paxos-one-value", "spoil-it");

@@ -22,7 +22,7 @@ pub fn use_kept_attempt(props: &LessonScreenProps, is_own_run: bool) {
     let is_open = use_mut_ref(|| false);
     *is_open.borrow_mut() |= session.scene().is_some_and(|scene| scene.cards.is_some());
     let key = (is_own_run && *is_open.borrow()).then(|| format!("quorum.attempt.{} {seed:?}", files.stored_name()));
-    let step = use_query().step.or_else(|| saved.open.clone());
+    let step = use_query().step.or_else(|| saved.open.clone()).or_else(|| session.step_id());
     let (opening, files, saved) = (session.clone(), files.clone(), saved.clone());
     use_effect_with(key.clone(), move |key| {
         let kept = key.as_ref().and_then(|key| storage()?.get_item(key).ok()?);
