@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::{
-    command_line, editions, facts::differences, grades, program_27e1408d, program_546e71d8, puzzles, release::Release,
-    stored, texts,
+    command_line, editions, facts::differences, grades, program_6a23dbb1, program_27e1408d, program_546e71d8, puzzles,
+    release::Release, stored, texts,
 };
 
 /// One line of a release's `cases.jsonl`.
@@ -91,6 +91,7 @@ impl Check {
                 #[cfg(feature = "jobs")]
                 "7aadd8ec" => crate::program_7aadd8ec::run(&|file| release.read(file)),
                 "27e1408d" => program_27e1408d::run(&|file| release.read(file)),
+                "6a23dbb1" => program_6a23dbb1::run(),
                 other => panic!("add the program of {other} to lib.rs and check.rs"),
             },
         }

@@ -5,11 +5,13 @@ use std::collections::BTreeMap;
 use quorum_kernel::Text;
 use quorum_lesson::{Bundle, HandIn, Lesson, ProgressFile, SavedProgress, Step, StorageChange, task_digest};
 use quorum_node::{Judge, TestStatus};
+use quorum_scene::{Command, LessonSource};
 use quorum_sim::link::unpack;
 use serde_json::{Value, json};
 
 use crate::{
     facts::{digest, set},
+    learner::Learner,
     release::Release,
 };
 
@@ -48,6 +50,7 @@ fn entry(release: &Release, key: &str, text: &str) -> Result<Value, Text> {
     match key.split('.').collect::<Vec<_>>()[..] {
         [_, "progress", lesson, ..] => progress(&frozen_lesson(release, lesson).0, text),
         [_, "work", lesson, ..] => work(&frozen_lesson(release, lesson), text),
+        [_, "attempt", lesson, ..] => Ok(attempt(&frozen_lesson(release, lesson), text)),
         [_, "draft", _] => Ok(serde_json::from_str(text).map_or(Value::Null, |draft| bundle(&draft))),
         [_, _, _, _, "versions"] => {
             Ok(serde_json::from_str::<Vec<String>>(text).iter().flatten().map(|code| digest(code)).collect())
@@ -88,6 +91,16 @@ fn work((lesson, json): &(Lesson, String), text: &str) -> Result<Value, Text> {
     Ok(json!({
         "name": work.name, "student": work.student, "edition": work.edition, "seed": work.seed(), "steps": steps,
     }))
+}
+
+/// Opens the moves of an unfinished puzzle, as the page does after a reload.
+fn attempt((lesson, json): &(Lesson, String), recording: &str) -> Value {
+    let source = LessonSource::new(&lesson.id, json);
+    let mut learner = Learner::new(source.clone());
+    learner.send(Command::OpenRecording { json: recording.to_owned(), lesson: Some(source) });
+    let (event, view) = (learner.scene().clock.event, learner.lesson());
+    let puzzle = view.puzzle.expect("the step is a puzzle");
+    json!({ "step": view.steps[view.step as usize].id, "event": event, "moves": puzzle.moves, "outcome": puzzle.outcome })
 }
 
 /// The tests that a learner's code passes.

@@ -190,7 +190,7 @@ fn translations_keep_working() {
     assert_unchanged(|check| matches!(check, Check::Catalog(_) | Check::Sentences { .. }));
 }
 
-/// The program of 7aadd8ec only runs with the feature `jobs`, which `cargo xtask test --full` turns on.
+/// The program of 7aadd8ec only runs with the feature `jobs`, which `cargo xtask test --release` turns on.
 #[test]
 fn programs_that_use_the_crates_get_the_same_results() {
     assert_unchanged(|check| matches!(check, Check::Program));

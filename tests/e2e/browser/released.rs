@@ -89,6 +89,12 @@ fn must_show(page: &Page, release: &Path, key: &str, text: &str, content: &Value
             choose(page, "switch-code");
             wait_for_start_of(page, &serde_json::from_str::<Vec<String>>(text).expect("versions")[0]);
         }
+        ["attempt", id, _edition] => {
+            page.value("sessionStorage.setItem(...arg)", [key, text].as_slice());
+            page.go(&format!("#/lesson/{id}"));
+            page.at_event(content["event"].as_u64().expect("a number"));
+            page.see("[data-action=undo-move]:enabled");
+        }
         ["draft", id] => {
             page.go("#/edit");
             page.see(&format!("[data-draft={id}] a"));
@@ -154,4 +160,13 @@ fn a_challenge_opens_its_step_with_its_score() {
             page.read(".thought", &format!("Your friend did it with {score}"));
         });
     }
+}
+
+#[test]
+fn an_embedded_run_opens() {
+    let link = read(&Path::new(RELEASES).join("6a23dbb1/runs/two-variants.link"));
+    visit("released-embed", LAPTOP.still(), |page| {
+        page.go(&format!("{}?embed-run", link.trim()));
+        page.see("[data-layout=embed-run] .node-card");
+    });
 }

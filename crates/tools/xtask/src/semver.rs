@@ -4,7 +4,7 @@ use crate::{pins, project::Project, shell, tools};
 use anyhow::{Context, Result, ensure};
 
 /// The commit of the last release.
-const RELEASE: &str = "27e1408d";
+const RELEASE: &str = "6a23dbb1";
 
 /// Checks the packages in `chosen`, or all of the release's libraries if it's empty.
 pub fn semver(project: &Project, chosen: &[String]) -> Result<()> {

@@ -12,6 +12,8 @@ const COMMANDS: &[&str] = &[
     "sweep rpc --seeds 20 --from 5 --servers 1 --set timeout=50",
     "explore rpc --mutant forgets-calls --threads 2 --out OUT/run.json",
     "explore rpc --depth-first 4 --out OUT/run.json",
+    r#"explore rpc --until {"sold":1} --out OUT/run.json"#,
+    r#"explore rpc --until {"sold":2} --out OUT/run.json"#,
     "why runs/kafka-faults.json --event 30",
     "without runs/abd-faults.json --event 1",
     "link runs/in-lesson.json --site https://example.org/ --alone",
@@ -57,6 +59,9 @@ pub fn freeze(freezer: &mut Freezer) {
     }
     freezer.write("histories/write-skew.edn", WRITE_SKEW);
     freezer.write("histories/stale-transaction.edn", STALE_TRANSACTION);
+    let variants = ["--mutant", "forgets-vote", "--mutant", "longest-log"];
+    freezer.print(&[&["record", "raft", "--until", "1s", "--out", "runs/two-variants.json"], &variants[..]].concat());
+    freezer.run("two-variants");
     flags(freezer, "");
     COMMANDS.iter().for_each(|command| freezer.command(command));
 }

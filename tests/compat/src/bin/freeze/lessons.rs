@@ -17,8 +17,17 @@ pub const LAB: &str = "lab-at-most-once";
 pub const PARTIAL_CREDIT: &str = "partial-credit";
 /// The smallest lesson.
 pub const STARTER: &str = "my-lesson";
-/// Lessons with other parts of the format: comparisons, incidents, dials, a fix in another family, a turn and a service.
-const OTHERS: [&str; 5] = ["consensus-compared", "tail-latency", "wrong-answer", "three-phase-commit", "unheard-order"];
+/// Lessons with other parts of the format: comparisons, incidents, dials, a fix in another family, a turn, a service,
+/// an invention in parts, and hidden fields.
+const OTHERS: [&str; 7] = [
+    "consensus-compared",
+    "tail-latency",
+    "wrong-answer",
+    "three-phase-commit",
+    "unheard-order",
+    "invent-lock",
+    "appended-twice",
+];
 
 pub fn freeze(freezer: &mut Freezer) {
     let copy = |from: &str, to: &str, files: &[&str]| {

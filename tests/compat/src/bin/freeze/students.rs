@@ -28,6 +28,7 @@ const BOB: Student = Student { name: "Bob \"鲍勃\", Jr.", id: "", file: "bob.l
 pub fn freeze(freezer: &mut Freezer) {
     browser(freezer, &ADA, "ada.json");
     browser(freezer, &BOB, "bob.json");
+    unfinished_puzzle(freezer);
     for (file, storage) in [("ada", None), ("bob", None), ("ada", Some("bob")), ("bob", Some("ada"))] {
         let storage = storage.map(|name| format!("storage/{name}.json"));
         freezer.checks.push(Check::Import { file: format!("exported/{file}.json"), storage });
@@ -68,6 +69,17 @@ fn browser(freezer: &mut Freezer, student: &Student, file: &str) {
     freezer.write(&format!("storage/{file}"), &format!("{:#}\n", json!(storage)));
     freezer.checks.push(Check::Storage(format!("storage/{file}")));
     freezer.write(&format!("exported/{file}"), &ProgressFile::new(storage).write());
+}
+
+/// The tab's storage after the first move in a puzzle.
+fn unfinished_puzzle(freezer: &mut Freezer) {
+    let json = freezer.release.read(&format!("lessons/{PUZZLES}/lesson.json"));
+    let edition = Lesson::parse(&json).expect("a valid lesson").edition();
+    let mut learner = Learner::new(LessonSource::new(PUZZLES, &json));
+    learner.send(Command::Act { label: "drop c1>n1 Call#1".to_owned() });
+    let storage = json!({ format!("quorum.attempt.{PUZZLES}.{edition} None"): learner.save() });
+    freezer.write("storage/tab.json", &format!("{storage:#}\n"));
+    freezer.checks.push(Check::Storage("storage/tab.json".to_owned()));
 }
 
 fn new_work(student: &Student, lesson: &str) -> HandIn {
