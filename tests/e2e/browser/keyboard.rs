@@ -258,6 +258,8 @@ fn the_whole_lesson_works_with_a_keyboard() {
         page.tab_to(".ending a[href$='#/']");
         press("Enter", ".hero h1");
         page.read(".units", "finished");
+        // The map arrives after the heading, and mustn't take the focus from it.
+        page.focus_on(".hero h1");
     });
 }
 

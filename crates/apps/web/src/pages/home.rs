@@ -52,13 +52,14 @@ pub fn HomePage() -> Html {
                         <p class="under">{ t!("hero-under") }</p>
                     </div>
                 </section>
-                { for plan.as_ref().map(draw_paths) }
+                // Yew pairs siblings from the end. If their number changed, it would replace the heading, which has the focus.
+                <>{ for plan.as_ref().map(draw_paths) }</>
                 <section class="sec" aria-labelledby="lessons-title">
                     <h2 id="lessons-title">{ t!("map-title") }</h2>
                     <p class="sub">{ t!("map-about") }</p>
                     { lessons(&catalog, plan.as_ref(), &on_change) }
                 </section>
-                { for plan.as_ref().map(draw_incidents) }
+                <>{ for plan.as_ref().map(draw_incidents) }</>
                 <section class="sec two">
                     <div>
                         { draw_icon("bench") }
