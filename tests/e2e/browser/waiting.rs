@@ -50,3 +50,17 @@ fn opening_the_drawer_waits_for_its_styles() {
         assert_eq!(page.branches().len(), 1);
     });
 }
+
+#[test]
+fn a_test_never_sees_a_half_rendered_page() {
+    // With this clock, Yew interrupts its work wherever it can.
+    const BUSY_MACHINE: &str = "Date.now = (now => () => now += 20)(Date.now())";
+    visit("wait-rendering", LAPTOP.still(), |page| {
+        page.before_each_page(BUSY_MACHINE);
+        page.open_ready_sandbox("raft");
+        for _ in 0..5 {
+            page.open_drawer("state");
+            assert_eq!(page.branches().len(), 1);
+        }
+    });
+}

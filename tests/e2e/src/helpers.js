@@ -1,5 +1,28 @@
-// Runs before the page's own scripts. `settled()` waits until the engines have answered all pending requests, so that a
-// test doesn't look at the page between a click and its result.
+// Runs before the page's own scripts.
+
+// After 16 ms, Yew interrupts its work with a timer of 0 ms. A component can then be newer than its children, such as a
+// pressed tab above the old pane. `rendered()` waits until no such timer is left.
+(() => {
+  const set = setTimeout, clear = clearTimeout, timers = new Set();
+  let waiting = [];
+  const end = timer => {
+    timers.delete(timer);
+    if (timers.size) return;
+    waiting.forEach(done => done());
+    waiting = [];
+  };
+  window.setTimeout = (callback, ms, ...args) => {
+    if (ms !== 0) return set(callback, ms, ...args);
+    const timer = set(() => { try { callback(...args); } finally { end(timer); } });
+    timers.add(timer);
+    return timer;
+  };
+  window.clearTimeout = timer => { clear(timer); end(timer); };
+  window.rendered = () => new Promise(done => timers.size ? waiting.push(done) : done());
+})();
+
+// `settled()` waits until the engines have answered all pending requests, so that a test doesn't look at the page between a
+// click and its result.
 (() => {
   const busy = new Map();
   // A wait goes on while the page makes progress (`patience.rs`).
@@ -30,10 +53,12 @@
     answered() { busy.get(this)?.resolve(); busy.delete(this); }
   };
   window.settled = async () => {
+    await rendered();
     // While a run plays, there's always another request, so limit the rounds.
     for (let round = 0; round < 6 && busy.size; round += 1) {
       await Promise.all([...busy.values()].map(answer => answer.promise));
       await new Promise(done => setTimeout(done));
+      await rendered();
     }
   };
 })();

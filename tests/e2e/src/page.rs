@@ -334,7 +334,7 @@ impl Page {
             const look = () => {
                 let value = null;
                 try { window.lastResult = value = EXPRESSION; } catch (problem) { window.lastResult = problem; }
-                if (!value) return setTimeout(look, 20);
+                if (!value) return setTimeout(() => rendered().then(look), 20);
                 delete window.lastResult;
                 done(value);
             };
