@@ -21,21 +21,44 @@ macro_rules! family {
             }
         }
 
-        impl Family {
-            /// Searches and sweeps this package's protocols.
-            // They're compiled here, once for the tests, the command line and the page's programs.
-            #[inline(never)]
-            pub fn searcher() -> $crate::Searcher {
-                $crate::Searcher::of::<Family>()
-            }
-        }
-
+        $crate::searcher_function!();
         $crate::jobs_function!();
         $crate::handler!();
     };
 }
 
-// A `cfg` inside of a macro would test the features of the package that uses it, so there are two macros.
+// A `cfg` inside of a macro would test the features of the package that uses it, so each of these macros exists twice.
+#[cfg(not(feature = "lazy-searcher"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! searcher_function {
+    () => {
+        impl Family {
+            /// Searches and sweeps this package's protocols.
+            // They're compiled here, once for the tests and the command line.
+            #[inline(never)]
+            pub fn searcher() -> $crate::Searcher {
+                $crate::Searcher::of::<Family>()
+            }
+        }
+    };
+}
+
+#[cfg(feature = "lazy-searcher")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! searcher_function {
+    () => {
+        impl Family {
+            /// Searches and sweeps this package's protocols.
+            #[inline]
+            pub fn searcher() -> $crate::Searcher {
+                $crate::Searcher::of::<Family>()
+            }
+        }
+    };
+}
+
 #[cfg(feature = "jobs")]
 #[doc(hidden)]
 #[macro_export]
