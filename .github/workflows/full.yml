@@ -1,21 +1,33 @@
-# Runs all checks on the optimized site, and keeps that site for the workflow that called this one.
+# Runs all checks as parallel jobs, and keeps the site that was tested as the artifact `site`.
 name: Full checks
 
 on:
   workflow_call:
-    inputs:
-      pages:
-        description: Keep the site for GitHub Pages, instead of as the artifact `site` for any address
-        type: boolean
-        default: false
 
 permissions:
   contents: read
 
 jobs:
-  full:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        options:
+          - --full
+          - --release --only "semver"
+          - --release --only "outside programs"
+          - --release --only "documentation"
+          - --release --only "WebAssembly"
+          - --release --only "real servers"
+          - --release --only "labs in other languages"
+          - --release --only "planted bugs in the labs"
+          - --release --only "editions and problem sets"
+          - --release --only "long sweeps"
+          - --release --only "other browsers"
+          - --release --only "other screens"
+          - --release --only "development servers"
     runs-on: ubuntu-latest
-    timeout-minutes: 300
+    timeout-minutes: 180
     # The checks get their browsers and real servers from Debian, which takes root.
     container:
       image: rust:1.95.0-bookworm
@@ -34,27 +46,17 @@ jobs:
         with:
           node-version: 20
       - uses: Swatinem/rust-cache@v2
+        with:
+          key: ${{ strategy.job-index }}
       # Without a Chinese font, the tests would measure boxes.
       - run: apt-get update && apt-get install --yes fonts-liberation fonts-droid-fallback
-      - run: cargo xtask test --full
+      - run: cargo xtask test ${{ matrix.options }}
 
-      # `--from` compiles no program, and fails if anything but the link previews or the solutions would differ.
-      - if: ${{ !inputs.pages }}
+      # `--from` compiles no program, and fails if anything but the link previews would differ.
+      - if: matrix.options == '--full'
         run: cargo xtask build --from target/site
-      - if: ${{ !inputs.pages }}
+      - if: matrix.options == '--full'
         uses: actions/upload-artifact@v6
         with:
           name: site
-          path: dist
-      - if: inputs.pages
-        run: |
-          host="${GITHUB_REPOSITORY_OWNER,,}.github.io"
-          folder="${GITHUB_REPOSITORY#*/}/"
-          if [ "${folder,,}" = "$host/" ]; then folder=""; fi
-          cargo xtask build --from target/site --public-url "https://$host/$folder" ${CLASS:+--class}
-        env:
-          CLASS: ${{ !contains(fromJSON('["", "0", "false", "no", "off"]'), vars.QUORUM_CLASS) && 'yes' || '' }}
-      - if: inputs.pages
-        uses: actions/upload-pages-artifact@v5
-        with:
           path: dist

@@ -1,4 +1,4 @@
-# Runs all checks, and publishes the site that passed them to GitHub Pages.
+# Builds the site, and publishes it to GitHub Pages.
 # In your fork, choose "GitHub Actions" under Settings → Pages → Source.
 # To leave out the solutions, set the repository variable QUORUM_CLASS to 1.
 name: Publish the site
@@ -16,13 +16,29 @@ permissions:
   contents: read
 
 jobs:
-  full:
-    uses: ./.github/workflows/full.yml
-    with:
-      pages: true
+  build:
+    # This image has Chrome and clang, for first screens and the labs.
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - run: rustup default 1.95.0
+      - uses: Swatinem/rust-cache@v2
+      # Without a Chinese font, the first screens would be laid out for boxes.
+      - run: sudo apt-get -o DPkg::Lock::Timeout=600 install --yes fonts-liberation fonts-droid-fallback
+      - run: |
+          host="${GITHUB_REPOSITORY_OWNER,,}.github.io"
+          folder="${GITHUB_REPOSITORY#*/}/"
+          if [ "${folder,,}" = "$host/" ]; then folder=""; fi
+          cargo xtask build --public-url "https://$host/$folder" ${CLASS:+--class}
+        env:
+          CLASS: ${{ !contains(fromJSON('["", "0", "false", "no", "off"]'), vars.QUORUM_CLASS) && 'yes' || '' }}
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: dist
 
   publish:
-    needs: full
+    needs: build
     runs-on: ubuntu-latest
     permissions:
       pages: write

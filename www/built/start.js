@@ -58,11 +58,12 @@
   site.startDownloads = () => {
     if (isElsewhere()) return;
     if (page.engine) {
-      const script = `engine.js?${page.engine}`, worker = new Worker(site.programs + script, { name: site.entry });
+      const script = `engine.js?${page.engine}`, entry = page.isEngineSplit ? site.entry : "";
+      const worker = new Worker(site.programs + script, { name: entry });
       worker.onmessage = worker.onerror = event => { event.preventDefault(); worker.missed = event; };
       site.started.set(script, worker);
       // The engine's last part arrives after the page's program, which can start in the meantime.
-      if (["home", "lesson"].includes(site.entry)) almostLoaded.then(() => worker.missed || worker.postMessage("download"));
+      if (["home", "lesson"].includes(entry)) almostLoaded.then(() => worker.missed || worker.postMessage("download"));
     }
     // A lesson's English text is the fallback for its translation.
     const files = page.files.flatMap(file => [file.replace(/\/en\.(md|json)$/, `/${language}.$1`), file.replace("/en.json", `/${language}.json`)]);
@@ -75,10 +76,10 @@
 
   const live = new Promise(done => addEventListener("DOMContentLoaded", () => {
     const app = document.getElementById("app");
-    new MutationObserver(async (_, observer) => {
+    new MutationObserver((_, observer) => {
       if (!app.firstElementChild || app.querySelector("[data-loading]")) return;
       observer.disconnect();
-      await leaveFirstScreen?.(app);
+      leaveFirstScreen?.(app);
       const early = text.querySelector("[data-site-search]:focus"), field = app.querySelector(".search-place input");
       text.remove();
       // A question that was typed meanwhile moves to the live field.

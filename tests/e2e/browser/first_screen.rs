@@ -12,7 +12,7 @@ const SCREENS: [Screen; 3] = [
 
 /// The text and the box of each part that mustn't move. The live page is drawn out of sight, so `arg` says where to look.
 const PARTS: &str =
-    "all(`${arg} :is(.lesson-bar > b, .node-card, .band, .aim, .thought, .move-bar button, [data-main], .notice main > *)`)
+    "all(`${arg} :is(.lesson-bar > b, .node-card, .band, .aim, .thought, .move-bar button, [data-main])`)
     .filter(visible).map(element => {
         const { x, y, width, height } = element.getBoundingClientRect();
         return [element.dataset.node ?? element.textContent, ...[x, y, width, height].map(Math.round)];
@@ -23,7 +23,7 @@ fn with_first_screens(page: &Page, screen: Screen, lesson: &str) -> String {
     const TEXT: &str = "<div id=\"static\">";
     let path = format!("lessons/{lesson}/index.html");
     page.go(&format!("#/lesson/{lesson}"));
-    page.see("[data-main], .name-form");
+    page.see("[data-main]");
     let screens = page.first_screens(screen);
     page.look_on(screen);
     page.host_gives(&path, &page.site_file(&path).replacen(TEXT, &format!("{screens}{TEXT}"), 1));
@@ -84,55 +84,6 @@ fn a_learner_who_has_begun_gets_no_first_screen_and_a_failed_download_leaves_the
         page.go(&path);
         page.see("#static details");
         page.see_no(".first-screen");
-    });
-}
-
-const PROBLEM_SET: &str = "problems-locks";
-const STORED_NAME: &str =
-    "JSON.parse(Object.entries(localStorage).find(([key]) => key.startsWith(`quorum.work.${arg}`))[1]).name";
-
-#[test]
-fn a_problem_set_takes_an_early_name_and_does_not_ask_for_it_again() {
-    let screen = SCREENS[0];
-    visit("first-screen-name", screen, |page| {
-        let path = with_first_screens(page, screen, PROBLEM_SET);
-        page.go_without_program(&path);
-        page.see(".first-screen [data-action=begin]:disabled");
-        page.must_be_accessible("the question for a name");
-        page.click(".first-screen [name=student]");
-        page.type_in("Ada");
-        page.press("Enter");
-        page.see("[data-action=begin][aria-busy]");
-        page.let_program_arrive();
-        page.see(".step-view");
-        assert_eq!(page.value(STORED_NAME, PROBLEM_SET), "Ada");
-
-        page.go_without_program(&path);
-        assert_eq!(page.count(".first-screen"), 0);
-        page.let_program_arrive();
-        page.see(".step-view");
-    });
-}
-
-#[test]
-fn a_student_goes_on_typing_their_name_while_the_program_takes_over() {
-    let screen = SCREENS[2];
-    visit("first-screen-typing", screen, |page| {
-        page.go_without_program(&with_first_screens(page, screen, PROBLEM_SET));
-        let before = parts(page, "#static");
-        page.click(".first-screen [name=student]");
-        page.choose_word("王");
-        page.press("Enter");
-        page.compose("xiao");
-        page.value("arrival.resolve()", Value::Null);
-        page.until("the live page behind the first screen", "one('#static + #app .name-form') != null", Value::Null);
-        page.choose_word("小");
-        page.see_no("#static");
-        assert_eq!(parts(page, "#app"), before);
-        page.choose_word("明");
-        page.press("Enter");
-        page.see(".step-view");
-        assert_eq!(page.value(STORED_NAME, PROBLEM_SET), "王小明");
     });
 }
 

@@ -5,7 +5,11 @@ use std::time::Duration;
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::Value;
 
-use crate::{downloads::lesson_of_each_engine, learner::start_early, walk::screen::read_on};
+use crate::{
+    downloads::lesson_of_each_engine,
+    learner::start_early,
+    walk::{curriculum, screen::read_on},
+};
 
 const LESSON_PAGE: &str = "lessons/what-can-go-wrong/";
 /// None of these was recorded. Like most real browsers, they have several languages.
@@ -69,17 +73,13 @@ fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
 
 #[test]
 #[ignore = "needs the optimized site"]
-fn a_lesson_of_each_family_has_its_first_screen_and_plays_without_the_other_parts() {
+fn a_lesson_of_each_family_plays_without_the_other_parts() {
     let lessons = lesson_of_each_engine().into_iter().filter(|(engine, _)| engine != "node").map(|(_, lesson)| lesson);
     // This one has the family's other protocol.
     for (lesson, screen) in lessons.chain(["raft-election".to_owned()]).zip(SCREENS.into_iter().cycle()) {
         visit(&format!("first-visit-{lesson}"), screen, |page| {
             lose_parts(page, &["home", "rest"]);
-            page.go_without_program(&format!("lessons/{lesson}/"));
-            page.see(".first-screen [data-main]");
-            let aim = page.text(".first-screen .aim");
-            page.let_program_arrive();
-            page.read(".aim", &aim);
+            page.go(&format!("lessons/{lesson}/"));
             page.until("time to run", PRESS, Value::Null);
             page.see_no("#broken");
         });
@@ -88,17 +88,15 @@ fn a_lesson_of_each_family_has_its_first_screen_and_plays_without_the_other_part
 
 #[test]
 #[ignore = "needs the optimized site"]
-fn a_problem_set_asks_for_the_name_before_the_program_is_there() {
-    for (screen, lesson) in SCREENS.into_iter().zip(["problems-locks", "problems-time", "problems-one-value"]) {
-        visit("first-visit-problems", screen, |page| {
+fn the_lessons_that_the_start_page_features_have_a_first_screen() {
+    let curriculum = curriculum();
+    for (lesson, screen) in curriculum.path.iter().chain(&curriculum.invent).zip(SCREENS.into_iter().cycle()) {
+        visit(&format!("first-screen-{lesson}"), screen, |page| {
             page.go_without_program(&format!("lessons/{lesson}/"));
-            let title = page.text(".first-screen h1");
-            page.click(".first-screen [name=student]");
-            page.type_in("Ada");
-            page.press("Enter");
+            page.see(".first-screen [data-main]");
+            let aim = page.text(".first-screen .aim");
             page.let_program_arrive();
-            page.read(".lesson-bar", &title);
-            page.see(".step-view");
+            page.read(".aim", &aim);
         });
     }
 }

@@ -134,25 +134,29 @@ fn the_lecture_view_keeps_the_run() {
 
 #[test]
 fn every_text_of_two_protocols_can_be_read() {
-    check_protocols(LAPTOP, &["raft", "two-phase-commit"]);
+    check_protocols(LAPTOP, &["raft", "paxos"]);
 }
 
 #[test]
 #[ignore = "takes minutes"]
-fn every_protocol_can_be_read_on_a_laptop() {
-    check_protocols(LAPTOP, All::IDS);
+fn every_protocol_can_be_read_on_one_screen() {
+    check_every_protocol(0);
 }
 
 #[test]
 #[ignore = "takes minutes"]
-fn every_protocol_can_be_read_on_a_phone() {
-    check_protocols(PHONE, All::IDS);
+fn every_protocol_can_be_read_on_the_other_screens() {
+    (1..SCREENS.len()).for_each(check_every_protocol);
 }
 
-#[test]
-#[ignore = "takes minutes"]
-fn every_protocol_can_be_read_in_chinese() {
-    check_protocols(LAPTOP.chinese(), All::IDS);
+const SCREENS: [Screen; 3] = [LAPTOP, PHONE, LAPTOP.chinese()];
+
+/// The protocols take turns between the screens. In each round, a protocol gets another one.
+fn check_every_protocol(round: usize) {
+    for (position, screen) in SCREENS.into_iter().enumerate() {
+        let protocols = All::IDS.iter().copied().skip((position + round) % SCREENS.len()).step_by(SCREENS.len());
+        check_protocols(screen, &Vec::from_iter(protocols));
+    }
 }
 
 /// Sends a request in each protocol's sandbox, and checks the screen after each of the next events.

@@ -1,64 +1,17 @@
 //! Lessons on one screen: the rule for time, the narrator, the moves, the cards and the drawer.
 
-use std::panic::{self, RefUnwindSafe};
-
-use quorum_e2e::{LAPTOP, PHONE, Page, Screen, keep_browsers, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, visit};
 use serde_json::Value;
 
-use crate::walk::{
-    curriculum, is_wanted, lesson,
-    screen::{answer, go_on_to_letter, go_on_until, must_be_readable, prepare, press_main, read_on},
-    walk, walk_first_edition,
+use crate::{
+    lessons::{LOW_LAPTOP, SHORT_PHONE},
+    walk::screen::{answer, go_on_to_letter, go_on_until, must_be_readable, prepare, press_main, read_on},
 };
-
-const LOW_LAPTOP: Screen = Screen { width: 1366, height: 650, ..LAPTOP };
-const SHORT_PHONE: Screen = Screen { height: 780, ..PHONE };
 
 fn open(page: &Page, lesson: &str, step: &str) {
     page.go(&format!("#/lesson/{lesson}?step={step}"));
     page.see(&format!(".screen[data-step={step}] .node-card"));
     prepare(page);
-}
-
-fn walk_all(screen: Screen) {
-    walk_each(|id| walk(screen.still(), id));
-}
-
-fn walk_each(walk: impl Fn(&str) + RefUnwindSafe) {
-    let _browsers = keep_browsers();
-    let curriculum = curriculum();
-    let failure = |id: &&str| panic::catch_unwind(|| walk(id)).is_err();
-    let failed: Vec<_> = curriculum.lessons().filter(|id| is_wanted(id)).filter(failure).collect();
-    assert!(failed.is_empty(), "see above for {failed:?}");
-}
-
-#[test]
-#[ignore = "takes minutes"]
-fn every_step_can_be_read_on_a_low_laptop() {
-    walk_all(LOW_LAPTOP);
-}
-
-#[test]
-#[ignore = "takes minutes"]
-fn every_step_can_be_read_on_a_short_phone() {
-    walk_all(SHORT_PHONE);
-}
-
-#[test]
-#[ignore = "takes minutes"]
-fn every_chinese_step_can_be_read_on_a_short_phone() {
-    walk_all(SHORT_PHONE.chinese());
-}
-
-/// Like many lessons by instructors, these have few puzzles, so their moves are made event by event.
-#[test]
-#[ignore = "takes minutes"]
-fn every_first_edition_can_be_finished() {
-    walk_each(|id| {
-        if lesson(id).edition() > 1 && !lesson(id).runs_programs() {
-            walk_first_edition(LAPTOP.still(), id);
-        }
-    });
 }
 
 #[test]

@@ -126,6 +126,7 @@ fn the_built_site_has_every_kind_of_page() {
 }
 
 #[test]
+#[ignore = "it compiles every program"]
 fn xtask_serves_the_same_site_even_after_a_built_one_had_its_address() {
     let built = Server::built(Path::new(ROOT), &[]);
     // It has to outlive the page, which keeps asking it for changes.

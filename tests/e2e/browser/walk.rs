@@ -13,16 +13,6 @@ pub use controls::{perform, turn_dial};
 /// The name for lessons that give each student their own seed.
 const STUDENT: &str = "Ada";
 
-/// The IDs in `QUORUM_LESSON`, if it's set.
-pub fn named_lessons() -> Option<Vec<String>> {
-    Some(std::env::var("QUORUM_LESSON").ok()?.split(',').map(str::to_owned).collect())
-}
-
-/// Whether `QUORUM_LESSON` is unset, or lists this lesson.
-pub fn is_wanted(id: &str) -> bool {
-    named_lessons().is_none_or(|named| named.iter().any(|wanted| wanted == id))
-}
-
 /// The site's lessons.
 pub fn curriculum() -> Curriculum {
     Curriculum::parse(&site_file("lessons/index.json")).unwrap_or_else(|fault| panic!("lessons/index.json: {fault}"))

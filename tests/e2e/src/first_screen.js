@@ -1,5 +1,5 @@
 // @ts-check
-// Copies the open lesson's screen or its question for a name, without anything that only fits this window or this host.
+// Copies the open lesson's screen, without anything that only fits this window or this host.
 
 /** @type {(root: ParentNode, css: string) => HTMLElement[]} */
 const within = (root, css) => [.../** @type {NodeListOf<HTMLElement>} */ (root.querySelectorAll(css))];
@@ -10,7 +10,7 @@ const within = (root, css) => [.../** @type {NodeListOf<HTMLElement>} */ (root.q
  */
 // oxlint-disable-next-line no-unused-vars -- `first_screen.rs` adds the call.
 function copyScreen({ root, programs, media }) {
-  const [live] = within(document, "#app :is(.screen, .notice)"), copy = /** @type {HTMLElement} */ (live.cloneNode(true));
+  const [live] = within(document, "#app .screen"), copy = /** @type {HTMLElement} */ (live.cloneNode(true));
   const floors = within(live, ".floor");
   within(copy, ".floor").forEach((floor, index) => stretch(floor, floors[index]));
   // These are closed, or drawn by another script, or placed by measuring.

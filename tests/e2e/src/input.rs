@@ -95,18 +95,6 @@ impl Page {
         }
     }
 
-    /// Types the letters of a word into an input method, which waits for [`Page::choose_word`].
-    pub fn compose(&self, letters: &str) {
-        let end = letters.len();
-        let word = json!({ "text": letters, "selectionStart": end, "selectionEnd": end });
-        self.driver.devtools("Input.imeSetComposition", word);
-    }
-
-    /// Replaces the letters in the input method with this word.
-    pub fn choose_word(&self, word: &str) {
-        self.driver.devtools("Input.insertText", json!({ "text": word }));
-    }
-
     fn mouse(&self, kind: &str, (x, y): (f64, f64), button: &str) {
         let clicks = u8::from(kind != "mouseMoved");
         let event = json!({ "type": kind, "x": x, "y": y, "button": button, "clickCount": clicks });

@@ -34,7 +34,7 @@ pub struct Autograder {
     /// The zip to write.
     #[arg(long, default_value = "autograder.zip")]
     out: PathBuf,
-    /// The `quorum` program for Linux on x86-64, from a release [default: this program].
+    /// The `quorum` program for Linux on x86-64, from the archive of `cargo xtask package` [default: this program].
     #[arg(long)]
     program: Option<PathBuf>,
 }
@@ -53,7 +53,7 @@ pub fn autograder(Autograder { lesson, out, program }: Autograder) -> Result<Out
     );
     if code.windows(9).take(4096).any(|bytes| bytes == b"/ld-linux") {
         eprintln!(
-            "This program needs this system’s C library. If it doesn’t start on Gradescope, give --program the one from a release."
+            "This program needs this system’s C library. If it doesn’t start on Gradescope, give --program the one that `cargo xtask package` builds."
         );
     }
     let (languages, flag) = if lesson.runs_programs() { (LANGUAGES, " --run-untrusted-programs") } else { ("", "") };

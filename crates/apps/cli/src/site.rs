@@ -38,9 +38,7 @@ impl Contents {
         let folder = self.site.clone().map_or_else(beside, Ok)?;
         ensure!(
             is_site(&folder),
-            "there’s no site in {}. Get one in either way, and name its folder with --site:\n  \
-             - Unpack a release of Quorum Lab. It has the folder `site`.\n  \
-             - Run `cargo xtask build` in the source code. It writes the folder `dist`.",
+            "there’s no site in {}. Run `cargo xtask build` in the source code, and name its folder `dist` with --site",
             folder.display()
         );
         Site::read(&folder)

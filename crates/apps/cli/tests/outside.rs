@@ -368,7 +368,7 @@ fn a_class_site_has_no_solution_left() {
     let folder = Folder::new();
     small_site(&folder);
     folder.write("my-lesson/key.md", "restart n2");
-    assert!(folder.run("site out", 2).contains("Unpack a release"));
+    assert!(folder.run("site out", 2).contains("Run `cargo xtask build`"));
     assert!(folder.run("site my-lesson --site built", 2).contains("already has files"));
     folder.run("site out --site built --lessons .", 0);
     assert!(

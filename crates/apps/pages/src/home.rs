@@ -42,6 +42,7 @@ pub fn page(course: &Course) -> anyhow::Result<Page> {
         is_plain: false,
         engine: first.and_then(|first| family_of(&first.lesson.scenario.protocol)),
         is_personal: false,
+        has_first_screen: false,
         earlier_copies: Default::default(),
         student_texts: Default::default(),
         files: course.files().into_iter().chain(first.into_iter().flat_map(LessonText::files)).collect(),

@@ -2,7 +2,7 @@
 
 use maud::html;
 use quorum_lesson_core::{
-    Bundle, Part, Step, StepTask, edition_folder,
+    Bundle, Curriculum, Part, Step, StepTask, edition_folder,
     prose::without_comments,
     prose::{Block, Section, plain},
     student_copy,
@@ -52,7 +52,7 @@ fn layout(step: &Step) -> &'static str {
     if puzzle.buttons.len() + verbs.count() > 2 { "has-many-moves" } else { "" }
 }
 
-pub fn page(text: &LessonText) -> Page {
+pub fn page(text: &LessonText, curriculum: &Curriculum) -> Page {
     let LessonText { json, lesson, prose } = text;
     let mut sections = lesson.steps.iter().filter_map(|step| prose.section(step.id()));
     let (part, summary) = (Part::around(lesson, 0), plain(&prose.summary));
@@ -96,6 +96,8 @@ pub fn page(text: &LessonText) -> Page {
         let copy = copy_for_students(&folder, &json);
         Some((folder, copy))
     };
+    // Newcomers arrive at these lessons. First screens for all would make the site a fifth larger.
+    let is_featured = curriculum.path.contains(&lesson.id) || curriculum.invent.contains(&lesson.id);
     Page {
         path: text.path(),
         head: head(&prose.title, &summary),
@@ -109,6 +111,7 @@ pub fn page(text: &LessonText) -> Page {
             .flat_map(texts_for_students)
             .collect(),
         is_personal: lesson.has_student_seeds(),
+        has_first_screen: is_featured && !lesson.has_student_seeds(),
         engine: family_of(&lesson.scenario.protocol),
         files: text.files(),
         ..Page::default()

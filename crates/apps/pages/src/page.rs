@@ -24,6 +24,8 @@ pub struct Page {
     pub is_plain: bool,
     /// Whether its lesson is different for each student.
     pub is_personal: bool,
+    /// Whether the build copies its lesson's first screen into it.
+    pub has_first_screen: bool,
     /// The family whose engine the live page will need.
     pub engine: Option<&'static str>,
     /// The files that the live page will need.

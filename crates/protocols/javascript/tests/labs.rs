@@ -44,7 +44,7 @@ fn problems(json: &str) -> String {
     check_json(json).iter().map(say).collect()
 }
 
-/// `cargo xtask test --full` tries 100,000 seeds.
+/// The nightly workflow tries 100,000 seeds.
 #[test]
 fn solutions_survive_the_search() {
     // A step that leaves out some tests doesn't ask for a solution that survives every fault.
@@ -89,6 +89,7 @@ fn an_attack_pares_down_a_run_that_the_search_cannot_find() {
 }
 
 #[test]
+#[ignore = "it checks a whole lab twelve times"]
 fn the_check_says_what_is_wrong_with_a_lab() {
     for (old, new, expected) in [
         (r#""starter": "starter.js""#, r#""starter": "solution.js""#, "already passes all tests"),

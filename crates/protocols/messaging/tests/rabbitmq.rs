@@ -1,4 +1,4 @@
-//! Compares our redeliveries with those of Debian's RabbitMQ, through its STOMP plugin. `cargo xtask test --full` gets the
+//! Compares our redeliveries with those of Debian's RabbitMQ, through its STOMP plugin. `cargo xtask test --release` gets the
 //! server, and names its folder in `RABBITMQ`.
 
 use std::{thread, time::Duration};

@@ -1,4 +1,4 @@
-//! Compares our hash slots with those of Debian's Redis. `cargo xtask test --full` gets it, and names it in `REDIS_SERVER`.
+//! Compares our hash slots with those of Debian's Redis. `cargo xtask test --release` gets it, and names it in `REDIS_SERVER`.
 
 use std::io::{BufRead, BufReader, Write};
 

@@ -134,7 +134,7 @@ pub fn install_others(project: &Project) -> Result<()> {
     }
     let packages = ["firefox-esr", "webkit2gtk-driver", "xvfb", "chromium"];
     anyhow::ensure!(can_apt(), "this check needs Linux. On Debian, run `apt-get install {}`", packages.join(" "));
-    installing(&packages.join(", "), "of this system", "the full checks use them", "two minutes", || {
+    installing(&packages.join(", "), "of this system", "the release checks use them", "two minutes", || {
         apt_install(project, &packages)
     })
 }

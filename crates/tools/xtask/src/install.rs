@@ -9,7 +9,9 @@ use std::time::Instant;
 
 /// Prints that a tool is already installed.
 pub fn have(name: &str, version: &impl ToString) {
-    eprintln!("have {name} {}", version.to_string());
+    if !shell::is_quiet() {
+        eprintln!("have {name} {}", version.to_string());
+    }
 }
 
 /// Prints what is being installed, why, and how long it takes. Then installs it.

@@ -5,7 +5,6 @@ use crate::project::{Project, installed_version};
 use crate::version::Version;
 use crate::{pins, shell, tools};
 use anyhow::Result;
-use std::process::Command;
 
 const WASM: &str = "wasm32-unknown-unknown";
 
@@ -17,12 +16,7 @@ pub fn format(project: &Project, packages: &str) -> Result<()> {
 
 /// Runs clippy. `selection` has cargo's options for packages and targets.
 pub fn clippy(project: &Project, selection: &[&str]) -> Result<()> {
-    run_clippy(project, project.cargo(&["clippy"]).args(selection))
-}
-
-/// Runs a command for clippy, with our flags.
-pub fn run_clippy(project: &Project, command: &mut Command) -> Result<()> {
-    shell::run(command.arg("--").args(flags(is_pinned(project))))
+    shell::run(project.cargo(&["clippy"]).args(selection).arg("--").args(flags(is_pinned(project))))
 }
 
 /// Runs clippy on the page, the engines and their dependencies, as they're compiled for the browser.
@@ -101,8 +95,7 @@ pub fn javascript(project: &Project) -> Result<()> {
 /// Builds the API documentation, which finds broken links in comments.
 pub fn documentation(project: &Project) -> Result<()> {
     // With `--examples`, cargo chooses the same features as for clippy, so it doesn't check the dependencies again.
-    let mut command = project.workspace("doc");
-    command.args(["--no-deps", "--lib", "--bins", "--examples"]);
+    let mut command = project.cargo(&["doc", "--workspace", "--no-deps", "--lib", "--bins", "--examples"]);
     shell::run(command.env("RUSTDOCFLAGS", flags(is_pinned(project)).join(" ")))
 }
 

@@ -8,7 +8,6 @@ mod bench;
 mod browser;
 mod clang;
 mod csp;
-mod full;
 mod fuzz;
 mod install;
 mod languages;
@@ -22,6 +21,8 @@ mod semver;
 mod serve;
 mod shell;
 mod site;
+mod steps;
+mod sweeps;
 mod test;
 #[cfg(test)]
 mod tidy;
@@ -33,6 +34,7 @@ use anyhow::{Result, bail};
 use pico_args::Arguments;
 use project::Project;
 use std::{path::PathBuf, process::ExitCode};
+use test::Tier;
 
 const USAGE: &str = "\
 cargo xtask COMMAND
@@ -46,6 +48,7 @@ cargo xtask COMMAND
                             --from takes the programs of a site that was tested, such as target/site
   package [--site DIR]      make and try an archive with the command line and the site; --site takes a built one
   test [--full]             run the quick checks; --full adds the optimized site and the long checks
+  test --release            run the rest: semver, other browsers and screens, real servers, long sweeps
   test --changed [--since COMMIT]
                             only check what differs from main, or from COMMIT; on a clean main, the last commit
   test --only TEXT          only run the stages that have TEXT in their names, such as sweeps
@@ -96,6 +99,7 @@ fn run() -> Result<()> {
             let solutions = if args.contains("--class") { site::Solutions::Removed } else { site::Solutions::Included };
             let dist = args.opt_value_from_str("--dist")?.unwrap_or_else(|| project.root.join("dist"));
             let from: Option<PathBuf> = args.opt_value_from_str("--from")?;
+            shell::be_quiet();
             if let Some(from) = from {
                 nothing_left(args)?;
                 return site::build_from(&project, &from, &public_url, &dist, solutions);
@@ -104,7 +108,7 @@ fn run() -> Result<()> {
             nothing_left(args)?;
             if is_quick {
                 tools::for_compiling(&project)?;
-                site::build_quickly(&project, &public_url, &dist, solutions)?;
+                site::build_quickly(&project, site::Binary::all(&project), &public_url, &dist, solutions)?;
             } else {
                 tools::for_builds(&project)?;
                 site::build(&project, &public_url, &dist, solutions)?;
@@ -121,15 +125,19 @@ fn run() -> Result<()> {
             test::test_changed(&project, since)?;
         }
         "test" => {
-            let full = args.contains("--full");
+            let flags = [("--full", Tier::Full), ("--release", Tier::Release)];
+            let tiers: Vec<Tier> = flags.into_iter().filter(|(flag, _)| args.contains(*flag)).map(|it| it.1).collect();
             let family: Option<String> = args.opt_value_from_str("--family")?;
             let only: Option<String> = args.opt_value_from_str("--only")?;
             nothing_left(args)?;
-            match (family, only) {
-                (None, None) => test::test(&project, full, "")?,
-                (None, Some(only)) => test::test(&project, true, &only)?,
-                (Some(family), None) if !full => test::test_family(&project, &family)?,
-                _ => bail!("--family can’t be combined with --full or --only"),
+            match (&tiers[..], family, only) {
+                ([], None, None) => test::test(&project, Tier::Quick)?,
+                ([tier], None, None) => test::test(&project, *tier)?,
+                ([Tier::Release], None, Some(only)) => test::test_only(&project, &tiers, &only)?,
+                (_, None, Some(only)) => test::test_only(&project, &Tier::ALL, &only)?,
+                ([], Some(family), None) => test::test_family(&project, &family)?,
+                (_, Some(_), _) => bail!("--family can’t be combined with --full, --release or --only"),
+                _ => bail!("--full and --release are separate runs. Choose one"),
             }
         }
         "semver" => {
@@ -145,7 +153,7 @@ fn run() -> Result<()> {
         // Only `Trunk.toml` uses this.
         "trunk-hook" => trunk_hook::build_for_trunk(&project)?,
         // Only the nightly workflow uses this.
-        "lab-solutions" => println!("{}", serde_json::json!(full::lab_solutions(&project)?)),
+        "lab-solutions" => println!("{}", serde_json::json!(sweeps::lab_solutions(&project)?)),
         "screenshots" => {
             nothing_left(args)?;
             screenshots::screenshots(&project)?;

@@ -28,7 +28,7 @@ pub const TRUNK: Pin = Pin {
     program: "trunk",
     package: "trunk",
     version: "0.21.14",
-    why: "the full checks try `trunk serve`",
+    why: "the release checks try `trunk serve`",
     minutes: 4,
     options: &[],
     optimized: &["sha2", "seahash"],
@@ -110,7 +110,7 @@ mod tests {
 
     #[test]
     fn the_workflows_use_the_same_rust() {
-        for workflow in ["check", "full", "nightly", "release"] {
+        for workflow in ["check", "full", "nightly", "pages", "release"] {
             let steps = read(&format!(".github/workflows/{workflow}.yml"));
             let rustup: Vec<_> = steps.lines().filter(|line| line.contains("rustup")).collect();
             let is_pinned = |line: &&str| line.ends_with(&format!("rustup default {RUST}"));

@@ -1,15 +1,11 @@
 //! The workspace's folders and packages.
 
-use crate::shell;
+use crate::shell::{self, HUGE_PAGES};
 use anyhow::{Context, Result};
 use serde_json::Value;
 use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::Command;
-
-/// These make jemalloc and glibc ask Linux for huge pages. rustc is faster with them.
-const HUGE_PAGES: [(&str, &str); 2] =
-    [("MALLOC_CONF", "thp:always,metadata_thp:always"), ("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1")];
 
 /// The workspace as cargo describes it.
 pub struct Project {

@@ -52,7 +52,7 @@ pub fn install(project: &Project) -> Result<()> {
     installing(
         "etcd, ZooKeeper, nginx, memcached, RabbitMQ, Redis and SQLite",
         "of this system",
-        "the full checks compare ours with them",
+        "the release checks compare ours with them",
         "a minute",
         || {
             apt_install(project, &INSTALLED)?;
@@ -72,7 +72,7 @@ pub fn install(project: &Project) -> Result<()> {
 }
 
 /// Tells the tests where the unpacked files are.
-pub fn configure(command: &mut Command, project: &Project) {
+pub fn configure<'a>(command: &'a mut Command, project: &Project) -> &'a mut Command {
     let folder = folder(project);
-    command.envs(FILES.map(|(variable, file)| (variable, folder.join(file))));
+    command.envs(FILES.map(|(variable, file)| (variable, folder.join(file))))
 }

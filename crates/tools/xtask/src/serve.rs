@@ -9,6 +9,7 @@ mod watch;
 
 use crate::project::Project;
 use crate::site::{self, Binary};
+use crate::steps::{duration, step};
 use crate::{shell, tools};
 use anyhow::{Context, Result, bail};
 use host::Host;
@@ -36,6 +37,7 @@ pub fn serve(project: Project, mut options: Arguments) -> Result<()> {
         let rest = rest.join(" ");
         bail!("unexpected: {rest}. The options are --port PORT and --open. For more, use trunk: `trunk serve --help`");
     }
+    shell::be_quiet();
     let watch = Watch::new(&["crates", "www", "lessons", "docs/teaching"].map(|folder| project.root.join(folder)))?;
     let programs = Binary::all(&project);
     let host = Arc::new(Host::new(project, programs));
@@ -45,7 +47,7 @@ pub fn serve(project: Project, mut options: Arguments) -> Result<()> {
             .with_context(|| format!("cannot use port {port}. Choose another with --port"))?
     };
     let address = format!("http://{}", server.address());
-    eprintln!("\nBuilding Quorum Lab for {address}. This takes some minutes the first time.\n");
+    eprintln!("\nBuilding Quorum Lab for {address}. The first time, this takes about ten minutes on two cores.\n");
     if open {
         open_browser(&address);
     }
@@ -82,19 +84,20 @@ fn compile(host: &Host, changes: &Receiver<()>, address: &str) -> Result<()> {
         host.progress.set(&host.programs, State::Building);
         host.progress.compiling();
         let mut queue = Vec::new();
-        if build(host, first) {
+        if step("Compiling the page and the first lesson", || build(host, first)).is_ok() {
             queue = others.to_vec();
             if let Some(start) = host.page_is_compiled().then(|| start.take()).flatten() {
-                let seconds = start.elapsed().as_secs();
-                eprintln!("\n    Quorum Lab is at {address} (ready after {seconds} s). Ctrl-C stops it.\n");
+                let time = duration(start.elapsed());
+                eprintln!("\n    Quorum Lab is at {address} (ready after {time}). Ctrl-C stops it.\n");
+                eprintln!("The other lessons are compiled while you play, starting with any that you open.");
             }
         } else {
             host.progress.set(others, State::Failed);
         }
         let mut is_outdated = false;
         while !queue.is_empty() && !is_outdated {
-            let is_built = build(host, &next_batch(&mut queue, |program| host.progress.is_awaited(program)));
-            if is_built && queue.is_empty() {
+            let built = build(host, &next_batch(&mut queue, |program| host.progress.is_awaited(program)));
+            if built.is_ok() && queue.is_empty() {
                 eprintln!("\nEverything is built for {address}. The page reloads when a file changes.");
             }
             is_outdated = changes.try_recv().is_ok();
@@ -105,15 +108,15 @@ fn compile(host: &Host, changes: &Receiver<()>, address: &str) -> Result<()> {
     }
 }
 
-/// Returns whether the programs have compiled.
-fn build(host: &Host, programs: &[Binary]) -> bool {
-    let built = site::develop(&host.project, programs).inspect_err(|why| eprintln!("\n{why:#}"));
-    let is_built = built.is_ok();
-    if !is_built {
+/// Compiles programs, and tells the terminal and the pages if that fails.
+fn build(host: &Host, programs: &[Binary]) -> Result<()> {
+    let built = site::develop(&host.project, programs);
+    if let Err(why) = &built {
+        eprintln!("\n{why:#}");
         host.progress.fail(&anyhow::anyhow!("The code doesn’t compile. The terminal shows the compiler’s errors."));
     }
-    host.progress.set(programs, if is_built { State::Ready } else { State::Failed });
-    is_built
+    host.progress.set(programs, if built.is_ok() { State::Ready } else { State::Failed });
+    built.map(drop)
 }
 
 /// Takes the programs to build next: one that the page waits for, or else a few.

@@ -4,6 +4,23 @@ use crate::version::Version;
 use anyhow::{Context, Result, bail};
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+
+/// These make jemalloc and glibc ask Linux for huge pages. rustc is faster with them.
+pub const HUGE_PAGES: [(&str, &str); 2] =
+    [("MALLOC_CONF", "thp:always,metadata_thp:always"), ("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1")];
+const CARGO_QUIET: &str = "CARGO_TERM_QUIET";
+
+static IS_QUIET: AtomicBool = AtomicBool::new(false);
+
+/// From now on, no command line is printed, and cargo only prints warnings and errors.
+pub fn be_quiet() {
+    IS_QUIET.store(true, Ordering::SeqCst);
+}
+
+pub fn is_quiet() -> bool {
+    IS_QUIET.load(Ordering::SeqCst)
+}
 
 /// Runs `command` with its output on the terminal. The error says how to run it again.
 pub fn run(command: &mut Command) -> Result<()> {
@@ -16,15 +33,19 @@ pub fn run(command: &mut Command) -> Result<()> {
 
 /// Runs `command` with its output on the terminal and returns how it ended.
 pub fn status(command: &mut Command) -> Result<ExitStatus> {
-    eprintln!("$ {}", command_line(command));
+    if is_quiet() {
+        command.env(CARGO_QUIET, "true");
+    } else {
+        eprintln!("$ {}", command_line(command));
+    }
     command.status().with_context(|| format!("cannot start `{}`", command_line(command)))
 }
 
 /// Runs `work` on all items, two at a time. Each call runs other programs, and most of them use one core.
 pub fn side_by_side<T: Sync>(items: &[T], work: impl Fn(&T) -> Result<()> + Sync) -> Result<()> {
-    let next = std::sync::atomic::AtomicUsize::new(0);
+    let next = AtomicUsize::new(0);
     let worker = || {
-        while let Some(item) = items.get(next.fetch_add(1, std::sync::atomic::Ordering::SeqCst)) {
+        while let Some(item) = items.get(next.fetch_add(1, Ordering::SeqCst)) {
             work(item)?;
         }
         Ok(())
@@ -59,8 +80,9 @@ pub fn find(names: &[&str]) -> Option<PathBuf> {
 
 /// Returns a command as you would type it, with the environment variables that were set for it.
 pub fn command_line(command: &Command) -> String {
-    // PATH is long, and it only adds the folders of the installed tools.
-    let variables = command.get_envs().filter(|(name, _)| *name != "PATH");
+    // These don't change the result. PATH only adds the folders of the installed tools.
+    let hidden = ["PATH", CARGO_QUIET, HUGE_PAGES[0].0, HUGE_PAGES[1].0];
+    let variables = command.get_envs().filter(|(name, _)| hidden.iter().all(|hidden| name != hidden));
     let variables = variables
         .filter_map(|(name, value)| Some(format!("{}={}", name.to_string_lossy(), quoted(&value?.to_string_lossy()))));
     let program = Path::new(command.get_program());
@@ -94,13 +116,13 @@ mod tests {
 
     #[test]
     fn parallel_work_fails_if_one_item_fails() {
-        let done = std::sync::atomic::AtomicUsize::new(0);
+        let done = AtomicUsize::new(0);
         let work = |item: &usize| {
-            done.fetch_add(*item, std::sync::atomic::Ordering::SeqCst);
+            done.fetch_add(*item, Ordering::SeqCst);
             if *item == 3 { anyhow::bail!("three") } else { Ok(()) }
         };
         assert!(side_by_side(&[1, 2, 4], work).is_ok());
-        assert_eq!(done.load(std::sync::atomic::Ordering::SeqCst), 7);
+        assert_eq!(done.load(Ordering::SeqCst), 7);
         assert!(side_by_side(&[1, 3], work).is_err());
     }
 

@@ -13,6 +13,7 @@ mod sections;
 mod sources;
 mod tested;
 
+use crate::steps::{duration, step};
 use crate::{browser, project::Project};
 use anyhow::{Context, Result, bail, ensure};
 use files::read_text;
@@ -20,6 +21,7 @@ use first_visits::WholeSite;
 use programs::ON_DEMAND;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::Instant;
 
 pub use class::Solutions;
 pub use files::{Files, name};
@@ -30,7 +32,7 @@ pub use tested::build_from;
 
 /// Builds the optimized site into `dist`. Only link previews depend on `public_url`.
 pub fn build(project: &Project, public_url: &str, dist: &Path, solutions: Solutions) -> Result<()> {
-    let builder = Builder::new(project, public_url, solutions, release)?;
+    let builder = Builder::new(project, Binary::all(project), public_url, solutions, release)?;
     for problem in builder.publish(browser::chromium(project).as_deref(), dist)? {
         eprintln!("warning: {problem}");
     }
@@ -40,7 +42,7 @@ pub fn build(project: &Project, public_url: &str, dist: &Path, solutions: Soluti
 /// Builds the optimized site into `dist`, and fails if a visitor has to download too much. Also checks that a build
 /// survives if its programs can't be split.
 pub fn build_and_check(project: &Project, public_url: &str, dist: &Path) -> Result<()> {
-    let builder = Builder::new(project, public_url, Solutions::Included, release)?;
+    let builder = Builder::new(project, Binary::all(project), public_url, Solutions::Included, release)?;
     println!("The next warning is expected.");
     let (whole, _) = builder.assemble_in_parts(&project.target.join("no-such-browser"))?;
     ensure!(whole.0.keys().all(|path| !path.ends_with("_rest.wasm")), "a site that can't be split has parts");
@@ -53,11 +55,22 @@ pub fn build_and_check(project: &Project, public_url: &str, dist: &Path) -> Resu
     Ok(())
 }
 
-/// Builds the same pages as [`build`], with programs that are quick to compile and aren't split.
-pub fn build_quickly(project: &Project, public_url: &str, dist: &Path, solutions: Solutions) -> Result<()> {
-    let (site, _) = Builder::new(project, public_url, solutions, develop)?.assemble()?;
-    empty(dist)?;
-    site.write(dist)
+/// Builds the same pages as [`build`], with these programs. They're quick to compile, and aren't split.
+pub fn build_quickly(
+    project: &Project,
+    programs: Vec<Binary>,
+    public_url: &str,
+    dist: &Path,
+    solutions: Solutions,
+) -> Result<()> {
+    let compile =
+        |project: &Project, programs: &[Binary]| step("Compiling the programs", || develop(project, programs));
+    let builder = Builder::new(project, programs, public_url, solutions, compile)?;
+    step(&format!("Writing {}", dist.display()), || {
+        let (site, _) = builder.assemble()?;
+        empty(dist)?;
+        site.write(dist)
+    })
 }
 
 /// Builds a site for visitors, once its programs are compiled.
@@ -69,18 +82,20 @@ struct Builder<'a> {
     solutions: Solutions,
     /// The folder of the compiled programs.
     compiled: PathBuf,
+    start: Instant,
 }
 
 impl<'a> Builder<'a> {
     fn new(
         project: &'a Project,
+        programs: Vec<Binary>,
         public_url: &str,
         solutions: Solutions,
         compile: impl FnOnce(&Project, &[Binary]) -> Result<PathBuf>,
     ) -> Result<Self> {
-        let (public_url, programs) = (with_slash(public_url)?, Binary::all(project));
+        let (public_url, start) = (with_slash(public_url)?, Instant::now());
         let compiled = compile(project, &programs)?;
-        Ok(Self { project, programs, contents: Contents::read(project)?, public_url, solutions, compiled })
+        Ok(Self { project, programs, contents: Contents::read(project)?, public_url, solutions, compiled, start })
     }
 
     /// Writes the site and prints its sizes. Returns a sentence for each one that's over its limit.
@@ -89,10 +104,11 @@ impl<'a> Builder<'a> {
             Some(chromium) => self.assemble_in_parts(chromium)?,
             None => self.assemble()?,
         };
-        site.compress()?;
+        step("Compressing the files", || site.compress())?;
         empty(dist)?;
         site.write(dist)?;
-        println!("\nWrote {}\n", dist.display());
+        let megabytes = site.0.values().map(Vec::len).sum::<usize>().div_ceil(1_000_000);
+        println!("\nWrote {megabytes} MB to {}, in {}\n", dist.display(), duration(self.start.elapsed()));
         if chromium.is_none() {
             println!(
                 "Lessons would start twice as fast if this build had Chromium. Install it, or name it in CHROME.\n"
@@ -116,7 +132,7 @@ impl<'a> Builder<'a> {
         budget::report(&sizes, &read_text(&self.project.root.join("www/built/budget.json"))?)
     }
 
-    /// Like [`Self::assemble`], with the lessons' first screens, and with the programs of a first visit in parts. If that
+    /// Like [`Self::assemble`], with the first screens, and with the programs of a first visit in parts. If that
     /// fails, they stay whole.
     fn assemble_in_parts(&self, chromium: &Path) -> Result<(Files, String)> {
         let (files, folder) = self.assemble()?;
@@ -135,7 +151,7 @@ impl<'a> Builder<'a> {
 
     /// Returns the site's files, and the name of its folder of programs.
     fn assemble(&self) -> Result<(Files, String)> {
-        let Self { project, programs, contents, public_url, solutions, compiled } = self;
+        let Self { project, programs, contents, public_url, solutions, compiled, .. } = self;
         let (root, audience) = (&project.root, Audience::Visitors);
         Site { root, contents, programs, compiled, public_url, solutions: *solutions, audience }.files()
     }

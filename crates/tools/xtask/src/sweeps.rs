@@ -1,5 +1,4 @@
-//! The slow checks of `cargo xtask test --full`: long sweeps of all protocols and the labs' solutions, and the frozen
-//! programs.
+//! The long sweeps of `cargo xtask test --release`: all protocols and the labs' solutions, with the optimized command line.
 
 use crate::project::Project;
 use crate::shell;
@@ -24,13 +23,6 @@ const LAB_SOLUTIONS: [[&str; 3]; 7] = [
 /// The servers of the repair tasks are other designs for these labs' first steps.
 const REPAIRED: [&str; 4] = ["at-most-once", "lock", "map-reduce", "paxos"];
 
-/// Runs the frozen programs with the crates' default features, as an outside program has them.
-pub fn outside_programs(project: &Project) -> Result<()> {
-    let mut command = project.cargo(&["test", "--package=quorum-compat", "--test=releases"]);
-    // Optimizing the protocols would take longer than these programs.
-    shell::run(command.args(["--config", "profile.dev.opt-level=0", "programs_that_use_the_crates"]))
-}
-
 /// `QUORUM_SEEDS` replaces the usual number.
 pub fn seeds() -> Result<u64> {
     let Ok(text) = std::env::var("QUORUM_SEEDS") else { return Ok(SEEDS) };
@@ -39,7 +31,7 @@ pub fn seeds() -> Result<u64> {
 }
 
 /// Builds the command line as `cargo install` does, and returns its path.
-pub fn command_line(project: &Project) -> Result<PathBuf> {
+fn command_line(project: &Project) -> Result<PathBuf> {
     shell::run(&mut project.cargo(&["build", "--release", "--package", "quorum-cli"]))?;
     Ok(project.target.join("release").join("quorum").with_extension(std::env::consts::EXE_EXTENSION))
 }

@@ -1,140 +1,167 @@
-//! `cargo xtask test`: the quick tier and the full one. Each starts with the checks that find mistakes fastest.
+//! `cargo xtask test`: the three tiers of checks. Each starts with those that find mistakes fastest.
 
 mod changed;
+mod quick;
+mod release;
+mod report;
 mod selection;
 mod stages;
 
-use crate::lints::{self, clippy_wasm, documentation};
 use crate::project::Project;
-use crate::{browser, full, languages, pins, real_servers, semver, shell, tools};
+use crate::{languages, lints, shell, sweeps, tools};
 use anyhow::{Result, ensure};
-use stages::{Phase, Report, browser_tests, clippy, native_tests, optimized_build, quick_build, wasm_tests};
+use report::Report;
+use stages::{Stage, native_tests};
+use std::process::Command;
 
 pub use changed::test_changed;
 
-/// The start of the names in `standard_tests!`. Cargo runs one test program at a time, so two lists keep both cores busy.
-const STANDARD_TESTS: &str = "standard::";
+/// Lists of stages that run side by side. Many stages spend much of their time on one core or on the network.
+type Phase = &'static [&'static [Stage]];
 
-/// The start of the name of the browser test that needs trunk.
-const TRUNK_TEST: &str = "servers::trunk";
-
-/// The quick tier. Lints and tests use the same folder, so cargo can't compile both at once.
-const QUICK_PHASES: [Phase; 2] = [
-    &[
-        &[
-            ("format", |project| lints::format(project, "--all")),
-            ("clippy", clippy),
-            ("outside programs compile", |project| {
-                shell::run(&mut project.cargo(&["check", "--workspace", "--test=releases"]))
-            }),
-        ],
-        &[
-            ("tools", tools::for_site_tests),
-            ("JavaScript", lints::javascript),
-            ("Go, Python and Rust in the labs", languages::lint),
-        ],
-    ],
-    &[
-        &[("unit tests, golden scripts, sweeps, replays, lessons: all but the standard tests", |project| {
-            native_tests(project, &["--skip", STANDARD_TESTS])
-        })],
-        &[
-            ("quick build", quick_build),
-            ("unit tests, golden scripts, sweeps, replays, lessons: the standard tests", |project| {
-                native_tests(project, &[STANDARD_TESTS])
-            }),
-        ],
-    ],
+/// Lints and tests use the same folder, so cargo can't compile both at once.
+const LINTS: Phase = &[
+    &[("format", |project| lints::format(project, "--all")), ("clippy", stages::clippy)],
+    &[("tools", tools::for_site_tests), ("JavaScript", lints::javascript), ("Go, Python and Rust", languages::lint)],
 ];
 
-/// The end of the quick tier. `--full` runs these tests on the optimized site instead.
-const QUICK_END: Phase = &[&[("browser tests", |project| browser_tests(project, &[]))]];
-
-/// What `--full` adds. Tests that take long, or that need the optimized site, are marked as ignored.
-const FULL_PHASES: [Phase; 4] = [
-    &[
-        &[
-            ("Firefox, WebKit and ordinary Chromium", browser::install_others),
-            ("real servers", real_servers::install),
-            ("documentation", documentation),
-            ("wasm tests in a browser", wasm_tests),
-            ("clippy for wasm", clippy_wasm),
-        ],
-        &[("optimized build and its sizes", optimized_build)],
-    ],
-    &[
-        &[("optimized command line", |project| full::command_line(project).map(drop))],
-        &[("semver", |project| semver::semver(project, &[])), ("outside programs run", full::outside_programs)],
-    ],
-    &[&[
-        ("all browser tests on the optimized build", |project| {
-            browser_tests(project, &["--include-ignored", "--skip", TRUNK_TEST])
-        }),
-        ("the site through trunk", |project| {
-            tools::cargo_tool(project, &pins::TRUNK)?;
-            browser_tests(project, &["--ignored", TRUNK_TEST])
-        }),
-        ("the quick tier's browser tests in ordinary Chromium", stages::browser_tests_in_ordinary_chromium),
-    ]],
-    &[
-        &[("long native tests: random walks, all lessons, real servers", |project| {
-            native_tests(project, &["--ignored"])
-        })],
-        &[("long sweeps", full::sweeps)],
-    ],
+const QUICK: &[Phase] = &[
+    LINTS,
+    &[&[("quick native tests", quick::native_tests)], &[("quick build", quick::build)]],
+    &[&[("quick browser tests", quick::browser_tests)]],
 ];
+
+const FULL: &[Phase] = &[
+    LINTS,
+    &[
+        &[("native tests, with the sweeps and all lessons", |project| run_all(native_tests(project)))],
+        &[("optimized build and its sizes", stages::optimized_build)],
+    ],
+    &[&[("browser tests on the optimized site", |project| {
+        run_all(stages::browser_command(project, &stages::optimized_site(project))?)
+    })]],
+];
+
+/// Runs a command's tests, except for those of `--release`. The ignored ones take long, or need the optimized site.
+fn run_all(mut tests: Command) -> Result<()> {
+    shell::run(tests.arg("--include-ignored").args(release::skip_its_tests()))
+}
+
+const RELEASE: &[Phase] = &[&[&release::STAGES]];
+
+/// How much to check.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Tier {
+    Quick,
+    /// The quick tier's tests and the long ones, with the optimized site.
+    Full,
+    /// What neither of the others has.
+    Release,
+}
+
+impl Tier {
+    pub const ALL: [Self; 3] = [Self::Quick, Self::Full, Self::Release];
+
+    const fn phases(self) -> &'static [Phase] {
+        match self {
+            Self::Quick => QUICK,
+            Self::Full => FULL,
+            Self::Release => RELEASE,
+        }
+    }
+}
+
+/// Runs a tier. The quick one stops at its first failure, and the long ones go on.
+pub fn test(project: &Project, tier: Tier) -> Result<()> {
+    // The long sweeps come late, so a typo in their setting would only show after an hour.
+    sweeps::seeds()?;
+    tools::for_lints(project)?;
+    let report = Report::new();
+    run_phases(project, tier.phases(), &report, tier != Tier::Quick);
+    report.finish()
+}
+
+fn run_phases(project: &Project, phases: &[Phase], report: &Report, goes_on: bool) {
+    for phase in phases {
+        std::thread::scope(|scope| {
+            for stages in *phase {
+                scope.spawn(move || {
+                    for (name, stage) in stages.iter().take_while(|_| goes_on || report.has_passed()) {
+                        report.run(name, || stage(project));
+                    }
+                });
+            }
+        });
+    }
+}
+
+/// Runs the stages of these tiers that have `text` in their names, one after the other.
+pub fn test_only(project: &Project, tiers: &[Tier], text: &str) -> Result<()> {
+    let stages = stages_named(tiers, text)?;
+    tools::for_lints(project)?;
+    let report = Report::new();
+    for (name, stage) in stages {
+        report.run(name, || stage(project));
+    }
+    report.finish()
+}
+
+/// Fails if there are none, because the run would check nothing, and pass.
+fn stages_named(tiers: &[Tier], text: &str) -> Result<Vec<Stage>> {
+    let mut stages: Vec<Stage> = Vec::new();
+    for stage in tiers.iter().flat_map(|tier| tier.phases()).copied().flatten().copied().flatten() {
+        if stages.iter().all(|(name, _)| *name != stage.0) {
+            stages.push(*stage);
+        }
+    }
+    let names = Vec::from_iter(stages.iter().map(|(name, _)| *name)).join("; ");
+    stages.retain(|(name, _)| name.contains(text));
+    ensure!(!stages.is_empty(), "no stage is called `{text}`. Choose from: {names}");
+    Ok(stages)
+}
 
 /// Checks one family: its tests, its formatting and its lints. Nothing that depends on the family is compiled.
 pub fn test_family(project: &Project, family: &str) -> Result<()> {
     let known: Vec<&str> = quorum_families::ids().collect();
     ensure!(known.contains(&family), "there’s no family called `{family}`. Choose from {}", known.join(", "));
     let report = Report::new();
-    report.finish(report.run(family, || {
+    report.run(family, || {
         shell::run(project.workspace("test").args(["--test", family]))?;
         // The audit's sweeps are part of writing a protocol. Its complete searches take minutes.
         shell::run(project.workspace("test").args(["--test", family, "--", "--ignored", "standard::sweeps_"]))?;
         lints::format(project, &format!("--package=quorum-{family}"))?;
-        stages::clippy_on(project, &[format!("--test={family}")])
-    }))
-}
-
-/// A name that matches no stage would check nothing, and pass.
-fn check_stage_name(text: &str) -> Result<()> {
-    let phases = QUICK_PHASES.iter().chain([&QUICK_END]).chain(&FULL_PHASES);
-    let names: Vec<&str> = phases.copied().flatten().copied().flatten().map(|(name, _)| *name).collect();
-    ensure!(
-        names.iter().any(|name| name.contains(text)),
-        "no stage is called `{text}`. Choose from: {}",
-        names.join("; ")
-    );
-    Ok(())
-}
-
-/// Runs the stages that have `only` in their names, until one fails. `full` adds the slow checks.
-pub fn test(project: &Project, full: bool, only: &str) -> Result<()> {
-    check_stage_name(only)?;
-    let report = Report::new();
-    // The sweeps come last, so a typo in their setting would only show after an hour.
-    full::seeds()?;
-    tools::for_lints(project)?;
-    let quick_end = (!full || !only.is_empty()).then_some(&QUICK_END);
-    let mut phases = QUICK_PHASES.iter().chain(quick_end).chain(FULL_PHASES.iter().filter(|_| full));
-    let result = phases.try_for_each(|phase| {
-        shell::side_by_side(phase, |stages| {
-            let mut chosen = stages.iter().filter(|(name, _)| name.contains(only));
-            chosen.try_for_each(|(name, stage)| report.run(name, || stage(project)))
-        })
+        lints::clippy(project, &["--workspace", "--test", family])
     });
-    report.finish(result)
+    report.finish()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use anyhow::bail;
 
     #[test]
     fn a_name_that_matches_no_stage_is_rejected() {
-        assert!(check_stage_name("sweeps").is_ok());
-        assert!(check_stage_name("sweps").is_err_and(|why| why.to_string().contains("long sweeps")));
+        let count = |tiers, text| stages_named(tiers, text).map(|stages| stages.len());
+        assert_eq!(count(&Tier::ALL, "format").ok(), Some(1));
+        assert_eq!(count(&Tier::ALL, "sweeps").ok(), Some(2));
+        assert!(count(&Tier::ALL, "sweps").is_err_and(|why| why.to_string().contains("long sweeps")));
+        assert!(count(&[Tier::Full], "semver").is_err());
+    }
+
+    #[test]
+    fn a_long_run_goes_on_after_a_failure_and_still_fails() {
+        const PHASES: &[Phase] = &[
+            &[&[("first", |_| bail!("broken")), ("second", |_| bail!("broken"))]],
+            &[&[("third", |_| bail!("broken")), ("fourth", |_| Ok(()))]],
+        ];
+        let project = Project::read().expect("the workspace can be read");
+        let failed = |goes_on| {
+            let report = Report::new();
+            run_phases(&project, PHASES, &report, goes_on);
+            report.finish().expect_err("a stage has failed").to_string()
+        };
+        assert_eq!(failed(false), "these stages have failed:\n\nfirst: broken");
+        assert_eq!(failed(true), "these stages have failed:\n\nfirst: broken\n\nsecond: broken\n\nthird: broken");
     }
 }

@@ -107,7 +107,7 @@ fn the_core_and_the_page_depend_on_no_protocol() {
 #[test]
 fn the_architecture_lists_every_family_with_its_protocols() {
     let root = Project::read().expect("the workspace can be read").root;
-    let map = std::fs::read_to_string(root.join("ARCHITECTURE.md")).expect("the map can be read");
+    let map = std::fs::read_to_string(root.join("docs/architecture/protocols.md")).expect("the map can be read");
     let is_listed = |family: &str| {
         let table = std::fs::read_to_string(root.join(format!("crates/protocols/{family}/determinism.txt")));
         let table = table.expect("every family has digests");
@@ -116,7 +116,10 @@ fn the_architecture_lists_every_family_with_its_protocols() {
         row.is_some_and(|row| protocols.all(|protocol| row.contains(&format!("`{protocol}`"))))
     };
     let missing = quorum_families::ids().filter(|family| !is_listed(family)).map(str::to_owned);
-    assert_none(missing.collect(), "add these families and their protocols to the table in ARCHITECTURE.md");
+    assert_none(
+        missing.collect(),
+        "add these families and their protocols to the table in docs/architecture/protocols.md",
+    );
 }
 
 #[test]

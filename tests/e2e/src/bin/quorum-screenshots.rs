@@ -17,6 +17,11 @@ fn main() {
             take_all(&folder, &format!("{size}-{theme}"), screen);
         }
     }
+    visit("sandbox-parts", LAPTOP.still(), |page| {
+        sandbox(page);
+        label_parts(page);
+        save(page, &folder, "sandbox-parts");
+    });
     record_puzzle(&folder, "puzzle-light", FILM_SCREEN);
     record_puzzle(&folder, "puzzle-dark", FILM_SCREEN.dark());
     if let Some(folder) = env::args_os().nth(2) {
@@ -99,5 +104,20 @@ fn sandbox(page: &Page) {
     page.click("[data-move=request]");
     while page.count(".letter.flying:is(.open, .bead:not(.faint))") < 3 {
         page.forward();
+    }
+}
+
+/// Names the parts of the screen that `docs/sandbox.md` mentions.
+fn label_parts(page: &Page) {
+    const LABEL: &str = "(([css, name]) => {
+        const part = one(css), { left, top, height } = part.getBoundingClientRect();
+        part.style.outline = '3px solid #b0127a';
+        document.body.appendChild(Object.assign(document.createElement('b'), { textContent: name })).style.cssText =
+            `position: fixed; z-index: 99; left: ${left - 3}px; top: ${top + Math.min(height / 2, 100)}px; translate: -100% -50%;
+             padding: 4px 12px; border-radius: 8px 0 0 8px; font-size: 22px; color: white; background: #b0127a`;
+    })(arg)";
+    for part in [[".floor", "stage"], ["[data-node=c1]", "card"], [".letter.open", "letter"], [".narrator", "narrator"]]
+    {
+        page.value(LABEL, part.as_slice());
     }
 }

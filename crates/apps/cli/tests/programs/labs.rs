@@ -106,6 +106,7 @@ fn a_failure_names_its_lines_and_replays_without_the_program() {
 }
 
 #[test]
+#[ignore = "it takes ten seconds"]
 fn a_disk_that_outgrows_its_limit_in_a_long_run_is_no_failure() {
     let wasteful = [
         ["class Disk:", "class Disk:\n    old: str = ''"],

@@ -25,6 +25,7 @@ fn names(language: Language, [top, handler]: [&str; 2], mistakes: &[[&str; 3]]) 
 }
 
 #[test]
+#[ignore = "it takes half a minute"]
 fn in_python() {
     let mistakes = [
         ["seen = []", "seen.append(op); values['n'] = str(len(seen))", "global variable"],

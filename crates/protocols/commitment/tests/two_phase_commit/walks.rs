@@ -92,7 +92,7 @@ fn no_walk_breaks_a_property_and_every_walk_recovers() {
 }
 
 #[test]
-#[ignore = "takes minutes: part of the full tests"]
+#[ignore = "takes minutes"]
 fn no_long_walk_breaks_a_property() {
     for (servers, forces_no) in [(3, false), (3, true), (4, false), (6, true)] {
         assert!(check_walks(0..1_000, servers, 4_000, forces_no) > 1_000, "{servers} servers");

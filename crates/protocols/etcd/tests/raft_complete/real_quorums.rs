@@ -1,4 +1,4 @@
-//! Compares `Voters` with the test cases of etcd's Raft, which `cargo xtask test --full` takes from Debian's
+//! Compares `Voters` with the test cases of etcd's Raft, which `cargo xtask test --release` takes from Debian's
 //! `golang-etcd-server-dev`.
 
 use std::{collections::BTreeMap, env, fs, path::Path};

@@ -83,7 +83,7 @@ fn random_walks_are_safe_and_recover_after_healing() {
 }
 
 #[test]
-#[ignore = "takes minutes; runs in the full test suite"]
+#[ignore = "takes minutes"]
 fn long_random_walks_are_safe() {
     for servers in [2, 3, 4, 5] {
         let (answered, adopted) = check_walks(0..4_000, servers, 1_000);

@@ -110,7 +110,7 @@ fn no_walk_breaks_a_property_and_every_walk_recovers() {
 }
 
 #[test]
-#[ignore = "takes minutes: part of the full tests"]
+#[ignore = "takes minutes"]
 fn no_long_walk_breaks_a_property() {
     let (changes, answers) = check_walks(0..2_000, 4_000);
     assert!(changes > 1_000 && answers > 10_000, "{changes}, {answers}");

@@ -99,7 +99,7 @@ fn random_walks_are_safe_with_each_way_to_replicate() {
 }
 
 #[test]
-#[ignore = "takes minutes; runs in the full test suite"]
+#[ignore = "takes minutes"]
 fn long_random_walks_are_safe() {
     for servers in [2, 3, 4, 5] {
         let answered = check_walks(0..1000, servers, 4000);

@@ -1,4 +1,4 @@
-//! Compares ours with Debian's nginx, memcached and SQLite. `cargo xtask test --full` gets them, and names the first two in
+//! Compares ours with Debian's nginx, memcached and SQLite. `cargo xtask test --release` gets them, and names the first two in
 //! `NGINX` and `MEMCACHED`.
 
 mod memcached;

@@ -115,7 +115,7 @@ fn random_walks_are_safe_and_recover_after_healing() {
 }
 
 #[test]
-#[ignore = "takes minutes; runs in the full test suite"]
+#[ignore = "takes minutes"]
 fn long_random_walks_are_safe() {
     for servers in [1, 2, 3, 4, 5] {
         let answered: usize = (0..500).map(|seed| walk(seed, servers, 4_000)).sum();

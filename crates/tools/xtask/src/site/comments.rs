@@ -1,9 +1,14 @@
 //! Removes the comments from styles and scripts, which every visitor would otherwise download.
 
+/// Also removes the spaces around punctuation. That's only safe while no string has such punctuation.
 pub fn out_of_css(css: &str) -> String {
+    const SHORTER: [(&str, &str); 7] =
+        [(" { ", "{"), ("; }", "}"), ("; ", ";"), (": ", ":"), (", ", ","), ("} ", "}"), (" }", "}")];
     let mut parts = css.split("/*");
     let first = parts.next().unwrap_or_default();
-    parts.fold(first.to_owned(), |kept, part| kept + part.split_once("*/").map_or("", |(_, after)| after))
+    let code = parts.fold(first.to_owned(), |kept, part| kept + part.split_once("*/").map_or("", |(_, after)| after));
+    let line = Vec::from_iter(code.split_ascii_whitespace()).join(" ");
+    SHORTER.iter().fold(line, |line, (long, short)| line.replace(long, short))
 }
 
 /// Removes comments that begin a line, and the indentation. That's only safe while no string of several lines has a line
@@ -29,6 +34,12 @@ pub fn out_of_script(script: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn a_style_sheet_keeps_the_spaces_that_mean_something() {
+        let css = "/* one */\n@media (width: 1px) {\n  a :is(b, i) { top: calc(1px + 2%); margin: 0 auto; }\n}\n";
+        assert_eq!(super::out_of_css(css), "@media (width:1px){a :is(b,i){top:calc(1px + 2%);margin:0 auto}}");
+    }
+
     #[test]
     fn a_script_keeps_all_of_its_code() {
         let script = "// one\n/**\n * two\n */\n  go('https://a/*');\r\n\n/** @type {A} */ (a).b();\nc(/* d */ e);";

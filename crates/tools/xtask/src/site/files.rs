@@ -1,9 +1,10 @@
 //! The files of a built site, in memory.
 
-use anyhow::{Context, Result};
-use flate2::{Compression, write::GzEncoder};
+use crate::shell;
+use anyhow::{Context, Result, ensure};
 use sha2::{Digest, Sha256};
-use std::{collections::BTreeMap, fs, io::Write, path::Path};
+use std::{collections::BTreeMap, fs, path::Path, sync::Mutex};
+use zlib_rs::{DeflateConfig, ReturnCode, compress_bound, compress_slice};
 
 /// Each file's content, by its path with slashes.
 #[derive(Default)]
@@ -53,13 +54,14 @@ impl Files {
 
     /// Adds a gzipped copy next to each file, for hosts that serve those.
     pub fn compress(&mut self) -> Result<()> {
-        let mut copies = Vec::new();
-        for (path, content) in self.0.iter().filter(|(path, _)| !path.ends_with(".png")) {
-            let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
-            encoder.write_all(content)?;
-            copies.push((format!("{path}.gz"), encoder.finish()?));
-        }
-        self.0.extend(copies);
+        let files = Vec::from_iter(self.0.iter().filter(|(path, _)| !path.ends_with(".png")));
+        let copies = Mutex::new(Vec::new());
+        shell::side_by_side(&files, |(path, content)| {
+            let copy = (format!("{path}.gz"), gzip(content)?);
+            copies.lock().expect("compressing doesn't panic").push(copy);
+            Ok(())
+        })?;
+        self.0.extend(copies.into_inner()?);
         Ok(())
     }
 
@@ -71,6 +73,15 @@ impl Files {
                 .with_context(|| format!("cannot write {}", file.display()))
         })
     }
+}
+
+fn gzip(content: &[u8]) -> Result<Vec<u8>> {
+    // Adding 16 to the window's 15 bits asks for gzip's header, which is 12 bytes longer than the bound assumes.
+    let config = DeflateConfig { window_bits: 15 + 16, ..DeflateConfig::best_compression() };
+    let mut buffer = vec![0; compress_bound(content.len()) + 12];
+    let (compressed, code) = compress_slice(&mut buffer, content, config);
+    ensure!(code == ReturnCode::Ok, "cannot compress a file: {code:?}");
+    Ok(compressed.to_vec())
 }
 
 /// The name under which a file or folder is published.

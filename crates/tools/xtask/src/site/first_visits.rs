@@ -1,10 +1,10 @@
-//! Records first visits in Chromium. That gives each lesson its first screen, and says where to split the programs.
+//! Records first visits in Chromium. That gives some lessons their first screens, and says where to split the programs.
 
 use super::files::Files;
 use super::html::Contents;
 use super::parts::{self, FIRST_SCREENS};
 use super::programs::{Binary, linked};
-use crate::{browser, project::Project, shell};
+use crate::{browser, project::Project, shell, steps::step};
 use anyhow::Result;
 use serde_json::{Value, json};
 use std::fs;
@@ -25,14 +25,18 @@ pub struct WholeSite<'a> {
 impl WholeSite<'_> {
     /// Adds the first screens to the compiled programs, and replaces those programs with their parts.
     pub fn prepare_first_visits(&self, chromium: &Path) -> Result<()> {
-        shell::run(self.project.workspace("build").args(["--bin=quorum-first-visits", "--test=split"]))?;
-        let recording = self.record(chromium)?;
+        let recording = step("Recording first visits in Chromium", || {
+            shell::run(self.project.workspace("build").args(["--bin=quorum-first-visits", "--test=split"]))?;
+            self.record(chromium)
+        })?;
         let names = self.names().into_iter();
         let recorded: Vec<&str> = names.filter(|name| recording.join(format!("{name}.json")).is_file()).collect();
-        shell::side_by_side(&recorded, |name| {
-            let mut split = self.project.helper("quorum-split");
-            split.arg(name).arg(self.compiled).arg("parts").arg(linked(self.project));
-            shell::run(split.arg(recording.join(format!("{name}.json"))))
+        step("Splitting the programs", || {
+            shell::side_by_side(&recorded, |name| {
+                let mut split = self.project.helper("quorum-split");
+                split.arg(name).arg(self.compiled).arg("parts").arg(linked(self.project));
+                shell::run(split.arg(recording.join(format!("{name}.json"))))
+            })
         })?;
         let mut screens = Files::default();
         screens.copy_into(FIRST_SCREENS, &recording)?;
@@ -42,7 +46,7 @@ impl WholeSite<'_> {
 
     /// The programs to split.
     fn names(&self) -> Vec<&str> {
-        self.programs.iter().map(|program| &*program.name).filter(|name| parts::is_for_first_visit(name)).collect()
+        self.programs.iter().map(|program| &*program.name).filter(|name| parts::gets_split(name)).collect()
     }
 
     /// Returns the folder with the recording. Recordings differ a little, so reusing one gives the same programs as the
@@ -81,13 +85,17 @@ impl WholeSite<'_> {
     /// The lessons whose engines the site has, as `quorum-first-visits` reads them.
     fn lessons(&self) -> Vec<Value> {
         let describe = |page: &Value| {
-            let (id, engine) = (page["lesson"].as_str()?, Binary::engine(page["engine"].as_str()?));
-            let has_text = |language: &String| self.files.0.contains_key(&format!("lessons/{id}/{language}.md"));
-            let languages: Vec<String> =
-                ["en".to_owned()].into_iter().chain(self.files.translations().into_iter().filter(has_text)).collect();
-            let probed = Some(&engine.name).filter(|name| parts::is_for_first_visit(name));
-            let lesson =
-                json!({ "id": id, "engine": probed, "languages": languages, "is_personal": page["is_personal"] });
+            let (id, family) = (page["lesson"].as_str()?, page["engine"].as_str()?);
+            let engine = Binary::engine(family);
+            let has_screen = |language: &String| {
+                page["has_first_screen"] == true && self.files.0.contains_key(&format!("lessons/{id}/{language}.md"))
+            };
+            let languages = ["en".to_owned()].into_iter().chain(self.files.translations());
+            let lesson = json!({
+                "id": id, "engine": engine.name, "has_probes": parts::gets_split(&engine.name),
+                "starts_on_parts": parts::starts_on_parts(family), "is_personal": page["is_personal"],
+                "screen_languages": Vec::from_iter(languages.filter(has_screen)),
+            });
             self.programs.contains(&engine).then_some(lesson)
         };
         self.contents.pages.iter().filter_map(describe).collect()

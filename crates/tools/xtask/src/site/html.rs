@@ -111,6 +111,7 @@ impl Template<'_> {
             "root": root, "programs": self.programs, "pages": all.iter().map(|page| &page["path"]).collect::<Vec<_>>(),
             "path": content["path"], "lesson": content["lesson"], "engine": content["engine"], "files": content["files"],
             "languages": self.languages, "entry": entry,
+            "isEngineSplit": parts::is_split(&format!("engine-{}", text("engine")), self.compiled),
         });
         let script = |file: &str| read_text(&self.www.join("built").join(file));
         let start = if is_plain { script("guide.js")? } else { script("first-screen.js")? + &script("start.js")? };
@@ -137,8 +138,8 @@ impl Template<'_> {
 
     /// The part of the programs that a page starts with, apart from their cores. Empty if it waits for all parts.
     fn entry(&self, content: &Value, all: &[Value]) -> &'static str {
-        let engine = format!("engine-{}", content["engine"].as_str().unwrap_or_default());
-        if !parts::is_split(parts::PAGE, self.compiled) || !parts::is_split(&engine, self.compiled) {
+        let engine = content["engine"].as_str().unwrap_or_default();
+        if !parts::is_split(parts::PAGE, self.compiled) || !parts::starts_on_parts(engine) {
             return "";
         }
         match all.iter().position(|page| page["path"] == content["path"]) {

@@ -4,12 +4,20 @@ use std::path::Path;
 
 /// The page's package, and its program for learners.
 pub const PAGE: &str = "quorum-web";
-/// The folder with each lesson's first screens, next to the compiled programs.
+/// The folder with the lessons' first screens, next to the compiled programs.
 pub const FIRST_SCREENS: &str = "first-screens";
 
-/// Whether a first visit to a lesson waits for this program. The engine for learners' code has C in it, and stays whole.
-pub fn is_for_first_visit(program: &str) -> bool {
-    program == PAGE || quorum_families::ids().any(|id| program.strip_prefix("engine-") == Some(id))
+/// The families of the six main systems. Splitting the others' engines would only save their first visits about a second.
+const SPLIT_FAMILIES: [&str; 6] = ["raft", "paxos", "zab", "commitment", "locks", "placing"];
+
+/// Whether the build cuts this program into parts.
+pub fn gets_split(program: &str) -> bool {
+    program == PAGE || program.strip_prefix("engine-").is_some_and(|family| SPLIT_FAMILIES.contains(&family))
+}
+
+/// Whether a first visit to a lesson with this engine starts on a part of the page. A lab waits for all of them.
+pub fn starts_on_parts(engine: &str) -> bool {
+    quorum_families::ids().any(|family| family == engine)
 }
 
 /// The files with a program's parts. Its core is the usual `NAME_bg.wasm`.

@@ -3,7 +3,7 @@
 use super::parts::{self, FIRST_SCREENS, PAGE};
 use super::{comments, files::Files, sections::without_sections};
 use crate::project::{Project, cargo_home};
-use crate::{clang, shell};
+use crate::{clang, shell, steps::step};
 use anyhow::{Context, Result};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -18,7 +18,7 @@ const RELEASE: &str = "wasm-release";
 const SEARCH: &str = "wasm-search";
 /// The profile of `cargo xtask serve` and of the quick tests.
 const DEVELOP: &str = "wasm-dev";
-/// These passes of wasm-opt gain little and are slow, so only the programs of a first visit get them, and the
+/// These passes of wasm-opt gain little and are slow, so only the programs that are split get them, and the
 /// small one that reads files. No pass can fold constants, because `crates/tools/split` has to recognize addresses.
 const SLOW_PASSES: [&str; 19] = [
     // These levels run no passes. They make the listed ones prefer small code.
@@ -74,6 +74,10 @@ impl Binary {
         Self { name: format!("engine-{id}"), job: Job::Engine }
     }
 
+    pub fn is_page(&self) -> bool {
+        self.job == Job::Page
+    }
+
     /// The names of its script and of its WebAssembly.
     pub fn files(&self) -> [String; 2] {
         [format!("{}.js", self.name), format!("{}_bg.wasm", self.name)]
@@ -112,28 +116,29 @@ fn compile_with_helpers(project: &Project, mut compile: Command) -> Result<()> {
 pub fn release(project: &Project, programs: &[Binary]) -> Result<PathBuf> {
     let flags = compiler_flags(std::env::var("RUSTFLAGS").ok(), cargo_home());
     let profile_of = |program: &Binary| if program.job == Job::Search { SEARCH } else { RELEASE };
-    for profile in [RELEASE, SEARCH] {
+    for (profile, name) in [(RELEASE, "Compiling the page and the engines"), (SEARCH, "Compiling the searches")] {
         let own: Vec<Binary> = programs.iter().filter(|program| profile_of(program) == profile).cloned().collect();
         let mut compile = cargo_build(project, &own, profile);
         compile.env("CARGO_ENCODED_RUSTFLAGS", &flags);
         if profile == RELEASE {
             compile.arg(format!("--features={PAGE}/on-demand"));
         }
-        compile_with_helpers(project, compile)?;
+        step(name, || compile_with_helpers(project, compile))?;
     }
     let out = project.target.join("programs");
     // Those of an earlier build can be out of date.
     let _removed = fs::remove_dir_all(out.join(FIRST_SCREENS));
-    shell::side_by_side(programs, |program| {
+    let finish = |program: &Binary| {
         let mut linked = linked_file(project, program, profile_of(program));
-        if program.job == Job::Page {
+        if program.is_page() {
             linked = move_out_code_on_demand(project, &linked, &out)?;
         }
         shell::run(&mut bind(project, program, &linked, &out))?;
         // An earlier build may have split the program.
         let _removed = parts::files(&program.name).map(|file| fs::remove_file(out.join(file)));
         shrink(project, &program.name, &out)
-    })?;
+    };
+    step("Binding and shrinking the programs", || shell::side_by_side(programs, finish))?;
     Ok(out)
 }
 
@@ -167,7 +172,7 @@ fn warn_of_size(name: &str, why: &anyhow::Error) {
 fn shrink(project: &Project, name: &str, out: &Path) -> Result<()> {
     let [wasm, named, stamp] = ["bg.wasm", "named.wasm", "named.hash"].map(|end| out.join(format!("{name}_{end}")));
     let mut shrink = wasm_opt(project);
-    if parts::is_for_first_visit(name) || name == "engine-files" {
+    if parts::gets_split(name) || name == "engine-files" {
         shrink.args(SLOW_PASSES);
     }
     // This puts similar functions next to each other for gzip. `-Oz` is much slower, and its result is larger after gzip.
@@ -218,6 +223,10 @@ fn cargo_build(project: &Project, programs: &[Binary], profile: &str) -> Command
         command.arg(format!("--package=quorum-engine-{id}"));
     }
     command.args(["--package", PAGE]);
+    // A release compiles its searches together with their protocols, so that they share generic code and can inline it.
+    if profile != SEARCH {
+        command.args(["--package=quorum-common", "--no-default-features", "--features=quorum-common/lazy-searcher"]);
+    }
     for program in programs {
         command.args(["--bin", &program.name]);
     }
@@ -226,7 +235,7 @@ fn cargo_build(project: &Project, programs: &[Binary], profile: &str) -> Command
 
 fn bind(project: &Project, program: &Binary, linked: &Path, out: &Path) -> Command {
     let mut command = project.helper("quorum-bindgen");
-    command.arg(if program.job == Job::Page { "page" } else { "worker" });
+    command.arg(if program.is_page() { "page" } else { "worker" });
     command.arg(linked).arg(out);
     command
 }

@@ -1,6 +1,6 @@
 //! `cargo xtask build --from`: the site for another address or for a class, with the programs of a site that was tested.
 
-use super::{Builder, Files, Solutions, empty, html::PROGRAMS, parts::FIRST_SCREENS};
+use super::{Binary, Builder, Files, Solutions, empty, html::PROGRAMS, parts::FIRST_SCREENS};
 use crate::project::Project;
 use anyhow::{Context, Result, ensure};
 use quorum_offline::{FIRST_SCREENS_LINE, PREVIEW_LINE, RELEASE_FILE, RELEASE_LINE, SERVICE_WORKER};
@@ -19,7 +19,9 @@ pub fn build_from(project: &Project, from: &Path, public_url: &str, dist: &Path,
     let _removed = fs::remove_dir_all(&compiled);
     programs(&tested).write(&compiled)?;
     first_screens(&tested).write(&compiled)?;
-    let builder = Builder::new(project, public_url, solutions, |_, _| project.build_helpers().map(|()| compiled))?;
+    let builder = Builder::new(project, Binary::all(project), public_url, solutions, |_, _| {
+        project.build_helpers().map(|()| compiled)
+    })?;
     let (mut site, _) = builder.assemble().with_context(|| format!("cannot use the programs of {}", from.display()))?;
     let untested = differences(&site, &tested, &builder.solutions);
     ensure!(

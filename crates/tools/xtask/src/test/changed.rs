@@ -1,8 +1,8 @@
 //! `cargo xtask test --changed`: checks what a diff touches.
 
-use super::selection::Selection;
-use super::stages::{self, Report};
+use super::{Tier, report::Report, selection::Selection, stages};
 use crate::project::Project;
+use crate::site::Binary;
 use crate::{languages, lints, semver, shell, tools};
 use anyhow::{Context, Result};
 use std::process::Command;
@@ -15,10 +15,11 @@ pub fn test_changed(project: &Project, since: Option<String>) -> Result<()> {
     let selection = Selection::of(project, &files);
     if selection.is_everything {
         println!("One of them affects every build, so this runs the whole quick tier.");
-        return super::test(project, false, "");
+        return super::test(project, Tier::Quick);
     }
     tools::for_lints(project)?;
-    report.finish(run(project, &selection, &report))
+    run(project, &selection, &report);
+    report.finish()
 }
 
 /// Without `since`, a branch is compared with the commit where it left main. On main, the changes are the uncommitted
@@ -41,39 +42,31 @@ fn changed_files(project: &Project, since: Option<String>) -> Result<(String, Ve
     if files.is_empty() { differing("HEAD~") } else { Ok((base, files)) }
 }
 
-fn run(project: &Project, selection: &Selection, report: &Report) -> Result<()> {
-    let native = || {
-        if !selection.edited.is_empty() {
-            report.run("format", || lints::format(project, "--all"))?;
-            report.run("clippy", || stages::clippy(project))?;
+fn run(project: &Project, selection: &Selection, report: &Report) {
+    let run_if = |is_needed: bool, name: &str, stage: &dyn Fn() -> Result<()>| {
+        if is_needed && report.has_passed() {
+            report.run(name, stage);
         }
-        report.run("native tests", || native_tests(project, selection))
     };
-    let site = || {
-        if selection.has_javascript {
-            report.run("JavaScript", || lints::javascript(project))?;
-        }
-        if selection.has_lab_libraries {
-            report.run("Go, Python and Rust in the labs", || languages::lint(project))?;
-        }
-        if selection.needs_site() {
-            report.run("quick build", || tools::for_site_tests(project).and_then(|()| stages::quick_build(project)))?;
-        }
-        Ok(())
-    };
-    let lanes: [&(dyn Fn() -> Result<()> + Sync); 2] = [&site, &native];
-    shell::side_by_side(&lanes, |lane| lane())?;
-    if selection.needs_site() {
-        report.run("browser tests", || browser_tests(project, selection))?;
-    }
-    if !selection.libraries.is_empty() {
+    std::thread::scope(|scope| {
+        scope.spawn(|| {
+            run_if(selection.has_javascript, "JavaScript", &|| lints::javascript(project));
+            run_if(selection.has_lab_libraries, "Go, Python and Rust", &|| languages::lint(project));
+            run_if(selection.needs_site(), "quick build", &|| {
+                tools::for_site_tests(project)?;
+                stages::quick_build(project, Binary::all(project))
+            });
+        });
+        run_if(!selection.edited.is_empty(), "format", &|| lints::format(project, "--all"));
+        run_if(!selection.edited.is_empty(), "clippy", &|| stages::clippy(project));
+        run_if(true, "native tests", &|| native_tests(project, selection));
+    });
+    run_if(selection.needs_site(), "browser tests", &|| browser_tests(project, selection));
+    run_if(!selection.libraries.is_empty(), "semver", &|| {
         let mut libraries = semver::released_libraries(project)?;
         libraries.retain(|name| selection.libraries.contains(name));
-        if !libraries.is_empty() {
-            report.run("semver", || semver::semver(project, &libraries))?;
-        }
-    }
-    Ok(())
+        if libraries.is_empty() { Ok(()) } else { semver::semver(project, &libraries) }
+    });
 }
 
 /// Limits the slow tests of lessons to the changed ones.
@@ -103,11 +96,11 @@ fn native_tests(project: &Project, selection: &Selection) -> Result<()> {
 fn browser_tests(project: &Project, selection: &Selection) -> Result<()> {
     let mut runs: Vec<Vec<&str>> = vec![selection.browser.iter().map(String::as_str).collect()];
     if !selection.lessons.is_empty() {
-        // These walk the named lessons at both widths and in Chinese.
-        runs.push(vec!["_can_be_finished", "--include-ignored"]);
+        runs.push(vec!["lessons::on_one_screen::", "lessons::on_the_other_screens::", "--ignored"]);
     }
     runs.retain(|options| !options.is_empty());
     shell::side_by_side(&runs, |options| {
-        shell::run(name_lessons(&mut stages::browser_command(project)?, selection).args(options))
+        let mut command = stages::browser_command(project, &stages::quick_site(project))?;
+        shell::run(name_lessons(&mut command, selection).args(options))
     })
 }

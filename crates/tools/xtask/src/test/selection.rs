@@ -59,7 +59,7 @@ const RULES: [Rule; 15] = [
     },
     Rule { paths: &["*.md", "*.rs", "*.html"], native: &[WORDING], browser: &[] },
     Rule {
-        paths: &["*.rs", "*Cargo.toml", "*.html", "*.css", "ARCHITECTURE.md"],
+        paths: &["*.rs", "*Cargo.toml", "*.html", "*.css", "docs/architecture/protocols.md"],
         native: &[("--bin=xtask", "tidy::")],
         browser: &[],
     },

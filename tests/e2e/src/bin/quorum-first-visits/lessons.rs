@@ -1,4 +1,4 @@
-//! A short visit to each lesson: its first screen in each language, and the first seconds of its run.
+//! A short visit to each lesson: the first seconds of its run, and its first screen in each language if it gets one.
 
 use std::collections::BTreeMap;
 
@@ -44,11 +44,15 @@ const START_EARLY: &str = "(async () => {
 
 pub struct Lesson {
     pub id: String,
-    /// Its engine's program, if that has probes.
-    pub engine: Option<String>,
-    languages: Vec<String>,
+    /// Its engine's program, and whether that has probes.
+    pub engine: String,
+    pub has_probes: bool,
+    /// The languages of its first screens. Most lessons have none.
+    screen_languages: Vec<String>,
     /// Whether it asks for the student's name, and then looks different for each one.
     is_personal: bool,
+    /// Whether a first visit starts with a part of the page. A lab waits for all of them.
+    starts_on_parts: bool,
 }
 
 impl Lesson {
@@ -56,9 +60,11 @@ impl Lesson {
         let text = |value: &Value| value.as_str().map(str::to_owned);
         Self {
             id: text(&json["id"]).expect("a lesson has an ID"),
-            engine: text(&json["engine"]),
-            languages: json["languages"].as_array().into_iter().flatten().filter_map(text).collect(),
+            engine: text(&json["engine"]).expect("a lesson has an engine"),
+            has_probes: json["has_probes"] == true,
+            screen_languages: json["screen_languages"].as_array().into_iter().flatten().filter_map(text).collect(),
             is_personal: json["is_personal"] == true,
+            starts_on_parts: json["starts_on_parts"] == true,
         }
     }
 }
@@ -66,7 +72,7 @@ impl Lesson {
 /// The lessons that one browser opens.
 pub struct Tour<'a> {
     language: &'a str,
-    /// Whether the code that it runs counts. An engine does the same in every language, and a lab waits for all parts.
+    /// Whether the code that it runs counts. An engine does the same in every language.
     notes_hits: bool,
     lessons: Vec<&'a Lesson>,
 }
@@ -75,9 +81,11 @@ pub struct Tour<'a> {
 pub fn tours(lessons: &[Lesson]) -> Vec<Tour<'_>> {
     let mut groups: BTreeMap<(&str, bool), Vec<&Lesson>> = BTreeMap::new();
     for lesson in lessons {
-        for language in &lesson.languages {
-            let notes_hits = language == "en" && lesson.engine.is_some();
-            groups.entry((language, notes_hits)).or_default().push(lesson);
+        if lesson.starts_on_parts {
+            groups.entry(("en", true)).or_default().push(lesson);
+        }
+        for language in lesson.screen_languages.iter().filter(|code| *code != "en" || !lesson.starts_on_parts) {
+            groups.entry((language, false)).or_default().push(lesson);
         }
     }
     let mut tours = Vec::new();
@@ -126,13 +134,22 @@ impl Tour<'_> {
     fn visit(&self, page: &Page, lesson: &Lesson, recording: &Recording) -> bool {
         page.go(&format!("#/lesson/{}", lesson.id));
         page.see(&format!("[data-lesson={0}] .step-view, [data-name-for={0}]", lesson.id));
-        recording.note_screens(&lesson.id, self.language, page.first_screens(LAPTOP));
         // The other parts arrive while a student types their name.
-        let Some(engine) = lesson.engine.as_ref().filter(|_| self.notes_hits && !lesson.is_personal) else {
+        if lesson.is_personal {
             return false;
-        };
+        }
+        // This also runs the code that each kind of window needs.
+        let screens = page.first_screens(LAPTOP);
+        if !lesson.screen_languages.is_empty() {
+            recording.note_screens(&lesson.id, self.language, screens);
+        }
+        if !self.notes_hits {
+            return false;
+        }
         let has_start_button = page.value(PLAY, Value::Null) == true;
-        recording.note_hits(page, engine, &[Entry::Lesson]);
+        if lesson.has_probes {
+            recording.note_hits(page, &lesson.engine, &[Entry::Lesson]);
+        }
         has_start_button
     }
 }

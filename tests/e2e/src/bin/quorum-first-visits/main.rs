@@ -1,5 +1,5 @@
 //! Opens the start page and every lesson of a site whose programs have probes. It notes which code each one starts with,
-//! and copies each lesson's first screen. `cargo xtask build` runs this.
+//! and copies the first screens. `cargo xtask build` runs this.
 
 mod lessons;
 mod newcomers;

@@ -24,7 +24,7 @@ const DELAY: Duration = Duration::from_millis(1500);
 
 pub fn record(lesson: &Lesson, recording: &Recording) {
     let note = |page: &Page, entries: &[Entry]| {
-        for program in lesson.engine.as_deref().into_iter().chain([PAGE]) {
+        for program in lesson.has_probes.then_some(lesson.engine.as_str()).into_iter().chain([PAGE]) {
             recording.note_hits(page, program, entries);
         }
     };
@@ -47,7 +47,7 @@ pub fn record(lesson: &Lesson, recording: &Recording) {
 
 /// The site only chooses that by itself once its programs are in parts.
 fn give_short_translation(page: &Page, lesson: &Lesson) {
-    let family = lesson.engine.as_deref().unwrap_or_default().trim_start_matches("engine-");
+    let family = lesson.engine.trim_start_matches("engine-");
     let short = format!("locales/first/{family}.zh.txt");
     if site_has(&short) {
         page.host_gives("locales/zh.ftl", &site_file(&short));

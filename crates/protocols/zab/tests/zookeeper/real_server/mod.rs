@@ -130,7 +130,7 @@ fn kinds((_, action): &Step, (answer, events): &Observed) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "needs Debian's zookeeper; runs in the full test suite"]
+#[ignore = "needs Debian's zookeeper"]
 fn apache_zookeeper_gives_the_same_answers_and_events() {
     let (server, mut seen, mut noticed) = (server::start(), BTreeSet::new(), 0);
     for seed in 0..SEQUENCES {
