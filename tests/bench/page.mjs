@@ -105,7 +105,7 @@ async function onSlowPhone(page, measure) {
 const playFirstVisit = (page, path) => onSlowPhone(page, async () => {
   await page.goto(site + path, { waitUntil: "domcontentloaded" });
   const [ms, kilobytes] = [await page.evaluate(lesson => window.untilMoving(lesson), path), await neededKilobytes(page)];
-  // The first screen is in the page before anything is painted, and a test checks that it's complete.
+  // A lesson's first screen, or else its text, is in the page before anything is painted.
   return [ms, kilobytes, await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0].startTime)];
 });
 
@@ -131,7 +131,7 @@ async function timeToPlay(title, play, [targetMs, targetKilobytes], languages = 
   row("time until a message moves, ms", quantile(runs.map(([ms]) => ms), 0.5), targetMs);
   if (!targetKilobytes) return;
   row("downloaded for that, KB", quantile(runs.map(([, kilobytes]) => kilobytes), 0.5), targetKilobytes);
-  row("time until the first screen, ms", quantile(runs.map(([, , ms]) => ms), 0.5), 1200);
+  row("time until the first paint, ms", quantile(runs.map(([, , ms]) => ms), 0.5), 1200);
 }
 
 // The first lesson of each family. A lesson's page names its engine.
