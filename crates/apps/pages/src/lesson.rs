@@ -96,7 +96,7 @@ pub fn page(text: &LessonText, curriculum: &Curriculum) -> Page {
         let copy = copy_for_students(&folder, &json);
         Some((folder, copy))
     };
-    // Newcomers arrive at these lessons. First screens for all would make the site a fifth larger.
+    // Newcomers arrive at these lessons. Each first screen takes time to record, and room on the host.
     let is_featured = curriculum.path.contains(&lesson.id) || curriculum.invent.contains(&lesson.id);
     Page {
         path: text.path(),

@@ -47,7 +47,7 @@ pub fn serve(project: Project, mut options: Arguments) -> Result<()> {
             .with_context(|| format!("cannot use port {port}. Choose another with --port"))?
     };
     let address = format!("http://{}", server.address());
-    eprintln!("\nBuilding Quorum Lab for {address}. The first time, this takes about ten minutes on two cores.\n");
+    eprintln!("\nBuilding Quorum Lab for {address}. The first time, this takes about 11 minutes on two cores.\n");
     if open {
         open_browser(&address);
     }

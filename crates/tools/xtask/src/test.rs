@@ -27,7 +27,7 @@ const LINTS: Phase = &[
 
 const QUICK: &[Phase] = &[
     LINTS,
-    &[&[("quick native tests", quick::native_tests)], &[("quick build", quick::build)]],
+    &[&[("quick native tests", |project| shell::run(&mut native_tests(project)))], &[("quick build", quick::build)]],
     &[&[("quick browser tests", quick::browser_tests)]],
 ];
 

@@ -12,16 +12,16 @@ const FILM_SCREEN: Screen = Screen { width: 976, height: 720, ..LAPTOP };
 fn main() {
     let folder = env::args_os().nth(1).map(PathBuf::from).unwrap_or_else(|| panic!("pass the output folder"));
     fs::create_dir_all(&folder).unwrap_or_else(|why| panic!("{}: {why}", folder.display()));
-    for (size, screen) in [("laptop", LAPTOP), ("phone", PHONE)] {
-        for (theme, screen) in [("light", screen), ("dark", screen.dark())] {
-            take_all(&folder, &format!("{size}-{theme}"), screen);
-        }
-    }
     visit("sandbox-parts", LAPTOP.still(), |page| {
         sandbox(page);
         label_parts(page);
         save(page, &folder, "sandbox-parts");
     });
+    for (size, screen) in [("laptop", LAPTOP), ("phone", PHONE)] {
+        for (theme, screen) in [("light", screen), ("dark", screen.dark())] {
+            take_all(&folder, &format!("{size}-{theme}"), screen);
+        }
+    }
     record_puzzle(&folder, "puzzle-light", FILM_SCREEN);
     record_puzzle(&folder, "puzzle-dark", FILM_SCREEN.dark());
     if let Some(folder) = env::args_os().nth(2) {

@@ -1,4 +1,4 @@
-//! The quick tier's tests: the native ones, one browser test per feature, and the few programs that those need.
+//! The quick tier's part of the site: one browser test per feature, and the few programs that those tests need.
 
 use super::stages;
 use crate::project::Project;
@@ -13,12 +13,6 @@ const PROGRAMS: [&str; 6] =
 fn test_names() -> impl Iterator<Item = &'static str> {
     let lines = include_str!("../../../../../tests/e2e/quick.txt").lines();
     lines.filter(|line| !line.is_empty() && !line.starts_with('#'))
-}
-
-pub fn native_tests(project: &Project) -> Result<()> {
-    // A quarter of the usual runs with all faults, for each variant of a protocol.
-    let runs = std::env::var_os("CHAOS_RUNS").unwrap_or_else(|| "10".into());
-    shell::run(stages::native_tests(project).env("CHAOS_RUNS", runs))
 }
 
 pub fn build(project: &Project) -> Result<()> {
