@@ -136,7 +136,7 @@ async function timeToPlay(title, play, [targetMs, targetKilobytes], languages = 
 
 // The first lesson of each family. A lesson's page names its engine.
 function lessonOfEachFamily() {
-  const familyOf = id => /"engine":"([a-z]+)"/.exec(readFileSync(join(dist, `lessons/${id}/index.html`), "utf8"))?.[1];
+  const familyOf = id => /"engine":"([a-z-]+)"/.exec(readFileSync(join(dist, `lessons/${id}/index.html`), "utf8"))?.[1];
   const families = lessonIds.map(familyOf);
   return lessonIds.filter((_, index) => families.indexOf(families[index]) === index).map(id => `lessons/${id}/`);
 }
@@ -148,7 +148,7 @@ async function downloads() {
     await page.waitForSelector(css);
     return (await neededKilobytes(page)).toFixed(0);
   };
-  const live = "body:not(:has(#static)) [data-main]";
+  const live = "body:not(:has(#static)) :is([data-main], [data-move])";
   console.log("\nKB that a first visit has requested once the page can be used");
   tableRow("", ["English", "Chinese"]);
   for (const path of ["", ...lessonOfEachFamily(), "#/sandbox"]) {
@@ -250,6 +250,43 @@ async function medianRow(label, measure) {
 const smoothness = (fields, view, speed) =>
   medianRow(`${fields.protocol ?? `${fields.servers} servers`}, ${view}, ${speed}`, page => frames(page, fields, view, speed));
 
+// Plays a game's step in the page, and returns the times from a press until its result is painted.
+async function timePresses() {
+  const one = css => document.querySelector(css);
+  const press = async act => {
+    const start = performance.now();
+    act();
+    do await new Promise(done => requestAnimationFrame(() => setTimeout(done))); while (one(".game-view[data-busy]"));
+    return performance.now() - start;
+  };
+  const click = async css => one(css) ? [await press(() => one(css).click())] : [];
+  const hints = await click("[data-action=hint]"), taps = await click(".playfield .move:enabled"), gremlins = [];
+  hints.push(...await click("[data-action=hint]"));
+  const forward = () => document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
+  while (!one("[data-action=next]")) {
+    const isGremlins = one("[data-action=attack], [data-choice]");
+    (isGremlins ? gremlins : hints).push(await press(forward));
+  }
+  return { taps, hints, gremlins };
+}
+
+async function game(page, id) {
+  await page.setViewport({ width: 1440, height: 900 });
+  const steps = [];
+  for (const step of readJson(`lessons/${id}/lesson.json`).steps.flatMap(step => step.level ?? step.sheet ?? [])) {
+    await page.goto(`${site}lessons/${id}/?step=${step.id}`);
+    await page.waitForSelector(`[data-step=${step.id}] .game-view:not([data-busy])`);
+    steps.push(await page.evaluate(timePresses));
+  }
+  console.log(`\nThe game ${id}, ms from a press until its result is painted`);
+  tableRow("", ["median", "95%", "longest", "target"]);
+  for (const [kind, target] of [["taps", 100], ["hints", 1000], ["gremlins", 1000]]) {
+    const times = steps.flatMap(step => step[kind]);
+    tableRow(kind, [...[0.5, 0.95, 1].map(share => quantile(times, share).toFixed(0)), target]);
+  }
+}
+
+for (const id of ["invent-paxos", "invent-raft"]) await inBrowser(page => game(page, id));
 await load("");
 await load(firstLesson);
 await load(otherLesson);

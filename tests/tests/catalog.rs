@@ -53,6 +53,7 @@ fn every_message_used_in_code_is_in_the_catalog() {
         ("protocols", &["Text::new(", "text!("]),
         ("core/lesson", &["Text::new("]),
         ("core/checker", &["Text::new("]),
+        ("core/board", &["Text::new("]),
         ("apps/pages", &["t!("]),
         ("core/files", &["text!("]),
         ("core/isolation", &["text!("]),
@@ -77,14 +78,23 @@ fn the_page_has_no_unused_messages() {
     let (sentences, broken) = entries(concat!(
         include_str!("../../crates/core/scene/locales/en.ftl"),
         include_str!("../../crates/core/scene/locales/panels.en.ftl"),
-        include_str!("../../crates/core/scene/locales/screen.en.ftl")
+        include_str!("../../crates/core/scene/locales/screen.en.ftl"),
+        include_str!("../../crates/core/scene/locales/board.en.ftl")
     ));
     assert_eq!(broken, []);
-    let code: String =
-        ["apps/web", "apps/pages", "core/scene", "core/scene-engine", "core/fluent", "core/kernel", "protocols/common"]
-            .map(code)
-            .concat()
-            + INDEX_HTML;
+    let code: String = [
+        "apps/web",
+        "apps/pages",
+        "core/scene",
+        "core/scene-engine",
+        "core/fluent",
+        "core/kernel",
+        "core/board",
+        "protocols/common",
+    ]
+    .map(code)
+    .concat()
+        + INDEX_HTML;
     let ids = sentences.iter().map(|sentence| sentence.id.as_str());
     let unused: Vec<&str> = ids.filter(|id| !code.contains(&format!("\"{id}\""))).collect();
     assert!(unused.is_empty(), "unused messages: {unused:?}");

@@ -77,6 +77,10 @@ fn every_lessons_scenes_survive_serialization() {
     {
         let id = folder.file_name().into_string().expect("a name");
         let json = fs::read_to_string(folder.path().join("lesson.json")).expect("a lesson");
+        // Games have programs of their own, which the browser tests use.
+        if quorum_lesson::Lesson::parse(&json).expect("a lesson").is_game() {
+            continue;
+        }
         let command = Command::OpenLesson(LessonSource::new(id, json));
         let protocol = command.protocol().expect("a lesson names its protocol");
         assert!(family_of(&protocol).is_some(), "{protocol} has no family");

@@ -2171,3 +2171,128 @@ author-no-turn = 在这次运行中，没有节点需要做决定。请运行得
 author-no-win = 这样的话，谜题无法获胜。请允许更多操作，或撤销这次修改。
 author-no-search = 小规模的搜索找不到这个缺陷。请试试服务器更少的运行。
 author-no-fix = 必须有一个修复能挡住攻击，而且搜索要能攻破其余的修复，但这次没有做到。请选择其他修复，或用有缺陷的变体和更少的服务器再运行一次。
+
+## Levels
+
+level-no-verb = “{ $verb }”不是棋盘上的动作。请使用 { $known } 之一。
+level-no-node = 这个集群里没有“{ $node }”，只有 { $known }。请改正名字，或在 `cluster` 中增加节点。
+level-no-request = 请求需要写明客户端和请求的内容。请写成“request c1 { $sample }”这样。
+level-verb-is-move = “{ $verb }”是具体的一步，而关卡只列出动作。请只写动作，或者加上一个节点：“crash n3”。
+level-no-letter = “{ $letter }”不是这个协议中的信件种类。请使用 { $known } 之一。
+level-no-move = 此时无法执行“{ $label }”。请改正它，或把它移到能执行的位置。{ $count ->
+        [0] 现在没有等待中的信件。
+       *[other] 等待中的信件有 { $letters }。
+    }
+level-too-large = 搜索在 { $max } 个局面后停止了，因此什么也没有证明。请让关卡从更晚的局面开始，减少动作的次数，把动作限定到单个节点（“timeout n3”），或者用 `misses` 结束已经失败的尝试。
+level-already-won = 关卡一开始目标就已成立。请从 `start` 中删去几步，或者修改目标。
+level-other-par = 获胜的最短走法是 { $way }。请把 `par` 设为 { $par }，或者修改关卡。
+level-impossible = 这一关赢不了：搜索已经看过全部 { $states } 个局面。请把 `par` 设为 null，或者允许更多走法。
+level-nothing-to-repair = 这一关赢不了，所以没有什么需要修复。请删除 `repair`。
+level-no-blocker = 学习者需要指出是哪台服务器挡住了他们，但即使某台服务器丢失磁盘，这一关也赢不了。请允许这种攻击所需的走法。
+level-no-option = 规则表中没有选项“{ $id }”。请把它加入 `sheet` 步骤，或使用其中之一：{ $known }。
+level-other-rule = “{ $id }”不是规则“{ $rule }”的选项。一次修复只填一个空，请选择这条规则的选项。
+level-no-step = 课程中没有步骤“{ $id }”。请使用其中某个步骤的 ID。
+level-early-option = “{ $id }”是整张规则表中的正确选项，所以必须在那里提供。请删除 `early`。
+level-option-survives = 捣蛋鬼找不到针对“{ $id }”的攻击。请在对应修复的 `attacks` 中加入一个它会失败的局面，或者删除这个选项。
+level-option-falls = 正确的规则被捣蛋鬼攻破了：{ $way }。请修改规则，或者修改它发起攻击的局面。
+level-other-answers = 只能有正确答案可能发生，但是{ $count ->
+        [0] 所有答案都不可能发生
+       *[other] 搜索到达了 { $answers }
+    }。请修改 `right`、答案或动作。
+level-second-sheet = 一个游戏只有一张规则表。请把这些规则移到第一张里。
+level-mixed = 含有关卡的课程只能使用 `level`、`sheet`、`tour` 和 `exam` 步骤。请把这个步骤移到另一节课里。
+level-needs-board = 这节课是在棋盘上玩的游戏，没有自己的运行记录。请不带记录直接打开它。
+level-no-board = 协议“{ $id }”还没有棋盘。关卡目前支持 paxos 和 raft。
+grade-no-move = 第 { $number } 步（“{ $label }”）在这一关里无法执行。
+grade-not-won = 这些走法没有达到关卡的目标。
+
+## The board
+
+board-verb-deliver = 投递
+board-verb-drop = 丢弃
+board-verb-interrupt = 回复后立即崩溃
+board-verb-crash = 崩溃
+board-verb-restart = 重启
+board-verb-wipe = 清空磁盘
+board-verb-freeze = 冻结
+board-verb-thaw = 唤醒
+board-verb-cut = 切断
+board-verb-heal = 接通
+board-verb-let-go = 放手
+board-did-deliver = { $from } 的信送到了 { $to }。
+board-did-drop = { $from } 寄给 { $to } 的信丢了。
+board-did-interrupt = { $to } 回复了 { $from }，紧接着就崩溃了。
+board-did-crash = { $node } 崩溃了。
+board-did-restart = { $node } 重启了。
+board-did-wipe = { $node } 丢了磁盘，什么都不记得了。
+board-did-timeout = { $node } 的定时器到期了。
+board-did-request = { $node } 发出了请求。
+board-did-freeze = { $node } 被冻结了。
+board-did-thaw = { $node } 醒了。
+board-did-cut = { $from } 和 { $to } 之间的链路断了。
+board-did-heal = { $from } 和 { $to } 重新连通了。
+board-did-let-go = 剩下的信全部送达，定时器照常运行。
+board-move-on = { $verb }：{ $thing }
+board-letter = { $from } 寄给 { $to } 的“{ $words }”
+board-link = { $from } 和 { $to } 之间的链路
+board-left = 还剩 { $count } 次
+board-deliveries = 还能投递 { $count } 封
+board-says = { $node }：“{ $words }”
+board-label = 棋盘
+board-crashed = 已崩溃
+board-frozen = 已冻结
+board-shut = 已关闭
+board-was = 原为
+board-pile = { $count } 封在等
+board-cell-empty = 空
+board-cell-faded = 已被取代
+board-cell-final = 已确定
+board-levels = 关卡
+board-undo = 撤销
+board-restart = 重来
+board-hint = 提示
+board-hint-more = 告诉我
+board-give-up = 这不可能做到
+board-next = 下一关
+board-finish = 完成
+board-again = 再玩一次
+board-moves = { $count } 步
+board-won = 你用 { board-moves }做到了。
+board-won-par = 最少只要 { $par } 步。
+board-proved = 确实做不到：{ $node } 挡住了你。
+board-over = 这样还不行。撤销一步，或者看看提示。
+board-winnable = 你还能赢，需要 { board-moves }。
+board-next-move = 试试正在发光的那一步。
+board-lost = 在第 { $number } 步之前，你还能赢。
+board-go-back = 回到那里
+board-hopeless = 即使从头开始，检查器也找不到办法。下结论吧。
+board-unknown = 未知：从这里开始的局面太多，搜索不完。
+board-wrong-call = 其实做得到。这次误判让你失去了这一关的金牌。
+board-point = 没错。是哪台服务器挡住了你？
+board-point-about = 指出那台只要忘掉一切、你就能得手的服务器。
+board-point-here = 是 { $node }
+board-harmless = 即使 { $node } 忘掉一切，你也赢不了。
+board-blocker = 检查器已经试过这一关的每一种走法。现在棋盘上演示的是：如果 { $node } 忘了，会发生什么。
+board-rules = 你的协议
+board-rules-short = 规则
+board-rule-new = 新
+board-blank = 填写这个空
+board-repair = 现在来修复它。捣蛋鬼会攻击你的规则。
+board-why-not = 另一条规则为什么不行？
+board-repeated = 你在第 { $number } 关的攻击仍然有效。
+board-found = 捣蛋鬼找到了一种攻击。
+board-alone = 即使其他规则都对，这一条也会被攻破。
+board-holds = 你的规则守住了。
+board-sheet-holds = 你的协议守住了！
+board-survived = 它顶住了{ $attacks ->
+        [0] 捣蛋鬼对 { $count } 个局面的搜索
+       *[other] 你的 { $attacks } 次攻击，以及捣蛋鬼对 { $count } 个局面的搜索
+    }。
+board-attack = 放出捣蛋鬼
+board-blanks-left = 还有 { $count } 个空
+board-replay = 第 { $at } 步，共 { $of } 步
+board-replay-back = 上一步
+board-replay-forward = 下一步
+board-replay-again = 再看一遍
+board-choice-right = 正确
+board-choice-wrong = 错误

@@ -28,8 +28,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         }
         listings.push(listing.to_string());
     }
+    let boards = quorum_families::BOARDS.map(|id| (id, format!("board-{id}")));
     let code = format!(
-        "const ALL_IDS: &[&str] = &{ids:?}; const FAMILIES: &[&str] = &{families:?}; const LISTINGS: &[&str] = &{listings:?};"
+        "const BOARDS: &[(&str, &str)] = &{boards:?}; const ALL_IDS: &[&str] = &{ids:?}; const FAMILIES: &[&str] = &{families:?}; const LISTINGS: &[&str] = &{listings:?};"
     );
     Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join("list.rs"), code)?)
 }

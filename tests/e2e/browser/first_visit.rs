@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, Screen, site_file, visit};
 use serde_json::Value;
 
 use crate::{
@@ -20,8 +20,8 @@ const SCREENS: [Screen; 3] = [
 ];
 
 /// Presses the main button, or chooses an answer, until time runs.
-const PRESS: &str = "one('[data-playing=true]')
-    || void (one('.answer-list:not(:has(:checked)) input') ?? one('[data-main]'))?.click()";
+const PRESS: &str = "one('[data-playing=true], [data-speaker]')
+    || void (one('.answer-list:not(:has(:checked)) input, .playfield [data-move]') ?? one('[data-main]'))?.click()";
 
 /// Makes these parts of both programs missing.
 fn lose_parts(page: &Page, parts: &[&str]) {
@@ -88,9 +88,11 @@ fn a_lesson_of_each_family_plays_without_the_other_parts() {
 
 #[test]
 #[ignore = "needs the optimized site"]
-fn the_lessons_that_the_start_page_features_have_a_first_screen() {
+fn the_guided_lessons_that_the_start_page_features_have_a_first_screen() {
     let curriculum = curriculum();
-    for (lesson, screen) in curriculum.path.iter().chain(&curriculum.invent).zip(SCREENS.into_iter().cycle()) {
+    let is_game = |id: &str| site_file(&format!("lessons/{id}/index.html")).contains("\"engine\":\"board-");
+    let lessons = curriculum.path.iter().chain(&curriculum.invent).filter(|id| !is_game(id));
+    for (lesson, screen) in lessons.zip(SCREENS.into_iter().cycle()) {
         visit(&format!("first-screen-{lesson}"), screen, |page| {
             page.go_without_program(&format!("lessons/{lesson}/"));
             page.see(".first-screen [data-main]");

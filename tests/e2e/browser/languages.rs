@@ -13,6 +13,7 @@ const ENGLISH: [&str; 8] = [
     include_str!("../../../crates/core/scene/locales/errors.en.ftl"),
     include_str!("../../../crates/core/scene/locales/editor.en.ftl"),
     include_str!("../../../crates/core/scene/locales/screen.en.ftl"),
+    include_str!("../../../crates/core/scene/locales/board.en.ftl"),
     include_str!("../../../crates/protocols/raft/src/raft/locales/en.ftl"),
 ];
 

@@ -2,6 +2,7 @@
 
 mod access;
 mod asking;
+mod board;
 mod broken;
 mod cards;
 mod chapters;

@@ -74,14 +74,37 @@ fn finish_steps(page: &Page, mut lesson: Lesson) -> Lesson {
         crate::class::enter_name(page, STUDENT);
         lesson = lesson.with_seed(seed);
     }
-    screen::finish_steps(page, &lesson, seed);
+    if lesson.is_game() {
+        finish_game(page, &lesson);
+    } else {
+        screen::finish_steps(page, &lesson, seed);
+    }
     lesson
+}
+
+/// Plays a game with a clicker, which makes the checker's moves.
+fn finish_game(page: &Page, lesson: &Lesson) {
+    for step in &lesson.steps {
+        let open = format!("[data-step={}]", step.id());
+        page.see(&open);
+        page.must_fit(step.id());
+        for presses in 0.. {
+            crate::board::settle(page);
+            if page.count(&format!("{open} [data-action=next]")) > 0 {
+                break;
+            }
+            assert!(presses < 60, "{} can't be finished", step.id());
+            page.press("PageDown");
+        }
+        page.must_fit(step.id());
+        page.click("[data-action=next]");
+    }
 }
 
 fn check_ending(page: &Page, lesson: &Lesson) {
     page.see("[data-ending]");
     let is_question = |task: &StepTask| matches!(task, StepTask::Predict { .. } | StepTask::Quiz { .. });
-    let puzzles = lesson.steps.iter().filter(|step| step.frame.puzzle.is_some()).count();
+    let puzzles = lesson.steps.iter().filter(|step| step.frame.puzzle.is_some() || step.level().is_some()).count();
     if puzzles > 0 {
         page.until("a medal for each puzzle", "all('.ending [data-medal]').length >= arg", puzzles);
     } else if lesson.steps.iter().filter(|step| is_question(&step.ask)).count() > 1 {

@@ -3,11 +3,12 @@
 use quorum_dispatch::check;
 use quorum_lesson::{Lesson, Step, StepTask, edition_folder, task_digest};
 
-use super::{curriculum, file, is_wanted, lesson, text_problems};
+use super::{curriculum, file, guided_folders, is_wanted, lesson, text_problems};
 
 /// Whether learners choose their own moves in this step.
 fn is_played(step: &Step) -> bool {
-    matches!(step.ask, StepTask::Reach { .. } | StepTask::Break { .. } | StepTask::Write { .. } | StepTask::Turn { .. })
+    let is_puzzle = matches!(step.ask, StepTask::Reach { .. } | StepTask::Break { .. }) || step.level().is_some();
+    is_puzzle || matches!(step.ask, StepTask::Write { .. } | StepTask::Turn { .. })
 }
 
 #[test]
@@ -36,8 +37,8 @@ fn ends_with_a_challenge(lesson: &Lesson) -> bool {
 
 #[test]
 fn every_lesson_ends_with_an_open_puzzle_or_a_counter_attack() {
-    let curriculum = curriculum();
-    let others: Vec<&str> = curriculum.lessons().filter(|id| !ends_with_a_challenge(&lesson(id))).collect();
+    let others: Vec<_> =
+        guided_folders().into_iter().filter(|folder| !ends_with_a_challenge(&lesson(folder))).collect();
     assert_eq!(others, [""; 0]);
 }
 

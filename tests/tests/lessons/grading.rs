@@ -6,7 +6,7 @@ use quorum_scene::{Command, Engine, Gradebook, GradedFile, LessonSource, Reply, 
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
-use super::{curriculum, file, lesson, one_step_lesson, two_leaders, with};
+use super::{curriculum, file, guided_folders, lesson, one_step_lesson, two_leaders, with};
 
 const SOLUTION: [&str; 4] = ["cut n1|n3", "cut n1|n4", "cut n2|n3", "cut n2|n4"];
 
@@ -134,13 +134,14 @@ fn a_step_can_only_hide_what_the_cards_show() {
 /// The steps are played in order, so each one starts among the branches of those before it.
 #[test]
 fn every_solution_on_the_site_earns_its_point() {
-    for id in curriculum().lessons().filter(|id| !lesson(id).runs_programs()) {
-        let (json, mut lab, mut hand_in) =
-            (file(&format!("{id}/lesson.json")), quorum_tests::engine(), HandIn::new(id));
-        hand_in.edition = lesson(id).edition();
-        let seed = lesson(id).has_student_seeds().then(|| hand_in.seed_in(&lesson(id)));
+    for folder in guided_folders().iter().filter(|folder| !lesson(folder).runs_programs()) {
+        let (json, lesson) = (file(&format!("{folder}/lesson.json")), lesson(folder));
+        let id = &lesson.id;
+        let (mut lab, mut hand_in) = (quorum_tests::engine(), HandIn::new(id));
+        hand_in.edition = lesson.edition();
+        let seed = lesson.has_student_seeds().then(|| hand_in.seed_in(&lesson));
         lab.ask(Command::OpenLesson(LessonSource { seed, ..LessonSource::new(id, &json) })).expect("it opens");
-        for (index, step) in (0..).zip(&lesson(id).steps) {
+        for (index, step) in (0..).zip(&lesson.steps) {
             lab.ask(Command::Step { index }).and_then(|_| lab.ask(Command::Solve)).expect("it can be solved");
             assert_eq!(attempt(&mut lab), None, "a run that was only shown can't be handed in");
             let Ok(Reply::Recording(run)) = lab.handle(Command::Save) else { panic!("it can be saved") };

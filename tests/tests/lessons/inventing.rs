@@ -11,7 +11,9 @@ use serde_json::{Value, json};
 use super::{curriculum, file, folder, lesson, text_claims::bind};
 
 fn invented() -> Vec<Lesson> {
-    let lessons: Vec<_> = curriculum().lessons().filter(|id| id.starts_with("invent-")).map(lesson).collect();
+    let curriculum = curriculum();
+    let lessons = curriculum.lessons().filter(|id| id.starts_with("invent-")).map(lesson);
+    let lessons: Vec<_> = lessons.filter(|lesson| !lesson.is_game()).collect();
     assert!(lessons.len() >= 2);
     lessons
 }

@@ -2,23 +2,24 @@
 
 use std::collections::BTreeSet;
 
-use quorum_lesson::{Lesson, prose::Prose};
+use quorum_lesson::prose::Prose;
 use quorum_scene::{Command, LessonSource, i18n::with_names, stage_words::of_letter};
 use quorum_tests::Ask;
 
-use super::{curriculum, file, lesson};
+use super::{file, guided_folders, lesson};
 
 /// A longer letter is wider than a phone.
 const CHARS_MAX: usize = 48;
 /// How many events of each step are looked at.
 const EVENTS: u32 = 60;
 
-fn problems(lesson: &Lesson) -> BTreeSet<String> {
+fn problems(folder: &str) -> BTreeSet<String> {
+    let lesson = lesson(folder);
     let id = &lesson.id;
-    let prose = Prose::parse(&file(&format!("{id}/en.md"))).expect("it's valid");
+    let prose = Prose::parse(&file(&format!("{folder}/en.md"))).expect("it's valid");
     let seed = lesson.has_student_seeds().then_some(0);
     let (mut engine, mut found) = (quorum_tests::engine(), BTreeSet::new());
-    let source = LessonSource { seed, ..LessonSource::new(id, file(&format!("{id}/lesson.json"))) };
+    let source = LessonSource { seed, ..LessonSource::new(id, file(&format!("{folder}/lesson.json"))) };
     engine.ask(Command::OpenLesson(source)).expect("it opens");
     for (index, step) in (0..).zip(&lesson.steps) {
         for command in [Command::StartAt { index }, Command::ShowCards, Command::Demonstrate] {
@@ -40,8 +41,7 @@ fn problems(lesson: &Lesson) -> BTreeSet<String> {
 #[test]
 fn every_letter_in_a_solution_has_a_few_words() {
     // In a lab, the messages are the learner's own.
-    let curriculum = curriculum();
-    let lessons = curriculum.lessons().map(lesson).filter(|lesson| !lesson.runs_programs());
-    let found: Vec<String> = lessons.flat_map(|lesson| problems(&lesson)).collect();
+    let folders = guided_folders().into_iter().filter(|folder| !lesson(folder).runs_programs());
+    let found: Vec<String> = folders.flat_map(|folder| problems(&folder)).collect();
     assert!(found.is_empty(), "{found:#?}");
 }

@@ -8,6 +8,7 @@ mod editions;
 mod findings;
 mod fixes;
 mod form;
+mod games;
 mod grading;
 mod inventing;
 mod learner;
@@ -77,6 +78,15 @@ fn is_wanted(id: &str) -> bool {
 
 fn lesson(id: &str) -> Lesson {
     Lesson::parse(&file(&format!("{id}/lesson.json"))).unwrap_or_else(|fault| panic!("{id}: {fault}"))
+}
+
+/// The folder of each lesson that has steps to watch and to solve. For a game, that's the newest edition of that kind.
+fn guided_folders() -> Vec<String> {
+    let newest = |id: &str| {
+        let earlier = (1..lesson(id).edition()).rev().map(|edition| edition_folder(id, edition));
+        [id.to_owned()].into_iter().chain(earlier).find(|folder| !lesson(folder).is_game())
+    };
+    curriculum().lessons().filter_map(newest).collect()
 }
 
 /// The folder of the newest edition that has this step, and the step's index there. A step's ID always means the same task.

@@ -2,20 +2,21 @@
 
 use std::fmt::Write;
 
-use quorum_lesson::StepTask;
+use quorum_lesson::{Lesson, StepTask};
 use quorum_scene::{Command, LessonSource, TaskView};
 use quorum_testing::files::check_golden;
 use quorum_tests::Ask;
 
-use super::{curriculum, file, lesson};
+use super::{file, guided_folders, lesson};
 
 #[test]
 fn no_prediction_changes_its_answer() {
     let mut answers = String::new();
-    for id in curriculum().lessons().filter(|id| !lesson(id).runs_programs()) {
-        let mut engine = quorum_tests::engine();
-        engine.ask(Command::OpenLesson(LessonSource::new(id, file(&format!("{id}/lesson.json"))))).expect("it opens");
-        for (index, step) in (0..).zip(&lesson(id).steps) {
+    for folder in guided_folders().iter().filter(|folder| !lesson(folder).runs_programs()) {
+        let (Lesson { id, steps, .. }, mut engine) = (lesson(folder), quorum_tests::engine());
+        let source = LessonSource::new(&id, file(&format!("{folder}/lesson.json")));
+        engine.ask(Command::OpenLesson(source)).expect("it opens");
+        for (index, step) in (0..).zip(&steps) {
             let StepTask::Predict { answers: choices, .. } = &step.ask else { continue };
             engine.ask(Command::StartAt { index }).expect("the step opens");
             engine.ask(Command::Choose { answer: choices[0].id.clone() }).expect("it's an answer");

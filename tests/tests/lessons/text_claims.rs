@@ -8,7 +8,7 @@ use quorum_protocols::{Visitor, visit};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{curriculum, file, folder, lesson};
+use super::{file, folder, guided_folders, lesson};
 
 /// Words of a lesson, and a run that shows them to be true.
 #[derive(Deserialize)]
@@ -53,11 +53,12 @@ fn cluster_of_fix(lesson: &Value, id: &str) -> Option<Cluster> {
     Cluster::deserialize(&fixes.find(|fix| fix["id"] == id)?["cluster"]).ok()
 }
 
-fn check(id: &str, claim: Claim) -> Result<(), String> {
-    if !on_one_line(&file(&format!("{id}/en.md"))).contains(&on_one_line(&claim.says)) {
+/// `home` is the folder of the lesson.
+fn check(home: &str, claim: Claim) -> Result<(), String> {
+    if !on_one_line(&file(&format!("{home}/en.md"))).contains(&on_one_line(&claim.says)) {
         return Err("en.md doesn't have these words".to_owned());
     }
-    let source: Value = file(&format!("{id}/lesson.json")).parse().map_err(|why| format!("{why}"))?;
+    let source: Value = file(&format!("{home}/lesson.json")).parse().map_err(|why| format!("{why}"))?;
     let mut steps =
         source["steps"].as_array().into_iter().flatten().filter_map(|step| step.as_object()?.values().next());
     let step =
@@ -68,7 +69,7 @@ fn check(id: &str, claim: Claim) -> Result<(), String> {
     let moves = [claim.moves.unwrap_or(own), claim.after].concat();
     let cluster = step.get("cluster").cloned().unwrap_or(json!({}));
     let step = json!({"reach": {"id": "claim", "cluster": cluster, "start": step["start"], "solution": moves, "until": claim.then}});
-    let json = json!({"format": 1, "id": id, "minutes": 1, "scenario": source["scenario"], "steps": [step]});
+    let json = json!({"format": 1, "id": source["id"], "minutes": 1, "scenario": source["scenario"], "steps": [step]});
     let parsed = Lesson::parse(&json.to_string()).map_err(|fault| fault.to_string())?;
     let bound = bind(parsed)?;
     let step = &bound.steps[0];
@@ -81,8 +82,8 @@ fn check(id: &str, claim: Claim) -> Result<(), String> {
     let start = history.index();
     play(&step.task.script(), &mut *history).map_err(|why| why.to_string())?;
     if ends_with_win {
-        let index = lesson(id).steps.iter().position(|step| step.id() == claim.step).expect("it was found above");
-        let puzzle = bind(lesson(id))?.steps.swap_remove(index).task;
+        let index = lesson(home).steps.iter().position(|step| step.id() == claim.step).expect("it was found above");
+        let puzzle = bind(lesson(home))?.steps.swap_remove(index).task;
         for event in start..=history.index() {
             history.seek(event);
             if puzzle.is_solved_in(history.run()) {
@@ -96,15 +97,16 @@ fn check(id: &str, claim: Claim) -> Result<(), String> {
 #[test]
 fn what_a_lessons_text_says_is_true_of_its_runs() {
     let mut problems = Vec::new();
-    for id in curriculum().lessons() {
+    for home in &guided_folders() {
+        let id = lesson(home).id;
         // A problem set's text is about no run in particular, and a lab's is about the learner's code.
-        let needs_claims = !lesson(id).has_variations() && !lesson(id).runs_programs();
+        let needs_claims = !lesson(home).has_variations() && !lesson(home).runs_programs();
         let json = fs::read_to_string(folder().join(format!("../tests/claims/{id}.json")));
         match serde_json::from_str::<Vec<Claim>>(json.as_deref().unwrap_or("[]")) {
             Ok(claims) if claims.is_empty() && needs_claims => problems.push(format!("{id}: it has no claims")),
             Ok(claims) => problems.extend(claims.into_iter().filter_map(|claim| {
                 let says = claim.says.clone();
-                check(id, claim).err().map(|why| format!("{id}, “{says}”: {why}"))
+                check(home, claim).err().map(|why| format!("{id}, “{says}”: {why}"))
             })),
             Err(why) => problems.push(format!("{id}: {why}")),
         }

@@ -13,7 +13,7 @@ use std::{
 use rules::{Finding, Rules};
 
 /// The files to check, relative to the project root. `*` matches within one name. Translations have their own rules.
-const TEXTS: [&str; 19] = [
+const TEXTS: [&str; 20] = [
     "README.md",
     "ARCHITECTURE.md",
     "CHANGELOG.md",
@@ -32,6 +32,7 @@ const TEXTS: [&str; 19] = [
     "docs/teaching/README.md",
     "docs/teaching/*ing.md",
     "docs/teaching/format.md",
+    "docs/teaching/levels.md",
     "www/*.html",
 ];
 

@@ -1,4 +1,4 @@
-//! `quorum lesson new`, `check`, `pack` and `schema`.
+//! `quorum lesson new`, `check`, `stats`, `pack` and `schema`.
 
 use std::{
     collections::BTreeSet,
@@ -8,11 +8,13 @@ use std::{
 };
 
 use anyhow::{Result, anyhow, bail, ensure};
+use quorum_board::{LevelStats, Stats};
 use quorum_kernel::Text;
 use quorum_lesson::{
     Curriculum, Glossary, Lesson, LessonFault, PuzzleReport, Requires, Unit, edition_folder, is_id, student_copy,
 };
 use quorum_scene::i18n::{english, entries, say};
+use serde_json::json;
 
 use crate::{Outcome, lesson_source::LessonSource, puzzle_reports, sources};
 
@@ -120,6 +122,35 @@ fn report_missing_translations(folders: &[PathBuf]) -> Result<()> {
         }
     }
     Ok(())
+}
+
+/// Prints how much of a lesson is play.
+pub fn stats(path: &Path, as_json: bool) -> Result<Outcome> {
+    let json = LessonSource::find(path)?.bundle()?.json;
+    let fault = |fault: LessonFault| anyhow!(say(&fault.in_text(&json).text()));
+    let lesson = Lesson::parse(&json).map_err(|fault| anyhow!(say(&fault.text())))?;
+    let jobs = quorum_protocols::jobs();
+    // A level's par only means something once it's proved.
+    if let Some(first) = lesson.is_game().then(|| jobs.check(&lesson)).into_iter().flatten().next() {
+        return Err(fault(first));
+    }
+    let stats =
+        if lesson.is_game() { jobs.stats(&lesson).map_err(fault)? } else { quorum_lesson::stats_of_steps(&lesson) };
+    let share = |level: &LevelStats| f64::from(level.random_wins) / f64::from(Stats::RANDOM_GAMES);
+    if as_json {
+        let level = |level: &LevelStats| json!({ "id": level.id, "par": level.par, "random-wins": share(level) });
+        let levels: Vec<_> = stats.levels.iter().map(level).collect();
+        println!("{:#}", json!({ "presses": stats.presses, "decisions": stats.decisions, "levels": levels }));
+        return Ok(Outcome::Good);
+    }
+    println!("{}: {} presses, of which {} are decisions", lesson.id, stats.presses, stats.decisions);
+    for level in &stats.levels {
+        match level.par {
+            Some(par) => println!("  {}: par {par}, random play wins {:.1} %", level.id, 100.0 * share(level)),
+            None => println!("  {}: can’t be won", level.id),
+        }
+    }
+    Ok(Outcome::Good)
 }
 
 /// Prints the schema of `lesson.json`.

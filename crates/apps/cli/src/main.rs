@@ -204,6 +204,14 @@ enum LessonCommand {
         #[arg(default_value = "lessons")]
         path: PathBuf,
     },
+    /// Count a lesson's presses and decisions, and say how hard each of its levels is.
+    Stats {
+        /// A lesson's folder, file or ID.
+        path: PathBuf,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
     /// Replace a lesson's steps with a problem set, made from the buggy variants of its protocol.
     Problems {
         /// The lesson's folder. Its scenario is the cluster for all problems.
@@ -296,6 +304,7 @@ fn main() -> ExitCode {
             problems::write(&folder, runs, turns, &swap)
         }
         Command::Lesson { command: LessonCommand::Pack { path, for_students } } => lesson::pack(&path, for_students),
+        Command::Lesson { command: LessonCommand::Stats { path, json } } => lesson::stats(&path, json),
         Command::Lesson { command: LessonCommand::Grade(what) } => grade::grade(what),
         Command::Lesson { command: LessonCommand::Autograder(what) } => gradescope::autograder(what),
         Command::Serve { port, contents, command } => site::serve(port, contents, command),

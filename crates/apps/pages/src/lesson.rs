@@ -7,7 +7,7 @@ use quorum_lesson_core::{
     prose::{Block, Section, plain},
     student_copy,
 };
-use quorum_protocol_list::family_of;
+use quorum_protocol_list::program_of;
 use quorum_scene_core::i18n::with_names;
 
 use crate::{
@@ -111,8 +111,8 @@ pub fn page(text: &LessonText, curriculum: &Curriculum) -> Page {
             .flat_map(texts_for_students)
             .collect(),
         is_personal: lesson.has_student_seeds(),
-        has_first_screen: is_featured && !lesson.has_student_seeds(),
-        engine: family_of(&lesson.scenario.protocol),
+        has_first_screen: is_featured && !lesson.has_student_seeds() && !lesson.is_game(),
+        engine: program_of(&lesson.scenario.protocol, lesson.is_game()),
         files: text.files(),
         ..Page::default()
     }

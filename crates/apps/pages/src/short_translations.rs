@@ -20,7 +20,9 @@ pub fn files() -> Result<BTreeMap<String, String>> {
         for family in quorum_families::ids() {
             let english = FIRST_ENGLISH.join("\n") + &english_of(family)?;
             let short = SHORT_TRANSLATION.to_owned() + &with_ids_of(&english, &whole);
-            files.insert(format!("locales/first/{family}.{language}.txt"), short);
+            for program in quorum_protocol_list::board_of(family).into_iter().chain([family]) {
+                files.insert(format!("locales/first/{program}.{language}.txt"), short.clone());
+            }
         }
     }
     Ok(files)

@@ -37,6 +37,16 @@ pub fn family_of(id: &str) -> Option<&'static str> {
     listed.or((id == Program::PROTOCOL).then_some(Program::PROTOCOL))
 }
 
+/// The name of the program that plays a protocol's games, such as `board-raft`. `None` if it has no board.
+pub fn board_of(id: &str) -> Option<&'static str> {
+    BOARDS.iter().find(|(known, _)| *known == id).map(|(_, program)| *program)
+}
+
+/// The name of the program that a lesson about this protocol starts with.
+pub fn program_of(id: &str, is_game: bool) -> Option<&'static str> {
+    if is_game { board_of(id) } else { family_of(id) }
+}
+
 /// The protocol with this ID. The texts that it names can be shown, but its things to try need its engine.
 pub fn listing(id: &str) -> Option<Listing> {
     PROTOCOLS.with(|all| all.iter().find(|listing| listing.view.id == id).cloned())

@@ -2,6 +2,7 @@
 #![doc(hidden)]
 
 mod app;
+mod board;
 mod browser;
 mod components;
 mod controls;

@@ -1,8 +1,9 @@
-//! The two programs of a family, which the page starts in workers when it needs them.
+//! The programs of a family, which the page starts in workers when it needs them.
 //!
 //! The engine receives [`EngineRequest`]s and answers each with a [`WorkerMessage`]. The other program is in [`search`], so
-//! that watching a run doesn't download it.
+//! that watching a run doesn't download it. A family that has games also has a [`board`].
 
+pub mod board;
 pub mod search;
 mod worker;
 

@@ -6,6 +6,7 @@
 
 use std::{cell::RefCell, rc::Rc};
 
+use quorum_board::{AnyBoard, Playable};
 use quorum_checker::{
     Limit,
     search_job::{RunningSearch, SearchJob, SearchReply, SearchRequest, SearchResult},
@@ -52,6 +53,11 @@ pub fn serve<F: Family>(jobs: Jobs) {
         }
     });
     send_bytes(WorkerMessage::ready_bytes(&F::english().concat()));
+}
+
+/// Like [`serve`], for a family whose protocol `P` has games to check and grade.
+pub fn serve_with_board<F: Family, P: Playable>(jobs: Jobs) {
+    serve::<F>(jobs.with_board(AnyBoard::of::<P>()));
 }
 
 fn send(reply: &impl serde::Serialize) {

@@ -2,6 +2,7 @@
 
 use core::ops::Deref;
 
+use quorum_board::AnyBoard;
 use quorum_checker::{
     CompiledProtocol, Searcher, SweepJob,
     search_job::{BadSearchJob, RunningSearch, SearchJob},
@@ -26,6 +27,15 @@ impl Jobs {
     /// The jobs for a family's protocols.
     pub fn of<F: Family>() -> Self {
         Searcher::of::<F>().into()
+    }
+
+    /// Lets the check and the grader play games on this board.
+    #[must_use]
+    pub fn with_board(mut self, board: AnyBoard) -> Self {
+        for entry in self.entries.iter_mut().filter(|entry| entry.protocol.id == board.id) {
+            entry.protocol = entry.protocol.clone().with_board(board);
+        }
+        self
     }
 
     /// See [`Searcher::begin`].

@@ -35,6 +35,14 @@ impl Jobs {
         Lesson::parse_outline(json).ok().and_then(solve).unwrap_or_default()
     }
 
+    /// Counts the presses and the decisions in a lesson that passes the check.
+    ///
+    /// # Errors
+    /// If it can't be played.
+    pub fn stats(&self, lesson: &Lesson) -> Result<quorum_board::Stats, LessonFault> {
+        quorum_lesson_core::stats(&self.entry_of(lesson)?.protocol, lesson)
+    }
+
     /// Grades a student's file with the instructor's `lesson.json`.
     ///
     /// # Errors

@@ -3,12 +3,15 @@
 use core::fmt;
 use std::rc::Rc;
 
+use quorum_board::AnyBoard;
 use quorum_kernel::{CompactCollect, LabProtocol, Text};
 use quorum_sim::{
     AnyHistory, AnyRun, BadScenario, History, ProtocolInfo, Scenario,
     run_condition::{ParseCondition, RunCondition, parse_condition},
 };
 use serde_json::Value;
+
+use crate::format::LessonFault;
 
 /// Any protocol, as lessons see it.
 #[derive(Clone, Debug)]
@@ -17,6 +20,8 @@ pub struct AnyProtocol {
     pub id: &'static str,
     /// What it declares.
     pub info: &'static ProtocolInfo,
+    /// Its board, if the program can play games.
+    board: Option<AnyBoard>,
     start: Start,
     parse_condition: ParseCondition,
 }
@@ -41,7 +46,21 @@ impl AnyProtocol {
     /// The same from the parts that a family has compiled.
     #[doc(hidden)]
     pub fn from_parts(info: &'static ProtocolInfo, parse_condition: ParseCondition) -> Self {
-        Self { id: info.id, info, start: start_erased, parse_condition }
+        Self { id: info.id, info, board: None, start: start_erased, parse_condition }
+    }
+
+    /// Lets the check and the grader play this protocol's games.
+    #[must_use]
+    pub fn with_board(self, board: AnyBoard) -> Self {
+        Self { board: Some(board), ..self }
+    }
+
+    /// Its board.
+    ///
+    /// # Errors
+    /// If it has none.
+    pub fn board(&self) -> Result<AnyBoard, LessonFault> {
+        self.board.ok_or_else(|| LessonFault::new("scenario.protocol", Text::new("level-no-board").with("id", self.id)))
     }
 
     /// Creates a history without events.

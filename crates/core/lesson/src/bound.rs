@@ -387,6 +387,7 @@ impl<'a> BoundCluster<'a> {
                 search: search.clone(),
             },
             StepTask::Write { test_hints, .. } => Task::Write { test_hints: test_hints.clone().unwrap_or_default() },
+            StepTask::Board(_) => return Err(LessonFault::new(place, Text::new("level-needs-board"))),
             StepTask::Quiz { answers, right } => Task::Quiz { answers: answers.clone(), right: right.clone() },
             StepTask::Turn { .. } if self.history.run().scenario().mutant.is_some() => {
                 return Err(LessonFault::new(at("cluster"), Text::new("json-turn-mutant")));

@@ -31,6 +31,7 @@ pub type BeginSearch = fn(&SearchJob) -> Result<Box<dyn RunningSearch>, BadSearc
 /// - A puzzle doesn't solve itself, and time waits for each action of its solution.
 /// - Each fix holds or falls as the lesson says.
 /// - A turn's event happens, and its answers are different reactions to it.
+/// - A level's par is the fewest moves, and its repair and a game's other answers are right.
 /// - Searches find what the lesson says.
 /// - Every note appears, and no hint appears before the learner has done anything.
 /// - A step for any seed works with every seed that a student can get, and so does each variation of a step.
@@ -44,6 +45,9 @@ pub fn check(
     begin_search: BeginSearch,
     lesson: &Lesson,
 ) -> Result<Vec<LessonFault>, LessonFault> {
+    if let Some(game) = lesson.game() {
+        return Ok(crate::games::check(protocol.board()?, lesson, &game));
+    }
     if lesson.student_copy {
         return Err(LessonFault::new("student-copy", Text::new("check-student-copy")));
     }

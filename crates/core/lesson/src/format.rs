@@ -2,6 +2,7 @@
 //!
 //! The page also sends these types to an engine, as postcard. Only that uses `Serialize`, which can't write a `lesson.json`.
 
+mod board;
 mod comparison;
 mod framed;
 mod locate;
@@ -15,6 +16,7 @@ mod variation;
 
 use std::{collections::BTreeMap, fmt};
 
+use quorum_board::format::BoardStep;
 use quorum_kernel::{Members, Program, Text};
 use quorum_sim::{Scenario, as_json, json_words};
 use serde::{Deserialize, Serialize};
@@ -175,13 +177,17 @@ impl Lesson {
         for step in lesson.steps.iter_mut().filter(|step| step.frame.views.is_empty()) {
             step.frame.views.clone_from(&lesson.views);
         }
-        lesson.check_outline().and_then(|()| lesson.check_game_outline()).map_err(|fault| fault.in_text(json))?;
+        let checked = lesson.check_outline().and_then(|()| lesson.check_board_steps());
+        checked.and_then(|()| lesson.check_game_outline()).map_err(|fault| fault.in_text(json))?;
         Ok(lesson)
     }
 
     /// Checks everything about a step that can be checked without the protocol.
     pub(crate) fn check_step_shape(&self, index: usize) -> Result<(), LessonFault> {
         let (step, place) = (&self.steps[index], self.place_of(index));
+        if let Some(step) = step.on_board() {
+            return board::check_shape(step, &place);
+        }
         step.check_shape(&place).and_then(|()| step.check_game_shape(&place))?;
         step.check_variations(&place)
     }
@@ -223,6 +229,10 @@ impl Lesson {
     pub fn scenario_of(&self, index: usize) -> Scenario {
         let cluster = self.start_of(index).and_then(|frame| frame.cluster.as_ref());
         let mut scenario = cluster.map_or_else(|| self.scenario.clone(), |cluster| cluster.of(&self.scenario));
+        if let Some(own) = self.steps[index].on_board().and_then(BoardStep::cluster) {
+            scenario.servers = own.servers.unwrap_or(scenario.servers);
+            scenario.clients = own.clients.unwrap_or(scenario.clients);
+        }
         if let StepTask::Write { contract, .. } = self.steps[index].ask {
             scenario.program = Some(Program { contract, code: "".into() });
         }

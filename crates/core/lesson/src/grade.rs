@@ -100,6 +100,7 @@ pub fn grade(protocol: &AnyProtocol, lesson: &Lesson, hand_in: &HandIn) -> Resul
         grade.hints.extend(work.hint.then(|| step.id().to_owned()));
         grade.solutions.extend(work.solution.then(|| step.id().to_owned()));
         grade.steps.push(match (step.is_replayed(), &work.run) {
+            _ if step.on_board().is_some() => crate::games::grade(protocol.board()?, &lesson, index, work)?,
             (true, Some(run)) => grade_run(protocol, &BoundStep::new(protocol, &lesson, index)?, &run.to_string())
                 .unwrap_or_else(StepGrade::NoReplay),
             (true, None) => StepGrade::Missing,

@@ -77,6 +77,18 @@ pub struct StepWork {
     pub task: Option<u32>,
 }
 
+impl StepWork {
+    /// The work in a level that was won with these moves.
+    pub fn of_moves(moves: &[String]) -> Self {
+        Self { done: true, run: Some(serde_json::json!({ "moves": moves })), ..Self::default() }
+    }
+
+    /// The labels of the moves, if this is the work in a level.
+    pub fn moves(&self) -> Option<Vec<String>> {
+        self.run.as_ref()?["moves"].as_array()?.iter().map(|label| Some(label.as_str()?.to_owned())).collect()
+    }
+}
+
 impl From<&Attempt> for StepWork {
     fn from(attempt: &Attempt) -> Self {
         Self { done: attempt.solved, run: serde_json::from_str(&attempt.recording).ok(), ..Self::default() }

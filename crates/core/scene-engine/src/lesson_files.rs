@@ -35,6 +35,9 @@ pub(crate) fn checked_lesson(source: &LessonSource) -> Result<Lesson, Problem> {
         let text = Text::new("problem-lesson-id").with("id", lesson.id).with("folder", source.id.as_str());
         return Err(Problem { text });
     }
+    if lesson.is_game() {
+        return Err(bad_lesson(&source.id, &LessonFault::new("steps", Text::new("level-needs-board"))));
+    }
     Ok(if let Some(seed) = source.seed { lesson.with_seed(seed) } else { lesson })
 }
 

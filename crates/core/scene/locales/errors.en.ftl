@@ -502,3 +502,37 @@ bad-read-intermediate = { $read }, but { $other } after { $value }, in the same 
 bad-read-future = { $read }, and only later { $other }
 bad-read-own = { $other }, but then { $read }
 grades-other-names = These files have different names in them: { $names }.
+
+## Levels
+
+level-no-verb = “{ $verb }” isn’t a verb of the board. Use one of { $known }.
+level-no-node = “{ $node }” isn’t in this cluster, which has { $known }. Correct the name, or add nodes in `cluster`.
+level-no-request = A request needs a client and what it asks for. Write it like “request c1 { $sample }”.
+level-verb-is-move = “{ $verb }” names a move, but a level only lists verbs. Write the verb alone, or with one node: “crash n3”.
+level-no-letter = “{ $letter }” isn’t a kind of letter in this protocol. Use one of { $known }.
+level-no-move = “{ $label }” isn’t possible at this point. Correct it, or move it to where it is. { $count ->
+        [0] No letter is waiting.
+       *[other] The waiting letters are { $letters }.
+    }
+level-too-large = The search has stopped after { $max } positions, so nothing is proved. Start later, give the verbs smaller budgets, limit them to single nodes (“timeout n3”), or end lost attempts with `misses`.
+level-already-won = The goal is already true when the level starts. Remove moves from `start`, or change the goal.
+level-other-par = The fewest moves that win are { $way }. Set `par` to { $par }, or change the level.
+level-impossible = This level can’t be won: the search has seen all { $states } positions. Set `par` to null, or allow more moves.
+level-nothing-to-repair = This level can’t be won, so there’s nothing to repair. Remove `repair`.
+level-no-blocker = Learners have to point at the server that stops them, but the level can’t even be won if one server loses its disk. Allow the moves that the attack would need.
+level-no-option = The sheet has no option “{ $id }”. Add it to the `sheet` step, or use one of these: { $known }.
+level-other-rule = “{ $id }” isn’t an option of the rule “{ $rule }”. A repair fills in one blank, so choose options of that rule.
+level-no-step = The lesson has no step “{ $id }”. Use the ID of one of its steps.
+level-early-option = “{ $id }” is the right option on the whole sheet, so it has to be offered there. Remove `early`.
+level-option-survives = The gremlin finds no attack on “{ $id }”. Add a position in which it fails to its repair’s `attacks`, or remove the option.
+level-option-falls = The right rules fall to the gremlin’s attack: { $way }. Change the rules, or the position in which it attacks.
+level-other-answers = Only the right answer may be possible, but { $count ->
+        [0] none of the answers can happen
+       *[other] the search reaches { $answers }
+    }. Change `right`, the answers or the verbs.
+level-second-sheet = A game has only one sheet. Move these rules into the first one.
+level-mixed = A lesson with levels can only have `level`, `sheet`, `tour` and `exam` steps. Move this step into another lesson.
+level-needs-board = This lesson is a game, which is played on the board and has no runs of its own. Open it without a recording.
+level-no-board = The protocol “{ $id }” has no board yet. Levels work with paxos and raft.
+grade-no-move = Move { $number } (“{ $label }”) isn’t possible in this level.
+grade-not-won = The moves don’t reach the level’s goal.

@@ -60,9 +60,10 @@ pub fn english() -> Vec<&'static str> {
 
 /// The part of it that a first visit needs.
 #[doc(hidden)]
-pub const FIRST_ENGLISH: [&str; 4] = [
+pub const FIRST_ENGLISH: [&str; 5] = [
     include_str!("../locales/en.ftl"),
     include_str!("../locales/screen.en.ftl"),
+    include_str!("../locales/board.en.ftl"),
     include_str!("../locales/units.en.ftl"),
     include_str!("../locales/engine.en.ftl"),
 ];

@@ -3,6 +3,7 @@
 pub use quorum_common::{client, linearizable, machine, property, vector_clock};
 pub use quorum_kernel::{Family, Visitor};
 
+use quorum_board::AnyBoard;
 use quorum_jobs::Jobs;
 use quorum_kernel::{Program, joined, total};
 
@@ -33,12 +34,18 @@ macro_rules! register {
 
         /// Searches, sweeps, the lesson check and grading for all protocols.
         pub fn jobs() -> Jobs {
-            [$(Jobs::from($package::Family::searcher())),*].into_iter().collect()
+            let jobs = [$(Jobs::from($package::Family::searcher())),*].into_iter().collect();
+            boards().into_iter().fold(jobs, Jobs::with_board)
         }
     };
 }
 
 include!(concat!(env!("OUT_DIR"), "/families.rs"));
+
+/// The boards of the protocols that have one.
+pub fn boards() -> Vec<AnyBoard> {
+    vec![AnyBoard::of::<paxos::Paxos>(), AnyBoard::of::<raft::Raft>()]
+}
 
 /// The IDs of all protocols.
 pub const IDS: &[&str] = &joined::<_, { total(IDS_BY_FAMILY) }>(IDS_BY_FAMILY);

@@ -7,6 +7,9 @@ use std::{
 
 const LIST: &str = include_str!("../../../protocols/all/Cargo.toml");
 
+/// The families that have a program for games. Each is named after the protocol that's played on its board.
+pub const BOARDS: [&str; 2] = ["paxos", "raft"];
+
 /// The families' IDs, in order. The family `raft` is the package `quorum-raft` in `crates/protocols/raft`.
 pub fn ids() -> impl Iterator<Item = &'static str> {
     LIST.lines()

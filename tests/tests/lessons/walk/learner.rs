@@ -69,7 +69,7 @@ impl Learner {
                 }
             }
             (StepTask::Search { search, .. }, None) => self.end_search(search.finds)?,
-            (StepTask::Quiz { .. } | StepTask::Write { .. } | StepTask::Turn { .. }, None) => {}
+            (StepTask::Quiz { .. } | StepTask::Write { .. } | StepTask::Turn { .. } | StepTask::Board(_), None) => {}
         }
         self.play_until("the step to be done", |it| it.lesson().done)?;
         match &self.lesson().task {

@@ -14,7 +14,7 @@ use quorum_lesson::{Lesson, Step};
 use quorum_scene::{Command, LessonSource};
 use quorum_tests::plan::plans;
 
-use super::{curriculum, file, lesson};
+use super::{curriculum, file, guided_folders, lesson};
 use learner::Learner;
 
 /// Walks through the steps that `is_wanted` accepts, and returns what went wrong in each. `seed` is the student's.
@@ -33,17 +33,20 @@ fn walk(json: &str, seed: Option<u64>, mut is_wanted: impl FnMut(&Step) -> bool)
     failures
 }
 
-fn source(lesson: &Lesson) -> String {
-    file(&format!("{}/lesson.json", lesson.id))
+fn source(folder: &str) -> String {
+    file(&format!("{folder}/lesson.json"))
 }
 
 #[test]
 fn a_learner_can_finish_every_lesson() {
-    let curriculum = curriculum();
-    // The lesson check runs the labs' solutions.
-    let lessons = curriculum.lessons().map(lesson).filter(|lesson| !lesson.runs_programs() && !lesson.has_variations());
-    let failures = |lesson: Lesson| walk(&source(&lesson), lesson.has_student_seeds().then_some(0), |_| true);
-    let failures: Vec<String> = lessons.flat_map(failures).collect();
+    let mut failures = Vec::new();
+    for folder in guided_folders() {
+        let lesson = lesson(&folder);
+        // The lesson check runs the labs' solutions.
+        if !lesson.runs_programs() && !lesson.has_variations() {
+            failures.extend(walk(&source(&folder), lesson.has_student_seeds().then_some(0), |_| true));
+        }
+    }
     assert!(failures.is_empty(), "{failures:#?}");
 }
 
@@ -61,7 +64,7 @@ fn a_learner_can_finish_the_problem_sets_of_many_students() {
 fn walk_problem_sets(students: u64) {
     let mut failures = Vec::new();
     for set in curriculum().lessons().filter(|id| super::is_wanted(id)).map(lesson).filter(Lesson::has_variations) {
-        let (json, mut seen) = (source(&set), BTreeSet::new());
+        let (json, mut seen) = (source(&set.id), BTreeSet::new());
         let name = |step: &Step| format!("{} {:?} {:?}", step.id(), step.frame.start, step.ask);
         for seed in 0..students {
             if set.clone().with_seed(seed).steps.iter().any(|step| !seen.contains(&name(step))) {

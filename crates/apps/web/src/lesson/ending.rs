@@ -58,14 +58,14 @@ impl Ending<'_> {
 }
 
 #[derive(Properties, PartialEq)]
-struct LessonsAfterProps {
+pub struct LessonsAfterProps {
     /// The ID of the current lesson.
-    id: String,
+    pub id: String,
 }
 
 /// The links to the lessons that can come next, once they have loaded.
 #[component]
-fn LessonsAfter(props: &LessonsAfterProps) -> Html {
+pub fn LessonsAfter(props: &LessonsAfterProps) -> Html {
     crate::hooks::use_translation();
     let link = |(index, next): (usize, LessonFiles)| {
         let (is_first, title) = (index == 0, next.prose.title.clone());

@@ -1,6 +1,6 @@
 //! Downloads the next lesson's engine while the learner plays.
 
-use quorum_protocol_list::family_of;
+use quorum_protocol_list::program_of;
 use yew::{Html, Properties, component, use_effect_with};
 
 use crate::{hooks::use_lessons_after, site};
@@ -15,7 +15,9 @@ pub struct NextEngineProps {
 #[component]
 pub fn NextEngine(NextEngineProps { id }: &NextEngineProps) -> Html {
     crate::hooks::use_translation();
-    let family = use_lessons_after(id).first().and_then(|next| family_of(&next.lesson.scenario.protocol));
+    let family = use_lessons_after(id)
+        .first()
+        .and_then(|next| program_of(&next.lesson.scenario.protocol, next.lesson.is_game()));
     use_effect_with(family, |family| {
         if let Some(family) = family.filter(|_| !site::saves_data()) {
             site::store_program(&format!("engine.js?{family}"));

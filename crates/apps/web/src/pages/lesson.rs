@@ -11,18 +11,19 @@ use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
 
 use super::{
     details::{Detail, DownloadAhead},
+    game::GamePage,
     progress::{use_resumed, use_saved_progress, use_saving},
     review::use_review,
     screen::LessonScreen,
     tool::Tool,
 };
 use crate::{
-    components::{Crumb, Header, Modal},
+    components::{Crumb, Header},
     hooks::{
         LessonFiles, LessonOrigin, Loaded, Session, Work, earlier_progress, forget_progress, use_glossary,
         use_lesson_files, use_session, use_title, use_translation, use_work, use_work_tracking,
     },
-    lesson::{ChallengeDialog, HandInDialog, NameForm, Workshop},
+    lesson::{ChallengeDialog, HandInDialog, NameForm, Workshop, confirm_start_over},
     primitives::Styled,
     query::{Layout, Query, use_query},
     state::{AppAction, Dialog},
@@ -88,7 +89,8 @@ pub struct LoadedLessonProps {
 #[component]
 pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
     use_translation();
-    let (files, layout) = (props.files.clone(), use_query().layout);
+    let query = use_query();
+    let (files, layout) = (props.files.clone(), query.layout);
     let work = use_work(&files);
     use_title(&files.prose.title);
     let student = (files.lesson.has_student_seeds() && !layout.is_for_show()).then(|| work.get());
@@ -124,6 +126,15 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
                     </>
                 },
             )
+        }
+        _ if files.lesson.is_game() => {
+            let banner = html! {
+                <>
+                    if files.is_draft() && layout == Layout::Normal { { draft_banner(&check.reform(|()| true)) } } else { { edition_banner(&files, &query) } }
+                    if *is_checking { { Detail::Check { bundle: files.bundle.clone(), on_close: check.reform(|()| false) }.draw() } }
+                </>
+            };
+            html! { <GamePage {files} {work} {banner} /> }
         }
         _ => html! { <OpenLesson {files} run={props.run.clone()} {work} {seed} /> },
     }
@@ -251,7 +262,7 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
                 <HandInDialog files={files.clone()} work={work.clone()} marks={lesson.steps} on_close={open(None)} />
             }
             if let Some((step, moves)) = challenged { <ChallengeDialog files={files.clone()} {step} {moves} on_close={open(None)} /> }
-            if *confirming { { confirm(&files.prose.title, &set_confirming(false), &start_over) } }
+            if *confirming { { confirm_start_over(&files.prose.title, &set_confirming(false), &start_over) } }
         </>
     }
 }
@@ -315,17 +326,4 @@ fn use_terms(files: &LessonFiles, is_live: bool) -> Rc<(Rc<Prose>, Rc<[Term]>)> 
         let terms = loaded.glossary.mark(id, &mut marked);
         (Rc::new(marked), terms.into())
     })
-}
-
-/// Asks for confirmation before a lesson starts over, which deletes the progress and the run.
-fn confirm(title: &str, keep: &Callback<()>, start_over: &Callback<()>) -> Html {
-    html! {
-        <Modal title={t!("start-over-title", title = title)} on_close={keep.clone()}>
-            <p>{ t!("start-over-words") }</p>
-            <p class="answers">
-                <button class="btn danger" data-action="start-over" onclick={start_over.reform(|_| ())}>{ t!("start-over") }</button>
-                <button class="btn" data-action="keep" onclick={keep.reform(|_| ())}>{ t!("keep-progress") }</button>
-            </p>
-        </Modal>
-    }
 }

@@ -6,6 +6,7 @@ mod editor;
 mod embedded_run;
 mod figure;
 mod first_puzzle;
+mod game;
 mod glossary;
 mod grades;
 mod history;

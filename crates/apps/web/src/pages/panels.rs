@@ -32,7 +32,7 @@ pub fn dialog(
             Detail::Search { scene: session.scene()?, session, variant, has_goal: open == Dialog::Ask, on_close }.draw()
         }
         Dialog::Share => html! { <Share {session} {lesson} {on_close} /> },
-        Dialog::Teach => Detail::Teach { session, lesson, on_dialog, on_close }.draw(),
+        Dialog::Teach => Detail::Teach { step: session.step_id(), lesson, on_dialog, on_close }.draw(),
         Dialog::Check => Detail::Check { bundle: lesson?.bundle, on_close }.draw(),
         Dialog::Capture => Detail::Capture { session, on_close }.draw(),
         // The lesson's page draws these.

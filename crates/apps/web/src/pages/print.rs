@@ -11,6 +11,7 @@ use quorum_scene_core::{Command, LessonSource, Scene, TaskView, i18n::time};
 use yew::{ContextProvider, Html, Properties, component, html};
 
 use crate::{
+    board::{PrintedStep, handout, play_for_print},
     components::{Crumb, Header, when_loaded},
     engine::EngineClient,
     hooks::{LessonFiles, Loaded, use_task},
@@ -33,6 +34,12 @@ struct PlayedStep {
     after: Rc<Scene>,
 }
 
+#[derive(Clone)]
+enum Played {
+    Steps(Vec<PlayedStep>),
+    Game(Vec<PrintedStep>),
+}
+
 #[component]
 pub fn PrintPage(props: &PrintPageProps) -> Html {
     crate::hooks::use_translation();
@@ -40,6 +47,10 @@ pub fn PrintPage(props: &PrintPageProps) -> Html {
     let played = use_task((), play_all(files.clone()));
     crate::primitives::use_names(files, None);
     let steps = when_loaded(&played, t!("lesson-loading"), |played| {
+        let played = match played {
+            Played::Steps(steps) => steps,
+            Played::Game(steps) => return handout(files, steps, *with_answers),
+        };
         let steps = (1..).zip(&files.lesson.steps).zip(played);
         steps
             .filter_map(|((number, step), played)| {
@@ -67,7 +78,10 @@ pub fn PrintPage(props: &PrintPageProps) -> Html {
     }
 }
 
-async fn play_all(files: LessonFiles) -> Result<Vec<PlayedStep>, Text> {
+async fn play_all(files: LessonFiles) -> Result<Played, Text> {
+    if files.lesson.is_game() {
+        return play_for_print(files).await.map(Played::Game);
+    }
     let engine = EngineClient::default();
     let scene = async |command| {
         let reply = engine.ask(command).await.map_err(|problem| problem.text)?;
@@ -85,7 +99,7 @@ async fn play_all(files: LessonFiles) -> Result<Vec<PlayedStep>, Text> {
         };
         played.push(PlayedStep { before, after });
     }
-    Ok(played)
+    Ok(Played::Steps(played))
 }
 
 fn draw_step(number: u32, step: &Step, section: &Section, played: &PlayedStep, with_answers: bool) -> Html {

@@ -40,6 +40,8 @@ pub fn page_href(page: &str, language: &str) -> String {
 pub fn TeachDialog(props: &TeachDialogProps) -> Html {
     let language = crate::hooks::use_translation().languages.spoken;
     let has_solutions = props.lesson.as_ref().is_some_and(|files| !files.lesson.student_copy);
+    // A game has no run to capture, and the editor has no forms for its steps.
+    let is_game = props.lesson.as_ref().is_some_and(|files| files.lesson.is_game());
     let open = |action: &'static str, dialog: Dialog, label: String| {
         html! { <button class="btn" data-action={action} onclick={props.on_dialog.reform(move |_| dialog)}>{ label }</button> }
     };
@@ -61,8 +63,8 @@ pub fn TeachDialog(props: &TeachDialogProps) -> Html {
                 }
                 <h3>{ t!("teach-write") }</h3>
                 <p class="line">
-                    { open("capture", Dialog::Capture, t!("editor-capture")) }
-                    if let Some(files) = props.lesson.as_ref().filter(|files| has_solutions && !matches!(files.origin, LessonOrigin::Link(_))) {
+                    if !is_game { { open("capture", Dialog::Capture, t!("editor-capture")) } }
+                    if let Some(files) = props.lesson.as_ref().filter(|files| has_solutions && !is_game && !matches!(files.origin, LessonOrigin::Link(_))) {
                         <a class="btn" data-action="edit" href={Route::Editor(Some(files.id.clone())).href()}>{ if load_draft(&files.id).is_some() { t!("editor-edit") } else { t!("editor-edit-copy") } }</a>
                     }
                     if has_solutions { { open("check", Dialog::Check, t!("check-lesson")) } }

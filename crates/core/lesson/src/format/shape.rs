@@ -14,7 +14,7 @@ const REQUIRES_MAX: usize = 20;
 /// The maximum number of moves in a script.
 pub(crate) const MOVES_MAX: usize = 200;
 /// The maximum number of answers to a question.
-const ANSWERS_MAX: usize = 8;
+pub(super) const ANSWERS_MAX: usize = 8;
 /// The maximum number of rules that a learner can switch off. The check searches each combination.
 const SWITCHES_MAX: usize = 6;
 /// The maximum number of hints in a step, and of notes.
@@ -208,7 +208,11 @@ impl StepTask {
                     _ => Ok(()),
                 }
             }
-            StepTask::Do { .. } | StepTask::Break { .. } | StepTask::Search { .. } | StepTask::Turn { .. } => Ok(()),
+            StepTask::Do { .. }
+            | StepTask::Break { .. }
+            | StepTask::Search { .. }
+            | StepTask::Turn { .. }
+            | StepTask::Board(_) => Ok(()),
         }
     }
 }

@@ -1,7 +1,8 @@
 //! The steps of a lesson, as their author writes them.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, sync::Arc};
 
+use quorum_board::format::{self as board, BoardStep};
 use quorum_kernel::{Contract, Fault};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::MapAccess, ser};
 
@@ -62,6 +63,14 @@ macro_rules! steps {
             #[derive(schemars::JsonSchema)]
             pub enum Step {
                 $($(#[doc = $kind_doc])* #[serde(rename = $name)] $kind($kind),)*
+                /// Reach a goal with a few verbs on the board.
+                #[serde(rename = "level")] Level(board::Level),
+                /// The rules of a game. The learner fills in all of their blanks.
+                #[serde(rename = "sheet")] Sheet(board::Sheet),
+                /// Follow one run on the board, in the paper's words.
+                #[serde(rename = "tour")] Tour(board::Tour),
+                /// Say what can still happen in a position on the board.
+                #[serde(rename = "exam")] Exam(board::Exam),
             }
 
             $(steps! { @described $(#[doc = $kind_doc])* $kind $frame $fields })*
@@ -95,6 +104,9 @@ macro_rules! steps {
         #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum StepTask {
             $($(#[doc = $kind_doc])* $kind { $($(#[doc = $field_doc])* $field: $type,)* },)*
+            /// A step that's played on the board. Engines never get one.
+            #[serde(skip)]
+            Board(Arc<BoardStep>),
         }
 
         impl StepTask {
@@ -102,6 +114,7 @@ macro_rules! steps {
             pub fn word(&self) -> &'static str {
                 match self {
                     $(StepTask::$kind { .. } => $name,)*
+                    StepTask::Board(step) => step.word(),
                 }
             }
         }
@@ -113,6 +126,10 @@ macro_rules! steps {
             #[derive(Deserialize)]
             pub enum Step {
                 $(#[serde(rename = $name)] $kind(Framed<Frame, $kind>),)*
+                #[serde(rename = "level")] Level(Box<board::Level>),
+                #[serde(rename = "sheet")] Sheet(board::Sheet),
+                #[serde(rename = "tour")] Tour(board::Tour),
+                #[serde(rename = "exam")] Exam(board::Exam),
             }
 
             $(
@@ -125,6 +142,10 @@ macro_rules! steps {
                 fn from(step: Step) -> Self {
                     match step {
                         $(Step::$kind(Framed(frame, $kind { $($field),* })) => Self { frame, ask: StepTask::$kind { $($field),* } },)*
+                        Step::Level(level) => BoardStep::Level(level).into(),
+                        Step::Sheet(sheet) => BoardStep::Sheet(sheet).into(),
+                        Step::Tour(tour) => BoardStep::Tour(tour).into(),
+                        Step::Exam(exam) => BoardStep::Exam(exam).into(),
                     }
                 }
             }
@@ -474,7 +495,9 @@ impl Step {
 
     /// Whether the step earns a point, because the grader can verify the learner's run, code or answer.
     pub fn is_graded(&self) -> bool {
-        self.is_replayed() || matches!(self.ask, StepTask::Write { .. } | StepTask::Turn { graded: Some(true), .. })
+        self.is_replayed()
+            || self.level().is_some_and(|level| level.par.is_some())
+            || matches!(self.ask, StepTask::Write { .. } | StepTask::Turn { graded: Some(true), .. })
     }
 
     /// The weights that the step lists for its tests. `None` if it gives no partial credit.
@@ -489,13 +512,17 @@ impl Step {
             StepTask::Reach { solution, .. } | StepTask::Break { solution, .. } => Some(("solution", solution)),
             StepTask::Fix { search_from, .. } => Some(("search-from", search_from.as_deref()?)),
             StepTask::Turn { moves, .. } => Some(("moves", moves.as_deref()?)),
-            StepTask::Watch { .. } | StepTask::Quiz { .. } | StepTask::Search { .. } | StepTask::Write { .. } => None,
+            StepTask::Watch { .. }
+            | StepTask::Quiz { .. }
+            | StepTask::Search { .. }
+            | StepTask::Write { .. }
+            | StepTask::Board(_) => None,
         }
     }
 
     /// The smallest number of actions known to solve the step.
     pub fn par(&self) -> Option<u32> {
-        if let StepTask::Reach { par, .. } | StepTask::Break { par, .. } = self.ask { par } else { None }
+        if let StepTask::Reach { par, .. } | StepTask::Break { par, .. } = self.ask { par } else { self.level()?.par }
     }
 
     /// Whether the learner chooses one of several answers, and earns no point.
@@ -518,6 +545,9 @@ impl Step {
 
     /// What the section of this step in the Markdown file has to contain.
     pub fn words(&self) -> ExpectedSection {
+        if let Some(step) = self.on_board() {
+            return super::board::words(step);
+        }
         let answers = match &self.ask {
             StepTask::Predict { answers, .. } => answers.iter().map(|answer| answer.id.clone()).collect(),
             StepTask::Quiz { answers, .. } | StepTask::Turn { answers: Some(answers), .. } => answers.clone(),

@@ -47,6 +47,9 @@ impl Handler<'_, '_> {
         if let Some(promised) = disk.promised.filter(|promised| *promised > ballot) {
             return self.refuse(from, ballot, promised);
         }
+        if self.config.bugs.keeps_first_value && disk.accepted.as_ref().is_some_and(|old| old.value != proposal.value) {
+            return self.fx.rule("refuse");
+        }
         // Accepting a ballot also promises it. Otherwise, the acceptor could accept a lower one afterwards.
         let promised = if self.config.bugs.accept_does_not_promise { disk.promised } else { Some(ballot) };
         let kept = match &disk.accepted {

@@ -59,7 +59,7 @@ pub struct Bugs {
     /// A proposer adopts the value from the lowest ballot that the promises report.
     #[doc(hidden)]
     pub adopts_lowest: bool,
-    /// Servers run a draft without ballots, see `drafts.rs`. The following bugs only exist in drafts.
+    /// Servers run a draft without ballots, see `drafts.rs`. The bugs after the next one only exist in drafts.
     #[doc(hidden)]
     pub no_ballots: bool,
     /// An acceptor never accepts a second value.
@@ -97,8 +97,11 @@ const PROPOSERS_ACCEPT: Setting = Setting::switch("proposers-accept", true);
 /// Whether a proposer tells the other servers when its value is chosen.
 const ANNOUNCE: Setting = Setting::switch("announce", true);
 
+/// Whether an acceptor can accept a second value. Without that, a tie and one crash stop Paxos forever.
+const ACCEPT_AGAIN: Setting = Setting::switch("accept-again", true);
+
 /// The settings that people can change, besides the size of the cluster.
-pub const SETTINGS: &[Setting] = &[PROPOSERS, ACCEPTORS, BACKOFF, PROPOSERS_ACCEPT, ANNOUNCE];
+pub const SETTINGS: &[Setting] = &[PROPOSERS, ACCEPTORS, BACKOFF, PROPOSERS_ACCEPT, ANNOUNCE, ACCEPT_AGAIN];
 
 impl Config {
     /// Creates a correct cluster in which every server has every role.
@@ -125,7 +128,8 @@ impl Config {
             acceptors = acceptors.min(choice.servers - proposers);
         }
         let announces = ANNOUNCE.of(&choice.options)? == 1;
-        Ok(Self { proposers, acceptors, backoff, announces, ..correct })
+        let bugs = Bugs { keeps_first_value: ACCEPT_AGAIN.of(&choice.options)? == 0, ..Bugs::default() };
+        Ok(Self { proposers, acceptors, backoff, announces, bugs, ..correct })
     }
 
     /// The IDs of all acceptors.

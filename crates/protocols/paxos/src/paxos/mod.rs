@@ -23,7 +23,8 @@
 //! first servers propose, only the last ones accept, and all of them learn. Clients send their values to proposers:
 //! `propose A`. If you turn off the setting `backoff`, you can watch two proposers duel. Without
 //! `proposers-accept`, a server that proposes isn't an acceptor. Without `announce`, a proposer only tells its own clients
-//! which value is chosen, so each proposer needs a ballot of its own to learn it.
+//! which value is chosen, so each proposer needs a ballot of its own to learn it. Without `accept-again`, an acceptor
+//! keeps its first value.
 //!
 //! # What Paxos guarantees: `spec/mod.rs`, `spec/mutants.rs`
 //!

@@ -96,7 +96,7 @@ impl WholeSite<'_> {
                 "starts_on_parts": parts::starts_on_parts(family), "is_personal": page["is_personal"],
                 "screen_languages": Vec::from_iter(languages.filter(has_screen)),
             });
-            self.programs.contains(&engine).then_some(lesson)
+            self.programs.iter().any(|program| program.name == engine.name).then_some(lesson)
         };
         self.contents.pages.iter().filter_map(describe).collect()
     }

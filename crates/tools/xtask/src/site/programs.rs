@@ -64,6 +64,8 @@ impl Binary {
     pub fn all(project: &Project) -> Vec<Self> {
         let mut all = vec![Self { name: PAGE.to_owned(), job: Job::Page }];
         all.extend(quorum_families::ids().map(Self::engine));
+        // They search too, and a learner waits for each hint.
+        all.extend(quorum_families::BOARDS.map(|id| Self { name: format!("engine-board-{id}"), job: Job::Search }));
         all.extend(clang::is_installed_or_warn(project).then(|| Self::engine("node")));
         all.extend(["files", "encodings"].map(Self::engine));
         all.extend(quorum_families::ids().map(|id| Self { name: format!("engine-search-{id}"), job: Job::Search }));

@@ -7,8 +7,16 @@ use crate::site::Binary;
 use anyhow::Result;
 
 /// The programs besides the page. A test that requests another one fails.
-const PROGRAMS: [&str; 6] =
-    ["engine-raft", "engine-search-raft", "engine-paxos", "engine-placing", "engine-node", "engine-files"];
+const PROGRAMS: [&str; 8] = [
+    "engine-raft",
+    "engine-board-raft",
+    "engine-board-paxos",
+    "engine-search-raft",
+    "engine-paxos",
+    "engine-placing",
+    "engine-node",
+    "engine-files",
+];
 
 fn test_names() -> impl Iterator<Item = &'static str> {
     let lines = include_str!("../../../../../tests/e2e/quick.txt").lines();

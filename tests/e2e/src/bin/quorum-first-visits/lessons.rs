@@ -28,6 +28,14 @@ const PLAY: &str = "(async () => {
     return hasStart;
 })()";
 
+/// Plays the first levels of a game with a clicker's key.
+const PLAY_GAME: &str = "(async () => {
+    for (let presses = 0; presses < 8; presses += 1) {
+        document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
+        do await settled(); while (one('.game-view[data-busy]'));
+    }
+})()";
+
 /// Opens a lesson afresh, and presses its start button as soon as it can, while a slow engine may still be busy.
 const START_EARLY: &str = "(async () => {
     localStorage.clear();
@@ -124,7 +132,7 @@ impl Tour<'_> {
         let Some(lesson) = self.lessons.iter().find(|lesson| !lesson.is_personal) else { return };
         for query in ["assigned", "embed", "assigned&embed"] {
             page.go(&format!("#/lesson/{}?{query}", lesson.id));
-            page.see(".step-view");
+            page.see(".step-view, .game-view");
             page.value(PLAY, Value::Null);
             recording.note_hits(page, PAGE, &[Entry::Lesson]);
         }
@@ -133,9 +141,13 @@ impl Tour<'_> {
     /// Returns whether it has pressed a start button.
     fn visit(&self, page: &Page, lesson: &Lesson, recording: &Recording) -> bool {
         page.go(&format!("#/lesson/{}", lesson.id));
-        page.see(&format!("[data-lesson={0}] .step-view, [data-name-for={0}]", lesson.id));
+        page.see(&format!("[data-lesson={0}] :is(.step-view, .game-view), [data-name-for={0}]", lesson.id));
         // The other parts arrive while a student types their name.
         if lesson.is_personal {
+            return false;
+        }
+        if page.count(".game-view") > 0 {
+            page.value(PLAY_GAME, Value::Null);
             return false;
         }
         // This also runs the code that each kind of window needs.

@@ -37,7 +37,7 @@ pub enum Detail {
     Timeline { session: Session, scene: Rc<Scene>, axis: Axis, lists_picture: bool, has_transport: bool },
     View { session: Session, scene: Rc<Scene>, axis: Axis },
     Search { session: Session, scene: Rc<Scene>, variant: Option<Variant>, has_goal: bool, on_close: Callback<()> },
-    Teach { session: Session, lesson: Option<LessonFiles>, on_dialog: Callback<Dialog>, on_close: Callback<()> },
+    Teach { step: Option<String>, lesson: Option<LessonFiles>, on_dialog: Callback<Dialog>, on_close: Callback<()> },
     Check { bundle: Rc<Bundle>, on_close: Callback<()> },
     Capture { session: Session, on_close: Callback<()> },
 }
@@ -116,8 +116,8 @@ fn draw(detail: Detail) -> Html {
         Detail::Search { session, scene, variant, has_goal, on_close } => {
             html! { <SearchDialog {session} {scene} {variant} {has_goal} {on_close} /> }
         }
-        Detail::Teach { session, lesson, on_dialog, on_close } => {
-            html! { <TeachDialog {lesson} step={session.step_id()} {on_dialog} {on_close} /> }
+        Detail::Teach { step, lesson, on_dialog, on_close } => {
+            html! { <TeachDialog {lesson} {step} {on_dialog} {on_close} /> }
         }
         Detail::Check { bundle, on_close } => html! { <CheckDialog {bundle} {on_close} /> },
         Detail::Capture { session, on_close } => html! { <CaptureDialog {session} {on_close} /> },

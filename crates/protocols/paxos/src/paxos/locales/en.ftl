@@ -5,6 +5,7 @@ paxos-setting-acceptors = Number of acceptors (0 = all servers)
 paxos-setting-backoff = Proposers back off after a failed ballot
 paxos-setting-proposers-accept = Proposers can be acceptors too
 paxos-setting-announce = A proposer announces the chosen value to all servers
+paxos-setting-accept-again = An acceptor can accept a second value
 paxos-mutant-forgets-promise = an acceptor forgets its promise when it restarts, so it can accept lower ballots again
 paxos-mutant-ignores-accepted = a proposer always proposes its own value, even if another value might already be chosen
 paxos-mutant-counts-half = half of the acceptors count as a majority, so servers can learn different values
@@ -280,3 +281,38 @@ paxos-card-memory-chosen = { $chosen ->
     [none] { "" }
    *[other] Knows: { $chosen }
 }
+
+## The board
+
+paxos-board-order = Order { $value }
+paxos-board-try-again = Try again
+paxos-board-ask = Got a vote?
+paxos-board-propose = Vote { $value }!
+paxos-board-vote = I’ve voted
+paxos-board-refusal = Too old
+paxos-board-news = It’s { $value }!
+paxos-board-has-nothing = I haven’t voted.
+paxos-board-has = I voted { $value }.
+paxos-board-has-from = I voted { $value } in round { $round }.
+paxos-board-promises = { $has } No rounds below { $round } from now on.
+paxos-board-votes = I vote { $value }.
+paxos-board-keeps = No. I’m staying with { $value }.
+paxos-board-refuses-voted = No. I’ve already voted in round { $round }.
+paxos-board-refuses-promised = No. I made a promise to round { $round }.
+paxos-board-reserved = No. I’m reserved for { $person }.
+paxos-board-remembers = I’m back, and I remember round { $round }.
+paxos-board-forgets = I’m back. Round { $round }? Never heard of it.
+paxos-board-adopts = Then I have to propose { $value }.
+paxos-board-keeps-own = Good, I’ll propose { $value }.
+paxos-board-gives-up = I give up round { $round }.
+paxos-board-learns = So it’s { $value }!
+paxos-board-chosen = chosen
+paxos-board-round = round
+paxos-board-nothing = no vote
+paxos-board-no-vote = has no say
+paxos-board-is-idle = is getting hungry
+paxos-board-is-asking = asks: { $count }/{ $needed } answers
+paxos-board-is-proposing = proposes { $value }: { $count }/{ $needed } votes
+paxos-board-is-refused = was refused
+paxos-board-is-told = is told { $value }
+paxos-board-alarm = Two dinners!

@@ -5,6 +5,7 @@ paxos-setting-acceptors = 接受者数量（0 = 全部服务器）
 paxos-setting-backoff = 提议者在提案失败后退避
 paxos-setting-proposers-accept = 提议者可以兼任接受者
 paxos-setting-announce = 提议者向所有服务器宣布选定的值
+paxos-setting-accept-again = 接受者可以再接受另一个值
 paxos-mutant-forgets-promise = 接受者重启后会忘记自己的承诺，因此可能再去接受编号更低的提案
 paxos-mutant-ignores-accepted = 提议者总是提议自己的值，即使别的值可能已被选定
 paxos-mutant-counts-half = 把半数接受者也算作多数派，因此各服务器可能得知不同的值
@@ -271,3 +272,38 @@ paxos-card-memory-chosen = { $chosen ->
     [none] { "" }
    *[other] 得知：{ $chosen }
 }
+
+## The board
+
+paxos-board-order = 点{ $value }
+paxos-board-try-again = 再试一次
+paxos-board-ask = 投过票吗？
+paxos-board-propose = 请投{ $value }！
+paxos-board-vote = 我投了
+paxos-board-refusal = 太旧了
+paxos-board-news = 定了{ $value }！
+paxos-board-has-nothing = 我没投过票。
+paxos-board-has = 我投了{ $value }。
+paxos-board-has-from = 我在第 { $round } 轮投了{ $value }。
+paxos-board-promises = { $has }今后不理第 { $round } 轮之前的轮次。
+paxos-board-votes = 我投{ $value }。
+paxos-board-keeps = 不行，我只认{ $value }。
+paxos-board-refuses-voted = 不行，我已经在第 { $round } 轮投过票了。
+paxos-board-refuses-promised = 不行，我向第 { $round } 轮承诺过。
+paxos-board-reserved = 不行，我只听 { $person } 的。
+paxos-board-remembers = 我回来了，还记得第 { $round } 轮。
+paxos-board-forgets = 我回来了。第 { $round } 轮？没听说过。
+paxos-board-adopts = 那我只能提议{ $value }了。
+paxos-board-keeps-own = 好，我提议{ $value }。
+paxos-board-gives-up = 我放弃第 { $round } 轮。
+paxos-board-learns = 那就是{ $value }了！
+paxos-board-chosen = 选定
+paxos-board-round = 轮次
+paxos-board-nothing = 没投过
+paxos-board-no-vote = 没有投票权
+paxos-board-is-idle = 有点饿了
+paxos-board-is-asking = 询问中：{ $count }/{ $needed } 个回答
+paxos-board-is-proposing = { $value }：{ $count }/{ $needed } 票
+paxos-board-is-refused = 被拒绝了
+paxos-board-is-told = 得知是{ $value }
+paxos-board-alarm = 两顿晚餐！

@@ -270,3 +270,52 @@ raft-card-disk-voted-for = { $variant ->
     }
 }
 raft-card-timer-election = timeout
+
+## The board
+
+raft-board-book = Book at { $server }
+raft-board-no-taker = No leader
+raft-board-ask-again = Ask again
+raft-board-send-heartbeat = Heartbeat
+raft-board-time-out = Time out
+raft-board-ask = Vote for me!
+raft-board-yes = Yes
+raft-board-no = No
+raft-board-heartbeat = Follow my log
+raft-board-copy = Copy seat { $seat }
+raft-board-confirmation = Copied
+raft-board-request = One seat, please
+raft-board-ticket = Your ticket
+raft-board-votes = I vote for { $candidate }.
+raft-board-has-voted = No. I voted for { $candidate } in term { $term }.
+raft-board-has-voted-self = No. I voted for myself in term { $term }.
+raft-board-outdated = No. You’re in term { $old }, and I’m in term { $term }.
+raft-board-is-newer = No. My log ends in term { $term }, which is newer than yours.
+raft-board-is-longer = No. My log is longer than yours.
+raft-board-taken = No. Seat { $seat } isn’t my next free seat.
+raft-board-lacks = I lack seat { $seat }, so go back.
+raft-board-differs = Our logs differ at seat { $seat }, so go back.
+raft-board-replaces = I overwrite seat { $seat }.
+raft-board-copies = I’ve copied seat { $seat }.
+raft-board-hears-commit = So seat { $seat } is committed.
+raft-board-follows = Nothing new to copy.
+raft-board-too-old = Seat { $seat } is from term { $old }, so its copies don’t count.
+raft-board-takes-over = I’m the leader now!
+raft-board-wins = I lead term { $term }!
+raft-board-steps-down = There’s a newer term, so I step down.
+raft-board-commits = Seat { $seat } is committed.
+raft-board-forgets = I’m back. Did I vote?
+raft-board-seat = seat
+raft-board-term = term
+raft-board-committed = sold
+raft-board-no-op = no-op
+raft-board-is-leader = leader
+raft-board-is-candidate = { $votes } of { $needed } votes
+raft-board-is-voter = voted { $candidate }
+raft-board-is-follower = follower
+raft-board-is-idle = wants a seat
+raft-board-is-waiting = has no ticket yet
+raft-board-has-ticket = has a ticket
+raft-board-ticket-for = seat { $seat }
+raft-board-sold-twice = Seat { $seat } is sold twice!
+raft-board-two-leaders = Two leaders!

@@ -257,3 +257,52 @@ raft-card-disk-voted-for = { $variant ->
     }
 }
 raft-card-timer-election = 超时
+
+## The board
+
+raft-board-book = 向 { $server } 订座
+raft-board-no-taker = 没有领导者
+raft-board-ask-again = 再问一次
+raft-board-send-heartbeat = 发心跳
+raft-board-time-out = 超时
+raft-board-ask = 请投我！
+raft-board-yes = 同意
+raft-board-no = 不行
+raft-board-heartbeat = 跟随我的日志
+raft-board-copy = 复制 { $seat } 号座
+raft-board-confirmation = 已复制
+raft-board-request = 我要一个座位
+raft-board-ticket = 你的票
+raft-board-votes = 我投 { $candidate }。
+raft-board-has-voted = 不行，任期 { $term } 我投了 { $candidate }。
+raft-board-has-voted-self = 不行，任期 { $term } 我投了自己。
+raft-board-outdated = 不行，你在任期 { $old }，我已经在任期 { $term } 了。
+raft-board-is-newer = 不行，我的日志以任期 { $term } 结尾，比你的新。
+raft-board-is-longer = 不行，我的日志比你的长。
+raft-board-taken = 不行，{ $seat } 号座不是我的下一个空位。
+raft-board-lacks = 我缺 { $seat } 号座，请往回退。
+raft-board-differs = 我们的日志在 { $seat } 号座不一致，请往回退。
+raft-board-replaces = 我覆盖了 { $seat } 号座。
+raft-board-copies = 我复制了 { $seat } 号座。
+raft-board-hears-commit = 原来 { $seat } 号座已经提交了。
+raft-board-follows = 没有新内容要复制。
+raft-board-too-old = { $seat } 号座来自任期 { $old }，它的副本不算数。
+raft-board-takes-over = 现在我是领导者！
+raft-board-wins = 任期 { $term } 由我领导！
+raft-board-steps-down = 有更新的任期了，我退位。
+raft-board-commits = { $seat } 号座已提交。
+raft-board-forgets = 我回来了。我投过票吗？
+raft-board-seat = 座位
+raft-board-term = 任期
+raft-board-committed = 已售
+raft-board-no-op = 空操作
+raft-board-is-leader = 领导者
+raft-board-is-candidate = { $votes }/{ $needed } 票
+raft-board-is-voter = 投了 { $candidate }
+raft-board-is-follower = 跟随者
+raft-board-is-idle = 想要一个座位
+raft-board-is-waiting = 还没拿到票
+raft-board-has-ticket = 拿到了票
+raft-board-ticket-for = { $seat } 号座
+raft-board-sold-twice = { $seat } 号座卖了两次！
+raft-board-two-leaders = 两个领导者！

@@ -2,7 +2,9 @@
 
 mod board;
 mod picture;
+mod play;
 pub mod predicate;
+mod table;
 
 use core::cmp::Reverse;
 

@@ -1,0 +1,187 @@
+//! What's next to the board, or below it on a phone: the checker's advice, the choices, and the buttons.
+
+use quorum_board::{
+    Press,
+    screen::{Advice, Report, Task, Verdict},
+};
+use quorum_kernel::Text;
+use quorum_scene_core::i18n::say;
+use yew::{Callback, Html, html};
+
+use super::{
+    rules::{choice, option_choice, sentence},
+    talk::{Words, line},
+};
+use crate::{primitives::on_single_click, t};
+
+struct Dock<'a> {
+    words: Words<'a>,
+    press: &'a Callback<Press>,
+}
+
+/// `on_next` leaves a finished step.
+pub fn dock(words: Words<'_>, press: &Callback<Press>, is_settled: bool, on_next: Option<&Callback<()>>) -> Html {
+    let (dock, screen) = (Dock { words, press }, words.screen);
+    let again = || dock.button("again", t!("board-again"), Press::Rewind(0), true);
+    let (card, buttons) = match &screen.task {
+        _ if !is_settled && screen.replay.is_none() => (Html::default(), dock.play_buttons(false)),
+        Task::Play { miss, is_over, advice } => {
+            (dock.advice(miss.as_deref(), *is_over, advice.as_ref()), dock.play_buttons(true))
+        }
+        Task::Point { harmless } => {
+            (note(harmless.last().map(|node| t!("board-harmless", node = *node).into())), again())
+        }
+        Task::Won { blocker, .. } => (note(blocker.map(|node| t!("board-blocker", node = node).into())), again()),
+        Task::Repair { rule, options, report, unseen, .. } => {
+            let why_not = unseen.clone().map(|id| {
+                main_button("why-not", t!("board-why-not"), press.reform(move |()| Press::Choose(id.clone())))
+            });
+            (dock.repair(rule, options, report.as_ref()), html! { <>{ again() }{ for why_not }</> })
+        }
+        Task::Sheet { report } => dock.sheet(report.as_ref()),
+        Task::Tour { .. } => (Html::default(), Html::default()),
+        Task::Exam { tried } => (dock.exam(tried), Html::default()),
+    };
+    let is_last = screen.step + 1 == words.lesson.steps.len();
+    let next = on_next.filter(|_| screen.is_done && (is_settled || screen.replay.is_some()));
+    let next = next.map(|on_next| {
+        main_button("next", if is_last { t!("board-finish") } else { t!("board-next") }, on_next.clone())
+    });
+    html! {
+        <div class="dock">
+            <div class="card" aria-live="polite">{ card }</div>
+            <div class="buttons"><>{ buttons }</><>{ for next }</></div>
+        </div>
+    }
+}
+
+fn note(text: Option<Html>) -> Html {
+    text.map(|text| html! { <p class="advice">{ text }</p> }).unwrap_or_default()
+}
+
+fn main_button(action: &'static str, words: String, on_press: Callback<()>) -> Html {
+    html! { <button key={action} class="key main" data-action={action} data-main={action} onclick={on_single_click(on_press)}>{ words }</button> }
+}
+
+/// What the gremlin has tried without success.
+fn survival(report: &Report) -> Option<Html> {
+    let Verdict::Holds(count) = report.verdict else { return None };
+    Some(html! { <p class="proof">{ t!("board-survived", attacks = report.survived.len(), count = count) }</p> })
+}
+
+impl Dock<'_> {
+    fn button(&self, action: &'static str, words: String, press: Press, is_enabled: bool) -> Html {
+        // A double click on Undo takes back two moves, but a call or a second hint can cost the medal.
+        let is_harmless = matches!(press, Press::Rewind(_));
+        let on_press = self.press.reform(move |()| press.clone());
+        let onclick = if is_harmless { on_press.reform(|_| ()) } else { on_single_click(on_press) };
+        html! { <button key={action} class="key" data-action={action} disabled={!is_enabled} {onclick}>{ words }</button> }
+    }
+
+    fn play_buttons(&self, is_open: bool) -> Html {
+        let (screen, moves) = (self.words.screen, self.words.screen.saved.moves.len());
+        let has_hinted =
+            matches!(screen.task, Task::Play { advice: Some(Advice::Winnable { .. } | Advice::Hopeless { .. }), .. });
+        html! {
+            <>
+                { self.button("undo", t!("board-undo"), Press::Rewind(moves.saturating_sub(1)), moves > 0) }
+                { self.button("restart", t!("board-restart"), Press::Rewind(0), moves > 0) }
+                { self.button("hint", if has_hinted { t!("board-hint-more") } else { t!("board-hint") }, Press::Hint, is_open) }
+                { self.button("give-up", t!("board-give-up"), Press::GiveUp, is_open) }
+            </>
+        }
+    }
+
+    fn advice(&self, miss: Option<&str>, is_over: bool, advice: Option<&Advice>) -> Html {
+        let section = self.words.section();
+        let hint = section.map(|section| line(&section.hint)).unwrap_or_default();
+        let miss = section.zip(miss).and_then(|(section, id)| section.misses.iter().find(|aside| aside.id == id));
+        note(match advice {
+            None => miss.map(|aside| line(&aside.text)).or_else(|| is_over.then(|| t!("board-over").into())),
+            Some(Advice::Winnable { moves, next: None }) => {
+                Some(html! { <>{ hint }{ " " }<b>{ t!("board-winnable", count = *moves) }</b></> })
+            }
+            Some(Advice::Winnable { .. }) => Some(t!("board-next-move").into()),
+            Some(Advice::Lost { at, why }) => {
+                let sentence = |(speaker, words): &(Option<_>, Text)| match speaker {
+                    Some(node) => t!("board-says", node = quorum_kernel::NodeId::clone(node), words = words.clone()),
+                    None => say(words),
+                };
+                let why = why.iter().map(sentence).collect::<Vec<_>>().join(" ");
+                let back = self.button("go-back", t!("board-go-back"), Press::Rewind(at - 1), true);
+                Some(html! { <><b>{ t!("board-lost", number = *at) }</b>{ " " }{ why }{ back }</> })
+            }
+            Some(Advice::Hopeless { is_said: false }) => Some(hint),
+            Some(Advice::Hopeless { is_said: true }) => Some(t!("board-hopeless").into()),
+            Some(Advice::Unknown) => Some(t!("board-unknown").into()),
+            Some(Advice::WrongCall) => Some(t!("board-wrong-call").into()),
+        })
+    }
+
+    fn repair(&self, rule: &str, options: &[(String, Option<bool>)], report: Option<&Report>) -> Html {
+        let current = report.and_then(|report| report.option.as_deref());
+        let option = |id: &String| {
+            let result = options.iter().find(|(own, _)| own == id).and_then(|(_, result)| *result);
+            option_choice(self.words, id, result, current == Some(id), self.press)
+        };
+        html! {
+            <div class="repair">
+                <h2>{ t!("board-repair") }</h2>
+                <p>{ sentence(self.words, rule, None) }</p>
+                <div class="choices">{ for self.words.shuffled(options.iter().map(|(id, _)| id)).into_iter().map(option) }</div>
+                { for report.and_then(survival) }
+            </div>
+        }
+    }
+
+    /// The card and the buttons of the finale.
+    fn sheet(&self, report: Option<&Report>) -> (Html, Html) {
+        let rules = &self.words.screen.rules;
+        let Some(report) = report else {
+            return match rules.iter().filter(|rule| rule.option.is_none() && !rule.choices.is_empty()).count() {
+                0 => {
+                    (Html::default(), main_button("attack", t!("board-attack"), self.press.reform(|()| Press::Attack)))
+                }
+                count => (
+                    Html::default(),
+                    self.button("blanks", t!("board-blanks-left", count = count), Press::Attack, false),
+                ),
+            };
+        };
+        let Some(rule) = rules.iter().find(|rule| report.option.is_some() && rule.option == report.option) else {
+            return (survival(report).unwrap_or_default(), Html::default());
+        };
+        let option = |id: &String| {
+            let is_blamed = report.option.as_ref() == Some(id);
+            option_choice(self.words, id, is_blamed.then_some(false), is_blamed, self.press)
+        };
+        let card = html! {
+            <div class="repair">
+                <h2>{ t!("board-alone") }</h2>
+                <p>{ sentence(self.words, &rule.id, None) }</p>
+                <div class="choices">{ for self.words.shuffled(rule.choices.iter()).into_iter().map(option) }</div>
+            </div>
+        };
+        (card, Html::default())
+    }
+
+    fn exam(&self, tried: &[String]) -> Html {
+        let step = self.words.lesson.steps[self.words.screen.step].on_board();
+        let (Some(question), Some(quorum_board::format::BoardStep::Exam(exam))) =
+            (self.words.section().and_then(|section| section.question.as_ref()), step)
+        else {
+            return Html::default();
+        };
+        let answer = |id: &String| {
+            let text = question.choice(id).map(|answer| line(&answer.text)).unwrap_or_default();
+            choice(id, text, tried.contains(id).then(|| *id == exam.right), tried.last() == Some(id), self.press)
+        };
+        html! {
+            <div class="repair">
+                <p>{ line(&question.ask) }</p>
+                <div class="choices">{ for self.words.shuffled(exam.answers.iter().map(|it| &it.id)).into_iter().map(answer) }</div>
+                { note(tried.last().and_then(|id| question.choice(id)).map(|answer| line(&answer.why))) }
+            </div>
+        }
+    }
+}

@@ -1,0 +1,116 @@
+//! A game on paper: each step's position, and in the answer key, its shortest win and its reasons.
+
+use std::{cell::RefCell, rc::Rc};
+
+use futures_channel::oneshot;
+use quorum_board::{
+    Opening, Press, Reply, Request, Screen,
+    format::BoardStep,
+    screen::{Saved, Task},
+};
+use quorum_kernel::Text;
+use quorum_lesson_core::prose::Choice;
+use quorum_scene_core::i18n::{self, say};
+use yew::{Callback, Html, html};
+
+use super::{
+    picture::still,
+    rules::{rule_list, whole_sheet},
+    session::start_program,
+    talk::{Words, line},
+};
+use crate::{hooks::LessonFiles, primitives::Styled, t};
+
+/// A step's first screen, and the moves that win it.
+#[derive(Clone)]
+pub struct PrintedStep {
+    screen: Screen,
+    moves: Vec<Text>,
+}
+
+/// Opens each step, and lets the checker win it.
+pub async fn play_for_print(files: LessonFiles) -> Result<Vec<PrintedStep>, Text> {
+    let waiting: Rc<RefCell<Option<oneshot::Sender<Reply>>>> = Rc::default();
+    let (receiver, failing) = (waiting.clone(), waiting.clone());
+    let receive =
+        move |reply| receiver.take().into_iter().zip([reply]).for_each(|(sender, reply)| drop(sender.send(reply)));
+    let worker = start_program(&files, receive, move |_| drop(failing.take()))?;
+    let ask = async |request: Option<Request>| {
+        let (sender, reply) = oneshot::channel();
+        waiting.replace(Some(sender));
+        request.iter().filter_map(|request| serde_json::to_string(request).ok()).for_each(|json| worker.send(&json));
+        match reply.await {
+            Ok(Reply::Ready(english)) => i18n::extend(&english),
+            Ok(Reply::Screen(screen)) => return Ok(Some(*screen)),
+            Ok(Reply::Fault { problem, .. } | Reply::Refused(problem)) => return Err(problem),
+            Err(_) => return Err(Text::new("problem-engine")),
+        }
+        Ok(None)
+    };
+    ask(None).await?;
+    let opening = |game| Opening {
+        game,
+        saved: Saved::default(),
+        attacks: Default::default(),
+        first_answers: Default::default(),
+    };
+    ask(files.lesson.game().map(|game| Request::Open(Box::new(opening(game))))).await?;
+    let mut steps = Vec::new();
+    for (index, step) in files.lesson.steps.iter().enumerate() {
+        let Some(screen) = ask(Some(Request::Press(Press::Open(index)))).await? else { continue };
+        let mut moves = Vec::new();
+        for _ in 0..step.par().unwrap_or(0).min(100) {
+            let next = ask(Some(Request::Press(Press::Demonstrate))).await?;
+            moves.extend(next.and_then(|mut screen| screen.frames.pop()?.last_move));
+        }
+        steps.push(PrintedStep { screen, moves });
+    }
+    Ok(steps)
+}
+
+pub fn handout(files: &LessonFiles, steps: &[PrintedStep], with_answers: bool) -> Html {
+    let step = |PrintedStep { screen, moves }: &PrintedStep| {
+        let words = Words { lesson: &files.lesson, prose: &files.prose, screen, seed: 0 };
+        let section = words.section()?;
+        let picture = whole_sheet(words, &Callback::noop()).or_else(|| screen.frames.last().map(still));
+        Some(html! {
+            <section data-printed={section.id.clone()}>
+                <h2>{ format!("{}. {}", screen.step + 1, section.title) }</h2>
+                <div class="prose"><p>{ line(&section.body) }</p><p><b>{ line(&section.goal) }</b></p></div>
+                <div class="game" inert=true>{ for picture }</div>
+                if matches!(screen.task, Task::Play { .. }) { { rule_list(words) } }
+                <div class="prose">
+                    { for section.notes.iter().filter(|_| matches!(screen.task, Task::Tour { .. })).map(|note| crate::lesson::prose_blocks(&note.text)) }
+                    { answers(words, with_answers) }
+                    if with_answers {
+                        if !moves.is_empty() { <b>{ t!("print-solution") }</b><ol>{ for moves.iter().map(|words| html! { <li>{ say(words) }</li> }) }</ol> }
+                        <p>{ line(&section.then) }</p>
+                    }
+                </div>
+            </section>
+        })
+    };
+    html! { <Styled file="board.css">{ for steps.iter().filter_map(step) }</Styled> }
+}
+
+/// The options of a repair, or the answers of an exam.
+fn answers(words: Words<'_>, with_answers: bool) -> Html {
+    let (ids, right): (Vec<_>, _) = match words.lesson.steps[words.screen.step].on_board() {
+        Some(BoardStep::Level(level)) if let Some(repair) = &level.repair => {
+            (repair.wrong.iter().chain([&repair.right]).collect(), &repair.right)
+        }
+        Some(BoardStep::Exam(exam)) => (exam.answers.iter().map(|answer| &answer.id).collect(), &exam.right),
+        _ => return Html::default(),
+    };
+    let own = |id: &str| words.section()?.question.as_ref()?.choice(id);
+    let item = |choice: &Choice| {
+        html! {
+            <li>
+                if with_answers && choice.id == *right { <b>{ t!("print-right") }{ " " }</b> }
+                { line(&choice.text) }
+                if with_answers { <blockquote>{ line(&choice.why) }</blockquote> }
+            </li>
+        }
+    };
+    html! { <ol>{ for words.shuffled(ids.into_iter()).into_iter().filter_map(|id| own(id).or(words.option(id))).map(item) }</ol> }
+}

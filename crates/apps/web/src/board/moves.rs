@@ -1,0 +1,72 @@
+//! The buttons of moves. Each is drawn on the thing that it applies to.
+
+use quorum_board::{
+    Press,
+    frame::{Frame, Offer, Place, Verb},
+};
+use quorum_kernel::NodeId;
+use quorum_scene_core::i18n::say;
+use yew::{Callback, Html, classes, html};
+
+use crate::{
+    primitives::{draw_icon, on_single_click},
+    t,
+};
+
+/// What can be pressed on the board.
+pub struct Moves<'a> {
+    pub frame: &'a Frame,
+    /// The label of the move that glows.
+    pub hinted: Option<&'a str>,
+    /// The servers that can be pointed at.
+    pub suspects: &'a [NodeId],
+    pub press: &'a Callback<Press>,
+}
+
+impl Moves<'_> {
+    pub fn at<'a>(&'a self, place: &'a Place) -> impl Iterator<Item = &'a Offer> {
+        self.frame.moves.iter().filter(move |offer| offer.place == *place)
+    }
+
+    /// The buttons on a thing, which has this name for screen readers.
+    pub fn buttons(&self, place: &Place, thing: &str) -> Html {
+        html! { <>{ for self.at(place).map(|offer| self.button(offer, thing, None)) }</> }
+    }
+
+    /// One button. Without `content`, it has the verb's icon and words.
+    pub fn button(&self, offer: &Offer, thing: &str, content: Option<Html>) -> Html {
+        let words = say(&offer.words);
+        let left = offer.left.filter(|_| ![Verb::Request, Verb::LetGo].contains(&offer.verb));
+        let mut description = t!("board-move-on", verb = words.as_str(), thing = thing);
+        description.extend(left.map(|count| format!(" ({})", t!("board-left", count = count))));
+        let label = offer.label.clone();
+        let onclick = on_single_click(self.press.reform(move |()| Press::Move(label.clone())));
+        let class = classes!("move", (self.hinted == Some(&offer.label)).then_some("hinted"));
+        html! {
+            <button key={offer.label.clone()} {class} data-move={offer.label.clone()} data-verb={offer.verb.word()}
+                aria-label={description.clone()} title={description} disabled={!offer.is_possible} {onclick}>
+                if let Some(content) = content {
+                    { content }
+                } else {
+                    { draw_icon(icon(offer.verb)) }<span>{ words }</span>
+                    if let Some(left) = left { <small>{ left }</small> }
+                }
+            </button>
+        }
+    }
+}
+
+fn icon(verb: Verb) -> &'static str {
+    match verb {
+        Verb::Deliver | Verb::Request => "send",
+        Verb::Drop => "drop",
+        Verb::Interrupt | Verb::Crash => "bolt",
+        Verb::Restart => "power",
+        Verb::Wipe => "wipe",
+        Verb::Timeout => "timer",
+        Verb::Freeze => "pause",
+        Verb::Thaw | Verb::LetGo => "play",
+        Verb::Cut => "cut",
+        Verb::Heal => "heal",
+    }
+}

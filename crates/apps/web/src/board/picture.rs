@@ -1,0 +1,197 @@
+//! The board: one frame after the other, with the moves on the things.
+
+use std::rc::Rc;
+
+use gloo::{events::EventListener, timers::callback::Timeout};
+use quorum_board::{
+    Press, Screen,
+    frame::{Frame, Place, Verb},
+    screen::{Advice, Replay, Task},
+};
+use quorum_kernel::NodeId;
+use quorum_scene_core::i18n::say;
+use web_sys::Element;
+use yew::{
+    Callback, Html, NodeRef, Properties, classes, component, hook, html, use_effect, use_effect_with, use_mut_ref,
+    use_node_ref, use_state,
+};
+
+use super::{art, letters, motion, moves::Moves, table};
+use crate::{browser, hooks::use_translation, primitives::draw_icon, t};
+
+/// How long a frame stays before the next one of the same move, in milliseconds.
+const FRAME_MS: u32 = 900;
+/// The same for a move of a run that's shown.
+const MOVE_MS: u32 = 1_300;
+/// A tour has text to read.
+const TOUR_MOVE_MS: u32 = 2_600;
+
+#[derive(Properties, PartialEq)]
+pub struct BoardProps {
+    pub screen: Rc<Screen>,
+    pub press: Callback<Press>,
+    /// Called with whether the last frame is on the board. Until then, the text mustn't give the end away.
+    pub on_settled: Callback<bool>,
+}
+
+#[component]
+pub fn Board(BoardProps { screen, press, on_settled }: &BoardProps) -> Html {
+    use_translation();
+    let board = use_node_ref();
+    let index = use_frame_index(screen);
+    let is_settled = index + 1 >= screen.frames.len();
+    let on_settled = on_settled.clone();
+    use_effect_with(is_settled, move |is_settled| on_settled.emit(*is_settled));
+    let seek = use_autoplay(screen, press, is_settled);
+    use_motion(&board);
+    let Some(frame) = screen.frames.get(index) else { return Html::default() };
+
+    let suspects: Vec<NodeId> = match &screen.task {
+        Task::Point { harmless } => {
+            frame.table.columns.iter().map(|it| it.node).filter(|it| !harmless.contains(it)).collect()
+        }
+        _ => Vec::new(),
+    };
+    let hinted = match &screen.task {
+        Task::Play { advice: Some(Advice::Winnable { next, .. }), .. } => next.as_deref(),
+        _ => None,
+    };
+    let moves = Moves { frame, hinted, suspects: &suspects, press };
+    let is_gremlins = screen.replay.is_some() && matches!(screen.task, Task::Repair { .. } | Task::Sheet { .. });
+    let deliveries = frame.moves.iter().find(|offer| offer.verb == Verb::Deliver).and_then(|offer| offer.left);
+    let footer = html! {
+        <div class="footer">
+            <>if is_gremlins { { art::gremlin(false) } }</>
+            <p role="status">{ narration(frame) }</p>
+            <>{ for deliveries.map(|count| html! { <b class="budget">{ t!("board-deliveries", count = count) }</b> }) }</>
+            <>{ for screen.replay.as_ref().map(|replay| transport(replay, &seek)) }</>
+            { moves.buttons(&Place::Network, &t!("board-label")) }
+        </div>
+    };
+    draw(&board, &moves, matches!(screen.task, Task::Tour { .. }), footer)
+}
+
+/// A board that can't be played, for paper.
+pub fn still(frame: &Frame) -> Html {
+    draw(
+        &NodeRef::default(),
+        &Moves { frame, hinted: None, suspects: &[], press: &Callback::noop() },
+        false,
+        Html::default(),
+    )
+}
+
+fn draw(board: &NodeRef, moves: &Moves<'_>, is_formal: bool, footer: Html) -> Html {
+    let Frame { table, letters, trips, .. } = moves.frame;
+    let class = classes!(
+        "playfield",
+        table.alarm.is_some().then_some("broken"),
+        (table.columns.len() > 3).then_some("crowded")
+    );
+    let style =
+        format!("--columns:{};--rows:{};--people:{}", table.columns.len(), table.rows.len(), table.people.len());
+    html! {
+        <section ref={board} {class} {style} aria-label={t!("board-label")}>
+            { letters::threads(letters) }
+            <div class="people">{ for table.people.iter().map(|person| table::person(person, moves, is_formal)) }</div>
+            <>{ for table.alarm.iter().map(|words| html! { <p class="alarm">{ say(words) }</p> }) }</>
+            { table::servers(moves, is_formal) }
+            <>{ footer }</>
+            { letters::trips(trips) }
+        </section>
+    }
+}
+
+/// One line on the last move. Screen readers also get the bubbles.
+fn narration(frame: &Frame) -> Html {
+    let said = frame.remarks.iter().map(|remark| t!("board-says", node = remark.node, words = remark.words.clone()));
+    html! { <>{ for frame.last_move.as_ref().map(say) }<span class="sr">{ " " }{ said.collect::<Vec<_>>().join(" ") }</span></> }
+}
+
+fn transport(&Replay { at, of }: &Replay, seek: &Callback<usize>) -> Html {
+    let (forward, icon, words) = if at < of {
+        (at + 1, "chevron-right", t!("board-replay-forward"))
+    } else {
+        (0, "seed", t!("board-replay-again"))
+    };
+    html! {
+        <div class="transport" data-at={at.to_string()} data-of={of.to_string()}>
+            <button data-action="replay-back" aria-label={t!("board-replay-back")} disabled={at == 0}
+                onclick={seek.reform(move |_| at.saturating_sub(1))}>{ draw_icon("chevron-left") }</button>
+            <span aria-hidden="true">{ format!("{at}/{of}") }</span><span class="sr">{ t!("board-replay", at = at, of = of) }</span>
+            <button data-action="replay-forward" aria-label={words} onclick={seek.reform(move |_| forward)}>{ draw_icon(icon) }</button>
+        </div>
+    }
+}
+
+fn prefers_stillness() -> bool {
+    browser::matches_media("(prefers-reduced-motion: reduce)")
+}
+
+/// Which of the screen's frames is on the board. It goes through them once.
+#[hook]
+fn use_frame_index(screen: &Rc<Screen>) -> usize {
+    let reached = use_state(|| (screen.clone(), screen.frames.len()));
+    let last = screen.frames.len().saturating_sub(1);
+    let index = match () {
+        () if prefers_stillness() => last,
+        () if reached.0.frames == screen.frames => reached.1.min(last),
+        () => 0,
+    };
+    use_effect_with((screen.clone(), index), move |(screen, index)| {
+        let (screen, index) = (screen.clone(), *index);
+        if index == last {
+            reached.set((screen.clone(), index));
+        }
+        let timer = (index < last).then(|| Timeout::new(FRAME_MS, move || reached.set((screen, index + 1))));
+        move || drop(timer)
+    });
+    index
+}
+
+/// Plays a run that's shown, until the learner steps through it themselves. Returns the callback for that.
+#[hook]
+fn use_autoplay(screen: &Rc<Screen>, press: &Callback<Press>, is_settled: bool) -> Callback<usize> {
+    // Each answer shows a run of its own.
+    let run = (screen.step, screen.saved.answers.clone());
+    let stopped = use_state(|| None);
+    let is_playing = is_settled && stopped.as_ref() != Some(&run);
+    let next = screen
+        .replay
+        .as_ref()
+        .filter(|it| is_playing && it.at < it.of)
+        .map(|it| if prefers_stillness() { it.of } else { it.at + 1 });
+    let delay = match screen.task {
+        Task::Tour { .. } => TOUR_MOVE_MS,
+        _ => MOVE_MS,
+    };
+    let (player, press) = (press.clone(), press.clone());
+    use_effect_with((run.clone(), next), move |(_, next)| {
+        let timer = next.map(|next| {
+            Timeout::new(if prefers_stillness() { 0 } else { delay }, move || player.emit(Press::Seek(next)))
+        });
+        move || drop(timer)
+    });
+    let is_at_end = screen.replay.as_ref().is_some_and(|replay| replay.at == replay.of);
+    Callback::from(move |to| {
+        let plays_again = to == 0 && is_at_end && !prefers_stillness();
+        stopped.set((!plays_again).then(|| run.clone()));
+        press.emit(Press::Seek(to));
+    })
+}
+
+#[hook]
+fn use_motion(board: &NodeRef) {
+    let (board, places) = (board.clone(), use_mut_ref(motion::Places::new));
+    use_effect(move || {
+        let arrange = move || {
+            board
+                .cast::<Element>()
+                .into_iter()
+                .for_each(|it| drop(places.replace_with(|old| motion::arrange(&it, old))))
+        };
+        arrange();
+        let listener = EventListener::new(&gloo::utils::window(), "resize", move |_| arrange());
+        move || drop(listener)
+    });
+}

@@ -1,0 +1,103 @@
+//! The rule sheet: each rule is a sentence with one blank.
+
+use quorum_board::{
+    Press,
+    screen::{RuleView, Task},
+};
+use quorum_lesson_core::prose::plain;
+use yew::{Callback, Html, classes, html};
+
+use super::{
+    art,
+    talk::{Words, line},
+};
+use crate::{
+    primitives::{draw_icon, on_single_click},
+    t,
+};
+
+/// How a rule's text marks its blank.
+const BLANK: &str = "___";
+
+/// A rule's sentence with an option in its blank.
+pub fn sentence(words: Words<'_>, rule: &str, option: Option<&str>) -> Html {
+    let text = words.sheet().and_then(|sheet| sheet.note(rule)?.text.get(..1)).map(plain).unwrap_or_default();
+    let Some((before, after)) = text.split_once(BLANK) else { return text.into() };
+    let blank = match option.and_then(|id| words.option(id)) {
+        Some(choice) => html! { <b>{ line(&choice.text) }</b> },
+        None => html! { <span class="blank" role="img" aria-label={t!("board-blank")} /> },
+    };
+    html! { <>{ before.to_owned() }{ blank }{ after.to_owned() }</> }
+}
+
+fn textbook_name(words: Words<'_>, rule: &RuleView) -> Option<Html> {
+    let name = words.sheet()?.note(&rule.id)?.text.get(1..).filter(|name| rule.is_earned && !name.is_empty())?;
+    Some(html! { <>{ " " }<span class="textbook">{ line(name) }</span></> })
+}
+
+/// The rules in force. The one that has just decided is lit.
+pub fn rule_list(words: Words<'_>) -> Html {
+    let remarks = words.screen.frames.last().map_or(&[][..], |frame| &frame.remarks);
+    let lit = remarks.iter().find(|remark| remark.is_refusal).or(remarks.last()).map(|remark| &remark.rule);
+    let item = |rule: &RuleView| {
+        html! {
+            <li key={rule.id.clone()} class={classes!((lit == Some(&rule.id)).then_some("lit"))} data-rule={rule.id.clone()}>
+                if rule.is_new { <span class="new">{ t!("board-rule-new") }</span>{ " " } }
+                { sentence(words, &rule.id, rule.option.as_deref()) }
+                { for textbook_name(words, rule) }
+            </li>
+        }
+    };
+    html! { <ul class="rule-list">{ for words.screen.rules.iter().map(item) }</ul> }
+}
+
+/// A button for an option or an answer. `result` says whether it has held, once it was tried.
+pub fn choice(id: &str, text: Html, result: Option<bool>, is_current: bool, press: &Callback<Press>) -> Html {
+    let chosen = id.to_owned();
+    let onclick = on_single_click(press.reform(move |()| Press::Choose(chosen.clone())));
+    html! {
+        <button key={id.to_owned()} class="choice" data-choice={id.to_owned()} data-holds={result.map(|holds| holds.to_string())}
+            aria-pressed={is_current.to_string()} {onclick}>
+            <span>{ text }</span>
+            if let Some(holds) = result {
+                { draw_icon(if holds { "check" } else { "close" }) }
+                <span class="sr">{ if holds { t!("board-choice-right") } else { t!("board-choice-wrong") } }</span>
+            }
+        </button>
+    }
+}
+
+pub fn option_choice(
+    words: Words<'_>,
+    id: &str,
+    result: Option<bool>,
+    is_current: bool,
+    press: &Callback<Press>,
+) -> Html {
+    choice(id, words.option(id).map(|option| line(&option.text)).unwrap_or_default(), result, is_current, press)
+}
+
+/// The sheet in place of the board, with all of its blanks to fill in. `None` unless that's the task.
+pub fn whole_sheet(words: Words<'_>, press: &Callback<Press>) -> Option<Html> {
+    let screen = words.screen;
+    (matches!(screen.task, Task::Sheet { .. }) && screen.replay.is_none()).then_some(())?;
+    let item = |rule: &RuleView| {
+        let ids = words.shuffled(rule.choices.iter().filter(|_| !screen.is_done));
+        let option = |id: &String| option_choice(words, id, None, rule.option.as_ref() == Some(id), press);
+        let filled = rule.option.as_deref().filter(|_| screen.is_done);
+        html! {
+            <li key={rule.id.clone()} data-rule={rule.id.clone()}>
+                <p>{ sentence(words, &rule.id, filled) }{ for textbook_name(words, rule) }</p>
+                <div class="choices">{ for ids.into_iter().map(option) }</div>
+            </li>
+        }
+    };
+    let people = screen.frames.last().into_iter().flat_map(|frame| &frame.table.people).filter(|_| screen.is_done);
+    Some(html! {
+        <section class={classes!("whole-sheet", screen.is_done.then_some("earned"))} aria-label={t!("board-rules")} tabindex="0">
+            <div class="cast">{ for people.map(|it| art::person(it.node, quorum_board::table::Mood::Happy)) }{ art::gremlin(screen.is_done) }</div>
+            <ul>{ for screen.rules.iter().map(item) }</ul>
+            <>if screen.is_done { { art::confetti() } }</>
+        </section>
+    })
+}

@@ -1,0 +1,189 @@
+//! The people and the servers. The servers are columns, and their rows line up.
+
+use quorum_board::{
+    Press,
+    frame::{Frame, Place},
+    table::{Cell, CellState, Column, Person, Remark, Row},
+};
+use quorum_kernel::NodeId;
+use quorum_scene_core::i18n::{name, say};
+use yew::{Html, classes, html};
+
+use super::{
+    art::{self, Expression},
+    letters::inbox,
+    moves::Moves,
+};
+use crate::{
+    primitives::{draw_icon, draw_picture},
+    t,
+};
+
+fn remarks_of(frame: &Frame, node: NodeId) -> impl Iterator<Item = &Remark> + Clone {
+    frame.remarks.iter().filter(move |remark| remark.node == node)
+}
+
+/// What a node has just said. The key starts its animation again when it says something else.
+fn bubble(frame: &Frame, node: NodeId, style: Option<String>) -> Option<Html> {
+    let remarks = remarks_of(frame, node);
+    let words = remarks.clone().map(|remark| say(&remark.words)).collect::<Vec<_>>().join(" ");
+    let class = classes!("bubble", remarks.clone().any(|remark| remark.is_refusal).then_some("refusal"));
+    let key = format!("{node} {words}");
+    (!words.is_empty()).then(|| html! { <p {key} {class} {style} data-speaker={node.to_string()} aria-hidden="true"><span>{ words }</span></p> })
+}
+
+/// “crashed” or “frozen”.
+fn condition(frame: &Frame, node: NodeId) -> Option<String> {
+    frame
+        .down
+        .contains(&node)
+        .then(|| t!("board-crashed"))
+        .or_else(|| frame.frozen.contains(&node).then(|| t!("board-frozen")))
+}
+
+pub fn person(person: &Person, moves: &Moves<'_>, is_formal: bool) -> Html {
+    let (Person { node, status, mood, heard, prize }, frame) = (person, moves.frame);
+    let answer = |(from, token): &(NodeId, _)| html! { <li><small>{ name(from) }</small>{ art::token(token) }</li> };
+    html! {
+        <div class="corner" key={node.to_string()}>
+            <div class={classes!("person", frame.frozen.contains(node).then_some("frozen"))} data-seat={node.to_string()}
+                data-mood={format!("{mood:?}")} role="group" aria-label={name(node)}>
+                <span class="portrait">{ art::person(*node, *mood) }</span>
+                <p class="who"><b>{ name(node) }</b><span>{ condition(frame, *node).unwrap_or_else(|| say(status)) }</span></p>
+                <span class="prize">{ for prize.iter().map(art::token) }</span>
+                <ul class="heard">{ for heard.iter().map(answer) }</ul>
+                <div class="verbs">{ moves.buttons(&Place::Node(*node), &name(node)) }</div>
+            </div>
+            <>{ for bubble(frame, *node, None) }</>
+            { inbox(*node, moves, is_formal) }
+        </div>
+    }
+}
+
+pub fn servers(moves: &Moves<'_>, is_formal: bool) -> Html {
+    let (frame, table) = (moves.frame, &moves.frame.table);
+    let has_verbs = !moves.suspects.is_empty()
+        || frame.moves.iter().any(|it| matches!(it.place, Place::Node(node) if !node.is_client()));
+    html! {
+        <>
+            <div class="sky">
+                { for table.columns.iter().map(|column| inbox(column.node, moves, is_formal)) }
+                { links(moves) }
+            </div>
+            <div class="servers" data-has-verbs={has_verbs.then_some("")}>
+                <div class="row-heads" aria-hidden="true">{ for table.rows.iter().map(row_head) }</div>
+                <>{ for table.columns.iter().map(|column| server(column, moves)) }</>
+            </div>
+            <div class="speech">{ speech(frame) }</div>
+        </>
+    }
+}
+
+/// The links that can be cut, or are.
+fn links(moves: &Moves<'_>) -> Html {
+    let columns = &moves.frame.table.columns;
+    let pairs = (0..columns.len()).flat_map(|a| (a + 1..columns.len()).map(move |b| (a, b)));
+    let link = |(a, b): (usize, usize)| {
+        let (from, to) = (columns[a].node, columns[b].node);
+        let (place, is_cut) = (Place::Link(from, to), moves.frame.cuts.contains(&(from, to)));
+        let thing = t!("board-link", from = from, to = to);
+        (is_cut || moves.at(&place).next().is_some()).then(|| html! {
+            <div class={classes!("wire", is_cut.then_some("cut"))} style={format!("--first:{a};--span:{}", b - a)}>
+                if is_cut { <span class="gap" role="img" aria-label={t!("board-did-cut", from = from, to = to)}>{ draw_icon("cut") }</span> }
+                { moves.buttons(&place, &thing) }
+            </div>
+        })
+    };
+    html! { <>{ for pairs.filter_map(link) }</> }
+}
+
+fn row_head(row: &Row) -> Html {
+    html! {
+        <div class={classes!("row-head", art::era_class(row.title.era))}>
+            <>{ for row.title.thing.as_deref().map(art::thing) }</>
+            <>{ for row.title.words.as_ref().map(|words| html! { <small>{ say(words) }</small> }) }</>
+            <>{ for row.number.map(|number| html! { <span class="era">{ number }</span> }) }</>
+            <>{ for row.verdict.as_ref().map(|words| html! { <b class="verdict">{ say(words) }</b> }) }</>
+        </div>
+    }
+}
+
+fn server(column: &Column, moves: &Moves<'_>) -> Html {
+    let (Column { node, is_leader, badge, status, cells }, frame) = (column, moves.frame);
+    let node = *node;
+    let expression = match remarks_of(frame, node).last() {
+        _ if frame.down.contains(&node) => Expression::Down,
+        _ if frame.table.alarm.is_some() => Expression::Shocked,
+        Some(_) if remarks_of(frame, node).any(|remark| remark.is_refusal) => Expression::Refusing,
+        Some(_) => Expression::Pleased,
+        None => Expression::Calm,
+    };
+    let class = classes!(
+        "server",
+        is_leader.then_some("leader"),
+        (expression == Expression::Refusing).then_some("refusing"),
+        frame.down.contains(&node).then_some("down"),
+        frame.frozen.contains(&node).then_some("frozen"),
+    );
+    html! {
+        <div key={node.to_string()} {class} data-seat={node.to_string()} role="group" aria-label={name(&node)}>
+            <div class="head">
+                <span class="portrait">{ art::server(expression, *is_leader) }</span>
+                <p class="who"><b>{ name(&node) }</b><span>{ for condition(frame, node).or(status.as_ref().map(say)) }</span></p>
+                <span class="badge">{ for badge.iter().map(art::token) }</span>
+            </div>
+            <div class="verbs">
+                { moves.buttons(&Place::Node(node), &name(&node)) }
+                if moves.suspects.contains(&node) {
+                    <button class="move suspect" data-point={node.to_string()} onclick={moves.press.reform(move |_| Press::Point(node))}>
+                        { t!("board-point-here", node = node) }
+                    </button>
+                }
+            </div>
+            <>{ for cells.iter().zip(&frame.table.rows).map(|(content, row)| cell(content, row)) }</>
+        </div>
+    }
+}
+
+fn cell(Cell { state, token, was, is_final }: &Cell, row: &Row) -> Html {
+    let title = row.title.words.as_ref().map(say).or(row.title.thing.as_ref().map(name)).unwrap_or_default();
+    let mut spoken = vec![title];
+    spoken.extend(row.number.map(|number| number.to_string()));
+    spoken.extend(is_final.then(|| t!("board-cell-final")));
+    spoken.extend((*state == CellState::Empty).then(|| t!("board-cell-empty")));
+    let class =
+        classes!("cell", is_final.then_some("final"), art::era_class(token.as_ref().and_then(|token| token.era)));
+    // With a new key, new content pops up.
+    let content = token.as_ref().map(
+        |it| html! { <span key={format!("{:?} {:?}", it.thing, it.era)} class="content">{ art::token(it) }</span> },
+    );
+    html! {
+        <div {class} data-state={format!("{state:?}")}>
+            <span class="sr">{ spoken.join(" ") }</span>
+            <>{ for was.iter().map(|old| html! { <span class="was"><span class="sr">{ t!("board-was") }</span>{ art::token(old) }</span> }) }</>
+            <>{ for content }</>
+            <>if *state == CellState::Faded { <small>{ t!("board-cell-faded") }</small> }</>
+            <>if *state == CellState::Shut { <span class="content">{ draw_picture("lock") }</span><small>{ t!("board-shut") }</small> }</>
+        </div>
+    }
+}
+
+/// The servers' bubbles. Each has the room up to the next speaker, and its tail points at its own column.
+fn speech(frame: &Frame) -> Html {
+    let columns = &frame.table.columns;
+    let speakers: Vec<_> =
+        (0..columns.len()).filter(|index| remarks_of(frame, columns[*index].node).next().is_some()).collect();
+    // These are counted in half columns.
+    let border = |after: usize| match (after.checked_sub(1), speakers.get(after)) {
+        (None, _) => 0,
+        (Some(before), Some(next)) => speakers[before] + next + 1,
+        (Some(_), None) => 2 * columns.len(),
+    };
+    let place = |(nth, column): (usize, &usize)| {
+        let (first, end) = (border(nth), border(nth + 1));
+        let style =
+            format!("grid-column:{}/{};--tail:{};--room:{}", first + 1, end + 1, 2 * column + 1 - first, end - first);
+        bubble(frame, columns[*column].node, Some(style))
+    };
+    html! { <>{ for speakers.iter().enumerate().filter_map(place) }</> }
+}

@@ -1,0 +1,126 @@
+//! The text above the board: a level's goal and story, and then how it has turned out.
+
+use quorum_board::{
+    Screen,
+    format::BoardStep,
+    screen::{Report, Task, Verdict},
+};
+use quorum_lesson_core::{
+    Lesson,
+    prose::{Block, Choice, Prose, Section},
+};
+use yew::{Html, classes, html};
+
+use super::art;
+use crate::{
+    game::{Medal, draw_medal},
+    lesson::ProseRenderer,
+    t,
+};
+
+/// A game's text, for the open step.
+#[derive(Clone, Copy)]
+pub struct Words<'a> {
+    pub lesson: &'a Lesson,
+    pub prose: &'a Prose,
+    pub screen: &'a Screen,
+    /// It decides the order of options and answers.
+    pub seed: u32,
+}
+
+impl<'a> Words<'a> {
+    pub(super) fn section(self) -> Option<&'a Section> {
+        self.prose.section(&self.screen.saved.step)
+    }
+
+    /// The section with the rules' sentences and their options.
+    pub(super) fn sheet(self) -> Option<&'a Section> {
+        let step = self.lesson.steps.iter().find(|step| matches!(step.on_board(), Some(BoardStep::Sheet(_))))?;
+        self.prose.section(step.id())
+    }
+
+    pub(super) fn option(self, id: &str) -> Option<&'a Choice> {
+        self.sheet()?.question.as_ref()?.choice(id)
+    }
+
+    pub(super) fn shuffled(self, ids: impl Iterator<Item = &'a String>) -> Vec<&'a String> {
+        let mut ids: Vec<_> = ids.collect();
+        quorum_kernel::CompactSort::compact_sort_by_key(&mut ids[..], |id| quorum_kernel::digest(&(self.seed, id)));
+        ids
+    }
+}
+
+pub(super) fn line(blocks: &[Block]) -> Html {
+    ProseRenderer::default().line(blocks)
+}
+
+/// A heading with its text, and a picture in front.
+#[derive(Default)]
+struct Talk {
+    picture: Html,
+    tone: Option<&'static str>,
+    heading: Html,
+    text: Html,
+}
+
+/// `is_settled` says whether the board has come to the end of the last move.
+pub fn talk(words: Words<'_>, is_settled: bool) -> Html {
+    let Some(section) = words.section() else { return Html::default() };
+    let heading = if section.goal.is_empty() { section.title.clone().into() } else { line(&section.goal) };
+    let opening = Talk { heading, text: line(&section.body), ..Talk::default() };
+    let Talk { picture, tone, heading, text } = match &words.screen.task {
+        Task::Repair { report: Some(report), .. } | Task::Sheet { report: Some(report) } => {
+            verdict(words, section, report)
+        }
+        _ if !is_settled => opening,
+        Task::Point { .. } => {
+            Talk { heading: t!("board-point").into(), text: t!("board-point-about").into(), ..opening }
+        }
+        Task::Won { is_gold, .. } | Task::Repair { is_gold, .. } => result(words, section, *is_gold),
+        Task::Tour { stop } => stop.as_ref().and_then(|id| section.note(id)).map_or(opening, |note| {
+            let (heading, text) = note.text.split_at(note.text.len().min(1));
+            Talk { heading: line(heading), text: line(text), ..Talk::default() }
+        }),
+        Task::Play { .. } | Task::Sheet { .. } | Task::Exam { .. } => opening,
+    };
+    html! {
+        <div class={classes!("talk", tone)} aria-live="polite" tabindex="0">
+            <>{ picture }</>
+            <div><h1 class="aim">{ heading }</h1><p>{ text }</p></div>
+        </div>
+    }
+}
+
+fn result(words: Words<'_>, section: &Section, is_gold: bool) -> Talk {
+    let (moves, par) = (words.screen.saved.moves.len(), words.lesson.steps[words.screen.step].par());
+    let heading = match (&words.screen.task, par) {
+        (Task::Won { blocker: Some(node), .. }, _) => html! { t!("board-proved", node = *node) },
+        (_, Some(par)) if moves > par as usize => {
+            html! { <>{ t!("board-won", count = moves) }{ " " }<small>{ t!("board-won-par", par = par) }</small></> }
+        }
+        _ => html! { t!("board-won", count = moves) },
+    };
+    Talk {
+        picture: draw_medal(if is_gold { Medal::Gold } else { Medal::Solved }),
+        tone: None,
+        heading,
+        text: line(&section.then),
+    }
+}
+
+fn verdict(words: Words<'_>, section: &Section, report: &Report) -> Talk {
+    let reason = report.option.as_ref().and_then(|id| words.option(id)).map(|choice| line(&choice.why));
+    let (heading, holds) = match report.verdict {
+        Verdict::Repeated(index) => (t!("board-repeated", number = index + 1), false),
+        Verdict::Found => (t!("board-found"), false),
+        Verdict::Unknown => (t!("board-unknown"), false),
+        Verdict::Holds(_) if report.option.is_none() => (t!("board-sheet-holds"), true),
+        Verdict::Holds(_) => (t!("board-holds"), true),
+    };
+    Talk {
+        picture: art::gremlin(holds),
+        tone: Some(if holds { "good" } else { "bad" }),
+        heading: heading.into(),
+        text: reason.or_else(|| holds.then(|| line(&section.then))).unwrap_or_default(),
+    }
+}

@@ -1,0 +1,130 @@
+//! The bar above a game: its levels, the rules' button on a phone, and the menu.
+
+use quorum_lesson_core::{SavedProgress, Step};
+use quorum_scene_core::{Text, i18n::say};
+use yew::{Callback, Html, classes, html};
+
+use super::ending::medal;
+use crate::{
+    board::GameSession,
+    game::Medal,
+    hooks::LessonFiles,
+    pages::screen::{ScreenMenu, home_link, menu_item},
+    primitives::draw_icon,
+    query::{Layout, Query},
+    state::Dialog,
+    t,
+};
+
+/// What's in front of the game.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Overlay {
+    Dialog(Dialog),
+    StartOver,
+}
+
+pub struct Bar<'a> {
+    pub files: &'a LessonFiles,
+    pub session: &'a GameSession,
+    pub has_ended: bool,
+    pub banner: &'a Html,
+    pub notices: &'a [Text],
+    /// Opens the step with this index.
+    pub open: &'a Callback<usize>,
+    pub show: &'a Callback<Option<Overlay>>,
+}
+
+impl Bar<'_> {
+    pub fn draw(&self, query: &Query) -> Html {
+        let Self { files, session, .. } = self;
+        let layout = query.layout;
+        let show = |overlay: Overlay| self.show.reform(move |()| Some(overlay));
+        let step = session.screen.as_ref().map(|screen| screen.saved.step.clone());
+        let exit = files.route().href() + &files.query(step.clone()).suffix();
+        let is_assigned = (query.assigned || files.lesson.student_copy) && !layout.is_for_show();
+        // A student who is stuck must not lose the points of later steps.
+        let is_unlocked = is_assigned || layout.is_for_show();
+        let steps = || (0..files.lesson.steps.len()).filter(|_| layout != Layout::EmbedStep);
+        let title = step
+            .and_then(|id| files.prose.section(&id))
+            .filter(|_| !self.has_ended)
+            .map(|section| section.title.clone());
+        // The editor has a header of its own.
+        let tag = if layout == Layout::Preview { "div" } else { "header" };
+        html! {
+            <@{tag} class="lesson-bar">
+                if matches!(layout, Layout::Normal | Layout::Lecture) { { home_link() } }
+                <b>{ files.prose.title.clone() }</b>
+                <ol class="levels" aria-label={t!("board-levels")}>{ for steps().map(|index| self.pip(index, is_unlocked)) }</ol>
+                <span class="level-title">{ for title }</span>
+                <span class="push" />
+                if layout == Layout::Lecture {
+                    <a class="btn small" data-action="exit" href={exit}>{ t!("lecture-exit") }</a>
+                } else if layout.is_embedded() {
+                    <a class="btn small" data-action="exit" href={exit} target="_blank">{ t!("embed-exit") }</a>
+                }
+                if is_assigned {
+                    <button class="btn small" data-action="hand-in" onclick={show(Overlay::Dialog(Dialog::HandIn)).reform(|_| ())}>{ t!("hand-in") }</button>
+                }
+                <button class="rules-key" data-action="rules" popovertarget="game-rules">{ draw_icon("book") }{ t!("board-rules-short") }</button>
+                if layout != Layout::Preview {
+                    <ScreenMenu>
+                        <nav aria-label={t!("board-levels")}>
+                            { for steps().filter(|index| is_unlocked || self.is_reachable(*index)).map(|index| self.menu_step(index)) }
+                        </nav>
+                        if layout == Layout::Normal { { menu_item("teach", t!("teach"), show(Overlay::Dialog(Dialog::Teach))) } }
+                        if layout != Layout::Lecture {
+                            if !is_assigned { { menu_item("hand-in", t!("hand-in"), show(Overlay::Dialog(Dialog::HandIn))) } }
+                            { menu_item("forget", t!("start-over"), show(Overlay::StartOver)) }
+                        }
+                    </ScreenMenu>
+                }
+                <div class="banners">
+                    { self.banner.clone() }
+                    <div role="status">{ for self.notices.iter().map(|text| html! { <p class="notice-words" data-notice="">{ say(text) }</p> }) }</div>
+                </div>
+            </@>
+        }
+    }
+
+    fn is_open(&self, index: usize) -> bool {
+        !self.has_ended && self.session.screen.as_ref().is_some_and(|screen| screen.step == index)
+    }
+
+    /// Learners can open the steps that are done, and the one after each of those.
+    fn is_reachable(&self, index: usize) -> bool {
+        let is_done = |step: &Step| self.session.progress.has(step.id());
+        index == 0 || self.is_open(index) || self.files.lesson.steps[index - 1..=index].iter().any(is_done)
+    }
+
+    fn title(&self, index: usize) -> String {
+        let section = self.files.prose.section(self.files.lesson.steps[index].id());
+        format!("{}. {}", index + 1, section.map_or("", |section| &section.title))
+    }
+
+    fn pip(&self, index: usize, is_unlocked: bool) -> Html {
+        let (step, progress): (_, &SavedProgress) = (&self.files.lesson.steps[index], &self.session.progress);
+        let is_gold = medal(step, progress) == Some(Medal::Gold);
+        let mark = match step.kind() {
+            "sheet" => draw_icon("shield"),
+            "tour" => draw_icon("book"),
+            "exam" => draw_icon("question"),
+            _ => (index + 1).into(),
+        };
+        let class = classes!(progress.has(step.id()).then_some("done"), is_gold.then_some("gold"));
+        html! {
+            <li {class}>
+                <button data-go-step={step.id().to_owned()} title={self.title(index)} aria-label={self.title(index)}
+                    aria-current={self.is_open(index).then_some("step")} disabled={!is_unlocked && !self.is_reachable(index)}
+                    onclick={self.open.reform(move |_| index)}>{ mark }</button>
+            </li>
+        }
+    }
+
+    fn menu_step(&self, index: usize) -> Html {
+        html! {
+            <button data-menu-step={self.files.lesson.steps[index].id().to_owned()} popovertarget="screen-menu" popovertargetaction="hide"
+                aria-current={self.is_open(index).then_some("step")} onclick={self.open.reform(move |_| index)}>{ self.title(index) }</button>
+        }
+    }
+}

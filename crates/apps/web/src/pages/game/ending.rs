@@ -1,0 +1,49 @@
+//! A game's last page: what to remember, the medals, and where to go next.
+
+use quorum_lesson_core::{SavedProgress, Step};
+use yew::{Callback, Html, html};
+
+use crate::{
+    components::ChapterLink,
+    game::{Medal, draw_medal},
+    hooks::LessonFiles,
+    lesson::{LessonsAfter, prose_blocks},
+    primitives::draw_icon,
+    route::Route,
+    t,
+};
+
+/// The medal for a finished level. One that can't be won is gold if the learner has pointed at the right server at once.
+pub fn medal(step: &Step, progress: &SavedProgress) -> Option<Medal> {
+    let par = step.level().filter(|_| progress.has(step.id()))?.par;
+    Some(match (par, progress.best.get(step.id())) {
+        (None, _) if progress.first_answers.get(step.id()) == Some(&true) => Medal::Gold,
+        (_, Some(best)) => Medal::of(*best, par),
+        _ => Medal::Solved,
+    })
+}
+
+pub fn ending(files: &LessonFiles, progress: &SavedProgress, open: &Callback<usize>) -> Html {
+    let LessonFiles { lesson, prose, .. } = files;
+    let row = |(index, step): (usize, &Step)| {
+        let (medal, title) = (medal(step, progress)?, prose.section(step.id())?.title.clone());
+        Some(
+            html! { <li><button onclick={open.reform(move |_| index)}>{ draw_medal(medal) }<b>{ title }</b></button></li> },
+        )
+    };
+    let protocol = lesson.scenario.protocol.clone();
+    html! {
+        <div class="lesson"><div class="ending" data-ending="">
+            <p class="tag">{ draw_icon("check") }{ t!("task-finished", title = prose.title.clone()) }</p>
+            <h1 tabindex="-1">{ prose.end.as_ref().map_or_else(|| t!("task-what-next"), |end| end.title.clone()) }</h1>
+            <div class="prose">{ for prose.end.iter().map(|end| prose_blocks(&end.body)) }</div>
+            <ul class="medals">{ for lesson.steps.iter().enumerate().filter_map(row) }</ul>
+            <nav class="next" aria-label={t!("task-what-next")}>
+                <LessonsAfter id={files.id.clone()} />
+                <ChapterLink protocol={protocol.clone()} />
+                <a href={Route::Sandbox(Some(protocol)).href()} data-sandbox="">{ t!("task-sandbox") }{ draw_icon("chevron-right") }</a>
+                <a href="#/">{ t!("task-lessons") }{ draw_icon("chevron-right") }</a>
+            </nav>
+        </div></div>
+    }
+}

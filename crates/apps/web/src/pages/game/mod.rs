@@ -1,0 +1,137 @@
+//! A lesson that's played on the board: its screen, its dialogs and its last page.
+
+mod bar;
+mod ending;
+mod keys;
+
+use quorum_board::Press;
+use quorum_scene_core::{StepMark, Text, i18n::say};
+use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
+
+use self::{
+    bar::{Bar, Overlay},
+    ending::ending,
+    keys::use_keys,
+};
+use super::details::Detail;
+use crate::{
+    board::{Board, GameSession, Words, dock, rule_list, talk, use_game, whole_sheet},
+    hooks::{LessonFiles, Work, forget_progress, use_translation},
+    lesson::{HandInDialog, confirm_start_over},
+    primitives::{Styled, use_names},
+    query::{Layout, use_query},
+    state::Dialog,
+    t,
+};
+
+#[derive(Properties, PartialEq)]
+pub struct GamePageProps {
+    pub files: LessonFiles,
+    pub work: Work,
+    /// It leads to another edition, or says that this is a draft.
+    pub banner: Html,
+}
+
+#[component]
+pub fn GamePage(GamePageProps { files, work, banner }: &GamePageProps) -> Html {
+    use_translation();
+    let query = use_query();
+    let layout = query.layout;
+    let turn = use_state_eq(|| 0_u32);
+    let session = use_game(files, work, *turn);
+    let step = session.screen.as_ref().map(|screen| screen.saved.step.clone());
+    use_names(files, step.clone());
+    let (has_ended, is_settled, overlay) = (use_state_eq(|| false), use_state_eq(|| true), use_state_eq(|| None));
+    let seed = *use_memo((), |()| (js_sys::Math::random() * f64::from(u32::MAX)) as u32);
+    use_keys(&session);
+    use_effect_with((step.clone(), *has_ended), |_| crate::hooks::focus(".talk, .ending h1"));
+
+    let open = {
+        let (press, has_ended) = (session.press.clone(), has_ended.setter());
+        Callback::from(move |index| {
+            has_ended.set(false);
+            press.emit(Press::Open(index));
+        })
+    };
+    let content = match (&session.problem, &session.screen) {
+        (Some(problem), _) => {
+            html! { <div class="canvas waiting" role="alert"><h1 class="sr">{ t!("lesson-lost") }</h1><p>{ say(problem) }</p></div> }
+        }
+        (None, None) => {
+            html! { <div class="canvas waiting"><p role="status" data-loading="">{ t!("engine-starting") }</p></div> }
+        }
+        (None, Some(_)) if *has_ended => ending(files, &session.progress, &open),
+        (None, Some(screen)) => {
+            let words = Words { lesson: &files.lesson, prose: &files.prose, screen, seed };
+            let (next, has_ended) = (screen.step + 1, has_ended.setter());
+            let on_next = if next < files.lesson.steps.len() {
+                open.reform(move |()| next)
+            } else {
+                Callback::from(move |()| has_ended.set(true))
+            };
+            let setter = is_settled.setter();
+            let on_settled = Callback::from(move |is_settled| setter.set(is_settled));
+            let sheet = whole_sheet(words, &session.press);
+            html! {
+                <div class="game-view" data-whole-sheet={sheet.is_some().then_some("")} data-busy={session.is_busy.then_some("")}>
+                    { talk(words, *is_settled) }
+                    <>{ sheet.unwrap_or_else(|| html! { <Board key={screen.step} screen={screen.clone()} press={session.press.clone()} {on_settled} /> }) }</>
+                    <aside id="game-rules" popover="auto" aria-label={t!("board-rules")} tabindex="0"><h2>{ t!("board-rules") }</h2>{ rule_list(words) }</aside>
+                    { dock(words, &session.press, *is_settled, Some(&on_next).filter(|_| layout != Layout::EmbedStep)) }
+                </div>
+            }
+        }
+    };
+
+    let setter = overlay.setter();
+    let show = Callback::from(move |overlay| setter.set(overlay));
+    let start_over = {
+        let (files, work, show, turn, has_ended) =
+            (files.clone(), work.clone(), show.clone(), turn.clone(), has_ended.setter());
+        Callback::from(move |()| {
+            forget_progress(&files.stored_name());
+            GameSession::forget_step(&files);
+            work.forget();
+            show.emit(None);
+            has_ended.set(false);
+            turn.set(*turn + 1);
+        })
+    };
+    let on_close = show.reform(|()| None);
+    let dialog = overlay.map(|overlay| match overlay {
+        Overlay::StartOver => confirm_start_over(&files.prose.title, &on_close, &start_over),
+        Overlay::Dialog(Dialog::HandIn) => html! { <HandInDialog files={files.clone()} work={work.clone()} marks={marks(files, &session)} {on_close} /> },
+        Overlay::Dialog(Dialog::Check) => Detail::Check { bundle: files.bundle.clone(), on_close }.draw(),
+        Overlay::Dialog(_) => {
+            let on_dialog = show.reform(|dialog| Some(Overlay::Dialog(dialog)));
+            Detail::Teach { step: step.clone(), lesson: Some(files.clone()), on_dialog, on_close }.draw()
+        }
+    });
+    let notices: Vec<Text> = session.notice.iter().chain(&files.in_english).chain(&files.fault).cloned().collect();
+    let bar =
+        Bar { files, session: &session, has_ended: *has_ended, banner, notices: &notices, open: &open, show: &show };
+    // The editor has a main part of its own.
+    let main = if layout == Layout::Preview { "div" } else { "main" };
+    html! {
+        <Styled file="board.css">
+            <div class="screen game" data-layout={layout.name()} data-lesson={files.id.clone()} data-step={step.filter(|_| !*has_ended)}
+                data-done={session.screen.as_ref().map(|screen| screen.is_done.to_string())}>
+                { bar.draw(&query) }
+                <@{main} class="below-bar" lang={files.in_english.as_ref().map(|_| quorum_scene_core::i18n::ENGLISH)}>{ content }</@>
+                <>{ for dialog }</>
+            </div>
+        </Styled>
+    }
+}
+
+/// The progress in each step, for a hand-in.
+fn marks(files: &LessonFiles, session: &GameSession) -> Vec<StepMark> {
+    let mark = |step: &quorum_lesson_core::Step| StepMark {
+        id: step.id().to_owned(),
+        done: session.progress.has(step.id()),
+        right: session.progress.first_answers.get(step.id()).copied().filter(|_| !step.is_graded()),
+        best: session.progress.best.get(step.id()).copied(),
+        par: step.par(),
+    };
+    files.lesson.steps.iter().map(mark).collect()
+}

@@ -1,0 +1,273 @@
+//! A position with its verbs and its goal. Only this part of the crate is compiled for each protocol.
+
+mod drawing;
+mod journal;
+mod moves;
+mod position;
+mod search;
+mod terms;
+
+use quorum_kernel::{Action, Choice, NodeId, digest};
+
+use self::{journal::Journal, moves::Move, position::Position, search::Search, terms::Terms};
+use crate::{
+    Playable,
+    format::{Challenge, DeadEnd, Fault},
+    frame::Frame,
+};
+pub use search::STATES_MAX;
+
+/// The most moves in one attempt.
+pub(crate) const MOVES_MAX: usize = 200;
+
+/// What an arena is made from.
+pub(crate) struct Setup<'a> {
+    pub choice: Choice,
+    pub challenge: &'a Challenge,
+    pub misses: &'a [DeadEnd],
+    /// Whether it's a fault if one of the start's moves is impossible. If not, the move is left out.
+    pub is_strict: bool,
+    /// Whether every reply waits for a move.
+    pub holds_replies: bool,
+}
+
+/// The board of some protocol.
+#[derive(Clone, Copy, Debug)]
+pub struct AnyBoard {
+    /// The protocol's ID.
+    pub id: &'static str,
+    pub(crate) open: fn(&Setup<'_>) -> Result<Box<dyn Arena>, Fault>,
+}
+
+impl AnyBoard {
+    /// The board of the protocol `P`.
+    pub fn of<P: Playable>() -> Self {
+        Self { id: P::ID, open: |setup| Ok(Box::new(TypedArena::<P>::new(setup)?)) }
+    }
+}
+
+/// How some moves have turned out.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Attempt {
+    /// The labels of the moves that were made.
+    pub moves: Vec<String>,
+    /// Whether they reach the goal.
+    pub is_won: bool,
+    /// The ID of the level's miss that has ended the attempt.
+    pub miss: Option<String>,
+    /// How many different positions the next move can lead to.
+    pub outcomes: usize,
+}
+
+/// The result of a search.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Solution {
+    /// The fewest moves that reach the goal.
+    Moves(Vec<String>),
+    /// Nothing does. The search has seen all of these positions.
+    Impossible(usize),
+    /// The search has stopped at [`STATES_MAX`].
+    Unknown,
+}
+
+/// A position with its verbs and its goal. Moves are given by their labels, from the start.
+pub trait Arena {
+    /// Makes moves, up to the first one that isn't possible.
+    fn attempt(&self, moves: &[String]) -> Attempt;
+
+    /// Repeats moves that were made under other rules. A letter that doesn't exist is replaced with another one on the
+    /// same link, a request can go to another server, and other impossible moves are left out.
+    fn repeat(&self, moves: &[String]) -> Attempt;
+
+    /// Searches for the shortest way to the goal after these moves.
+    fn solve(&self, moves: &[String]) -> Solution;
+
+    /// The most of these moves after which the goal can still be reached. `None` if there's no way, or none is known.
+    fn last_chance(&self, moves: &[String]) -> Option<usize>;
+
+    /// Draws the last of these moves, which can use any verb. *Let go* takes several frames. `None` if a move is
+    /// impossible.
+    fn frames(&self, moves: &[String]) -> Option<Vec<Frame>>;
+
+    /// How many of these games are won if each move is drawn from the possible ones.
+    fn random_wins(&self, games: u32) -> u32;
+
+    /// The servers on the board.
+    fn servers(&self) -> Vec<NodeId>;
+}
+
+struct TypedArena<P: Playable> {
+    terms: Terms<P>,
+    start: Play<P>,
+}
+
+/// A position, and how it came about.
+#[derive(Clone)]
+struct Play<P: Playable> {
+    position: Position<P>,
+    journal: Journal<P>,
+}
+
+impl<P: Playable> Play<P> {
+    fn make(&mut self, one: &Move<P>, terms: &Terms<P>) {
+        self.journal.begin(Some(drawing::sentence(one, &self.position)));
+        self.position.play(one, terms, Some(&mut self.journal));
+    }
+
+    fn label(&self, one: &Move<P>) -> String {
+        moves::label(one, &self.position, &self.journal)
+    }
+
+    /// The move with this label. Without its number, a label means the newest such letter.
+    fn find(&self, mut moves: Vec<Move<P>>, label: &str) -> Option<Move<P>> {
+        let fits =
+            |own: &str| own.strip_prefix(label).is_some_and(|rest| rest.is_empty() || rest.starts_with([' ', '#']));
+        let at = moves.iter().rposition(|one| one.is_possible && fits(&self.label(one)))?;
+        Some(moves.swap_remove(at))
+    }
+
+    /// Makes a move that needs no verb of the level's, and costs nothing. Returns whether it was possible.
+    fn make_free(&mut self, label: &str, terms: &Terms<P>) -> bool {
+        if label == "drop all" {
+            return core::iter::from_fn(|| self.make_free("drop", terms).then_some(())).count() > 0;
+        }
+        let permit = terms::Permit::of_label(label, self.position.world.members());
+        let found = permit.ok().and_then(|permit| self.find(moves::free(&self.position, &permit), label));
+        found.map(|one| self.make(&one, terms)).is_some()
+    }
+}
+
+impl<P: Playable> TypedArena<P> {
+    fn new(setup: &Setup<'_>) -> Result<Self, Fault> {
+        let config = P::configure(&setup.choice).map_err(|bad| Fault::new("cluster", bad.text()))?;
+        let terms = Terms::new(setup, P::members(&config))?;
+        let mut journal = Journal::default();
+        let position = Position::new(config, &terms, &mut journal);
+        let mut start = Play { position, journal };
+        for (index, label) in setup.challenge.start.iter().enumerate() {
+            let fault = |problem| Fault::new(format!("start[{index}]"), problem);
+            let (label, is_required) =
+                label.strip_suffix('?').map_or((label.as_str(), setup.is_strict), |label| (label, false));
+            terms::Permit::<P>::of_label(label, start.position.world.members()).map_err(fault)?;
+            if !start.make_free(label, &terms) && is_required {
+                return Err(fault(drawing::impossible(label, &start.position, &start.journal)));
+            }
+        }
+        start.position.begin(&terms);
+        start.journal.begin(None);
+        Ok(Self { terms, start })
+    }
+
+    /// The positions after none, one, two… of these moves, up to the first impossible one.
+    fn replay(&self, labels: &[String]) -> Vec<Play<P>> {
+        let mut plays = vec![self.start.clone()];
+        for label in labels.iter().take(MOVES_MAX) {
+            let mut play = plays[plays.len() - 1].clone();
+            let Some(one) = play.find(moves::list(&play.position, &self.terms), label) else { break };
+            play.make(&one, &self.terms);
+            plays.push(play);
+        }
+        plays
+    }
+
+    fn judge(&self, position: &Position<P>, moves: Vec<String>) -> Attempt {
+        let mut keys = Vec::new();
+        for one in moves::possible(position, &self.terms) {
+            let key = position.after(&one, &self.terms).key(&self.terms);
+            if !keys.contains(&key) {
+                keys.push(key);
+            }
+        }
+        let miss = position.miss.map(|index| self.terms.misses[index].0.clone());
+        Attempt { moves, is_won: position.is_won(&self.terms), miss, outcomes: keys.len() }
+    }
+}
+
+impl<P: Playable> Arena for TypedArena<P> {
+    fn attempt(&self, moves: &[String]) -> Attempt {
+        let plays = self.replay(moves);
+        self.judge(&plays[plays.len() - 1].position, moves[..plays.len() - 1].to_vec())
+    }
+
+    fn repeat(&self, moves: &[String]) -> Attempt {
+        let (mut play, mut made) = (self.start.clone(), Vec::new());
+        for label in moves.iter().take(MOVES_MAX) {
+            let similar = if label.contains('>') { label.rsplit_once(' ') } else { label.rsplit_once(" at ") };
+            let find = |label| play.find(moves::list(&play.position, &self.terms), label);
+            if let Some(one) = find(label).or_else(|| find(similar?.0)) {
+                made.push(play.label(&one));
+                play.make(&one, &self.terms);
+            }
+        }
+        self.judge(&play.position, made)
+    }
+
+    fn solve(&self, moves: &[String]) -> Solution {
+        let mut play = self.replay(moves).pop().expect("there's always a start");
+        let mut search = Search::new(&self.terms);
+        match search.from(&play.position) {
+            Ok(Some(way)) => {
+                let label = |one: &Move<P>| {
+                    let label = play.label(one);
+                    play.make(one, &self.terms);
+                    label
+                };
+                Solution::Moves(way.iter().map(label).collect())
+            }
+            Ok(None) => Solution::Impossible(search.states()),
+            Err(search::TooLarge) => Solution::Unknown,
+        }
+    }
+
+    fn last_chance(&self, moves: &[String]) -> Option<usize> {
+        // A search that fails has only seen lost positions, so the next one doesn't have to look at those again.
+        let mut search = Search::new(&self.terms);
+        for (count, play) in self.replay(moves).iter().enumerate().rev() {
+            if search.from(&play.position).ok()?.is_some() {
+                return Some(count);
+            }
+        }
+        None
+    }
+
+    fn frames(&self, moves: &[String]) -> Option<Vec<Frame>> {
+        let mut play = self.start.clone();
+        for label in moves.iter().take(MOVES_MAX + 1) {
+            match play.find(moves::list(&play.position, &self.terms), label) {
+                Some(one) => play.make(&one, &self.terms),
+                None => play.make_free(label, &self.terms).then_some(())?,
+            }
+        }
+        Some(drawing::frames(&play.position, &play.journal, &self.terms))
+    }
+
+    fn random_wins(&self, games: u32) -> u32 {
+        let is_won = |game: &u32| {
+            let mut position = self.start.position.clone();
+            for turn in 0..MOVES_MAX as u32 {
+                let moves = moves::possible(&position, &self.terms);
+                let Some(drawn) = digest(&(game, turn)).checked_rem(moves.len() as u64) else { break };
+                position.play(&moves[drawn as usize], &self.terms, None);
+            }
+            position.is_won(&self.terms)
+        };
+        (0..games).filter(is_won).count() as u32
+    }
+
+    fn servers(&self) -> Vec<NodeId> {
+        self.start.position.seats().filter(|seat| !seat.is_client()).collect()
+    }
+}
+
+/// The kernel's actions for a position's start and some moves, so that they can be recorded like any other run.
+///
+/// # Errors
+/// If the position can't be set up.
+pub fn actions_of<P: Playable>(
+    choice: Choice,
+    challenge: &Challenge,
+    moves: &[String],
+) -> Result<Vec<Action<P>>, Fault> {
+    let arena = TypedArena::<P>::new(&Setup { choice, challenge, misses: &[], is_strict: true, holds_replies: false })?;
+    Ok(arena.replay(moves).pop().expect("there's always a start").journal.actions)
+}

@@ -1,0 +1,117 @@
+//! Turns a position and its last move into frames.
+
+use quorum_kernel::{Arg, NodeId, Status, Text, World, text};
+
+use super::{
+    journal::{Beat, Journal, Mail},
+    moves::{self, Move},
+    position::{Deed, Position, seat_of},
+    terms::Terms,
+};
+use crate::{
+    Playable,
+    frame::{Frame, Letter, Offer, Place, Verb},
+    table::{Mood, Remark},
+};
+
+/// How many of its remarks in one frame a node gets to say. They're the last ones.
+const REMARKS_MAX: usize = 2;
+
+pub fn frames<P: Playable>(position: &Position<P>, journal: &Journal<P>, terms: &Terms<P>) -> Vec<Frame> {
+    let mut frames: Vec<_> = journal.beats.iter().map(|beat| frame(beat, position, journal)).collect();
+    let last = frames.last_mut().expect("a move has a beat");
+    last.moves = moves::list(position, terms).iter().map(|one| offer(one, position, journal, terms)).collect();
+    if position.is_released {
+        let waiting = last.table.people.iter_mut().filter(|person| person.mood == Mood::Waiting);
+        waiting.for_each(|person| person.mood = Mood::Hurt);
+    }
+    // The frame that stays on the screen still says why things have ended like this.
+    if let [.., before, last] = &mut frames[..]
+        && last.remarks.is_empty()
+    {
+        last.remarks.clone_from(&before.remarks);
+    }
+    frames
+}
+
+fn frame<P: Playable>(beat: &Beat<P>, position: &Position<P>, journal: &Journal<P>) -> Frame {
+    let (world, letters, events) = match &beat.end {
+        Some((world, letters, events)) => (world, letters, *events),
+        None => (&position.world, &position.letters, journal.events.len()),
+    };
+    let letter = |mail: &Mail<P>| Letter {
+        name: moves::letter_name(mail, position, journal),
+        from: seat_of(world, mail.from),
+        to: seat_of(world, mail.to),
+        wording: P::wording(world, mail.from, &mail.message),
+    };
+    let seats_with = |has: fn(Status) -> bool| {
+        world.nodes().filter(|node| has(node.status)).map(|node| seat_of(world, node.id)).collect()
+    };
+    Frame {
+        table: P::table(world, &journal.events[..events]),
+        letters: letters.iter().map(letter).collect(),
+        moves: Vec::new(),
+        down: seats_with(|status| status == Status::Down),
+        frozen: seats_with(|status| matches!(status, Status::Paused { .. })),
+        cuts: world.members().pairs().into_iter().filter(|(a, b)| a < b && world.is_cut(*a, *b)).collect(),
+        last_move: journal.last_move.clone(),
+        trips: beat.arrived.iter().map(letter).filter(|trip| trip.from != trip.to).collect(),
+        remarks: last_remarks(&beat.remarks, world),
+    }
+}
+
+fn last_remarks<P: Playable>(all: &[Remark], world: &World<P>) -> Vec<Remark> {
+    let mut kept: Vec<Remark> = Vec::new();
+    for remark in all.iter().rev() {
+        let remark = Remark { node: seat_of(world, remark.node), ..remark.clone() };
+        if !kept.contains(&remark) && kept.iter().filter(|other| other.node == remark.node).count() < REMARKS_MAX {
+            kept.insert(0, remark);
+        }
+    }
+    kept
+}
+
+fn offer<P: Playable>(one: &Move<P>, position: &Position<P>, journal: &Journal<P>, terms: &Terms<P>) -> Offer {
+    let world = &position.world;
+    let place = match &one.deed {
+        Deed::OnLetter(index) => Place::Letter(moves::letter_name(&position.letters[*index], position, journal)),
+        Deed::OnNode(node) | Deed::Request { client: node, .. } => Place::Node(seat_of(world, *node)),
+        Deed::OnLink(a, b) => Place::Link(*a, *b),
+        Deed::LetGo => Place::Network,
+    };
+    let words = match &one.deed {
+        Deed::Request { request, server, .. } => P::request_words(request, *server),
+        Deed::OnNode(node) if one.verb == Verb::Timeout => P::timeout_words(world, *node),
+        _ => Text::new(format!("board-verb-{}", one.verb.word())),
+    };
+    Offer {
+        label: moves::label(one, position, journal),
+        verb: one.verb,
+        place,
+        words,
+        left: one.permit.and_then(|permit| position.left(permit, terms)),
+        is_possible: one.is_possible,
+    }
+}
+
+/// A move that's about to be made, as a sentence.
+pub fn sentence<P: Playable>(one: &Move<P>, position: &Position<P>) -> Text {
+    let seat = |node: NodeId| seat_of(&position.world, node);
+    let text = Text::new(format!("board-did-{}", one.verb.word()));
+    match &one.deed {
+        Deed::OnLetter(index) => {
+            let mail = &position.letters[*index];
+            text.with("from", seat(mail.from)).with("to", seat(mail.to))
+        }
+        Deed::OnNode(node) | Deed::Request { client: node, .. } => text.with("node", seat(*node)),
+        Deed::OnLink(a, b) => text.with("from", *a).with("to", *b),
+        Deed::LetGo => text,
+    }
+}
+
+/// Tells an author that a move of the start can't be made.
+pub fn impossible<P: Playable>(label: &str, position: &Position<P>, journal: &Journal<P>) -> Text {
+    let letters: Arg = position.letters.iter().map(|mail| moves::letter_name(mail, position, journal)).collect();
+    text!("level-no-move", label, count = position.letters.len(), letters)
+}

@@ -1,0 +1,82 @@
+//! What has happened on the way to a position. Searches don't keep one.
+
+use quorum_kernel::{Action, NodeId, Text, TraceEvent, World};
+
+use crate::{Event, Playable, table::Remark};
+
+/// A message that was sent, and hasn't arrived.
+#[derive(Clone)]
+pub struct Mail<P: Playable> {
+    pub from: NodeId,
+    pub to: NodeId,
+    pub message: P::Message,
+    /// How many messages were sent before it.
+    pub serial: usize,
+}
+
+/// A part of a move that's drawn as one frame.
+#[derive(Clone)]
+pub struct Beat<P: Playable> {
+    pub arrived: Vec<Mail<P>>,
+    pub remarks: Vec<Remark>,
+    /// The world and the letters at its end, and how many events led there. `None` until the next beat begins.
+    pub end: Option<(World<P>, Vec<Mail<P>>, usize)>,
+}
+
+#[derive(Clone)]
+pub struct Journal<P: Playable> {
+    pub actions: Vec<Action<P>>,
+    pub events: Vec<TraceEvent<P>>,
+    /// The last move as a sentence.
+    pub last_move: Option<Text>,
+    /// The beats of the last move.
+    pub beats: Vec<Beat<P>>,
+}
+
+impl<P: Playable> Default for Beat<P> {
+    fn default() -> Self {
+        Self { arrived: Vec::new(), remarks: Vec::new(), end: None }
+    }
+}
+
+impl<P: Playable> Default for Journal<P> {
+    fn default() -> Self {
+        Self { actions: Vec::new(), events: Vec::new(), last_move: None, beats: vec![Beat::default()] }
+    }
+}
+
+impl<P: Playable> Journal<P> {
+    pub fn begin(&mut self, sentence: Option<Text>) {
+        self.last_move = sentence;
+        self.beats = vec![Beat::default()];
+    }
+
+    pub fn beat(&mut self) -> &mut Beat<P> {
+        self.beats.last_mut().expect("a move has a beat")
+    }
+
+    /// Ends the beat, unless nothing has happened in it.
+    pub fn pause(&mut self, world: &World<P>, letters: &[Mail<P>]) {
+        let events = self.events.len();
+        let beat = self.beat();
+        if !beat.arrived.is_empty() || !beat.remarks.is_empty() {
+            beat.end = Some((world.clone(), letters.to_vec(), events));
+            self.beats.push(Beat::default());
+        }
+    }
+
+    pub fn add(&mut self, action: &Action<P>, event: &Event<'_, P>) {
+        self.actions.push(action.clone());
+        self.events.extend(event.happened.iter().cloned());
+        self.beat().remarks.extend(P::remarks(event));
+    }
+
+    /// A message's number among those of its kind on its link, from 1.
+    pub fn ordinal(&self, mail: &Mail<P>) -> usize {
+        let sent = self.events.iter().filter_map(|event| match event {
+            TraceEvent::Sent { from, to, message } => Some((*from, *to, P::letter(message))),
+            _ => None,
+        });
+        sent.take(mail.serial + 1).filter(|other| *other == (mail.from, mail.to, P::letter(&mail.message))).count()
+    }
+}

@@ -1,0 +1,169 @@
+//! Proves what a game claims: each par, each level that can't be won, each repair and each answer.
+
+use std::collections::BTreeMap;
+
+use quorum_kernel::{Arg, Text, text};
+
+use crate::{
+    AnyBoard, STATES_MAX, Solution,
+    format::{BoardStep, Exam, Fault, Game, Level, RuleRepair, Sheet, Tour},
+    game::gremlin::Gremlin,
+    screen::Verdict,
+};
+
+fn too_large(field: &str) -> Fault {
+    Fault::new(field, text!("level-too-large", max = STATES_MAX))
+}
+
+impl Game {
+    /// Checks one step.
+    ///
+    /// # Errors
+    /// Returns its first fault.
+    pub fn check(&self, board: AnyBoard, index: usize) -> Result<(), Fault> {
+        let check = Check { gremlin: Gremlin { board, game: self, attacks: &BTreeMap::new() }, game: self, index };
+        match &self.steps[index] {
+            BoardStep::Level(level) => check.level(level),
+            BoardStep::Sheet(sheet) => check.sheet(sheet),
+            BoardStep::Tour(tour) => check.tour(tour),
+            BoardStep::Exam(exam) => check.exam(exam),
+        }
+    }
+}
+
+struct Check<'a> {
+    gremlin: Gremlin<'a>,
+    game: &'a Game,
+    index: usize,
+}
+
+impl Check<'_> {
+    fn known_option(&self, field: &str, id: &str) -> Result<&str, Fault> {
+        let known: Arg = self.game.rules().iter().flat_map(|rule| &rule.options).map(|it| it.id.as_str()).collect();
+        let found = self.game.option(id).map(|(rule, _)| rule.id.as_str());
+        found.ok_or_else(|| Fault::new(field, text!("level-no-option", id, known)))
+    }
+
+    fn level(&self, level: &Level) -> Result<(), Fault> {
+        level.rules.iter().try_for_each(|id| self.known_option("rules", id).map(drop))?;
+        let arena = self.game.arena(self.gremlin.board, self.index)?;
+        match (arena.solve(&[]), level.par) {
+            (Solution::Unknown, _) => Err(too_large("verbs")),
+            (Solution::Moves(way), _) if way.is_empty() => Err(Fault::new("goal", Text::new("level-already-won"))),
+            (Solution::Moves(way), par) if par != u32::try_from(way.len()).ok() => Err(Fault::new(
+                "par",
+                text!("level-other-par", par = way.len(), way = way.into_iter().collect::<Arg>()),
+            )),
+            (Solution::Moves(_), _) => level.repair.iter().try_for_each(|repair| self.repair(repair)),
+            (Solution::Impossible(states), Some(_)) => Err(Fault::new("par", text!("level-impossible", states))),
+            (Solution::Impossible(_), None) if level.repair.is_some() => {
+                Err(Fault::new("repair", Text::new("level-nothing-to-repair")))
+            }
+            (Solution::Impossible(_), None) => {
+                let mut has_blocker = false;
+                for server in arena.servers() {
+                    match self.gremlin.without_memory(level, self.index, server)? {
+                        Err(Verdict::Unknown) => return Err(too_large("verbs")),
+                        finding => has_blocker |= finding.is_ok(),
+                    }
+                }
+                if has_blocker { Ok(()) } else { Err(Fault::new("par", Text::new("level-no-blocker"))) }
+            }
+        }
+    }
+
+    fn repair(&self, repair: &RuleRepair) -> Result<(), Fault> {
+        let rule = self.known_option("repair.right", &repair.right)?;
+        for (index, challenge) in repair.attacks.iter().enumerate() {
+            let opened = self.game.open(self.gremlin.board, challenge, &self.game.options_at(self.index));
+            opened.map_err(|fault| Fault { field: format!("repair.attacks[{index}].{}", fault.field), ..fault })?;
+        }
+        for id in &repair.wrong {
+            if self.known_option("repair.wrong", id)? != rule {
+                return Err(Fault::new("repair.wrong", text!("level-other-rule", id = id.as_str(), rule)));
+            }
+            must_fall("repair.wrong", id, self.gremlin.attack_option(self.index, id)?.0.verdict)?;
+        }
+        let (report, run) = self.gremlin.attack_option(self.index, &repair.right)?;
+        must_hold("repair.right", report.verdict, run.map(|run| run.moves))
+    }
+
+    fn sheet(&self, sheet: &Sheet) -> Result<(), Fault> {
+        let right = self.game.options_at(self.index);
+        for (index, rule) in sheet.rules.iter().enumerate() {
+            if let Some(id) = rule.since.as_deref().filter(|id| self.game.steps.iter().all(|step| step.id() != *id)) {
+                return Err(Fault::new(format!("rules[{index}].since"), text!("level-no-step", id)));
+            }
+            for (at, option) in rule.options.iter().enumerate() {
+                let field = format!("rules[{index}].options[{at}]");
+                let picks = self.game.with_option(right.clone(), &option.id);
+                self.game
+                    .open(self.gremlin.board, &Default::default(), &picks)
+                    .map_err(|it| Fault::new(&field, it.problem))?;
+                match (right.contains(&option.id), option.early) {
+                    (true, true) => {
+                        return Err(Fault::new(field, text!("level-early-option", id = option.id.as_str())));
+                    }
+                    (false, false) => {
+                        must_fall(&field, &option.id, self.gremlin.attack_sheet(self.index, &picks)?.0.verdict)?;
+                    }
+                    (true, false) | (false, true) => {}
+                }
+            }
+        }
+        let (report, run) = self.gremlin.attack_sheet(self.index, &right)?;
+        must_hold("rules", report.verdict, run.map(|run| run.moves))
+    }
+
+    fn tour(&self, tour: &Tour) -> Result<(), Fault> {
+        let arena = self.game.arena(self.gremlin.board, self.index)?;
+        let mut moves = Vec::new();
+        for (index, stop) in tour.stops.iter().enumerate() {
+            for (at, label) in stop.moves.iter().enumerate() {
+                let waiting =
+                    arena.frames(&moves).and_then(|mut frames| frames.pop()).map(|it| it.letters).unwrap_or_default();
+                moves.push(label.clone());
+                if arena.frames(&moves).is_none() {
+                    let letters: Arg = waiting.iter().map(|letter| letter.name.as_str()).collect();
+                    let problem = text!("level-no-move", label = label.as_str(), count = waiting.len(), letters);
+                    return Err(Fault::new(format!("stops[{index}].moves[{at}]"), problem));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn exam(&self, exam: &Exam) -> Result<(), Fault> {
+        self.game.arena(self.gremlin.board, self.index)?;
+        let mut possible = Vec::new();
+        for (index, answer) in exam.answers.iter().enumerate() {
+            let found = self.gremlin.search(&exam.challenge(answer), &self.game.options_at(self.index));
+            match found.map_err(|fault| Fault { field: format!("answers[{index}].{}", fault.field), ..fault })? {
+                Ok(_) => possible.push(answer.id.as_str()),
+                Err(Verdict::Unknown) => return Err(too_large("verbs")),
+                Err(_) => {}
+            }
+        }
+        if possible == [exam.right.as_str()] {
+            return Ok(());
+        }
+        let answers: Arg = possible.iter().copied().collect();
+        Err(Fault::new("right", text!("level-other-answers", count = possible.len(), answers)))
+    }
+}
+
+fn must_fall(field: &str, id: &str, verdict: Verdict) -> Result<(), Fault> {
+    match verdict {
+        Verdict::Found | Verdict::Repeated(_) => Ok(()),
+        Verdict::Holds(_) => Err(Fault::new(field, text!("level-option-survives", id))),
+        Verdict::Unknown => Err(too_large(field)),
+    }
+}
+
+fn must_hold(field: &str, verdict: Verdict, attack: Option<Vec<String>>) -> Result<(), Fault> {
+    match attack {
+        Some(way) => Err(Fault::new(field, text!("level-option-falls", way = way.into_iter().collect::<Arg>()))),
+        None if verdict == Verdict::Unknown => Err(too_large(field)),
+        None => Ok(()),
+    }
+}

@@ -1,0 +1,322 @@
+//! The steps of a game, as their author writes them in `lesson.json`. `docs/teaching/levels.md` is the guide.
+
+use std::collections::BTreeMap;
+
+use quorum_kernel::{Choice, Text};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+/// Declares types that are read from `lesson.json`.
+macro_rules! written {
+    ($($item:item)*) => {$(
+        #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+        #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+        #[serde(deny_unknown_fields, rename_all = "kebab-case")]
+        $item
+    )*};
+}
+
+/// The verbs that can be used, each with its budget.
+pub type Verbs = BTreeMap<String, Option<u8>>;
+
+written! {
+    /// A position, the verbs, and a goal. Any route to the goal wins.
+    pub struct Level {
+        /// The step's ID. Its text is in the section with the same name.
+        pub id: String,
+        /// How the cluster differs from the lesson's.
+        #[serde(default)]
+        pub cluster: LevelCluster,
+        /// The IDs of the sheet's options that only this level uses, instead of those that the learner has earned.
+        #[serde(default)]
+        pub rules: Vec<String>,
+        /// The moves that lead to the position: `["request c1 propose pizza", "deliver c1>n3 ask"]`. One that ends
+        /// with `?` is only made under rules that allow it.
+        #[serde(default)]
+        pub start: Vec<String>,
+        /// The verbs, each with its budget or `null` for no limit: `{"deliver": null, "crash n3": 1}`.
+        pub verbs: Verbs,
+        /// The kinds of replies that wait for a move, instead of traveling back by themselves.
+        #[serde(default)]
+        pub waits: Vec<String>,
+        /// What has to become true, one after the other.
+        pub goal: Vec<Milestone>,
+        /// Conditions that end an attempt. Their text is below `#### Miss (id)`.
+        #[serde(default)]
+        pub misses: Vec<DeadEnd>,
+        /// The fewest moves that win, or `null` if the level can't be won. The check proves it.
+        pub par: Option<u32>,
+        /// The blank that the learner fills in after winning.
+        pub repair: Option<RuleRepair>,
+    }
+
+    /// How a position's cluster differs from the lesson's.
+    pub struct LevelCluster {
+        /// The number of servers.
+        pub servers: Option<u8>,
+        /// The number of clients.
+        pub clients: Option<u8>,
+        /// More buggy variants, joined with `+`.
+        pub mutant: Option<String>,
+        /// More protocol settings, by ID.
+        #[serde(default)]
+        pub options: BTreeMap<String, u32>,
+    }
+
+    /// One part of a goal. Everything that it names has to be true at once.
+    pub struct Milestone {
+        /// The ID of a safety property that has to be false.
+        pub breaks: Option<String>,
+        /// A condition that has to be true.
+        pub when: Option<Value>,
+        /// Whether every letter that can arrive has to be gone.
+        #[serde(default)]
+        pub quiet: bool,
+    }
+
+    /// A condition that ends an attempt.
+    pub struct DeadEnd {
+        /// Its ID.
+        pub id: String,
+        /// The condition.
+        pub when: Value,
+    }
+
+    /// A choice between options of one of the sheet's rules.
+    pub struct RuleRepair {
+        /// The ID of the option that holds. Later levels use it.
+        pub right: String,
+        /// The IDs of the options that fail, with the most tempting one first.
+        pub wrong: Vec<String>,
+        /// More positions in which the gremlin attacks, besides the level's own.
+        #[serde(default)]
+        pub attacks: Vec<Challenge>,
+    }
+
+    /// A position with verbs and a goal, which only the gremlin plays.
+    pub struct Challenge {
+        /// How the cluster differs from the lesson's.
+        #[serde(default)]
+        pub cluster: LevelCluster,
+        /// The moves that lead to the position. Those that an option makes impossible are left out.
+        #[serde(default)]
+        pub start: Vec<String>,
+        /// The verbs, each with its budget or `null` for no limit.
+        pub verbs: Verbs,
+        /// The kinds of replies that wait for a move.
+        #[serde(default)]
+        pub waits: Vec<String>,
+        /// What has to become true, one after the other.
+        pub goal: Vec<Milestone>,
+    }
+
+    /// The game's rules. In this step, the learner fills in all of their blanks, against the gremlin.
+    pub struct Sheet {
+        /// The step's ID. Its section has a `#### Note (id)` for each rule, and an answer for each option.
+        pub id: String,
+        /// The rules, in the order in which they're read.
+        pub rules: Vec<SheetRule>,
+    }
+
+    /// One sentence of the sheet.
+    pub struct SheetRule {
+        /// Its ID. The rule lights up when the protocol names this ID.
+        pub id: String,
+        /// The ID of the first step that shows it. If left out, all steps do.
+        pub since: Option<String>,
+        /// What can be in its blank. The first one is in force until a repair replaces it.
+        #[serde(default)]
+        pub options: Vec<RuleOption>,
+    }
+
+    /// What can be in a rule's blank.
+    pub struct RuleOption {
+        /// Its ID, which no other option of the sheet has.
+        pub id: String,
+        /// The buggy variants that make the protocol follow it, joined with `+`.
+        pub mutant: Option<String>,
+        /// The protocol settings that do, by ID.
+        #[serde(default)]
+        pub options: BTreeMap<String, u32>,
+        /// Whether it only fits an early draft, so that the whole sheet doesn't offer it.
+        #[serde(default)]
+        pub early: bool,
+    }
+
+    /// One run in the paper's words, in which replies are letters too.
+    pub struct Tour {
+        /// The step's ID. Its text is in the section with the same name.
+        pub id: String,
+        /// The parts of the run, in order.
+        pub stops: Vec<TourStop>,
+    }
+
+    /// A part of a tour. Its text is below `#### Note (id)`.
+    pub struct TourStop {
+        /// Its ID.
+        pub id: String,
+        /// Its moves.
+        pub moves: Vec<String>,
+    }
+
+    /// A position, and the question which of several things can still happen.
+    pub struct Exam {
+        /// The step's ID. Its text is in the section with the same name.
+        pub id: String,
+        /// How the cluster differs from the lesson's.
+        #[serde(default)]
+        pub cluster: LevelCluster,
+        /// The moves that lead to the position.
+        pub start: Vec<String>,
+        /// The verbs that the check tries, each with its budget or `null` for no limit.
+        pub verbs: Verbs,
+        /// The answers.
+        pub answers: Vec<ExamAnswer>,
+        /// The ID of the only answer that can happen. The check proves it.
+        pub right: String,
+    }
+
+    /// Something that can or can't happen.
+    pub struct ExamAnswer {
+        /// The answer's ID. Its text is in the Markdown file.
+        pub id: String,
+        /// What would have to become true, one after the other.
+        pub goal: Vec<Milestone>,
+    }
+}
+
+/// A step that's played on the board.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(missing_docs, reason = "their types say it")]
+pub enum BoardStep {
+    Level(Box<Level>),
+    Sheet(Sheet),
+    Tour(Tour),
+    Exam(Exam),
+}
+
+/// A lesson that's played on the board, without its text.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Game {
+    /// The lesson's cluster.
+    pub cluster: LevelCluster,
+    /// Its steps, in order.
+    pub steps: Vec<BoardStep>,
+}
+
+/// Something wrong with a step.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Fault {
+    /// The field in the step: `start[3]`.
+    pub field: String,
+    /// What's wrong, and how to fix it.
+    pub problem: Text,
+}
+
+impl Fault {
+    pub(crate) fn new(field: impl Into<String>, problem: Text) -> Self {
+        Self { field: field.into(), problem: problem.shortened() }
+    }
+}
+
+impl BoardStep {
+    /// The step's ID.
+    pub fn id(&self) -> &str {
+        match self {
+            Self::Level(level) => &level.id,
+            Self::Sheet(Sheet { id, .. }) | Self::Tour(Tour { id, .. }) | Self::Exam(Exam { id, .. }) => id,
+        }
+    }
+
+    /// The name of this kind of step in `lesson.json`.
+    pub fn word(&self) -> &'static str {
+        match self {
+            Self::Level(_) => "level",
+            Self::Sheet(_) => "sheet",
+            Self::Tour(_) => "tour",
+            Self::Exam(_) => "exam",
+        }
+    }
+
+    /// How the step's cluster differs from the lesson's, if it can.
+    pub fn cluster(&self) -> Option<&LevelCluster> {
+        match self {
+            Self::Level(level) => Some(&level.cluster),
+            Self::Exam(exam) => Some(&exam.cluster),
+            Self::Sheet(_) | Self::Tour(_) => None,
+        }
+    }
+
+    /// The step, if it's a level.
+    pub fn level(&self) -> Option<&Level> {
+        if let Self::Level(level) = self { Some(level) } else { None }
+    }
+}
+
+impl Level {
+    pub(crate) fn challenge(&self) -> Challenge {
+        let Self { cluster, start, verbs, waits, goal, .. } = self.clone();
+        Challenge { cluster, start, verbs, waits, goal }
+    }
+}
+
+impl Exam {
+    pub(crate) fn challenge(&self, answer: &ExamAnswer) -> Challenge {
+        let Self { cluster, start, verbs, .. } = self.clone();
+        Challenge { cluster, start, verbs, waits: Vec::new(), goal: answer.goal.clone() }
+    }
+}
+
+impl Game {
+    /// The rules of its sheet. A game without a sheet has none.
+    pub fn rules(&self) -> &[SheetRule] {
+        let sheet =
+            self.steps.iter().find_map(|step| if let BoardStep::Sheet(sheet) = step { Some(sheet) } else { None });
+        sheet.map_or(&[], |sheet| &sheet.rules)
+    }
+
+    /// An option, with its rule.
+    pub fn option(&self, id: &str) -> Option<(&SheetRule, &RuleOption)> {
+        self.rules().iter().find_map(|rule| Some((rule, rule.options.iter().find(|option| option.id == id)?)))
+    }
+
+    /// The options that are in force when a step begins: one per rule that has a blank.
+    pub fn options_at(&self, step: usize) -> Vec<String> {
+        let first = self.rules().iter().filter_map(|rule| Some(rule.options.first()?.id.clone())).collect();
+        let repairs = self.steps[..step].iter().filter_map(|step| Some(&step.level()?.repair.as_ref()?.right));
+        let own = self.steps.get(step).and_then(BoardStep::level).into_iter().flat_map(|level| &level.rules);
+        repairs.chain(own).fold(first, |options, id| self.with_option(options, id))
+    }
+
+    /// Puts an option into its rule's blank.
+    pub fn with_option(&self, mut options: Vec<String>, id: &str) -> Vec<String> {
+        if let Some((rule, _)) = self.option(id) {
+            options.retain(|other| rule.options.iter().all(|option| option.id != *other));
+            options.push(id.to_owned());
+        }
+        options
+    }
+
+    /// The cluster of a position, with these options in force.
+    pub fn choice(&self, own: &LevelCluster, options: &[String]) -> Choice {
+        let options: Vec<_> = options.iter().filter_map(|id| Some(self.option(id)?.1)).collect();
+        let mut variants: Vec<&str> = Vec::new();
+        let listed = [&self.cluster.mutant, &own.mutant].into_iter().chain(options.iter().map(|option| &option.mutant));
+        for id in listed.flat_map(|mutant| quorum_kernel::joined_ids(mutant.as_deref())) {
+            if !variants.contains(&id) {
+                variants.push(id);
+            }
+        }
+        let mut settings = self.cluster.options.clone();
+        for (id, value) in options.iter().flat_map(|option| &option.options).chain(&own.options) {
+            settings.insert(id.clone(), *value);
+        }
+        Choice {
+            servers: own.servers.or(self.cluster.servers).unwrap_or(3),
+            clients: own.clients.or(self.cluster.clients).unwrap_or(0),
+            mutant: (!variants.is_empty()).then(|| variants.join("+")),
+            options: settings,
+            program: None,
+        }
+    }
+}

@@ -1,0 +1,319 @@
+//! A learner's way through a game: what each press does, and what the screen shows then.
+
+pub(crate) mod gremlin;
+mod view;
+
+use std::collections::BTreeMap;
+
+use quorum_kernel::{NodeId, Text};
+use serde::{Deserialize, Serialize};
+
+use self::gremlin::{Gremlin, Run};
+use crate::{
+    AnyBoard, Arena, Solution,
+    arena::MOVES_MAX,
+    format::{BoardStep, Fault, Game, Level},
+    screen::{Advice, Press, Report, Saved, Screen, Task, Verdict},
+};
+
+/// A game, and what the browser has stored about it. All of that can have been edited.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Opening {
+    /// The game.
+    pub game: Game,
+    /// The step to open, with the work in it.
+    pub saved: Saved,
+    /// The moves with which the learner has won levels, by the level's ID.
+    pub attacks: BTreeMap<String, Vec<String>>,
+    /// Whether the first answer in each step was right, by the step's ID.
+    pub first_answers: BTreeMap<String, bool>,
+}
+
+/// What the page sends to a board's program.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(missing_docs, reason = "their types say it")]
+pub enum Request {
+    Open(Box<Opening>),
+    Press(Press),
+}
+
+/// What a board's program sends: first that it's ready, then one answer per request.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Reply {
+    /// It's ready. Contains its protocol's English text in Fluent syntax.
+    Ready(String),
+    /// The screen after the request.
+    Screen(Box<Screen>),
+    /// A step can't be set up. See [`Fault`].
+    #[expect(missing_docs, reason = "they're documented there")]
+    Fault { step: usize, field: String, problem: Text },
+    /// The request makes no sense, for this reason.
+    Refused(Text),
+}
+
+/// An open game.
+pub struct Session {
+    board: AnyBoard,
+    game: Game,
+    attacks: BTreeMap<String, Vec<String>>,
+    first_answers: BTreeMap<String, bool>,
+    open: OpenStep,
+}
+
+/// The open step. Everything but `saved` follows from that.
+struct OpenStep {
+    index: usize,
+    arena: Box<dyn Arena>,
+    saved: Saved,
+    advice: Option<Advice>,
+    /// The server that stops the learner, once they have pointed at it.
+    blocker: Option<NodeId>,
+    /// The options that were tried, each with whether it has held.
+    tried: Vec<(String, bool)>,
+    /// The options in the blanks of the whole sheet.
+    picks: Vec<String>,
+    report: Option<Report>,
+    /// The run that's on the board instead of the learner's, and how many of its moves are made.
+    shown: Option<(Run, usize)>,
+}
+
+impl OpenStep {
+    fn new(board: AnyBoard, game: &Game, index: usize) -> Result<Self, Fault> {
+        let arena = game.arena(board, index)?;
+        let mut shown = None;
+        if let BoardStep::Tour(tour) = &game.steps[index] {
+            let moves = tour.stops.iter().flat_map(|stop| stop.moves.iter().cloned()).collect();
+            shown = Some((Run { arena: game.arena(board, index)?, options: game.options_at(index), moves }, 0));
+        }
+        let saved = Saved { step: game.steps[index].id().to_owned(), ..Saved::default() };
+        let (tried, picks) = (Vec::new(), Vec::new());
+        Ok(Self { index, arena, saved, advice: None, blocker: None, tried, picks, report: None, shown })
+    }
+}
+
+impl Session {
+    /// Opens a game. Stored moves that are no longer possible are left out.
+    ///
+    /// # Errors
+    /// Returns the index of a step that can't be set up, and why.
+    pub fn open(board: AnyBoard, opening: Opening) -> Result<Self, (usize, Fault)> {
+        let Opening { game, saved, attacks, first_answers } = opening;
+        for index in 0..game.steps.len() {
+            game.arena(board, index).map_err(|fault| (index, fault))?;
+        }
+        let index = game.steps.iter().position(|step| step.id() == saved.step).unwrap_or(0);
+        let open = OpenStep::new(board, &game, index).map_err(|fault| (index, fault))?;
+        let mut session = Self { board, game, attacks, first_answers, open };
+        if saved.step == session.open.saved.step {
+            session.open.saved.is_helped = saved.is_helped;
+            let moves = saved.moves.into_iter().map(Press::Move);
+            moves.chain(saved.answers).take(2 * MOVES_MAX).for_each(|press| session.press(press));
+        }
+        Ok(session)
+    }
+
+    /// What the page shows now.
+    pub fn screen(&self) -> Screen {
+        view::screen(self)
+    }
+
+    /// Handles a press.
+    pub fn press(&mut self, press: Press) {
+        match press {
+            Press::Open(index) if index < self.game.steps.len() => self.open_step(index),
+            Press::Open(_) => {}
+            Press::Move(label) => self.make(label),
+            Press::Rewind(count) => self.rewind(count),
+            Press::Hint => self.hint(),
+            Press::Demonstrate => self.demonstrate(),
+            Press::Seek(to) => self.open.shown.iter_mut().for_each(|(run, at)| *at = to.min(run.moves.len())),
+            Press::GiveUp | Press::Point(_) | Press::Choose(_) | Press::Attack => {
+                if self.answer(&press).is_some() {
+                    self.open.saved.answers.retain(|earlier| *earlier != press);
+                    self.open.saved.answers.push(press);
+                }
+            }
+        }
+    }
+
+    fn step(&self) -> &BoardStep {
+        &self.game.steps[self.open.index]
+    }
+
+    fn is_won(&self) -> bool {
+        self.open.arena.attempt(&self.open.saved.moves).is_won
+    }
+
+    fn is_pointing(&self) -> bool {
+        self.open.saved.answers.contains(&Press::GiveUp)
+    }
+
+    /// The open level, while the learner is making moves in it.
+    fn playing(&self) -> Option<&Level> {
+        self.step().level().filter(|_| !self.is_pointing() && !self.is_won())
+    }
+
+    fn gremlin(&self) -> Gremlin<'_> {
+        Gremlin { board: self.board, game: &self.game, attacks: &self.attacks }
+    }
+
+    fn open_step(&mut self, index: usize) {
+        self.open =
+            OpenStep::new(self.board, &self.game, index).expect("every step was set up when the game was opened");
+    }
+
+    fn make(&mut self, label: String) {
+        if self.playing().is_none() {
+            return;
+        }
+        let saved = &mut self.open.saved;
+        saved.moves.push(label);
+        let attempt = self.open.arena.attempt(&saved.moves);
+        if attempt.is_won {
+            self.attacks.insert(saved.step.clone(), attempt.moves.clone());
+        }
+        saved.moves = attempt.moves;
+        self.open.advice = None;
+    }
+
+    fn rewind(&mut self, count: usize) {
+        let Saved { mut moves, is_helped, .. } = self.open.saved.clone();
+        moves.truncate(count);
+        self.open_step(self.open.index);
+        self.open.saved.is_helped = is_helped && count > 0;
+        self.open.saved.moves = moves;
+    }
+
+    fn hint(&mut self) {
+        let Some(level) = self.playing() else { return };
+        let OpenStep { arena, saved, advice, .. } = &self.open;
+        let is_second = matches!(advice, Some(Advice::Winnable { .. } | Advice::Hopeless { .. }));
+        let advice = match level.par.map(|_| arena.solve(&saved.moves)) {
+            None => Advice::Hopeless { is_said: is_second },
+            Some(Solution::Moves(way)) => {
+                Advice::Winnable { moves: way.len(), next: way.into_iter().next().filter(|_| is_second) }
+            }
+            Some(Solution::Impossible(_)) => self.why_lost().unwrap_or(Advice::Unknown),
+            Some(Solution::Unknown) => Advice::Unknown,
+        };
+        self.open.saved.is_helped |= is_second;
+        self.open.advice = Some(advice);
+    }
+
+    fn why_lost(&self) -> Option<Advice> {
+        let OpenStep { arena, saved, .. } = &self.open;
+        let at = arena.last_chance(&saved.moves)? + 1;
+        let frame = arena.frames(&saved.moves[..at])?.pop()?;
+        let remarks = frame.remarks.into_iter().map(|remark| (Some(remark.node), remark.words));
+        Some(Advice::Lost { at, why: frame.last_move.map(|words| (None, words)).into_iter().chain(remarks).collect() })
+    }
+
+    fn demonstrate(&mut self) {
+        let press = match self.screen().task {
+            Task::Play { .. } => match self.open.arena.solve(&self.open.saved.moves) {
+                Solution::Moves(way) => way.into_iter().next().map(Press::Move),
+                _ if self.playing().is_some_and(|level| level.par.is_none()) => Some(Press::GiveUp),
+                _ => self.open.saved.moves.len().checked_sub(1).map(Press::Rewind),
+            },
+            Task::Point { harmless } => {
+                self.open.arena.servers().into_iter().find(|it| !harmless.contains(it)).map(Press::Point)
+            }
+            // The wrong options come first, so a class sees each of them fail.
+            Task::Repair { options, .. } => {
+                options.into_iter().find(|(_, result)| result.is_none()).map(|(id, _)| Press::Choose(id))
+            }
+            Task::Sheet { .. } => {
+                let missing =
+                    self.game.options_at(self.open.index).into_iter().find(|id| !self.open.picks.contains(id));
+                Some(missing.map_or(Press::Attack, Press::Choose))
+            }
+            Task::Exam { .. } | Task::Won { .. } | Task::Tour { .. } => match self.step() {
+                BoardStep::Exam(exam) => Some(Press::Choose(exam.right.clone())),
+                _ => None,
+            },
+        };
+        if let Some(press) = press {
+            self.open.saved.is_helped = true;
+            self.press(press);
+        }
+    }
+
+    /// Handles a press that answers a question. Returns `None` if a reload doesn't have to repeat it.
+    fn answer(&mut self, press: &Press) -> Option<()> {
+        match (press, self.step().clone()) {
+            (Press::GiveUp, BoardStep::Level(_)) => self.give_up(),
+            (Press::Point(node), BoardStep::Level(level)) => self.point(&level, *node),
+            (Press::Choose(id), BoardStep::Level(level)) => self.repair(&level, id),
+            (Press::Choose(id), BoardStep::Sheet(_)) => {
+                self.game.option(id).filter(|(_, option)| !option.early)?;
+                self.open.picks = self.game.with_option(self.open.picks.clone(), id);
+                self.open.saved.answers.retain(|earlier| *earlier != Press::Attack);
+                self.open.report = None;
+                self.open.shown = None;
+                Some(())
+            }
+            (Press::Attack, BoardStep::Sheet(_)) => {
+                (self.open.picks.len() == self.game.options_at(self.open.index).len()).then_some(())?;
+                let (report, run) = self.gremlin().attack_sheet(self.open.index, &self.open.picks).ok()?;
+                self.note_answer(matches!(report.verdict, Verdict::Holds(_)));
+                self.open.report = Some(report);
+                self.open.shown = run.map(|run| (run, 0));
+                Some(())
+            }
+            (Press::Choose(id), BoardStep::Exam(exam)) => {
+                let answer = exam.answers.iter().find(|answer| answer.id == *id)?;
+                let options = self.game.options_at(self.open.index);
+                let run = self.gremlin().search(&exam.challenge(answer), &options).ok()?.ok();
+                self.note_answer(*id == exam.right);
+                self.note_try(id, *id == exam.right);
+                self.open.shown = run.map(|run| (run, 0));
+                Some(())
+            }
+            _ => None,
+        }
+    }
+
+    fn note_answer(&mut self, is_right: bool) {
+        self.first_answers.entry(self.open.saved.step.clone()).or_insert(is_right);
+    }
+
+    fn note_try(&mut self, id: &str, holds: bool) {
+        self.open.tried.retain(|(other, _)| other != id);
+        self.open.tried.push((id.to_owned(), holds));
+    }
+
+    fn give_up(&mut self) -> Option<()> {
+        self.playing()?;
+        // The call is about the level, and not about the position that the learner has reached.
+        match self.open.arena.solve(&[]) {
+            Solution::Impossible(_) => return Some(()),
+            Solution::Unknown => self.open.advice = Some(Advice::Unknown),
+            Solution::Moves(_) => {
+                self.note_answer(false);
+                self.open.advice = Some(Advice::WrongCall);
+            }
+        }
+        None
+    }
+
+    fn point(&mut self, level: &Level, node: NodeId) -> Option<()> {
+        (self.is_pointing() && self.open.blocker.is_none() && self.open.arena.servers().contains(&node))
+            .then_some(())?;
+        let run = self.gremlin().without_memory(level, self.open.index, node).ok()?.ok();
+        self.note_answer(run.is_some());
+        self.open.blocker = run.is_some().then_some(node);
+        self.open.shown = run.map(|run| (run, 0));
+        Some(())
+    }
+
+    fn repair(&mut self, level: &Level, id: &str) -> Option<()> {
+        level.repair.as_ref().filter(|it| it.right == id || it.wrong.iter().any(|wrong| wrong == id))?;
+        self.is_won().then_some(())?;
+        let (report, run) = self.gremlin().attack_option(self.open.index, id).ok()?;
+        let run = run.or_else(|| self.gremlin().failed_attack(level, self.open.index, id));
+        self.note_try(id, matches!(report.verdict, Verdict::Holds(_)));
+        self.open.report = Some(report);
+        self.open.shown = run.map(|run| (run, 0));
+        Some(())
+    }
+}

@@ -1,0 +1,165 @@
+//! The gremlin attacks a learner's rules: first with the learner's own attacks, and then with a search.
+
+use std::collections::BTreeMap;
+
+use quorum_kernel::NodeId;
+
+use crate::{
+    AnyBoard, Arena, Solution,
+    arena::Setup,
+    format::{BoardStep, Challenge, Fault, Game, Level},
+    frame::Verb,
+    screen::{Report, Verdict},
+};
+
+/// A run that can be shown.
+pub struct Run {
+    pub arena: Box<dyn Arena>,
+    /// The options that are in force.
+    pub options: Vec<String>,
+    pub moves: Vec<String>,
+}
+
+/// The run that a search has found, or else its verdict.
+pub type Finding = Result<Run, Verdict>;
+
+pub struct Gremlin<'a> {
+    pub board: AnyBoard,
+    pub game: &'a Game,
+    /// The learner's winning moves, by the level's ID.
+    pub attacks: &'a BTreeMap<String, Vec<String>>,
+}
+
+impl Game {
+    /// The position with which a step begins.
+    ///
+    /// # Errors
+    /// If it can't be set up.
+    pub fn arena(&self, board: AnyBoard, index: usize) -> Result<Box<dyn Arena>, Fault> {
+        let step = &self.steps[index];
+        let challenge = match step {
+            BoardStep::Level(level) => level.challenge(),
+            BoardStep::Exam(exam) => exam.challenge(&Default::default()),
+            BoardStep::Sheet(_) | BoardStep::Tour(_) => Challenge::default(),
+        };
+        (board.open)(&Setup {
+            choice: self.choice(&challenge.cluster, &self.options_at(index)),
+            challenge: &challenge,
+            misses: step.level().map_or(&[], |level| &level.misses),
+            is_strict: true,
+            holds_replies: matches!(step, BoardStep::Tour(_)),
+        })
+    }
+
+    /// A position under other rules than those that it was written for.
+    pub(crate) fn open(
+        &self,
+        board: AnyBoard,
+        challenge: &Challenge,
+        options: &[String],
+    ) -> Result<Box<dyn Arena>, Fault> {
+        let choice = self.choice(&challenge.cluster, options);
+        (board.open)(&Setup { choice, challenge, misses: &[], is_strict: false, holds_replies: false })
+    }
+
+    /// The levels before a step that have led to a repair, with their indexes.
+    fn repaired(&self, before: usize) -> impl DoubleEndedIterator<Item = (usize, &Level)> {
+        let levels = self.steps[..before].iter().enumerate().filter_map(|(index, step)| Some((index, step.level()?)));
+        levels.filter(|(_, level)| level.repair.is_some())
+    }
+}
+
+/// The positions in which a level's repair is tested.
+fn challenges(level: &Level) -> Vec<Challenge> {
+    let more = level.repair.iter().flat_map(|repair| repair.attacks.iter().cloned());
+    [level.challenge()].into_iter().chain(more).collect()
+}
+
+impl Gremlin<'_> {
+    pub fn search(&self, challenge: &Challenge, options: &[String]) -> Result<Finding, Fault> {
+        let arena = self.game.open(self.board, challenge, options)?;
+        Ok(match arena.solve(&[]) {
+            Solution::Moves(moves) => Ok(Run { arena, options: options.to_vec(), moves }),
+            Solution::Impossible(states) => Err(Verdict::Holds(states)),
+            Solution::Unknown => Err(Verdict::Unknown),
+        })
+    }
+
+    /// Searches a level in which one server can lose its disk. If that wins, it was this server that stopped the learner.
+    pub fn without_memory(&self, level: &Level, index: usize, server: NodeId) -> Result<Finding, Fault> {
+        let mut challenge = level.challenge();
+        challenge.verbs.insert(format!("{} {server}", Verb::Wipe.word()), Some(1));
+        self.search(&challenge, &self.game.options_at(index))
+    }
+
+    /// Attacks one option of a level's repair.
+    pub fn attack_option(&self, index: usize, option: &str) -> Result<(Report, Option<Run>), Fault> {
+        let level = self.game.steps[index].level().expect("only levels have repairs");
+        let options = self.game.with_option(self.game.options_at(index), option);
+        let right = level.repair.iter().fold(options.clone(), |all, repair| self.game.with_option(all, &repair.right));
+        let (report, run) = self.attack(index + 1, &options, &right, &challenges(level))?;
+        Ok((Report { option: Some(option.to_owned()), ..report }, run))
+    }
+
+    /// The learner's attack on a level against an option that holds. It ends with *Let go*, so that they see how things
+    /// turn out.
+    pub fn failed_attack(&self, level: &Level, index: usize, option: &str) -> Option<Run> {
+        let (attack, options) =
+            (self.attacks.get(&level.id)?, self.game.with_option(self.game.options_at(index), option));
+        let arena = self.game.open(self.board, &level.challenge(), &options).ok()?;
+        let mut run = Run { moves: arena.repeat(attack).moves, arena, options };
+        run.moves.retain(|label| label != Verb::LetGo.word());
+        run.moves.push(Verb::LetGo.word().to_owned());
+        Some(run)
+    }
+
+    /// Attacks a whole sheet in the positions of all repairs.
+    pub fn attack_sheet(&self, index: usize, picks: &[String]) -> Result<(Report, Option<Run>), Fault> {
+        let right = self.game.options_at(index);
+        let positions: Vec<_> = self.game.repaired(index).flat_map(|(_, level)| challenges(level)).collect();
+        // Bugs can hide each other, and a run with two of them shows the reason for neither. So it attacks one at a time.
+        for option in picks.iter().filter(|id| !right.contains(id)) {
+            let rule_of = |id: &str| self.game.option(id).map(|(rule, _)| &rule.id);
+            let is_own = |level: &Level| level.repair.as_ref().is_some_and(|it| rule_of(&it.right) == rule_of(option));
+            let own = self.game.repaired(index).filter(|(_, level)| is_own(level));
+            let own: Vec<_> = own.flat_map(|(_, level)| challenges(level)).collect();
+            let (report, run) = self.attack(index, &self.game.with_option(right.clone(), option), &right, &own)?;
+            if run.is_some() {
+                return Ok((Report { option: Some(option.clone()), ..report }, run));
+            }
+        }
+        self.attack(index, picks, &right, &positions)
+    }
+
+    /// Repeats the learner's attacks from the steps before `end`, the newest first. Then searches the positions.
+    fn attack(
+        &self,
+        end: usize,
+        options: &[String],
+        right: &[String],
+        positions: &[Challenge],
+    ) -> Result<(Report, Option<Run>), Fault> {
+        let mut survived = Vec::new();
+        for (index, level) in self.game.repaired(end).rev() {
+            let Some(moves) = self.attacks.get(&level.id) else { continue };
+            let arena = self.game.open(self.board, &level.challenge(), options)?;
+            let attempt = arena.repeat(moves);
+            if !attempt.is_won {
+                survived.insert(0, index);
+            // An attack that beats the right rules too is the subject of a later level.
+            } else if !self.game.open(self.board, &level.challenge(), right)?.repeat(moves).is_won {
+                let run = Run { arena, options: options.to_vec(), moves: attempt.moves };
+                return Ok((Report { option: None, survived, verdict: Verdict::Repeated(index) }, Some(run)));
+            }
+        }
+        let mut verdict = Verdict::Holds(0);
+        for challenge in positions {
+            verdict = match (self.search(challenge, options)?, verdict) {
+                (Ok(run), _) => return Ok((Report { option: None, survived, verdict: Verdict::Found }, Some(run))),
+                (Err(Verdict::Holds(more)), Verdict::Holds(states)) => Verdict::Holds(states + more),
+                (Err(_), _) => Verdict::Unknown,
+            };
+        }
+        Ok((Report { option: None, survived, verdict }, None))
+    }
+}

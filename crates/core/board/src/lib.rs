@@ -1,0 +1,22 @@
+//! The board: levels that are played on the picture, with the checker as the opponent.
+//!
+//! A [level](format::Level) names a position, some verbs and a goal. An [`Arena`] lists the moves of a position. The
+//! page, the hints, the gremlin, the check and the tests all use that list. A [`Session`] is a learner's way through a
+//! [`Game`]: it takes a [`Press`], and returns a [`Screen`]. A protocol only has to be [`Playable`].
+
+mod arena;
+mod check;
+pub mod format;
+pub mod frame;
+mod game;
+mod playable;
+pub mod screen;
+mod stats;
+pub mod table;
+
+pub use arena::{AnyBoard, Arena, Attempt, STATES_MAX, Solution, actions_of};
+pub use format::{Fault, Game};
+pub use game::{Opening, Reply, Request, Session};
+pub use playable::{Event, Playable};
+pub use screen::{Press, Screen};
+pub use stats::{LevelStats, Stats};

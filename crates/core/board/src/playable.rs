@@ -1,0 +1,60 @@
+//! What a protocol adds so that it can be played on the board.
+
+use quorum_kernel::{LabProtocol, NodeId, Text, TraceEvent, World};
+
+use crate::table::{Remark, Table, Wording};
+
+/// One action of a run, with the worlds around it.
+pub struct Event<'a, P: LabProtocol> {
+    /// The world before it.
+    pub before: &'a World<P>,
+    /// The world after it.
+    pub after: &'a World<P>,
+    /// What it did.
+    pub happened: &'a [TraceEvent<P>],
+}
+
+/// A protocol that has a board. The verbs are the same for all protocols, and this says what they apply to.
+pub trait Playable: LabProtocol {
+    /// The words with which levels name letters. See [`Playable::letter`].
+    const LETTERS: &'static [&'static str];
+
+    /// The IDs of the properties whose memory the protocol's conditions read.
+    const REMEMBERED: &'static [&'static str] = &[];
+
+    /// Which of the [`Playable::LETTERS`] a message is. Variants that send different messages for the same purpose use
+    /// the same word, so that an attack on one can be repeated against the other.
+    fn letter(message: &Self::Message) -> &'static str;
+
+    /// Whether a message arrives without a move, as a reply does. `cause` is the message that its sender was handling.
+    fn travels_alone(message: &Self::Message, cause: Option<&Self::Message>) -> bool;
+
+    /// The node that acts for a person. The board draws both as one.
+    fn agent(_config: &Self::Config, client: NodeId) -> NodeId {
+        client
+    }
+
+    /// The servers to which a client can take a request now.
+    fn takers(world: &World<Self>, client: NodeId) -> Vec<NodeId>;
+
+    /// The timers that the verb `timeout` fires on a node, in order. Those that aren't set at their turn are left out.
+    fn timeout(world: &World<Self>, node: NodeId) -> &'static [Self::Timer];
+
+    /// Whether a node's timer would expire if the network were left alone, with nothing in flight.
+    fn is_impatient(world: &World<Self>, node: NodeId) -> bool;
+
+    /// The label of the button for [`Playable::timeout`].
+    fn timeout_words(world: &World<Self>, node: NodeId) -> Text;
+
+    /// The label of the button for a request.
+    fn request_words(request: &Self::Request, server: Option<NodeId>) -> Text;
+
+    /// What's written on a message.
+    fn wording(world: &World<Self>, from: NodeId, message: &Self::Message) -> Wording;
+
+    /// Draws a world. `past` has everything that led to it.
+    fn table(world: &World<Self>, past: &[TraceEvent<Self>]) -> Table;
+
+    /// What nodes say about an action.
+    fn remarks(event: &Event<'_, Self>) -> Vec<Remark>;
+}

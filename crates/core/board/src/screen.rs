@@ -1,0 +1,195 @@
+//! What the page and a session say to each other. It has IDs, and the page finds their text in the lesson.
+
+use quorum_kernel::{NodeId, Text};
+use serde::{Deserialize, Serialize};
+
+use crate::frame::Frame;
+
+/// Something that a learner presses. A press that doesn't fit the screen does nothing.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Press {
+    /// Opens the step with this index.
+    Open(usize),
+    /// Makes the move with this label.
+    Move(String),
+    /// Takes back all moves after this many.
+    Rewind(usize),
+    /// Asks for a hint. The second one in a position names a move.
+    Hint,
+    /// Makes the checker's next press, for a lecturer's clicker.
+    Demonstrate,
+    /// “It can't be done.”
+    GiveUp,
+    /// Points at the server that stops the learner.
+    Point(NodeId),
+    /// Picks an option for a blank, or an exam's answer.
+    Choose(String),
+    /// Lets the gremlin attack the whole sheet.
+    Attack,
+    /// Goes to the position after this many moves of the run that's shown.
+    Seek(usize),
+}
+
+/// Everything that the page shows.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Screen {
+    /// The index of the open step.
+    pub step: usize,
+    /// The board. All frames but the last one are only shown for a moment.
+    pub frames: Vec<Frame>,
+    /// What the learner is asked.
+    pub task: Task,
+    /// The rules that the sheet shows.
+    pub rules: Vec<RuleView>,
+    /// The run on the board, if it isn't the learner's.
+    pub replay: Option<Replay>,
+    /// Whether the step is finished.
+    pub is_done: bool,
+    /// Whether the first answer in the step was right, once there is one.
+    pub first_answer: Option<bool>,
+    /// What a reload needs.
+    pub saved: Saved,
+}
+
+/// The learner's work in the open step.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Saved {
+    /// The step's ID.
+    pub step: String,
+    /// The labels of the moves.
+    pub moves: Vec<String>,
+    /// Whether a hint has named one of them.
+    pub is_helped: bool,
+    /// The calls, servers, options and answers since the last move, in order.
+    pub answers: Vec<Press>,
+}
+
+/// What the learner is asked.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Task {
+    /// Reach the goal.
+    Play {
+        /// The ID of the level's miss that has ended the attempt.
+        miss: Option<String>,
+        /// Whether no move is left.
+        is_over: bool,
+        /// What the checker says about this position.
+        advice: Option<Advice>,
+    },
+    /// Point at the server that stops you.
+    Point {
+        /// The servers that were wrong.
+        harmless: Vec<NodeId>,
+    },
+    /// The level is won, or proved impossible.
+    Won {
+        /// Whether that earns the gold medal.
+        is_gold: bool,
+        /// The server that stops the learner, if the level can't be won.
+        blocker: Option<NodeId>,
+    },
+    /// The level is won. Fill in a blank.
+    Repair {
+        /// Whether the win earns the gold medal.
+        is_gold: bool,
+        /// The rule's ID.
+        rule: String,
+        /// The options, each with whether it has held, once it was tried.
+        options: Vec<(String, Option<bool>)>,
+        /// The gremlin's report on the last one.
+        report: Option<Report>,
+        /// The wrong option that the learner has to see before they go on.
+        unseen: Option<String>,
+    },
+    /// Fill in all blanks.
+    Sheet {
+        /// The gremlin's report on the sheet as it is.
+        report: Option<Report>,
+    },
+    /// Follow a run in the paper's words.
+    Tour {
+        /// The ID of the part that's on the board.
+        stop: Option<String>,
+    },
+    /// Say what can still happen.
+    Exam {
+        /// The IDs of the answers that were tried, in order.
+        tried: Vec<String>,
+    },
+}
+
+/// What the checker says about a position.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Advice {
+    /// It can be won.
+    Winnable {
+        /// The fewest moves that it takes.
+        moves: usize,
+        /// The label of the first one, if the learner has asked twice.
+        next: Option<String>,
+    },
+    /// It could be won until a move.
+    Lost {
+        /// The move's number, from 1.
+        at: usize,
+        /// The move, and what it made the nodes say.
+        why: Vec<(Option<NodeId>, Text)>,
+    },
+    /// The level can't be won. The first hint only has the lesson's text, so that the call is still the learner's.
+    Hopeless {
+        /// Whether the learner has asked twice.
+        is_said: bool,
+    },
+    /// The search has given up.
+    Unknown,
+    /// The learner has called the level impossible, and it isn't.
+    WrongCall,
+}
+
+/// One rule of the sheet.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RuleView {
+    /// Its ID.
+    pub id: String,
+    /// The ID of the option in its blank.
+    pub option: Option<String>,
+    /// The IDs of the options that can be put there now.
+    pub choices: Vec<String>,
+    /// Whether it's final, and has its textbook name.
+    pub is_earned: bool,
+    /// Whether this is the first step that shows it.
+    pub is_new: bool,
+}
+
+/// What the gremlin has tried against some rules.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Report {
+    /// The ID of the option that was tried, or that's to blame on a whole sheet.
+    pub option: Option<String>,
+    /// The indexes of the levels whose attacks it has repeated without success.
+    pub survived: Vec<usize>,
+    /// How it has ended.
+    pub verdict: Verdict,
+}
+
+/// How the gremlin's attack has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Verdict {
+    /// The learner's own attack from the level with this index still works.
+    Repeated(usize),
+    /// A search has found an attack.
+    Found,
+    /// Its searches have seen all of these positions, and found nothing.
+    Holds(usize),
+    /// A search has given up.
+    Unknown,
+}
+
+/// A run that the learner can step through.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Replay {
+    /// How many of its moves are made.
+    pub at: usize,
+    /// How many it has.
+    pub of: usize,
+}

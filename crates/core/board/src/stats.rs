@@ -1,0 +1,117 @@
+//! Measures how much of a game is play, by making the presses of the shortest way through it.
+
+use std::collections::BTreeMap;
+
+use crate::{
+    AnyBoard, Opening, Press, Session, Solution,
+    format::{BoardStep, Fault, Game, Level},
+    screen::{Saved, Task},
+};
+
+/// Figures about a lesson.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Stats {
+    /// The presses on the shortest way through it.
+    pub presses: u32,
+    /// Those of them that had at least two different outcomes to choose from.
+    pub decisions: u32,
+    /// Its levels, in order.
+    pub levels: Vec<LevelStats>,
+}
+
+/// Figures about a level.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LevelStats {
+    /// Its ID.
+    pub id: String,
+    /// The fewest moves that win, or `None` if it can't be won.
+    pub par: Option<u32>,
+    /// How many of [`Stats::RANDOM_GAMES`] are won with random moves.
+    pub random_wins: u32,
+}
+
+impl Stats {
+    /// How often each level is played at random.
+    pub const RANDOM_GAMES: u32 = 2_000;
+
+    /// Counts a press that had this many outcomes.
+    pub fn count(&mut self, outcomes: usize) {
+        self.presses += 1;
+        self.decisions += u32::from(outcomes >= 2);
+    }
+}
+
+impl Game {
+    /// The presses that finish a step soonest, each with the number of outcomes that there were to choose from. Undo,
+    /// hints and “It can't be done” aren't counted as outcomes of a move.
+    ///
+    /// # Errors
+    /// If the step can't be set up.
+    pub fn shortest_way(&self, board: AnyBoard, index: usize) -> Result<Vec<(Press, usize)>, (usize, Fault)> {
+        let saved = Saved { step: self.steps[index].id().to_owned(), ..Saved::default() };
+        let opening = Opening { game: self.clone(), saved, attacks: BTreeMap::new(), first_answers: BTreeMap::new() };
+        Ok(match &self.steps[index] {
+            BoardStep::Level(level) => self.way_through(board, index, level, opening)?,
+            BoardStep::Sheet(sheet) => {
+                let right = self.options_at(index);
+                let mut way = Vec::new();
+                for rule in &sheet.rules {
+                    let offered = rule.options.iter().filter(|option| !option.early).count();
+                    let own = rule.options.iter().filter(|option| right.contains(&option.id));
+                    way.extend(own.map(|option| (Press::Choose(option.id.clone()), offered)));
+                }
+                way.push((Press::Attack, 1));
+                way
+            }
+            BoardStep::Tour(_) => Vec::new(),
+            BoardStep::Exam(exam) => vec![(Press::Choose(exam.right.clone()), exam.answers.len())],
+        })
+    }
+
+    fn way_through(
+        &self,
+        board: AnyBoard,
+        index: usize,
+        level: &Level,
+        opening: Opening,
+    ) -> Result<Vec<(Press, usize)>, (usize, Fault)> {
+        let arena = self.arena(board, index).map_err(|fault| (index, fault))?;
+        let Solution::Moves(moves) = arena.solve(&[]) else {
+            let (mut session, servers) = (Session::open(board, opening)?, arena.servers());
+            session.press(Press::GiveUp);
+            let blocker = servers.iter().find(|server| {
+                session.press(Press::Point(**server));
+                matches!(session.screen().task, Task::Won { .. })
+            });
+            let call = (Press::GiveUp, 1 + arena.attempt(&[]).outcomes);
+            return Ok([call].into_iter().chain(blocker.map(|it| (Press::Point(*it), servers.len()))).collect());
+        };
+        let press =
+            |(count, label): (usize, &String)| (Press::Move(label.clone()), arena.attempt(&moves[..count]).outcomes);
+        let mut way: Vec<_> = moves.iter().enumerate().map(press).collect();
+        if let Some(repair) = &level.repair {
+            way.push((Press::Choose(repair.right.clone()), 1 + repair.wrong.len()));
+            way.extend(repair.wrong.first().map(|id| (Press::Choose(id.clone()), repair.wrong.len())));
+        }
+        Ok(way)
+    }
+
+    /// Measures a game that passes the check.
+    ///
+    /// # Errors
+    /// Returns the index of a step that can't be set up, and why.
+    pub fn stats(&self, board: AnyBoard) -> Result<Stats, (usize, Fault)> {
+        let mut stats = Stats::default();
+        for (index, step) in self.steps.iter().enumerate() {
+            self.shortest_way(board, index)?.into_iter().for_each(|(_, outcomes)| stats.count(outcomes));
+            // The press that leaves the step.
+            stats.count(1);
+            if let Some(level) = step.level() {
+                let arena = self.arena(board, index).map_err(|fault| (index, fault))?;
+                let random_wins = arena.random_wins(Stats::RANDOM_GAMES);
+                stats.levels.push(LevelStats { id: level.id.clone(), par: level.par, random_wins });
+            }
+        }
+        Ok(stats)
+    }
+}

@@ -1,0 +1,139 @@
+//! The steps of a lesson that's played on the board. `quorum-board` has their fields, and plays them.
+
+use std::sync::Arc;
+
+use quorum_board::{
+    Game,
+    format::{BoardStep, Level, LevelCluster, Milestone, Verbs},
+};
+use quorum_kernel::Text;
+
+use super::{
+    Frame, Lesson, LessonFault, Statement, Step, StepTask,
+    shape::{ANSWERS_MAX, ASIDES_MAX, CheckResult, MOVES_MAX, check_ids, check_predicate, out_of_range},
+};
+use crate::prose::ExpectedSection;
+
+/// The maximum number of options on a sheet.
+const OPTIONS_MAX: usize = 60;
+
+impl From<BoardStep> for Step {
+    fn from(step: BoardStep) -> Self {
+        Self { frame: Frame { id: step.id().to_owned(), ..Frame::default() }, ask: StepTask::Board(Arc::new(step)) }
+    }
+}
+
+impl Step {
+    /// The step, if it's played on the board.
+    pub fn on_board(&self) -> Option<&BoardStep> {
+        if let StepTask::Board(step) = &self.ask { Some(step) } else { None }
+    }
+
+    /// The step, if it's a level.
+    pub fn level(&self) -> Option<&Level> {
+        self.on_board()?.level()
+    }
+}
+
+impl Lesson {
+    /// Whether the lesson is played on the board.
+    pub fn is_game(&self) -> bool {
+        self.steps.iter().any(|step| step.on_board().is_some())
+    }
+
+    /// The lesson as a game, if it's played on the board.
+    pub fn game(&self) -> Option<Game> {
+        let steps = self.steps.iter().map(|step| step.on_board().cloned()).collect::<Option<_>>()?;
+        let own = self.scenario.choice();
+        let cluster = LevelCluster {
+            servers: Some(own.servers),
+            clients: Some(own.clients),
+            mutant: own.mutant,
+            options: own.options,
+        };
+        Some(Game { cluster, steps })
+    }
+
+    /// Checks that a game only has steps of a game, and only one sheet.
+    pub(super) fn check_board_steps(&self) -> CheckResult {
+        let mut sheets = (0..self.steps.len()).filter(|index| self.steps[*index].kind() == "sheet");
+        if let Some(second) = sheets.nth(1) {
+            return Err(LessonFault::new(self.place_of(second), Text::new("level-second-sheet")));
+        }
+        match self.steps.iter().position(|step| step.on_board().is_none()).filter(|_| self.is_game()) {
+            Some(index) => Err(LessonFault::new(self.place_of(index), Text::new("level-mixed"))),
+            None => Ok(()),
+        }
+    }
+}
+
+/// What the step's section in the Markdown file has to contain.
+pub(super) fn words(step: &BoardStep) -> ExpectedSection {
+    let mut words = ExpectedSection { step: step.id().to_owned(), ..ExpectedSection::default() };
+    match step {
+        BoardStep::Level(level) => words.misses.extend(level.misses.iter().map(|miss| miss.id.clone())),
+        BoardStep::Sheet(sheet) => {
+            words.notes.extend(sheet.rules.iter().map(|rule| rule.id.clone()));
+            words.answers.extend(sheet.rules.iter().flat_map(|rule| &rule.options).map(|option| option.id.clone()));
+        }
+        BoardStep::Tour(tour) => words.notes.extend(tour.stops.iter().map(|stop| stop.id.clone())),
+        BoardStep::Exam(exam) => words.answers.extend(exam.answers.iter().map(|answer| answer.id.clone())),
+    }
+    words
+}
+
+/// Checks a step's IDs and limits.
+pub(super) fn check_shape(step: &BoardStep, place: &str) -> CheckResult {
+    let at = |name: &str| format!("{place}.{name}");
+    let ExpectedSection { misses, notes, answers, .. } = words(step);
+    let check = |name, count, ids: &[String]| check_ids(&at(name), ".id", count, ids.iter().map(String::as_str));
+    match step {
+        BoardStep::Level(level) => {
+            check("misses", 0..=ASIDES_MAX, &misses)?;
+            for (index, miss) in level.misses.iter().enumerate() {
+                check_predicate(&at(&format!("misses[{index}].when")), &Statement(miss.when.clone()))?;
+            }
+            if let Some(repair) = &level.repair {
+                check_count(&at("repair.wrong"), 1, ANSWERS_MAX, repair.wrong.len())?;
+                check_count(&at("repair.attacks"), 0, ANSWERS_MAX, repair.attacks.len())?;
+                for (index, attack) in repair.attacks.iter().enumerate() {
+                    check_position(&at(&format!("repair.attacks[{index}]")), &attack.start, &attack.verbs)?;
+                    check_goal(&at(&format!("repair.attacks[{index}].goal")), &attack.goal)?;
+                }
+            }
+            check_position(place, &level.start, &level.verbs).and_then(|()| check_goal(&at("goal"), &level.goal))
+        }
+        BoardStep::Sheet(_) => {
+            check("rules", 1..=ASIDES_MAX, &notes)?;
+            check_ids(&at("rules"), "", 0..=OPTIONS_MAX, answers.iter().map(String::as_str))
+                .map_err(|fault| LessonFault { place: at("rules"), ..fault })
+        }
+        BoardStep::Tour(tour) => {
+            check("stops", 1..=ASIDES_MAX, &notes)?;
+            check_count(&at("stops"), 1, MOVES_MAX, tour.stops.iter().map(|stop| stop.moves.len()).sum())
+        }
+        BoardStep::Exam(exam) => {
+            check("answers", 2..=ANSWERS_MAX, &answers)?;
+            for (index, answer) in exam.answers.iter().enumerate() {
+                check_goal(&at(&format!("answers[{index}].goal")), &answer.goal)?;
+            }
+            check_position(place, &exam.start, &exam.verbs)
+        }
+    }
+}
+
+fn check_count(place: &str, min: usize, max: usize, count: usize) -> CheckResult {
+    if (min..=max).contains(&count) { Ok(()) } else { Err(LessonFault::new(place, out_of_range(min, max, count))) }
+}
+
+fn check_position(place: &str, start: &[String], verbs: &Verbs) -> CheckResult {
+    check_count(&format!("{place}.start"), 0, MOVES_MAX, start.len())?;
+    check_count(&format!("{place}.verbs"), 1, ASIDES_MAX, verbs.len())
+}
+
+fn check_goal(place: &str, goal: &[Milestone]) -> CheckResult {
+    check_count(place, 1, ANSWERS_MAX, goal.len())?;
+    let mut conditions =
+        goal.iter().enumerate().filter_map(|(index, milestone)| Some((index, milestone.when.clone()?)));
+    conditions.try_for_each(|(index, when)| check_predicate(&format!("{place}[{index}].when"), &Statement(when)))
+}

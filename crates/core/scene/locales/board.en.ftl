@@ -1,0 +1,105 @@
+### The board, on which games are played.
+
+## Moves
+
+board-verb-deliver = Deliver
+board-verb-drop = Drop
+board-verb-interrupt = Crash after the answer
+board-verb-crash = Crash
+board-verb-restart = Restart
+board-verb-wipe = Wipe
+board-verb-freeze = Freeze
+board-verb-thaw = Wake
+board-verb-cut = Cut
+board-verb-heal = Connect
+board-verb-let-go = Let go
+board-did-deliver = { $from }’s letter reaches { $to }.
+board-did-drop = { $from }’s letter to { $to } is lost.
+board-did-interrupt = { $to } answers { $from }, and crashes right away.
+board-did-crash = { $node } crashes.
+board-did-restart = { $node } restarts.
+board-did-wipe = { $node } loses its disk, and forgets everything.
+board-did-timeout = { $node }’s timer expires.
+board-did-request = { $node } makes a request.
+board-did-freeze = { $node } freezes.
+board-did-thaw = { $node } wakes up.
+board-did-cut = The link between { $from } and { $to } is cut.
+board-did-heal = { $from } and { $to } are connected again.
+board-did-let-go = The remaining letters arrive, and timers run.
+board-move-on = { $verb }: { $thing }
+board-letter = “{ $words }” from { $from } to { $to }
+board-link = the link between { $from } and { $to }
+board-left = { $count } left
+board-deliveries = Deliveries left: { $count }
+board-says = { $node }: “{ $words }”
+
+## The picture
+
+board-label = The board
+board-crashed = crashed
+board-frozen = frozen
+board-shut = shut
+board-was = was
+board-pile = { $count } waiting
+board-cell-empty = empty
+board-cell-faded = replaced
+board-cell-final = final
+
+## Levels
+
+board-levels = Levels
+board-undo = Undo
+board-restart = Reset
+board-hint = Hint
+board-hint-more = Show me
+board-give-up = It can’t be done
+board-next = Next
+board-finish = Finish
+board-again = Play again
+board-moves = { $count ->
+        [one] 1 move
+       *[other] { $count } moves
+    }
+board-won = You did it in { board-moves }.
+board-won-par = It can be done in { $par }.
+board-proved = It can’t be done: { $node } stops you.
+board-over = That didn’t do it. Undo a move, or ask for a hint.
+board-winnable = You can still win, in { board-moves }.
+board-next-move = Try the move that’s glowing.
+board-lost = You could still win until move { $number }.
+board-go-back = Go back there
+board-hopeless = The checker can’t find a way either, even from the start. Make the call.
+board-unknown = Unknown: there are too many positions to search from here.
+board-wrong-call = It can be done. That call costs you this level’s gold medal.
+board-point = Right. Which server stops you?
+board-point-about = Point at the server that you could get past if it forgot everything.
+board-point-here = It’s { $node }
+board-harmless = Even if { $node } forgot everything, you couldn’t win.
+board-blocker = The checker has tried every way to play this level. On the board, you now see what would happen if { $node } forgot.
+
+## Rules and the gremlin
+
+board-rules = Your protocol
+board-rules-short = Rules
+board-rule-new = new
+board-blank = fill in this blank
+board-repair = Now repair it. The gremlin will attack your rule.
+board-why-not = Why not the other rule?
+board-repeated = Your own attack from level { $number } still works.
+board-found = The gremlin has found an attack.
+board-alone = Even with all other rules right, this one breaks.
+board-holds = Your rule holds.
+board-sheet-holds = Your protocol holds!
+board-survived = It survives { $attacks ->
+        [0] the gremlin’s search of { $count } positions
+        [one] your attack, and the gremlin’s search of { $count } positions
+       *[other] { $attacks } of your attacks, and the gremlin’s search of { $count } positions
+    }.
+board-attack = Release the gremlin
+board-blanks-left = Blanks left: { $count }
+board-replay = Move { $at } of { $of }
+board-replay-back = Previous move
+board-replay-forward = Next move
+board-replay-again = Watch again
+board-choice-right = right
+board-choice-wrong = wrong

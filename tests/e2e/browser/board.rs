@@ -1,0 +1,95 @@
+//! Games on the board, by mouse, touch and keyboard. `tests/tests/lessons/games.rs` tests their rules.
+
+use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use serde_json::Value;
+
+const PAXOS: &str = "lessons/invent-paxos/";
+
+fn letter(name: &str) -> String {
+    format!("[data-move^='deliver {name}']")
+}
+
+/// Waits until the board's program has answered.
+pub fn settle(page: &Page) {
+    page.see(".game-view:not([data-busy])");
+}
+
+#[test]
+fn a_level_is_won_on_the_picture_and_repaired_against_the_gremlin() {
+    visit("board-first-level", LAPTOP.still(), |page| {
+        page.go(PAXOS);
+        page.click(&letter("c1>n3"));
+        page.read("[data-speaker=n3]", "I vote pizza");
+        page.click(&letter("c2>n3"));
+        page.read("[data-speaker=n3].refusal", "staying with pizza");
+        page.see("[data-rule=accept].lit");
+        page.click("[data-action=undo]");
+        page.see_no(".refusal");
+
+        page.reload();
+        page.see("[data-seat=n3] .cell.final");
+        page.click(&letter("c2>n4"));
+        page.read(".broken .alarm", "Two dinners");
+        page.see(".talk [data-medal=gold]");
+        page.must_be_accessible("a repair");
+
+        page.click("[data-choice=pune-alone]");
+        page.read(".talk", "its crash stops everything");
+        page.see("[data-seat=c1][data-mood=Hurt]");
+        page.click("[data-action=replay-back]");
+        page.see("[data-seat=c1][data-mood=Waiting]");
+        page.see_no("[data-action=next]");
+        page.click("[data-choice=majority]");
+        page.click("[data-action=next]");
+        page.see("[data-step=tie] .levels .gold");
+    });
+}
+
+#[test]
+fn on_a_phone_every_move_is_large_enough_and_the_rules_are_one_tap_away() {
+    const SMALLEST: &str = "Math.min(...all('.move:enabled, .key').flatMap(it => [it.offsetWidth, it.offsetHeight]))";
+    visit("board-phone", PHONE.still().dark(), |page| {
+        for step in ["change-of-plan", "three-of-five", "late-bob"] {
+            page.go(&format!("{PAXOS}?step={step}"));
+            page.see(&format!("[data-step={step}] .move"));
+            assert!(page.value(SMALLEST, Value::Null).as_f64() >= Some(44.0), "{step}");
+            page.must_fit(step);
+        }
+        page.tap("[data-action=rules]");
+        page.read("#game-rules:popover-open", "the votes of a majority");
+        page.tap("[data-action=rules]");
+        page.tap("[data-action=give-up]");
+        page.tap("[data-point=n5]");
+        page.read(".advice", "Even if Pune forgot");
+        page.must_be_accessible("pointing at a server");
+        page.tap("[data-point=n4]");
+        page.see(".talk [data-medal=solved]");
+    });
+}
+
+#[test]
+fn arrow_keys_reach_the_moves_and_a_screen_reader_hears_the_result() {
+    visit("board-keyboard", LAPTOP.still(), |page| {
+        page.go("lessons/invent-raft/?step=safe-ticket");
+        page.see("[data-move='timeout n3']");
+        for label in ["timeout n3", "deliver n3>n2 ask#1"] {
+            let is_focused = |_: &u8| {
+                page.press("ArrowRight");
+                page.value("document.activeElement.dataset.move === arg", label) == true
+            };
+            assert!((0..8).any(|tries| is_focused(&tries)), "{label}");
+            page.press("Enter");
+            settle(page);
+        }
+        page.until("the refusal", "one('.footer [role=status]').textContent.includes(arg)", "Lima: “No. My log");
+    });
+}
+
+#[test]
+fn a_handout_of_a_game_has_each_position() {
+    visit("board-handout", LAPTOP.still(), |page| {
+        page.go(&format!("{PAXOS}?answer-key"));
+        page.read("[data-printed=first-vote]", "reaches Oslo");
+        page.see("[data-printed=exam-one-each] .playfield");
+    });
+}
