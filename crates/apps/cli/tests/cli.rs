@@ -170,6 +170,9 @@ fn a_recorded_run_replays_from_its_file_and_from_its_link() {
 /// tasks, so only a new edition can replace those.
 const GUESSABLE_SETS: [&str; 3] = ["problems-replicated-log", "problems-one-value", "problems-byzantine"];
 
+/// One puzzle in each of these is too easy to guess at the moment of a note. That takes a new edition too.
+const GUESSABLE_AT_A_NOTE: [&str; 4] = ["raft-prevote", "fifth-server", "stale-cache", "kubernetes-pod-twice"];
+
 /// Checks a lesson, or a folder of them. This solves the puzzles, and tests a lab's starters and its right and wrong solutions.
 fn assert_passes_the_check(path: &str) {
     let report = output_of(&["lesson", "check", path], 0);
@@ -186,6 +189,9 @@ fn has_expected_warnings(about: &str) -> bool {
         "what-can-go-wrong" => true,
         id if GUESSABLE_SETS.contains(&id) => {
             matches!(warnings[..], [only] if only.contains("steps[2].break.puzzle: pressing every button in turn"))
+        }
+        id if GUESSABLE_AT_A_NOTE.contains(&id) => {
+            matches!(warnings[..], [only] if only.contains("random moves win") || only.contains("pressing every button"))
         }
         _ => warnings.is_empty(),
     }

@@ -15,11 +15,6 @@ use crate::{selection::Selection, t};
 
 pub const MESSAGE_VERBS: [&str; 4] = ["drop", "duplicate", "delay", "deliver"];
 
-/// The verbs of the actions that the learner can use, or `None` if all are allowed.
-pub fn allowed_verbs(scene: &Scene) -> Option<&[String]> {
-    puzzle_of(scene).map(|puzzle| &puzzle.verbs[..]).or(scene.lesson.as_ref()?.controls.as_deref())
-}
-
 /// The open step, if it's a puzzle.
 pub fn puzzle_of(scene: &Scene) -> Option<&PuzzleView> {
     scene.lesson.as_ref()?.puzzle.as_ref()
@@ -80,7 +75,7 @@ pub fn can_move(scene: &Scene) -> bool {
 /// Whether the learner has a move left on a message.
 pub fn can_move_letters(scene: &Scene) -> bool {
     let is_their_turn = scene.lesson.as_ref().is_none_or(|lesson| lesson.puzzle.is_some() || is_free_play(lesson));
-    is_their_turn && MESSAGE_VERBS.iter().any(|verb| allows(allowed_verbs(scene), verb))
+    is_their_turn && MESSAGE_VERBS.iter().any(|verb| allows(scene.allowed_verbs(), verb))
 }
 
 /// Whether a message between cards is too common to be read, such as a heartbeat. A client's messages never are.

@@ -8,6 +8,7 @@ mod budget;
 mod bundle;
 mod capture;
 mod check;
+pub mod controls;
 mod curriculum;
 pub mod facts;
 mod fix;

@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use crate::Lazy;
 
 mod cards;
+mod controls;
 mod history;
 mod lesson;
 mod load;

@@ -22,13 +22,15 @@ pub struct Learner {
     scene: Scene,
     /// Whether the last command came from Play. If so, time only stands still where a puzzle waits.
     has_played: bool,
+    /// The time of their next move. The page plays one event at a time, so it doesn't skip a note there.
+    next_move_us: u64,
 }
 
 impl Learner {
     pub fn open(source: LessonSource) -> Self {
         let mut engine = quorum_tests::engine();
         let scene = engine.ask(Command::OpenLesson(source)).unwrap_or_else(|problem| panic!("{}", say(&problem.text)));
-        Self { engine, scene, has_played: false }
+        Self { engine, scene, has_played: false, next_move_us: 0 }
     }
 
     pub fn ask(&mut self, command: Command) -> Outcome {
@@ -122,8 +124,9 @@ impl Learner {
     /// Makes the moves of a way that the solver has found, and waits for the win.
     pub fn follow(&mut self, way: &[TimedMove]) -> Outcome {
         for TimedMove { name, at } in way {
+            self.next_move_us = *at;
             self.play_until(&format!("time to wait for “{name}”"), |it| {
-                it.scene.clock.now_us >= *at && it.is_paused()
+                it.scene.clock.now_us >= *at && (it.is_paused() || it.lesson().notes.iter().any(|note| !note.is_old))
             })?;
             if self.scene.clock.now_us != *at {
                 return Err(format!("time doesn't wait for “{name}”"));
@@ -150,7 +153,9 @@ impl Learner {
             }
             let is_decided = self.lesson().puzzle.as_ref().is_some_and(|it| it.outcome != PuzzleOutcome::Open);
             let Some(next_us) = self.scene.clock.next_us.filter(|_| !is_decided) else { break };
-            let to_us = next_us.max(self.scene.clock.now_us + FRAME_US);
+            let now_us = self.scene.clock.now_us;
+            let stop_us = if self.next_move_us > now_us { self.next_move_us } else { u64::MAX };
+            let to_us = next_us.max(now_us + FRAME_US).min(stop_us);
             self.ask(Command::Advance { to_us })?;
             let clock = &self.scene.clock;
             if clock.next_us.is_none() && clock.now_us == to_us {

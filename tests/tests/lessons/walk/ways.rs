@@ -1,4 +1,4 @@
-//! The solver has its own list of moves and its own loop for time. Its results only count if the page agrees.
+//! The solver has its own loop for time. Its results only count if the page agrees.
 
 use quorum_dispatch::solve;
 use quorum_scene::{Command, LessonSource};

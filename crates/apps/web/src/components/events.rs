@@ -12,7 +12,7 @@ use yew::{
 
 use super::caption::{draw_headline, headline};
 use crate::{
-    controls::{allowed_actions_text, allowed_verbs, allows},
+    controls::{allowed_actions_text, allows},
     hooks::{move_focus, use_stable},
     primitives::{draw_event, draw_icon},
     state::Motion,
@@ -104,7 +104,7 @@ pub fn Events(props: &EventsProps) -> Html {
                 }
                 <>{ for next.iter().rev().map(|next| html! {
                     <NextRow key={next.label.clone()} next={(*next).clone()} entry={soonest.as_ref() == Some(&next.label)}
-                        barred={allowed_verbs(scene).filter(|allowed| !allows(Some(allowed), &next.label)).map(allowed_actions_text)} on_action={on_action.clone()} />
+                        barred={scene.allowed_verbs().filter(|allowed| !allows(Some(allowed), &next.label)).map(allowed_actions_text)} on_action={on_action.clone()} />
                 }) }</>
                 <>{ for events.iter().rev().take(rows).zip(0..).map(|(event, row)| {
                     // If all rows change anyway, reusing their elements is cheaper than replacing them.

@@ -4,11 +4,7 @@ use quorum_kernel::NodeId;
 use quorum_scene_core::{LinkView, NodeStatus, NodeView, Scene};
 use yew::{Callback, Html, html};
 
-use crate::{
-    controls::{allowed_verbs, allows},
-    primitives::draw_icon,
-    t,
-};
+use crate::{controls::allows, primitives::draw_icon, t};
 
 struct Fault {
     icon: &'static str,
@@ -20,7 +16,7 @@ struct Fault {
 /// Draws the current faults, each with a button that fixes it. Draws nothing if there are none.
 pub fn fault_list(scene: &Scene, on_action: &Callback<String>) -> Html {
     let clock_faults = scene.clock.clock_faults;
-    let allowed = allowed_verbs(scene);
+    let allowed = scene.allowed_verbs();
     let is_isolated = |id: NodeId| scene.nodes.iter().any(|node| node.id == id && node.isolated);
     // An isolated node counts as one fault, not as one per link.
     let links = scene.links.iter().filter(|link| !is_isolated(link.a) && !is_isolated(link.b)).filter_map(link_fault);

@@ -7,7 +7,7 @@ use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 
 use super::tree::state_tree;
 use crate::{
-    controls::{allowed_actions_text, allowed_verbs, allows},
+    controls::{allowed_actions_text, allows},
     primitives::{draw_icon, role_icon, tone_class},
     t,
 };
@@ -22,7 +22,7 @@ pub fn inspector(scene: &Scene, on_inspect: &Callback<NodeId>, on_action: &Callb
                 <div class="who" role="group" aria-label={t!("node-to-inspect")}>
                     { for scene.nodes.iter().map(|node| node_button(node, chosen, on_inspect)) }
                 </div>
-                if let Some(node) = node { { action_buttons(node, &scene.sample_requests, allowed_verbs(scene), on_action) } }
+                if let Some(node) = node { { action_buttons(node, &scene.sample_requests, scene.allowed_verbs(), on_action) } }
             </section>
             if let Some(inspector) = &scene.inspector {
                 <section aria-labelledby="state-title">

@@ -1,7 +1,10 @@
-//! The actions on a node or a link.
+//! The words on the buttons of the moves on a node or a link.
 
-use quorum_lesson_core::CLOCK_BACK_MS;
-use quorum_scene_core::{LinkView, NodeStatus, NodeView, i18n::say};
+use quorum_lesson_core::{CLOCK_BACK_MS, controls::Control};
+use quorum_scene_core::{
+    LinkView, NodeView,
+    i18n::{name, say},
+};
 
 use crate::t;
 
@@ -13,47 +16,35 @@ pub struct StageAction {
     pub label: String,
 }
 
-fn action(words: String, label: String) -> StageAction {
-    StageAction { words, label }
-}
-
-pub fn of_node(node: &NodeView) -> Vec<StageAction> {
-    let id = node.id;
-    let mut actions = Vec::from_iter(node.request.iter().map(|(words, label)| action(say(words), label.clone())));
-    match node.status {
-        NodeStatus::Down => actions.push(action(t!("button-restart"), format!("restart {id}"))),
-        status => {
-            actions.push(action(t!("button-crash"), format!("crash {id}")));
-            actions.push(action(t!("button-wipe"), format!("wipe {id}")));
-            actions.push(if status == NodeStatus::Paused {
-                action(t!("button-resume"), format!("resume {id}"))
-            } else {
-                action(t!("button-pause"), format!("pause {id}"))
-            });
-        }
+pub fn words_on_node(node: &NodeView, Control { label, is_typed }: &Control) -> String {
+    if let Some((words, _)) = node.request.as_ref().filter(|(_, request)| request == label) {
+        return say(words);
     }
-    actions.push(if node.isolated {
-        action(t!("button-rejoin"), format!("rejoin {id}"))
-    } else {
-        action(t!("button-isolate"), format!("isolate {id}"))
-    });
-    let timers = node.timers.iter().filter(|_| node.status == NodeStatus::Up);
-    actions.extend(timers.map(|timer| action(t!("button-fire", timer = timer.name.clone()), timer.fire.clone())));
-    actions
+    let mut parts = label.splitn(3, ' ');
+    let (verb, detail) = (parts.next().unwrap_or_default(), parts.nth(1).unwrap_or_default().to_owned());
+    match verb {
+        "invoke" if *is_typed => t!("screen-own-request"),
+        "invoke" => name(&detail),
+        "fire" => t!("button-fire", timer = detail),
+        "clock" => t!("button-clock-back", ms = CLOCK_BACK_MS),
+        "crash" => t!("button-crash"),
+        "wipe" => t!("button-wipe"),
+        "restart" => t!("button-restart"),
+        "pause" => t!("button-pause"),
+        "resume" => t!("button-resume"),
+        "isolate" => t!("button-isolate"),
+        "rejoin" => t!("button-rejoin"),
+        other => other.to_owned(),
+    }
 }
 
-pub fn set_clock_back(node: &NodeView) -> StageAction {
-    action(t!("button-clock-back", ms = CLOCK_BACK_MS), format!("clock {} -{CLOCK_BACK_MS}ms", node.id))
-}
-
-pub fn of_link(&LinkView { a, b, cut_ab, cut_ba }: &LinkView) -> Vec<StageAction> {
-    [
-        (!(cut_ab && cut_ba)).then(|| action(t!("button-cut"), format!("cut {a}|{b}"))),
-        (!cut_ab).then(|| action(t!("button-cut-from", from = a, to = b), format!("cut {a}>{b}"))),
-        (!cut_ba).then(|| action(t!("button-cut-from", from = b, to = a), format!("cut {b}>{a}"))),
-        (cut_ab || cut_ba).then(|| action(t!("button-heal"), format!("heal {a}|{b}"))),
-    ]
-    .into_iter()
-    .flatten()
-    .collect()
+pub fn of_link(link: &LinkView) -> Vec<StageAction> {
+    let LinkView { a, b, .. } = *link;
+    let cut = |Control { label, .. }| {
+        let one_way = [(a, b), (b, a)].into_iter().find(|(from, to)| label == format!("cut {from}>{to}"));
+        let words = one_way.map_or_else(|| t!("button-cut"), |(from, to)| t!("button-cut-from", from = from, to = to));
+        StageAction { words, label }
+    };
+    let heal = |Control { label, .. }| StageAction { words: t!("button-heal"), label };
+    link.controls("cut").into_iter().map(cut).chain(link.controls("heal").into_iter().map(heal)).collect()
 }

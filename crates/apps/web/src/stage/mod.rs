@@ -12,7 +12,7 @@ mod partition;
 mod size;
 mod text;
 
-pub use actions::{StageAction, of_link, of_node, set_clock_back};
+pub use actions::{StageAction, of_link, words_on_node};
 pub use fields::field_text;
 pub use geometry::{Point, Rect, Segment, point};
 pub use link::{aria_label as link_label, is_cut};

@@ -1,13 +1,14 @@
 //! A puzzle that a program plays: it lists the moves that the page offers, makes one, and takes it back.
 
 use quorum_kernel::NodeId;
-use quorum_sim::{AnyHistory, AnyRun, Bookmark, History, Label, LabeledAction, MESSAGE_VERBS, Micros};
+use quorum_sim::{AnyHistory, AnyRun, Bookmark, History, Label, MESSAGE_VERBS, Micros};
 
 use super::TimedMove;
 use crate::{
     any_protocol::AnyProtocol,
     bound::{BoundMove, BoundPuzzle, BoundStep},
-    puzzle::{CLOCK_BACK_MS, MadeMove, PuzzleState, starts_time},
+    controls::{self, Control, NodeControls},
+    puzzle::{MadeMove, PuzzleState, starts_time},
     script::play,
     trail::Trail,
 };
@@ -59,7 +60,8 @@ impl Board {
     /// Plays the start of a puzzle. `None` if the step isn't one, or doesn't pass the lesson check.
     pub fn new(protocol: &AnyProtocol, mut step: BoundStep, dials: &[String]) -> Option<Self> {
         step.hints.clear();
-        step.notes.retain(|note| note.pause);
+        // The page stops at every note, and a learner can make a move there.
+        step.notes.iter_mut().for_each(|note| note.pause = true);
         let mut history = History::of(protocol.info, step.scenario.clone()).ok()?;
         play(step.start.as_deref()?, &mut history).ok()?;
         let (rules, began, trail) = (step.puzzle.clone()?, history.at(), Trail::begin(&step, &history));
@@ -198,22 +200,23 @@ impl Board {
             let actions = state.button_actions(actions, &is_possible);
             (!actions.is_empty()).then(|| Offer { name: id.clone(), actions })
         });
-        let mut labels: Vec<String> = Vec::new();
+        let mut moves: Vec<Control> = Vec::new();
         if !self.dials.is_empty() && state.can_afford(["invoke"]) {
             for dial in run.world().dials().into_iter().filter(|dial| self.dials.contains(&dial.id)) {
                 let others = (0..).zip(dial.stops).filter(|(index, _)| *index != dial.position);
-                labels.extend(others.map(|(_, (_, label))| label));
+                moves.extend(others.map(|(_, (_, label))| Control { label, is_typed: false }));
             }
         }
         let (verbs, held) = (self.verbs(), state.held());
         for verb in &verbs {
+            let on_node = |node| NodeControls::of(run, node).list(verb, &|other| verbs.contains(&other));
             match *verb {
-                "cut" | "heal" => labels.extend(self.on_links(verb)),
-                _ if MESSAGE_VERBS.contains(verb) => labels.extend(held.iter().map(|id| self.on_message(verb, id))),
-                _ => labels.extend(run.members().iter().flat_map(|node| self.on_node(verb, node, &verbs))),
+                "cut" | "heal" => moves.extend(self.on_links(verb)),
+                _ if MESSAGE_VERBS.contains(verb) => moves.extend(held.iter().flat_map(|id| self.on_message(verb, id))),
+                _ => moves.extend(run.members().iter().flat_map(on_node)),
             }
         }
-        buttons.chain(self.possible(labels)).collect()
+        buttons.chain(self.possible(moves)).collect()
     }
 
     /// The moves on messages that won't wait, which a learner has to click first.
@@ -226,7 +229,7 @@ impl Board {
         let will_wait: Vec<_> = state.holds(self.at()).map(|midway| midway.delivery).collect();
         let others = self.history.run().midways().into_iter().filter(|midway| !will_wait.contains(&midway.delivery));
         let ids = others.filter_map(|midway| midway.delivery.message());
-        self.possible(ids.flat_map(|id| verbs.iter().map(move |verb| self.on_message(verb, &id)))).collect()
+        self.possible(ids.flat_map(|id| verbs.iter().flat_map(move |verb| self.on_message(verb, &id)))).collect()
     }
 
     /// Whether any kind of message waits for a decision in this puzzle.
@@ -238,48 +241,16 @@ impl Board {
         self.state().stage_verbs(!self.dials.is_empty()).collect()
     }
 
-    fn on_message(&self, verb: &str, id: &str) -> String {
-        if verb == "delay" { format!("delay {id} {}ms", self.rules.delay_ms) } else { format!("{verb} {id}") }
+    fn on_message(&self, verb: &str, id: &str) -> Vec<Control> {
+        controls::on_message(verb, id, Some(self.rules.delay_ms))
     }
 
-    fn on_node(&self, verb: &str, node: NodeId, verbs: &[&str]) -> Vec<String> {
-        let run = self.history.run();
-        let label = |action| run.protocol().label(&action);
-        let opens_card = |verb: &&str| ["invoke", "isolate", "pause", "fire"].contains(verb);
-        match verb {
-            "fire" => {
-                run.timers(node).into_iter().map(|(timer, ..)| label(LabeledAction::Fire { node, timer })).collect()
-            }
-            "invoke" if node.is_client() => {
-                let samples = run.world().sample_requests().iter().map(|request| format!("invoke {node} {request}"));
-                let about = run.members().iter().filter_map(|other| run.world().request_about(other));
-                samples
-                    .chain(about.map(|(_, request)| label(LabeledAction::Invoke { client: node, request })))
-                    .collect()
-            }
-            "clock" if !node.is_client() => vec![format!("clock {node} -{CLOCK_BACK_MS}ms")],
-            "invoke" | "clock" => Vec::new(),
-            "isolate" | "rejoin" if self.is_isolated(node) != (verb == "rejoin") => Vec::new(),
-            // A client only has a card if it offers another move too.
-            "crash" | "wipe" if node.is_client() && !verbs.iter().any(opens_card) => Vec::new(),
-            _ => vec![format!("{verb} {node}")],
-        }
-    }
-
-    fn is_isolated(&self, node: NodeId) -> bool {
-        let world = self.history.run().world();
-        world.members().iter().all(|peer| peer == node || world.is_cut(node, peer) && world.is_cut(peer, node))
-    }
-
-    /// The page cuts a link in one direction or in both, and heals both.
-    fn on_links(&self, verb: &str) -> Vec<String> {
-        let members = self.history.run().members();
-        let pairs = members.iter().flat_map(|a| members.iter().map(move |b| (a, b)));
-        let labels = |(a, b): (NodeId, NodeId)| {
-            let both = (a < b).then(|| format!("{verb} {a}|{b}"));
-            both.into_iter().chain((verb == "cut").then(|| format!("cut {a}>{b}")))
-        };
-        pairs.filter(|(a, b)| a != b && members.are_linked(*a, *b)).flat_map(labels).collect()
+    fn on_links(&self, verb: &str) -> Vec<Control> {
+        let (world, members) = (self.history.run().world(), self.history.run().members());
+        let is_drawn =
+            |[a, b]: &[NodeId; 2]| a != b && members.are_linked(*a, *b) && world.uses_link(*a.min(b), *a.max(b));
+        let links = members.iter().flat_map(|a| members.iter().map(move |b| [a, b])).filter(is_drawn);
+        links.flat_map(|[a, b]| controls::on_link(verb, [a, b], world.is_cut(a, b), world.is_cut(b, a))).collect()
     }
 
     fn is_possible(&self, action: &Label) -> bool {
@@ -287,8 +258,8 @@ impl Board {
         parsed.is_ok_and(|action| self.history.run().refusal(self.at(), &action).is_none())
     }
 
-    fn possible(&self, labels: impl IntoIterator<Item = String>) -> impl Iterator<Item = Offer> {
-        let actions = labels.into_iter().filter_map(|label| self.history.parse(&label).ok());
+    fn possible(&self, moves: impl IntoIterator<Item = Control>) -> impl Iterator<Item = Offer> {
+        let actions = moves.into_iter().filter(|it| !it.is_typed).filter_map(|it| self.history.parse(&it.label).ok());
         let offer = |action: Label| Offer { name: action.to_string(), actions: vec![action] };
         actions.filter(|action| self.is_possible(action)).map(offer)
     }

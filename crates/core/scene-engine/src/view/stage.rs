@@ -4,6 +4,7 @@ use quorum_kernel::{
     CompactSort, LossReason, NodeId, Status, Text,
     inspect::{Look, Slot, Tone},
 };
+use quorum_lesson_core::controls::NodeControls;
 use quorum_sim::{AnyWorld, ErasedValue, FinishedFlight, Flight, FlightName, History, LabeledAction, Run};
 
 use crate::{Fate, FlightView, LinkView, NodeStatus, NodeView, TimerView};
@@ -28,7 +29,7 @@ fn clock_jump_ms(history: &History, id: NodeId) -> Option<i32> {
 fn view(history: &History, id: NodeId) -> NodeView {
     let run = history.run();
     let (protocol, world) = (run.protocol(), run.world());
-    let peers = || world.members().iter().filter(|peer| *peer != id);
+    let NodeControls { request, is_isolated, .. } = NodeControls::of(run, id);
     let face = world.face(id);
     let timers = run.timers(id);
     let queue = super::load::queue(world, id, &timers);
@@ -56,18 +57,11 @@ fn view(history: &History, id: NodeId) -> NodeView {
         slots: slots(world, id),
         queue,
         clock_jump_ms: clock_jump_ms(history, id),
-        request: request_about(run, id),
+        request: world.request_about(id).map(|(words, _)| words).zip(request),
         trace: None,
         asked: None,
-        isolated: peers().next().is_some() && peers().all(|peer| world.is_cut(id, peer) && world.is_cut(peer, id)),
+        isolated: is_isolated,
     }
-}
-
-/// The protocol's request about a node, for the first client that's running.
-fn request_about(run: &Run, id: NodeId) -> Option<(Text, String)> {
-    let (words, request) = run.world().request_about(id)?;
-    let client = run.world().members().client_ids().find(|client| run.world().status(*client) == Status::Up)?;
-    Some((words, run.protocol().label(&LabeledAction::Invoke { client, request })))
 }
 
 /// What a node has stored. Without clients, there's nothing worth showing.

@@ -1,18 +1,13 @@
 //! A step's moves. They keep their order for the whole step, and a move that isn't possible now is disabled.
 
 use quorum_kernel::NodeId;
-use quorum_lesson_core::{BudgetItem, Step};
-use quorum_scene_core::{
-    BudgetView, Fate, FlightView, LessonView, LinkView, NodeStatus, NodeView, PuzzleOutcome, Scene, TaskView,
-    i18n::name,
-};
+use quorum_lesson_core::{BudgetItem, Step, controls::Control};
+use quorum_scene_core::{BudgetView, FlightView, LessonView, LinkView, NodeView, PuzzleOutcome, Scene, TaskView};
 
 use crate::{
-    controls::{
-        MESSAGE_VERBS, allowed_verbs, allows, budget_icon, chooses_events, is_free_play, puzzle_of, verb_label,
-    },
+    controls::{MESSAGE_VERBS, allows, budget_icon, chooses_events, is_free_play, verb_label},
     primitives::button_name,
-    stage::{StageAction, crossing, of_link, of_node, set_clock_back},
+    stage::{crossing, of_link, words_on_node},
     t,
 };
 
@@ -20,8 +15,6 @@ const NODE_VERBS: [&str; 11] =
     ["invoke", "crash", "restart", "pause", "resume", "isolate", "rejoin", "cut", "heal", "fire", "wipe"];
 /// With more verbs than this, the bar only has those for the selected card or letter.
 const VERBS_MAX: usize = 6;
-/// The delays that have a button outside of puzzles, in milliseconds.
-const DELAYS_MS: [u32; 3] = [50, 200, 1_000];
 
 /// One way to make a move.
 #[derive(Clone, Debug, PartialEq)]
@@ -118,7 +111,7 @@ pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>) -> Vec<Mov
     let of_verb = |verb: String| {
         let kind = (verb != "cross").then(|| BudgetItem::of_verb(&verb)).flatten().map(BudgetItem::word);
         let line = budget(lesson).iter().find(|line| Some(line.kind.as_str()) == kind);
-        let is_possible = is_open && (verb == "cross" || allows(allowed_verbs(scene), &verb));
+        let is_possible = is_open && (verb == "cross" || allows(scene.allowed_verbs(), &verb));
         Move {
             icon: Some(budget_icon(kind)),
             words: match &lesson.puzzle {
@@ -162,18 +155,13 @@ fn ways(scene: &Scene, verb: &str, in_hand: Option<&FlightView>) -> Vec<Way> {
     }
 }
 
-pub fn on_message(scene: &Scene, verb: &str, FlightView { id, fate, .. }: &FlightView) -> Vec<Way> {
-    let delay = |ms: u32| way(&[], t!("button-delay", ms = ms), vec![format!("delay {id} {ms}ms")]);
-    match (verb, puzzle_of(scene)) {
-        // Its receiver is paused.
-        ("delay" | "deliver", _) if *fate != Fate::Flying => Vec::new(),
-        ("delay", Some(puzzle)) => vec![delay(puzzle.delay_ms)],
-        ("delay", None) => {
-            let typed = Way { is_typed: true, ..way(&[], t!("card-delay"), vec![format!("delay {id} *ms")]) };
-            DELAYS_MS.into_iter().map(delay).chain([typed]).collect()
-        }
-        _ => vec![way(&[], String::new(), vec![format!("{verb} {id}")])],
-    }
+pub fn on_message(scene: &Scene, verb: &str, flight: &FlightView) -> Vec<Way> {
+    let of_control = |Control { label, is_typed }| {
+        let ms = label.rsplit(' ').next().and_then(|span| span.strip_suffix("ms")?.parse::<u32>().ok());
+        let words = if is_typed { Some(t!("card-delay")) } else { ms.map(|ms| t!("button-delay", ms = ms)) };
+        Way { is_typed, ..way(&[], words.unwrap_or_default(), vec![label]) }
+    };
+    scene.on_message(verb, flight).into_iter().map(of_control).collect()
 }
 
 /// The learner chooses a link by its ends, in either order.
@@ -189,22 +177,16 @@ fn on_links(links: &[LinkView], verb: &str) -> Vec<Way> {
 }
 
 pub fn on_node(scene: &Scene, verb: &str, node: &NodeView) -> Vec<Way> {
-    let (id, allowed) = (node.id, allowed_verbs(scene));
-    let is_about_people = ["invoke", "fire", "pause", "isolate"].iter().any(|verb| allows(allowed, verb));
-    let actions: Vec<StageAction> = match verb {
-        // Crashing a person is rarely the point.
-        "crash" | "wipe" if id.is_client() && !is_about_people => Vec::new(),
-        "clock" => Vec::from_iter((!id.is_client()).then(|| set_clock_back(node))),
-        "cross" => return Vec::from_iter(crossing(scene, id).map(|labels| way(&[id], String::new(), labels))),
-        _ => of_node(node).into_iter().filter(|action| verb_of(&action.label) == verb).collect(),
-    };
-    let mut ways: Vec<Way> = actions.into_iter().map(|action| way(&[id], action.words, vec![action.label])).collect();
-    if verb == "invoke" && id.is_client() && node.status != NodeStatus::Down && !scene.sample_requests.is_empty() {
-        let sample = |request: &String| way(&[id], name(request), vec![format!("invoke {id} {request}")]);
-        ways.extend(scene.sample_requests.iter().map(sample));
-        ways.push(Way { is_typed: true, ..way(&[id], t!("screen-own-request"), vec![format!("invoke {id} *")]) });
+    if verb == "cross" {
+        return Vec::from_iter(crossing(scene, node.id).map(|labels| way(&[node.id], String::new(), labels)));
     }
-    ways
+    let of_control = |control: Control| Way {
+        nodes: vec![node.id],
+        words: words_on_node(node, &control),
+        labels: vec![control.label],
+        is_typed: control.is_typed,
+    };
+    scene.on_node(verb, node).into_iter().map(of_control).collect()
 }
 
 #[cfg(test)]
