@@ -95,7 +95,12 @@ fn the_page_has_no_unused_messages() {
     .map(code)
     .concat()
         + INDEX_HTML;
-    let ids = sentences.iter().map(|sentence| sentence.id.as_str());
+    let verbs =
+        quorum_board::frame::Verb::ALL.map(|(_, word)| [format!("board-verb-{word}"), format!("board-did-{word}")]);
+    let ids = sentences
+        .iter()
+        .map(|sentence| sentence.id.as_str())
+        .filter(|id| verbs.as_flattened().iter().all(|it| it != id));
     let unused: Vec<&str> = ids.filter(|id| !code.contains(&format!("\"{id}\""))).collect();
     assert!(unused.is_empty(), "unused messages: {unused:?}");
 }

@@ -62,8 +62,10 @@ fn on_a_phone_every_move_is_large_enough_and_the_rules_are_one_tap_away() {
         page.tap("[data-point=n5]");
         page.read(".advice", "Even if Pune forgot");
         page.must_be_accessible("pointing at a server");
-        page.tap("[data-point=n4]");
+        page.tap("[data-point=n3]");
         page.see(".talk [data-medal=solved]");
+        page.tap("[data-action=what-if]");
+        page.read(".broken .alarm", "Two dinners");
     });
 }
 
@@ -71,8 +73,8 @@ fn on_a_phone_every_move_is_large_enough_and_the_rules_are_one_tap_away() {
 fn arrow_keys_reach_the_moves_and_a_screen_reader_hears_the_result() {
     visit("board-keyboard", LAPTOP.still(), |page| {
         page.go("lessons/invent-raft/?step=safe-ticket");
-        page.see("[data-move='timeout n3']");
-        for label in ["timeout n3", "deliver n3>n2 ask#1"] {
+        page.see("[data-move='timeout n2']");
+        for label in ["timeout n2", "deliver n2>n3 ask#1"] {
             let is_focused = |_: &u8| {
                 page.press("ArrowRight");
                 page.value("document.activeElement.dataset.move === arg", label) == true
@@ -81,7 +83,7 @@ fn arrow_keys_reach_the_moves_and_a_screen_reader_hears_the_result() {
             page.press("Enter");
             settle(page);
         }
-        page.until("the refusal", "one('.footer [role=status]').textContent.includes(arg)", "Lima: “No. My log");
+        page.until("the refusal", "one('.footer [role=status]').textContent.includes(arg)", "Pune: “No. My log");
     });
 }
 

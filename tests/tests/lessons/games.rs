@@ -215,16 +215,24 @@ fn a_wrong_call_or_a_shown_move_costs_the_gold_medal() {
 
 #[test]
 fn only_the_server_that_is_in_both_majorities_stops_you() {
-    for id in GAMES {
-        for (_, level) in levels(&game(id).0).filter(|(_, level)| level.par.is_none()) {
+    for (id, blockers) in GAMES.into_iter().zip([["n3", "n4", "n5"], ["n1", "n3", "n2"]]) {
+        for ((_, level), blocker) in levels(&game(id).0).filter(|(_, level)| level.par.is_none()).zip(blockers) {
             let servers =
                 open(id, &level.id).screen().frames[0].table.columns.iter().map(|it| it.node).collect::<Vec<_>>();
-            let stops = |server: &NodeId| {
+            let stops = |server: &&NodeId| {
                 let mut session = open(id, &level.id);
                 session.press(Press::GiveUp);
-                after(&mut session, Press::Point(*server)).is_done
+                let pointed = after(&mut session, Press::Point(**server));
+                assert_eq!(pointed.replay, None);
+                assert_eq!(after(&mut session, Press::Point(**server)).replay.is_some(), pointed.is_done);
+                pointed.is_done
             };
-            assert_eq!(servers.iter().map(stops).collect::<Vec<_>>(), [false, true, false], "{}", level.id);
+            assert_eq!(
+                servers.iter().filter(stops).map(NodeId::to_string).collect::<Vec<_>>(),
+                [blocker],
+                "{}",
+                level.id
+            );
         }
     }
 }
@@ -253,7 +261,7 @@ fn the_gremlin_repeats_your_attack_before_it_searches_and_a_lucky_guess_still_se
 fn the_whole_sheet_blames_a_wrong_option_and_only_holds_without_one() {
     let mut session = open("invent-raft", "whole-sheet");
     let report = |session: &mut Session| match after(session, Press::Attack).task {
-        Task::Sheet { report } => report.map(|report| (report.option, matches!(report.verdict, Verdict::Holds(_)))),
+        Task::Sheet { report, .. } => report.map(|report| (report.option, matches!(report.verdict, Verdict::Holds(_)))),
         task => panic!("{task:?}"),
     };
     for id in ["one-leader", "once-on-disk", "any-newer", "same-term", "longest", "own-term"] {
@@ -264,6 +272,30 @@ fn the_whole_sheet_blames_a_wrong_option_and_only_holds_without_one() {
     assert_eq!(report(&mut session), Some((Some("longest".to_owned()), false)));
     choose(&mut session, "term-then-length");
     assert_eq!(report(&mut session), Some((None, true)));
+}
+
+#[test]
+fn a_rule_that_no_level_has_broken_is_broken_in_the_finale() {
+    let mut session = open("invent-paxos", "whole-sheet");
+    for id in ["own-numbers", "newest", "vote-again", "any-seen", "save-first", "majority"] {
+        choose(&mut session, id);
+    }
+    let held = after(&mut session, Press::Attack);
+    assert!(matches!(&held.task, Task::Sheet { unseen: Some(id), .. } if id == "same-numbers") && !held.is_done);
+    for id in ["same-numbers", "in-memory"] {
+        let broken = choose(&mut session, id);
+        let end = after(&mut session, Press::Seek(broken.replay.expect("the gremlin's run").of));
+        assert!(end.is_done && end.frames.last().is_some_and(|frame| frame.table.alarm.is_some()), "{id}");
+    }
+    assert_eq!(reopen("invent-paxos", session.screen().saved).screen(), held);
+}
+
+#[test]
+fn a_tour_waits_after_each_part() {
+    let mut session = open("invent-paxos", "in-the-paper");
+    let waits = |at| matches!(after(&mut session, Press::Seek(at)).task, Task::Tour { is_waiting: true, .. });
+    assert_eq!((0..4).map(waits).collect::<Vec<_>>(), [true, true, false, true]);
+    assert!(!session.screen().is_done && after(&mut session, Press::Seek(9)).is_done);
 }
 
 #[test]

@@ -68,7 +68,7 @@ struct OpenStep {
     advice: Option<Advice>,
     /// The server that stops the learner, once they have pointed at it.
     blocker: Option<NodeId>,
-    /// The options that were tried, each with whether it has held.
+    /// The options that were tried, each with whether it has held. A whole sheet that has held has an empty ID.
     tried: Vec<(String, bool)>,
     /// The options in the blanks of the whole sheet.
     picks: Vec<String>,
@@ -88,6 +88,10 @@ impl OpenStep {
         let saved = Saved { step: game.steps[index].id().to_owned(), ..Saved::default() };
         let (tried, picks) = (Vec::new(), Vec::new());
         Ok(Self { index, arena, saved, advice: None, blocker: None, tried, picks, report: None, shown })
+    }
+
+    fn has_held(&self) -> bool {
+        self.tried.iter().any(|(_, holds)| *holds)
     }
 }
 
@@ -222,12 +226,14 @@ impl Session {
             Task::Repair { options, .. } => {
                 options.into_iter().find(|(_, result)| result.is_none()).map(|(id, _)| Press::Choose(id))
             }
+            Task::Sheet { unseen: Some(id), .. } => Some(Press::Choose(id)),
             Task::Sheet { .. } => {
                 let missing =
                     self.game.options_at(self.open.index).into_iter().find(|id| !self.open.picks.contains(id));
                 Some(missing.map_or(Press::Attack, Press::Choose))
             }
-            Task::Exam { .. } | Task::Won { .. } | Task::Tour { .. } => match self.step() {
+            Task::Tour { .. } => self.open.shown.as_ref().map(|(_, at)| Press::Seek(at + 1)),
+            Task::Exam { .. } | Task::Won { .. } => match self.step() {
                 BoardStep::Exam(exam) => Some(Press::Choose(exam.right.clone())),
                 _ => None,
             },
@@ -244,22 +250,8 @@ impl Session {
             (Press::GiveUp, BoardStep::Level(_)) => self.give_up(),
             (Press::Point(node), BoardStep::Level(level)) => self.point(&level, *node),
             (Press::Choose(id), BoardStep::Level(level)) => self.repair(&level, id),
-            (Press::Choose(id), BoardStep::Sheet(_)) => {
-                self.game.option(id).filter(|(_, option)| !option.early)?;
-                self.open.picks = self.game.with_option(self.open.picks.clone(), id);
-                self.open.saved.answers.retain(|earlier| *earlier != Press::Attack);
-                self.open.report = None;
-                self.open.shown = None;
-                Some(())
-            }
-            (Press::Attack, BoardStep::Sheet(_)) => {
-                (self.open.picks.len() == self.game.options_at(self.open.index).len()).then_some(())?;
-                let (report, run) = self.gremlin().attack_sheet(self.open.index, &self.open.picks).ok()?;
-                self.note_answer(matches!(report.verdict, Verdict::Holds(_)));
-                self.open.report = Some(report);
-                self.open.shown = run.map(|run| (run, 0));
-                Some(())
-            }
+            (Press::Choose(id), BoardStep::Sheet(_)) => self.fill_in(id),
+            (Press::Attack, BoardStep::Sheet(_)) => self.attack_sheet(),
             (Press::Choose(id), BoardStep::Exam(exam)) => {
                 let answer = exam.answers.iter().find(|answer| answer.id == *id)?;
                 let options = self.game.options_at(self.open.index);
@@ -282,6 +274,34 @@ impl Session {
         self.open.tried.push((id.to_owned(), holds));
     }
 
+    fn fill_in(&mut self, id: &str) -> Option<()> {
+        self.game.option(id).filter(|(_, option)| !option.early)?;
+        (self.open.report, self.open.shown) = (None, None);
+        if self.open.has_held() {
+            let right = self.game.options_at(self.open.index);
+            self.open.picks = self.game.with_option(right.clone(), id);
+            if right.iter().all(|other| other != id) {
+                self.attack_sheet();
+            }
+            // A reload goes back to the sheet that has held.
+            return None;
+        }
+        self.open.picks = self.game.with_option(self.open.picks.clone(), id);
+        self.open.saved.answers.retain(|earlier| *earlier != Press::Attack);
+        Some(())
+    }
+
+    fn attack_sheet(&mut self) -> Option<()> {
+        (self.open.picks.len() == self.game.options_at(self.open.index).len()).then_some(())?;
+        let (report, run) = self.gremlin().attack_sheet(self.open.index, &self.open.picks).ok()?;
+        let holds = matches!(report.verdict, Verdict::Holds(_));
+        self.note_answer(holds);
+        self.note_try(report.option.as_deref().unwrap_or_default(), holds);
+        self.open.report = Some(report);
+        self.open.shown = run.map(|run| (run, 0));
+        Some(())
+    }
+
     fn give_up(&mut self) -> Option<()> {
         self.playing()?;
         // The call is about the level, and not about the position that the learner has reached.
@@ -297,12 +317,15 @@ impl Session {
     }
 
     fn point(&mut self, level: &Level, node: NodeId) -> Option<()> {
-        (self.is_pointing() && self.open.blocker.is_none() && self.open.arena.servers().contains(&node))
-            .then_some(())?;
-        let run = self.gremlin().without_memory(level, self.open.index, node).ok()?.ok();
+        let OpenStep { arena, blocker, index, .. } = &self.open;
+        (self.is_pointing() && blocker.is_none_or(|it| it == node) && arena.servers().contains(&node)).then_some(())?;
+        let run = self.gremlin().without_memory(level, *index, node).ok()?.ok();
+        if blocker.is_some() {
+            self.open.shown = run.map(|run| (run, 0));
+            return None;
+        }
         self.note_answer(run.is_some());
-        self.open.blocker = run.is_some().then_some(node);
-        self.open.shown = run.map(|run| (run, 0));
+        self.open.blocker = run.map(|_| node);
         Some(())
     }
 

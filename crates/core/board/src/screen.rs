@@ -20,9 +20,9 @@ pub enum Press {
     Demonstrate,
     /// “It can't be done.”
     GiveUp,
-    /// Points at the server that stops the learner.
+    /// Points at the server that stops the learner. Pointing at it again shows what happens if it forgets.
     Point(NodeId),
-    /// Picks an option for a blank, or an exam's answer.
+    /// Picks an option for a blank, or an exam's answer. Once the whole sheet has held, a wrong option is attacked at once.
     Choose(String),
     /// Lets the gremlin attack the whole sheet.
     Attack,
@@ -105,11 +105,15 @@ pub enum Task {
     Sheet {
         /// The gremlin's report on the sheet as it is.
         report: Option<Report>,
+        /// Once the sheet has held: a wrong option that no level has offered, and that the learner has to see.
+        unseen: Option<String>,
     },
     /// Follow a run in the paper's words.
     Tour {
         /// The ID of the part that's on the board.
         stop: Option<String>,
+        /// Whether that part is over, so that the run waits for the learner.
+        is_waiting: bool,
     },
     /// Say what can still happen.
     Exam {

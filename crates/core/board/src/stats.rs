@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::{
     AnyBoard, Opening, Press, Session, Solution,
-    format::{BoardStep, Fault, Game, Level},
+    format::{BoardStep, Fault, Game, Level, TourStop},
     screen::{Saved, Task},
 };
 
@@ -61,9 +61,17 @@ impl Game {
                     way.extend(own.map(|option| (Press::Choose(option.id.clone()), offered)));
                 }
                 way.push((Press::Attack, 1));
+                way.extend(self.never_broken(index).map(|id| (Press::Choose(id.clone()), 1)));
                 way
             }
-            BoardStep::Tour(_) => Vec::new(),
+            BoardStep::Tour(tour) => {
+                let mut at = 0;
+                let play = |stop: &TourStop| {
+                    at += stop.moves.len();
+                    (Press::Seek(at), 1)
+                };
+                tour.stops.iter().map(play).collect()
+            }
             BoardStep::Exam(exam) => vec![(Press::Choose(exam.right.clone()), exam.answers.len())],
         })
     }

@@ -12,8 +12,8 @@ use fluent_syntax::{
 };
 use quorum_kernel::Text;
 
-/// The maximum size of a catalog, in bytes.
-pub const BYTES_MAX: usize = 512 * 1024;
+/// The maximum size of a catalog, in bytes. All English messages together take half of it, and other scripts need more.
+pub const BYTES_MAX: usize = 1 << 20;
 
 /// How deep braces can be nested. The parser is recursive.
 const DEPTH_MAX: usize = 16;

@@ -3,6 +3,7 @@
 //! The page also sends these types to an engine, as postcard. Only that uses `Serialize`, which can't write a `lesson.json`.
 
 mod board;
+mod board_words;
 mod comparison;
 mod framed;
 mod locate;

@@ -1,5 +1,6 @@
 //! Grades a hand-in by replaying its runs and graded turns. Only those earn points, and everything else is self-reported.
 
+use quorum_board::AnyBoard;
 use quorum_kernel::Text;
 use quorum_sim::Recording;
 use serde::{Deserialize, Serialize};
@@ -9,6 +10,7 @@ use crate::{
     attempt::{ATTEMPT_EVENTS_MAX, judge},
     bound::BoundStep,
     format::{Lesson, LessonFault, StepTask},
+    games::fault_in,
     hand_in::{HandIn, StepWork},
     turn::Turn,
 };
@@ -100,7 +102,7 @@ pub fn grade(protocol: &AnyProtocol, lesson: &Lesson, hand_in: &HandIn) -> Resul
         grade.hints.extend(work.hint.then(|| step.id().to_owned()));
         grade.solutions.extend(work.solution.then(|| step.id().to_owned()));
         grade.steps.push(match (step.is_replayed(), &work.run) {
-            _ if step.on_board().is_some() => crate::games::grade(protocol.board()?, &lesson, index, work)?,
+            _ if step.on_board().is_some() => grade_on_board(protocol.board()?, &lesson, index, work)?,
             (true, Some(run)) => grade_run(protocol, &BoundStep::new(protocol, &lesson, index)?, &run.to_string())
                 .unwrap_or_else(StepGrade::NoReplay),
             (true, None) => StepGrade::Missing,
@@ -157,4 +159,26 @@ fn self_reported(task: &StepTask, work: &StepWork) -> StepGrade {
         None if work.done => StepGrade::Done,
         None => StepGrade::Missing,
     }
+}
+
+/// Replays the moves in a level that can be won. Everything else is self-reported.
+fn grade_on_board(board: AnyBoard, lesson: &Lesson, index: usize, work: &StepWork) -> Result<StepGrade, LessonFault> {
+    let Some(game) = lesson.game().filter(|_| lesson.steps[index].is_graded()) else {
+        return Ok(match work.right {
+            Some(true) => StepGrade::RightAnswer,
+            Some(false) => StepGrade::WrongAnswer(work.first_answer.clone()),
+            None if work.done => StepGrade::Done,
+            None => StepGrade::Missing,
+        });
+    };
+    let Some(moves) = work.moves() else { return Ok(StepGrade::Missing) };
+    let attempt = game.arena(board, index).map_err(|fault| fault_in(lesson, (index, fault)))?.attempt(&moves);
+    Ok(match moves.get(attempt.moves.len()) {
+        _ if attempt.is_won => StepGrade::Solved,
+        Some(label) => {
+            let why = Text::new("grade-no-move").with("number", attempt.moves.len() + 1).with("label", label.as_str());
+            StepGrade::NoReplay(why.shortened())
+        }
+        None => StepGrade::NotSolved(Text::new("grade-not-won")),
+    })
 }

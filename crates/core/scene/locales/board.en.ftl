@@ -20,6 +20,7 @@ board-did-crash = { $node } crashes.
 board-did-restart = { $node } restarts.
 board-did-wipe = { $node } loses its disk, and forgets everything.
 board-did-timeout = { $node }’s timer expires.
+board-did-retry = { $node } tries again.
 board-did-request = { $node } makes a request.
 board-did-freeze = { $node } freezes.
 board-did-thaw = { $node } wakes up.
@@ -31,6 +32,7 @@ board-letter = “{ $words }” from { $from } to { $to }
 board-link = the link between { $from } and { $to }
 board-left = { $count } left
 board-deliveries = Deliveries left: { $count }
+board-held = Letters wait for “Let go”.
 board-says = { $node }: “{ $words }”
 
 ## The picture
@@ -42,7 +44,7 @@ board-shut = shut
 board-was = was
 board-pile = { $count } waiting
 board-cell-empty = empty
-board-cell-faded = replaced
+board-cell-faded = forgotten
 board-cell-final = final
 
 ## Levels
@@ -54,17 +56,20 @@ board-hint = Hint
 board-hint-more = Show me
 board-give-up = It can’t be done
 board-next = Next
+board-go-on = Go on
 board-finish = Finish
 board-again = Play again
-board-moves = { $count ->
-        [one] 1 move
-       *[other] { $count } moves
+board-won = { $count ->
+        [one] You did it in 1 move.
+       *[other] You did it in { $count } moves.
     }
-board-won = You did it in { board-moves }.
 board-won-par = It can be done in { $par }.
 board-proved = It can’t be done: { $node } stops you.
 board-over = That didn’t do it. Undo a move, or ask for a hint.
-board-winnable = You can still win, in { board-moves }.
+board-winnable = { $count ->
+        [one] You can still win, in 1 move.
+       *[other] You can still win, in { $count } moves.
+    }
 board-next-move = Try the move that’s glowing.
 board-lost = You could still win until move { $number }.
 board-go-back = Go back there
@@ -72,10 +77,11 @@ board-hopeless = The checker can’t find a way either, even from the start. Mak
 board-unknown = Unknown: there are too many positions to search from here.
 board-wrong-call = It can be done. That call costs you this level’s gold medal.
 board-point = Right. Which server stops you?
-board-point-about = Point at the server that you could get past if it forgot everything.
+board-point-about = One of them remembers something that blocks every attack.
 board-point-here = It’s { $node }
 board-harmless = Even if { $node } forgot everything, you couldn’t win.
-board-blocker = The checker has tried every way to play this level. On the board, you now see what would happen if { $node } forgot.
+board-blocker = The checker has tried every way to play this level, and none wins.
+board-what-if = What if { $node } forgot?
 
 ## Rules and the gremlin
 
@@ -87,8 +93,10 @@ board-repair = Now repair it. The gremlin will attack your rule.
 board-why-not = Why not the other rule?
 board-repeated = Your own attack from level { $number } still works.
 board-found = The gremlin has found an attack.
+board-other-falls = Here’s how that other rule breaks.
 board-alone = Even with all other rules right, this one breaks.
-board-holds = Your rule holds.
+board-holds = That stops your attack.
+board-holds-but = That’s fixed, but now something else breaks.
 board-sheet-holds = Your protocol holds!
 board-survived = It survives { $attacks ->
         [0] the gremlin’s search of { $count } positions
@@ -96,6 +104,9 @@ board-survived = It survives { $attacks ->
        *[other] { $attacks } of your attacks, and the gremlin’s search of { $count } positions
     }.
 board-attack = Release the gremlin
+board-last-rule = Break the last rule
+board-break-rule = Break a rule
+board-break-rule-about = Pick any other option, and watch what the gremlin does with it.
 board-blanks-left = Blanks left: { $count }
 board-replay = Move { $at } of { $of }
 board-replay-back = Previous move

@@ -31,15 +31,21 @@ pub fn dock(words: Words<'_>, press: &Callback<Press>, is_settled: bool, on_next
         Task::Point { harmless } => {
             (note(harmless.last().map(|node| t!("board-harmless", node = *node).into())), again())
         }
-        Task::Won { blocker, .. } => (note(blocker.map(|node| t!("board-blocker", node = node).into())), again()),
+        Task::Won { blocker: None, .. } => (Html::default(), again()),
+        Task::Won { blocker: Some(node), .. } => {
+            let what_if = dock.button("what-if", t!("board-what-if", node = *node), Press::Point(*node), true);
+            (note(Some(t!("board-blocker").into())), if screen.replay.is_some() { again() } else { what_if })
+        }
         Task::Repair { rule, options, report, unseen, .. } => {
-            let why_not = unseen.clone().map(|id| {
-                main_button("why-not", t!("board-why-not"), press.reform(move |()| Press::Choose(id.clone())))
-            });
+            let why_not = unseen.as_ref().map(|id| dock.why_not(id, t!("board-why-not")));
             (dock.repair(rule, options, report.as_ref()), html! { <>{ again() }{ for why_not }</> })
         }
-        Task::Sheet { report } => dock.sheet(report.as_ref()),
-        Task::Tour { .. } => (Html::default(), Html::default()),
+        Task::Sheet { report, unseen } => dock.sheet(report.as_ref(), unseen.as_deref()),
+        Task::Tour { .. } => {
+            let next = screen.replay.as_ref().filter(|it| it.at < it.of).map(|it| it.at + 1);
+            let go_on = |next| main_button("go-on", t!("board-go-on"), press.reform(move |()| Press::Seek(next)));
+            (Html::default(), next.map(go_on).unwrap_or_default())
+        }
         Task::Exam { tried } => (dock.exam(tried), Html::default()),
     };
     let is_last = screen.step + 1 == words.lesson.steps.len();
@@ -76,6 +82,12 @@ impl Dock<'_> {
         let on_press = self.press.reform(move |()| press.clone());
         let onclick = if is_harmless { on_press.reform(|_| ()) } else { on_single_click(on_press) };
         html! { <button key={action} class="key" data-action={action} disabled={!is_enabled} {onclick}>{ words }</button> }
+    }
+
+    /// The main button while there's a wrong option that the learner has to see.
+    fn why_not(&self, id: &str, words: String) -> Html {
+        let id = id.to_owned();
+        main_button("why-not", words, self.press.reform(move |()| Press::Choose(id.clone())))
     }
 
     fn play_buttons(&self, is_open: bool) -> Html {
@@ -135,10 +147,11 @@ impl Dock<'_> {
     }
 
     /// The card and the buttons of the finale.
-    fn sheet(&self, report: Option<&Report>) -> (Html, Html) {
+    fn sheet(&self, report: Option<&Report>, unseen: Option<&str>) -> (Html, Html) {
         let rules = &self.words.screen.rules;
         let Some(report) = report else {
             return match rules.iter().filter(|rule| rule.option.is_none() && !rule.choices.is_empty()).count() {
+                0 if self.words.screen.is_done => (Html::default(), Html::default()),
                 0 => {
                     (Html::default(), main_button("attack", t!("board-attack"), self.press.reform(|()| Press::Attack)))
                 }
@@ -149,7 +162,13 @@ impl Dock<'_> {
             };
         };
         let Some(rule) = rules.iter().find(|rule| report.option.is_some() && rule.option == report.option) else {
-            return (survival(report).unwrap_or_default(), Html::default());
+            // Picking an option that's in its blank already only shows the others again.
+            let reopen = |id| self.button("break-rule", t!("board-break-rule"), Press::Choose(id), true);
+            let button = match unseen {
+                Some(id) => Some(self.why_not(id, t!("board-last-rule"))),
+                None => rules.iter().find_map(|rule| rule.option.clone()).map(reopen),
+            };
+            return (survival(report).unwrap_or_default(), button.unwrap_or_default());
         };
         let option = |id: &String| {
             let is_blamed = report.option.as_ref() == Some(id);

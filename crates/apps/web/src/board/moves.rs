@@ -20,6 +20,8 @@ pub struct Moves<'a> {
     pub hinted: Option<&'a str>,
     /// The servers that can be pointed at.
     pub suspects: &'a [NodeId],
+    /// The server that stops the learner, once they have found it.
+    pub blocker: Option<NodeId>,
     pub press: &'a Callback<Press>,
 }
 

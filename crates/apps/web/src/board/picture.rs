@@ -23,8 +23,8 @@ use crate::{browser, hooks::use_translation, primitives::draw_icon, t};
 const FRAME_MS: u32 = 900;
 /// The same for a move of a run that's shown.
 const MOVE_MS: u32 = 1_300;
-/// A tour has text to read.
-const TOUR_MOVE_MS: u32 = 2_600;
+/// Before the first move, there's text to read.
+const START_MS: u32 = 3_000;
 
 #[derive(Properties, PartialEq)]
 pub struct BoardProps {
@@ -56,14 +56,19 @@ pub fn Board(BoardProps { screen, press, on_settled }: &BoardProps) -> Html {
         Task::Play { advice: Some(Advice::Winnable { next, .. }), .. } => next.as_deref(),
         _ => None,
     };
-    let moves = Moves { frame, hinted, suspects: &suspects, press };
+    let blocker = if let Task::Won { blocker, .. } = screen.task { blocker } else { None };
+    let moves = Moves { frame, hinted, suspects: &suspects, blocker, press };
     let is_gremlins = screen.replay.is_some() && matches!(screen.task, Task::Repair { .. } | Task::Sheet { .. });
     let deliveries = frame.moves.iter().find(|offer| offer.verb == Verb::Deliver).and_then(|offer| offer.left);
+    let has = |verb| frame.moves.iter().any(|offer| offer.verb == verb);
+    let are_held = has(Verb::LetGo) && !has(Verb::Deliver) && !frame.letters.is_empty();
+    let limit =
+        deliveries.map(|count| t!("board-deliveries", count = count)).or_else(|| are_held.then(|| t!("board-held")));
     let footer = html! {
         <div class="footer">
             <>if is_gremlins { { art::gremlin(false) } }</>
             <p role="status">{ narration(frame) }</p>
-            <>{ for deliveries.map(|count| html! { <b class="budget">{ t!("board-deliveries", count = count) }</b> }) }</>
+            <>{ for limit.map(|words| html! { <b class="budget">{ words }</b> }) }</>
             <>{ for screen.replay.as_ref().map(|replay| transport(replay, &seek)) }</>
             { moves.buttons(&Place::Network, &t!("board-label")) }
         </div>
@@ -75,7 +80,7 @@ pub fn Board(BoardProps { screen, press, on_settled }: &BoardProps) -> Html {
 pub fn still(frame: &Frame) -> Html {
     draw(
         &NodeRef::default(),
-        &Moves { frame, hinted: None, suspects: &[], press: &Callback::noop() },
+        &Moves { frame, hinted: None, suspects: &[], blocker: None, press: &Callback::noop() },
         false,
         Html::default(),
     )
@@ -85,6 +90,7 @@ fn draw(board: &NodeRef, moves: &Moves<'_>, is_formal: bool, footer: Html) -> Ht
     let Frame { table, letters, trips, .. } = moves.frame;
     let class = classes!(
         "playfield",
+        is_formal.then_some("formal"),
         table.alarm.is_some().then_some("broken"),
         (table.columns.len() > 3).then_some("crowded")
     );
@@ -153,21 +159,18 @@ fn use_frame_index(screen: &Rc<Screen>) -> usize {
 #[hook]
 fn use_autoplay(screen: &Rc<Screen>, press: &Callback<Press>, is_settled: bool) -> Callback<usize> {
     // Each answer shows a run of its own.
-    let run = (screen.step, screen.saved.answers.clone());
+    let options: Vec<_> = screen.rules.iter().map(|rule| rule.option.clone()).collect();
+    let run = (screen.step, screen.saved.answers.clone(), options);
     let stopped = use_state(|| None);
-    let is_playing = is_settled && stopped.as_ref() != Some(&run);
-    let next = screen
-        .replay
-        .as_ref()
-        .filter(|it| is_playing && it.at < it.of)
-        .map(|it| if prefers_stillness() { it.of } else { it.at + 1 });
-    let delay = match screen.task {
-        Task::Tour { .. } => TOUR_MOVE_MS,
-        _ => MOVE_MS,
-    };
+    let is_waiting = matches!(screen.task, Task::Tour { is_waiting: true, .. });
+    let is_playing = is_settled && !is_waiting && stopped.as_ref() != Some(&run);
+    let skips_to_end = prefers_stillness() && !matches!(screen.task, Task::Tour { .. });
+    let replay = screen.replay.as_ref().filter(|it| is_playing && it.at < it.of);
+    let next = replay.map(|it| if skips_to_end { it.of } else { it.at + 1 });
     let (player, press) = (press.clone(), press.clone());
     use_effect_with((run.clone(), next), move |(_, next)| {
         let timer = next.map(|next| {
+            let delay = if next == 1 { START_MS } else { MOVE_MS };
             Timeout::new(if prefers_stillness() { 0 } else { delay }, move || player.emit(Press::Seek(next)))
         });
         move || drop(timer)

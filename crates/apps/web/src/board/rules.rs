@@ -2,7 +2,7 @@
 
 use quorum_board::{
     Press,
-    screen::{RuleView, Task},
+    screen::{RuleView, Task, Verdict},
 };
 use quorum_lesson_core::prose::plain;
 use yew::{Callback, Html, classes, html};
@@ -80,11 +80,12 @@ pub fn option_choice(
 /// The sheet in place of the board, with all of its blanks to fill in. `None` unless that's the task.
 pub fn whole_sheet(words: Words<'_>, press: &Callback<Press>) -> Option<Html> {
     let screen = words.screen;
-    (matches!(screen.task, Task::Sheet { .. }) && screen.replay.is_none()).then_some(())?;
+    let (Task::Sheet { report, .. }, None) = (&screen.task, &screen.replay) else { return None };
+    let holds = report.as_ref().is_some_and(|report| matches!(report.verdict, Verdict::Holds(_)));
     let item = |rule: &RuleView| {
-        let ids = words.shuffled(rule.choices.iter().filter(|_| !screen.is_done));
+        let ids = words.shuffled(rule.choices.iter().filter(|_| !holds));
         let option = |id: &String| option_choice(words, id, None, rule.option.as_ref() == Some(id), press);
-        let filled = rule.option.as_deref().filter(|_| screen.is_done);
+        let filled = rule.option.as_deref().filter(|_| holds);
         html! {
             <li key={rule.id.clone()} data-rule={rule.id.clone()}>
                 <p>{ sentence(words, &rule.id, filled) }{ for textbook_name(words, rule) }</p>
@@ -92,12 +93,12 @@ pub fn whole_sheet(words: Words<'_>, press: &Callback<Press>) -> Option<Html> {
             </li>
         }
     };
-    let people = screen.frames.last().into_iter().flat_map(|frame| &frame.table.people).filter(|_| screen.is_done);
+    let people = screen.frames.last().into_iter().flat_map(|frame| &frame.table.people).filter(|_| holds);
     Some(html! {
-        <section class={classes!("whole-sheet", screen.is_done.then_some("earned"))} aria-label={t!("board-rules")} tabindex="0">
-            <div class="cast">{ for people.map(|it| art::person(it.node, quorum_board::table::Mood::Happy)) }{ art::gremlin(screen.is_done) }</div>
+        <section class={classes!("whole-sheet", holds.then_some("earned"))} aria-label={t!("board-rules")} tabindex="0">
+            <div class="cast">{ for people.map(|it| art::person(it.node, quorum_board::table::Mood::Happy)) }{ art::gremlin(holds) }</div>
             <ul>{ for screen.rules.iter().map(item) }</ul>
-            <>if screen.is_done { { art::confetti() } }</>
+            <>if holds { { art::confetti() } }</>
         </section>
     })
 }

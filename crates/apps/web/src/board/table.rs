@@ -19,17 +19,27 @@ use crate::{
     t,
 };
 
+/// How many servers get a bubble at once. They are those that have spoken last.
+const SPEAKERS_MAX: usize = 2;
+
 fn remarks_of(frame: &Frame, node: NodeId) -> impl Iterator<Item = &Remark> + Clone {
     frame.remarks.iter().filter(move |remark| remark.node == node)
 }
 
-/// What a node has just said. The key starts its animation again when it says something else.
-fn bubble(frame: &Frame, node: NodeId, style: Option<String>) -> Option<Html> {
-    let remarks = remarks_of(frame, node);
-    let words = remarks.clone().map(|remark| say(&remark.words)).collect::<Vec<_>>().join(" ");
-    let class = classes!("bubble", remarks.clone().any(|remark| remark.is_refusal).then_some("refusal"));
+/// What a node has just said.
+fn said(frame: &Frame, node: NodeId) -> Option<String> {
+    let words = remarks_of(frame, node).map(|remark| say(&remark.words)).collect::<Vec<_>>().join(" ");
+    (!words.is_empty()).then_some(words)
+}
+
+/// The key starts a bubble's animation again when its server says something else.
+fn bubble(frame: &Frame, node: NodeId, style: String) -> Option<Html> {
+    let words = said(frame, node)?;
+    let class = classes!("bubble", remarks_of(frame, node).any(|remark| remark.is_refusal).then_some("refusal"));
     let key = format!("{node} {words}");
-    (!words.is_empty()).then(|| html! { <p {key} {class} {style} data-speaker={node.to_string()} aria-hidden="true"><span>{ words }</span></p> })
+    Some(
+        html! { <p {key} {class} {style} data-speaker={node.to_string()} aria-hidden="true"><span>{ words }</span></p> },
+    )
 }
 
 /// “crashed” or “frozen”.
@@ -44,17 +54,23 @@ fn condition(frame: &Frame, node: NodeId) -> Option<String> {
 pub fn person(person: &Person, moves: &Moves<'_>, is_formal: bool) -> Html {
     let (Person { node, status, mood, heard, prize }, frame) = (person, moves.frame);
     let answer = |(from, token): &(NodeId, _)| html! { <li><small>{ name(from) }</small>{ art::token(token) }</li> };
+    // A person speaks inside their card, where no letter can be covered.
+    let line = match said(frame, *node) {
+        Some(words) => {
+            html! { <span key={words.clone()} class="says" data-speaker={node.to_string()}>{ words }</span> }
+        }
+        None => html! { <span>{ condition(frame, *node).unwrap_or_else(|| say(status)) }</span> },
+    };
     html! {
         <div class="corner" key={node.to_string()}>
             <div class={classes!("person", frame.frozen.contains(node).then_some("frozen"))} data-seat={node.to_string()}
                 data-mood={format!("{mood:?}")} role="group" aria-label={name(node)}>
                 <span class="portrait">{ art::person(*node, *mood) }</span>
-                <p class="who"><b>{ name(node) }</b><span>{ condition(frame, *node).unwrap_or_else(|| say(status)) }</span></p>
+                <p class="who"><b>{ name(node) }</b>{ line }</p>
                 <span class="prize">{ for prize.iter().map(art::token) }</span>
                 <ul class="heard">{ for heard.iter().map(answer) }</ul>
                 <div class="verbs">{ moves.buttons(&Place::Node(*node), &name(node)) }</div>
             </div>
-            <>{ for bubble(frame, *node, None) }</>
             { inbox(*node, moves, is_formal) }
         </div>
     }
@@ -116,11 +132,13 @@ fn server(column: &Column, moves: &Moves<'_>) -> Html {
         _ if frame.table.alarm.is_some() => Expression::Shocked,
         Some(_) if remarks_of(frame, node).any(|remark| remark.is_refusal) => Expression::Refusing,
         Some(_) => Expression::Pleased,
+        None if moves.blocker == Some(node) => Expression::Pleased,
         None => Expression::Calm,
     };
     let class = classes!(
         "server",
         is_leader.then_some("leader"),
+        (moves.blocker == Some(node)).then_some("blocker"),
         (expression == Expression::Refusing).then_some("refusing"),
         frame.down.contains(&node).then_some("down"),
         frame.frozen.contains(&node).then_some("frozen"),
@@ -171,8 +189,13 @@ fn cell(Cell { state, token, was, is_final }: &Cell, row: &Row) -> Html {
 /// The servers' bubbles. Each has the room up to the next speaker, and its tail points at its own column.
 fn speech(frame: &Frame) -> Html {
     let columns = &frame.table.columns;
-    let speakers: Vec<_> =
-        (0..columns.len()).filter(|index| remarks_of(frame, columns[*index].node).next().is_some()).collect();
+    let mut speakers = Vec::new();
+    for column in frame.remarks.iter().rev().filter_map(|remark| columns.iter().position(|it| it.node == remark.node)) {
+        if !speakers.contains(&column) && speakers.len() < SPEAKERS_MAX {
+            speakers.push(column);
+        }
+    }
+    quorum_kernel::CompactSort::compact_sort_by_key(&mut speakers[..], |column| *column);
     // These are counted in half columns.
     let border = |after: usize| match (after.checked_sub(1), speakers.get(after)) {
         (None, _) => 0,
@@ -183,7 +206,7 @@ fn speech(frame: &Frame) -> Html {
         let (first, end) = (border(nth), border(nth + 1));
         let style =
             format!("grid-column:{}/{};--tail:{};--room:{}", first + 1, end + 1, 2 * column + 1 - first, end - first);
-        bubble(frame, columns[*column].node, Some(style))
+        bubble(frame, columns[*column].node, style)
     };
     html! { <>{ for speakers.iter().enumerate().filter_map(place) }</> }
 }

@@ -69,7 +69,7 @@ pub fn talk(words: Words<'_>, is_settled: bool) -> Html {
     let heading = if section.goal.is_empty() { section.title.clone().into() } else { line(&section.goal) };
     let opening = Talk { heading, text: line(&section.body), ..Talk::default() };
     let Talk { picture, tone, heading, text } = match &words.screen.task {
-        Task::Repair { report: Some(report), .. } | Task::Sheet { report: Some(report) } => {
+        Task::Repair { report: Some(report), .. } | Task::Sheet { report: Some(report), .. } => {
             verdict(words, section, report)
         }
         _ if !is_settled => opening,
@@ -77,10 +77,13 @@ pub fn talk(words: Words<'_>, is_settled: bool) -> Html {
             Talk { heading: t!("board-point").into(), text: t!("board-point-about").into(), ..opening }
         }
         Task::Won { is_gold, .. } | Task::Repair { is_gold, .. } => result(words, section, *is_gold),
-        Task::Tour { stop } => stop.as_ref().and_then(|id| section.note(id)).map_or(opening, |note| {
+        Task::Tour { stop, .. } => stop.as_ref().and_then(|id| section.note(id)).map_or(opening, |note| {
             let (heading, text) = note.text.split_at(note.text.len().min(1));
             Talk { heading: line(heading), text: line(text), ..Talk::default() }
         }),
+        Task::Sheet { .. } if words.screen.is_done => {
+            Talk { heading: t!("board-break-rule").into(), text: t!("board-break-rule-about").into(), ..opening }
+        }
         Task::Play { .. } | Task::Sheet { .. } | Task::Exam { .. } => opening,
     };
     html! {
@@ -110,16 +113,22 @@ fn result(words: Words<'_>, section: &Section, is_gold: bool) -> Talk {
 
 fn verdict(words: Words<'_>, section: &Section, report: &Report) -> Talk {
     let reason = report.option.as_ref().and_then(|id| words.option(id)).map(|choice| line(&choice.why));
-    let (heading, holds) = match report.verdict {
-        Verdict::Repeated(index) => (t!("board-repeated", number = index + 1), false),
-        Verdict::Found => (t!("board-found"), false),
-        Verdict::Unknown => (t!("board-unknown"), false),
-        Verdict::Holds(_) if report.option.is_none() => (t!("board-sheet-holds"), true),
-        Verdict::Holds(_) => (t!("board-holds"), true),
+    let holds = matches!(report.verdict, Verdict::Holds(_));
+    // A learner who has found the right option is only curious about this one.
+    let is_aside = !holds && words.screen.is_done;
+    let is_broken = words.screen.frames.last().is_some_and(|frame| frame.table.alarm.is_some());
+    let heading = match report.verdict {
+        Verdict::Unknown => t!("board-unknown"),
+        Verdict::Repeated(_) | Verdict::Found if is_aside => t!("board-other-falls"),
+        Verdict::Repeated(index) => t!("board-repeated", number = index + 1),
+        Verdict::Found => t!("board-found"),
+        Verdict::Holds(_) if report.option.is_none() => t!("board-sheet-holds"),
+        Verdict::Holds(_) if is_broken => t!("board-holds-but"),
+        Verdict::Holds(_) => t!("board-holds"),
     };
     Talk {
         picture: art::gremlin(holds),
-        tone: Some(if holds { "good" } else { "bad" }),
+        tone: (!(is_aside || holds && is_broken)).then_some(if holds { "good" } else { "bad" }),
         heading: heading.into(),
         text: reason.or_else(|| holds.then(|| line(&section.then))).unwrap_or_default(),
     }

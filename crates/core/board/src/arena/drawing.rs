@@ -104,6 +104,9 @@ pub fn sentence<P: Playable>(one: &Move<P>, position: &Position<P>) -> Text {
             let mail = &position.letters[*index];
             text.with("from", seat(mail.from)).with("to", seat(mail.to))
         }
+        Deed::OnNode(node) if one.verb == Verb::Timeout && seat(*node).is_client() => {
+            text!("board-did-retry", node = seat(*node))
+        }
         Deed::OnNode(node) | Deed::Request { client: node, .. } => text.with("node", seat(*node)),
         Deed::OnLink(a, b) => text.with("from", *a).with("to", *b),
         Deed::LetGo => text,

@@ -67,6 +67,21 @@ impl Game {
         let levels = self.steps[..before].iter().enumerate().filter_map(|(index, step)| Some((index, step.level()?)));
         levels.filter(|(_, level)| level.repair.is_some())
     }
+
+    /// The levels before a step that have repaired an option's rule.
+    fn repairs_of(&self, option: &str, before: usize) -> impl Iterator<Item = &Level> {
+        let rule_of = |id: &str| self.option(id).map(|(rule, _)| &rule.id);
+        let rule = rule_of(option);
+        let levels = self.repaired(before).map(|(_, level)| level);
+        levels.filter(move |level| level.repair.as_ref().is_some_and(|it| rule_of(&it.right) == rule))
+    }
+
+    /// The first wrong option of the whole sheet whose rule no level has repaired.
+    pub(crate) fn never_broken(&self, index: usize) -> Option<&String> {
+        let right = self.options_at(index);
+        let offered = self.rules().iter().flat_map(|rule| &rule.options).filter(|it| !it.early).map(|it| &it.id);
+        offered.filter(|id| !right.contains(id)).find(|id| self.repairs_of(id, index).next().is_none())
+    }
 }
 
 /// The positions in which a level's repair is tested.
@@ -119,11 +134,9 @@ impl Gremlin<'_> {
         let positions: Vec<_> = self.game.repaired(index).flat_map(|(_, level)| challenges(level)).collect();
         // Bugs can hide each other, and a run with two of them shows the reason for neither. So it attacks one at a time.
         for option in picks.iter().filter(|id| !right.contains(id)) {
-            let rule_of = |id: &str| self.game.option(id).map(|(rule, _)| &rule.id);
-            let is_own = |level: &Level| level.repair.as_ref().is_some_and(|it| rule_of(&it.right) == rule_of(option));
-            let own = self.game.repaired(index).filter(|(_, level)| is_own(level));
-            let own: Vec<_> = own.flat_map(|(_, level)| challenges(level)).collect();
-            let (report, run) = self.attack(index, &self.game.with_option(right.clone(), option), &right, &own)?;
+            let own: Vec<_> = self.game.repairs_of(option, index).flat_map(challenges).collect();
+            let own = if own.is_empty() { &positions } else { &own };
+            let (report, run) = self.attack(index, &self.game.with_option(right.clone(), option), &right, own)?;
             if run.is_some() {
                 return Ok((Report { option: Some(option.clone()), ..report }, run));
             }

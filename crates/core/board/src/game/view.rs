@@ -4,30 +4,37 @@ use super::{OpenStep, Session};
 use crate::{
     format::{BoardStep, Level, Tour},
     frame::Frame,
-    screen::{Press, Replay, RuleView, Screen, Task, Verdict},
+    screen::{Press, Replay, RuleView, Screen, Task},
 };
 
 pub fn screen(session: &Session) -> Screen {
     let OpenStep { index, saved, shown, tried, report, .. } = &session.open;
+    let replay = shown.as_ref().map(|(run, at)| Replay { at: *at, of: run.moves.len() });
+    let has_held = session.open.has_held();
     let task = match session.step() {
         BoardStep::Level(level) => level_task(session, level),
-        BoardStep::Sheet(_) => Task::Sheet { report: report.clone() },
-        BoardStep::Tour(tour) => Task::Tour { stop: stop_at(tour, shown.as_ref().map_or(0, |(_, at)| *at)) },
+        BoardStep::Sheet(_) => {
+            let is_unseen = |id: &&String| has_held && tried.iter().all(|(other, _)| other != *id);
+            Task::Sheet { report: report.clone(), unseen: session.game.never_broken(*index).filter(is_unseen).cloned() }
+        }
+        BoardStep::Tour(tour) => {
+            let at = replay.as_ref().map_or(0, |replay| replay.at);
+            Task::Tour { stop: stop_at(tour, at), is_waiting: stop_at(tour, at) != stop_at(tour, at + 1) }
+        }
         BoardStep::Exam(_) => Task::Exam { tried: tried.iter().map(|(id, _)| id.clone()).collect() },
     };
-    let has_held = tried.iter().any(|(_, holds)| *holds);
     let is_done = match &task {
         Task::Play { .. } | Task::Point { .. } => false,
-        Task::Won { .. } | Task::Tour { .. } => true,
-        Task::Repair { unseen, .. } => has_held && unseen.is_none(),
-        Task::Sheet { report } => report.as_ref().is_some_and(|report| matches!(report.verdict, Verdict::Holds(_))),
+        Task::Won { .. } => true,
+        Task::Tour { .. } => replay.as_ref().is_none_or(|replay| replay.at == replay.of),
+        Task::Repair { unseen, .. } | Task::Sheet { unseen, .. } => has_held && unseen.is_none(),
         Task::Exam { .. } => has_held,
     };
     Screen {
         step: *index,
         frames: frames(session, &task),
-        rules: rules(session, is_done),
-        replay: shown.as_ref().map(|(run, at)| Replay { at: *at, of: run.moves.len() }),
+        rules: rules(session),
+        replay,
         task,
         is_done,
         first_answer: session.first_answers.get(&saved.step).copied(),
@@ -80,7 +87,7 @@ fn stop_at(tour: &Tour, moves: usize) -> Option<String> {
     by_move.nth(moves.checked_sub(1)?).cloned()
 }
 
-fn rules(session: &Session, is_done: bool) -> Vec<RuleView> {
+fn rules(session: &Session) -> Vec<RuleView> {
     let Session { game, open, .. } = session;
     let is_blank = matches!(session.step(), BoardStep::Sheet(_));
     let options = match &open.shown {
@@ -99,7 +106,7 @@ fn rules(session: &Session, is_done: bool) -> Vec<RuleView> {
                 id: rule.id.clone(),
                 option: option.cloned(),
                 choices: choices.collect(),
-                is_earned: option.is_none_or(|id| last.contains(id)) && (is_done || !is_blank),
+                is_earned: option.is_none_or(|id| last.contains(id)) && (open.has_held() || !is_blank),
                 is_new: since == Some(open.index),
             });
         }

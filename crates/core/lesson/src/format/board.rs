@@ -10,6 +10,7 @@ use quorum_kernel::Text;
 
 use super::{
     Frame, Lesson, LessonFault, Statement, Step, StepTask,
+    board_words::words,
     shape::{ANSWERS_MAX, ASIDES_MAX, CheckResult, MOVES_MAX, check_ids, check_predicate, out_of_range},
 };
 use crate::prose::ExpectedSection;
@@ -65,21 +66,6 @@ impl Lesson {
             None => Ok(()),
         }
     }
-}
-
-/// What the step's section in the Markdown file has to contain.
-pub(super) fn words(step: &BoardStep) -> ExpectedSection {
-    let mut words = ExpectedSection { step: step.id().to_owned(), ..ExpectedSection::default() };
-    match step {
-        BoardStep::Level(level) => words.misses.extend(level.misses.iter().map(|miss| miss.id.clone())),
-        BoardStep::Sheet(sheet) => {
-            words.notes.extend(sheet.rules.iter().map(|rule| rule.id.clone()));
-            words.answers.extend(sheet.rules.iter().flat_map(|rule| &rule.options).map(|option| option.id.clone()));
-        }
-        BoardStep::Tour(tour) => words.notes.extend(tour.stops.iter().map(|stop| stop.id.clone())),
-        BoardStep::Exam(exam) => words.answers.extend(exam.answers.iter().map(|answer| answer.id.clone())),
-    }
-    words
 }
 
 /// Checks a step's IDs and limits.

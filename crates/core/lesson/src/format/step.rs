@@ -546,7 +546,7 @@ impl Step {
     /// What the section of this step in the Markdown file has to contain.
     pub fn words(&self) -> ExpectedSection {
         if let Some(step) = self.on_board() {
-            return super::board::words(step);
+            return super::board_words::words(step);
         }
         let answers = match &self.ask {
             StepTask::Predict { answers, .. } => answers.iter().map(|answer| answer.id.clone()).collect(),

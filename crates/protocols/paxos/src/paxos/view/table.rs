@@ -118,15 +118,18 @@ fn cell(world: &World<Paxos>, node: NodeId, topic: &Topic, votes: &[Vote]) -> Ce
         ),
         Topic::Value(value) => (disk.vote == *value, config.bugs.keeps_first_value && disk.vote.is_some()),
     };
-    let token =
-        votes.iter().find(|vote| vote.acceptor == node && vote.topic == *topic).map(|vote| Token::of(&vote.value));
+    // If proposers share their ballots, a server can vote for two values in one of them.
+    let own =
+        || votes.iter().filter(|vote| vote.acceptor == node && vote.topic == *topic).map(|it| Token::of(&it.value));
+    let token = own().next_back();
+    let was = own().find(|earlier| Some(earlier) != token.as_ref());
     let state = match &token {
         Some(_) if is_current => CellState::Filled,
         Some(_) => CellState::Faded,
         None if is_shut => CellState::Shut,
         None => CellState::Empty,
     };
-    Cell { state, token, ..Cell::default() }
+    Cell { state, token, was, ..Cell::default() }
 }
 
 fn person(world: &World<Paxos>, past: &[TraceEvent<Paxos>], client: NodeId) -> Person {

@@ -33,19 +33,27 @@ pub fn draw(world: &World<Raft>, past: &[TraceEvent<Raft>]) -> Table {
     let row = |seat: Index| Row {
         title: Token::saying(text!("raft-board-seat")),
         number: Some(seat as u32),
-        verdict: applied.iter().any(|(index, _)| *index == seat).then(|| text!("raft-board-committed")),
+        verdict: applied
+            .iter()
+            .find(|(index, _)| *index == seat)
+            .map(|(_, entry)| text!(if owner(entry).is_some() { "raft-board-sold" } else { "raft-board-final" })),
     };
     let person = |client: NodeId| {
         let person = person(world, past, client);
         let is_hurt = disputed.iter().any(|(_, entry)| owner(entry) == Some(client));
         if is_hurt { Person { mood: Mood::Hurt, ..person } } else { person }
     };
-    let sold_twice = disputed.first().map(|(seat, _)| text!("raft-board-sold-twice", seat));
+    let people: Vec<_> = world.members().client_ids().map(person).collect();
+    let alarm = disputed.first().map(|(seat, _)| {
+        let ticket = Some(text!("raft-board-ticket-for", seat));
+        let holders = people.iter().filter(|it| it.prize.as_ref().is_some_and(|prize| prize.words == ticket));
+        text!(if holders.count() > 1 { "raft-board-sold-twice" } else { "raft-board-disputed" }, seat)
+    });
     Table {
-        people: world.members().client_ids().map(person).collect(),
+        people,
         rows: seats.clone().map(row).collect(),
         columns: world.members().server_ids().map(|node| column(world, past, node, seats.clone())).collect(),
-        alarm: sold_twice.or_else(|| two_leaders(past)),
+        alarm: alarm.or_else(|| two_leaders(past)),
     }
 }
 
@@ -86,7 +94,7 @@ fn column(world: &World<Raft>, past: &[TraceEvent<Raft>], node: NodeId, seats: i
         }
         (Some(Role::Follower(_)), _) => Some(text!("raft-board-is-follower")),
     };
-    let badge = Token { era: Some(disk.term as u32), ..Token::saying(text!("raft-board-term")) };
+    let badge = Token { era: Some(disk.term as u32), ..Token::saying(text!("raft-board-term-badge")) };
     Column {
         node,
         is_leader: server.is_some_and(Server::leads),
