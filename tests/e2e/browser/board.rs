@@ -31,6 +31,7 @@ fn a_level_is_won_on_the_picture_and_repaired_against_the_gremlin() {
         page.click(&letter("c2>n4"));
         page.read(".broken .alarm", "Two dinners");
         page.see(".talk [data-medal=gold]");
+        page.see("[data-rule=quorum].lit");
         page.must_be_accessible("a repair");
 
         page.click("[data-choice=pune-alone]");

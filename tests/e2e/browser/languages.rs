@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use crate::keyboard::step_forward;
 
-const ENGLISH: [&str; 8] = [
+const ENGLISH: [&str; 9] = [
     include_str!("../../../crates/core/scene/locales/en.ftl"),
     include_str!("../../../crates/core/scene/locales/units.en.ftl"),
     include_str!("../../../crates/core/scene/locales/engine.en.ftl"),

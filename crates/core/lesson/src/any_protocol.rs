@@ -3,7 +3,7 @@
 use core::fmt;
 use std::rc::Rc;
 
-use quorum_board::AnyBoard;
+use quorum_board::{AnyBoard, Game};
 use quorum_kernel::{CompactCollect, LabProtocol, Text};
 use quorum_sim::{
     AnyHistory, AnyRun, BadScenario, History, ProtocolInfo, Scenario,
@@ -11,7 +11,12 @@ use quorum_sim::{
 };
 use serde_json::Value;
 
-use crate::format::LessonFault;
+use crate::{
+    format::{Lesson, LessonFault},
+    games,
+};
+
+type CheckGame = fn(AnyBoard, &Lesson, &Game) -> Vec<LessonFault>;
 
 /// Any protocol, as lessons see it.
 #[derive(Clone, Debug)]
@@ -22,6 +27,8 @@ pub struct AnyProtocol {
     pub info: &'static ProtocolInfo,
     /// Its board, if the program can play games.
     board: Option<AnyBoard>,
+    /// The check of its games. It's a pointer, so that only programs with a board contain that code.
+    pub(crate) check_game: Option<CheckGame>,
     start: Start,
     parse_condition: ParseCondition,
 }
@@ -46,13 +53,13 @@ impl AnyProtocol {
     /// The same from the parts that a family has compiled.
     #[doc(hidden)]
     pub fn from_parts(info: &'static ProtocolInfo, parse_condition: ParseCondition) -> Self {
-        Self { id: info.id, info, board: None, start: start_erased, parse_condition }
+        Self { id: info.id, info, board: None, check_game: None, start: start_erased, parse_condition }
     }
 
     /// Lets the check and the grader play this protocol's games.
     #[must_use]
     pub fn with_board(self, board: AnyBoard) -> Self {
-        Self { board: Some(board), ..self }
+        Self { board: Some(board), check_game: Some(games::check), ..self }
     }
 
     /// Its board.

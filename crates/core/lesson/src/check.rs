@@ -46,7 +46,8 @@ pub fn check(
     lesson: &Lesson,
 ) -> Result<Vec<LessonFault>, LessonFault> {
     if let Some(game) = lesson.game() {
-        return Ok(crate::games::check(protocol.board()?, lesson, &game));
+        let (board, check) = (protocol.board()?, protocol.check_game.expect("a board comes with its check"));
+        return Ok(check(board, lesson, &game));
     }
     if lesson.student_copy {
         return Err(LessonFault::new("student-copy", Text::new("check-student-copy")));

@@ -35,10 +35,13 @@ fn textbook_name(words: Words<'_>, rule: &RuleView) -> Option<Html> {
     Some(html! { <>{ " " }<span class="textbook">{ line(name) }</span></> })
 }
 
-/// The rules in force. The one that has just decided is lit.
+/// The rules in force. The one that has just decided is lit, and after a win the one that was broken.
 pub fn rule_list(words: Words<'_>) -> Html {
     let remarks = words.screen.frames.last().map_or(&[][..], |frame| &frame.remarks);
-    let lit = remarks.iter().find(|remark| remark.is_refusal).or(remarks.last()).map(|remark| &remark.rule);
+    let lit = match &words.screen.task {
+        Task::Repair { rule, report: None, .. } => Some(rule),
+        _ => remarks.iter().find(|remark| remark.is_refusal).or(remarks.last()).map(|remark| &remark.rule),
+    };
     let item = |rule: &RuleView| {
         html! {
             <li key={rule.id.clone()} class={classes!((lit == Some(&rule.id)).then_some("lit"))} data-rule={rule.id.clone()}>

@@ -19,7 +19,7 @@ use crate::{
     t,
 };
 
-/// How many servers get a bubble at once. They are those that have spoken last.
+/// How many servers get a bubble at once. They are the last ones that have said different things.
 const SPEAKERS_MAX: usize = 2;
 
 fn remarks_of(frame: &Frame, node: NodeId) -> impl Iterator<Item = &Remark> + Clone {
@@ -191,7 +191,8 @@ fn speech(frame: &Frame) -> Html {
     let columns = &frame.table.columns;
     let mut speakers = Vec::new();
     for column in frame.remarks.iter().rev().filter_map(|remark| columns.iter().position(|it| it.node == remark.node)) {
-        if !speakers.contains(&column) && speakers.len() < SPEAKERS_MAX {
+        let says_the_same = |other: &usize| said(frame, columns[*other].node) == said(frame, columns[column].node);
+        if !speakers.iter().any(says_the_same) && speakers.len() < SPEAKERS_MAX {
             speakers.push(column);
         }
     }
