@@ -44,7 +44,7 @@ board-shut = shut
 board-was = was
 board-pile = { $count } waiting
 board-cell-empty = empty
-board-cell-faded = forgotten
+board-cell-faded = replaced
 board-cell-final = final
 
 ## Levels

@@ -28,10 +28,10 @@ const PLAY: &str = "(async () => {
     return hasStart;
 })()";
 
-/// Plays the first levels of a game with a clicker's key.
+/// Makes a game's first two moves. All lessons download the code that this runs, so the rest of a game has to come later.
 const PLAY_GAME: &str = "(async () => {
-    for (let presses = 0; presses < 8; presses += 1) {
-        document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
+    for (let presses = 0; presses < 2; presses += 1) {
+        one('.playfield .move:enabled')?.click();
         do await settled(); while (one('.game-view[data-busy]'));
     }
 })()";
