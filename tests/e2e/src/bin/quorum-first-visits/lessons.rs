@@ -28,9 +28,9 @@ const PLAY: &str = "(async () => {
     return hasStart;
 })()";
 
-/// Makes a game's first two moves. All lessons download the code that this runs, so the rest of a game has to come later.
+/// Makes a game's first three moves. All lessons download the code that this runs, so the rest of a game has to come later.
 const PLAY_GAME: &str = "(async () => {
-    for (let presses = 0; presses < 2; presses += 1) {
+    for (let presses = 0; presses < 3; presses += 1) {
         one('.playfield .move:enabled')?.click();
         do await settled(); while (one('.game-view[data-busy]'));
     }
