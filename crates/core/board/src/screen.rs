@@ -112,7 +112,7 @@ pub enum Task {
     Tour {
         /// The ID of the part that's on the board.
         stop: Option<String>,
-        /// Whether that part is over, so that the run waits for the learner.
+        /// Whether the run waits for the learner, because that part is over.
         is_waiting: bool,
     },
     /// Say what can still happen.
