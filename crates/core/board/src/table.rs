@@ -1,6 +1,6 @@
 //! The subject of a board as plain data. Servers are columns, and their rows line up.
 
-use quorum_kernel::{NodeId, Text};
+use quorum_kernel::{NodeId, Text, inspect::Item};
 use serde::{Deserialize, Serialize};
 
 /// The state that a protocol's argument depends on, and the people who depend on it.
@@ -53,6 +53,8 @@ pub struct Person {
     pub heard: Vec<(NodeId, Token)>,
     /// What they were promised.
     pub prize: Option<Token>,
+    /// What they keep themselves, such as a wallet or a chat.
+    pub exhibits: Vec<Exhibit>,
 }
 
 /// How a person feels.
@@ -96,7 +98,7 @@ pub struct Column {
     pub cells: Vec<Cell>,
 }
 
-/// A part of a server's state that has a picture of its own.
+/// A part of a node's state that has a picture of its own.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Exhibit {
     /// A lock's key.
@@ -138,6 +140,41 @@ pub enum Exhibit {
         /// The index of the one that the server is in.
         at: Option<usize>,
     },
+    /// Things that are kept in one place.
+    Shelf(Shelf),
+}
+
+/// Things that are kept in one place, oldest first. A node's shelves are side by side if they're logs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Shelf {
+    /// Its name: “partition 0”.
+    pub title: Option<Text>,
+    /// How its things are drawn.
+    pub form: ShelfForm,
+    /// The things on it.
+    pub items: Vec<Item>,
+    /// The things that it has lost. They're crossed out.
+    pub lost: Vec<Item>,
+    /// How many places it has, including empty ones. Room for everything that a level can add keeps the board still.
+    pub places: usize,
+}
+
+/// How a [`Shelf`] is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ShelfForm {
+    /// As a list.
+    Plain,
+    /// As a list that survives a crash.
+    Disk,
+    /// As a list that a crash loses.
+    Memory,
+    /// With a number at each place.
+    Log {
+        /// The number of the first place.
+        first: u64,
+    },
+    /// As speech bubbles, each with its owner's face.
+    Chat,
 }
 
 /// Keys on a ring. A place on it is a fraction of 2¹⁶, clockwise from the top.
@@ -232,6 +269,13 @@ impl Token {
     /// A token that's only words.
     pub fn saying(words: Text) -> Self {
         Self { words: Some(words), ..Self::default() }
+    }
+}
+
+impl Person {
+    /// A person who has nothing in their hands.
+    pub fn new(node: NodeId, status: Text, mood: Mood) -> Self {
+        Self { node, status, mood, heard: Vec::new(), prize: None, exhibits: Vec::new() }
     }
 }
 

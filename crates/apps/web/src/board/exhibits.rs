@@ -5,7 +5,7 @@ use quorum_kernel::{NodeId, Text};
 use quorum_scene_core::i18n::say;
 use yew::{Html, classes, html};
 
-use super::art;
+use super::{art, shelf::Shelf};
 use crate::{primitives::draw_picture, t};
 
 /// What one coin is worth.
@@ -33,6 +33,7 @@ pub fn exhibit(exhibit: &Exhibit) -> Html {
             ("number", html! { <span key={*number} {class}>{ shown }</span> }, say(caption))
         }
         Exhibit::Phases { names, at } => phases(names, *at),
+        Exhibit::Shelf(shelf) => return Shelf::of(shelf).draw(),
     };
     html! { <figure class={classes!("exhibit", class)}><div>{ picture }</div><figcaption>{ caption }</figcaption></figure> }
 }

@@ -2,6 +2,7 @@
 
 mod art;
 mod dock;
+mod drain;
 mod exhibits;
 mod handout;
 mod letters;
@@ -11,6 +12,7 @@ mod picture;
 mod ring;
 mod rules;
 mod session;
+mod shelf;
 mod table;
 mod talk;
 

@@ -53,7 +53,7 @@ fn condition(frame: &Frame, node: NodeId) -> Option<String> {
 }
 
 pub fn person(person: &Person, moves: &Moves<'_>, is_formal: bool) -> Html {
-    let (Person { node, status, mood, heard, prize }, frame) = (person, moves.frame);
+    let (Person { node, status, mood, heard, prize, exhibits }, frame) = (person, moves.frame);
     let answer = |(from, token): &(NodeId, _)| html! { <li><small>{ name(from) }</small>{ art::token(token) }</li> };
     // A person speaks inside their card, where no letter can be covered.
     let line = match said(frame, *node) {
@@ -73,6 +73,7 @@ pub fn person(person: &Person, moves: &Moves<'_>, is_formal: bool) -> Html {
                 <span class="prize">{ for prize.iter().map(art::token) }</span>
                 <ul class="heard">{ for heard.iter().map(answer) }</ul>
                 <div class="verbs">{ moves.node_buttons(*node) }</div>
+                if !exhibits.is_empty() { <div class="exhibits">{ for exhibits.iter().map(exhibit) }</div> }
             </div>
             { inbox(*node, moves, is_formal) }
         </div>

@@ -227,5 +227,5 @@ fn person(world: &World<TwoPhaseCommit>, past: &[TraceEvent<TwoPhaseCommit>], no
         (None, Some(Outcome::Total(total))) => (text!("tpc-board-has-total", total), Mood::Happy),
         (None, None) => (text!("tpc-board-is-idle"), Mood::Calm),
     };
-    Person { node, status, mood: if is_hurt { Mood::Hurt } else { mood }, heard: Vec::new(), prize: None }
+    Person::new(node, status, if is_hurt { Mood::Hurt } else { mood })
 }

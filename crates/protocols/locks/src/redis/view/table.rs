@@ -136,7 +136,7 @@ fn likes(world: &World<RedisLock>, past: &[TraceEvent<RedisLock>]) -> Column {
 }
 
 fn person(world: &World<RedisLock>, node: NodeId) -> Person {
-    let without_key = |status, mood| Person { node, status, mood, heard: Vec::new(), prize: None };
+    let without_key = |status, mood| Person::new(node, status, mood);
     let Some(client) = client(world, node) else { return without_key(text!("locks-board-is-off"), Mood::Calm) };
     match (&client.phase, client.last) {
         (Phase::Holding(holding), _) => holder(world, node, holding),
@@ -162,5 +162,5 @@ fn holder(world: &World<RedisLock>, node: NodeId, Holding { pass, stage, .. }: &
     // A frozen client doesn't see its time run out.
     let lease = own_lease(world, node).filter(|_| world.node(node).status == Status::Up);
     let key = Token { era: era(pass.fence), lease, ..Token::of(&KEY) };
-    Person { node, status, mood: Mood::Happy, heard: Vec::new(), prize: Some(key) }
+    Person { prize: Some(key), ..Person::new(node, status, Mood::Happy) }
 }

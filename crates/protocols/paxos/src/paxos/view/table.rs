@@ -168,6 +168,7 @@ fn person(world: &World<Paxos>, past: &[TraceEvent<Paxos>], client: NodeId) -> P
         mood,
         heard: heard(config, past, proposer),
         prize: server.chosen.as_ref().map(Token::of),
+        exhibits: Vec::new(),
     }
 }
 

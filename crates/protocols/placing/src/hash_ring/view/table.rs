@@ -162,7 +162,7 @@ fn judge(found: Option<Item>, due: Option<&Item>) -> Ending {
 fn person(world: &World<HashRing>, past: &[TraceEvent<HashRing>], node: NodeId, ending: Option<&Ending>) -> Person {
     let Some(State::Client(client)) = world.node(node).state else {
         let status = text!("hash-ring-board-is-offline");
-        return Person { node, status, mood: Mood::Calm, heard: Vec::new(), prize: None };
+        return Person::new(node, status, Mood::Calm);
     };
     let seeing = |found: &Option<Item>| match found {
         Some(item) => text!("hash-ring-board-sees", value = item.value),
@@ -192,6 +192,7 @@ fn person(world: &World<HashRing>, past: &[TraceEvent<HashRing>], node: NodeId, 
         mood,
         heard: if is_reading { heard(past, node) } else { Vec::new() },
         prize: prize.map(|item| Token::of(&item.value)),
+        exhibits: Vec::new(),
     }
 }
 

@@ -145,5 +145,5 @@ fn person(world: &World<Raft>, past: &[TraceEvent<Raft>], client: NodeId) -> Per
         None => (text!("raft-board-is-idle"), Mood::Calm),
     };
     let prize = seat.map(|seat| Token { words: Some(text!("raft-board-ticket-for", seat)), ..Token::of(&"ticket") });
-    Person { node: client, status, mood, heard: Vec::new(), prize }
+    Person { prize, ..Person::new(client, status, mood) }
 }

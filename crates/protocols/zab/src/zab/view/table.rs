@@ -192,7 +192,7 @@ fn person(world: &World<Zab>, past: &[TraceEvent<Zab>], client: NodeId) -> Perso
         Some(thing) if is_waiting => (text!("zab-board-is-waiting", thing), Mood::Waiting, None),
         Some(thing) => (text!("zab-board-is-told"), Mood::Happy, Some(Token::of(&thing))),
     };
-    Person { node: client, status, mood, heard: Vec::new(), prize }
+    Person { prize, ..Person::new(client, status, mood) }
 }
 
 /// An alarm, and the change whose owner is hurt.
