@@ -20,6 +20,11 @@ pub fn puzzle_of(scene: &Scene) -> Option<&PuzzleView> {
     scene.lesson.as_ref()?.puzzle.as_ref()
 }
 
+/// The protocol's picture of the moment at the cursor.
+pub fn picture(scene: &Scene) -> Option<&Picture> {
+    Some(&scene.cards.as_ref()?.picture.as_ref()?.picture)
+}
+
 /// The open view, if it's the protocol's picture.
 pub fn picture_of(scene: &Scene) -> Option<(&OpenView, &PictureView)> {
     let view = scene.view.as_ref()?;
@@ -93,8 +98,7 @@ pub fn is_hidden(scene: &Scene, part: &str) -> bool {
 
 /// Something of a client's that a node has lost since the last move.
 pub fn lost_request(scene: &Scene) -> Option<(NodeId, &Item)> {
-    let picture = &scene.cards.as_ref()?.picture.as_ref()?.picture;
-    let (Picture::Logs { logs: shelves, .. } | Picture::Shelves(shelves)) = picture else { return None };
+    let (Picture::Logs { logs: shelves, .. } | Picture::Shelves(shelves)) = picture(scene)? else { return None };
     let mut lost = shelves.iter().flat_map(|shelf| shelf.lost.iter().map(|item| (shelf.node, item)));
     lost.find(|(_, item)| item.owner.is_some_and(NodeId::is_client))
 }

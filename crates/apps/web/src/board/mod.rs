@@ -1,24 +1,19 @@
-//! The board, on which games are played. `quorum-board` decides what's on it, and this only draws that.
+//! The board: the only place that draws people, servers and letters.
+//!
+//! `level` fills it from a game's frame, and `timed` from the scene of a run with a clock. The other files are what both draw.
 
-mod art;
-mod dock;
+pub mod art;
 mod drain;
-mod exhibits;
-mod handout;
-mod letters;
+mod envelope;
+mod level;
 mod motion;
-mod moves;
-mod picture;
-mod ring;
-mod rules;
-mod session;
+mod pictures;
+mod seat;
 mod shelf;
-mod table;
-mod talk;
+mod stakes;
+mod timed;
 
-pub use dock::dock;
-pub use handout::{PrintedStep, handout, play_for_print};
-pub use picture::Board;
-pub use rules::{rule_list, whole_sheet};
-pub use session::{GameSession, use_game};
-pub use talk::{Words, talk};
+pub use level::{Board, still};
+pub use pictures::{PictureStage, has_own_drawing};
+pub use stakes::{is_broken, shared_stakes};
+pub use timed::{Floor, FloorProps, PlacedMove, Repair, first_phrase, letter_in_hand};

@@ -1,63 +1,144 @@
-//! Measures where the things on the board are, so that CSS can draw threads and let letters fly between them.
+//! Measures where the style sheet has put the things on the board, to draw lines and let letters fly between them.
 
+use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
+use yew::{NodeRef, hook, use_effect, use_mut_ref};
 
-type Point = (f64, f64);
+type Point = (i32, i32);
 
 /// Where each waiting letter is, by its name.
-pub type Places = Vec<(String, Point)>;
+type Places = Vec<(String, Point)>;
 
-/// Lays out threads and flights. A letter that was waiting `before` starts its flight there.
-pub fn arrange(board: &Element, before: &Places) -> Places {
-    let origin = board.get_bounding_client_rect();
-    // A lecture zooms the page, which changes what's measured but not the units of CSS.
-    let scale = origin.width() / f64::from(board.client_width().max(1));
-    let center = |element: &Element| {
-        let rect = element.get_bounding_client_rect();
-        ((rect.x() + rect.width() / 2.0 - origin.x()) / scale, (rect.y() + rect.height() / 2.0 - origin.y()) / scale)
-    };
-    let seat = |element: &Element, end: &str| {
-        let selector = format!("[data-seat={}] .portrait", element.get_attribute(end)?);
-        Some(center(&board.query_selector(&selector).ok()??))
-    };
+/// Arranges the board after each render.
+#[hook]
+pub fn use_motion(board: &NodeRef) {
+    let (board, places) = (board.clone(), use_mut_ref(Places::new));
+    use_effect(move || {
+        let arrange = move || {
+            if let Some(board) = board.cast::<HtmlElement>().map(Board) {
+                board.hold_rows();
+                board.lay_cuts();
+                places.replace_with(|before| board.send_letters(before));
+            }
+        };
+        arrange();
+        let listener = EventListener::new(&gloo::utils::window(), "resize", move |_| arrange());
+        move || drop(listener)
+    });
+}
 
-    let mut places = Places::new();
-    for (mail, name) in all(board, "data-letter") {
-        let (to, from) = (center(&mail), seat(&mail, "data-from").unwrap_or_default());
-        set_point(&mail, "from", (from.0 - to.0, from.1 - to.1));
-        for (thread, _) in all(board, "data-thread").into_iter().filter(|(_, own)| *own == name) {
-            let _unset = thread.set_attribute("d", &curve(from, to));
-        }
-        places.push((name, to));
+struct Board(HtmlElement);
+
+impl Board {
+    /// The elements that have an attribute, each with its value.
+    fn all(&self, attribute: &str) -> Vec<(HtmlElement, String)> {
+        let Ok(found) = self.0.query_selector_all(&format!("[{attribute}]")) else { return Vec::new() };
+        // A path has the methods that are used on it here.
+        let elements = (0..found.length()).filter_map(|index| Some(found.item(index)?.unchecked_into::<HtmlElement>()));
+        elements.filter_map(|element| element.get_attribute(attribute).map(|value| (element, value))).collect()
     }
-    for (trip, name) in all(board, "data-trip") {
-        let waited = before.iter().find(|(own, _)| *own == name).map(|(_, place)| *place);
-        // Once it flies, it keeps its way.
-        if !trip.has_attribute("data-flies") {
-            set_point(&trip, "from", waited.or_else(|| seat(&trip, "data-from")).unwrap_or_default());
-            set_point(&trip, "to", seat(&trip, "data-to").unwrap_or_default());
-            let _unset = trip.set_attribute("data-flies", "");
+
+    /// Unlike a bounding box, this isn't changed by an animation or by a lecture's zoom.
+    fn center(&self, element: &HtmlElement) -> Point {
+        let parent = |element: &HtmlElement| element.offset_parent()?.dyn_into::<HtmlElement>().ok();
+        let inside = core::iter::successors(Some(element.clone()), parent).take_while(|it| *it != self.0);
+        let middle = (element.offset_width() / 2, element.offset_height() / 2);
+        inside.fold(middle, |(x, y), it| (x + it.offset_left(), y + it.offset_top()))
+    }
+
+    /// A part of the node that one of the element's attributes names.
+    fn node(&self, element: &Element, attribute: &str, part: &str) -> Option<HtmlElement> {
+        let selector = format!("[data-node={}] {part}", element.get_attribute(attribute)?);
+        self.0.query_selector(&selector).ok()??.dyn_into().ok()
+    }
+
+    fn portrait(&self, element: &Element, attribute: &str) -> Point {
+        self.node(element, attribute, ".portrait").map(|it| self.center(&it)).unwrap_or_default()
+    }
+
+    /// The middle of that node's edge which faces the height `y`.
+    fn edge(&self, element: &Element, attribute: &str, y: i32) -> Point {
+        let Some(seat) = self.node(element, attribute, "") else { return Point::default() };
+        let center = self.center(&seat);
+        (center.0, center.1 + (y - center.1).signum() * (seat.offset_height() / 2 + 6))
+    }
+
+    /// A row grows with what its nodes hold. It doesn't shrink again, unless the board changes its size.
+    fn hold_rows(&self) {
+        let size = format!("{} {}", self.0.offset_width(), self.0.offset_height());
+        for (row, held_at) in self.all("data-held-at") {
+            if held_at != size {
+                let _unset = (row.style().remove_property("min-height"), row.set_attribute("data-held-at", &size));
+            }
+            let _unset = row.style().set_property("min-height", &format!("{}px", row.offset_height()));
         }
     }
-    places
+
+    /// Draws each cut link across the sky, and puts its mark in the middle.
+    fn lay_cuts(&self) {
+        for (mark, name) in self.all("data-cut") {
+            let Some(sky) = mark.offset_parent().and_then(|it| it.dyn_into::<HtmlElement>().ok()) else { continue };
+            let (center, origin) = (self.center(&sky), (sky.offset_left(), sky.offset_top()));
+            let (from, to) = (self.edge(&mark, "data-from", center.1), self.edge(&mark, "data-to", center.1));
+            let reach = (50 + (to.0 - from.0).abs() / 6).min(sky.offset_height() * 3 / 4);
+            let bend = if from.1 == to.1 { from.1 + reach * (center.1 - from.1).signum() } else { center.1 };
+            set_point(&mark, "at", ((from.0 + to.0) / 2 - origin.0, (from.1 + to.1 + 6 * bend) / 8 - origin.1));
+            self.draw("data-gap", &name, &curve(from, bend, to));
+        }
+    }
+
+    /// Lays out threads and flights. A letter that was waiting `before` starts its flight there.
+    fn send_letters(&self, before: &Places) -> Places {
+        let start = |element: &Element, name: &str| {
+            let waited = before.iter().find(|(own, _)| own == name).map(|(_, place)| *place);
+            waited.unwrap_or_else(|| self.portrait(element, "data-from"))
+        };
+        let mut places = Places::new();
+        for (letter, name) in self.all("data-letter") {
+            let paper = letter.first_element_child().and_then(|it| it.dyn_into().ok());
+            let at = self.center(paper.as_ref().unwrap_or(&letter));
+            let (from, to) = (self.portrait(&letter, "data-from"), self.edge(&letter, "data-to", at.1));
+            // Between two nodes below it, a thread is an arch.
+            let is_arch = from.1 > at.1 && to.1 > at.1;
+            let bend = if is_arch { at.1 - 30 - (at.0 - from.0).abs() / 5 } else { from.1.midpoint(at.1) };
+            self.draw("data-thread", &name, &curve(from, bend, at));
+            let back = 8 * (at.1 - to.1).signum();
+            let arrow = format!("m-7 {back}l7 {}l7 {back}", -back);
+            self.draw("data-onward", &name, &(curve(at, at.1.midpoint(to.1), to) + &arrow));
+            if takes_off(&letter) {
+                let start = start(&letter, &name);
+                set_point(&letter, "from", (start.0 - at.0, start.1 - at.1));
+            }
+            places.push((name, at));
+        }
+        // A board can leave out nodes that don't matter.
+        let has_ends = |trip: &Element| ["data-from", "data-to"].iter().all(|end| self.node(trip, end, "").is_some());
+        for (trip, name) in self.all("data-trip").into_iter().filter(|(trip, _)| has_ends(trip) && takes_off(trip)) {
+            set_point(&trip, "from", start(&trip, &name));
+            set_point(&trip, "to", self.portrait(&trip, "data-to"));
+        }
+        places
+    }
+
+    /// Gives the path whose attribute has this value its shape.
+    fn draw(&self, attribute: &str, value: &str, shape: &str) {
+        if let Ok(Some(path)) = self.0.query_selector(&format!("[{attribute}={value:?}]")) {
+            let _unset = path.set_attribute("d", shape);
+        }
+    }
 }
 
-/// The elements that have an attribute, each with its value.
-fn all(board: &Element, attribute: &str) -> Vec<(Element, String)> {
-    let Ok(found) = board.query_selector_all(&format!("[{attribute}]")) else { return Vec::new() };
-    let elements = (0..found.length()).filter_map(|index| found.item(index)?.dyn_into::<Element>().ok());
-    elements.filter_map(|element| element.get_attribute(attribute).map(|value| (element, value))).collect()
+/// Whether an element is new. Once it flies, it keeps its way.
+fn takes_off(element: &Element) -> bool {
+    !element.has_attribute("data-flies") && element.set_attribute("data-flies", "").is_ok()
 }
 
-fn set_point(element: &Element, name: &str, (x, y): Point) {
-    let style = element.unchecked_ref::<HtmlElement>().style();
-    let _unset = style.set_property(&format!("--{name}"), &format!("{}px {}px", x as i32, y as i32));
+fn set_point(element: &HtmlElement, name: &str, (x, y): Point) {
+    let _unset = element.style().set_property(&format!("--{name}"), &format!("{x}px {y}px"));
 }
 
-/// A thread hangs down from a person, and arches up from a server.
-fn curve(from: Point, to: Point) -> String {
-    let bend = if from.1 < to.1 { (from.1 + to.1) / 2.0 } else { to.1 - 30.0 - (to.0 - from.0).abs() / 5.0 };
-    let [x1, y1, x2, y2, bend] = [from.0, from.1, to.0, to.1, bend].map(|number| number as i32);
+/// It leaves and arrives vertically, toward the height `bend`.
+fn curve((x1, y1): Point, bend: i32, (x2, y2): Point) -> String {
     format!("M{x1} {y1}C{x1} {bend} {x2} {bend} {x2} {y2}")
 }

@@ -1,9 +1,13 @@
-//! What makes a step a game: the stakes, the recap and the medals.
+//! What's around the board in a game: its text, its rules, its buttons, and the program that plays it.
 
-mod medal;
-mod recap;
-mod stakes;
+mod dock;
+mod handout;
+mod rules;
+mod session;
+mod talk;
 
-pub use medal::{Medal, draw_medal};
-pub use recap::draw_recap;
-pub use stakes::draw_stake;
+pub use dock::dock;
+pub use handout::{PrintedStep, handout, play_for_print};
+pub use rules::{rule_list, whole_sheet};
+pub use session::{GameSession, use_game};
+pub use talk::{Words, talk};

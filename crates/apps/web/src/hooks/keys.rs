@@ -103,14 +103,7 @@ pub fn use_keys(session: &Session) {
             }
             let modified = event.ctrl_key() || event.alt_key() || event.meta_key();
             let in_lecture = lecture_shortcut(&event.key()).filter(|_| is_lecture);
-            // After the lecturer has clicked an answer, the arrow key must not choose another one.
-            let on_answer = event
-                .target()
-                .and_then(|target| target.dyn_into::<Element>().ok()?.closest(".answer-list").ok()?)
-                .is_some();
-            let is_taken =
-                belongs_to_focus(event, by_mouse.get()) && !(in_lecture.is_some() && on_answer && by_mouse.get());
-            if event.default_prevented() || modified || in_dialog() || is_taken {
+            if event.default_prevented() || modified || in_dialog() || belongs_to_focus(event, by_mouse.get()) {
                 return;
             }
             let Some(shortcut) = in_lecture.or_else(|| shortcut(&event.key())) else { return };

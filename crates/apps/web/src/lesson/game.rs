@@ -10,7 +10,7 @@ use yew::{Callback, Html, Properties, component, html};
 use super::prose::ProseRenderer;
 use crate::{
     components::{Modal, link_field, when_loaded},
-    game::{Medal, draw_medal},
+    primitives::{Medal, draw_medal},
     hooks::{LessonFiles, use_task},
     primitives::draw_icon,
     query::Query,

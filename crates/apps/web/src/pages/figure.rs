@@ -3,16 +3,16 @@
 use std::rc::Rc;
 
 use gloo::{events::EventListener, utils::window};
-use quorum_scene_core::{Command, PropertyMode};
+use quorum_scene_core::{Command, PropertyMode, Scene};
 use wasm_bindgen::JsCast;
 use web_sys::MessageEvent;
 use yew::{Html, Properties, component, hook, html, use_effect_with, use_memo};
 
-use super::screen::{ScreenRoot, Stage, sentences, use_cards};
+use super::screen::{ScreenRoot, Stage, sentences, use_cards, use_subjects};
 use crate::{
     components::StoryCaption,
     hooks::{Session, use_session},
-    network::NetworkProps,
+    board::FloorProps,
     playback::Clip,
 };
 
@@ -34,7 +34,7 @@ pub fn FigurePage(FigurePageProps { run }: &FigurePageProps) -> Html {
         <ScreenRoot session={session.clone()}>
             if let Some(scene) = scene {
                 <main class="frame">
-                    <Stage session={session.clone()} network={NetworkProps { is_playing, ..NetworkProps::still(scene.clone()) }} lends_view=false />
+                    <FigureStage session={session.clone()} scene={scene.clone()} />
                     if let Some(broken) = scene.properties.iter().find(|it| it.mode == PropertyMode::Always && !it.holds) {
                         <p class="harm">{ sentences(std::slice::from_ref(&broken.detail)) }</p>
                     } else {
@@ -44,6 +44,19 @@ pub fn FigurePage(FigurePageProps { run }: &FigurePageProps) -> Html {
             }
         </ScreenRoot>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct FigureStageProps {
+    session: Session,
+    scene: Rc<Scene>,
+}
+
+#[component]
+fn FigureStage(FigureStageProps { session, scene }: &FigureStageProps) -> Html {
+    let floor = FloorProps { is_playing: session.state.playing, ..FloorProps::still(scene.clone()) };
+    let subjects = use_subjects(scene, "");
+    html! { <Stage session={session.clone()} {floor} {subjects} lends_view=false /> }
 }
 
 /// Tells the chapter once the stage is ready, and then plays each clip that it asks for, as `FROM TO`.

@@ -11,12 +11,12 @@ use quorum_scene_core::{Command, LessonSource, Scene, TaskView, i18n::time};
 use yew::{ContextProvider, Html, Properties, component, html};
 
 use crate::{
-    board::{PrintedStep, handout, play_for_print},
+    game::{PrintedStep, handout, play_for_print},
     components::{Crumb, Header, when_loaded},
     engine::EngineClient,
     hooks::{LessonFiles, Loaded, use_task},
     lesson::{ProseRenderer, breaking, controls, prose_blocks, turn},
-    network::NetworkProps,
+    board::FloorProps,
     playback::Frames,
     t,
 };
@@ -143,7 +143,7 @@ fn figure(scene: &Rc<Scene>, caption: String) -> Html {
     html! {
         <figure>
             <div class="picture" inert=true>
-                <ContextProvider<Frames> context={frames}>{ super::screen::still(NetworkProps::still(scene.clone())) }</ContextProvider<Frames>>
+                <ContextProvider<Frames> context={frames}>{ super::screen::still(FloorProps::still(scene.clone())) }</ContextProvider<Frames>>
             </div>
             <figcaption>{ format!("{caption} ({})", time(scene.clock.now_us as i64)) }</figcaption>
         </figure>

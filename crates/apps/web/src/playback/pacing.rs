@@ -1,7 +1,7 @@
 //! Decides where Play rests so that the reader can keep up, and where it stops.
 
 use quorum_kernel::Text;
-use quorum_scene_core::{Caption, Command, Fate, FixStatus, FlightView, Scene, TaskView, i18n::say};
+use quorum_scene_core::{Caption, Command, Fate, FixStatus, FlightView, PuzzleOutcome, PuzzleView, Scene, TaskView, i18n::say};
 
 use super::clock::Tempo;
 use crate::{
@@ -13,6 +13,8 @@ use crate::{
 
 /// The longest rest for a caption.
 const READING_MS_MAX: f64 = 3_000.0;
+/// The same in a lesson, whose text says what matters.
+const LESSON_CAPTION_MS_MAX: f64 = 900.0;
 /// The rest for an event that continues a beat or repeats a caption. The reader already knows its sentence.
 const GLANCE_MS: f64 = 550.0;
 /// How much of its rest a caption gets if only its names or numbers are new.
@@ -20,6 +22,8 @@ const SIMILAR_SHARE: f64 = 0.6;
 /// How many captions the reader is assumed to remember.
 const REMEMBERED: usize = 16;
 
+/// A note stays in view after its rest, so this can be a quick reader's time.
+const NOTE_MS_PER_WORD: f64 = 200.0;
 /// The rest in which a change lights up on a card.
 const CHANGE_MS: f64 = 350.0;
 
@@ -37,8 +41,6 @@ struct Moment {
     now_us: u64,
     /// The open step of the lesson, and whether its task is complete.
     step: Option<(u32, bool)>,
-    /// Whether the puzzle holds a letter.
-    holds_letter: bool,
     /// Whether the sandbox shows that a client's request was lost.
     has_loss: bool,
 }
@@ -50,7 +52,6 @@ impl Moment {
             event: scene.clock.event,
             now_us: scene.clock.now_us,
             step: scene.lesson.as_ref().map(|lesson| (lesson.step, is_complete(&lesson.task) && !plays_on)),
-            holds_letter: puzzle_of(scene).is_some_and(|puzzle| puzzle.held.is_some()),
             has_loss: scene.lesson.is_none() && lost_request(scene).is_some(),
         }
     }
@@ -75,10 +76,9 @@ pub struct Pacing {
     pub one_beat: bool,
     /// The event at which it then stops anyway.
     pub beat_limit: Option<u32>,
-    /// Whether the open step is a puzzle with notes. They say what's worth reading, so Play doesn't stop for captions.
-    pub is_narrated: bool,
-    /// Whether time should continue by itself, because the last scene shows an answer that's being tried, or because
-    /// the learner has dealt with one held letter, and nothing happens before the next.
+    /// The open step's notes, each with its number of words.
+    pub note_lengths: Vec<(String, usize)>,
+    /// Whether time should continue by itself after the learner's last answer or move.
     pub continues: bool,
     /// The event at which the open step was completed.
     completed_at: Option<u32>,
@@ -114,32 +114,43 @@ impl Pacing {
     pub fn after(&mut self, scene: &Scene, story: bool) -> Pace {
         let now = Moment::of(scene);
         let notes = scene.lesson.as_ref().map_or(&[][..], |lesson| &lesson.notes);
-        let has_new_note = notes.iter().any(|note| !self.notes.contains(&note.id));
+        let new_notes = Vec::from_iter(notes.iter().map(|note| note.id.clone()).filter(|id| !self.notes.contains(id)));
+        // A note can be the moment for a move. Without one, the run only rests while it's read.
+        let (has_new_note, can_move) = (!new_notes.is_empty(), can_move(scene));
         if now.step != self.seen.step || now.event < self.seen.event {
             self.read.clear();
             self.notes.clear();
         }
         let stops = self.is_at_end(scene, now)
             || self.waits_for_move(scene)
-            // The narrator only speaks while time stands still. If a letter is about to be held, that stop is enough.
-            || has_new_note && !holds_letter_next(scene)
+            // If a letter is about to be held, that stop is enough.
+            || has_new_note && can_move && !holds_letter_next(scene)
             || self.one_beat && (has_new_note || self.starts_beat(scene))
             || story && (self.has_news_to_act_on(scene) || self.shows_first_loss(now));
         let ms = if self.has_caption(scene) { self.remember(&scene.caption) } else { 0.0 };
+        let ms = match &scene.lesson {
+            Some(_) if has_new_note && !can_move => self.reading_ms_of(&new_notes),
+            Some(_) if self.note_lengths.is_empty() => ms.min(LESSON_CAPTION_MS_MAX),
+            Some(_) => ms.min(CHANGE_MS),
+            None => ms,
+        };
 
-        let has_let_go = self.seen.holds_letter && !now.holds_letter;
-        self.continues = tries_answer(scene) || has_let_go && !has_new_note && holds_letter_next(scene);
+        let is_open = |puzzle: &&PuzzleView| puzzle.outcome == PuzzleOutcome::Open;
+        let needs_no_move = |puzzle: &PuzzleView| !can_move || puzzle.continues && (!has_new_note || holds_letter_next(scene));
+        self.continues = tries_answer(scene) || puzzle_of(scene).filter(is_open).is_some_and(needs_no_move);
         self.last_event.take_if(|last| now.event >= *last);
         if now.step != self.seen.step {
             self.completed_at = now.completes_step(self.seen).then_some(now.event);
         }
-        for note in notes {
-            if !self.notes.contains(&note.id) {
-                self.notes.push(note.id.clone());
-            }
-        }
+        let untold = Vec::from_iter(notes.iter().map(|note| note.id.clone()).filter(|id| !self.notes.contains(id)));
+        self.notes.extend(untold);
         self.seen = now;
-        if stops { Pace::Stop } else { Pace::Rest { ms: if scene.lesson.is_some() { ms.min(CHANGE_MS) } else { ms } } }
+        if stops { Pace::Stop } else { Pace::Rest { ms } }
+    }
+
+    fn reading_ms_of(&self, notes: &[String]) -> f64 {
+        let words: usize = self.note_lengths.iter().filter(|(id, _)| notes.contains(id)).map(|(_, words)| words).sum();
+        GLANCE_MS + NOTE_MS_PER_WORD * words as f64
     }
 
     /// Whether the step is complete, a property has just broken, or the part that was to be shown is over.
@@ -173,7 +184,9 @@ impl Pacing {
     /// Whether the caption is of a new kind, and the learner has a move left to answer it with.
     fn has_news_to_act_on(&self, scene: &Scene) -> bool {
         let caption = &scene.caption;
-        if self.is_narrated || !can_move(scene) || !self.has_caption(scene) {
+        // A puzzle's notes say what's worth reading.
+        let is_narrated = puzzle_of(scene).is_some() && !self.note_lengths.is_empty();
+        if is_narrated || !can_move(scene) || !self.has_caption(scene) {
             return false;
         }
         // If the puzzle waits before the next event anyway, the news can be told there.
@@ -258,17 +271,17 @@ mod tests {
 
     use super::*;
 
-    /// Plays the first election to its goal. Returns the scenes at which Play stopped, and the number of rests between them.
-    fn play(mut pacing: Pacing) -> (Vec<Scene>, usize) {
+    /// Plays the first election to its goal. Returns the scenes at which Play stopped, and those at which it rested.
+    fn play(mut pacing: Pacing) -> (Vec<Scene>, Vec<(Scene, f64)>) {
         let json = include_str!("../../../../../lessons/editions/1/raft-election/lesson.json");
-        let (mut lab, mut stops, mut rests) = (crate::engine::raft_engine(), Vec::new(), 0);
+        let (mut lab, mut stops, mut rests) = (crate::engine::raft_engine(), Vec::new(), Vec::new());
         lab.handle(Command::OpenLesson(LessonSource::new("raft-election", json))).expect("it opens");
         for _ in 0..100 {
             let scene = lab.handle(Command::Forward).ok().and_then(Reply::into_scene).expect("a scene");
             let is_settled = scene.lesson.as_ref().is_some_and(|lesson| lesson.settled);
             match pacing.after(&scene, true) {
                 Pace::Stop => stops.push(scene),
-                Pace::Rest { ms } => rests += usize::from(ms > 0.0),
+                Pace::Rest { ms } => rests.extend((ms > 0.0).then_some((scene, ms))),
             }
             if is_settled {
                 return (stops, rests);
@@ -277,19 +290,24 @@ mod tests {
         panic!("the run never reaches its goal");
     }
 
+    fn narrated() -> Pacing {
+        Pacing { note_lengths: vec![("asks".to_owned(), 20), ("wins".to_owned(), 40)], ..Pacing::default() }
+    }
+
     #[test]
-    fn play_rests_for_captions_and_stops_at_each_note_and_at_the_goal() {
-        let (stops, rests) = play(Pacing::default());
-        let lessons: Vec<_> = stops.iter().map(|scene| scene.lesson.as_ref().expect("a lesson")).collect();
-        let [asks, wins, goal] = lessons[..] else { panic!("{} stops", lessons.len()) };
-        assert_eq!([asks, wins].map(|lesson| lesson.notes[0].id.as_str()), ["asks", "wins"]);
-        assert!(goal.settled);
-        assert!(rests >= 4, "{rests}");
+    fn without_a_move_to_make_play_rests_for_each_note_and_only_stops_at_the_goal() {
+        let (stops, rests) = play(narrated());
+        let [goal] = &stops[..] else { panic!("{} stops", stops.len()) };
+        assert!(goal.lesson.as_ref().is_some_and(|lesson| lesson.settled));
+        let (long, short): (Vec<_>, Vec<_>) = rests.iter().partition(|(_, ms)| *ms > CHANGE_MS);
+        let note = |(scene, ms): &(Scene, f64)| (scene.lesson.as_ref().expect("a lesson").notes[0].id.clone(), *ms);
+        assert_eq!(Vec::from_iter(long.into_iter().map(note)), [("asks".into(), 4_550.0), ("wins".into(), 8_550.0)]);
+        assert!(short.len() >= 4, "{}", short.len());
     }
 
     #[test]
     fn a_repeated_caption_gets_a_glance_unless_the_reader_went_back() {
-        let mut scene = play(Pacing::default()).0.remove(0);
+        let mut scene = play(Pacing::default()).1.remove(0).0;
         let (mut pacing, ms) = (Pacing::default(), reading_ms(&scene.caption));
         assert!(ms > GLANCE_MS);
         scene.lesson = None;
@@ -304,9 +322,9 @@ mod tests {
 
     #[test]
     fn a_puzzle_with_notes_does_not_stop_for_captions() {
-        let stops = |is_narrated| {
+        let stops = |has_notes: bool| {
             let json = include_str!("../../../../../lessons/editions/3/raft-election/lesson.json");
-            let (mut lab, mut pacing) = (crate::engine::raft_engine(), Pacing { is_narrated, ..Pacing::default() });
+            let (mut lab, mut pacing) = (crate::engine::raft_engine(), if has_notes { narrated() } else { Pacing::default() });
             lab.handle(Command::OpenLesson(LessonSource::new("raft-election", json))).expect("it opens");
             lab.handle(Command::StartAt { index: 3 }).expect("it's a puzzle");
             lab.handle(Command::Act { label: "isolate n3".to_owned() }).expect("that's allowed");
@@ -326,7 +344,7 @@ mod tests {
         step["controls"] = serde_json::json!(["crash", "drop"]);
         step["budget"] = serde_json::json!({ "crashes": 1, "drops": 1 });
         step["notes"] = serde_json::json!([{ "id": "asks", "on": "fire * election" }]);
-        let (mut lab, mut pacing) = (crate::engine::raft_engine(), Pacing { is_narrated: true, ..Pacing::default() });
+        let (mut lab, mut pacing) = (crate::engine::raft_engine(), narrated());
         lab.handle(Command::OpenLesson(LessonSource::new("raft-election", lesson.to_string()))).expect("it opens");
         lab.handle(Command::StartAt { index: 3 }).expect("it's a puzzle");
         let mut scene = lab.handle(Command::Act { label: "crash n3".to_owned() }).ok().and_then(Reply::into_scene);

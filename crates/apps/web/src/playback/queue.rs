@@ -74,8 +74,8 @@ impl CommandQueue {
         (pacing.one_beat, pacing.beat_limit) = (on, limit);
     }
 
-    pub fn set_narrated(&self, is_narrated: bool) {
-        self.pacing.borrow_mut().is_narrated = is_narrated;
+    pub fn set_notes(&self, lengths: Vec<(String, usize)>) {
+        self.pacing.borrow_mut().note_lengths = lengths;
     }
 
     /// Whether the reader has gone back since the step was completed.

@@ -37,11 +37,6 @@ impl Mul<f64> for Point {
 }
 
 impl Point {
-    pub fn length(self) -> f64 {
-        // WebAssembly has an instruction for `sqrt`, but not for `hypot`.
-        (self.x * self.x + self.y * self.y).sqrt()
-    }
-
     /// A point between this one (`fraction` 0) and another (1).
     pub fn toward(self, other: Self, fraction: f64) -> Self {
         self + (other - self) * fraction
@@ -89,16 +84,6 @@ impl Rect {
     pub fn outside(&self, other: &Self) -> f64 {
         (self.width * self.height - self.overlap(other)).max(0.0)
     }
-
-    /// Moved inside another box as far as possible. If it's too large, its upper left corner stays inside.
-    pub fn pushed_into(&self, other: &Self) -> Self {
-        let fit = |start: f64, size: f64, low: f64, room: f64| start.min(low + room - size).max(low);
-        Self {
-            left: fit(self.left, self.width, other.left, other.width),
-            top: fit(self.top, self.height, other.top, other.height),
-            ..*self
-        }
-    }
 }
 
 #[cfg(test)]
@@ -112,13 +97,5 @@ mod tests {
         assert_eq!(a.overlap(&b), 10.0);
         assert_eq!(a.outside(&b), 90.0);
         assert_eq!(a.overlap(&Rect { left: 10.0, ..b }), 0.0);
-    }
-
-    #[test]
-    fn a_box_is_pushed_inside_and_never_loses_its_corner() {
-        let stage = Rect { left: 0.0, top: 0.0, width: 100.0, height: 50.0 };
-        let card = Rect { left: 90.0, top: -20.0, width: 30.0, height: 80.0 };
-        let pushed = card.pushed_into(&stage);
-        assert_eq!((pushed.left, pushed.top), (70.0, 0.0));
     }
 }

@@ -3,17 +3,10 @@
 //! Yew can run effects one frame after the render they belong to. Anything that a painter moves is therefore rendered
 //! at its current position ([`Painters::now`]). Otherwise it would flash at the origin first.
 
-use std::cell::Cell;
-
 use web_sys::Element;
 use yew::{NodeRef, hook, use_context, use_effect};
 
 use crate::playback::Frames;
-
-use super::geometry::Point;
-
-/// A shorter move, in pixels, isn't worth painting.
-const MOVE_MIN: f64 = 0.3;
 
 /// The painters of one drawing, collected while it's rendered.
 #[derive(Default)]
@@ -36,18 +29,6 @@ impl Painters {
     /// Adds a painter. It's called with the view time in virtual microseconds.
     pub fn add(&mut self, paint: impl Fn(f64) + 'static) {
         self.all.push(Box::new(paint));
-    }
-
-    /// Adds a painter that's only called when a point has visibly moved. `position` gives the point for a view time.
-    pub fn follow(&mut self, position: impl Fn(f64) -> Point + 'static, paint: impl Fn(Point) + 'static) {
-        let painted = Cell::new(None::<Point>);
-        self.add(move |now| {
-            let at = position(now);
-            if painted.get().is_none_or(|before| (at - before).length() >= MOVE_MIN) {
-                painted.set(Some(at));
-                paint(at);
-            }
-        });
     }
 }
 

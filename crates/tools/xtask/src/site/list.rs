@@ -18,7 +18,7 @@ const WITH_PROGRAMS: [&str; 14] = [
     "www/built/offline.js",
     "www/playground/playground.js",
     "www/playground/playground-owners.js",
-    "www/styles/board.css",
+    "www/styles/level.css",
     "www/styles/details.css",
     "www/styles/diagram.css",
     "www/styles/drawer.css",

@@ -85,9 +85,9 @@ impl Session {
         self.queue.ask((Command::Attempt, Recipient::Caller(Box::new(callback))));
     }
 
-    /// Tells Play whether the open step is a puzzle with notes, which take the place of captions.
-    pub fn set_narrated(&self, is_narrated: bool) {
-        self.queue.set_narrated(is_narrated);
+    /// Tells Play the IDs of the open step's notes, each with its number of words.
+    pub fn set_notes(&self, lengths: Vec<(String, usize)>) {
+        self.queue.set_notes(lengths);
     }
 
     /// Whether the cursor is before the event that finished the open step.

@@ -10,7 +10,7 @@ use crate::{
     components::{TimelineView, Transport},
     controls::picture_of,
     hooks::Session,
-    pictures::PictureStage,
+    board::PictureStage,
     primitives::Styled,
     views::{Axis, Lanes, RingView, SpaceTimeView, board, chart, view_panel, view_tabs},
 };

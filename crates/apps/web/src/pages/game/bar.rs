@@ -6,8 +6,8 @@ use yew::{Callback, Html, classes, html};
 
 use super::ending::medal;
 use crate::{
-    board::GameSession,
-    game::Medal,
+    game::GameSession,
+    primitives::Medal,
     hooks::LessonFiles,
     pages::screen::{ScreenMenu, home_link, menu_item},
     primitives::draw_icon,

@@ -5,7 +5,7 @@ use yew::{Callback, Html, html};
 
 use crate::{
     components::ChapterLink,
-    game::{Medal, draw_medal},
+    primitives::{Medal, draw_medal},
     hooks::LessonFiles,
     lesson::{LessonsAfter, prose_blocks},
     primitives::draw_icon,

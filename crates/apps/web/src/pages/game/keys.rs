@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::{Callback, hook, use_effect_with};
 
-use crate::board::GameSession;
+use crate::game::GameSession;
 
 const MOVES: &str = ".playfield .move:enabled, .choice";
 

@@ -15,7 +15,8 @@ use self::{
 };
 use super::details::Detail;
 use crate::{
-    board::{Board, GameSession, Words, dock, rule_list, talk, use_game, whole_sheet},
+    board::Board,
+    game::{GameSession, Words, dock, rule_list, talk, use_game, whole_sheet},
     hooks::{LessonFiles, Work, forget_progress, use_translation},
     lesson::{HandInDialog, confirm_start_over},
     primitives::{Styled, use_names},
@@ -113,7 +114,7 @@ pub fn GamePage(GamePageProps { files, work, banner }: &GamePageProps) -> Html {
     // The editor has a main part of its own.
     let main = if layout == Layout::Preview { "div" } else { "main" };
     html! {
-        <Styled file="board.css">
+        <Styled file="level.css">
             <div class="screen game" data-layout={layout.name()} data-lesson={files.id.clone()} data-step={step.filter(|_| !*has_ended)}
                 data-done={session.screen.as_ref().map(|screen| screen.is_done.to_string())}>
                 { bar.draw(&query) }

@@ -11,7 +11,7 @@ use yew::{
 
 use super::plan::{LessonStatus, Stop};
 use crate::{
-    game::draw_medal,
+    primitives::draw_medal,
     hooks::{DeletedProgress, Loaded, forget_progress, restore_progress, use_translation},
     primitives::{draw_icon, draw_picture},
     route::Route,

@@ -6,7 +6,7 @@ use quorum_kernel::Text;
 use quorum_lesson_core::{Curriculum, SavedProgress, Summary, Track, UnitMap};
 
 use crate::{
-    game::Medal,
+    primitives::Medal,
     hooks::{EarlierProgress, Loaded, chosen_track, earlier_progress, load_progress, stored_name},
     pages::catalog::CatalogUnit,
 };

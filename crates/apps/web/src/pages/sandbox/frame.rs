@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::{Callback, Html, classes, component, html, use_memo};
 
 use super::{
-    super::screen::Stage,
+    super::screen::{Stage, Subjects, use_subjects},
     moves,
     view::{Opened, Sandbox, SandboxFrameProps},
 };
@@ -13,7 +13,7 @@ use crate::{
     components::{Actions, draw_dials},
     controls::is_routine,
     hooks::SearchState,
-    network::NetworkProps,
+    board::FloorProps,
     query::use_query,
     search::search_status,
     selection::Selection,
@@ -25,22 +25,22 @@ pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
     crate::hooks::use_translation();
     let SandboxFrameProps { session, scene, clip, .. } = props;
     let opened = use_memo(scene.scenario.clone(), |_| Opened { event: scene.clock.event, presses: Rc::default() });
+    let subjects = use_subjects(scene, &scene.protocol);
     let sandbox = Sandbox { props, layout: use_query().layout, opened };
     let has_search = !matches!(*session.search.state, SearchState::None);
     let dials = scene.load.as_ref().filter(|load| !load.dials.is_empty() && clip.is_none());
     let class = classes!(
         "step-view",
-        "has-many-moves",
-        (has_search || scene.actions.is_some()).then_some("has-column"),
+        clip.is_some().then_some("has-no-moves"),
         has_search.then_some("has-search"),
         dials.is_some().then_some("has-dials"),
     );
     html! {
         <div class="frame">
-            <div {class} style="--answers:3">
-                <>{ sandbox.stage() }</>
-                <div class="narration">
-                    { sandbox.narrator() }
+            <div {class}>
+                { sandbox.narrator() }
+                { sandbox.stage(subjects) }
+                <div class="ask">
                     { search_status(session, scene) }
                     if let Some(actions) = &scene.actions {
                         <Actions actions={actions.clone()} hidden={scene.actions_hidden} clock_faults={scene.clock.clock_faults} on_action={session.on_action()} />
@@ -57,11 +57,11 @@ pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
 }
 
 impl Sandbox<'_> {
-    fn stage(&self) -> Html {
+    fn stage(&self, subjects: Subjects) -> Html {
         let SandboxFrameProps { session, scene, clip, lends_view, .. } = self.props;
         let (selecting, selected) = (session.clone(), session.state.selected.clone());
         let next = moves::next_letter(scene, selected.as_ref()).filter(|it| !is_routine(scene, it) && clip.is_none());
-        let network = NetworkProps {
+        let floor = FloorProps {
             is_playing: session.state.playing,
             choices: scene.nodes.iter().map(|node| node.id).filter(|_| clip.is_none()).collect(),
             chosen: if let Some(Selection::Node(id)) = selected { Some(id) } else { None },
@@ -73,10 +73,10 @@ impl Sandbox<'_> {
             on_select: Callback::from(move |new| {
                 selecting.select(Some(new).filter(|it| Some(it) != selected.as_ref()))
             }),
-            ..NetworkProps::still(scene.clone())
+            ..FloorProps::still(scene.clone())
         };
-        // Another cluster needs cards of another size.
+        // Another cluster needs rows of another height.
         let key = format!("{} {} {}", scene.protocol, scene.scenario.servers, scene.scenario.clients);
-        html! { <Stage {key} session={session.clone()} {network} lends_view={*lends_view} /> }
+        html! { <Stage {key} session={session.clone()} {floor} {subjects} lends_view={*lends_view} /> }
     }
 }

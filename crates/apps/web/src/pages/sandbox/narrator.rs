@@ -5,13 +5,12 @@ use quorum_scene_core::{Command, PropertyMode, i18n::say, stage_words::label};
 use yew::{Callback, Html, html};
 
 use super::{
-    super::screen::picture,
     selected,
     view::{Sandbox, SandboxFrameProps},
 };
 use crate::{
     components::{StoryCaption, headline},
-    controls::lost_request,
+    controls::{lost_request, picture},
     hooks::focus,
     state::Motion,
     t,
@@ -52,9 +51,9 @@ impl Sandbox<'_> {
             Motion::Fast => false,
         };
         html! {
-            <div class="narrator">
+            <div class="narration">
                 <h1 class="aim" data-verdict={verdict}>{ heading }</h1>
-                <div class="thought">{ thought }</div>
+                <div class="thought" tabindex="0">{ thought }</div>
                 <p class="sr" role="status" data-live="">if is_announced { { headline(&scene.caption.lead) } }</p>
             </div>
         }

@@ -7,15 +7,15 @@ use yew::{Callback, Html, html};
 
 use super::{
     lecture::Stop,
-    moves::{Move, Place, Question, are_many},
+    moves::{Move, Place, Question, Way},
     player::Player,
-    reading::{LAST_PAGE, Reading},
+    reading::Reading,
     script::{Heading, Next, Situation},
 };
 use crate::{
-    controls::{in_hand, is_free_play, is_real_time},
+    controls::{is_free_play, is_real_time},
     hooks::Session,
-    network::PlacedMove,
+    board::{PlacedMove, Repair},
     primitives::{draw_icon, on_single_click},
     query::Layout,
     state::{SPEED_HURRIED, SPEED_START},
@@ -32,16 +32,7 @@ impl Player<'_> {
         let has_ended = lesson.puzzle.as_ref().is_some_and(|puzzle| puzzle.outcome != PuzzleOutcome::Open);
         let mut placed = Vec::new();
         for own in self.moves.iter().filter(|_| !has_ended) {
-            let left = own.left.map(|left| format!(" {}", t!("screen-left", n = left)));
-            let words = own.words.clone() + &left.unwrap_or_default();
-            let mut place = |node, start| {
-                placed.push(PlacedMove {
-                    node,
-                    is_verb: own.place == Place::EachNode,
-                    words: words.clone(),
-                    button: self.move_button(own, start),
-                });
-            };
+            let mut place = |node, start| placed.push(PlacedMove { node, button: self.move_button(own, start) });
             match own.place {
                 Place::Letter if !own.ways.is_empty() => place(None, None),
                 Place::Node(node) => place(Some(node), None),
@@ -54,25 +45,18 @@ impl Player<'_> {
         placed
     }
 
-    /// The moves below the stage.
+    /// The moves that a tap on a wall or on scissors makes.
+    pub fn repairs(&self) -> Vec<Repair> {
+        let repair = |own: &Move, way: &Way| {
+            Some(Repair { links: way.healed_links()?, words: own.words.clone(), press: self.act(way.labels.clone()) })
+        };
+        self.moves.iter().flat_map(|own| own.ways.iter().filter_map(move |way| repair(own, way))).collect()
+    }
+
+    /// The moves below the board.
     pub fn move_buttons(&self) -> Html {
         let button = |own: &Move| self.move_button(own, self.selected_node().filter(|node| own.is_on(*node)));
-        if !are_many(&self.moves) {
-            return self.moves.iter().filter(|own| own.place == Place::Nowhere).map(button).collect();
-        }
-        let has_letter = in_hand(&self.props.scene, self.props.session.state.selected.as_ref()).is_some();
-        let is_relevant = |own: &&Move| match (self.selected_node(), own.ways.first()) {
-            _ if own.icon.is_none() => true,
-            (_, None) => false,
-            (Some(node), Some(way)) => own.is_on(node) || way.nodes.is_empty() && !has_letter,
-            (None, Some(way)) => has_letter && way.nodes.is_empty(),
-        };
-        let shown: Vec<Html> = self.moves.iter().filter(is_relevant).map(button).collect();
-        if shown.is_empty() {
-            html! { <p>{ t!("screen-choose-subject") }</p> }
-        } else {
-            shown.into_iter().collect()
-        }
+        self.moves.iter().filter(|own| own.place == Place::Nowhere).map(button).collect()
     }
 
     /// `start` is the card at which the move starts, if that's known.
@@ -90,9 +74,9 @@ impl Player<'_> {
         let stop_aiming = || self.read(Reading { aiming: None, ..self.reading.clone() });
         let press = if is_aiming { Some(stop_aiming()) } else { self.go_on_with(own, chosen) };
         html! {
-            <button key={own.id.clone()} data-move={own.id.clone()} disabled={press.is_none()} onclick={press.map(on_single_click)} aria-pressed={asks.then(|| is_aiming.to_string())}>
+            <button key={own.id.clone()} class="move" data-move={own.id.clone()} data-verb={own.verb().replace("deliver", "hurry")} disabled={press.is_none()} onclick={press.map(on_single_click)} aria-pressed={asks.then(|| is_aiming.to_string())}>
                 { own.icon.map(draw_icon) }<b>{ words }</b>
-                if let Some(left) = own.left { { " " }<small>{ t!("screen-left", n = left) }</small> }
+                if let Some(left) = own.left { <small data-left={left.to_string()}><span class="sr">{ " " }{ t!("screen-left", n = left) }</span></small> }
             </button>
         }
     }
@@ -114,13 +98,10 @@ impl Player<'_> {
     }
 
     pub fn main_button(&self) -> Html {
-        let (action, words, press) = match self.reading.page + 1 {
-            _ if self.situation.is_playing => ("pause", t!("pause"), Some(self.with_session(|it| it.play(false)))),
-            page if self.has_more_to_read() => {
-                ("read", t!("screen-read-on"), Some(self.read(Reading { page, hints: 0, ..self.reading.clone() })))
-            }
-            _ if self.surroundings.layout == Layout::Lecture => self.way_on_in_lecture(),
-            _ => self.way_on(),
+        let (action, words, press) = match () {
+            () if self.situation.is_playing => ("pause", t!("pause"), Some(self.with_session(|it| it.play(false)))),
+            () if self.surroundings.layout == Layout::Lecture => self.way_on_in_lecture(),
+            () => self.way_on(),
         };
         // It's never disabled, because it would lose the focus.
         html! { <button ref={&self.surroundings.main_button} data-main={action} aria-disabled={press.is_none().then_some("true")} onclick={press.map(on_single_click)}>{ words }</button> }
@@ -137,19 +118,8 @@ impl Player<'_> {
             }
             (Next::Run(words), _) => ("run", words.clone(), Some(self.with_session(Session::release))),
             (Next::Answer, None) if step.takes_apart() => ("wait", t!("take-apart-choose"), None),
-            (Next::Answer, None) => ("wait", t!("screen-choose"), None),
-            (Next::Answer, Some(answer)) => {
-                let predicts = matches!(lesson.task, TaskView::Predict { .. });
-                let submit = self.with_session(move |session| {
-                    session.lesson_command(Command::Choose { answer: answer.clone() });
-                    if predicts {
-                        session.lesson_command(Command::Go);
-                    }
-                });
-                let words = if predicts { t!("task-lock-in") } else { t!("screen-try-answer") };
-                ("answer", if predicts || step.takes_apart() { own(words) } else { words }, Some(submit))
-            }
-            (Next::AnswerAgain, _) => ("again", t!("screen-try-another"), Some(self.ask_again())),
+            (Next::Answer, Some(off)) => ("answer", own(t!("screen-try-answer")), Some(self.try_answer(off))),
+            (Next::Answer | Next::AnswerAgain, _) => ("choose", t!("screen-choose"), None),
             (Next::WatchAttack, _) => {
                 ("watch", t!("screen-watch-attack"), Some(self.with_session(Session::watch_found)))
             }
@@ -172,12 +142,12 @@ impl Player<'_> {
     }
 
     fn ask_again(&self) -> Callback<()> {
-        // Switches stay as they were.
+        // The switches stay as they were.
         let answer = match &self.situation.lesson.task {
-            TaskView::Fix { chosen: Some((off, _)), .. } if self.situation.step.takes_apart() => Some(off.clone()),
+            TaskView::Fix { chosen: Some((off, _)), .. } => Some(off.clone()),
             _ => None,
         };
-        self.read(Reading { asks_again: true, page: LAST_PAGE, answer, ..Reading::default() })
+        self.read(Reading { asks_again: true, answer, ..Reading::default() })
     }
 
     /// If the lecturer hasn't answered or moved, the main button does that. Each press can be taken back.
@@ -186,7 +156,7 @@ impl Player<'_> {
         let is_challenge = matches!(lesson.task, TaskView::Reach { .. } | TaskView::Break { .. });
         let next_beat = Some(self.with_session(Session::next_beat));
         let (action, words, press) = match &self.next {
-            Next::Answer if press.is_none() => ("show", t!("lecture-show-answer"), next_beat),
+            Next::Answer | Next::AnswerAgain if press.is_none() => ("show", t!("lecture-show-answer"), next_beat),
             Next::Run(_) | Next::Wait(_) if is_challenge && !lesson.tried => {
                 ("show", t!("lecture-show-solution"), next_beat)
             }
@@ -194,20 +164,37 @@ impl Player<'_> {
             Next::Start => (action, words, next_beat),
             _ => (action, words, press),
         };
+        (action, words, press.map(|press| self.in_lecture(press)))
+    }
+
+    /// Lets a lecturer take a press back.
+    fn in_lecture(&self, press: Callback<()>) -> Callback<()> {
+        let lesson = self.situation.lesson;
         let reading = Reading { asks_again: self.next == Next::Answer, ..self.reading.clone() };
         let stop = Stop { step: lesson.step, tried: lesson.tried, event: self.props.scene.clock.event, reading };
         let trail = self.surroundings.trail.clone();
-        (action, words, press.map(|press| press.reform(move |()| trail.borrow_mut().push(stop.clone()))))
+        press.reform(move |()| trail.borrow_mut().push(stop.clone()))
     }
 
-    /// Goes back by one thought, or else by one move or event, or else to the start of the step.
+    /// Gives an answer. A prediction also starts its run.
+    pub fn try_answer(&self, answer: String) -> Callback<()> {
+        let predicts = matches!(self.situation.lesson.task, TaskView::Predict { .. });
+        let press = self.with_session(move |session| {
+            session.lesson_command(Command::Choose { answer: answer.clone() });
+            if predicts {
+                session.lesson_command(Command::Go);
+            }
+        });
+        let is_main = self.situation.step.takes_apart();
+        if self.surroundings.layout == Layout::Lecture && !is_main { self.in_lecture(press) } else { press }
+    }
+
+    /// Goes back by one move or event, or else to the start of the step.
     pub fn back_button(&self) -> Html {
         let (Situation { lesson, .. }, trail) = (self.situation, self.surroundings.trail.clone());
-        let page = self.reading.page.min(self.thoughts.len().saturating_sub(1));
         let back = |press| Some(("back", "chevron-left", t!("screen-read-back"), press));
         let has_asked = matches!(lesson.task, TaskView::Predict { verdict: Some(_), .. });
         let button = match &lesson.puzzle {
-            _ if page > 0 => back(self.read(Reading { page: page - 1, hints: 0, ..self.reading.clone() })),
             _ if !trail.borrow().is_empty() => {
                 let on_return = self.surroundings.on_return.clone();
                 back(Callback::from(move |()| {

@@ -11,7 +11,7 @@ use yew::{Callback, Html, Properties, classes, component, html, use_effect_with,
 use super::use_cards;
 use crate::{
     hooks::{Session, use_session},
-    network::{Network, NetworkProps, first_phrase},
+    board::{Floor, FloorProps, first_phrase},
     primitives::with_node_names,
     t,
 };
@@ -20,35 +20,35 @@ use crate::{
 pub struct ComparedProps {
     /// The lesson's own run, which the others follow.
     pub leader: Session,
-    pub network: NetworkProps,
+    pub floor: FloorProps,
 }
 
 #[component]
-pub fn Compared(ComparedProps { leader, network }: &ComparedProps) -> Html {
+pub fn Compared(ComparedProps { leader, floor }: &ComparedProps) -> Html {
     crate::hooks::use_translation();
     let open = use_state_eq(|| None::<usize>);
     let opener = |index: Option<usize>| {
         let open = open.clone();
         Callback::from(move |()| open.set(index))
     };
-    let scenarios = network.scene.lesson.as_ref().map_or(&[][..], |lesson| &lesson.comparisons);
+    let scenarios = floor.scene.lesson.as_ref().map_or(&[][..], |lesson| &lesson.comparisons);
     let follower = |(index, scenario): (usize, &Scenario)| {
         html! {
-            <Follower key={index} {index} leader={leader.clone()} scene={network.scene.clone()} scenario={scenario.clone()}
+            <Follower key={index} {index} leader={leader.clone()} scene={floor.scene.clone()} scenario={scenario.clone()}
                 is_open={*open == Some(index)} on_open={opener(Some(index))} />
         }
     };
     html! {
         <div class="runs" style={format!("--runs:{}", scenarios.len() + 1)}>
-            { run(network.clone(), open.is_none(), &opener(None)) }
+            { run(floor.clone(), open.is_none(), &opener(None)) }
             <>{ for scenarios.iter().enumerate().map(follower) }</>
         </div>
     }
 }
 
 /// A run's summary, which opens it, and its stage.
-fn run(network: NetworkProps, is_open: bool, on_open: &Callback<()>) -> Html {
-    let scene = network.scene.clone();
+fn run(floor: FloorProps, is_open: bool, on_open: &Callback<()>) -> Html {
+    let scene = floor.scene.clone();
     let has_clients = scene.nodes.iter().any(|node| node.id.is_client());
     let line = |node: &NodeView| {
         let status = match node.status {
@@ -68,7 +68,7 @@ fn run(network: NetworkProps, is_open: bool, on_open: &Callback<()>) -> Html {
                 <>{ for scene.nodes.iter().filter(|node| node.id.is_client() == has_clients).map(line) }</>
                 <small data-messages={scene.meters.messages.to_string()}>{ t!("screen-cost", messages = scene.meters.messages, writes = scene.meters.forced_writes) }</small>
             </button>
-            <Network ..network />
+            <Floor ..floor />
         </div>
     }
 }
@@ -115,8 +115,8 @@ fn Follower(props: &FollowerProps) -> Html {
     });
     match (scene, &session.state.problem) {
         (Some(scene), _) => {
-            let network = NetworkProps { is_playing: props.leader.state.playing, ..NetworkProps::still(scene) };
-            run(network, props.is_open, &props.on_open)
+            let floor = FloorProps { is_playing: props.leader.state.playing, ..FloorProps::still(scene) };
+            run(floor, props.is_open, &props.on_open)
         }
         (None, problem) => {
             let words = problem.as_ref().map_or_else(|| t!("engine-starting"), |problem| say(&problem.text));

@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use quorum_kernel::inspect::Picture;
-use quorum_lesson_core::views::{PICTURE, SPACE_TIME};
+use quorum_lesson_core::{prose::Block, views::{PICTURE, SPACE_TIME}};
 use quorum_scene_core::{Command, Scene};
 use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 
-use super::{super::details::Detail, stage::picture, thoughts::Thought};
+use super::super::details::Detail;
 use crate::{
-    controls::puzzle_of,
-    game::draw_recap,
+    board::has_own_drawing,
+    controls::{picture, puzzle_of},
+    lesson::draw_recap,
     hooks::{Session, focus},
     lesson::ProseRenderer,
     primitives::{Styled, draw_icon},
@@ -42,7 +42,7 @@ pub struct DrawerProps {
     pub card: Option<Html>,
     /// What the narrator has said, oldest first.
     #[prop_or_default]
-    pub story: Vec<Thought>,
+    pub story: Vec<Vec<Block>>,
     /// The sandbox's form. It takes the story's place.
     #[prop_or_default]
     pub setup: Option<Html>,
@@ -52,9 +52,7 @@ pub struct DrawerProps {
 pub fn Drawer(DrawerProps { session, scene, tab, card, story, setup }: &DrawerProps) -> Html {
     crate::hooks::use_translation();
     let (tab, axis, close_button, asking) = (*tab, use_axis(), use_node_ref(), session.clone());
-    // The other pictures are part of the cards, which is enough for a lesson.
-    let lists_picture =
-        setup.is_some() || matches!(picture(scene), Some(Picture::Clocks(_) | Picture::Flow(_) | Picture::Spans(_)));
+    let lists_picture = picture(scene).is_some_and(has_own_drawing);
     let has_view = scene.view.as_ref().is_some_and(|view| view.id != PICTURE || lists_picture);
     use_effect_with((tab, has_view), move |(tab, has_view)| {
         asking.show_rules(*tab == Tab::Rules);

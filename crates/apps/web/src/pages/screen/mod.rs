@@ -15,12 +15,11 @@ mod reading;
 mod script;
 mod stage;
 mod step;
-mod thoughts;
 mod trial;
 
 use std::{cell::RefCell, rc::Rc};
 
-use quorum_lesson_core::{SavedProgress, Term, prose::Prose};
+use quorum_lesson_core::{SavedProgress, Term, prose::{Block, Prose}};
 use quorum_scene_core::{Command, Text, i18n::say};
 use yew::{
     Callback, Html, Properties, component, hook, html, use_effect_with, use_force_update, use_memo, use_node_ref,
@@ -33,10 +32,10 @@ pub use self::{
     drawer::{Drawer, open_tab},
     moves::{Way, on_message, on_node},
     script::sentences,
-    stage::{Stage, picture, still},
+    stage::{Stage, Subjects, still, use_subjects},
     step::StepView,
 };
-use self::{attempt::use_kept_attempt, header::LessonHeader, thoughts::Thought};
+use self::{attempt::use_kept_attempt, header::LessonHeader};
 use super::panels::{dialog, fallback_link};
 use crate::{
     components::toast,
@@ -181,11 +180,11 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
 
 /// What the narrator has said since `since` last changed, and the callback that adds to it.
 #[hook]
-fn use_story(since: (u32, String), is_shown: bool) -> (Rc<RefCell<Vec<Thought>>>, Callback<Thought>) {
+fn use_story(since: (u32, String), is_shown: bool) -> (Rc<RefCell<Vec<Vec<Block>>>>, Callback<Vec<Block>>) {
     use quorum_lesson_core::prose::plain;
-    let (story, redraw) = (use_memo(since, |_| RefCell::new(Vec::<Thought>::new())), use_force_update());
+    let (story, redraw) = (use_memo(since, |_| RefCell::new(Vec::<Vec<Block>>::new())), use_force_update());
     let told = story.clone();
-    let on_said = Callback::from(move |thought: Thought| {
+    let on_said = Callback::from(move |thought: Vec<Block>| {
         if told.borrow().iter().all(|known| plain(known) != plain(&thought)) {
             told.borrow_mut().push(thought);
             is_shown.then(|| redraw.force_update());

@@ -13,9 +13,6 @@ use crate::{
 
 const NODE_VERBS: [&str; 11] =
     ["invoke", "crash", "restart", "pause", "resume", "isolate", "rejoin", "cut", "heal", "fire", "wipe"];
-const REPAIRS: [&str; 4] = ["restart", "resume", "rejoin", "heal"];
-/// With more verbs than this, the bar only has those for the selected card or letter.
-const VERBS_MAX: usize = 6;
 
 /// One way to make a move.
 #[derive(Clone, Debug, PartialEq)]
@@ -40,6 +37,17 @@ pub enum Place {
     EachNode,
     /// None, so it's below the stage.
     Nowhere,
+}
+
+impl Way {
+    /// The links that it reconnects, unless it does something else too.
+    pub fn healed_links(&self) -> Option<Vec<(NodeId, NodeId)>> {
+        let link = |label: &String| {
+            let (a, b) = label.strip_prefix("heal ")?.split_once(['|', '>'])?;
+            a.parse().ok().zip(b.parse().ok())
+        };
+        self.labels.iter().map(link).collect()
+    }
 }
 
 impl Place {
@@ -104,6 +112,11 @@ impl Move {
         }
     }
 
+    /// The verb of its first action, or else its ID.
+    pub fn verb(&self) -> &str {
+        self.ways.first().and_then(|way| way.labels.first()).map_or(&self.id, |label| verb_of(label))
+    }
+
     /// Whether the move can start at this card.
     pub fn is_on(&self, node: NodeId) -> bool {
         self.ways.iter().any(|way| way.nodes.first() == Some(&node))
@@ -124,8 +137,8 @@ fn verbs(lesson: &LessonView, step: &Step) -> Vec<String> {
     verbs
 }
 
-/// The moves, for the message `in_hand`. `per_card` is how many fit on a card, or `None` if the stage can be without cards.
-pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>, per_card: Option<usize>) -> Vec<Move> {
+/// The moves, for the message `in_hand`. Unless the board `has_floor`, none of them has a place.
+pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>, has_floor: bool) -> Vec<Move> {
     let Some(lesson) = scene.lesson.as_ref().filter(|it| it.puzzle.is_some() || is_free_play(it)) else {
         return Vec::new();
     };
@@ -147,12 +160,7 @@ pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>, per_card: 
         let line = budget(lesson).iter().find(|line| Some(line.kind.as_str()) == kind);
         let is_possible = is_open && (verb == "cross" || allows(scene.allowed_verbs(), &verb));
         Move {
-            place: match MESSAGE_VERBS.contains(&verb.as_str()) {
-                true if step.frame.puzzle.as_ref().is_some_and(|puzzle| !puzzle.hold.is_empty()) => Place::Letter,
-                // No letter waits for the learner, so the button has to show that there's such a move.
-                true => Place::Nowhere,
-                false => Place::EachNode,
-            },
+            place: if MESSAGE_VERBS.contains(&verb.as_str()) { Place::Letter } else { Place::EachNode },
             icon: Some(budget_icon(kind)),
             words: match &lesson.puzzle {
                 Some(puzzle) if verb == "delay" => t!("screen-delay", ms = puzzle.delay_ms),
@@ -164,22 +172,10 @@ pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>, per_card: 
         }
     };
     let mut moves = Vec::from_iter(verbs(lesson, step).into_iter().map(of_verb).chain(named));
-    if per_card.is_none_or(|per_card| most_on_one_card(&moves, &nodes) > per_card) || are_many(&moves) {
+    if !has_floor {
         moves.iter_mut().for_each(|own| own.place = Place::Nowhere);
     }
     moves
-}
-
-/// How many moves one card can come to have. A repair takes the place of its fault.
-fn most_on_one_card(moves: &[Move], nodes: &[NodeId]) -> usize {
-    let is_verb = |own: &Move| own.place == Place::EachNode && !REPAIRS.contains(&own.id.as_str());
-    let count = |node: &NodeId| moves.iter().filter(|own| is_verb(own) || own.place == Place::Node(*node)).count();
-    nodes.iter().map(count).max().unwrap_or(0)
-}
-
-/// Whether there are too many moves to show them all at once.
-pub fn are_many(moves: &[Move]) -> bool {
-    moves.iter().filter(|own| own.icon.is_some()).count() > VERBS_MAX
 }
 
 fn budget(lesson: &LessonView) -> &[BudgetView] {
@@ -274,6 +270,14 @@ mod tests {
         for labels in ["crash n1; crash n2", "crash n9", "crash *", "heal"] {
             assert_eq!(place(labels), Place::Nowhere, "{labels}");
         }
+    }
+
+    #[test]
+    fn a_way_only_repairs_links_if_it_does_nothing_else() {
+        let links = |labels: &[&str]| way(&[], String::new(), labels.iter().map(|it| (*it).to_owned()).collect()).healed_links();
+        let [n1, n2, n3] = [1, 2, 3].map(NodeId::server);
+        assert_eq!(links(&["heal n1|n2", "heal n3>n1"]), Some(vec![(n1, n2), (n3, n1)]));
+        assert_eq!(links(&["heal n1|n2", "crash n1"]), None);
     }
 
     #[test]

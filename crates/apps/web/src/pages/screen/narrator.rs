@@ -1,4 +1,4 @@
-//! Draws the narrator: the goal or the verdict, one thought, and a question's answers.
+//! Draws the narrator: the goal or the verdict, the story up to the cursor, and a question's answers.
 
 use quorum_kernel::{CompactSort, digest, joined_ids};
 use quorum_scene_core::{LessonView, TaskView};
@@ -7,14 +7,14 @@ use yew::{Callback, Html, html};
 use super::{
     player::Player,
     reading::Reading,
-    script::{Heading, Next, Situation},
+    script::{Heading, Situation},
 };
 use crate::{
-    components::Actions,
+    components::{Actions, StoryCaption},
     controls::chooses_events,
-    game::{Medal, draw_medal},
+    primitives::{Medal, draw_medal},
     lesson::{draw_search, score, turn},
-    primitives::draw_icon,
+    primitives::{draw_icon, on_single_click},
     search::search_status,
     selection::Selection,
     stage::field_text,
@@ -47,7 +47,7 @@ impl Player<'_> {
     }
 
     pub fn narrator(&self) -> Html {
-        let Situation { section, lesson, .. } = self.situation;
+        let Situation { section, lesson, is_playing, .. } = self.situation;
         let is_lab = self.props.workshop.is_some();
         let (verdict, heading) = match &self.heading {
             Heading::Task if section.goal.is_empty() || is_lab => (None, html! { section.title.clone() }),
@@ -55,20 +55,27 @@ impl Player<'_> {
             Heading::Success(words) => {
                 (Some("right"), html! { <>{ medal(lesson).unwrap_or_else(|| draw_icon("check")) }{ words }</> })
             }
-            // The later thoughts aren't about the mistake.
-            Heading::Failure(_) if self.next == Next::Leave && self.reading.page > 0 => {
-                (None, html! { section.title.clone() })
-            }
             Heading::Failure(words) => (Some("wrong"), html! { <>{ draw_icon("drop") }{ words }</> }),
         };
-        // A hint or an answer to a tap takes the place of the story for a moment.
         let aside = self.ask_about_move().or_else(|| self.hint()).or_else(|| self.about_letter());
-        let story = self.thought().filter(|_| aside.is_none() || is_lab).map(|it| self.renderer.blocks(it));
+        let (introduction, notes) = (self.situation.introduction(), self.situation.notes());
+        let mut earlier = Vec::from_iter([&introduction[..]].into_iter().chain(notes));
+        let is_current = self.situation.has_new_note || self.text.is_empty() || !lesson.tried || is_lab;
+        let latest = earlier.pop_if(|_| is_current && (aside.is_none() || is_lab) && self.heading == Heading::Task);
+        let is_captioned = is_playing && section.notes.is_empty() && !lesson.real_time && !is_lab;
         html! {
-            <div class="narrator" aria-live={if is_lab { "off" } else { "polite" }}>
-                <@{if self.props.is_teaser { "h2" } else { "h1" }} class="aim" data-verdict={verdict}>{ heading }</@>
-                <div class="thought" tabindex={is_lab.then_some("0")}>{ story }if let Some(aside) = aside { <div class="aside">{ aside }</div> }</div>
-                if !lesson.hints.is_empty() && !lesson.settled { <p class="sr">{ t!("screen-hint-offered") }</p> }
+            <div class="narration" lang={self.props.lang}>
+                <@{if self.props.is_teaser { "h2" } else { "h1" }} class="aim" data-verdict={verdict} aria-live="polite">{ heading }</@>
+                <div class="thought" tabindex="0" role="group" aria-label={t!("screen-story")}>
+                    <div class="earlier">{ for earlier.into_iter().map(|part| self.renderer.blocks(part)) }</div>
+                    <div class="news" ref={&self.surroundings.news} aria-live={if is_lab { "off" } else { "polite" }}>
+                        <>{ latest.map(|part| self.renderer.blocks(part)) }</>
+                        <>if aside.is_none() || is_lab { { self.renderer.blocks(&self.text) } }</>
+                        if let Some(aside) = aside { <div class="aside">{ aside }</div> }
+                    </div>
+                    if is_captioned { <StoryCaption scene={self.props.scene.clone()} playing=true /> }
+                </div>
+                if !lesson.hints.is_empty() && !lesson.settled { <p class="sr" role="status">{ t!("screen-hint-offered") }</p> }
             </div>
         }
     }
@@ -102,20 +109,22 @@ impl Player<'_> {
         let ids: Vec<String> = answers.iter().map(|(id, _)| id.clone()).collect();
         let is_chosen = |id: &str| joined_ids(self.reading.answer.as_deref()).any(|chosen| chosen == id);
         let answer = |(id, words): (String, Html)| {
+            if !step.takes_apart() {
+                let is_wrong = self.situation.wrong_answers.contains(&id);
+                return html! {
+                    <button key={id.clone()} data-answer={id.clone()} onclick={on_single_click(self.try_answer(id))}>
+                        <span>{ words }</span>
+                        if is_wrong { <span class="tried" role="img" aria-label={t!("screen-tried")}>{ draw_icon("drop") }</span> }
+                    </button>
+                };
+            }
             // The answer names the rules that are off, and the boxes show those that are on.
-            let (kind, checked, next) = if step.takes_apart() {
-                let off: Vec<&str> = ids.iter().map(String::as_str).filter(|it| is_chosen(it) != (*it == id)).collect();
-                ("checkbox", !is_chosen(&id), Some(off.join("+")).filter(|off| !off.is_empty()))
-            } else {
-                ("radio", is_chosen(&id), Some(id.clone()))
-            };
-            let is_wrong = !step.takes_apart() && self.situation.wrong_answers.contains(&id);
-            let choose = self.read(Reading { answer: next, ..self.reading.clone() });
+            let off: Vec<&str> = ids.iter().map(String::as_str).filter(|it| is_chosen(it) != (*it == id)).collect();
+            let answer = Some(off.join("+")).filter(|off| !off.is_empty());
+            let flip = self.read(Reading { answer, asks_again: true, ..self.reading.clone() });
             html! {
                 <label key={id.clone()} data-answer={id.clone()}>
-                    <input type={kind} name="answer" {checked} onchange={choose.reform(|_| ())} />
-                    <span>{ words }</span>
-                    if is_wrong { <span class="tried" role="img" aria-label={t!("screen-tried")}>{ draw_icon("drop") }</span> }
+                    <input type="checkbox" name="answer" checked={!is_chosen(&id)} onchange={flip.reform(|_| ())} /><span>{ words }</span>
                 </label>
             }
         };

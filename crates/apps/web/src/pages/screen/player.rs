@@ -5,9 +5,9 @@ use std::{cell::RefCell, rc::Rc};
 use quorum_kernel::NodeId;
 use quorum_lesson_core::{
     Lesson, Part,
-    prose::{Prose, plain},
+    prose::{Block, Prose},
 };
-use quorum_scene_core::{Command, PuzzleOutcome, Scene, i18n::say};
+use quorum_scene_core::{Command, Scene, i18n::say};
 use web_sys::HtmlElement;
 use yew::{Callback, Html, NodeRef, Properties};
 
@@ -15,9 +15,8 @@ use super::{
     lecture::Stop,
     moves::{self, Move},
     reading::Reading,
-    script::{Heading, Next, Script, Situation},
-    stage::always_has_cards,
-    thoughts::{Thought, divide, paragraph},
+    script::{Heading, Next, Script, Situation, paragraph},
+    stage::Subjects,
 };
 use crate::{
     controls::in_hand,
@@ -25,29 +24,8 @@ use crate::{
     lesson::ProseRenderer,
     query::Layout,
     selection::Selection,
-    stage::Point,
     t,
-    typography::columns,
 };
-
-// The sizes at which `www/styles/screen.css` changes the layout, in pixels.
-const NARROW_BELOW: f64 = 760.0;
-const LOW_BELOW: f64 = 708.0;
-const TALL_PHONE: f64 = 790.0;
-
-// With more moves on one card, all of a step's stay below the stage.
-const MOVES_PER_CARD: usize = 4;
-const MOVES_PER_CARD_ON_PHONE: usize = 3;
-
-// How long a thought can be, in columns.
-const ROOM_ON_PHONE: usize = 155;
-const ROOM_ON_PHONE_WITHOUT_MOVES: usize = 185;
-/// On a phone, the narrator can also use the answers' room, and the moves' room once the attempt has ended.
-const ROOM_ON_PHONE_MAX: usize = 230;
-const ROOM_BELOW_STAGE: usize = 200;
-const ROOM_IN_COLUMN: usize = 360;
-const ROOM_WITH_ANSWERS: usize = 640;
-const COLUMNS_PER_ANSWER: usize = 130;
 
 #[derive(Properties, PartialEq)]
 pub struct StepProps {
@@ -58,9 +36,9 @@ pub struct StepProps {
     /// The language of the lesson's text, if it isn't the page's.
     #[prop_or_default]
     pub lang: Option<&'static str>,
-    /// Called with each thought of the story.
+    /// Called with each part of the story.
     #[prop_or_default]
-    pub on_said: Callback<Thought>,
+    pub on_said: Callback<Vec<Block>>,
     #[prop_or_default]
     pub on_hint: Callback<()>,
     /// Leaves the finished step.
@@ -78,10 +56,11 @@ pub struct StepProps {
 
 /// Where a step is shown.
 pub struct Surroundings {
-    /// The room for it, in pixels.
-    pub size: Point,
+    pub subjects: Subjects,
     pub layout: Layout,
     pub main_button: NodeRef,
+    /// The newest part of the story.
+    pub news: NodeRef,
     /// The moments that a lecture has left, oldest first.
     pub trail: Rc<RefCell<Vec<Stop>>>,
     /// Lets the narrator continue where it was at one of them.
@@ -96,7 +75,8 @@ pub struct Player<'a> {
     pub set_reading: Callback<Reading>,
     pub surroundings: Surroundings,
     pub heading: Heading,
-    pub thoughts: Vec<Thought>,
+    /// What follows the introduction and the notes.
+    pub text: Vec<Block>,
     pub next: Next,
     pub moves: Vec<Move>,
     pub renderer: ProseRenderer,
@@ -122,53 +102,15 @@ impl<'a> Player<'a> {
         let part = Part::around(&props.source, situation.lesson.step);
         let has_break =
             next == Next::Leave && part.breaks_after(situation.lesson.step) && !surroundings.layout.is_for_show();
-        let is_phone = surroundings.size.x < NARROW_BELOW;
+        text.extend(has_break.then(|| paragraph(t!("screen-part-done", number = part.number, of = part.of))));
         let in_hand = in_hand(&props.scene, props.session.state.selected.as_ref());
-        let per_card = match () {
-            () if !is_phone => MOVES_PER_CARD,
-            // The cards need all of their room for what they hold.
-            () if surroundings.size.y < LOW_BELOW => 0,
-            () => MOVES_PER_CARD_ON_PHONE,
-        };
-        let moves =
-            moves::list(&props.scene, situation.step, in_hand, always_has_cards(&props.scene).then_some(per_card));
-        let has_ended = situation.lesson.puzzle.as_ref().is_some_and(|puzzle| puzzle.outcome != PuzzleOutcome::Open);
-        let has_bar = situation.button_count(&moves) > 0;
-        let room = match () {
-            () if is_phone && situation.has_search() => ROOM_ON_PHONE,
-            () if is_phone && situation.answer_count() > 0 => ROOM_ON_PHONE_MAX,
-            () if is_phone && has_bar && has_ended => ROOM_ON_PHONE_MAX,
-            () if is_phone && !has_bar && surroundings.size.y >= TALL_PHONE => ROOM_ON_PHONE_MAX,
-            () if is_phone && !has_bar => ROOM_ON_PHONE_WITHOUT_MOVES,
-            () if is_phone => ROOM_ON_PHONE,
-            () if situation.has_column() || surroundings.size.y < LOW_BELOW => ROOM_IN_COLUMN,
-            // A long goal takes one of the lines.
-            () if columns(&plain(&situation.section.goal)) > ROOM_BELOW_STAGE / 3 => ROOM_BELOW_STAGE * 2 / 3,
-            () => ROOM_BELOW_STAGE,
-        };
-        // While time runs, there's no button to read on. A lab's text is for looking things up.
-        let mut thoughts =
-            if situation.is_playing || props.workshop.is_some() { vec![text] } else { divide(&text, room) };
-        thoughts.extend(has_break.then(|| vec![paragraph(t!("screen-part-done", number = part.number, of = part.of))]));
-        // On a phone, the answers take the narrator's place, so that the stage keeps its room. A low screen has room for both if they're short.
-        let last_length = thoughts.last().map_or(0, |last| columns(&plain(last)));
-        let is_tight = surroundings.size.y < LOW_BELOW
-            && last_length + COLUMNS_PER_ANSWER * situation.answer_count() > ROOM_WITH_ANSWERS;
-        thoughts.extend(((is_phone || is_tight) && next == Next::Answer).then(Vec::new));
+        let moves = moves::list(&props.scene, situation.step, in_hand, surroundings.subjects.has_floor(&props.scene));
         let renderer = ProseRenderer { legend: props.scene.legend.clone() };
-        Self { props, situation, reading, set_reading, surroundings, heading, thoughts, next, moves, renderer }
-    }
-
-    pub fn thought(&self) -> Option<&Thought> {
-        self.thoughts.get(self.reading.page).or(self.thoughts.last())
-    }
-
-    pub fn has_more_to_read(&self) -> bool {
-        self.reading.page + 1 < self.thoughts.len() && !self.situation.is_playing
+        Self { props, situation, reading, set_reading, surroundings, heading, text, next, moves, renderer }
     }
 
     pub fn is_asking(&self) -> bool {
-        self.next == Next::Answer && !self.has_more_to_read()
+        matches!(self.next, Next::Answer | Next::AnswerAgain)
     }
 
     pub fn read(&self, reading: Reading) -> Callback<()> {

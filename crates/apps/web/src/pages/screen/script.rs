@@ -12,18 +12,15 @@ use quorum_scene_core::{
     stage_words::of_letter,
 };
 
-use super::{
-    moves::{Move, Place},
-    thoughts::paragraph,
-};
 use crate::{
-    controls::{can_move, chooses_events, holds_letter_next, is_free_play, is_routine},
+    controls::{can_move, can_move_letters, chooses_events, holds_letter_next, is_free_play, is_routine},
     playback::is_plain_arrival,
     primitives::{pressed_button, with_node_names},
     t,
+    typography::without_chinese_gaps,
 };
 
-/// The line above the narrator's thought.
+/// The line above the board.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Heading {
     /// The step's goal, its question or its title.
@@ -32,7 +29,7 @@ pub enum Heading {
     Failure(String),
 }
 
-/// What the main button does once the learner has read everything.
+/// What the main button does.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Next {
     /// Starts the step's own moves.
@@ -65,10 +62,10 @@ pub struct Situation<'a> {
     pub step: &'a Step,
     pub prose: &'a Prose,
     pub section: &'a Section,
-    /// The IDs of the notes that have appeared at the cursor.
-    pub new_notes: &'a [String],
-    /// Whether time has stood still before since the last event, so that its notes were told.
-    pub has_stopped_before: bool,
+    /// The IDs of the notes that have appeared up to the cursor.
+    pub told_notes: &'a [String],
+    /// Whether the last of them is about the event at the cursor.
+    pub has_new_note: bool,
     /// The IDs of the answers that have turned out to be wrong.
     pub wrong_answers: &'a [String],
     pub is_playing: bool,
@@ -90,18 +87,6 @@ impl<'a> Situation<'a> {
         matches!(self.lesson.task, TaskView::Search { .. } | TaskView::Break { searchable: true, .. })
     }
 
-    /// Whether the narrator needs a column, for answers, a search or the list of manual mode.
-    pub fn has_column(self) -> bool {
-        self.answer_count() > 0 || self.has_search() || chooses_events(self.scene)
-    }
-
-    /// How many buttons need room below the stage. Free play adds two for time, and the dials take the room of three.
-    pub fn button_count(self, moves: &[Move]) -> usize {
-        let has_dials = self.scene.load.as_ref().is_some_and(|load| !load.dials.is_empty());
-        let without_place = moves.iter().filter(|own| own.place == Place::Nowhere).count();
-        without_place + 2 * usize::from(is_free_play(self.lesson)) + 3 * usize::from(has_dials)
-    }
-
     /// The hints that fit what the learner has done, and then the step's own, paragraph by paragraph.
     pub fn hints(self) -> Vec<&'a [Block]> {
         let earned = self.lesson.hints.iter().rev().filter_map(|id| Some(&self.section.hint(id)?.text[..]));
@@ -110,7 +95,7 @@ impl<'a> Situation<'a> {
 
     pub fn script(self) -> Script {
         let mut script = self.written_script();
-        if script.text.is_empty() && script.next == Next::Leave {
+        if script.text.is_empty() && script.next == Next::Leave && !self.has_new_note {
             script.text.push(paragraph(sentences(self.result())));
         }
         script
@@ -132,11 +117,9 @@ impl<'a> Situation<'a> {
         }
         match &self.lesson.task {
             TaskView::Write if self.lesson.settled => self.success(t!("screen-tests-pass"), Vec::new()),
-            TaskView::Write => {
-                task([self.introduction(), after(t!("task-goal"), &self.section.goal)].concat(), self.run())
-            }
-            TaskView::Do { started: false, .. } => task(self.introduction(), Next::Start),
-            TaskView::Search { search_result: None, .. } => task(self.introduction(), Next::Search),
+            TaskView::Write => task(after(t!("task-goal"), &self.section.goal), self.run()),
+            TaskView::Do { started: false, .. } => task(Vec::new(), Next::Start),
+            TaskView::Search { search_result: None, .. } => task(Vec::new(), Next::Search),
             TaskView::Do { .. } | TaskView::Watch { .. } | TaskView::Predict { verdict: Some(_), .. }
                 if self.is_before_result =>
             {
@@ -190,14 +173,13 @@ impl<'a> Situation<'a> {
                 script
             }
             TaskView::Fix { chosen: Some((chosen, status)), .. } => self.trial(chosen, *status),
-            _ if self.lesson.settled => task([self.notes(), self.closing()].concat(), Next::Leave),
+            _ if self.lesson.settled => task(self.closing(), Next::Leave),
             _ => task(self.news(), self.run()),
         }
     }
 
-    /// The step's text, followed by its answers.
     pub fn question(self) -> Script {
-        task(self.introduction(), Next::Answer)
+        task(Vec::new(), Next::Answer)
     }
 
     fn variant(self, id: &str) -> Text {
@@ -205,7 +187,7 @@ impl<'a> Situation<'a> {
     }
 
     /// The step's text, and what it can't know: the student's own variation, and the score to beat.
-    fn introduction(self) -> Vec<Block> {
+    pub fn introduction(self) -> Vec<Block> {
         // A quiz asks for the bug.
         let names_bug = !self.step.frame.variations.is_empty()
             && !matches!(self.lesson.task, TaskView::Quiz { .. } | TaskView::Turn { .. });
@@ -268,49 +250,38 @@ impl<'a> Situation<'a> {
     }
 
     pub fn run(self) -> Next {
-        let has_notes = !self.section.notes.is_empty();
         match &self.lesson.puzzle {
             Some(PuzzleView { held: Some(_), .. }) => Next::Run(t!("screen-let-pass")),
             _ if self.scene.clock.next_us.is_none() => Next::Wait(t!("screen-make-move")),
             _ if self.lesson.task == TaskView::Write || self.lesson.real_time => Next::Run(t!("moves-go")),
             _ if holds_letter_next(self.scene) => Next::Run(t!("screen-hold-next")),
             _ if can_move(self.scene) => Next::Run(t!("screen-run-to-news")),
-            _ if has_notes => Next::Run(t!("screen-run-to-note")),
             _ => Next::Run(t!("screen-run-to-end")),
         }
     }
 
-    /// The lesson's notes about the moment at the cursor. While time runs, the last ones stay, because they say what to watch.
-    pub fn notes(self) -> Vec<Block> {
-        let notes = self.lesson.notes.iter().filter(|note| self.is_playing || self.new_notes.contains(&note.id));
-        notes.filter_map(|note| self.section.note(&note.id)).flat_map(|note| note.text.clone()).collect()
+    /// The notes that have appeared up to the cursor, oldest first.
+    pub fn notes(self) -> Vec<&'a [Block]> {
+        self.told_notes.iter().filter_map(|id| Some(&self.section.note(id)?.text[..])).collect()
     }
 
-    /// What has happened since time last stood still.
+    /// What has happened since time last stood still, unless a note has just said that.
     fn news(self) -> Vec<Block> {
-        let (Scene { caption, clock, events, flights, .. }, notes) = (self.scene, self.notes());
-        let held = self
-            .lesson
-            .puzzle
-            .as_ref()
-            .and_then(|puzzle| flights.iter().find(|it| Some(&it.id) == puzzle.held.as_ref()));
+        let Scene { caption, clock, events, flights, .. } = self.scene;
+        let held = self.lesson.puzzle.as_ref().and_then(|puzzle| puzzle.held.as_ref());
+        let held = flights.iter().find(|it| Some(&it.id) == held);
         let is_now = clock.event_us == clock.now_us;
-        let was_told = !notes.is_empty() && held.is_some() && self.has_stopped_before && !self.is_playing;
-        if !notes.is_empty() && !was_told {
-            return notes;
-        }
         if self.is_playing {
-            return self.with_answer(t!("screen-running"));
+            return self.chosen_answer();
         }
-        if self.lesson.at_start && !self.lesson.tried {
-            return self.introduction();
+        if self.has_new_note || self.lesson.at_start && !self.lesson.tried {
+            return Vec::from_iter(self.advice_on_letters().map(paragraph));
         }
         // Time goes straight on to the next held letter, so that stop also tells about the move.
         let moved_us = if held.is_some() { clock.event_us } else { clock.now_us };
         let is_dropped = |flight: &&Arc<FlightView>| matches!(&flight.fate, Fate::Lost { at_us, why } if *at_us == moved_us && why.id == "lost-dropped");
         let is_own_move = is_now && events.iter().any(|event| event.at_cursor && event.is_manual);
         let event = match flights.iter().rfind(is_dropped) {
-            _ if was_told => None,
             // The learner didn't see the events that set up the step.
             _ if self.lesson.at_start => Some(t!("screen-sentence", words = t!("caption-step-start"))),
             Some(flight) if caption.node.is_none_or(|node| node == flight.to) => {
@@ -325,7 +296,9 @@ impl<'a> Situation<'a> {
             Some(flight) => Some(t!("screen-held", from = flight.from, to = flight.to)),
             None if is_own_move && can_move(self.scene) => Some(t!("screen-after-move")),
             None if is_free_play(self.lesson) && clock.next_us.is_none() => Some(t!("screen-stuck")),
-            None if can_move(self.scene) => (!is_now || event.is_none()).then(|| t!("screen-quiet")),
+            None if can_move(self.scene) => {
+                self.advice_on_letters().or_else(|| (!is_now || event.is_none()).then(|| t!("screen-quiet")))
+            }
             None => event.is_none().then(|| t!("screen-stopped")),
         };
         let progress = match &self.lesson.task {
@@ -344,16 +317,26 @@ impl<'a> Situation<'a> {
         Some(t!("screen-arrived", from = flight.from, to = flight.to, words = words))
     }
 
-    /// A sentence about the run, after the answer that the run tries.
-    pub fn with_answer(self, sentence: String) -> Vec<Block> {
+    /// A letter's moves only appear once it's in hand. If the step holds none, the learner has to know that.
+    fn advice_on_letters(self) -> Option<String> {
+        let holds_letters = self.step.frame.puzzle.as_ref().is_some_and(|puzzle| !puzzle.hold.is_empty());
+        (can_move_letters(self.scene) && !holds_letters && !chooses_events(self.scene)).then(|| t!("screen-tap-letter"))
+    }
+
+    /// The answer that the run tries.
+    fn chosen_answer(self) -> Vec<Block> {
         let chosen = match &self.lesson.task {
             TaskView::Predict { chosen, .. } | TaskView::Turn { chosen, .. } => chosen.as_ref(),
             TaskView::Fix { chosen, .. } => chosen.as_ref().map(|(id, _)| id),
             _ => None,
         };
         let words = if self.step.takes_apart() { t!("take-apart-off") } else { t!("screen-your-answer") };
-        let answer = chosen.map(|id| self.quote(words, id)).unwrap_or_default();
-        [answer, vec![paragraph(sentence)]].concat()
+        chosen.map(|id| self.quote(words, id)).unwrap_or_default()
+    }
+
+    /// A sentence about the run, after that answer.
+    pub fn with_answer(self, sentence: String) -> Vec<Block> {
+        [self.chosen_answer(), vec![paragraph(sentence)]].concat()
     }
 
     /// An answer's text, after a few words.
@@ -374,12 +357,10 @@ impl<'a> Situation<'a> {
     /// The step's closing text, and its incident.
     pub fn closing(self) -> Vec<Block> {
         let mut blocks = self.section.then.clone();
-        // The narrator never divides a quotation.
         blocks.extend(self.section.rule.get(..1).map(|rule| Block::Quote(after(t!("protocol-new-rule"), rule))));
         if let (Some(incident), [Block::Paragraph(name), damage @ ..]) =
             (&self.step.frame.incident, &self.section.incident[..])
         {
-            // The name alone isn't worth a press, so it starts the story's first sentence.
             let link = Inline::Link { href: incident.source.clone(), text: name.clone() };
             let year = incident.date.split('-').next().unwrap_or_default();
             let about = t!("screen-incident", replay = u32::from(incident.replay), year = year);
@@ -404,6 +385,11 @@ impl<'a> Situation<'a> {
     pub fn wrong(self, heading: String, answer: &str) -> Script {
         Script { heading: Heading::Failure(heading), text: self.why(answer), next: Next::AnswerAgain }
     }
+}
+
+/// A paragraph of plain text.
+pub fn paragraph(text: String) -> Block {
+    Block::Paragraph(vec![Inline::Text(without_chinese_gaps(&text))])
 }
 
 /// A text with a few words at its start.

@@ -1,20 +1,21 @@
 //! What's on the stage: the network, or the own drawing of a subject that isn't nodes and letters.
 
+use std::cell::RefCell;
+
 use quorum_kernel::{
     Text,
     inspect::{Arrangement, Picture},
 };
 use quorum_lesson_core::views::{PICTURE, PLAY_MODULO, PLAY_POINTS, PLAY_RING, RING};
 use quorum_scene_core::{Command, Scene, ViewBody, i18n::say};
-use yew::{Callback, Html, Properties, component, html, use_effect_with, use_state_eq};
+use yew::{Callback, Html, Properties, classes, component, hook, html, use_effect_with, use_force_update, use_memo};
 
 use super::{super::details::Detail, compared::Compared};
 use crate::{
     components::draw_trends,
-    controls::{is_real_time, picture_of},
+    controls::{is_real_time, picture, picture_of},
     hooks::Session,
-    network::{Network, NetworkProps, letter_in_hand, shared_stakes},
-    pictures::PictureStage,
+    board::{Floor, FloorProps, PictureStage, has_own_drawing, is_broken, letter_in_hand, shared_stakes},
     primitives::Styled,
     selection::Selection,
     stage::use_moved_keys,
@@ -25,21 +26,49 @@ use crate::{
 /// What lesson files call the nodes with their messages.
 const NETWORK: &str = "cluster";
 
+/// The views that the learner can choose between.
+#[derive(Clone, PartialEq)]
+pub struct Subjects {
+    all: Vec<String>,
+    chosen: String,
+    choose: Callback<String>,
+}
+
+impl Subjects {
+    /// Whether the board has one run's nodes and letters, so that moves can be on them.
+    pub fn has_floor(&self, scene: &Scene) -> bool {
+        self.chosen == NETWORK && !is_compared(scene)
+    }
+}
+
+/// The learner's choice lasts until `step` changes.
+#[hook]
+pub fn use_subjects(scene: &Scene, step: &str) -> Subjects {
+    let (all, redraw) = (subjects(scene), use_force_update());
+    let chosen = use_memo((step.to_owned(), all.clone()), |(_, all)| RefCell::new(first_subject(scene, all)));
+    let open = chosen.borrow().clone();
+    let choose = Callback::from(move |id| {
+        chosen.replace(id);
+        redraw.force_update();
+    });
+    Subjects { all, chosen: open, choose }
+}
+
 #[derive(Properties, PartialEq)]
 pub struct StageProps {
     pub session: Session,
-    pub network: NetworkProps,
+    pub floor: FloorProps,
+    pub subjects: Subjects,
     /// Whether the engine's open view is the drawer's.
     pub lends_view: bool,
 }
 
 /// Give it the step as its key.
 #[component]
-pub fn Stage(StageProps { session, network, lends_view }: &StageProps) -> Html {
+pub fn Stage(StageProps { session, floor, subjects, lends_view }: &StageProps) -> Html {
     crate::hooks::use_translation();
-    let (scene, axis) = (&network.scene, use_axis());
-    let (subjects, moved_keys) = (subjects(scene), use_moved_keys(Some(scene.clone())));
-    let chosen = use_state_eq(|| first_subject(scene, &subjects));
+    let (scene, axis, Subjects { all: subjects, chosen, choose }) = (&floor.scene, use_axis(), subjects);
+    let moved_keys = use_moved_keys(Some(scene.clone()));
     let is_playground = matches!(chosen.as_str(), PLAY_MODULO | PLAY_RING | PLAY_POINTS);
     let wanted = (*chosen != NETWORK).then(|| if is_playground { RING.to_owned() } else { (*chosen).clone() });
     let view = scene.view.as_ref().filter(|view| !lends_view && Some(&view.id) == wanted.as_ref());
@@ -51,38 +80,35 @@ pub fn Stage(StageProps { session, network, lends_view }: &StageProps) -> Html {
         }
     });
     let button = |id: &String| {
-        let (chosen, own) = (chosen.clone(), id.clone());
-        html! { <button data-view={id.clone()} aria-pressed={(*chosen == own).to_string()} onclick={move |_| chosen.set(own.clone())}>{ title(scene, id) }</button> }
+        let own = id.clone();
+        html! { <button data-view={id.clone()} aria-pressed={(chosen == id).to_string()} onclick={choose.reform(move |_| own.clone())}>{ title(scene, id) }</button> }
     };
     let drawing = view.map(|view| match &view.body {
-        ViewBody::Ring(ring) if is_playground => ring_playground(scene, ring, &chosen),
+        ViewBody::Ring(ring) if is_playground => ring_playground(scene, ring, chosen),
         _ if picture_of(scene).is_some() => {
-            let choose = network.on_select.clone();
-            let on_select = move |selection: Option<Selection>| selection.into_iter().for_each(|it| choose.emit(it));
-            html! { <PictureStage scene={scene.clone()} choices={network.choices.clone()} {on_select} /> }
+            html! { <PictureStage scene={scene.clone()} choices={floor.choices.clone()} on_choose={floor.on_select.reform(Selection::Node)} /> }
         }
         // Lessons start with a simple ring, so it doesn't wait for the other views' code.
         ViewBody::Ring(ring) if !session.state.shows_details() && is_simple_ring(ring) => {
-            let drawing = simple_ring(scene, ring, &moved_keys, &network.on_select.reform(Selection::Node));
+            let drawing = simple_ring(scene, ring, &moved_keys, &floor.on_select.reform(Selection::Node));
             view_panel(view, html! { <Styled file="ring.css">{ drawing }</Styled> })
         }
         _ => Detail::View { session: session.clone(), scene: scene.clone(), axis }.draw(),
     });
-    let is_compared = scene.lesson.as_ref().is_some_and(|lesson| !lesson.comparisons.is_empty());
     let is_trace = matches!(picture(scene), Some(Picture::Spans(_)));
     let trends = scene.load.as_ref().filter(|_| is_real_time(scene) && !is_trace).map(|load| draw_trends(load));
     let is_loading = (is_outdated || scene.cards.is_none()) && session.state.problem.is_none();
     html! {
-        <section class="scene" aria-label={t!("stage")} data-loading={is_loading.then_some("")} data-subject={(*chosen).clone()}>
+        <section class={classes!("scene", "playfield", is_broken(scene).then_some("broken"))} aria-label={t!("stage")} data-loading={is_loading.then_some("")} data-subject={(*chosen).clone()}>
             <div class="subjects" role="group" aria-label={t!("views")} hidden={subjects.len() < 2}>{ for subjects.iter().map(button) }</div>
             if *chosen != NETWORK {
                 { shared_stakes(scene.lesson.iter().flat_map(|lesson| &lesson.stakes).collect()) }
                 <div class="canvas">{ drawing }</div>
-                { letter_in_hand(network) }
-            } else if is_compared {
-                <Compared leader={session.clone()} network={network.clone()} />
+                { letter_in_hand(floor) }
+            } else if is_compared(scene) {
+                <Compared leader={session.clone()} floor={floor.clone()} />
             } else {
-                <Network ..network.clone() />
+                <Floor ..floor.clone() />
             }
             { trends }
         </section>
@@ -90,22 +116,17 @@ pub fn Stage(StageProps { session, network, lends_view }: &StageProps) -> Html {
 }
 
 /// A still of a step, with the subject that it starts with.
-pub fn still(network: NetworkProps) -> Html {
-    let scene = &network.scene;
+pub fn still(floor: FloorProps) -> Html {
+    let scene = &floor.scene;
     if first_subject(scene, &subjects(scene)) == PICTURE && picture_of(scene).is_some() {
-        html! { <div class="scene"><PictureStage scene={scene.clone()} on_select={Callback::noop()} /></div> }
+        html! { <div class="scene playfield"><PictureStage scene={scene.clone()} /></div> }
     } else {
-        html! { <div class="scene"><Network ..network /></div> }
+        html! { <div class="scene playfield"><Floor ..floor /></div> }
     }
 }
 
-/// Whether the open step shows one run's cards and letters, and has no other subject.
-pub fn always_has_cards(scene: &Scene) -> bool {
-    subjects(scene) == [NETWORK] && scene.lesson.as_ref().is_some_and(|lesson| lesson.comparisons.is_empty())
-}
-
-pub fn picture(scene: &Scene) -> Option<&Picture> {
-    Some(&scene.cards.as_ref()?.picture.as_ref()?.picture)
+fn is_compared(scene: &Scene) -> bool {
+    scene.lesson.as_ref().is_some_and(|lesson| !lesson.comparisons.is_empty())
 }
 
 /// The IDs of the views that the learner can choose between. Most pictures are part of the cards.
@@ -122,7 +143,9 @@ fn subjects(scene: &Scene) -> Vec<String> {
         (PICTURE, Some(Picture::Clocks(clocks))) if clocks.rows.iter().all(|row| row.clock.is_none()) => {
             vec![NETWORK.to_owned()]
         }
-        (PICTURE, Some(Picture::Clocks(_) | Picture::Flow(_) | Picture::Spans(_))) => vec![PICTURE.to_owned()],
+        // The axis has no letters.
+        (PICTURE, Some(Picture::Clocks(_))) => vec![PICTURE.to_owned(), NETWORK.to_owned()],
+        (PICTURE, Some(picture)) if has_own_drawing(picture) => vec![PICTURE.to_owned()],
         (NETWORK, _) if matches!(scene.arrangement, Arrangement::Ring(_)) => vec![NETWORK.to_owned(), RING.to_owned()],
         (PICTURE, _) => vec![NETWORK.to_owned()],
         _ => vec![id.to_owned()],

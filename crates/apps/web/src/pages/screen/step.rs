@@ -3,9 +3,11 @@
 use std::cell::RefCell;
 
 use quorum_kernel::NodeId;
-use quorum_scene_core::{Clock, FixStatus, PuzzleOutcome, Scene, TaskView};
+use quorum_lesson_core::prose::{Aside, Block, plain};
+use web_sys::HtmlElement;
+use quorum_scene_core::{FixStatus, PuzzleOutcome, Scene, TaskView};
 use yew::{
-    Callback, Html, classes, component, hook, html, use_effect_with, use_memo, use_mut_ref, use_node_ref, use_state_eq,
+    Callback, Html, NodeRef, classes, component, hook, html, use_effect_with, use_memo, use_mut_ref, use_node_ref, use_state_eq,
 };
 
 use super::{
@@ -13,20 +15,24 @@ use super::{
     lecture::Stop,
     moves::Place,
     player::{Player, StepProps, Surroundings},
-    reading::{LAST_PAGE, Reading},
+    reading::Reading,
     script::Situation,
-    stage::Stage,
+    stage::{Stage, use_subjects},
 };
 use crate::{
     components::{StoryCaption, draw_dials},
-    controls::answer_nodes,
-    network::NetworkProps,
+    controls::{answer_nodes, is_free_play, puzzle_of},
+    board::FloorProps,
+    hooks::Session,
     query::use_query,
     selection::Selection,
-    stage::use_size,
     state::Pane,
     t,
+    typography::{columns, word_count},
 };
+
+/// A result with more columns gets more room on a phone.
+const LONG_TEXT: usize = 240;
 
 /// The cursor and the task in a step. The narrator starts again whenever they change.
 type Moment = (u32, u64, TaskView);
@@ -34,33 +40,19 @@ type Moment = (u32, u64, TaskView);
 /// What the learner has done at a moment of a step. Without a moment, it applies until they do something else.
 type Bookmark = (u32, Option<Moment>, Reading);
 
-/// The IDs of the notes that have appeared at the cursor. They last a while, but the narrator only tells each once.
+/// The IDs of the notes that have appeared up to the cursor, and whether the last one is about its event.
 #[hook]
-fn use_new_notes(scene: &Scene) -> Vec<String> {
-    let first_events = use_mut_ref(Vec::<(u32, String, u32)>::new);
-    let (mut first_events, event) = (first_events.borrow_mut(), scene.clock.event);
-    let Some(lesson) = &scene.lesson else { return Vec::new() };
-    first_events.retain(|(step, _, first)| *step != lesson.step || *first <= event);
-    let mut new = Vec::new();
-    for note in lesson.notes.iter().filter(|note| !note.is_old) {
-        let known = first_events.iter().find(|(step, id, _)| *step == lesson.step && *id == note.id);
-        match known.map(|(.., first)| *first) {
-            Some(first) if first < event => continue,
-            Some(_) => {}
-            None => first_events.push((lesson.step, note.id.clone(), event)),
+fn use_told_notes(scene: &Scene) -> (Vec<String>, bool) {
+    let attempt = scene.lesson.as_ref().map(|lesson| (lesson.step, scene.scenario.clone()));
+    let first_events = use_memo(attempt, |_| RefCell::new(Vec::<(String, u32)>::new()));
+    let (mut told, event) = (first_events.borrow_mut(), scene.clock.event);
+    told.retain(|(_, first)| *first <= event);
+    for note in scene.lesson.iter().flat_map(|lesson| &lesson.notes) {
+        if told.iter().all(|(id, _)| *id != note.id) {
+            told.push((note.id.clone(), event));
         }
-        new.push(note.id.clone());
     }
-    new
-}
-
-/// Whether time has already stood still at an earlier moment since the last event.
-#[hook]
-fn use_earlier_stop(scene: &Scene, is_playing: bool) -> bool {
-    let first_stop = use_mut_ref(|| None::<(u32, u64)>);
-    let (mut first_stop, Clock { event, now_us, .. }) = (first_stop.borrow_mut(), &scene.clock);
-    *first_stop = first_stop.filter(|(at, _)| at == event).or((!is_playing).then_some((*event, *now_us)));
-    first_stop.is_some_and(|(_, us)| us < *now_us)
+    (told.iter().map(|(id, _)| id.clone()).collect(), told.last().is_some_and(|(_, first)| *first == event))
 }
 
 /// The IDs of the open step's answers that the learner has tried, and that were wrong.
@@ -79,15 +71,15 @@ fn use_wrong_answers(scene: &Scene) -> Vec<String> {
     tried.clone()
 }
 
-/// The thought that the narrator starts with. If a puzzle starts again, the learner has already read its introduction.
+/// Scrolls the story to its newest part whenever that changes.
 #[hook]
-fn use_first_page(scene: &Scene) -> usize {
-    let played_step = use_mut_ref(|| None);
-    let Some(lesson) = scene.lesson.as_ref().filter(|lesson| lesson.puzzle.is_some()) else { return 0 };
-    if !lesson.at_start {
-        played_step.replace(Some(lesson.step));
-    }
-    if lesson.at_start && *played_step.borrow() == Some(lesson.step) { LAST_PAGE } else { 0 }
+fn use_news_in_view(news: &NodeRef, content: impl PartialEq + 'static) {
+    let news = news.clone();
+    use_effect_with(content, move |_| {
+        if let Some((news, Some(story))) = news.cast::<HtmlElement>().map(|news| (news.clone(), news.parent_element())) {
+            story.set_scroll_top(news.offset_top());
+        }
+    });
 }
 
 #[component]
@@ -95,19 +87,19 @@ pub fn StepView(props: &StepProps) -> Html {
     crate::hooks::use_translation();
     let StepProps { session, scene, source, prose, .. } = props;
     let (bookmarks, main_button) = (use_state_eq(Vec::<Bookmark>::new), use_node_ref());
-    let (frame, trail, query) = (use_node_ref(), use_mut_ref(Vec::new), use_query());
+    let (news, trail, query) = (use_node_ref(), use_mut_ref(Vec::new), use_query());
     // Once the stage is there, it stays while a newly opened run waits for its cards.
-    let has_cards = use_mut_ref(|| false);
-    *has_cards.borrow_mut() |= scene.cards.is_some();
-    let size = use_size(frame.clone()).filter(|_| *has_cards.borrow());
-    let (new_notes, has_stopped_before) = (use_new_notes(scene), use_earlier_stop(scene, session.state.playing));
+    let had_cards = use_mut_ref(|| false);
+    let has_cards = *had_cards.borrow() || scene.cards.is_some();
+    had_cards.replace(has_cards);
+    let (told_notes, has_new_note) = use_told_notes(scene);
+    let subjects = use_subjects(scene, &session.step_id().unwrap_or_default());
     let step = scene.lesson.as_ref().map_or(0, |lesson| lesson.step);
     let moment = scene.lesson.as_ref().map(|lesson| (scene.clock.event, scene.clock.now_us, lesson.task.clone()));
     let bookmark = bookmarks.iter().find(|(marked, ..)| *marked == step);
     let reading = bookmark.filter(|(_, at, _)| at.is_none() || *at == moment).map(|(.., reading)| reading.clone());
-    let first_page = use_first_page(scene);
     let wrong_answers = use_wrong_answers(scene);
-    let reading = reading.unwrap_or(Reading { page: first_page, ..Reading::default() });
+    let reading = reading.unwrap_or_default();
     let (returning, setter, bookmark) = (session.clone(), bookmarks.setter(), bookmark.cloned());
     let on_return = Callback::from(move |stop: Stop| {
         stop.restore(&returning);
@@ -123,42 +115,49 @@ pub fn StepView(props: &StepProps) -> Html {
             step,
             prose,
             section: prose.section(step.id())?,
-            new_notes: &new_notes,
-            has_stopped_before,
+            told_notes: &told_notes,
+            has_new_note,
             wrong_answers: &wrong_answers,
             is_playing: session.state.playing,
             is_before_result: session.is_before_result(),
             beat: query.beat.filter(|_| query.step.as_deref() == Some(step.id())),
         })
     });
-    session.set_narrated(situation.is_some_and(|it| it.lesson.puzzle.is_some() && !it.section.notes.is_empty()));
-    let player = situation.zip(size).map(|(situation, size)| {
-        let surroundings = Surroundings { size, layout: query.layout, main_button, trail, on_return };
-        Player::new(props, situation, reading, set_reading, surroundings)
+    let words = |note: &Aside| (note.id.clone(), word_count(&plain(&note.text)));
+    session.set_notes(situation.iter().flat_map(|it| &it.section.notes).map(words).collect());
+    let player = situation.filter(|_| has_cards).map(|situation| {
+        let surroundings = Surroundings { subjects, layout: query.layout, main_button, news: news.clone(), trail, on_return };
+        Player::new(props, situation, reading.clone(), set_reading, surroundings)
     });
-    let said = player.as_ref().filter(|_| !session.state.playing).and_then(|player| player.thought().cloned());
+    let story = player.as_ref().map(Player::story).unwrap_or_default();
+    let is_still = !session.state.playing;
+    use_news_in_view(&news, (story.clone(), reading, session.state.selected.clone(), is_still));
     let on_said = props.on_said.clone();
-    use_effect_with(said, move |said| said.iter().for_each(|thought| on_said.emit(thought.clone())));
+    use_effect_with(is_still.then_some(story), move |story| story.iter().flatten().for_each(|it| on_said.emit(it.clone())));
     html! {
-        <div class="frame" ref={frame} data-loading={size.is_none().then_some("")}>
+        <div class="frame" data-loading={(!has_cards).then_some("")}>
             if situation.is_none() { <p class="missing">{ t!("task-no-words") }</p> } else { { player.map(|player| player.draw()) } }
         </div>
     }
 }
 
 impl Player<'_> {
+    /// The parts of the step's story up to the cursor.
+    fn story(&self) -> Vec<Vec<Block>> {
+        let notes = self.situation.notes().into_iter().map(<[Block]>::to_vec);
+        let parts = [self.situation.introduction()].into_iter().chain(notes).chain([self.text.clone()]);
+        parts.filter(|part| !part.is_empty()).collect()
+    }
+
     fn draw(&self) -> Html {
         let (Situation { lesson, scene, is_playing, .. }, session) = (self.situation, &self.props.session);
         let dials = scene.load.as_ref().filter(|load| !load.dials.is_empty());
-        let move_count = self.situation.button_count(&self.moves);
+        let below = self.moves.iter().filter(|own| own.place == Place::Nowhere).count();
         let class = classes!(
             "step-view",
-            self.situation.has_column().then_some("has-column"),
-            matches!(lesson.task, TaskView::Search { .. }).then_some("has-search"),
             self.props.workshop.is_some().then_some("has-code"),
-            // Two buttons fit into one row, even on a phone.
-            (move_count > 2).then_some("has-many-moves"),
-            (move_count == 0).then_some("has-no-moves"),
+            (columns(&plain(&self.text)) > LONG_TEXT && !self.is_asking()).then_some("has-long-text"),
+            (below == 0 && dials.is_none() && !is_free_play(lesson)).then_some("has-no-moves"),
         );
         let outcome = lesson.puzzle.as_ref().and_then(|puzzle| match puzzle.outcome {
             PuzzleOutcome::Open => None,
@@ -172,9 +171,10 @@ impl Player<'_> {
         };
         let acting = session.clone();
         html! {
-            <div {class} data-outcome={outcome} data-pane={pane} style={format!("--answers:{}", self.situation.answer_count())}>
+            <div {class} data-outcome={outcome} data-pane={pane}>
+                { self.narrator() }
                 <>{ self.stage() }</>
-                <div class="narration" lang={self.props.lang}>{ self.narrator() }{ self.answers() }{ self.panel() }</div>
+                <div class="ask" lang={self.props.lang}>{ self.answers() }{ self.panel() }</div>
                 <>{ for self.props.workshop.clone() }</>
                 if self.props.workshop.is_some() {
                     if let Some(broke) = scene.broke.as_ref().filter(|_| !is_playing) {
@@ -201,8 +201,7 @@ impl Player<'_> {
             return self.targets();
         }
         if self.is_asking() {
-            let answer = |node: NodeId| self.read(Reading { answer: Some(node.to_string()), ..self.reading.clone() });
-            return answer_nodes(scene).into_iter().map(|node| (node, answer(node))).collect();
+            return answer_nodes(scene).into_iter().map(|node| (node, self.try_answer(node.to_string()))).collect();
         }
         let select = |node: NodeId| {
             let (session, wanted) = (session.clone(), (self.selected_node() != Some(node)).then_some(node));
@@ -217,7 +216,6 @@ impl Player<'_> {
         let StepProps { session, scene, source, lends_view, .. } = self.props;
         let (choices, selected) = (self.choices(), session.state.selected.clone());
         let first_end = self.reading.aiming.as_ref().and_then(|(_, chosen)| chosen.last().copied());
-        let answer = self.reading.answer.as_ref().and_then(|answer| answer.parse().ok());
         let in_hand = match &selected {
             _ if self.situation.is_playing => None,
             Some(Selection::Message(id)) => Some(id.clone()),
@@ -228,17 +226,20 @@ impl Player<'_> {
             Selection::Node(id) => choices.iter().filter(|(node, _)| *node == id).for_each(|(_, it)| it.emit(())),
             _ => selecting.select(Some(selection).filter(|new| Some(new) != selected.as_ref())),
         });
-        let network = NetworkProps {
+        let is_held = in_hand.is_some() && puzzle_of(scene).is_some_and(|puzzle| puzzle.held == in_hand);
+        let floor = FloorProps {
             scene: scene.clone(),
             stakes: self.situation.step.frame.stakes.clone().unwrap_or_else(|| source.stakes.clone()),
             is_playing: self.situation.is_playing,
             choices: nodes,
             is_aiming: self.aim().is_some(),
-            chosen: first_end.or(answer).or(self.selected_node()),
+            chosen: first_end.or(self.selected_node()),
             in_hand,
+            on_pass: is_held.then(|| self.with_session(Session::release)),
             moves: self.placed_moves(),
+            repairs: self.repairs(),
             on_select,
         };
-        html! { <Stage key={self.situation.lesson.step} session={session.clone()} {network} {lends_view} /> }
+        html! { <Stage key={self.situation.lesson.step} session={session.clone()} {floor} subjects={self.surroundings.subjects.clone()} {lends_view} /> }
     }
 }

@@ -3,10 +3,7 @@
 use quorum_lesson_core::prose::Block;
 use quorum_scene_core::{FixStatus, PropertyMode, TaskView};
 
-use super::{
-    script::{Heading, Next, Script, Situation, sentences, task},
-    thoughts::paragraph,
-};
+use super::script::{Heading, Next, Script, Situation, paragraph, sentences, task};
 use crate::t;
 
 impl Situation<'_> {
@@ -18,7 +15,6 @@ impl Situation<'_> {
         let searching = Next::Wait(t!("screen-searching"));
         match status {
             FixStatus::Replaying if let Some(id) = stalled => task(self.stalled_run(id), self.run()),
-            FixStatus::Replaying if !self.notes().is_empty() => task(self.notes(), self.run()),
             FixStatus::Replaying => task(self.with_answer(t!("fix-attack-running", whose = whose)), self.run()),
             FixStatus::Searching if takes_apart => task(vec![paragraph(t!("screen-searching"))], searching),
             FixStatus::Searching if *skips_moves => {

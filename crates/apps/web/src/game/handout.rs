@@ -14,12 +14,11 @@ use quorum_scene_core::i18n::{self, say};
 use yew::{Callback, Html, html};
 
 use super::{
-    picture::still,
     rules::{rule_list, whole_sheet},
     session::start_program,
     talk::{Words, line},
 };
-use crate::{hooks::LessonFiles, primitives::Styled, t};
+use crate::{board::still, hooks::LessonFiles, primitives::Styled, t};
 
 /// A step's first screen, and the moves that win it.
 #[derive(Clone)]
@@ -90,7 +89,7 @@ pub fn handout(files: &LessonFiles, steps: &[PrintedStep], with_answers: bool) -
             </section>
         })
     };
-    html! { <Styled file="board.css">{ for steps.iter().filter_map(step) }</Styled> }
+    html! { <Styled file="level.css">{ for steps.iter().filter_map(step) }</Styled> }
 }
 
 /// The options of a repair, or the answers of an exam.

@@ -4,7 +4,7 @@ use quorum_kernel::inspect::{Span, SpanRow, SpanState, Spans};
 use quorum_scene_core::i18n::say;
 use yew::{Html, html};
 
-use super::actor::{Cast, Words, port};
+use super::actor::Cast;
 use crate::t;
 
 /// How many of a row's calls a screen reader lists. The row's status says how many there are.
@@ -26,7 +26,7 @@ pub fn draw(cast: &Cast<'_>, Spans { title, length, deadline, rows }: &Spans) ->
         let style = format!("--depth:{depth};--lanes:{}", lanes.iter().max().map_or(1, |last| last + 1));
         html! {
             <li key={node.to_string()} class="row" data-row={node.to_string()} {style}>
-                { port(*node) }{ cast.actor(*node, Words::Only(status)) }
+                { cast.actor(*node, status.as_ref()) }
                 <p class="axis-part">
                     <span class="bars">{ for spans.iter().zip(&lanes).map(bar) }</span>
                     <span class="sr">{ for spans.iter().take(SPOKEN_MAX).map(spoken) }</span>

@@ -7,7 +7,7 @@ use quorum_kernel::{
 use yew::{Html, classes, html};
 
 use super::{
-    actor::{Cast, Words, port},
+    actor::Cast,
     item::{card, color},
 };
 use crate::{primitives::draw_icon, t};
@@ -49,18 +49,18 @@ pub fn draw(cast: &Cast<'_>, Clocks { before, after, rows, stamps }: &Clocks, no
         let mut lines = [("lower", 100.0), ("upper", 100.0)];
         let span = |(from, to, item): &(u32, u32, Item)| {
             if from < to {
-                return html! { <span class="span" style={axis.extent(f64::from(*from), f64::from(*to))}>{ card(item, "") }</span> };
+                return html! { <span class="span" style={axis.extent(f64::from(*from), f64::from(*to))}>{ card(item) }</span> };
             }
             let (line, free_until) = lines[0];
             let left = axis.place(f64::from(*from)).min(free_until).max(0.0);
             lines = [lines[1], (line, left - MOMENT_PERCENT)];
-            html! { <span class={classes!("span", "moment", is_crowded.then_some(line))} style={format!("left:{left:.2}%")}>{ card(item, "") }</span> }
+            html! { <span class={classes!("span", "moment", is_crowded.then_some(line))} style={format!("left:{left:.2}%")}>{ card(item) }</span> }
         };
         let mut spans: Vec<Html> = visible().rev().map(span).collect();
         spans.reverse();
         html! {
             <li key={node.to_string()} class="row" data-row={node.to_string()}>
-                { port(*node) }{ cast.actor(*node, Words::Only(status)) }
+                { cast.actor(*node, status.as_ref()) }
                 <p class="axis-part">
                     { for clock.map(|clock| interval(axis, clock)) }
                     <span class="drift">{ for spans }</span>
@@ -126,7 +126,7 @@ fn draw_stamps(axis: Axis, stamps: &[Stamp]) -> Html {
     let mut by_timestamp: Vec<_> = (1..).zip(stamps).collect();
     by_timestamp.compact_sort_by_key(|(_, stamp)| stamp.claimed);
     let listed = |(number, stamp): (usize, &Stamp)| {
-        html! { <li><b class={classes!("end", color(&stamp.item))}>{ number }</b>{ card(&stamp.item, "") }</li> }
+        html! { <li><b class={classes!("end", color(&stamp.item))}>{ number }</b>{ card(&stamp.item) }</li> }
     };
     let is_wrong = stamps.iter().any(|stamp| stamp.item.state == ItemState::Wrong);
     html! {

@@ -1,7 +1,7 @@
 //! Draws what the people in a lesson care about, such as a wallet or a chat.
 
 use quorum_scene_core::{
-    StakeContent, StakeView,
+    PropertyMode, Scene, StakeContent, StakeView,
     i18n::{name, own_name},
 };
 use yew::{Html, classes, html};
@@ -10,6 +10,19 @@ use crate::{
     primitives::{draw_picture, own_picture, stake_name},
     t,
 };
+
+/// Whether something that matters is broken. If a lesson has stakes, they say what does.
+pub fn is_broken(scene: &Scene) -> bool {
+    match scene.lesson.as_ref().map(|lesson| &lesson.stakes) {
+        Some(stakes) if !stakes.is_empty() => stakes.iter().any(|stake| stake.is_broken),
+        _ => scene.properties.iter().any(|property| property.mode == PropertyMode::Always && !property.holds),
+    }
+}
+
+/// The row of stakes that aren't on a node.
+pub fn shared_stakes(stakes: Vec<&StakeView>) -> Html {
+    html! { <ul class="shared" aria-label={t!("stakes")} hidden={stakes.is_empty()}>{ for stakes.into_iter().map(draw_stake) }</ul> }
+}
 
 pub fn draw_stake(stake: &StakeView) -> Html {
     let StakeView { id, picture, content, is_broken, .. } = stake;
@@ -40,7 +53,7 @@ pub fn draw_stake(stake: &StakeView) -> Html {
     let count = if let StakeContent::Count { left, .. } = content { Some(*left) } else { None };
     let damage = own_name(&format!("{id}.broken")).unwrap_or_else(|| t!("stake-broken"));
     html! {
-        <li key={id.clone()} class={classes!("stake", style, is_broken.then_some("broken"))} data-stake={id.clone()}>
+        <li key={id.clone()} class={classes!("stake", style, (picture == "chat").then_some("chat"), is_broken.then_some("broken"))} data-stake={id.clone()}>
             <div>
                 <p class="title">{ stake_name(id) }</p>
                 <p class="content">

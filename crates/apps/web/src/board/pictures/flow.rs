@@ -3,7 +3,7 @@
 use quorum_kernel::inspect::{Flow, Job, Station};
 use yew::{Html, classes, html};
 
-use super::actor::{Cast, Words};
+use super::actor::Cast;
 use crate::{primitives::face, t};
 
 /// How long a request's dot takes to cross the stream, in milliseconds.
@@ -32,7 +32,7 @@ pub fn draw(cast: &Cast<'_>, Flow { users, served, sent, routers, stations, capa
         <div class="flow" style={format!("--length:{CROSSING_MS};--rows:{}", stations.len())}>
             <div class="crowd">
                 <p class="faces" aria-hidden="true">{ for moods.iter().enumerate().map(mood) }</p>
-                { cast.actor(*users, Words::Only(&None)) }
+                { cast.actor(*users, None) }
                 <p class={classes!("figure-of", (2 * happy < served.len()).then_some("bad"))} data-served={happy.to_string()}>
                     if !served.is_empty() { { t!("picture-served", n = happy, of = served.len()) } }
                 </p>
@@ -44,7 +44,7 @@ pub fn draw(cast: &Cast<'_>, Flow { users, served, sent, routers, stations, capa
                 <p class="figure-of blue">{ t!("picture-new", n = sent.len() - retries) }</p>
                 if is_blocked { <p class="figure-of bad">{ t!("picture-isolated") }</p> }
             </div>
-            <div class="routers">{ for routers.iter().map(|(id, status)| cast.actor(*id, Words::Only(status))) }</div>
+            <div class="routers">{ for routers.iter().map(|(id, status)| cast.actor(*id, status.as_ref())) }</div>
             <ul class="stations">{ for stations.iter().map(|own| station(cast, own, stations.len() == 1)) }</ul>
             <p class="retries amber" data-retries={retries.to_string()} style={format!("--width:{:.0}px", 2.0 + (retries as f64).sqrt().min(14.0))}>
                 if retries > 0 { <span>{ t!("picture-retries", n = retries) }</span> }
@@ -79,7 +79,7 @@ fn station(cast: &Cast<'_>, Station { node, status, jobs, limit }: &Station, is_
                     if wasted > 0 { <b class="bad">{ t!("picture-wasted", n = wasted) }</b> }
                 </p>
             </div>
-            { cast.actor(*node, Words::Only(status)) }
+            { cast.actor(*node, status.as_ref()) }
         </li>
     }
 }

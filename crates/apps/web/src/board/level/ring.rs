@@ -9,7 +9,7 @@ use quorum_kernel::{CompactSort, NodeId};
 use quorum_scene_core::i18n::name;
 use yew::{Html, classes, html};
 
-use super::{art, moves::Moves};
+use super::{super::art, moves::Moves};
 use crate::t;
 
 /// The places on a ring.

@@ -12,9 +12,9 @@ use quorum_lesson_core::{
 };
 use yew::{Html, classes, html};
 
-use super::art;
 use crate::{
-    game::{Medal, draw_medal},
+    board::art,
+    primitives::{Medal, draw_medal},
     lesson::ProseRenderer,
     t,
 };

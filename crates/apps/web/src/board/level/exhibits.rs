@@ -1,11 +1,11 @@
-//! The parts of a server's state that have a picture of their own: a key, coins, a score, an epoch, a phase.
+//! The parts of a node's state that have a picture of their own: a key, coins, a score, an epoch, a phase.
 
 use quorum_board::table::{Exhibit, Lease, Mood};
 use quorum_kernel::{NodeId, Text};
 use quorum_scene_core::i18n::say;
 use yew::{Html, classes, html};
 
-use super::{art, shelf::Shelf};
+use super::super::{art, shelf::Shelf};
 use crate::{primitives::draw_picture, t};
 
 /// What one coin is worth.

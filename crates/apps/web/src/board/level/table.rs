@@ -9,7 +9,7 @@ use quorum_scene_core::i18n::{name, say};
 use yew::{Html, classes, html};
 
 use super::{
-    art::{self, Expression},
+    super::{art::{self, Expression}, seat::{Fault, Seat}},
     exhibits::exhibit,
     letters::inbox,
     moves::Moves,
@@ -43,41 +43,40 @@ fn bubble(frame: &Frame, node: NodeId, style: String) -> Option<Html> {
     )
 }
 
-/// “crashed” or “frozen”.
-fn condition(frame: &Frame, node: NodeId) -> Option<String> {
-    frame
-        .down
-        .contains(&node)
-        .then(|| t!("board-crashed"))
-        .or_else(|| frame.frozen.contains(&node).then(|| t!("board-frozen")))
+/// A node's fault, and the word for it.
+fn fault(frame: &Frame, node: NodeId) -> Option<(Fault, String)> {
+    let down = frame.down.contains(&node).then(|| (Fault::Down, t!("board-crashed")));
+    down.or_else(|| frame.frozen.contains(&node).then(|| (Fault::Frozen, t!("board-frozen"))))
 }
 
 pub fn person(person: &Person, moves: &Moves<'_>, is_formal: bool) -> Html {
     let (Person { node, status, mood, heard, prize, exhibits }, frame) = (person, moves.frame);
     let answer = |(from, token): &(NodeId, _)| html! { <li><small>{ name(from) }</small>{ art::token(token) }</li> };
+    let (fault, word) = fault(frame, *node).unzip();
     // A person speaks inside their card, where no letter can be covered.
     let line = match said(frame, *node) {
         Some(words) => {
             html! { <span key={words.clone()} class="says" data-speaker={node.to_string()}>{ words }</span> }
         }
         // A frozen person still believes the same.
-        None if frame.frozen.contains(node) => html! { <span>{ t!("board-frozen") }{ " · " }{ say(status) }</span> },
-        None => html! { <span>{ condition(frame, *node).unwrap_or_else(|| say(status)) }</span> },
+        None if fault == Some(Fault::Frozen) => html! { <span>{ word }{ " · " }{ say(status) }</span> },
+        None => html! { <span>{ word.unwrap_or_else(|| say(status)) }</span> },
     };
-    html! {
-        <div class="corner" key={node.to_string()}>
-            <div class={classes!("person", frame.frozen.contains(node).then_some("frozen"), frame.down.contains(node).then_some("down"))} data-seat={node.to_string()}
-                data-mood={format!("{mood:?}")} role="group" aria-label={name(node)}>
-                <span class="portrait">{ art::person(*node, *mood) }</span>
-                <p class="who"><b>{ name(node) }</b>{ line }</p>
-                <span class="prize">{ for prize.iter().map(art::token) }</span>
+    let seat = Seat {
+        mood: *mood,
+        fault,
+        line,
+        badge: html! { <span class="prize">{ for prize.iter().map(art::token) }</span> },
+        verbs: moves.node_buttons(*node),
+        body: html! {
+            <>
                 <ul class="heard">{ for heard.iter().map(answer) }</ul>
-                <div class="verbs">{ moves.node_buttons(*node) }</div>
                 if !exhibits.is_empty() { <div class="exhibits">{ for exhibits.iter().map(exhibit) }</div> }
-            </div>
-            { inbox(*node, moves, is_formal) }
-        </div>
-    }
+            </>
+        },
+        ..Seat::new(*node)
+    };
+    html! { <div class="corner" key={node.to_string()}><>{ seat.draw() }</>{ inbox(*node, moves, is_formal) }</div> }
 }
 
 pub fn servers(moves: &Moves<'_>, is_formal: bool) -> Html {
@@ -133,34 +132,35 @@ fn server(column: &Column, moves: &Moves<'_>) -> Html {
     let (Column { node, is_leader, badge, status, exhibits, cells }, frame) = (column, moves.frame);
     let node = *node;
     let expression = match remarks_of(frame, node).last() {
-        _ if frame.down.contains(&node) => Expression::Down,
         _ if frame.table.alarm.is_some() => Expression::Shocked,
         Some(_) if remarks_of(frame, node).any(|remark| remark.is_refusal) => Expression::Refusing,
         Some(_) => Expression::Pleased,
         None if moves.blocker == Some(node) => Expression::Pleased,
         None => Expression::Calm,
     };
+    let (fault, word) = fault(frame, node).unzip();
     let class = classes!(
-        "server",
-        is_leader.then_some("leader"),
         frame.table.ring.as_ref().and_then(|ring| owner_class(ring, node)),
         (moves.blocker == Some(node)).then_some("blocker"),
-        (expression == Expression::Refusing).then_some("refusing"),
-        frame.down.contains(&node).then_some("down"),
-        frame.frozen.contains(&node).then_some("frozen"),
+        (expression == Expression::Refusing && fault != Some(Fault::Down)).then_some("refusing"),
     );
-    html! {
-        <div key={node.to_string()} {class} data-seat={node.to_string()} role="group" aria-label={name(&node)}>
-            <div class="head">
-                <span class="portrait">{ art::server(expression, *is_leader) }</span>
-                <p class="who"><b>{ name(&node) }</b><span>{ for condition(frame, node).or(status.as_ref().map(say)) }</span></p>
-                <span class="badge">{ for badge.iter().map(art::token) }</span>
-            </div>
-            <div class="verbs">{ moves.node_buttons(node) }</div>
-            <div class="exhibits">{ for exhibits.iter().map(exhibit) }</div>
-            <>{ for cells.iter().zip(&frame.table.rows).map(|(content, row)| cell(content, row)) }</>
-        </div>
-    }
+    let seat = Seat {
+        expression,
+        is_leader: *is_leader,
+        fault,
+        class,
+        line: html! { <span>{ for word.or(status.as_ref().map(say)) }</span> },
+        badge: html! { <span class="badge">{ for badge.iter().map(art::token) }</span> },
+        verbs: moves.node_buttons(node),
+        body: html! {
+            <>
+                <div class="exhibits">{ for exhibits.iter().map(exhibit) }</div>
+                <>{ for cells.iter().zip(&frame.table.rows).map(|(content, row)| cell(content, row)) }</>
+            </>
+        },
+        ..Seat::new(node)
+    };
+    seat.draw()
 }
 
 fn cell(Cell { state, token, was, is_final }: &Cell, row: &Row) -> Html {

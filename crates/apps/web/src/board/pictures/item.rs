@@ -1,8 +1,8 @@
 //! A value, with the same icon, name and color wherever it is.
 
 use quorum_kernel::inspect::{Item, ItemState};
-use quorum_scene_core::i18n::{own_name, say};
-use yew::{Classes, Html, classes, html};
+use quorum_scene_core::{i18n::{own_name, say}, stage_words::label};
+use yew::{Html, classes, html};
 
 use crate::{
     primitives::{draw_icon, draw_picture, face, own_picture},
@@ -16,12 +16,8 @@ pub fn color(item: &Item) -> &'static str {
     item.color.checked_sub(1).map_or("gray", |color| COLORS[color as usize % COLORS.len()])
 }
 
-pub fn label(item: &Item) -> String {
-    own_name(&item.value).unwrap_or_else(|| say(&item.words))
-}
-
 /// The lesson's picture for the value, or else the face of the person that it's from.
-pub fn icon(item: &Item) -> Option<Html> {
+fn icon(item: &Item) -> Option<Html> {
     own_picture(&item.value).map(|picture| draw_picture(&picture)).or_else(|| {
         let person = item.owner.filter(|owner| owner.is_client() && own_name(&owner.to_string()).is_some())?;
         Some(html! { <svg class="art" viewBox="0 0 48 48" aria-hidden="true">{ face(person, false) }</svg> })
@@ -29,14 +25,14 @@ pub fn icon(item: &Item) -> Option<Html> {
 }
 
 /// The item as a card. Another item in the same place gets a new element, so that its arrival is animated.
-pub fn card(item: &Item, class: impl Into<Classes>) -> Html {
+pub fn card(item: &Item) -> Html {
     let (state, mark) = match item.state {
         ItemState::Open => ("open", None),
         ItemState::Final => ("final", Some(("check", t!("picture-final")))),
         ItemState::Wrong => ("wrong", Some(("bolt", t!("picture-wrong")))),
     };
     html! {
-        <span key={format!("{} {}", item.value, item.color)} class={classes!("item", color(item), class.into())} data-item={item.value.clone()} data-state={state}>
+        <span key={format!("{} {}", item.value, item.color)} class={classes!("item", color(item))} data-item={item.value.clone()} data-state={state}>
             { icon(item) }
             <span class="words"><b>{ label(item) }</b>{ " " }if let Some(detail) = &item.detail { <small>{ say(detail) }</small> }</span>
             if let Some((icon, words)) = mark { <span class="state">{ draw_icon(icon) }<span class="sr">{ words }</span></span> }

@@ -1,8 +1,14 @@
-//! The board: one frame after the other, with the moves on the things.
+//! A game on the board: one frame after the other, with the moves on the things.
+
+mod exhibits;
+mod letters;
+mod moves;
+mod ring;
+mod table;
 
 use std::rc::Rc;
 
-use gloo::{events::EventListener, timers::callback::Timeout};
+use gloo::timers::callback::Timeout;
 use quorum_board::{
     Press, Screen,
     frame::{Frame, Place, Verb},
@@ -11,13 +17,13 @@ use quorum_board::{
 };
 use quorum_kernel::NodeId;
 use quorum_scene_core::i18n::{name, say};
-use web_sys::Element;
 use yew::{
-    Callback, Html, NodeRef, Properties, classes, component, hook, html, use_effect, use_effect_with, use_mut_ref,
+    Callback, Html, NodeRef, Properties, classes, component, hook, html, use_effect_with,
     use_node_ref, use_state,
 };
 
-use super::{art, letters, motion, moves::Moves, ring, table};
+use self::moves::Moves;
+use super::{art, envelope, motion::use_motion};
 use crate::{browser, hooks::use_translation, primitives::draw_icon, t};
 
 /// How long a frame stays before the next one of the same move, in milliseconds.
@@ -89,6 +95,7 @@ pub fn still(frame: &Frame) -> Html {
 
 fn draw(board: &NodeRef, moves: &Moves<'_>, is_formal: bool, footer: Html) -> Html {
     let Frame { table, letters, trips, twin, .. } = moves.frame;
+    let letters = Vec::from_iter(letters.iter().map(|letter| letters::envelope(letter, is_formal)));
     let class = classes!(
         "playfield",
         is_formal.then_some("formal"),
@@ -98,13 +105,13 @@ fn draw(board: &NodeRef, moves: &Moves<'_>, is_formal: bool, footer: Html) -> Ht
     let (content, trips) = match (twin, &table.ring) {
         (Some(twin), _) => (two_worlds(moves, twin), &[][..]),
         (_, Some(ring)) if table.columns.is_empty() => (ring::large(ring, moves), &[][..]),
-        _ => (html! { <>{ letters::threads(letters) }{ world(moves, is_formal) }</> }, &trips[..]),
+        _ => (html! { <>{ envelope::threads(letters.iter(), Html::default()) }{ world(moves, is_formal) }</> }, &trips[..]),
     };
     html! {
-        <section ref={board} {class} style={size(table)} data-rows={table.rows.len().to_string()} aria-label={t!("board-label")}>
+        <section ref={board} {class} style={size(table)} data-rows={table.rows.len().to_string()} data-columns={table.columns.len().to_string()} aria-label={t!("board-label")}>
             <>{ content }</>
             <>{ footer }</>
-            { letters::trips(trips) }
+            { envelope::trips(trips.iter().map(|letter| letters::envelope(letter, is_formal))) }
         </section>
     }
 }
@@ -236,20 +243,4 @@ fn use_autoplay(screen: &Rc<Screen>, press: &Callback<Press>, is_settled: bool) 
         stopped.set((!plays_again).then(|| run.clone()));
         press.emit(Press::Seek(to));
     })
-}
-
-#[hook]
-fn use_motion(board: &NodeRef) {
-    let (board, places) = (board.clone(), use_mut_ref(motion::Places::new));
-    use_effect(move || {
-        let arrange = move || {
-            board
-                .cast::<Element>()
-                .into_iter()
-                .for_each(|it| drop(places.replace_with(|old| motion::arrange(&it, old))))
-        };
-        arrange();
-        let listener = EventListener::new(&gloo::utils::window(), "resize", move |_| arrange());
-        move || drop(listener)
-    });
 }

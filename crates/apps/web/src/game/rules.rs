@@ -8,10 +8,10 @@ use quorum_lesson_core::prose::plain;
 use yew::{Callback, Html, classes, html};
 
 use super::{
-    art,
     talk::{Words, line},
 };
 use crate::{
+    board::art,
     primitives::{draw_icon, on_single_click},
     t,
 };

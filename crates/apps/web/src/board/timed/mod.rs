@@ -1,0 +1,54 @@
+//! A run with a clock on the board: two rows of nodes, and their letters in the sky between them.
+//!
+//! The style sheet places everything. The rows take the room that their nodes need, and the letters get the rest.
+
+mod content;
+mod cuts;
+mod mail;
+mod props;
+mod rows;
+mod seats;
+
+use quorum_kernel::NodeId;
+use yew::{Html, classes, component, html, use_node_ref};
+
+pub use self::{
+    content::first_phrase,
+    mail::letter_in_hand,
+    props::{FloorProps, PlacedMove, Repair},
+};
+use self::{cuts::Cuts, mail::Mail, rows::Rows, seats::Seats};
+use super::{envelope, motion::use_motion, stakes::shared_stakes};
+use crate::{stage::use_size, t};
+
+#[component]
+pub fn Floor(props: &FloorProps) -> Html {
+    crate::hooks::use_translation();
+    let (scene, floor, sky) = (&props.scene, use_node_ref(), use_node_ref());
+    let (size, sky_size) = (use_size(floor.clone()).unwrap_or_default(), use_size(sky.clone()).unwrap_or_default());
+    use_motion(&floor);
+    let rows = Rows::of(scene);
+    let cuts = Cuts::new(scene, &rows);
+    let mail = Mail::new(props, &rows, sky_size.y);
+    let seats = Seats { props, cuts: &cuts, size };
+    let row = |class: &'static str, nodes: &[NodeId]| {
+        html! { <div class={classes!("seats", class)} hidden={nodes.is_empty()} data-held-at="">{ seats.draw(nodes) }</div> }
+    };
+    let at_start = scene.lesson.as_ref().is_some_and(|lesson| lesson.at_start);
+    let class = classes!("floor", at_start.then_some("at-start"), props.is_aiming.then_some("aiming"));
+    html! {
+        <div {class} ref={floor}>
+            { envelope::threads(mail.with_threads(), html! { <>{ mail.onward_line() }{ cuts.lines() }</> }) }
+            { shared_stakes(props.stakes_on(None)) }
+            { row("upper", &rows.upper) }
+            <div class="airspace" ref={sky} role="group" aria-label={t!("screen-network")}>
+                <div class="inboxes upper">{ for rows.upper.iter().map(|node| mail.inbox(*node)) }</div>
+                { mail.hand() }
+                <div class="inboxes lower">{ for rows.lower.iter().map(|node| mail.inbox(*node)) }</div>
+                <>{ cuts.marks(&props.repairs) }</>
+            </div>
+            { row("lower", &rows.lower) }
+            { envelope::trips(mail.arrivals()) }
+        </div>
+    }
+}
