@@ -9,7 +9,8 @@ use crate::{
 };
 
 fn open(page: &Page, lesson: &str, step: &str) {
-    page.go(&format!("#/lesson/{lesson}?step={step}"));
+    let separator = if lesson.contains('?') { '&' } else { '?' };
+    page.go(&format!("#/lesson/{lesson}{separator}step={step}"));
     page.see(&format!(".screen[data-step={step}] .node-card"));
     prepare(page);
 }
@@ -159,7 +160,7 @@ fn cards_on_a_phone_show_cut_links_old_values_and_labels() {
         open(page, "zab-primary-order", "keep-the-gift");
         page.until("a label on its own line", "one('[data-node=n3] .below').offsetHeight > 10", Value::Null);
 
-        open(page, "stale-cache", "new-price");
+        open(page, "stale-cache?edition=3", "new-price");
         page.click("[data-move=raise]");
         go_on_until(page, "the old copy", "one('[data-node=n1] [data-state=outdated]') != null");
         must_be_readable(page);
@@ -169,7 +170,7 @@ fn cards_on_a_phone_show_cut_links_old_values_and_labels() {
 #[test]
 fn a_puzzle_starts_again_after_its_introduction() {
     visit("screen-retry", PHONE.still(), |page| {
-        open(page, "stale-cache", "old-price");
+        open(page, "stale-cache?edition=3", "old-price");
         page.see("[data-main=read]");
         go_on_until(page, "the miss", "main === 'retry'");
         press_main(page, "retry");

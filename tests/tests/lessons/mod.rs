@@ -1,6 +1,7 @@
 //! The lessons have all their text, and the lesson check finds mistakes. The command line's tests run it on all lessons.
 
 mod author;
+mod board_cache;
 mod boards;
 mod budget;
 mod capture;

@@ -51,6 +51,7 @@ pub fn boards() -> Vec<AnyBoard> {
         AnyBoard::of::<two_phase_commit::TwoPhaseCommit>(),
         AnyBoard::of::<redis::RedisLock>(),
         AnyBoard::of::<hash_ring::HashRing>(),
+        AnyBoard::of::<cache::Cache>(),
     ]
 }
 

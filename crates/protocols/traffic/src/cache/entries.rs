@@ -15,6 +15,13 @@ pub struct Token {
     number: u32,
 }
 
+impl Token {
+    /// The token as one small number, for the board. Each start of the cache begins a new hundred.
+    pub(super) fn serial(self) -> u32 {
+        100 * self.boot.saturating_sub(1) + self.number
+    }
+}
+
 impl fmt::Display for Token {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.{}", self.boot, self.number)
@@ -52,6 +59,11 @@ impl Entries {
         let warm = (0..config.keys).filter(|_| config.is_warm && boot == 1).map(config::key);
         let last_token = Token { boot: if config.bugs.reuses_tokens { 1 } else { boot }, number: 0 };
         Self { rows: warm.map(|key| (key.clone(), Row::empty(key))).collect(), last_token, ..Self::default() }
+    }
+
+    /// The [`Token::serial`] of the next lease.
+    pub(super) fn next_serial(&self) -> u32 {
+        self.last_token.serial() + 1
     }
 
     pub fn get(&mut self, key: &Word) -> Lookup {

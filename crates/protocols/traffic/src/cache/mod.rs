@@ -8,6 +8,7 @@
 //! - `entries.rs` is the cache with its leases.
 //! - `database.rs` commits a row and the duty to delete its cached copy in one write. The web server only deletes the copy too, as
 //!   at Facebook, with the setting `writer-deletes`.
+//! - `play.rs` and `table.rs` are its board.
 //!
 //! # What it guarantees: `spec.rs`
 //!
@@ -24,7 +25,9 @@ mod database;
 mod endurance;
 mod entries;
 mod picture;
+mod play;
 mod spec;
+mod table;
 mod view;
 mod web;
 
