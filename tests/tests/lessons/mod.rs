@@ -2,6 +2,7 @@
 
 mod author;
 mod board_cache;
+mod board_pbft;
 mod boards;
 mod budget;
 mod capture;

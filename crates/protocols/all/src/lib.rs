@@ -52,6 +52,7 @@ pub fn boards() -> Vec<AnyBoard> {
         AnyBoard::of::<redis::RedisLock>(),
         AnyBoard::of::<hash_ring::HashRing>(),
         AnyBoard::of::<cache::Cache>(),
+        AnyBoard::of::<pbft::Pbft>(),
     ]
 }
 

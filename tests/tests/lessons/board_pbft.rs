@@ -1,0 +1,42 @@
+//! PBFT's board: the votes that each honest server has counted, and the tickets that people hold.
+
+use quorum_board::{
+    frame::Frame,
+    table::{Exhibit, Mood},
+};
+use quorum_kernel::inspect::{Item, ItemState};
+use quorum_scene::i18n::say;
+
+use super::games::{open, play};
+
+fn frame(step: &str, moves: &[&str]) -> Frame {
+    play(&mut open("one-liar", step), moves).frames.pop().expect("a frame")
+}
+
+/// The votes in a column. One that was counted twice has a `?`.
+fn votes(frame: &Frame, column: usize) -> Vec<String> {
+    let Exhibit::Shelf(shelf) = &frame.table.columns[column].exhibits[0] else { panic!("it has no shelf") };
+    let vote = |item: &Item| {
+        let mark = if item.state == ItemState::Wrong { "?" } else { "" };
+        format!("{} for {}{mark}", item.value, item.owner.expect("a vote is for a person"))
+    };
+    shelf.items.iter().map(vote).collect()
+}
+
+#[test]
+fn a_seat_that_is_sold_twice_shows_the_vote_that_was_counted_twice() {
+    let end = frame("two-faces", &["deliver n1>n2 propose", "deliver c3>n3 propose"]);
+    assert_eq!(votes(&end, 1), ["n1 for c1?", "n2 for c1"]);
+    assert_eq!(votes(&end, 2), ["n1 for c2?", "n3 for c2"]);
+    assert_eq!(end.table.alarm.as_ref().map(say).as_deref(), Some("One seat, sold twice!"));
+    assert!(end.table.people[..2].iter().all(|person| person.mood == Mood::Hurt && person.prize.is_some()));
+}
+
+#[test]
+fn an_honest_server_refuses_a_second_proposal_and_keeps_its_vote() {
+    let end = frame("on-your-own", &["deliver n1>n2 propose", "deliver c3>n2 propose"]);
+    let said: Vec<_> = end.remarks.iter().map(|remark| (remark.is_refusal, say(&remark.words))).collect();
+    assert_eq!(said, [(true, "No, I’ve already chosen c1.".to_owned())]);
+    assert_eq!(votes(&end, 1), ["n1 for c1", "n2 for c1"]);
+    assert_eq!(end.table.alarm, None);
+}
