@@ -53,6 +53,7 @@ pub fn boards() -> Vec<AnyBoard> {
         AnyBoard::of::<hash_ring::HashRing>(),
         AnyBoard::of::<cache::Cache>(),
         AnyBoard::of::<pbft::Pbft>(),
+        AnyBoard::of::<causal_broadcast::CausalBroadcast>(),
     ]
 }
 

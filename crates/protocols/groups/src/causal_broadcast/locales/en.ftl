@@ -110,3 +110,37 @@ causal-broadcast-letter-ack-otherwise = { $received ->
     [1] Got your post 1
    *[other] Got your posts 1 to { $received }
 }
+
+# The board.
+causal-broadcast-board-post = “{ $post }”
+causal-broadcast-board-tagged-post = “{ $post }” { $tag }
+causal-broadcast-board-ack = Got it
+causal-broadcast-board-resend = Resend
+causal-broadcast-board-stamp = stamp { $stamp }
+causal-broadcast-board-number = #{ $number }
+causal-broadcast-board-chat = chat
+causal-broadcast-board-clock = clock { $time }
+causal-broadcast-board-reads = is reading
+causal-broadcast-board-sends = is sending
+causal-broadcast-board-waits = is waiting
+causal-broadcast-board-up-to-date = is up to date
+causal-broadcast-board-missed = missed “{ $post }”
+causal-broadcast-board-behind = has fallen behind
+causal-broadcast-board-waits-for = waits for { $other }
+causal-broadcast-board-alarm-early = “{ $post }” before “{ $cause }”!
+causal-broadcast-board-alarm-stamp = A later post, but no higher stamp!
+causal-broadcast-board-alarm-stuck = The chat is stuck!
+causal-broadcast-board-says-stamp = My post gets stamp { $stamp }.
+causal-broadcast-board-says-low-stamp = I stamp { $stamp }, but “{ $cause }” already has { $other }.
+causal-broadcast-board-says-unseen = Stamp { $stamp }, and I’ve never heard of “{ $post }”.
+causal-broadcast-board-says-vector = My post says what’s on my screen.
+causal-broadcast-board-says-clock = My clock goes from { $old } to { $new }.
+causal-broadcast-board-says-at-once = It’s here, so I show it.
+causal-broadcast-board-says-no-gap = { $author }’s post { $number } leaves no gap.
+causal-broadcast-board-says-enough = I’ve seen enough posts.
+causal-broadcast-board-says-causes = I have all of its causes.
+causal-broadcast-board-says-confused = Huh? What did I miss?
+causal-broadcast-board-says-missing = First I need { $author }’s post { $number }.
+causal-broadcast-board-says-not-first = Another post comes first.
+causal-broadcast-board-says-unconfirmed = { $other } could have a lower stamp.
+causal-broadcast-board-says-released = Now I can show “{ $post }”.

@@ -107,3 +107,37 @@ causal-broadcast-letter-ack-otherwise = { $received ->
     [1] 收到你的第 1 条
    *[other] 收到你的前 { $received } 条
 }
+
+# The board.
+causal-broadcast-board-post = “{ $post }”
+causal-broadcast-board-tagged-post = “{ $post }”{ $tag }
+causal-broadcast-board-ack = 收到
+causal-broadcast-board-resend = 重发
+causal-broadcast-board-stamp = 时间戳 { $stamp }
+causal-broadcast-board-number = 第 { $number } 条
+causal-broadcast-board-chat = 群聊
+causal-broadcast-board-clock = 时钟 { $time }
+causal-broadcast-board-reads = 在看群聊
+causal-broadcast-board-sends = 发送中
+causal-broadcast-board-waits = 在等待
+causal-broadcast-board-up-to-date = 全都看到了
+causal-broadcast-board-missed = 漏了“{ $post }”
+causal-broadcast-board-behind = 时钟落后了
+causal-broadcast-board-waits-for = 在等 { $other }
+causal-broadcast-board-alarm-early = “{ $post }”跑到了“{ $cause }”前面！
+causal-broadcast-board-alarm-stamp = 帖子在后，时间戳却不更大！
+causal-broadcast-board-alarm-stuck = 群聊卡住了！
+causal-broadcast-board-says-stamp = 我的帖子得到时间戳 { $stamp }。
+causal-broadcast-board-says-low-stamp = 我打上时间戳 { $stamp }，可“{ $cause }”已经是 { $other } 了。
+causal-broadcast-board-says-unseen = 时间戳 { $stamp }。我从没听说过“{ $post }”。
+causal-broadcast-board-says-vector = 我的帖子写明了我屏幕上有什么。
+causal-broadcast-board-says-clock = 我的时钟从 { $old } 走到 { $new }。
+causal-broadcast-board-says-at-once = 到了就显示。
+causal-broadcast-board-says-no-gap = { $author } 的第 { $number } 条，没有缺号。
+causal-broadcast-board-says-enough = 我看过的条数够了。
+causal-broadcast-board-says-causes = 它的起因我都有了。
+causal-broadcast-board-says-confused = 咦？我漏了什么？
+causal-broadcast-board-says-missing = 我得先等 { $author } 的第 { $number } 条。
+causal-broadcast-board-says-not-first = 还有帖子排在它前面。
+causal-broadcast-board-says-unconfirmed = { $other } 也许有更小的时间戳。
+causal-broadcast-board-says-released = 现在可以显示“{ $post }”了。
