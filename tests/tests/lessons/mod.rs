@@ -3,6 +3,7 @@
 mod author;
 mod board_cache;
 mod board_pbft;
+mod board_cart;
 mod board_chat;
 mod boards;
 mod budget;

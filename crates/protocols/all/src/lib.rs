@@ -54,6 +54,7 @@ pub fn boards() -> Vec<AnyBoard> {
         AnyBoard::of::<cache::Cache>(),
         AnyBoard::of::<pbft::Pbft>(),
         AnyBoard::of::<causal_broadcast::CausalBroadcast>(),
+        AnyBoard::of::<crdt::Crdt>(),
     ]
 }
 

@@ -15,7 +15,9 @@
 
 mod endurance;
 mod picture;
+mod play;
 mod spec;
+mod table;
 mod types;
 mod view;
 

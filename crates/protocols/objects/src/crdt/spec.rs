@@ -64,7 +64,7 @@ fn check_meaning(ghost: &mut Shared<Ghost>, _: &World<Crdt>, happened: &[TraceEv
     }
 }
 
-fn undoes(later: &Request, earlier: &Request) -> bool {
+pub fn undoes(later: &Request, earlier: &Request) -> bool {
     match (later, earlier) {
         (Request::Remove { item }, Request::Add { item: other }) => item == other,
         (later, earlier) => matches!((later, earlier), (Request::Set { .. }, Request::Set { .. })),

@@ -68,3 +68,48 @@ crdt-letter-state = { $sign ->
     [none] Here’s my copy
    *[other] My sign: “{ $sign-value }” at { $sign-timestamp }
 }
+
+# The board.
+crdt-board-add = Add { $item }
+crdt-board-remove = Remove { $item }
+crdt-board-restock = Restock
+crdt-board-sell = Sell one
+crdt-board-set = Write “{ $value }”
+crdt-board-send = Send to { $peer }
+crdt-board-tidy = Tidy up
+crdt-board-did-tidy = Time passes, and { $node }’s phone tidies up.
+crdt-board-cart = cart
+crdt-board-removed = removed dots
+crdt-board-sign = sign
+crdt-board-stock = stock
+crdt-board-sales = known sales
+crdt-board-dot = { $peer } { $number }
+crdt-board-left = { $count } left
+crdt-board-sold = { $peer } sold { $count }
+crdt-board-in-sync = is in sync
+crdt-board-differs = isn’t in sync
+crdt-board-pays = pays for it
+crdt-board-lacks = gets no { $item }
+crdt-board-old-sign = shows old news
+crdt-board-owes = is { $count } short
+crdt-board-alarm-returned = The { $item } is back!
+crdt-board-alarm-missing = The { $item } is gone!
+crdt-board-alarm-outdated = The older write has won!
+crdt-board-alarm-oversold = Oversold!
+crdt-board-says-added = This add gets the dot “{ $dot }”.
+crdt-board-says-removed = I remove the dots that I’ve seen.
+crdt-board-says-nothing-to-remove = I have no { $item } to remove.
+crdt-board-says-forgot = Removed dots? I know of none.
+crdt-board-says-recount = I count on from the dots in my cart.
+crdt-board-says-sold = My copy says { $count } left, so I sell.
+crdt-board-says-sold-out = My copy has none left.
+crdt-board-says-stock = Together, that leaves { $count }.
+crdt-board-says-sign = “{ $value }” wins with timestamp { $timestamp }.
+crdt-board-says-no-change = That changes nothing.
+crdt-board-says-ignored = No new dot, so I ignore that cart.
+crdt-board-says-either = One cart has the { $item }, so I keep it.
+crdt-board-says-common = We both have the { $item }, so “{ $dot }” stays.
+crdt-board-says-new = “{ $dot }” is new to me, so I take the { $item }.
+crdt-board-says-unseen = { $peer } never saw “{ $dot }”, so it stays.
+crdt-board-says-old = I know that “{ $dot }” was removed.
+crdt-board-says-gone = { $peer } has seen “{ $dot }”, so this { $item } was removed.

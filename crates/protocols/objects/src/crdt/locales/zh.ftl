@@ -64,3 +64,48 @@ crdt-letter-state = { $sign ->
     [none] 这是我的副本
    *[other] “{ $sign-value }”，时间戳 { $sign-timestamp }
 }
+
+# The board.
+crdt-board-add = 添加{ $item }
+crdt-board-remove = 删掉{ $item }
+crdt-board-restock = 补货
+crdt-board-sell = 卖一件
+crdt-board-set = 写“{ $value }”
+crdt-board-send = 发给 { $peer }
+crdt-board-tidy = 清理
+crdt-board-did-tidy = 过了一阵，{ $node } 的手机清理了记录。
+crdt-board-cart = 购物车
+crdt-board-removed = 已删除的点
+crdt-board-sign = 招牌
+crdt-board-stock = 库存
+crdt-board-sales = 已知的售出
+crdt-board-dot = { $peer } { $number }
+crdt-board-left = 剩 { $count }
+crdt-board-sold = { $peer } 卖了 { $count }
+crdt-board-in-sync = 已同步
+crdt-board-differs = 未同步
+crdt-board-pays = 得为它付钱
+crdt-board-lacks = 没买到{ $item }
+crdt-board-old-sign = 招牌过时了
+crdt-board-owes = 还差 { $count } 件
+crdt-board-alarm-returned = { $item }又回来了！
+crdt-board-alarm-missing = { $item }不见了！
+crdt-board-alarm-outdated = 旧的写入赢了！
+crdt-board-alarm-oversold = 超卖了！
+crdt-board-says-added = 这次添加得到点“{ $dot }”。
+crdt-board-says-removed = 我删掉自己见过的点。
+crdt-board-says-nothing-to-remove = 我这里没有{ $item }可删。
+crdt-board-says-forgot = 删过的点？我不记得了。
+crdt-board-says-recount = 我从购物车里的点接着编号。
+crdt-board-says-sold = 我的副本里还剩 { $count }，那就卖。
+crdt-board-says-sold-out = 我的副本里没货了。
+crdt-board-says-stock = 合起来还剩 { $count }。
+crdt-board-says-sign = “{ $value }”凭时间戳 { $timestamp } 胜出。
+crdt-board-says-no-change = 没有变化。
+crdt-board-says-ignored = 没有新的点，不予理会。
+crdt-board-says-either = 有一边有{ $item }，那就留下。
+crdt-board-says-common = 两边都有{ $item }，所以留下“{ $dot }”。
+crdt-board-says-new = “{ $dot }”我没见过，所以收下{ $item }。
+crdt-board-says-unseen = { $peer } 没见过“{ $dot }”，所以留着。
+crdt-board-says-old = 我知道“{ $dot }”已经删掉了。
+crdt-board-says-gone = { $peer } 见过“{ $dot }”，所以{ $item }已经删掉了。

@@ -1,0 +1,38 @@
+//! The cart's board: which item is wrong, and what a phone says about a dot.
+
+use quorum_board::{
+    frame::Frame,
+    table::{Exhibit, Mood},
+};
+use quorum_kernel::inspect::ItemState;
+use quorum_scene::i18n::say;
+
+use super::games::{open, play};
+
+fn frame(level: &str, moves: &[&str]) -> Frame {
+    play(&mut open("returning-item", level), moves).frames.pop().expect("a frame")
+}
+
+#[test]
+fn only_the_item_that_came_back_is_wrong() {
+    let table = frame("back-again", &["request c1 remove book", "request c2 sync c1"]).table;
+    assert_eq!(table.alarm.as_ref().map(say).as_deref(), Some("The book is back!"));
+    assert_eq!(table.people.iter().map(|it| it.mood).collect::<Vec<_>>(), [Mood::Hurt, Mood::Calm]);
+    let [Exhibit::Shelf(cart)] = &table.people[0].exhibits[..] else { panic!("a merge by union has no dots") };
+    let items: Vec<_> = cart.items.iter().map(|item| (&*item.value, item.state)).collect();
+    assert_eq!(items, [("book", ItemState::Wrong), ("pen", ItemState::Open)]);
+}
+
+#[test]
+fn a_phone_only_takes_a_removed_dot_back_with_the_shortcut() {
+    let moves = ["request c1 sync c3", "request c1 remove book", "request c2 sync c1", "request c3 sync c1"];
+    for (level, words, removed) in [
+        ("shortcut", "We both have the book, so “c1 1” stays.", 0),
+        ("no-shortcut", "I know that “c1 1” was removed.", 1),
+    ] {
+        let frame = frame(level, &moves);
+        assert_eq!(say(&frame.remarks.last().expect("Ada says why").words), words);
+        let Exhibit::Shelf(dots) = &frame.table.people[0].exhibits[1] else { panic!("{level}") };
+        assert_eq!(dots.lost.len(), removed, "{level}");
+    }
+}
