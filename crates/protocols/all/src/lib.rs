@@ -55,6 +55,8 @@ pub fn boards() -> Vec<AnyBoard> {
         AnyBoard::of::<pbft::Pbft>(),
         AnyBoard::of::<causal_broadcast::CausalBroadcast>(),
         AnyBoard::of::<crdt::Crdt>(),
+        AnyBoard::of::<kafka::Kafka>(),
+        AnyBoard::of::<checkout::Checkout>(),
     ]
 }
 

@@ -1,5 +1,10 @@
 //! The program that searches, checks lessons and grades for this family in the page.
 
+use quorum_board::AnyBoard;
+use quorum_jobs::Jobs;
+use quorum_messaging::{Family, checkout::Checkout, kafka::Kafka};
+
 fn main() {
-    quorum_engine::search::serve::<quorum_messaging::Family>(quorum_messaging::Family::searcher().into());
+    let boards = [AnyBoard::of::<Kafka>(), AnyBoard::of::<Checkout>()];
+    quorum_engine::search::serve::<Family>(boards.into_iter().fold(Jobs::from(Family::searcher()), Jobs::with_board));
 }

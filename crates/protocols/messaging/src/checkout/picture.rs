@@ -23,11 +23,10 @@ type Shop = World<Checkout>;
 type Notes<'a> = [(u32, NodeId, &'a Text)];
 
 fn draw(&PictureSource { world, notes, .. }: &PictureSource<'_, Checkout>) -> Picture {
-    let queue = table(text!("checkout-table-queued"), world.node(BROKER).disk.queued().map(message), ROWS_MAX);
     let free = world.node(STOCK).disk.free_tickets(world.config().tickets).count();
     Picture::Databases(vec![
         service(world, ORDERS, orders(world)),
-        Database { node: BROKER, status: None, tables: vec![queue] },
+        Database { node: BROKER, status: None, tables: vec![queue(world)] },
         Database { status: Some(text!("checkout-free", count = free)), ..service(world, STOCK, tickets(world)) },
         service(world, PAYMENTS, payments(world)),
         Database { node: PROVIDER, status: None, tables: vec![statement(world, notes), keys(world)] },
@@ -56,7 +55,7 @@ fn wrong_if(is_wrong: bool, item: Item) -> Item {
     if is_wrong { Item { state: ItemState::Wrong, ..item } } else { item }
 }
 
-fn message(Envelope { order, body }: Envelope) -> Item {
+pub fn message(Envelope { order, body }: Envelope) -> Item {
     row("message", order, body.words())
 }
 
@@ -73,7 +72,7 @@ fn call(Call { key, order, operation }: Call) -> Item {
 }
 
 /// A service's own table, its outbox and its inbox. A variant lacks one of them, or uses its memory.
-fn service(world: &Shop, node: NodeId, own: Table) -> Database {
+pub fn service(world: &Shop, node: NodeId, own: Table) -> Database {
     let (disk, bug) = (world.node(node).disk, world.config().bug_of(node));
     let outbox = table(text!("checkout-table-outbox"), disk.outbox.iter().copied().map(message), ROWS_MAX);
     let inbox = table(text!("checkout-table-inbox"), disk.inbox.iter().copied().map(message), INBOX_ROWS_MAX);
@@ -138,11 +137,15 @@ fn lost_refunds(world: &Shop) -> Vec<Item> {
     refunds.filter(|refund| disk.inbox.contains(refund) && !is_planned(refund.order)).map(message).collect()
 }
 
-fn is_stuck(world: &Shop, order: OrderId) -> bool {
+pub fn is_stuck(world: &Shop, order: OrderId) -> bool {
     is_half_done(world, order) && is_at_rest(world, order)
 }
 
-fn orders(world: &Shop) -> Table {
+pub fn queue(world: &Shop) -> Table {
+    table(text!("checkout-table-queued"), world.node(BROKER).disk.queued().map(message), ROWS_MAX)
+}
+
+pub fn orders(world: &Shop) -> Table {
     let rows = world.node(ORDERS).disk.orders.iter().map(|(&id, order)| {
         let detail = text!(match order.status {
             Status::Reserving => "checkout-row-saved",
@@ -160,7 +163,7 @@ fn orders(world: &Shop) -> Table {
     table(text!("checkout-table-orders"), rows, ROWS_MAX)
 }
 
-fn tickets(world: &Shop) -> Table {
+pub fn tickets(world: &Shop) -> Table {
     let disk = world.node(STOCK).disk;
     let rows = disk.tickets.iter().map(|(&order, &Ticket { number, state })| {
         let (detail, is_wrong) = match state {
@@ -174,7 +177,7 @@ fn tickets(world: &Shop) -> Table {
     table(text!("checkout-table-tickets"), rows, ROWS_MAX)
 }
 
-fn payments(world: &Shop) -> Table {
+pub fn payments(world: &Shop) -> Table {
     let rows = world.node(PAYMENTS).disk.payments.values().map(|payment @ &Payment { order, state, .. }| {
         let detail = text!(match state {
             PaymentState::Charging(_) => "checkout-row-charging",
@@ -190,7 +193,7 @@ fn payments(world: &Shop) -> Table {
 }
 
 /// A charge is wrong if it's the order's second one, or if its money is gone for good.
-fn statement(world: &Shop, notes: &Notes<'_>) -> Table {
+pub fn statement(world: &Shop, notes: &Notes<'_>) -> Table {
     let calls = &world.node(PROVIDER).disk.statement;
     let rows = calls.iter().enumerate().map(|(index, own)| {
         let is_repeat = calls[..index].iter().any(|it| (it.order, it.operation) == (own.order, own.operation));
@@ -215,7 +218,7 @@ fn failed_refund(world: &Shop, notes: &Notes<'_>) -> Option<(usize, Item)> {
     Some((later.count(), Item { words, detail, color: 0, ..Item::of(customer, "failed refund") }))
 }
 
-fn keys(world: &Shop) -> Table {
+pub fn keys(world: &Shop) -> Table {
     let disk = world.node(PROVIDER).disk;
     let rows = disk.keys.values().map(|(call, _)| key(call.order, call.key));
     let pruned = disk.statement.iter().enumerate().filter(|(index, call)| {

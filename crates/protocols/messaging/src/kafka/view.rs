@@ -38,6 +38,8 @@ pub enum Predicate {
     Watermark { node: NodeId, at_least: u32 },
     /// A running client believes that this value is stored.
     Produced(String),
+    /// A running client's last read has these values, in this order. Other values can be between them.
+    Consumed(Vec<String>),
 }
 
 impl ProtocolCondition<Kafka> for Predicate {
@@ -54,6 +56,10 @@ impl ProtocolCondition<Kafka> for Predicate {
             }
             Predicate::Watermark { node, at_least } => replica(*node).is_some_and(|it| it.high_watermark >= *at_least),
             Predicate::Produced(value) => world.nodes().any(|node| Kafka::fact(&node, "produced", "").contains(value)),
+            Predicate::Consumed(values) => world.nodes().any(|node| {
+                let mut read = Kafka::fact(&node, "consumed", "").into_iter();
+                values.iter().all(|value| read.any(|other| other == *value))
+            }),
         }
     }
 }

@@ -195,3 +195,51 @@ checkout-letter-answer = { $answer ->
     [NoSuchCharge] No such charge
    *[other] That key is taken
 }
+
+# The board.
+checkout-board-buy = Buy a ticket
+checkout-board-bad-card = Use bad card
+checkout-board-retry = Retry
+checkout-board-call-again = Call again
+checkout-board-wait = Wait a day
+checkout-board-order = One ticket, please
+checkout-board-outcome = Your result
+checkout-board-queued = Got it
+checkout-board-full = I’m full
+checkout-board-subscribe = I’m listening
+checkout-board-handled = Handled it
+checkout-board-charge = Charge, key { $key }
+checkout-board-done = Paid, key { $key }
+checkout-board-wants = wants a ticket
+checkout-board-waits = waits for a ticket
+checkout-board-has-ticket = has a ticket
+checkout-board-upset = is upset
+checkout-board-paid-twice = paid twice
+checkout-board-no-ticket = no ticket
+checkout-board-alarm-twice = Charged twice!
+checkout-board-alarm-stuck = The ticket will never come!
+checkout-board-step-save = Save { $rows } in one transaction
+checkout-board-step-send = Send “{ $words }” to { $to }
+checkout-board-row-order = the order
+checkout-board-row-ticket = the ticket
+checkout-board-row-payment = the payment
+checkout-board-row-message = the outgoing message
+checkout-board-row-id = the message’s ID
+checkout-board-says-saved = I’ve saved { $customer }’s order.
+checkout-board-says-not-saved = I’ll save the order once the queue confirms.
+checkout-board-says-knows-order = I already have { $customer }’s order, so I keep waiting.
+checkout-board-says-no-order = I have no such order, so I discard “{ $message }”.
+checkout-board-says-again = I got no confirmation, so I resend “{ $message }”.
+checkout-board-says-never-got = “{ $message }” didn’t reach me.
+checkout-board-says-in-outbox = I’m back, and “{ $message }” is in my outbox.
+checkout-board-says-nothing = I’m back, and I have nothing to send.
+checkout-board-says-reserved = I’ve reserved ticket { $ticket }.
+checkout-board-says-shipped = { $customer } has paid, so I ship the ticket.
+checkout-board-says-redelivers = { $service } didn’t confirm, so I deliver it again.
+checkout-board-says-skips = I’ve already handled “{ $message }”, so I skip it.
+checkout-board-says-saves-key = This is a new payment, so I save key { $key }.
+checkout-board-says-keeps-key = I pick key { $key }, and I’ll save it later.
+checkout-board-says-repeats = I have no answer, so I call again with key { $key }.
+checkout-board-says-charges = Key { $key } is new to me, so I charge { $customer }.
+checkout-board-says-knows-key = I know key { $key }, so I don’t charge again.
+checkout-board-says-prunes = Key { $key } is a day old, so I delete it.

@@ -192,3 +192,51 @@ checkout-letter-answer = { $answer ->
     [NoSuchCharge] 没有这笔扣款
    *[other] 这个幂等键已被占用
 }
+
+# 棋盘。
+checkout-board-buy = 买一张票
+checkout-board-bad-card = 用无效的卡
+checkout-board-retry = 重试
+checkout-board-call-again = 再次调用
+checkout-board-wait = 等一天
+checkout-board-order = 我要一张票
+checkout-board-outcome = 订单结果
+checkout-board-queued = 收到了
+checkout-board-full = 队列已满
+checkout-board-subscribe = 我在听
+checkout-board-handled = 已处理
+checkout-board-charge = 扣款，键 { $key }
+checkout-board-done = 已付，键 { $key }
+checkout-board-wants = 想要一张票
+checkout-board-waits = 在等票
+checkout-board-has-ticket = 拿到票了
+checkout-board-upset = 很生气
+checkout-board-paid-twice = 付了两次
+checkout-board-no-ticket = 没有票
+checkout-board-alarm-twice = 扣了两次款！
+checkout-board-alarm-stuck = 票永远不会来了！
+checkout-board-step-save = 在一个事务里保存{ $rows }
+checkout-board-step-send = 把“{ $words }”发给{ $to }
+checkout-board-row-order = 订单
+checkout-board-row-ticket = 票
+checkout-board-row-payment = 付款
+checkout-board-row-message = 待发的消息
+checkout-board-row-id = 消息的 ID
+checkout-board-says-saved = 我保存了 { $customer } 的订单。
+checkout-board-says-not-saved = 等队列确认了，我再保存订单。
+checkout-board-says-knows-order = 我已经有 { $customer } 的订单了，继续等着。
+checkout-board-says-no-order = 我没有这笔订单，“{ $message }”只好扔掉。
+checkout-board-says-again = 没收到确认，我再发一次“{ $message }”。
+checkout-board-says-never-got = “{ $message }”没送到我这里。
+checkout-board-says-in-outbox = 我回来了，“{ $message }”还在发件箱里。
+checkout-board-says-nothing = 我回来了，没有什么要发的。
+checkout-board-says-reserved = 我预留了 { $ticket } 号票。
+checkout-board-says-shipped = { $customer } 付过款了，我这就出票。
+checkout-board-says-redelivers = { $service }没有确认，我再投递一次。
+checkout-board-says-skips = “{ $message }”我处理过了，跳过。
+checkout-board-says-saves-key = 这是一笔新的付款，我保存键 { $key }。
+checkout-board-says-keeps-key = 我取键 { $key }，稍后再保存。
+checkout-board-says-repeats = 还没有答复，我用键 { $key } 再调用一次。
+checkout-board-says-charges = 键 { $key } 我没见过，所以向 { $customer } 扣款。
+checkout-board-says-knows-key = 键 { $key } 我见过，不再扣款。
+checkout-board-says-prunes = 键 { $key } 已经放了一天，我把它删了。

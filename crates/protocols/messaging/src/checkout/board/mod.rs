@@ -1,0 +1,5 @@
+//! The checkout on the board. Five servers don't fit on a phone, so it shows the three that take an order, or the three
+//! that take its payment.
+
+mod play;
+mod table;

@@ -1,0 +1,173 @@
+//! What the checkout's letters say, where a service can be interrupted, and what the servers say.
+
+use quorum_board::{
+    Event, Playable,
+    table::{Remark, Table, Wording},
+};
+use quorum_kernel::{Arg, Effect, Kinds, NodeId, Status, Text, TraceEvent, World, text};
+
+use super::table;
+use crate::checkout::{
+    Answer, BROKER, Body, Change, Checkout, Envelope, Message, ORDERS, Operation, PAYMENTS, PROVIDER, Request, Timer,
+    Write,
+};
+
+impl Playable for Checkout {
+    const LETTERS: &'static [&'static str] =
+        &["order", "publish", "confirm", "reserve", "charge", "ack", "call", "answer", "other"];
+
+    /// A level can hold the letters that start an order or a payment, and let the rest of the saga run by itself.
+    fn letter(message: &Message) -> &'static str {
+        match message {
+            Message::Order { .. } => "order",
+            Message::Publish(Envelope { body: Body::Reserve, .. }) => "publish",
+            Message::Confirm(Envelope { body: Body::Reserve, .. }) => "confirm",
+            Message::Deliver { envelope: Envelope { body: Body::Reserve, .. }, .. } => "reserve",
+            Message::Deliver { envelope: Envelope { body: Body::Charge(_), .. }, .. } => "charge",
+            // An acknowledgment only has an offset, and those two messages are the first ones in their queues.
+            Message::Ack { offset: 0 } => "ack",
+            Message::Charge { .. } | Message::Refund { .. } => "call",
+            Message::Answer { .. } => "answer",
+            _ => "other",
+        }
+    }
+
+    fn travels_alone(_: &Message, _: Option<&Message>) -> bool {
+        true
+    }
+
+    fn due_timer(world: &World<Self>, node: NodeId) -> Option<Timer> {
+        world.timers(node).copied().find(|timer| *timer == Timer::Reconnect && world.node(BROKER).status == Status::Up)
+    }
+
+    fn step_words(effect: &Effect<Self>) -> Option<(String, Text)> {
+        let (word, step) = match effect {
+            Effect::Write { write: Write::Commit(changes), .. } => {
+                let rows: Arg = changes.iter().map(|change| text!(row(change).1)).collect();
+                (row(changes.first()?).0, text!("checkout-board-step-save", rows))
+            }
+            Effect::Send {
+                to,
+                message: message @ (Message::Publish(_) | Message::Ack { .. } | Message::Charge { .. }),
+            } => (Self::letter(message), text!("checkout-board-step-send", to = *to, words = words(message))),
+            _ => return None,
+        };
+        Some((word.to_owned(), step))
+    }
+
+    fn timeout(world: &World<Self>, node: NodeId) -> &'static [Timer] {
+        match node {
+            // A payment service that's running repeats its calls long before their keys expire.
+            PROVIDER if world.node(PAYMENTS).status == Status::Down => &[Timer::Prune(1), Timer::Prune(2)],
+            _ => &[Timer::Retry, Timer::Call(1), Timer::Call(2)],
+        }
+    }
+
+    fn is_impatient(_: &World<Self>, node: NodeId) -> bool {
+        node != PROVIDER
+    }
+
+    fn timeout_words(_: &World<Self>, node: NodeId) -> Text {
+        text!(match node {
+            PROVIDER => "checkout-board-wait",
+            PAYMENTS => "checkout-board-call-again",
+            _ => "checkout-board-retry",
+        })
+    }
+
+    fn request_words(request: &Request, _: Option<NodeId>) -> Text {
+        text!(if *request == Request::Buy { "checkout-board-buy" } else { "checkout-board-bad-card" })
+    }
+
+    fn wording(_: &World<Self>, _: NodeId, message: &Message) -> Wording {
+        let formal = text!("picture-value", value = Message::KINDS[message.kind()]);
+        Wording { words: words(message), formal, era: None, things: Vec::new() }
+    }
+
+    fn table(world: &World<Self>, past: &[TraceEvent<Self>]) -> Table {
+        table::draw(world, past)
+    }
+
+    fn remarks(event: &Event<'_, Self>) -> Vec<Remark> {
+        let is_reconnecting = matches!(event.happened.first(), Some(TraceEvent::Fired { timer: Timer::Reconnect, .. }));
+        let remark = |happened: &TraceEvent<Self>| match happened {
+            TraceEvent::Noted { node, note } => comment(*node, note),
+            TraceEvent::Booted(ORDERS) => Some(restart(event.after)),
+            TraceEvent::Sent { from, message: Message::Publish(envelope), .. } if is_reconnecting => {
+                Some(Remark::says(*from, "relay", text!("checkout-board-says-again", message = envelope.body.words())))
+            }
+            TraceEvent::Lost { message: Message::Publish(envelope), .. } => {
+                let words = text!("checkout-board-says-never-got", message = envelope.body.words());
+                Some(Remark::refuses(BROKER, "relay", words))
+            }
+            TraceEvent::Wrote { node, write: Write::Execute(call, Answer::Succeeded), .. }
+                if call.operation != Operation::Refund =>
+            {
+                let words = text!("checkout-board-says-charges", key = call.key, customer = call.order.customer);
+                Some(Remark::says(*node, "bank", words))
+            }
+            _ => None,
+        };
+        let shown = table::servers(event.after.config());
+        let can_speak = |it: &Remark| shown.contains(&it.node) && event.after.node(it.node).status == Status::Up;
+        event.happened.iter().filter_map(remark).filter(can_speak).collect()
+    }
+}
+
+/// A row's word in the label of a move, and the ID of its name.
+fn row(change: &Change) -> (&'static str, &'static str) {
+    match change {
+        Change::Order(..) => ("save-order", "checkout-board-row-order"),
+        Change::Ticket(..) => ("save-ticket", "checkout-board-row-ticket"),
+        Change::Payment(_) => ("save-payment", "checkout-board-row-payment"),
+        Change::Outbox(_) => ("save-message", "checkout-board-row-message"),
+        Change::Inbox(_) => ("save-id", "checkout-board-row-id"),
+    }
+}
+
+fn words(message: &Message) -> Text {
+    match message {
+        Message::Order { .. } => text!("checkout-board-order"),
+        Message::Outcome { .. } => text!("checkout-board-outcome"),
+        Message::Publish(envelope) | Message::Deliver { envelope, .. } => envelope.body.words(),
+        Message::Confirm(_) => text!("checkout-board-queued"),
+        Message::Rejected => text!("checkout-board-full"),
+        Message::Subscribe => text!("checkout-board-subscribe"),
+        Message::Ack { .. } => text!("checkout-board-handled"),
+        Message::Charge { key, .. } => text!("checkout-board-charge", key = *key),
+        Message::Refund { .. } => Body::Refund.words(),
+        Message::Answer { key, answer: Answer::Succeeded } => text!("checkout-board-done", key = *key),
+        Message::Answer { .. } => Body::Declined.words(),
+    }
+}
+
+/// A server's note in the first person. Both have the same arguments.
+fn comment(node: NodeId, note: &Text) -> Option<Remark> {
+    let (rule, id, is_refusal) = match note.id.as_str() {
+        "checkout-saves-order" => ("outbox", "checkout-board-says-saved", false),
+        "checkout-publishes-first" => ("outbox", "checkout-board-says-not-saved", false),
+        "checkout-knows-order" => ("outbox", "checkout-board-says-knows-order", true),
+        "checkout-has-no-order" => ("outbox", "checkout-board-says-no-order", true),
+        "checkout-reserves" => ("relay", "checkout-board-says-reserved", false),
+        "checkout-ships" => ("relay", "checkout-board-says-shipped", false),
+        "checkout-redelivers" => ("relay", "checkout-board-says-redelivers", false),
+        "checkout-skips-copy" => ("inbox", "checkout-board-says-skips", true),
+        "checkout-saves-key" => ("key", "checkout-board-says-saves-key", false),
+        "checkout-keeps-key" => ("key", "checkout-board-says-keeps-key", false),
+        "checkout-repeats-call" => ("key", "checkout-board-says-repeats", false),
+        "checkout-replays" => ("bank", "checkout-board-says-knows-key", true),
+        "checkout-prunes" => ("bank", "checkout-board-says-prunes", false),
+        _ => return None,
+    };
+    let words = Text { id: id.to_owned(), args: note.args.clone() };
+    Some(Remark { is_refusal, ..Remark::says(node, rule, words) })
+}
+
+/// What the order service finds to send after a restart.
+fn restart(world: &World<Checkout>) -> Remark {
+    let words = match world.node(ORDERS).disk.outbox.first() {
+        Some(envelope) => text!("checkout-board-says-in-outbox", message = envelope.body.words()),
+        None => text!("checkout-board-says-nothing"),
+    };
+    Remark::says(ORDERS, "outbox", words)
+}
