@@ -5,6 +5,7 @@ mod board_cache;
 mod board_pbft;
 mod board_cart;
 mod board_chat;
+mod board_checkout;
 mod board_kafka;
 mod boards;
 mod budget;
