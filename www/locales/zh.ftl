@@ -2237,7 +2237,7 @@ level-other-answers = 只能有正确答案可能发生，但是{ $count ->
 level-second-sheet = 一个游戏只有一张规则表。请把这些规则移到第一张里。
 level-mixed = 含有关卡的课程只能使用 `level`、`sheet`、`tour` 和 `exam` 步骤。请把这个步骤移到另一节课里。
 level-needs-board = 这节课是在棋盘上玩的游戏，没有自己的运行记录。请不带记录直接打开它。
-level-no-board = 协议“{ $id }”还没有棋盘。关卡目前支持 paxos、raft、zab、two-phase-commit、redis-lock 和 hash-ring。
+level-no-board = 协议“{ $id }”还没有棋盘。关卡指南列出了有棋盘的协议，例如 paxos 和 raft。
 grade-no-move = 第 { $number } 步（“{ $label }”）在这一关里无法执行。
 grade-not-won = 这些走法没有达到关卡的目标。
 

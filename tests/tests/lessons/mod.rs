@@ -2,11 +2,11 @@
 
 mod author;
 mod board_cache;
-mod board_pbft;
 mod board_cart;
 mod board_chat;
 mod board_checkout;
 mod board_kafka;
+mod board_pbft;
 mod boards;
 mod budget;
 mod capture;

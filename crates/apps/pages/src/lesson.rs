@@ -33,25 +33,6 @@ fn texts_for_students(folder: String) -> impl Iterator<Item = (String, String)> 
     })
 }
 
-fn answer_count(section: &Section) -> usize {
-    section.question.as_ref().map_or(0, |question| question.answers.len())
-}
-
-/// The class that the live page will give to this step, so that its goal doesn't move.
-fn layout(step: &Step) -> &'static str {
-    let Some(puzzle) = &step.frame.puzzle else {
-        return match step.ask {
-            StepTask::Do { .. } | StepTask::Watch { .. } => "has-no-moves",
-            StepTask::Reach { .. } | StepTask::Break { .. } | StepTask::Write { .. } => "has-many-moves",
-            _ => "has-column",
-        };
-    };
-    let has_button =
-        |verb: &str| puzzle.buttons.iter().flat_map(|button| &button.acts).any(|act| act.starts_with(verb));
-    let verbs = step.frame.controls.iter().flatten().filter(|verb| !has_button(verb));
-    if puzzle.buttons.len() + verbs.count() > 2 { "has-many-moves" } else { "" }
-}
-
 pub fn page(text: &LessonText, curriculum: &Curriculum) -> Page {
     let LessonText { json, lesson, prose } = text;
     let mut sections = lesson.steps.iter().filter_map(|step| prose.section(step.id()));
@@ -66,7 +47,7 @@ pub fn page(text: &LessonText, curriculum: &Curriculum) -> Page {
                     @if part.of > 1 { small.part { (t!("screen-part", number = part.number, of = part.of)) } }
                     ol.steps aria-hidden="true" { @for step in part.steps { li.now[step == 0] { button disabled {} } } }
                 }
-                main.below-bar { div.frame { div.step-view.(layout(&lesson.steps[0])) style={ "--answers:" (first.map_or(0, answer_count)) } {
+                main.below-bar { div.frame { div.step-view.has-no-moves {
                     div.scene.cover tabindex="0" {
                         p { (summary) }
                         p.starting { (t!("engine-starting")) }
@@ -81,10 +62,10 @@ pub fn page(text: &LessonText, curriculum: &Curriculum) -> Page {
                         }
                     }
                     @if let Some(first) = first {
-                        div.narration tabindex="0" { div.narrator {
+                        div.narration {
                             h1.aim { @if let [Block::Paragraph(goal)] = &first.goal[..] { (inlines(goal)) } @else { (first.title) } }
-                            div.thought { (blocks(&first.body)) }
-                        } }
+                            div.thought tabindex="0" { (blocks(&first.body)) }
+                        }
                     }
                 } } }
             }

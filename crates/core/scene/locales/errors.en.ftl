@@ -533,6 +533,6 @@ level-other-answers = Only the right answer may be possible, but { $count ->
 level-second-sheet = A game has only one sheet. Move these rules into the first one.
 level-mixed = A lesson with levels can only have `level`, `sheet`, `tour` and `exam` steps. Move this step into another lesson.
 level-needs-board = This lesson is a game, which is played on the board and has no runs of its own. Open it without a recording.
-level-no-board = The protocol “{ $id }” has no board yet. Levels work with paxos, raft, zab, two-phase-commit, redis-lock and hash-ring.
+level-no-board = The protocol “{ $id }” has no board yet. The guide to levels lists the protocols that have one, such as paxos and raft.
 grade-no-move = Move { $number } (“{ $label }”) isn’t possible in this level.
 grade-not-won = The moves don’t reach the level’s goal.

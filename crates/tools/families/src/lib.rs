@@ -8,7 +8,20 @@ use std::{
 const LIST: &str = include_str!("../../../protocols/all/Cargo.toml");
 
 /// The protocols that have a board. Each has a program for its games, `engine-board-ID`, in its family's package.
-pub const BOARDS: [&str; 8] = ["paxos", "raft", "zab", "two-phase-commit", "redis-lock", "hash-ring", "cache", "pbft"];
+pub const BOARDS: [&str; 12] = [
+    "paxos",
+    "raft",
+    "zab",
+    "two-phase-commit",
+    "redis-lock",
+    "hash-ring",
+    "cache",
+    "pbft",
+    "causal-broadcast",
+    "crdt",
+    "kafka",
+    "checkout",
+];
 
 /// The families' IDs, in order. The family `raft` is the package `quorum-raft` in `crates/protocols/raft`.
 pub fn ids() -> impl Iterator<Item = &'static str> {

@@ -7,9 +7,7 @@ use quorum_board::{
 use quorum_lesson_core::prose::plain;
 use yew::{Callback, Html, classes, html};
 
-use super::{
-    talk::{Words, line},
-};
+use super::talk::{Words, line};
 use crate::{
     board::art,
     primitives::{draw_icon, on_single_click},

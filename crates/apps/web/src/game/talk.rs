@@ -14,8 +14,8 @@ use yew::{Html, classes, html};
 
 use crate::{
     board::art,
-    primitives::{Medal, draw_medal},
     lesson::ProseRenderer,
+    primitives::{Medal, draw_medal},
     t,
 };
 

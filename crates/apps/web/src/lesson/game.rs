@@ -10,9 +10,9 @@ use yew::{Callback, Html, Properties, component, html};
 use super::prose::ProseRenderer;
 use crate::{
     components::{Modal, link_field, when_loaded},
-    primitives::{Medal, draw_medal},
     hooks::{LessonFiles, use_task},
     primitives::draw_icon,
+    primitives::{Medal, draw_medal},
     query::Query,
     t,
 };

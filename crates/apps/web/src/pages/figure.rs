@@ -10,9 +10,9 @@ use yew::{Html, Properties, component, hook, html, use_effect_with, use_memo};
 
 use super::screen::{ScreenRoot, Stage, sentences, use_cards, use_subjects};
 use crate::{
+    board::FloorProps,
     components::StoryCaption,
     hooks::{Session, use_session},
-    board::FloorProps,
     playback::Clip,
 };
 

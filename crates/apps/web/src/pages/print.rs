@@ -11,12 +11,12 @@ use quorum_scene_core::{Command, LessonSource, Scene, TaskView, i18n::time};
 use yew::{ContextProvider, Html, Properties, component, html};
 
 use crate::{
-    game::{PrintedStep, handout, play_for_print},
+    board::FloorProps,
     components::{Crumb, Header, when_loaded},
     engine::EngineClient,
+    game::{PrintedStep, handout, play_for_print},
     hooks::{LessonFiles, Loaded, use_task},
     lesson::{ProseRenderer, breaking, controls, prose_blocks, turn},
-    board::FloorProps,
     playback::Frames,
     t,
 };

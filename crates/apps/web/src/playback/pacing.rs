@@ -1,7 +1,9 @@
 //! Decides where Play rests so that the reader can keep up, and where it stops.
 
 use quorum_kernel::Text;
-use quorum_scene_core::{Caption, Command, Fate, FixStatus, FlightView, PuzzleOutcome, PuzzleView, Scene, TaskView, i18n::say};
+use quorum_scene_core::{
+    Caption, Command, Fate, FixStatus, FlightView, PuzzleOutcome, PuzzleView, Scene, TaskView, i18n::say,
+};
 
 use super::clock::Tempo;
 use crate::{
@@ -136,7 +138,8 @@ impl Pacing {
         };
 
         let is_open = |puzzle: &&PuzzleView| puzzle.outcome == PuzzleOutcome::Open;
-        let needs_no_move = |puzzle: &PuzzleView| !can_move || puzzle.continues && (!has_new_note || holds_letter_next(scene));
+        let needs_no_move =
+            |puzzle: &PuzzleView| !can_move || puzzle.continues && (!has_new_note || holds_letter_next(scene));
         self.continues = tries_answer(scene) || puzzle_of(scene).filter(is_open).is_some_and(needs_no_move);
         self.last_event.take_if(|last| now.event >= *last);
         if now.step != self.seen.step {
@@ -324,7 +327,8 @@ mod tests {
     fn a_puzzle_with_notes_does_not_stop_for_captions() {
         let stops = |has_notes: bool| {
             let json = include_str!("../../../../../lessons/editions/3/raft-election/lesson.json");
-            let (mut lab, mut pacing) = (crate::engine::raft_engine(), if has_notes { narrated() } else { Pacing::default() });
+            let (mut lab, mut pacing) =
+                (crate::engine::raft_engine(), if has_notes { narrated() } else { Pacing::default() });
             lab.handle(Command::OpenLesson(LessonSource::new("raft-election", json))).expect("it opens");
             lab.handle(Command::StartAt { index: 3 }).expect("it's a puzzle");
             lab.handle(Command::Act { label: "isolate n3".to_owned() }).expect("that's allowed");

@@ -176,7 +176,11 @@ impl<'a, P: Playable> Mover<'a, P> {
     }
 
     fn drop(&mut self, index: usize) {
-        let Mail { from, to, message, .. } = self.position.letters.remove(index);
+        // Of equal letters on a connection, the kernel loses the first.
+        let (letters, own) = (&self.position.letters, &self.position.letters[index]);
+        let is_equal = |mail: &Mail<P>| (mail.from, mail.to, &mail.message) == (own.from, own.to, &own.message);
+        let first = letters.iter().position(is_equal).filter(|_| self.position.is_queued(own));
+        let Mail { from, to, message, .. } = self.position.letters.remove(first.unwrap_or(index));
         self.apply(&Action::Drop { from, to, message });
     }
 

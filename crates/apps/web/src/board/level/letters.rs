@@ -5,7 +5,10 @@ use quorum_kernel::NodeId;
 use quorum_scene_core::i18n::say;
 use yew::{Html, classes, html};
 
-use super::{super::{art, envelope::Envelope}, moves::Moves};
+use super::{
+    super::{art, envelope::Envelope},
+    moves::Moves,
+};
 use crate::{primitives::draw_icon, t};
 
 /// The letters for one receiver, with the oldest one closest to it.

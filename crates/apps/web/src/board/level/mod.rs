@@ -18,8 +18,7 @@ use quorum_board::{
 use quorum_kernel::NodeId;
 use quorum_scene_core::i18n::{name, say};
 use yew::{
-    Callback, Html, NodeRef, Properties, classes, component, hook, html, use_effect_with,
-    use_node_ref, use_state,
+    Callback, Html, NodeRef, Properties, classes, component, hook, html, use_effect_with, use_node_ref, use_state,
 };
 
 use self::moves::Moves;
@@ -105,7 +104,10 @@ fn draw(board: &NodeRef, moves: &Moves<'_>, is_formal: bool, footer: Html) -> Ht
     let (content, trips) = match (twin, &table.ring) {
         (Some(twin), _) => (two_worlds(moves, twin), &[][..]),
         (_, Some(ring)) if table.columns.is_empty() => (ring::large(ring, moves), &[][..]),
-        _ => (html! { <>{ envelope::threads(letters.iter(), Html::default()) }{ world(moves, is_formal) }</> }, &trips[..]),
+        _ => (
+            html! { <>{ envelope::threads(letters.iter(), Html::default()) }{ world(moves, is_formal) }</> },
+            &trips[..],
+        ),
     };
     html! {
         <section ref={board} {class} style={size(table)} data-rows={table.rows.len().to_string()} data-columns={table.columns.len().to_string()} aria-label={t!("board-label")}>

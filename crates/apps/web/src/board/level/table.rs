@@ -9,7 +9,10 @@ use quorum_scene_core::i18n::{name, say};
 use yew::{Html, classes, html};
 
 use super::{
-    super::{art::{self, Expression}, seat::{Fault, Seat}},
+    super::{
+        art::{self, Expression},
+        seat::{Fault, Seat},
+    },
     exhibits::exhibit,
     letters::inbox,
     moves::Moves,

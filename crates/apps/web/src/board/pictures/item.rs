@@ -1,7 +1,10 @@
 //! A value, with the same icon, name and color wherever it is.
 
 use quorum_kernel::inspect::{Item, ItemState};
-use quorum_scene_core::{i18n::{own_name, say}, stage_words::label};
+use quorum_scene_core::{
+    i18n::{own_name, say},
+    stage_words::label,
+};
 use yew::{Html, classes, html};
 
 use crate::{

@@ -171,7 +171,8 @@ pub fn letter_in_hand(FloorProps { scene, in_hand, .. }: &FloorProps) -> Html {
     let has_row = verbs.any(|verb| MESSAGE_VERBS.contains(&verb.as_str()));
     let letter = scene.flights.iter().find(|flight| Some(&flight.id) == in_hand.as_ref()).map(|flight| {
         let envelope = envelope(scene, flight);
-        let paper = html! { <span class="letter open in-hand" data-message={flight.id.clone()}>{ envelope.content() }</span> };
+        let paper =
+            html! { <span class="letter open in-hand" data-message={flight.id.clone()}>{ envelope.content() }</span> };
         html! { <>{ envelope.draw(classes!(), paper) }{ draw_icon("send") }<b>{ name(&flight.to) }</b></> }
     });
     html! { if has_row { <div class="mail">{ letter }</div> } }

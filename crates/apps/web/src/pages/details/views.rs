@@ -7,10 +7,10 @@ use quorum_scene_core::{Command, OpenView, Scene, ViewBody};
 use yew::{Callback, Html, html};
 
 use crate::{
+    board::PictureStage,
     components::{TimelineView, Transport},
     controls::picture_of,
     hooks::Session,
-    board::PictureStage,
     primitives::Styled,
     views::{Axis, Lanes, RingView, SpaceTimeView, board, chart, view_panel, view_tabs},
 };

@@ -7,9 +7,9 @@ use yew::{Callback, Html, classes, html};
 use super::ending::medal;
 use crate::{
     game::GameSession,
-    primitives::Medal,
     hooks::LessonFiles,
     pages::screen::{ScreenMenu, home_link, menu_item},
+    primitives::Medal,
     primitives::draw_icon,
     query::{Layout, Query},
     state::Dialog,

@@ -5,10 +5,10 @@ use yew::{Callback, Html, html};
 
 use crate::{
     components::ChapterLink,
-    primitives::{Medal, draw_medal},
     hooks::LessonFiles,
     lesson::{LessonsAfter, prose_blocks},
     primitives::draw_icon,
+    primitives::{Medal, draw_medal},
     route::Route,
     t,
 };

@@ -11,8 +11,8 @@ use yew::{
 
 use super::plan::{LessonStatus, Stop};
 use crate::{
-    primitives::draw_medal,
     hooks::{DeletedProgress, Loaded, forget_progress, restore_progress, use_translation},
+    primitives::draw_medal,
     primitives::{draw_icon, draw_picture},
     route::Route,
     t,

@@ -10,10 +10,10 @@ use super::{
     view::{Opened, Sandbox, SandboxFrameProps},
 };
 use crate::{
+    board::FloorProps,
     components::{Actions, draw_dials},
     controls::is_routine,
     hooks::SearchState,
-    board::FloorProps,
     query::use_query,
     search::search_status,
     selection::Selection,

@@ -13,9 +13,9 @@ use super::{
     script::{Heading, Next, Situation},
 };
 use crate::{
+    board::{PlacedMove, Repair},
     controls::{is_free_play, is_real_time},
     hooks::Session,
-    board::{PlacedMove, Repair},
     primitives::{draw_icon, on_single_click},
     query::Layout,
     state::{SPEED_HURRIED, SPEED_START},

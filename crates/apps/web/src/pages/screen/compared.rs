@@ -10,8 +10,8 @@ use yew::{Callback, Html, Properties, classes, component, html, use_effect_with,
 
 use super::use_cards;
 use crate::{
-    hooks::{Session, use_session},
     board::{Floor, FloorProps, first_phrase},
+    hooks::{Session, use_session},
     primitives::with_node_names,
     t,
 };

@@ -2,7 +2,10 @@
 
 use std::rc::Rc;
 
-use quorum_lesson_core::{prose::Block, views::{PICTURE, SPACE_TIME}};
+use quorum_lesson_core::{
+    prose::Block,
+    views::{PICTURE, SPACE_TIME},
+};
 use quorum_scene_core::{Command, Scene};
 use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 
@@ -10,9 +13,9 @@ use super::super::details::Detail;
 use crate::{
     board::has_own_drawing,
     controls::{picture, puzzle_of},
-    lesson::draw_recap,
     hooks::{Session, focus},
     lesson::ProseRenderer,
+    lesson::draw_recap,
     primitives::{Styled, draw_icon},
     state::{AppAction, Tab},
     t,

@@ -19,7 +19,10 @@ mod trial;
 
 use std::{cell::RefCell, rc::Rc};
 
-use quorum_lesson_core::{SavedProgress, Term, prose::{Block, Prose}};
+use quorum_lesson_core::{
+    SavedProgress, Term,
+    prose::{Block, Prose},
+};
 use quorum_scene_core::{Command, Text, i18n::say};
 use yew::{
     Callback, Html, Properties, component, hook, html, use_effect_with, use_force_update, use_memo, use_node_ref,

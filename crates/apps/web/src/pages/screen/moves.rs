@@ -274,7 +274,9 @@ mod tests {
 
     #[test]
     fn a_way_only_repairs_links_if_it_does_nothing_else() {
-        let links = |labels: &[&str]| way(&[], String::new(), labels.iter().map(|it| (*it).to_owned()).collect()).healed_links();
+        let links = |labels: &[&str]| {
+            way(&[], String::new(), labels.iter().map(|it| (*it).to_owned()).collect()).healed_links()
+        };
         let [n1, n2, n3] = [1, 2, 3].map(NodeId::server);
         assert_eq!(links(&["heal n1|n2", "heal n3>n1"]), Some(vec![(n1, n2), (n3, n1)]));
         assert_eq!(links(&["heal n1|n2", "crash n1"]), None);

@@ -12,8 +12,8 @@ use super::{
 use crate::{
     components::{Actions, StoryCaption},
     controls::chooses_events,
-    primitives::{Medal, draw_medal},
     lesson::{draw_search, score, turn},
+    primitives::{Medal, draw_medal},
     primitives::{draw_icon, on_single_click},
     search::search_status,
     selection::Selection,

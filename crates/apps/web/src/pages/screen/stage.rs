@@ -12,10 +12,10 @@ use yew::{Callback, Html, Properties, classes, component, hook, html, use_effect
 
 use super::{super::details::Detail, compared::Compared};
 use crate::{
+    board::{Floor, FloorProps, PictureStage, has_own_drawing, is_broken, letter_in_hand, shared_stakes},
     components::draw_trends,
     controls::{is_real_time, picture, picture_of},
     hooks::Session,
-    board::{Floor, FloorProps, PictureStage, has_own_drawing, is_broken, letter_in_hand, shared_stakes},
     primitives::Styled,
     selection::Selection,
     stage::use_moved_keys,

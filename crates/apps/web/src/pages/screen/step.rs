@@ -4,10 +4,11 @@ use std::cell::RefCell;
 
 use quorum_kernel::NodeId;
 use quorum_lesson_core::prose::{Aside, Block, plain};
-use web_sys::HtmlElement;
 use quorum_scene_core::{FixStatus, PuzzleOutcome, Scene, TaskView};
+use web_sys::HtmlElement;
 use yew::{
-    Callback, Html, NodeRef, classes, component, hook, html, use_effect_with, use_memo, use_mut_ref, use_node_ref, use_state_eq,
+    Callback, Html, NodeRef, classes, component, hook, html, use_effect_with, use_memo, use_mut_ref, use_node_ref,
+    use_state_eq,
 };
 
 use super::{
@@ -20,9 +21,9 @@ use super::{
     stage::{Stage, use_subjects},
 };
 use crate::{
+    board::FloorProps,
     components::{StoryCaption, draw_dials},
     controls::{answer_nodes, is_free_play, puzzle_of},
-    board::FloorProps,
     hooks::Session,
     query::use_query,
     selection::Selection,
@@ -76,7 +77,8 @@ fn use_wrong_answers(scene: &Scene) -> Vec<String> {
 fn use_news_in_view(news: &NodeRef, content: impl PartialEq + 'static) {
     let news = news.clone();
     use_effect_with(content, move |_| {
-        if let Some((news, Some(story))) = news.cast::<HtmlElement>().map(|news| (news.clone(), news.parent_element())) {
+        if let Some((news, Some(story))) = news.cast::<HtmlElement>().map(|news| (news.clone(), news.parent_element()))
+        {
             story.set_scroll_top(news.offset_top());
         }
     });
@@ -126,14 +128,17 @@ pub fn StepView(props: &StepProps) -> Html {
     let words = |note: &Aside| (note.id.clone(), word_count(&plain(&note.text)));
     session.set_notes(situation.iter().flat_map(|it| &it.section.notes).map(words).collect());
     let player = situation.filter(|_| has_cards).map(|situation| {
-        let surroundings = Surroundings { subjects, layout: query.layout, main_button, news: news.clone(), trail, on_return };
+        let surroundings =
+            Surroundings { subjects, layout: query.layout, main_button, news: news.clone(), trail, on_return };
         Player::new(props, situation, reading.clone(), set_reading, surroundings)
     });
     let story = player.as_ref().map(Player::story).unwrap_or_default();
     let is_still = !session.state.playing;
     use_news_in_view(&news, (story.clone(), reading, session.state.selected.clone(), is_still));
     let on_said = props.on_said.clone();
-    use_effect_with(is_still.then_some(story), move |story| story.iter().flatten().for_each(|it| on_said.emit(it.clone())));
+    use_effect_with(is_still.then_some(story), move |story| {
+        story.iter().flatten().for_each(|it| on_said.emit(it.clone()))
+    });
     html! {
         <div class="frame" data-loading={(!has_cards).then_some("")}>
             if situation.is_none() { <p class="missing">{ t!("task-no-words") }</p> } else { { player.map(|player| player.draw()) } }
