@@ -57,6 +57,8 @@ pub fn boards() -> Vec<AnyBoard> {
         AnyBoard::of::<crdt::Crdt>(),
         AnyBoard::of::<kafka::Kafka>(),
         AnyBoard::of::<checkout::Checkout>(),
+        AnyBoard::of::<primary_backup::PrimaryBackup>(),
+        AnyBoard::of::<quorum_store::QuorumStore>(),
     ]
 }
 

@@ -184,3 +184,58 @@ primary-backup-card-disk-number = { $number ->
     [1] { "" }
    *[other] Roles changed
 }
+
+## The board
+
+primary-backup-board-nothing = nothing
+primary-backup-board-on-duty = On duty
+primary-backup-board-is-alone = primary, alone
+primary-backup-board-is-idle = hasn’t asked yet
+primary-backup-board-is-waiting = waits for { $server }
+primary-backup-board-is-done = heard “Done”
+primary-backup-board-sees = sees { $value }
+primary-backup-board-alarm-missing = { $server } doesn’t have { $person }’s { $value }!
+primary-backup-board-alarm-gone = { $person }’s { $value } is gone!
+primary-backup-board-alarm-stale = { $person } sees an old value!
+primary-backup-board-alarm-stuck = { $person } can’t get an answer!
+primary-backup-board-alarm-split = Two primaries!
+primary-backup-board-try = Try { $server }
+primary-backup-board-suspect = Suspect { $server }
+primary-backup-board-stop-waiting = Stop waiting
+primary-backup-board-resend = Resend
+primary-backup-board-ask = Ask { $server }
+primary-backup-board-look = Look
+primary-backup-board-send-to = { $value } to { $server }
+primary-backup-board-send = Send { $value }
+primary-backup-board-done = Done
+primary-backup-board-check = Still primary?
+primary-backup-board-copy = Copy { $value }
+primary-backup-board-log = All my data
+primary-backup-board-ack = Got it
+primary-backup-board-no = No
+primary-backup-board-alive = I’m alive
+primary-backup-board-view = { $server } is primary
+primary-backup-board-says-at-once = Done! I don’t wait for the copy to arrive.
+primary-backup-board-says-waiting = I can’t answer until my backup confirms.
+primary-backup-board-says-alone = I have no backup to wait for. Done!
+primary-backup-board-says-own-copy = I answer from my own copy, without asking.
+primary-backup-board-says-confirmed = My backup has confirmed, so I answer { $client }.
+primary-backup-board-says-again = I already have this request. Done!
+primary-backup-board-says-time-is-up = Time’s up. I answer without a confirmation.
+primary-backup-board-says-resending = I have no confirmation, so I send it again.
+primary-backup-board-says-copied = I’ve saved the copy.
+primary-backup-board-says-replaced-log = I replace my data with { $server }’s.
+primary-backup-board-says-erased = The primary doesn’t have { $value }, so I erase it.
+primary-backup-board-says-checking = First, I ask whether I’m still the primary.
+primary-backup-board-says-still-primary = Yes, { $server } is still my primary.
+primary-backup-board-says-too-late = No! The roles have changed, { $server }.
+primary-backup-board-says-anyway = { $server } has been replaced, but I confirm anyway.
+primary-backup-board-says-silent = I hear nothing from { $server }, so I assume a crash.
+primary-backup-board-says-promoted = I give the crown to { $primary }.
+primary-backup-board-says-closed = No other server is sure to have every change. We wait.
+primary-backup-board-says-behind = { $server } may have missed changes. It can’t take over.
+primary-backup-board-says-removed = The primary can continue without it.
+primary-backup-board-says-continuing = I continue alone.
+primary-backup-board-says-back = { $server } is back, as a backup.
+primary-backup-board-says-crowned = I’m the primary now, with the data that I have.
+primary-backup-board-says-stepping-down = I’ve been replaced, so I step down.

@@ -184,3 +184,58 @@ primary-backup-card-disk-number = { $number ->
     [1] { "" }
    *[other] 角色已调整
 }
+
+## The board
+
+primary-backup-board-nothing = 空
+primary-backup-board-on-duty = 在岗
+primary-backup-board-is-alone = 主节点，无备份
+primary-backup-board-is-idle = 还没发请求
+primary-backup-board-is-waiting = 在等{ $server }
+primary-backup-board-is-done = 收到“完成”
+primary-backup-board-sees = 看到 { $value }
+primary-backup-board-alarm-missing = { $server }没有 { $person } 的 { $value }！
+primary-backup-board-alarm-gone = { $person } 的 { $value }没了！
+primary-backup-board-alarm-stale = { $person } 看到了旧值！
+primary-backup-board-alarm-stuck = { $person } 等不到回复！
+primary-backup-board-alarm-split = 两个主节点！
+primary-backup-board-try = 改问{ $server }
+primary-backup-board-suspect = 怀疑{ $server }
+primary-backup-board-stop-waiting = 不再等
+primary-backup-board-resend = 重发
+primary-backup-board-ask = 问{ $server }
+primary-backup-board-look = 查看
+primary-backup-board-send-to = { $value }发给{ $server }
+primary-backup-board-send = 发送 { $value }
+primary-backup-board-done = 完成
+primary-backup-board-check = 我还当家吗？
+primary-backup-board-copy = 复制 { $value }
+primary-backup-board-log = 我的全部数据
+primary-backup-board-ack = 收到
+primary-backup-board-no = 不行
+primary-backup-board-alive = 我还活着
+primary-backup-board-view = { $server }是主节点
+primary-backup-board-says-at-once = 完成！我不等副本送到。
+primary-backup-board-says-waiting = 备份节点确认之前，我不能回复。
+primary-backup-board-says-alone = 我没有备份节点可等。完成！
+primary-backup-board-says-own-copy = 我不问其他服务器，直接用自己的副本回复。
+primary-backup-board-says-confirmed = 备份节点确认了，所以我回复 { $client }。
+primary-backup-board-says-again = 这个请求我已经有了。完成！
+primary-backup-board-says-time-is-up = 时间到。没有确认我也回复。
+primary-backup-board-says-resending = 还没收到确认，我再发一次。
+primary-backup-board-says-copied = 副本存好了。
+primary-backup-board-says-replaced-log = 我用{ $server }的数据覆盖自己的。
+primary-backup-board-says-erased = 主节点没有 { $value }，所以我把它删掉。
+primary-backup-board-says-checking = 我先问问自己还是不是主节点。
+primary-backup-board-says-still-primary = 是的，{ $server }还是我的主节点。
+primary-backup-board-says-too-late = 不行！{ $server }，角色已经变了。
+primary-backup-board-says-anyway = { $server }已被替换，但我照样确认。
+primary-backup-board-says-silent = { $server }没有音讯，我就当它崩溃了。
+primary-backup-board-says-promoted = 我把王冠交给{ $primary }。
+primary-backup-board-says-closed = 其他服务器都不一定有全部修改。只能等。
+primary-backup-board-says-behind = { $server }可能漏掉了修改，不能接班。
+primary-backup-board-says-removed = 主节点不用再等它了。
+primary-backup-board-says-continuing = 我自己干。
+primary-backup-board-says-back = { $server }回来了，当备份节点。
+primary-backup-board-says-crowned = 现在我是主节点，以我的数据为准。
+primary-backup-board-says-stepping-down = 我已被替换，这就退位。

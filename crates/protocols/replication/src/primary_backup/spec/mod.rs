@@ -14,7 +14,7 @@ use quorum_kernel::{FaultModel, Mode, NodeId, Property, Shared, Spec, TraceEvent
 use serde::Serialize;
 
 use super::{
-    Config, Disk, Entry, PrimaryBackup, Replication, Write,
+    Answered, Config, Disk, Entry, PrimaryBackup, Replication, Write,
     disk::{newest_view, replicas},
 };
 
@@ -77,7 +77,7 @@ fn keeps_writes(config: &Config) -> bool {
 }
 
 /// The primary of the newest view, if it knows that view.
-fn newest_primary(world: &World<PrimaryBackup>) -> Option<(NodeId, &Disk)> {
+pub fn newest_primary(world: &World<PrimaryBackup>) -> Option<(NodeId, &Disk)> {
     let view = newest_view(world);
     replicas(world).find(|(id, disk)| view.is_primary(*id) && *disk.view == *view)
 }
@@ -109,6 +109,16 @@ fn no_lost_writes(ghost: &mut Shared<Ghost>, world: &World<PrimaryBackup>, happe
 /// The paper calls this strong consistency.
 fn linearizable(ghost: &mut Shared<Ghost>, _: &World<PrimaryBackup>, happened: &[Event]) {
     linearizable::fold(ghost, happened, |facts| &mut facts.single_copy);
+}
+
+/// The first answer of a run that a single copy of the data couldn't have given.
+pub fn first_wrong_answer<'a>(world: &World<PrimaryBackup>, past: &'a [Event]) -> Option<&'a Answered> {
+    let mut ghost = Shared::default();
+    past.iter().find_map(|event| {
+        linearizable(&mut ghost, world, std::slice::from_ref(event));
+        let TraceEvent::Replied { reply, .. } = event else { return None };
+        ghost.broken.is_some().then_some(reply)
+    })
 }
 
 /// The Update Propagation Invariant (§3): within a view, a server's log is a prefix of its sender's. In a chain, this

@@ -1,7 +1,9 @@
 //! How the lab shows the protocol.
 
 mod picture;
+mod play;
 pub mod predicate;
+mod table;
 
 use core::ops::RangeInclusive;
 

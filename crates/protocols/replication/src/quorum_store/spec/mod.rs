@@ -97,6 +97,16 @@ fn fresh_reads(ghost: &mut Shared<Ghost>, _: &World<QuorumStore>, happened: &[Ev
     }
 }
 
+/// The client that got the first stale read of a run.
+pub fn first_stale_reader(world: &World<QuorumStore>, past: &[Event]) -> Option<NodeId> {
+    let mut ghost = Shared::default();
+    past.iter().find_map(|event| {
+        fresh_reads(&mut ghost, world, std::slice::from_ref(event));
+        let Event::Replied { client, .. } = event else { return None };
+        ghost.broken.is_some().then_some(*client)
+    })
+}
+
 fn no_lost_writes(ghost: &mut Shared<Ghost>, world: &World<QuorumStore>, happened: &[Event]) {
     if ghost.broken.is_some() {
         return;

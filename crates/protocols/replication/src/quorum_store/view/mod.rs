@@ -1,7 +1,9 @@
 //! How the lab sets up the store and shows it.
 
 mod picture;
+mod play;
 pub mod predicate;
+mod table;
 
 use quorum_common::tally::tally;
 use quorum_kernel::{

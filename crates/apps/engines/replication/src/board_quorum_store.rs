@@ -1,0 +1,5 @@
+//! The program that plays games about the quorum store on the board.
+
+fn main() {
+    quorum_engine::board::serve::<quorum_replication::quorum_store::QuorumStore>();
+}
