@@ -7,6 +7,8 @@ mod board_chat;
 mod board_checkout;
 mod board_kafka;
 mod board_pbft;
+mod board_primary_backup;
+mod board_quorum_store;
 mod boards;
 mod budget;
 mod capture;

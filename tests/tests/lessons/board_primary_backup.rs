@@ -1,0 +1,45 @@
+//! The board of primary-backup replication shows what a failover has lost, and needs no moves for heartbeats.
+
+use quorum_board::{
+    frame::Frame,
+    table::{Exhibit, Mood},
+};
+use quorum_scene::i18n::say;
+
+use super::games::{open, play};
+
+fn after(lesson: &str, step: &str, moves: &[&str]) -> Frame {
+    play(&mut open(lesson, step), moves).frames.pop().expect("a frame")
+}
+
+/// How many things each server has, and how many are crossed out.
+fn shelves(frame: &Frame) -> Vec<(usize, usize)> {
+    let counts = frame.table.columns.iter().map(|column| match &column.exhibits[0] {
+        Exhibit::Shelf(shelf) => (shelf.items.len(), shelf.lost.len()),
+        other => panic!("{other:?}"),
+    });
+    counts.collect()
+}
+
+#[test]
+fn the_same_failover_only_hurts_a_client_that_had_its_answer() {
+    let moves = ["request c1 put pay 100", "crash n1", "timeout n3"];
+    let confirmed = after("synchronous-or-asynchronous", "answer-then-crash", &moves);
+    assert_eq!(shelves(&confirmed), [(1, 0), (0, 1), (1, 1)]);
+    assert_eq!((confirmed.table.alarm.is_some(), confirmed.table.people[0].mood), (true, Mood::Hurt));
+
+    let unconfirmed = after("synchronous-or-asynchronous", "no-receipt", &moves);
+    assert_eq!(shelves(&unconfirmed), [(1, 0), (0, 0), (1, 1)]);
+    assert_eq!((unconfirmed.table.alarm.is_some(), unconfirmed.table.people[0].mood), (false, Mood::Waiting));
+}
+
+#[test]
+fn when_the_link_is_back_one_primary_steps_down_and_says_what_it_erases() {
+    let moves = ["cut n1|n2", "timeout n1", "timeout n2", "request c1 put price 25 at n1", "heal n1|n2"];
+    let split = after("split-brain", "link-returns", &moves[..4]);
+    assert_eq!(split.table.alarm.as_ref().map(say).as_deref(), Some("Two primaries!"));
+
+    let healed = after("split-brain", "link-returns", &moves);
+    assert_eq!(healed.table.columns.iter().map(|column| column.is_leader).collect::<Vec<_>>(), [false, true]);
+    assert!(healed.remarks.iter().any(|remark| say(&remark.words) == "The primary doesn’t have 25, so I erase it."));
+}

@@ -1,0 +1,41 @@
+//! The quorum store's board shows which servers a write and a read have reached.
+
+use quorum_board::{
+    frame::Frame,
+    table::{CellState, Mood},
+};
+use quorum_scene::i18n::say;
+
+use super::games::{open, play};
+
+fn after(step: &str, moves: &[&str]) -> Frame {
+    let saved = ["request c1 put price 25", "deliver n1>n2 write"];
+    play(&mut open("quorums", step), &[&saved[..], moves].concat()).frames.pop().expect("a frame")
+}
+
+/// One letter per server: `g` if its cell is gold, `x` if it's filled, and `-` if it's empty.
+fn row(frame: &Frame, index: usize) -> String {
+    let cells = frame.table.columns.iter().map(|column| &column.cells[index]);
+    let letters = cells.map(|cell| match (cell.is_final, cell.state) {
+        (true, _) => 'g',
+        (false, CellState::Filled) => 'x',
+        (false, _) => '-',
+    });
+    letters.collect()
+}
+
+#[test]
+fn quorums_that_miss_each_other_hurt_the_reader_and_the_writer() {
+    let frame = after("fourth-server", &["request c2 get price via n3", "deliver n3>n4 read"]);
+    assert_eq!([row(&frame, 0), row(&frame, 1)], ["xx--", "--xx"]);
+    assert_eq!(frame.table.alarm.as_ref().map(say).as_deref(), Some("c2 sees an old value!"));
+    assert!(frame.table.people.iter().all(|person| person.mood == Mood::Hurt));
+}
+
+#[test]
+fn the_server_in_both_quorums_is_gold_and_its_version_wins() {
+    let frame = after("fourth-server", &["request c2 get price via n3", "deliver n3>n2 read"]);
+    assert_eq!([row(&frame, 0), row(&frame, 1)], ["xg--", "-gx-"]);
+    assert_eq!(say(&frame.remarks.last().expect("a remark").words), "Of 2 answers, the newest is 25.");
+    assert!(frame.table.alarm.is_none());
+}
