@@ -2,9 +2,9 @@
 
 use maud::html;
 use quorum_lesson_core::{
-    Bundle, Curriculum, Part, Step, StepTask, edition_folder,
+    Bundle, Curriculum, Part, edition_folder,
     prose::without_comments,
-    prose::{Block, Section, plain},
+    prose::{Block, plain},
     student_copy,
 };
 use quorum_protocol_list::program_of;

@@ -8,7 +8,7 @@ use std::{
 const LIST: &str = include_str!("../../../protocols/all/Cargo.toml");
 
 /// The protocols that have a board. Each has a program for its games, `engine-board-ID`, in its family's package.
-pub const BOARDS: [&str; 12] = [
+pub const BOARDS: [&str; 14] = [
     "paxos",
     "raft",
     "zab",
@@ -21,6 +21,8 @@ pub const BOARDS: [&str; 12] = [
     "crdt",
     "kafka",
     "checkout",
+    "quorum-store",
+    "primary-backup",
 ];
 
 /// The families' IDs, in order. The family `raft` is the package `quorum-raft` in `crates/protocols/raft`.
