@@ -1,4 +1,4 @@
-// Connects the page to the service worker. `crates/apps/web/src/components/offline.rs` shows the state.
+// Connects the page to the service worker. `crates/apps/web/src/widgets/offline.rs` shows the state.
 const site = window.quorumSite;
 // The browser drops a first service worker whose installation fails. The next one continues with the files that it has stored.
 async function register() {

@@ -269,7 +269,7 @@ class Workshop {
   }
 }
 
-// Draws the workshop into `root`, and returns a function that removes it. `page` is described in `crates/apps/web/src/site.js`.
+// Draws the workshop into `root`, and returns a function that removes it. `page` is described in `crates/apps/web/src/platform/site.js`.
 export async function open(root, page) {
   const step = new Step(page, page.step);
   if (step.task.repair && !step.bug) {

@@ -14,7 +14,7 @@ const TRIES: usize = 4;
 const FIRST_FILES: [&str; 9] = [
     "/quorum-web_bg.wasm",
     "/quorum-web.js",
-    "/src/site.js",
+    "/src/platform/site.js",
     "/engine.js",
     "/engine-raft_bg.wasm",
     "/engine-raft.js",

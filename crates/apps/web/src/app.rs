@@ -5,12 +5,16 @@ use quorum_scene_core::{Problem, Text};
 use yew::{Callback, ContextProvider, Html, component, html, use_callback};
 
 use crate::{
-    components::{drop_veil, success_toast, toast, toast_with},
-    hooks::{CurrentLanguage, Files, LanguageAction, OpenFiles, Outcome, choose, use_files, use_languages},
+    files::{Files, OpenFiles, Outcome, use_files},
     pages::{Detail, GlossaryPage, HomePage, LessonPage, MissingPage, PackedPage, SandboxPage, SharedPage, Tool},
-    query::Query,
-    route::{Route, use_route},
+    platform::{
+        CurrentLanguage, LanguageAction, choose,
+        query::Query,
+        route::{Route, use_route},
+        use_languages,
+    },
     t,
+    widgets::{drop_veil, success_toast, toast, toast_with},
 };
 
 #[component]

@@ -3,38 +3,21 @@
 
 mod app;
 mod board;
-mod browser;
-mod components;
-mod controls;
-mod editor;
-mod engine;
-mod files_worker;
+mod details;
+mod files;
 mod game;
-mod hooks;
-mod i18n;
 mod lesson;
-mod on_demand;
 mod pages;
-mod playback;
-mod primitives;
-mod query;
-mod route;
-mod search;
-mod selection;
-mod setup;
-mod site;
-mod stage;
-mod state;
-mod teach;
-mod typography;
-mod views;
-mod worker;
+mod platform;
+mod run;
+mod tools;
+mod widgets;
 
 /// Starts the page.
 pub fn start() {
-    hooks::keep_focus();
+    platform::keep_focus();
     pages::include_tools();
-    if site::shows_static_text() {
+    if platform::site::shows_static_text() {
         // The reader already has the text, and may be scrolling it. Two short tasks disturb that less than a long one.
         quorum_scene_core::i18n::set_language(None);
         gloo::timers::callback::Timeout::new(0, render).forget();

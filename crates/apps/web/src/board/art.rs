@@ -5,7 +5,7 @@ use quorum_kernel::NodeId;
 use quorum_scene_core::i18n::{name, say};
 use yew::{Html, classes, html};
 
-use crate::primitives::{draw_picture, own_picture};
+use crate::{files::own_picture, widgets::draw_picture};
 
 /// How many colors the style sheet has for ballots and terms.
 const ERAS: u32 = 6;

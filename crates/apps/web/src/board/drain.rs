@@ -3,8 +3,7 @@
 use yew::{Html, Properties, component, html, use_context, use_node_ref};
 
 use crate::{
-    playback::Frames,
-    stage::{Painters, set, use_painters, write},
+    run::{Painters, playback::Frames, set, use_painters, write},
     t,
 };
 
@@ -25,7 +24,7 @@ pub struct DrainProps {
 
 #[component]
 pub fn Drain(&DrainProps { period: Period { from, to }, counts }: &DrainProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let (bar, number) = (use_node_ref(), use_node_ref());
     let style = move |now: f64| format!("scale:{:.3} 1", ((to - now) / (to - from).max(1.0)).clamp(0.0, 1.0));
     let words = move |now: f64| t!("screen-left-ms", ms = ((to - now) / 1_000.0).max(0.0).ceil() as u32);

@@ -6,7 +6,7 @@ use quorum_scene_core::i18n::name;
 use yew::{Classes, Html, classes, html};
 
 use super::art::{self, Expression};
-use crate::primitives::{draw_picture, own_picture};
+use crate::{files::own_picture, widgets::draw_picture};
 
 /// What keeps a node from working.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

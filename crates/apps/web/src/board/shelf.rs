@@ -13,9 +13,11 @@ use super::{
     drain::{Drain, Period},
 };
 use crate::{
-    primitives::{draw_icon, draw_picture, own_picture, with_node_names},
+    files::own_picture,
     t,
+    widgets::{draw_icon, draw_picture},
 };
+use quorum_scene_core::stage_words::with_node_names;
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub enum Condition {

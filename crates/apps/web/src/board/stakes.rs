@@ -7,8 +7,9 @@ use quorum_scene_core::{
 use yew::{Html, classes, html};
 
 use crate::{
-    primitives::{draw_picture, own_picture, stake_name},
+    files::{own_picture, stake_name},
     t,
+    widgets::draw_picture,
 };
 
 /// Whether something that matters is broken. If a lesson has stakes, they say what does.

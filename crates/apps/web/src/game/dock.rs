@@ -13,7 +13,7 @@ use super::{
     rules::{choice, option_choice, sentence},
     talk::{Words, line},
 };
-use crate::{primitives::on_single_click, t};
+use crate::{t, widgets::on_single_click};
 
 struct Dock<'a> {
     words: Words<'a>,

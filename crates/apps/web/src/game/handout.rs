@@ -18,7 +18,7 @@ use super::{
     session::start_program,
     talk::{Words, line},
 };
-use crate::{board::still, hooks::LessonFiles, primitives::Styled, t};
+use crate::{board::still, files::LessonFiles, t, widgets::Styled};
 
 /// A step's first screen, and the moves that win it.
 #[derive(Clone)]

@@ -10,8 +10,8 @@ use yew::{Callback, Html, classes, html};
 use super::talk::{Words, line};
 use crate::{
     board::art,
-    primitives::{draw_icon, on_single_click},
     t,
+    widgets::{draw_icon, on_single_click},
 };
 
 /// How a rule's text marks its blank.

@@ -18,9 +18,11 @@ use web_sys::Storage;
 use yew::{Callback, hook, use_force_update, use_memo};
 
 use crate::{
-    hooks::{LessonFiles, Work, is_first_warning, load_progress, save_progress},
-    query::{Query, use_query},
-    worker::Worker,
+    files::{LessonFiles, Work, is_first_warning, load_progress, save_progress},
+    platform::{
+        query::{Query, use_query},
+        worker::Worker,
+    },
 };
 
 /// An open game at one moment.

@@ -15,8 +15,8 @@ use yew::{Html, classes, html};
 use crate::{
     board::art,
     lesson::ProseRenderer,
-    primitives::{Medal, draw_medal},
     t,
+    widgets::{Medal, draw_medal},
 };
 
 /// A game's text, for the open step.

@@ -8,7 +8,12 @@ use super::{
     game::{draw_incident, medal_list},
     prose::ProseRenderer,
 };
-use crate::{components::ChapterLink, hooks::LessonFiles, primitives::draw_icon, route::Route, t};
+use crate::{
+    files::LessonFiles,
+    platform::route::Route,
+    t,
+    widgets::{ChapterLink, draw_icon},
+};
 
 pub struct Ending<'a> {
     pub scene: &'a Scene,
@@ -66,7 +71,7 @@ pub struct LessonsAfterProps {
 /// The links to the lessons that can come next, once they have loaded.
 #[component]
 pub fn LessonsAfter(props: &LessonsAfterProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let link = |(index, next): (usize, LessonFiles)| {
         let (is_first, title) = (index == 0, next.prose.title.clone());
         html! {
@@ -76,5 +81,5 @@ pub fn LessonsAfter(props: &LessonsAfterProps) -> Html {
             </a>
         }
     };
-    crate::hooks::use_lessons_after(&props.id).into_iter().enumerate().map(link).collect()
+    crate::files::use_lessons_after(&props.id).into_iter().enumerate().map(link).collect()
 }

@@ -9,12 +9,10 @@ use yew::{Callback, Html, Properties, component, html};
 
 use super::prose::ProseRenderer;
 use crate::{
-    components::{Modal, link_field, when_loaded},
-    hooks::{LessonFiles, use_task},
-    primitives::draw_icon,
-    primitives::{Medal, draw_medal},
-    query::Query,
+    files::LessonFiles,
+    platform::{query::Query, use_task},
     t,
+    widgets::{Medal, Modal, draw_icon, draw_medal, link_field, when_loaded},
 };
 
 /// “Replay of a real incident”, or “Based on a real incident”.
@@ -64,7 +62,7 @@ pub struct ChallengeDialogProps {
 /// Offers a link that has the puzzle and the score, but not the run.
 #[component]
 pub fn ChallengeDialog(props: &ChallengeDialogProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let files = props.files.clone();
     let query = Query { beat: u8::try_from(props.moves).ok(), ..files.query(Some(props.step.clone())) };
     let step = files.lesson.steps.iter().find(|step| step.id() == props.step);

@@ -8,11 +8,10 @@ use yew::{
 };
 
 use crate::{
-    components::{CopyField, Modal},
-    hooks::{LessonFiles, Loaded, Work, pack, use_task},
-    primitives::draw_icon,
-    route::Route,
+    files::{LessonFiles, Work},
+    platform::{Loaded, pack, route::Route, use_task},
     t,
+    widgets::{CopyField, Modal, draw_icon},
 };
 
 #[derive(Properties, PartialEq)]
@@ -26,7 +25,7 @@ pub struct HandInDialogProps {
 
 #[component]
 pub fn HandInDialog(props: &HandInDialogProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let HandInDialogProps { files, work, marks, on_close } = props;
     let typed = use_state(|| work.get().name);
     let student = use_state(|| work.get().student);
@@ -57,7 +56,7 @@ pub fn HandInDialog(props: &HandInDialogProps) -> Html {
             event.prevent_default();
             work.set_name(name.clone());
             work.set_student(student.clone());
-            crate::browser::save_text(&file, &json);
+            crate::platform::browser::save_text(&file, &json);
         }
     };
     let setter = student.setter();
@@ -128,7 +127,7 @@ pub struct NameFormProps {
 /// Asks for the student's name before a lesson in which the name decides the seed.
 #[component]
 pub fn NameForm(props: &NameFormProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let typed = use_state(String::new);
     let (work, name) = (props.work.clone(), clean_name(&typed));
     let disabled = name.is_empty();

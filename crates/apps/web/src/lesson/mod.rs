@@ -11,6 +11,7 @@ mod start_over;
 mod storage_risk;
 mod task;
 mod terms;
+mod tracking;
 pub mod turn;
 mod workshop;
 
@@ -28,6 +29,7 @@ pub use start_over::confirm_start_over;
 pub use storage_risk::StorageRisk;
 pub use task::{breaking, controls, draw_search, score};
 pub use terms::{Definitions, english_name};
+pub use tracking::use_work_tracking;
 pub use workshop::Workshop;
 
 /// Draws text of a lesson on a page without a run, such as the list of lessons.

@@ -3,7 +3,7 @@
 use quorum_protocol_list::program_of;
 use yew::{Html, Properties, component, use_effect_with};
 
-use crate::{hooks::use_lessons_after, site};
+use crate::{files::use_lessons_after, platform::site};
 
 #[derive(Properties, PartialEq)]
 pub struct NextEngineProps {
@@ -14,7 +14,7 @@ pub struct NextEngineProps {
 /// It draws nothing. The offline copy keeps the engine, so this needs a service worker.
 #[component]
 pub fn NextEngine(NextEngineProps { id }: &NextEngineProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let family = use_lessons_after(id)
         .first()
         .and_then(|next| program_of(&next.lesson.scenario.protocol, next.lesson.is_game()));

@@ -8,9 +8,8 @@ use yew::{Callback, Html, Properties, component, html, use_state};
 
 use super::prose::ProseRenderer;
 use crate::{
-    components::Source,
-    primitives::{Styled, draw_icon},
     t,
+    widgets::{Source, Styled, draw_icon},
 };
 
 /// The width from which `www/styles/protocol-card.css` puts the code beside the rules, in pixels.
@@ -35,7 +34,7 @@ pub struct ProtocolCardProps {
 
 #[component]
 pub fn ProtocolCard(props: &ProtocolCardProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let ProtocolCardProps { scene, lesson, prose, has_ended, .. } = props;
     // The index of the step whose code is shown. Without room beside the rules, none is at first.
     let open_code = use_state(|| {

@@ -3,7 +3,7 @@
 use quorum_scene_core::{Command, PuzzleOutcome, PuzzleView, RecapEvent};
 use yew::{Html, classes, html};
 
-use crate::{components::headline, hooks::Session, t};
+use crate::{run::Session, t, widgets::headline};
 
 pub fn draw_recap(session: &Session, puzzle: &PuzzleView) -> Html {
     let step = |(number, RecapEvent { event, headline: sentences, is_move }): (usize, &RecapEvent)| {

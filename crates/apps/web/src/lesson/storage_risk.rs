@@ -3,8 +3,12 @@
 use yew::{Html, Properties, component, html};
 
 use crate::{
-    browser::{save_text, storage_risk},
-    hooks::{Loaded, export_progress, use_task, use_translation},
+    files::export_progress,
+    platform::{
+        Loaded,
+        browser::{save_text, storage_risk},
+        use_task, use_translation,
+    },
     t,
 };
 

@@ -4,7 +4,7 @@ use quorum_lesson_core::StepSearchResult;
 use quorum_scene_core::{BudgetView, LessonView, TaskView, i18n::say, search_job::allowed};
 use yew::{Callback, Html, html};
 
-use crate::{controls::allowed_actions_text, primitives::draw_icon, t};
+use crate::{run::controls::allowed_actions_text, t, widgets::draw_icon};
 
 /// Says which actions the learner can use in this step, if not all.
 pub fn controls(lesson: &LessonView) -> Html {

@@ -13,7 +13,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement};
 use yew::{Html, Properties, component, html, use_effect_with};
 
-use crate::{route::Route, t};
+use crate::{platform::route::Route, t};
 
 /// How long the pointer has to rest on a term. With a shorter time, definitions would flicker while the pointer crosses
 /// the text.
@@ -41,7 +41,7 @@ pub struct DefinitionsProps {
 /// The definitions, all closed at first.
 #[component]
 pub fn Definitions(props: &DefinitionsProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     use_effect_with((), |()| {
         let open = Rc::new(OpenTerm::default());
         let document = gloo::utils::document();

@@ -5,7 +5,8 @@ use quorum_scene_core::i18n::say;
 use yew::{Html, html};
 
 use super::prose::ProseRenderer;
-use crate::{primitives::with_node_names, stage::field_text, t};
+use crate::{run::field_text, t};
+use quorum_scene_core::stage_words::with_node_names;
 
 fn line(TurnLine { words, fields }: &TurnLine) -> Html {
     let fields: Vec<_> = fields.iter().map(|field| format!("{} {}", field.name, field_text(field))).collect();

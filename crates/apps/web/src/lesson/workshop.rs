@@ -8,9 +8,12 @@ use wasm_bindgen::{JsValue, closure::Closure};
 use yew::{Html, Properties, component, html, use_effect_with, use_mut_ref, use_node_ref};
 
 use crate::{
-    hooks::{LessonFiles, Session, Work},
-    site,
-    state::{AppAction, Pane},
+    files::{LessonFiles, Work},
+    platform::site,
+    run::{
+        Session,
+        state::{AppAction, Pane},
+    },
     t,
 };
 
@@ -30,7 +33,7 @@ pub struct WorkshopProps {
 /// Give it a key that changes with the step and the language, because it's only drawn once.
 #[component]
 pub fn Workshop(props: &WorkshopProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let root = use_node_ref();
     let latest = use_mut_ref(|| props.clone());
     latest.replace(props.clone());
@@ -62,7 +65,7 @@ fn handle(props: &WorkshopProps, what: &str, text: String, id: Option<String>) -
         "solution-shown" => work.add(&step, StepWork { solution: true, ..StepWork::default() }),
         "bug" => return Some(bug?.id.clone()),
         "say" => return Some(say(&serde_json::from_str(&text).ok()?)),
-        "save-text" => crate::browser::save_text(&id?, &text),
+        "save-text" => crate::platform::browser::save_text(&id?, &text),
         "set-code" => session.jump(Command::SetCode(text)),
         "watch" => {
             // A long run is played from the end of its prefix.

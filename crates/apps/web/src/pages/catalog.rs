@@ -9,7 +9,10 @@ use quorum_scene_core::i18n::Language;
 use wasm_bindgen_futures::spawn_local;
 use yew::{hook, use_effect_with, use_state};
 
-use crate::hooks::{LessonFiles, Loaded, fetch_curriculum, fetch_text, use_translation};
+use crate::{
+    files::{LessonFiles, fetch_curriculum},
+    platform::{Loaded, fetch_text, use_translation},
+};
 
 /// A unit of the curriculum, with its lessons.
 #[derive(Clone, Debug, PartialEq)]
@@ -72,7 +75,7 @@ async fn fetch_units(language: &Language) -> Result<(Curriculum, Vec<CatalogUnit
 
 /// Development servers have no summaries.
 async fn fetch_summaries(language: &Language) -> Option<Vec<Summary>> {
-    let file = crate::site::has_summaries(&language.code).then(|| summaries_file(&language.code))?;
+    let file = crate::platform::site::has_summaries(&language.code).then(|| summaries_file(&language.code))?;
     serde_json::from_str(&fetch_text(&file).await.ok()?).ok()
 }
 

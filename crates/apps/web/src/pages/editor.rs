@@ -6,11 +6,14 @@ use yew::{ContextProvider, Html, Properties, component, html, use_callback, use_
 
 use super::lesson::LoadedLesson;
 use crate::{
-    components::{Crumb, Header},
-    editor::{Desk, DraftList, Preview},
-    hooks::{load_draft, use_title},
-    query::{Layout, Query},
+    files::load_draft,
+    platform::{
+        query::{Layout, Query},
+        use_title,
+    },
     t,
+    tools::editor::{Desk, DraftList, Preview},
+    widgets::{Crumb, Header},
 };
 
 #[derive(Properties, PartialEq)]
@@ -21,7 +24,7 @@ pub struct EditorPageProps {
 
 #[component]
 pub fn EditorPage(props: &EditorPageProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     use_title(&t!("editor-write"));
     let stored = use_memo(props.id.clone(), |id| load_draft(id.as_ref()?).map(Rc::new));
     let preview = use_callback((), |(files, step): Preview, ()| {

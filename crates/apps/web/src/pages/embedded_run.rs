@@ -7,9 +7,8 @@ use yew::{Html, Properties, component, html, use_memo};
 
 use super::{lesson::lesson_loading, sandbox::SandboxPage};
 use crate::{
-    hooks::{LessonFiles, Loaded, use_lesson_files, use_translation},
-    primitives::use_names,
-    query::Query,
+    files::{LessonFiles, use_lesson_files, use_names},
+    platform::{Loaded, query::Query, use_translation},
 };
 
 #[derive(Properties, PartialEq)]

@@ -11,9 +11,8 @@ use yew::{Html, Properties, component, hook, html, use_effect_with, use_memo};
 use super::screen::{ScreenRoot, Stage, sentences, use_cards, use_subjects};
 use crate::{
     board::FloorProps,
-    components::StoryCaption,
-    hooks::{Session, use_session},
-    playback::Clip,
+    run::{Session, playback::Clip, use_session},
+    widgets::StoryCaption,
 };
 
 #[derive(Properties, PartialEq)]
@@ -24,7 +23,7 @@ pub struct FigurePageProps {
 
 #[component]
 pub fn FigurePage(FigurePageProps { run }: &FigurePageProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let opening = use_memo(run.clone(), |run| Command::OpenRecording { json: run.to_string(), lesson: None });
     let session = use_session(Some(opening));
     use_cards(&session);

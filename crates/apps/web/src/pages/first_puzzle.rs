@@ -8,13 +8,12 @@ use super::{
     screen::{StepView, use_cards},
 };
 use crate::{
-    components::toast,
-    hooks::{LessonFiles, Loaded, use_lesson_files, use_session, use_work, use_work_tracking},
-    playback::Frames,
-    primitives::use_names,
-    query::Query,
-    state::AppAction,
+    files::{LessonFiles, use_lesson_files, use_names, use_work},
+    lesson::use_work_tracking,
+    platform::{Loaded, query::Query},
+    run::{playback::Frames, state::AppAction, use_session},
     t,
+    widgets::toast,
 };
 
 #[derive(Properties, PartialEq)]
@@ -28,7 +27,7 @@ pub struct FirstPuzzleProps {
 /// Empty if the lesson doesn't start with a puzzle, which can happen on an instructor's site.
 #[component]
 pub fn FirstPuzzle(props: &FirstPuzzleProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     match use_lesson_files(&props.lesson, Query { edition: Some(u8::MAX), ..Query::default() }) {
         Loaded::Loading => waiting(t!("engine-starting")),
         Loaded::Failed(why) => waiting(say(&why)),
@@ -52,7 +51,7 @@ struct OpenPuzzleProps {
 
 #[component]
 fn OpenPuzzle(OpenPuzzleProps { files, on_change }: &OpenPuzzleProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let saved = use_saved_progress(files);
     let opening = use_memo((), |()| {
         Command::OpenLesson(LessonSource { saved: saved.0.clone(), ..LessonSource::new(&files.id, &files.bundle.json) })
@@ -76,7 +75,7 @@ fn OpenPuzzle(OpenPuzzleProps { files, on_change }: &OpenPuzzleProps) -> Html {
         );
     };
     let next = files.route().href() + &files.query(steps.get(1).map(|step| (*step).to_owned())).suffix();
-    let on_leave = move |()| crate::site::navigate(&next);
+    let on_leave = move |()| crate::platform::site::navigate(&next);
     let dispatch = session.state.dispatcher();
     html! {
         <ContextProvider<Frames> context={session.frames.clone()}>

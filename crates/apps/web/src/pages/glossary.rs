@@ -12,11 +12,11 @@ use yew::{
 
 use super::catalog::{Catalog, use_catalog};
 use crate::{
-    components::{Crumb, Header},
-    hooks::{Loaded, use_glossary, use_title, use_translation},
+    files::use_glossary,
     lesson::english_name,
-    route::Route,
+    platform::{Loaded, route::Route, use_title, use_translation},
     t,
+    widgets::{Crumb, Header},
 };
 
 #[derive(Properties, PartialEq)]

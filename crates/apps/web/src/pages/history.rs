@@ -4,13 +4,10 @@ use quorum_scene_core::{CycleStop, HistoryBar, HistoryView, i18n::say};
 use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 
 use crate::{
-    browser::GivenFile,
-    components::{Crumb, FilePicker, Header, when_loaded},
-    files_worker::check_history,
-    hooks::{Loaded, use_task, use_title, use_translation},
-    primitives::draw_icon,
+    details::views::{consistency, verdict_table},
+    platform::{Loaded, browser::GivenFile, files_worker::check_history, use_task, use_title, use_translation},
     t,
-    views::{consistency, verdict_table},
+    widgets::{Crumb, FilePicker, Header, draw_icon, when_loaded},
 };
 
 #[derive(Properties, PartialEq)]
@@ -33,7 +30,7 @@ pub fn HistoryPage(HistoryPageProps { file }: &HistoryPageProps) -> Html {
     });
     let page = use_node_ref();
     use_effect_with((matches!(view, Loaded::Ready(_)), page.clone()), |(_, page)| {
-        crate::browser::show_fault(page.get())
+        crate::platform::browser::show_fault(page.get())
     });
     html! {
         <div class="notice">

@@ -11,18 +11,17 @@ use super::{
     map::{LessonMap, LessonStatus, Plan, draw_incidents, draw_paths},
 };
 use crate::{
-    components::{Crumb, FilePicker, Header, Offline},
-    hooks::{Loaded, export_progress, use_storage_changes, use_title},
-    primitives::draw_icon,
-    route::Route,
+    files::{export_progress, use_storage_changes},
+    platform::{Loaded, route::Route, use_title},
     t,
-    teach::{guide_href, page_href},
+    tools::teach::{guide_href, page_href},
+    widgets::{Crumb, FilePicker, Header, Offline, draw_icon},
 };
 
 /// The start page: the first puzzle, the games, and the map of the lessons.
 #[component]
 pub fn HomePage() -> Html {
-    let language = crate::hooks::use_translation().languages.spoken;
+    let language = crate::platform::use_translation().languages.spoken;
     let catalog = use_catalog();
     // The map shows progress, which can change in another tab, or here when the reader deletes it.
     let _drawn_again = use_storage_changes();
@@ -39,7 +38,7 @@ pub fn HomePage() -> Html {
             <Header crumb={None::<Crumb>}>
                 <nav class="places" aria-label={t!("map-places")}>
                     <a href={Route::Sandbox(None).href()}>{ t!("sandbox") }</a>
-                    <a href={crate::site::chapters(&language.code)}>{ t!("chapters") }</a>
+                    <a href={crate::platform::site::chapters(&language.code)}>{ t!("chapters") }</a>
                     <a href={Route::Glossary(None).href()}>{ t!("glossary") }</a>
                 </nav>
             </Header>
@@ -91,7 +90,7 @@ pub fn HomePage() -> Html {
 
 /// The buttons that take a learner's progress to another browser.
 fn progress_buttons() -> Html {
-    let onclick = |_| crate::browser::save_text("quorum-progress.json", &export_progress().write());
+    let onclick = |_| crate::platform::browser::save_text("quorum-progress.json", &export_progress().write());
     html! {
         <p class="progress-file">
             <button class="btn" data-action="export-progress" {onclick}>{ draw_icon("download") }{ t!("progress-export") }</button>

@@ -18,16 +18,22 @@ use super::{
     tool::Tool,
 };
 use crate::{
-    components::{Crumb, Header},
-    hooks::{
-        LessonFiles, LessonOrigin, Loaded, Session, Work, earlier_progress, forget_progress, use_glossary,
-        use_lesson_files, use_session, use_title, use_translation, use_work, use_work_tracking,
+    files::{
+        LessonFiles, LessonOrigin, Work, earlier_progress, forget_progress, use_glossary, use_lesson_files, use_work,
     },
-    lesson::{ChallengeDialog, HandInDialog, NameForm, Workshop, confirm_start_over},
-    primitives::Styled,
-    query::{Layout, Query, use_query},
-    state::{AppAction, Dialog},
+    lesson::{ChallengeDialog, HandInDialog, NameForm, Workshop, confirm_start_over, use_work_tracking},
+    platform::{
+        Loaded,
+        query::{Layout, Query, use_query},
+        use_title, use_translation,
+    },
+    run::{
+        Session,
+        state::{AppAction, Dialog},
+        use_session,
+    },
     t,
+    widgets::{Crumb, Header, Styled},
 };
 
 #[derive(Properties, PartialEq)]
@@ -169,7 +175,7 @@ fn OpenLesson(props: &OpenLessonProps) -> Html {
     let scene = session.scene();
     let text = use_terms(files, scene.is_some() || review.is_some() || session.state.problem.is_some());
     let lesson = scene.as_ref().and_then(|scene| scene.lesson.clone());
-    crate::primitives::use_names(files, session.step_id());
+    crate::files::use_names(files, session.step_id());
     use_stored_attack(files, work, &session, lesson.as_ref());
     use_stored_search(files);
     use_resumed(files, &saved.0, &session, lesson.is_some() && props.run.is_none());
@@ -310,7 +316,9 @@ fn use_stored_search(files: &LessonFiles) {
     let searches = |step: &Step| matches!(step.ask, StepTask::Fix { .. } | StepTask::Search { .. });
     let protocol = files.lesson.steps.iter().position(searches).map(|step| files.lesson.scenario_of(step).protocol);
     yew::use_effect_with(protocol, |protocol| {
-        protocol.iter().for_each(|protocol| crate::site::store_program(&crate::engine::search_script(protocol)));
+        protocol
+            .iter()
+            .for_each(|protocol| crate::platform::site::store_program(&crate::run::engine::search_script(protocol)));
     });
 }
 

@@ -3,9 +3,9 @@
 use yew::{Html, component, html};
 
 use crate::{
-    components::{Crumb, Header},
-    hooks::use_translation,
+    platform::use_translation,
     t,
+    widgets::{Crumb, Header},
 };
 
 #[component]

@@ -5,13 +5,16 @@ use yew::{Callback, Html, html};
 
 use super::details::Detail;
 use crate::{
-    components::{Share, help_dialog, keys_dialog},
-    hooks::{LessonFiles, Session},
-    primitives::draw_icon,
-    route::Route,
-    setup::Variant,
-    state::{AppAction, Dialog, Pane},
+    details::Share,
+    files::LessonFiles,
+    platform::route::Route,
+    run::{
+        Session,
+        state::{AppAction, Dialog, Pane},
+    },
     t,
+    tools::setup::Variant,
+    widgets::{draw_icon, help_dialog, keys_dialog},
 };
 
 /// The open dialog.

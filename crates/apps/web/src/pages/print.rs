@@ -12,13 +12,13 @@ use yew::{ContextProvider, Html, Properties, component, html};
 
 use crate::{
     board::FloorProps,
-    components::{Crumb, Header, when_loaded},
-    engine::EngineClient,
+    files::LessonFiles,
     game::{PrintedStep, handout, play_for_print},
-    hooks::{LessonFiles, Loaded, use_task},
     lesson::{ProseRenderer, breaking, controls, prose_blocks, turn},
-    playback::Frames,
+    platform::{Loaded, use_task},
+    run::{engine::EngineClient, playback::Frames},
     t,
+    widgets::{Crumb, Header, when_loaded},
 };
 
 #[derive(Properties, PartialEq)]
@@ -42,10 +42,10 @@ enum Played {
 
 #[component]
 pub fn PrintPage(props: &PrintPageProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let PrintPageProps { files, with_answers } = props;
     let played = use_task((), play_all(files.clone()));
-    crate::primitives::use_names(files, None);
+    crate::files::use_names(files, None);
     let steps = when_loaded(&played, t!("lesson-loading"), |played| {
         let played = match played {
             Played::Steps(steps) => steps,

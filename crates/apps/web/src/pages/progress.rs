@@ -8,8 +8,9 @@ use quorum_scene_core::{Command, LessonView};
 use yew::{hook, use_effect_with, use_memo, use_mut_ref, use_state_eq};
 
 use crate::{
-    hooks::{LessonFiles, Session, is_first_warning, load_progress, save_progress},
-    query::use_query,
+    files::{LessonFiles, is_first_warning, load_progress, save_progress},
+    platform::query::use_query,
+    run::Session,
 };
 
 /// The progress that was saved before the lesson was opened, and what was wrong with it. It's only read once, because

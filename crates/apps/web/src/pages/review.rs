@@ -6,8 +6,8 @@ use quorum_scene_core::recorded_code;
 use yew::{Html, hook, html, use_memo, use_state_eq};
 
 use crate::{
-    components::{Crumb, Header},
     t,
+    widgets::{Crumb, Header},
 };
 
 /// Returns the code in a recording, and the page to show instead of the run until the reader has agreed to run it.

@@ -15,11 +15,15 @@ use super::{
     panels::fallback_link,
 };
 use crate::{
-    components::{Crumb, Header},
-    hooks::{LessonFiles, LessonOrigin, Loaded, unpack, use_task, use_title},
-    query::{Layout, use_query},
-    route::Route,
+    files::{LessonFiles, LessonOrigin},
+    platform::{
+        Loaded,
+        query::{Layout, use_query},
+        route::Route,
+        unpack, use_task, use_title,
+    },
     t,
+    widgets::{Crumb, Header},
 };
 
 #[derive(Properties, PartialEq)]
@@ -35,7 +39,7 @@ pub struct SharedPageProps {
 /// Unpacks a shared run, and then opens it in its lesson or in the sandbox.
 #[component]
 pub fn SharedPage(props: &SharedPageProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let (run, layout) = (props.run.clone(), use_query().layout);
     let unpacked = use_task((), async move { unpack(&run).await.map(Rc::<str>::from) });
     use_title(&t!("shared-title"));
@@ -76,7 +80,7 @@ pub struct PackedPageProps {
 /// Unpacks a lesson that travels in its link.
 #[component]
 pub fn PackedPage(props: &PackedPageProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let payload = props.lesson.clone();
     let files = use_task((), async move {
         let json = unpack(&payload).await.map_err(|_| Text::new("lesson-bad-link"))?;

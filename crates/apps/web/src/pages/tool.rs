@@ -5,11 +5,15 @@ use std::cell::OnceCell;
 use yew::{Callback, Html, Properties, component, html};
 
 use crate::{
-    browser::GivenFile,
-    components::{Crumb, Header, when_loaded},
-    hooks::{LessonFiles, Loaded, OpenedFiles, use_translation},
-    on_demand::{Download, use_download},
+    files::{LessonFiles, OpenedFiles},
+    platform::{
+        Loaded,
+        browser::GivenFile,
+        on_demand::{Download, use_download},
+        use_translation,
+    },
     t,
+    widgets::{Crumb, Header, when_loaded},
 };
 
 #[derive(Clone, PartialEq)]

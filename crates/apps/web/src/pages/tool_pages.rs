@@ -9,7 +9,7 @@ use super::{
     print::PrintPage,
     tool::{DOWNLOAD, Tool},
 };
-use crate::{on_demand::download, primitives::Styled};
+use crate::{platform::on_demand::download, widgets::Styled};
 
 /// Tells the page where to get these pages' code.
 pub fn include_tools() {

@@ -108,7 +108,7 @@ const OTHER_MODULES: [(&str, &[&str]); 9] = [
     ("lesson", &["learner"]),
     ("playback", &["transport"]),
     ("share", &["sharing"]),
-    ("stage", &["cards", "partition"]),
+    ("timed", &["cards", "partition"]),
     ("teach", &["class"]),
     ("timeline", &["transport"]),
 ];
@@ -295,7 +295,7 @@ mod tests {
 
     #[test]
     fn a_part_of_the_page_selects_its_browser_tests() {
-        let selection = select("crates/apps/web/src/editor/draft.rs");
+        let selection = select("crates/apps/web/src/tools/editor/draft.rs");
         assert_eq!((names(&selection.packages), names(&selection.browser)), (vec!["quorum-web"], vec!["editor::"]));
         assert_eq!(names(&select("www/styles/stage.css").browser), ["cards::", "partition::"]);
         assert_eq!(names(&select("crates/apps/web/src/lib.rs").lessons), [FIRST_LESSON]);

@@ -6,7 +6,7 @@ use quorum_scene_core::i18n::say;
 use yew::{Html, classes, html};
 
 use super::super::{art, shelf::Shelf};
-use crate::{primitives::draw_picture, t};
+use crate::{t, widgets::draw_picture};
 
 /// What one coin is worth.
 const COIN: i64 = 10;

@@ -9,7 +9,7 @@ use super::{
     super::{art, envelope::Envelope},
     moves::Moves,
 };
-use crate::{primitives::draw_icon, t};
+use crate::{t, widgets::draw_icon};
 
 /// The letters for one receiver, with the oldest one closest to it.
 pub fn inbox(node: NodeId, moves: &Moves<'_>, is_formal: bool) -> Html {

@@ -23,7 +23,11 @@ use yew::{
 
 use self::moves::Moves;
 use super::{art, envelope, motion::use_motion};
-use crate::{browser, hooks::use_translation, primitives::draw_icon, t};
+use crate::{
+    platform::{browser, use_translation},
+    t,
+    widgets::draw_icon,
+};
 
 /// How long a frame stays before the next one of the same move, in milliseconds.
 const FRAME_MS: u32 = 900;

@@ -9,8 +9,8 @@ use quorum_scene_core::i18n::{name, say};
 use yew::{Callback, Html, classes, html};
 
 use crate::{
-    primitives::{draw_icon, on_single_click},
     t,
+    widgets::{draw_icon, on_single_click},
 };
 
 /// What can be pressed on the board.

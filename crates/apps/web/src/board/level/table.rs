@@ -19,8 +19,8 @@ use super::{
     ring::owner_class,
 };
 use crate::{
-    primitives::{draw_icon, draw_picture},
     t,
+    widgets::{draw_icon, draw_picture},
 };
 
 /// How many servers get a bubble at once. They are the last ones that have said different things.

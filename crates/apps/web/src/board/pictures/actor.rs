@@ -9,9 +9,9 @@ use yew::{Callback, Html, classes, html};
 
 use super::super::seat::{Fault, Seat};
 use crate::{
-    primitives::{draw_icon, event_icon},
-    stage::is_cut,
+    run::is_cut,
     t,
+    widgets::{draw_icon, event_icon},
 };
 
 /// The nodes of a scene, and which of them a picture has drawn so far.

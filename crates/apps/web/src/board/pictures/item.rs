@@ -8,8 +8,9 @@ use quorum_scene_core::{
 use yew::{Html, classes, html};
 
 use crate::{
-    primitives::{draw_icon, draw_picture, face, own_picture},
+    files::own_picture,
     t,
+    widgets::{draw_icon, draw_picture, face},
 };
 
 /// The classes of the style sheet's colors, apart from gray.

@@ -16,10 +16,13 @@ use yew::{Callback, Html, Properties, component, html, use_context, use_node_ref
 
 use self::actor::Cast;
 use crate::{
-    controls::{is_real_time, picture_of},
-    playback::{Frames, Turn},
-    primitives::{Deferred, Styled},
-    stage::{Painters, set, use_painters},
+    run::{
+        Deferred, Painters,
+        controls::{is_real_time, picture_of},
+        playback::{Frames, Turn},
+        set, use_painters,
+    },
+    widgets::Styled,
 };
 
 /// Whether a picture needs more than the nodes' shelves.
@@ -40,7 +43,7 @@ pub struct PictureStageProps {
 
 #[component]
 pub fn PictureStage(props: &PictureStageProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     // In real time, every frame has a new scene. Reading it and drawing its picture then take turns.
     let turn = is_real_time(&props.scene).then_some(Turn::Next);
     let props = props.clone();
@@ -50,7 +53,7 @@ pub fn PictureStage(props: &PictureStageProps) -> Html {
 
 #[component]
 fn StyledPicture(PictureStageProps { scene, on_choose, choices }: &PictureStageProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let (figure, drawn_us) = (use_node_ref(), scene.clock.now_us as f64);
     let mut painters = Painters::at(use_context::<Frames>().map_or(drawn_us, |frames| frames.now()));
     // Between two scenes, the style sheet moves everything on a time axis by this many milliseconds.

@@ -19,11 +19,11 @@ use super::super::{
     shelf::{Shelf, Thing},
 };
 use crate::{
-    controls::is_hidden,
-    primitives::{own_picture, with_node_names},
-    stage::field_text,
+    files::own_picture,
+    run::{controls::is_hidden, field_text},
     t,
 };
+use quorum_scene_core::stage_words::with_node_names;
 
 /// How much of a learner's field is shown.
 const FIELD_CHARS_MAX: usize = 36;

@@ -6,9 +6,9 @@ use yew::{Html, classes, html};
 
 use super::{props::Repair, rows::Rows};
 use crate::{
-    primitives::{draw_icon, on_single_click},
-    stage::{is_cut, link_label},
+    run::{is_cut, link_label},
     t,
+    widgets::{draw_icon, on_single_click},
 };
 
 /// More broken lines than this would hide each other.

@@ -14,11 +14,14 @@ use super::{
     rows::Rows,
 };
 use crate::{
-    controls::{MESSAGE_VERBS, can_move_letters, is_routine},
-    primitives::{draw_icon, draw_picture, on_single_click, own_picture},
-    selection::Selection,
-    stage::is_cut,
+    files::own_picture,
+    run::{
+        controls::{MESSAGE_VERBS, can_move_letters, is_routine},
+        is_cut,
+        selection::Selection,
+    },
     t,
+    widgets::{draw_icon, draw_picture, on_single_click},
 };
 
 /// The most letters that show their words in front of one node, and the most that are there at all.

@@ -19,11 +19,11 @@ pub use self::{
 };
 use self::{cuts::Cuts, mail::Mail, rows::Rows, seats::Seats};
 use super::{envelope, motion::use_motion, stakes::shared_stakes};
-use crate::{stage::use_size, t};
+use crate::{platform::use_size, t};
 
 #[component]
 pub fn Floor(props: &FloorProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let (scene, floor, sky) = (&props.scene, use_node_ref(), use_node_ref());
     let (size, sky_size) = (use_size(floor.clone()).unwrap_or_default(), use_size(sky.clone()).unwrap_or_default());
     use_motion(&floor);

@@ -7,7 +7,7 @@ use quorum_lesson_core::Stake;
 use quorum_scene_core::{Scene, StakeContent, StakeView};
 use yew::{Callback, Html, Properties};
 
-use crate::selection::Selection;
+use crate::run::selection::Selection;
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct FloorProps {

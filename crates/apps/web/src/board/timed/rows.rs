@@ -6,7 +6,7 @@ use quorum_kernel::{
 };
 use quorum_scene_core::{LinkView, Scene};
 
-use crate::{controls::picture, stage::is_cut};
+use crate::run::{controls::picture, is_cut};
 
 /// A phone has no room for more nodes in a row.
 const ROW_MAX: usize = 5;

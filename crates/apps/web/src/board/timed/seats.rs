@@ -21,12 +21,7 @@ use super::{
     cuts::Cuts,
     props::FloorProps,
 };
-use crate::{
-    primitives::{draw_icon, stake_name},
-    selection::Selection,
-    stage::Point,
-    t,
-};
+use crate::{files::stake_name, platform::Point, run::selection::Selection, t, widgets::draw_icon};
 
 // In pixels.
 /// The room that a move's button needs in a row of them.

@@ -15,18 +15,22 @@ use self::{
     views::{open_view, timeline_pane},
 };
 use crate::{
-    components::{success_toast, toast_with},
-    editor::CaptureDialog,
-    hooks::{LessonFiles, Loaded, Session, use_task, use_translation},
-    on_demand::{Download, download, use_download},
-    primitives::Styled,
-    search::SearchDialog,
-    setup::Variant,
-    site,
-    state::Dialog,
+    details::views::Axis,
+    files::LessonFiles,
+    platform::{
+        Loaded,
+        on_demand::{Download, download, use_download},
+        site, use_task, use_translation,
+    },
+    run::{Session, state::Dialog},
     t,
-    teach::{CheckDialog, TeachDialog},
-    views::Axis,
+    tools::{
+        editor::CaptureDialog,
+        search::SearchDialog,
+        setup::Variant,
+        teach::{CheckDialog, TeachDialog},
+    },
+    widgets::{Styled, success_toast, toast_with},
 };
 
 /// A pane of the drawer, a view on the stage, or a dialog.

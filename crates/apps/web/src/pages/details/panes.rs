@@ -7,12 +7,14 @@ use quorum_scene_core::{Command, Scene};
 use yew::{Callback, Html, html};
 
 use crate::{
-    components::{Events, Explanations, Rules, fault_list, inspector, meter_row, property_list},
-    hooks::Session,
-    primitives::{Deferred, draw_icon},
-    search::search_status,
-    state::{AppAction, Dialog},
+    details::{Events, Explanations, Rules, fault_list, inspector, meter_row, property_list},
+    run::{
+        Deferred, Session,
+        state::{AppAction, Dialog},
+    },
     t,
+    tools::search::search_status,
+    widgets::draw_icon,
 };
 
 fn on_ask(session: &Session) -> Callback<Command> {

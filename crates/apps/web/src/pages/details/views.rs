@@ -8,11 +8,12 @@ use yew::{Callback, Html, html};
 
 use crate::{
     board::PictureStage,
-    components::{TimelineView, Transport},
-    controls::picture_of,
-    hooks::Session,
-    primitives::Styled,
-    views::{Axis, Lanes, RingView, SpaceTimeView, board, chart, view_panel, view_tabs},
+    details::{
+        TimelineView, Transport,
+        views::{Axis, Lanes, RingView, SpaceTimeView, board, chart, view_panel, view_tabs},
+    },
+    run::{Session, controls::picture_of},
+    widgets::Styled,
 };
 
 pub fn open_view(session: &Session, scene: &Rc<Scene>, view: &OpenView, axis: &Axis) -> Html {

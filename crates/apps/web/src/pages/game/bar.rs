@@ -6,14 +6,13 @@ use yew::{Callback, Html, classes, html};
 
 use super::ending::medal;
 use crate::{
+    files::LessonFiles,
     game::GameSession,
-    hooks::LessonFiles,
     pages::screen::{ScreenMenu, home_link, menu_item},
-    primitives::Medal,
-    primitives::draw_icon,
-    query::{Layout, Query},
-    state::Dialog,
+    platform::query::{Layout, Query},
+    run::state::Dialog,
     t,
+    widgets::{Medal, draw_icon},
 };
 
 /// What's in front of the game.

@@ -4,13 +4,11 @@ use quorum_lesson_core::{SavedProgress, Step};
 use yew::{Callback, Html, html};
 
 use crate::{
-    components::ChapterLink,
-    hooks::LessonFiles,
+    files::LessonFiles,
     lesson::{LessonsAfter, prose_blocks},
-    primitives::draw_icon,
-    primitives::{Medal, draw_medal},
-    route::Route,
+    platform::route::Route,
     t,
+    widgets::{ChapterLink, Medal, draw_icon, draw_medal},
 };
 
 /// The medal for a finished level. One that can't be won is gold if the learner has pointed at the right server at once.

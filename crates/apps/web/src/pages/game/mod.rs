@@ -16,13 +16,16 @@ use self::{
 use super::details::Detail;
 use crate::{
     board::Board,
+    files::{LessonFiles, Work, forget_progress, use_names},
     game::{GameSession, Words, dock, rule_list, talk, use_game, whole_sheet},
-    hooks::{LessonFiles, Work, forget_progress, use_translation},
     lesson::{HandInDialog, confirm_start_over},
-    primitives::{Styled, use_names},
-    query::{Layout, use_query},
-    state::Dialog,
+    platform::{
+        query::{Layout, use_query},
+        use_translation,
+    },
+    run::state::Dialog,
     t,
+    widgets::Styled,
 };
 
 #[derive(Properties, PartialEq)]
@@ -45,7 +48,7 @@ pub fn GamePage(GamePageProps { files, work, banner }: &GamePageProps) -> Html {
     let (has_ended, is_settled, overlay) = (use_state_eq(|| false), use_state_eq(|| true), use_state_eq(|| None));
     let seed = *use_memo((), |()| (js_sys::Math::random() * f64::from(u32::MAX)) as u32);
     use_keys(&session);
-    use_effect_with((step.clone(), *has_ended), |_| crate::hooks::focus(".talk, .ending h1"));
+    use_effect_with((step.clone(), *has_ended), |_| crate::platform::focus(".talk, .ending h1"));
 
     let open = {
         let (press, has_ended) = (session.press.clone(), has_ended.setter());

@@ -15,10 +15,11 @@ use quorum_scene_core::{
 use yew::{Callback, Html, Properties, component, html, use_state};
 
 use crate::{
-    components::{Crumb, FilePicker, Header, when_loaded},
-    hooks::{LessonFiles, LessonOrigin, OpenedFiles, use_task, use_title, use_translation},
+    files::{LessonFiles, LessonOrigin, OpenedFiles},
+    platform::{use_task, use_title, use_translation},
     t,
-    teach::{Tools, download_button, with_code},
+    tools::teach::{Tools, download_button, with_code},
+    widgets::{Crumb, FilePicker, Header, when_loaded},
 };
 use import::{assignment_field, remarks};
 use work::{ShownWork, WorkDialog};

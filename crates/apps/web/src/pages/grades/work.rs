@@ -5,10 +5,9 @@ use yew::{Callback, Html, Properties, component, html};
 
 use super::super::review::draw_code;
 use crate::{
-    components::{Modal, when_loaded},
-    hooks::{pack, use_task, use_translation},
-    route::Route,
+    platform::{pack, route::Route, use_task, use_translation},
     t,
+    widgets::{Modal, when_loaded},
 };
 
 #[derive(Clone, PartialEq)]

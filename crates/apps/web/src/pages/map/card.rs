@@ -11,11 +11,10 @@ use yew::{
 
 use super::plan::{LessonStatus, Stop};
 use crate::{
-    hooks::{DeletedProgress, Loaded, forget_progress, restore_progress, use_translation},
-    primitives::draw_medal,
-    primitives::{draw_icon, draw_picture},
-    route::Route,
+    files::{DeletedProgress, forget_progress, restore_progress},
+    platform::{Loaded, route::Route, use_translation},
     t,
+    widgets::{draw_icon, draw_medal, draw_picture},
 };
 
 /// A large card, on the beginner's path or among the games. A game's card counts the finished levels.

@@ -5,7 +5,7 @@ use quorum_lesson_core::IncidentSummary;
 use yew::{Html, html};
 
 use super::plan::{Plan, Stop};
-use crate::{primitives::draw_picture, route::Route, t};
+use crate::{platform::route::Route, t, widgets::draw_picture};
 
 /// How many incidents have a card. The others are in a folded list.
 const CARDS: usize = 6;

@@ -6,9 +6,10 @@ use quorum_kernel::Text;
 use quorum_lesson_core::{Curriculum, SavedProgress, Summary, Track, UnitMap};
 
 use crate::{
-    hooks::{EarlierProgress, Loaded, chosen_track, earlier_progress, load_progress, stored_name},
+    files::{EarlierProgress, chosen_track, earlier_progress, load_progress, stored_name},
     pages::catalog::CatalogUnit,
-    primitives::Medal,
+    platform::Loaded,
+    widgets::Medal,
 };
 
 /// How far the learner is in a lesson.

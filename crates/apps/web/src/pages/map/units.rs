@@ -10,9 +10,10 @@ use super::{
     plan::{LessonStatus, Plan, Stop},
 };
 use crate::{
-    hooks::{choose_track, chosen_track, focus, use_translation},
-    primitives::draw_picture,
+    files::{choose_track, chosen_track},
+    platform::{focus, use_translation},
     t,
+    widgets::draw_picture,
 };
 
 #[derive(Properties, PartialEq)]

@@ -9,12 +9,13 @@ use super::{
     warm_up::start_over,
 };
 use crate::{
-    components::departed,
-    hooks::Session,
-    primitives::draw_icon,
-    query::{Layout, use_query},
-    state::{AppAction, Dialog, Tab},
+    platform::query::{Layout, use_query},
+    run::{
+        Session,
+        state::{AppAction, Dialog, Tab},
+    },
     t,
+    widgets::{departed, draw_icon},
 };
 
 #[derive(Properties, PartialEq)]
@@ -26,7 +27,7 @@ pub struct SandboxBarProps {
 
 #[component]
 pub fn SandboxBar(SandboxBarProps { session, on_dialog, on_layout }: &SandboxBarProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let (layout, scene, dismissed) = (use_query().layout, session.scene(), use_state_eq(|| None::<Text>));
     let title = scene.as_ref().map_or_else(
         || t!("sandbox"),

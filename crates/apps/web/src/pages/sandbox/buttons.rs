@@ -8,10 +8,10 @@ use super::{
     view::{Sandbox, SandboxFrameProps},
 };
 use crate::{
-    playback::Clip,
-    primitives::{draw_icon, on_single_click},
-    query::Layout,
+    platform::query::Layout,
+    run::playback::Clip,
     t,
+    widgets::{draw_icon, on_single_click},
 };
 
 impl Sandbox<'_> {

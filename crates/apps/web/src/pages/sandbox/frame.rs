@@ -11,18 +11,17 @@ use super::{
 };
 use crate::{
     board::FloorProps,
-    components::{Actions, draw_dials},
-    controls::is_routine,
-    hooks::SearchState,
-    query::use_query,
-    search::search_status,
-    selection::Selection,
+    details::Actions,
+    platform::query::use_query,
+    run::{SearchState, controls::is_routine, selection::Selection},
     t,
+    tools::search::search_status,
+    widgets::draw_dials,
 };
 
 #[component]
 pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let SandboxFrameProps { session, scene, clip, .. } = props;
     let opened = use_memo(scene.scenario.clone(), |_| Opened { event: scene.clock.event, presses: Rc::default() });
     let subjects = use_subjects(scene, &scene.protocol);

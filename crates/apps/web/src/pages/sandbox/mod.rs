@@ -21,13 +21,17 @@ use super::{
     screen::{Drawer, ScreenRoot, bar_between_scenes, open_tab, use_cards},
 };
 use crate::{
-    components::{replaced_toast, toast},
-    hooks::{use_inspected_node, use_keys, use_session, use_stable, use_title},
-    primitives::Styled,
-    query::{Layout, Query, use_query},
-    setup::{SetupPanel, Variant, default_scenario},
-    state::{AppAction, Tab},
+    platform::{
+        query::{Layout, Query, use_query},
+        use_stable, use_title,
+    },
+    run::{
+        state::{AppAction, Tab},
+        use_inspected_node, use_keys, use_session,
+    },
     t,
+    tools::setup::{SetupPanel, Variant, default_scenario},
+    widgets::{Styled, replaced_toast, toast},
 };
 
 #[derive(Properties, PartialEq)]
@@ -42,7 +46,7 @@ pub struct SandboxPageProps {
 
 #[component]
 pub fn SandboxPage(props: &SandboxPageProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     // The lecture view starts and ends without a new address, which would open a new run.
     let addressed = use_query().layout;
     let layout = use_state_eq(|| addressed);
@@ -67,14 +71,14 @@ struct SandboxProps {
 
 #[component]
 fn Sandbox(SandboxProps { protocol, run, code, on_layout }: &SandboxProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let (variant, layout) = (use_state_eq(|| None::<Variant>), use_query().layout);
     let opening = use_memo(run.clone(), |run| match run {
         Some(run) => Command::OpenRecording { json: run.to_string(), lesson: None },
         None => Command::Open(Box::new(default_scenario(protocol.as_deref()))),
     });
     let recorded = use_memo(run.clone(), |run| Recording::parse(run.as_deref()?).ok());
-    let clip = recorded.as_ref().as_ref().filter(|_| layout.is_embedded()).map(crate::playback::Clip::of);
+    let clip = recorded.as_ref().as_ref().filter(|_| layout.is_embedded()).map(crate::run::playback::Clip::of);
     let session = use_session(Some(opening));
     use_keys(&session);
     use_cards(&session);

@@ -5,8 +5,10 @@ use quorum_kernel::{NodeId, inspect::Icon};
 use quorum_scene_core::{Fate, FlightView, LinkView, NodeStatus, NodeView, Scene, i18n::name};
 
 use crate::{
-    controls::{in_hand, is_routine},
-    selection::Selection,
+    run::{
+        controls::{in_hand, is_routine},
+        selection::Selection,
+    },
     t,
 };
 
@@ -122,9 +124,9 @@ mod tests {
 
     /// Opens Raft with an elected leader, presses these buttons, and returns the words of all buttons.
     fn after(presses: &[&str]) -> Vec<String> {
-        let mut engine = crate::engine::raft_engine();
+        let mut engine = crate::run::engine::raft_engine();
         let mut ask = |command| engine.handle(command).ok().and_then(Reply::into_scene).expect("it's possible");
-        ask(Command::Open(Box::new(crate::setup::default_scenario(None))));
+        ask(Command::Open(Box::new(crate::tools::setup::default_scenario(None))));
         let mut scene = ask(Command::Advance { to_us: 400_000 });
         for id in presses {
             let pressed = list(&scene, None, 0).into_iter().find(|own| own.id == *id).expect("it has a button");

@@ -9,11 +9,13 @@ use super::{
     view::{Sandbox, SandboxFrameProps},
 };
 use crate::{
-    components::{StoryCaption, headline},
-    controls::{lost_request, picture},
-    hooks::focus,
-    state::Motion,
+    platform::focus,
+    run::{
+        controls::{lost_request, picture},
+        state::Motion,
+    },
     t,
+    widgets::{StoryCaption, headline},
 };
 
 impl Sandbox<'_> {

@@ -6,10 +6,12 @@ use yew::{Callback, Event, Html, TargetCast, html};
 
 use super::super::screen::{Way, draw_way, on_message, on_node};
 use crate::{
-    controls::{in_hand, verb_label},
-    hooks::Session,
-    selection::Selection,
-    stage::{StageAction, field_text, of_link},
+    run::{
+        Session, StageAction,
+        controls::{in_hand, verb_label},
+        field_text, of_link,
+        selection::Selection,
+    },
     t,
 };
 

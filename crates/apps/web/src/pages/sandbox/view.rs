@@ -5,7 +5,10 @@ use std::{cell::RefCell, rc::Rc};
 use quorum_scene_core::Scene;
 use yew::{Callback, Properties};
 
-use crate::{hooks::Session, playback::Clip, query::Layout, state::AppAction};
+use crate::{
+    platform::query::Layout,
+    run::{Session, playback::Clip, state::AppAction},
+};
 
 #[derive(Properties, PartialEq)]
 pub struct SandboxFrameProps {

@@ -5,7 +5,7 @@ use quorum_scene_core::{Command, Fate, Scene};
 use wasm_bindgen_futures::spawn_local;
 use yew::{hook, use_effect_with, use_state_eq};
 
-use crate::{hooks::Session, playback::Clip};
+use crate::run::{Session, playback::Clip};
 
 /// How long a cluster gets to elect a leader, and how often the page looks, in microseconds of virtual time.
 const ELECTION_US_MAX: u64 = 1_500_000;

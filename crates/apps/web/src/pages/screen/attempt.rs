@@ -6,7 +6,7 @@ use web_sys::Storage;
 use yew::{hook, use_effect_with, use_mut_ref};
 
 use super::LessonScreenProps;
-use crate::{controls::puzzle_of, query::use_query};
+use crate::{platform::query::use_query, run::controls::puzzle_of};
 
 fn storage() -> Option<Storage> {
     gloo::utils::window().session_storage().ok()?

@@ -14,12 +14,14 @@ use super::{
 };
 use crate::{
     board::{PlacedMove, Repair},
-    controls::{is_free_play, is_real_time},
-    hooks::Session,
-    primitives::{draw_icon, on_single_click},
-    query::Layout,
-    state::{SPEED_HURRIED, SPEED_START},
+    platform::query::Layout,
+    run::{
+        Session,
+        controls::{is_free_play, is_real_time},
+        state::{SPEED_HURRIED, SPEED_START},
+    },
     t,
+    widgets::{draw_icon, on_single_click},
 };
 
 /// The main button's name for tests, its words, and what it does.

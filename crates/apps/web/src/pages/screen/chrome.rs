@@ -3,14 +3,14 @@
 use yew::{Callback, ContextProvider, Html, Properties, classes, component, html};
 
 use crate::{
-    components::{language_chooser, search_field, theme_button},
-    controls::is_real_time,
-    hooks::{Session, focus, use_theme, use_translation},
-    playback::{Frames, Turn},
-    primitives::{Deferred, draw_icon},
-    query::use_query,
-    route::Route,
+    platform::{focus, query::use_query, route::Route, use_theme, use_translation},
+    run::{
+        Deferred, Session,
+        controls::is_real_time,
+        playback::{Frames, Turn},
+    },
     t,
+    widgets::{draw_icon, language_chooser, search_field, theme_button},
 };
 
 #[derive(Properties, PartialEq)]

@@ -11,10 +11,10 @@ use yew::{Callback, Html, Properties, classes, component, html, use_effect_with,
 use super::use_cards;
 use crate::{
     board::{Floor, FloorProps, first_phrase},
-    hooks::{Session, use_session},
-    primitives::with_node_names,
+    run::{Session, use_session},
     t,
 };
+use quorum_scene_core::stage_words::with_node_names;
 
 #[derive(Properties, PartialEq)]
 pub struct ComparedProps {
@@ -25,7 +25,7 @@ pub struct ComparedProps {
 
 #[component]
 pub fn Compared(ComparedProps { leader, floor }: &ComparedProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let open = use_state_eq(|| None::<usize>);
     let opener = |index: Option<usize>| {
         let open = open.clone();
@@ -88,7 +88,7 @@ struct FollowerProps {
 /// A run that repeats the manual actions of the lesson's own run, and shares its clock.
 #[component]
 fn Follower(props: &FollowerProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let opening = use_memo(props.scenario.clone(), |scenario| Command::OpenComparison(Box::new(scenario.clone())));
     let session = use_session(Some(opening));
     use_cards(&session);

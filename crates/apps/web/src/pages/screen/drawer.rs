@@ -12,14 +12,16 @@ use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 use super::super::details::Detail;
 use crate::{
     board::has_own_drawing,
-    controls::{picture, puzzle_of},
-    hooks::{Session, focus},
-    lesson::ProseRenderer,
-    lesson::draw_recap,
-    primitives::{Styled, draw_icon},
-    state::{AppAction, Tab},
+    details::views::use_axis,
+    lesson::{ProseRenderer, draw_recap},
+    platform::focus,
+    run::{
+        Session,
+        controls::{picture, puzzle_of},
+        state::{AppAction, Tab},
+    },
     t,
-    views::use_axis,
+    widgets::{Styled, draw_icon},
 };
 
 /// The tab to show. The answer to a question is next to the events, and the timeline marks its causes.
@@ -53,7 +55,7 @@ pub struct DrawerProps {
 
 #[component]
 pub fn Drawer(DrawerProps { session, scene, tab, card, story, setup }: &DrawerProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let (tab, axis, close_button, asking) = (*tab, use_axis(), use_node_ref(), session.clone());
     let lists_picture = picture(scene).is_some_and(has_own_drawing);
     let has_view = scene.view.as_ref().is_some_and(|view| view.id != PICTURE || lists_picture);

@@ -6,11 +6,14 @@ use yew::{Callback, Html, Properties, classes, component, html, use_state_eq};
 
 use super::chrome::{ScreenMenu, details_button, home_link, menu_item};
 use crate::{
-    hooks::{LessonFiles, Session, use_translation},
-    primitives::draw_icon,
-    query::{Layout, use_query},
-    state::Dialog,
+    files::LessonFiles,
+    platform::{
+        query::{Layout, use_query},
+        use_translation,
+    },
+    run::{Session, state::Dialog},
     t,
+    widgets::draw_icon,
 };
 
 #[derive(Properties, PartialEq)]

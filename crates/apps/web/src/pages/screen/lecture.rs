@@ -3,7 +3,7 @@
 use quorum_scene_core::Command;
 
 use super::reading::Reading;
-use crate::hooks::Session;
+use crate::run::Session;
 
 /// A moment at which the lecture has waited.
 #[derive(Clone)]

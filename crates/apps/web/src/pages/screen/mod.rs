@@ -41,13 +41,20 @@ pub use self::{
 use self::{attempt::use_kept_attempt, header::LessonHeader};
 use super::panels::{dialog, fallback_link};
 use crate::{
-    components::toast,
-    controls::chooses_events,
-    hooks::{LessonFiles, Session, use_inspected_node, use_keys, use_translation},
+    files::LessonFiles,
     lesson::{Definitions, Ending, NextEngine, ProseRenderer, ProtocolCard, has_card},
-    query::{Layout, use_query},
-    state::{AppAction, Dialog, Tab},
+    platform::{
+        query::{Layout, use_query},
+        use_translation,
+    },
+    run::{
+        Session,
+        controls::chooses_events,
+        state::{AppAction, Dialog, Tab},
+        use_inspected_node, use_keys,
+    },
     t,
+    widgets::toast,
 };
 
 #[derive(Properties, PartialEq)]
@@ -181,11 +188,13 @@ pub fn LessonScreen(props: &LessonScreenProps) -> Html {
     }
 }
 
+type Story = Vec<Vec<Block>>;
+
 /// What the narrator has said since `since` last changed, and the callback that adds to it.
 #[hook]
-fn use_story(since: (u32, String), is_shown: bool) -> (Rc<RefCell<Vec<Vec<Block>>>>, Callback<Vec<Block>>) {
+fn use_story(since: (u32, String), is_shown: bool) -> (Rc<RefCell<Story>>, Callback<Vec<Block>>) {
     use quorum_lesson_core::prose::plain;
-    let (story, redraw) = (use_memo(since, |_| RefCell::new(Vec::<Vec<Block>>::new())), use_force_update());
+    let (story, redraw) = (use_memo(since, |_| RefCell::new(Story::new())), use_force_update());
     let told = story.clone();
     let on_said = Callback::from(move |thought: Vec<Block>| {
         if told.borrow().iter().all(|known| plain(known) != plain(&thought)) {

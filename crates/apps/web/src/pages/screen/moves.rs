@@ -5,9 +5,11 @@ use quorum_lesson_core::{BudgetItem, Step, controls::Control};
 use quorum_scene_core::{BudgetView, FlightView, LessonView, LinkView, NodeView, PuzzleOutcome, Scene, TaskView};
 
 use crate::{
-    controls::{MESSAGE_VERBS, allows, budget_icon, chooses_events, is_free_play, verb_label},
-    primitives::button_name,
-    stage::{crossing, of_link, words_on_node},
+    files::button_name,
+    run::{
+        controls::{MESSAGE_VERBS, allows, budget_icon, chooses_events, is_free_play, verb_label},
+        crossing, of_link, words_on_node,
+    },
     t,
 };
 

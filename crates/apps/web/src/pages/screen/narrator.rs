@@ -10,15 +10,12 @@ use super::{
     script::{Heading, Situation},
 };
 use crate::{
-    components::{Actions, StoryCaption},
-    controls::chooses_events,
+    details::Actions,
     lesson::{draw_search, score, turn},
-    primitives::{Medal, draw_medal},
-    primitives::{draw_icon, on_single_click},
-    search::search_status,
-    selection::Selection,
-    stage::field_text,
+    run::{controls::chooses_events, field_text, selection::Selection},
     t,
+    tools::search::search_status,
+    widgets::{Medal, StoryCaption, draw_icon, draw_medal, on_single_click},
 };
 
 thread_local! {

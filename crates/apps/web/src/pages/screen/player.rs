@@ -19,11 +19,9 @@ use super::{
     stage::Subjects,
 };
 use crate::{
-    controls::in_hand,
-    hooks::{SearchState, Session},
     lesson::ProseRenderer,
-    query::Layout,
-    selection::Selection,
+    platform::query::Layout,
+    run::{SearchState, Session, controls::in_hand, selection::Selection},
     t,
 };
 

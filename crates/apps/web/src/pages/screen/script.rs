@@ -13,12 +13,15 @@ use quorum_scene_core::{
 };
 
 use crate::{
-    controls::{can_move, can_move_letters, chooses_events, holds_letter_next, is_free_play, is_routine},
-    playback::is_plain_arrival,
-    primitives::{pressed_button, with_node_names},
+    files::pressed_button,
+    platform::typography::without_chinese_gaps,
+    run::{
+        controls::{can_move, can_move_letters, chooses_events, holds_letter_next, is_free_play, is_routine},
+        playback::is_plain_arrival,
+    },
     t,
-    typography::without_chinese_gaps,
 };
+use quorum_scene_core::stage_words::with_node_names;
 
 /// The line above the board.
 #[derive(Clone, Debug, PartialEq)]

@@ -13,14 +13,15 @@ use yew::{Callback, Html, Properties, classes, component, hook, html, use_effect
 use super::{super::details::Detail, compared::Compared};
 use crate::{
     board::{Floor, FloorProps, PictureStage, has_own_drawing, is_broken, letter_in_hand, shared_stakes},
-    components::draw_trends,
-    controls::{is_real_time, picture, picture_of},
-    hooks::Session,
-    primitives::Styled,
-    selection::Selection,
-    stage::use_moved_keys,
+    details::views::{is_simple_ring, ring_playground, simple_ring, use_axis, view_panel},
+    run::{
+        Session,
+        controls::{is_real_time, picture, picture_of},
+        selection::Selection,
+        use_moved_keys,
+    },
     t,
-    views::{is_simple_ring, ring_playground, simple_ring, use_axis, view_panel},
+    widgets::{Styled, draw_trends},
 };
 
 /// What lesson files call the nodes with their messages.
@@ -66,7 +67,7 @@ pub struct StageProps {
 /// Give it the step as its key.
 #[component]
 pub fn Stage(StageProps { session, floor, subjects, lends_view }: &StageProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let (scene, axis, Subjects { all: subjects, chosen, choose }) = (&floor.scene, use_axis(), subjects);
     let moved_keys = use_moved_keys(Some(scene.clone()));
     let is_playground = matches!(chosen.as_str(), PLAY_MODULO | PLAY_RING | PLAY_POINTS);

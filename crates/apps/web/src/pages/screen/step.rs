@@ -22,14 +22,18 @@ use super::{
 };
 use crate::{
     board::FloorProps,
-    components::{StoryCaption, draw_dials},
-    controls::{answer_nodes, is_free_play, puzzle_of},
-    hooks::Session,
-    query::use_query,
-    selection::Selection,
-    state::Pane,
+    platform::{
+        query::use_query,
+        typography::{columns, word_count},
+    },
+    run::{
+        Session,
+        controls::{answer_nodes, is_free_play, puzzle_of},
+        selection::Selection,
+        state::Pane,
+    },
     t,
-    typography::{columns, word_count},
+    widgets::{StoryCaption, draw_dials},
 };
 
 /// A result with more columns gets more room on a phone.
@@ -86,7 +90,7 @@ fn use_news_in_view(news: &NodeRef, content: impl PartialEq + 'static) {
 
 #[component]
 pub fn StepView(props: &StepProps) -> Html {
-    crate::hooks::use_translation();
+    crate::platform::use_translation();
     let StepProps { session, scene, source, prose, .. } = props;
     let (bookmarks, main_button) = (use_state_eq(Vec::<Bookmark>::new), use_node_ref());
     let (news, trail, query) = (use_node_ref(), use_mut_ref(Vec::new), use_query());

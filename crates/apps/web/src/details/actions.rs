@@ -1,0 +1,232 @@
+//! The list for manual mode: everything that can happen at the cursor. Events that are due come first, soonest first.
+//! Below them are the other possible actions, grouped by node. Rare ones are hidden until the reader asks for them.
+
+use quorum_kernel::{CompactSort, NodeId};
+use quorum_scene_core::{ActionView, Availability, i18n::say};
+use web_sys::{HtmlInputElement, KeyboardEvent};
+use yew::{AttrValue, Callback, Html, InputEvent, Properties, TargetCast, component, html, use_node_ref, use_state_eq};
+
+use crate::{
+    platform::move_focus,
+    t,
+    widgets::{draw_event, draw_icon},
+};
+
+/// A list longer than this can be filtered.
+const FILTER_FROM: usize = 12;
+
+#[derive(Properties, PartialEq)]
+pub struct ActionsProps {
+    /// The possible actions.
+    pub actions: Vec<ActionView>,
+    /// How many more actions there are.
+    pub hidden: u32,
+    /// How many manual actions so far were impossible for a correct clock, such as firing a timer too early.
+    pub clock_faults: u32,
+    /// Performs the action with this label.
+    pub on_action: Callback<String>,
+}
+
+#[component]
+pub fn Actions(props: &ActionsProps) -> Html {
+    crate::platform::use_translation();
+    let filter = use_state_eq(String::new);
+    let entry = use_state_eq(|| (String::new(), 0));
+    let list = use_node_ref();
+    let on_filter = {
+        let filter = filter.clone();
+        move |event: InputEvent| filter.set(event.target_unchecked_into::<HtmlInputElement>().value())
+    };
+    let needle = filter.trim().to_lowercase();
+    let unfolded = use_state_eq(|| false);
+    let is_shown = |action: &&ActionView| {
+        if needle.is_empty() { *unfolded || !action.rare } else { words(action).to_lowercase().contains(&needle) }
+    };
+    let shown: Vec<&ActionView> = props.actions.iter().filter(is_shown).collect();
+    let rare = props.actions.iter().filter(|action| action.rare).count();
+    let toggle = {
+        let unfolded = unfolded.clone();
+        move |_| unfolded.set(!*unfolded)
+    };
+    let groups = groups(&shown);
+    let rows: Vec<&ActionView> = groups.iter().flat_map(|(_, members)| members.iter().copied()).collect();
+    let place = |label: &str| rows.iter().position(|action| action.label == label);
+    // Tab enters the list at the row that last had the focus. If that row is gone, it enters at the same place.
+    let entry_place = place(&entry.0).unwrap_or(entry.1).min(rows.len().saturating_sub(1));
+    let row = |action: &&ActionView| {
+        let place = place(&action.label).unwrap_or_default();
+        let enter = {
+            let (entry, label) = (entry.clone(), action.label.clone());
+            Callback::from(move |()| entry.set((label.clone(), place)))
+        };
+        row(action, place == entry_place, enter, props.on_action.clone())
+    };
+    let on_arrow_key = {
+        let list = list.clone();
+        move |event: KeyboardEvent| move_focus(&event, list.cast(), "button")
+    };
+    let possible = shown.iter().filter(|action| !matches!(action.availability, Availability::No(_))).count();
+    html! {
+        <section class="actions" aria-labelledby="actions-title">
+            <h2>
+                <span id="actions-title">{ t!("actions-title") }</span>
+                <span class="note">{ t!("actions-count", n = possible) }</span>
+                if props.clock_faults > 0 {
+                    <span class="note lost-ink" data-clock-faults={props.clock_faults.to_string()}>{ t!("clock-faults", n = props.clock_faults) }</span>
+                }
+                if props.actions.len() > FILTER_FROM {
+                    <label class="filter">
+                        { draw_icon("search") }
+                        <input type="search" data-filter="" placeholder={t!("filter")} aria-label={t!("filter-actions")}
+                            value={AttrValue::from((*filter).clone())} oninput={on_filter} />
+                    </label>
+                }
+            </h2>
+            <div class="action-groups" ref={list} onkeydown={on_arrow_key}>
+                { for groups.iter().map(|(group, members)| html! {
+                    <div class="action-group" key={group.key()} role="group" aria-label={group.words()} data-group={group.key()}>
+                        <h3>{ group.words() }</h3>
+                        { for members.iter().map(row) }
+                    </div>
+                }) }
+                if rare > 0 && needle.is_empty() {
+                    <button class="btn small" data-action="rare" aria-expanded={unfolded.to_string()} onclick={toggle}>
+                        { if *unfolded { t!("actions-fold") } else { t!("actions-unfold", n = rare) } }
+                    </button>
+                }
+                if props.hidden > 0 && (*unfolded || !needle.is_empty()) { <p class="cap">{ t!("actions-hidden", n = props.hidden) }</p> }
+                if shown.is_empty() {
+                    <p class="cap">{ if props.actions.is_empty() { t!("actions-none") } else { t!("actions-no-match") } }</p>
+                }
+            </div>
+        </section>
+    }
+}
+
+/// A group in the list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Group {
+    /// Events that are due.
+    Due,
+    /// Actions on this node.
+    Node(NodeId),
+    /// Actions on the network.
+    Network,
+}
+
+impl Group {
+    fn of(action: &ActionView) -> Self {
+        match (action.due_us, action.node) {
+            (Some(_), _) => Group::Due,
+            (None, Some(node)) => Group::Node(node),
+            (None, None) => Group::Network,
+        }
+    }
+
+    fn key(self) -> String {
+        match self {
+            Group::Due => "due".to_owned(),
+            Group::Node(node) => node.to_string(),
+            Group::Network => "network".to_owned(),
+        }
+    }
+
+    fn words(self) -> String {
+        match self {
+            Group::Due => t!("actions-due"),
+            Group::Node(node) => node.to_string(),
+            Group::Network => t!("network"),
+        }
+    }
+}
+
+/// Groups the actions. Events that are due come first, soonest first. All others stay in their order.
+fn groups<'a>(actions: &[&'a ActionView]) -> Vec<(Group, Vec<&'a ActionView>)> {
+    let mut groups: Vec<(Group, Vec<&ActionView>)> = vec![(Group::Due, Vec::new())];
+    for action in actions {
+        let group = Group::of(action);
+        match groups.iter_mut().find(|(other, _)| *other == group) {
+            Some((_, members)) => members.push(action),
+            None => groups.push((group, vec![action])),
+        }
+    }
+    groups[0].1.compact_sort_by_key(|action| action.due_us);
+    groups.retain(|(_, members)| !members.is_empty());
+    groups
+}
+
+fn row(action: &ActionView, entry: bool, enter: Callback<()>, on_action: Callback<String>) -> Html {
+    let (class, why) = match &action.availability {
+        Availability::Yes => ("action", None),
+        Availability::ClockFault => ("action early", Some(t!("action-early"))),
+        Availability::No(why) => ("action no", Some(say(why))),
+    };
+    let forbidden = matches!(action.availability, Availability::No(_));
+    let label = action.label.clone();
+    let onclick = move |_| {
+        if !forbidden {
+            on_action.emit(label.clone());
+        }
+    };
+    html! {
+        <button key={action.label.clone()} {class} tabindex={if entry { "0" } else { "-1" }} data-choice={action.label.clone()}
+            aria-disabled={forbidden.then_some("true")} {onclick} onfocus={enter.reform(|_| ())}>
+            { draw_event(action.icon, action.look) }
+            <span class="label">{ words(action) }</span>
+            if let Some(due) = action.due_us.filter(|_| !forbidden) { <time>{ t!("elapsed-s", us = due) }</time> }
+            if let Some(why) = why { <small>{ why }</small> }
+        </button>
+    }
+}
+
+/// The text of an action in the list.
+fn words(action: &ActionView) -> String {
+    action.words.as_ref().map_or_else(|| action.label.clone(), say)
+}
+
+#[cfg(test)]
+mod tests {
+    use quorum_scene_core::EventIcon;
+
+    use super::*;
+
+    fn action(label: &str, node: Option<NodeId>) -> ActionView {
+        ActionView {
+            label: label.to_owned(),
+            words: None,
+            node,
+            icon: EventIcon::Deliver,
+            look: None,
+            due_us: None,
+            availability: Availability::Yes,
+            rare: false,
+        }
+    }
+
+    #[test]
+    fn due_events_come_first_and_other_actions_are_grouped_by_node() {
+        let (n1, n2) = (NodeId::server(1), NodeId::server(2));
+        let due = |label, us| ActionView { due_us: Some(us), ..action(label, Some(n1)) };
+        let all = [
+            action("crash n2", Some(n2)),
+            due("fire n1 election", 90),
+            action("crash n1", Some(n1)),
+            due("deliver n2>n1 Vote#1", 20),
+            action("wipe n2", Some(n2)),
+            action("cut n1|n2", None),
+        ];
+        let grouped = groups(&all.iter().collect::<Vec<_>>());
+        let labels: Vec<(String, Vec<&str>)> = grouped
+            .iter()
+            .map(|(group, members)| (group.key(), members.iter().map(|action| action.label.as_str()).collect()))
+            .collect();
+        let expected = [
+            ("due", vec!["deliver n2>n1 Vote#1", "fire n1 election"]),
+            ("n2", vec!["crash n2", "wipe n2"]),
+            ("n1", vec!["crash n1"]),
+            ("network", vec!["cut n1|n2"]),
+        ];
+        assert_eq!(labels, expected.map(|(key, labels)| (key.to_owned(), labels)));
+        assert!(groups(&[&all[0]]).iter().all(|(group, _)| *group != Group::Due));
+    }
+}

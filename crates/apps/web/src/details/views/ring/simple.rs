@@ -1,0 +1,166 @@
+//! The ring as a textbook draws it: servers inside, keys outside, and each key in its server's color.
+
+use quorum_kernel::{
+    NodeId,
+    inspect::{Arrangement, Ring, RingArc, RingKey, RingPoint},
+};
+use quorum_scene_core::{
+    Scene,
+    i18n::{name, own_name},
+};
+use yew::{Callback, Html, classes, html};
+
+use super::{
+    buckets,
+    descriptions::share,
+    picture::color,
+    places::{Angle, Drawing, angle, arc_len, nodes, point_at, span},
+};
+use crate::{run::controls::answer_nodes, t};
+
+/// With more points or keys than this, there's no room for their names. Points can do without them.
+const ITEMS_MAX: usize = 24;
+/// The longest name of a key that fits next to the ring.
+const NAME_CHARS_MAX: usize = 4;
+/// How many servers have room in the middle.
+const COUNTS_MAX: usize = 6;
+const RADIUS: f64 = 128.0;
+/// The distance between the centers of two neighboring labels.
+const PITCH: f64 = 25.0;
+/// The smallest angle between the labels of a key and a server.
+const KEY_MARGIN: Angle = 0.12;
+
+/// Whether this picture can show everything about a ring.
+pub fn fits(ring: &Ring) -> bool {
+    // A key that's being handed over is briefly on two servers.
+    let mut stored = ring.keys.iter().filter(|key| !key.holders.is_empty()).peekable();
+    let is_replicated = stored.peek().is_some() && stored.all(|key| key.holders.len() > 1);
+    let names_fit =
+        ring.keys.len() <= ITEMS_MAX && ring.keys.iter().all(|key| key.key.chars().count() <= NAME_CHARS_MAX);
+    names_fit && !is_replicated
+}
+
+/// Draws the ring, and a table with the same information. The keys in `moved` are highlighted. `on_answer` gets the
+/// server that the learner chooses as an answer.
+pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<NodeId>) -> Html {
+    if ring.points.is_empty() {
+        return buckets::draw(scene, ring, moved, on_answer);
+    }
+    let answers = answer_nodes(scene);
+    let arc = |arc: &RingArc| {
+        let (from, to) = span(arc);
+        let class = classes!("ring-strip", color(arc.moving_to.unwrap_or(arc.owner)), arc.moving_to.map(|_| "next"));
+        html! { <path {class} d={Drawing::wedge(from, to, RADIUS - 4.0, RADIUS + 4.0)} /> }
+    };
+    let (inside, outside) = (RADIUS - 26.0, RADIUS + 24.0);
+    let server = |(point, at): (&RingPoint, Angle)| {
+        let (node, id, answer) =
+            (point.node, point.node.to_string(), answers.contains(&point.node).then_some("answer"));
+        let onclick = answer.map(|_| on_answer.reform(move |_| node));
+        let initial = own_name(&id).and_then(|own| own.chars().next()).map_or_else(|| id.clone(), String::from);
+        html! { <g class={classes!("server", color(node), answer)} {onclick} data-point={id}>{ label(&initial, point.at, at, inside) }</g> }
+    };
+    let key = |(key, at): (&RingKey, Angle)| {
+        let owner = owner(scene, key).map_or_else(|| "unplaced".to_owned(), color);
+        let class = classes!(owner, moved.contains(&key.key).then_some("moved"));
+        html! { <g {class} data-key={key.key.clone()}>{ label(&key.key, key.at, at, outside) }</g> }
+    };
+    let named_points = if ring.points.len() <= ITEMS_MAX { &ring.points[..] } else { &[] };
+    let servers = spread(named_points.iter().map(|point| angle(point.at)).collect(), PITCH / inside);
+    // Crowded labels of servers have moved, so a key's label moves too if it would be on the wrong side of one.
+    let between_servers = |key: &RingKey| {
+        let next = named_points.partition_point(|point| point.at < key.at);
+        let at = next.checked_sub(1).map_or(angle(key.at), |before| angle(key.at).max(servers[before] + KEY_MARGIN));
+        servers.get(next).map_or(at, |next| at.min(next - KEY_MARGIN))
+    };
+    let keys = spread(ring.keys.iter().map(between_servers).collect(), PITCH / outside);
+    html! {
+        <div class="simple-ring">
+            <svg viewBox="-168 -168 336 336" aria-hidden="true">
+                <g class={classes!(named_points.is_empty().then_some("dense"))}>{ for ring.arcs.iter().map(arc) }</g>
+                <g>{ for named_points.iter().zip(servers).map(server) }</g>
+                <g>{ for ring.keys.iter().zip(keys).map(key) }</g>
+                <path class="clockwise" d="M-42-42A60 60 0 0 1 42-42m-9-1 9 1-1-9" />
+                if !moved.is_empty() { <text y="-22">{ t!("ring-moved", n = moved.len()) }</text> }
+                { key_counts(scene, ring) }
+            </svg>
+            <table class="board ring-owners">
+                <thead><tr>
+                    <th scope="col">{ t!("board-node") }</th>
+                    <th scope="col">{ t!("ring-owns") }</th>
+                    <th scope="col">{ t!("ring-answers") }</th>
+                </tr></thead>
+                <tbody>{ for nodes(ring).into_iter().map(|node| row(scene, ring, node)) }</tbody>
+            </table>
+        </div>
+    }
+}
+
+/// A name in a disc, with a line to its exact position on the ring.
+fn label(name: &str, position: u32, at: Angle, radius: f64) -> Html {
+    let ([ax, ay], [x, y]) = (point_at(angle(position), RADIUS), point_at(at, radius));
+    let size = if name.chars().count() > 2 { "16" } else { "11" };
+    html! {
+        <>
+            <path d={format!("M{ax:.1} {ay:.1}L{x:.1} {y:.1}")} />
+            <g transform={format!("translate({x:.1} {y:.1})")}><circle r={size} /><text y="4">{ name }</text></g>
+        </>
+    }
+}
+
+/// The server that a key is at. During a handover, that's the new owner as soon as it has a copy.
+fn owner(scene: &Scene, key: &RingKey) -> Option<NodeId> {
+    let (Arrangement::Ring(owners) | Arrangement::Buckets(owners)) = &scene.arrangement else { return None };
+    owners.iter().find(|owner| owner.keys.contains(&key.key)).map(|owner| owner.node)
+}
+
+/// How many keys and how much of the ring each server has, in the middle of the ring. It replaces the table on a phone.
+fn key_counts(scene: &Scene, ring: &Ring) -> Html {
+    let nodes = nodes(ring);
+    let count = |(index, node): (usize, &NodeId)| {
+        let keys = ring.keys.iter().filter(|key| owner(scene, key) == Some(*node)).count();
+        let words = format!("{} · {}", t!("ring-count", node = *node, n = keys), share_of(ring, *node));
+        html! { <text class={color(*node)} y={(index * 14).to_string()}>{ words }</text> }
+    };
+    html! { if nodes.len() <= COUNTS_MAX { <g class="key-counts">{ for nodes.iter().enumerate().map(count) }</g> } }
+}
+
+fn share_of(ring: &Ring, node: NodeId) -> String {
+    share(ring.arcs.iter().filter(|arc| arc.owner == node).map(arc_len).sum())
+}
+
+fn row(scene: &Scene, ring: &Ring, node: NodeId) -> Html {
+    let keys = ring.keys.iter().filter(|key| owner(scene, key) == Some(node));
+    html! {
+        <tr>
+            <th scope="row"><i class={color(node)} />{ name(&node) }</th>
+            <td>{ share_of(ring, node) }</td>
+            <td>{ keys.map(|key| key.key.as_str()).collect::<Vec<_>>().join(" ") }</td>
+        </tr>
+    }
+}
+
+/// Pushes sorted angles apart until neighbors have about this gap. Their order stays the same.
+fn spread(mut angles: Vec<Angle>, gap: f64) -> Vec<Angle> {
+    const ROUNDS: usize = 200;
+    let count = angles.len();
+    for index in (0..count).cycle().take(ROUNDS * count) {
+        let (next, turn) = if index + 1 < count { (index + 1, 0.0) } else { (0, std::f64::consts::TAU) };
+        let missing = (gap - (angles[next] + turn - angles[index])).max(0.0);
+        angles[index] -= missing / 2.0;
+        angles[next] += missing / 2.0;
+    }
+    angles
+}
+
+#[cfg(test)]
+mod tests {
+    use super::spread;
+
+    #[test]
+    fn only_crowded_labels_move() {
+        let angles = spread(vec![0.0, 0.01, 3.0, 6.25], 0.2);
+        assert!(angles[1] - angles[0] > 0.19 && angles[0] + std::f64::consts::TAU - angles[3] > 0.19, "{angles:?}");
+        assert_eq!(angles[2], 3.0);
+    }
+}

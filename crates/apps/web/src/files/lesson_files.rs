@@ -1,0 +1,285 @@
+//! Fetches the files of a lesson: its structure and its prose.
+
+use std::rc::Rc;
+
+use quorum_kernel::Text;
+use quorum_lesson_core::{Bundle, Curriculum, Lesson, edition_folder, prose::Prose, student_copy};
+use quorum_scene_core::i18n::{ENGLISH, Language};
+use wasm_bindgen_futures::spawn_local;
+use yew::{hook, use_effect_with, use_mut_ref, use_state};
+
+use super::{drafts::load_draft, earlier_progress, load_progress, stored_name};
+use crate::platform::{Loaded, fetch_text, pack, query::Query, route::Route, use_translation};
+
+/// Fetches the site's curriculum.
+///
+/// # Errors
+/// If the file can't be fetched or isn't valid.
+pub async fn fetch_curriculum() -> Result<Curriculum, Text> {
+    let text = fetch_text("lessons/index.json").await?;
+    Curriculum::parse(&text).map_err(|fault| Text::new("index-broken").with("why", fault.text()))
+}
+
+/// The parsed files of a lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LessonFiles {
+    pub id: String,
+    /// The files as their author wrote them.
+    pub bundle: Rc<Bundle>,
+    pub origin: LessonOrigin,
+    /// The steps and their tasks.
+    pub lesson: Rc<Lesson>,
+    /// The text.
+    pub prose: Rc<Prose>,
+    /// Why the text is in English although the page isn't.
+    pub in_english: Option<Text>,
+    /// What's wrong with the text, where, and how to fix it. The parts that could be read are still shown.
+    pub fault: Option<Text>,
+}
+
+/// Where a lesson comes from.
+#[derive(Clone, Debug, PartialEq)]
+pub enum LessonOrigin {
+    Site,
+    /// The site's folder of earlier editions.
+    EarlierEdition,
+    File,
+    /// A link with this payload.
+    Link(String),
+}
+
+impl LessonFiles {
+    /// Fetches both files of a lesson. The text is in this language if there's a complete translation, or else in
+    /// English.
+    ///
+    /// # Errors
+    /// If a file can't be fetched or isn't valid. The error says what's wrong, where, and how to fix it.
+    pub async fn fetch(id: &str, language: &Language) -> Result<Self, Text> {
+        let in_tab =
+            tab_storage().and_then(|storage| serde_json::from_str(&storage.get_item(&tab_key(id)).ok()??).ok());
+        if let Some(bundle) = in_tab.or_else(|| load_draft(id)) {
+            return Ok(Self::unhosted(Rc::new(bundle), LessonOrigin::File)?.in_language(language));
+        }
+        Self::fetch_from(id, id, LessonOrigin::Site, language).await
+    }
+
+    /// Fetches another edition of this lesson. Returns this one if the site has no such earlier edition.
+    ///
+    /// # Errors
+    /// Same as [`LessonFiles::fetch`].
+    pub async fn in_edition(self, edition: usize, language: &Language) -> Result<Self, Text> {
+        if self.origin != LessonOrigin::Site || !(1..self.lesson.edition()).contains(&edition) {
+            return Ok(self);
+        }
+        Self::fetch_from(&self.id, &edition_folder(&self.id, edition), LessonOrigin::EarlierEdition, language).await
+    }
+
+    /// The edition that has this step, or else the one in which the learner stopped halfway, or else this one.
+    fn edition_for(&self, step: Option<&str>) -> usize {
+        let (earlier, current) = (&self.lesson.earlier_editions, self.lesson.edition());
+        match step {
+            Some(step) if self.steps().contains(&step) => current,
+            Some(step) => {
+                earlier.iter().rposition(|steps| steps.iter().any(|id| id == step)).map_or(current, |at| at + 1)
+            }
+            None => {
+                let is_new = load_progress(&self.stored_name(), &self.steps()).is_ok_and(|saved| saved.is_empty());
+                let begun = earlier_progress(&self.id, earlier).filter(|earlier| is_new && earlier.resume.is_some());
+                begun.map_or(current, |earlier| earlier.edition)
+            }
+        }
+    }
+
+    /// The name under which the browser stores the learner's progress and work.
+    pub fn stored_name(&self) -> String {
+        stored_name(&self.id, self.lesson.edition())
+    }
+
+    /// The query that leads to a step of this edition.
+    pub fn query(&self, step: Option<String>) -> Query {
+        let edition = u8::try_from(self.lesson.edition()).ok().filter(|_| self.origin == LessonOrigin::EarlierEdition);
+        Query { step, edition, ..Query::default() }
+    }
+
+    async fn fetch_from(id: &str, folder: &str, origin: LessonOrigin, language: &Language) -> Result<Self, Text> {
+        let mut bundle = Bundle::new(fetch_text(&format!("lessons/{folder}/lesson.json")).await?);
+        for code in [ENGLISH, &language.code] {
+            if !bundle.texts.contains_key(code) {
+                match fetch_text(&format!("lessons/{folder}/{code}.md")).await {
+                    Ok(text) => drop(bundle.texts.insert(code.to_owned(), text)),
+                    Err(why) if code == ENGLISH => return Err(why),
+                    Err(_) => {}
+                }
+            }
+        }
+        Ok(Self::read(id, Rc::new(bundle), origin, ENGLISH)?.in_language(language))
+    }
+
+    /// Parses a lesson from files or from a link, in English.
+    ///
+    /// # Errors
+    /// If a file isn't valid. The error says what's wrong, where, and how to fix it.
+    pub fn unhosted(bundle: Rc<Bundle>, origin: LessonOrigin) -> Result<Self, Text> {
+        let lesson =
+            Lesson::parse(&bundle.json).map_err(|fault| Text::new("problem-lesson").with("why", fault.text()))?;
+        Self::read(&lesson.id, bundle, origin, ENGLISH)
+    }
+
+    /// Switches from English to another language, if there's a complete translation.
+    #[must_use]
+    pub fn in_language(self, language: &Language) -> Self {
+        if language.code == ENGLISH {
+            return self;
+        }
+        let why = match Self::read(&self.id, self.bundle.clone(), self.origin.clone(), &language.code) {
+            _ if !self.bundle.texts.contains_key(&language.code) => {
+                Text::new("lesson-in-english").with("language", language.name.as_str())
+            }
+            // A complete English text is better than a translation with gaps.
+            Ok(Self { fault: Some(why), .. }) | Err(why) => Text::new("lesson-english-instead").with("why", why),
+            Ok(translated) => return translated,
+        };
+        Self { in_english: Some(why), ..self }
+    }
+
+    fn read(id: &str, bundle: Rc<Bundle>, origin: LessonOrigin, language: &str) -> Result<Self, Text> {
+        let missing = || Text::new("file-no-words").with("file", format!("{language}.md"));
+        let text = bundle.texts.get(language).ok_or_else(missing)?;
+        let (lesson, prose, fault) = quorum_scene_core::read_lesson(id, &bundle.json, language, text)?;
+        Ok(Self {
+            id: id.to_owned(),
+            bundle,
+            origin,
+            lesson: Rc::new(lesson),
+            prose: Rc::new(prose),
+            in_english: None,
+            fault,
+        })
+    }
+
+    /// Keeps a lesson from files until the tab is closed, so that it survives a reload.
+    pub fn keep_in_tab(&self) {
+        if let (Some(storage), Ok(json)) = (tab_storage(), serde_json::to_string(&*self.bundle)) {
+            let _full = storage.set_item(&tab_key(&self.id), &json);
+        }
+    }
+
+    /// Whether [`LessonFiles::keep_in_tab`] has kept a lesson with this ID.
+    pub fn is_in_tab(id: &str) -> bool {
+        tab_storage().is_some_and(|storage| matches!(storage.get_item(&tab_key(id)), Ok(Some(_))))
+    }
+
+    /// Whether these are an author's own files.
+    pub fn is_draft(&self) -> bool {
+        self.origin == LessonOrigin::File && !self.lesson.student_copy
+    }
+
+    /// How the names of its downloads begin.
+    pub fn file_stem(&self) -> String {
+        quorum_scene_core::file_stem(&self.id, &self.prose.title)
+    }
+
+    pub fn is_hosted(&self) -> bool {
+        matches!(self.origin, LessonOrigin::Site | LessonOrigin::EarlierEdition)
+    }
+
+    /// The lesson's route in this tab.
+    pub fn route(&self) -> Route {
+        match &self.origin {
+            LessonOrigin::Site | LessonOrigin::EarlierEdition | LessonOrigin::File => Route::Lesson(self.id.clone()),
+            LessonOrigin::Link(lesson) => Route::Packed { lesson: lesson.clone(), run: None },
+        }
+    }
+
+    /// A route that works for everybody. A lesson from files travels in it, without its solutions.
+    ///
+    /// # Errors
+    /// If the lesson is too large.
+    pub async fn public_route(&self) -> Result<Route, Text> {
+        if self.origin != LessonOrigin::File {
+            return Ok(self.route());
+        }
+        let json = student_copy(&self.bundle.single_file());
+        Lesson::parse(&json).map_err(|_| Text::new("teach-too-large"))?;
+        Ok(Route::Packed { lesson: pack(&json).await?, run: None })
+    }
+
+    /// The IDs of the steps, in order.
+    pub fn steps(&self) -> Vec<&str> {
+        self.lesson.steps.iter().map(quorum_lesson_core::Step::id).collect()
+    }
+}
+
+fn tab_storage() -> Option<web_sys::Storage> {
+    gloo::utils::window().session_storage().ok()?
+}
+
+fn tab_key(lesson: &str) -> String {
+    format!("quorum.lesson.{lesson}")
+}
+
+/// Fetches the files of a lesson. If the language changes, the old text stays on the page until the new one has loaded,
+/// so that the run next to it isn't interrupted. The `wanted` edition or step says which edition to fetch.
+#[hook]
+pub fn use_lesson_files(id: &str, wanted: Query) -> Loaded<LessonFiles> {
+    // Once it's chosen, the edition stays, whatever the learner does.
+    let edition = use_mut_ref(|| wanted.edition.map(usize::from));
+    let files = use_state(|| Loaded::Loading);
+    // The last request, and whether the page already shows that lesson.
+    let last_request = use_mut_ref(|| (None, false));
+    let language = use_translation().languages.spoken;
+    {
+        let files = files.clone();
+        use_effect_with((id.to_owned(), language), move |(id, language)| {
+            let (id, language) = (id.clone(), language.clone());
+            let request = Some((id.clone(), language.code.clone()));
+            let (before, shown) = last_request.borrow().clone();
+            let stays = shown && before.is_some_and(|(before, _)| before == id);
+            last_request.replace((request.clone(), stays));
+            if !stays {
+                files.set(Loaded::Loading);
+            }
+            spawn_local(async move {
+                let mut fetched = LessonFiles::fetch(&id, &language).await;
+                if let Ok(current) = fetched {
+                    let edition =
+                        *edition.borrow_mut().get_or_insert_with(|| current.edition_for(wanted.step.as_deref()));
+                    fetched = current.in_edition(edition, &language).await;
+                }
+                let mut last_request = last_request.borrow_mut();
+                // If a translation can't be loaded, the open run has to stay.
+                if last_request.0 == request && (fetched.is_ok() || !last_request.1) {
+                    last_request.1 = fetched.is_ok();
+                    files.set(fetched.map_or_else(Loaded::Failed, Loaded::Ready));
+                }
+            });
+        });
+    }
+    (*files).clone()
+}
+
+/// Fetches the lessons that can come next: the one on the beginners' path, and then the one in the learner's track. It
+/// leaves out those that haven't loaded.
+#[hook]
+pub fn use_lessons_after(id: &str) -> Vec<LessonFiles> {
+    let after = use_state(Vec::new);
+    let language = use_translation().languages.spoken;
+    {
+        let after = after.clone();
+        use_effect_with((id.to_owned(), language), move |(id, language)| {
+            let (id, language) = (id.clone(), language.clone());
+            spawn_local(async move {
+                let Ok(curriculum) = fetch_curriculum().await else { return };
+                let in_track = curriculum.next(&id, super::track::chosen_track().as_deref());
+                let continues_path = curriculum.path.split_last().is_some_and(|(_, earlier)| earlier.contains(&id));
+                let on_path = curriculum.next(&id, None).filter(|next| continues_path && Some(*next) != in_track);
+                let mut lessons = Vec::new();
+                for next in on_path.into_iter().chain(in_track) {
+                    lessons.extend(LessonFiles::fetch(next, &language).await.ok());
+                }
+                after.set(lessons);
+            });
+        });
+    }
+    (*after).clone()
+}

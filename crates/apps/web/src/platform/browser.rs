@@ -1,0 +1,183 @@
+//! Browser features that are called through `browser.js`: compression, files and the clipboard.
+
+use js_sys::{Array, Uint8Array};
+use quorum_kernel::Text;
+use quorum_scene_core::saved::decode;
+use wasm_bindgen::{JsCast, JsValue, closure::Closure, prelude::wasm_bindgen};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{DataTransfer, Element, FileList};
+
+pub use script::{char_width, keep_in_view, select_text, show_fault};
+
+mod script {
+    use js_sys::Promise;
+    use wasm_bindgen::{JsValue, prelude::wasm_bindgen};
+    use web_sys::Element;
+
+    #[wasm_bindgen(module = "/src/platform/browser.js")]
+    extern "C" {
+        pub fn can_pack() -> bool;
+        pub fn deflate(bytes: &[u8]) -> Promise;
+        pub fn inflate(bytes: &[u8], max_bytes: f64) -> Promise;
+        pub fn read_files(source: &JsValue, max_bytes: f64) -> Promise;
+        pub fn files_request(kind: &str, paths: js_sys::Array, files: js_sys::Array) -> Promise;
+        /// Scrolls to the operation that a history can't explain.
+        pub fn show_fault(page: Option<web_sys::Node>);
+        pub fn storage_risk() -> Promise;
+        pub fn has_files(transfer: &JsValue) -> bool;
+        pub fn copy(text: &str) -> Promise;
+        /// The width of a character in the page's font, in pixels.
+        pub fn char_width(character: char, size: f64, bold: bool) -> f64;
+        pub fn keep(json: &str);
+        /// Focuses a text field and selects its content.
+        pub fn select_text(field: Option<web_sys::Node>);
+        /// Scrolls a list to its row that matches `selector`, before the next frame is painted. The page itself doesn't move.
+        pub fn keep_in_view(list: Option<web_sys::Node>, selector: &str);
+        pub fn after_layout(element: &Element, run: JsValue);
+        pub fn save_text(name: &str, text: &str);
+        pub fn save_diagram(area: &Element, name: &str, as_picture: bool);
+    }
+}
+
+#[wasm_bindgen]
+extern "C" {
+    /// Downloads a recording as a file. The function is in `index.html`, because the error screen uses it too.
+    #[wasm_bindgen(js_name = quorumSave)]
+    pub fn save_file(json: &str);
+
+    /// Shows the error screen, which offers to save the recording that was last passed to [`keep`]. The function is in
+    /// `index.html`.
+    #[wasm_bindgen(js_name = quorumBroken)]
+    pub fn broke(why: &str);
+}
+
+/// Whether a CSS media query is true.
+pub fn matches_media(query: &str) -> bool {
+    gloo::utils::window().match_media(query).ok().flatten().is_some_and(|query| query.matches())
+}
+
+/// Calls `run` after the next layout in which the element is visible. Reading its position then costs nothing.
+pub fn after_layout(element: &Element, run: impl FnOnce() + 'static) {
+    script::after_layout(element, Closure::once_into_js(run));
+}
+
+/// Why bytes couldn't be compressed or decompressed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StreamFault {
+    /// The browser doesn't support compression.
+    Missing,
+    /// The bytes aren't valid compressed data.
+    Damaged,
+    /// The decompressed data is over the limit.
+    TooLong,
+}
+
+/// Compresses bytes with raw deflate.
+///
+/// # Errors
+/// [`StreamFault::Missing`] if the browser is too old.
+pub async fn deflate(bytes: &[u8]) -> Result<Vec<u8>, StreamFault> {
+    if !script::can_pack() {
+        return Err(StreamFault::Missing);
+    }
+    to_bytes(JsFuture::from(script::deflate(bytes)).await)
+}
+
+/// Decompresses raw deflate data to at most `max_bytes`.
+///
+/// # Errors
+/// Any [`StreamFault`]. Decompression stops at the limit, so a small link can't fill the memory.
+pub async fn inflate(bytes: &[u8], max_bytes: usize) -> Result<Vec<u8>, StreamFault> {
+    if !script::can_pack() {
+        return Err(StreamFault::Missing);
+    }
+    to_bytes(JsFuture::from(script::inflate(bytes, max_bytes as f64)).await)
+}
+
+fn to_bytes(answer: Result<JsValue, JsValue>) -> Result<Vec<u8>, StreamFault> {
+    let bytes = answer.map_err(|_| StreamFault::Damaged)?;
+    bytes.dyn_into::<Uint8Array>().map(|bytes| bytes.to_vec()).map_err(|_| StreamFault::TooLong)
+}
+
+/// A file that was dropped or picked.
+#[derive(Clone, Debug, PartialEq)]
+pub struct GivenFile {
+    /// The file's name. If a folder was dropped, its name comes first, as in `folder/lesson.json`.
+    pub path: String,
+    /// The text, or why the file isn't text. If it's over the size limit, this is only its start.
+    pub text: Result<String, Text>,
+    pub is_too_long: bool,
+    /// The whole file, as a `Blob` or a string.
+    pub source: JsValue,
+}
+
+/// Where files come from.
+pub enum Source {
+    /// Files that were dropped on the page.
+    Drop(DataTransfer),
+    /// Files that were chosen in a file picker.
+    Picker(FileList),
+}
+
+/// Reads files of up to `max_bytes` each, also from folders. The result is `None` if there are too many, or if one can't
+/// be read. Reading starts at once, because the list of files is empty after its event.
+pub fn read_files(source: &Source, max_bytes: usize) -> impl Future<Output = Option<Vec<GivenFile>>> + use<> {
+    let source: &JsValue = match source {
+        Source::Drop(transfer) => transfer,
+        Source::Picker(files) => files,
+    };
+    // An even length doesn't cut a unit of UTF-16.
+    let read = JsFuture::from(script::read_files(source, (max_bytes + 2) as f64));
+    let to_file = move |parts: JsValue| {
+        let parts: Array = parts.dyn_into().ok()?;
+        let bytes = parts.get(1).dyn_into::<Uint8Array>().ok()?.to_vec();
+        let is_too_long = bytes.len() > max_bytes;
+        let start = decode(&bytes).map(String::from);
+        let text =
+            if is_too_long { start.or_else(|_| Ok(String::from_utf8_lossy(&bytes[..1024]).into())) } else { start };
+        Some(GivenFile { path: parts.get(0).as_string()?, text, is_too_long, source: parts.get(2) })
+    };
+    async move { read.await.ok()?.dyn_into::<Array>().ok()?.iter().map(to_file).collect() }
+}
+
+/// Reads whole files into a message for the worker that opens them.
+pub async fn files_request(kind: &str, files: &[GivenFile]) -> Option<JsValue> {
+    let paths = files.iter().map(|file| JsValue::from_str(&file.path)).collect();
+    JsFuture::from(script::files_request(kind, paths, files.iter().map(|file| &file.source).collect())).await.ok()
+}
+
+/// Asks the browser to keep the storage. Returns `frame` or `week` if it deletes it anyway.
+pub async fn storage_risk() -> Option<String> {
+    JsFuture::from(script::storage_risk()).await.ok()?.as_string()
+}
+
+/// Whether files are being dragged, not text or a link.
+pub fn has_files(transfer: Option<&DataTransfer>) -> bool {
+    script::has_files(&transfer.map_or(JsValue::NULL, |transfer| transfer.clone().into()))
+}
+
+/// Copies text to the clipboard. Returns false if the browser refuses.
+pub async fn copy(text: &str) -> bool {
+    JsFuture::from(script::copy(text)).await.is_ok()
+}
+
+/// Stores the recording that the error screen offers to save if the engine breaks.
+pub fn keep(json: &str) {
+    script::keep(json);
+}
+
+/// Downloads a text as a file.
+pub fn save_text(name: &str, text: &str) {
+    script::save_text(name, text);
+}
+
+/// Downloads the visible part of the space-time diagram: as a PNG file, or else as an SVG file. `name` doesn't have an
+/// extension.
+pub fn save_diagram(area: &Element, name: &str, as_picture: bool) {
+    script::save_diagram(area, name, as_picture);
+}
+
+/// The browser's storage, or `None` if the browser forbids it.
+pub fn storage() -> Option<web_sys::Storage> {
+    gloo::utils::window().local_storage().ok().flatten()
+}

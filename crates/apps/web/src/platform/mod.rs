@@ -1,0 +1,38 @@
+//! What the page needs from the browser and the site: addresses, storage, downloads, workers, the language and the focus.
+
+mod after_layout;
+pub mod browser;
+mod fetch;
+pub mod files_worker;
+mod focus;
+mod geometry;
+mod i18n;
+mod language;
+pub mod on_demand;
+mod packing;
+pub mod query;
+pub mod route;
+pub mod site;
+mod size;
+mod stable;
+mod task;
+mod text;
+mod theme;
+mod title;
+pub mod typography;
+mod width;
+pub mod worker;
+
+pub use after_layout::use_after_layout;
+pub use fetch::fetch_text;
+pub use focus::{find, focus, keep_focus, move_focus};
+pub use geometry::{Point, Rect, Segment, point};
+pub use language::{CurrentLanguage, LanguageAction, choose, use_languages, use_translation};
+pub use packing::{pack, unpack};
+pub use size::use_size;
+pub use stable::use_stable;
+pub use task::{Loaded, use_task};
+pub use text::text_width;
+pub use theme::use_theme;
+pub use title::use_title;
+pub use width::use_width;

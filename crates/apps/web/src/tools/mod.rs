@@ -1,0 +1,6 @@
+//! Tools for instructors and for the sandbox: the editor, the lesson check, the setup form and searches.
+
+pub mod editor;
+pub mod search;
+pub mod setup;
+pub mod teach;

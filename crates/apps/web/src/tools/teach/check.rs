@@ -1,0 +1,82 @@
+//! The lesson check in the page. It finds the same problems as `quorum lesson check`.
+
+use std::rc::Rc;
+
+use quorum_kernel::Text;
+use quorum_lesson_core::{Bundle, Lesson, ToolRequest};
+use quorum_protocol_list::{IDS, family_of, listing};
+use quorum_scene_core::{
+    check_texts,
+    i18n::{ENGLISH, say},
+};
+use yew::{Callback, Html, Properties, component, html};
+
+use super::{Tools, solver::Solver};
+use crate::{
+    files::fetch_glossary,
+    platform::{fetch_text, use_task},
+    t,
+    widgets::{Modal, when_loaded},
+};
+
+#[derive(Properties, PartialEq)]
+pub struct CheckDialogProps {
+    pub bundle: Rc<Bundle>,
+    pub on_close: Callback<()>,
+}
+
+#[component]
+pub fn CheckDialog(props: &CheckDialogProps) -> Html {
+    crate::platform::use_translation();
+    let problems = use_task((), check(props.bundle.clone()));
+    let result = when_loaded(&problems, t!("check-running"), |problems| {
+        html! {
+            <>
+                <p role="status" class={if problems.is_empty() { "ok-ink" } else { "lost-ink" }} data-problems={problems.len().to_string()}>
+                    { t!("check-result", n = problems.len()) }
+                </p>
+                <ul class="problems">{ for problems.iter().map(|problem| html! { <li>{ problem }</li> }) }</ul>
+                if problems.is_empty() { <Solver bundle={props.bundle.clone()} /> }
+            </>
+        }
+    });
+    html! { <Modal title={t!("check-title")} on_close={props.on_close.clone()}><div class="share">{ result }</div></Modal> }
+}
+
+async fn check(bundle: Rc<Bundle>) -> Result<Vec<String>, Text> {
+    let in_steps = check_steps(with_code(&bundle).await).await?;
+    let in_texts = check_texts(&bundle, &fetch_glossary(ENGLISH).await?.glossary, listing);
+    Ok(in_steps.iter().map(|problem| format!("lesson.json: {}", say(problem))).chain(in_texts).collect())
+}
+
+/// Asks each family that the lesson names about its part. Like the command line, it stops if a protocol can't run side by
+/// side with the lesson's own.
+pub async fn check_steps(json: String) -> Result<Vec<Text>, Text> {
+    let lesson = match Lesson::parse_outline(&json) {
+        Ok(lesson) => lesson,
+        Err(fault) => return Ok(vec![fault.text()]),
+    };
+    if let Err(fault) = lesson.check_protocols(IDS) {
+        return Ok(vec![fault.in_text(&json).text()]);
+    }
+    let (request, own) = (ToolRequest::Check(json), &lesson.scenario.protocol);
+    for other in lesson.comparisons.iter().filter(|other| family_of(&other.protocol) != family_of(own)) {
+        let problems: Vec<Text> = Tools::of(&other.protocol).ask(&request).await?;
+        if !problems.is_empty() {
+            return Ok(problems);
+        }
+    }
+    Tools::of(own).ask(&request).await
+}
+
+/// The lesson's JSON with its JavaScript files. A lesson on this site doesn't load them until they're needed.
+pub async fn with_code(bundle: &Bundle) -> String {
+    let (mut bundle, mut files) = (bundle.clone(), Vec::new());
+    if let Some(lesson) = Lesson::parse(&bundle.json).ok().filter(|lesson| lesson.files.is_empty()) {
+        for name in lesson.file_names() {
+            files.push((name.to_owned(), fetch_text(&format!("lessons/{}/{name}", lesson.id)).await));
+        }
+    }
+    bundle.attach(|name| files.iter().find(|(other, _)| other == name)?.1.clone().ok());
+    bundle.json
+}

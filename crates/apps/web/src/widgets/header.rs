@@ -1,0 +1,99 @@
+//! The bar at the top: the name of the page, and the buttons for the whole page.
+
+use quorum_scene_core::i18n::Language;
+use web_sys::HtmlSelectElement;
+use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
+
+use super::draw_icon;
+use crate::{
+    platform::{CurrentLanguage, route::Route, use_theme, use_translation},
+    t,
+};
+
+/// The name of the page.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Crumb {
+    pub words: String,
+    /// The smaller line that a narrow screen shows below it.
+    pub detail: String,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct HeaderProps {
+    /// The name of the page, or `None` on the start page.
+    pub crumb: Option<Crumb>,
+    /// The page's own buttons.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+#[component]
+pub fn Header(props: &HeaderProps) -> Html {
+    let spoken = use_translation();
+    let (dark, flip) = use_theme();
+    html! {
+        <header class="top">
+            <a href={Route::Home.href()} class="brand">
+                <span class="narrow-only back">{ draw_icon("chevron-left") }<span class="sr">{ t!("back-home") }</span></span>
+                <svg class="logo" viewBox="0 0 22 22" aria-hidden="true"><use href="#logo" /></svg>
+                <span class="name">{ t!("brand") }</span>
+            </a>
+            if let Some(crumb) = &props.crumb {
+                <nav class="crumbs" aria-label={t!("where-you-are")}>
+                    <span class="sep wide-only">{ "/" }</span>
+                    <b>{ &crumb.words }</b>
+                    <small>{ &crumb.detail }</small>
+                </nav>
+            }
+            <span class="push" />
+            { props.children.clone() }
+            <div class="search-place">{ search_field() }</div>
+            { language_chooser(&spoken) }
+            { theme_button(dark, flip) }
+        </header>
+    }
+}
+
+/// The site's search. `www/index.html` loads it, and it adds its results after the label.
+pub fn search_field() -> Html {
+    html! {
+        <label class="site-search">
+            { draw_icon("search") }<input type="search" data-site-search="" placeholder={t!("site-search")} aria-label={t!("site-search")} />
+        </label>
+    }
+}
+
+/// The button that switches between the light and the dark theme.
+pub fn theme_button(is_dark: bool, flip: Callback<()>) -> Html {
+    let words = if is_dark { t!("theme-to-light") } else { t!("theme-to-dark") };
+    html! {
+        <button class="icon-btn" data-action="theme" aria-label={words.clone()} title={words} onclick={move |_| flip.emit(())}>{ draw_icon("theme") }</button>
+    }
+}
+
+/// The language menu, if there's more than one language.
+pub fn language_chooser(spoken: &CurrentLanguage) -> Html {
+    let CurrentLanguage { languages, choose } = spoken;
+    if languages.all.len() < 2 {
+        return Html::default();
+    }
+    let option = |language: &Language| {
+        let selected = *language == languages.spoken;
+        html! {
+            <option key={language.code.clone()} value={language.code.clone()} lang={language.code.clone()} {selected}>
+                { &language.name }
+            </option>
+        }
+    };
+    let on_change = choose.reform(|event: Event| {
+        event.target_dyn_into::<HtmlSelectElement>().map_or_else(String::new, |select| select.value())
+    });
+    html! {
+        <span class="icon-btn language">
+            { draw_icon("language") }
+            <select data-action="language" aria-label={t!("language")} title={t!("language")} onchange={on_change}>
+                { for languages.all.iter().map(option) }
+            </select>
+        </span>
+    }
+}

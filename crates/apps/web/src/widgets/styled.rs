@@ -1,0 +1,27 @@
+//! Content whose styles only load when it's first shown, so that a first visit doesn't wait for them.
+
+use yew::{Callback, Html, Properties, component, html, use_state_eq};
+
+use crate::platform::site;
+
+#[derive(Properties, PartialEq)]
+pub struct StyledProps {
+    /// The name of a style sheet that `crates/tools/xtask/src/site/list.rs` lists.
+    pub file: &'static str,
+    pub children: Html,
+}
+
+#[component]
+pub fn Styled(StyledProps { file, children }: &StyledProps) -> Html {
+    crate::platform::use_translation();
+    let loaded = use_state_eq(|| None);
+    let (setter, file) = (loaded.setter(), *file);
+    // Without its styles, the content can still be read.
+    let onload = Callback::from(move |_| setter.set(Some(file)));
+    html! {
+        <>
+            if *loaded == Some(file) { { children.clone() } } else { <div data-loading="" /> }
+            <link rel="stylesheet" href={site::program_file(file)} onerror={onload.clone()} {onload} />
+        </>
+    }
+}
