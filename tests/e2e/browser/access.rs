@@ -83,7 +83,7 @@ fn every_page_fits_every_width() {
     visit("widths", LAPTOP.still(), |page| {
         for place in ["#/", "#/lesson/raft-replication", "#/lesson/raft-election", "#/sandbox"] {
             page.go(place);
-            page.see("[data-action=theme], .node-card");
+            page.see("[data-action=theme], .seat");
             for (width, height) in [(360, 640), (768, 1024), (1024, 768), (1120, 700), (1280, 800), (1920, 1080)] {
                 page.look_on(Screen { width, height, ..LAPTOP.still() });
                 page.must_fit(&format!("{place} at {width} pixels"));

@@ -29,7 +29,7 @@ fn a_level_is_won_on_the_picture_and_repaired_against_the_gremlin() {
         page.see_no(".refusal");
 
         page.reload();
-        page.see("[data-seat=n3] .cell.final");
+        page.see("[data-node=n3] .cell.final");
         page.click(&letter("c2>n4"));
         page.read(".broken .alarm", "Two dinners");
         page.see(".talk [data-medal=gold]");
@@ -38,9 +38,9 @@ fn a_level_is_won_on_the_picture_and_repaired_against_the_gremlin() {
 
         page.click("[data-choice=pune-alone]");
         page.read(".talk", "its crash stops everything");
-        page.see("[data-seat=c1][data-mood=Hurt]");
+        page.see("[data-node=c1][data-mood=Hurt]");
         page.click("[data-action=replay-back]");
-        page.see("[data-seat=c1][data-mood=Waiting]");
+        page.see("[data-node=c1][data-mood=Waiting]");
         page.see_no("[data-action=next]");
         page.click("[data-choice=majority]");
         page.click("[data-action=next]");
@@ -100,7 +100,7 @@ fn a_crash_point_is_chosen_from_a_list_and_a_server_is_placed_on_the_ring() {
         page.read(".crash-points:popover-open", "wait for the disk");
         page.must_be_accessible("a letter's steps");
         page.tap("[data-move$='after commit-n2']");
-        page.see("[data-seat=n1].down");
+        page.see("[data-node=n1].down");
         page.see_no(".crash-points");
 
         page.go("lessons/invent-two-phase-commit/?step=rent-day");

@@ -26,8 +26,8 @@ fn a_message_is_delivered_dropped_duplicated_and_delayed() {
         let before = page.clock();
         page.click(&message(&delivered));
         page.read(".aim", "RequestVote from");
-        page.read(".narrator .fields", "term: 1");
-        page.click(&format!(".narrator [data-act='deliver {delivered}']"));
+        page.read(".narration .fields", "term: 1");
+        page.click(&format!(".narration [data-act='deliver {delivered}']"));
         page.just_did(&format!("deliver {delivered}"));
         page.see_no(&format!("{}.flying", message(&delivered)));
         assert_eq!(page.clock().us, before.us, "delivering now takes no time");

@@ -89,7 +89,7 @@ fn solve(page: &Page, link: &str, name: &str, prediction: &str, label: &str) {
     page.full_speed();
     go_on_until(page, "the outcome", "main === 'leave'");
     press_main(page, "leave");
-    page.see("[data-step=bring-it-back] .node-card");
+    page.see("[data-step=bring-it-back] .seat");
     let (verb, node) = label.split_once(' ').expect("a verb and a node");
     perform(page, label);
     page.node_is(node, if verb == "crash" { "down" } else { "up" });

@@ -51,7 +51,7 @@ fn no_first_visit_downloads_more_than_its_limit() {
             ("figure".to_owned(), format!("chapters{suffix}/paxos/#figure-run"), "[data-live]"),
         ];
         for (engine, lesson) in lesson_of_each_engine() {
-            visits.push((format!("lesson-{engine}"), format!("lessons/{lesson}/"), ".narrator, .playfield"));
+            visits.push((format!("lesson-{engine}"), format!("lessons/{lesson}/"), ".narration, .playfield"));
         }
         for (kind, path, ready) in visits {
             visit("downloads", screen.still(), |page| {

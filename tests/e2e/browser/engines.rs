@@ -89,7 +89,7 @@ fn a_raft_lesson_reuses_the_start_pages_worker() {
         page.see(".live [data-node]");
         page.click("[data-card=majorities] a");
         page.see("[data-lesson=majorities]");
-        page.see(".node-card");
+        page.see(".seat");
         assert_eq!(page.value("workers.length", Value::Null), 1);
     });
 }

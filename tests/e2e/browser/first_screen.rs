@@ -11,8 +11,7 @@ const SCREENS: [Screen; 3] = [
 ];
 
 /// The text and the box of each part that mustn't move. The live page is drawn out of sight, so `arg` says where to look.
-const PARTS: &str =
-    "all(`${arg} :is(.lesson-bar > b, .node-card, .band, .aim, .thought, .move-bar button, [data-main])`)
+const PARTS: &str = "all(`${arg} :is(.lesson-bar > b, .seat, .band, .aim, .thought, .move-bar button, [data-main])`)
     .filter(visible).map(element => {
         const { x, y, width, height } = element.getBoundingClientRect();
         return [element.dataset.node ?? element.textContent, ...[x, y, width, height].map(Math.round)];
@@ -112,7 +111,7 @@ fn the_page_counts_as_loading_until_its_stage_has_cards() {
     visit("first-screen-cards", LAPTOP.still(), |page| {
         page.before_each_page(WATCH);
         page.go("#/lesson/what-can-go-wrong");
-        page.see(".node-card");
+        page.see(".seat");
         assert_eq!(page.value("window.wasEmpty", Value::Null), false, "an empty stage would replace the first screen");
     });
 }

@@ -8,7 +8,7 @@ use serde_json::Value;
 use crate::{
     downloads::lesson_of_each_engine,
     learner::start_early,
-    walk::{curriculum, screen::read_on},
+    walk::{curriculum, screen::wait_for_stop},
 };
 
 const LESSON_PAGE: &str = "lessons/what-can-go-wrong/";
@@ -30,7 +30,7 @@ fn lose_parts(page: &Page, parts: &[&str]) {
 
 /// Lets the first puzzle's order pass, and waits for the reply.
 pub fn make_a_move(page: &Page) {
-    read_on(page);
+    wait_for_stop(page);
     page.click("[data-main=run]");
     page.see(".letter.in-hand[data-message*=Reply]");
 }
@@ -196,7 +196,7 @@ fn a_part_that_cannot_be_downloaded_is_blamed_on_the_connection() {
             page.host_loses(Some(&format!("{program}_rest.wasm")));
             page.expect_in_console("couldn’t be downloaded");
             page.go(LESSON_PAGE);
-            page.see(".node-card");
+            page.see(".seat");
             page.click("[data-action=details]");
             page.read("dialog#broken[open]", "Check your connection");
             page.host_loses(None);

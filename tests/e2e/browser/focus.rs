@@ -136,7 +136,7 @@ fn click_targets_are_large_enough() {
             page.see(".units a");
             check_sizes("the start page", "main", 24);
             page.go(STEP_WITH_MOVES);
-            page.see(".node-card");
+            page.see(".seat");
             check_sizes("a lesson", ".screen", 24);
             if screen.width < 600 {
                 check_sizes("a lesson's buttons", ":is(.way-on, .move-bar)", 44);

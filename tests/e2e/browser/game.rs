@@ -51,7 +51,7 @@ fn play_to(page: &Page, input: Input, css: &str) {
     // A new step has its buttons a moment before its stage, and a press would then let the first letter pass.
     let next = format!(
         "one('[data-playing]').dataset.playing === 'false' && !one('.floor:empty') && !{STAGE_IS_BEHIND}
-        && (all(arg).some(visible) ? 'there' : one('[data-main=read], [data-main=run]') && 'on')"
+        && (all(arg).some(visible) ? 'there' : one('[data-main=run]') && 'on')"
     );
     while page.until(css, &next, css) == "on" {
         input(page, "[data-main]");
@@ -70,7 +70,7 @@ fn make(page: &Page, input: Input, message: &str, verb: &str) {
 
 /// The cards, letters and stakes that are behind a button, other than their own.
 const COVERED: &str =
-    "all('.node-card, .letter.in-hand, .stake, .aim').filter(other => all('[data-move], [data-main]').some(button => {
+    "all('.seat, .letter.in-hand, .stake, .aim').filter(other => all('[data-move], [data-main]').some(button => {
     const [box, own] = [other, button].map(element => element.getBoundingClientRect());
     return !other.contains(button) && box.left < own.right && own.left < box.right && box.top < own.bottom && own.top < box.bottom;
 })).map(other => other.outerHTML.slice(0, 80))";
@@ -87,7 +87,7 @@ fn win(page: &Page, input: Input) {
 
 fn open(page: &Page, step: &str) {
     page.go(&format!("{LESSON}?step={step}"));
-    page.see(&format!("[data-step={step}] .node-card"));
+    page.see(&format!("[data-step={step}] .seat"));
 }
 
 fn try_fix(page: &Page, input: Input, fix: &str) {
@@ -267,7 +267,7 @@ fn a_button_performs_all_of_its_actions_as_one_move_and_par_earns_gold() {
             play_to(page, mouse, "[data-outcome=won]");
             page.read(".aim", "with 2 moves");
             page.see(".aim [data-medal=gold]");
-            let moves = "getComputedStyle(one('.narrator .medal')).animationName !== 'none'";
+            let moves = "getComputedStyle(one('.narration .medal')).animationName !== 'none'";
             assert_eq!(page.value(moves, Value::Null), !screen.still, "the medal only moves for those who want motion");
         });
     }

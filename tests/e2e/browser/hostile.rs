@@ -4,7 +4,7 @@
 use quorum_e2e::{LAPTOP, Page, visit};
 use serde_json::{Value, json};
 
-use crate::walk::screen::read_on;
+use crate::walk::screen::wait_for_stop;
 
 const LESSON: &str = r#"{ "format": 1, "id": "hostile", "minutes": 5, "scenario": { "protocol": "raft", "servers": 3, "seed": "1" },
   "steps": [{ "watch": { "id": "elect", "start": [], "until": { "leader": {} } } }] }"#;
@@ -52,7 +52,7 @@ fn scripts_in_a_lessons_text_are_not_run() {
         page.go("#/lesson/hostile");
         page.see("[data-step=elect]");
         // The drawer has all thoughts at once.
-        read_on(page);
+        wait_for_stop(page);
         page.open_drawer("story");
         page.read(".story-so-far", "<script>window.harmed=11</script>");
         let injected = ".screen :is(script, img, iframe, details, style, svg[onload], #trap, [onclick])";

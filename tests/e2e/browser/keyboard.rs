@@ -108,7 +108,7 @@ pub fn step_forward(page: &Page) {
 pub fn press_on_until(page: &Page, css: &str) {
     const PRESSES_MAX: usize = 100;
     const NEXT: &str = "one('.screen[data-playing=false]')
-        && (one(arg) ? 'stop' : one('[data-main=read], [data-main=start], [data-main=run]') && 'press')";
+        && (one(arg) ? 'stop' : one('[data-main=start], [data-main=run]') && 'press')";
     for _ in 0..PRESSES_MAX {
         let next = page.until(&format!("a way on to {css}"), NEXT, css);
         page.focus_on(MAIN);
@@ -272,7 +272,7 @@ fn the_moves_of_cards_letters_and_links_work_with_a_keyboard() {
         page.tab_to(MAIN);
         for act in ["pause n1", "resume n1", "fire n1 election"] {
             select("[data-node=n1] .tap");
-            make(&format!(".narrator [data-act='{act}']"));
+            make(&format!(".narration [data-act='{act}']"));
         }
         select("[data-message='n1>n2 RequestVote#1']");
         make("[data-act='duplicate n1>n2 RequestVote#1']");

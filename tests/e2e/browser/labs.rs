@@ -312,7 +312,7 @@ fn the_editor_autocompletes_the_api_and_ignores_page_shortcuts() {
         write(page, "// Mine\n");
         page.type_in("m; this.setT");
         wait_for_code(page, "Calls timer(name) once");
-        page.see_no(".narration .actions, [data-playing=true]");
+        page.see_no(".ask .actions, [data-playing=true]");
         page.press("Enter");
         wait_for_code(page, "this.setTimer(name, ms)");
         choose(page, "show-solution");

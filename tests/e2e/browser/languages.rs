@@ -125,7 +125,7 @@ fn all_text_on_the_start_page_is_translatable() {
         page.read(".hero h1", "‹");
         page.read(".live [data-main]", "‹");
         const FROM_LESSONS: &str =
-            ".aim, .thought, .node-card, .letter, .stakes, .path li, .invent li, .incident .name, .incident .name + p";
+            ".aim, .thought, .seat, .letter, .stakes, .path li, .invent li, .incident .name, .incident .name + p";
         // Skips data: node names, language names and numbers.
         const UNTRANSLATED: &str = "(() => {
             const walk = document.createTreeWalker(one('#app') ?? document.body, NodeFilter.SHOW_TEXT), bare = [];

@@ -3,7 +3,7 @@
 use quorum_e2e::{LAPTOP, Page, Screen, visit};
 use serde_json::Value;
 
-use crate::walk::screen::{must_be_readable, prepare, read_on};
+use crate::walk::screen::{must_be_readable, prepare, wait_for_stop};
 
 /// What the audience of a lecture sees: the step, the event, the narrator's words and the main button.
 const SLIDE: &str = "[one('.screen').dataset.step, one('.screen').dataset.event,
@@ -30,7 +30,7 @@ fn a_link_opens_any_step() {
 fn each_press_in_a_lecture_has_a_caption_of_its_own() {
     visit("lecture-captions", LAPTOP.still(), |page| {
         page.go("lessons/raft-election/?edition=1&lecture");
-        read_on(page);
+        wait_for_stop(page);
         for caption in ["timer expired first", "n1 votes for"] {
             page.press("ArrowRight");
             page.read("[data-playing=false] .thought", caption);
@@ -46,7 +46,7 @@ fn a_lecture_advances_with_keys_and_saves_nothing() {
         page.use_menu("teach");
         page.click("[data-action=lecture]");
         page.see("[data-layout=lecture][data-step=first-leader]");
-        read_on(page);
+        wait_for_stop(page);
         for event in [1, 2] {
             page.press("ArrowRight");
             page.see(&format!(".screen[data-playing=false][data-event='{event}']"));
@@ -54,12 +54,12 @@ fn a_lecture_advances_with_keys_and_saves_nothing() {
         page.must_be_accessible("a lecture");
         page.press("n");
         page.see("[data-step=one-leader-a-term]");
-        read_on(page);
+        wait_for_stop(page);
         // After a click on an answer, the arrow key tries it, and doesn't choose the next one.
         page.click("[data-answer=never]");
         page.press("ArrowRight");
         page.see("[data-verdict=right]");
-        read_on(page);
+        wait_for_stop(page);
         page.press("ArrowRight");
         page.see("[data-step=crash-the-leader]");
         assert_eq!(page.count("[data-go-step]:disabled"), 0);
@@ -80,7 +80,7 @@ fn press_on_until(page: &Page, result: &str) {
 /// Shows the outcome of a prediction in a lecture, without choosing an answer.
 fn show_prediction(page: &Page) {
     page.go("lessons/paxos-one-value/?step=only-n3-is-up&lecture");
-    page.see("[data-step=only-n3-is-up] .node-card");
+    page.see("[data-step=only-n3-is-up] .seat");
     page.full_speed();
     press_on_until(page, "[data-step=only-n3-is-up][data-done=true]");
 }
@@ -100,7 +100,7 @@ fn one_key_gets_through_a_prediction_a_task_and_a_quiz() {
 fn a_prediction_that_nobody_made_is_not_called_wrong() {
     visit("remote-verdict", LAPTOP.still(), |page| {
         show_prediction(page);
-        assert_eq!(page.count("[data-verdict=wrong]"), 0, "{}", page.text(".narrator"));
+        assert_eq!(page.count("[data-verdict=wrong]"), 0, "{}", page.text(".narration"));
     });
 }
 
@@ -118,7 +118,7 @@ fn turn_page(page: &Page, key: &str) -> Value {
 fn page_down_and_up(name: &str, step: &str, goal: &str) {
     visit(name, LAPTOP.still(), |page| {
         page.go(&format!("lessons/raft-election/?edition=1&step={step}&lecture"));
-        page.see(&format!("[data-step={step}] .node-card"));
+        page.see(&format!("[data-step={step}] .seat"));
         page.full_speed();
         let mut slides = vec![page.value(SLIDE, Value::Null)];
         while page.count(goal) == 0 {
@@ -158,7 +158,7 @@ fn a_frame_and_a_zoomed_projector_have_the_stage_next_to_the_text() {
             page.go(&format!("lessons/raft-election/?edition=1{query}"));
             page.until("a large stage next to the text", BESIDE, Value::Null);
             prepare(page);
-            read_on(page);
+            wait_for_stop(page);
             must_be_readable(page);
             page.must_fit("the lesson");
             page.must_be_accessible("the lesson");
@@ -173,7 +173,7 @@ fn only_the_answer_key_has_answers() {
         for (query, answers, solutions) in [("handout", 0, 0), ("answer-key", 5, 3)] {
             page.go(&format!("#/lesson/raft-election?edition=1&{query}"));
             page.read("h1", if answers > 0 { "Answer key" } else { "Raft" });
-            page.until("all pictures", "all('figure:has(.node-card)').length === 8", Value::Null);
+            page.until("all pictures", "all('figure:has(.seat)').length === 8", Value::Null);
             assert_eq!(
                 ["[data-printed]", "[data-right]", ".solution"].map(|css| page.count(css)),
                 [10, answers, solutions]

@@ -7,7 +7,7 @@ use crate::{
     story::open_election,
     walk::{
         perform,
-        screen::{answer, go_on_until, press_main, read_on},
+        screen::{answer, go_on_until, press_main, wait_for_stop},
     },
 };
 
@@ -96,19 +96,19 @@ fn a_wrong_answer_can_be_corrected_but_stays_on_record() {
         next(page, "one-leader-a-term");
         answer(page, "timers");
         page.see("[data-done=false] [data-verdict=wrong]");
-        read_on(page);
+        wait_for_stop(page);
         press_main(page, "again");
         answer(page, "never");
         page.see("[data-verdict=right]");
 
         next(page, "crash-the-leader");
         page.node_is("n3", "up");
-        read_on(page);
+        wait_for_stop(page);
         press_main(page, "start");
         page.node_is("n3", "down");
 
         next(page, "split-vote");
-        read_on(page);
+        wait_for_stop(page);
         page.see("[data-main=wait][aria-disabled=true]");
         let truth = page.text("[data-answer=nobody]");
         answer(page, "n2");
@@ -130,7 +130,7 @@ fn a_wrong_answer_can_be_corrected_but_stays_on_record() {
 /// Opens the lesson's first step, at full speed.
 fn open(page: &Page) {
     page.go(LESSON);
-    page.see("[data-step=first-leader] .node-card");
+    page.see("[data-step=first-leader] .seat");
     page.full_speed();
 }
 
@@ -208,7 +208,7 @@ fn a_stuck_step_can_be_restarted() {
         page.click(".acts [data-act='wipe n3']");
         page.node_is("n3", "down");
         page.click("[data-action=close-drawer]");
-        read_on(page);
+        wait_for_stop(page);
         // The engine is slow, so the clock asks for the next event before the error has arrived.
         page.value("window.engineDelayMs = arg", 1_000);
         page.click("[data-main=start]");
@@ -218,7 +218,7 @@ fn a_stuck_step_can_be_restarted() {
         page.click(".toast button");
         page.click("[data-action=try-again]");
         page.node_is("n3", "up");
-        read_on(page);
+        wait_for_stop(page);
         press_main(page, "start");
         page.node_is("n3", "down");
         next(page, "split-vote");
@@ -246,7 +246,7 @@ fn the_back_button_stops_a_running_lesson() {
         page.go(LESSON);
         page.see("[data-step=first-leader]");
         let leave_while_running = "one('[data-playing=true] .letter.flying') ? (history.back(), true)
-            : void one('[data-main=read], [data-main=run]')?.click()";
+            : void one('[data-main=run]')?.click()";
         page.until("a letter on its way", leave_while_running, Value::Null);
         page.see(".hero");
         for key in ["k", "ArrowRight", "End", "?"] {

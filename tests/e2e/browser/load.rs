@@ -69,8 +69,7 @@ fn a_storm_shows_in_the_queues_of_the_sandbox() {
 /// A lesson only shows its speed as “Faster”, which is pressed at the speed just below real time.
 #[test]
 fn a_step_in_real_time_changes_the_speed_until_it_is_left() {
-    const IS_FASTER: &str =
-        "one('[data-action=faster]')?.ariaPressed ?? void one('[data-main=read], [data-main=run]')?.click()";
+    const IS_FASTER: &str = "one('[data-action=faster]')?.ariaPressed ?? void one('[data-main=run]')?.click()";
     for (slows_down, is_faster) in [(false, "false"), (true, "true")] {
         visit("load-speed", LAPTOP.still(), |page| {
             page.open_step("idle-servers", &["bad-host", "good-host"], "race-the-dice");

@@ -158,7 +158,7 @@ fn a_language_works_offline_once_it_is_chosen() {
         page.read("[data-card=majorities]", "多数派");
         page.host_is_down(true);
         page.click("[data-card=majorities] a");
-        page.read(".narrator", "服务器");
+        page.read(".narration", "服务器");
     });
 }
 

@@ -15,14 +15,14 @@ fn walk(browser: &mut OtherBrowser) {
     browser.picture("first-visit");
 
     browser.go(&at(""));
-    browser.until("!one('#static') && one('#app .live .node-card') && !('old' in document.documentElement.dataset)");
+    browser.until("!one('#static') && one('#app .live .seat') && !('old' in document.documentElement.dataset)");
     browser.picture("start");
 
     // A lesson, and a link to its run.
     browser.go(&at("#/lesson/raft-election?edition=1"));
     browser.until(
         "one('#app [data-done=true] [data-main=leave]')
-            || void one('#app [data-playing=false] :is([data-main=read], [data-main=run])')?.click()",
+            || void one('#app [data-playing=false] :is([data-main=run])')?.click()",
     );
     browser.picture("lesson");
     let digest = browser.until("one('#app .screen').dataset.digest");
@@ -30,10 +30,10 @@ fn walk(browser: &mut OtherBrowser) {
     browser.click("[data-action=share]");
     let link = browser.until("one('dialog [name=link]')?.value");
     browser.go(&link);
-    browser.until(&format!("one('#app [data-digest=\"{digest}\"] .node-card')"));
+    browser.until(&format!("one('#app [data-digest=\"{digest}\"] .seat')"));
 
     browser.go(&at("#/sandbox/raft"));
-    browser.until("one('#app .sandbox .node-card')");
+    browser.until("one('#app .sandbox .seat')");
     browser.click("[data-action=lesson-menu]");
     browser.click("[data-action=find-violation]");
     browser.until(
@@ -59,7 +59,7 @@ fn walk(browser: &mut OtherBrowser) {
     for path in ["#/lesson/raft-election?lecture", "#/lesson/what-can-go-wrong"] {
         browser.go(&at(path));
         browser.until(
-            "one('#app .node-card') && [...document.querySelectorAll('#app .node-card')].every(card => (box =>
+            "one('#app .seat') && [...document.querySelectorAll('#app .seat')].every(card => (box =>
                 card.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2))
             )(card.getBoundingClientRect()))",
         );
@@ -68,7 +68,7 @@ fn walk(browser: &mut OtherBrowser) {
 
     site.set_down(true);
     browser.go(&at("#/lesson/raft-figure-8"));
-    browser.until("one('#app [data-step]') && one('#app .node-card')");
+    browser.until("one('#app [data-step]') && one('#app .seat')");
     site.set_down(false);
 
     // The lab comes last, because WebKit loads pages slowly after it.

@@ -6,7 +6,7 @@ use serde_json::Value;
 use crate::{story::open_in_sandbox, walk::perform};
 
 /// The servers on each side of the only wall.
-const SIDES: &str = "all('.brick-wall').length === 1 && [true, false].map(isLeft => all('.node-card[data-node^=n]')
+const SIDES: &str = "all('.brick-wall').length === 1 && [true, false].map(isLeft => all('.seat[data-node^=n]')
     .filter(card => card.getBoundingClientRect().x < one('.brick-wall').getBoundingClientRect().x === isLeft)
     .map(card => card.dataset.node).join(' ')).join(' | ')";
 
@@ -52,7 +52,7 @@ fn a_server_can_cross_to_the_other_side() {
             [("n1", "n1 and n5 can’t reach n2, n3 and n4"), ("n2", "n1, n2 and n5 can’t reach n3 and n4")]
         {
             page.select_card(server);
-            page.click(".narrator :is([data-act^=cut], [data-act^=heal])");
+            page.click(".narration :is([data-act^=cut], [data-act^=heal])");
             page.read(".story", side);
         }
         page.hurry();
@@ -65,12 +65,9 @@ fn a_server_can_cross_to_the_other_side() {
 fn in_a_puzzle_an_isolated_node_gets_a_fence_and_all_nodes_keep_their_places() {
     visit("partition-fence", LAPTOP.still(), |page| {
         page.go("#/lesson/zab-is-not-an-election");
-        page.see(".node-card[data-node=n3]");
+        page.see(".seat[data-node=n3]");
         let places = || {
-            page.value(
-                "all('.node-card').map(card => [card.offsetLeft, card.offsetTop, card.offsetHeight])",
-                Value::Null,
-            )
+            page.value("all('.seat').map(card => [card.offsetLeft, card.offsetTop, card.offsetHeight])", Value::Null)
         };
         let before = places();
         perform(page, "isolate n3");

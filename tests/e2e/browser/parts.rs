@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::walk::{
     perform,
-    screen::{go_on_until, press_main, read_on},
+    screen::{go_on_until, press_main, wait_for_stop},
 };
 
 const JSON: &str = include_str!("../../fixtures/lessons/try-it/lesson.json");
@@ -19,7 +19,7 @@ fn open_at(page: &Page, step: &str, done: &[&str]) {
     let progress = json!({ "format": 2, "done": done, "open": step }).to_string();
     page.store("quorum.progress.try-it", &progress);
     page.go("#/lesson/try-it");
-    page.see(&format!("[data-step={step}] .node-card"));
+    page.see(&format!("[data-step={step}] .seat"));
 }
 
 /// Moves the cursor by one event with an arrow key.
@@ -171,7 +171,7 @@ fn a_step_only_offers_the_controls_it_allows() {
 fn a_step_switches_to_manual_mode() {
     visit("step-mode", LAPTOP.still(), |page| {
         open_at(page, "by-hand", &["notes", "two-leaders"]);
-        page.see(".narration .actions");
+        page.see(".ask .actions");
         page.see_no("[data-move]");
         page.read("[data-main=start]", "Crash n1");
         go_on_until(page, "the end of the step", "main === 'leave'");
@@ -224,7 +224,7 @@ fn html_and_unsafe_links_in_a_lesson_have_no_effect() {
         page.go("#/lesson/try-it");
         page.see("[data-step=notes]");
         // The drawer has all thoughts at once.
-        read_on(page);
+        wait_for_stop(page);
         page.open_drawer("story");
         page.read(".story-so-far", "a fine link");
         page.see(".story-so-far a[href='https://example.org/']");

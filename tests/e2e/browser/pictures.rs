@@ -8,7 +8,7 @@ use crate::{
     story::open_in_sandbox,
     walk::{
         perform,
-        screen::{answer, go_on_until, read_on},
+        screen::{answer, go_on_until, wait_for_stop},
     },
 };
 
@@ -49,7 +49,7 @@ fn open_picture_in_sandbox(page: &Page, (lesson, edition): Edition) {
 fn figure_8_is_won_on_the_cards_and_its_recap_shows_earlier_events() {
     for screen in [LAPTOP, PHONE.dark()] {
         visit("picture-figure-8", screen.still(), |page| {
-            let tickets = |css: &str| page.count(&format!(".node-card {css}[data-item='put x 1']"));
+            let tickets = |css: &str| page.count(&format!(".seat {css}[data-item='put x 1']"));
             open(page, FIGURE_8);
             assert_eq!(tickets(".thing"), 4);
             perform(page, "crash n1");
@@ -91,7 +91,7 @@ fn a_pictures_nodes_are_selected_by_mouse_and_by_keyboard() {
             page.see(".subject [data-node=n2][data-status=down]");
             page.tab_back_to(".subject [data-node=n3]");
             page.press("Enter");
-            page.tab_to(".narrator [data-act='pause n3']");
+            page.tab_to(".narration [data-act='pause n3']");
             page.press("Enter");
             page.see(".subject [data-node=n3][data-status=paused]");
         });
@@ -119,7 +119,7 @@ fn every_kind_of_picture_is_accessible() {
 fn a_handout_has_the_picture() {
     visit("picture-handout", LAPTOP.still(), |page| {
         page.go("#/lesson/raft-figure-8?edition=3&handout");
-        page.see("[data-printed=four-copies] .node-card [data-item='put x 1']");
+        page.see("[data-printed=four-copies] .seat [data-item='put x 1']");
     });
 }
 
@@ -128,7 +128,7 @@ fn the_first_lesson_does_not_load_the_pictures_styles() {
     const LOADED: &str = "performance.getEntriesByType('resource').some(file => file.name.endsWith('pictures.css'))";
     visit("picture-styles", LAPTOP.still(), |page| {
         page.go("#/lesson/what-can-go-wrong");
-        page.see(".node-card");
+        page.see(".seat");
         assert_eq!(page.value(LOADED, Value::Null), false);
         open(page, SCALING);
         assert_eq!(page.value(LOADED, Value::Null), true);
@@ -167,11 +167,11 @@ fn a_double_click_only_delays_a_message_once() {
 
 #[test]
 fn a_phone_shows_all_databases_in_a_turn() {
-    const HIDDEN: &str = "all('.node-card:has(.hidden)').map(card => card.dataset.node).join(' ')";
+    const HIDDEN: &str = "all('.seat:has(.hidden)').map(card => card.dataset.node).join(' ')";
     visit("picture-turn-phone", PHONE.still(), |page| {
         page.go("#/lesson/unheard-order?edition=1&step=you-charge&beat=1");
-        page.see(".node-card .disk");
-        read_on(page);
+        page.see(".seat .disk");
+        wait_for_stop(page);
         assert_eq!(page.value(HIDDEN, Value::Null), "", "these cards leave out rows before the answer");
         page.hurry();
         answer(page, "key-after-charge");

@@ -106,7 +106,7 @@ fn a_phone_shows_a_lessons_details_only_in_the_drawer() {
     visit("phone", PHONE.still(), |page| {
         page.go(super::learner::LESSON);
         page.see(".thought");
-        page.see(".node-card[data-node=n1]");
+        page.see(".seat[data-node=n1]");
         page.see_no(".inspector");
         page.open_drawer("state");
         page.see("#state-title");

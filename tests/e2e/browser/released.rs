@@ -11,7 +11,7 @@ use serde_json::{Map, Value};
 
 use crate::{
     labs::{choose, wait_for_code},
-    walk::screen::read_on,
+    walk::screen::wait_for_stop,
 };
 
 const RELEASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../compat/releases");
@@ -152,7 +152,7 @@ fn a_challenge_opens_its_step_with_its_score() {
         visit("released-challenge", LAPTOP.still(), |page| {
             page.go(link.trim());
             page.see(&format!("[data-step={}]", parameter("step=")));
-            read_on(page);
+            wait_for_stop(page);
             let score = match parameter("beat=") {
                 "1" => "one move".to_owned(),
                 moves => format!("{moves} moves"),
@@ -167,6 +167,6 @@ fn an_embedded_run_opens() {
     let link = read(&Path::new(RELEASES).join("6a23dbb1/runs/two-variants.link"));
     visit("released-embed", LAPTOP.still(), |page| {
         page.go(&format!("{}?embed-run", link.trim()));
-        page.see("[data-layout=embed-run] .node-card");
+        page.see("[data-layout=embed-run] .seat");
     });
 }

@@ -61,7 +61,7 @@ fn a_first_visit_gets_all_parts_the_translation_and_the_offline_copy_after_any_f
         visit("retries-first-visit", LAPTOP.still().chinese(), |page| {
             fail_each(page, &[FIRST_FILES, LATER_FILES].concat(), round);
             crate::offline::first_visit(page, LESSON_PAGE);
-            page.until("the lesson in Chinese", "/[一-龥]{4}/.test(one('.narrator').textContent)", Value::Null);
+            page.until("the lesson in Chinese", "/[一-龥]{4}/.test(one('.narration').textContent)", Value::Null);
             page.open_drawer("state");
             page.see_no("#broken");
         });

@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use crate::{
     story::open_in_sandbox,
-    walk::screen::{answer, go_on_until, press_main, read_on},
+    walk::screen::{answer, go_on_until, press_main, wait_for_stop},
 };
 
 const MODULO: &str = "editions/1/modulo-vs-ring";
@@ -176,7 +176,8 @@ fn the_keys_that_have_moved_stay_marked_after_another_view() {
 
 #[test]
 fn without_a_ring_every_key_is_on_its_servers_card() {
-    const KEYS_BY_SERVER: &str = "all('.node-card[data-node^=n] .loose .thing b').map(keys => keys.textContent.split(' ').sort().join('')).join(' ')";
+    const KEYS_BY_SERVER: &str =
+        "all('.seat[data-node^=n] .loose .thing b').map(keys => keys.textContent.split(' ').sort().join('')).join(' ')";
     for screen in [LAPTOP, PHONE] {
         visit("key-trays", screen.still(), |page| {
             open_in_sandbox(page, MODULO, 1);
@@ -258,7 +259,7 @@ fn a_servers_card_removes_it_from_the_ring_and_adds_it_again() {
         open_in_sandbox(page, MODULO, 6);
         page.full_speed();
         for (words, request) in [("Remove n4", "leave"), ("Add n4", "join")] {
-            let button = format!(".narrator [data-act='invoke c1 {request} n4']");
+            let button = format!(".narration [data-act='invoke c1 {request} n4']");
             page.select_card("n4");
             page.read(&button, words);
             page.click(&button);
@@ -277,7 +278,7 @@ fn clicking_a_server_in_the_boxes_or_on_the_ring_answers_a_prediction() {
     {
         visit("ring-answer", screen.still(), |page| {
             page.open_step("modulo-vs-ring", done, step);
-            read_on(page);
+            wait_for_stop(page);
             page.click(&format!("[data-point=n3] {server}"));
             page.until("n3 to be the answer", "one('[data-answer=n3] input').checked", Value::Null);
         });

@@ -38,7 +38,7 @@ fn a_rule_lights_up_and_leads_to_the_line_that_has_run() {
 fn a_puzzle_has_a_button_for_the_rules() {
     visit("rules-puzzle", LAPTOP.chinese().still(), |page| {
         page.go("#/lesson/paxos-one-value?step=spoil-it&edition=2");
-        page.see(".node-card");
+        page.see(".seat");
         page.click("[data-action=details]");
         page.read("[data-rule=promise]", "承诺");
         page.see_no(".rules .bug");

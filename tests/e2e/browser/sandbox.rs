@@ -87,11 +87,11 @@ fn a_selected_card_or_letter_has_more_moves() {
             for node in ["n4", "c1"] {
                 page.select_card(node);
                 page.read("[data-move=crash]", &format!("Crash {node}"));
-                page.see(&format!(".narrator [data-act='pause {node}']"));
+                page.see(&format!(".narration [data-act='pause {node}']"));
                 inspect(page);
             }
             page.must_be_accessible("a client's moves");
-            page.click(".narrator input");
+            page.click(".narration input");
             page.type_in("put y 7");
             page.press("Enter");
 
@@ -99,7 +99,7 @@ fn a_selected_card_or_letter_has_more_moves() {
             page.read(".aim", "Request from c1");
             inspect(page);
             page.must_be_accessible("a letter's moves");
-            press(page, ".narrator [data-act^=duplicate]");
+            press(page, ".narration [data-act^=duplicate]");
             assert_eq!(page.count(".letter[data-message^='c1>']"), 2);
             must_be_readable(page);
 
@@ -139,13 +139,13 @@ fn every_text_of_two_protocols_can_be_read() {
 
 #[test]
 #[ignore = "takes minutes"]
-fn every_protocol_can_be_read_on_one_screen() {
+fn every_protocol_can_be_wait_for_stop_one_screen() {
     check_every_protocol(0);
 }
 
 #[test]
 #[ignore = "takes minutes"]
-fn every_protocol_can_be_read_on_the_other_screens() {
+fn every_protocol_can_be_wait_for_stop_the_other_screens() {
     (1..SCREENS.len()).for_each(check_every_protocol);
 }
 

@@ -5,13 +5,13 @@ use serde_json::Value;
 
 use crate::{
     lessons::{LOW_LAPTOP, SHORT_PHONE},
-    walk::screen::{answer, go_on_to_letter, go_on_until, must_be_readable, prepare, press_main, read_on},
+    walk::screen::{answer, go_on_to_letter, go_on_until, must_be_readable, prepare, press_main, wait_for_stop},
 };
 
 fn open(page: &Page, lesson: &str, step: &str) {
     let separator = if lesson.contains('?') { '&' } else { '?' };
     page.go(&format!("#/lesson/{lesson}{separator}step={step}"));
-    page.see(&format!(".screen[data-step={step}] .node-card"));
+    page.see(&format!(".screen[data-step={step}] .seat"));
     prepare(page);
 }
 
@@ -100,7 +100,7 @@ fn a_reboot_wipes_the_memory_and_keeps_the_disk() {
         page.click("[data-node=n3] [data-move=crash]");
         page.read("[data-node=n3][data-status=down] .disk", "Term 1");
         go_on_until(page, "the miss", "main === 'retry'");
-        assert_eq!(page.count(".node-card .hidden"), 0, "a laptop has room for everything");
+        assert_eq!(page.count(".seat .hidden"), 0, "a laptop has room for everything");
         page.read(".thought", "A crashed leader doesn’t count.");
         must_be_readable(page);
     });
@@ -130,7 +130,7 @@ fn a_move_leads_straight_to_the_next_held_letter_and_a_win_keeps_its_letters_apa
         let held = "one('[data-playing=false] .letter.in-hand')?.dataset.message";
         open(page, "never-deciding", "late-votes");
         go_on_to_letter(page, "[data-message]");
-        read_on(page);
+        wait_for_stop(page);
         let (first, event) = (page.value(held, Value::Null), page.clock().event);
         page.click("[data-move=delay]:enabled");
         page.until("the second vote", &format!("![undefined, arg].includes({held})"), first);
@@ -189,7 +189,7 @@ fn a_step_hides_a_field_and_gives_words_to_routine_letters() {
             step.retain(|key, _| has_options || !["hides", "letters"].contains(&key.as_str()));
             page.host_gives(FILE, &lesson.to_string());
             open(page, "appended-twice", "first-sale");
-            read_on(page);
+            wait_for_stop(page);
             press_main(page, "start");
             // The first note is about the Grant's arrival.
             page.until("the first note", "one('.screen[data-playing=false]').dataset.event > 1", Value::Null);

@@ -256,11 +256,11 @@ fn a_search_uses_the_forms_variant_and_is_cleared_with_its_cluster() {
         page.see("[data-search=found]");
         skip_to_violation(page);
         // One of the two leaders has stepped down by now, so the message has to say what happened.
-        page.read(".narrator .reason", "both won the election in term 1");
+        page.read(".narration .reason", "both won the election in term 1");
         page.must_fit("the violation message");
         page.must_be_accessible("the violation message");
         page.back();
-        page.see_no(".narrator .reason");
+        page.see_no(".narration .reason");
         page.fill("variant", "");
         page.run_cluster();
         page.see_no("[data-search]");

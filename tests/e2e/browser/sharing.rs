@@ -157,7 +157,7 @@ fn a_recording_is_saved_picked_and_dropped() {
         page.see(&format!(".sandbox[data-digest='{}']", state.digest));
         assert_eq!(RunState::of(page), state);
         page.go("#/lesson/raft-election?edition=1");
-        page.see(".screen .node-card");
+        page.see(".screen .seat");
         page.drop_paths(&[&file]);
         page.until("the recorded run", "one('.sandbox')?.dataset.digest === arg", state.digest.as_str());
 
@@ -184,7 +184,7 @@ fn a_lesson_is_shared_at_its_step() {
     let mut digest = String::new();
     visit("share-lesson", LAPTOP.still(), |page| {
         page.go("#/lesson/raft-election?edition=1");
-        page.see(".screen .node-card");
+        page.see(".screen .seat");
         for event in 1..=4 {
             page.press("ArrowRight");
             page.at_event(event);
@@ -324,7 +324,7 @@ fn a_damaged_link_shows_an_error_and_a_way_to_continue() {
         page.see(".notice [role=alert]");
         page.must_be_accessible("a damaged link");
         page.click("a.btn[href$='/lessons/raft-election/']");
-        page.see(".node-card");
+        page.see(".seat");
     });
 }
 
@@ -336,7 +336,7 @@ fn open_embed(page: &Page) {
         serde_json::from_value(page.until("the embed code", FRAME, Value::Null)).expect("a frame");
     page.look_on(Screen { width, height, ..LAPTOP.still() });
     page.in_new_tab(&link[link.find('#').expect("a route")..]);
-    page.see("[data-layout=embed-run] .node-card");
+    page.see("[data-layout=embed-run] .seat");
 }
 
 /// Checks that an embed starts at an event, plays until its digest, and offers no way to change the run.

@@ -5,7 +5,7 @@ use quorum_scene::{Command, Reply, protocols};
 use quorum_tests::Ask;
 use serde_json::{Value, json};
 
-use crate::walk::screen::{answer, go_on_until, press_main, read_on};
+use crate::walk::screen::{answer, go_on_until, press_main, wait_for_stop};
 
 /// Opens a sandbox, elects a leader, and shows the diagram.
 fn elect_leader(page: &Page) {
@@ -292,7 +292,7 @@ fn a_lesson_only_offers_the_diagram_in_its_drawer() {
         page.see(".drawer .diagram");
         page.click("[data-action=details]");
         page.see_no("[data-view=space-time], .diagram");
-        page.see(".node-card");
+        page.see(".seat");
     });
 }
 
@@ -326,7 +326,7 @@ fn events_and_messages_show_logical_clocks() {
     visit("space-time-clocks", LAPTOP.still(), |page| {
         page.go("#/lesson/vector-clocks?edition=1");
         page.see(".screen[data-step=one-counter-per-node]");
-        read_on(page);
+        wait_for_stop(page);
         press_main(page, "start");
         page.read(".letter", "[1,0,0]");
         page.full_speed();

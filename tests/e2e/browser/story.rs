@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::walk::{
     perform,
-    screen::{answer, go_on_until, press_main, read_on},
+    screen::{answer, go_on_until, press_main, wait_for_stop},
 };
 
 const BEFORE_SPLIT_VOTE: [&str; 3] = ["first-leader", "one-leader-a-term", "crash-the-leader"];
@@ -98,7 +98,7 @@ fn a_phone_shows_the_stage_together_with_the_goal_the_question_or_the_verdict() 
             page.full_speed();
             see_whole(".aim, .thought");
             let Some(right) = right else { return };
-            read_on(page);
+            wait_for_stop(page);
             see_whole(".answer-list legend, [data-answer]");
             answer(page, right);
             go_on_until(page, "the verdict", "one('[data-verdict=right]') != null");
@@ -112,7 +112,7 @@ fn a_run_that_ends_before_its_goal_says_what_to_do() {
     visit("stuck", LAPTOP.still(), |page| {
         page.store("quorum.progress.redlock-and-the-pause", r#"{"format":2,"done":["three-of-five"]}"#);
         page.go("lessons/redlock-and-the-pause/?edition=1");
-        page.see("[data-step=one-crash] .node-card");
+        page.see("[data-step=one-crash] .seat");
         page.full_speed();
         go_on_until(page, "the end of the run", "main === 'wait'");
         page.read("[data-hint]", "New hint");
@@ -120,7 +120,7 @@ fn a_run_that_ends_before_its_goal_says_what_to_do() {
         page.read(".thought", "Restart this step");
         page.click("[data-action=retry]");
         page.see_no("[data-hint-words]");
-        read_on(page);
+        wait_for_stop(page);
         page.see("[data-main=run]");
     });
 }
@@ -173,9 +173,9 @@ fn a_lesson_only_names_branches_in_its_drawer() {
 fn a_click_on_a_server_answers_a_prediction_until_it_is_submitted() {
     visit("answer-by-click", PHONE.still(), |page| {
         page.open_step("raft-election", &BEFORE_SPLIT_VOTE, "split-vote");
-        read_on(page);
+        wait_for_stop(page);
         page.see(".answer-list");
-        assert_eq!(page.count(".node-card .tap"), 2, "only n2 and n5 are answers");
+        assert_eq!(page.count(".seat .tap"), 2, "only n2 and n5 are answers");
         page.click("[data-node=n5] .tap");
         page.see("[data-answer=n5]:has(:checked)");
         page.see("[data-node=n5] .tap[aria-pressed=true]");
@@ -183,7 +183,7 @@ fn a_click_on_a_server_answers_a_prediction_until_it_is_submitted() {
         page.full_speed();
         press_main(page, "answer");
         go_on_until(page, "the verdict", "one('[data-verdict=wrong]') != null");
-        page.see_no(".node-card .tap");
+        page.see_no(".seat .tap");
     });
 }
 
@@ -243,7 +243,7 @@ fn a_caption_says_how_long_the_wait_before_it_was() {
 #[test]
 fn each_protocol_places_its_nodes_by_their_roles() {
     // The nodes from top to bottom, with a bar between two heights.
-    const ROWS: &str = "Object.values(Object.groupBy(all('.node-card'), card => card.matches('.upper')))
+    const ROWS: &str = "Object.values(Object.groupBy(all('.seat'), card => card.matches('.upper')))
         .map(row => row.map(node => node.dataset.node).join(' ')).join(' | ')";
     for (lesson, rows) in [
         ("paxos-one-value", "c1 n1 n2 c2 | n3 n4 n5"),

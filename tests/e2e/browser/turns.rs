@@ -3,7 +3,7 @@
 use quorum_e2e::{LAPTOP, PHONE, visit};
 use serde_json::json;
 
-use crate::walk::screen::{go_on_until, press_main, read_on};
+use crate::walk::screen::{go_on_until, press_main, wait_for_stop};
 
 #[test]
 fn a_wrong_answer_plays_on_until_it_does_harm() {
@@ -26,7 +26,7 @@ fn a_wrong_answer_plays_on_until_it_does_harm() {
             page.see(".live [data-node]");
             page.drop_text("own-turn.json", &lesson.to_string());
             page.see("[data-step=again]");
-            read_on(page);
+            wait_for_stop(page);
             page.read(".situation", "Call arrives from c1.");
             page.see_no("[data-verdict]");
             page.must_be_accessible("a turn");
@@ -35,7 +35,7 @@ fn a_wrong_answer_plays_on_until_it_does_harm() {
             page.see("[data-verdict=wrong]");
             page.read("[data-node=n1]", "tickets sold: 2");
             let verdict = page.text(".thought");
-            read_on(page);
+            wait_for_stop(page);
             press_main(page, "again");
             choose("Send Reply");
             page.see(".screen[data-done=true] [data-verdict=right]");

@@ -24,9 +24,6 @@ impl Page {
             self.look_on(Screen { width, height, ..screen });
             self.run("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
             self.wait_while("[data-loading], .workshop:empty, .run > [role=status]");
-            let is_drawn =
-                "all('.floor').every(floor => !visible(floor) || floor.clientHeight === Number(floor.dataset.height))";
-            self.until("the stage's new size", is_drawn, Value::Null);
             let site = self.value("({ root: quorumSite.root, programs: quorumSite.programs, media: arg })", media);
             templates += self.value(&copy, site).as_str().expect("it returns HTML");
         }

@@ -58,7 +58,7 @@ impl Page {
         self.store(&format!("quorum.progress.{lesson}"), &progress);
         self.go(&format!("#/lesson/{lesson}?edition=1"));
         self.see(&format!("[data-step={step}]"));
-        self.see(".node-card, [data-open-view]");
+        self.see(".seat, [data-open-view]");
     }
 
     /// Shows a pane of a lab on a narrow screen: `Lesson`, `Code` or `Stage`.
@@ -320,7 +320,7 @@ impl Page {
         let letter = format!("[data-message='{id}']");
         self.until(&format!("the focus on {id}"), "(one(arg).focus(), document.activeElement === one(arg))", letter);
         self.press("Enter");
-        self.see(&format!(".narrator [data-act='duplicate {id}']"));
+        self.see(&format!(".narration [data-act='duplicate {id}']"));
     }
 
     /// Performs the action with this label on the sandbox's stage: selects its card or letter, and makes the move.
@@ -338,8 +338,8 @@ impl Page {
             "drop" => self.click("[data-move=drop]"),
             "crash" | "restart" => self.click("[data-move=crash]"),
             "isolate" | "rejoin" => self.click("[data-move=isolate]"),
-            "cut" | "heal" => self.choose(".narrator [name=link]", label),
-            _ => self.click(&format!(".narrator [data-act='{label}']")),
+            "cut" | "heal" => self.choose(".narration [name=link]", label),
+            _ => self.click(&format!(".narration [data-act='{label}']")),
         }
         self.at_event(before + 1);
     }
@@ -422,7 +422,7 @@ impl Page {
 }
 
 /// The name and term of each running leader with a term later than `arg`, highest term first.
-const LEADERS: &str = "all('.node-card:not([data-status=down], [data-status=paused]):has(.head [href$=crown])')
+const LEADERS: &str = "all('.seat:not([data-status=down], [data-status=paused]):has(.head [href$=crown])')
     .map(card => [card.dataset.node, Number(card.textContent.match(/term (\\d+)/i)?.[1])])
     .filter(([, term]) => term > arg).sort((a, b) => b[1] - a[1])";
 

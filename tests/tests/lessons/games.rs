@@ -16,10 +16,15 @@ use quorum_scene::i18n::{known, say};
 use quorum_sim::{History, Scenario};
 use serde_json::{Value, json};
 
-use super::{file, lesson};
+use super::{curriculum, file, lesson};
 
 const GAMES: [&str; 6] =
     ["invent-paxos", "invent-raft", "invent-zab", "invent-two-phase-commit", "invent-lock", "invent-ring"];
+
+/// The IDs of all games, including the short ones.
+fn all_games() -> Vec<String> {
+    curriculum().lessons().filter(|id| lesson(id).is_game()).map(str::to_owned).collect()
+}
 
 fn game(id: &str) -> (Game, AnyBoard) {
     let lesson = lesson(id);
@@ -82,16 +87,42 @@ fn games_are_mostly_decisions_and_random_play_rarely_wins() {
 }
 
 #[test]
+fn a_short_game_is_mostly_decisions_too_and_gets_harder() {
+    let short = Vec::from_iter(all_games().into_iter().filter(|id| !GAMES.contains(&id.as_str())));
+    assert!(short.len() >= 9, "{short:?}");
+    for id in &short {
+        let Stats { presses, decisions, levels } = quorum_protocols::jobs().stats(&lesson(id)).expect(id);
+        assert!(3 * decisions >= 2 * presses, "{id}: {decisions} of {presses}");
+        assert!(levels.iter().any(|level| level.par.is_none()), "{id}");
+        for level in &levels[2..] {
+            assert!(level.par.is_none_or(|par| par >= 3), "{id}: {level:?}");
+            assert!(10 * level.random_wins < Stats::RANDOM_GAMES, "{id}: {level:?}");
+        }
+    }
+}
+
+#[test]
+fn equal_letters_on_a_closing_connection_can_be_dropped_in_any_order() {
+    let (mut game, board) = game("unheard-order");
+    let index = game.steps.iter().position(|step| step.id() == "swapped-steps").expect("the level");
+    let quorum_board::format::BoardStep::Level(level) = &mut game.steps[index] else { panic!("it's a level") };
+    level.verbs.extend([("deliver".to_owned(), None), ("drop".to_owned(), Some(2))]);
+    level.misses.clear();
+    assert!(game.arena(board, index).expect("it opens").random_wins(Stats::RANDOM_GAMES) > 0);
+}
+
+#[test]
 fn a_story_has_at_most_40_words_and_a_rule_has_its_blank() {
-    for id in GAMES {
+    for id in &all_games() {
         let (game, _) = game(id);
+        let sheet = game.steps.iter().find(|step| step.word() == "sheet").expect("a sheet").id();
         for language in ["en", "zh"] {
             let prose = Prose::parse(&file(&format!("{id}/{language}.md"))).expect("a valid text");
             for section in &prose.sections {
                 assert!(language != "en" || plain(&section.body).split(' ').count() <= 40, "{id}: {}", section.id);
             }
             for rule in game.rules() {
-                let note = prose.section("whole-sheet").and_then(|sheet| sheet.note(&rule.id)).expect("a sentence");
+                let note = prose.section(sheet).and_then(|sheet| sheet.note(&rule.id)).expect("a sentence");
                 assert_eq!(plain(&note.text).contains("___"), !rule.options.is_empty(), "{id}: {}", rule.id);
             }
         }
@@ -125,7 +156,7 @@ fn assert_has_words(json: &Value) {
 
 #[test]
 fn a_clicker_finishes_each_game_and_every_frame_has_its_words() {
-    for id in GAMES {
+    for id in &all_games() {
         let mut session = open(id, "");
         for index in 0..lesson(id).steps.len() {
             let mut screen = after(&mut session, Press::Open(index));
@@ -147,7 +178,7 @@ fn a_clicker_finishes_each_game_and_every_frame_has_its_words() {
 /// The search leaves out moves and merges positions. This tries every sequence of the moves that the page shows.
 #[test]
 fn trying_every_button_confirms_the_short_pars() {
-    for id in GAMES {
+    for id in &all_games() {
         let (game, board) = game(id);
         for (index, level) in levels(&game).filter(|(_, level)| level.par.is_some_and(|par| par <= 4)) {
             let (arena, mut sequences) = (game.arena(board, index).expect("a level"), vec![Vec::new()]);
@@ -222,7 +253,7 @@ fn a_wrong_call_or_a_shown_move_costs_the_gold_medal() {
 #[test]
 fn exactly_one_server_stops_you_unless_the_level_names_none() {
     let mut blockers = Vec::new();
-    for id in GAMES {
+    for id in &all_games() {
         for (_, level) in levels(&game(id).0).filter(|(_, level)| level.par.is_none()) {
             let called = after(&mut open(id, &level.id), Press::GiveUp);
             assert_eq!(called.is_done, level.blocker == Blocker::NoServer, "{}", level.id);

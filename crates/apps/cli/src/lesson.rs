@@ -134,8 +134,11 @@ pub fn stats(path: &Path, as_json: bool) -> Result<Outcome> {
     if let Some(first) = lesson.is_game().then(|| jobs.check(&lesson)).into_iter().flatten().next() {
         return Err(fault(first));
     }
-    let stats =
-        if lesson.is_game() { jobs.stats(&lesson).map_err(fault)? } else { quorum_lesson::stats_of_steps(&lesson) };
+    let stats = if lesson.runs_programs() {
+        quorum_lesson::stats_of_steps(&lesson)
+    } else {
+        jobs.stats(&lesson).map_err(fault)?
+    };
     let share = |level: &LevelStats| f64::from(level.random_wins) / f64::from(Stats::RANDOM_GAMES);
     if as_json {
         let level = |level: &LevelStats| json!({ "id": level.id, "par": level.par, "random-wins": share(level) });

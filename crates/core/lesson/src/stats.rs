@@ -4,28 +4,42 @@ use quorum_board::Stats;
 
 use crate::{
     any_protocol::AnyProtocol,
+    bound::BoundStep,
     format::{Lesson, LessonFault, Move, Step, StepTask},
     games::fault_in,
+    solve::board::{Board, Standing},
 };
 
-/// Counts the presses on the shortest way through a lesson that passes the check. A game is played for that.
+/// A solution that needs more presses isn't followed any further.
+const PRESSES_MAX: usize = 200;
+
+/// Counts the presses on the shortest way through a lesson that passes the check. Games and puzzles are played for that.
 ///
 /// # Errors
 /// If a game can't be set up.
 pub fn stats(protocol: &AnyProtocol, lesson: &Lesson) -> Result<Stats, LessonFault> {
-    let Some(game) = lesson.game() else { return Ok(stats_of_steps(lesson)) };
-    game.stats(protocol.board()?).map_err(|fault| fault_in(lesson, fault))
+    if let Some(game) = lesson.game() {
+        return game.stats(protocol.board()?).map_err(|fault| fault_in(lesson, fault));
+    }
+    let of_step = |(index, step): (usize, &Step)| {
+        let board =
+            BoundStep::new(protocol, lesson, index).ok().and_then(|it| Board::new(protocol, it, &step.frame.dials));
+        board.map_or_else(|| presses(step), play)
+    };
+    Ok(total(lesson.steps.iter().enumerate().map(of_step)))
 }
 
-/// The same for a lesson that isn't a game. This follows from its steps, and leaves out the presses that only turn a page
-/// of its text.
+/// The same from a lesson's steps alone, without playing them.
 pub fn stats_of_steps(lesson: &Lesson) -> Stats {
+    total(lesson.steps.iter().map(presses))
+}
+
+fn total(steps: impl Iterator<Item = (usize, usize)>) -> Stats {
     let mut stats = Stats::default();
-    for step in &lesson.steps {
-        let (decisions, others) = presses(step);
+    for (decisions, others) in steps {
         stats.decisions += decisions as u32;
-        // Time stops at each note, and one more press leaves the step.
-        stats.presses += (decisions + others + step.frame.notes.len() + 1) as u32;
+        // One more press leaves the step.
+        stats.presses += (decisions + others + 1) as u32;
     }
     stats
 }
@@ -37,8 +51,35 @@ fn presses(step: &Step) -> (usize, usize) {
             let acts = solution.iter().filter(|one| matches!(one, Move::Act(_))).count();
             (step.par().map_or(acts, |par| par as usize), solution.len() - acts)
         }
-        StepTask::Quiz { .. } | StepTask::Turn { .. } | StepTask::Write { .. } => (1, 0),
-        StepTask::Predict { .. } | StepTask::Fix { .. } => (1, 1),
+        StepTask::Quiz { .. }
+        | StepTask::Turn { .. }
+        | StepTask::Write { .. }
+        | StepTask::Predict { .. }
+        | StepTask::Fix { .. } => (1, 0),
         StepTask::Watch { .. } | StepTask::Do { .. } | StepTask::Search { .. } | StepTask::Board(_) => (0, 1),
     }
+}
+
+/// The same for a puzzle's solution. Letting a held letter pass is a decision, and letting time run is not.
+fn play(mut board: Board) -> (usize, usize) {
+    let (mut solution, mut decisions, mut others) = (board.solution.clone().into_iter().peekable(), 0, 0);
+    for _ in 0..PRESSES_MAX {
+        let mut offers = [board.offers(), board.offers_on_other_messages()].concat().into_iter();
+        let has_moves = offers.len() > 0;
+        let due = solution.peek().filter(|next| next.at <= board.at());
+        let standing = if let Some(offer) = due.and_then(|next| offers.find(|offer| offer.name == next.name)) {
+            solution.next();
+            decisions += 1;
+            board.make(&offer)
+        } else {
+            // Without a move to make, time runs by itself.
+            decisions += usize::from(has_moves && board.holds_message_now());
+            others += usize::from(has_moves && !board.holds_message_now());
+            board.let_run()
+        };
+        if standing != Standing::Open {
+            break;
+        }
+    }
+    (decisions, others)
 }

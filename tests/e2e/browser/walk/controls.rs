@@ -30,12 +30,17 @@ pub fn perform(page: &Page, label: &str) {
     };
     let button = format!("[data-move={verb}]");
     let on_card = nodes.iter().map(|node| format!("[data-node={node}] {button}")).find(|css| page.count(css) > 0);
-    if let (0, Some(node)) = (page.count(&button), nodes.first()) {
-        // The step has so many moves that it only shows those of the selected card.
-        page.click(&format!("[data-node={node}] .tap"));
-    }
-    page.click(&format!("{}:enabled", on_card.unwrap_or(button)));
+    press_move(page, &format!("{}:enabled", on_card.unwrap_or(button)));
     answer_questions(page, label, &nodes, &typed, &before);
+}
+
+/// Clicks a move's button. On a crowded node, it's in a menu.
+pub fn press_move(page: &Page, css: &str) {
+    let menu = page.until(css, "one(arg) && (one(arg).closest('[popover]')?.id ?? true)", css);
+    if let Some(id) = menu.as_str() {
+        page.click(&format!("[popovertarget={id}]"));
+    }
+    page.click(css);
 }
 
 /// Chooses the cards and the way that a move asks for, until it has happened.

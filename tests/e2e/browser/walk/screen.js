@@ -5,24 +5,24 @@ const box = element => element.getBoundingClientRect();
 const isInside = (inner, outer) => inner.left >= outer.left - 1 && inner.right <= outer.right + 1 && inner.top >= outer.top - 2 && inner.bottom <= outer.bottom + 2;
 const isForScreenReaders = element => element && (getComputedStyle(element).clipPath !== "none" || isForScreenReaders(element.parentElement));
 
+// A row of nodes grows toward the sky with what they hold. Everything else keeps its place while a step is open.
 function checkPlaces(step, note) {
-  // When a step opens with another layout, the cards only follow once the browser has reported the new size.
-  const floor = document.querySelector(".floor");
-  if (floor?.checkVisibility() && floor.clientHeight !== Number(floor.dataset.height)) return;
-  for (const part of document.querySelectorAll(".scene, .narration, [data-main], .node-card, .move-bar:not(:has(.time)) [data-move]")) {
+  const scene = document.querySelector(".scene"), view = document.querySelector(".step-view");
+  // On a phone, answers and a long result take room from the board.
+  const phase = `${view.className} ${view.querySelector(".ask").offsetHeight} ${view.querySelector(".move-bar:has(.time)")?.offsetHeight} ${scene.dataset.subject}`;
+  for (const part of document.querySelectorAll(".scene, [data-main]:not([data-main=choose]), .floor .seat, .move-bar:not(:has(.time)) [data-move]")) {
     if (!part.checkVisibility()) continue;
     const name = part.dataset.node ?? part.dataset.move ?? (part.classList[0] ?? "the main button");
-    const { left, top, width, height } = box(part), place = [left, top, width, height].map(Math.round).join(" ");
-    // A rule can add servers, and the other cards then make room.
-    const cards = part.dataset.node ? document.querySelectorAll(".node-card").length : "";
-    // People go to their own side of a wall.
-    const side = part.matches(".person") ? [...document.querySelectorAll(".person")].map(card => card.dataset.node).join() : "";
-    // On a phone, a result also takes the room of the moves.
-    const key = `${step} ${name} ${cards} ${side} ${part.matches("[data-outcome] .narration")}`;
+    const { left, top, bottom, width, height } = box(part);
+    const place = (part.matches(".seat") ? [left, width, part.matches(".lower > *") ? bottom : 0] : [left, top, width, height]).map(Math.round).join(" ");
+    // A rule can add servers, and people go to their own side of a wall.
+    const row = part.matches(".seat") ? [...part.parentElement.children].map(seat => seat.dataset.node).join() : "";
+    const key = `${step} ${name} ${row} ${phase} ${view.querySelector("[data-main=choose]") && view.querySelectorAll(".way-on button").length}`;
     const before = places.get(key) ?? place;
     places.set(key, before);
     if (before !== place) note(`${name} has moved from ${before} to ${place}`);
   }
+  if (scene.scrollHeight > scene.clientHeight + 2 && !view.matches(".has-code")) note(`the board is ${scene.scrollHeight - scene.clientHeight} px too high`);
 }
 
 function checkTexts(note) {
@@ -33,17 +33,23 @@ function checkTexts(note) {
     const lines = [...range.getClientRects()].filter(line => line.width > 1 && line.height > 1);
     if (!words || !lines.length || !element.checkVisibility({ visibilityProperty: true }) || isForScreenReaders(element)) continue;
     // These scroll.
-    if (element.closest(".has-code .narration, .workshop, .view-panel, .narration:has(.actions, [data-search])")) continue;
+    if (element.closest(".has-code .narration, .thought, .workshop, .view-panel, .ask:has(.actions, [data-search])")) continue;
     if (parseFloat(getComputedStyle(element).fontSize) < 12) note(`“${words}” is too small`);
-    const frames = [".thing", ".node-card", ".damage", ".hidden", ".letter", "button", ".narration", ".scene"].map(css => element.closest(css));
-    // A badge can stick out of its card.
-    const own = element.closest(".damage, .hidden, mark") ? [element] : frames.filter(Boolean);
+    const frames = [".thing", ".seat", ".letter", "button", ".ask", ".scene"].map(css => element.closest(css));
+    // A stamp sticks out of its node.
+    const own = element.closest(".damage, mark") ? [element] : frames.filter(Boolean);
     const screen = new DOMRect(0, 0, innerWidth, innerHeight);
     if (lines.some(line => ![screen, ...own.map(box)].every(frame => isInside(line, frame)))) note(`“${words}” doesn’t fit`);
-    const owner = element.closest(".letter, .node-card");
+    const owner = element.closest(".letter, .seat");
     const covers = line => [0.1, 0.5, 0.9].some(share => !owner.contains(document.elementFromPoint(line.left + share * line.width, line.top + line.height / 2)));
     if (owner && lines.some(covers)) note(`“${words}” is covered`);
   }
+}
+
+// The story scrolls, but its newest part has to start in view.
+function checkNews(note) {
+  const news = document.querySelector(".step-view:not(.has-code) .news:not(:empty)");
+  if (news && !isInside(new DOMRect(box(news).left, box(news).top, 1, Math.min(box(news).height, 40)), box(news.parentElement))) note("the news is out of view");
 }
 
 function checkLetters(note) {
@@ -54,9 +60,12 @@ function checkLetters(note) {
 
 window.inspectScreen = () => {
   const { step = "sandbox" } = document.querySelector(".screen").dataset, note = problem => problems.add(`${step}: ${problem}`);
-  if (!document.querySelector(".node-card, [data-open-view]")) return;
+  if (!document.querySelector(".seat, [data-open-view]")) return;
+  // A letter can be on its way to its place.
+  for (const animation of document.getAnimations()) animation.finish();
   checkPlaces(step, note);
   checkTexts(note);
   checkLetters(note);
+  checkNews(note);
   if (!document.querySelector(".thought").textContent.trim() && !document.querySelector(".answer-list")) note("the narrator says nothing");
 };

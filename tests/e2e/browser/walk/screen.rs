@@ -6,7 +6,7 @@ use quorum_lesson_core::{Lesson, Step, StepTask};
 use quorum_tests::plan::{self, Action, Plan, PuzzleMove};
 use serde_json::Value;
 
-use super::controls::perform;
+use super::controls::{perform, press_move};
 use crate::labs;
 
 /// Makes time run sixteen times as fast, and starts the checks.
@@ -30,29 +30,29 @@ pub fn watch(page: &Page) {
 /// On a busy machine, the buttons are drawn before the stage. A press would then let a letter pass unseen.
 pub const STAGE_IS_BEHIND: &str = "(one('[data-main=run]')?.textContent === 'Let it pass' && !one('.letter.in-hand'))";
 
-/// Reads on and lets time run, until the letter in hand matches this selector.
+/// Lets time run, until the letter in hand matches this selector.
 pub fn go_on_to_letter(page: &Page, css: &str) {
     let script = format!(
         "one('[data-playing]').dataset.playing === 'false' && !{STAGE_IS_BEHIND}
-        && (one('.letter.in-hand')?.matches(arg) || void one('[data-main=read], [data-main=run]')?.click())"
+        && (one('.letter.in-hand')?.matches(arg) || void one('[data-main=run]')?.click())"
     );
     page.until(&format!("the letter {css}"), &script, css);
 }
 
-/// Reads on and lets time run, until it stands still with this condition true. The condition can use `main`, which is what
+/// Lets time run, until it stands still with this condition true. The condition can use `main`, which is what
 /// the main button does, and `clock`.
 pub fn go_on_until(page: &Page, what: &str, condition: &str) {
     let script = format!(
         "((clock, main) => clock.playing === 'false' && (window.inspectScreen?.(), {condition}
-            || void one('[data-main=read], [data-main=start], [data-main=run], [data-main=watch]')?.click()))
+            || void one('[data-main=start], [data-main=run], [data-main=watch]')?.click()))
         (one('[data-playing]').dataset, one('[data-main]').dataset.main)"
     );
     page.until(what, &script, Value::Null);
 }
 
-/// Reads all that the narrator has to say now.
-pub fn read_on(page: &Page) {
-    go_on_until(page, "the last thought", "main !== 'read'");
+/// Waits until time stands still.
+pub fn wait_for_stop(page: &Page) {
+    go_on_until(page, "time to stop", "true");
 }
 
 /// Presses the main button. A real click right after another one would count as a double click.
@@ -86,9 +86,13 @@ pub fn must_be_readable(page: &Page) {
 
 pub fn answer(page: &Page, answer: &str) {
     go_on_until(page, "the question", "one('.answer-list') != null");
-    page.click(&format!("[data-answer='{answer}']"));
-    press_main(page, "answer");
-    page.see_no(".answer-list");
+    let takes_apart = page.count(".answer-list input") > 0;
+    let button = format!("[data-answer='{answer}']");
+    page.until(&format!("the answer {answer}"), "(one(arg).click(), true)", button.as_str());
+    if takes_apart {
+        press_main(page, "answer");
+    }
+    page.until("the answer to count", "!one('.answer-list') || one(arg + ' .tried') != null", button);
 }
 
 fn pass_tests(page: &Page, code: &str) {
@@ -109,16 +113,16 @@ pub fn finish_step(page: &Page, step: &Step, plan: &Plan) {
         answer(page, right);
     }
     for PuzzleMove { event, at, labels, button } in plan.moves.iter().flatten() {
-        let is_there = format!("main !== 'read' && Number(clock.event) === {event} && Number(clock.us) >= {at}");
+        let is_there = format!("Number(clock.event) === {event} && Number(clock.us) >= {at}");
         go_on_until(page, &format!("time to wait for “{}”", labels[0]), &is_there);
         match button {
-            Some(id) => page.click(&format!("[data-move='{id}']:enabled")),
+            Some(id) => press_move(page, &format!("[data-move='{id}']:enabled")),
             None => perform(page, &labels[0]),
         }
         wait_for_event(page, u64::from(*event) + labels.len() as u64);
     }
     for Action { events_before, label } in &plan.actions {
-        read_on(page);
+        wait_for_stop(page);
         let target = page.clock().event + u64::from(*events_before);
         page.value("document.activeElement.blur()", Value::Null);
         page.press_repeatedly("ArrowRight", *events_before);
@@ -128,7 +132,7 @@ pub fn finish_step(page: &Page, step: &Step, plan: &Plan) {
     }
     match &step.ask {
         StepTask::Search { search, .. } => {
-            read_on(page);
+            wait_for_stop(page);
             press_main(page, "search");
             wait_for_search(page, if search.finds.is_some() { "found" } else { "complete" });
         }
@@ -138,12 +142,12 @@ pub fn finish_step(page: &Page, step: &Step, plan: &Plan) {
             page.see(&format!("[data-score='{}']", search.finds.unwrap_or_default()));
         }
         StepTask::Fix { .. } => {
-            go_on_until(page, "the search", "main !== 'run' && main !== 'read'");
+            go_on_until(page, "the search", "main !== 'run'");
             page.wait_while("[data-main=wait]");
         }
         _ => {}
     }
-    go_on_until(page, "the step's last thought", "main === 'leave'");
+    go_on_until(page, "the step's end", "main === 'leave'");
     if plan.answer.is_some() && !step.takes_apart() || plan.moves.is_some() || !plan.actions.is_empty() {
         page.see("[data-verdict=right]");
     }
@@ -154,7 +158,7 @@ fn wait_for_event(page: &Page, event: u64) {
 }
 
 fn wait_for_search(page: &Page, result: &str) {
-    page.see(".narration [data-search]");
-    page.wait_while(".narration [data-search=under-way]");
-    page.see(&format!(".narration [data-search={result}]"));
+    page.see(".ask [data-search]");
+    page.wait_while(".ask [data-search=under-way]");
+    page.see(&format!(".ask [data-search={result}]"));
 }

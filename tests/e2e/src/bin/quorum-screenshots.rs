@@ -116,7 +116,8 @@ fn label_parts(page: &Page) {
             `position: fixed; z-index: 99; left: ${left - 3}px; top: ${top + Math.min(height / 2, 100)}px; translate: -100% -50%;
              padding: 4px 12px; border-radius: 8px 0 0 8px; font-size: 22px; color: white; background: #b0127a`;
     })(arg)";
-    for part in [[".floor", "stage"], ["[data-node=c1]", "card"], [".letter.open", "letter"], [".narrator", "narrator"]]
+    for part in
+        [[".floor", "stage"], ["[data-node=c1]", "card"], [".letter.open", "letter"], [".narration", "narrator"]]
     {
         page.value(LABEL, part.as_slice());
     }

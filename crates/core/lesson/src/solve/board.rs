@@ -237,6 +237,11 @@ impl Board {
         !self.rules.hold.is_empty()
     }
 
+    /// Whether a message waits for a decision at this moment.
+    pub fn holds_message_now(&self) -> bool {
+        self.state().held().is_some()
+    }
+
     fn verbs(&self) -> Vec<&str> {
         self.state().stage_verbs(!self.dials.is_empty()).collect()
     }
