@@ -44,3 +44,29 @@ fn a_letter_shows_the_number_that_the_rule_uses() {
         assert_eq!(say(&frame(level, &[]).letters[0].wording.words), words, "{level}");
     }
 }
+
+#[test]
+fn early_receipts_give_everybody_the_slice_unless_phones_wait_for_earlier_posts() {
+    let moves = [
+        "request c1 post Mine!",
+        "request c2 post Dibs!",
+        "request c3 post Me!",
+        "deliver c3>c1 post#1",
+        "deliver c3>c2 post#1",
+    ];
+    for (level, alarm, mood) in
+        [("three-winners", Some("3 winners, one slice!"), Mood::Hurt), ("one-slice", None, Mood::Waiting)]
+    {
+        let table = play(&mut open("vector-clocks", level), &moves).frames.pop().expect("a frame").table;
+        assert_eq!(table.alarm.as_ref().map(say).as_deref(), alarm);
+        for person in &table.people {
+            assert_eq!((person.mood, person.prize.is_some()), (mood, alarm.is_some()), "{level}");
+        }
+    }
+}
+
+#[test]
+fn two_orders_do_no_harm_unless_the_posts_are_claims() {
+    let moves = ["request c3 post Hi", "deliver c3>c1 post#1", "deliver c1>c3 post#1"];
+    assert!(frame("try-again", &moves).table.alarm.is_none());
+}

@@ -85,20 +85,34 @@ impl Playable for CausalBroadcast {
 }
 
 fn comment(event: &Event<'_, CausalBroadcast>, node: NodeId, note: &Note) -> Option<Remark> {
-    let waits_for = |words| Some(Remark::refuses(node, "show", words));
+    let config = event.after.config();
+    let rule = |post: &Post| if config.order == Order::Total && table::is_claim(post) { "claim" } else { "show" };
+    let waits_for = |post: &Post, words| Some(Remark::refuses(node, rule(post), words));
     match note {
         Note::Posts { post, .. } => stamping(event.after, post),
+        Note::Shows { post, .. } | Note::Releases { post, .. } if rule(post) == "claim" => {
+            let words = if config.bugs.trusts_early_acks {
+                text!("causal-broadcast-board-says-heard", author = post.author)
+            } else {
+                text!("causal-broadcast-board-says-lowest", author = post.author)
+            };
+            let has_won = table::first_claim(event.after, node) == Some(&**post);
+            has_won.then(|| Remark::says(node, "claim", words))
+        }
         Note::Shows { post, .. } => Some(showing(event, node, post)),
-        Note::HoldsBack { obstacle, .. } => waits_for(match *obstacle {
-            Obstacle::Missing { author, number } => text!("causal-broadcast-board-says-missing", author, number),
-            Obstacle::NotFirst => text!("causal-broadcast-board-says-not-first"),
-            Obstacle::Unconfirmed(other) => text!("causal-broadcast-board-says-unconfirmed", other),
-        }),
+        Note::HoldsBack { post, obstacle, .. } => waits_for(
+            post,
+            match *obstacle {
+                Obstacle::Missing { author, number } => text!("causal-broadcast-board-says-missing", author, number),
+                Obstacle::NotFirst => text!("causal-broadcast-board-says-not-first"),
+                Obstacle::Unconfirmed(other) => text!("causal-broadcast-board-says-unconfirmed", other),
+            },
+        ),
         Note::Releases { post, .. } => {
             Some(Remark::says(node, "show", text!("causal-broadcast-board-says-released", post = *post.text)))
         }
         Note::Retransmits { to, first, .. } if event.after.node(node).disk.held_back.contains(first) => {
-            waits_for(text!("causal-broadcast-board-says-unconfirmed", other = to))
+            waits_for(first, text!("causal-broadcast-board-says-unconfirmed", other = to))
         }
         Note::IgnoresDuplicate { .. } | Note::Retransmits { .. } | Note::Acknowledges => None,
     }
@@ -132,7 +146,10 @@ fn showing(Event { before, after, .. }: &Event<'_, CausalBroadcast>, node: NodeI
         let [old, new] = [before, after].map(|world| world.node(node).disk.lamport);
         return Remark::says(node, "clock", text!("causal-broadcast-board-says-clock", old, new));
     }
+    let is_concurrent =
+        table::is_claim(post) && table::first_claim(before, node).is_some_and(|first| !table::is_cause(first, post));
     let words = match config.order {
+        Order::Causal if is_concurrent => text!("causal-broadcast-board-says-concurrent"),
         Order::Fifo if config.bugs.ignores_gaps => text!("causal-broadcast-board-says-at-once"),
         Order::Fifo => text!("causal-broadcast-board-says-no-gap", author = post.author, number = post.number),
         Order::Causal if config.bugs.compares_sums => text!("causal-broadcast-board-says-enough"),

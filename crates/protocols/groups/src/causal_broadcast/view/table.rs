@@ -1,5 +1,7 @@
 //! The chat as a picture: each person's screen, the posts that their phone holds back, and what has confused them.
 
+use std::collections::BTreeSet;
+
 use quorum_board::table::{Exhibit, Mood, Person, Shelf, ShelfForm, Table, Token};
 use quorum_kernel::{
     NodeId, Status, Text, TraceEvent, World,
@@ -15,8 +17,11 @@ use crate::causal_broadcast::{
 
 type Chat = World<CausalBroadcast>;
 
-const CHAT_PLACES: usize = 4;
-const QUEUE_PLACES: usize = 2;
+/// The places on a phone's screen and in its hold-back queue together.
+const PLACES: usize = 6;
+
+/// The posts that claim the last slice of pizza. Phones can show other concurrent posts in any order without harm.
+const CLAIMS: [&str; 3] = ["Mine!", "Dibs!", "Me!"];
 
 /// What has gone wrong on one phone.
 enum Damage<'a> {
@@ -26,6 +31,8 @@ enum Damage<'a> {
     LowStamp { post: &'a Post, cause: &'a Post },
     /// It holds a post back, and keeps asking a phone that's off.
     Stuck { post: &'a Post, on: NodeId },
+    /// Its first claim isn't the first one on another phone.
+    Disputed { claim: &'a Post },
 }
 
 /// Whether phones show Lamport stamps without waiting for them. The stamps are the subject then, so a post that arrives
@@ -65,6 +72,20 @@ pub fn cause_with_high_stamp<'a>(world: &'a Chat, post: &Post) -> Option<&'a Pos
     posts(world).find(|cause| is_cause(cause, post) && cause.lamport >= post.lamport)
 }
 
+pub fn is_claim(post: &Post) -> bool {
+    CLAIMS.contains(&&*post.text)
+}
+
+/// The claim that has won on a node's screen.
+pub fn first_claim(world: &Chat, node: NodeId) -> Option<&Post> {
+    world.node(node).disk.chat.iter().map(|post| &**post).find(|post| is_claim(post))
+}
+
+/// How many different claims have won on some screen.
+fn winners(world: &Chat) -> usize {
+    world.nodes().filter_map(|node| first_claim(world, node.id)).map(Post::id).collect::<BTreeSet<_>>().len()
+}
+
 pub fn draw(world: &Chat, past: &[TraceEvent<CausalBroadcast>]) -> Table {
     let damages: Vec<_> = world.nodes().map(|node| (node.id, damage(world, past, node.id))).collect();
     let alarm = damages.iter().find_map(|(_, damage)| damage.as_ref()).map(|damage| match damage {
@@ -73,6 +94,7 @@ pub fn draw(world: &Chat, past: &[TraceEvent<CausalBroadcast>]) -> Table {
         }
         Damage::LowStamp { .. } => text!("causal-broadcast-board-alarm-stamp"),
         Damage::Stuck { .. } => text!("causal-broadcast-board-alarm-stuck"),
+        Damage::Disputed { .. } => text!("causal-broadcast-board-alarm-winners", count = winners(world)),
     });
     let people = damages.iter().map(|(node, damage)| person(world, *node, damage.as_ref(), alarm.is_some())).collect();
     Table { people, rows: Vec::new(), columns: Vec::new(), ring: None, alarm }
@@ -87,7 +109,8 @@ fn damage<'a>(world: &'a Chat, past: &[TraceEvent<CausalBroadcast>], node: NodeI
             .find_map(|post| Some(Damage::LowStamp { post, cause: cause_with_high_stamp(world, post)? }));
     }
     let early = disk.chat.iter().find_map(|post| Some(Damage::Early { post, cause: missed_cause(world, node, post)? }));
-    early.or_else(|| {
+    let disputed = || first_claim(world, node).filter(|_| winners(world) > 1).map(|claim| Damage::Disputed { claim });
+    early.or_else(disputed).or_else(|| {
         let post = disk.held_back.first()?;
         past.iter().find_map(|event| match event {
             TraceEvent::Noted { node: asker, note: Note::Retransmits { to, first, .. } }
@@ -106,6 +129,7 @@ fn person(world: &Chat, node: NodeId, damage: Option<&Damage<'_>>, is_broken: bo
         Some(Damage::Early { cause, .. }) => (text!("causal-broadcast-board-missed", post = *cause.text), Mood::Hurt),
         Some(Damage::LowStamp { .. }) => (text!("causal-broadcast-board-behind"), Mood::Hurt),
         Some(Damage::Stuck { on, .. }) => (text!("causal-broadcast-board-waits-for", other = on), Mood::Hurt),
+        Some(Damage::Disputed { claim }) => (text!("causal-broadcast-board-winner", author = claim.author), Mood::Hurt),
         None if world.node(node).status == Status::Down => (text!("causal-broadcast-board-reads"), Mood::Calm),
         None if !disk.held_back.is_empty() => (text!("causal-broadcast-board-waits"), Mood::Waiting),
         // This explains why the person's buttons are gray.
@@ -115,7 +139,10 @@ fn person(world: &Chat, node: NodeId, damage: Option<&Damage<'_>>, is_broken: bo
         }
         None => (text!("causal-broadcast-board-reads"), Mood::Calm),
     };
-    let prize = if let Some(Damage::Early { post, .. }) = damage { Some(Token::of(&post.text)) } else { None };
+    let prize = match damage {
+        Some(Damage::Early { post, .. }) => Some(Token::of(&post.text)),
+        _ => first_claim(world, node).filter(|claim| claim.author == node).map(|_| Token::of(&"pizza")),
+    };
     Person { prize, exhibits: shelves(world, node, damage), ..Person::new(node, status, mood) }
 }
 
@@ -123,7 +150,9 @@ fn person(world: &Chat, node: NodeId, damage: Option<&Damage<'_>>, is_broken: bo
 fn shelves(world: &Chat, node: NodeId, damage: Option<&Damage<'_>>) -> Vec<Exhibit> {
     let (config, disk) = (world.config(), world.node(node).disk);
     let is_wrong = |own: &Post| match damage {
-        Some(Damage::Early { post, .. } | Damage::Stuck { post, .. }) => own == *post,
+        Some(Damage::Early { post, .. } | Damage::Stuck { post, .. } | Damage::Disputed { claim: post }) => {
+            own == *post
+        }
         Some(Damage::LowStamp { post, cause }) => own == *post || own == *cause,
         None => false,
     };
@@ -143,13 +172,15 @@ fn shelves(world: &Chat, node: NodeId, damage: Option<&Damage<'_>>) -> Vec<Exhib
         _ => Vec::new(),
     };
     let items = disk.chat.iter().map(|post| bubble(post)).collect();
-    let screen = Shelf { title: Some(title), form: ShelfForm::Chat, items, lost, places: CHAT_PLACES };
+    // With total order, a phone's own post has to wait too.
+    let queue_places = if config.order == Order::Total { 3 } else { 2 };
+    let screen = Shelf { title: Some(title), form: ShelfForm::Chat, items, lost, places: PLACES - queue_places };
     let queue = (config.order > Order::Fifo || !disk.held_back.is_empty()).then(|| Shelf {
         title: Some(text!("causal-broadcast-board-held-back")),
         form: ShelfForm::Plain,
         items: disk.held_back.iter().map(|post| bubble(post)).collect(),
         lost: Vec::new(),
-        places: QUEUE_PLACES,
+        places: queue_places,
     });
     [screen].into_iter().chain(queue).map(Exhibit::Shelf).collect()
 }
