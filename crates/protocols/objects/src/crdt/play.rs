@@ -101,6 +101,7 @@ fn updating(Event { before, after, .. }: &Event<'_, Crdt>, node: NodeId, request
             ("add", text!("crdt-board-says-added", dot = dot_name((node, new.cart.adds.of(node)))))
         }
         Request::Remove { .. } if table::shows_dots(after.config()) => ("remove", text!("crdt-board-says-removed")),
+        Request::Set { .. } => ("set", text!("crdt-board-says-stamped", timestamp = new.sign.as_ref()?.timestamp)),
         Request::Sell => ("count", text!("crdt-board-says-sold", count = old.stock.value())),
         _ => return None,
     };
@@ -110,7 +111,8 @@ fn updating(Event { before, after, .. }: &Event<'_, Crdt>, node: NodeId, request
 /// What a phone says about a copy that has arrived.
 fn merging(Event { before, after, .. }: &Event<'_, Crdt>, from: NodeId, node: NodeId, theirs: &Shop) -> Vec<Remark> {
     let (old, new) = (before.node(node).disk, after.node(node).disk);
-    let mut remarks = merging_carts(after.config().merge, from, node, [&old.cart, &theirs.cart, &new.cart]);
+    let mut remarks =
+        Vec::from_iter(merging_carts(after.config().merge, from, node, [&old.cart, &theirs.cart, &new.cart]));
     if new.stock != old.stock {
         remarks.push(Remark::says(node, "count", text!("crdt-board-says-stock", count = new.stock.value())));
     }
@@ -124,11 +126,12 @@ fn merging(Event { before, after, .. }: &Event<'_, Crdt>, from: NodeId, node: No
     remarks
 }
 
-/// One remark for each dot that only one of the two carts has.
-fn merging_carts(merge: Merge, from: NodeId, node: NodeId, [ours, theirs, merged]: [&Cart; 3]) -> Vec<Remark> {
+/// A remark about a dot that only one of the two carts has. A card has room for one, so a removed dot that stays comes
+/// first, and then a dot that goes.
+fn merging_carts(merge: Merge, from: NodeId, node: NodeId, [ours, theirs, merged]: [&Cart; 3]) -> Option<Remark> {
     let has = |cart: &Cart, (item, dot): (&str, Dot)| cart.items.get(item).is_some_and(|dots| dots.contains(&dot));
     if merge == Merge::SkipsEqualVectors && merged == ours && ours.items != theirs.items {
-        return vec![Remark::refuses(node, "merge", text!("crdt-board-says-ignored"))];
+        return Some(Remark::refuses(node, "merge", text!("crdt-board-says-ignored")));
     }
     let mut remarks = Vec::new();
     for (cart, opposite, is_offered) in [(ours, theirs, false), (theirs, ours, true)] {
@@ -137,17 +140,17 @@ fn merging_carts(merge: Merge, from: NodeId, node: NodeId, [ours, theirs, merged
             let words = match (is_kept, is_offered) {
                 _ if merge == Merge::ByUnion => text!("crdt-board-says-either", item),
                 (true, _) if opposite.adds.covers(id) => text!("crdt-board-says-common", item, dot),
-                (true, true) => text!("crdt-board-says-new", item, dot),
+                (true, true) => text!("crdt-board-says-new", dot),
                 (true, false) => text!("crdt-board-says-unseen", peer = from, dot),
                 (false, true) => text!("crdt-board-says-old", dot),
-                (false, false) => text!("crdt-board-says-gone", peer = from, item, dot),
+                (false, false) => text!("crdt-board-says-gone", peer = from, dot),
             };
             remarks.push(if is_kept {
-                Remark::says(node, "merge", words)
+                (if opposite.adds.covers(id) { 0 } else { 2 }, Remark::says(node, "merge", words))
             } else {
-                Remark::refuses(node, "merge", words)
+                (1, Remark::refuses(node, "merge", words))
             });
         }
     }
-    remarks
+    remarks.into_iter().min_by_key(|(rank, _)| *rank).map(|(_, remark)| remark)
 }

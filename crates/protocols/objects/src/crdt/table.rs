@@ -25,7 +25,8 @@ struct Update<'a> {
 enum Damage<'a> {
     Returned(&'a str),
     Missing(&'a str),
-    Outdated(&'a str),
+    /// The sign doesn't have this value, which was written last.
+    Overwritten(&'a str),
     Oversold,
 }
 
@@ -49,7 +50,7 @@ pub fn draw(world: &World<Crdt>, past: &[TraceEvent<Crdt>]) -> Table {
     let alarm = damages.iter().find_map(|(_, damage)| *damage).map(|damage| match damage {
         Damage::Returned(item) => text!("crdt-board-alarm-returned", item),
         Damage::Missing(item) => text!("crdt-board-alarm-missing", item),
-        Damage::Outdated(_) => text!("crdt-board-alarm-outdated"),
+        Damage::Overwritten(_) => text!("crdt-board-alarm-outdated"),
         Damage::Oversold => text!("crdt-board-alarm-oversold"),
     });
     let people = damages.iter().map(|(node, damage)| person(world, *node, *damage, alarm.is_some())).collect();
@@ -68,11 +69,12 @@ fn damage<'a>(shop: &'a Shop, updates: &[Update<'a>]) -> Option<Damage<'a>> {
             later.id != earlier.id && later.seen.covers(earlier.id) && undoes(later.request, earlier.request)
         })
     };
-    let (mut wanted, mut signs) = (Vec::new(), Vec::new());
+    let (mut wanted, mut last_sign) = (Vec::new(), None);
+    // The updates are in the order in which they were really made, whatever their timestamps say.
     for update in known().filter(|update| !is_undone(update)) {
         match update.request {
             Request::Add { item } => wanted.push(&**item),
-            Request::Set { value } => signs.push(&**value),
+            Request::Set { value } => last_sign = Some(&**value),
             _ => {}
         }
     }
@@ -80,7 +82,7 @@ fn damage<'a>(shop: &'a Shop, updates: &[Update<'a>]) -> Option<Damage<'a>> {
     let returned = items.iter().copied().find(|item| !wanted.contains(item)).map(Damage::Returned);
     returned
         .or_else(|| wanted.iter().copied().find(|item| !items.contains(item)).map(Damage::Missing))
-        .or_else(|| sign.filter(|value| !signs.contains(value)).map(Damage::Outdated))
+        .or_else(|| last_sign.filter(|value| sign != Some(*value)).map(Damage::Overwritten))
         .or((stock < 0).then_some(Damage::Oversold))
 }
 
@@ -89,13 +91,13 @@ fn person(world: &World<Crdt>, node: NodeId, damage: Option<Damage<'_>>, is_brok
     let (status, mood) = match damage {
         Some(Damage::Returned(_)) => (text!("crdt-board-pays"), Mood::Hurt),
         Some(Damage::Missing(item)) => (text!("crdt-board-lacks", item), Mood::Hurt),
-        Some(Damage::Outdated(_)) => (text!("crdt-board-old-sign"), Mood::Hurt),
+        Some(Damage::Overwritten(_)) => (text!("crdt-board-old-sign"), Mood::Hurt),
         Some(Damage::Oversold) => (text!("crdt-board-owes", count = -shop.stock.value()), Mood::Hurt),
         None if world.nodes().any(|other| other.disk != shop) => (text!("crdt-board-differs"), Mood::Calm),
         None => (text!("crdt-board-in-sync"), if is_broken { Mood::Calm } else { Mood::Happy }),
     };
     let prize = match damage {
-        Some(Damage::Returned(thing) | Damage::Outdated(thing)) => Some(Token::of(&thing)),
+        Some(Damage::Returned(thing)) => Some(Token::of(&thing)),
         _ => None,
     };
     let has_sign = world.nodes().any(|node| node.disk.sign.is_some());
@@ -145,10 +147,11 @@ fn removed(world: &World<Crdt>, cart: &Cart) -> Shelf {
 fn sign(shop: &Shop, damage: Option<Damage<'_>>) -> Shelf {
     let written = shop.sign.iter().map(|sign| Item {
         detail: Some(text!("crdt-picture-stamp", timestamp = sign.timestamp)),
-        state: wrong_if(matches!(damage, Some(Damage::Outdated(_)))),
+        state: wrong_if(matches!(damage, Some(Damage::Overwritten(_)))),
         ..Item::of(sign.writer, &sign.value)
     });
-    shelf(text!("crdt-board-sign"), written.collect(), 1)
+    let lost = if let Some(Damage::Overwritten(value)) = damage { vec![Item::new(value)] } else { Vec::new() };
+    Shelf { lost, ..shelf(text!("crdt-board-sign"), written.collect(), PLACES) }
 }
 
 fn stock(shop: &Shop) -> Shelf {
