@@ -1,5 +1,6 @@
 //! How the lab shows the protocol.
 
+mod chain;
 mod picture;
 mod play;
 pub mod predicate;

@@ -8,7 +8,10 @@ use quorum_board::{
 use quorum_common::machine::Command;
 use quorum_kernel::{NodeId, Status, Text, TraceEvent, World, text};
 
-use super::table::{self, found, primaries, value};
+use super::{
+    chain,
+    table::{self, found, primaries, value},
+};
 use crate::primary_backup::{Entry, Message, PrimaryBackup, Timer};
 
 /// The timers that notice each server's silence. A board has room for four servers.
@@ -41,8 +44,9 @@ impl Playable for PrimaryBackup {
         !matches!(message, Message::Update { entries, .. } if !entries.is_empty())
     }
 
-    fn takers(world: &World<Self>, _: NodeId) -> Vec<NodeId> {
-        primaries(world)
+    /// In a chain, the request decides between the head and the tail.
+    fn takers(world: &World<Self>, client: NodeId) -> Vec<NodeId> {
+        if world.config().is_chain() { vec![client] } else { primaries(world) }
     }
 
     /// A server that was suspected reports back as soon as it can be heard.
@@ -99,7 +103,7 @@ impl Playable for PrimaryBackup {
         }
     }
 
-    fn wording(_: &World<Self>, _: NodeId, message: &Message) -> Wording {
+    fn wording(world: &World<Self>, _: NodeId, message: &Message) -> Wording {
         let words = match message {
             Message::Request(call) if call.command.is_read() => text!("primary-backup-board-look"),
             Message::Request(call) => value(&call.command),
@@ -112,6 +116,7 @@ impl Playable for PrimaryBackup {
             Message::Ack { .. } => text!("primary-backup-board-ack"),
             Message::Reject { .. } => text!("primary-backup-board-no"),
             Message::Heartbeat { .. } => text!("primary-backup-board-alive"),
+            Message::View { .. } if world.config().is_chain() => text!("primary-backup-board-new-chain"),
             Message::View { view, .. } => text!("primary-backup-board-view", server = view.servers[0]),
         };
         Wording { formal: words.clone(), words, era: None, things: Vec::new() }
@@ -123,6 +128,9 @@ impl Playable for PrimaryBackup {
 
     fn remarks(event: &Event<'_, Self>) -> Vec<Remark> {
         let remark = |happened: &TraceEvent<Self>| match happened {
+            TraceEvent::Noted { node, note } if event.after.config().is_chain() => {
+                chain::comment(event, *node, note).or_else(|| comment(event, *node, note))
+            }
             TraceEvent::Noted { node, note } => comment(event, *node, note),
             TraceEvent::Delivered { from, to, message } => arrival(event, *from, *to, message),
             _ => None,

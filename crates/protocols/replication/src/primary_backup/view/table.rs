@@ -9,6 +9,7 @@ use quorum_kernel::{
     text,
 };
 
+use super::chain;
 use crate::primary_backup::{
     Answered, Entry, Message, PrimaryBackup, State,
     client::Client,
@@ -62,7 +63,7 @@ pub fn draw(world: &World<PrimaryBackup>, past: &[TraceEvent<PrimaryBackup>]) ->
     let stale = first_wrong_answer(world, past).filter(|answered| answered.call.command.is_read());
     let damage = lost
         .map(|(primary, write)| loss(world, primary, write))
-        .or_else(|| stale.map(|read| stale_read(&read.call, &confirmed)))
+        .or_else(|| stale.map(|read| stale_read(read, &confirmed)))
         .or_else(|| stuck_client(world))
         .or_else(|| split_brain(world));
 
@@ -73,7 +74,12 @@ pub fn draw(world: &World<PrimaryBackup>, past: &[TraceEvent<PrimaryBackup>]) ->
         }
     }
     let stale_server = stale.and_then(|read| answerer(past, &read.call));
-    let column = |node| replica(world, node, lost, stale_server == Some(node));
+    // A server that has shown nothing has no old value to mark, so the write that it lacks is crossed out.
+    let unseen = stale.filter(|read| read.answer == Answer::Value(None)).and(confirmed.last().copied());
+    let column = |node| {
+        let is_stale = stale_server == Some(node);
+        replica(world, node, lost.map(|(_, write)| write).or(unseen.filter(|_| is_stale)), is_stale)
+    };
     let service = world.config().service().map(|node| service(world, node));
     Table {
         people,
@@ -123,9 +129,16 @@ fn loss(world: &World<PrimaryBackup>, server: NodeId, write: &Entry) -> Damage {
 }
 
 /// The writer is a victim too, because they were told that everyone would see the change.
-fn stale_read(read: &Entry, confirmed: &[&Entry]) -> Damage {
-    let victims = confirmed.last().map(|write| write.client).into_iter().chain([read.client]).collect();
-    Damage { alarm: text!("primary-backup-board-alarm-stale", person = read.client), victims }
+fn stale_read(read: &Answered, confirmed: &[&Entry]) -> Damage {
+    let person = read.call.client;
+    let victims = confirmed.last().map(|write| write.client).into_iter().chain([person]).collect();
+    let alarm = match confirmed.last().filter(|_| read.answer == Answer::Value(None)) {
+        Some(write) => {
+            text!("primary-backup-board-alarm-unseen", person, writer = write.client, value = value(&write.command))
+        }
+        None => text!("primary-backup-board-alarm-stale", person),
+    };
+    Damage { alarm, victims }
 }
 
 /// A primary waits for a crashed backup, and the view service that could remove it has crashed too.
@@ -152,13 +165,20 @@ fn item(write: &Entry) -> Item {
 }
 
 /// A server with the writes in its log. If it `is_stale`, it has shown its last one to a reader.
-fn replica(world: &World<PrimaryBackup>, node: NodeId, lost: Option<(NodeId, &Entry)>, is_stale: bool) -> Column {
+fn replica(world: &World<PrimaryBackup>, node: NodeId, lost: Option<&Entry>, is_stale: bool) -> Column {
     let disk = world.node(node).disk;
-    let mut items: Vec<_> = disk.log.iter().filter(|entry| !entry.command.is_read()).map(item).collect();
+    let config = world.config();
+    // In a chain, a server checks a write off once it knows that the tail has it.
+    let stable = match world.node(node).state {
+        Some(State::Server(server)) if config.is_chain() => server.stable,
+        _ => 0,
+    };
+    let writes = (1..).zip(disk.log.iter()).filter(|(_, entry)| !entry.command.is_read());
+    let mut items: Vec<_> = writes.map(|(position, write)| item(write).final_if(position <= stable)).collect();
     if is_stale && let Some(last) = items.last_mut() {
         last.state = ItemState::Wrong;
     }
-    let lost = lost.filter(|(_, write)| !has(world, node, write)).map(|(_, write)| item(write)).into_iter().collect();
+    let lost = lost.filter(|write| !has(world, node, write)).map(item).into_iter().collect();
     let is_leader = disk.view.is_primary(node);
     let status = text!(match disk.view.servers.len() {
         1 if is_leader => "primary-backup-board-is-alone",
@@ -167,6 +187,8 @@ fn replica(world: &World<PrimaryBackup>, node: NodeId, lost: Option<(NodeId, &En
         _ if !disk.has_data(node) => "primary-backup-role-joining",
         _ => "primary-backup-role-backup",
     });
+    let is_link = config.is_chain() && disk.view.servers.contains(&node) && disk.has_data(node);
+    let status = if is_link { chain::role(config, &disk.view, node) } else { status };
     Column {
         is_leader: is_leader && !is_down(world, node),
         status: Some(status),
@@ -180,7 +202,8 @@ fn service(world: &World<PrimaryBackup>, node: NodeId) -> Column {
     let (config, view) = (world.config(), &world.node(node).disk.view);
     let member = |server: &NodeId| {
         let role = if view.is_primary(*server) { "primary-backup-role-primary" } else { "primary-backup-role-backup" };
-        Item { detail: Some(text!(role)), ..Item::new(server) }
+        let role = if config.is_chain() { chain::role(config, view, *server) } else { text!(role) };
+        Item { detail: Some(role), ..Item::new(server) }
     };
     let shelf = Shelf {
         title: Some(text!("primary-backup-board-on-duty")),

@@ -1,5 +1,6 @@
 //! How the lab sets up the store and shows it.
 
+mod conflicts;
 mod picture;
 mod play;
 pub mod predicate;

@@ -6,7 +6,10 @@ use quorum_board::{
 };
 use quorum_kernel::{NodeId, Status, Text, TraceEvent, World, text};
 
-use super::table::{self, number, value};
+use super::{
+    conflicts,
+    table::{self, number, value},
+};
 use crate::quorum_store::{Message, QuorumStore, Reply, Request, Timer, Write, message::Call, version::Versions};
 
 /// A coordinator's timers. A board has room for three people.
@@ -67,9 +70,15 @@ impl Playable for QuorumStore {
         }
     }
 
-    fn wording(_: &World<Self>, _: NodeId, message: &Message) -> Wording {
-        let carrying = |id: &str, versions: &Versions| (text!(id, value = value(versions)), number(versions));
+    fn wording(world: &World<Self>, _: NodeId, message: &Message) -> Wording {
+        let has_numbers = !conflicts::is_subject(world.config());
+        let carrying = |id: &str, versions: &Versions| {
+            (text!(id, value = value(versions)), number(versions).filter(|_| has_numbers))
+        };
         let (words, era) = match message {
+            Message::Write { version, .. } if version.timestamp.is_some() => {
+                (text!("quorum-store-board-stamped", value = *version.value, stamp = version.number()), None)
+            }
             Message::Request { version: Some(version), .. } | Message::Write { version, .. } => {
                 carrying("quorum-store-board-store", &Versions::of(version))
             }
@@ -93,8 +102,9 @@ impl Playable for QuorumStore {
     }
 
     fn remarks(event: &Event<'_, Self>) -> Vec<Remark> {
+        let is_about_conflicts = conflicts::is_subject(event.after.config());
         let remark = |happened: &TraceEvent<Self>| match happened {
-            TraceEvent::Wrote { node, write: Write::Store { versions, .. }, .. } => {
+            TraceEvent::Wrote { node, write: Write::Store { versions, .. }, .. } if !is_about_conflicts => {
                 let words =
                     text!("quorum-store-board-says-stored", value = value(versions), number = number(versions)?);
                 Some(Remark::says(*node, "store", words))
@@ -105,6 +115,7 @@ impl Playable for QuorumStore {
             TraceEvent::Sent { from, message: Message::Reply { call, result }, .. } => {
                 reply(event, *from, *call, result)
             }
+            _ if is_about_conflicts => conflicts::remark(event, happened),
             _ => None,
         };
         event.happened.iter().filter_map(remark).collect()
@@ -115,6 +126,7 @@ impl Playable for QuorumStore {
 fn reply(Event { before, .. }: &Event<'_, QuorumStore>, node: NodeId, call: Call, result: &Reply) -> Option<Remark> {
     let config = before.config();
     Some(match result {
+        Reply::Written { .. } if config.w == 1 => Remark::says(node, "write", text!("quorum-store-board-says-at-once")),
         Reply::Written { .. } => Remark::says(node, "write", text!("quorum-store-board-says-saved", quorum = config.w)),
         Reply::Read { versions, .. } => {
             let (rule, id) = match config.r {

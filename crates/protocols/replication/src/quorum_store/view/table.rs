@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use quorum_board::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
 
-use super::waiting;
+use super::{conflicts, waiting};
 use crate::quorum_store::{
     Client, Message, QuorumStore, Reply, Server, State, Write,
     client::coordinator,
@@ -47,8 +47,11 @@ fn token(versions: &Versions) -> Token {
 }
 
 pub fn draw(world: &World<QuorumStore>, past: &[TraceEvent<QuorumStore>]) -> Table {
-    let (write, read) = latest_requests(world, past);
     let mut people: Vec<_> = world.members().client_ids().map(|node| person(world, node)).collect();
+    if conflicts::is_subject(world.config()) {
+        return conflicts::draw(world, past, people);
+    }
+    let (write, read) = latest_requests(world, past);
     let failed = people.iter().find(|person| person.mood == Mood::Hurt);
     let mut alarm = failed.map(|person| text!("quorum-store-board-alarm-error", person = person.node));
     if let Some(reader) = first_stale_reader(world, past) {
