@@ -2,7 +2,7 @@
 
 use quorum_board::{
     frame::Frame,
-    table::{CellState, Mood},
+    table::{CellState, Exhibit, Mood},
 };
 use quorum_scene::i18n::say;
 
@@ -38,4 +38,24 @@ fn the_server_in_both_quorums_is_gold_and_its_version_wins() {
     assert_eq!([row(&frame, 0), row(&frame, 1)], ["xg--", "-gx-"]);
     assert_eq!(say(&frame.remarks.last().expect("a remark").words), "Of 2 answers, the newest is 25.");
     assert!(frame.table.alarm.is_none());
+}
+
+#[test]
+fn the_last_write_is_crossed_out_next_to_the_higher_timestamp_that_erased_it() {
+    let moves =
+        ["request c2 put party Sun", "request c2 put party Mon", "request c1 put party Sat", "deliver n2>n1 write"];
+    let frame = play(&mut open("eventual-consistency", "last-one-loses"), &moves).frames.pop().expect("a frame");
+    let Exhibit::Shelf(shelf) = &frame.table.columns[0].exhibits[0] else { panic!("a server has a shelf") };
+    let stamps = shelf.items.iter().chain(&shelf.lost).filter_map(|item| item.detail.as_ref().map(say));
+    assert_eq!(stamps.collect::<Vec<_>>(), ["stamp 3", "stamp 2"]);
+    assert_eq!(frame.table.alarm.as_ref().map(say).as_deref(), Some("c1’s Sat is erased!"));
+    assert_eq!(frame.table.people.iter().map(|person| person.mood).collect::<Vec<_>>(), [Mood::Hurt, Mood::Happy]);
+}
+
+#[test]
+fn read_repair_only_helps_the_next_reader() {
+    let moves = ["heal n1|n2", "request c1 get party", "deliver n1>n2 read", "request c2 get party via n2"];
+    let frame = play(&mut open("eventual-consistency", "only-when-asked"), &moves).frames.pop().expect("a frame");
+    assert_eq!(frame.table.alarm.as_ref().map(say).as_deref(), Some("c1 doesn’t see Sun!"));
+    assert_eq!(frame.table.people.iter().map(|person| person.mood).collect::<Vec<_>>(), [Mood::Hurt, Mood::Happy]);
 }
