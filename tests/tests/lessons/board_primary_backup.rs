@@ -43,3 +43,13 @@ fn when_the_link_is_back_one_primary_steps_down_and_says_what_it_erases() {
     assert_eq!(healed.table.columns.iter().map(|column| column.is_leader).collect::<Vec<_>>(), [false, true]);
     assert!(healed.remarks.iter().any(|remark| say(&remark.words) == "The primary doesn’t have 25, so I erase it."));
 }
+
+#[test]
+fn a_removed_tail_still_calls_itself_the_tail_and_lacks_the_booking() {
+    let moves = ["cut n3|n4", "timeout n4", "request c1 put seat booking", "deliver n1>n2 copy", "request c2 get seat"];
+    let frame = after("chain-replication", "two-tails", &moves);
+    let roles = frame.table.columns.iter().filter_map(|column| column.status.as_ref().map(say));
+    assert_eq!(roles.collect::<Vec<_>>(), ["head", "tail", "tail"]);
+    assert_eq!(shelves(&frame), [(1, 0), (1, 0), (0, 1), (2, 1)]);
+    assert_eq!(frame.table.alarm.as_ref().map(say).as_deref(), Some("c2 doesn’t see c1’s booking!"));
+}
