@@ -6,6 +6,7 @@ mod board_cart;
 mod board_chat;
 mod board_checkout;
 mod board_kafka;
+mod board_chats;
 mod board_pbft;
 mod board_primary_backup;
 mod board_quorum_store;

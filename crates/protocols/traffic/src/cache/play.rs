@@ -6,12 +6,13 @@ use quorum_board::{
 };
 use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
-use super::{CACHE, Cache, DATABASE, Message, Request, Timer, Write, spec::entries, table};
+use super::{CACHE, Cache, DATABASE, Message, Request, Timer, Write, chats, spec::entries, table};
 use crate::users;
 
 impl Playable for Cache {
     const LETTERS: &'static [&'static str] =
         &["get", "hit", "miss", "wait", "set", "read", "row", "write", "written", "busy", "delete", "deleted"];
+    const PERSON_TIMES_OUT: &'static str = "cache-board-did-stop-waiting";
 
     fn letter(message: &Message) -> &'static str {
         match message {
@@ -34,9 +35,14 @@ impl Playable for Cache {
         true
     }
 
+    fn request_on(request: &Request) -> Option<(NodeId, Text)> {
+        let Request::Get { key } = request else { return None };
+        chats::owner(key).map(|person| (person, text!("cache-board-did-open", person)))
+    }
+
     fn due_timer(world: &World<Self>, node: NodeId) -> Option<Timer> {
         let is_due = |timer: &&Timer| match timer {
-            Timer::Work => true,
+            Timer::Work | Timer::Users(users::Timer::Backoff(_)) => true,
             // A visit that was told to wait only asks again once it would get another answer.
             Timer::Poll(number) => {
                 let open = users::at(world, node).and_then(|users| users.open.get(number));
@@ -47,20 +53,25 @@ impl Playable for Cache {
         world.timers(node).find(is_due).cloned()
     }
 
-    fn timeout(_: &World<Self>, _: NodeId) -> &'static [Timer] {
-        const { &[Timer::Resend] }
+    fn timeout(world: &World<Self>, node: NodeId) -> &'static [Timer] {
+        if node.is_client() { chats::timeout(world, node) } else { const { &[Timer::Resend] } }
     }
 
     fn is_impatient(world: &World<Self>, node: NodeId) -> bool {
         world.timers(node).any(|timer| *timer == Timer::Resend)
     }
 
-    fn timeout_words(_: &World<Self>, _: NodeId) -> Text {
-        text!("cache-board-resend")
+    fn timeout_words(world: &World<Self>, node: NodeId) -> Text {
+        match users::at(world, node) {
+            Some(users) if users.dials.retries > 0 => text!("cache-board-time-out"),
+            Some(_) => text!("cache-board-give-up"),
+            None => text!("cache-board-resend"),
+        }
     }
 
     fn request_words(request: &Request, _: Option<NodeId>) -> Text {
         match request {
+            Request::Get { key } if chats::owner(key).is_some() => text!("cache-board-open-chat"),
             Request::Get { .. } => text!("cache-board-look"),
             Request::Put { value, .. } => text!("cache-board-charge", value = &**value),
             Request::Control(_) => text!("picture-value", value = request.to_string()),
@@ -68,6 +79,9 @@ impl Playable for Cache {
     }
 
     fn wording(world: &World<Self>, _: NodeId, message: &Message) -> Wording {
+        if let Some(wording) = chats::wording(world, message) {
+            return wording;
+        }
         let (words, key) = match message {
             Message::Get { key, .. } | Message::Read { key, .. } => (text!("cache-board-ask"), Some(key)),
             Message::Hit { row, .. } | Message::Row { row, .. } => {
@@ -95,11 +109,15 @@ impl Playable for Cache {
     }
 
     fn table(world: &World<Self>, past: &[TraceEvent<Self>]) -> Table {
-        table::draw(world, past)
+        chats::website(world).map_or_else(|| table::draw(world, past), |website| chats::draw(world, past, website))
     }
 
     fn remarks(event: &Event<'_, Self>) -> Vec<Remark> {
-        event.happened.iter().filter_map(|happened| remark(event, happened)).collect()
+        let happened = event.happened.iter();
+        match chats::website(event.after) {
+            Some(website) => happened.filter_map(|happened| chats::remark(event, happened, website)).collect(),
+            None => happened.filter_map(|happened| remark(event, happened)).collect(),
+        }
     }
 }
 

@@ -30,8 +30,8 @@ predicates! {
     Stored { key: String, value: String },
     /// Exactly this many reads have arrived at the running database.
     Reads(u32),
-    /// The last request that a web server has served was a read, and got this value.
-    Shows { client: NodeId, value: String },
+    /// The last request that a web server has served was a read, and got this value. With `key`, it had asked for that key.
+    Shows { client: NodeId, key: Option<String>, value: String },
 }
 
 impl ProtocolCondition<Cache> for Predicate {
@@ -45,9 +45,10 @@ impl ProtocolCondition<Cache> for Predicate {
             Predicate::Stale {} => spec::stale_row(world).is_some(),
             Predicate::Stored { key, value } => *database.disk.row(&key.as_str().into()).value == **value,
             Predicate::Reads(count) => matches!(database.state, Some(State::Database(state)) if state.reads == *count),
-            Predicate::Shows { client, value } => {
-                users::at(world, *client).and_then(shown).is_some_and(|row| *row.value == **value)
-            }
+            Predicate::Shows { client, key, value } => users::at(world, *client).is_some_and(|users| {
+                users.last.as_ref().is_some_and(|visit| fits(key, &*visit.key))
+                    && shown(users).is_some_and(|row| *row.value == **value)
+            }),
             _ => self.holds_for_users(world),
         }
     }

@@ -20,10 +20,10 @@ pub struct WebServer {
     pub users: Users<Cache>,
     /// With the bug `trusts-reply-order`: the cache's answers that no visit has read yet.
     #[serde(skip_serializing_if = "VecDeque::is_empty")]
-    unread: VecDeque<Message>,
+    pub(super) unread: VecDeque<Message>,
     /// Whether the connection to the cache has broken since its last answer.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
-    suspects_cache: bool,
+    pub(super) suspects_cache: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
