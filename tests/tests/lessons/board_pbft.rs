@@ -40,3 +40,19 @@ fn an_honest_server_refuses_a_second_proposal_and_keeps_its_vote() {
     assert_eq!(votes(&end, 1), ["n1 for c1", "n2 for c1"]);
     assert_eq!(end.table.alarm, None);
 }
+
+#[test]
+fn five_servers_take_four_columns_and_a_repeated_vote_is_marked() {
+    let moves = ["deliver n1>n3 propose", "timeout n3"];
+    let end = play(&mut open("fifth-server", "echo"), &moves).frames.pop().expect("a frame");
+    assert_eq!(end.table.columns.len(), 4);
+    assert_eq!(votes(&end, 0), ["n1 for c1", "n2 for c1", "n3 for c1", "n3 for c1?"]);
+}
+
+#[test]
+fn only_a_prepared_server_counts_commits() {
+    let moves = ["deliver n1>n3 propose", "deliver n1>n4 propose", "deliver n3>n4 vote"];
+    let end = play(&mut open("pbft-view-change", "only-prepared"), &moves).frames.pop().expect("a frame");
+    let commits = |column: usize| end.table.columns[column].cells[0].token.as_ref()?.words.as_ref().map(say);
+    assert_eq!((commits(2), commits(3).as_deref()), (None, Some("1 of 3")));
+}

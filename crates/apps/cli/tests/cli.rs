@@ -171,7 +171,7 @@ fn a_recorded_run_replays_from_its_file_and_from_its_link() {
 const GUESSABLE_SETS: [&str; 3] = ["problems-replicated-log", "problems-one-value", "problems-byzantine"];
 
 /// One puzzle in each of these is too easy to guess at the moment of a note. That takes a new edition too.
-const GUESSABLE_AT_A_NOTE: [&str; 3] = ["raft-prevote", "fifth-server", "kubernetes-pod-twice"];
+const GUESSABLE_AT_A_NOTE: [&str; 2] = ["raft-prevote", "kubernetes-pod-twice"];
 
 /// Checks a lesson, or a folder of them. This solves the puzzles, and tests a lab's starters and its right and wrong solutions.
 fn assert_passes_the_check(path: &str) {

@@ -10,21 +10,23 @@ use quorum_kernel::{NodeId, Text, TraceEvent, World, text};
 
 use super::{
     Config, Message, Pbft, Timer, Write,
-    message::Proposal,
+    message::{Proposal, Reports},
     table::{self, TICKET, booker},
+    view_change::repeated,
 };
 
 impl Playable for Pbft {
     const LETTERS: &'static [&'static str] =
-        &["request", "propose", "vote", "commit", "reply", "complaint", "new-view", "status", "result"];
+        &["request", "propose", "vote", "commit", "later-vote", "reply", "complaint", "new-view", "status", "result"];
     const REMEMBERED: &'static [&'static str] = &["agreement"];
 
     fn letter(message: &Message) -> &'static str {
         match message {
             Message::Request(_) => "request",
             Message::PrePrepare(_) => "propose",
-            Message::Prepare(_) => "vote",
-            Message::Commit(_) => "commit",
+            Message::Prepare(Proposal { view: 0, .. }) => "vote",
+            Message::Commit(Proposal { view: 0, .. }) => "commit",
+            Message::Prepare(_) | Message::Commit(_) => "later-vote",
             Message::Reply { .. } => "reply",
             Message::ViewChange { .. } => "complaint",
             Message::NewView { .. } => "new-view",
@@ -62,6 +64,7 @@ impl Playable for Pbft {
         match () {
             () if node.is_client() => text!("pbft-board-ask-all"),
             () if is_losing_patience(world, node) => text!("pbft-board-complain"),
+            () if world.config().bugs.counts_repeats => text!("pbft-board-resend"),
             () => text!("pbft-board-ask-around"),
         }
     }
@@ -87,7 +90,9 @@ impl Playable for Pbft {
             Message::CatchUp { .. } => text!("pbft-look-catch-up"),
         };
         let (words, thing) = match message {
-            Message::PrePrepare(proposal) | Message::Prepare(proposal) => for_proposal(proposal),
+            Message::PrePrepare(proposal) => for_proposal(proposal),
+            Message::Prepare(proposal) => (text!("pbft-board-vote"), for_proposal(proposal).1),
+            Message::Commit(proposal) => (text!("pbft-board-commit"), for_proposal(proposal).1),
             Message::Reply { answer: Answer::Swapped(true), .. } => {
                 (text!("pbft-board-yours"), Some(TICKET.to_owned()))
             }
@@ -111,6 +116,16 @@ fn is_losing_patience(world: &World<Pbft>, node: NodeId) -> bool {
     world.timers(node).any(|timer| *timer == Timer::Patience)
 }
 
+/// What a new primary that has `executed` this many operations learns about the seat.
+fn about_reports(config: &Config, reports: &Reports, executed: u32) -> Text {
+    match repeated(reports).values().find_map(booker) {
+        Some(person) if config.bugs.ignores_certificates => text!("pbft-board-says-ignored", person),
+        Some(person) => text!("pbft-board-says-repeated", person),
+        None if reports.values().any(|report| report.executed > executed) => text!("pbft-board-says-sold"),
+        None => text!("pbft-board-says-unreported"),
+    }
+}
+
 fn remark(event: &Event<'_, Pbft>, happened: &TraceEvent<Pbft>) -> Option<Remark> {
     let Event { before, after, .. } = event;
     let config = after.config();
@@ -132,15 +147,27 @@ fn remark(event: &Event<'_, Pbft>, happened: &TraceEvent<Pbft>) -> Option<Remark
             after.node(*node).disk.store.answer(operation.0.as_ref()?).filter(|it| **it == Answer::Swapped(true))?;
             if event.happened.iter().any(is_result) {
                 Remark::says(*node, "catch-up", text!("pbft-board-says-copied", person))
+            } else if table::shows_commits(config) {
+                Remark::says(*node, "commit", text!("pbft-board-says-committed", person, votes = config.quorum()))
             } else {
                 Remark::says(*node, "quorum", text!("pbft-board-says-decided", person, votes = config.quorum()))
             }
         }
+        TraceEvent::Wrote { node, write: Write::Prepared(_, operation), .. }
+            if table::shows_commits(config) && after.node(*node).disk.view == 0 =>
+        {
+            let person = booker(operation)?;
+            Remark::says(*node, "prepare", text!("pbft-board-says-prepared", person, votes = config.quorum()))
+        }
         TraceEvent::Wrote { node, write: Write::LeaveFor(_), .. } => {
             Remark::says(*node, "replace", text!("pbft-board-says-replace"))
         }
-        TraceEvent::Wrote { node, write: Write::Enter(view, ..), .. } if config.primary(*view) == *node => {
-            Remark::says(*node, "replace", text!("pbft-board-says-primary"))
+        TraceEvent::Wrote { node, write: Write::Enter(view, reports, _), .. } if config.primary(*view) == *node => {
+            if config.traitors > 0 {
+                Remark::says(*node, "replace", text!("pbft-board-says-primary"))
+            } else {
+                Remark::says(*node, "repeat", about_reports(config, reports, before.node(*node).disk.executed()))
+            }
         }
         TraceEvent::Delivered { from, to, message: Message::Reply { answer: Answer::Swapped(true), .. } } => {
             let is_waiting = |world| table::client(world, *to).is_some_and(|it| it.requests.current().is_some());

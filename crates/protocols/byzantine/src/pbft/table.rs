@@ -1,6 +1,8 @@
 //! PBFT as a picture: people book one seat with a compare-and-swap, and each honest replica shows the votes that it has
 //! counted, and who it has given the seat to.
 
+use std::collections::BTreeSet;
+
 use quorum_board::{
     Playable,
     table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Shelf, ShelfForm, Table, Token},
@@ -12,7 +14,7 @@ use quorum_kernel::{
     text,
 };
 
-use super::{Client, Message, Operation, Pbft, State, message::Proposal};
+use super::{Client, Config, Message, Operation, Pbft, State, message::Proposal};
 
 /// The thing that a lesson can give a picture and a name.
 pub const TICKET: &str = "ticket";
@@ -26,6 +28,11 @@ pub fn client(world: &World<Pbft>, node: NodeId) -> Option<&Client> {
 /// The person who books the seat with this operation. Other operations only put the seat on sale.
 pub fn booker(operation: &Operation) -> Option<NodeId> {
     operation.0.as_ref().filter(|call| matches!(call.command, Command::Cas { .. })).map(|call| call.client)
+}
+
+/// Whether the board shows the second round. With a traitor, it's about the first one.
+pub fn shows_commits(config: &Config) -> bool {
+    config.traitors == 0 && !config.bugs.no_commit_phase
 }
 
 /// The person that a replica has given the seat to.
@@ -63,11 +70,21 @@ pub fn draw(world: &World<Pbft>, past: &Events) -> Table {
         let is_hurt = is_split || alarm.is_some() && has_ticket(world, node);
         if is_hurt { Person { mood: Mood::Hurt, ..person } } else { person }
     };
-    let people = members.client_ids().map(draw_person).collect();
-    let replicas = members.server_ids().filter(|node| config.signer(*node) == *node);
+    let mut people: Vec<_> = members.client_ids().map(draw_person).collect();
+    // A phone has room for four columns. With more replicas, the twin's card stands for both faces of the traitor.
+    // It comes first, because the page draws the letters of a sender without a card from its top left corner.
+    let is_crowded = config.replicas() > 4;
+    if is_crowded && let Some(twin) = people.iter().position(|it| Pbft::agent(config, it.node) != it.node) {
+        people[..=twin].rotate_right(1);
+        people[0].status = text!("pbft-board-is-liar");
+    }
+    let has_room = |node| !(is_crowded && config.is_traitor(node));
+    let replicas = members.server_ids().filter(|node| config.signer(*node) == *node && has_room(*node));
+    let round = Row { title: Token::saying(text!("pbft-board-round")), number: Some(2), verdict: None };
+    let seat = Row { title: Token::of(&TICKET), number: None, verdict: None };
     Table {
         people,
-        rows: vec![Row { title: Token::of(&TICKET), number: None, verdict: None }],
+        rows: shows_commits(config).then_some(round).into_iter().chain([seat]).collect(),
         columns: replicas.map(|node| replica(world, past, node, is_split)).collect(),
         ring: None,
         alarm,
@@ -120,13 +137,33 @@ fn voters(world: &World<Pbft>, past: &Events, node: NodeId, proposal: &Proposal)
     });
     // Honest votes come first, to show when a traitor's vote wasn't needed.
     let (traitors, honest): (Vec<_>, Vec<_>) = arrived.partition(|voter| config.is_traitor(*voter));
-    let mut voters = Vec::new();
-    for voter in [config.primary(proposal.view), node].into_iter().chain(honest).chain(traitors) {
-        if !voters.contains(&voter) && voters.len() < config.quorum() {
+    let mut voters = vec![config.primary(proposal.view), node];
+    voters.dedup();
+    for voter in honest.into_iter().chain(traitors) {
+        if (config.bugs.counts_repeats || !voters.contains(&voter)) && voters.len() < config.quorum() {
             voters.push(voter);
         }
     }
     voters
+}
+
+/// How many Commits a prepared replica has for its vote, including its own.
+fn commits(world: &World<Pbft>, past: &Events, node: NodeId) -> Cell {
+    let Some(proposal) = vote(past, node) else { return Cell::default() };
+    let sender = |event: &TraceEvent<Pbft>| match event {
+        TraceEvent::Delivered { from, to, message: Message::Commit(it) } if *to == node && it == proposal => {
+            Some(*from)
+        }
+        TraceEvent::Sent { from, message: Message::Commit(it), .. } if *from == node && it == proposal => Some(node),
+        _ => None,
+    };
+    let senders: BTreeSet<_> = past.iter().filter_map(sender).collect();
+    if !senders.contains(&node) {
+        return Cell::default();
+    }
+    let needed = world.config().quorum();
+    let words = text!("pbft-board-commits", count = senders.len().min(needed), needed);
+    Cell { state: CellState::Filled, token: Some(Token::saying(words)), ..Cell::default() }
 }
 
 fn replica(world: &World<Pbft>, past: &Events, node: NodeId, is_split: bool) -> Column {
@@ -145,12 +182,20 @@ fn replica(world: &World<Pbft>, past: &Events, node: NodeId, is_split: bool) -> 
     } else {
         let (own, seat) = (choice(node), owner(world, node));
         let ballots = |(proposal, person)| {
-            voters(world, past, node, proposal).into_iter().map(|voter| ballot(voter, person)).collect()
+            let voters = voters(world, past, node, proposal);
+            let counted = |(index, voter): (usize, &NodeId)| {
+                let item = ballot(*voter, person);
+                if voters[..index].contains(voter) { Item { state: ItemState::Wrong, ..item } } else { item }
+            };
+            voters.iter().enumerate().map(counted).collect()
         };
         let items: Vec<_> = own.map(ballots).unwrap_or_default();
         let status = match own {
             _ if disk.is_changing => text!("pbft-board-is-complaining"),
             _ if seat.is_some() && items.len() < config.quorum() => text!("pbft-board-has-copied"),
+            Some((proposal, _)) if shows_commits(config) && disk.is_prepared(proposal.sequence) => {
+                text!("pbft-board-is-prepared")
+            }
             Some((_, person)) => text!("pbft-board-has-voted", person),
             None => text!("pbft-board-is-listening"),
         };
@@ -158,11 +203,12 @@ fn replica(world: &World<Pbft>, past: &Events, node: NodeId, is_split: bool) -> 
     };
     let shelf = Shelf { title: Some(title), form: ShelfForm::Plain, items, lost: Vec::new(), places: config.quorum() };
     let sold = |person| Cell { state: CellState::Filled, token: Some(Token::of(&person)), was: None, is_final: true };
+    let round = shows_commits(config).then(|| commits(world, past, node));
     Column {
         is_leader: config.primary(disk.view) == node && !disk.is_changing,
         status: Some(status),
         exhibits: vec![Exhibit::Shelf(shelf)],
-        cells: vec![seat.map(sold).unwrap_or_default()],
+        cells: round.into_iter().chain([seat.map(sold).unwrap_or_default()]).collect(),
         ..Column::of(node)
     }
 }
