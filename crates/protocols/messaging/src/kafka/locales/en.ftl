@@ -154,7 +154,7 @@ kafka-letter-continue = Use boot number { $boot }
 
 # The board.
 kafka-board-send = Send “{ $value }”
-kafka-board-read = Read partition { $partition }
+kafka-board-read = Read { $partition }
 kafka-board-retry = Retry
 kafka-board-fetch-again = Fetch again
 kafka-board-store = Store “{ $value }”
