@@ -21,7 +21,7 @@ pub struct Controller {
     pub fenced: BTreeSet<NodeId>,
     /// Where the brokers' logs end. It only collects this while a partition has no eligible replica.
     #[serde(skip)]
-    ends: BTreeMap<NodeId, Vec<End>>,
+    pub(super) ends: BTreeMap<NodeId, Vec<End>>,
 }
 
 impl Controller {

@@ -6,7 +6,10 @@ use quorum_board::{
 };
 use quorum_kernel::{Arg, Effect, Kinds, NodeId, Status, Text, TraceEvent, World, text};
 
-use super::table;
+use super::{
+    saga::{self, is_saga},
+    table,
+};
 use crate::checkout::{
     Answer, BROKER, Body, Change, Checkout, Envelope, Message, ORDERS, Operation, PAYMENTS, PROVIDER, Request, Timer,
     Write,
@@ -56,7 +59,9 @@ impl Playable for Checkout {
     }
 
     fn timeout(world: &World<Self>, node: NodeId) -> &'static [Timer] {
+        const DEADLINES: &[Timer] = &[Timer::Deadline(NodeId::client(1), 1), Timer::Deadline(NodeId::client(2), 1)];
         match node {
+            ORDERS if is_saga(world.config()) => DEADLINES,
             // A payment service that's running repeats its calls long before their keys expire.
             PROVIDER if world.node(PAYMENTS).status == Status::Down => &[Timer::Prune(1), Timer::Prune(2)],
             _ => &[Timer::Retry, Timer::Call(1), Timer::Call(2)],
@@ -64,13 +69,14 @@ impl Playable for Checkout {
     }
 
     fn is_impatient(_: &World<Self>, node: NodeId) -> bool {
-        node != PROVIDER
+        node != PROVIDER && node != ORDERS
     }
 
     fn timeout_words(_: &World<Self>, node: NodeId) -> Text {
         text!(match node {
             PROVIDER => "checkout-board-wait",
             PAYMENTS => "checkout-board-call-again",
+            ORDERS => "checkout-board-give-up",
             _ => "checkout-board-retry",
         })
     }
@@ -79,13 +85,24 @@ impl Playable for Checkout {
         text!(if *request == Request::Buy { "checkout-board-buy" } else { "checkout-board-bad-card" })
     }
 
-    fn wording(_: &World<Self>, _: NodeId, message: &Message) -> Wording {
+    fn wording(world: &World<Self>, _: NodeId, message: &Message) -> Wording {
         let formal = text!("picture-value", value = Message::KINDS[message.kind()]);
-        Wording { words: words(message), formal, era: None, things: Vec::new() }
+        let call = |key: &u32| world.node(PROVIDER).disk.keys.get(key).map(|(call, _)| *call);
+        let (words, order) = match message {
+            Message::Answer { key, .. } if call(key).is_some_and(|call| call.operation == Operation::Refund) => {
+                (text!("checkout-board-refund-done"), call(key).map(|call| call.order))
+            }
+            Message::Answer { key, .. } => (words(message), call(key).map(|call| call.order)),
+            Message::Charge { order, .. } | Message::Refund { order, .. } => (words(message), Some(*order)),
+            _ => (words(message), None),
+        };
+        // With several customers, a face says whose payment it is.
+        let face = order.filter(|_| world.members().clients > 1).map(|order| order.customer.to_string());
+        Wording { words, formal, era: None, things: face.into_iter().collect() }
     }
 
     fn table(world: &World<Self>, past: &[TraceEvent<Self>]) -> Table {
-        table::draw(world, past)
+        if is_saga(world.config()) { saga::draw(world, past) } else { table::draw(world, past) }
     }
 
     fn remarks(event: &Event<'_, Self>) -> Vec<Remark> {
@@ -108,7 +125,8 @@ impl Playable for Checkout {
             }
             _ => None,
         };
-        let shown = table::servers(event.after.config());
+        let config = event.after.config();
+        let shown = if is_saga(config) { saga::servers(config) } else { table::servers(config).to_vec() };
         let can_speak = |it: &Remark| shown.contains(&it.node) && event.after.node(it.node).status == Status::Up;
         event.happened.iter().filter_map(remark).filter(can_speak).collect()
     }
@@ -137,6 +155,7 @@ fn words(message: &Message) -> Text {
         Message::Charge { key, .. } => text!("checkout-board-charge", key = *key),
         Message::Refund { .. } => Body::Refund.words(),
         Message::Answer { key, answer: Answer::Succeeded } => text!("checkout-board-done", key = *key),
+        Message::Answer { answer: Answer::NoSuchCharge, .. } => text!("checkout-board-no-charge"),
         Message::Answer { .. } => Body::Declined.words(),
     }
 }
@@ -157,6 +176,17 @@ fn comment(node: NodeId, note: &Text) -> Option<Remark> {
         "checkout-repeats-call" => ("key", "checkout-board-says-repeats", false),
         "checkout-replays" => ("bank", "checkout-board-says-knows-key", true),
         "checkout-prunes" => ("bank", "checkout-board-says-prunes", false),
+        "checkout-cancels-late" => ("deadline", "checkout-board-says-gives-up", false),
+        "checkout-refunds-early" => ("refund", "checkout-board-says-refunds-early", false),
+        "checkout-stops-charging" => ("refund", "checkout-board-says-stops", false),
+        "checkout-postpones-refund" => ("refund", "checkout-board-says-postpones", false),
+        "checkout-starts-refund" => ("refund", "checkout-board-says-starts-refund", false),
+        "checkout-finds-no-charge" => ("bank", "checkout-board-says-no-charge", true),
+        "checkout-refunds" => ("bank", "checkout-board-says-refunds", false),
+        "checkout-ignores-reply" => ("deadline", "checkout-board-says-too-late", true),
+        "checkout-only-looks" => ("reserve", "checkout-board-says-only-looks", false),
+        "checkout-has-none" => ("reserve", "checkout-board-says-none-free", true),
+        "checkout-releases" => ("reserve", "checkout-board-says-releases", false),
         _ => return None,
     };
     let words = Text { id: id.to_owned(), args: note.args.clone() };

@@ -13,7 +13,7 @@ const TICKET: &str = "ticket";
 const SAVINGS: i64 = 90;
 const PRICE: i64 = 30;
 /// Room for a row and its duplicate.
-const PLACES: usize = 2;
+pub const PLACES: usize = 2;
 
 type Shop = World<Checkout>;
 
@@ -36,7 +36,7 @@ pub fn draw(world: &Shop, past: &[TraceEvent<Checkout>]) -> Table {
     }
 }
 
-fn last_order(world: &Shop, customer: NodeId) -> OrderId {
+pub fn last_order(world: &Shop, customer: NodeId) -> OrderId {
     OrderId { customer, number: world.node(customer).disk.last_number }
 }
 
@@ -49,7 +49,7 @@ fn damage(world: &Shop, customer: NodeId) -> Option<(Text, Text)> {
     picture::is_stuck(world, order).then(|| (text!("checkout-board-alarm-stuck"), text!("checkout-board-no-ticket")))
 }
 
-fn customer(world: &Shop, node: NodeId) -> Person {
+pub fn customer(world: &Shop, node: NodeId) -> Person {
     let order = last_order(world, node);
     let has_ticket = world.node(STOCK).disk.shipped().any(|(other, _)| other == order);
     let is_waiting = matches!(world.node(node).state, Some(State::Customer(it)) if it.0.current().is_some());
@@ -69,7 +69,7 @@ fn customer(world: &Shop, node: NodeId) -> Person {
     Person { prize, exhibits: vec![wallet], ..Person::new(node, text!(status), mood) }
 }
 
-fn shelf(inspect::Table { title, is_durable, items, lost }: inspect::Table, places: usize) -> Shelf {
+pub fn shelf(inspect::Table { title, is_durable, items, lost }: inspect::Table, places: usize) -> Shelf {
     if is_durable {
         Shelf { title: Some(title), form: ShelfForm::Disk, items, lost, places }
     } else {

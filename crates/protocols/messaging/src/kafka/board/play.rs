@@ -10,13 +10,14 @@ use quorum_kernel::{Kinds, NodeId, Status, Text, TraceEvent, World, text};
 
 use super::{
     kitchen::{canceled_by, late_order},
+    shop::{self, is_shop},
     table,
 };
 use crate::kafka::{CONTROLLER, Kafka, Message, Request, Timer, broker::values};
 
 impl Playable for Kafka {
     const LETTERS: &'static [&'static str] =
-        &["produce", "confirmation", "refusal", "read", "records", "fetch", "copy", "news"];
+        &["produce", "confirmation", "refusal", "read", "records", "fetch", "copy", "mark", "news"];
 
     fn letter(message: &Message) -> &'static str {
         match message {
@@ -27,6 +28,7 @@ impl Playable for Kafka {
             Message::Consumed { .. } => "records",
             Message::Fetch(_) => "fetch",
             Message::Records { records, .. } if !records.is_empty() => "copy",
+            Message::Records { .. } => "mark",
             _ => "news",
         }
     }
@@ -42,20 +44,25 @@ impl Playable for Kafka {
         canceled_by(value).is_none_or(|meal| clients.flat_map(table::sent_by).any(|sent| **sent == *meal))
     }
 
-    /// The controller replaces a broker that's down, and a reader looks for the new leader.
+    /// The controller replaces a broker that's down, frozen or wiped, and a reader looks for the new leader.
     fn due_timer(world: &World<Self>, node: NodeId) -> Option<Timer> {
         let config = world.config();
         let is_down = |broker: NodeId| world.node(broker).status == Status::Down;
         let is_due = |timer: &Timer| match timer {
-            Timer::Session(broker) => is_down(*broker),
+            Timer::Session(broker) => {
+                let it = world.node(*broker);
+                it.status != Status::Up || it.disk.counter < world.node(CONTROLLER).disk.boot_of(*broker)
+            }
+            Timer::Heartbeat => is_shop(world) && shop::needs_heartbeat(world, node),
             Timer::Retry => reads_from(world, node).is_some_and(is_down) && !config.brokers().all(is_down),
             _ => false,
         };
         world.timers(node).copied().find(is_due)
     }
 
-    fn timeout(_: &World<Self>, _: NodeId) -> &'static [Timer] {
-        &[Timer::Retry, Timer::Heartbeat]
+    fn timeout(world: &World<Self>, node: NodeId) -> &'static [Timer] {
+        let is_early = is_shop(world) && node.is_client() && shop::can_expect_answer(world, node);
+        if is_early { &[] } else { &[Timer::Retry, Timer::Heartbeat] }
     }
 
     /// A heartbeat is only worth showing if it fetches a copy that was lost.
@@ -87,6 +94,7 @@ impl Playable for Kafka {
             Message::Records { records, .. } if !records.is_empty() => {
                 text!("kafka-board-copy", value = values(records))
             }
+            Message::Records { .. } => text!("kafka-board-mark"),
             _ => text!("kafka-board-news"),
         };
         Wording {
@@ -98,10 +106,13 @@ impl Playable for Kafka {
     }
 
     fn table(world: &World<Self>, past: &[TraceEvent<Self>]) -> Table {
-        table::draw(world, past)
+        if is_shop(world) { shop::draw(world, past) } else { table::draw(world, past) }
     }
 
     fn remarks(event: &Event<'_, Self>) -> Vec<Remark> {
+        if is_shop(event.after) {
+            return shop::remarks(event);
+        }
         let remark = |happened: &TraceEvent<Self>| match happened {
             TraceEvent::Delivered { from, to, message: Message::Produce { sequence, value } } => {
                 arrival(event, *to, (*from, *sequence), value)

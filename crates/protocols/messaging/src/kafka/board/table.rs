@@ -29,7 +29,7 @@ pub fn client(world: &World<Kafka>, node: NodeId) -> Option<&Client> {
     if let Some(State::Client(client)) = world.node(node).state { Some(client) } else { None }
 }
 
-fn replica(world: &World<Kafka>, node: NodeId, partition: u8) -> Option<&Replica> {
+pub fn replica(world: &World<Kafka>, node: NodeId, partition: u8) -> Option<&Replica> {
     if let Some(State::Broker(broker)) = world.node(node).state { broker.replicas.get(&partition) } else { None }
 }
 
@@ -125,7 +125,7 @@ fn cook(past: &Past, node: NodeId, read: &[Reading], damage: Option<&Damage>) ->
 }
 
 /// The records that were ever appended to a partition, on one broker or on any.
-fn appended(past: &Past, broker: Option<NodeId>, partition: u8) -> impl Iterator<Item = &Record> {
+pub fn appended(past: &Past, broker: Option<NodeId>, partition: u8) -> impl Iterator<Item = &Record> {
     past.iter().filter_map(move |event| match event {
         TraceEvent::Wrote { node, write: Write::Append(own, record), .. }
             if *own == partition && broker.is_none_or(|broker| broker == *node) =>
