@@ -10,6 +10,7 @@ mod board_chats;
 mod board_pbft;
 mod board_primary_backup;
 mod board_quorum_store;
+mod board_replicas;
 mod board_saga;
 mod boards;
 mod budget;
