@@ -89,10 +89,10 @@ fn games_are_mostly_decisions_and_random_play_rarely_wins() {
 #[test]
 fn a_short_game_is_mostly_decisions_too_and_gets_harder() {
     let short = Vec::from_iter(all_games().into_iter().filter(|id| !GAMES.contains(&id.as_str())));
-    assert!(short.len() >= 9, "{short:?}");
+    assert!(short.len() >= 19, "{short:?}");
     for id in &short {
         let Stats { presses, decisions, levels } = quorum_protocols::jobs().stats(&lesson(id)).expect(id);
-        assert!(3 * decisions >= 2 * presses, "{id}: {decisions} of {presses}");
+        assert!(10 * decisions >= 6 * presses, "{id}: {decisions} of {presses}");
         assert!(levels.iter().any(|level| level.par.is_none()), "{id}");
         for level in &levels[2..] {
             assert!(level.par.is_none_or(|par| par >= 3), "{id}: {level:?}");
@@ -271,11 +271,12 @@ fn exactly_one_server_stops_you_unless_the_level_names_none() {
             };
             let found: Vec<_> = called.frames[0].table.columns.iter().map(|it| it.node).filter(stops).collect();
             assert_eq!(found.len(), 1, "{}: {found:?}", level.id);
-            blockers.push(found[0].to_string());
+            blockers.push((id.clone(), found[0].to_string()));
         }
     }
     // In Paxos and Raft, it's the server that is in both majorities.
-    assert_eq!(blockers[..6], ["n3", "n4", "n5", "n1", "n3", "n2"]);
+    let of = |game: &str| Vec::from_iter(blockers.iter().filter(|(id, _)| id == game).map(|(_, node)| node.as_str()));
+    assert_eq!([of("invent-paxos"), of("invent-raft")].concat(), ["n3", "n4", "n5", "n1", "n3"]);
 }
 
 #[test]

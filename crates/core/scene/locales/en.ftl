@@ -258,7 +258,6 @@ break-par = { $n ->
 controls-some = Actions you can use in this step: { $verbs }.
 controls-none = You don’t need any manual actions in this step. Go on, or answer the question.
 note = Note
-task-lock-in = Submit and run
 task-do = Run it
 task-next = Next step
 task-finish = Finish

@@ -110,13 +110,6 @@ seed-new = Use a random seed
 seed-wrong = Enter a whole number from 0 to 18446744073709551615.
 
 # Views and timeline
-picture-entry = entry { $n }
-picture-gone = was here
-picture-database = Database, which survives a crash
-picture-volatile = Memory, which a crash erases
-picture-empty = empty
-picture-says = says
-picture-voters = from { $nodes }
 picture-past = past
 picture-true-time = the true time
 picture-future = future

@@ -102,7 +102,9 @@ impl Board {
             // Between two nodes below it, a thread is an arch.
             let is_arch = from.1 > at.1 && to.1 > at.1;
             let bend = if is_arch { at.1 - 30 - (at.0 - from.0).abs() / 5 } else { from.1.midpoint(at.1) };
-            self.draw("data-thread", &name, &curve(from, bend, at));
+            if self.has_ends(&letter) {
+                self.draw("data-thread", &name, &curve(from, bend, at));
+            }
             let back = 8 * (at.1 - to.1).signum();
             let arrow = format!("m-7 {back}l7 {}l7 {back}", -back);
             self.draw("data-onward", &name, &(curve(at, at.1.midpoint(to.1), to) + &arrow));
@@ -112,13 +114,17 @@ impl Board {
             }
             places.push((name, at));
         }
-        // A board can leave out nodes that don't matter.
-        let has_ends = |trip: &Element| ["data-from", "data-to"].iter().all(|end| self.node(trip, end, "").is_some());
-        for (trip, name) in self.all("data-trip").into_iter().filter(|(trip, _)| has_ends(trip) && takes_off(trip)) {
+        for (trip, name) in self.all("data-trip").into_iter().filter(|(trip, _)| self.has_ends(trip) && takes_off(trip))
+        {
             set_point(&trip, "from", start(&trip, &name));
             set_point(&trip, "to", self.portrait(&trip, "data-to"));
         }
         places
+    }
+
+    /// A board can leave out nodes that don't matter.
+    fn has_ends(&self, letter: &Element) -> bool {
+        ["data-from", "data-to"].iter().all(|end| self.node(letter, end, "").is_some())
     }
 
     /// Gives the path whose attribute has this value its shape.

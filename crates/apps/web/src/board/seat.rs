@@ -20,6 +20,8 @@ pub enum Fault {
 
 pub struct Seat {
     pub node: NodeId,
+    /// A client is one, unless it stands for a machine.
+    pub is_person: bool,
     /// A person's face.
     pub mood: Mood,
     /// A server's face.
@@ -42,14 +44,26 @@ impl Seat {
     pub fn new(node: NodeId) -> Self {
         let (class, line, badge, verbs, body) = Default::default();
         let (mood, expression) = (Mood::Calm, Expression::Calm);
-        Self { node, mood, expression, is_leader: false, fault: None, class, line, badge, verbs, body }
+        Self {
+            node,
+            is_person: node.is_client(),
+            mood,
+            expression,
+            is_leader: false,
+            fault: None,
+            class,
+            line,
+            badge,
+            verbs,
+            body,
+        }
     }
 
     pub fn draw(self) -> Html {
-        let Self { node, mood, expression, is_leader, fault, class, line, badge, verbs, body } = self;
+        let Self { node, is_person, mood, expression, is_leader, fault, class, line, badge, verbs, body } = self;
         let portrait = match own_picture(&node.to_string()) {
             Some(picture) => draw_picture(&picture),
-            None if node.is_client() => art::person(node, mood),
+            None if is_person => art::person(node, mood),
             None if fault == Some(Fault::Down) => art::server(Expression::Down, false),
             None => art::server(expression, is_leader),
         };
@@ -60,10 +74,10 @@ impl Seat {
             Some(Fault::Isolated) => ("isolated", None),
             Some(Fault::Deaf) => ("deaf", None),
         };
-        let kind = if node.is_client() { "person" } else { "server" };
+        let kind = if is_person { "person" } else { "server" };
         html! {
             <div key={node.to_string()} class={classes!("seat", kind, is_leader.then_some("leader"), fault_class, class)} role="group" aria-label={name(&node)}
-                data-node={node.to_string()} data-status={status} data-mood={node.is_client().then(|| format!("{mood:?}"))}>
+                data-node={node.to_string()} data-status={status} data-mood={is_person.then(|| format!("{mood:?}"))}>
                 <div class="head">
                     <span class="portrait">{ portrait }</span>
                     <p class="who"><b>{ name(&node) }</b>{ line }</p>

@@ -53,6 +53,7 @@ struct FigureStageProps {
 
 #[component]
 fn FigureStage(FigureStageProps { session, scene }: &FigureStageProps) -> Html {
+    crate::platform::use_translation();
     let floor = FloorProps { is_playing: session.state.playing, ..FloorProps::still(scene.clone()) };
     let subjects = use_subjects(scene, "");
     html! { <Stage session={session.clone()} {floor} {subjects} lends_view=false /> }

@@ -102,7 +102,10 @@ impl Playable for Cache {
         };
         Wording {
             words,
-            formal: Text::new(format!("cache-look-{}", Self::letter(message))),
+            formal: text!(
+                "picture-value",
+                value = <Self as quorum_kernel::Protocol>::KINDS[quorum_kernel::Kinds::kind(message)]
+            ),
             era,
             things: key.map(ToString::to_string).into_iter().collect(),
         }

@@ -297,7 +297,10 @@ mod tests {
     fn a_part_of_the_page_selects_its_browser_tests() {
         let selection = select("crates/apps/web/src/tools/editor/draft.rs");
         assert_eq!((names(&selection.packages), names(&selection.browser)), (vec!["quorum-web"], vec!["editor::"]));
-        assert_eq!(names(&select("www/styles/stage.css").browser), ["cards::", "partition::"]);
+        assert_eq!(
+            names(&select("crates/apps/web/src/board/timed/rows.rs").browser),
+            ["board::", "cards::", "partition::"]
+        );
         assert_eq!(names(&select("crates/apps/web/src/lib.rs").lessons), [FIRST_LESSON]);
     }
 

@@ -85,7 +85,7 @@ pub fn person(person: &Person, moves: &Moves<'_>, is_formal: bool) -> Html {
 pub fn servers(moves: &Moves<'_>, is_formal: bool) -> Html {
     let (frame, table) = (moves.frame, &moves.frame.table);
     let has_verbs = !moves.suspects.is_empty()
-        || frame.moves.iter().any(|it| matches!(it.place, Place::Node(node) if !node.is_client()));
+        || table.columns.iter().any(|column| moves.at(&Place::Node(column.node)).next().is_some());
     let has_verbs = has_verbs && !moves.is_twin;
     html! {
         <>
@@ -148,6 +148,7 @@ fn server(column: &Column, moves: &Moves<'_>) -> Html {
         (expression == Expression::Refusing && fault != Some(Fault::Down)).then_some("refusing"),
     );
     let seat = Seat {
+        is_person: false,
         expression,
         is_leader: *is_leader,
         fault,
