@@ -1695,6 +1695,7 @@ screen-your-answer = 你的答案：
 screen-attack-runs = 这是电脑发起的攻击。
 screen-wall = 网络分区切断了两侧之间的所有连接
 screen-one-way = { $from } → { $to }
+screen-letter-to = 发给 { $node }
 screen-tap-letter = 点一封信，看看你能对它做什么。
 screen-quiet = 时间暂停了。你可以操作，也可以让时间继续。
 screen-stopped = 时间暂停了。让它继续，看看会发生什么。

@@ -20,6 +20,7 @@ screen-your-answer = Your answer:
 screen-attack-runs = This is the computer’s attack.
 screen-wall = A partition cuts every link between the two sides
 screen-one-way = { $from } → { $to }
+screen-letter-to = for { $node }
 screen-tap-letter = Tap a letter to see what you can do with it.
 screen-quiet = Time has stopped. Make a move, or let it run on.
 screen-stopped = Time has stopped. Let it run on to see what happens.

@@ -96,12 +96,17 @@ impl Board {
         };
         let mut places = Places::new();
         for (letter, name) in self.all("data-letter") {
-            let paper = letter.first_element_child().and_then(|it| it.dyn_into().ok());
+            let paper = letter.first_element_child().and_then(|it| it.dyn_into::<HtmlElement>().ok());
+            // There can be dozens of letters without words, and they stay where they are.
+            if paper.as_ref().is_some_and(|paper| paper.child_element_count() == 0) {
+                continue;
+            }
             let at = self.center(paper.as_ref().unwrap_or(&letter));
             let (from, to) = (self.portrait(&letter, "data-from"), self.edge(&letter, "data-to", at.1));
-            // Between two nodes below it, a thread is an arch.
-            let is_arch = from.1 > at.1 && to.1 > at.1;
-            let bend = if is_arch { at.1 - 30 - (at.0 - from.0).abs() / 5 } else { from.1.midpoint(at.1) };
+            // Between two nodes of one row, a thread is an arch.
+            let away = (at.1 - from.1).signum();
+            let is_arch = away == (at.1 - to.1).signum();
+            let bend = if is_arch { at.1 + away * (30 + (at.0 - from.0).abs() / 5) } else { from.1.midpoint(at.1) };
             if self.has_ends(&letter) {
                 self.draw("data-thread", &name, &curve(from, bend, at));
             }

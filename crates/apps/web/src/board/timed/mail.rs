@@ -130,21 +130,25 @@ impl<'a> Mail<'a> {
         };
         let on_pass = on_pass.clone().filter(|_| is_in_hand);
         let icon = on_pass.as_ref().map(|_| "play").or(icon);
-        let about = t!("screen-letter", from = flight.from, to = flight.to, words = envelope.words.as_str());
-        let (label, is_pressed, onclick) = match on_pass {
-            Some(on_pass) => (format!("{about} ({})", t!("screen-let-pass")), None, on_single_click(on_pass)),
+        let (route, is_pressed, onclick) = match on_pass {
+            Some(on_pass) => (t!("screen-let-pass"), None, on_single_click(on_pass)),
             None => {
                 let selection = Selection::Message(flight.id.clone());
-                (about, Some(is_in_hand.to_string()), on_select.reform(move |_| selection.clone()))
+                (
+                    t!("screen-letter-to", node = flight.to),
+                    Some(is_in_hand.to_string()),
+                    on_select.reform(move |_| selection.clone()),
+                )
             }
         };
+        let about = t!("screen-letter", from = flight.from, to = flight.to, words = envelope.words.as_str());
         let class = classes!("letter", fate, if *is_open { "open" } else { "bead" }, is_in_hand.then_some("in-hand"));
         let period = Period { from: flight.sent_us as f64, to: flight.due_us as f64 };
         html! {
-            <button {class} data-message={flight.id.clone()} aria-pressed={is_pressed} aria-label={label.clone()} title={label} {onclick}>
+            <button {class} data-message={flight.id.clone()} aria-pressed={is_pressed} aria-label={(!is_open).then(|| about.clone())} title={about} {onclick}>
                 if *is_open {
                     { envelope.content() }
-                    { icon.map(draw_icon) }
+                    { icon.map(draw_icon) }<span class="sr">{ route }</span>
                     if fate == "flying" && !is_in_hand { <Drain {period} /> }
                 }
             </button>

@@ -147,7 +147,7 @@ fn menu(node: NodeId, buttons: Vec<Html>) -> Html {
     let close = move |_| drop(opened.cast::<HtmlElement>().map(|list| list.hide_popover()));
     html! {
         <>
-            <button class="move" data-menu="" popovertarget={id.clone()} aria-label={t!("acts-on", node = node)}>{ t!("screen-move-aim", verb = t!("moves")) }</button>
+            <button class="move" data-menu="" popovertarget={id.clone()}>{ t!("screen-move-aim", verb = t!("moves")) }<span class="sr">{ name(&node) }</span></button>
             <div {id} ref={list} class="move-menu" popover="auto" onclick={close}>{ for buttons }</div>
         </>
     }

@@ -100,7 +100,7 @@ pub fn Stage(StageProps { session, floor, subjects, lends_view }: &StageProps) -
     let trends = scene.load.as_ref().filter(|_| is_real_time(scene) && !is_trace).map(|load| draw_trends(load));
     let is_loading = (is_outdated || scene.cards.is_none()) && session.state.problem.is_none();
     html! {
-        <section class={classes!("scene", "playfield", is_broken(scene).then_some("broken"))} aria-label={t!("stage")} data-loading={is_loading.then_some("")} data-subject={(*chosen).clone()}>
+        <section class={classes!("scene", "playfield", is_broken(scene).then_some("broken"))} tabindex="0" aria-label={t!("stage")} data-loading={is_loading.then_some("")} data-subject={(*chosen).clone()}>
             <div class="subjects" role="group" aria-label={t!("views")} hidden={subjects.len() < 2}>{ for subjects.iter().map(button) }</div>
             if *chosen != NETWORK {
                 { shared_stakes(scene.lesson.iter().flat_map(|lesson| &lesson.stakes).collect()) }

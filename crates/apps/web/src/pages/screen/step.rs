@@ -1,10 +1,11 @@
 //! The three parts of a step: the stage, the narrator and the moves.
 
-use std::cell::RefCell;
+use std::{cell::RefCell, sync::Arc};
 
+use litemap::LiteMap;
 use quorum_kernel::NodeId;
 use quorum_lesson_core::prose::{Aside, Block, plain};
-use quorum_scene_core::{FixStatus, PuzzleOutcome, Scene, TaskView};
+use quorum_scene_core::{FixStatus, PuzzleOutcome, Scenario, Scene, TaskView};
 use web_sys::HtmlElement;
 use yew::{
     Callback, Html, NodeRef, classes, component, hook, html, use_effect_with, use_memo, use_mut_ref, use_node_ref,
@@ -45,12 +46,20 @@ type Moment = (u32, u64, TaskView);
 /// What the learner has done at a moment of a step. Without a moment, it applies until they do something else.
 type Bookmark = (u32, Option<Moment>, Reading);
 
+/// A step's run, and its notes so far, each with the event at which it appeared.
+type Telling = (Option<Arc<Scenario>>, Vec<(String, u32)>);
+
 /// The IDs of the notes that have appeared up to the cursor, and whether the last one is about its event.
 #[hook]
 fn use_told_notes(scene: &Scene) -> (Vec<String>, bool) {
-    let attempt = scene.lesson.as_ref().map(|lesson| (lesson.step, scene.scenario.clone()));
-    let first_events = use_memo(attempt, |_| RefCell::new(Vec::<(String, u32)>::new()));
-    let (mut told, event) = (first_events.borrow_mut(), scene.clock.event);
+    // A lecturer can go back to an earlier step.
+    let all = use_mut_ref(LiteMap::<u32, Telling>::new_vec);
+    let (mut all, event) = (all.borrow_mut(), scene.clock.event);
+    let (scenario, told) = all.entry(scene.lesson.as_ref().map_or(0, |lesson| lesson.step)).or_default();
+    // Another answer has another run.
+    if scenario.replace(scene.scenario.clone()).as_ref() != Some(&scene.scenario) {
+        told.clear();
+    }
     told.retain(|(_, first)| *first <= event);
     for note in scene.lesson.iter().flat_map(|lesson| &lesson.notes) {
         if told.iter().all(|(id, _)| *id != note.id) {

@@ -95,7 +95,8 @@ impl Playable for PrimaryBackup {
     }
 
     fn request_words(command: &Command, server: Option<NodeId>) -> Text {
-        match (command.is_read(), server) {
+        // A client that knows its server is its own taker.
+        match (command.is_read(), server.filter(|server| !server.is_client())) {
             (true, Some(server)) => text!("primary-backup-board-ask", server),
             (true, None) => text!("primary-backup-board-look"),
             (false, Some(server)) => text!("primary-backup-board-send-to", value = value(command), server),
