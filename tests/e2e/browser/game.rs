@@ -16,21 +16,12 @@ fn keyboard(page: &Page, css: &str) {
     const IS_BEFORE_FOCUS: &str = "document.activeElement !== document.body
         && one(arg).compareDocumentPosition(document.activeElement) === Node.DOCUMENT_POSITION_FOLLOWING";
     page.see(css);
-    let is_answer = css.starts_with("[data-answer");
-    let stop = if is_answer { ".answer-list input" } else { css };
-    if page.value(IS_BEFORE_FOCUS, stop) == true {
-        page.tab_back_to(stop);
-    } else if page.value("document.activeElement.matches(arg)", stop) != true {
-        page.tab_to(stop);
+    if page.value(IS_BEFORE_FOCUS, css) == true {
+        page.tab_back_to(css);
+    } else if page.value("document.activeElement.matches(arg)", css) != true {
+        page.tab_to(css);
     }
-    if !is_answer {
-        return page.press("Enter");
-    }
-    for _ in 0..page.count("[data-answer]") {
-        if page.count(&format!("{css} :checked")) == 0 {
-            page.press("ArrowDown");
-        }
-    }
+    page.press("Enter");
 }
 
 /// The page's title. A click on it comes before each other one, because two in one place would be a double click.
@@ -63,6 +54,7 @@ fn make(page: &Page, input: Input, message: &str, verb: &str) {
     let letter = format!(".letter.in-hand[data-message='{message}']");
     play_to(page, input, ".step-view:has([data-main=run]) .letter.in-hand");
     page.see(&letter);
+    page.until("the letter to land", "one('.hand > .envelope').getAnimations().length === 0", Value::Null);
     assert_eq!(page.value(COVERED, Value::Null), json!([]), "the buttons for {message} cover something");
     input(page, &if verb == "release" { "[data-main=run]".to_owned() } else { format!("[data-move={verb}]") });
     page.see_no(&letter);
@@ -94,9 +86,6 @@ fn try_fix(page: &Page, input: Input, fix: &str) {
     play_to(page, input, ".answer-list");
     page.until("all fixes to be in view", FIXES_IN_VIEW, Value::Null);
     input(page, &format!("[data-answer={fix}]"));
-    page.see(&format!("[data-answer={fix}]:has(:checked)"));
-    input(page, "[data-main=answer]");
-    page.see_no(".answer-list");
 }
 
 #[test]
@@ -207,14 +196,13 @@ fn wrong_fixes_fall_and_the_right_one_holds() {
             page.full_speed();
             page.value(RECORD_THOUGHTS, Value::Null);
             try_fix(page, input, "wait-longer");
-            play_to(page, input, "[data-main=again], [data-main=watch]");
+            play_to(page, input, "[data-answer=wait-longer] .tried");
             page.read(".aim[data-verdict=wrong]", "Broken again");
             page.until("the learner's own attack", "thoughts.includes('your attack once more')", Value::Null);
             page.see("[data-stake=wallet].broken");
             page.must_be_accessible("a fix that fell");
             page.must_fit("a fix that fell");
             page.see(".screen[data-done=false]");
-            input(page, "[data-main=again]");
             try_fix(page, input, "numbers");
             page.read(".aim[data-verdict=right]", "It holds");
             play_to(page, input, "[data-main=leave]");

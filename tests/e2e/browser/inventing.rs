@@ -67,7 +67,7 @@ fn a_second_press_on_watch_does_not_give_the_verdict_away() {
         page.value(NOTE_FIRST_CHANGE, Value::Null);
         page.value("(button => { button.click(); button.click(); })(one('[data-main]'))", Value::Null);
         assert_eq!(page.until("another event", "window.wasPlaying", Value::Null), "true");
-        go_on_until(page, "the verdict", "main === 'again'");
+        go_on_until(page, "the verdict", "main === 'choose'");
     });
 }
 
@@ -87,14 +87,13 @@ fn a_wrong_rule_replays_and_a_part_ends_with_a_break() {
         page.read(".lesson-bar .part", "Part 1/2");
         assert_eq!(page.count(".steps li"), 7);
         for (wrong, why) in [("longer", "Whatever limit"), ("ask-first", "This is the gap")] {
-            let is_explained = format!("one('.thought')?.textContent.startsWith('{why}')");
+            let is_explained = format!("one('.news')?.textContent.startsWith('{why}')");
             answer(page, wrong);
             go_on_until(page, "the failure", &is_explained);
             page.value(WATCH_REPLAY, Value::Null);
             page.click("[data-action=replay-failure]");
             page.until("an earlier event", "earliest < end", Value::Null);
             go_on_until(page, "the same failure", &format!("{is_explained} && Number(clock.event) === end"));
-            press_main(page, "again");
         }
         answer(page, "compare");
         go_on_until(page, "the verdict", "main === 'leave'");

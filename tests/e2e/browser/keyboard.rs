@@ -142,29 +142,12 @@ fn a_wrong_prediction_can_be_tried_again_by_keyboard() {
     });
 }
 
-/// Reads on to the question, selects an answer and submits it. The focus starts and ends on the main button.
+/// Plays on to the question, and gives an answer. The focus starts and ends on the main button.
 pub fn answer(page: &Page, answer: &str) {
     press_on_until(page, ".answer-list");
-    page.tab_back_to("[data-answer] input");
-    choose_here(page, answer);
-    page.focus_on(&format!("[data-answer={answer}] input"));
-    page.tab_to("[data-main=answer]");
-    page.press("Enter");
+    press_earlier(page, &format!("[data-answer={answer}]"));
     page.see_no(".answer-list");
     page.focus_on(MAIN);
-}
-
-/// Selects the focused answer, then presses the down arrow until `answer` is selected.
-fn choose_here(page: &Page, answer: &str) {
-    let wanted = format!("[data-answer={answer}] input:checked");
-    page.press("Space");
-    for _ in 0..page.count("[data-answer]") {
-        if page.count(&wanted) == 1 {
-            return;
-        }
-        page.press("ArrowDown");
-    }
-    page.fail(&wanted, "the arrow keys don't reach it");
 }
 
 /// Also checks where the focus is after each key press.

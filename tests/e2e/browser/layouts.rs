@@ -55,9 +55,7 @@ fn a_lecture_advances_with_keys_and_saves_nothing() {
         page.press("n");
         page.see("[data-step=one-leader-a-term]");
         wait_for_stop(page);
-        // After a click on an answer, the arrow key tries it, and doesn't choose the next one.
         page.click("[data-answer=never]");
-        page.press("ArrowRight");
         page.see("[data-verdict=right]");
         wait_for_stop(page);
         page.press("ArrowRight");
@@ -152,7 +150,7 @@ fn page_up_undoes_each_page_down_across_the_start_of_a_step() {
 fn a_frame_and_a_zoomed_projector_have_the_stage_next_to_the_text() {
     const BESIDE: &str = "((box, text) => box.height >= 300 && box.width >= innerWidth / 2 && box.bottom <= innerHeight
         && (box.left >= text.right || box.right <= text.left))
-        (...['.scene', '.narration'].map(css => one(css).getBoundingClientRect()))";
+        (...['.scene', '.thought'].map(css => one(css).getBoundingClientRect()))";
     for (width, height, query) in [(800, 640, "&embed"), (960, 480, "")] {
         visit("low-screen", Screen { width, height, ..LAPTOP.still() }, |page| {
             page.go(&format!("lessons/raft-election/?edition=1{query}"));

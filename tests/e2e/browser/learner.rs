@@ -96,8 +96,7 @@ fn a_wrong_answer_can_be_corrected_but_stays_on_record() {
         next(page, "one-leader-a-term");
         answer(page, "timers");
         page.see("[data-done=false] [data-verdict=wrong]");
-        wait_for_stop(page);
-        press_main(page, "again");
+        page.see("[data-answer=timers] .tried");
         answer(page, "never");
         page.see("[data-verdict=right]");
 
@@ -109,7 +108,7 @@ fn a_wrong_answer_can_be_corrected_but_stays_on_record() {
 
         next(page, "split-vote");
         wait_for_stop(page);
-        page.see("[data-main=wait][aria-disabled=true]");
+        page.see("[data-main=choose][aria-disabled=true]");
         let truth = page.text("[data-answer=nobody]");
         answer(page, "n2");
         go_on_until(page, "the verdict", "one('[data-verdict=wrong]') != null");

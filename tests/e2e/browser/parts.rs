@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::walk::{
     perform,
-    screen::{go_on_until, press_main, wait_for_stop},
+    screen::{go_on_until, wait_for_stop},
 };
 
 const JSON: &str = include_str!("../../fixtures/lessons/try-it/lesson.json");
@@ -35,17 +35,16 @@ fn the_narrator_says_each_note_at_its_event() {
     visit("notes", LAPTOP.still(), |page| {
         open_at(page, "notes", &[]);
         assert_eq!(page.text(".thought"), "Press play.");
-        press_main(page, "run");
-        // Time waits, so that the note can be read. Screen readers announce it.
-        page.read("[data-playing=false] [aria-live=polite] .thought", STANDS);
-        page.at_event(1);
-        page.see("[data-node=n3].subject-of-news");
+        step(page, "ArrowRight");
+        // Screen readers announce it.
+        page.read(".news[aria-live=polite]", STANDS);
+        page.see("[data-node=n3].in-the-news");
 
         step(page, "ArrowRight");
-        assert_eq!(page.text(".thought"), "This RequestVote asks n1 for its vote.");
+        assert_eq!(page.text(".news"), "This RequestVote asks n1 for its vote.");
         // Stepping back shows the earlier note again.
         step(page, "ArrowLeft");
-        assert_eq!(page.text(".thought"), STANDS);
+        assert_eq!(page.text(".news"), STANDS);
         step(page, "ArrowLeft");
         assert!(!page.text(".thought").contains(STANDS));
     });
@@ -84,17 +83,17 @@ fn a_new_hint_is_announced_to_screen_readers() {
     });
 }
 
-/// On a phone, nothing covers the stage: the text below it shows the note.
+/// On a phone, nothing covers the stage: the text above it shows the note.
 #[test]
-fn a_phone_shows_notes_below_the_stage() {
+fn a_phone_shows_notes_above_the_stage() {
     visit("notes-phone", PHONE.still(), |page| {
         open_at(page, "notes", &[]);
         step(page, "ArrowRight");
         page.read(".thought", "The ring of n3 ran out");
         page.see(".thought");
         page.see("[data-node=n3]");
-        let is_below = "one('.thought').getBoundingClientRect().top >= one('.scene').getBoundingClientRect().bottom";
-        assert_eq!(page.value(is_below, Value::Null), true);
+        let is_above = "one('.thought').getBoundingClientRect().bottom <= one('.scene').getBoundingClientRect().top";
+        assert_eq!(page.value(is_above, Value::Null), true);
         page.must_fit("a note on a phone");
         page.must_be_accessible("a note on a phone");
     });
@@ -120,12 +119,14 @@ fn a_property_is_broken_within_its_budget() {
         page.read("[data-move=fire]", "1 left");
         page.see("[data-action=retry]:enabled");
         make_moves(page, &["deliver n1>n2 RequestVote#1", "deliver n2>n1 Vote#1"]);
+        page.click("[data-message='n1>n3 RequestVote#1']");
         page.read("[data-move=deliver]", "2 left");
         // The budget allows one drop, so the second is too many.
         make_moves(page, &["fire n3 election", "drop n3>n1 RequestVote#1", "drop n3>n2 RequestVote#1"]);
         page.see("[data-verdict=wrong]");
+        page.read(".news", "You went over budget.");
+        page.click("[data-message='n3>n4 RequestVote#1']");
         page.read("[data-move=drop]", "0 left");
-        page.read(".thought", "You went over budget.");
         page.must_be_accessible("an overspent budget");
         // Stepping back brings the run within budget again.
         page.back();
@@ -134,7 +135,7 @@ fn a_property_is_broken_within_its_budget() {
         page.read("[data-move=drop]", "1 left");
         make_moves(page, &["deliver n3>n4 RequestVote#1", "deliver n4>n3 Vote#1"]);
         page.read("[data-verdict=right]", "You broke it with 6 moves!");
-        assert!(page.text(".thought").starts_with("Two and two are four"), "no better score is known");
+        assert!(page.text(".news").starts_with("Two and two are four"), "no better score is known");
         page.see("[data-step=two-leaders][data-done=true] [data-main=leave]");
         page.must_be_accessible("a broken property");
         page.back();
@@ -154,7 +155,7 @@ fn a_step_only_offers_the_controls_it_allows() {
     visit("controls", LAPTOP.still(), |page| {
         let moves = || page.value("all('[data-move]').map(move => move.dataset.move)", Value::Null);
         open_at(page, "two-leaders", &["notes"]);
-        assert_eq!(moves(), json!(["fire", "fire", "fire", "fire", "deliver", "drop"]));
+        assert_eq!(moves(), json!(["fire", "fire", "fire", "fire"]));
         page.see("[data-node=n2] [data-move=fire]:enabled");
         page.must_be_accessible("a card with restricted controls");
         page.press("x");
@@ -164,6 +165,10 @@ fn a_step_only_offers_the_controls_it_allows() {
         page.see_no(".acts [data-act='crash n2']");
         page.at_event(0);
         page.node_is("n2", "up");
+        make_moves(page, &["fire n1 election"]);
+        page.click("[data-message='n1>n2 RequestVote#1']");
+        page.see(".letter.in-hand");
+        assert_eq!(moves(), json!(["deliver", "drop", "fire", "fire", "fire", "fire"]));
     });
 }
 

@@ -23,20 +23,20 @@ fn a_reload_keeps_the_moves_of_a_lessons_first_step() {
         page.click("[data-move=drop]:enabled");
         page.until("the attempt to be kept", "sessionStorage.length === 1", Value::Null);
         page.reload();
-        page.see(".letter.lost");
+        page.read("[data-move=drop]", "1 left");
     });
 }
 
 #[test]
-fn only_the_main_button_starts_time_and_a_reload_keeps_the_moves() {
+fn time_continues_after_a_move_on_a_letter_and_a_reload_keeps_the_moves() {
     visit("screen-time", SHORT_PHONE.dark().still(), |page| {
         open(page, "paxos-one-value", "spoil-it");
-        page.read(".letter[aria-pressed=true]", "Accept pizza, 1.Oslo");
+        page.read(".letter.in-hand", "Accept pizza, 1.Oslo");
         page.must_be_accessible("a held letter");
         let start = page.clock().event;
         page.click("[data-move=drop]");
-        page.read("[data-playing=false] .thought", "a message from Oslo to Kiel");
-        page.read(".thought", "You dropped");
+        page.read("[data-playing=false] .news", "a message from Oslo to Kiel");
+        page.read(".news", "You dropped");
         page.focus_on("[data-main=run]");
         page.until("the attempt to be kept", "sessionStorage.length === 1", Value::Null);
         assert_eq!(page.clock().event, start + 1, "only the move has happened");
@@ -46,8 +46,6 @@ fn only_the_main_button_starts_time_and_a_reload_keeps_the_moves() {
         prepare(page);
         go_on_to_letter(page, "[data-message]");
         page.click("[data-move=drop]:enabled");
-        page.see("[data-playing=false] .letter.lost");
-        go_on_until(page, "the win", "main === 'leave'");
         page.see("[data-verdict=right] [data-medal=gold]");
         page.must_be_accessible("a win");
         page.until(
@@ -60,19 +58,18 @@ fn only_the_main_button_starts_time_and_a_reload_keeps_the_moves() {
 }
 
 #[test]
-fn the_narrator_waits_at_each_note_and_the_drawer_keeps_them() {
+fn without_a_move_time_passes_each_note_and_the_story_keeps_them() {
     visit("screen-narrator", LAPTOP.still(), |page| {
         open(page, "paxos-one-value", "order-pizza");
         press_main(page, "start");
-        for note in ["Phase 1", "promises to reject", "Phase 2"] {
-            page.read("[data-playing=false] .thought", note);
-            press_main(page, "run");
+        page.read("[data-playing=false] .news", "dinner is settled");
+        for note in ["Phase 1", "promises to reject", "Phase 2", "announces"] {
+            page.read(".earlier", note);
         }
-        page.read("[data-playing=false] .thought", "announces");
-        let stage = "one('.network').offsetWidth + ' ' + one('.network').offsetHeight";
-        let size = page.value(stage, Value::Null);
         page.click("[data-action=details]");
         page.read("[data-rule=promise]", "Promise");
+        let is_beside = "one('.thought').getBoundingClientRect().right <= one('.drawer').getBoundingClientRect().left";
+        page.until("room for the drawer", is_beside, Value::Null);
         page.click("[data-tab=story]");
         page.read(".story-so-far", "Phase 1");
         page.must_be_accessible("the drawer");
@@ -80,7 +77,6 @@ fn the_narrator_waits_at_each_note_and_the_drawer_keeps_them() {
         page.read(".drawer", "promised");
         page.click("[data-tab=timeline]");
         page.see(".drawer [data-open-view=space-time]");
-        assert_eq!(page.value(stage, Value::Null), size);
         page.click("[data-action=close-drawer]");
         page.see_no(".drawer");
     });
@@ -100,7 +96,6 @@ fn a_reboot_wipes_the_memory_and_keeps_the_disk() {
         page.click("[data-node=n3] [data-move=crash]");
         page.read("[data-node=n3][data-status=down] .disk", "Term 1");
         go_on_until(page, "the miss", "main === 'retry'");
-        assert_eq!(page.count(".seat .hidden"), 0, "a laptop has room for everything");
         page.read(".thought", "A crashed leader doesn’t count.");
         must_be_readable(page);
     });
@@ -113,10 +108,9 @@ fn a_wrong_fix_says_why_and_leads_back_to_the_question() {
         page.must_be_accessible("a question");
         for (fix, why) in [("hurry", "The gap is before the work"), ("own-key", "overwrites the key")] {
             answer(page, fix);
-            go_on_until(page, "the verdict", "main === 'again'");
-            page.read(".thought", why);
+            go_on_until(page, "the verdict", "main === 'choose'");
+            page.read(".news", why);
             page.see(".stake.broken");
-            press_main(page, "again");
         }
         page.see("[data-answer=hurry] .tried");
         assert_eq!(page.count(".answer-list .tried"), 2);
@@ -137,7 +131,7 @@ fn a_move_leads_straight_to_the_next_held_letter_and_a_win_keeps_its_letters_apa
         assert_eq!(page.clock().event, event + 1, "only the move has happened");
         page.click("[data-move=delay]:enabled");
         go_on_until(page, "the win", "main === 'leave'");
-        page.read(".letters", "Vote for me in term 2?");
+        page.read(".inbox", "Vote for me in term 2?");
         let are_apart =
             "all('.letter').map(it => it.getBoundingClientRect()).every((a, index, boxes) => boxes.slice(0, index)
             .every(b => a.right <= b.left || b.right <= a.left || a.bottom <= b.top || b.bottom <= a.top))";
@@ -152,13 +146,15 @@ fn cards_on_a_phone_show_cut_links_old_values_and_labels() {
         open(page, "split-brain", "one-mug");
         page.until(
             "a wall between the people too",
-            "one('.brick-wall').offsetHeight >= one('.band').offsetHeight",
+            "one('.brick-wall').offsetHeight >= one('.airspace').offsetHeight",
             Value::Null,
         );
         page.see_no("[data-status=deaf]");
 
         open(page, "zab-primary-order", "keep-the-gift");
-        page.until("a label on its own line", "one('[data-node=n3] .below').offsetHeight > 10", Value::Null);
+        page.see("[data-node=n3] .thing small");
+        wait_for_stop(page);
+        must_be_readable(page);
 
         open(page, "stale-cache?edition=3", "new-price");
         page.click("[data-move=raise]");
@@ -168,14 +164,31 @@ fn cards_on_a_phone_show_cut_links_old_values_and_labels() {
 }
 
 #[test]
-fn a_puzzle_starts_again_after_its_introduction() {
+fn a_note_waits_for_the_last_move_and_a_retry_starts_the_story_again() {
     visit("screen-retry", PHONE.still(), |page| {
         open(page, "stale-cache?edition=3", "old-price");
-        page.see("[data-main=read]");
+        let (introduction, start) = (page.text(".thought"), page.clock().event);
+        page.click("[data-move=delay]");
+        page.read("[data-playing=false] .earlier", "You’re the network");
+        page.at_event(start + 1);
         go_on_until(page, "the miss", "main === 'retry'");
         press_main(page, "retry");
         page.see("[data-main=run]");
-        page.read(".thought", "You’re the network");
+        assert_eq!(page.text(".thought"), introduction);
+    });
+}
+
+#[test]
+fn a_tap_reconnects_a_cut_link_or_lets_a_held_letter_pass() {
+    visit("screen-taps", PHONE.still(), |page| {
+        open(page, "eventual-consistency?edition=2", "lost-date");
+        page.tap("button.cut-mark");
+        page.see_no(".cut-mark");
+        assert!(page.events().contains(&"heal n1|n2".to_owned()));
+
+        open(page, "what-can-go-wrong", "pay-twice");
+        page.tap(".letter.in-hand[data-message='c1>n1 Call#1']");
+        page.see(".letter.in-hand[data-message='n1>c1 Reply#1']");
     });
 }
 
@@ -189,15 +202,11 @@ fn a_step_hides_a_field_and_gives_words_to_routine_letters() {
             step.retain(|key, _| has_options || !["hides", "letters"].contains(&key.as_str()));
             page.host_gives(FILE, &lesson.to_string());
             open(page, "appended-twice", "first-sale");
-            wait_for_stop(page);
-            press_main(page, "start");
-            // The first note is about the Grant's arrival.
-            page.until("the first note", "one('.screen[data-playing=false]').dataset.event > 1", Value::Null);
-            assert_eq!(page.events()[0], "deliver n1>n2 Grant#1");
-            page.back();
-            assert_eq!(page.count(".letter.open[data-message*=' Grant#']"), u64::from(has_options));
             go_on_until(page, "the end of the step", "main === 'leave'");
             assert_eq!(page.text(".floor").contains("Version"), !has_options);
+            let since = page.events().iter().position(|label| label == "deliver n1>n2 Grant#1").expect("a Grant");
+            (0..=since).for_each(|_| page.back());
+            assert_eq!(page.count(".letter.open[data-message*=' Grant#']"), u64::from(has_options));
         });
     }
 }

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::walk::{
     perform,
-    screen::{answer, go_on_until, press_main, wait_for_stop},
+    screen::{answer, go_on_until, wait_for_stop},
 };
 
 const BEFORE_SPLIT_VOTE: [&str; 3] = ["first-leader", "one-leader-a-term", "crash-the-leader"];
@@ -80,7 +80,8 @@ fn real_time_playback_does_not_pause_for_captions() {
 #[test]
 fn a_phone_shows_the_stage_together_with_the_goal_the_question_or_the_verdict() {
     // Nothing covers the top, the middle or the bottom of any of these, and they're all on the screen.
-    const ARE_IN_VIEW: &str = "one(arg) && all(`.network, [data-main], ${arg}`).every(element => {
+    const ARE_IN_VIEW: &str =
+        "one(arg) && all(`.scene, [data-main]:not([data-main=choose]), ${arg}`).every(element => {
         const { left, width, top, height } = element.getBoundingClientRect();
         const isAt = y => element.contains(document.elementFromPoint(left + width / 2, y));
         return height > 12 && [top + 2, top + height / 2, top + height - 2].every(isAt);
@@ -170,19 +171,15 @@ fn a_lesson_only_names_branches_in_its_drawer() {
 }
 
 #[test]
-fn a_click_on_a_server_answers_a_prediction_until_it_is_submitted() {
+fn a_click_on_a_server_answers_a_prediction() {
     visit("answer-by-click", PHONE.still(), |page| {
         page.open_step("raft-election", &BEFORE_SPLIT_VOTE, "split-vote");
         wait_for_stop(page);
         page.see(".answer-list");
         assert_eq!(page.count(".seat .tap"), 2, "only n2 and n5 are answers");
-        page.click("[data-node=n5] .tap");
-        page.see("[data-answer=n5]:has(:checked)");
-        page.see("[data-node=n5] .tap[aria-pressed=true]");
-        page.see_no("[data-action=try-again]");
         page.full_speed();
-        press_main(page, "answer");
-        go_on_until(page, "the verdict", "one('[data-verdict=wrong]') != null");
+        page.click("[data-node=n5] .tap");
+        page.see("[data-verdict=wrong]");
         page.see_no(".seat .tap");
     });
 }
@@ -214,16 +211,16 @@ fn fast_playback_stops_at_a_violation_that_is_over_after_a_moment() {
 }
 
 #[test]
-fn a_note_moves_to_the_drawer_when_the_run_has_moved_on() {
+fn a_note_is_no_longer_news_when_the_run_has_moved_on() {
     const NOTE: &str = "That’s a tie.";
     visit("old-note", LAPTOP.still(), |page| {
         page.open_step("raft-election", &BEFORE_SPLIT_VOTE, "split-vote");
         page.hurry();
-        answer(page, "nobody");
-        page.read("[data-playing=false] .thought", NOTE);
         page.full_speed();
+        answer(page, "nobody");
         go_on_until(page, "the verdict", "one('[data-verdict=right]') != null");
-        assert!(!page.text(".thought").contains(NOTE));
+        assert!(!page.text(".news").contains(NOTE));
+        page.read(".earlier", NOTE);
         page.open_drawer("story");
         page.read(".story-so-far", NOTE);
     });
@@ -243,7 +240,7 @@ fn a_caption_says_how_long_the_wait_before_it_was() {
 #[test]
 fn each_protocol_places_its_nodes_by_their_roles() {
     // The nodes from top to bottom, with a bar between two heights.
-    const ROWS: &str = "Object.values(Object.groupBy(all('.seat'), card => card.matches('.upper')))
+    const ROWS: &str = "Object.values(Object.groupBy(all('.seat'), card => card.matches('.upper > *')))
         .map(row => row.map(node => node.dataset.node).join(' ')).join(' | ')";
     for (lesson, rows) in [
         ("paxos-one-value", "c1 n1 n2 c2 | n3 n4 n5"),

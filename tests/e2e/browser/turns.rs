@@ -3,7 +3,7 @@
 use quorum_e2e::{LAPTOP, PHONE, visit};
 use serde_json::json;
 
-use crate::walk::screen::{go_on_until, press_main, wait_for_stop};
+use crate::walk::screen::{go_on_until, wait_for_stop};
 
 #[test]
 fn a_wrong_answer_plays_on_until_it_does_harm() {
@@ -19,7 +19,6 @@ fn a_wrong_answer_plays_on_until_it_does_harm() {
             let choose = |words: &str| {
                 let find = "all('[data-answer]').find(it => it.textContent.startsWith(arg)).dataset.answer";
                 page.click(&format!("[data-answer={}]", page.until("the answer", find, words)));
-                press_main(page, "answer");
                 go_on_until(page, "the verdict", "one('[data-verdict]') != null");
             };
             page.go("");
@@ -34,9 +33,7 @@ fn a_wrong_answer_plays_on_until_it_does_harm() {
             choose("Save sold");
             page.see("[data-verdict=wrong]");
             page.read("[data-node=n1]", "tickets sold: 2");
-            let verdict = page.text(".thought");
-            wait_for_stop(page);
-            press_main(page, "again");
+            let verdict = page.text(".news");
             choose("Send Reply");
             page.see(".screen[data-done=true] [data-verdict=right]");
             assert!(!page.text(".step-view").contains("two tickets"));
