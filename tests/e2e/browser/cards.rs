@@ -74,13 +74,13 @@ fn a_nodes_card_injects_and_repairs_faults() {
         act("resume n2");
         page.node_is("n2", "up");
         act("isolate n2");
-        page.see(".brick-wall");
+        page.node_is("n2", "isolated");
         page.read(".faults", "n2 is isolated from all other nodes");
         act("rejoin n2");
-        page.see_no(".brick-wall");
+        page.node_is("n2", "up");
         page.see_no(".faults");
         act("fire n2 election");
-        page.see("[data-node=n2] .head [href$=ballot]");
+        page.read("[data-node=n2] .who", "1 of 3 votes");
         page.read(".faults", "earlier than any correct clock allows");
         act("crash n2");
         page.node_is("n2", "down");
@@ -111,12 +111,11 @@ fn the_inspector_injects_and_repairs_faults() {
         page.click(".faults [data-act='restart n4']");
         page.node_is("n4", "up");
         page.click(".acts [data-act='isolate n4']");
-        page.see(".brick-wall");
+        page.node_is("n4", "isolated");
         page.click(".acts [data-act='crash n4']");
         page.node_is("n4", "down");
         page.click("#faults-title ~ button");
         page.node_is("n4", "up");
-        page.see_no(".brick-wall");
     });
 }
 
@@ -130,15 +129,15 @@ fn a_link_is_cut_and_healed_in_one_or_both_directions() {
             page.just_did(label);
         };
         act("cut n1|n2");
-        page.see(".scissors[aria-label*='cut in both directions']");
+        page.see(".scissors .cut-mark[aria-label*='cut in both directions']");
         page.read(".faults", "The link between n1 and n2 is cut in both directions");
         page.click(".faults [data-act='heal n1|n2']");
         page.just_did("heal n1|n2");
         act("cut n1>n2");
-        page.see(".scissors[aria-label*='cut from n1 to n2']");
+        page.see(".scissors .cut-mark[aria-label*='cut from n1 to n2']");
         page.read(".faults", "The link from n1 to n2 is cut");
         act("cut n2>n1");
-        page.see(".scissors[aria-label*='cut in both directions']");
+        page.see(".scissors .cut-mark[aria-label*='cut in both directions']");
         act("heal n1|n2");
         page.see_no(".scissors");
         page.see_no(".faults");

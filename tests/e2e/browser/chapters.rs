@@ -40,7 +40,7 @@ fn a_figure_loads_in_view_and_is_played_frame_by_frame() {
             wait_for_frame(page, 2);
             page.until(
                 "the leader's card",
-                &format!("{STAGE}.querySelector('[data-node=n1].crowned') != null"),
+                &format!("{STAGE}.querySelector('[data-node=n1].leader') != null"),
                 Value::Null,
             );
             page.press("ArrowLeft");

@@ -5,9 +5,6 @@ use serde_json::Value;
 
 use crate::space_time::{count_lines, see_cursor};
 
-/// The stage draws no more letters than this.
-const LETTERS_MAX: u64 = 40;
-
 /// Six candidates ask eight servers each, and no request has arrived yet.
 fn step_to_a_crowd(page: &Page) {
     page.open_ready_sandbox("raft");
@@ -18,17 +15,16 @@ fn step_to_a_crowd(page: &Page) {
 }
 
 #[test]
-fn a_crowd_of_letters_moves_with_few_words_and_a_click_stops_it() {
-    const PLACES: &str = "all('.letter').map(letter => letter.getAttribute('style')).join()";
+fn a_crowd_of_letters_is_limited_has_few_words_and_a_click_stops_it() {
+    const FULLEST: &str = "Math.max(...all('.inbox').map(inbox => inbox.querySelectorAll('.letter').length))";
     visit("crowd", LAPTOP.still(), |page| {
         step_to_a_crowd(page);
-        assert_eq!(page.count(".letter"), LETTERS_MAX);
+        assert_eq!(page.count(".letter"), 6 * 8);
+        (0..12).for_each(|_| page.forward());
+        assert_eq!(page.value(FULLEST, Value::Null), 8);
         assert!((1..=3).contains(&page.count(".letter.open")));
-        let places = page.value(PLACES, Value::Null);
         page.type_in("[[");
         page.play();
-        page.until("the letters to move", &format!("{PLACES} !== arg"), places);
-        assert!(page.count(".letter") <= LETTERS_MAX);
         page.click(".letter.open");
         page.read("[data-playing=false] .aim", "RequestVote from");
     });

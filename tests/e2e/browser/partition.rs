@@ -34,12 +34,12 @@ fn an_isolated_server_can_be_reconnected_by_keyboard() {
     visit("partition-keys", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.act("isolate n2");
-        page.see(".brick-wall");
+        page.node_is("n2", "isolated");
         page.tab_to(".way-on [data-main]");
         page.tab_back_to("[data-move=isolate]");
         page.press("Enter");
         page.just_did("rejoin n2");
-        page.see_no(".brick-wall");
+        page.node_is("n2", "up");
     });
 }
 
@@ -72,7 +72,7 @@ fn in_a_puzzle_an_isolated_node_gets_a_fence_and_all_nodes_keep_their_places() {
         let before = places();
         perform(page, "isolate n3");
         page.node_is("n3", "isolated");
-        assert_eq!(page.count(".brick-wall"), 1);
+        assert_eq!(page.value("getComputedStyle(one(arg)).outlineStyle", "[data-node=n3]"), "dotted");
         assert_eq!(places(), before);
     });
 }

@@ -8,7 +8,7 @@ use crate::{
     story::open_in_sandbox,
     walk::{
         perform,
-        screen::{answer, go_on_until, wait_for_stop},
+        screen::{answer, go_on_until},
     },
 };
 
@@ -18,18 +18,11 @@ type Edition = (&'static str, usize);
 const FIGURE_8: Edition = ("raft-figure-8", 3);
 const REFUND: Edition = ("refund-first", 1);
 const SCALING: Edition = ("scaling-too-late", 1);
-/// An edition that starts with each kind of picture.
-const EDITIONS: [Edition; 9] = [
-    FIGURE_8,
-    ("fifth-server", 2),
-    ("commit-wait", 2),
-    ("fencing-tokens", 3),
-    ("retry-storm", 2),
-    ("kubernetes-pod-twice", 1),
-    REFUND,
-    ("slow-service", 1),
-    SCALING,
-];
+/// An edition for each kind of picture that's part of the seats.
+const ON_SEATS: [Edition; 4] = [FIGURE_8, ("fifth-server", 2), ("kubernetes-pod-twice", 1), REFUND];
+/// The same for the kinds that have their own drawing.
+const DRAWN: [Edition; 5] =
+    [("commit-wait", 2), ("fencing-tokens", 3), ("retry-storm", 2), ("slow-service", 1), SCALING];
 
 fn open(page: &Page, (lesson, edition): Edition) {
     page.go(&format!("#/lesson/{lesson}?edition={edition}"));
@@ -37,12 +30,6 @@ fn open(page: &Page, (lesson, edition): Edition) {
     page.see(".scene [data-node]");
     page.full_speed();
     page.hurry();
-}
-
-fn open_picture_in_sandbox(page: &Page, (lesson, edition): Edition) {
-    open_in_sandbox(page, &edition_folder(lesson, edition), 0);
-    page.open_view("picture");
-    page.see(".drawer .subject [data-node]");
 }
 
 #[test]
@@ -74,14 +61,6 @@ fn figure_8_is_won_on_the_cards_and_its_recap_shows_earlier_events() {
 }
 
 #[test]
-fn the_drawer_has_the_picture_of_the_logs() {
-    visit("picture-drawer", PHONE.dark().still(), |page| {
-        open_picture_in_sandbox(page, FIGURE_8);
-        assert_eq!(page.count(".drawer .item[data-item='put x 1']"), 4);
-    });
-}
-
-#[test]
 fn a_pictures_nodes_are_selected_by_mouse_and_by_keyboard() {
     for screen in [LAPTOP, PHONE.dark()] {
         visit("picture-cards", screen.still(), |page| {
@@ -89,9 +68,9 @@ fn a_pictures_nodes_are_selected_by_mouse_and_by_keyboard() {
             page.click(".subject [data-node=n2]");
             page.click("[data-move=crash]");
             page.see(".subject [data-node=n2][data-status=down]");
-            page.tab_back_to(".subject [data-node=n3]");
+            page.tab_back_to(".subject [data-node=n3] .tap");
             page.press("Enter");
-            page.tab_to(".narration [data-act='pause n3']");
+            page.tab_back_to(".narration [data-act='pause n3']");
             page.press("Enter");
             page.see(".subject [data-node=n3][data-status=paused]");
         });
@@ -103,11 +82,15 @@ fn a_pictures_nodes_are_selected_by_mouse_and_by_keyboard() {
 fn every_kind_of_picture_is_accessible() {
     for screen in [LAPTOP.dark(), PHONE.chinese()] {
         visit("picture-kinds", screen.still(), |page| {
-            for edition @ (lesson, _) in EDITIONS {
+            for edition @ (lesson, number) in ON_SEATS.into_iter().chain(DRAWN) {
                 open(page, edition);
                 page.must_fit(lesson);
                 page.must_be_accessible(lesson);
-                open_picture_in_sandbox(page, edition);
+                open_in_sandbox(page, &edition_folder(lesson, number), 0);
+                if DRAWN.contains(&edition) {
+                    page.open_view("picture");
+                    page.see(".drawer .subject [data-node]");
+                }
                 page.must_fit(&format!("{lesson} in the sandbox"));
                 page.must_be_accessible(&format!("{lesson} in the sandbox"));
             }
@@ -166,17 +149,13 @@ fn a_double_click_only_delays_a_message_once() {
 }
 
 #[test]
-fn a_phone_shows_all_databases_in_a_turn() {
-    const HIDDEN: &str = "all('.seat:has(.hidden)').map(card => card.dataset.node).join(' ')";
+fn a_phone_shows_the_damage_in_a_turns_database() {
     visit("picture-turn-phone", PHONE.still(), |page| {
         page.go("#/lesson/unheard-order?edition=1&step=you-charge&beat=1");
         page.see(".seat .disk");
-        wait_for_stop(page);
-        assert_eq!(page.value(HIDDEN, Value::Null), "", "these cards leave out rows before the answer");
         page.hurry();
         answer(page, "key-after-charge");
         go_on_until(page, "the verdict", "one('[data-verdict=wrong]') != null");
-        // A full card leaves out other rows before it leaves out the damage.
         page.read("[data-node=n5] .thing[data-state=wrong]", "Charge");
     });
 }

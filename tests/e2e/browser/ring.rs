@@ -177,7 +177,7 @@ fn the_keys_that_have_moved_stay_marked_after_another_view() {
 #[test]
 fn without_a_ring_every_key_is_on_its_servers_card() {
     const KEYS_BY_SERVER: &str =
-        "all('.seat[data-node^=n] .loose .thing b').map(keys => keys.textContent.split(' ').sort().join('')).join(' ')";
+        "all('.seat[data-node^=n] .plain .thing b').map(keys => keys.textContent.split(' ').sort().join('')).join(' ')";
     for screen in [LAPTOP, PHONE] {
         visit("key-trays", screen.still(), |page| {
             open_in_sandbox(page, MODULO, 1);
@@ -276,11 +276,12 @@ fn clicking_a_server_in_the_boxes_or_on_the_ring_answers_a_prediction() {
     for (done, step, server, screen) in
         [(&[][..], "nobody-is-asked", "rect", LAPTOP), (&before_ring, "the-circle", "text", PHONE)]
     {
-        visit("ring-answer", screen.still(), |page| {
+        visit("ring-answer", screen, |page| {
             page.open_step("modulo-vs-ring", done, step);
             wait_for_stop(page);
+            let words = page.text("[data-answer=n3]");
             page.click(&format!("[data-point=n3] {server}"));
-            page.until("n3 to be the answer", "one('[data-answer=n3] input').checked", Value::Null);
+            page.read(".news", &format!("Your answer: {words}"));
         });
     }
 }

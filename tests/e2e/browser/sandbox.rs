@@ -139,13 +139,13 @@ fn every_text_of_two_protocols_can_be_read() {
 
 #[test]
 #[ignore = "takes minutes"]
-fn every_protocol_can_be_wait_for_stop_one_screen() {
+fn every_protocol_can_be_read_on_one_screen() {
     check_every_protocol(0);
 }
 
 #[test]
 #[ignore = "takes minutes"]
-fn every_protocol_can_be_wait_for_stop_the_other_screens() {
+fn every_protocol_can_be_read_on_the_other_screens() {
     (1..SCREENS.len()).for_each(check_every_protocol);
 }
 

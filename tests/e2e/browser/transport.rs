@@ -49,33 +49,24 @@ fn a_step_moves_the_message_to_its_receiver() {
 }
 
 /// The framework yields after a long render, so the browser can paint before the code that positions things has run.
-/// This test makes it yield after every render, by advancing the clock each time it's read.
+/// This test makes it yield after every render, by advancing the clock each time it's read. Only scissors need that code.
 #[test]
-fn new_elements_on_the_stage_are_positioned_before_the_first_paint() {
+fn new_scissors_are_not_painted_before_they_are_positioned() {
     const WATCH: &str = "(() => {
         const real = Date.now;
         let late = 0;
         Date.now = () => real() + (late += 20);
-        window.watched = { placed: 0, astray: [] };
-        const wanted = new Map([['.letter', ['style']], ['.line path', ['d']]]);
-        const look = element => wanted.forEach((names, css) => {
-            if (!element.matches(css)) return;
-            if (names.every(name => element.hasAttribute(name))) watched.placed++;
-            else watched.astray.push(element.outerHTML.slice(0, 100));
-        });
-        new MutationObserver(changes => changes.flatMap(change => [...change.addedNodes])
-            .filter(node => node instanceof Element)
-            .forEach(node => [node, ...node.querySelectorAll('*')].forEach(look)))
-            .observe(document.body, { childList: true, subtree: true });
-        return true;
+        window.wasAstray = false;
+        new MutationObserver(() => {
+            wasAstray ||= all('.scissors').some(mark => visible(mark) && !mark.style.getPropertyValue('--at'));
+        }).observe(document.body, { childList: true, subtree: true });
     })()";
     visit("first-paint", LAPTOP.still(), |page| {
         page.open_sandbox();
         page.value(WATCH, Value::Null);
-        forward(page, 12);
-        assert_eq!(page.value("watched.astray", Value::Null), Value::Array(Vec::new()));
-        let placed = page.value("watched.placed", Value::Null).as_u64().unwrap_or_default();
-        assert!(placed > 20, "only {placed} moving elements were added");
+        page.act("cut n1|n2");
+        page.see(".scissors[style*='--at']");
+        assert_eq!(page.value("wasAstray", Value::Null), false);
     });
 }
 

@@ -76,8 +76,8 @@ fn views_can_be_selected_by_keyboard_and_stay_open_while_stepping() {
         page.press("End");
         page.see("[data-open-view=logs]");
         page.press("Home");
-        page.see(".drawer [data-open-view=picture]");
-        (0..3).for_each(|_| page.press("ArrowRight"));
+        page.see(".drawer [data-open-view=space-time]");
+        (0..2).for_each(|_| page.press("ArrowRight"));
         page.forward();
         page.see("[data-open-view=roles] [data-lane=n1]");
     });
