@@ -134,11 +134,11 @@ async function timeToPlay(title, play, [targetMs, targetKilobytes], languages = 
   row("time until the first paint, ms", quantile(runs.map(([, , ms]) => ms), 0.5), 1200);
 }
 
-// The first lesson of each family. A lesson's page names its engine.
+// The first lesson of each family. A lesson's page names its engine. A problem set starts with a form instead.
 function lessonOfEachFamily() {
   const familyOf = id => /"engine":"([a-z-]+)"/.exec(readFileSync(join(dist, `lessons/${id}/index.html`), "utf8"))?.[1];
-  const families = lessonIds.map(familyOf);
-  return lessonIds.filter((_, index) => families.indexOf(families[index]) === index).map(id => `lessons/${id}/`);
+  const ids = lessonIds.filter(id => !id.startsWith("problems-")), families = ids.map(familyOf);
+  return ids.filter((_, index) => families.indexOf(families[index]) === index).map(id => `lessons/${id}/`);
 }
 
 async function downloads() {
@@ -159,7 +159,7 @@ async function downloads() {
   }
 }
 
-const countMessages = () => document.querySelectorAll(".letter, .letters .speck").length;
+const countMessages = () => document.querySelectorAll(".letter, .speck").length;
 
 async function openTab(page, tab) {
   if (!await page.$(".drawer")) await page.click("[data-action=details]");
@@ -282,11 +282,12 @@ async function game(page, id) {
   tableRow("", ["median", "95%", "longest", "target"]);
   for (const [kind, target] of [["taps", 100], ["hints", 1000], ["gremlins", 1000]]) {
     const times = steps.flatMap(step => step[kind]);
-    tableRow(kind, [...[0.5, 0.95, 1].map(share => quantile(times, share).toFixed(0)), target]);
+    if (times.length) tableRow(kind, [...[0.5, 0.95, 1].map(share => quantile(times, share).toFixed(0)), target]);
   }
 }
 
-for (const id of readJson("lessons/index.json").invent) await inBrowser(page => game(page, id));
+const isGame = id => readJson(`lessons/${id}/lesson.json`).steps.some(step => step.level);
+for (const id of lessonIds.filter(isGame)) await inBrowser(page => game(page, id));
 await load("");
 await load(firstLesson);
 await load(otherLesson);
@@ -309,6 +310,7 @@ for (const view of ["stage", "space-time", "roles"]) {
 // A retry storm: each user times out and tries three times.
 const storm = { protocol: "load-balancer", load: 100, queue: 100, retries: 2, budget: false };
 for (const view of ["stage", "picture"]) await smoothness(storm, view, "Real time");
-// Logs, clocks and shelves. In the protocols with votes, nothing happens without a request.
-for (const protocol of ["raft", "spanner", "orchestrator"]) await smoothness({ protocol }, "picture", "1×");
+// Clocks and shelves. In the protocols with votes, nothing happens without a request.
+await smoothness({ protocol: "spanner" }, "picture", "1×");
+await smoothness({ protocol: "orchestrator" }, "stage", "1×");
 server.close();

@@ -9,12 +9,12 @@ use serde_json::Value;
 const FIGURE_HAS_FONT: &str = "all('[data-live] iframe')
     .some(frame => [...frame.contentDocument.fonts].some(font => font.family === 'Figtree' && font.status === 'loaded'))";
 
-/// The first lesson of each family, and the first lab, each with its engine.
+/// The first lesson of each family, and the first lab, each with its engine. A problem set starts with a form instead.
 pub fn lesson_of_each_engine() -> BTreeMap<String, String> {
     let index: Value = site_file("lessons/index.json").parse().expect("JSON");
     let ids = index["units"].as_array().into_iter().flatten().flat_map(|unit| unit["lessons"].as_array()).flatten();
     let mut lessons = BTreeMap::new();
-    for id in ids.filter_map(Value::as_str) {
+    for id in ids.filter_map(Value::as_str).filter(|id| !id.starts_with("problems-")) {
         let page = site_file(&format!("lessons/{id}/index.html"));
         let engine = page.split("\"engine\":\"").nth(1).and_then(|rest| rest.split('"').next()).expect("it names one");
         lessons.entry(engine.to_owned()).or_insert_with(|| id.to_owned());

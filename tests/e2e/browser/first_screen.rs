@@ -11,7 +11,7 @@ const SCREENS: [Screen; 3] = [
 ];
 
 /// The text and the box of each part that mustn't move. The live page is drawn out of sight, so `arg` says where to look.
-const PARTS: &str = "all(`${arg} :is(.lesson-bar > b, .seat, .band, .aim, .thought, .move-bar button, [data-main])`)
+const PARTS: &str = "all(`${arg} :is(.lesson-bar > b, .seat, .in-hand, .aim, .thought, [data-move], [data-main])`)
     .filter(visible).map(element => {
         const { x, y, width, height } = element.getBoundingClientRect();
         return [element.dataset.node ?? element.textContent, ...[x, y, width, height].map(Math.round)];
@@ -36,21 +36,14 @@ fn parts(page: &Page, root: &str) -> Value {
 
 #[test]
 fn the_program_takes_over_without_moving_anything() {
-    const LETTER: &str = "(({ x, y }) => [x, y])(one(`${arg} .letter.in-hand`).getBoundingClientRect())";
     for screen in SCREENS {
         visit("first-screen", screen, |page| {
             page.go_without_program(&with_first_screens(page, screen, "what-can-go-wrong"));
             page.see(".first-screen [data-node=n1]");
             page.must_be_accessible("the first screen");
-            let (before, letter_before) = (parts(page, "#static"), page.value(LETTER, "#static"));
+            let before = parts(page, "#static");
             page.let_program_arrive();
             assert_eq!(parts(page, "#app"), before);
-            // A letter's place is stretched from the size at which it was drawn.
-            let letter = page.value(LETTER, "#app");
-            for axis in [0, 1] {
-                let [was, is] = [&letter_before, &letter].map(|at| at[axis].as_f64().expect("a position"));
-                assert!((was - is).abs() < 6.0, "the letter has moved from {letter_before} to {letter}");
-            }
         });
     }
 }
@@ -64,7 +57,7 @@ fn only_the_last_early_tap_counts_and_it_is_not_lost() {
         page.click(".first-screen [data-move=drop]");
         page.see("[data-move=drop][aria-busy]");
         page.let_program_arrive();
-        page.see(".letter.lost");
+        page.see("[data-move=drop] [data-left='1']");
         page.see_no(".drawer");
     });
 }
@@ -86,13 +79,14 @@ fn a_learner_who_has_begun_gets_no_first_screen_and_a_failed_download_leaves_the
     });
 }
 
-/// The style sheet places the cards, and the program works out the same places for its lines.
+/// The style sheet places the cards, and the program measures them again after a resize.
 #[test]
 fn a_line_ends_at_the_edge_of_its_card() {
     const MEETS_CARD: &str = "(() => {
-        const line = one('.line.in-hand .ahead'), card = one('[data-node=n1]').getBoundingClientRect();
-        const end = line.getPointAtLength(line.getTotalLength()).matrixTransform(line.getScreenCTM());
-        return Math.abs(card.top - end.y - 4) < 1.5 && end.x > card.left && end.x < card.right;
+        const line = one('.threads .onward'), card = one('[data-node=n1]').getBoundingClientRect();
+        const arrowSide = Math.hypot(7, 8);
+        const end = line.getPointAtLength(line.getTotalLength() - arrowSide).matrixTransform(line.getScreenCTM());
+        return Math.abs(card.top - end.y - 6) < 2.5 && end.x > card.left && end.x < card.right;
     })()";
     visit("seats", LAPTOP.still(), |page| {
         page.go("#/lesson/what-can-go-wrong");
@@ -106,7 +100,7 @@ fn a_line_ends_at_the_edge_of_its_card() {
 #[test]
 fn the_page_counts_as_loading_until_its_stage_has_cards() {
     const WATCH: &str = "window.engineDelayMs = 200; new MutationObserver(() => {
-        window.wasEmpty ||= document.querySelector('.floor:empty') != null && !document.querySelector('[data-loading]');
+        window.wasEmpty ||= document.querySelector('.floor:not(:has(.seat))') != null && !document.querySelector('[data-loading]');
     }).observe(document, { childList: true, subtree: true, attributes: true })";
     visit("first-screen-cards", LAPTOP.still(), |page| {
         page.before_each_page(WATCH);

@@ -21,7 +21,7 @@ const SCREENS: [Screen; 3] = [
 
 /// Presses the main button, or chooses an answer, until time runs.
 const PRESS: &str = "one('[data-playing=true], [data-action=undo]:enabled')
-    || void (one('.answer-list:not(:has(:checked)) input, .playfield [data-move]') ?? one('[data-main]'))?.click()";
+    || void (one('button[data-answer]:not(:has(.tried)), .game-view .move:enabled') ?? one('[data-main]'))?.click()";
 
 /// Makes these parts of both programs missing.
 fn lose_parts(page: &Page, parts: &[&str]) {
@@ -175,7 +175,7 @@ fn the_page_and_the_engine_wait_for_a_part_that_is_still_on_its_way() {
         assert!(!page.text(".inspector").contains("is down"), "n1 is running, although it has nothing in its memory");
         page.click("[data-action=close-drawer]");
         page.click("[data-move=drop]:enabled");
-        page.see(".letter.lost");
+        page.see("[data-playing=false] [data-move=drop] [data-left='1']");
         page.open_drawer("state");
         page.read(".events", "drop c1>n1 Call#1");
         page.click("[data-action=close-drawer]");

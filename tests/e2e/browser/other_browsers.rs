@@ -22,7 +22,7 @@ fn walk(browser: &mut OtherBrowser) {
     browser.go(&at("#/lesson/raft-election?edition=1"));
     browser.until(
         "one('#app [data-done=true] [data-main=leave]')
-            || void one('#app [data-playing=false] :is([data-main=run])')?.click()",
+            || void one('#app [data-playing=false] [data-main=run]')?.click()",
     );
     browser.picture("lesson");
     let digest = browser.until("one('#app .screen').dataset.digest");

@@ -1,7 +1,5 @@
 //! Copies a lesson's first screen from the live page, as HTML that `www/built/first-screen.js` shows before the program is there.
 
-use serde_json::Value;
-
 use crate::{Page, Screen};
 
 /// The kinds of windows, each with the size at which it's drawn. The style sheet fits the cards into any window, but

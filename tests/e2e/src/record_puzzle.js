@@ -11,8 +11,17 @@
   const request = requestAnimationFrame;
   let now = performance.now();
   window.requestAnimationFrame = callback => request(() => callback(now));
+  // The board's letters fly by CSS animations, which follow the real clock unless they're paused.
+  const moving = () => document.getAnimations().filter(animation =>
+    animation.playState !== "finished" && animation.effect.getComputedTiming().endTime !== Infinity);
+  const freeze = () => moving().forEach(animation => animation.pause());
+  new MutationObserver(freeze).observe(screen, { subtree: true, childList: true, attributeFilter: ["class", "data-flies"] });
   const tick = async ms => {
     now += ms;
+    for (const animation of moving()) {
+      animation.currentTime += ms;
+      if (animation.currentTime >= animation.effect.getComputedTiming().endTime) animation.finish();
+    }
     await new Promise(done => request(() => setTimeout(done)));
     await settled();
     reportProgress("work");
@@ -26,8 +35,9 @@
     if (++frames > FRAMES_MAX) throw new Error("The puzzle isn't won. If its lesson has changed, update record_puzzle.js.");
     return film.add(ms);
   };
-  while (!find("[data-main=leave]")) {
-    if (screen.dataset.playing === "true") {
+  moving().forEach(animation => animation.finish());
+  while (!find("[data-main=leave]") || moving().length) {
+    if (screen.dataset.playing === "true" || moving().length) {
       await add(FRAME_MS);
       for (let round = 0; round < TICKS_PER_FRAME; round += 1) await tick(FRAME_MS / TICKS_PER_FRAME);
       if (screen.dataset.playing !== "true") await rest();
@@ -38,7 +48,7 @@
     hasDropped ||= drops;
     // The film has no mouse pointer, so a ring shows which button is pressed.
     const button = find(drops ? "[data-move=drop]" : "[data-main]");
-    button.style.boxShadow = "0 0 0 7px color-mix(in srgb, var(--accent) 40%, transparent)";
+    button.style.boxShadow = "0 0 0 7px var(--gold)";
     await add(PRESS_MS);
     button.style.boxShadow = "";
     button.click();

@@ -57,8 +57,8 @@ fn take_previews(folder: &std::path::Path) {
                 page.type_in("Ada");
                 page.press("Enter");
             }
-            page.see(":is(.subject, .network) [data-node], .view-panel, .playfield");
-            page.see_no(".waiting");
+            page.see(".scene [data-node], .view-panel, .game-view:not([data-busy]) .playfield");
+            page.wait_while("[data-loading]");
             let in_step = "all(arg).every(column => column.dataset.us === one('.screen').dataset.us)";
             page.until("the compared runs", in_step, "[data-run]");
             save(page, folder, lesson);
@@ -102,7 +102,7 @@ fn lesson(page: &Page) {
 fn sandbox(page: &Page) {
     page.open_ready_sandbox("raft");
     page.click("[data-move=request]");
-    while page.count(".letter.flying:is(.open, .bead:not(.faint))") < 3 {
+    while page.count(".letter.flying.open") < 3 {
         page.forward();
     }
 }
@@ -110,14 +110,13 @@ fn sandbox(page: &Page) {
 /// Names the parts of the screen that `docs/sandbox.md` mentions.
 fn label_parts(page: &Page) {
     const LABEL: &str = "(([css, name]) => {
-        const part = one(css), { left, top, height } = part.getBoundingClientRect();
+        const part = one(css), { right, bottom } = part.getBoundingClientRect();
         part.style.outline = '3px solid #b0127a';
         document.body.appendChild(Object.assign(document.createElement('b'), { textContent: name })).style.cssText =
-            `position: fixed; z-index: 99; left: ${left - 3}px; top: ${top + Math.min(height / 2, 100)}px; translate: -100% -50%;
-             padding: 4px 12px; border-radius: 8px 0 0 8px; font-size: 22px; color: white; background: #b0127a`;
+            `position: fixed; z-index: 99; left: ${right - 16}px; top: ${bottom}px; translate: -100%;
+             padding: 4px 12px; border-radius: 0 0 8px 8px; font-size: 22px; color: white; background: #b0127a`;
     })(arg)";
-    for part in
-        [[".floor", "stage"], ["[data-node=c1]", "card"], [".letter.open", "letter"], [".narration", "narrator"]]
+    for part in [[".scene", "stage"], ["[data-node=c1]", "card"], [".letter.open", "letter"], [".thought", "narrator"]]
     {
         page.value(LABEL, part.as_slice());
     }

@@ -18,7 +18,7 @@ const PLAY: &str = "(async () => {
     let hasStart = false;
     for (let presses = 0, frames = 0; presses < 12 && frames < 40; await new Promise(requestAnimationFrame)) {
         if (one('[data-playing=true]')) { frames += 1; continue; }
-        const button = one('.answer-list:not(:has(:checked)) input') ?? one('[data-main]:not([data-main=leave], [aria-disabled])');
+        const button = one('button[data-answer]:not(:has(.tried))') ?? one('[data-main]:not([data-main=leave], [aria-disabled])');
         if (!button || one('.has-search')) break;
         hasStart ||= button.dataset.main === 'start';
         button.click();

@@ -69,13 +69,14 @@ fn play_first_step(page: &Page, screen: Screen, lesson: &str) {
     play_puzzle(page, screen);
 }
 
-/// Reads on, lets a message pass, and makes the first move that's offered, as a newcomer does. On an instructor's site,
-/// the first step can be any kind of step, and can take long.
+/// Lets a letter pass, makes the first move that's offered, and taps the next letter, as a newcomer does. On an
+/// instructor's site, the first step can be any kind of step, and can take long.
 fn play_puzzle(page: &Page, screen: Screen) {
     const GO_ON: &str = "[data-main=start], [data-main=run]";
+    const MOVE: &str = ".step-view [data-move]:enabled:not([popover] *)";
     const STOP: &str = "one('[data-playing=false] [data-main]') != null || performance.now() > arg";
     let press = if screen.width < 600 { Page::tap } else { Page::click };
-    for button in [GO_ON, GO_ON, ".step-view [data-move]:enabled", GO_ON, GO_ON, GO_ON] {
+    for button in [GO_ON, MOVE, "button.letter.in-hand", GO_ON, GO_ON, GO_ON] {
         if page.count(button) > 0 {
             press(page, button);
             // Another click right away would make it a double click.
