@@ -4,6 +4,7 @@ const places = new Map();
 const box = element => element.getBoundingClientRect();
 const isInside = (inner, outer) => inner.left >= outer.left - 1 && inner.right <= outer.right + 1 && inner.top >= outer.top - 2 && inner.bottom <= outer.bottom + 2;
 const isForScreenReaders = element => element && (getComputedStyle(element).clipPath !== "none" || isForScreenReaders(element.parentElement));
+const scrolls = element => element.scrollHeight > element.clientHeight;
 
 // A row of nodes grows toward the sky with what they hold. Everything else keeps its place while a step is open.
 function checkPlaces(step, note) {
@@ -14,7 +15,7 @@ function checkPlaces(step, note) {
     if (!part.checkVisibility()) continue;
     const name = part.dataset.node ?? part.dataset.move ?? (part.classList[0] ?? "the main button");
     const { left, top, bottom, width, height } = box(part);
-    const place = (part.matches(".seat") ? [left, width, part.matches(".lower > *") ? bottom : 0] : [left, top, width, height]).map(Math.round).join(" ");
+    const place = (part.matches(".seat") ? [left, width, part.matches(".lower > *") && !scrolls(scene) ? bottom : 0] : [left, top, width, height]).map(Math.round).join(" ");
     // A rule can add servers, and people go to their own side of a wall.
     const row = part.matches(".seat") ? [...part.parentElement.children].map(seat => seat.dataset.node).join() : "";
     const key = `${step} ${name} ${row} ${phase} ${view.querySelector("[data-main=choose]") && view.querySelectorAll(".way-on button").length}`;
@@ -22,7 +23,9 @@ function checkPlaces(step, note) {
     places.set(key, before);
     if (before !== place) note(`${name} has moved from ${before} to ${place}`);
   }
-  if (scene.scrollHeight > scene.clientHeight + 2 && !view.matches(".has-code")) note(`the board is ${scene.scrollHeight - scene.clientHeight} px too high`);
+  // A generated task or a learner's own server can hold any amount, so only their boards may scroll.
+  const isUnbounded = view.matches(".has-code, [data-lesson^=problems-] *");
+  if (scrolls(scene) && !isUnbounded) note(`the board is ${scene.scrollHeight - scene.clientHeight} px too high`);
 }
 
 function checkTexts(note) {
@@ -35,14 +38,17 @@ function checkTexts(note) {
     // These scroll.
     if (element.closest(".has-code .narration, .thought, .workshop, .view-panel, .ask:has(.actions, [data-search])")) continue;
     if (parseFloat(getComputedStyle(element).fontSize) < 12) note(`“${words}” is too small`);
+    const scene = element.closest(".scene");
+    if (scene && scrolls(scene) && lines.some(line => line.bottom > box(scene).bottom)) continue;
     const frames = [".thing", ".seat", ".letter", "button", ".ask", ".scene"].map(css => element.closest(css));
     // A stamp sticks out of its node.
     const own = element.closest(".damage, mark") ? [element] : frames.filter(Boolean);
     const screen = new DOMRect(0, 0, innerWidth, innerHeight);
     if (lines.some(line => ![screen, ...own.map(box)].every(frame => isInside(line, frame)))) note(`“${words}” doesn’t fit`);
     const owner = element.closest(".letter, .seat");
-    const covers = line => [0.1, 0.5, 0.9].some(share => !owner.contains(document.elementFromPoint(line.left + share * line.width, line.top + line.height / 2)));
-    if (owner && lines.some(covers)) note(`“${words}” is covered`);
+    const tops = lines.flatMap(line => [0.1, 0.5, 0.9].map(share => document.elementFromPoint(line.left + share * line.width, line.top + line.height / 2)));
+    const cover = owner && tops.find(top => !owner.contains(top));
+    if (owner && cover !== undefined) note(`“${words}” is covered by ${cover?.closest("[class]")?.getAttribute("class")}`);
   }
 }
 

@@ -8,6 +8,7 @@ use super::{
     super::{
         drain::{Drain, Period},
         envelope::Envelope,
+        stakes::is_broken,
     },
     cuts::{is_isolated, is_lie},
     props::FloorProps,
@@ -31,7 +32,8 @@ const INBOX_MAX: usize = 8;
 const LOST_US: u64 = 20_000;
 
 // The heights in `www/styles/board.css`, in pixels.
-const LETTER_HEIGHT: f64 = 46.0;
+const LETTER_HEIGHT: f64 = 52.0;
+const STAMP_HEIGHT: f64 = 26.0;
 const HAND_HEIGHT: f64 = 64.0;
 const CLOSED_HEIGHT: f64 = 24.0;
 
@@ -62,7 +64,8 @@ impl<'a> Mail<'a> {
         waiting.compact_sort_by_key(|letter| (rank(scene, letter.flight), letter.flight.due_us));
 
         let room = height - CLOSED_HEIGHT - if in_hand.is_some() { HAND_HEIGHT } else { 0.0 };
-        let lines = ((room / LETTER_HEIGHT) as usize).max(usize::from(in_hand.is_none()));
+        let stamps = if is_broken(scene) { STAMP_HEIGHT } else { 0.0 };
+        let lines = (((room - stamps) / LETTER_HEIGHT) as usize).max(usize::from(in_hand.is_none() && stamps == 0.0));
         // How many lines the fullest inbox of each row has.
         let mut used = [0, 0];
         for index in 0..waiting.len() {

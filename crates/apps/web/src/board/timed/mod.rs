@@ -10,7 +10,7 @@ mod rows;
 mod seats;
 
 use quorum_kernel::NodeId;
-use yew::{Html, classes, component, html, use_node_ref};
+use yew::{Html, classes, component, html, use_effect_with, use_node_ref};
 
 pub use self::{
     content::first_phrase,
@@ -19,14 +19,19 @@ pub use self::{
 };
 use self::{cuts::Cuts, mail::Mail, rows::Rows, seats::Seats};
 use super::{envelope, motion::use_motion, stakes::shared_stakes};
-use crate::{platform::use_size, t};
+use crate::{
+    platform::{focus, use_size},
+    t,
+};
 
 #[component]
 pub fn Floor(props: &FloorProps) -> Html {
     crate::platform::use_translation();
-    let (scene, floor, sky) = (&props.scene, use_node_ref(), use_node_ref());
-    let (size, sky_size) = (use_size(floor.clone()).unwrap_or_default(), use_size(sky.clone()).unwrap_or_default());
+    let (scene, floor, room, sky) = (&props.scene, use_node_ref(), use_node_ref(), use_node_ref());
+    let (size, sky_size) = (use_size(room.clone()).unwrap_or_default(), use_size(sky.clone()).unwrap_or_default());
     use_motion(&floor);
+    // A letter that's taken in hand gets a new element, so the sky has inherited its focus.
+    use_effect_with(props.in_hand.clone(), |_| focus(".airspace:focus .in-hand"));
     let rows = Rows::of(scene);
     let cuts = Cuts::new(scene, &rows);
     let mail = Mail::new(props, &rows, sky_size.y);
@@ -38,6 +43,7 @@ pub fn Floor(props: &FloorProps) -> Html {
     let class = classes!("floor", at_start.then_some("at-start"), props.is_aiming.then_some("aiming"));
     html! {
         <div {class} ref={floor}>
+            <i class="room" ref={room} />
             { envelope::threads(mail.with_threads(), html! { <>{ mail.onward_line() }{ cuts.lines() }</> }) }
             { shared_stakes(props.stakes_on(None)) }
             { row("upper", &rows.upper) }

@@ -25,9 +25,9 @@ use crate::{files::stake_name, platform::Point, run::selection::Selection, t, wi
 
 // In pixels.
 /// The room that a move's button needs in a row of them.
-const BUTTON_WIDTH: f64 = 72.0;
-/// On a board that's at least this high, a node has room for three rows of buttons instead of two.
-const HIGH_BOARD: f64 = 600.0;
+const BUTTON_WIDTH: f64 = 58.0;
+/// The height that the board needs for each row of buttons on a node.
+const HEIGHT_PER_LINE: f64 = 230.0;
 /// A narrower node only has room for the start of its status.
 const WIDE_SEAT: f64 = 150.0;
 
@@ -42,7 +42,7 @@ impl Seats<'_> {
     /// Draws one row.
     pub fn draw(&self, row: &[NodeId]) -> Html {
         let width = (self.size.x / row.len() as f64).min(300.0);
-        let lines = if self.size.y >= HIGH_BOARD { 3 } else { 2 };
+        let lines = ((self.size.y / HEIGHT_PER_LINE) as usize).max(1);
         let room = lines * ((width / BUTTON_WIDTH) as usize).max(1);
         let has_menus = row.iter().any(|node| self.props.buttons_on(Some(*node)).len() > room);
         let nodes = row.iter().filter_map(|id| self.props.scene.nodes.iter().find(|node| node.id == *id));
