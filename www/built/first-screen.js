@@ -1,26 +1,22 @@
 // @ts-check
-// Shows a lesson's first screen before the program is there. The build has copied it from the live page.
+// Shows a game's first screen before the program is there. The build has copied it from the live page.
 
 /**
- * Puts the screen for this window and language in front of the page's text, if there is one.
+ * Puts the screen for this language in front of the page's text, if there is one.
  * @param {HTMLElement} text
  * @param {string} language
  * @returns {((app: HTMLElement) => void) | undefined} Passes the focus and the last tap on to the live page.
  */
 // oxlint-disable-next-line no-unused-vars -- `start.js` follows in the same script.
 function showFirstScreen(text, language) {
-  const CONTROLS = "button:enabled:not([aria-disabled]), label[data-answer]";
-  const templates = [...document.querySelectorAll("template")].filter(template => template.lang === language);
-  const screen = templates.find(template => matchMedia(template.dataset.firstScreen ?? "").matches)?.content.firstElementChild;
+  const CONTROLS = "button:enabled";
+  const screen = [...document.querySelectorAll("template")].find(template => template.lang === language)?.content.firstElementChild;
   if (!screen) return undefined;
   document.documentElement.lang = language;
   text.prepend(screen);
-  screen.classList.add("first-screen");
-  // A picture's styles are a file of their own.
-  for (const link of screen.querySelectorAll("link")) {
-    link.parentElement?.classList.add("unstyled");
-    link.addEventListener("load", () => link.parentElement?.classList.remove("unstyled"));
-  }
+  screen.classList.add("first-screen", "unstyled");
+  // A game's styles are a file of their own.
+  screen.querySelector("link")?.addEventListener("load", () => screen.classList.remove("unstyled"));
 
   // Somebody who waits taps again, so only the last tap counts.
   screen.addEventListener("click", ({ target }) => {
@@ -31,7 +27,7 @@ function showFirstScreen(text, language) {
   });
 
   /** @type {(control: Element) => string} */
-  const nameOf = control => control.hasAttribute("data-main") ? "main" : `${control.getAttribute("aria-label")} ${control.textContent}`;
+  const nameOf = control => `${control.getAttribute("aria-label")} ${control.textContent}`;
   return app => {
     /** @type {(early: Element | null) => HTMLElement | null | undefined} */
     const liveControl = early => early && /** @type {HTMLElement[]} */ ([...app.querySelectorAll(CONTROLS)])

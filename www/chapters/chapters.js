@@ -14,6 +14,7 @@ function startFigure(figure) {
   const [back, next] = figure.querySelectorAll("button");
   // The run's event before the first frame, and the last one of each frame.
   const ends = (figure.dataset.ends ?? "").split(" ");
+  const takeOver = /** @type {HTMLAnchorElement | null} */ (figure.querySelector(".keys a")), runLink = takeOver?.href;
   let shown = 0;
   // Whether the stage has played the frame that's shown. A diagram has nothing to play.
   let hasPlayed = false;
@@ -27,6 +28,7 @@ function startFigure(figure) {
     back.ariaDisabled = String(shown === 0 && !(isLive() && hasPlayed));
     next.dataset.does = isLive() && !hasPlayed ? "play" : shown + 1 < frames.length ? "next" : "again";
     const end = ends[shown + Number(hasPlayed)];
+    if (takeOver) takeOver.href = `${runLink}?event=${isLive() ? end : ends[shown + 1]}`;
     if (isLive()) stage?.contentWindow?.postMessage(`${plays ? ends[shown] : end} ${end}`, "/");
   }
   function goOn() {

@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 use quorum_lesson_core::{Summary, Unit, UnitMap, prose::plain};
-use quorum_protocol_list::family_of;
+use quorum_protocol_list::board_of;
 use quorum_scene_core::{Text, i18n::known};
 
 use crate::{
@@ -40,7 +40,9 @@ pub fn page(course: &Course) -> anyhow::Result<Page> {
         lesson: None,
         student_copy: None,
         is_plain: false,
-        engine: first.and_then(|first| family_of(&first.lesson.scenario.protocol)),
+        engine: first
+            .filter(|first| first.lesson.is_game())
+            .and_then(|first| board_of(&first.lesson.scenario.protocol)),
         is_personal: false,
         has_first_screen: false,
         earlier_copies: Default::default(),

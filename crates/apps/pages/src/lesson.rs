@@ -92,7 +92,7 @@ pub fn page(text: &LessonText, curriculum: &Curriculum) -> Page {
             .flat_map(texts_for_students)
             .collect(),
         is_personal: lesson.has_student_seeds(),
-        has_first_screen: is_featured && !lesson.has_student_seeds() && !lesson.is_game(),
+        has_first_screen: is_featured && lesson.is_game(),
         engine: program_of(&lesson.scenario.protocol, lesson.is_game()),
         files: text.files(),
         ..Page::default()

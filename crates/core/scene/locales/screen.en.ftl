@@ -149,15 +149,7 @@ ring-moved = { $n ->
 }
 ring-owns = share
 ring-share = { $percent }.{ $tenths }%
-ring-hint = Each node has its own track: the arcs are the ranges it owns, and the dots are the keys it stores. Point at an arc or a dot to see the details. The arrow keys work too.
-ring-walk = The ring: use the arrow keys to move around it
-ring-walk-none = Nothing selected
 ring-owner = owner
-ring-arc-description = { $owner } owns the range after { $from }, up to and including { $to }: { $share } of the ring.
-ring-arc-moves = This range is being handed over to { $to }.
-ring-key-alone = { $key } is at position { $at }. It’s only stored on { $first }.
-ring-key-description = { $key } is at position { $at }. It’s stored on { $first }, with copies on { $copies }.
-ring-key-lost = { $key } is at position { $at }, but no node stores it.
 card-message = { $name } from { $from } to { $to }
 
 # An assigned lesson

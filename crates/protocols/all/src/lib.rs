@@ -45,6 +45,7 @@ include!(concat!(env!("OUT_DIR"), "/families.rs"));
 /// The boards of the protocols that have one.
 pub fn boards() -> Vec<AnyBoard> {
     vec![
+        AnyBoard::of::<rpc::Rpc>(),
         AnyBoard::of::<paxos::Paxos>(),
         AnyBoard::of::<raft::Raft>(),
         AnyBoard::of::<zab::Zab>(),

@@ -8,7 +8,8 @@ use std::{
 const LIST: &str = include_str!("../../../protocols/all/Cargo.toml");
 
 /// The protocols that have a board. Each has a program for its games, `engine-board-ID`, in its family's package.
-pub const BOARDS: [&str; 14] = [
+pub const BOARDS: [&str; 15] = [
+    "rpc",
     "paxos",
     "raft",
     "zab",

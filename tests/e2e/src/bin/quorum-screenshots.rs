@@ -29,11 +29,11 @@ fn main() {
     }
 }
 
-/// Saves a GIF of the first lesson's first puzzle, from its start until it's won.
+/// Saves a GIF of the first lesson's first level, from its start until it's won.
 fn record_puzzle(folder: &std::path::Path, name: &str, screen: Screen) {
     visit(name, screen, |page| {
         page.go("#/lesson/what-can-go-wrong");
-        page.see(".screen .letter.in-hand");
+        page.see(".game-view:not([data-busy]) .envelope");
         let encoded = page.value(include_str!("../record_puzzle.js"), "");
         let gif = STANDARD.decode(encoded.as_str().unwrap_or_default()).unwrap_or_else(|why| panic!("{name}: {why}"));
         let file = folder.join(format!("{name}.gif"));
@@ -89,7 +89,7 @@ fn take_all(folder: &std::path::Path, kind: &str, screen: Screen) {
 
 fn landing(page: &Page) {
     page.see(".topics");
-    page.see(".live .letter.in-hand");
+    page.see(".live .envelope");
 }
 
 /// A level of a game, with letters that wait for the learner.

@@ -5,9 +5,8 @@ mod handout;
 mod rules;
 mod session;
 mod talk;
+mod view;
 
-pub use dock::dock;
 pub use handout::{PrintedStep, handout, play_for_print};
-pub use rules::{rule_list, whole_sheet};
-pub use session::{GameSession, use_game};
-pub use talk::{Words, talk};
+pub use session::{GameSession, Storing, use_game};
+pub use view::GameView;

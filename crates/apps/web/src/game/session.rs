@@ -19,10 +19,7 @@ use yew::{Callback, hook, use_force_update, use_memo};
 
 use crate::{
     files::{LessonFiles, Work, is_first_warning, load_progress, save_progress},
-    platform::{
-        query::{Query, use_query},
-        worker::Worker,
-    },
+    platform::worker::Worker,
 };
 
 /// An open game at one moment.
@@ -40,11 +37,20 @@ pub struct GameSession {
     pub press: Callback<Press>,
 }
 
+/// What the browser stores about a game.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Storing {
+    Everything,
+    /// A look at a level doesn't count as work in the lesson.
+    Wins,
+    /// A teacher is showing the game.
+    Nothing,
+}
+
 struct Connection {
     files: LessonFiles,
     work: Work,
-    /// Whether a teacher is showing the game, so that nothing is stored.
-    is_for_show: bool,
+    storing: Storing,
     worker: RefCell<Option<Worker>>,
     /// How many requests haven't been answered.
     waiting: Cell<u32>,
@@ -59,12 +65,12 @@ struct State {
     notice: Option<Text>,
 }
 
-/// Opens a game. A new `turn` opens it again, after its progress was deleted.
+/// Opens a game at `step`, or else where the learner has left it. A new `turn` opens it again, after its progress was deleted.
 #[hook]
-pub fn use_game(files: &LessonFiles, work: &Work, turn: u32) -> GameSession {
-    let (query, redraw) = (use_query(), use_force_update());
+pub fn use_game(files: &LessonFiles, work: &Work, step: Option<String>, storing: Storing, turn: u32) -> GameSession {
+    let redraw = use_force_update();
     let connection = use_memo((files.bundle.json.clone(), turn), |_| {
-        Connection::open(files, work, &query, Callback::from(move |()| redraw.force_update()))
+        Connection::open(files, work, step, storing, Callback::from(move |()| redraw.force_update()))
     });
     let redraw = use_force_update();
     let State { screen, progress, problem, notice } = connection.state.borrow().clone();
@@ -97,18 +103,22 @@ pub fn start_program(
 }
 
 impl Connection {
-    fn open(files: &LessonFiles, work: &Work, query: &Query, redraw: Callback<()>) -> Rc<Self> {
-        let is_for_show = query.layout.is_for_show();
+    fn open(
+        files: &LessonFiles,
+        work: &Work,
+        step: Option<String>,
+        storing: Storing,
+        redraw: Callback<()>,
+    ) -> Rc<Self> {
         let mut state = State::default();
         match load_progress(&files.stored_name(), &files.steps()) {
-            _ if is_for_show => {}
+            _ if storing == Storing::Nothing => {}
             Ok(progress) => state.progress = progress,
             Err(why) => state.notice = Some(Text::new("progress-damaged").with("why", why)),
         }
         let (files, work, worker) = (files.clone(), work.clone(), RefCell::default());
-        let connection = Rc::new(Self { files, work, is_for_show, worker, waiting: Cell::new(0), state: state.into() });
+        let connection = Rc::new(Self { files, work, storing, worker, waiting: Cell::new(0), state: state.into() });
 
-        let step = query.step.clone();
         let (receiver, failing) = (Rc::downgrade(&connection), Rc::downgrade(&connection));
         let on_failure = redraw.clone();
         let receive = move |reply| {
@@ -165,8 +175,9 @@ impl Connection {
 
     fn opening(&self, linked_step: Option<&str>) -> Option<Opening> {
         let (progress, steps) = (&self.state.borrow().progress, self.files.steps());
-        let kept =
-            tab_storage().and_then(|storage| storage.get_item(&self.tab_key()).ok()?).filter(|_| !self.is_for_show);
+        let kept = tab_storage()
+            .and_then(|storage| storage.get_item(&self.tab_key()).ok()?)
+            .filter(|_| self.storing != Storing::Nothing);
         let step = linked_step.or_else(|| Some(steps[progress.resume(&steps)?])).unwrap_or_default();
         let saved = kept.and_then(|json| serde_json::from_str(&json).ok());
         let mut opening = Opening {
@@ -175,7 +186,7 @@ impl Connection {
             attacks: Default::default(),
             first_answers: progress.first_answers.clone(),
         };
-        for (step, work) in self.work.get().steps.into_iter().filter(|_| !self.is_for_show) {
+        for (step, work) in self.work.get().steps.into_iter().filter(|_| self.storing != Storing::Nothing) {
             work.moves().into_iter().for_each(|moves| drop(opening.attacks.insert(step.clone(), moves)));
         }
         Some(opening)
@@ -196,7 +207,7 @@ impl Connection {
         let mut state = self.state.borrow_mut();
         let news = new.since(&state.progress);
         state.progress.add(new, &self.files.steps());
-        if self.is_for_show {
+        if self.storing == Storing::Nothing || self.storing == Storing::Wins && !is_won {
             return;
         }
         if save_progress(&self.files.stored_name(), &self.files.steps(), news).is_err() && is_first_warning() {

@@ -75,7 +75,7 @@ struct Talk {
 }
 
 /// `is_settled` says whether the board has come to the end of the last move.
-pub fn talk(words: Words<'_>, is_settled: bool) -> Html {
+pub fn talk(words: Words<'_>, is_settled: bool, heading_tag: &'static str) -> Html {
     let Some(section) = words.section() else { return Html::default() };
     let heading = if section.goal.is_empty() { section.title.clone().into() } else { line(&section.goal) };
     let opening = Talk { heading, text: line(&section.body), ..Talk::default() };
@@ -106,7 +106,7 @@ pub fn talk(words: Words<'_>, is_settled: bool) -> Html {
     html! {
         <div class={classes!("talk", tone)} aria-live="polite" tabindex="0">
             <>{ picture }</>
-            <div><h1 class="aim">{ heading }</h1><p>{ text }</p></div>
+            <div><@{heading_tag} class="aim">{ heading }</@><p>{ text }</p></div>
         </div>
     }
 }

@@ -1,19 +1,14 @@
-//! The first step of the first lesson, which visitors can play right on the start page.
+//! The first level of the first lesson, which visitors can play right on the start page.
 
-use quorum_scene_core::{Command, LessonSource, i18n::say};
-use yew::{Callback, ContextProvider, Html, Properties, component, html, use_effect_with, use_memo};
+use quorum_scene_core::i18n::say;
+use yew::{Callback, Html, Properties, component, html, use_effect_with};
 
-use super::{
-    progress::{use_saved_progress, use_saving},
-    screen::{StepView, use_cards},
-};
 use crate::{
     files::{LessonFiles, use_lesson_files, use_names, use_work},
-    lesson::use_work_tracking,
+    game::{GameView, Storing, use_game},
     platform::{Loaded, query::Query},
-    run::{playback::Frames, state::AppAction, use_session},
     t,
-    widgets::toast,
+    widgets::Styled,
 };
 
 #[derive(Properties, PartialEq)]
@@ -24,16 +19,14 @@ pub struct FirstPuzzleProps {
     pub on_change: Callback<()>,
 }
 
-/// Empty if the lesson doesn't start with a puzzle, which can happen on an instructor's site.
+/// Empty if the lesson doesn't start with a level, which can happen on an instructor's site.
 #[component]
 pub fn FirstPuzzle(props: &FirstPuzzleProps) -> Html {
     crate::platform::use_translation();
     match use_lesson_files(&props.lesson, Query { edition: Some(u8::MAX), ..Query::default() }) {
         Loaded::Loading => waiting(t!("engine-starting")),
         Loaded::Failed(why) => waiting(say(&why)),
-        Loaded::Ready(files) if files.lesson.steps[0].frame.puzzle.is_none() || files.lesson.has_student_seeds() => {
-            Html::default()
-        }
+        Loaded::Ready(files) if files.lesson.steps[0].level().is_none() => Html::default(),
         Loaded::Ready(files) => html! { <OpenPuzzle {files} on_change={props.on_change.clone()} /> },
     }
 }
@@ -52,37 +45,21 @@ struct OpenPuzzleProps {
 #[component]
 fn OpenPuzzle(OpenPuzzleProps { files, on_change }: &OpenPuzzleProps) -> Html {
     crate::platform::use_translation();
-    let saved = use_saved_progress(files);
-    let opening = use_memo((), |()| {
-        Command::OpenLesson(LessonSource { saved: saved.0.clone(), ..LessonSource::new(&files.id, &files.bundle.json) })
-    });
-    let (session, steps) = (use_session(Some(opening)), files.steps());
+    let (steps, work) = (files.steps(), use_work(files));
+    let session = use_game(files, &work, Some(steps[0].to_owned()), Storing::Wins, 0);
     use_names(files, Some(steps[0].to_owned()));
-    use_cards(&session);
-    let scene = session.scene();
-    let lesson = scene.as_ref().and_then(|scene| scene.lesson.as_ref());
-    use_saving(files, lesson);
-    // Only a win is kept, so that a look at the puzzle doesn't count as work in the lesson.
-    let work = use_work(files);
-    use_work_tracking(&work, &session, lesson.filter(|lesson| lesson.settled), files, None);
     let on_change = on_change.clone();
-    use_effect_with(lesson.is_some_and(|lesson| lesson.settled), move |settled| {
-        settled.then(|| on_change.emit(())).unwrap_or(())
-    });
-    let (Some(scene), Some(section)) = (&scene, files.prose.section(steps[0])) else {
-        return waiting(
-            session.state.problem.as_ref().map_or_else(|| t!("engine-starting"), |problem| say(&problem.text)),
-        );
-    };
+    use_effect_with(session.progress.has(steps[0]), move |_| on_change.emit(()));
     let next = files.route().href() + &files.query(steps.get(1).map(|step| (*step).to_owned())).suffix();
-    let on_leave = move |()| crate::platform::site::navigate(&next);
-    let dispatch = session.state.dispatcher();
-    html! {
-        <ContextProvider<Frames> context={session.frames.clone()}>
-            <section class="live" data-playing={session.state.playing.to_string()} aria-label={section.title.clone()}>
-                <StepView session={session.clone()} scene={scene.clone()} source={files.lesson.clone()} prose={files.prose.clone()} {on_leave} is_teaser=true />
-                { toast(session.state.problem.as_ref(), &Callback::from(move |()| dispatch.dispatch(AppAction::Dismiss))) }
+    let on_next = Callback::from(move |()| crate::platform::site::navigate(&next));
+    let content = match (&session.problem, session.screen.clone()) {
+        (Some(problem), _) => waiting(say(problem)),
+        (None, None) => waiting(t!("engine-starting")),
+        (None, Some(screen)) => html! {
+            <section class="live game" aria-label={files.prose.title.clone()}>
+                <GameView files={files.clone()} {session} {screen} {on_next} is_teaser=true />
             </section>
-        </ContextProvider<Frames>>
-    }
+        },
+    };
+    html! { <Styled file="level.css" placeholder={waiting(t!("engine-starting"))}>{ content }</Styled> }
 }

@@ -58,6 +58,8 @@ pub struct Query {
     pub edition: Option<u8>,
     /// The number of moves in which the sender of a challenge solved the step.
     pub beat: Option<u8>,
+    /// The event at which a shared run opens, instead of its own cursor.
+    pub event: Option<u32>,
     /// Whether an instructor has assigned the lesson.
     pub assigned: bool,
 }
@@ -73,7 +75,8 @@ impl Query {
         let layout = Layout::NAMED.into_iter().find(|(_, name)| has(*name)).unwrap_or_default().0;
         let number = |name| query.split('&').find_map(|part| part.strip_prefix(name)?.parse().ok()).filter(|n| *n > 0);
         let (edition, beat) = (number("edition="), number("beat="));
-        Self { step: step.map(str::to_owned), layout, edition, beat, assigned: has("assigned") }
+        let event = query.split('&').find_map(|part| part.strip_prefix("event=")?.parse().ok());
+        Self { step: step.map(str::to_owned), layout, edition, beat, event, assigned: has("assigned") }
     }
 
     /// The text to append to an address.
@@ -82,6 +85,7 @@ impl Query {
             self.step.as_ref().map(|step| format!("step={step}")),
             self.edition.map(|edition| format!("edition={edition}")),
             self.beat.map(|moves| format!("beat={moves}")),
+            self.event.map(|event| format!("event={event}")),
             self.assigned.then(|| "assigned".to_owned()),
             self.layout.name().map(str::to_owned),
         ];
@@ -111,7 +115,7 @@ mod tests {
         assert_eq!(Query::parse(&query.suffix()), query);
         assert_eq!(Query::parse("lessons/a/?step=b#/lesson/c"), Query::default());
         assert_eq!(Query::parse("?step=<b>&beat=-1&edition=0"), Query::default());
-        let challenge = Query { edition: Some(2), beat: Some(3), assigned: true, ..query };
+        let challenge = Query { edition: Some(2), beat: Some(3), event: Some(300), assigned: true, ..query };
         assert_eq!(Query::parse(&challenge.suffix()), challenge);
     }
 }

@@ -21,17 +21,6 @@ pub struct StoryCaptionProps {
     pub on_why: Option<Callback<u32>>,
 }
 
-/// The state after the last render.
-#[derive(Default)]
-struct LastRender {
-    shown: Option<ShownCaption>,
-    was_playing: bool,
-    /// The last event that Play reached, until the reader moves the cursor.
-    passed: Option<u32>,
-    /// The event of the last scene, and whether events without a scene have happened since the caption's.
-    last_scene: (u32, bool),
-}
-
 /// The caption on the page, with the event that it describes.
 #[derive(Clone)]
 struct ShownCaption {
@@ -46,21 +35,11 @@ struct ShownCaption {
 #[component]
 pub fn StoryCaption(props: &StoryCaptionProps) -> Html {
     crate::platform::use_translation();
-    let before = use_mut_ref(LastRender::default);
-    let Scene { clock, caption, .. } = &*props.scene;
-    let LastRender { shown, was_playing, passed, last_scene: (last_event, has_skipped) } = &mut *before.borrow_mut();
-    let plays = std::mem::replace(was_playing, props.playing) || props.playing;
-    if plays {
-        *passed = Some(clock.event);
-    } else if *passed != Some(clock.event) {
-        *passed = None;
-    }
+    let shown = use_mut_ref(|| None::<ShownCaption>);
+    let (Scene { clock, caption, .. }, shown) = (&*props.scene, &mut *shown.borrow_mut());
     let is_new = shown.as_ref().is_none_or(|shown| shown.event != clock.event || shown.caption != *caption);
-    // At high speeds, the caption can miss what mattered, so it doesn't outlast Play.
-    *has_skipped |= std::mem::replace(last_event, clock.event) + 1 < clock.event;
-    let is_outdated = shown.as_ref().is_none_or(|shown| shown.event > clock.event) || *has_skipped && !props.playing;
-    if is_new && (caption.rests || passed.is_none() || is_outdated) {
-        *has_skipped = false;
+    let is_undone = shown.as_ref().is_none_or(|shown| shown.event > clock.event);
+    if is_new && (caption.rests || !props.playing || is_undone) {
         let before = shown.as_ref().filter(|shown| shown.event < clock.event).map(|shown| shown.at_us);
         let later_us = before.and_then(|before| clock.event_us.checked_sub(before)).filter(|us| *us >= WAIT_US_MIN);
         *shown = Some(ShownCaption { event: clock.event, at_us: clock.event_us, later_us, caption: caption.clone() });

@@ -8,11 +8,14 @@ use crate::platform::site;
 pub struct StyledProps {
     /// The name of a style sheet that `crates/tools/xtask/src/site/list.rs` lists.
     pub file: &'static str,
+    /// What's there until then. Without it, the whole page counts as loading.
+    #[prop_or_else(|| html! { <div data-loading="" /> })]
+    pub placeholder: Html,
     pub children: Html,
 }
 
 #[component]
-pub fn Styled(StyledProps { file, children }: &StyledProps) -> Html {
+pub fn Styled(StyledProps { file, placeholder, children }: &StyledProps) -> Html {
     crate::platform::use_translation();
     let loaded = use_state_eq(|| None);
     let (setter, file) = (loaded.setter(), *file);
@@ -20,7 +23,7 @@ pub fn Styled(StyledProps { file, children }: &StyledProps) -> Html {
     let onload = Callback::from(move |_| setter.set(Some(file)));
     html! {
         <>
-            if *loaded == Some(file) { { children.clone() } } else { <div data-loading="" /> }
+            if *loaded == Some(file) { { children.clone() } } else { { placeholder.clone() } }
             <link rel="stylesheet" href={site::program_file(file)} onerror={onload.clone()} {onload} />
         </>
     }

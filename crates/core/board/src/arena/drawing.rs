@@ -119,7 +119,10 @@ pub fn sentence<P: Playable>(one: &Move<P>, position: &Position<P>) -> Text {
             text!(P::PERSON_TIMES_OUT, node = seat(*node))
         }
         Deed::Request { request, .. } if let Some((_, sentence)) = P::request_on(request) => sentence,
-        Deed::OnNode(node) | Deed::Request { client: node, .. } => text.with("node", seat(*node)),
+        Deed::Request { client, request, server } => {
+            text.with("node", seat(*client)).with("request", P::request_words(request, *server))
+        }
+        Deed::OnNode(node) => text.with("node", seat(*node)),
         Deed::OnLink(a, b) => text.with("from", *a).with("to", *b),
         Deed::OnNetwork => text,
     }

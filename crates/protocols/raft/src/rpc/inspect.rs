@@ -31,7 +31,7 @@ impl ProtocolCondition<Rpc> for Predicate {
 impl LabProtocol for Rpc {
     const ID: &'static str = "rpc";
     const SERVERS: core::ops::RangeInclusive<u8> = 1..=1;
-    const ENGLISH: &'static str = include_str!("locales/en.ftl");
+    const ENGLISH: &'static str = concat!(include_str!("locales/en.ftl"), include_str!("locales/board.en.ftl"));
     const MUTANTS: &'static [Mutant<Config>] = &[
         Mutant::new("forgets-calls", "at-most-once", Self::SEARCH, |config| config.remembers_calls = false),
         Mutant::new("never-retries", "at-most-once", Self::SEARCH, |config| {

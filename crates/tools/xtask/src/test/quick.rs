@@ -7,8 +7,9 @@ use crate::site::Binary;
 use anyhow::Result;
 
 /// The programs besides the page. A test that requests another one fails.
-const PROGRAMS: [&str; 10] = [
+const PROGRAMS: [&str; 11] = [
     "engine-raft",
+    "engine-board-rpc",
     "engine-board-raft",
     "engine-board-paxos",
     "engine-board-two-phase-commit",

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorum_e2e::{LAPTOP, Page, explore};
+use quorum_e2e::{LAPTOP, PHONE, Page, Screen, explore};
 use serde_json::Value;
 
 use crate::recording::{Entry, PAGE, Recording};
@@ -147,16 +147,17 @@ impl Tour<'_> {
             return false;
         }
         if page.count(".game-view") > 0 {
+            if !lesson.screen_languages.is_empty() {
+                recording.note_screens(&lesson.id, self.language, page.first_screen());
+            }
             page.value(PLAY_GAME, Value::Null);
             return false;
         }
-        // This also runs the code that each kind of window needs.
-        let screens = page.first_screens(LAPTOP);
-        if !lesson.screen_languages.is_empty() {
-            recording.note_screens(&lesson.id, self.language, screens);
-        }
-        if !self.notes_hits {
-            return false;
+        // A phone runs other code.
+        for screen in [PHONE, LAPTOP] {
+            page.look_on(Screen { width: screen.width, height: screen.height, ..LAPTOP });
+            page.run("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
+            page.wait_while("[data-loading], .workshop:empty, .run > [role=status]");
         }
         let has_start_button = page.value(PLAY, Value::Null) == true;
         if lesson.has_probes {

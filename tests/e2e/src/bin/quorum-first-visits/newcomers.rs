@@ -69,19 +69,17 @@ fn play_first_step(page: &Page, screen: Screen, lesson: &str) {
     play_puzzle(page, screen);
 }
 
-/// Lets a letter pass, makes the first move that's offered, and taps the next letter, as a newcomer does. On an
-/// instructor's site, the first step can be any kind of step, and can take long.
+/// Delivers a letter, drops the next one, and delivers two more, as a newcomer does. On an instructor's site, the first
+/// lesson doesn't have to be a game.
 fn play_puzzle(page: &Page, screen: Screen) {
-    const GO_ON: &str = "[data-main=start], [data-main=run]";
-    const MOVE: &str = ".step-view [data-move]:enabled:not([popover] *)";
-    const STOP: &str = "one('[data-playing=false] [data-main]') != null || performance.now() > arg";
     let press = if screen.width < 600 { Page::tap } else { Page::click };
-    for button in [GO_ON, MOVE, "button.letter.in-hand", GO_ON, GO_ON, GO_ON] {
-        if page.count(button) > 0 {
-            press(page, button);
+    for verb in ["deliver", "drop", "deliver", "deliver"] {
+        let button = format!(".move[data-verb={verb}]:enabled");
+        if page.count(&button) > 0 {
+            press(page, &button);
             // Another click right away would make it a double click.
-            page.run("setTimeout(arguments[0], 600)");
-            page.until("the move to play out", STOP, page.value("performance.now() + 20000", Value::Null));
+            page.run("setTimeout(arguments[0], 2000)");
+            page.wait_while(".game-view[data-busy]");
         }
     }
     resize(page, screen);

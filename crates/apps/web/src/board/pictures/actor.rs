@@ -7,7 +7,10 @@ use quorum_kernel::{NodeId, Text};
 use quorum_scene_core::{NodeStatus, NodeView, Scene, i18n::say};
 use yew::{Callback, Html, classes, html};
 
-use super::super::seat::{Fault, Seat};
+use super::super::{
+    seat::{Fault, Seat},
+    timed::PlacedMove,
+};
 use crate::{
     run::is_cut,
     t,
@@ -19,6 +22,7 @@ pub struct Cast<'a> {
     pub scene: &'a Scene,
     /// The nodes that the reader can choose.
     pub choices: &'a [NodeId],
+    pub moves: &'a [PlacedMove],
     pub on_choose: &'a Callback<NodeId>,
     pub drawn: RefCell<Vec<NodeId>>,
 }
@@ -45,6 +49,7 @@ impl Cast<'_> {
             fault,
             class: classes!("actor"),
             line: html! { <><span>{ words }</span>{ trace }</> },
+            verbs: Seat::verbs(id, PlacedMove::on(self.moves, Some(id)), true),
             body: if self.choices.contains(&id) { tap } else { Html::default() },
             ..Seat::new(id)
         };
@@ -56,10 +61,13 @@ impl Cast<'_> {
         is_cut(&self.scene.links, from, to)
     }
 
-    /// The nodes that the picture hasn't drawn. A lesson leaves them out, unless the learner can choose one.
+    /// The nodes that the picture hasn't drawn. A lesson leaves them out, unless one has a move.
     pub fn bystanders(&self) -> Html {
         let others = Vec::from_iter(self.scene.nodes.iter().filter(|node| !self.drawn.borrow().contains(&node.id)));
-        let is_needed = |node: &&NodeView| self.scene.lesson.is_none() || self.choices.contains(&node.id);
+        let is_needed = |node: &&NodeView| {
+            let has_move = self.moves.iter().any(|own| own.node == Some(node.id));
+            self.scene.lesson.is_none() || has_move || self.choices.contains(&node.id)
+        };
         let draw = |node: &&NodeView| html! { <li>{ self.actor(node.id, None) }</li> };
         html! { if others.iter().any(is_needed) { <ul class="bystanders">{ for others.iter().map(draw) }</ul> } }
     }

@@ -15,6 +15,7 @@ use quorum_scene_core::{PictureView, Scene, i18n::say};
 use yew::{Callback, Html, Properties, component, html, use_context, use_node_ref};
 
 use self::actor::Cast;
+use super::timed::PlacedMove;
 use crate::{
     run::{
         Deferred, Painters,
@@ -39,6 +40,8 @@ pub struct PictureStageProps {
     /// The nodes that the reader can choose.
     #[prop_or_default]
     pub choices: Vec<NodeId>,
+    #[prop_or_default]
+    pub moves: Vec<PlacedMove>,
 }
 
 #[component]
@@ -52,7 +55,7 @@ pub fn PictureStage(props: &PictureStageProps) -> Html {
 }
 
 #[component]
-fn StyledPicture(PictureStageProps { scene, on_choose, choices }: &PictureStageProps) -> Html {
+fn StyledPicture(PictureStageProps { scene, on_choose, choices, moves }: &PictureStageProps) -> Html {
     crate::platform::use_translation();
     let (figure, drawn_us) = (use_node_ref(), scene.clock.now_us as f64);
     let mut painters = Painters::at(use_context::<Frames>().map_or(drawn_us, |frames| frames.now()));
@@ -61,7 +64,7 @@ fn StyledPicture(PictureStageProps { scene, on_choose, choices }: &PictureStageP
     painters.add(move |now| set(&painted, "style", &format!("--passed:{:.1}", (now - drawn_us) / 1_000.0)));
     use_painters(painters);
     let Some((view, PictureView { picture, .. })) = picture_of(scene) else { return Html::default() };
-    let cast = Cast { scene, choices, on_choose, drawn: Default::default() };
+    let cast = Cast { scene, choices, moves, on_choose, drawn: Default::default() };
     let content = match picture {
         Picture::Clocks(all) => clocks::draw(&cast, all, drawn_us / 1_000.0),
         Picture::Flow(all) => flow::draw(&cast, all, drawn_us / 1_000.0),

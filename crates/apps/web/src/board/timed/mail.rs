@@ -11,7 +11,7 @@ use super::{
         stakes::is_broken,
     },
     cuts::{is_isolated, is_lie},
-    props::FloorProps,
+    props::{FloorProps, PlacedMove},
     rows::Rows,
 };
 use crate::{
@@ -115,7 +115,7 @@ impl<'a> Mail<'a> {
     pub fn hand(&self) -> Html {
         let Some(letter) = &self.in_hand else { return html! { <div class="hand" /> } };
         let side = 0.7 * self.rows.side_of(letter.flight.to) + 0.3 * self.rows.side_of(letter.flight.from);
-        let parts = html! { <>{ self.paper(letter, true) }<>{ for self.props.buttons_on(None) }</></> };
+        let parts = html! { <>{ self.paper(letter, true) }<>{ for PlacedMove::on(&self.props.moves, None) }</></> };
         html! { <div class="hand" style={format!("--side:{side:.2}")}><>{ for [letter.envelope.draw(classes!(), parts)] }</></div> }
     }
 
@@ -176,14 +176,16 @@ fn envelope(scene: &Scene, flight: &FlightView) -> Envelope {
 }
 
 /// The message that a puzzle holds, below a drawing that has no letters. Its row is there for the whole puzzle.
-pub fn letter_in_hand(FloorProps { scene, in_hand, .. }: &FloorProps) -> Html {
+pub fn letter_in_hand(FloorProps { scene, in_hand, moves, .. }: &FloorProps) -> Html {
     let mut verbs = scene.lesson.iter().flat_map(|lesson| lesson.controls.iter().flatten());
-    let has_row = verbs.any(|verb| MESSAGE_VERBS.contains(&verb.as_str()));
+    let has_row =
+        scene.lesson.is_none() && in_hand.is_some() || verbs.any(|verb| MESSAGE_VERBS.contains(&verb.as_str()));
     let letter = scene.flights.iter().find(|flight| Some(&flight.id) == in_hand.as_ref()).map(|flight| {
         let envelope = envelope(scene, flight);
         let paper =
             html! { <span class="letter open in-hand" data-message={flight.id.clone()}>{ envelope.content() }</span> };
-        html! { <>{ envelope.draw(classes!(), paper) }{ draw_icon("send") }<b>{ name(&flight.to) }</b></> }
+        let parts = html! { <>{ paper }<>{ for PlacedMove::on(moves, None) }</></> };
+        html! { <>{ envelope.draw(classes!(), parts) }{ draw_icon("send") }<b>{ name(&flight.to) }</b></> }
     });
     html! { if has_row { <div class="mail">{ letter }</div> } }
 }

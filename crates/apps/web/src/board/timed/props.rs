@@ -38,6 +38,13 @@ pub struct PlacedMove {
     pub button: Html,
 }
 
+impl PlacedMove {
+    /// The buttons on a node, or on the letter in hand.
+    pub fn on(moves: &[Self], node: Option<NodeId>) -> Vec<Html> {
+        moves.iter().filter(|own| own.node == node).map(|own| own.button.clone()).collect()
+    }
+}
+
 /// A move that reconnects links. A tap on their wall or their scissors makes it.
 #[derive(Clone, PartialEq)]
 pub struct Repair {
@@ -52,11 +59,6 @@ impl FloorProps {
         let (stakes, choices, chosen, in_hand, on_pass, moves, repairs, on_select) = Default::default();
         let (is_playing, is_aiming) = (false, false);
         Self { scene, stakes, is_playing, choices, is_aiming, chosen, in_hand, on_pass, moves, repairs, on_select }
-    }
-
-    /// The buttons on a node, or on the letter in hand.
-    pub(super) fn buttons_on(&self, node: Option<NodeId>) -> Vec<Html> {
-        self.moves.iter().filter(|own| own.node == node).map(|own| own.button.clone()).collect()
     }
 
     /// The stakes of which a node is the owner or has the value. With `None`, those that concern everybody.

@@ -6,8 +6,7 @@ use quorum_kernel::{
     inspect::{Icon, Slot},
 };
 use quorum_scene_core::{NodeStatus, NodeView, TaskView, i18n::name};
-use web_sys::HtmlElement;
-use yew::{Html, NodeRef, classes, html};
+use yew::{Html, classes, html};
 
 use super::{
     super::{
@@ -19,7 +18,7 @@ use super::{
     },
     content::{self, Content, first_phrase},
     cuts::Cuts,
-    props::FloorProps,
+    props::{FloorProps, PlacedMove},
 };
 use crate::{files::stake_name, platform::Point, run::selection::Selection, t, widgets::draw_icon};
 
@@ -44,7 +43,7 @@ impl Seats<'_> {
         let width = (self.size.x / row.len() as f64).min(300.0);
         let lines = ((self.size.y / HEIGHT_PER_LINE) as usize).max(1);
         let room = lines * ((width / BUTTON_WIDTH) as usize).max(1);
-        let has_menus = row.iter().any(|node| self.props.buttons_on(Some(*node)).len() > room);
+        let has_menus = row.iter().any(|node| PlacedMove::on(&self.props.moves, Some(*node)).len() > room);
         let nodes = row.iter().filter_map(|id| self.props.scene.nodes.iter().find(|node| node.id == *id));
         nodes.map(|node| self.seat(node, width >= WIDE_SEAT, has_menus).draw()).collect()
     }
@@ -84,7 +83,7 @@ impl Seats<'_> {
                 }
             </>
         };
-        let buttons = self.props.buttons_on(Some(id));
+        let buttons = PlacedMove::on(&self.props.moves, Some(id));
         Seat {
             mood: self.mood(node),
             expression: if is_broken(scene) { Expression::Shocked } else { Expression::Calm },
@@ -93,7 +92,7 @@ impl Seats<'_> {
             class,
             line: html! { if !status.is_empty() { <span>{ status }</span> } },
             badge: html! { if is_learner { <mark>{ t!("screen-you") }</mark> } },
-            verbs: if has_menu && buttons.len() > 1 { menu(id, buttons) } else { buttons.into_iter().collect() },
+            verbs: Seat::verbs(id, buttons, has_menu),
             body,
             ..Seat::new(id)
         }
@@ -137,19 +136,6 @@ impl Seats<'_> {
             Some(flight) => flight.to == id,
             None => has_begun && scene.caption.rests && scene.caption.node == Some(id),
         }
-    }
-}
-
-/// One button that opens the others, for a node that has no room for them.
-fn menu(node: NodeId, buttons: Vec<Html>) -> Html {
-    let (id, list) = (format!("moves-of-{node}"), NodeRef::default());
-    let opened = list.clone();
-    let close = move |_| drop(opened.cast::<HtmlElement>().map(|list| list.hide_popover()));
-    html! {
-        <>
-            <button class="move" data-menu="" popovertarget={id.clone()}>{ t!("screen-move-aim", verb = t!("moves")) }<span class="sr">{ name(&node) }</span></button>
-            <div {id} ref={list} class="move-menu" popover="auto" onclick={close}>{ for buttons }</div>
-        </>
     }
 }
 

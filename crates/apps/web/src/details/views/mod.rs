@@ -20,7 +20,7 @@ pub use chart::chart;
 pub use consistency::{consistency, verdict_table};
 pub use lanes::Lanes;
 pub use panel::view_panel;
-pub use ring::{RingView, is_simple_ring, ring_playground, simple_ring};
+pub use ring::{has_names, ring_playground, ring_with_tables, simple_ring};
 pub use scale::Scale;
 pub use space_time::SpaceTimeView;
 pub use tabs::view_tabs;

@@ -10,7 +10,7 @@ use crate::{
     board::PictureStage,
     details::{
         TimelineView, Transport,
-        views::{Axis, Lanes, RingView, SpaceTimeView, board, chart, view_panel, view_tabs},
+        views::{Axis, Lanes, SpaceTimeView, board, chart, ring_with_tables, view_panel, view_tabs},
     },
     run::{Session, controls::picture_of},
     widgets::Styled,
@@ -25,7 +25,7 @@ pub fn open_view(session: &Session, scene: &Rc<Scene>, view: &OpenView, axis: &A
             html! { <Lanes scene={scene.clone()} lanes={lanes.clone()} axis={axis.clone()} motion={session.state.motion()} /> }
         }
         ViewBody::Board(table) => board(scene, table),
-        ViewBody::Ring(ring) => html! { <Styled file="ring.css"><RingView ring={ring.clone()} /></Styled> },
+        ViewBody::Ring(ring) => html! { <Styled file="ring.css">{ ring_with_tables(scene, ring) }</Styled> },
         ViewBody::Chart(bars) => chart(bars),
         ViewBody::Picture(_) => unreachable!("a picture takes the place of the cluster"),
     };

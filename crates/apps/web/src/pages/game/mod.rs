@@ -6,7 +6,7 @@ mod keys;
 
 use quorum_board::Press;
 use quorum_scene_core::{StepMark, Text, i18n::say};
-use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
+use yew::{Callback, Html, Properties, component, html, use_effect_with, use_state_eq};
 
 use self::{
     bar::{Bar, Overlay},
@@ -15,9 +15,8 @@ use self::{
 };
 use super::details::Detail;
 use crate::{
-    board::Board,
     files::{LessonFiles, Work, forget_progress, use_names},
-    game::{GameSession, Words, dock, rule_list, talk, use_game, whole_sheet},
+    game::{GameSession, GameView, Storing, use_game},
     lesson::{HandInDialog, confirm_start_over},
     platform::{
         query::{Layout, use_query},
@@ -42,11 +41,11 @@ pub fn GamePage(GamePageProps { files, work, banner }: &GamePageProps) -> Html {
     let query = use_query();
     let layout = query.layout;
     let turn = use_state_eq(|| 0_u32);
-    let session = use_game(files, work, *turn);
+    let storing = if layout.is_for_show() { Storing::Nothing } else { Storing::Everything };
+    let session = use_game(files, work, query.step.clone(), storing, *turn);
     let step = session.screen.as_ref().map(|screen| screen.saved.step.clone());
     use_names(files, step.clone());
-    let (has_ended, is_settled, overlay) = (use_state_eq(|| false), use_state_eq(|| true), use_state_eq(|| None));
-    let seed = *use_memo((), |()| (js_sys::Math::random() * f64::from(u32::MAX)) as u32);
+    let (has_ended, overlay) = (use_state_eq(|| false), use_state_eq(|| None));
     use_keys(&session);
     use_effect_with((step.clone(), *has_ended), |_| crate::platform::focus(".talk, .ending h1"));
 
@@ -66,24 +65,14 @@ pub fn GamePage(GamePageProps { files, work, banner }: &GamePageProps) -> Html {
         }
         (None, Some(_)) if *has_ended => ending(files, &session.progress, &open),
         (None, Some(screen)) => {
-            let words = Words { lesson: &files.lesson, prose: &files.prose, screen, seed };
             let (next, has_ended) = (screen.step + 1, has_ended.setter());
             let on_next = if next < files.lesson.steps.len() {
                 open.reform(move |()| next)
             } else {
                 Callback::from(move |()| has_ended.set(true))
             };
-            let setter = is_settled.setter();
-            let on_settled = Callback::from(move |is_settled| setter.set(is_settled));
-            let sheet = whole_sheet(words, &session.press);
-            html! {
-                <div class="game-view" data-whole-sheet={sheet.is_some().then_some("")} data-busy={session.is_busy.then_some("")}>
-                    { talk(words, *is_settled) }
-                    <>{ sheet.unwrap_or_else(|| html! { <Board key={screen.step} screen={screen.clone()} press={session.press.clone()} {on_settled} /> }) }</>
-                    <aside id="game-rules" popover="auto" aria-label={t!("board-rules")} tabindex="0"><h2>{ t!("board-rules") }</h2>{ rule_list(words) }</aside>
-                    { dock(words, &session.press, *is_settled, Some(&on_next).filter(|_| layout != Layout::EmbedStep)) }
-                </div>
-            }
+            let on_next = Some(on_next).filter(|_| layout != Layout::EmbedStep);
+            html! { <GameView files={files.clone()} session={session.clone()} screen={screen.clone()} {on_next} /> }
         }
     };
 

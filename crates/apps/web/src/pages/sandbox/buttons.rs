@@ -1,9 +1,10 @@
 //! Draws the sandbox's buttons: the moves, and those that move time.
 
-use quorum_scene_core::Command;
+use quorum_scene_core::{Command, FlightView};
 use yew::{Callback, Html, html};
 
 use super::{
+    super::screen::Place,
     moves::{self, QuickMove},
     view::{Sandbox, SandboxFrameProps},
 };
@@ -15,20 +16,24 @@ use crate::{
 };
 
 impl Sandbox<'_> {
-    pub fn moves(&self) -> Html {
-        let SandboxFrameProps { session, scene, .. } = self.props;
+    /// The button of each move, with its place. An embed has none.
+    pub fn moves(&self, in_hand: Option<&FlightView>) -> Vec<(Place, Html)> {
+        let SandboxFrameProps { scene, clip, .. } = self.props;
         let writes =
             self.opened.presses.borrow().iter().filter(|it| it.sent_request && it.event < scene.clock.event).count();
-        let button = |QuickMove { id, icon, words, labels }| {
+        let button = |QuickMove { id, place, icon, words, labels }| {
+            let verb = labels.first().and_then(|label: &String| label.split(' ').next()).map(str::to_owned);
             let press = (!labels.is_empty()).then(|| self.act(id == "request").reform(move |()| labels.clone()));
             // A disabled button would lose the focus.
-            html! {
-                <button key={id} data-move={id} aria-disabled={press.is_none().then_some("true")} onclick={press.map(on_single_click)}>
+            let button = html! {
+                <button key={id} class="move" data-move={id} data-verb={verb} aria-disabled={press.is_none().then_some("true")} onclick={press.map(on_single_click)}>
                     { draw_icon(icon) }<b>{ words }</b>
                 </button>
-            }
+            };
+            (place, button)
         };
-        moves::list(scene, session.state.selected.as_ref(), writes as u32).into_iter().map(button).collect()
+        let all = moves::list(scene, writes as u32).into_iter().chain(in_hand.map(moves::drop_letter));
+        all.filter(|_| clip.is_none()).map(button).collect()
     }
 
     /// *Back*, the main button, and the other way to go on. A lecturer's remote presses the main button, so there it steps.

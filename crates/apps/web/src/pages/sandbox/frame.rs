@@ -2,15 +2,16 @@
 
 use std::rc::Rc;
 
+use quorum_scene_core::FlightView;
 use yew::{Callback, Html, classes, component, html, use_memo};
 
 use super::{
-    super::screen::{Stage, Subjects, use_subjects},
+    super::screen::{Place, Stage, Subjects, use_subjects},
     moves,
     view::{Opened, Sandbox, SandboxFrameProps},
 };
 use crate::{
-    board::FloorProps,
+    board::{FloorProps, PlacedMove},
     details::Actions,
     platform::query::use_query,
     run::{SearchState, controls::is_routine, selection::Selection},
@@ -26,6 +27,17 @@ pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
     let opened = use_memo(scene.scenario.clone(), |_| Opened { event: scene.clock.event, presses: Rc::default() });
     let subjects = use_subjects(scene, &scene.protocol);
     let sandbox = Sandbox { props, layout: use_query().layout, opened };
+    let next = moves::next_letter(scene, session.state.selected.as_ref()).filter(|_| !session.state.playing);
+    let is_selected = |flight: &FlightView| session.state.selected == Some(Selection::Message(flight.id.clone()));
+    let in_hand = next.filter(|it| is_selected(it) || !is_routine(scene, it) && clip.is_none());
+    let (mut placed, mut below) = (Vec::new(), Vec::new());
+    for (place, button) in sandbox.moves(in_hand) {
+        match place {
+            Place::Node(node) => placed.push(PlacedMove { node: Some(node), button }),
+            Place::Letter => placed.push(PlacedMove { node: None, button }),
+            Place::EachNode | Place::Nowhere => below.push(button),
+        }
+    }
     let has_search = !matches!(*session.search.state, SearchState::None);
     let dials = scene.load.as_ref().filter(|load| !load.dials.is_empty() && clip.is_none());
     let class = classes!(
@@ -38,7 +50,7 @@ pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
         <div class="frame">
             <div {class}>
                 { sandbox.narrator() }
-                { sandbox.stage(subjects) }
+                { sandbox.stage(subjects, in_hand, placed) }
                 <div class="ask">
                     { search_status(session, scene) }
                     if let Some(actions) = &scene.actions {
@@ -47,7 +59,7 @@ pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
                 </div>
                 <div class="move-bar" role="group" aria-label={t!("moves")}>
                     { dials.map(|load| draw_dials(load, session.on_action())) }
-                    <>if clip.is_none() { { sandbox.moves() } }</>
+                    <>{ for below }</>
                 </div>
                 <div class="way-on">{ sandbox.time_buttons() }</div>
             </div>
@@ -56,10 +68,9 @@ pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
 }
 
 impl Sandbox<'_> {
-    fn stage(&self, subjects: Subjects) -> Html {
+    fn stage(&self, subjects: Subjects, in_hand: Option<&FlightView>, moves: Vec<PlacedMove>) -> Html {
         let SandboxFrameProps { session, scene, clip, lends_view, .. } = self.props;
         let (selecting, selected) = (session.clone(), session.state.selected.clone());
-        let next = moves::next_letter(scene, selected.as_ref()).filter(|it| !is_routine(scene, it) && clip.is_none());
         let floor = FloorProps {
             is_playing: session.state.playing,
             choices: scene.nodes.iter().map(|node| node.id).filter(|_| clip.is_none()).collect(),
@@ -67,8 +78,9 @@ impl Sandbox<'_> {
             in_hand: match &selected {
                 _ if session.state.playing => None,
                 Some(Selection::Message(id)) => Some(id.clone()),
-                _ => next.map(|flight| flight.id.clone()),
+                _ => in_hand.map(|flight| flight.id.clone()),
             },
+            moves,
             on_select: Callback::from(move |new| {
                 selecting.select(Some(new).filter(|it| Some(it) != selected.as_ref()))
             }),

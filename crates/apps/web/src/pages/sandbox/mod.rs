@@ -48,13 +48,13 @@ pub struct SandboxPageProps {
 pub fn SandboxPage(props: &SandboxPageProps) -> Html {
     crate::platform::use_translation();
     // The lecture view starts and ends without a new address, which would open a new run.
-    let addressed = use_query().layout;
-    let layout = use_state_eq(|| addressed);
+    let addressed = use_query();
+    let layout = use_state_eq(|| addressed.layout);
     let (code, review) = use_review(props.run.clone());
     use_title(&t!("sandbox"));
     let on_layout = layout.setter();
     review.unwrap_or_else(|| html! {
-        <ContextProvider<Query> context={Query { layout: *layout, ..Query::default() }}>
+        <ContextProvider<Query> context={Query { layout: *layout, event: addressed.event, ..Query::default() }}>
             <Sandbox protocol={props.protocol.clone()} run={props.run.clone()} {code} on_layout={move |layout| on_layout.set(layout)} />
         </ContextProvider<Query>>
     })
@@ -72,7 +72,7 @@ struct SandboxProps {
 #[component]
 fn Sandbox(SandboxProps { protocol, run, code, on_layout }: &SandboxProps) -> Html {
     crate::platform::use_translation();
-    let (variant, layout) = (use_state_eq(|| None::<Variant>), use_query().layout);
+    let (variant, Query { layout, event, .. }) = (use_state_eq(|| None::<Variant>), use_query());
     let opening = use_memo(run.clone(), |run| match run {
         Some(run) => Command::OpenRecording { json: run.to_string(), lesson: None },
         None => Command::Open(Box::new(default_scenario(protocol.as_deref()))),
@@ -83,7 +83,7 @@ fn Sandbox(SandboxProps { protocol, run, code, on_layout }: &SandboxProps) -> Ht
     use_keys(&session);
     use_cards(&session);
     use_inspected_node(&session);
-    let is_ready = use_warm_up(&session, run.is_none(), clip);
+    let is_ready = use_warm_up(&session, run.is_none(), clip.map(|clip| clip.from).or(event));
     let (opening, chosen, dispatch) = (session.clone(), variant.setter(), session.state.dispatcher());
     let on_open = use_stable(Callback::from(move |scenario: Scenario| opening.run_cluster(scenario)));
     let on_variant = use_stable(Callback::from(move |variant| chosen.set(Some(variant))));

@@ -1,9 +1,9 @@
-//! The sandbox's moves. Each takes one press, because it chooses the most interesting target unless the reader has
-//! selected another.
+//! The sandbox's usual moves. Each is on the node or the letter that it changes.
 
 use quorum_kernel::{NodeId, inspect::Icon};
-use quorum_scene_core::{Fate, FlightView, LinkView, NodeStatus, NodeView, Scene, i18n::name};
+use quorum_scene_core::{Fate, FlightView, LinkView, NodeStatus, NodeView, Scene};
 
+use super::super::screen::Place;
 use crate::{
     run::{
         controls::{in_hand, is_routine},
@@ -12,11 +12,12 @@ use crate::{
     t,
 };
 
-/// A button in the row of moves.
+/// A move that takes one press.
 #[derive(Debug, PartialEq)]
 pub struct QuickMove {
-    /// Its place in the row, which stays the same when a fault's button turns into the repair.
+    /// It stays the same when a fault's button turns into the repair.
     pub id: &'static str,
+    pub place: Place,
     pub icon: &'static str,
     pub words: String,
     /// The labels of its actions. Empty if it isn't possible now.
@@ -24,26 +25,22 @@ pub struct QuickMove {
 }
 
 /// `writes` is how many requests the reader has sent with these buttons.
-pub fn list(scene: &Scene, selected: Option<&Selection>, writes: u32) -> Vec<QuickMove> {
-    let chosen = scene.nodes.iter().find(|node| selected == Some(&Selection::Node(node.id)));
+pub fn list(scene: &Scene, writes: u32) -> Vec<QuickMove> {
     // Without servers, the clients are the cluster.
     let has_servers = scene.nodes.iter().any(|node| !node.id.is_client());
     let members: Vec<&NodeView> = scene.nodes.iter().filter(|node| node.id.is_client() != has_servers).collect();
-    let find = |is_wanted: fn(&NodeView) -> bool| members.iter().copied().find(|node| is_wanted(node));
-    let leader = find(|node| node.icon == Some(Icon::Leader) && node.status == NodeStatus::Up && !node.isolated);
-    let Some(usual) = leader.or(members.first().copied()) else { return Vec::new() };
-    let labels = Vec::from_iter(next_letter(scene, selected).map(|flight| format!("drop {}", flight.id)));
-    [
-        // Under load, the dials make the requests.
-        request(scene, chosen, writes).filter(|_| scene.load.is_none()),
-        Some(QuickMove { id: "drop", icon: "drop", words: t!("button-drop"), labels }),
-        Some(crash(chosen.or_else(|| find(|node| node.status == NodeStatus::Down)).unwrap_or(usual))),
-        Some(isolate(chosen.or_else(|| find(|node| node.isolated)).unwrap_or(usual))),
-        split(scene, &Vec::from_iter(members.iter().map(|node| node.id)), chosen.unwrap_or(usual).id),
-    ]
-    .into_iter()
-    .flatten()
-    .collect()
+    let leader = members.iter().find(|node| node.icon == Some(Icon::Leader) && node.status == NodeStatus::Up);
+    let Some(target) = leader.or(members.first()) else { return Vec::new() };
+    // Under load, the dials make the requests.
+    let clients = scene.nodes.iter().filter(|node| node.id.is_client() && scene.load.is_none());
+    let requests = clients.filter_map(|client| request(scene, client, writes));
+    let faults = members.iter().flat_map(|node| [crash(node), isolate(node)]);
+    requests.chain(faults).chain(split(scene, &Vec::from_iter(members.iter().map(|node| node.id)), target.id)).collect()
+}
+
+pub fn drop_letter(flight: &FlightView) -> QuickMove {
+    let labels = vec![format!("drop {}", flight.id)];
+    QuickMove { id: "drop", place: Place::Letter, icon: "drop", words: t!("button-drop"), labels }
 }
 
 /// The letter that the moves apply to: the selected one, or else the next to arrive. Routine ones come last.
@@ -53,9 +50,7 @@ pub fn next_letter<'a>(scene: &'a Scene, selected: Option<&Selection>) -> Option
     in_hand(scene, selected).or_else(|| arriving.min_by_key(|flight| (is_routine(scene, flight), flight.due_us)))
 }
 
-fn request(scene: &Scene, chosen: Option<&NodeView>, writes: u32) -> Option<QuickMove> {
-    let clients = || scene.nodes.iter().filter(|node| node.id.is_client());
-    let client = chosen.filter(|node| node.id.is_client()).or_else(|| clients().next())?;
+fn request(scene: &Scene, client: &NodeView, writes: u32) -> Option<QuickMove> {
     let sample = scene.sample_requests.first()?;
     let (words, request) = match sample.split(' ').collect::<Vec<_>>()[..] {
         // Each write has a value of its own, so that the reader can tell which one was lost.
@@ -63,12 +58,11 @@ fn request(scene: &Scene, chosen: Option<&NodeView>, writes: u32) -> Option<Quic
         _ => (t!("sandbox-send", request = sample.as_str()), sample.clone()),
     };
     let labels = Vec::from_iter((client.status == NodeStatus::Up).then(|| format!("invoke {} {request}", client.id)));
-    Some(QuickMove { id: "request", icon: "send", words, labels })
+    Some(QuickMove { id: "request", place: Place::Node(client.id), icon: "send", words, labels })
 }
 
 fn on_node(id: &'static str, icon: &'static str, verb: &str, words: String, node: NodeId) -> QuickMove {
-    let words = t!("screen-move-on", verb = words, node = name(&node));
-    QuickMove { id, icon, words, labels: vec![format!("{verb} {node}")] }
+    QuickMove { id, place: Place::Node(node), icon, words, labels: vec![format!("{verb} {node}")] }
 }
 
 fn crash(node: &NodeView) -> QuickMove {
@@ -100,11 +94,17 @@ fn split(scene: &Scene, members: &[NodeId], target: NodeId) -> Option<QuickMove>
         return None;
     }
     if cut.iter().any(|link| !is_isolated(link.a) && !is_isolated(link.b)) {
-        return Some(QuickMove { id: "split", icon: "heal", words: t!("sandbox-heal"), labels: labels("heal", cut) });
+        return Some(QuickMove {
+            id: "split",
+            place: Place::Nowhere,
+            icon: "heal",
+            words: t!("sandbox-heal"),
+            labels: labels("heal", cut),
+        });
     }
     let words = t!("sandbox-split", few = side.len(), many = members.len() - side.len());
     let open = crossing.into_iter().filter(|link| !cut.contains(link)).collect();
-    Some(QuickMove { id: "split", icon: "cut", words, labels: labels("cut", open) })
+    Some(QuickMove { id: "split", place: Place::Nowhere, icon: "cut", words, labels: labels("cut", open) })
 }
 
 /// The largest minority at the end of the row that's nearer to `target`, so that one wall separates it.
@@ -122,28 +122,34 @@ mod tests {
 
     use super::*;
 
-    /// Opens Raft with an elected leader, presses these buttons, and returns the words of all buttons.
-    fn after(presses: &[&str]) -> Vec<String> {
+    /// Opens Raft with an elected leader, presses these buttons, and returns the words of those on n2 and below the board.
+    fn after(presses: &[(&str, Place)]) -> Vec<String> {
         let mut engine = crate::run::engine::raft_engine();
         let mut ask = |command| engine.handle(command).ok().and_then(Reply::into_scene).expect("it's possible");
         ask(Command::Open(Box::new(crate::tools::setup::default_scenario(None))));
         let mut scene = ask(Command::Advance { to_us: 400_000 });
-        for id in presses {
-            let pressed = list(&scene, None, 0).into_iter().find(|own| own.id == *id).expect("it has a button");
+        for press in presses {
+            let pressed =
+                list(&scene, 0).into_iter().find(|own| (own.id, own.place) == *press).expect("it has a button");
             pressed.labels.into_iter().for_each(|label| scene = ask(Command::Act { label }));
         }
-        let leader = scene.nodes.iter().find(|node| node.icon == Some(Icon::Leader)).map(|node| node.id.to_string());
-        let words = |own: QuickMove| own.words.replace(leader.as_deref().unwrap_or("?"), "the leader");
-        list(&scene, None, 0).into_iter().map(words).collect()
+        let shown = list(&scene, 0).into_iter().filter(|own| [on(2), Place::Nowhere].contains(&own.place));
+        shown.map(|own| own.words).collect()
+    }
+
+    fn on(server: u8) -> Place {
+        Place::Node(NodeId::server(server))
     }
 
     #[test]
-    fn the_moves_aim_at_the_leader_and_turn_into_repairs() {
-        assert_eq!(after(&[]), ["Write x = 1", "Drop", "Crash the leader", "Isolate the leader", "Split 2 | 3"]);
-        assert!(after(&["crash"])[2].starts_with("Restart"));
-        assert_eq!(after(&["isolate"])[3..], ["Reconnect the leader", "Split 2 | 3"]);
-        assert_eq!(after(&["split"])[4], "Heal the network");
-        assert_eq!(after(&["split", "split", "isolate", "isolate"]), after(&[]));
+    fn a_button_turns_into_the_repair_of_its_own_node() {
+        let (isolate, split) = (("isolate", on(2)), ("split", Place::Nowhere));
+        assert_eq!(after(&[]), ["Crash", "Isolate", "Split 2 | 3"]);
+        assert_eq!(after(&[("crash", on(1))])[0], "Crash");
+        assert_eq!(after(&[("crash", on(1)), ("crash", on(2))])[0], "Restart");
+        assert_eq!(after(&[isolate])[1..], ["Reconnect", "Split 2 | 3"]);
+        assert_eq!(after(&[split])[2], "Heal the network");
+        assert_eq!(after(&[split, split, isolate, isolate]), after(&[]));
     }
 
     #[test]

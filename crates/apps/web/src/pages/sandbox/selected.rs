@@ -15,8 +15,9 @@ use crate::{
     t,
 };
 
-/// The verbs that have no button in the row of moves.
+/// The verbs that have no button on the board.
 const NODE_VERBS: [&str; 7] = ["invoke", "cross", "pause", "resume", "wipe", "fire", "clock"];
+const CLIENT_VERBS: [&str; 4] = ["crash", "restart", "isolate", "rejoin"];
 const MESSAGE_VERBS: [&str; 3] = ["deliver", "duplicate", "delay"];
 
 /// A heading and what goes below it. `act` performs the actions of one move.
@@ -51,6 +52,7 @@ fn of_card(session: &Session, scene: &Scene, node: &NodeView, act: &Callback<Vec
     let content = html! {
         <div class="way-list" role="group" aria-label={t!("acts-on", node = id)}>
             <>{ buttons(&NODE_VERBS, &|verb| on_node(scene, verb, node), act) }</>
+            <>if id.is_client() { { buttons(&CLIENT_VERBS, &|verb| on_node(scene, verb, node), act) } }</>
             <select key={id.to_string()} name="link" aria-label={t!("sandbox-links")} {onchange}>
                 <option selected=true disabled=true>{ t!("sandbox-links") }</option>
                 <>{ for options }</>

@@ -5,24 +5,24 @@ use quorum_scene_core::{Command, Fate, Scene};
 use wasm_bindgen_futures::spawn_local;
 use yew::{hook, use_effect_with, use_state_eq};
 
-use crate::run::{Session, playback::Clip};
+use crate::run::Session;
 
 /// How long a cluster gets to elect a leader, and how often the page looks, in microseconds of virtual time.
 const ELECTION_US_MAX: u64 = 1_500_000;
 const LOOK_EVERY_US: usize = 45_000;
 
-/// Whether the run is ready to be shown. A new cluster first elects its leader, and a `clip` goes to its start.
+/// Whether the run is ready to be shown. A new cluster first elects its leader, and a shared run can open at an `event`.
 #[hook]
-pub fn use_warm_up(session: &Session, is_new: bool, clip: Option<Clip>) -> bool {
+pub fn use_warm_up(session: &Session, is_new: bool, event: Option<u32>) -> bool {
     let is_ready = use_state_eq(|| false);
     let (session, ready) = (session.clone(), is_ready.setter());
     let is_open = *is_ready || session.scene().is_some_and(|scene| scene.cards.is_some());
     use_effect_with(is_open, move |is_open| {
         let Some(scene) = session.scene().filter(|_| *is_open) else { return };
         spawn_local(async move {
-            match clip {
-                Some(clip) => session.show(Command::Seek { event: clip.from }).await,
-                None if is_new => warm_up(&session, &scene).await,
+            match event {
+                _ if is_new => warm_up(&session, &scene).await,
+                Some(event) => session.show(Command::Seek { event }).await,
                 None => {}
             }
             ready.set(true);

@@ -10,7 +10,7 @@ use yew::{Callback, Html, Properties, classes, component, html, use_effect_with,
 
 use super::use_cards;
 use crate::{
-    board::{Floor, FloorProps, first_phrase},
+    board::{Floor, FloorProps, PlacedMove, first_phrase},
     run::{Session, use_session},
     t,
 };
@@ -32,34 +32,38 @@ pub fn Compared(ComparedProps { leader, floor }: &ComparedProps) -> Html {
         Callback::from(move |()| open.set(index))
     };
     let scenarios = floor.scene.lesson.as_ref().map_or(&[][..], |lesson| &lesson.comparisons);
+    // A move on a node is made in all runs, but each has letters of its own.
+    let moves = Vec::from_iter(floor.moves.iter().filter(|own| own.node.is_some()).cloned());
     let follower = |(index, scenario): (usize, &Scenario)| {
         html! {
-            <Follower key={index} {index} leader={leader.clone()} scene={floor.scene.clone()} scenario={scenario.clone()}
+            <Follower key={index} {index} leader={leader.clone()} scene={floor.scene.clone()} moves={moves.clone()} scenario={scenario.clone()}
                 is_open={*open == Some(index)} on_open={opener(Some(index))} />
         }
     };
     html! {
         <div class="runs" style={format!("--runs:{}", scenarios.len() + 1)}>
-            { run(floor.clone(), open.is_none(), &opener(None)) }
+            { run(floor.clone(), &floor.scene, open.is_none(), &opener(None)) }
             <>{ for scenarios.iter().enumerate().map(follower) }</>
         </div>
     }
 }
 
-/// A run's summary, which opens it, and its stage.
-fn run(floor: FloorProps, is_open: bool, on_open: &Callback<()>) -> Html {
+/// A run's summary, which opens it, and its stage. Only the lesson's `own` run knows who has made a request.
+fn run(floor: FloorProps, own: &Scene, is_open: bool, on_open: &Callback<()>) -> Html {
     let scene = floor.scene.clone();
     let has_clients = scene.nodes.iter().any(|node| node.id.is_client());
     let line = |node: &NodeView| {
+        let has_asked = own.nodes.iter().any(|same| same.id == node.id && same.asked.is_some());
+        let is_answered = node.status == NodeStatus::Up && node.is_idle() && has_asked;
         let status = match node.status {
             NodeStatus::Up if node.caption.id == "client-waits" => t!("screen-waits"),
-            NodeStatus::Up if node.is_idle() && node.asked.is_some() => t!("screen-answered"),
+            NodeStatus::Up if is_answered => t!("screen-answered"),
             NodeStatus::Up if node.is_idle() => t!("screen-idle"),
             NodeStatus::Up => first_phrase(&with_node_names(&say(&node.caption))),
             NodeStatus::Paused => t!("screen-frozen"),
             NodeStatus::Down => t!("screen-down"),
         };
-        html! { <span data-summary={node.id.to_string()}>{ t!("screen-summary", node = name(&node.id), status = status) }</span> }
+        html! { <span class={classes!(is_answered.then_some("answered"))} data-summary={node.id.to_string()}>{ t!("screen-summary", node = name(&node.id), status = status) }</span> }
     };
     html! {
         <div class={classes!("run", is_open.then_some("open"))} data-run={scene.protocol.clone()} data-us={scene.clock.now_us.to_string()}>
@@ -78,6 +82,7 @@ struct FollowerProps {
     leader: Session,
     /// The current scene of the lesson's own run.
     scene: Rc<Scene>,
+    moves: Vec<PlacedMove>,
     scenario: Scenario,
     /// Its position among the compared runs.
     index: usize,
@@ -115,8 +120,13 @@ fn Follower(props: &FollowerProps) -> Html {
     });
     match (scene, &session.state.problem) {
         (Some(scene), _) => {
-            let floor = FloorProps { is_playing: props.leader.state.playing, ..FloorProps::still(scene) };
-            run(floor, props.is_open, &props.on_open)
+            let (is_playing, moves) = (props.leader.state.playing, props.moves.clone());
+            run(
+                FloorProps { is_playing, moves, ..FloorProps::still(scene) },
+                &props.scene,
+                props.is_open,
+                &props.on_open,
+            )
         }
         (None, problem) => {
             let words = problem.as_ref().map_or_else(|| t!("engine-starting"), |problem| say(&problem.text));

@@ -33,7 +33,7 @@ pub use self::{
     aiming::draw_way,
     chrome::{ScreenMenu, ScreenRoot, bar_between_scenes, details_button, home_link, menu_item},
     drawer::{Drawer, open_tab},
-    moves::{Way, on_message, on_node},
+    moves::{Place, Way, on_message, on_node},
     script::sentences,
     stage::{Stage, Subjects, still, use_subjects},
     step::StepView,

@@ -139,8 +139,8 @@ fn verbs(lesson: &LessonView, step: &Step) -> Vec<String> {
     verbs
 }
 
-/// The moves, for the message `in_hand`. Unless the board `has_floor`, none of them has a place.
-pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>, has_floor: bool) -> Vec<Move> {
+/// The moves, for the message `in_hand`. Unless the board `has_nodes`, none of them has a place.
+pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>, has_nodes: bool) -> Vec<Move> {
     let Some(lesson) = scene.lesson.as_ref().filter(|it| it.puzzle.is_some() || is_free_play(it)) else {
         return Vec::new();
     };
@@ -174,7 +174,7 @@ pub fn list(scene: &Scene, step: &Step, in_hand: Option<&FlightView>, has_floor:
         }
     };
     let mut moves = Vec::from_iter(verbs(lesson, step).into_iter().map(of_verb).chain(named));
-    if !has_floor {
+    if !has_nodes {
         moves.iter_mut().for_each(|own| own.place = Place::Nowhere);
     }
     moves

@@ -62,7 +62,7 @@ impl Player<'_> {
         let is_captioned = is_playing && section.notes.is_empty() && !lesson.real_time && !is_lab;
         html! {
             <div class="narration" lang={self.props.lang}>
-                <@{if self.props.is_teaser { "h2" } else { "h1" }} class="aim" data-verdict={verdict} aria-live="polite">{ heading }</@>
+                <h1 class="aim" data-verdict={verdict} aria-live="polite">{ heading }</h1>
                 <div class="thought" tabindex="0" role="group" aria-label={t!("screen-story")}>
                     <div class="earlier">{ for earlier.into_iter().map(|part| self.renderer.blocks(part)) }</div>
                     <div class="news" ref={&self.surroundings.news} aria-live={if is_lab { "off" } else { "polite" }}>

@@ -13,7 +13,7 @@ use yew::{Callback, Html, Properties, classes, component, hook, html, use_effect
 use super::{super::details::Detail, compared::Compared};
 use crate::{
     board::{Floor, FloorProps, PictureStage, has_own_drawing, is_broken, letter_in_hand, shared_stakes},
-    details::views::{is_simple_ring, ring_playground, simple_ring, use_axis, view_panel},
+    details::views::{has_names, ring_playground, simple_ring, use_axis, view_panel},
     run::{
         Session,
         controls::{is_real_time, picture, picture_of},
@@ -36,9 +36,9 @@ pub struct Subjects {
 }
 
 impl Subjects {
-    /// Whether the board has one run's nodes and letters, so that moves can be on them.
-    pub fn has_floor(&self, scene: &Scene) -> bool {
-        self.chosen == NETWORK && !is_compared(scene)
+    /// Whether the board has nodes, so that moves can be on them. A chart or a table has none.
+    pub fn has_nodes(&self) -> bool {
+        self.chosen == NETWORK || self.chosen == PICTURE
     }
 }
 
@@ -87,10 +87,10 @@ pub fn Stage(StageProps { session, floor, subjects, lends_view }: &StageProps) -
     let drawing = view.map(|view| match &view.body {
         ViewBody::Ring(ring) if is_playground => ring_playground(scene, ring, chosen),
         _ if picture_of(scene).is_some() => {
-            html! { <PictureStage scene={scene.clone()} choices={floor.choices.clone()} on_choose={floor.on_select.reform(Selection::Node)} /> }
+            html! { <PictureStage scene={scene.clone()} choices={floor.choices.clone()} moves={floor.moves.clone()} on_choose={floor.on_select.reform(Selection::Node)} /> }
         }
-        // Lessons start with a simple ring, so it doesn't wait for the other views' code.
-        ViewBody::Ring(ring) if !session.state.shows_details() && is_simple_ring(ring) => {
+        // Without its tables, a ring doesn't wait for the other views' code.
+        ViewBody::Ring(ring) if has_names(ring) => {
             let drawing = simple_ring(scene, ring, &moved_keys, &floor.on_select.reform(Selection::Node));
             view_panel(view, html! { <Styled file="ring.css">{ drawing }</Styled> })
         }

@@ -8,7 +8,7 @@ use quorum_scene_core::{
 use super::clock::Tempo;
 use crate::{
     platform::typography::word_count,
-    run::controls::{can_move, holds_letter_next, is_routine, lost_request, puzzle_of},
+    run::controls::{MESSAGE_VERBS, can_move, holds_letter_next, is_routine, lost_request, puzzle_of},
 };
 
 // All times are real milliseconds at the default speed.
@@ -82,6 +82,8 @@ pub struct Pacing {
     pub note_lengths: Vec<(String, usize)>,
     /// Whether time should continue by itself after the learner's last answer or move.
     pub continues: bool,
+    /// Whether the learner's last move was on a letter.
+    has_moved_letter: bool,
     /// The event at which the open step was completed.
     completed_at: Option<u32>,
 }
@@ -89,6 +91,9 @@ pub struct Pacing {
 impl Pacing {
     /// Keeps the clock's commands from skipping [`Self::last_event`], and forgets that event if the run changes.
     pub fn limit(&mut self, command: Command, from_clock: bool) -> Command {
+        if let Command::Act { label } = &command {
+            self.has_moved_letter = MESSAGE_VERBS.iter().any(|verb| label.starts_with(verb));
+        }
         match command {
             Command::Advance { .. } if from_clock && (self.one_beat || self.last_event.is_some()) => {
                 return Command::Forward;
@@ -138,8 +143,11 @@ impl Pacing {
         };
 
         let is_open = |puzzle: &&PuzzleView| puzzle.outcome == PuzzleOutcome::Open;
-        let needs_no_move =
-            |puzzle: &PuzzleView| !can_move || puzzle.continues && (!has_new_note || holds_letter_next(scene));
+        let needs_no_move = |puzzle: &PuzzleView| {
+            // A letter is often held back to make room for a button, and the learner mustn't have to race for that.
+            let is_prepared = self.has_moved_letter && puzzle.buttons.iter().any(|button| !button.actions.is_empty());
+            !can_move || puzzle.continues && (holds_letter_next(scene) || !has_new_note && !is_prepared)
+        };
         self.continues = tries_answer(scene) || puzzle_of(scene).filter(is_open).is_some_and(needs_no_move);
         self.last_event.take_if(|last| now.event >= *last);
         if now.step != self.seen.step {

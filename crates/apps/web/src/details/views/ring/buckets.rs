@@ -7,7 +7,7 @@ use quorum_kernel::{
 use quorum_scene_core::{Scene, i18n::name};
 use yew::{Callback, Html, classes, html};
 
-use super::picture::color;
+use super::places::color;
 use crate::{run::controls::answer_nodes, t};
 
 /// The distance between the centers of two boxes.
@@ -20,8 +20,9 @@ const ROWS_MIN: usize = 4;
 const TOP: usize = 36;
 
 /// Draws the boxes. The keys in `moved` are highlighted, and `on_answer` gets the server that the learner chooses.
-pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<NodeId>) -> Html {
-    let Arrangement::Buckets(owners) = &scene.arrangement else { return Html::default() };
+/// `None` if the scheme has a ring.
+pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<NodeId>) -> Option<Html> {
+    let (Arrangement::Buckets(owners), []) = (&scene.arrangement, &ring.points[..]) else { return None };
     let rows = owners.iter().map(|owner| owner.keys.len().div_ceil(KEYS_PER_ROW)).fold(ROWS_MIN, usize::max);
     let (width, floor) = (owners.len() * WIDTH, TOP + rows * PITCH + 8);
     let answers = answer_nodes(scene);
@@ -51,7 +52,7 @@ pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<N
         }
     };
     let summary: Vec<String> = owners.iter().map(|owner| format!("{}: {}", owner.node, owner.keys.join(" "))).collect();
-    html! {
+    Some(html! {
         <div class="simple-ring buckets">
             <svg viewBox={format!("0 0 {width} {}", floor + 26)} role="img" aria-label={summary.join("; ")}>
                 <g>{ for owners.iter().enumerate().map(bucket) }</g>
@@ -59,5 +60,5 @@ pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<N
                 if !moved.is_empty() { <text x={(width / 2).to_string()} y="20">{ t!("ring-moved", n = moved.len()) }</text> }
             </svg>
         </div>
-    }
+    })
 }

@@ -1,191 +1,179 @@
-//! Draws the ring: band, lanes, nodes, keys, and arrows for ranges that are being handed over.
-//!
-//! There can be thousands of ranges. All ranges of a node are therefore one path, and only highlighted ones are
-//! separate elements.
+//! The ring as a textbook draws it: servers inside, keys outside, and each key in its server's color.
 
 use quorum_kernel::{
     NodeId,
-    inspect::{Ring, RingArc, RingKey},
+    inspect::{Arrangement, Ring, RingArc, RingKey, RingPoint},
 };
-use yew::{Html, html};
-
-use super::{
-    descriptions::RingItem,
-    places::{Angle, Drawing, angle, fitting_labels, point_at, span},
+use quorum_scene_core::{
+    Scene,
+    i18n::{name, own_name},
 };
-use crate::widgets::tone_class;
+use yew::{Callback, Classes, Html, classes, html};
 
-/// The width of a node's name in the band.
-const NAME_WIDTH: f64 = 20.0;
-/// The height of a key's name.
-const KEY_NAME_HEIGHT: f64 = 14.0;
-/// How many colors the styles define.
-const COLORS: u8 = 9;
+use super::places::{Angle, angle, arc_len, color, nodes, point_at, share, span, wedge};
+use crate::{run::controls::answer_nodes, t};
 
-/// The CSS class that sets a node's color, `--own`.
-pub fn color(node: NodeId) -> String {
-    format!("own-{}", node.number().saturating_sub(1) % COLORS)
+/// With more points or keys than this, there's no room for their names. Points can do without them.
+const ITEMS_MAX: usize = 24;
+/// The longest name of a key that fits next to the ring.
+const NAME_CHARS_MAX: usize = 4;
+/// How many servers have room in the middle.
+const COUNTS_MAX: usize = 6;
+const RADIUS: f64 = 128.0;
+/// The distance between the centers of two neighboring labels.
+const PITCH: f64 = 25.0;
+/// The smallest angle between the labels of a key and a server.
+const KEY_MARGIN: Angle = 0.12;
+
+/// Whether the keys have room for their names. Otherwise, they're dots.
+pub fn has_names(ring: &Ring) -> bool {
+    ring.keys.len() <= ITEMS_MAX && ring.keys.iter().all(|key| key.key.chars().count() <= NAME_CHARS_MAX)
 }
 
-#[derive(Clone, Copy)]
-pub struct Picture<'a> {
-    pub ring: &'a Ring,
-    /// The nodes that have lanes, from the inside out.
-    pub nodes: &'a [NodeId],
-    pub drawing: &'a Drawing,
-    /// The item that the reader points at.
-    pub pointed: Option<&'a RingItem>,
-}
-
-impl Picture<'_> {
-    /// Draws the ring, centered at (0, 0). It's hidden from screen readers, which read the tables instead.
-    pub fn draw(self) -> Html {
-        let angles: Vec<Angle> = self.ring.keys.iter().map(|key| angle(key.at)).collect();
-        let named = fitting_labels(&angles, self.drawing.outer + 20.0, KEY_NAME_HEIGHT);
-        let moving = self.ring.arcs.iter().filter(|arc| arc.moving_to.is_some());
-        html! {
-            <>
-                { for (0..self.nodes.len()).map(|lane| html! { <circle class="ring-lane" r={format!("{:.1}", self.drawing.lane(lane))} /> }) }
-                { for self.nodes.iter().map(|node| self.draw_node(*node)) }
-                if self.ring.arcs.is_empty() { <circle class="ring-lane" r={format!("{:.1}", self.drawing.outer)} /> }
-                { for moving.map(|arc| self.draw_moving(arc)) }
-                { for self.ring.arcs.iter().filter(|arc| self.pointed == Some(&RingItem::Arc(arc.to))).map(|arc| self.draw_pointed(arc)) }
-                { for self.ring.arcs.iter().filter_map(|arc| self.draw_owner(arc)) }
-                { for self.ring.keys.iter().zip(named).map(|(key, named)| self.draw_key(key, named)) }
-                { for self.nodes.iter().enumerate().map(|(lane, node)| self.draw_name(*node, lane)) }
-            </>
-        }
-    }
-
-    fn lane(self, node: NodeId) -> Option<f64> {
-        self.nodes.iter().position(|other| *other == node).map(|lane| self.drawing.lane(lane))
-    }
-
-    /// A range in a node's lane, as an SVG path.
-    fn strip(self, arc: &RingArc, node: NodeId) -> Option<String> {
+/// It's hidden from screen readers, which read a table instead.
+pub fn draw(scene: &Scene, ring: &Ring, moved: &[String], on_answer: &Callback<NodeId>) -> Html {
+    let is_named = has_names(ring);
+    let answers = answer_nodes(scene);
+    let arc = |arc: &RingArc| {
         let (from, to) = span(arc);
-        let (middle, half) = (self.lane(node)?, self.drawing.thickness() / 2.0);
-        Some(Drawing::wedge(from, to, middle - half, middle + half))
-    }
-
-    fn band(self, arc: &RingArc) -> String {
-        let (from, to) = span(arc);
-        Drawing::wedge(from, to, self.drawing.inner, self.drawing.outer)
-    }
-
-    /// Draws everything a node owns, in the band and in its lane, and a tick for each of its points. A point is the end
-    /// of a range.
-    fn draw_node(self, node: NodeId) -> Html {
-        let own = || self.ring.arcs.iter().filter(|arc| arc.owner == node);
-        let band: String = own().map(|arc| self.band(arc)).collect();
-        let strips: String = own().filter_map(|arc| self.strip(arc, node)).collect();
-        let (mut ticks, mut dots) = (String::new(), String::new());
-        for point in self.ring.points.iter().filter(|point| point.node == node) {
-            let at = angle(point.at);
-            let ([ax, ay], [bx, by]) = (point_at(at, self.drawing.inner - 1.0), point_at(at, self.drawing.outer + 4.0));
-            ticks += &format!("M{ax:.1} {ay:.1}L{bx:.1} {by:.1}");
-            dots += &format!("M{bx:.1} {by:.1}h0");
-        }
-        html! {
-            <g key={format!("node {node}")} class={color(node)} data-ring-node={node.to_string()}>
-                <path class="ring-band" d={band} />
-                <path class="ring-strip" d={strips} />
-                <path class="ring-tick" d={ticks} />
-                <path class="ring-point" d={dots} />
-            </g>
-        }
-    }
-
-    /// Draws a range that's being handed over: hatched, with a copy in the next owner's lane and an arrow to it.
-    fn draw_moving(self, arc: &RingArc) -> Html {
-        let Some(to) = arc.moving_to else { return Html::default() };
-        let (begin, end) = span(arc);
-        let arrow =
-            self.lane(arc.owner).zip(self.lane(to)).map(|(from, to)| arrow(f64::midpoint(begin, end), from, to));
-        html! {
-            <g key={format!("moving {}", arc.to)} data-moving={format!("{}>{to}", arc.owner)}>
-                <path class="ring-hatch" d={self.band(arc) + &self.strip(arc, arc.owner).unwrap_or_default()} />
-                <path class={format!("ring-next {}", color(to))} d={self.strip(arc, to)} />
-                <path class="ring-arrow" d={arrow} />
-            </g>
-        }
-    }
-
-    fn draw_pointed(self, arc: &RingArc) -> Html {
-        html! { <path key="pointed" class="ring-at" d={self.band(arc) + &self.strip(arc, arc.owner).unwrap_or_default()} /> }
-    }
-
-    /// The owner's name in the band, if there's room for it.
-    fn draw_owner(self, arc: &RingArc) -> Option<Html> {
-        let (from, to) = span(arc);
-        let [x, y] = point_at(f64::midpoint(from, to), f64::midpoint(self.drawing.inner, self.drawing.outer));
-        let class = if arc.moving_to.is_some() { "ring-owner moving" } else { "ring-owner" };
-        ((to - from) * self.drawing.inner >= NAME_WIDTH).then(|| {
-            html! {
-                <text key={format!("owner {}", arc.to)} {class} x={format!("{x:.1}")} y={format!("{:.1}", y + 4.0)}>{ arc.owner.to_string() }</text>
-            }
-        })
-    }
-
-    /// Draws a key: a mark outside of the band, and a dot in the lane of each node that stores it. The dot of the node
-    /// that's responsible for the key is filled.
-    fn draw_key(self, key: &RingKey, named: bool) -> Html {
-        let pointed = self.pointed == Some(&RingItem::Key(key.key.clone()));
-        let (at, outer) = (angle(key.at), self.drawing.outer);
-        let dots: Vec<f64> = key.holders.iter().filter_map(|node| self.lane(*node)).collect();
-        let deepest = dots.iter().copied().fold(outer, f64::min);
-        let ([ax, ay], [bx, by], [x, y]) =
-            (point_at(at, outer + 8.0), point_at(at, deepest), point_at(at, outer + 12.0));
-        let class = format!("ring-key {}{}", key.tone.map_or("", tone_class), if pointed { " at" } else { "" });
-        let dot = |(place, radius): (usize, &f64)| {
-            let [x, y] = point_at(at, *radius);
-            let class = if place == 0 { "ring-dot first" } else { "ring-dot" };
-            html! { <circle {class} cx={format!("{x:.1}")} cy={format!("{y:.1}")} r="3" /> }
-        };
-        html! {
-            <g key={format!("key {}", key.key)} {class} data-key={key.key.clone()}>
-                if !dots.is_empty() { <path class="ring-spoke" d={format!("M{ax:.1} {ay:.1}L{bx:.1} {by:.1}")} /> }
-                { for dots.iter().enumerate().map(dot) }
-                <path class="ring-mark" d={format!("M{x:.1} {:.1}l5 5-5 5-5-5Z", y - 5.0)} />
-                if named || pointed { { key_name(&key.key, at, outer + 20.0) } }
-            </g>
-        }
-    }
-
-    /// Draws a node's name on its lane, at the top. If the lanes are narrow, the names alternate between left and
-    /// right.
-    fn draw_name(self, node: NodeId, lane: usize) -> Html {
-        let (anchor, x) = match lane % 2 {
-            _ if self.drawing.is_roomy() => ("middle", "0"),
-            0 => ("end", "-3"),
-            _ => ("start", "3"),
-        };
-        html! {
-            <text key={format!("name {node}")} class="ring-name" style={format!("text-anchor:{anchor}")} {x}
-                y={format!("{:.1}", 3.5 - self.drawing.lane(lane))}>{ node.to_string() }</text>
-        }
-    }
-}
-
-fn key_name(key: &str, at: Angle, radius: f64) -> Html {
-    let [x, y] = point_at(at, radius);
-    let anchor = match at.sin() {
-        side if side.abs() < 0.25 => "middle",
-        side if side > 0.0 => "start",
-        _ => "end",
+        let class = classes!("ring-strip", color(arc.moving_to.unwrap_or(arc.owner)), arc.moving_to.map(|_| "next"));
+        html! { <path {class} data-moving={arc.moving_to.map(|to| format!("{}>{to}", arc.owner))} d={wedge(from, to, RADIUS - 4.0, RADIUS + 4.0)} /> }
     };
-    let y = format!("{:.1}", y + 4.0 - at.cos() * 4.0);
-    html! { <text style={format!("text-anchor:{anchor}")} x={format!("{x:.1}")} {y}>{ key.to_owned() }</text> }
+    let (inside, outside) = (RADIUS - 26.0, RADIUS + 24.0);
+    let server = |(point, at): (&RingPoint, Angle)| {
+        let (node, id, answer) =
+            (point.node, point.node.to_string(), answers.contains(&point.node).then_some("answer"));
+        let onclick = answer.map(|_| on_answer.reform(move |_| node));
+        let initial = own_name(&id).and_then(|own| own.chars().next()).map_or_else(|| id.clone(), String::from);
+        html! { <g class={classes!("server", color(node), answer)} {onclick} data-point={id}>{ label(&initial, point.at, at, inside) }</g> }
+    };
+    let key = |(key, at): (&RingKey, Angle)| {
+        let owner = owner(scene, key);
+        let class =
+            classes!(owner.map_or_else(|| "unplaced".to_owned(), color), moved.contains(&key.key).then_some("moved"));
+        // Each further holder is a dot behind the key.
+        let (at, first) = if is_named { (at, outside + 16.0) } else { (angle(key.at), outside) };
+        let copy = |(nth, node): (u8, &NodeId)| dot(classes!("copy", color(*node)), at, first + 7.0 * f64::from(nth));
+        html! {
+            <g {class} data-key={key.key.clone()}>
+                { if is_named { label(&key.key, key.at, at, outside) } else { dot(classes!("dot"), at, outside - 9.0) } }
+                <>{ for (0..).zip(key.holders.iter().filter(|node| Some(**node) != owner)).map(copy) }</>
+            </g>
+        }
+    };
+    let named_points = if ring.points.len() <= ITEMS_MAX { &ring.points[..] } else { &[] };
+    let servers = spread(named_points.iter().map(|point| angle(point.at)).collect(), PITCH / inside);
+    // Crowded labels of servers have moved, so a key's label moves too if it would be on the wrong side of one.
+    let between_servers = |key: &RingKey| {
+        let next = named_points.partition_point(|point| point.at < key.at);
+        let at = next.checked_sub(1).map_or(angle(key.at), |before| angle(key.at).max(servers[before] + KEY_MARGIN));
+        servers.get(next).map_or(at, |next| at.min(next - KEY_MARGIN))
+    };
+    let keys = ring.keys.iter().map(between_servers).collect();
+    let keys = if is_named { spread(keys, PITCH / outside) } else { keys };
+    html! {
+        <svg viewBox="-180 -180 360 360" aria-hidden="true">
+            if ring.arcs.is_empty() { <path d={wedge(0.0, std::f64::consts::TAU, RADIUS, RADIUS)} /> }
+            <g class={classes!(named_points.is_empty().then_some("dense"))}>{ for ring.arcs.iter().map(arc) }</g>
+            <g>{ for named_points.iter().zip(servers).map(server) }</g>
+            <g>{ for ring.keys.iter().zip(keys).map(key) }</g>
+            <path class="clockwise" d="M-42-42A60 60 0 0 1 42-42m-9-1 9 1-1-9" />
+            if !moved.is_empty() { <text y="-22">{ t!("ring-moved", n = moved.len()) }</text> }
+            { key_counts(scene, ring) }
+        </svg>
+    }
 }
 
-/// An arrow from one lane to another, as an SVG path.
-fn arrow(at: Angle, from: f64, to: f64) -> String {
-    let ([ax, ay], [bx, by]) = (point_at(at, from), point_at(at, to));
-    let [cx, cy] = point_at(at, if to < from { to + 6.0 } else { to - 6.0 });
-    let (dx, dy) = (at.cos() * 4.0, at.sin() * 4.0);
-    let (left, right) = ((cx + dx, cy + dy), (cx - dx, cy - dy));
-    format!(
-        "M{ax:.1} {ay:.1}L{bx:.1} {by:.1}M{:.1} {:.1}L{bx:.1} {by:.1}L{:.1} {:.1}",
-        left.0, left.1, right.0, right.1
-    )
+/// Each server's color, share and keys.
+pub fn legend(scene: &Scene, ring: &Ring) -> Html {
+    html! {
+        <table class="board ring-owners">
+            <thead><tr>
+                <th scope="col">{ t!("board-node") }</th>
+                <th scope="col">{ t!("ring-owns") }</th>
+                <th scope="col">{ t!("ring-answers") }</th>
+            </tr></thead>
+            <tbody>{ for nodes(ring).into_iter().map(|node| row(scene, ring, node)) }</tbody>
+        </table>
+    }
+}
+
+/// A name in a disc, with a line to its exact position on the ring.
+fn label(name: &str, position: u32, at: Angle, radius: f64) -> Html {
+    let ([ax, ay], [x, y]) = (point_at(angle(position), RADIUS), point_at(at, radius));
+    let size = if name.chars().count() > 2 { "16" } else { "11" };
+    html! {
+        <>
+            <path d={format!("M{ax:.1} {ay:.1}L{x:.1} {y:.1}")} />
+            <g transform={format!("translate({x:.1} {y:.1})")}><circle r={size} /><text y="4">{ name }</text></g>
+        </>
+    }
+}
+
+fn dot(class: Classes, at: Angle, radius: f64) -> Html {
+    let [x, y] = point_at(at, radius);
+    html! { <circle {class} cx={format!("{x:.1}")} cy={format!("{y:.1}")} r="3" /> }
+}
+
+/// The server that a key is at. During a handover, that's the new owner as soon as it has a copy.
+fn owner(scene: &Scene, key: &RingKey) -> Option<NodeId> {
+    let owners = match &scene.arrangement {
+        Arrangement::Ring(owners) | Arrangement::Buckets(owners) => &owners[..],
+        _ => &[],
+    };
+    match Vec::from_iter(owners.iter().filter(|owner| owner.keys.contains(&key.key)))[..] {
+        [only] => Some(only.node),
+        _ => key.holders.first().copied(),
+    }
+}
+
+/// How many keys and how much of the ring each server has, in the middle of the ring. It replaces the table on a phone.
+fn key_counts(scene: &Scene, ring: &Ring) -> Html {
+    let nodes = nodes(ring);
+    let count = |(index, node): (usize, &NodeId)| {
+        let keys = ring.keys.iter().filter(|key| owner(scene, key) == Some(*node)).count();
+        let words = format!("{} · {}", t!("ring-count", node = *node, n = keys), share_of(ring, *node));
+        html! { <text class={color(*node)} y={(index * 14).to_string()}>{ words }</text> }
+    };
+    html! { if nodes.len() <= COUNTS_MAX { <g class="key-counts">{ for nodes.iter().enumerate().map(count) }</g> } }
+}
+
+fn share_of(ring: &Ring, node: NodeId) -> String {
+    share(ring.arcs.iter().filter(|arc| arc.owner == node).map(arc_len).sum())
+}
+
+fn row(scene: &Scene, ring: &Ring, node: NodeId) -> Html {
+    let keys = ring.keys.iter().filter(|key| owner(scene, key) == Some(node));
+    html! {
+        <tr>
+            <th scope="row"><i class={color(node)} />{ name(&node) }</th>
+            <td>{ share_of(ring, node) }</td>
+            <td>{ keys.map(|key| key.key.as_str()).collect::<Vec<_>>().join(" ") }</td>
+        </tr>
+    }
+}
+
+/// Pushes sorted angles apart until neighbors have about this gap. Their order stays the same.
+fn spread(mut angles: Vec<Angle>, gap: f64) -> Vec<Angle> {
+    const ROUNDS: usize = 200;
+    let count = angles.len();
+    for index in (0..count).cycle().take(ROUNDS * count) {
+        let (next, turn) = if index + 1 < count { (index + 1, 0.0) } else { (0, std::f64::consts::TAU) };
+        let missing = (gap - (angles[next] + turn - angles[index])).max(0.0);
+        angles[index] -= missing / 2.0;
+        angles[next] += missing / 2.0;
+    }
+    angles
+}
+
+#[cfg(test)]
+mod tests {
+    use super::spread;
+
+    #[test]
+    fn only_crowded_labels_move() {
+        let angles = spread(vec![0.0, 0.01, 3.0, 6.25], 0.2);
+        assert!(angles[1] - angles[0] > 0.19 && angles[0] + std::f64::consts::TAU - angles[3] > 0.19, "{angles:?}");
+        assert_eq!(angles[2], 3.0);
+    }
 }

@@ -8,7 +8,7 @@ use quorum_scene_core::{Scene, i18n::name};
 use serde_json::json;
 use yew::{Html, html};
 
-use super::picture::color;
+use super::places::color;
 use crate::{platform::site, t, widgets::Styled};
 
 /// It starts with the run's servers, each at its first point. Nothing that the learner does there changes the run.

@@ -7,11 +7,7 @@ use quorum_kernel::{
 use quorum_scene_core::i18n::say;
 use yew::{Html, html};
 
-use super::{
-    descriptions::{hex, share},
-    picture::color,
-    places::arc_len,
-};
+use super::places::{arc_len, color, hex, share};
 use crate::{t, widgets::tone_class};
 
 /// The largest number of rows in a table. The picture shows everything.

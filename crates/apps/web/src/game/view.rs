@@ -1,0 +1,47 @@
+//! One step of a game: its text, the board, the rules and the buttons.
+
+use std::rc::Rc;
+
+use quorum_board::Screen;
+use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
+
+use super::{
+    GameSession,
+    dock::dock,
+    rules::{rule_list, whole_sheet},
+    talk::{Words, talk},
+};
+use crate::{board::Board, files::LessonFiles, platform::use_translation, t};
+
+#[derive(Properties, PartialEq)]
+pub struct GameViewProps {
+    pub files: LessonFiles,
+    pub session: GameSession,
+    pub screen: Rc<Screen>,
+    /// Leaves a finished step. Without it, there's no button for that.
+    pub on_next: Option<Callback<()>>,
+    /// Whether it's a part of the start page, which has a main heading, and no room for the rules.
+    #[prop_or_default]
+    pub is_teaser: bool,
+}
+
+#[component]
+pub fn GameView(GameViewProps { files, session, screen, on_next, is_teaser }: &GameViewProps) -> Html {
+    use_translation();
+    let is_settled = use_state_eq(|| true);
+    let seed = *use_memo((), |()| (js_sys::Math::random() * f64::from(u32::MAX)) as u32);
+    let (words, press) = (Words { lesson: &files.lesson, prose: &files.prose, screen, seed }, &session.press);
+    let setter = is_settled.setter();
+    let on_settled = Callback::from(move |is_settled| setter.set(is_settled));
+    let sheet = whole_sheet(words, press);
+    html! {
+        <div class="game-view" data-whole-sheet={sheet.is_some().then_some("")} data-busy={session.is_busy.then_some("")}>
+            { talk(words, *is_settled, if *is_teaser { "h2" } else { "h1" }) }
+            <>{ sheet.unwrap_or_else(|| html! { <Board key={screen.step} screen={screen.clone()} press={press.clone()} {on_settled} /> }) }</>
+            <>if !is_teaser {
+                <aside id="game-rules" popover="auto" aria-label={t!("board-rules")} tabindex="0"><h2>{ t!("board-rules") }</h2>{ rule_list(words) }</aside>
+            }</>
+            { dock(words, press, *is_settled, on_next.as_ref()) }
+        </div>
+    }
+}
