@@ -3,11 +3,10 @@
 use quorum_board::table::Mood;
 use quorum_kernel::NodeId;
 use quorum_scene_core::i18n::name;
-use web_sys::HtmlElement;
-use yew::{Classes, Html, NodeRef, classes, html};
+use yew::{Classes, Html, classes, html};
 
 use super::art::{self, Expression};
-use crate::{files::own_picture, t, widgets::draw_picture};
+use crate::{files::own_picture, widgets::draw_picture};
 
 /// What keeps a node from working.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,22 +56,6 @@ impl Seat {
             badge,
             verbs,
             body,
-        }
-    }
-
-    /// A node's buttons. If it's crowded, one button opens the others.
-    pub fn verbs(node: NodeId, buttons: Vec<Html>, is_crowded: bool) -> Html {
-        if !is_crowded || buttons.len() < 2 {
-            return buttons.into_iter().collect();
-        }
-        let (id, list) = (format!("moves-of-{node}"), NodeRef::default());
-        let opened = list.clone();
-        let close = move |_| drop(opened.cast::<HtmlElement>().map(|list| list.hide_popover()));
-        html! {
-            <>
-                <button class="move" data-menu="" popovertarget={id.clone()}>{ t!("screen-move-aim", verb = t!("moves")) }<span class="sr">{ name(&node) }</span></button>
-                <div {id} ref={list} class="move-menu" popover="auto" onclick={close}>{ for buttons }</div>
-            </>
         }
     }
 

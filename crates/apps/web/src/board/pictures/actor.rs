@@ -49,7 +49,7 @@ impl Cast<'_> {
             fault,
             class: classes!("actor"),
             line: html! { <><span>{ words }</span>{ trace }</> },
-            verbs: Seat::verbs(id, PlacedMove::on(self.moves, Some(id)), true),
+            verbs: PlacedMove::on(self.moves, Some(id)).into_iter().collect(),
             body: if self.choices.contains(&id) { tap } else { Html::default() },
             ..Seat::new(id)
         };

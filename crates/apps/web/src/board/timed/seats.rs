@@ -6,7 +6,8 @@ use quorum_kernel::{
     inspect::{Icon, Slot},
 };
 use quorum_scene_core::{NodeStatus, NodeView, TaskView, i18n::name};
-use yew::{Html, classes, html};
+use web_sys::HtmlElement;
+use yew::{Html, NodeRef, classes, html};
 
 use super::{
     super::{
@@ -92,7 +93,7 @@ impl Seats<'_> {
             class,
             line: html! { if !status.is_empty() { <span>{ status }</span> } },
             badge: html! { if is_learner { <mark>{ t!("screen-you") }</mark> } },
-            verbs: Seat::verbs(id, buttons, has_menu),
+            verbs: if has_menu && buttons.len() > 1 { menu(id, buttons) } else { buttons.into_iter().collect() },
             body,
             ..Seat::new(id)
         }
@@ -136,6 +137,19 @@ impl Seats<'_> {
             Some(flight) => flight.to == id,
             None => has_begun && scene.caption.rests && scene.caption.node == Some(id),
         }
+    }
+}
+
+/// One button that opens the others, for a node that has no room for them.
+fn menu(node: NodeId, buttons: Vec<Html>) -> Html {
+    let (id, list) = (format!("moves-of-{node}"), NodeRef::default());
+    let opened = list.clone();
+    let close = move |_| drop(opened.cast::<HtmlElement>().map(|list| list.hide_popover()));
+    html! {
+        <>
+            <button class="move" data-menu="" popovertarget={id.clone()}>{ t!("screen-move-aim", verb = t!("moves")) }<span class="sr">{ name(&node) }</span></button>
+            <div {id} ref={list} class="move-menu" popover="auto" onclick={close}>{ for buttons }</div>
+        </>
     }
 }
 

@@ -33,7 +33,9 @@ pub fn SandboxFrame(props: &SandboxFrameProps) -> Html {
     let (mut placed, mut below) = (Vec::new(), Vec::new());
     for (place, button) in sandbox.moves(in_hand) {
         match place {
-            Place::Node(node) => placed.push(PlacedMove { node: Some(node), button }),
+            Place::Node(node) if subjects.has_cards() => placed.push(PlacedMove { node: Some(node), button }),
+            // Other drawings have no room for buttons on every node, so the reader chooses one first.
+            Place::Node(_) => {}
             Place::Letter => placed.push(PlacedMove { node: None, button }),
             Place::EachNode | Place::Nowhere => below.push(button),
         }

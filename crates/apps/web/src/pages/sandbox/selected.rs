@@ -1,4 +1,4 @@
-//! What else the reader can do to the selected card or letter. It takes the narrator's place.
+//! Everything that the reader can do to the selected card or letter. It takes the narrator's place.
 
 use quorum_scene_core::{Fate, FlightView, NodeStatus, NodeView, Scene, i18n::name};
 use web_sys::HtmlSelectElement;
@@ -15,9 +15,8 @@ use crate::{
     t,
 };
 
-/// The verbs that have no button on the board.
-const NODE_VERBS: [&str; 7] = ["invoke", "cross", "pause", "resume", "wipe", "fire", "clock"];
-const CLIENT_VERBS: [&str; 4] = ["crash", "restart", "isolate", "rejoin"];
+const NODE_VERBS: [&str; 11] =
+    ["invoke", "crash", "restart", "isolate", "rejoin", "cross", "pause", "resume", "wipe", "fire", "clock"];
 const MESSAGE_VERBS: [&str; 3] = ["deliver", "duplicate", "delay"];
 
 /// A heading and what goes below it. `act` performs the actions of one move.
@@ -52,7 +51,6 @@ fn of_card(session: &Session, scene: &Scene, node: &NodeView, act: &Callback<Vec
     let content = html! {
         <div class="way-list" role="group" aria-label={t!("acts-on", node = id)}>
             <>{ buttons(&NODE_VERBS, &|verb| on_node(scene, verb, node), act) }</>
-            <>if id.is_client() { { buttons(&CLIENT_VERBS, &|verb| on_node(scene, verb, node), act) } }</>
             <select key={id.to_string()} name="link" aria-label={t!("sandbox-links")} {onchange}>
                 <option selected=true disabled=true>{ t!("sandbox-links") }</option>
                 <>{ for options }</>

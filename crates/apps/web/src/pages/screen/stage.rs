@@ -36,9 +36,13 @@ pub struct Subjects {
 }
 
 impl Subjects {
+    pub fn has_cards(&self) -> bool {
+        self.chosen == NETWORK
+    }
+
     /// Whether the board has nodes, so that moves can be on them. A chart or a table has none.
     pub fn has_nodes(&self) -> bool {
-        self.chosen == NETWORK || self.chosen == PICTURE
+        self.has_cards() || self.chosen == PICTURE
     }
 }
 
