@@ -205,7 +205,7 @@ fn escape_a_second_click_and_another_card_end_a_selection() {
         page.see_no(".way-list, .tap[aria-pressed=true]");
         page.focus_on("[data-node=n3] .tap");
         page.select_card("n3");
-        page.click("[data-node=n3] .tap");
+        page.click_card("n3");
         page.see_no(".way-list, .tap[aria-pressed=true]");
         page.select_card("n3");
         page.select_card("n1");

@@ -52,10 +52,11 @@ fn a_figure_loads_in_view_and_is_played_frame_by_frame() {
             page.read(".sheet :target", "Append.");
             page.see_no("#figure-run iframe");
 
+            // The sandbox takes over where the figure stands.
+            let end = page.value("Number(one('#figure-run').dataset.ends.split(' ').at(-1))", Value::Null);
             page.click("#figure-run .keys a");
-            page.see("[data-node=c1]");
+            page.see(&format!(".sandbox[data-event='{end}'] [data-node=c1]"));
             page.forward();
-            page.at_event(1);
         });
     }
 }

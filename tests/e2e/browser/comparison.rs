@@ -107,10 +107,10 @@ fn each_runs_summary_follows_its_own_client() {
             page.at_event(event + 1);
         }
         for css in &summaries {
-            page.read(css, "waiting");
+            page.read(&format!("{css}:not(.answered)"), "waiting");
         }
         page.full_speed();
         go_on_until(page, "the step to be done", "clock.done === 'true'");
-        page.until("Paxos to have answered", "!one(arg).textContent.includes('waiting')", summaries[1].as_str());
+        page.read(&format!("{}.answered", summaries[1]), "has an answer");
     });
 }

@@ -27,7 +27,7 @@ fn the_focus_stays_when_the_scene_changes() {
     visit("focus-kept", LAPTOP.still(), |page| {
         page.open_sandbox();
         let check = |all: &[&str]| all.iter().for_each(|css| check_focus_survives_an_event(page, css));
-        check(&["[data-main]", "[data-action=back]", "[data-action=step]", "[data-move=drop]", "[data-move=crash]"]);
+        check(&["[data-main]", "[data-action=back]", "[data-action=step]", "[data-move=split]", "[data-move=crash]"]);
         check(&["[data-node=n1] .tap", "[data-node=n3] .tap", ".brand"]);
         page.open_drawer("timeline");
         check(&["[data-action=forward]", "[data-action=seed]", "[data-action=speed]", "[data-timeline]"]);

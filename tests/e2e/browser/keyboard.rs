@@ -72,14 +72,13 @@ fn a_learner_crashes_the_leader_and_forks_by_keyboard() {
     });
 }
 
-/// Selects a node's card, crashes it, and returns the crash's event number.
+/// Crashes a node with the button on its card, and returns the crash's event number.
 fn crash(page: &Page, node: &str) -> u64 {
-    page.tab_to(&format!("[data-node={node}] .tap"));
-    page.press("Enter");
-    page.tab_to("[data-move=crash]");
+    let button = format!("[data-node={node}] [data-move=crash]");
+    page.tab_to(&button);
     page.press("Enter");
     page.node_is(node, "down");
-    page.focus_on("[data-move=crash]");
+    page.focus_on(&button);
     page.clock().event
 }
 

@@ -36,7 +36,7 @@ fn an_isolated_server_can_be_reconnected_by_keyboard() {
         page.act("isolate n2");
         page.node_is("n2", "isolated");
         page.tab_to(".way-on [data-main]");
-        page.tab_back_to("[data-move=isolate]");
+        page.tab_back_to("[data-node=n2] [data-move=isolate]");
         page.press("Enter");
         page.just_did("rejoin n2");
         page.node_is("n2", "up");

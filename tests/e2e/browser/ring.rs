@@ -26,8 +26,8 @@ fn store_two_keys(page: &Page) {
     page.hurry();
     page.play();
     page.open_view("ring");
-    page.see(".ring [data-key=x] .ring-dot.first");
-    page.see(".ring [data-key=y] .ring-dot.first");
+    page.see(".ring-view [data-key=x]:not(.unplaced)");
+    page.see(".ring-view [data-key=y]:not(.unplaced)");
     page.pause();
 }
 
@@ -47,21 +47,21 @@ fn the_ring_shows_owners_and_handovers() {
         let all: i64 = before.iter().sum();
         assert!((998..=1002).contains(&all), "the shares add up to the whole ring: {before:?}");
         // The picture and the table agree about a key.
-        let dots = page.count(".ring [data-key=x] .ring-dot");
+        let copies = page.count(".ring-view [data-key=x] .copy");
         let row = "all('[data-ring=keys] tbody tr').find(row => row.cells[0].textContent.trim() === 'x').cells[2].textContent.split(' ').length";
-        assert_eq!(page.value(row, Value::Null).as_u64(), Some(dots), "one dot per replica");
-        page.see("[data-ring-node=n2] .ring-strip");
+        assert_eq!(page.value(row, Value::Null).as_u64(), Some(1 + copies), "one dot per further replica");
+        page.see(".ring-view .ring-strip.own-1");
         page.must_fit("the ring");
         page.must_be_accessible("the ring");
 
-        // A node joins. Its ranges are hatched and have an arrow until the handover is complete.
+        // A node joins. Its ranges are pale until the handover is complete.
         page.send_request("c1", "join n5");
         page.just_did("invoke c1 join n5");
         page.open_view("ring");
         while page.count("[data-moving$=n5]") == 0 {
             page.forward();
         }
-        page.see(".ring [data-moving$=n5] .ring-arrow");
+        page.see(".ring-view .next[data-moving$=n5]");
         page.click(".ring-words details:last-child summary");
         page.read("[data-ring=arcs]", "n5");
         page.must_be_accessible("a handover");
@@ -74,31 +74,6 @@ fn the_ring_shows_owners_and_handovers() {
         page.pause();
         let after = shares(page);
         assert_ne!(before, after, "n5 owns something by now");
-    });
-}
-
-#[test]
-fn arrow_keys_move_around_the_ring_and_describe_each_item() {
-    visit("ring-keys", LAPTOP.still(), |page| {
-        store_two_keys(page);
-        page.tab_to(".ring-picture");
-        let event = page.clock().event;
-        page.press("Home");
-        let first = page.text(".ring-description");
-        assert!(first.contains("owns the range after") || first.contains("is at position"), "{first}");
-        let value_text = page.value("one('.ring-picture').getAttribute('aria-valuetext')", Value::Null);
-        assert_eq!(value_text.as_str().map(str::trim), Some(first.as_str()), "screen readers get the same text");
-        page.press("ArrowLeft");
-        page.press("ArrowRight");
-        assert_eq!(page.text(".ring-description"), first, "the selection wraps around");
-        assert_eq!(page.clock().event, event, "the keys moved around the ring, not through the run");
-        while page.count("[data-ring-at=x]") == 0 {
-            page.press("ArrowRight");
-        }
-        page.read(".ring-description", "stored on");
-        page.see(".ring-key.at[data-key=x]");
-        page.press("Escape");
-        page.see_no(".ring-key.at");
     });
 }
 

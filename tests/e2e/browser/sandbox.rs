@@ -5,12 +5,15 @@ use quorum_kernel::Family;
 use quorum_protocols::families::All;
 use serde_json::Value;
 
-use crate::walk::screen::{must_be_readable, prepare, watch};
+use crate::walk::{
+    press_move,
+    screen::{must_be_readable, prepare, watch},
+};
 
 /// Presses a button, and waits until it has had an effect and time stands still.
 pub fn press(page: &Page, button: &str) {
     let before = page.clock().event;
-    page.click(button);
+    press_move(page, button);
     page.until(&format!("the effect of {button}"), "one('.sandbox[data-playing=false]').dataset.event != arg", before);
 }
 
@@ -23,14 +26,15 @@ fn play_stops_where_a_write_is_lost() {
     visit("sandbox-loss", LAPTOP.still(), |page| {
         page.open_ready_sandbox("raft");
         let leader = page.leader().expect("a leader is elected");
+        let isolate = format!("[data-node={}] [data-move=isolate]", leader.node);
         page.click("[data-move=request]");
         let has_write = format!("[data-node={}] [data-item='put x 1']", leader.node);
         let step = "one(arg) != null || void one('[data-playing=false] [data-action=step]')?.click()";
         page.until("the leader to have the write", step, has_write.as_str());
-        page.click("[data-move=isolate]");
+        page.click(&isolate);
         page.play();
         page.leader_after(leader.term);
-        page.click("[data-move=isolate]");
+        page.click(&isolate);
         page.see(&format!("[data-playing=false] {has_write}[data-state=lost]"));
         page.read(".aim", &format!("{} has lost “put x 1”", leader.node));
     });
@@ -43,9 +47,9 @@ fn each_move_takes_one_press_and_back_takes_it_back() {
             page.open_ready_sandbox("raft");
             prepare(page);
             let leader = page.leader().expect("a leader is elected").node;
+            let [isolate, crash] = ["isolate", "crash"].map(|id| format!("[data-node={leader}] [data-move={id}]"));
             page.read(".thought", "To lose a write");
-            page.see_no(".letter, .drawer, [data-playing=true]");
-            page.see("[data-move=drop][aria-disabled=true]");
+            page.see_no(".letter, [data-move=drop], .drawer, [data-playing=true]");
             page.must_be_accessible("the ready sandbox");
 
             let mut digests = Vec::new();
@@ -55,18 +59,18 @@ fn each_move_takes_one_press_and_back_takes_it_back() {
                 page.see(result);
                 inspect(page);
             };
-            make("[data-move=request]", ".letter.in-hand[data-message^='c1>']");
+            make("[data-node=c1] [data-move=request]", ".letter.in-hand[data-message^='c1>']");
             page.read("[data-move=request]", "Write x = 2");
             make("[data-action=step]", ".letter.in-hand:not([data-message^='c1>'])");
-            make("[data-move=drop]", ".letter.lost");
-            make("[data-move=isolate]", &format!("[data-node={leader}][data-status=isolated]"));
-            make("[data-move=isolate]", &format!("[data-node={leader}][data-status=up]"));
+            make(".envelope:has(.in-hand) [data-move=drop]", ".letter.lost");
+            make(&isolate, &format!("[data-node={leader}][data-status=isolated]"));
+            make(&isolate, &format!("[data-node={leader}][data-status=up]"));
             page.read("[data-move=split]", "Split 2 | 3");
             make("[data-move=split]", ".brick-wall");
             page.read("[data-move=split]", "Heal the network");
             make("[data-move=split]", ".floor:not(:has(.brick-wall, .scissors, [data-status=deaf]))");
-            make("[data-move=crash]", &format!("[data-node={leader}][data-status=down]"));
-            page.read("[data-move=crash]", &format!("Restart {leader}"));
+            make(&crash, &format!("[data-node={leader}][data-status=down]"));
+            page.read(&crash, "Restart");
             must_be_readable(page);
 
             for digest in digests.iter().rev() {
@@ -86,7 +90,7 @@ fn a_selected_card_or_letter_has_more_moves() {
             prepare(page);
             for node in ["n4", "c1"] {
                 page.select_card(node);
-                page.read("[data-move=crash]", &format!("Crash {node}"));
+                page.see(&format!(".narration [data-act='crash {node}']"));
                 page.see(&format!(".narration [data-act='pause {node}']"));
                 inspect(page);
             }

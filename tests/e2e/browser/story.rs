@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::walk::{
     perform,
-    screen::{answer, go_on_until, wait_for_stop},
+    screen::{answer, go_on_to_letter, go_on_until, wait_for_stop},
 };
 
 const BEFORE_SPLIT_VOTE: [&str; 3] = ["first-leader", "one-leader-a-term", "crash-the-leader"];
@@ -207,6 +207,22 @@ fn fast_playback_stops_at_a_violation_that_is_over_after_a_moment() {
         go_on_until(page, "the win", "one('[data-verdict=right]') != null");
         page.open_drawer("state");
         page.read("[data-property=one-holder][data-status=no]", "c1 and c2");
+    });
+}
+
+#[test]
+fn time_waits_for_a_button_after_a_letter_is_delayed() {
+    visit("delay-then-button", LAPTOP.still(), |page| {
+        page.go("#/lesson/spanner-transaction?step=half-done");
+        page.see("[data-step=half-done] .seat");
+        page.full_speed();
+        go_on_to_letter(page, "[data-message='n1>n2 Outcome#1']");
+        let before = page.clock();
+        perform(page, "delay n1>n2 Outcome#1 50ms");
+        page.value("new Promise(done => setTimeout(done, 1500))", Value::Null);
+        page.see(&format!(".screen[data-playing=false][data-event='{}'][data-us='{}']", before.event + 1, before.us));
+        page.click("[data-move=report]");
+        go_on_until(page, "the win", "one('[data-verdict=right]') != null");
     });
 }
 

@@ -128,7 +128,7 @@ fn a_step_starts_in_its_own_view_and_hides_the_others() {
         page.see("[data-step=nobody-is-asked]");
         page.see(".buckets");
         page.read("[data-view=ring]", "Keys");
-        assert_eq!(page.count(".simple-ring:not(.buckets), .ring"), 0, "key mod n has no ring");
+        assert_eq!(page.count(".simple-ring:not(.buckets)"), 0, "key mod n has no ring");
         page.host_gives(file, &page.site_file(file).replace(r#"["ring"]"#, r#"["rnig"]"#));
         page.reload();
         page.read("[role=alert]", "no view called “rnig”. Choose from cluster");

@@ -8,7 +8,7 @@ use quorum_e2e::{Page, Screen, site_file, visit};
 use quorum_lesson_core::{Curriculum, HandIn, Lesson, StepTask, edition_folder};
 use serde_json::json;
 
-pub use controls::{perform, turn_dial};
+pub use controls::{perform, press_move, turn_dial};
 
 /// The name for lessons that give each student their own seed.
 const STUDENT: &str = "Ada";

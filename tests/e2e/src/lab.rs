@@ -307,10 +307,23 @@ impl Page {
         found.as_str().map(str::to_owned)
     }
 
+    /// Clicks the head of a node's card, because its middle can have the buttons of moves.
+    #[track_caller]
+    pub fn click_card(&self, node: &str) {
+        const HEAD: &str = "(head => {
+            head.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+            const { x, y, width, height } = head.getBoundingClientRect(), at = [x + width / 2, y + height / 2];
+            return document.elementFromPoint(...at) === one(`${arg} .tap`) && at;
+        })(one(`${arg} .head`))";
+        let at = self.until(&format!("to click {node}"), HEAD, format!("[data-node={node}]"));
+        let at = serde_json::from_value(at).expect("a point");
+        self.drag(at, at);
+    }
+
     /// Selects a node's card in the sandbox.
     #[track_caller]
     pub fn select_card(&self, node: &str) {
-        self.click(&format!("[data-node={node}] .tap"));
+        self.click_card(node);
         self.see(&format!("[data-node={node}] .tap[aria-pressed=true]"));
     }
 
@@ -336,8 +349,6 @@ impl Page {
         }
         match words[0] {
             "drop" => self.click("[data-move=drop]"),
-            "crash" | "restart" => self.click("[data-move=crash]"),
-            "isolate" | "rejoin" => self.click("[data-move=isolate]"),
             "cut" | "heal" => self.choose(".narration [name=link]", label),
             _ => self.click(&format!(".narration [data-act='{label}']")),
         }
