@@ -51,7 +51,7 @@ fn check_all_screens(name: &str, screen: Screen) {
         page.must_be_accessible("the sandbox");
         page.select_card("n2");
         page.must_be_accessible("a card's moves");
-        page.click("[data-move=crash]");
+        page.click(".narration [data-act='crash n2']");
         page.node_is("n2", "down");
         page.open_drawer("timeline");
         page.click("[data-action=seed]");

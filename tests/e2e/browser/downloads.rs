@@ -45,7 +45,7 @@ fn no_first_visit_downloads_more_than_its_limit() {
     let mut too_large = Vec::new();
     for (screen, suffix) in [(PHONE, ""), (PHONE.chinese(), "-zh")] {
         let mut visits = vec![
-            ("start-page".to_owned(), String::new(), "[data-main]"),
+            ("start-page".to_owned(), String::new(), ".live .move"),
             ("sandbox".to_owned(), "#/sandbox".to_owned(), "[data-main]"),
             ("chapter".to_owned(), format!("chapters{suffix}/paxos/"), "article"),
             ("figure".to_owned(), format!("chapters{suffix}/paxos/#figure-run"), "[data-live]"),

@@ -15,7 +15,7 @@ fn a_finished_lesson_stays_finished() {
             page.go("");
             page.read(CARD, "finished");
             page.click(&format!("{CARD} a"));
-            page.see(".screen[data-step=pay-twice]");
+            page.see(".screen[data-step=lost-ticket]");
             assert_eq!(page.value("localStorage[arg]", KEY), stored.to_string());
         });
     }
@@ -31,6 +31,8 @@ fn a_learner_continues_in_the_edition_that_they_began() {
         page.see(".screen[data-step=lost-reply]");
         page.click("[data-action=edition]");
         page.see(".screen[data-step=pay-twice]");
+        page.click("[data-action=edition]");
+        page.see(".screen[data-step=lost-ticket]");
     });
 }
 

@@ -147,7 +147,7 @@ fn a_lesson_is_written_assigned_solved_and_graded_in_the_page() {
 fn a_copy_of_a_lesson_can_be_reordered_undone_downloaded_and_deleted() {
     let folder = empty_folder("editor-copy");
     visit("editor-copy", LAPTOP.still(), |page| {
-        edit_copy(page, "what-can-go-wrong");
+        edit_copy(page, "what-can-go-wrong?edition=2");
         let steps = ["You’re the network", "Now fix it", "One more trick", "Fix it for good"];
         let last = page.text(".outline li:last-child span");
         page.click("[data-action=move-down]");
@@ -170,8 +170,10 @@ fn a_copy_of_a_lesson_can_be_reordered_undone_downloaded_and_deleted() {
         page.click("[data-action=assign]");
         for (nth, name) in [(1, "lesson.json"), (2, "en.md"), (3, "zh.md")] {
             page.click(&format!("[data-action=download-file]:nth-child({nth})"));
-            let (saved, original) =
-                (page.downloaded(&folder.join(name)), page.site_file(&format!("lessons/what-can-go-wrong/{name}")));
+            let (saved, original) = (
+                page.downloaded(&folder.join(name)),
+                page.site_file(&format!("lessons/editions/2/what-can-go-wrong/{name}")),
+            );
             let steps = |json: &str| json.parse::<Value>().ok().map(|lesson| lesson["steps"].clone());
             assert!(saved == original || steps(&saved).is_some() && steps(&saved) == steps(&original), "{name}");
         }
@@ -188,7 +190,7 @@ fn a_copy_of_a_lesson_can_be_reordered_undone_downloaded_and_deleted() {
 #[test]
 fn the_preview_only_offers_a_card_that_has_a_move() {
     visit("editor-marks", LAPTOP.still(), |page| {
-        edit_copy(page, "what-can-go-wrong");
+        edit_copy(page, "what-can-go-wrong?edition=2");
         // No node is down, so none can be restarted.
         page.click("[name=allow-restart]");
         page.click("[name=allow-crash]");

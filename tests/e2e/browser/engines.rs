@@ -23,7 +23,7 @@ fn an_engine_only_loads_when_a_run_needs_it() {
     visit("engine-loads", LAPTOP.still(), |page| {
         page.go("#/lesson/what-can-go-wrong");
         page.see("[data-node=n1]");
-        for family in ["paxos", "commitment", "locks"] {
+        for family in ["raft", "paxos", "commitment", "locks"] {
             assert!(!is_loaded(page, family), "{family}: the first lesson does not need it");
         }
         page.go("#/lesson/paxos-one-value");
@@ -84,10 +84,11 @@ fn the_run_can_be_saved_after_an_engine_crashes_in_its_worker() {
 }
 
 #[test]
-fn a_raft_lesson_reuses_the_start_pages_worker() {
+fn a_lesson_reuses_the_worker_of_the_one_before() {
     visit("engine-reused", LAPTOP, |page| {
-        page.see(".live [data-node]");
-        page.click("[data-card=majorities] a");
+        page.go("#/lesson/raft-election");
+        page.see(".seat");
+        page.go("#/lesson/majorities");
         page.see("[data-lesson=majorities]");
         page.see(".seat");
         assert_eq!(page.value("workers.length", Value::Null), 1);
@@ -97,9 +98,10 @@ fn a_raft_lesson_reuses_the_start_pages_worker() {
 #[test]
 fn the_start_page_and_a_lesson_report_a_missing_engine() {
     visit("engine-missing", LAPTOP.still(), |page| {
-        page.host_loses(Some("engine-raft_bg.wasm"));
+        page.host_loses(Some("engine-board-rpc_bg.wasm"));
         page.expect_in_console("engine");
         page.read(".live", "couldn’t be loaded");
+        page.host_loses(Some("engine-raft_bg.wasm"));
         page.go("lessons/raft-election/");
         page.read(".screen [role=alert]", "couldn’t be loaded");
     });

@@ -1,9 +1,9 @@
-//! A lesson's first screen is there before the program, which takes over without moving it or losing a tap.
+//! A game's first screen is there before the program, which takes over without moving it or losing a tap.
 
 use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::Value;
 
-/// None of these is a size at which the first screens are drawn.
+/// None of these is the size at which the first screen is drawn.
 const SCREENS: [Screen; 3] = [
     Screen { width: 412, height: 915, ..PHONE.still() },
     Screen { width: 1280, height: 720, ..LAPTOP.still() },
@@ -11,22 +11,23 @@ const SCREENS: [Screen; 3] = [
 ];
 
 /// The text and the box of each part that mustn't move. The live page is drawn out of sight, so `arg` says where to look.
-const PARTS: &str = "all(`${arg} :is(.lesson-bar > b, .seat, .in-hand, .aim, .thought, [data-move], [data-main])`)
+const PARTS: &str = "all(`${arg} :is(.lesson-bar > b, .seat, .aim, .talk p, [data-move], .key)`)
     .filter(visible).map(element => {
         const { x, y, width, height } = element.getBoundingClientRect();
         return [element.dataset.node ?? element.textContent, ...[x, y, width, height].map(Math.round)];
     })";
 
-/// Gives a lesson's page its first screens, as the optimized build does, and returns its path.
-fn with_first_screens(page: &Page, screen: Screen, lesson: &str) -> String {
+/// Gives the first lesson's page its first screen, as the optimized build does, and returns its path.
+fn with_first_screen(page: &Page, screen: Screen) -> &'static str {
     const TEXT: &str = "<div id=\"static\">";
-    let path = format!("lessons/{lesson}/index.html");
-    page.go(&format!("#/lesson/{lesson}"));
-    page.see("[data-main]");
-    let screens = page.first_screens(screen);
+    const PATH: &str = "lessons/what-can-go-wrong/index.html";
+    page.look_on(Screen { language: screen.language, ..LAPTOP.still() });
+    page.go("#/lesson/what-can-go-wrong");
+    let programs = page.value("quorumSite.programs.slice(quorumSite.root.length)", Value::Null);
+    let template = page.first_screen().replace("app-PROGRAMS/", programs.as_str().expect("a folder"));
     page.look_on(screen);
-    page.host_gives(&path, &page.site_file(&path).replacen(TEXT, &format!("{screens}{TEXT}"), 1));
-    path
+    page.host_gives(PATH, &page.site_file(PATH).replacen(TEXT, &format!("{template}{TEXT}"), 1));
+    PATH
 }
 
 fn parts(page: &Page, root: &str) -> Value {
@@ -38,7 +39,7 @@ fn parts(page: &Page, root: &str) -> Value {
 fn the_program_takes_over_without_moving_anything() {
     for screen in SCREENS {
         visit("first-screen", screen, |page| {
-            page.go_without_program(&with_first_screens(page, screen, "what-can-go-wrong"));
+            page.go_without_program(with_first_screen(page, screen));
             page.see(".first-screen [data-node=n1]");
             page.must_be_accessible("the first screen");
             let before = parts(page, "#static");
@@ -52,13 +53,13 @@ fn the_program_takes_over_without_moving_anything() {
 fn only_the_last_early_tap_counts_and_it_is_not_lost() {
     let screen = LAPTOP.still();
     visit("first-screen-tap", screen, |page| {
-        page.go_without_program(&with_first_screens(page, screen, "what-can-go-wrong"));
-        page.click(".first-screen [data-action=details]");
-        page.click(".first-screen [data-move=drop]");
-        page.see("[data-move=drop][aria-busy]");
+        page.go_without_program(with_first_screen(page, screen));
+        page.click(".first-screen [data-verb=deliver]");
+        page.click(".first-screen [data-verb=drop]");
+        page.see("[data-verb=drop][aria-busy]");
         page.let_program_arrive();
-        page.see("[data-move=drop] [data-left='1']");
-        page.see_no(".drawer");
+        page.see("[data-verb=drop] [data-left='1']");
+        page.read("[data-node=c1] .prize", "$60");
     });
 }
 
@@ -66,14 +67,14 @@ fn only_the_last_early_tap_counts_and_it_is_not_lost() {
 fn a_learner_who_has_begun_gets_no_first_screen_and_a_failed_download_leaves_the_text() {
     let screen = LAPTOP.still();
     visit("first-screen-other", screen, |page| {
-        let path = with_first_screens(page, screen, "what-can-go-wrong");
-        page.go_without_program(&format!("{path}?step=fix-the-shop"));
+        let path = with_first_screen(page, screen);
+        page.go_without_program(&format!("{path}?step=slow-order"));
         assert_eq!(page.count(".first-screen"), 0);
         page.let_program_arrive();
 
         page.expect_in_console("engine");
         page.host_loses(Some(".wasm"));
-        page.go(&path);
+        page.go(path);
         page.see("#static details");
         page.see_no(".first-screen");
     });
@@ -89,7 +90,7 @@ fn a_line_ends_at_the_edge_of_its_card() {
         return Math.abs(card.top - end.y - 6) < 2.5 && end.x > card.left && end.x < card.right;
     })()";
     visit("seats", LAPTOP.still(), |page| {
-        page.go("#/lesson/what-can-go-wrong");
+        page.go("#/lesson/what-can-go-wrong?edition=2");
         for (width, height) in [(1920, 1200), (844, 390), (320, 568)] {
             page.look_on(Screen { width, height, ..LAPTOP.still() });
             page.until("the line to end at the shop", MEETS_CARD, Value::Null);
@@ -100,7 +101,7 @@ fn a_line_ends_at_the_edge_of_its_card() {
 #[test]
 fn the_page_counts_as_loading_until_its_stage_has_cards() {
     const WATCH: &str = "window.engineDelayMs = 200; new MutationObserver(() => {
-        window.wasEmpty ||= document.querySelector('.floor:not(:has(.seat))') != null && !document.querySelector('[data-loading]');
+        window.wasEmpty ||= document.querySelector('#app .screen:not(:has(.seat))') != null && !document.querySelector('[data-loading]');
     }).observe(document, { childList: true, subtree: true, attributes: true })";
     visit("first-screen-cards", LAPTOP.still(), |page| {
         page.before_each_page(WATCH);

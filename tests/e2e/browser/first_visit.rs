@@ -1,17 +1,15 @@
 //! The page and the engines come in parts (`crates/tools/split`), and a first visit only waits for the parts that it needs.
 
-use std::time::Duration;
+use std::{collections::BTreeSet, time::Duration};
 
-use quorum_e2e::{LAPTOP, PHONE, Page, Screen, site_file, visit};
+use quorum_e2e::{LAPTOP, PHONE, Page, Screen, visit};
 use serde_json::Value;
 
-use crate::{
-    downloads::lesson_of_each_engine,
-    learner::start_early,
-    walk::{curriculum, screen::wait_for_stop},
-};
+use crate::{downloads::lesson_of_each_engine, learner::start_early, walk::curriculum};
 
 const LESSON_PAGE: &str = "lessons/what-can-go-wrong/";
+/// A lesson whose engine is in parts too. A game's program is in one piece.
+pub const SPLIT_LESSON_PAGE: &str = "lessons/raft-election/";
 /// None of these was recorded. Like most real browsers, they have several languages.
 const SCREENS: [Screen; 3] = [
     Screen { width: 412, height: 823, language: "en-GB,en", ..PHONE.dark() },
@@ -28,11 +26,10 @@ fn lose_parts(page: &Page, parts: &[&str]) {
     parts.iter().for_each(|part| page.host_gives(&format!("_{part}.wasm"), "not a program"));
 }
 
-/// Lets the first puzzle's order pass, and waits for the reply.
+/// Delivers the first level's order, and waits for the ticket.
 pub fn make_a_move(page: &Page) {
-    wait_for_stop(page);
-    page.click("[data-main=run]");
-    page.see(".letter.in-hand[data-message*=Reply]");
+    page.click("#app [data-from=c1] [data-verb=deliver]:enabled");
+    page.see("[data-from=n1] [data-verb=deliver]:enabled");
 }
 
 #[test]
@@ -41,7 +38,6 @@ fn the_first_puzzle_plays_on_the_start_page_without_the_other_parts() {
     for screen in SCREENS {
         visit("first-visit-start", screen, |page| {
             lose_parts(page, &["lesson", "rest"]);
-            page.hurry();
             make_a_move(page);
             page.see_no("#broken");
         });
@@ -64,7 +60,6 @@ fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
             page.run("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
             let shift = page.value(SHIFTS, Value::Null);
             assert!(shift.as_f64() < Some(0.01), "the layout has shifted by {shift}");
-            page.hurry();
             make_a_move(page);
             page.see_no("#broken");
         });
@@ -75,8 +70,7 @@ fn the_first_step_plays_without_the_other_parts_and_nothing_shifts() {
 #[ignore = "needs the optimized site"]
 fn a_lesson_of_each_family_plays_without_the_other_parts() {
     let lessons = lesson_of_each_engine().into_iter().filter(|(engine, _)| engine != "node").map(|(_, lesson)| lesson);
-    // This one has the family's other protocol.
-    for (lesson, screen) in lessons.chain(["raft-election".to_owned()]).zip(SCREENS.into_iter().cycle()) {
+    for (lesson, screen) in lessons.zip(SCREENS.into_iter().cycle()) {
         visit(&format!("first-visit-{lesson}"), screen, |page| {
             lose_parts(page, &["home", "rest"]);
             page.go(&format!("lessons/{lesson}/"));
@@ -88,14 +82,13 @@ fn a_lesson_of_each_family_plays_without_the_other_parts() {
 
 #[test]
 #[ignore = "needs the optimized site"]
-fn the_guided_lessons_that_the_start_page_features_have_a_first_screen() {
+fn the_games_that_the_start_page_features_have_a_first_screen() {
     let curriculum = curriculum();
-    let is_game = |id: &str| site_file(&format!("lessons/{id}/index.html")).contains("\"engine\":\"board-");
-    let lessons = curriculum.path.iter().chain(&curriculum.invent).filter(|id| !is_game(id));
-    for (lesson, screen) in lessons.zip(SCREENS.into_iter().cycle()) {
+    let lessons = BTreeSet::from_iter(curriculum.path.iter().chain(&curriculum.invent));
+    for (lesson, screen) in lessons.into_iter().zip(SCREENS.into_iter().cycle()) {
         visit(&format!("first-screen-{lesson}"), screen, |page| {
             page.go_without_program(&format!("lessons/{lesson}/"));
-            page.see(".first-screen [data-main]");
+            page.see(".first-screen .playfield");
             let aim = page.text(".first-screen .aim");
             page.let_program_arrive();
             page.read(".aim", &aim);
@@ -136,7 +129,7 @@ fn the_whole_translation_replaces_the_short_one() {
         page.click("[data-action=lesson-menu]");
         page.click("[data-action=teach]");
         page.until("the dialog to be in Chinese", "/[一-龥]{6}/.test(one('dialog[open] p').textContent)", Value::Null);
-        assert!(page.requested().iter().any(|path| path.ends_with("first/raft.zh.txt")));
+        assert!(page.requested().iter().any(|path| path.ends_with("first/board-rpc.zh.txt")));
     });
 }
 
@@ -168,23 +161,19 @@ fn the_page_and_the_engine_wait_for_a_part_that_is_still_on_its_way() {
     visit("first-visit-early", LAPTOP.still(), |page| {
         page.before_each_page(HOLD_BACK);
         page.host_delays("_rest.wasm", Duration::from_secs(3));
-        page.go(LESSON_PAGE);
+        page.go(SPLIT_LESSON_PAGE);
         page.open_drawer("state");
-        page.click("[data-inspect=n1]");
-        page.see("[data-inspect=n1][aria-pressed=true]");
-        assert!(!page.text(".inspector").contains("is down"), "n1 is running, although it has nothing in its memory");
-        page.click("[data-action=close-drawer]");
-        page.click("[data-move=drop]:enabled");
-        page.see("[data-playing=false] [data-move=drop] [data-left='1']");
-        page.open_drawer("state");
-        page.read(".events", "drop c1>n1 Call#1");
-        page.click("[data-action=close-drawer]");
+        page.click("[data-inspect=n2]");
+        page.see("[data-inspect=n2][aria-pressed=true]");
+        page.close_drawer();
+        let start = page.digest();
+        page.forward();
         let blocking = "performance.getEntriesByType('resource').filter(entry => entry.initiatorType === 'xmlhttprequest' && entry.name.endsWith(arg)).length";
         assert_eq!(page.value(blocking, "_rest.wasm"), 1);
         // The download in the background ends too, and changes nothing.
         page.value("quorumParts.complete", Value::Null);
-        page.click("[data-action=undo-move]");
-        page.read("[data-move=drop]", "2 left");
+        page.back();
+        assert_eq!(page.digest(), start);
     });
 }
 
@@ -195,14 +184,14 @@ fn a_part_that_cannot_be_downloaded_is_blamed_on_the_connection() {
         visit("first-visit-lost", LAPTOP.still(), |page| {
             page.host_loses(Some(&format!("{program}_rest.wasm")));
             page.expect_in_console("couldn’t be downloaded");
-            page.go(LESSON_PAGE);
+            page.go(SPLIT_LESSON_PAGE);
             page.see(".seat");
             page.click("[data-action=details]");
             page.read("dialog#broken[open]", "Check your connection");
             page.host_loses(None);
             page.click("#broken-again");
             page.see_no("#broken");
-            page.see(".letter.in-hand");
+            page.see(".seat");
         });
     }
 }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use crate::walk::screen::{STAGE_IS_BEHIND, answer, press_main};
 
-const LESSON: &str = "#/lesson/what-can-go-wrong";
+const LESSON: &str = "#/lesson/what-can-go-wrong?edition=2";
 const ORDER: &str = "c1>n1 Call#1";
 const TICKET: &str = "n1>c1 Reply#1";
 
@@ -78,7 +78,7 @@ fn win(page: &Page, input: Input) {
 }
 
 fn open(page: &Page, step: &str) {
-    page.go(&format!("{LESSON}?step={step}"));
+    page.go(&format!("{LESSON}&step={step}"));
     page.see(&format!("[data-step={step}] .seat"));
 }
 
@@ -88,25 +88,36 @@ fn try_fix(page: &Page, input: Input, fix: &str) {
     input(page, &format!("[data-answer={fix}]"));
 }
 
+const DELIVER_ORDER: &str = ".live [data-from=c1] [data-verb=deliver]:enabled";
+
+/// Plays the start page's level until one more order wins it.
+fn lose_the_ticket(page: &Page, input: Input) {
+    input(page, DELIVER_ORDER);
+    input(page, ".live [data-from=n1] [data-verb=drop]:enabled");
+    page.see(DELIVER_ORDER);
+}
+
 #[test]
-#[ignore = "takes over 15 seconds"]
-fn the_first_puzzle_can_be_won_on_the_start_page_in_every_way() {
+fn the_start_pages_level_only_stores_a_win_and_leads_to_the_second_level() {
+    const STORED: &str = "Object.keys({ ...localStorage, ...sessionStorage }).filter(key => key.includes(arg))";
     for (name, screen, input) in
         [("mouse", LAPTOP, mouse as Input), ("touch", PHONE.dark(), touch), ("keys", LAPTOP.still(), keyboard)]
     {
         visit(&format!("game-start-{name}"), screen, |page| {
-            page.see(".letter.in-hand");
-            let are_in_view =
-                "all('[data-move], [data-main]').every(it => it.getBoundingClientRect().bottom <= innerHeight)";
-            assert_eq!(page.value(are_in_view, Value::Null), true, "the buttons are on the first screen");
-            page.must_be_accessible("a held message");
-            win(page, input);
-            page.read("[data-stake=wallet].broken", "Charged twice!");
-            assert_eq!(page.count("[data-stake=wallet] .gone"), 2);
+            page.see(DELIVER_ORDER);
+            let are_in_view = "all('.live .move').every(it => it.getBoundingClientRect().bottom <= innerHeight)";
+            assert_eq!(page.value(are_in_view, Value::Null), true, "the moves are on the first screen");
+            page.must_be_accessible("the start page's level");
+            lose_the_ticket(page, input);
+            assert_eq!(page.value(STORED, "what-can-go-wrong"), json!([]), "a look isn't work in the lesson");
+            input(page, DELIVER_ORDER);
+            page.read(".live .alarm", "Charged twice!");
+            page.see(".live [data-main=next]");
             page.must_fit("the win");
-            play_to(page, input, "[data-main=leave]");
-            input(page, "[data-main=leave]");
-            page.see(".screen[data-step=fix-the-shop]");
+            let done = "JSON.parse(localStorage['quorum.progress.what-can-go-wrong.3']).done";
+            assert_eq!(page.value(done, Value::Null), json!(["lost-ticket"]));
+            input(page, "[data-main=next]");
+            page.see(".screen[data-step=slow-order] .levels .gold");
         });
     }
 }
@@ -154,7 +165,7 @@ fn a_challenge_has_the_score_but_not_the_solution() {
             }
             let link = page.until("a link", "one('dialog [name=challenge-link]')?.value", Value::Null);
             let link = link.as_str().expect("an address");
-            assert!(link.ends_with("/lessons/what-can-go-wrong/?step=pay-twice&beat=2"), "{link}");
+            assert!(link.ends_with("/lessons/what-can-go-wrong/?step=pay-twice&edition=2&beat=2"), "{link}");
             page.value("localStorage.clear()", Value::Null);
             page.follow(link);
             play_to(page, input, "[data-main=run]");
@@ -266,15 +277,16 @@ fn medals_stay_on_the_map() {
     visit("game-medals", LAPTOP.still(), |page| {
         let lesson = crate::walk::lesson("what-can-go-wrong");
         let done: Vec<&str> = lesson.steps.iter().map(|step| step.id()).collect();
-        let best = json!({ "pay-twice": 2, "clean-her-out": 1, "amnesia": 1 });
+        let best = json!({ "lost-ticket": 4, "slow-order": 4, "power-cut": 5, "dead-battery": 5 });
         page.store(
             &crate::walk::progress_key(&lesson),
-            &json!({ "format": 2, "done": done, "best": best }).to_string(),
+            &json!({ "format": 2, "done": done, "best": best, "first-answers": { "every-trick": true } }).to_string(),
         );
         page.go("");
         page.click("[data-station=remote-calls]");
         page.see("[data-card=what-can-go-wrong] [data-medal=solved]");
-        win(page, mouse);
+        lose_the_ticket(page, mouse);
+        mouse(page, DELIVER_ORDER);
         page.see("[data-card=what-can-go-wrong] [data-medal=gold]");
         page.reload();
         page.click("[data-station=remote-calls]");
@@ -291,7 +303,7 @@ fn handing_in_is_in_a_menu_unless_the_lesson_is_assigned() {
         assert_eq!(page.value(is_shown, Value::Null), false);
         page.click("[data-action=lesson-menu]");
         page.until("Hand in", is_shown, Value::Null);
-        page.go("lessons/what-can-go-wrong/?assigned");
+        page.go("lessons/what-can-go-wrong/?edition=2&assigned");
         page.until("Hand in", is_shown, Value::Null);
     });
 }

@@ -123,9 +123,9 @@ fn all_text_on_the_start_page_is_translatable() {
         page.reload();
         choose(page, "eo");
         page.read(".hero h1", "‹");
-        page.read(".live [data-main]", "‹");
+        page.read(".live [data-action=hint]", "‹");
         const FROM_LESSONS: &str =
-            ".aim, .thought, .seat, .letter, .stakes, .path li, .invent li, .incident .name, .incident .name + p";
+            ".talk, .seat, .envelope .text, .path li, .invent li, .incident .name, .incident .name + p";
         // Skips data: node names, language names and numbers.
         const UNTRANSLATED: &str = "(() => {
             const walk = document.createTreeWalker(one('#app') ?? document.body, NodeFilter.SHOW_TEXT), bare = [];

@@ -260,9 +260,13 @@ fn a_track_does_not_lead_away_from_the_beginners_path() {
     visit("map-path-and-track", LAPTOP.still(), |page| {
         page.click("[data-track=web]");
         page.see("[data-track=web][aria-pressed=true]");
-        page.go("#/lesson/what-can-go-wrong");
-        let lesson = walk::lesson("what-can-go-wrong");
-        walk::screen::finish_steps(page, &lesson, 0);
+        page.go("#/lesson/what-can-go-wrong?step=shop-rules");
+        let has_ended = |_| {
+            crate::board::settle(page);
+            page.press("PageDown");
+            page.count(".ending") > 0
+        };
+        assert!((0..60).any(has_ended), "a clicker finishes the last step");
         page.see("a.first[data-next-lesson=invent-paxos]");
         page.read("[data-next-lesson=lab-at-most-once]", "Next in your track");
     });

@@ -25,17 +25,22 @@ pub fn first_visit(page: &Page, path: &str) {
 fn after_one_visit_a_whole_lesson_works_offline() {
     visit("offline-lesson", LAPTOP.still(), |page| {
         first_visit(page, "lessons/what-can-go-wrong/");
-        // The lesson's `fix` step needs the search, which hasn't run yet.
-        let search =
-            "(caches.match(quorumSite.programs + arg).then(copy => { window.stored = copy; }), !!window.stored)";
-        page.until("the search to be stored", search, "engine-search-raft_bg.wasm");
         // The headless shell never asks for the manifest's icon, but other browsers do.
         page.until("the icon to be stored", IS_STORED, "icon.png");
         page.host_is_down(true);
         page.reload();
-        page.see("[data-step=pay-twice]");
+        page.see("[data-step=lost-ticket]");
         page.click(".brand");
         walk_from_start_page(page, LAPTOP, "what-can-go-wrong");
+    });
+}
+
+#[test]
+fn the_search_is_stored_before_a_fix_step_needs_it() {
+    visit("offline-search", LAPTOP.still(), |page| {
+        first_visit(page, "lessons/what-can-go-wrong/?edition=2");
+        let search = page.value("quorumSite.programs + 'engine-search-raft_bg.wasm'", Value::Null);
+        page.until("the search to be stored", IS_STORED, search);
     });
 }
 
@@ -129,7 +134,7 @@ fn the_next_lessons_engine_arrives_during_this_lesson_unless_data_is_saved() {
             let has_engine = || page.requested().iter().any(|path| path.ends_with(ENGINE));
             assert!(!has_engine(), "the first step doesn't download it");
 
-            page.go("#/lesson/what-can-go-wrong?step=fix-the-shop");
+            page.go("#/lesson/what-can-go-wrong?step=slow-order");
             let was_read =
                 "performance.getEntriesByType('resource').some(entry => entry.name.includes('invent-paxos/en.md'))";
             page.until("the next lesson to be read", was_read, Value::Null);
@@ -143,7 +148,10 @@ fn the_next_lessons_engine_arrives_during_this_lesson_unless_data_is_saved() {
 #[ignore = "takes over 15 seconds"]
 fn a_language_works_offline_once_it_is_chosen() {
     visit("offline-language", LAPTOP.still(), |page| {
-        first_visit(page, "");
+        // This stores the engine that the lesson below needs.
+        first_visit(page, "lessons/raft-election/");
+        page.click(".brand");
+        page.see(".live [data-node]");
         crate::languages::choose(page, "zh");
         // The service worker stores a language's files in any order.
         for file in [
@@ -198,7 +206,9 @@ fn one_button_downloads_the_rest() {
 #[ignore = "takes over 15 seconds"]
 fn an_update_waits_until_the_lesson_is_closed_and_keeps_the_offline_copy() {
     visit("update", LAPTOP.still(), |page| {
-        first_visit(page, "lessons/raft-election/?edition=1");
+        first_visit(page, "");
+        page.go("lessons/raft-election/?edition=1");
+        page.until("the offline copy", "quorumSite.offline?.state", Value::Null);
         step_forward(page);
         let old = page.value("quorumSite.programs", Value::Null);
         page.host_updates();

@@ -7,6 +7,8 @@ use quorum_e2e::{LAPTOP, Page, visit};
 use crate::offline::first_visit;
 
 const LESSON_PAGE: &str = "lessons/what-can-go-wrong/";
+/// A game has no drawer.
+const PAGE_WITH_DRAWER: &str = "lessons/what-can-go-wrong/?edition=2";
 const TOOLS: &str = "split_tools.wasm";
 const DETAILS: &str = "split_details.wasm";
 
@@ -25,7 +27,7 @@ fn the_details_are_downloaded_when_they_are_opened() {
                 return String(url).includes('/on-demand/') ? new Response(response.body, { status: response.status }) : response;
             }; })(fetch)",
         );
-        page.go(LESSON_PAGE);
+        page.go(PAGE_WITH_DRAWER);
         page.value("quorumParts.complete", "");
         assert!(!has_requested(page, DETAILS));
 
@@ -42,7 +44,7 @@ fn details_that_could_not_be_downloaded_say_so_and_work_on_the_next_try() {
     visit("on-demand-lost", LAPTOP.still(), |page| {
         page.host_loses(Some(DETAILS));
         page.expect_in_console("the server answered 404");
-        page.go(LESSON_PAGE);
+        page.go(PAGE_WITH_DRAWER);
         page.click("[data-action=lesson-menu]");
         page.click("[data-action=teach]");
         page.read(".page-toast .toast", "Check your connection");
@@ -105,7 +107,7 @@ fn a_tool_that_is_opened_early_waits_for_the_rest_of_the_player() {
 #[ignore = "needs the optimized site"]
 fn the_offline_copy_has_the_details_but_not_the_tools() {
     visit("on-demand-offline", LAPTOP.still(), |page| {
-        first_visit(page, LESSON_PAGE);
+        first_visit(page, PAGE_WITH_DRAWER);
         assert!(!has_requested(page, TOOLS));
 
         page.host_is_down(true);

@@ -65,8 +65,8 @@ fn a_pictures_nodes_are_selected_by_mouse_and_by_keyboard() {
     for screen in [LAPTOP, PHONE.dark()] {
         visit("picture-cards", screen.still(), |page| {
             page.open_ready_sandbox("load-balancer");
-            page.click(".subject [data-node=n2]");
-            page.click("[data-move=crash]");
+            page.click(".subject [data-node=n2] .tap");
+            page.click(".narration [data-act='crash n2']");
             page.see(".subject [data-node=n2][data-status=down]");
             page.tab_back_to(".subject [data-node=n3] .tap");
             page.press("Enter");

@@ -3,7 +3,11 @@
 use quorum_e2e::{Failure, LAPTOP, Page, site_path, visit};
 use serde_json::Value;
 
-use crate::{finding::ask, first_visit::make_a_move, labs::wait_for_code};
+use crate::{
+    finding::ask,
+    first_visit::{SPLIT_LESSON_PAGE, make_a_move},
+    labs::wait_for_code,
+};
 
 const LESSON_PAGE: &str = "lessons/what-can-go-wrong/";
 const BUSY: Failure = Failure::Status("503 Service Unavailable");
@@ -16,8 +20,8 @@ const FIRST_FILES: [&str; 9] = [
     "/quorum-web.js",
     "/src/platform/site.js",
     "/engine.js",
-    "/engine-raft_bg.wasm",
-    "/engine-raft.js",
+    "/engine-board-rpc_bg.wasm",
+    "/engine-board-rpc.js",
     "/what-can-go-wrong/lesson.json",
     "/what-can-go-wrong/en.md",
     "/languages.json",
@@ -46,12 +50,10 @@ fn a_lesson_starts_although_each_of_its_downloads_fails_once() {
 #[test]
 #[ignore = "needs the optimized site"]
 fn a_first_visit_gets_all_parts_the_translation_and_the_offline_copy_after_any_failure() {
-    const LATER_FILES: [&str; 9] = [
+    const LATER_FILES: [&str; 7] = [
         "/quorum-web_home.wasm",
         "/quorum-web_rest.wasm",
-        "/engine-raft_home.wasm",
-        "/engine-raft_rest.wasm",
-        "/raft.zh.txt",
+        "/board-rpc.zh.txt",
         "/what-can-go-wrong/zh.md",
         "/zh.ftl",
         "/offline.js",
@@ -59,9 +61,15 @@ fn a_first_visit_gets_all_parts_the_translation_and_the_offline_copy_after_any_f
     ];
     for round in 0..FAILURES.len() {
         visit("retries-first-visit", LAPTOP.still().chinese(), |page| {
-            fail_each(page, &[FIRST_FILES, LATER_FILES].concat(), round);
+            fail_each(page, &[&FIRST_FILES[..], &LATER_FILES].concat(), round);
             crate::offline::first_visit(page, LESSON_PAGE);
-            page.until("the lesson in Chinese", "/[一-龥]{4}/.test(one('.narration').textContent)", Value::Null);
+            page.until("the lesson in Chinese", "/[一-龥]{4}/.test(one('.talk').textContent)", Value::Null);
+            make_a_move(page);
+            page.see_no("#broken");
+        });
+        visit("retries-engine-parts", LAPTOP.still(), |page| {
+            fail_each(page, &["/engine-raft_lesson.wasm", "/engine-raft_rest.wasm"], round);
+            crate::offline::first_visit(page, SPLIT_LESSON_PAGE);
             page.open_drawer("state");
             page.see_no("#broken");
         });
@@ -107,7 +115,7 @@ fn a_part_that_the_program_is_blocked_on_is_downloaded_again() {
     visit("retries-blocked", LAPTOP.still(), |page| {
         page.before_each_page(HOLD_BACK);
         fail_each(page, &["/quorum-web_rest.wasm"; 2], 0);
-        page.go(LESSON_PAGE);
+        page.go(SPLIT_LESSON_PAGE);
         page.click("[data-action=details]");
         page.see(".drawer");
         page.see_no("#broken");
@@ -151,7 +159,7 @@ fn a_download_that_keeps_failing_ends_in_an_error_and_works_on_the_next_try() {
         ("/quorum-web_bg.wasm", "#boot-words"),
         ("/quorum-web.js", "#boot-words"),
         ("/engine.js", ".screen [role=alert]"),
-        ("/engine-raft_bg.wasm", ".screen [role=alert]"),
+        ("/engine-board-rpc_bg.wasm", ".screen [role=alert]"),
         ("/what-can-go-wrong/lesson.json", ".notice"),
     ] {
         visit("retries-error", LAPTOP.still(), |page| {

@@ -18,12 +18,16 @@ fn open(page: &Page, lesson: &str, step: &str) {
 #[test]
 fn a_reload_keeps_the_moves_of_a_lessons_first_step() {
     visit("screen-first-step", LAPTOP.still(), |page| {
-        page.go("#/lesson/what-can-go-wrong");
+        page.go("#/lesson/what-can-go-wrong?edition=2");
         page.see(".letter.in-hand");
         page.click("[data-move=drop]:enabled");
         page.until("the attempt to be kept", "sessionStorage.length === 1", Value::Null);
         page.reload();
         page.read("[data-move=drop]", "1 left");
+        page.open_drawer("state");
+        page.click("[data-inspect=n1]");
+        page.see("[data-inspect=n1][aria-pressed=true]");
+        assert!(!page.text(".inspector").contains("is down"), "n1 is running, although it has nothing in its memory");
     });
 }
 
@@ -186,7 +190,7 @@ fn a_tap_reconnects_a_cut_link_or_lets_a_held_letter_pass() {
         page.see_no(".cut-mark");
         assert!(page.events().contains(&"heal n1|n2".to_owned()));
 
-        open(page, "what-can-go-wrong", "pay-twice");
+        open(page, "what-can-go-wrong?edition=2", "pay-twice");
         page.tap(".letter.in-hand[data-message='c1>n1 Call#1']");
         page.see(".letter.in-hand[data-message='n1>c1 Reply#1']");
     });

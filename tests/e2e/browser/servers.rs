@@ -81,6 +81,7 @@ fn open_every_kind_of_page(page: &Page, server: &Server) {
     page.part("a lesson and its code", || {
         go("lessons/what-can-go-wrong/");
         make_a_move(page);
+        go("lessons/what-can-go-wrong/?edition=2");
         page.open_drawer("rules");
         page.click(".rules [data-action=code]");
         page.read(".source", "fx.");

@@ -356,7 +356,7 @@ fn an_embed_plays_a_run_from_its_first_move_to_the_cursor() {
     visit("embed-run", LAPTOP.still(), |page| {
         page.open_ready_sandbox("raft");
         let start = page.clock().event;
-        press(page, "[data-move=isolate]");
+        press(page, "[data-node=n4] [data-move=isolate]");
         press(page, "[data-move=request]");
         (0..4).for_each(|_| page.forward());
         let digest = page.digest();
@@ -370,7 +370,7 @@ fn an_embed_plays_a_run_from_its_first_move_to_the_cursor() {
 #[test]
 fn an_embed_of_a_lessons_run_has_its_names() {
     visit("embed-lesson-run", LAPTOP.still(), |page| {
-        page.go("#/lesson/what-can-go-wrong");
+        page.go("#/lesson/what-can-go-wrong?edition=2");
         page.see(".letter.in-hand");
         let start = page.clock().event;
         page.hurry();
