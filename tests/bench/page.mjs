@@ -80,12 +80,12 @@ async function load(path) {
   row("layout shift × 100", 100 * audit("cumulative-layout-shift"));
 }
 
-// Defines `window.untilMoving`, which resolves to the time at which a lesson's first message moves. It runs in the page, so
-// that Puppeteer's own delays aren't measured.
+// Defines `window.untilMoving`, which resolves to the time at which a game takes moves, or another lesson's first message moves. It
+// runs in the page, so that Puppeteer's own delays aren't measured.
 function defineUntilMoving() {
   const painted = () => new Promise(done => requestAnimationFrame(() => setTimeout(done)));
   window.untilMoving = async lesson => {
-    while (!location.href.includes(lesson) || !document.querySelector("[data-playing=true], .game-view")) {
+    while (!location.href.includes(lesson) || !document.querySelector("[data-playing=true], body:not(:has(#static)) .game-view")) {
       if (location.href.includes(lesson)) document.querySelector("body:not(:has(#static)) [data-main]:not([data-main=leave])")?.click();
       await painted();
     }

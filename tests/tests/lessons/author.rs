@@ -118,7 +118,7 @@ fn the_start_and_the_goal_can_be_changed() {
 
 #[test]
 fn a_new_kind_of_move_can_lower_par_and_a_missing_one_is_reported() {
-    let mut lesson: Value = file("what-can-go-wrong/lesson.json").parse().expect("JSON");
+    let mut lesson: Value = file("editions/2/what-can-go-wrong/lesson.json").parse().expect("JSON");
     assert_eq!(step(&lesson, 2, Work::Settle), lesson["steps"][2], "a good puzzle stays as it is");
     lesson["steps"][2]["break"]["cluster"]["mutant"] = "forgets-calls".into();
     assert_eq!(step(&lesson, 2, Work::Settle)["break"]["par"], 1);

@@ -10,15 +10,9 @@ use quorum_lesson::{
 
 use super::{curriculum, file, lesson};
 
-/// The steps in which no wrong fix is another variant.
-const WITHOUT_NEAR_MISS: [&str; 4] = [
-    // Its near miss, remembering the number in memory, is the variant that the learner has just broken.
-    "what-can-go-wrong/fix-for-good",
-    // The near misses of these three are settings.
-    "ranges-or-hashes/cool-down",
-    "commit-wait/out-wait",
-    "idle-servers/stop-guessing",
-];
+/// The steps in which no wrong fix is another variant. Their near misses are settings.
+const WITHOUT_NEAR_MISS: [&str; 3] =
+    ["ranges-or-hashes/cool-down", "commit-wait/out-wait", "idle-servers/stop-guessing"];
 
 /// A rule of thumb can be right in this many percent of the steps. A random guess is right in about 30.
 const GUESSED_PERCENT_MAX: usize = 40;
@@ -114,7 +108,7 @@ fn position_does_not_give_the_right_fix_away() {
     // This is the order of `crates/apps/web/src/pages/print.rs`. It's the same in every language.
     check_rules_of_thumb("on paper", |step| {
         let mut fixes = step.fixes.clone();
-        fixes.sort_by_key(|fix| digest(&(&step.id, &fix.id)));
+        fixes.sort_by_key(|fix| digest(&(&fix.id, &step.id)));
         places(&fixes)
     });
 }

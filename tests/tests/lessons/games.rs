@@ -276,7 +276,7 @@ fn exactly_one_server_stops_you_unless_the_level_names_none() {
     }
     // In Paxos and Raft, it's the server that is in both majorities.
     let of = |game: &str| Vec::from_iter(blockers.iter().filter(|(id, _)| id == game).map(|(_, node)| node.as_str()));
-    assert_eq!([of("invent-paxos"), of("invent-raft")].concat(), ["n3", "n4", "n5", "n1", "n3"]);
+    assert_eq!([of("invent-paxos"), of("invent-raft")].concat(), ["n3", "n4", "n5", "n1", "n3", "n2"]);
 }
 
 #[test]

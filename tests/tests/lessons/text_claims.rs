@@ -117,8 +117,9 @@ fn what_a_lessons_text_says_is_true_of_its_runs() {
 #[test]
 fn a_false_claim_is_found() {
     let claim = |says: &str, sold: u32| {
-        let claim = json!({"says": says, "step": lesson("what-can-go-wrong").steps[0].id(), "then": {"sold": sold}});
-        check("what-can-go-wrong", serde_json::from_value(claim).expect("it's a claim"))
+        let claim =
+            json!({"says": says, "step": lesson("editions/2/what-can-go-wrong").steps[0].id(), "then": {"sold": sold}});
+        check("editions/2/what-can-go-wrong", serde_json::from_value(claim).expect("it's a claim"))
     };
     assert_eq!(claim("Ada", 2), Ok(()));
     assert_eq!(claim("Ada", 3), Err("the condition is false at the end".to_owned()));

@@ -16,6 +16,7 @@ editor-new-title = My lesson
 editor-edit = Edit this lesson
 editor-edit-copy = Edit a copy
 editor-copy-of = Edit a copy of “{ $title }”
+editor-game = This lesson is a game, and the editor has no forms for levels. Edit its files instead.
 editor-student-copy = This is a copy for students, so it has no solutions. Open the original file instead.
 editor-damaged = This draft is damaged. Drop a downloaded copy of it on the page.
 editor-no-storage = This browser can’t store the draft. Allow this site to store data, or delete an old draft.

@@ -110,6 +110,8 @@ screen-waits = waiting
 screen-stuck = Nothing more will happen by itself. Make a move, or start again.
 screen-hint-offered = There’s a new hint.
 screen-answered = has an answer
+screen-nothing-yet = nothing yet
+stage-down = crashed
 screen-idle = idle
 screen-enough-votes = { $n ->
     [one] 1 is enough

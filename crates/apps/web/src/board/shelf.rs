@@ -140,6 +140,7 @@ impl Shelf {
         html! {
             <div class={classes!("shelf", class)}>
                 if let Some(heading) = heading { <p>if self.form == ShelfForm::Disk { { draw_icon("store") } }{ heading }</p> }
+                if self.things.is_empty() { <span class="sr">{ t!("screen-nothing-yet") }</span> }
                 <ul>{ for self.things.iter().enumerate().map(thing).chain((self.things.len()..self.places).map(vacant)) }</ul>
             </div>
         }

@@ -49,7 +49,7 @@ fn OpenPuzzle(OpenPuzzleProps { files, on_change }: &OpenPuzzleProps) -> Html {
     let session = use_game(files, &work, Some(steps[0].to_owned()), Storing::Wins, 0);
     use_names(files, Some(steps[0].to_owned()));
     let on_change = on_change.clone();
-    use_effect_with(session.progress.has(steps[0]), move |_| on_change.emit(()));
+    use_effect_with(session.progress.clone(), move |_| on_change.emit(()));
     let next = files.route().href() + &files.query(steps.get(1).map(|step| (*step).to_owned())).suffix();
     let on_next = Callback::from(move |()| crate::platform::site::navigate(&next));
     let content = match (&session.problem, session.screen.clone()) {

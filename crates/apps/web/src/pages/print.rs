@@ -160,7 +160,7 @@ fn question(question: &Question, step: &Step, after: &Scene, with_answers: bool,
     let mut answers = step.words().answers;
     // Authors tend to write the right fix last. The handout and its key get the same order.
     if let StepTask::Fix { .. } = step.ask {
-        answers.compact_sort_by_key(|id| digest(&(step.id(), id)));
+        answers.compact_sort_by_key(|id| digest(&(id, step.id())));
     }
     let answers = answers.into_iter().filter_map(|id| question.choice(&id)).map(|choice| {
         let is_right = with_answers && right == Some(&choice.id);

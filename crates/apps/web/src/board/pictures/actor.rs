@@ -33,7 +33,7 @@ impl Cast<'_> {
         let Some(node) = self.scene.nodes.iter().find(|node| node.id == id) else { return Html::default() };
         self.drawn.borrow_mut().push(id);
         let (fault, words) = match node.status {
-            NodeStatus::Down => (Some(Fault::Down), Some(t!("screen-down"))),
+            NodeStatus::Down => (Some(Fault::Down), Some(t!("stage-down"))),
             NodeStatus::Paused => (Some(Fault::Frozen), Some(t!("screen-frozen"))),
             NodeStatus::Up if node.isolated => (Some(Fault::Isolated), Some(t!("picture-isolated"))),
             NodeStatus::Up => (None, status.map(say)),

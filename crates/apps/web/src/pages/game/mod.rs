@@ -17,7 +17,7 @@ use super::details::Detail;
 use crate::{
     files::{LessonFiles, Work, forget_progress, use_names},
     game::{GameSession, GameView, Storing, use_game},
-    lesson::{HandInDialog, confirm_start_over},
+    lesson::{HandInDialog, NextEngine, confirm_start_over},
     platform::{
         query::{Layout, use_query},
         use_translation,
@@ -112,6 +112,7 @@ pub fn GamePage(GamePageProps { files, work, banner }: &GamePageProps) -> Html {
                 { bar.draw(&query) }
                 <@{main} class="below-bar" lang={files.in_english.as_ref().map(|_| quorum_scene_core::i18n::ENGLISH)}>{ content }</@>
                 <>{ for dialog }</>
+                <>if layout == Layout::Normal && session.screen.as_ref().is_some_and(|screen| screen.step > 0) { <NextEngine id={files.id.clone()} /> }</>
             </div>
         </Styled>
     }

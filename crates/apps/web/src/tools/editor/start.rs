@@ -131,10 +131,14 @@ fn as_json(step: &CapturedStep) -> Html {
 }
 
 /// A copy of a lesson, with its code and with its text in all languages.
-async fn copy_of(id: String, languages: Vec<Language>) -> Result<Draft, Text> {
+async fn copy_of(id: String, edition: Option<u8>, languages: Vec<Language>) -> Result<Draft, Text> {
     let mut bundle = Bundle::new(String::new());
     for language in &languages {
-        let files = LessonFiles::fetch(&id, language).await?;
+        let files =
+            LessonFiles::fetch(&id, language).await?.in_edition(edition.map_or(0, usize::from), language).await?;
+        if files.lesson.is_game() {
+            return Err(Text::new("editor-game"));
+        }
         if files.lesson.student_copy {
             return Err(Text::new("editor-student-copy"));
         }
@@ -154,10 +158,11 @@ pub struct DraftListProps {
 pub fn DraftList(props: &DraftListProps) -> Html {
     let (languages, redraw) = (use_translation().languages, use_force_update());
     let (language, all, original) = (languages.spoken.code.clone(), languages.all.to_vec(), props.original.clone());
+    let edition = crate::platform::query::use_query().edition;
     // The list of languages can arrive after the first render.
     let copy = use_task(all.clone(), async move {
         let Some(id) = original else { return Ok(None) };
-        copy_of(id, all).await.map(Some)
+        copy_of(id, edition, all).await.map(Some)
     });
     let (problem, deleted) = (use_state_eq(|| None), use_state(Vec::<(String, Rc<Draft>)>::new));
     let offer = |copy: &Option<Draft>| {

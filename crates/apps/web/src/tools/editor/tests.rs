@@ -29,7 +29,7 @@ fn lessons() -> Vec<Bundle> {
 }
 
 fn first_lesson() -> Draft {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../lessons/what-can-go-wrong");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../lessons/editions/2/what-can-go-wrong");
     Draft::open(&bundle(Path::new(folder))).expect("it's a lesson")
 }
 

@@ -67,7 +67,7 @@ pub fn TeachDialog(props: &TeachDialogProps) -> Html {
                 <p class="line">
                     if !is_game { { open("capture", Dialog::Capture, t!("editor-capture")) } }
                     if let Some(files) = props.lesson.as_ref().filter(|files| has_solutions && !is_game && !matches!(files.origin, LessonOrigin::Link(_))) {
-                        <a class="btn" data-action="edit" href={Route::Editor(Some(files.id.clone())).href()}>{ if load_draft(&files.id).is_some() { t!("editor-edit") } else { t!("editor-edit-copy") } }</a>
+                        <a class="btn" data-action="edit" href={Route::Editor(Some(files.id.clone())).href() + &files.query(None).suffix()}>{ if load_draft(&files.id).is_some() { t!("editor-edit") } else { t!("editor-edit-copy") } }</a>
                     }
                     if has_solutions { { open("check", Dialog::Check, t!("check-lesson")) } }
                     <a class="btn" data-action="drafts" href={Route::Editor(None).href()}>{ t!("editor-drafts") }</a>

@@ -10,7 +10,7 @@ use quorum_kernel::{
     text,
 };
 
-use super::table::value;
+use super::value;
 use crate::quorum_store::{
     Config, Message, QuorumStore, Reply, Write,
     version::{Key, Version, Versions},

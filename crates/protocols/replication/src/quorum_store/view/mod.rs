@@ -180,3 +180,8 @@ fn client_face(config: &Config, id: NodeId, client: &Client) -> Face {
     };
     Face { caption, ..face }
 }
+
+/// The value as people see it, or a word for none.
+fn value(versions: &super::version::Versions) -> Text {
+    versions.value().map_or_else(|| text!("quorum-store-board-nothing"), |value| text!("picture-value", value = *value))
+}

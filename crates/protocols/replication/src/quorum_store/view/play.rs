@@ -8,7 +8,8 @@ use quorum_kernel::{NodeId, Status, Text, TraceEvent, World, text};
 
 use super::{
     conflicts,
-    table::{self, number, value},
+    table::{self, number},
+    value,
 };
 use crate::quorum_store::{Message, QuorumStore, Reply, Request, Timer, Write, message::Call, version::Versions};
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use quorum_board::table::{Cell, CellState, Column, Exhibit, Mood, Person, Row, Shelf, ShelfForm, Table, Token};
 use quorum_kernel::{NodeId, Text, TraceEvent, World, inspect::Item, text};
 
-use super::{conflicts, waiting};
+use super::{conflicts, value, waiting};
 use crate::quorum_store::{
     Client, Message, QuorumStore, Reply, Server, State, Write,
     client::coordinator,
@@ -30,11 +30,6 @@ pub fn server(world: &World<QuorumStore>, node: NodeId) -> Option<&Server> {
 
 fn client(world: &World<QuorumStore>, node: NodeId) -> Option<&Client> {
     if let Some(State::Client(client)) = world.node(node).state { Some(client) } else { None }
-}
-
-/// The value as people see it, or a word for none.
-pub fn value(versions: &Versions) -> Text {
-    versions.value().map_or_else(|| text!("quorum-store-board-nothing"), |value| text!("picture-value", value = *value))
 }
 
 /// The highest version number, unless there's no value.
