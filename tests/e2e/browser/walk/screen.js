@@ -10,7 +10,7 @@ const scrolls = element => element.scrollHeight > element.clientHeight;
 function checkPlaces(step, note) {
   const scene = document.querySelector(".scene"), view = document.querySelector(".step-view");
   // On a phone, answers and a long result take room from the board.
-  const phase = `${view.className} ${view.querySelector(".ask").offsetHeight} ${view.querySelector(".move-bar:has(.time)")?.offsetHeight} ${scene.dataset.subject}`;
+  const phase = `${view.className} ${view.querySelector(".ask").offsetHeight} ${view.querySelector(".move-bar:has(.time)")?.offsetHeight} ${scene.dataset.subject} ${scrolls(scene)}`;
   for (const part of document.querySelectorAll(".scene, [data-main]:not([data-main=choose]), .floor .seat, .move-bar:not(:has(.time)) [data-move]")) {
     if (!part.checkVisibility()) continue;
     const name = part.dataset.node ?? part.dataset.move ?? (part.classList[0] ?? "the main button");
@@ -39,7 +39,7 @@ function checkTexts(note) {
     if (element.closest(".has-code .narration, .thought, .workshop, .view-panel, .ask:has(.actions, [data-search])")) continue;
     if (parseFloat(getComputedStyle(element).fontSize) < 12) note(`“${words}” is too small`);
     const scene = element.closest(".scene");
-    if (scene && scrolls(scene) && lines.some(line => line.bottom > box(scene).bottom)) continue;
+    if (scene && scrolls(scene) && lines.some(line => line.bottom > box(scene).bottom || line.top < box(scene).top)) continue;
     const frames = [".thing", ".seat", ".letter", "button", ".ask", ".scene"].map(css => element.closest(css));
     // A stamp sticks out of its node.
     const own = element.closest(".damage, mark") ? [element] : frames.filter(Boolean);

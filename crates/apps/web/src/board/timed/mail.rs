@@ -65,7 +65,7 @@ impl<'a> Mail<'a> {
 
         let room = height - CLOSED_HEIGHT - if in_hand.is_some() { HAND_HEIGHT } else { 0.0 };
         let stamps = if is_broken(scene) { STAMP_HEIGHT } else { 0.0 };
-        let lines = (((room - stamps) / LETTER_HEIGHT) as usize).max(usize::from(in_hand.is_none() && stamps == 0.0));
+        let lines = ((room - stamps) / LETTER_HEIGHT) as usize;
         // How many lines the fullest inbox of each row has.
         let mut used = [0, 0];
         for index in 0..waiting.len() {

@@ -40,9 +40,9 @@ impl Subjects {
         self.chosen == NETWORK
     }
 
-    /// Whether the board has nodes, so that moves can be on them. A chart or a table has none.
-    pub fn has_nodes(&self) -> bool {
-        self.has_cards() || self.chosen == PICTURE
+    /// Whether the board has nodes, so that moves can be on them. A chart has none, and a trace has no room.
+    pub fn has_nodes(&self, scene: &Scene) -> bool {
+        self.has_cards() || self.chosen == PICTURE && !matches!(picture(scene), Some(Picture::Spans(_)))
     }
 }
 

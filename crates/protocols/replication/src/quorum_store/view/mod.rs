@@ -182,6 +182,6 @@ fn client_face(config: &Config, id: NodeId, client: &Client) -> Face {
 }
 
 /// The value as people see it, or a word for none.
-fn value(versions: &super::version::Versions) -> Text {
+fn value(versions: &Versions) -> Text {
     versions.value().map_or_else(|| text!("quorum-store-board-nothing"), |value| text!("picture-value", value = *value))
 }
