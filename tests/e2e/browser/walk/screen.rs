@@ -30,6 +30,10 @@ pub fn watch(page: &Page) {
 /// On a busy machine, the buttons are drawn before the stage. A press would then let a letter pass unseen.
 pub const STAGE_IS_BEHIND: &str = "(one('[data-main=run]')?.textContent === 'Let it pass' && !one('.letter.in-hand'))";
 
+/// After the board's size has changed, it takes a frame to open and close letters.
+const SKY_IS_MEASURED: &str =
+    "all('.airspace').every(sky => [0, Number(sky.dataset.filledFor)].includes(sky.clientHeight))";
+
 /// Lets time run, until the letter in hand matches this selector.
 pub fn go_on_to_letter(page: &Page, css: &str) {
     let script = format!(
@@ -43,7 +47,7 @@ pub fn go_on_to_letter(page: &Page, css: &str) {
 /// the main button does, and `clock`.
 pub fn go_on_until(page: &Page, what: &str, condition: &str) {
     let script = format!(
-        "((clock, main) => clock.playing === 'false' && (window.inspectScreen?.(), {condition}
+        "((clock, main) => clock.playing === 'false' && {SKY_IS_MEASURED} && (window.inspectScreen?.(), {condition}
             || void one('[data-main=start], [data-main=run], [data-main=watch]')?.click()))
         (one('[data-playing]').dataset, one('[data-main]').dataset.main)"
     );

@@ -6,7 +6,7 @@ use quorum_kernel::{
     text,
 };
 
-use super::{Body, Message, Note, Request, START, Spanner, State, spec::tablet};
+use super::{Body, Message, Note, Request, START, Spanner, State, spec::tablet, tablet::Tablet};
 
 pub const PICTURE: PictureInfo<Spanner> = PictureInfo { draw, cargo };
 
@@ -37,7 +37,8 @@ fn draw(source: &Source<'_>) -> Picture {
             Some(State::Server(server)) if server.waits_for.is_some() => Some(text!("spanner-commit-wait")),
             _ => tablet(&node).map(|it| text!("spanner-balance", key = it.key, value = it.newest().value)),
         };
-        ClockRow { node: node.id, status, clock: Some((error as i32, config.uncertainty)), spans: Vec::new() }
+        let spans = tablet(&node).into_iter().flat_map(holdings).map(|item| (source.now, source.now, item)).collect();
+        ClockRow { node: node.id, status, clock: Some((error as i32, config.uncertainty)), spans }
     };
     let rows: Vec<_> = source.world.nodes().map(row).collect();
     let reach = |sign: i32| {
@@ -48,6 +49,20 @@ fn draw(source: &Source<'_>) -> Picture {
     stamps.reverse();
     // During a commit wait, a timestamp moves from the end of an interval to its start.
     Picture::Clocks(Clocks { before: reach(-1).max(2 * config.uncertainty + MARGIN), after: reach(1), rows, stamps })
+}
+
+/// The lines on a server's card: its balance's timestamp, and the lock that holds up the others.
+fn holdings(tablet: &Tablet) -> impl Iterator<Item = Item> {
+    let line = |words| Item { words, ..Item::new(Item::GAP) };
+    let timestamp = tablet.newest().timestamp;
+    let saved = (timestamp > 0).then(|| line(text!("spanner-saved-at", timestamp)));
+    let holder = tablet.locks.first_in_line().and_then(|tx| Some((tx.client, tablet.locks.get(tx)?)));
+    let lock = holder.filter(|(_, open)| open.has_read_lock || open.has_write_lock()).map(|(client, open)| {
+        let detail = tablet.locks.prepared_write().filter(|_| open.has_write_lock());
+        let detail = detail.map(|timestamp| text!("spanner-prepared-at", timestamp));
+        Item { words: text!("spanner-locked"), detail, ..Item::of(client, Item::GAP) }
+    });
+    saved.into_iter().chain(lock)
 }
 
 fn number(note: &Text, name: &str) -> Option<u32> {

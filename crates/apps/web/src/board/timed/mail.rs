@@ -35,7 +35,8 @@ const LOST_US: u64 = 20_000;
 const LETTER_HEIGHT: f64 = 52.0;
 const STAMP_HEIGHT: f64 = 26.0;
 const HAND_HEIGHT: f64 = 64.0;
-const CLOSED_HEIGHT: f64 = 24.0;
+/// A line of closed letters, and the sky's padding.
+const CLOSED_HEIGHT: f64 = 38.0;
 
 struct Letter<'a> {
     flight: &'a FlightView,

@@ -47,7 +47,7 @@ pub fn Floor(props: &FloorProps) -> Html {
             { envelope::threads(mail.with_threads(), html! { <>{ mail.onward_line() }{ cuts.lines() }</> }) }
             { shared_stakes(props.stakes_on(None)) }
             { row("upper", &rows.upper) }
-            <div class="airspace" ref={sky} role="group" aria-label={t!("screen-network")}>
+            <div class="airspace" ref={sky} data-filled-for={sky_size.y.to_string()} role="group" aria-label={t!("screen-network")}>
                 <div class="inboxes upper">{ for rows.upper.iter().map(|node| mail.inbox(*node)) }</div>
                 { mail.hand() }
                 <div class="inboxes lower">{ for rows.lower.iter().map(|node| mail.inbox(*node)) }</div>
