@@ -11,7 +11,7 @@ const within = (root, css) => [.../** @type {NodeListOf<HTMLElement>} */ (root.q
 // oxlint-disable-next-line no-unused-vars -- `first_screen.rs` adds the call.
 function copyScreen({ root, programs }) {
   const [live] = within(document, "#app .screen"), copy = /** @type {HTMLElement} */ (live.cloneNode(true));
-  copy.append(...within(document, "#app .screen ~ link").map(link => link.cloneNode()));
+  copy.append(...within(document, "#app link:has(+ .screen)").map(link => link.cloneNode()));
   // These are closed, or placed by measuring.
   for (const element of within(copy, "[popover]:not(#game-rules), .threads, .trips")) element.remove();
   for (const element of [copy, ...within(copy, "*")]) {

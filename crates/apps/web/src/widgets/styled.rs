@@ -23,8 +23,9 @@ pub fn Styled(StyledProps { file, placeholder, children }: &StyledProps) -> Html
     let onload = Callback::from(move |_| setter.set(Some(file)));
     html! {
         <>
-            if *loaded == Some(file) { { children.clone() } } else { { placeholder.clone() } }
+            // It comes first, so that the style sheets inside the content override it.
             <link rel="stylesheet" href={site::program_file(file)} onerror={onload.clone()} {onload} />
+            if *loaded == Some(file) { { children.clone() } } else { { placeholder.clone() } }
         </>
     }
 }

@@ -14,7 +14,7 @@ use std::path::Path;
 const IN_ROOT: [&str; 6] =
     ["lessons", "www/locales", "www/icon.svg", "www/built/icon.png", "www/built/manifest.json", "www/built/previews"];
 /// The scripts, styles and fonts in the folder of programs. Those in [`FLAT_FOLDERS`] are there too.
-const WITH_PROGRAMS: [&str; 14] = [
+const WITH_PROGRAMS: [&str; 15] = [
     "www/built/offline.js",
     "www/playground/playground.js",
     "www/playground/playground-owners.js",
@@ -27,6 +27,7 @@ const WITH_PROGRAMS: [&str; 14] = [
     "www/styles/protocol-card.css",
     "www/styles/ring.css",
     "www/styles/sandbox.css",
+    "www/styles/timed.css",
     "www/styles/tools.css",
     "www/fonts",
 ];

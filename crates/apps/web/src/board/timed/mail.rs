@@ -31,7 +31,7 @@ const INBOX_MAX: usize = 8;
 /// How long a lost letter stays, in microseconds.
 const LOST_US: u64 = 20_000;
 
-// The heights in `www/styles/board.css`, in pixels.
+// The heights in `www/styles/timed.css`, in pixels.
 const LETTER_HEIGHT: f64 = 52.0;
 const STAMP_HEIGHT: f64 = 26.0;
 const HAND_HEIGHT: f64 = 64.0;

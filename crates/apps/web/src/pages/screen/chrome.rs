@@ -10,7 +10,7 @@ use crate::{
         playback::{Frames, Turn},
     },
     t,
-    widgets::{draw_icon, language_chooser, search_field, theme_button},
+    widgets::{Styled, draw_icon, language_chooser, search_field, theme_button},
 };
 
 #[derive(Properties, PartialEq)]
@@ -32,13 +32,13 @@ pub fn ScreenRoot(ScreenRootProps { session, class, has_ended, children }: &Scre
     let (layout, scene) = (use_query().layout, session.scene());
     let (lesson, clock) = (scene.as_ref().and_then(|scene| scene.lesson.as_ref()), scene.as_ref().map(|it| &it.clock));
     html! {
-        <ContextProvider<Frames> context={session.frames.clone()}>
+        <ContextProvider<Frames> context={session.frames.clone()}><Styled file="timed.css">
             <div class={classes!("screen", *class)} data-layout={layout.name()} data-lesson={lesson.map(|lesson| lesson.id.clone())} data-step={session.step_id().filter(|_| !has_ended)}
                 data-done={lesson.map(|lesson| lesson.done.to_string())} data-playing={session.state.playing.to_string()} data-drawer={session.state.shows_details().then_some("")}
                 data-event={clock.map(|clock| clock.event.to_string())} data-events={clock.map(|clock| clock.events.to_string())} data-us={clock.map(|clock| clock.now_us.to_string())} data-digest={scene.as_ref().map(|scene| scene.digest.clone())}>
                 { children.clone() }
             </div>
-        </ContextProvider<Frames>>
+        </Styled></ContextProvider<Frames>>
     }
 }
 

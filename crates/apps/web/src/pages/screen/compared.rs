@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorum_scene_core::{
-    Command, NodeStatus, NodeView, Scenario, Scene,
+    Command, NodeStatus, NodeView, PropertyMode, Scenario, Scene,
     i18n::{name, say},
 };
 use yew::{Callback, Html, Properties, classes, component, html, use_effect_with, use_memo, use_state_eq};
@@ -52,6 +52,8 @@ pub fn Compared(ComparedProps { leader, floor }: &ComparedProps) -> Html {
 fn run(floor: FloorProps, own: &Scene, is_open: bool, on_open: &Callback<()>) -> Html {
     let scene = floor.scene.clone();
     let has_clients = scene.nodes.iter().any(|node| node.id.is_client());
+    let is_race = scene.nodes.iter().filter(|node| node.id.is_client()).count() == 1;
+    let broken = scene.properties.iter().find(|it| it.mode == PropertyMode::Always && !it.holds);
     let line = |node: &NodeView| {
         let has_asked = own.nodes.iter().any(|same| same.id == node.id && same.asked.is_some());
         let is_answered = node.status == NodeStatus::Up && node.is_idle() && has_asked;
@@ -63,12 +65,12 @@ fn run(floor: FloorProps, own: &Scene, is_open: bool, on_open: &Callback<()>) ->
             NodeStatus::Paused => t!("screen-frozen"),
             NodeStatus::Down => t!("screen-down"),
         };
-        html! { <span class={classes!(is_answered.then_some("answered"))} data-summary={node.id.to_string()}>{ t!("screen-summary", node = name(&node.id), status = status) }</span> }
+        html! { <span class={classes!((is_answered && is_race).then_some("answered"))} data-summary={node.id.to_string()}>{ t!("screen-summary", node = name(&node.id), status = status) }</span> }
     };
     html! {
         <div class={classes!("run", is_open.then_some("open"))} data-run={scene.protocol.clone()} data-us={scene.clock.now_us.to_string()}>
             <button aria-pressed={is_open.to_string()} onclick={on_open.reform(|_| ())}>
-                <b>{ say(&scene.title) }</b>
+                <b>{ say(&scene.title) }if let Some(property) = broken { { " " }<em title={say(&property.detail)}>{ t!("stake-broken") }</em> }</b>
                 <>{ for scene.nodes.iter().filter(|node| node.id.is_client() == has_clients).map(line) }</>
                 <small data-messages={scene.meters.messages.to_string()}>{ t!("screen-cost", messages = scene.meters.messages, writes = scene.meters.forced_writes) }</small>
             </button>

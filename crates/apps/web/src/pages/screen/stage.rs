@@ -123,11 +123,13 @@ pub fn Stage(StageProps { session, floor, subjects, lends_view }: &StageProps) -
 /// A still of a step, with the subject that it starts with.
 pub fn still(floor: FloorProps) -> Html {
     let scene = &floor.scene;
-    if first_subject(scene, &subjects(scene)) == PICTURE && picture_of(scene).is_some() {
-        html! { <div class="scene playfield"><PictureStage scene={scene.clone()} /></div> }
+    let is_picture = first_subject(scene, &subjects(scene)) == PICTURE && picture_of(scene).is_some();
+    let content = if is_picture {
+        html! { <PictureStage scene={scene.clone()} /> }
     } else {
-        html! { <div class="scene playfield"><Floor ..floor /></div> }
-    }
+        html! { <Floor ..floor /> }
+    };
+    html! { <Styled file="timed.css"><div class="scene playfield">{ content }</div></Styled> }
 }
 
 fn is_compared(scene: &Scene) -> bool {

@@ -39,6 +39,8 @@ use crate::{
 
 /// A result with more columns gets more room on a phone.
 const LONG_TEXT: usize = 240;
+/// About how many columns a line has on a phone.
+const PHONE_COLUMNS: usize = 50;
 
 /// The cursor and the task in a step. The narrator starts again whenever they change.
 type Moment = (u32, u64, TaskView);
@@ -190,9 +192,11 @@ impl Player<'_> {
             Pane::Code => "code",
             Pane::Stage => "stage",
         };
+        let lines = |block: &Block| columns(&plain(std::slice::from_ref(block))).div_ceil(PHONE_COLUMNS) + 1;
+        let style = format!("--story-lines:{}", self.situation.introduction().iter().map(lines).sum::<usize>());
         let acting = session.clone();
         html! {
-            <div {class} data-outcome={outcome} data-pane={pane}>
+            <div {class} {style} data-outcome={outcome} data-pane={pane}>
                 { self.narrator() }
                 <>{ self.stage() }</>
                 <div class="ask" lang={self.props.lang}>{ self.answers() }{ self.panel() }</div>
