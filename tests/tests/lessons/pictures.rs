@@ -154,7 +154,8 @@ fn a_history_shows_what_was_delivered_even_after_a_crash() {
 #[test]
 fn clocks_show_timestamps_in_the_wrong_order_and_two_holders() {
     let stamps = ["10 as 100: put x 130 (confirmed)!", "20 as 30: read (saw 100 and 100)?"];
-    assert_shows("commit-wait", "old-balance", &["n1: +40 ± 50", "c2: -40 ± 50", stamps[0], stamps[1]]);
+    let clocks = ["n1: +40 ± 50, Saved at 1,100", "c2: -40 ± 50"];
+    assert_shows("commit-wait", "old-balance", &[clocks, stamps].concat());
     assert_shows("commit-wait", "wrong-clock", &["c2: -140 ± 50"]);
     assert_shows("redlock-and-the-pause", "weakest-link", &["c1: “my lock”?", "c2: “my lock”?", "n1: c1’s key"]);
 }
