@@ -85,7 +85,8 @@ impl LessonFiles {
             None => {
                 let is_new = load_progress(&self.stored_name(), &self.steps()).is_ok_and(|saved| saved.is_empty());
                 let begun = earlier_progress(&self.id, earlier).filter(|earlier| is_new && earlier.resume.is_some());
-                begun.map_or(current, |earlier| earlier.edition)
+                let attempted = (1..current).rfind(|edition| has_attempt(&stored_name(&self.id, *edition)));
+                begun.map(|earlier| earlier.edition).or(attempted.filter(|_| is_new)).unwrap_or(current)
             }
         }
     }
@@ -212,6 +213,16 @@ impl LessonFiles {
 
 fn tab_storage() -> Option<web_sys::Storage> {
     gloo::utils::window().session_storage().ok()?
+}
+
+/// How the keys begin under which the tab keeps an edition's unfinished puzzle.
+pub fn attempt_prefix(stored_name: &str) -> String {
+    format!("quorum.attempt.{stored_name} ")
+}
+
+fn has_attempt(stored_name: &str) -> bool {
+    let (Some(storage), prefix) = (tab_storage(), attempt_prefix(stored_name)) else { return false };
+    (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?).any(|key| key.starts_with(&prefix))
 }
 
 fn tab_key(lesson: &str) -> String {

@@ -13,7 +13,9 @@ mod work;
 
 pub use drafts::{delete_draft, draft_ids, load_draft, save_draft};
 pub use glossary::{fetch_glossary, use_glossary};
-pub use lesson_files::{LessonFiles, LessonOrigin, fetch_curriculum, use_lesson_files, use_lessons_after};
+pub use lesson_files::{
+    LessonFiles, LessonOrigin, attempt_prefix, fetch_curriculum, use_lesson_files, use_lessons_after,
+};
 pub use names::{button_name, own_picture, pressed_button, stake_name, use_names};
 pub use opened::{Files, OpenFiles, OpenedFiles, Outcome, use_files};
 pub use progress::{

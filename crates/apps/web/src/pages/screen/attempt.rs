@@ -6,7 +6,7 @@ use web_sys::Storage;
 use yew::{hook, use_effect_with, use_mut_ref};
 
 use super::LessonScreenProps;
-use crate::{platform::query::use_query, run::controls::puzzle_of};
+use crate::{files::attempt_prefix, platform::query::use_query, run::controls::puzzle_of};
 
 fn storage() -> Option<Storage> {
     gloo::utils::window().session_storage().ok()?
@@ -21,7 +21,7 @@ pub fn use_kept_attempt(props: &LessonScreenProps, is_own_run: bool) {
     // By the time that the cards have arrived, the page has asked for that step, so it won't replace the attempt.
     let is_open = use_mut_ref(|| false);
     *is_open.borrow_mut() |= session.scene().is_some_and(|scene| scene.cards.is_some());
-    let key = (is_own_run && *is_open.borrow()).then(|| format!("quorum.attempt.{} {seed:?}", files.stored_name()));
+    let key = (is_own_run && *is_open.borrow()).then(|| format!("{}{seed:?}", attempt_prefix(&files.stored_name())));
     let step = use_query().step.or_else(|| saved.open.clone()).or_else(|| session.step_id());
     let (opening, files, saved) = (session.clone(), files.clone(), saved.clone());
     use_effect_with(key.clone(), move |key| {
