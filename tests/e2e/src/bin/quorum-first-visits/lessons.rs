@@ -58,7 +58,7 @@ pub struct Lesson {
     /// The languages of its first screens. Most lessons have none.
     screen_languages: Vec<String>,
     /// Whether it asks for the student's name, and then looks different for each one.
-    is_personal: bool,
+    pub is_personal: bool,
     /// Whether a first visit starts with a part of the page. A lab waits for all of them.
     starts_on_parts: bool,
 }

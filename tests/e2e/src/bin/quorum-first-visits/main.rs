@@ -22,7 +22,7 @@ fn main() -> io::Result<()> {
     let list: Vec<Value> = serde_json::from_slice(&fs::read(list)?)?;
     let lessons: Vec<Lesson> = list.iter().map(Lesson::read).collect();
     let recording = Recording::default();
-    newcomers::record(&lessons[0], &recording);
+    newcomers::record(&lessons, &recording);
     thread::scope(|scope| {
         for tour in lessons::tours(&lessons) {
             let recording = &recording;

@@ -22,7 +22,8 @@ const VISITORS: [(Screen, &str); 5] = [
 const OTHER_SIZES: [(u32, u32); 4] = [(320, 568), (667, 375), (768, 1024), (1920, 1080)];
 const DELAY: Duration = Duration::from_millis(1500);
 
-pub fn record(lesson: &Lesson, recording: &Recording) {
+pub fn record(lessons: &[Lesson], recording: &Recording) {
+    let (lesson, guided) = (&lessons[0], lessons.iter().find(|lesson| lesson.has_probes && !lesson.is_personal));
     let note = |page: &Page, entries: &[Entry]| {
         for program in lesson.has_probes.then_some(lesson.engine.as_str()).into_iter().chain([PAGE]) {
             recording.note_hits(page, program, entries);
@@ -39,6 +40,13 @@ pub fn record(lesson: &Lesson, recording: &Recording) {
                     play_first_step(page, screen, &lesson.id);
                     // What both entries need goes into the core, so the first lesson needs no other part.
                     note(page, &[Entry::Home, Entry::Lesson]);
+                    // Unlike a game, such a lesson marks the glossary's terms, which differs by language.
+                    if let Some(guided) = guided {
+                        page.go(&format!("lessons/{}/", guided.id));
+                        page.see(".step-view");
+                        look_around(page, screen);
+                        recording.note_hits(page, PAGE, &[Entry::Lesson]);
+                    }
                 });
             });
         }
@@ -90,6 +98,8 @@ fn look_around(page: &Page, screen: Screen) {
     ["[data-node]", "header a", "main button"].into_iter().for_each(|css| page.point_at(css));
     page.press("Tab");
     page.press("Tab");
+    // The page watches the focus whenever something changes, as when a first screen is replaced.
+    page.value("document.body.append(document.createComment(''))", Value::Null);
     let margin = (2.0, f64::from(screen.height) / 2.0);
     page.drag(margin, margin);
     page.value("scrollTo(0, 200)", Value::Null);
