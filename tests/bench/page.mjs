@@ -286,8 +286,34 @@ async function game(page, id) {
   }
 }
 
-const isGame = id => readJson(`lessons/${id}/lesson.json`).steps.some(step => step.level);
-for (const id of lessonIds.filter(isGame)) await inBrowser(page => game(page, id));
+async function practice(page, id) {
+  await page.goto(`${site}lessons/${id}/?practice`);
+  await page.waitForSelector(".game-view:not([data-busy])");
+  console.log(`\nPractice in ${id}, ms until another level is painted`);
+  tableRow("", ["median", "95%", "longest", "target"]);
+  for (const difficulty of ["Easy", "Medium", "Hard"]) {
+    await page.select("[name=difficulty]", difficulty);
+    const times = await page.evaluate(async () => {
+      const painted = async () => {
+        do await new Promise(done => requestAnimationFrame(() => setTimeout(done))); while (document.querySelector(".game-view[data-busy]"));
+      };
+      const all = [];
+      for (await painted(); all.length < 20;) {
+        const start = performance.now();
+        document.querySelector("[data-action=another]").click();
+        await painted();
+        all.push(performance.now() - start);
+      }
+      return all;
+    });
+    tableRow(difficulty, [...[0.5, 0.95, 1].map(share => quantile(times, share).toFixed(0)), 2000]);
+  }
+}
+
+const levelsOf = id => readJson(`lessons/${id}/lesson.json`).steps.flatMap(step => step.level ?? []);
+for (const id of lessonIds.filter(id => levelsOf(id).length)) {
+  await inBrowser(page => (levelsOf(id).some(level => level.generator) ? practice : game)(page, id));
+}
 await load("");
 await load(firstLesson);
 await load(otherLesson);

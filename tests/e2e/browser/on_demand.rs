@@ -80,7 +80,7 @@ fn a_tool_that_could_not_be_downloaded_says_so_and_works_on_the_next_try() {
 #[ignore = "needs the optimized site"]
 fn a_problem_set_downloads_its_diagram_while_the_student_types_their_name() {
     visit("on-demand-problems", LAPTOP.still(), |page| {
-        page.go("lessons/problems-locks/");
+        page.go("lessons/problems-time/");
         let has_arrived = "performance.getEntriesByType('resource').some(entry => entry.name.endsWith(arg))";
         page.until("the download", has_arrived, DETAILS);
         page.click("[name=student]");

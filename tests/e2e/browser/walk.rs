@@ -70,24 +70,28 @@ fn finish_lesson(page: &Page, id: &str) {
 /// Returns the lesson with the student's own tasks.
 fn finish_steps(page: &Page, mut lesson: Lesson) -> Lesson {
     let seed = HandIn { name: STUDENT.to_owned(), ..HandIn::new(&lesson.id) }.seed_in(&lesson);
-    if lesson.has_student_seeds() {
+    let is_homework = lesson.has_student_seeds();
+    if is_homework {
         crate::class::enter_name(page, STUDENT);
         lesson = lesson.with_seed(seed);
     }
     if lesson.is_game() {
-        finish_game(page, &lesson);
+        finish_game(page, &lesson, is_homework);
     } else {
         screen::finish_steps(page, &lesson, seed);
     }
     lesson
 }
 
-/// Plays a game with a clicker, which makes the checker's moves.
-fn finish_game(page: &Page, lesson: &Lesson) {
-    for step in &lesson.steps {
+/// Plays a game with a clicker, which makes the checker's moves. It does nothing in homework.
+fn finish_game(page: &Page, lesson: &Lesson, is_homework: bool) {
+    for (index, step) in lesson.steps.iter().enumerate() {
         let open = format!("[data-step={}]", step.id());
         page.see(&open);
         page.must_fit(step.id());
+        if is_homework {
+            crate::homework::solve(page, lesson, index);
+        }
         for presses in 0.. {
             crate::board::settle(page);
             if page.count(&format!("{open} [data-action=next]")) > 0 {
@@ -114,7 +118,8 @@ fn check_ending(page: &Page, lesson: &Lesson) {
         page.see(&format!("[data-next-lesson='{next}'][href$='/{}']", address(next)));
     }
     if !lesson.runs_programs() {
-        page.see(&format!(".ending a[data-sandbox][href$='#/sandbox/{}']", lesson.scenario.protocol));
+        let sandbox = if lesson.is_game() { "board" } else { "sandbox" };
+        page.see(&format!(".ending a[data-sandbox][href$='#/{sandbox}/{}']", lesson.scenario.protocol));
     }
     page.must_fit("the ending");
     // Progress is written a moment after it's shown, and the start page reads it once.

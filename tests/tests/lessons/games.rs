@@ -21,9 +21,9 @@ use super::{curriculum, file, lesson};
 const GAMES: [&str; 6] =
     ["invent-paxos", "invent-raft", "invent-zab", "invent-two-phase-commit", "invent-lock", "invent-ring"];
 
-/// The IDs of all games, including the short ones.
+/// The IDs of all games, including the short ones. `homework.rs` tests the problem sets.
 fn all_games() -> Vec<String> {
-    curriculum().lessons().filter(|id| lesson(id).is_game()).map(str::to_owned).collect()
+    curriculum().lessons().map(lesson).filter(|it| it.is_game() && !it.has_variations()).map(|it| it.id).collect()
 }
 
 fn game(id: &str) -> (Game, AnyBoard) {

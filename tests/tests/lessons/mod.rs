@@ -11,6 +11,7 @@ mod board_pbft;
 mod board_primary_backup;
 mod board_quorum_store;
 mod board_replicas;
+mod board_runs;
 mod board_saga;
 mod boards;
 mod budget;
@@ -22,6 +23,7 @@ mod fixes;
 mod form;
 mod games;
 mod grading;
+mod homework;
 mod inventing;
 mod learner;
 mod letters;
@@ -130,11 +132,14 @@ fn text_problems(lesson: &Lesson, markdown: &str) -> Vec<String> {
 #[test]
 fn every_lesson_has_text_for_every_step() {
     for id in curriculum().lessons() {
-        let markdown = file(&format!("{id}/en.md"));
-        assert_eq!(text_problems(&lesson(id), &markdown), Vec::<String>::new(), "{id}");
+        let (lesson, markdown) = (lesson(id), file(&format!("{id}/en.md")));
+        assert_eq!(text_problems(&lesson, &markdown), Vec::<String>::new(), "{id}");
         let prose = Prose::parse(&markdown).expect("it was parsed just now");
         assert!(prose.end.is_some(), "{id} has no closing section");
-        for question in prose.sections.iter().filter_map(|section| section.question.as_ref()) {
+        // Homework only shows its sheet's options as reasons, and a run explains the right one.
+        let steps =
+            prose.sections.iter().filter(|section| lesson.sheet.as_ref().is_none_or(|sheet| sheet.id != section.id));
+        for question in steps.filter_map(|section| section.question.as_ref()) {
             for answer in &question.answers {
                 assert!(!answer.why.is_empty(), "{id}, line {}: no explanation for “{}”", answer.line, answer.id);
             }
@@ -169,16 +174,18 @@ fn blocks<'a>(markdown: &'a str, fence: &str) -> Vec<&'a str> {
 #[test]
 fn the_examples_in_the_authoring_guide_work() {
     let guide = authoring_guide();
-    let [example, scenario, step] = blocks(&guide, "```json\n")[..] else {
-        panic!("the guide shows a lesson, a scenario and a step")
+    let [level, timed, scenario, step] = blocks(&guide, "```json\n")[..] else {
+        panic!("the guide shows two lessons, a scenario and a step")
     };
-    assert_eq!(example, file("starter/my-lesson/lesson.json").trim_end());
-    assert!(guide.contains(&file("starter/my-lesson/en.md")));
-    let lesson = Lesson::parse(example).unwrap_or_else(|fault| panic!("{fault}"));
-    assert_eq!(check(&lesson), Ok(()));
     let texts = blocks(&guide, "```markdown\n").into_iter().map(Prose::parse).collect::<Result<Vec<_>, _>>();
     let texts = texts.unwrap_or_else(|problems| panic!("{problems:?}"));
-    assert_eq!(texts[0].check(&lesson.words()), [], "the example's text matches its lesson.json");
+    for ((folder, example), text) in [("my-level", level), ("my-lesson", timed)].into_iter().zip(texts) {
+        assert_eq!(example, file(&format!("starter/{folder}/lesson.json")).trim_end());
+        assert!(guide.contains(&file(&format!("starter/{folder}/en.md"))));
+        let lesson = Lesson::parse(example).unwrap_or_else(|fault| panic!("{fault}"));
+        assert_eq!(check(&lesson), Ok(()));
+        assert_eq!(text.check(&lesson.words()), [], "the example's text matches its lesson.json");
+    }
     let step = serde_json::from_str(step).unwrap_or_else(|error| panic!("{error}"));
     assert_eq!(Lesson::parse(&one_step_lesson(step)).and_then(|lesson| check(&lesson)), Ok(()));
     let scenario: Scenario = serde_json::from_str(scenario).unwrap_or_else(|error| panic!("{error}"));

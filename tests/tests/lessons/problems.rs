@@ -1,6 +1,6 @@
 //! Every student gets problems that can be solved, and a classmate's solutions earn nothing.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use quorum_dispatch::{check, grade};
 use quorum_lesson::{
@@ -20,13 +20,14 @@ fn hand_in(id: &str, name: &str) -> HandIn {
     HandIn { name: name.to_owned(), ..HandIn::new(id) }
 }
 
+/// `homework.rs` tests those on the board.
 fn problem_sets() -> Vec<Lesson> {
-    Vec::from_iter(curriculum().lessons().map(lesson).filter(Lesson::has_variations))
+    Vec::from_iter(curriculum().lessons().map(lesson).filter(|set| set.has_variations() && !set.is_game()))
 }
 
 #[test]
 fn each_unit_has_a_problem_set() {
-    let sets = Vec::from_iter(problem_sets().into_iter().map(|set| set.id));
+    let sets = Vec::from_iter(curriculum().lessons().map(lesson).filter(Lesson::has_variations).map(|set| set.id));
     assert_eq!(sets, Vec::from_iter(curriculum().units.iter().map(|unit| format!("problems-{}", unit.id))));
 }
 
@@ -52,7 +53,7 @@ fn the_problems_of_a_thousand_students_can_be_solved() {
 
 #[test]
 fn students_get_different_problems() {
-    let set = lesson("problems-replicated-log");
+    let set = lesson("problems-time");
     let starts = |student: u32| {
         let own = set.clone().with_seed(hand_in(&set.id, &format!("Student {student}")).seed_in(&set));
         Vec::from_iter(own.steps.iter().map(|step| format!("{:?}", step.frame.start)))
@@ -183,39 +184,20 @@ fn each_puzzle_needs_a_chosen_move_and_breaks_a_stake() {
     }
 }
 
-/// Hand-ins are graded against these tasks, so only a new edition can replace them. `docs/teaching/assigning.md` has the figures.
-const WON_BY_EVERY_BUTTON: [(&str, usize); 14] = [
-    ("problems-atomic-commitment", 5),
-    ("problems-byzantine", 12),
-    ("problems-caches", 1),
-    ("problems-coordination", 5),
-    ("problems-datasets", 2),
-    ("problems-load", 2),
-    ("problems-locks", 1),
-    ("problems-messaging", 2),
-    ("problems-one-value", 14),
-    ("problems-primary-order", 9),
-    ("problems-remote-calls", 15),
-    ("problems-replicated-log", 4),
-    ("problems-replication", 7),
-    ("problems-services", 2),
-];
-
 #[test]
-#[ignore = "it plays every task eight times"]
-fn pressing_every_button_only_wins_the_listed_second_puzzles() {
-    let mut won = BTreeMap::new();
+fn pressing_every_button_wins_no_second_puzzle() {
+    let mut won = Vec::new();
     for set in problem_sets() {
         let protocol = visit(&set.scenario.protocol, Describe).expect("it's registered");
         let second = set.steps.iter().rposition(Step::is_graded).expect("it has puzzles");
-        for (_, own, _) in tasks(&set).into_iter().filter(|(_, _, index)| *index == second) {
+        for (seed, own, _) in tasks(&set).into_iter().filter(|(_, _, index)| *index == second) {
             let bound = BoundLesson::new(protocol.clone(), own).expect("it's valid");
-            if bound.steps[second].is_won_by_every_button(&protocol) {
-                *won.entry(set.id.clone()).or_default() += 1;
-            }
+            won.extend(
+                bound.steps[second].is_won_by_every_button(&protocol).then(|| format!("{}, seed {seed}", set.id)),
+            );
         }
     }
-    assert_eq!(won, BTreeMap::from(WON_BY_EVERY_BUTTON.map(|(id, count)| (id.to_owned(), count))));
+    assert_eq!(won, [""; 0]);
 }
 
 #[test]

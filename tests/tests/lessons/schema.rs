@@ -33,8 +33,8 @@ fn every_lesson_and_every_example_fits_the_schema() {
         assert_eq!(faults(&file(&format!("{id}/lesson.json"))), Vec::<String>::new(), "{id}");
     }
     let guide = authoring_guide();
-    let [example, _, step] = blocks(&guide, "```json\n")[..] else { panic!("a lesson, a scenario and a step") };
-    assert_eq!(faults(example), Vec::<String>::new());
+    let [level, timed, _, step] = blocks(&guide, "```json\n")[..] else { panic!("two lessons, a scenario and a step") };
+    assert_eq!([faults(level), faults(timed)].concat(), Vec::<String>::new());
     assert_eq!(faults(&one_step_lesson(serde_json::from_str(step).expect("a step"))), Vec::<String>::new());
 }
 

@@ -21,6 +21,10 @@ use crate::{Outcome, lesson_source::LessonSource, puzzle_reports, sources};
 const GLOSSARY: &str = include_str!("../../../../lessons/glossary/en.json");
 /// The files of a new lesson. The guide offers the same ones for download.
 const STARTER: [(&str, &str); 2] = [
+    ("lesson.json", include_str!("../../../../lessons/starter/my-level/lesson.json")),
+    ("en.md", include_str!("../../../../lessons/starter/my-level/en.md")),
+];
+const STARTER_WITH_CLOCK: [(&str, &str); 2] = [
     ("lesson.json", include_str!("../../../../lessons/starter/my-lesson/lesson.json")),
     ("en.md", include_str!("../../../../lessons/starter/my-lesson/en.md")),
 ];
@@ -28,12 +32,13 @@ const STARTER: [(&str, &str); 2] = [
 const STACK_BYTES: usize = 8 << 20;
 
 /// Creates a folder with a lesson that works.
-pub fn new(folder: &Path) -> Result<Outcome> {
+pub fn new(folder: &Path, has_clock: bool) -> Result<Outcome> {
     let id = folder.file_name().unwrap_or_default().to_string_lossy();
     ensure!(is_id(&id), say(&Text::new("json-no-id").with("id", &*id)));
     ensure!(!folder.exists(), "{} already exists. Choose another name", folder.display());
-    for (name, content) in STARTER {
-        sources::write(&folder.join(name), &content.replace("my-lesson", &id))?;
+    let (files, own_id) = if has_clock { (STARTER_WITH_CLOCK, "my-lesson") } else { (STARTER, "my-level") };
+    for (name, content) in files {
+        sources::write(&folder.join(name), &content.replace(own_id, &id))?;
     }
     println!("Created {0}. Drop the folder on the site to try it, or run: quorum lesson check {0}", folder.display());
     Ok(Outcome::Good)

@@ -193,10 +193,13 @@ enum Command {
 
 #[derive(Subcommand)]
 enum LessonCommand {
-    /// Create a small lesson that works, to start from.
+    /// Create a small lesson that works, to start from: a level with a repair.
     New {
         /// The new folder. Its name is the lesson's ID.
         folder: PathBuf,
+        /// Start from a prediction and a task that run with the clock instead, as all protocols can.
+        #[arg(long)]
+        clock: bool,
     },
     /// Play every step of a lesson, or of all lessons in a folder, and report what doesn't work. Also solves the puzzles.
     Check {
@@ -212,11 +215,12 @@ enum LessonCommand {
         #[arg(long)]
         json: bool,
     },
-    /// Replace a lesson's steps with a problem set, made from the buggy variants of its protocol.
+    /// Replace a lesson's steps with a problem set, made from the buggy variants of its protocol. In a game, give each
+    /// level that has a generator its variations.
     Problems {
         /// The lesson's folder. Its scenario is the cluster for all problems.
         folder: PathBuf,
-        /// How many random runs to try for each variant.
+        /// How many random runs to try for each variant, or positions for each level.
         #[arg(long, default_value_t = 10_000)]
         runs: u64,
         /// Add a graded step in which the student is a node, and chooses what to save and send.
@@ -299,7 +303,7 @@ fn main() -> ExitCode {
         Command::Predicates { protocol, json } => predicates::list(&protocol, json),
         Command::Node(command) => node::run(&command),
         Command::Lesson { command: LessonCommand::Check { path } } => lesson::check(&path),
-        Command::Lesson { command: LessonCommand::New { folder } } => lesson::new(&folder),
+        Command::Lesson { command: LessonCommand::New { folder, clock } } => lesson::new(&folder, clock),
         Command::Lesson { command: LessonCommand::Problems { folder, runs, turns, swap } } => {
             problems::write(&folder, runs, turns, &swap)
         }

@@ -39,7 +39,7 @@ fn a_lesson_on_the_disk_comes_first() {
     for path in ["lab-raft", "lessons/lab-raft"] {
         let folder = tempfile::tempdir().expect("a folder");
         quorum(&folder, &format!("lesson new {path}"), 0);
-        assert!(quorum(&folder, "lesson pack lab-raft", 0).contains("bring-it-back"), "{path}");
+        assert!(quorum(&folder, "lesson pack lab-raft", 0).contains("two-leaders"), "{path}");
     }
 }
 

@@ -166,10 +166,6 @@ fn a_recorded_run_replays_from_its_file_and_from_its_link() {
     assert!(rejected.contains("n1 isn’t down"), "{rejected}");
 }
 
-/// Pressing every button in turn wins the first task of `choose-two` in these sets. Hand-ins are graded against their
-/// tasks, so only a new edition can replace those.
-const GUESSABLE_SETS: [&str; 3] = ["problems-replicated-log", "problems-one-value", "problems-byzantine"];
-
 /// One puzzle in each of these is too easy to guess at the moment of a note. That takes a new edition too.
 const GUESSABLE_AT_A_NOTE: [&str; 2] = ["raft-prevote", "kubernetes-pod-twice"];
 
@@ -187,9 +183,6 @@ fn has_expected_warnings(about: &str) -> bool {
     match about.split(':').next().unwrap_or_default() {
         // The first lesson ends with a playground in which many tricks work.
         "what-can-go-wrong" => true,
-        id if GUESSABLE_SETS.contains(&id) => {
-            matches!(warnings[..], [only] if only.contains("steps[2].break.puzzle: pressing every button in turn"))
-        }
         id if GUESSABLE_AT_A_NOTE.contains(&id) => {
             matches!(warnings[..], [only] if only.contains("random moves win") || only.contains("pressing every button"))
         }
@@ -511,7 +504,7 @@ fn a_new_lesson_can_be_checked_packed_and_graded() {
     let folder = tempfile::tempdir().expect("a folder");
     let path = |name: &str| folder.path().join(name).to_str().expect("a path").to_owned();
     let (lesson, file, out) = (&path("my-lesson"), &path("packed.json"), &path("out"));
-    output_of(&["lesson", "new", lesson], 0);
+    output_of(&["lesson", "new", lesson, "--clock"], 0);
     assert!(output_of(&["lesson", "new", lesson], 2).contains("already exists"));
     std::fs::write(file, output_of(&["lesson", "pack", lesson], 0)).expect("written");
     assert!(output_of(&["lesson", "check", file], 0).contains("0 problems"));

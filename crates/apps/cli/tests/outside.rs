@@ -21,7 +21,7 @@ struct Folder(tempfile::TempDir);
 impl Folder {
     fn new() -> Self {
         let folder = Self(tempfile::tempdir().expect("a folder"));
-        folder.run("lesson new my-lesson", 0);
+        folder.run("lesson new my-lesson --clock", 0);
         folder
     }
 
@@ -468,10 +468,10 @@ fn take_second_puzzles(set: &mut Value) -> Vec<Value> {
 }
 
 #[test]
-fn a_generated_problem_set_is_the_one_on_the_site_without_its_guessable_tasks() {
+fn a_generated_problem_set_is_the_released_one_without_its_guessable_tasks() {
     let folder = Folder::new();
     folder.run("lesson new set", 0);
-    let mut on_site: Value = ours("lessons/problems-remote-calls/lesson.json").parse().expect("JSON");
+    let mut on_site: Value = ours("lessons/editions/2/problems-remote-calls/lesson.json").parse().expect("JSON");
     let mut empty = on_site.clone();
     empty["steps"] = json!([]);
     folder.write("set/lesson.json", empty.to_string());
@@ -496,7 +496,7 @@ fn a_generated_problem_set_is_the_one_on_the_site_without_its_guessable_tasks() 
 #[test]
 fn swapping_servers_makes_the_byzantine_set_from_its_first_tasks() {
     let folder = Folder::new();
-    let on_site: Value = ours("lessons/problems-byzantine/lesson.json").parse().expect("JSON");
+    let on_site: Value = ours("lessons/editions/2/problems-byzantine/lesson.json").parse().expect("JSON");
     let mut first = on_site.clone();
     for (index, (kind, count)) in [("predict", 4), ("break", 1), ("break", 3), ("quiz", 1)].into_iter().enumerate() {
         first["steps"][index][kind]["variations"].as_array_mut().expect("it has some").truncate(count);

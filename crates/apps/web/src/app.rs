@@ -6,7 +6,10 @@ use yew::{Callback, ContextProvider, Html, component, html, use_callback};
 
 use crate::{
     files::{Files, OpenFiles, Outcome, use_files},
-    pages::{Detail, GlossaryPage, HomePage, LessonPage, MissingPage, PackedPage, SandboxPage, SharedPage, Tool},
+    pages::{
+        Detail, GlossaryPage, HomePage, KeptPage, LessonPage, MissingPage, PackedPage, RunSource, SandboxPage,
+        SharedPage, Tool,
+    },
     platform::{
         CurrentLanguage, LanguageAction, choose,
         query::Query,
@@ -19,7 +22,7 @@ use crate::{
 
 #[component]
 pub fn App() -> Html {
-    let (route, query) = use_route();
+    let (route, query, renames) = use_route();
     let files = use_files(&route);
     let (languages, dispatch) = use_languages();
     let problem = languages.problem.clone().map(|text| Problem { text });
@@ -35,7 +38,7 @@ pub fn App() -> Html {
     html! {
         <ContextProvider<CurrentLanguage> context={CurrentLanguage { languages, choose }}>
             <ContextProvider<OpenFiles> context={files.open.clone()}>
-                <ContextProvider<Query> context={query.clone()}>{ page(&route, &query, &files) }</ContextProvider<Query>>
+                <ContextProvider<Query> context={query.clone()}>{ page(&route, &query, renames, &files) }</ContextProvider<Query>>
                 <div class="translation-error">{ toast(problem.as_ref(), &dismiss) }</div>
                 { file_messages(&files) }
             </ContextProvider<OpenFiles>>
@@ -45,13 +48,15 @@ pub fn App() -> Html {
 
 /// Draws the page for a route. The key counts the opened files, so that opening a file restarts the page even if the
 /// address stays the same.
-fn page(route: &Route, query: &Query, files: &Files) -> Html {
+fn page(route: &Route, query: &Query, renames: u32, files: &Files) -> Html {
     let opened = &files.opened;
-    let key = format!("{}{} {}", route.href(), query.suffix(), opened.count);
+    let key = format!("{}{} {} {renames}", route.href(), query.suffix(), opened.count);
     let run = opened.run_at(route);
     match route {
         Route::Home => html! { <HomePage key={opened.count} /> },
         Route::Sandbox(protocol) => html! { <SandboxPage {key} protocol={protocol.clone()} {run} /> },
+        Route::Board(id) => Tool::ByHand(RunSource::Site(id.clone())).draw(&key),
+        Route::Kept(id) => html! { <KeptPage {key} id={id.clone()} /> },
         Route::Lesson(id) => html! { <LessonPage {key} id={id.clone()} files={opened.lesson(id).cloned()} {run} /> },
         Route::Glossary(term) => html! { <GlossaryPage term={term.clone()} /> },
         Route::Shared { lesson, run } => {

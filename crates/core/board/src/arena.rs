@@ -8,7 +8,8 @@ mod position;
 mod search;
 mod terms;
 
-use quorum_kernel::{Action, Choice, NodeId, World, digest};
+use quorum_kernel::{Action, Choice, NodeId, Text, World, digest};
+use serde::{Deserialize, Serialize};
 
 use self::{journal::Journal, moves::Move, position::Position, search::Search, terms::Terms};
 use crate::{
@@ -19,7 +20,10 @@ use crate::{
 pub use search::STATES_MAX;
 
 /// The most moves in one attempt.
-pub(crate) const MOVES_MAX: usize = 200;
+pub const MOVES_MAX: usize = 200;
+
+/// The label of a move that no level offers. It clears the letters from a position.
+pub(crate) const DROP_ALL: &str = "drop all";
 
 /// What an arena is made from.
 pub(crate) struct Setup<'a> {
@@ -30,6 +34,15 @@ pub(crate) struct Setup<'a> {
     pub is_strict: bool,
     /// Whether every reply waits for a move.
     pub holds_replies: bool,
+    /// The most positions in one search.
+    pub states_max: usize,
+}
+
+impl<'a> Setup<'a> {
+    /// A position as it's written, without misses.
+    pub fn new(choice: Choice, challenge: &'a Challenge) -> Self {
+        Self { choice, challenge, misses: &[], is_strict: true, holds_replies: false, states_max: STATES_MAX }
+    }
 }
 
 /// The board of some protocol.
@@ -61,7 +74,7 @@ pub struct Attempt {
 }
 
 /// The result of a search.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Solution {
     /// The fewest moves that reach the goal.
     Moves(Vec<String>),
@@ -154,8 +167,10 @@ impl<P: Playable> Play<P> {
 
     /// Makes a move that needs no verb of the level's, and costs nothing. Returns whether it was possible.
     fn make_free(&mut self, label: &str, terms: &Terms<P>) -> bool {
-        if label == "drop all" {
-            return core::iter::from_fn(|| self.make_free("drop", terms).then_some(())).count() > 0;
+        if label == DROP_ALL {
+            let dropped = core::iter::from_fn(|| self.make_free("drop", terms).then_some(())).count();
+            self.journal.begin(Some(Text::new("board-did-drop-all")));
+            return dropped > 0;
         }
         let permit = terms::Permit::of_label(label, self.position.world.members());
         let found = permit.ok().and_then(|permit| self.find(moves::free(&self.position, &permit), label));
@@ -288,6 +303,6 @@ pub fn actions_of<P: Playable>(
     challenge: &Challenge,
     moves: &[String],
 ) -> Result<Vec<Action<P>>, Fault> {
-    let arena = TypedArena::<P>::new(&Setup { choice, challenge, misses: &[], is_strict: true, holds_replies: false })?;
+    let arena = TypedArena::<P>::new(&Setup::new(choice, challenge))?;
     Ok(arena.replay(moves).pop().expect("there's always a start").journal.actions)
 }

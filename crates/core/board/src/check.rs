@@ -8,6 +8,7 @@ use crate::{
     AnyBoard, STATES_MAX, Solution,
     format::{Blocker, BoardStep, Exam, Fault, Game, Level, RuleRepair, Sheet, Tour},
     game::gremlin::Gremlin,
+    generator::Positions,
     screen::Verdict,
 };
 
@@ -23,11 +24,21 @@ impl Game {
     pub fn check(&self, board: AnyBoard, index: usize) -> Result<(), Fault> {
         let check = Check { gremlin: Gremlin { board, game: self, attacks: &BTreeMap::new() }, game: self, index };
         match &self.steps[index] {
-            BoardStep::Level(level) => check.level(level),
+            BoardStep::Level(level) => check.level(level).and_then(|()| check.variations(level)),
             BoardStep::Sheet(sheet) => check.sheet(sheet),
             BoardStep::Tour(tour) => check.tour(tour),
             BoardStep::Exam(exam) => check.exam(exam),
         }
+    }
+
+    /// Whether a level that passes the check can't be won, and this option is the reason.
+    ///
+    /// # Errors
+    /// If the level can't be set up.
+    pub fn is_reason(&self, board: AnyBoard, index: usize, option: &str) -> Result<bool, Fault> {
+        let is_asked = |level: &&Level| level.par.is_none() && level.reasons.iter().any(|id| id == option);
+        let Some(level) = self.steps[index].level().filter(is_asked) else { return Ok(false) };
+        Ok(Gremlin { board, game: self, attacks: &BTreeMap::new() }.what_if_rule(level, index, option)?.is_ok())
     }
 }
 
@@ -46,6 +57,7 @@ impl Check<'_> {
 
     fn level(&self, level: &Level) -> Result<(), Fault> {
         level.rules.iter().try_for_each(|id| self.known_option("rules", id).map(drop))?;
+        level.reasons.iter().try_for_each(|id| self.known_option("reasons", id).map(drop))?;
         let arena = self.game.arena(self.gremlin.board, self.index)?;
         match (arena.solve(&[]), level.par) {
             (Solution::Unknown, _) => Err(too_large("verbs")),
@@ -59,6 +71,7 @@ impl Check<'_> {
             (Solution::Impossible(_), None) if level.repair.is_some() => {
                 Err(Fault::new("repair", Text::new("level-nothing-to-repair")))
             }
+            (Solution::Impossible(_), None) if !level.reasons.is_empty() => self.reasons(level),
             (Solution::Impossible(_), None) if level.blocker == Blocker::NoServer => Ok(()),
             (Solution::Impossible(_), None) => {
                 let mut has_blocker = false;
@@ -71,6 +84,36 @@ impl Check<'_> {
                 if has_blocker { Ok(()) } else { Err(Fault::new("par", Text::new("level-no-blocker"))) }
             }
         }
+    }
+
+    fn reasons(&self, level: &Level) -> Result<(), Fault> {
+        let mut count = 0_usize;
+        for id in &level.reasons {
+            match self.gremlin.what_if_rule(level, self.index, id)? {
+                Err(Verdict::Unknown) => return Err(too_large("reasons")),
+                finding => count += usize::from(finding.is_ok()),
+            }
+        }
+        if count == 1 { Ok(()) } else { Err(Fault::new("reasons", text!("level-other-reasons", count))) }
+    }
+
+    /// Checks a level's variations, and that its generator can begin with each bug.
+    fn variations(&self, level: &Level) -> Result<(), Fault> {
+        let below = |field: String| move |fault: Fault| Fault { field: format!("{field}.{}", fault.field), ..fault };
+        if let Some(generator) = &level.generator {
+            for bug in &generator.bugs {
+                self.known_option("generator.bugs", bug)?;
+                let begun = Positions::new(self.game, self.gremlin.board, self.index).walk(generator, bug);
+                begun.map_err(below("generator".to_owned()))?;
+            }
+        }
+        let (mut game, bare) = (self.game.clone(), Level { variations: Vec::new(), ..level.clone() });
+        for (at, variation) in level.variations.iter().enumerate() {
+            game.steps[self.index] =
+                BoardStep::Level(Box::new(Level { generator: None, ..bare.with(variation.clone()) }));
+            game.check(self.gremlin.board, self.index).map_err(below(format!("variations[{at}]")))?;
+        }
+        Ok(())
     }
 
     fn repair(&self, repair: &RuleRepair) -> Result<(), Fault> {

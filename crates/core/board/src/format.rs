@@ -16,6 +16,25 @@ macro_rules! written {
     )*};
 }
 
+/// The page sends games in a binary format, which can only hold JSON as a string.
+mod condition {
+    use serde::{Deserialize, Deserializer, Serialize, Serializer, de, ser};
+
+    pub fn serialize<T: Serialize, S: Serializer>(value: &T, serializer: S) -> Result<S::Ok, S::Error> {
+        if serializer.is_human_readable() {
+            return value.serialize(serializer);
+        }
+        serde_json::to_string(value).map_err(ser::Error::custom)?.serialize(serializer)
+    }
+
+    pub fn deserialize<'de, T: de::DeserializeOwned, D: Deserializer<'de>>(deserializer: D) -> Result<T, D::Error> {
+        if deserializer.is_human_readable() {
+            return T::deserialize(deserializer);
+        }
+        serde_json::from_str(&String::deserialize(deserializer)?).map_err(de::Error::custom)
+    }
+}
+
 /// The verbs that can be used, each with its budget.
 pub type Verbs = BTreeMap<String, Option<u8>>;
 
@@ -54,6 +73,43 @@ written! {
         pub blocker: Blocker,
         /// The blank that the learner fills in after winning.
         pub repair: Option<RuleRepair>,
+        /// The IDs of the options among which a learner who says “It can't be done” has to find the one that would let
+        /// them win. It replaces `blocker`, and a level that can be won has them too.
+        #[serde(default)]
+        pub reasons: Vec<String>,
+        /// How a search finds other positions for this level's verbs and goal.
+        pub generator: Option<Generator>,
+        /// Other positions. A student's name picks the level's own, or one of these.
+        #[serde(default)]
+        pub variations: Vec<LevelVariation>,
+    }
+
+    /// A position is `start`, some random moves, and `then`, with one of the `bugs` in force.
+    pub struct Generator {
+        /// The IDs of the sheet's options that a position can have in force.
+        pub bugs: Vec<String>,
+        /// The moves before the random ones.
+        #[serde(default)]
+        pub start: Vec<String>,
+        /// The verbs of the random moves, each with its budget or `null` for no limit.
+        pub verbs: Verbs,
+        /// The most random moves.
+        pub moves: u8,
+        /// The moves after the random ones.
+        #[serde(default)]
+        pub then: Vec<String>,
+    }
+
+    /// Another position for a level. Each field replaces the level's.
+    pub struct LevelVariation {
+        /// The IDs of the options that are in force.
+        pub rules: Vec<String>,
+        /// The moves that lead to the position.
+        pub start: Vec<String>,
+        /// The fewest moves that win, or `null` if the position can't be won.
+        pub par: Option<u32>,
+        /// The IDs of the options among which the reason for that is.
+        pub reasons: Vec<String>,
     }
 
     /// Why a level can't be won.
@@ -86,6 +142,8 @@ written! {
         /// The ID of a safety property that has to be false.
         pub breaks: Option<String>,
         /// A condition that has to be true.
+        #[serde(default, with = "condition")]
+        #[cfg_attr(feature = "schema", schemars(with = "Option<Value>"))]
         pub when: Option<Value>,
         /// Whether every letter that can arrive has to be gone.
         #[serde(default)]
@@ -97,6 +155,8 @@ written! {
         /// Its ID.
         pub id: String,
         /// The condition.
+        #[serde(with = "condition")]
+        #[cfg_attr(feature = "schema", schemars(with = "Value"))]
         pub when: Value,
     }
 
@@ -226,6 +286,9 @@ pub struct Game {
     pub cluster: LevelCluster,
     /// Its steps, in order.
     pub steps: Vec<BoardStep>,
+    /// Its rules, if they aren't one of its steps.
+    #[serde(default)]
+    pub sheet: Option<Sheet>,
 }
 
 /// Something wrong with a step.
@@ -283,6 +346,12 @@ impl Level {
         let Self { cluster, start, twin, verbs, waits, goal, .. } = self.clone();
         Challenge { cluster, start, twin, verbs, waits, goal }
     }
+
+    /// The level with another position, and without its variations.
+    #[must_use]
+    pub fn with(&self, LevelVariation { rules, start, par, reasons }: LevelVariation) -> Self {
+        Self { rules, start, par, reasons, variations: Vec::new(), ..self.clone() }
+    }
 }
 
 impl Exam {
@@ -297,7 +366,7 @@ impl Game {
     pub fn rules(&self) -> &[SheetRule] {
         let sheet =
             self.steps.iter().find_map(|step| if let BoardStep::Sheet(sheet) = step { Some(sheet) } else { None });
-        sheet.map_or(&[], |sheet| &sheet.rules)
+        sheet.or(self.sheet.as_ref()).map_or(&[], |sheet| &sheet.rules)
     }
 
     /// An option, with its rule.
@@ -307,10 +376,15 @@ impl Game {
 
     /// The options that are in force when a step begins: one per rule that has a blank.
     pub fn options_at(&self, step: usize) -> Vec<String> {
+        let own = self.steps.get(step).and_then(BoardStep::level).into_iter().flat_map(|level| &level.rules);
+        own.fold(self.earned_options(step), |options, id| self.with_option(options, id))
+    }
+
+    /// The same without a level's own `rules`.
+    pub(crate) fn earned_options(&self, step: usize) -> Vec<String> {
         let first = self.rules().iter().filter_map(|rule| Some(rule.options.first()?.id.clone())).collect();
         let repairs = self.steps[..step].iter().filter_map(|step| Some(&step.level()?.repair.as_ref()?.right));
-        let own = self.steps.get(step).and_then(BoardStep::level).into_iter().flat_map(|level| &level.rules);
-        repairs.chain(own).fold(first, |options, id| self.with_option(options, id))
+        repairs.fold(first, |options, id| self.with_option(options, id))
     }
 
     /// Puts an option into its rule's blank.

@@ -84,6 +84,8 @@ pub struct Frame {
     pub trips: Vec<Letter>,
     /// What the nodes have just said, in order.
     pub remarks: Vec<Remark>,
+    /// See [`Playable::details`](crate::Playable::details).
+    pub details: Vec<(NodeId, Text)>,
     /// The level's other world, in which the same moves are made.
     pub twin: Option<Box<Frame>>,
 }

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use self::gremlin::{Gremlin, Run};
 use crate::{
-    AnyBoard, Arena, Solution,
+    AnyBoard, Appraisal, Arena, Order, Solution,
     arena::MOVES_MAX,
     format::{Blocker, BoardStep, Fault, Game, Level},
     screen::{Advice, Press, Report, Saved, Screen, Task, Verdict},
@@ -34,10 +34,15 @@ pub struct Opening {
 
 /// What the page sends to a board's program.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(missing_docs, reason = "their types say it")]
 pub enum Request {
+    /// Starts a [`Session`].
     Open(Box<Opening>),
+    /// Goes to that session.
     Press(Press),
+    /// See [`Game::sandbox`].
+    Show(Box<(Game, Level)>),
+    /// See [`Game::appraise`].
+    Appraise(Box<(Game, Level)>),
 }
 
 /// What a board's program sends: first that it's ready, then one answer per request.
@@ -52,6 +57,8 @@ pub enum Reply {
     Fault { step: usize, field: String, problem: Text },
     /// The request makes no sense, for this reason.
     Refused(Text),
+    /// The answer to [`Request::Appraise`].
+    Appraisal(Appraisal),
 }
 
 /// An open game.
@@ -111,7 +118,10 @@ impl Session {
         let index = game.steps.iter().position(|step| step.id() == saved.step).unwrap_or(0);
         let open = OpenStep::new(board, &game, index).map_err(|fault| (index, fault))?;
         let mut session = Self { board, game, attacks, first_answers, open };
-        if saved.step == session.open.saved.step {
+        if let Some(order) = saved.order {
+            session.generate(order);
+        }
+        if saved.step == session.open.saved.step && saved.order == session.open.saved.order {
             session.open.saved.is_helped = saved.is_helped;
             let moves = saved.moves.into_iter().map(Press::Move);
             moves.chain(saved.answers).take(2 * MOVES_MAX).for_each(|press| session.press(press));
@@ -134,6 +144,7 @@ impl Session {
             Press::Hint => self.hint(),
             Press::Demonstrate => self.demonstrate(),
             Press::Seek(to) => self.open.shown.iter_mut().for_each(|(run, at)| *at = to.min(run.moves.len())),
+            Press::Generate(order) => self.generate(order),
             Press::GiveUp | Press::Point(_) | Press::Choose(_) | Press::Attack => {
                 if self.answer(&press).is_some() {
                     self.open.saved.answers.retain(|earlier| *earlier != press);
@@ -169,10 +180,20 @@ impl Session {
             OpenStep::new(self.board, &self.game, index).expect("every step was set up when the game was opened");
     }
 
-    fn make(&mut self, label: String) {
-        if self.playing().is_none() {
+    fn generate(&mut self, order: Order) {
+        let Some((index, level)) = self.game.practice(self.board, order) else {
+            self.open.advice = Some(Advice::NothingGenerated);
             return;
-        }
+        };
+        self.first_answers.remove(&level.id);
+        self.game.steps[index] = BoardStep::Level(Box::new(level));
+        self.open_step(index);
+        self.open.saved.order = Some(order);
+    }
+
+    fn make(&mut self, label: String) {
+        let Some(level) = self.playing() else { return };
+        let has_reasons = !level.reasons.is_empty();
         let saved = &mut self.open.saved;
         saved.moves.push(label);
         let attempt = self.open.arena.attempt(&saved.moves);
@@ -181,14 +202,19 @@ impl Session {
         }
         saved.moves = attempt.moves;
         self.open.advice = None;
+        // A call after the win mustn't count as the first answer.
+        if attempt.is_won && has_reasons {
+            self.note_answer(true);
+        }
     }
 
     fn rewind(&mut self, count: usize) {
-        let Saved { mut moves, is_helped, .. } = self.open.saved.clone();
+        let Saved { mut moves, is_helped, order, .. } = self.open.saved.clone();
         moves.truncate(count);
         self.open_step(self.open.index);
         self.open.saved.is_helped = is_helped && count > 0;
         self.open.saved.moves = moves;
+        self.open.saved.order = order;
     }
 
     fn hint(&mut self) {
@@ -226,6 +252,9 @@ impl Session {
             Task::Point { harmless } => {
                 self.open.arena.servers().into_iter().find(|it| !harmless.contains(it)).map(Press::Point)
             }
+            Task::Reason { options } => {
+                options.into_iter().find(|(_, is_wrong)| !is_wrong).map(|(id, _)| Press::Choose(id))
+            }
             // The wrong options come first, so a class sees each of them fail.
             Task::Repair { options, .. } => {
                 options.into_iter().find(|(_, result)| result.is_none()).map(|(id, _)| Press::Choose(id))
@@ -253,6 +282,7 @@ impl Session {
         match (press, self.step().clone()) {
             (Press::GiveUp, BoardStep::Level(_)) => self.give_up(),
             (Press::Point(node), BoardStep::Level(level)) => self.point(&level, *node),
+            (Press::Choose(id), BoardStep::Level(level)) if self.is_pointing() => self.give_reason(&level, id),
             (Press::Choose(id), BoardStep::Level(level)) => self.repair(&level, id),
             (Press::Choose(id), BoardStep::Sheet(_)) => self.fill_in(id),
             (Press::Attack, BoardStep::Sheet(_)) => self.attack_sheet(),
@@ -307,7 +337,12 @@ impl Session {
     }
 
     fn give_up(&mut self) -> Option<()> {
-        let is_whole_answer = self.playing()?.blocker == Blocker::NoServer;
+        let level = self.playing()?;
+        // The call is only judged together with its reason, or it would be a free look at the answer.
+        if !level.reasons.is_empty() {
+            return Some(());
+        }
+        let is_whole_answer = level.blocker == Blocker::NoServer;
         // The call is about the level, and not about the position that the learner has reached.
         match self.open.arena.solve(&[]) {
             Solution::Impossible(_) => {
@@ -325,9 +360,24 @@ impl Session {
         None
     }
 
+    fn give_reason(&mut self, level: &Level, id: &str) -> Option<()> {
+        (level.reasons.iter().any(|reason| reason == id) && !self.open.has_held()).then_some(())?;
+        if level.par.is_some() {
+            self.note_answer(false);
+            self.open.advice = Some(Advice::WrongCall);
+            self.open.saved.answers.clear();
+            return Some(());
+        }
+        let run = self.gremlin().what_if_rule(level, self.open.index, id).ok()?.ok();
+        self.note_answer(run.is_some());
+        self.note_try(id, run.is_some());
+        self.open.shown = run.map(|run| (run, 0));
+        Some(())
+    }
+
     fn point(&mut self, level: &Level, node: NodeId) -> Option<()> {
         let OpenStep { arena, blocker, index, .. } = &self.open;
-        let is_asked = self.is_pointing() && level.blocker != Blocker::NoServer;
+        let is_asked = self.is_pointing() && level.blocker != Blocker::NoServer && level.reasons.is_empty();
         (is_asked && blocker.is_none_or(|it| it == node) && arena.servers().contains(&node)).then_some(())?;
         let run = self.gremlin().what_if(level, *index, node).ok()?.ok();
         if blocker.is_some() {

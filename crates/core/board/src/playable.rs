@@ -83,6 +83,11 @@ pub trait Playable: LabProtocol {
     /// Draws a world. `past` has everything that led to it.
     fn table(world: &World<Self>, past: &[TraceEvent<Self>]) -> Table;
 
+    /// The paper's variables that the table leaves out, each with the server that they're about.
+    fn details(_world: &World<Self>) -> Vec<(NodeId, Text)> {
+        Vec::new()
+    }
+
     /// What nodes say about an action.
     fn remarks(event: &Event<'_, Self>) -> Vec<Remark>;
 }

@@ -3,7 +3,7 @@
 use quorum_kernel::{NodeId, Text};
 use serde::{Deserialize, Serialize};
 
-use crate::frame::Frame;
+use crate::{Order, frame::Frame};
 
 /// Something that a learner presses. A press that doesn't fit the screen does nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,12 +22,14 @@ pub enum Press {
     GiveUp,
     /// Points at the server that stops the learner. Pointing at it again shows what happens if it forgets.
     Point(NodeId),
-    /// Picks an option for a blank, or an exam's answer. Once the whole sheet has held, a wrong option is attacked at once.
+    /// Picks an option for a blank or as a reason, or an exam's answer. Once the whole sheet has held, a wrong option is attacked at once.
     Choose(String),
     /// Lets the gremlin attack the whole sheet.
     Attack,
     /// Goes to the position after this many moves of the run that's shown.
     Seek(usize),
+    /// Opens a new position for one of the levels that have a generator.
+    Generate(Order),
 }
 
 /// Everything that the page shows.
@@ -39,6 +41,8 @@ pub struct Screen {
     pub frames: Vec<Frame>,
     /// What the learner is asked.
     pub task: Task,
+    /// The fewest moves that win the open level, if it can be won.
+    pub par: Option<u32>,
     /// The rules that the sheet shows.
     pub rules: Vec<RuleView>,
     /// The run on the board, if it isn't the learner's.
@@ -62,6 +66,9 @@ pub struct Saved {
     pub is_helped: bool,
     /// The calls, servers, options and answers since the last move, in order.
     pub answers: Vec<Press>,
+    /// What the generator was asked for, if the position is from there.
+    #[serde(default)]
+    pub order: Option<Order>,
 }
 
 /// What the learner is asked.
@@ -120,6 +127,11 @@ pub enum Task {
         /// The IDs of the answers that were tried, in order.
         tried: Vec<String>,
     },
+    /// Say which other option would let you win.
+    Reason {
+        /// The IDs of the level's reasons, each with whether it has turned out to be wrong.
+        options: Vec<(String, bool)>,
+    },
 }
 
 /// What the checker says about a position.
@@ -148,6 +160,8 @@ pub enum Advice {
     Unknown,
     /// The learner has called the level impossible, and it isn't.
     WrongCall,
+    /// The generator has found no position within its budget, so the last one is still open.
+    NothingGenerated,
 }
 
 /// One rule of the sheet.

@@ -87,11 +87,14 @@ impl Game {
         let Solution::Moves(moves) = arena.solve(&[]) else {
             let (mut session, servers) = (Session::open(board, opening)?, arena.servers());
             session.press(Press::GiveUp);
+            let call = (Press::GiveUp, 1 + arena.attempt(&[]).outcomes);
+            if let Some(reason) = level.reasons.iter().find(|id| self.is_reason(board, index, id) == Ok(true)) {
+                return Ok(vec![call, (Press::Choose(reason.clone()), level.reasons.len())]);
+            }
             let blocker = servers.iter().filter(|_| level.blocker != Blocker::NoServer).find(|server| {
                 session.press(Press::Point(**server));
                 matches!(session.screen().task, Task::Won { .. })
             });
-            let call = (Press::GiveUp, 1 + arena.attempt(&[]).outcomes);
             return Ok([call].into_iter().chain(blocker.map(|it| (Press::Point(*it), servers.len()))).collect());
         };
         let press =

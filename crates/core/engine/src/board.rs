@@ -1,8 +1,8 @@
 //! A family's program that plays games. It has no clock and no history, so it's small.
 //!
-//! It receives [`Request`]s as JSON, and answers each with a [`Reply`] in postcard. Its first message is [`Reply::Ready`].
+//! It answers each [`Request`] with a [`Reply`], both in postcard. Its first message is [`Reply::Ready`].
 
-use quorum_board::{AnyBoard, Playable, Reply, Request, Session};
+use quorum_board::{AnyBoard, Fault, Playable, Reply, Request, Session};
 use quorum_kernel::Text;
 
 use crate::worker::{Message, on_message, send_bytes};
@@ -11,7 +11,7 @@ use crate::worker::{Message, on_message, send_bytes};
 pub fn serve<P: Playable>() {
     let mut session = None;
     on_message(move |message| {
-        let request = if let Message::Json(json) = message { serde_json::from_str(&json).ok() } else { None };
+        let request = if let Message::Bytes(bytes) = message { postcard::from_bytes(&bytes).ok() } else { None };
         send(&answer(AnyBoard::of::<P>(), &mut session, request));
     });
     send(&Reply::Ready(P::ENGLISH.to_owned()));
@@ -27,9 +27,17 @@ fn answer(board: AnyBoard, open: &mut Option<Session>, request: Option<Request>)
             session.press(press);
             Reply::Screen(Box::new(session.screen()))
         }
+        (Some(Request::Show(asked)), _) => {
+            asked.0.sandbox(board, &asked.1).map_or_else(refusal, |screen| Reply::Screen(Box::new(screen)))
+        }
+        (Some(Request::Appraise(asked)), _) => asked.0.appraise(board, &asked.1).map_or_else(refusal, Reply::Appraisal),
         // The page is another version, so it's told to reload.
         _ => Reply::Refused(Text::new("problem-engine")),
     }
+}
+
+fn refusal(fault: Fault) -> Reply {
+    Reply::Refused(fault.problem)
 }
 
 fn send(reply: &Reply) {

@@ -17,7 +17,7 @@ mod variation;
 
 use std::{collections::BTreeMap, fmt};
 
-use quorum_board::format::BoardStep;
+use quorum_board::format::{BoardStep, Sheet};
 use quorum_kernel::{Members, Program, Text};
 use quorum_sim::{Scenario, as_json, json_words};
 use serde::{Deserialize, Serialize};
@@ -95,6 +95,10 @@ pub struct Lesson {
     /// The lesson's steps, in order.
     #[cfg_attr(feature = "schema", schemars(with = "Vec<step::described::Step>"))]
     pub steps: Vec<Step>,
+    /// A game's rules, if learners only read and repair them. A `sheet` step also lets them fill in all blanks at once.
+    pub sheet: Option<Sheet>,
+    /// The ID of a lesson whose levels have generators. The last page offers its endless practice.
+    pub practice: Option<String>,
     /// For a lesson in a single file: the lines of its Markdown text, by language. `{"en": ["# Title", "…"]}`.
     #[serde(default)]
     pub text: BTreeMap<String, Vec<String>>,
@@ -270,7 +274,7 @@ impl Lesson {
         self
     }
 
-    /// What the lesson's Markdown file has to contain, for each step.
+    /// What the lesson's Markdown file has to contain: a section for each step, and then one for its `sheet`.
     pub fn words(&self) -> Vec<ExpectedSection> {
         let section = |(index, step): (usize, &Step)| {
             let Scenario { servers, clients, .. } = self.scenario_of(index);
@@ -280,7 +284,8 @@ impl Lesson {
             }
             words
         };
-        self.steps.iter().enumerate().map(section).collect()
+        let sheet = self.sheet.clone().map(|sheet| board_words::words(&BoardStep::Sheet(sheet)));
+        self.steps.iter().enumerate().map(section).chain(sheet).collect()
     }
 }
 

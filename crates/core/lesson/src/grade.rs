@@ -161,7 +161,7 @@ fn self_reported(task: &StepTask, work: &StepWork) -> StepGrade {
     }
 }
 
-/// Replays the moves in a level that can be won. Everything else is self-reported.
+/// Replays the moves in a level that can be won, and tests the reason for calling one impossible. Everything else is self-reported.
 fn grade_on_board(board: AnyBoard, lesson: &Lesson, index: usize, work: &StepWork) -> Result<StepGrade, LessonFault> {
     let Some(game) = lesson.game().filter(|_| lesson.steps[index].is_graded()) else {
         return Ok(match work.right {
@@ -171,8 +171,13 @@ fn grade_on_board(board: AnyBoard, lesson: &Lesson, index: usize, work: &StepWor
             None => StepGrade::Missing,
         });
     };
+    let in_lesson = |fault| fault_in(lesson, (index, fault));
+    if let Some(reason) = &work.first_answer {
+        let is_right = game.is_reason(board, index, reason).map_err(in_lesson)?;
+        return Ok(if is_right { StepGrade::Solved } else { StepGrade::NotSolved(Text::new("grade-wrong-call")) });
+    }
     let Some(moves) = work.moves() else { return Ok(StepGrade::Missing) };
-    let attempt = game.arena(board, index).map_err(|fault| fault_in(lesson, (index, fault)))?.attempt(&moves);
+    let attempt = game.arena(board, index).map_err(in_lesson)?.attempt(&moves);
     Ok(match moves.get(attempt.moves.len()) {
         _ if attempt.is_won => StepGrade::Solved,
         Some(label) => {

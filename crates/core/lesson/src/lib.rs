@@ -3,6 +3,7 @@
 mod any_protocol;
 mod attempt;
 pub mod author;
+mod board_run;
 mod bound;
 mod budget;
 mod bundle;
@@ -41,6 +42,7 @@ pub mod views;
 
 pub use any_protocol::{AnyCondition, AnyProtocol};
 pub use attempt::Attempt;
+pub use board_run::{BoardRun, PreparedRun, Question};
 pub use bound::{
     BoundFix, BoundLesson, BoundMove, BoundNote, BoundProgressCheck, BoundPuzzle, BoundStep, NoteTrigger, Task,
 };

@@ -110,6 +110,30 @@ board-what-if-about = Then it could be done. Here’s how.
 board-blocker = The checker has tried every way to play this level, and none wins.
 board-what-if = What if { $node } forgot?
 
+## Homework, practice and the sandbox
+
+board-verb-drop-all = Drop all letters
+board-did-drop-all = All waiting letters are lost.
+board-did-nothing = This move isn’t possible under these rules, so nothing happens.
+board-over-graded = That didn’t do it. Undo a move, or reset the level.
+board-wrong-call-graded = It can be done. You can still play, but only your first answer counts for the point.
+board-reason = It can’t be done? Then say why.
+board-reason-about = A rule must be stopping you. Only one of these changes would let you win.
+board-reasons = You could win if the rule were…
+board-reasons-graded = You could win if the rule were… (Only your first answer counts.)
+board-reason-shown = Here’s how you could win with this rule instead:
+board-take-back = Keep trying
+board-another = Another one
+board-nothing-generated = The search didn’t find a new level in time. Ask for another one, or change the difficulty.
+board-to-sandbox = Open this level in the sandbox
+practice = Practice
+practice-another = Another one: endless practice
+practice-first = Practice first, with hints
+practice-difficulty = Difficulty
+practice-easy = Easy
+practice-medium = Medium
+practice-hard = Hard
+
 ## Rules and the gremlin
 
 board-rules = Your protocol

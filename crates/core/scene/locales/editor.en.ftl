@@ -209,3 +209,54 @@ author-no-turn = No node has a decision to make in this run. Play a longer one.
 author-no-win = The puzzle can’t be won like this. Allow more moves, or undo the change.
 author-no-search = No small search finds this bug. Try a run with fewer servers.
 author-no-fix = One fix has to stop the attack, and a search has to break the others. That didn’t work out. Choose other fixes, or play a run with a buggy variant and fewer servers.
+
+## The sandbox by hand, and its list of runs
+
+runs = Runs
+runs-by-hand = Play by hand
+runs-with-clock = Run with the clock
+runs-time = Position in the run
+runs-not-kept = This run isn’t saved, because your browser’s storage is full or blocked. To keep it, download it under “Share”.
+runs-full = A run can have at most { $max } moves. Go back to an earlier move, or start a new run.
+runs-missing = This browser has no run with that address. To open a run on another device, use its link under “Share”.
+runs-no-game = This run belongs to the lesson “{ $id }”, which has no board on this site. Open the run on the site where it was made.
+runs-classics = Classics
+runs-own = Your runs
+runs-own-about = This browser saves each run from your first move on.
+runs-new = Start a new run
+runs-open = Open
+runs-export = Download this run
+runs-name = The run’s name
+runs-caption = Add a caption to this moment
+runs-panel = Rules, verbs and levels
+runs-details = Show the paper’s names and details
+runs-verbs = Verbs
+runs-verbs-about = Choose which moves have buttons on the board.
+runs-verb-timeout = Time out
+runs-verb-of = { $who }: { $action }
+runs-share-about = The link, the embed and the GIF start at your first caption, and tell the story from there.
+level-make = Make a level
+level-make-about = Can this happen? Choose a goal, and the checker searches from the position on the board.
+level-goal = Goal
+level-choose-goal = Choose a goal…
+level-goal-later = And later
+level-nothing-later = Nothing more
+level-goal-pair = { $first } And later: { $later }
+level-add-verb = Add a verb…
+level-verb-off = Remove
+level-verb-any = No limit
+level-searching = The checker is searching…
+level-make-par = It can be won in { $count ->
+        [one] 1 move
+       *[other] { $count } moves
+    }, which is the level’s par. Random play wins { $percent }% of its games.
+level-make-impossible = It can’t be won: the checker has seen every position ({ $count }). Allow more moves or weaken a rule, or share it as a level that’s impossible.
+level-make-already = The goal is already true here. Go back to an earlier move, or choose another goal.
+level-make-unknown = The search has stopped after { $max } positions, without an answer. Remove a verb, lower a limit, or start at a later move.
+level-add-solution = Add the winning moves to the run
+level-goal-words = The goal, as learners read it
+level-story = Story (optional)
+level-link = Link to this level
+level-try = Play it in a new tab
+level-assign = To assign and grade it, add it to a lesson. Then choose “Teach” in the lesson’s menu.
+editor-how-level = Levels on the board are made in the sandbox by hand:

@@ -63,7 +63,12 @@ fn a_learner_can_finish_the_problem_sets_of_many_students() {
 
 fn walk_problem_sets(students: u64) {
     let mut failures = Vec::new();
-    for set in curriculum().lessons().filter(|id| super::is_wanted(id)).map(lesson).filter(Lesson::has_variations) {
+    for set in curriculum()
+        .lessons()
+        .filter(|id| super::is_wanted(id))
+        .map(lesson)
+        .filter(|it| it.has_variations() && !it.is_game())
+    {
         let (json, mut seen) = (source(&set.id), BTreeSet::new());
         let name = |step: &Step| format!("{} {:?} {:?}", step.id(), step.frame.start, step.ask);
         for seed in 0..students {

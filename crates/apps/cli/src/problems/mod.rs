@@ -1,6 +1,7 @@
 //! `quorum lesson problems`: turns attacks on a protocol's buggy variants into steps with variations.
 
 mod attacks;
+mod levels;
 mod puzzles;
 mod swaps;
 mod tasks;
@@ -41,7 +42,15 @@ pub fn write(folder: &Path, runs: u64, with_turns: bool, swap: &[NodeId]) -> Res
     if let Some(node) = swap.iter().find(|node| members.iter().all(|member| member != **node)) {
         bail!("--swap names {node}, which isn't in the scenario of {}", file.display());
     }
-    let steps = if swap.is_empty() {
+    let has_generator =
+        lesson["steps"].as_array().into_iter().flatten().any(|step| step["level"]["generator"].is_object());
+    if let Some(fields) = lesson.as_object_mut().filter(|_| !has_generator) {
+        // Only levels have rules.
+        fields.remove("sheet");
+    }
+    let steps = if has_generator {
+        levels::steps(&lesson, runs)?
+    } else if swap.is_empty() {
         from_attacks(&lesson, &scenario, runs, with_turns)?
     } else {
         swaps::steps(&lesson, swap)?

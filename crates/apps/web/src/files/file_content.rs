@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorum_kernel::Text;
-use quorum_lesson_core::{Bundle, HandIn, ProgressFile, misnamed};
+use quorum_lesson_core::{BoardRun, Bundle, HandIn, ProgressFile, misnamed};
 use quorum_scene_core::{Command, LessonSource, RECORDING_BYTES_MAX, recorded_lesson, saved::strict_json};
 
 use super::{LessonFiles, LessonOrigin};
@@ -48,6 +48,13 @@ pub async fn read_content(files: &[GivenFile], is_grading: bool) -> Result<(Stri
         && ProgressFile::is_in(text)
     {
         return Ok((path.clone(), FileContent::Progress(ProgressFile::parse(text)?)));
+    }
+    // The sandbox says what's wrong with a damaged one, and the run that it replaces is kept.
+    if let [GivenFile { path, text: Ok(text), is_too_long: false, .. }] = files
+        && !is_grading
+        && BoardRun::is_in(text)
+    {
+        return Ok((path.clone(), FileContent::Run { lesson: None, json: text.clone() }));
     }
     let lesson = files.iter().find(|file| name_of(file) == "lesson.json").or(files.iter().find(|file| is_lesson(file)));
     // If there's any hand-in, all files are. Otherwise, a student could hand in an easier lesson to be graded with.

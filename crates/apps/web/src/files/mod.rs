@@ -3,6 +3,7 @@
 mod drafts;
 mod file_content;
 mod glossary;
+mod kept_runs;
 mod lesson_files;
 mod names;
 mod opened;
@@ -13,6 +14,7 @@ mod work;
 
 pub use drafts::{delete_draft, draft_ids, load_draft, save_draft};
 pub use glossary::{fetch_glossary, use_glossary};
+pub use kept_runs::{KeptRun, RunKeeper};
 pub use lesson_files::{
     LessonFiles, LessonOrigin, attempt_prefix, fetch_curriculum, use_lesson_files, use_lessons_after,
 };

@@ -10,8 +10,8 @@ use quorum_scene_core::i18n::say;
 use yew::{Callback, Html, html};
 
 use super::{
-    rules::{choice, option_choice, sentence},
-    talk::{Words, line},
+    rules::{choice, option_choice},
+    talk::{Words, line, sentence},
 };
 use crate::{t, widgets::on_single_click};
 
@@ -34,7 +34,7 @@ pub fn dock(words: Words<'_>, press: &Callback<Press>, is_settled: bool, on_next
             (note(harmless.last().map(|node| say(&Text::new(id).with("node", *node)).into())), again())
         }
         Task::Won { blocker: None, .. } => {
-            let is_proof = words.lesson.steps[screen.step].par().is_none();
+            let is_proof = screen.par.is_none();
             (note(is_proof.then(|| t!("board-blocker").into())), again())
         }
         Task::Won { blocker: Some(node), .. } => {
@@ -57,13 +57,19 @@ pub fn dock(words: Words<'_>, press: &Callback<Press>, is_settled: bool, on_next
             let go_on = |next| main_button("go-on", t!("board-go-on"), press.reform(move |()| Press::Seek(next)));
             (Html::default(), next.map(go_on).unwrap_or_default())
         }
+        Task::Reason { options } => {
+            let back = Press::Rewind(screen.saved.moves.len());
+            (dock.reasons(options), dock.button("take-back", t!("board-take-back"), back, true))
+        }
         Task::Exam { tried } => (dock.exam(tried), Html::default()),
     };
-    let is_last = screen.step + 1 == words.lesson.steps.len();
+    let way_on = match screen.saved.order {
+        Some(_) => t!("board-another"),
+        None if screen.step + 1 == words.lesson.steps.len() => t!("board-finish"),
+        None => t!("board-next"),
+    };
     let next = on_next.filter(|_| screen.is_done && (is_settled || screen.replay.is_some()));
-    let next = next.map(|on_next| {
-        main_button("next", if is_last { t!("board-finish") } else { t!("board-next") }, on_next.clone())
-    });
+    let next = next.map(|on_next| main_button("next", way_on, on_next.clone()));
     html! {
         <div class="dock">
             <div class="card" aria-live="polite">{ card }</div>
@@ -111,11 +117,12 @@ impl Dock<'_> {
         let (screen, moves) = (self.words.screen, self.words.screen.saved.moves.len());
         let has_hinted =
             matches!(screen.task, Task::Play { advice: Some(Advice::Winnable { .. } | Advice::Hopeless { .. }), .. });
+        let hint = if has_hinted { t!("board-hint-more") } else { t!("board-hint") };
         html! {
             <>
                 { self.button("undo", t!("board-undo"), Press::Rewind(moves.saturating_sub(1)), moves > 0) }
                 { self.button("restart", t!("board-restart"), Press::Rewind(0), moves > 0) }
-                { self.button("hint", if has_hinted { t!("board-hint-more") } else { t!("board-hint") }, Press::Hint, is_open) }
+                { for (!self.words.is_graded).then(|| self.button("hint", hint, Press::Hint, is_open)) }
                 { self.button("give-up", t!("board-give-up"), Press::GiveUp, is_open) }
             </>
         }
@@ -126,7 +133,9 @@ impl Dock<'_> {
         let hint = section.map(|section| line(&section.hint)).unwrap_or_default();
         let miss = section.zip(miss).and_then(|(section, id)| section.misses.iter().find(|aside| aside.id == id));
         note(match advice {
-            None => miss.map(|aside| line(&aside.text)).or_else(|| is_over.then(|| t!("board-over").into())),
+            None if let Some(aside) = miss => Some(line(&aside.text)),
+            None if self.words.is_graded => is_over.then(|| t!("board-over-graded").into()),
+            None => is_over.then(|| t!("board-over").into()),
             Some(Advice::Winnable { moves, next: None }) => {
                 Some(html! { <>{ hint }{ " " }<b>{ t!("board-winnable", count = *moves) }</b></> })
             }
@@ -143,8 +152,22 @@ impl Dock<'_> {
             Some(Advice::Hopeless { is_said: false }) => Some(hint),
             Some(Advice::Hopeless { is_said: true }) => Some(t!("board-hopeless").into()),
             Some(Advice::Unknown) => Some(t!("board-unknown").into()),
+            Some(Advice::WrongCall) if self.words.is_graded => Some(t!("board-wrong-call-graded").into()),
             Some(Advice::WrongCall) => Some(t!("board-wrong-call").into()),
+            Some(Advice::NothingGenerated) => Some(t!("board-nothing-generated").into()),
         })
+    }
+
+    fn reasons(&self, options: &[(String, bool)]) -> Html {
+        let option = |(id, is_wrong): &(String, bool)| {
+            choice(id, self.words.with_option(id).unwrap_or_default(), is_wrong.then_some(false), false, self.press)
+        };
+        html! {
+            <div class="repair reasons">
+                <h2>{ if self.words.is_graded { t!("board-reasons-graded") } else { t!("board-reasons") } }</h2>
+                <div class="choices">{ for options.iter().map(option) }</div>
+            </div>
+        }
     }
 
     fn repair(&self, rule: &str, options: &[(String, Option<bool>)], report: Option<&Report>) -> Html {
@@ -156,7 +179,7 @@ impl Dock<'_> {
         html! {
             <div class="repair">
                 <h2>{ t!("board-repair") }</h2>
-                <p>{ sentence(self.words, rule, None) }</p>
+                <p>{ sentence(self.words.sheet(), rule, None) }</p>
                 <div class="choices">{ for self.words.shuffled(options.iter().map(|(id, _)| id)).into_iter().map(option) }</div>
                 { for report.and_then(survival) }
             </div>
@@ -194,7 +217,7 @@ impl Dock<'_> {
         let card = html! {
             <div class="repair">
                 <h2>{ t!("board-alone") }</h2>
-                <p>{ sentence(self.words, &rule.id, None) }</p>
+                <p>{ sentence(self.words.sheet(), &rule.id, None) }</p>
                 <div class="choices">{ for self.words.shuffled(rule.choices.iter()).into_iter().map(option) }</div>
             </div>
         };

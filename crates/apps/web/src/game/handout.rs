@@ -1,21 +1,18 @@
 //! A game on paper: each step's position, and in the answer key, its shortest win and its reasons.
 
-use std::{cell::RefCell, rc::Rc};
-
-use futures_channel::oneshot;
 use quorum_board::{
-    Opening, Press, Reply, Request, Screen,
+    Opening, Press, Request, Screen,
     format::BoardStep,
     screen::{Saved, Task},
 };
 use quorum_kernel::Text;
 use quorum_lesson_core::prose::Choice;
-use quorum_scene_core::i18n::{self, say};
+use quorum_scene_core::i18n::say;
 use yew::{Callback, Html, html};
 
 use super::{
+    BoardProgram,
     rules::{rule_list, whole_sheet},
-    session::start_program,
     talk::{Words, line},
 };
 use crate::{board::still, files::LessonFiles, t, widgets::Styled};
@@ -29,38 +26,18 @@ pub struct PrintedStep {
 
 /// Opens each step, and lets the checker win it.
 pub async fn play_for_print(files: LessonFiles) -> Result<Vec<PrintedStep>, Text> {
-    let waiting: Rc<RefCell<Option<oneshot::Sender<Reply>>>> = Rc::default();
-    let (receiver, failing) = (waiting.clone(), waiting.clone());
-    let receive =
-        move |reply| receiver.take().into_iter().zip([reply]).for_each(|(sender, reply)| drop(sender.send(reply)));
-    let worker = start_program(&files, receive, move |_| drop(failing.take()))?;
-    let ask = async |request: Option<Request>| {
-        let (sender, reply) = oneshot::channel();
-        waiting.replace(Some(sender));
-        request.iter().filter_map(|request| serde_json::to_string(request).ok()).for_each(|json| worker.send(&json));
-        match reply.await {
-            Ok(Reply::Ready(english)) => i18n::extend(&english),
-            Ok(Reply::Screen(screen)) => return Ok(Some(*screen)),
-            Ok(Reply::Fault { problem, .. } | Reply::Refused(problem)) => return Err(problem),
-            Err(_) => return Err(Text::new("problem-engine")),
-        }
-        Ok(None)
-    };
-    ask(None).await?;
-    let opening = |game| Opening {
-        game,
-        saved: Saved::default(),
-        attacks: Default::default(),
-        first_answers: Default::default(),
-    };
-    ask(files.lesson.game().map(|game| Request::Open(Box::new(opening(game))))).await?;
+    let program = BoardProgram::start(&files.lesson.scenario.protocol).await?;
+    let Some(game) = files.lesson.game() else { return Ok(Vec::new()) };
+    let opening =
+        Opening { game, saved: Saved::default(), attacks: Default::default(), first_answers: Default::default() };
+    program.screen(Request::Open(Box::new(opening))).await?;
     let mut steps = Vec::new();
     for (index, step) in files.lesson.steps.iter().enumerate() {
-        let Some(screen) = ask(Some(Request::Press(Press::Open(index)))).await? else { continue };
+        let screen = program.screen(Request::Press(Press::Open(index))).await?;
         let mut moves = Vec::new();
         for _ in 0..step.par().unwrap_or(0).min(100) {
-            let next = ask(Some(Request::Press(Press::Demonstrate))).await?;
-            moves.extend(next.and_then(|mut screen| screen.frames.pop()?.last_move));
+            let mut next = program.screen(Request::Press(Press::Demonstrate)).await?;
+            moves.extend(next.frames.pop().and_then(|frame| frame.last_move));
         }
         steps.push(PrintedStep { screen, moves });
     }
@@ -69,7 +46,7 @@ pub async fn play_for_print(files: LessonFiles) -> Result<Vec<PrintedStep>, Text
 
 pub fn handout(files: &LessonFiles, steps: &[PrintedStep], with_answers: bool) -> Html {
     let step = |PrintedStep { screen, moves }: &PrintedStep| {
-        let words = Words { lesson: &files.lesson, prose: &files.prose, screen, seed: 0 };
+        let words = Words { lesson: &files.lesson, prose: &files.prose, screen, seed: 0, is_graded: false };
         let section = words.section()?;
         let picture = whole_sheet(words, &Callback::noop()).or_else(|| screen.frames.last().map(still));
         Some(html! {

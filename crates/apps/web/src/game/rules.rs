@@ -4,29 +4,14 @@ use quorum_board::{
     Press,
     screen::{RuleView, Task, Verdict},
 };
-use quorum_lesson_core::prose::plain;
 use yew::{Callback, Html, classes, html};
 
-use super::talk::{Words, line};
+use super::talk::{Words, line, sentence};
 use crate::{
     board::art,
     t,
     widgets::{draw_icon, on_single_click},
 };
-
-/// How a rule's text marks its blank.
-const BLANK: &str = "___";
-
-/// A rule's sentence with an option in its blank.
-pub fn sentence(words: Words<'_>, rule: &str, option: Option<&str>) -> Html {
-    let text = words.sheet().and_then(|sheet| sheet.note(rule)?.text.get(..1)).map(plain).unwrap_or_default();
-    let Some((before, after)) = text.split_once(BLANK) else { return text.into() };
-    let blank = match option.and_then(|id| words.option(id)) {
-        Some(choice) => html! { <b>{ line(&choice.text) }</b> },
-        None => html! { <span class="blank" role="img" aria-label={t!("board-blank")} /> },
-    };
-    html! { <>{ before.to_owned() }{ blank }{ after.to_owned() }</> }
-}
 
 fn textbook_name(words: Words<'_>, rule: &RuleView) -> Option<Html> {
     let name = words.sheet()?.note(&rule.id)?.text.get(1..).filter(|name| rule.is_earned && !name.is_empty())?;
@@ -44,7 +29,7 @@ pub fn rule_list(words: Words<'_>) -> Html {
         html! {
             <li key={rule.id.clone()} class={classes!((lit == Some(&rule.id)).then_some("lit"))} data-rule={rule.id.clone()}>
                 if rule.is_new { <span class="new">{ t!("board-rule-new") }</span>{ " " } }
-                { sentence(words, &rule.id, rule.option.as_deref()) }
+                { sentence(words.sheet(), &rule.id, rule.option.as_deref()) }
                 { for textbook_name(words, rule) }
             </li>
         }
@@ -89,7 +74,7 @@ pub fn whole_sheet(words: Words<'_>, press: &Callback<Press>) -> Option<Html> {
         let filled = rule.option.as_deref().filter(|_| holds);
         html! {
             <li key={rule.id.clone()} data-rule={rule.id.clone()}>
-                <p>{ sentence(words, &rule.id, filled) }{ for textbook_name(words, rule) }</p>
+                <p>{ sentence(words.sheet(), &rule.id, filled) }{ for textbook_name(words, rule) }</p>
                 <div class="choices">{ for ids.into_iter().map(option) }</div>
             </li>
         }

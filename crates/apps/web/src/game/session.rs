@@ -5,21 +5,20 @@ use std::{
     rc::Rc,
 };
 
-use js_sys::Uint8Array;
 use quorum_board::{
-    Opening, Press, Reply, Request, Screen,
+    Difficulty, Opening, Order, Press, Reply, Request, Screen,
     screen::{Saved, Task},
 };
 use quorum_kernel::Text;
 use quorum_lesson_core::{LessonFault, SavedProgress, StepWork};
 use quorum_scene_core::i18n;
-use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Storage;
 use yew::{Callback, hook, use_force_update, use_memo};
 
+use super::program;
 use crate::{
     files::{LessonFiles, Work, is_first_warning, load_progress, save_progress},
-    platform::worker::Worker,
+    platform::{browser, worker::Worker},
 };
 
 /// An open game at one moment.
@@ -43,8 +42,16 @@ pub enum Storing {
     Everything,
     /// A look at a level doesn't count as work in the lesson.
     Wins,
+    /// Practice only has to survive a reload.
+    Practice,
     /// A teacher is showing the game.
     Nothing,
+}
+
+impl Storing {
+    fn has_progress(self) -> bool {
+        matches!(self, Self::Everything | Self::Wins)
+    }
 }
 
 struct Connection {
@@ -89,17 +96,9 @@ fn tab_storage() -> Option<Storage> {
     gloo::utils::window().session_storage().ok()?
 }
 
-/// Starts the program that plays a game. See [`Worker::load`].
-pub fn start_program(
-    files: &LessonFiles,
-    receive: impl Fn(Reply) + 'static,
-    fail: impl Fn(&str) + Clone + 'static,
-) -> Result<Worker, Text> {
-    let protocol = files.lesson.scenario.protocol.as_str();
-    let program = quorum_protocol_list::board_of(protocol)
-        .ok_or_else(|| Text::new("level-no-board").with("id", protocol).shortened())?;
-    let read = |data: JsValue| postcard::from_bytes(&data.dyn_into::<Uint8Array>().ok()?.to_vec()).ok();
-    Worker::load(&format!("engine.js?{program}"), read, receive, fail).ok_or_else(|| Text::new("problem-engine"))
+/// Asks the generator for a level that the learner hasn't seen.
+pub fn new_order(difficulty: Difficulty) -> Order {
+    Order { seed: browser::random(), difficulty }
 }
 
 impl Connection {
@@ -112,7 +111,7 @@ impl Connection {
     ) -> Rc<Self> {
         let mut state = State::default();
         match load_progress(&files.stored_name(), &files.steps()) {
-            _ if storing == Storing::Nothing => {}
+            _ if !storing.has_progress() => {}
             Ok(progress) => state.progress = progress,
             Err(why) => state.notice = Some(Text::new("progress-damaged").with("why", why)),
         }
@@ -131,7 +130,7 @@ impl Connection {
                 .inspect(|connection| connection.state.borrow_mut().problem = Some(Text::new("problem-engine")));
             on_failure.emit(());
         };
-        match start_program(&connection.files, receive, fail) {
+        match program::start_worker(&connection.files.lesson.scenario.protocol, receive, fail) {
             Ok(worker) => *connection.worker.borrow_mut() = Some(worker),
             Err(why) => connection.state.borrow_mut().problem = Some(why),
         }
@@ -139,9 +138,9 @@ impl Connection {
     }
 
     fn send(&self, request: &Request) {
-        if let (Some(worker), Ok(json)) = (&*self.worker.borrow(), serde_json::to_string(request)) {
+        if let Some(worker) = &*self.worker.borrow() {
             self.waiting.set(self.waiting.get() + 1);
-            worker.send(&json);
+            program::send(worker, request);
         }
     }
 
@@ -161,6 +160,7 @@ impl Connection {
                 self.state.borrow_mut().problem = Some(fault.in_text(&self.files.bundle.json).into_problem());
             }
             Reply::Refused(why) => self.state.borrow_mut().problem = Some(why),
+            Reply::Appraisal(_) => {}
         }
     }
 
@@ -180,13 +180,14 @@ impl Connection {
             .filter(|_| self.storing != Storing::Nothing);
         let step = linked_step.or_else(|| Some(steps[progress.resume(&steps)?])).unwrap_or_default();
         let saved = kept.and_then(|json| serde_json::from_str(&json).ok());
+        let order = (self.storing == Storing::Practice).then(|| new_order(Difficulty::Medium));
         let mut opening = Opening {
             game: self.files.lesson.game()?,
-            saved: saved.unwrap_or_else(|| Saved { step: step.to_owned(), ..Saved::default() }),
+            saved: saved.unwrap_or_else(|| Saved { step: step.to_owned(), order, ..Saved::default() }),
             attacks: Default::default(),
             first_answers: progress.first_answers.clone(),
         };
-        for (step, work) in self.work.get().steps.into_iter().filter(|_| self.storing != Storing::Nothing) {
+        for (step, work) in self.work.get().steps.into_iter().filter(|_| self.storing.has_progress()) {
             work.moves().into_iter().for_each(|moves| drop(opening.attacks.insert(step.clone(), moves)));
         }
         Some(opening)
@@ -210,6 +211,13 @@ impl Connection {
         if self.storing == Storing::Nothing || self.storing == Storing::Wins && !is_won {
             return;
         }
+        if let (Some(storage), Ok(json)) = (tab_storage(), serde_json::to_string(&screen.saved)) {
+            // Without storage, the game can still be played.
+            let _unsaved = storage.set_item(&self.tab_key(), &json);
+        }
+        if self.storing == Storing::Practice {
+            return;
+        }
         if save_progress(&self.files.stored_name(), &self.files.steps(), news).is_err() && is_first_warning() {
             state.notice = Some(Text::new("progress-not-kept"));
         }
@@ -217,9 +225,18 @@ impl Connection {
         if is_won && self.work.get().steps.get(id).and_then(StepWork::moves).as_ref() != Some(moves) {
             self.work.add(id, StepWork::of_moves(moves));
         }
-        if let (Some(storage), Ok(json)) = (tab_storage(), serde_json::to_string(&screen.saved)) {
-            // Without storage, the game can still be played.
-            let _unsaved = storage.set_item(&self.tab_key(), &json);
+        self.store_first_call(screen);
+    }
+
+    /// In a level with reasons, the grader goes by the learner's first answer, which is a reason or a win.
+    fn store_first_call(&self, screen: &Screen) {
+        let has_reasons = self.files.lesson.steps[screen.step].level().is_some_and(|level| !level.reasons.is_empty());
+        let is_stored = || self.work.get().steps.get(&screen.saved.step).is_some_and(|work| work.right.is_some());
+        if has_reasons && screen.first_answer.is_some() && !is_stored() {
+            let reason = |press: &Press| if let Press::Choose(id) = press { Some(id.clone()) } else { None };
+            let first_answer = screen.saved.answers.iter().find_map(reason);
+            self.work
+                .add(&screen.saved.step, StepWork { first_answer, right: screen.first_answer, ..StepWork::default() });
         }
     }
 }

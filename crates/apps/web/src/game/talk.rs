@@ -1,14 +1,14 @@
 //! The text above the board: a level's goal and story, and then how it has turned out.
 
 use quorum_board::{
-    Screen,
-    format::{Blocker, BoardStep},
+    Press, Screen,
+    format::Blocker,
     screen::{Report, Task, Verdict},
 };
 use quorum_kernel::NodeId;
 use quorum_lesson_core::{
     Lesson,
-    prose::{Block, Choice, Prose, Section},
+    prose::{Block, Choice, Prose, Section, plain},
 };
 use yew::{Html, classes, html};
 
@@ -27,6 +27,8 @@ pub struct Words<'a> {
     pub screen: &'a Screen,
     /// It decides the order of options and answers.
     pub seed: u32,
+    /// Whether it's homework, in which the checker doesn't help.
+    pub is_graded: bool,
 }
 
 impl<'a> Words<'a> {
@@ -36,8 +38,13 @@ impl<'a> Words<'a> {
 
     /// The section with the rules' sentences and their options.
     pub(super) fn sheet(self) -> Option<&'a Section> {
-        let step = self.lesson.steps.iter().find(|step| matches!(step.on_board(), Some(BoardStep::Sheet(_))))?;
-        self.prose.section(step.id())
+        self.prose.section(self.lesson.sheet_id()?)
+    }
+
+    /// The sentence of an option's rule, with that option in its blank.
+    pub(super) fn with_option(self, id: &str) -> Option<Html> {
+        let game = self.lesson.game()?;
+        Some(sentence(self.sheet(), &game.option(id)?.0.id, Some(id)))
     }
 
     /// Whether the open level can't be won because a server is down.
@@ -65,6 +72,20 @@ pub(super) fn line(blocks: &[Block]) -> Html {
     ProseRenderer::default().line(blocks)
 }
 
+/// How a rule's text marks its blank.
+const BLANK: &str = "___";
+
+/// A rule's sentence with an option in its blank.
+pub fn sentence(sheet: Option<&Section>, rule: &str, option: Option<&str>) -> Html {
+    let text = sheet.and_then(|sheet| sheet.note(rule)?.text.get(..1)).map(plain).unwrap_or_default();
+    let Some((before, after)) = text.split_once(BLANK) else { return text.into() };
+    let blank = match option.and_then(|id| sheet?.question.as_ref()?.choice(id)) {
+        Some(choice) => html! { <b>{ line(&choice.text) }</b> },
+        None => html! { <span class="blank" role="img" aria-label={t!("board-blank")} /> },
+    };
+    html! { <>{ before.to_owned() }{ blank }{ after.to_owned() }</> }
+}
+
 /// A heading with its text, and a picture in front.
 #[derive(Default)]
 struct Talk {
@@ -86,7 +107,17 @@ pub fn talk(words: Words<'_>, is_settled: bool, heading_tag: &'static str) -> Ht
         Task::Won { blocker: Some(node), .. } if words.screen.replay.is_some() => {
             Talk { heading: words.what_if(*node).into(), text: t!("board-what-if-about").into(), ..opening }
         }
+        Task::Won { .. }
+            if let Some(Press::Choose(id)) =
+                words.screen.saved.answers.last().filter(|_| words.screen.replay.is_some()) =>
+        {
+            let text = html! { <>{ t!("board-reason-shown") }{ " " }{ words.with_option(id) }</> };
+            Talk { text, ..result(words, section, words.screen.first_answer == Some(true)) }
+        }
         _ if !is_settled => opening,
+        Task::Reason { .. } => {
+            Talk { heading: t!("board-reason").into(), text: t!("board-reason-about").into(), ..opening }
+        }
         Task::Point { .. } if words.blocker_is_down() => {
             Talk { heading: t!("board-point-down").into(), text: t!("board-point-down-about").into(), ..opening }
         }
@@ -112,7 +143,7 @@ pub fn talk(words: Words<'_>, is_settled: bool, heading_tag: &'static str) -> Ht
 }
 
 fn result(words: Words<'_>, section: &Section, is_gold: bool) -> Talk {
-    let (moves, par) = (words.screen.saved.moves.len(), words.lesson.steps[words.screen.step].par());
+    let (moves, par) = (words.screen.saved.moves.len(), words.screen.par);
     let heading = match (&words.screen.task, par) {
         (Task::Won { blocker: Some(node), .. }, _) if words.blocker_is_down() => {
             html! { t!("board-proved-down", node = *node) }

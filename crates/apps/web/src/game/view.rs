@@ -11,7 +11,12 @@ use super::{
     rules::{rule_list, whole_sheet},
     talk::{Words, talk},
 };
-use crate::{board::Board, files::LessonFiles, platform::use_translation, t};
+use crate::{
+    board::Board,
+    files::LessonFiles,
+    platform::{browser, use_translation},
+    t,
+};
 
 #[derive(Properties, PartialEq)]
 pub struct GameViewProps {
@@ -23,14 +28,18 @@ pub struct GameViewProps {
     /// Whether it's a part of the start page, which has a main heading, and no room for the rules.
     #[prop_or_default]
     pub is_teaser: bool,
+    /// Whether it's homework, in which the checker doesn't help.
+    #[prop_or_default]
+    pub is_graded: bool,
 }
 
 #[component]
-pub fn GameView(GameViewProps { files, session, screen, on_next, is_teaser }: &GameViewProps) -> Html {
+pub fn GameView(GameViewProps { files, session, screen, on_next, is_teaser, is_graded }: &GameViewProps) -> Html {
     use_translation();
     let is_settled = use_state_eq(|| true);
-    let seed = *use_memo((), |()| (js_sys::Math::random() * f64::from(u32::MAX)) as u32);
-    let (words, press) = (Words { lesson: &files.lesson, prose: &files.prose, screen, seed }, &session.press);
+    let seed = *use_memo((), |()| browser::random());
+    let words = Words { lesson: &files.lesson, prose: &files.prose, screen, seed, is_graded: *is_graded };
+    let press = &session.press;
     let setter = is_settled.setter();
     let on_settled = Callback::from(move |is_settled| setter.set(is_settled));
     let sheet = whole_sheet(words, press);

@@ -66,7 +66,7 @@ pub fn ChallengeDialog(props: &ChallengeDialogProps) -> Html {
     let files = props.files.clone();
     let query = Query { beat: u8::try_from(props.moves).ok(), ..files.query(Some(props.step.clone())) };
     let step = files.lesson.steps.iter().find(|step| step.id() == props.step);
-    let varies = step.is_some_and(|step| step.frame.any_seed || !step.frame.variations.is_empty());
+    let varies = step.is_some_and(|step| step.frame.any_seed || step.has_variations());
     let link = use_task((), async move { Ok(files.public_route().await?.href() + &query.suffix()) });
     html! {
         <Modal title={t!("challenge")} on_close={props.on_close.clone()}>

@@ -11,7 +11,7 @@ use yew::{Callback, Html, Properties, component, html, use_memo, use_state_eq};
 
 use super::{
     details::{Detail, DownloadAhead},
-    game::GamePage,
+    game::{GamePage, practice_href},
     progress::{use_resumed, use_saved_progress, use_saving},
     review::use_review,
     screen::LessonScreen,
@@ -99,7 +99,8 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
     let (files, layout) = (props.files.clone(), query.layout);
     let work = use_work(&files);
     use_title(&files.prose.title);
-    let student = (files.lesson.has_student_seeds() && !layout.is_for_show()).then(|| work.get());
+    let is_practice = query.practice && files.lesson.has_generator();
+    let student = (files.lesson.has_student_seeds() && !layout.is_for_show() && !is_practice).then(|| work.get());
     let is_printed = matches!(layout, Layout::Handout | Layout::AnswerKey);
     let seed = student.as_ref().filter(|_| !is_printed).map(|student| student.seed_in(&files.lesson));
     let prose = use_memo((files.lesson.clone(), files.prose.clone(), seed), |(lesson, prose, seed)| {
@@ -125,8 +126,9 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
                 html! {
                     <>
                         <NameForm lesson={files.id.clone()} {work} />
-                        // Most problem sets start with a space-time diagram.
-                        <DownloadAhead />
+                        if files.lesson.has_generator() { <p><a class="btn" href={practice_href(&files.route())} data-practice="">{ t!("practice-first") }</a></p> }
+                        // The other problem sets start with a space-time diagram.
+                        if !files.lesson.is_game() { <DownloadAhead /> }
                         if files.is_draft() { { draft_banner(&check.reform(|()| true)) } }
                         if *is_checking { { Detail::Check { bundle: files.bundle.clone(), on_close: check.reform(|()| false) }.draw() } }
                     </>
@@ -140,7 +142,7 @@ pub fn LoadedLesson(props: &LoadedLessonProps) -> Html {
                     if *is_checking { { Detail::Check { bundle: files.bundle.clone(), on_close: check.reform(|()| false) }.draw() } }
                 </>
             };
-            html! { <GamePage {files} {work} {banner} /> }
+            html! { <GamePage key={seed.unwrap_or(0)} {files} {work} {banner} {seed} {is_practice} /> }
         }
         _ => html! { <OpenLesson {files} run={props.run.clone()} {work} {seed} /> },
     }

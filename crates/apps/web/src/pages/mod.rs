@@ -1,5 +1,6 @@
 //! The pages, one per route.
 
+mod by_hand;
 mod catalog;
 mod details;
 mod editor;
@@ -29,7 +30,7 @@ pub use glossary::GlossaryPage;
 pub use home::HomePage;
 pub use lesson::LessonPage;
 pub use missing::MissingPage;
-pub use sandbox::SandboxPage;
+pub use sandbox::{KeptPage, SandboxPage};
 pub use shared::{PackedPage, SharedPage};
-pub use tool::Tool;
+pub use tool::{RunSource, Tool};
 pub use tool_pages::include_tools;

@@ -1,6 +1,6 @@
 //! What the lessons and the sandbox both show around a run: its dialogs, and some links and bars.
 
-use quorum_scene_core::ViolationView;
+use quorum_scene_core::{Text, ViolationView, i18n::say};
 use yew::{Callback, Html, html};
 
 use super::details::Detail;
@@ -14,7 +14,7 @@ use crate::{
     },
     t,
     tools::setup::Variant,
-    widgets::{draw_icon, help_dialog, keys_dialog},
+    widgets::{Crumb, Header, draw_icon, help_dialog, keys_dialog},
 };
 
 /// The open dialog.
@@ -38,6 +38,7 @@ pub fn dialog(
         Dialog::Teach => Detail::Teach { step: session.step_id(), lesson, on_dialog, on_close }.draw(),
         Dialog::Check => Detail::Check { bundle: lesson?.bundle, on_close }.draw(),
         Dialog::Capture => Detail::Capture { session, on_close }.draw(),
+        Dialog::Runs => Detail::Runs { on_close }.draw(),
         // The lesson's page draws these.
         Dialog::HandIn | Dialog::Challenge => return None,
     })
@@ -50,6 +51,20 @@ pub fn fallback_link(lesson: Option<Route>) -> Html {
         Some(route) => (route, t!("shared-lesson")),
     };
     html! { <a class="btn primary" href={route.href()}>{ words }</a> }
+}
+
+/// The page for a run that can't be opened.
+pub fn run_failed(why: &Text, lesson: Option<Route>) -> Html {
+    html! {
+        <div class="notice">
+            <Header crumb={None::<Crumb>} />
+            <main>
+                <h1>{ t!("shared-lost") }</h1>
+                <p role="alert">{ say(why) }</p>
+                <p class="line">{ fallback_link(lesson) }<a class="btn" href="#/">{ t!("all-lessons") }</a></p>
+            </main>
+        </div>
+    }
 }
 
 pub fn violation_text(broke: &ViolationView) -> String {

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use quorum_kernel::Text;
 use quorum_lesson_core::Bundle;
-use quorum_scene_core::i18n::say;
 use yew::{Html, Properties, component, html};
 
 use super::{
@@ -12,7 +11,7 @@ use super::{
     embedded_run::{HostedRun, NamedRun},
     figure::FigurePage,
     lesson::{lesson_failed, lesson_loading},
-    panels::fallback_link,
+    panels::run_failed,
 };
 use crate::{
     files::{LessonFiles, LessonOrigin},
@@ -56,16 +55,9 @@ pub fn SharedPage(props: &SharedPageProps) -> Html {
         (Loaded::Loading, _) => html! {
             <div class="notice"><Header crumb={None::<Crumb>} /><main role="status"><p>{ t!("shared-loading") }</p></main></div>
         },
-        (Loaded::Failed(why), lesson) => html! {
-            <div class="notice">
-                <Header crumb={None::<Crumb>} />
-                <main>
-                    <h1>{ t!("shared-lost") }</h1>
-                    <p role="alert">{ say(why) }</p>
-                    <p class="line">{ fallback_link(props.files.as_ref().map(LessonFiles::route).or(lesson.clone().map(Route::Lesson))) }<a class="btn" href="#/">{ t!("all-lessons") }</a></p>
-                </main>
-            </div>
-        },
+        (Loaded::Failed(why), lesson) => {
+            run_failed(why, props.files.as_ref().map(LessonFiles::route).or(lesson.clone().map(Route::Lesson)))
+        }
     }
 }
 

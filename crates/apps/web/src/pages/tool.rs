@@ -1,6 +1,6 @@
-//! The instructors' pages. Their code is downloaded when one of them is opened.
+//! The instructors' pages, and the sandbox by hand. Their code is downloaded when one of them is opened.
 
-use std::cell::OnceCell;
+use std::{cell::OnceCell, rc::Rc};
 
 use yew::{Callback, Html, Properties, component, html};
 
@@ -16,8 +16,18 @@ use crate::{
     widgets::{Crumb, Header, when_loaded},
 };
 
+/// Where a run on the board comes from.
+#[derive(Clone, PartialEq)]
+pub enum RunSource {
+    /// See [`Route::Board`](crate::platform::route::Route::Board).
+    Site(String),
+    /// A file, a link or the browser's storage. In the last case, the run has an ID.
+    Json { json: Rc<str>, kept: Option<String> },
+}
+
 #[derive(Clone, PartialEq)]
 pub enum Tool {
+    ByHand(RunSource),
     /// The editor, with the ID of a draft or of a lesson to copy.
     Editor(Option<String>),
     Grades {

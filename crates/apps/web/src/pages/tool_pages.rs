@@ -3,6 +3,7 @@
 use yew::{Html, html};
 
 use super::{
+    by_hand::ByHandPage,
     editor::EditorPage,
     grades::GradesPage,
     history::HistoryPage,
@@ -18,7 +19,8 @@ pub fn include_tools() {
 
 fn draw(tool: Tool) -> Html {
     let page = match tool {
-        // It has a style sheet of its own.
+        // These have style sheets of their own.
+        Tool::ByHand(source) => return html! { <ByHandPage {source} /> },
         Tool::Editor(id) => return html! { <EditorPage {id} /> },
         Tool::Grades { opened, on_clear } => html! { <GradesPage {opened} {on_clear} /> },
         Tool::History(file) => html! { <HistoryPage {file} /> },

@@ -51,6 +51,11 @@ extern "C" {
     pub fn broke(why: &str);
 }
 
+/// A number that differs from call to call. No run depends on one.
+pub fn random() -> u32 {
+    (js_sys::Math::random() * f64::from(u32::MAX)) as u32
+}
+
 /// Whether a CSS media query is true.
 pub fn matches_media(query: &str) -> bool {
     gloo::utils::window().match_media(query).ok().flatten().is_some_and(|query| query.matches())

@@ -62,6 +62,8 @@ pub struct Query {
     pub event: Option<u32>,
     /// Whether an instructor has assigned the lesson.
     pub assigned: bool,
+    /// Whether the lesson's generators find endless levels, which aren't graded.
+    pub practice: bool,
 }
 
 impl Query {
@@ -76,7 +78,15 @@ impl Query {
         let number = |name| query.split('&').find_map(|part| part.strip_prefix(name)?.parse().ok()).filter(|n| *n > 0);
         let (edition, beat) = (number("edition="), number("beat="));
         let event = query.split('&').find_map(|part| part.strip_prefix("event=")?.parse().ok());
-        Self { step: step.map(str::to_owned), layout, edition, beat, event, assigned: has("assigned") }
+        Self {
+            step: step.map(str::to_owned),
+            layout,
+            edition,
+            beat,
+            event,
+            assigned: has("assigned"),
+            practice: has("practice"),
+        }
     }
 
     /// The text to append to an address.
@@ -87,6 +97,7 @@ impl Query {
             self.beat.map(|moves| format!("beat={moves}")),
             self.event.map(|event| format!("event={event}")),
             self.assigned.then(|| "assigned".to_owned()),
+            self.practice.then(|| "practice".to_owned()),
             self.layout.name().map(str::to_owned),
         ];
         let parts: Vec<String> = parts.into_iter().flatten().collect();
@@ -115,7 +126,8 @@ mod tests {
         assert_eq!(Query::parse(&query.suffix()), query);
         assert_eq!(Query::parse("lessons/a/?step=b#/lesson/c"), Query::default());
         assert_eq!(Query::parse("?step=<b>&beat=-1&edition=0"), Query::default());
-        let challenge = Query { edition: Some(2), beat: Some(3), event: Some(300), assigned: true, ..query };
+        let challenge =
+            Query { edition: Some(2), beat: Some(3), event: Some(300), assigned: true, practice: true, ..query };
         assert_eq!(Query::parse(&challenge.suffix()), challenge);
     }
 }

@@ -1,6 +1,8 @@
 //! The page's addresses. Each has a form that starts with `#/`, which works on any host. If the build wrote an HTML page
 //! for a route, such as `lessons/raft-election/`, links use that instead. Both can have a [`Query`].
 
+use std::cell::Cell;
+
 use gloo::events::{EventListener, EventListenerOptions};
 use quorum_protocol_list::family_of;
 use yew::{hook, use_effect_with, use_state_eq};
@@ -14,6 +16,10 @@ pub enum Route {
     Home,
     /// The sandbox, with the protocol of this ID or with the first one.
     Sandbox(Option<String>),
+    /// The sandbox by hand, with the site's run that has this ID. If the query names a step, it's a game's ID instead.
+    Board(String),
+    /// The run that the browser keeps under this ID.
+    Kept(String),
     /// The lesson with this ID.
     Lesson(String),
     /// The glossary, scrolled to the term with this ID.
@@ -80,6 +86,8 @@ impl Route {
             ("sandbox", None, None) => Self::Sandbox(None),
             ("sandbox", Some(id), None) if family_of(id).is_some() => Self::Sandbox(Some(id.to_owned())),
             ("lesson", Some(id), None) if is_id(id) => Self::Lesson(id.to_owned()),
+            ("board", Some(id), None) if is_id(id) => Self::Board(id.to_owned()),
+            ("kept", Some(id), None) if is_id(id) => Self::Kept(id.to_owned()),
             ("glossary", None, None) => Self::Glossary(None),
             ("glossary", Some(id), None) if is_id(id) => Self::Glossary(Some(id.to_owned())),
             // The payload isn't checked here. The page that unpacks it explains what's wrong with a damaged link.
@@ -111,6 +119,8 @@ impl Route {
             Self::Glossary(Some(id)) if has_page("glossary/") => format!("glossary/#{id}"),
             Self::Sandbox(None) => "#/sandbox".to_owned(),
             Self::Sandbox(Some(id)) => format!("#/sandbox/{id}"),
+            Self::Board(id) => format!("#/board/{id}"),
+            Self::Kept(id) => format!("#/kept/{id}"),
             Self::Lesson(id) => format!("#/lesson/{id}"),
             Self::Glossary(None) => "#/glossary".to_owned(),
             Self::Glossary(Some(id)) => format!("#/glossary/{id}"),
@@ -127,14 +137,25 @@ impl Route {
     }
 }
 
-fn current() -> (Route, Query) {
-    let url = gloo::utils::window().location().href().unwrap_or_default();
-    (Route::of_url(&url), Query::parse(&url))
+thread_local! {
+    static RENAMES: Cell<u32> = const { Cell::new(0) };
 }
 
-/// The current route. The component is redrawn when it changes.
+/// Gives the open page another address, without opening it again.
+pub fn rename_page(route: &Route) {
+    site::replace_address(&route.href());
+    RENAMES.set(RENAMES.get() + 1);
+}
+
+fn current() -> (Route, Query, u32) {
+    let url = gloo::utils::window().location().href().unwrap_or_default();
+    (Route::of_url(&url), Query::parse(&url), RENAMES.get())
+}
+
+/// The route that was opened last. The component is redrawn when it changes. The number tells a page that was renamed from
+/// a new visit to its first address.
 #[hook]
-pub fn use_route() -> (Route, Query) {
+pub fn use_route() -> (Route, Query, u32) {
     let route = use_state_eq(current);
     {
         let route = route.clone();
@@ -215,7 +236,8 @@ mod tests {
         let glossary = [None, Some("quorum".to_owned())].map(Route::Glossary);
         let editors = [None, Some("lesson-1".to_owned())].map(Route::Editor);
         let others = [Route::Home, Route::Lesson("raft-election".to_owned()), Route::shared(None, "1a"), shared];
-        for route in sandboxes.into_iter().chain(glossary).chain(editors).chain(others) {
+        let runs = [Route::Board("figure-8".to_owned()), Route::Kept("0a1b2c3d".to_owned())];
+        for route in sandboxes.into_iter().chain(runs).chain(glossary).chain(editors).chain(others) {
             assert_eq!(Route::parse(&route.address(|_| true)), route);
             assert_eq!(Route::parse(&route.address(|_| false)), route);
         }

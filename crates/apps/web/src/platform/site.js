@@ -35,6 +35,8 @@ export function navigate(address) {
   dispatchEvent(new PopStateEvent("popstate"));
 }
 
+export const replace_address = address => history.replaceState(null, "", address);
+
 export function clicked_link(event) {
   const link = event.target.closest?.("a[href]:not([target], [download])");
   const special = event.defaultPrevented || event.button || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey;
@@ -56,7 +58,7 @@ export const download_all = () => { site.offline.downloadAll(); };
 export const share_translation = text => window.quorumTranslate(text);
 export const whole_program_is_loaded = () => site.settled.then(() => quorumParts.complete);
 
-const stage = () => document.querySelector(".scene");
+const stage = () => document.querySelector(".scene, .by-hand .playfield");
 const exporter = () => quorumImport(`${site.programs}stage-export.js`);
 export const has_stage = () => stage() !== null;
 /** @param {string} name @param {"png" | "svg"} format */

@@ -22,6 +22,8 @@ extern "C" {
     pub fn stop_worker(worker: &Worker);
     /// Goes to another URL of the site without loading the page again.
     pub fn navigate(address: &str);
+    /// Changes the URL that a reload and Back return to.
+    pub fn replace_address(address: &str);
     /// The URL that a click would open in this tab.
     pub fn clicked_link(event: &Event) -> Option<String>;
     /// Adds a worker's program to the offline copy, before it's needed.

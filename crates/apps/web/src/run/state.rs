@@ -73,6 +73,8 @@ pub enum Dialog {
     Help,
     /// The run as a link or a file.
     Share,
+    /// The sandbox's list of runs.
+    Runs,
     /// The search for violations.
     Search,
     /// The search for a run in which a condition is true.

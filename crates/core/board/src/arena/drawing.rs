@@ -20,7 +20,14 @@ const REMARKS_MAX: usize = 2;
 pub fn frames<P: Playable>(position: &Position<P>, journal: &Journal<P>, terms: &Terms<P>) -> Vec<Frame> {
     let mut frames: Vec<_> = journal.beats.iter().map(|beat| frame(beat, position, journal)).collect();
     let last = frames.last_mut().expect("a move has a beat");
-    last.moves = moves::list(position, terms).iter().map(|one| offer(one, position, journal, terms)).collect();
+    for offer in moves::list(position, terms).iter().map(|one| offer(one, position, journal, terms)) {
+        // Verbs such as `crash` and `crash n3` can offer the same move, and it only needs one button.
+        match last.moves.iter_mut().find(|other| other.label == offer.label) {
+            Some(other) if !other.is_possible => *other = offer,
+            Some(_) => {}
+            None => last.moves.push(offer),
+        }
+    }
     if let Some((twin, journal)) = position.twin.as_ref().zip(journal.twin.as_ref()) {
         last.twin = journal.beats.last().map(|beat| Box::new(frame(beat, twin, journal)));
     }
@@ -61,6 +68,7 @@ fn frame<P: Playable>(beat: &Beat<P>, position: &Position<P>, journal: &Journal<
         last_move: journal.last_move.clone(),
         trips: beat.arrived.iter().map(letter).filter(|trip| trip.from != trip.to).collect(),
         remarks: last_remarks(&beat.remarks, world),
+        details: P::details(world),
         twin: None,
     }
 }

@@ -45,6 +45,7 @@ impl<P: Playable> Position<P> {
         if let Some(permit) = one.permit.filter(|permit| terms.permits[*permit].budget.is_some()) {
             self.spent[permit] += 1;
         }
+        self.is_released = false;
         Mover::new(self, terms, journal).make(one);
         self.judge(terms);
     }

@@ -96,7 +96,8 @@ impl<P: Playable> Position<P> {
     }
 
     pub fn has_ended(&self, terms: &Terms<P>) -> bool {
-        self.is_released || self.miss.is_some() || self.is_won(terms)
+        // Without a goal, there's no end to wait for.
+        self.is_released && !terms.goal.is_empty() || self.miss.is_some() || self.is_won(terms)
     }
 
     /// What's left of a permit's budget.

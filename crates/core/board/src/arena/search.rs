@@ -60,7 +60,7 @@ impl<'a, P: Playable> Search<'a, P> {
                     way.reverse();
                     return Ok(Some(way));
                 }
-                if self.seen.len() > STATES_MAX {
+                if self.seen.len() > terms.states_max {
                     return Err(TooLarge);
                 }
                 queue.push_back((next, next_nodes, Some(trail.len() - 1)));

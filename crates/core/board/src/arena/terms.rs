@@ -40,6 +40,7 @@ pub struct Terms<P: Playable> {
     pub watched: Vec<usize>,
     /// The links that deliver in order, and can close.
     pub connections: Vec<(NodeId, NodeId)>,
+    pub states_max: usize,
 }
 
 impl<P: Playable> Permit<P> {
@@ -124,7 +125,7 @@ impl<P: Playable> Terms<P> {
         };
         let watched = (0..P::properties().len()).filter(is_watched).collect();
         let connections = members.pairs().into_iter().filter(|(a, b)| world.channel(*a, *b) == Channel::Fifo).collect();
-        Ok(Self { permits, waits, goal, misses, watched, connections })
+        Ok(Self { permits, waits, goal, misses, watched, connections, states_max: setup.states_max })
     }
 
     pub fn allows(&self, verb: Verb) -> bool {

@@ -43,11 +43,9 @@ impl Game {
             BoardStep::Sheet(_) | BoardStep::Tour(_) => Challenge::default(),
         };
         (board.open)(&Setup {
-            choice: self.choice(&challenge.cluster, &self.options_at(index)),
-            challenge: &challenge,
             misses: step.level().map_or(&[], |level| &level.misses),
-            is_strict: true,
             holds_replies: matches!(step, BoardStep::Tour(_)),
+            ..Setup::new(self.choice(&challenge.cluster, &self.options_at(index)), &challenge)
         })
     }
 
@@ -59,7 +57,7 @@ impl Game {
         options: &[String],
     ) -> Result<Box<dyn Arena>, Fault> {
         let choice = self.choice(&challenge.cluster, options);
-        (board.open)(&Setup { choice, challenge, misses: &[], is_strict: false, holds_replies: false })
+        (board.open)(&Setup { is_strict: false, ..Setup::new(choice, challenge) })
     }
 
     /// The levels before a step that have led to a repair, with their indexes.
@@ -107,6 +105,11 @@ impl Gremlin<'_> {
         let verb = if level.blocker == Blocker::IsDown { Verb::Restart } else { Verb::Wipe };
         challenge.verbs.insert(format!("{} {server}", verb.word()), Some(1));
         self.search(&challenge, &self.game.options_at(index))
+    }
+
+    /// Searches a level with one more option in force.
+    pub fn what_if_rule(&self, level: &Level, index: usize, option: &str) -> Result<Finding, Fault> {
+        self.search(&level.challenge(), &self.game.with_option(self.game.options_at(index), option))
     }
 
     /// Attacks one option of a level's repair.

@@ -24,7 +24,7 @@ pub fn screen(session: &Session) -> Screen {
         BoardStep::Exam(_) => Task::Exam { tried: tried.iter().map(|(id, _)| id.clone()).collect() },
     };
     let is_done = match &task {
-        Task::Play { .. } | Task::Point { .. } => false,
+        Task::Play { .. } | Task::Point { .. } | Task::Reason { .. } => false,
         Task::Won { .. } => true,
         Task::Tour { .. } => replay.as_ref().is_none_or(|replay| replay.at == replay.of),
         Task::Repair { unseen, .. } | Task::Sheet { unseen, .. } => has_held && unseen.is_none(),
@@ -33,6 +33,7 @@ pub fn screen(session: &Session) -> Screen {
     Screen {
         step: *index,
         frames: frames(session, &task),
+        par: session.step().level().and_then(|level| level.par),
         rules: rules(session),
         replay,
         task,
@@ -46,6 +47,8 @@ fn frames(session: &Session, task: &Task) -> Vec<Frame> {
     let OpenStep { arena, saved, shown, .. } = &session.open;
     let frames = match shown {
         Some((run, at)) => run.arena.frames(&run.moves[..*at]),
+        // The call is about the level's start.
+        None if matches!(task, Task::Reason { .. }) => arena.frames(&[]),
         None => arena.frames(&saved.moves),
     };
     // Only a tour can have an impossible move, and the check reports that.
@@ -65,7 +68,11 @@ fn level_task(session: &Session, level: &Level) -> Task {
     let attempt = arena.attempt(&saved.moves);
     let is_clean = !saved.is_helped && session.first_answers.get(&level.id) != Some(&false);
     let is_gold = is_clean && level.par.is_none_or(|par| saved.moves.len() <= par as usize);
-    if session.is_pointing() && level.blocker == Blocker::NoServer {
+    if session.is_pointing() && !level.reasons.is_empty() && !session.open.has_held() {
+        let is_tried = |id: &String| tried.iter().any(|(other, _)| other == id);
+        return Task::Reason { options: level.reasons.iter().map(|id| (id.clone(), is_tried(id))).collect() };
+    }
+    if session.is_pointing() && (level.blocker == Blocker::NoServer || !level.reasons.is_empty()) {
         return Task::Won { is_gold, blocker: None };
     }
     if session.is_pointing() && blocker.is_none() {

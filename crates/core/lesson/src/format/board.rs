@@ -11,12 +11,15 @@ use quorum_kernel::Text;
 use super::{
     Frame, Lesson, LessonFault, Statement, Step, StepTask,
     board_words::words,
-    shape::{ANSWERS_MAX, ASIDES_MAX, CheckResult, MOVES_MAX, check_ids, check_predicate, out_of_range},
+    shape::{ANSWERS_MAX, ASIDES_MAX, CheckResult, MOVES_MAX, check_id, check_ids, check_predicate, out_of_range},
+    variation::VARIATIONS_MAX,
 };
 use crate::prose::ExpectedSection;
 
 /// The maximum number of options on a sheet.
 const OPTIONS_MAX: usize = 60;
+/// The maximum number of random moves that lead to a generated position.
+const RANDOM_MOVES_MAX: usize = 30;
 
 impl From<BoardStep> for Step {
     fn from(step: BoardStep) -> Self {
@@ -52,16 +55,36 @@ impl Lesson {
             mutant: own.mutant,
             options: own.options,
         };
-        Some(Game { cluster, steps })
+        Some(Game { cluster, steps, sheet: self.sheet.clone() })
+    }
+
+    /// The ID of the section that has the text of the game's rules.
+    pub fn sheet_id(&self) -> Option<&str> {
+        let step = self.steps.iter().find(|step| step.kind() == "sheet");
+        step.map(Step::id).or(self.sheet.as_ref().map(|sheet| sheet.id.as_str()))
+    }
+
+    /// Whether new positions can be found for some of its levels.
+    pub fn has_generator(&self) -> bool {
+        self.steps.iter().filter_map(Step::level).any(|level| level.generator.is_some())
     }
 
     /// Checks that a game only has steps of a game, and only one sheet.
     pub(super) fn check_board_steps(&self) -> CheckResult {
         let mut sheets = (0..self.steps.len()).filter(|index| self.steps[*index].kind() == "sheet");
-        if let Some(second) = sheets.nth(1) {
+        if let Some(second) = sheets.nth(usize::from(self.sheet.is_none())) {
             return Err(LessonFault::new(self.place_of(second), Text::new("level-second-sheet")));
         }
-        match self.steps.iter().position(|step| step.on_board().is_none()).filter(|_| self.is_game()) {
+        self.practice.iter().try_for_each(|id| check_id("practice", id))?;
+        if let Some(sheet) = &self.sheet {
+            check_id("sheet.id", &sheet.id)?;
+            if self.steps.iter().any(|step| step.id() == sheet.id) {
+                return Err(LessonFault::new("sheet.id", Text::new("json-id-taken").with("id", sheet.id.as_str())));
+            }
+            check_shape(&BoardStep::Sheet(sheet.clone()), "sheet")?;
+        }
+        let is_game = self.is_game() || self.sheet.is_some();
+        match self.steps.iter().position(|step| step.on_board().is_none()).filter(|_| is_game) {
             Some(index) => Err(LessonFault::new(self.place_of(index), Text::new("level-mixed"))),
             None => Ok(()),
         }
@@ -88,6 +111,7 @@ pub(super) fn check_shape(step: &BoardStep, place: &str) -> CheckResult {
                     check_goal(&at(&format!("repair.attacks[{index}].goal")), &attack.goal)?;
                 }
             }
+            check_other_positions(level, place)?;
             check_count(&at("twin"), 0, MOVES_MAX, level.twin.len())?;
             check_position(place, &level.start, &level.verbs).and_then(|()| check_goal(&at("goal"), &level.goal))
         }
@@ -108,6 +132,22 @@ pub(super) fn check_shape(step: &BoardStep, place: &str) -> CheckResult {
             check_position(place, &exam.start, &exam.verbs)
         }
     }
+}
+
+fn check_other_positions(level: &Level, place: &str) -> CheckResult {
+    let at = |name: &str| format!("{place}.{name}");
+    check_count(&at("reasons"), 0, ANSWERS_MAX, level.reasons.len())?;
+    if let Some(generator) = &level.generator {
+        check_position(&at("generator"), &generator.start, &generator.verbs)?;
+        check_count(&at("generator.bugs"), 1, OPTIONS_MAX, generator.bugs.len())?;
+        check_count(&at("generator.moves"), 1, RANDOM_MOVES_MAX, generator.moves.into())?;
+        check_count(&at("generator.then"), 0, RANDOM_MOVES_MAX, generator.then.len())?;
+    }
+    check_count(&at("variations"), 0, VARIATIONS_MAX, level.variations.len())?;
+    level.variations.iter().enumerate().try_for_each(|(index, variation)| {
+        check_count(&at(&format!("variations[{index}].start")), 0, MOVES_MAX, variation.start.len())?;
+        check_count(&at(&format!("variations[{index}].reasons")), 0, ANSWERS_MAX, variation.reasons.len())
+    })
 }
 
 fn check_count(place: &str, min: usize, max: usize, count: usize) -> CheckResult {

@@ -403,9 +403,9 @@ pub struct Note {
     pub on: Option<String>,
     /// The condition that triggers the note. Use either this or `on`.
     pub when: Option<Statement>,
-    /// Where the note appears: at a node `n3`, a link `n1|n3`, or the event's `message`.
+    /// Has no effect, but it has to be a node `n3`, a link `n1|n3`, or `message`.
     pub at: Option<String>,
-    /// Whether the run pauses there.
+    /// Has no effect on the screen: time stops at a note while the learner has a move left.
     #[serde(default)]
     pub pause: bool,
 }
@@ -496,7 +496,7 @@ impl Step {
     /// Whether the step earns a point, because the grader can verify the learner's run, code or answer.
     pub fn is_graded(&self) -> bool {
         self.is_replayed()
-            || self.level().is_some_and(|level| level.par.is_some())
+            || self.level().is_some_and(|level| level.par.is_some() || !level.reasons.is_empty())
             || matches!(self.ask, StepTask::Write { .. } | StepTask::Turn { graded: Some(true), .. })
     }
 

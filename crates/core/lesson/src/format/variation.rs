@@ -1,11 +1,12 @@
 //! Variations of a step. Each student gets one, which turns a lesson into a problem set.
 
+use quorum_board::format::{BoardStep, Level};
 use quorum_kernel::{Text, digest};
 
 use super::{Lesson, LessonFault, PlantedBug, Repair, Step, StepTask, Variation};
 use crate::prose::Prose;
 
-const VARIATIONS_MAX: usize = 100;
+pub(super) const VARIATIONS_MAX: usize = 100;
 /// No run lasts this long.
 const NEVER_US: u64 = 1 << 40;
 
@@ -30,6 +31,16 @@ impl Step {
 
     pub(super) fn planted_bugs(&self) -> &[PlantedBug] {
         self.repair().map_or(&[], |repair| &repair.bugs)
+    }
+
+    /// Whether students get different tasks in this step.
+    pub fn has_variations(&self) -> bool {
+        !self.frame.variations.is_empty() || self.level().is_some_and(|level| !level.variations.is_empty())
+    }
+
+    /// The index of the variation that a seed picks. One past the last is the step itself.
+    fn pick(&self, seed: u64, variations: usize) -> usize {
+        ((digest(&(seed, self.id())) >> 32) % (variations as u64 + 1)) as usize
     }
 
     /// Applies the variation with this index, if there is one. Returns the fields that this step doesn't have.
@@ -84,7 +95,7 @@ impl Step {
 impl Lesson {
     /// Whether it's a problem set.
     pub fn has_variations(&self) -> bool {
-        self.steps.iter().any(|step| !step.frame.variations.is_empty())
+        self.steps.iter().any(Step::has_variations)
     }
 
     /// The text that the student with this seed reads: a step with variations or a repair task also gets the `Hint` and
@@ -92,7 +103,7 @@ impl Lesson {
     pub fn prose_for(&self, prose: &Prose, seed: Option<u64>) -> Prose {
         let (own, mut text) = (seed.into_iter().fold(self.clone(), Self::with_seed), prose.clone());
         let is_step = |id: &str| self.steps.iter().any(|step| step.id() == id);
-        text.sections.retain(|section| is_step(&section.id));
+        text.sections.retain(|section| is_step(&section.id) || self.sheet_id() == Some(&section.id));
         for (index, step) in self.steps.iter().enumerate() {
             let variant = || own.scenario_of(index).mutant.filter(|_| !step.frame.variations.is_empty());
             let bug = step.planted_bug(seed).map(|bug| bug.id.clone()).or_else(variant);
@@ -116,9 +127,16 @@ impl Lesson {
 
     /// Lets a seed choose between each step and its variations.
     pub(super) fn choose_variations(&mut self, seed: u64) {
-        for step in self.steps.iter_mut().filter(|step| !step.frame.variations.is_empty()) {
-            let choices = step.frame.variations.len() as u64 + 1;
-            step.vary(((digest(&(seed, step.id())) >> 32) % choices) as usize);
+        for step in self.steps.iter_mut().filter(|step| step.has_variations()) {
+            if let Some(level) = step.level() {
+                let own = match level.variations.get(step.pick(seed, level.variations.len())) {
+                    Some(variation) => level.with(variation.clone()),
+                    None => Level { variations: Vec::new(), ..level.clone() },
+                };
+                *step = BoardStep::Level(Box::new(own)).into();
+                continue;
+            }
+            step.vary(step.pick(seed, step.frame.variations.len()));
             // Two students can get the same variation. This changes no run, but ties each recording to its student.
             let cluster = step.frame.cluster.get_or_insert_default();
             let network = cluster.network.get_or_insert_with(|| self.scenario.network.clone());

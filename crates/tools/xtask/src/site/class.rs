@@ -11,7 +11,7 @@ pub enum Solutions {
 }
 
 /// Everything in `lessons/` that's published as it is.
-const SHARED: [&str; 5] = ["glossary", "starter", "index.json", "lesson.schema.json", "LICENSE"];
+const SHARED: [&str; 6] = ["glossary", "starter", "index.json", "runs.json", "lesson.schema.json", "LICENSE"];
 
 /// Replaces each lesson with its copy for students. Leaves out lessons that `index.json` doesn't list, and any other files
 /// in `lessons/`, because drafts and backups have solutions too.

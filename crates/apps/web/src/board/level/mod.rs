@@ -41,11 +41,15 @@ pub struct BoardProps {
     pub screen: Rc<Screen>,
     pub press: Callback<Press>,
     /// Called with whether the last frame is on the board. Until then, the text mustn't give the end away.
+    #[prop_or_default]
     pub on_settled: Callback<bool>,
+    /// Whether letters have the paper's names, and servers show its variables.
+    #[prop_or_default]
+    pub has_details: bool,
 }
 
 #[component]
-pub fn Board(BoardProps { screen, press, on_settled }: &BoardProps) -> Html {
+pub fn Board(BoardProps { screen, press, on_settled, has_details }: &BoardProps) -> Html {
     use_translation();
     let board = use_node_ref();
     let index = use_frame_index(screen);
@@ -67,7 +71,7 @@ pub fn Board(BoardProps { screen, press, on_settled }: &BoardProps) -> Html {
         _ => None,
     };
     let blocker = if let Task::Won { blocker, .. } = screen.task { blocker } else { None };
-    let moves = Moves { frame, hinted, suspects: &suspects, blocker, press, is_twin: false };
+    let moves = Moves { frame, hinted, suspects: &suspects, blocker, press, is_twin: false, has_details: *has_details };
     let is_gremlins = screen.replay.is_some() && matches!(screen.task, Task::Repair { .. } | Task::Sheet { .. });
     let deliveries = frame.moves.iter().find(|offer| offer.verb == Verb::Deliver).and_then(|offer| offer.left);
     let has = |verb| frame.moves.iter().any(|offer| offer.verb == verb);
@@ -83,14 +87,22 @@ pub fn Board(BoardProps { screen, press, on_settled }: &BoardProps) -> Html {
             { moves.buttons(&Place::Network, &t!("board-label")) }
         </div>
     };
-    draw(&board, &moves, matches!(screen.task, Task::Tour { .. }), footer)
+    draw(&board, &moves, *has_details || matches!(screen.task, Task::Tour { .. }), footer)
 }
 
 /// A board that can't be played, for paper.
 pub fn still(frame: &Frame) -> Html {
     draw(
         &NodeRef::default(),
-        &Moves { frame, hinted: None, suspects: &[], blocker: None, press: &Callback::noop(), is_twin: false },
+        &Moves {
+            frame,
+            hinted: None,
+            suspects: &[],
+            blocker: None,
+            press: &Callback::noop(),
+            is_twin: false,
+            has_details: false,
+        },
         false,
         Html::default(),
     )

@@ -26,6 +26,8 @@ pub struct Moves<'a> {
     pub press: &'a Callback<Press>,
     /// Whether this is one of two worlds. Their nodes share one set of buttons, which is below both.
     pub is_twin: bool,
+    /// Whether servers show the paper's variables.
+    pub has_details: bool,
 }
 
 impl Moves<'_> {

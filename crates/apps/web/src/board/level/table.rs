@@ -147,6 +147,7 @@ fn server(column: &Column, moves: &Moves<'_>) -> Html {
         (moves.blocker == Some(node)).then_some("blocker"),
         (expression == Expression::Refusing && fault != Some(Fault::Down)).then_some("refusing"),
     );
+    let details = frame.details.iter().filter(|(own, _)| moves.has_details && *own == node);
     let seat = Seat {
         is_person: false,
         expression,
@@ -158,7 +159,10 @@ fn server(column: &Column, moves: &Moves<'_>) -> Html {
         verbs: moves.node_buttons(node),
         body: html! {
             <>
-                <div class="exhibits">{ for exhibits.iter().map(exhibit) }</div>
+                <div class="exhibits">
+                    <>{ for exhibits.iter().map(exhibit) }</>
+                    <>{ for details.map(|(_, words)| html! { <code>{ say(words) }</code> }) }</>
+                </div>
                 <>{ for cells.iter().zip(&frame.table.rows).map(|(content, row)| cell(content, row)) }</>
             </>
         },

@@ -26,6 +26,7 @@ use crate::{
     t,
     tools::{
         editor::CaptureDialog,
+        runs::RunsDialog,
         search::SearchDialog,
         setup::Variant,
         teach::{CheckDialog, TeachDialog},
@@ -44,6 +45,7 @@ pub enum Detail {
     Teach { step: Option<String>, lesson: Option<LessonFiles>, on_dialog: Callback<Dialog>, on_close: Callback<()> },
     Check { bundle: Rc<Bundle>, on_close: Callback<()> },
     Capture { session: Session, on_close: Callback<()> },
+    Runs { on_close: Callback<()> },
 }
 
 impl Detail {
@@ -58,6 +60,7 @@ impl Detail {
             Self::Search { on_close, .. }
             | Self::Teach { on_close, .. }
             | Self::Check { on_close, .. }
+            | Self::Runs { on_close }
             | Self::Capture { on_close, .. } => Some(on_close),
         }
     }
@@ -124,6 +127,7 @@ fn draw(detail: Detail) -> Html {
             html! { <TeachDialog {lesson} {step} {on_dialog} {on_close} /> }
         }
         Detail::Check { bundle, on_close } => html! { <CheckDialog {bundle} {on_close} /> },
+        Detail::Runs { on_close } => html! { <RunsDialog {on_close} /> },
         Detail::Capture { session, on_close } => html! { <CaptureDialog {session} {on_close} /> },
     }
 }

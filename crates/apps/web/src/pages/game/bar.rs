@@ -1,15 +1,20 @@
 //! The bar above a game: its levels, the rules' button on a phone, and the menu.
 
+use quorum_board::{Difficulty, Press};
 use quorum_lesson_core::{SavedProgress, Step};
 use quorum_scene_core::{Text, i18n::say};
-use yew::{Callback, Html, classes, html};
+use web_sys::HtmlSelectElement;
+use yew::{Callback, Event, Html, TargetCast, classes, html};
 
 use super::ending::medal;
 use crate::{
     files::LessonFiles,
-    game::GameSession,
+    game::{GameSession, new_order},
     pages::screen::{ScreenMenu, home_link, menu_item},
-    platform::query::{Layout, Query},
+    platform::{
+        query::{Layout, Query},
+        route::Route,
+    },
     run::state::Dialog,
     t,
     widgets::{Medal, draw_icon},
@@ -26,6 +31,8 @@ pub struct Bar<'a> {
     pub files: &'a LessonFiles,
     pub session: &'a GameSession,
     pub has_ended: bool,
+    pub is_graded: bool,
+    pub is_practice: bool,
     pub banner: &'a Html,
     pub notices: &'a [Text],
     /// Opens the step with this index.
@@ -40,10 +47,16 @@ impl Bar<'_> {
         let show = |overlay: Overlay| self.show.reform(move |()| Some(overlay));
         let step = session.screen.as_ref().map(|screen| screen.saved.step.clone());
         let exit = files.route().href() + &files.query(step.clone()).suffix();
-        let is_assigned = (query.assigned || files.lesson.student_copy) && !layout.is_for_show();
+        let is_assigned = (query.assigned || files.lesson.student_copy || self.is_graded)
+            && !layout.is_for_show()
+            && !self.is_practice;
         // A student who is stuck must not lose the points of later steps.
         let is_unlocked = is_assigned || layout.is_for_show();
-        let steps = || (0..files.lesson.steps.len()).filter(|_| layout != Layout::EmbedStep);
+        let steps = || (0..files.lesson.steps.len()).filter(|_| layout != Layout::EmbedStep && !self.is_practice);
+        let level = session.screen.as_ref().and_then(|screen| files.lesson.steps[screen.step].level());
+        // In the sandbox, the checker would solve a student's homework.
+        let sandbox = level.filter(|level| files.is_hosted() && level.reasons.is_empty() && layout == Layout::Normal);
+        let sandbox = sandbox.map(|_| Route::Board(files.id.clone()).href() + &files.query(step.clone()).suffix());
         let title = step
             .and_then(|id| files.prose.section(&id))
             .filter(|_| !self.has_ended)
@@ -53,8 +66,13 @@ impl Bar<'_> {
         html! {
             <@{tag} class="lesson-bar">
                 if matches!(layout, Layout::Normal | Layout::Lecture) { { home_link() } }
-                <b>{ files.prose.title.clone() }</b>
-                <ol class="levels" aria-label={t!("board-levels")}>{ for steps().map(|index| self.pip(index, is_unlocked)) }</ol>
+                if self.is_practice {
+                    <b>{ t!("practice") }</b>
+                    { self.generator() }
+                } else {
+                    <b>{ files.prose.title.clone() }</b>
+                    <ol class="levels" aria-label={t!("board-levels")}>{ for steps().map(|index| self.pip(index, is_unlocked)) }</ol>
+                }
                 <span class="level-title">{ for title }</span>
                 <span class="push" />
                 if layout == Layout::Lecture {
@@ -72,7 +90,8 @@ impl Bar<'_> {
                             { for steps().filter(|index| is_unlocked || self.is_reachable(*index)).map(|index| self.menu_step(index)) }
                         </nav>
                         if layout == Layout::Normal { { menu_item("teach", t!("teach"), show(Overlay::Dialog(Dialog::Teach))) } }
-                        if layout != Layout::Lecture {
+                        if let Some(href) = sandbox { <a data-action="by-hand" {href}>{ t!("board-to-sandbox") }</a> }
+                        if layout != Layout::Lecture && !self.is_practice {
                             if !is_assigned { { menu_item("hand-in", t!("hand-in"), show(Overlay::Dialog(Dialog::HandIn))) } }
                             { menu_item("forget", t!("start-over"), show(Overlay::StartOver)) }
                         }
@@ -83,6 +102,31 @@ impl Bar<'_> {
                     <div role="status">{ for self.notices.iter().map(|text| html! { <p class="notice-words" data-notice="">{ say(text) }</p> }) }</div>
                 </div>
             </@>
+        }
+    }
+
+    /// The difficulty, and the button for another level.
+    fn generator(&self) -> Html {
+        let all = [
+            (Difficulty::Easy, t!("practice-easy")),
+            (Difficulty::Medium, t!("practice-medium")),
+            (Difficulty::Hard, t!("practice-hard")),
+        ];
+        let order = self.session.screen.as_ref().and_then(|screen| screen.saved.order);
+        let chosen = order.map_or(Difficulty::Medium, |order| order.difficulty);
+        let generate = self.session.press.reform(|difficulty| Press::Generate(new_order(difficulty)));
+        let difficulties = all.clone().map(|(difficulty, _)| difficulty);
+        let onchange = generate.reform(move |event: Event| {
+            let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+            difficulties.get(index as usize).copied().unwrap_or(chosen)
+        });
+        html! {
+            <div class="practice">
+                <select name="difficulty" aria-label={t!("practice-difficulty")} {onchange}>
+                    { for all.map(|(difficulty, words)| html! { <option selected={difficulty == chosen}>{ words }</option> }) }
+                </select>
+                <button class="btn" data-action="another" onclick={generate.reform(move |_| chosen)}>{ draw_icon("dice") }<span>{ t!("board-another") }</span></button>
+            </div>
         }
     }
 

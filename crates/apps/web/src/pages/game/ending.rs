@@ -6,7 +6,7 @@ use yew::{Callback, Html, html};
 use crate::{
     files::LessonFiles,
     lesson::{LessonsAfter, prose_blocks},
-    platform::route::Route,
+    platform::{query::Query, route::Route},
     t,
     widgets::{ChapterLink, Medal, draw_icon, draw_medal},
 };
@@ -21,6 +21,11 @@ pub fn medal(step: &Step, progress: &SavedProgress) -> Option<Medal> {
     })
 }
 
+/// The address of a lesson's endless practice.
+pub fn practice_href(lesson: &Route) -> String {
+    lesson.href() + &Query { practice: true, ..Query::default() }.suffix()
+}
+
 pub fn ending(files: &LessonFiles, progress: &SavedProgress, open: &Callback<usize>) -> Html {
     let LessonFiles { lesson, prose, .. } = files;
     let row = |(index, step): (usize, &Step)| {
@@ -30,6 +35,7 @@ pub fn ending(files: &LessonFiles, progress: &SavedProgress, open: &Callback<usi
         )
     };
     let protocol = lesson.scenario.protocol.clone();
+    let practice = lesson.practice.clone().map(Route::Lesson).or_else(|| lesson.has_generator().then(|| files.route()));
     html! {
         <div class="lesson"><div class="ending" data-ending="">
             <p class="tag">{ draw_icon("check") }{ t!("task-finished", title = prose.title.clone()) }</p>
@@ -38,8 +44,9 @@ pub fn ending(files: &LessonFiles, progress: &SavedProgress, open: &Callback<usi
             <ul class="medals">{ for lesson.steps.iter().enumerate().filter_map(row) }</ul>
             <nav class="next" aria-label={t!("task-what-next")}>
                 <LessonsAfter id={files.id.clone()} />
+                if let Some(route) = practice { <a href={practice_href(&route)} data-practice="">{ t!("practice-another") }{ draw_icon("chevron-right") }</a> }
                 <ChapterLink protocol={protocol.clone()} />
-                <a href={Route::Sandbox(Some(protocol)).href()} data-sandbox="">{ t!("task-sandbox") }{ draw_icon("chevron-right") }</a>
+                <a href={Route::Board(protocol).href()} data-sandbox="">{ t!("task-sandbox") }{ draw_icon("chevron-right") }</a>
                 <a href="#/">{ t!("task-lessons") }{ draw_icon("chevron-right") }</a>
             </nav>
         </div></div>

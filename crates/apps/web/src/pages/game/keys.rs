@@ -10,15 +10,20 @@ use crate::game::GameSession;
 
 const MOVES: &str = ".playfield .move:enabled, .choice";
 
+/// If the game `is_graded`, the checker makes no moves.
 #[hook]
-pub fn use_keys(session: &GameSession) {
-    use_effect_with((session.screen.clone(), session.press.clone()), |(screen, press)| {
-        let (screen, press) = (screen.clone(), press.clone());
+pub fn use_keys(session: &GameSession, is_graded: bool) {
+    use_effect_with((session.screen.clone(), session.press.clone()), move |(screen, press)| {
+        let screen = screen.clone();
+        let press = press.filter_reform(move |press| (!is_graded || press != Press::Demonstrate).then_some(press));
+        let press = Callback::from(move |pressed| press.emit(pressed).unwrap_or_default());
         let options = EventListenerOptions::enable_prevent_default();
         let listener = EventListener::new_with_options(&gloo::utils::document(), "keydown", options, move |event| {
             let Some((event, screen)) = event.dyn_ref::<KeyboardEvent>().zip(screen.as_ref()) else { return };
             let is_elsewhere =
-                all("dialog[open], #screen-menu:popover-open, .ending, input:focus, textarea:focus").next().is_some();
+                all("dialog[open], #screen-menu:popover-open, .ending, input:focus, select:focus, textarea:focus")
+                    .next()
+                    .is_some();
             if !is_elsewhere && !event.alt_key() && handle(event, screen, &press) {
                 event.prevent_default();
             }

@@ -5,9 +5,11 @@ mod ending;
 mod keys;
 
 use quorum_board::Press;
+use quorum_lesson_core::Step;
 use quorum_scene_core::{StepMark, Text, i18n::say};
-use yew::{Callback, Html, Properties, component, html, use_effect_with, use_state_eq};
+use yew::{Callback, Html, Properties, component, html, use_effect_with, use_memo, use_state_eq};
 
+pub use self::ending::practice_href;
 use self::{
     bar::{Bar, Overlay},
     ending::ending,
@@ -16,7 +18,7 @@ use self::{
 use super::details::Detail;
 use crate::{
     files::{LessonFiles, Work, forget_progress, use_names},
-    game::{GameSession, GameView, Storing, use_game},
+    game::{GameSession, GameView, Storing, new_order, use_game},
     lesson::{HandInDialog, NextEngine, confirm_start_over},
     platform::{
         query::{Layout, use_query},
@@ -33,20 +35,32 @@ pub struct GamePageProps {
     pub work: Work,
     /// It leads to another edition, or says that this is a draft.
     pub banner: Html,
+    /// The student's own seed, if the game is homework.
+    pub seed: Option<u64>,
+    /// Whether its generators find the levels.
+    pub is_practice: bool,
 }
 
 #[component]
-pub fn GamePage(GamePageProps { files, work, banner }: &GamePageProps) -> Html {
+pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }: &GamePageProps) -> Html {
     use_translation();
+    let lesson = use_memo((shared.lesson.clone(), *seed), |(lesson, seed)| {
+        seed.iter().fold((**lesson).clone(), |lesson, seed| lesson.with_seed(*seed))
+    });
+    let (files, is_graded) = (&LessonFiles { lesson, ..shared.clone() }, seed.is_some());
     let query = use_query();
     let layout = query.layout;
     let turn = use_state_eq(|| 0_u32);
-    let storing = if layout.is_for_show() { Storing::Nothing } else { Storing::Everything };
+    let storing = match () {
+        () if *is_practice => Storing::Practice,
+        () if layout.is_for_show() => Storing::Nothing,
+        () => Storing::Everything,
+    };
     let session = use_game(files, work, query.step.clone(), storing, *turn);
     let step = session.screen.as_ref().map(|screen| screen.saved.step.clone());
     use_names(files, step.clone());
     let (has_ended, overlay) = (use_state_eq(|| false), use_state_eq(|| None));
-    use_keys(&session);
+    use_keys(&session, is_graded);
     use_effect_with((step.clone(), *has_ended), |_| crate::platform::focus(".talk, .ending h1"));
 
     let open = {
@@ -66,13 +80,15 @@ pub fn GamePage(GamePageProps { files, work, banner }: &GamePageProps) -> Html {
         (None, Some(_)) if *has_ended => ending(files, &session.progress, &open),
         (None, Some(screen)) => {
             let (next, has_ended) = (screen.step + 1, has_ended.setter());
-            let on_next = if next < files.lesson.steps.len() {
+            let on_next = if let Some(order) = screen.saved.order {
+                session.press.reform(move |()| Press::Generate(new_order(order.difficulty)))
+            } else if next < files.lesson.steps.len() {
                 open.reform(move |()| next)
             } else {
                 Callback::from(move |()| has_ended.set(true))
             };
             let on_next = Some(on_next).filter(|_| layout != Layout::EmbedStep);
-            html! { <GameView files={files.clone()} session={session.clone()} screen={screen.clone()} {on_next} /> }
+            html! { <GameView files={files.clone()} session={session.clone()} screen={screen.clone()} {on_next} {is_graded} /> }
         }
     };
 
@@ -93,7 +109,7 @@ pub fn GamePage(GamePageProps { files, work, banner }: &GamePageProps) -> Html {
     let on_close = show.reform(|()| None);
     let dialog = overlay.map(|overlay| match overlay {
         Overlay::StartOver => confirm_start_over(&files.prose.title, &on_close, &start_over),
-        Overlay::Dialog(Dialog::HandIn) => html! { <HandInDialog files={files.clone()} work={work.clone()} marks={marks(files, &session)} {on_close} /> },
+        Overlay::Dialog(Dialog::HandIn) => html! { <HandInDialog files={shared.clone()} work={work.clone()} marks={marks(files, &session)} {on_close} /> },
         Overlay::Dialog(Dialog::Check) => Detail::Check { bundle: files.bundle.clone(), on_close }.draw(),
         Overlay::Dialog(_) => {
             let on_dialog = show.reform(|dialog| Some(Overlay::Dialog(dialog)));
@@ -101,8 +117,17 @@ pub fn GamePage(GamePageProps { files, work, banner }: &GamePageProps) -> Html {
         }
     });
     let notices: Vec<Text> = session.notice.iter().chain(&files.in_english).chain(&files.fault).cloned().collect();
-    let bar =
-        Bar { files, session: &session, has_ended: *has_ended, banner, notices: &notices, open: &open, show: &show };
+    let bar = Bar {
+        files,
+        session: &session,
+        has_ended: *has_ended,
+        is_graded,
+        is_practice: *is_practice,
+        banner,
+        notices: &notices,
+        open: &open,
+        show: &show,
+    };
     // The editor has a main part of its own.
     let main = if layout == Layout::Preview { "div" } else { "main" };
     html! {
@@ -120,10 +145,16 @@ pub fn GamePage(GamePageProps { files, work, banner }: &GamePageProps) -> Html {
 
 /// The progress in each step, for a hand-in.
 fn marks(files: &LessonFiles, session: &GameSession) -> Vec<StepMark> {
-    let mark = |step: &quorum_lesson_core::Step| StepMark {
+    let has_reasons = |step: &Step| step.level().is_some_and(|level| !level.reasons.is_empty());
+    let mark = |step: &Step| StepMark {
         id: step.id().to_owned(),
         done: session.progress.has(step.id()),
-        right: session.progress.first_answers.get(step.id()).copied().filter(|_| !step.is_graded()),
+        right: session
+            .progress
+            .first_answers
+            .get(step.id())
+            .copied()
+            .filter(|right| !step.is_graded() || !right && has_reasons(step)),
         best: session.progress.best.get(step.id()).copied(),
         par: step.par(),
     };

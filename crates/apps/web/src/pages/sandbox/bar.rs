@@ -1,15 +1,20 @@
 //! The bar above the sandbox: what runs in it, the question to ask it, and the menu.
 
 use quorum_kernel::Text;
-use quorum_scene_core::{Command, i18n::say};
-use yew::{Callback, Html, Properties, component, html, use_state_eq};
+use quorum_protocol_list::board_of;
+use quorum_scene_core::{Command, Scene, i18n::say};
+use web_sys::HtmlInputElement;
+use yew::{Callback, Html, InputEvent, Properties, TargetCast, component, html, use_state_eq};
 
 use super::{
     super::screen::{ScreenMenu, details_button, home_link, menu_item},
     warm_up::start_over,
 };
 use crate::{
-    platform::query::{Layout, use_query},
+    platform::{
+        query::{Layout, use_query},
+        route::Route,
+    },
     run::{
         Session,
         state::{AppAction, Dialog, Tab},
@@ -21,12 +26,14 @@ use crate::{
 #[derive(Properties, PartialEq)]
 pub struct SandboxBarProps {
     pub session: Session,
+    /// Whether the browser has refused to keep the run.
+    pub is_lost: bool,
     pub on_dialog: Callback<Dialog>,
     pub on_layout: Callback<Layout>,
 }
 
 #[component]
-pub fn SandboxBar(SandboxBarProps { session, on_dialog, on_layout }: &SandboxBarProps) -> Html {
+pub fn SandboxBar(SandboxBarProps { session, is_lost, on_dialog, on_layout }: &SandboxBarProps) -> Html {
     crate::platform::use_translation();
     let (layout, scene, dismissed) = (use_query().layout, session.scene(), use_state_eq(|| None::<Text>));
     let title = scene.as_ref().map_or_else(
@@ -53,6 +60,8 @@ pub fn SandboxBar(SandboxBarProps { session, on_dialog, on_layout }: &SandboxBar
     });
     // A learner's own servers have no conditions to ask about.
     let can_ask = scene.as_ref().is_some_and(|scene| scene.scenario.program.is_none());
+    let by_hand = scene.as_ref().filter(|scene| board_of(&scene.protocol).is_some());
+    let by_hand = by_hand.map(|scene| Route::Board(scene.protocol.clone()).href());
     let departure =
         scene.as_ref().and_then(|scene| scene.departure.clone()).filter(|it| dismissed.as_ref() != Some(it));
     html! {
@@ -62,7 +71,9 @@ pub fn SandboxBar(SandboxBarProps { session, on_dialog, on_layout }: &SandboxBar
             <button class="cluster-name" data-action="setup" title={t!("setup")} onclick={move |_| dispatch.dispatch(AppAction::Tab(Tab::Setup))}>
                 <span>{ title }</span>{ draw_icon("chevron-down") }
             </button>
+            if let Some(href) = by_hand.clone() { <a class="tool wide" data-action="by-hand" {href}>{ draw_icon("hand") }<span>{ t!("runs-by-hand") }</span></a> }
             <span class="push" />
+            { scene.as_ref().map(|scene| time_slider(session, scene)) }
             if layout == Layout::Lecture {
                 <button class="btn small" data-action="exit" onclick={on_layout.reform(|_| Layout::Normal)}>{ t!("lecture-exit") }</button>
             } else {
@@ -71,6 +82,8 @@ pub fn SandboxBar(SandboxBarProps { session, on_dialog, on_layout }: &SandboxBar
             }
             { details_button(session, t!("screen-drawer")) }
             <ScreenMenu>
+                { menu_item("runs", t!("runs"), open(Dialog::Runs)) }
+                if let Some(href) = by_hand { <a {href}>{ t!("runs-by-hand") }</a> }
                 { menu_item("start-over", t!("sandbox-start-over"), Callback::from(move |()| start_over(&starting))) }
                 { menu_item("restart-run", t!("sandbox-restart"), restart) }
                 if can_ask { { menu_item("find-violation", t!("search-open"), open(Dialog::Search)) } }
@@ -80,10 +93,20 @@ pub fn SandboxBar(SandboxBarProps { session, on_dialog, on_layout }: &SandboxBar
                 { menu_item("keys", t!("keys-title"), open(Dialog::Keys)) }
             </ScreenMenu>
             <div class="banners">
+                <div role="status">if *is_lost { <p class="notice-words" data-notice="">{ t!("runs-not-kept") }</p> }</div>
                 if let Some(words) = departure { { departed(&words.clone(), Callback::from(move |()| dismissed.set(Some(words.clone())))) } }
             </div>
         </header>
     }
+}
+
+fn time_slider(session: &Session, scene: &Scene) -> Html {
+    let session = session.clone();
+    let oninput = move |input: InputEvent| {
+        let event = input.target_unchecked_into::<HtmlInputElement>().value_as_number() as u32;
+        session.jump(Command::Seek { event });
+    };
+    html! { <input type="range" name="time" aria-label={t!("runs-time")} max={scene.clock.events.to_string()} value={scene.clock.event.to_string()} {oninput} /> }
 }
 
 fn tool(action: &'static str, icon: &'static str, words: String, press: Callback<()>) -> Html {

@@ -3,6 +3,7 @@
 mod bar;
 mod buttons;
 mod frame;
+mod keeping;
 mod moves;
 mod narrator;
 mod selected;
@@ -11,16 +12,19 @@ mod warm_up;
 
 use std::rc::Rc;
 
-use quorum_scene_core::{Command, Recording, Scenario, i18n::say};
+use quorum_lesson_core::BoardRun;
+use quorum_scene_core::{Command, Recording, Scenario, Text, i18n::say};
 use yew::{Callback, ContextProvider, Html, Properties, component, html, use_memo, use_state_eq};
 
-use self::{bar::SandboxBar, frame::SandboxFrame, warm_up::use_warm_up};
+use self::{bar::SandboxBar, frame::SandboxFrame, keeping::use_keeping, warm_up::use_warm_up};
 use super::{
-    panels::{dialog, fallback_link},
+    panels::{dialog, fallback_link, run_failed},
     review::{draw_code, use_review},
     screen::{Drawer, ScreenRoot, bar_between_scenes, open_tab, use_cards},
+    tool::{RunSource, Tool},
 };
 use crate::{
+    files::KeptRun,
     platform::{
         query::{Layout, Query, use_query},
         use_stable, use_title,
@@ -42,10 +46,38 @@ pub struct SandboxPageProps {
     /// The recording to open, if there is one.
     #[prop_or_default]
     pub run: Option<Rc<str>>,
+    /// The ID under which the browser keeps that run.
+    #[prop_or_default]
+    pub kept: Option<String>,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct KeptPageProps {
+    pub id: String,
+}
+
+/// The sandbox with a run from the browser's list.
+#[component]
+pub fn KeptPage(KeptPageProps { id }: &KeptPageProps) -> Html {
+    crate::platform::use_translation();
+    match &*use_memo(id.clone(), |id| KeptRun::load(id).map(|run| Rc::<str>::from(run.json))) {
+        Some(run) => html! { <SandboxPage run={run.clone()} kept={id.clone()} /> },
+        None => run_failed(&Text::new("runs-missing"), None),
+    }
+}
+
+/// The sandbox by hand if the run was played that way, or else with the clock.
+#[component]
+pub fn SandboxPage(SandboxPageProps { protocol, run, kept }: &SandboxPageProps) -> Html {
+    crate::platform::use_translation();
+    match run.clone().filter(|json| BoardRun::is_in(json)) {
+        Some(json) => Tool::ByHand(RunSource::Json { json, kept: kept.clone() }).draw("by-hand"),
+        None => html! { <TimedPage protocol={protocol.clone()} run={run.clone()} kept={kept.clone()} /> },
+    }
 }
 
 #[component]
-pub fn SandboxPage(props: &SandboxPageProps) -> Html {
+fn TimedPage(props: &SandboxPageProps) -> Html {
     crate::platform::use_translation();
     // The lecture view starts and ends without a new address, which would open a new run.
     let addressed = use_query();
@@ -55,7 +87,7 @@ pub fn SandboxPage(props: &SandboxPageProps) -> Html {
     let on_layout = layout.setter();
     review.unwrap_or_else(|| html! {
         <ContextProvider<Query> context={Query { layout: *layout, event: addressed.event, ..Query::default() }}>
-            <Sandbox protocol={props.protocol.clone()} run={props.run.clone()} {code} on_layout={move |layout| on_layout.set(layout)} />
+            <Sandbox protocol={props.protocol.clone()} run={props.run.clone()} kept={props.kept.clone()} {code} on_layout={move |layout| on_layout.set(layout)} />
         </ContextProvider<Query>>
     })
 }
@@ -64,13 +96,14 @@ pub fn SandboxPage(props: &SandboxPageProps) -> Html {
 struct SandboxProps {
     protocol: Option<String>,
     run: Option<Rc<str>>,
+    kept: Option<String>,
     /// The learner's code in that run.
     code: Option<Rc<str>>,
     on_layout: Callback<Layout>,
 }
 
 #[component]
-fn Sandbox(SandboxProps { protocol, run, code, on_layout }: &SandboxProps) -> Html {
+fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps) -> Html {
     crate::platform::use_translation();
     let (variant, Query { layout, event, .. }) = (use_state_eq(|| None::<Variant>), use_query());
     let opening = use_memo(run.clone(), |run| match run {
@@ -84,6 +117,7 @@ fn Sandbox(SandboxProps { protocol, run, code, on_layout }: &SandboxProps) -> Ht
     use_cards(&session);
     use_inspected_node(&session);
     let is_ready = use_warm_up(&session, run.is_none(), clip.map(|clip| clip.from).or(event));
+    let is_lost = use_keeping(&session, kept.clone(), recorded.as_ref().as_ref(), is_ready && !layout.is_embedded());
     let (opening, chosen, dispatch) = (session.clone(), variant.setter(), session.state.dispatcher());
     let on_open = use_stable(Callback::from(move |scenario: Scenario| opening.run_cluster(scenario)));
     let on_variant = use_stable(Callback::from(move |variant| chosen.set(Some(variant))));
@@ -117,7 +151,7 @@ fn Sandbox(SandboxProps { protocol, run, code, on_layout }: &SandboxProps) -> Ht
     html! {
         <Styled file="sandbox.css">
             <ScreenRoot session={session.clone()} class="sandbox">
-                { bar_between_scenes(&session, html! { <SandboxBar session={session.clone()} on_dialog={on_dialog.clone()} on_layout={on_layout.clone()} /> }) }
+                { bar_between_scenes(&session, html! { <SandboxBar session={session.clone()} {is_lost} on_dialog={on_dialog.clone()} on_layout={on_layout.clone()} /> }) }
                 <main class="below-bar">
                     <>{ content }</>
                     if let Some((scene, tab)) = scene.clone().zip(tab) { <Drawer session={session.clone()} {scene} {tab} {setup} /> }

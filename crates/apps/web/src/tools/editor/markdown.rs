@@ -220,6 +220,11 @@ impl Markdown {
         self.0.extend(Vec::from_iter(self.0.iter().filter(|chunk| chunk.step == from).map(copy)));
     }
 
+    /// Removes all sections but the one with this ID.
+    pub fn keep_section(&mut self, id: &str) {
+        self.0.retain(|chunk| chunk.step.is_empty() || chunk.step == id);
+    }
+
     /// Puts the sections into the order of the steps, and removes the text of what no longer exists.
     pub fn follow(&mut self, steps: &[ExpectedSection]) {
         for step in steps {

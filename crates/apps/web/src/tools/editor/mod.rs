@@ -5,6 +5,7 @@ mod draft;
 mod fields;
 mod lab_form;
 mod lesson_form;
+mod level;
 mod markdown;
 mod puzzle_form;
 mod question_form;
@@ -17,5 +18,7 @@ mod tests;
 mod words;
 
 pub use desk::{Desk, Preview};
+pub use fields::TextField;
+pub use level::NewLevel;
 pub use start::{CaptureDialog, DraftList};
 pub use state::fetch_predicates;

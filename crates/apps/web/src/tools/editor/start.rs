@@ -23,17 +23,20 @@ use crate::{
     platform::{browser::save_text, query::Query, route::Route, site, use_task, use_translation},
     run::Session,
     t,
-    tools::teach::{Tools, download_button, with_code},
+    tools::{
+        runs::FIRST_RUN,
+        teach::{Tools, download_button, with_code},
+    },
     widgets::{CopyField, Modal, draw_icon, when_loaded},
 };
 
 /// Students' work is stored by a lesson's ID, so no two lessons may share one.
-fn new_id() -> String {
-    format!("lesson-{:08x}", (js_sys::Math::random() * f64::from(u32::MAX)) as u32)
+pub(super) fn new_id() -> String {
+    format!("lesson-{:08x}", crate::platform::browser::random())
 }
 
 /// The stored drafts with their titles, in the order of those.
-fn drafts(language: &str) -> Vec<(String, Draft)> {
+pub(super) fn drafts(language: &str) -> Vec<(String, Draft)> {
     let all = draft_ids().into_iter().filter_map(|id| Draft::open(&load_draft(&id)?));
     let mut all = Vec::from_iter(all.map(|draft| (draft.text(language).get(&Spot::Title(String::new())), draft)));
     quorum_kernel::CompactSort::compact_sort_by_key(&mut all[..], |(title, draft)| {
@@ -75,9 +78,9 @@ pub fn CaptureDialog(props: &CaptureDialogProps) -> Html {
     // A step can change everything about its lesson's cluster but this.
     let fits = |draft: &Draft| {
         let fixed = |it: &Scenario| (it.protocol.clone(), it.script.clone(), it.clocks.clone());
-        draft
-            .lesson()
-            .is_some_and(|lesson| lesson.comparisons.is_empty() && fixed(&lesson.scenario) == fixed(&scenario))
+        draft.lesson().is_some_and(|lesson| {
+            !lesson.is_game() && lesson.comparisons.is_empty() && fixed(&lesson.scenario) == fixed(&scenario)
+        })
     };
     let button = |action: &'static str, class: &'static str, label: String, draft: Draft| {
         let (chosen, disabled) = (chosen.setter(), chosen.is_some() && adding == crate::platform::Loaded::Loading);
@@ -172,7 +175,9 @@ pub fn DraftList(props: &DraftListProps) -> Html {
     };
     let row = |(title, draft): (String, Draft)| {
         let (id, deleted, draft) = (draft.id().to_owned(), deleted.clone(), Rc::new(draft));
-        let (href, entry) = (Route::Editor(Some(id.clone())).href(), (title.clone(), draft.clone()));
+        // Levels are made in the sandbox, and not in the editor.
+        let route = if draft.kind(0) == "level" { Route::Lesson(id.clone()) } else { Route::Editor(Some(id.clone())) };
+        let (href, entry) = (route.href(), (title.clone(), draft.clone()));
         let delete = move |_| {
             delete_draft(&id);
             deleted.set([&deleted[..], std::slice::from_ref(&entry)].concat());
@@ -201,6 +206,7 @@ pub fn DraftList(props: &DraftListProps) -> Html {
             if props.original.is_some() { { when_loaded(&copy, t!("lesson-loading"), offer) } } else {
                 <ol><li>{ t!("editor-how-play") }</li><li>{ t!("editor-how-capture") }</li><li>{ t!("editor-how-write") }</li></ol>
                 <p><a class="btn primary" data-action="open-sandbox" href={Route::Sandbox(None).href()}>{ t!("open-sandbox") }</a></p>
+                <p>{ t!("editor-how-level") }{ " " }<a data-action="make-level" href={Route::Board(FIRST_RUN.to_owned()).href()}>{ t!("level-make") }</a></p>
                 <p>{ t!("editor-how-copy") }</p>
             }
             if let Some(why) = &*problem { <p class="lost-ink" role="alert">{ say(why) }</p> }

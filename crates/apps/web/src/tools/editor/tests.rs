@@ -2,10 +2,11 @@
 
 use std::{fs, path::Path};
 
-use quorum_lesson_core::{Bundle, Lesson, prose::Prose};
+use quorum_lesson_core::{BoardRun, Bundle, Lesson, Question, prose::Prose};
 use serde_json::{Value, json};
 
 use super::{
+    NewLevel,
     draft::Draft,
     lab_form::{code, new_step, set_code, set_contract},
     markdown::{Markdown, Spot},
@@ -169,5 +170,25 @@ fn a_new_write_step_has_code_of_its_own() {
     for (contract, servers) in [("checkout", 4), ("lock", 1)] {
         apply(&mut draft, &[], |draft| set_contract(draft, 0, contract));
         assert_eq!(draft.lesson().expect("it's valid").scenario_of(0).servers, servers);
+    }
+}
+
+#[test]
+fn a_level_from_any_game_is_a_whole_lesson_whatever_its_author_types() {
+    for game in lessons() {
+        let original = Lesson::parse(&game.json).expect("it's valid");
+        let Some(run) = BoardRun::of_level(&original, original.steps[0].id()) else { continue };
+        let level = original.steps[0].level().expect("a level");
+        let (goal, story) = ("## end".to_owned(), "```".to_owned());
+        let question = Question { goals: vec![level.id.clone()], verbs: level.verbs.clone(), goal, story };
+        let run = BoardRun { name: "# Mine".to_owned(), question, ..run };
+        let new =
+            NewLevel::new(&game, &run, run.level(&original.game().expect("a game"))).expect("it has a sheet").alone();
+        let lesson = Lesson::parse(&new.single_file()).expect("it's valid");
+        assert_eq!(lesson.steps[0].level().map(|own| &own.goal), Some(&level.goal));
+        for text in new.texts.values() {
+            let prose = Prose::parse(text).unwrap_or_else(|problems| panic!("{}: {problems:?}", original.id));
+            assert_eq!(prose.check_for(&lesson.words(), false), [], "{}", original.id);
+        }
     }
 }

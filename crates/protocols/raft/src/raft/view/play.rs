@@ -11,7 +11,7 @@ use quorum_common::{
 use quorum_kernel::{Kinds, NodeId, Protocol, Text, TraceEvent, World, text};
 
 use super::table::{self, server};
-use crate::raft::{AppendEntries, Appended, Message, Note, Raft, Role, Term, Timer};
+use crate::raft::{AppendEntries, Appended, Message, Note, Raft, Role, Server, Term, Timer};
 
 impl Playable for Raft {
     const LETTERS: &'static [&'static str] = &["ask", "vote", "copy", "confirmation", "request", "reply"];
@@ -112,6 +112,21 @@ impl Playable for Raft {
 
     fn table(world: &World<Self>, past: &[TraceEvent<Self>]) -> Table {
         table::draw(world, past)
+    }
+
+    fn details(world: &World<Self>) -> Vec<(NodeId, Text)> {
+        let mut details = Vec::from_iter(
+            running(world).map(|(id, _, server)| (id, text!("raft-board-commit-index", index = server.commit_index))),
+        );
+        // As in the paper's figures, the newest leader's variables are at the server that they're about.
+        let newest = running(world).filter(|(.., server)| server.leads()).max_by_key(|(_, disk, _)| disk.term);
+        if let Some((own, _, Server { role: Role::Leader(leader), .. })) = newest {
+            for (id, progress) in leader.progress().filter(|(id, _)| *id != own) {
+                details.push((id, text!("raft-board-match-index", index = progress.match_index)));
+                details.push((id, text!("raft-board-next-index", index = progress.next_index)));
+            }
+        }
+        details
     }
 
     fn remarks(event: &Event<'_, Self>) -> Vec<Remark> {

@@ -1,0 +1,90 @@
+//! The sandbox's runs, which the browser keeps by itself.
+
+use std::cell::RefCell;
+
+use quorum_kernel::CompactSort;
+use serde::{Deserialize, Serialize};
+
+use crate::platform::{
+    browser::{random, storage},
+    route::{Route, rename_page},
+};
+
+const PREFIX: &str = "quorum.run.";
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeptRun {
+    pub name: String,
+    /// When it was last changed, in seconds since 1970.
+    pub changed: u64,
+    /// A recording, or a run on the board.
+    pub json: String,
+}
+
+impl KeptRun {
+    pub fn load(id: &str) -> Option<Self> {
+        serde_json::from_str(&storage()?.get_item(&format!("{PREFIX}{id}")).ok()??).ok()
+    }
+
+    /// Returns false if the browser refuses.
+    pub fn save(&self, id: &str) -> bool {
+        let save = || storage()?.set_item(&format!("{PREFIX}{id}"), &serde_json::to_string(self).ok()?).ok();
+        save().is_some()
+    }
+
+    pub fn delete(id: &str) {
+        let _no_storage = storage().map(|storage| storage.remove_item(&format!("{PREFIX}{id}")));
+    }
+
+    /// All of them with their IDs, the newest first.
+    pub fn all() -> Vec<(String, Self)> {
+        let Some(storage) = storage() else { return Vec::new() };
+        let keys = (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?);
+        let ids = keys.filter_map(|key| key.strip_prefix(PREFIX).map(str::to_owned));
+        let mut all = Vec::from_iter(ids.filter_map(|id| Self::load(&id).map(|run| (id, run))));
+        all[..].compact_sort_by_key(|(_, run)| u64::MAX - run.changed);
+        all
+    }
+}
+
+/// Keeps the open run. With its first save, the page gets the run's address, so that a reload and Back return to it.
+pub struct RunKeeper {
+    id: RefCell<Option<String>>,
+    /// What the storage had after the last load or save.
+    stored: RefCell<Option<String>>,
+}
+
+impl RunKeeper {
+    pub fn new(id: Option<String>) -> Self {
+        Self { stored: id.as_deref().and_then(KeptRun::load).map(|run| run.json).into(), id: id.into() }
+    }
+
+    pub fn has_saved(&self) -> bool {
+        self.id.borrow().is_some()
+    }
+
+    /// Leaves the kept run as it is. The next save starts another one.
+    pub fn start_another(&self) {
+        self.id.take();
+    }
+
+    /// Returns false if the browser refuses. A run keeps its name in the list unless `renames`.
+    pub fn save(&self, name: String, renames: bool, json: String) -> bool {
+        let before = self.id.borrow().as_deref().and_then(KeptRun::load);
+        // If another tab has changed the run, both versions are kept.
+        let own = before.filter(|run| self.stored.borrow().as_ref() == Some(&run.json));
+        let id = self.id.borrow().clone().filter(|_| own.is_some());
+        let (is_new, id) = (id.is_none(), id.unwrap_or_else(|| format!("{:08x}", random())));
+        let name = own.filter(|_| !renames).map_or(name, |run| run.name);
+        let run = KeptRun { name, changed: (js_sys::Date::now() / 1_000.0) as u64, json };
+        if !run.save(&id) {
+            return false;
+        }
+        if is_new {
+            rename_page(&Route::Kept(id.clone()));
+        }
+        self.id.replace(Some(id));
+        self.stored.replace(Some(run.json));
+        true
+    }
+}

@@ -1,0 +1,49 @@
+//! The bar above the sandbox by hand.
+
+use quorum_scene_core::i18n::say;
+use yew::{Callback, Html, html};
+
+use super::{
+    super::screen::{ScreenMenu, home_link, menu_item},
+    state::OpenRun,
+};
+use crate::{platform::route::Route, t, widgets::draw_icon};
+
+/// What's in front of the board.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Overlay {
+    Runs,
+    Share,
+}
+
+pub fn bar(open: &OpenRun, is_embedded: bool, show: &Callback<Option<Overlay>>) -> Html {
+    if is_embedded {
+        let address = gloo::utils::window().location().href().unwrap_or_default();
+        let exit = address.rsplit_once('?').map_or(address.as_str(), |(run, _)| run).to_owned();
+        return html! {
+            <header class="lesson-bar">
+                <b>{ t!("sandbox") }</b><span class="push" />
+                <a class="btn small" data-action="exit" href={exit} target="_blank">{ t!("embed-exit") }</a>
+            </header>
+        };
+    }
+    let tool = |action: &'static str, icon: &'static str, words: String, overlay: Overlay| {
+        html! { <button class="tool" data-action={action} onclick={show.reform(move |_| Some(overlay))}>{ draw_icon(icon) }<span>{ words }</span></button> }
+    };
+    let with_clock = Route::Sandbox(Some(open.files.lesson.scenario.protocol.clone())).href();
+    html! {
+        <header class="lesson-bar">
+            { home_link() }
+            <b>{ t!("sandbox") }</b>
+            <a class="tool" data-action="with-clock" href={with_clock}>{ draw_icon("clock") }<span>{ t!("runs-with-clock") }</span></a>
+            <span class="push" />
+            { tool("runs", "open", t!("runs"), Overlay::Runs) }
+            { tool("share", "share", t!("share"), Overlay::Share) }
+            <button class="rules-key" data-action="rules" popovertarget="game-rules">{ draw_icon("book") }{ t!("board-rules-short") }</button>
+            <ScreenMenu>{ menu_item("start-over", t!("runs-new"), show.reform(|()| Some(Overlay::Runs))) }</ScreenMenu>
+            <div class="banners" role="status">
+                { for open.notice.iter().map(|text| html! { <p class="notice-words" data-notice="">{ say(text) }</p> }) }
+            </div>
+        </header>
+    }
+}

@@ -1,0 +1,175 @@
+//! “Make a level”: a goal and verbs for the position that's shown, the checker's verdict, and the level as a link or a lesson.
+
+use std::rc::Rc;
+
+use quorum_board::{Appraisal, MOVES_MAX, Reply, Request, STATES_MAX, Solution, format::Level};
+use quorum_kernel::Text;
+use quorum_lesson_core::prose::plain;
+use quorum_scene_core::i18n::say;
+use web_sys::HtmlSelectElement;
+use yew::{Event, Html, Properties, TargetCast, component, html, use_state_eq};
+
+use super::{state::OpenRun, verbs::budgets};
+use crate::{
+    files::{LessonFiles, LessonOrigin},
+    game::BoardProgram,
+    platform::{query::Query, route::Route, site, use_task, use_translation},
+    t,
+    tools::editor::{NewLevel, TextField},
+    widgets::{link_field, when_loaded},
+};
+
+#[derive(Properties, PartialEq)]
+pub struct LevelMakerProps {
+    pub open: OpenRun,
+}
+
+#[component]
+pub fn LevelMaker(LevelMakerProps { open }: &LevelMakerProps) -> Html {
+    use_translation();
+    let level = open.run.level(&open.game);
+    let (game, asked, protocol) = ((*open.game).clone(), level.clone(), open.files.lesson.scenario.protocol.clone());
+    // Each search has a program of its own, so that the next change can stop it.
+    let appraisal = use_task(level.clone(), async move {
+        if asked.goal.is_empty() {
+            return Ok(None);
+        }
+        match BoardProgram::start(&protocol).await?.ask(Request::Appraise(Box::new((game, asked)))).await? {
+            Reply::Appraisal(appraisal) => Ok(Some(appraisal)),
+            _ => Err(Text::new("problem-engine")),
+        }
+    });
+    let result =
+        |appraisal: &Option<Appraisal>| appraisal.as_ref().map(|it| result(open, &level, it)).unwrap_or_default();
+    html! {
+        <div class="level-maker">
+            <p>{ t!("level-make-about") }</p>
+            { goal_list(open, 0) }
+            <>if !level.goal.is_empty() { { goal_list(open, 1) }<h3>{ t!("runs-verbs") }</h3>{ budgets(open) } }</>
+            <div class="result" aria-live="polite">{ when_loaded(&appraisal, t!("level-searching"), result) }</div>
+        </div>
+    }
+}
+
+/// The game's goals that fit the run's cluster, each once, with its level and its sentence.
+fn goals(open: &OpenRun) -> Vec<(Level, String)> {
+    let mut goals: Vec<(Level, String)> = Vec::new();
+    for level in open.game.steps.iter().filter_map(|step| step.level()).filter(|level| level.twin.is_empty()) {
+        let words = open.files.prose.section(&level.id).map(|section| plain(&section.goal)).unwrap_or_default();
+        let fits = serde_json::to_string(&level.goal).is_ok_and(|json| open.run.has_nodes_in(&open.game, &json));
+        if fits && goals.iter().all(|(other, own)| other.goal != level.goal && *own != words) {
+            goals.push((level.clone(), words));
+        }
+    }
+    goals
+}
+
+/// The list for the first goal, or for the one that comes later.
+fn goal_list(open: &OpenRun, nth: usize) -> Html {
+    let (all, chosen, game) = (goals(open), open.run.question.goals.get(nth), open.game.clone());
+    let option = |(level, words): &(Level, String)| html! { <option value={level.id.clone()} selected={chosen == Some(&level.id)}>{ words }</option> };
+    let options = Vec::from_iter(all.iter().map(option));
+    let onchange = open.on(move |run, event: Event| {
+        let id = event.target_unchecked_into::<HtmlSelectElement>().value();
+        let new = all.iter().find(|(level, _)| level.id == id).map(|(level, _)| level);
+        run.question.goals.truncate(nth);
+        run.question.goals.extend(new.map(|level| level.id.clone()));
+        let words = run.question.goals.iter().filter_map(|id| all.iter().find(|(level, _)| level.id == *id));
+        let words = words.map(|(_, words)| words.clone());
+        run.question.goal =
+            words.reduce(|first, later| t!("level-goal-pair", first = first, later = later)).unwrap_or_default();
+        // The level that has this goal also has verbs that suit it.
+        if let Some(level) = new.filter(|_| nth == 0) {
+            let fitting = level.verbs.iter().filter(|(verb, _)| run.has_nodes_in(&game, verb));
+            run.question.verbs = fitting.map(|(verb, budget)| (verb.clone(), *budget)).collect();
+        }
+    });
+    let (name, label, nothing) = if nth == 0 {
+        ("goal", t!("level-goal"), t!("level-choose-goal"))
+    } else {
+        ("later-goal", t!("level-goal-later"), t!("level-nothing-later"))
+    };
+    html! {
+        <>{ for [html! {
+            <label key={format!("{:?}", open.run.question.goals.first().filter(|_| nth > 0))} class="field">{ label }
+                <select {name} {onchange}><option value="" selected={chosen.is_none()}>{ nothing }</option>{ for options }</select>
+            </label>
+        }] }</>
+    }
+}
+
+fn result(open: &OpenRun, level: &Level, Appraisal { start, solution, random_wins }: &Appraisal) -> Html {
+    let verdict = |id: &'static str, words: String| html! { <p class="advice" data-verdict={id}>{ words }</p> };
+    let (verdict, par) = match solution {
+        Solution::Unknown => return verdict("unknown", t!("level-make-unknown", max = STATES_MAX)),
+        Solution::Moves(way) if way.is_empty() => return verdict("already", t!("level-make-already")),
+        Solution::Impossible(states) => (verdict("impossible", t!("level-make-impossible", count = *states)), None),
+        Solution::Moves(way) => {
+            let percent = (100 * random_wins).div_ceil(Appraisal::RANDOM_GAMES);
+            let words = t!("level-make-par", count = way.len(), percent = percent);
+            let (showing, moves) = (open.clone(), way.clone());
+            let onclick = move |_| {
+                let at = showing.run.at;
+                moves.iter().take(MOVES_MAX - at).for_each(|label| showing.play(label.clone()));
+                showing.change(|run| run.at = at);
+            };
+            let show = html! { <button class="btn" data-action="add-solution" {onclick}>{ t!("level-add-solution") }</button> };
+            (
+                html! { <>{ verdict("winnable", words) }if !open.run.moves[open.run.at..].starts_with(way) { { show } }</> },
+                Some(way.len() as u32),
+            )
+        }
+    };
+    let question = &open.run.question;
+    let new = NewLevel::new(&open.files.bundle, &open.run, Level { start: start.clone(), par, ..level.clone() });
+    html! {
+        <>
+            { verdict }
+            if let Some(new) = new.filter(|_| !question.verbs.is_empty()) {
+                <TextField name="goal-words" label={t!("level-goal-words")} text={question.goal.clone()} line={Some(TEXT_MAX)} on_input={open.on(|run, text| run.question.goal = text)} />
+                <TextField name="story" label={t!("level-story")} text={question.story.clone()} line={Some(TEXT_MAX)} on_input={open.on(|run, text| run.question.story = text)} />
+                <Sharing new={Rc::new(new)} />
+            }
+        </>
+    }
+}
+
+const TEXT_MAX: u32 = quorum_lesson_core::BoardRun::TEXT_MAX as u32;
+
+#[derive(Properties, PartialEq)]
+struct SharingProps {
+    new: Rc<NewLevel>,
+}
+
+#[component]
+fn Sharing(SharingProps { new }: &SharingProps) -> Html {
+    let (language, problem, alone) = (use_translation().languages.spoken.code, use_state_eq(|| None), new.alone());
+    let link = use_task(new.clone(), async move {
+        Ok(LessonFiles::unhosted(Rc::new(alone), LessonOrigin::File)?.public_route().await?.href())
+    });
+    let add = |words: String, draft: Option<String>| {
+        let (new, problem, action) =
+            (new.clone(), problem.setter(), if draft.is_some() { "add-to-draft" } else { "new-lesson" });
+        let onclick = move |_| match new.store(draft.as_deref()) {
+            Ok((id, step)) => {
+                site::navigate(&(Route::Lesson(id).href() + &Query { step: Some(step), ..Query::default() }.suffix()))
+            }
+            Err(why) => problem.set(Some(why)),
+        };
+        html! { <button class="btn" data-action={action} {onclick}>{ words }</button> }
+    };
+    let show_link = |link: &String| {
+        html! { <>{ link_field("level-link", t!("level-link"), link.clone()) }<a class="preview" href={link.clone()} target="_blank">{ t!("level-try") }</a></> }
+    };
+    html! {
+        <div class="share">
+            { when_loaded(&link, t!("share-saving"), show_link) }
+            <p>{ t!("level-assign") }</p>
+            <p class="line">
+                { add(t!("editor-capture-new"), None) }
+                { for new.fitting_drafts(&language).into_iter().map(|(title, id)| add(t!("editor-capture-add", title = title), Some(id))) }
+            </p>
+            if let Some(why) = &*problem { <p class="lost-ink" role="alert">{ say(why) }</p> }
+        </div>
+    }
+}

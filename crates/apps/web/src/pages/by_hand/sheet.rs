@@ -1,0 +1,59 @@
+//! The game's rules. Each blank can get another option, and the same moves are then made under it.
+
+use quorum_board::{Press, Screen, format::SheetRule};
+use yew::{Callback, Html, UseStateHandle, classes, html};
+
+use super::state::OpenRun;
+use crate::{
+    game::{choice, sentence},
+    lesson::ProseRenderer,
+    t,
+};
+
+pub fn rules(open: &OpenRun, screen: Option<&Screen>, has_details: &UseStateHandle<bool>) -> Html {
+    let (game, lesson) = (&open.game, &open.files.lesson);
+    let (sheet, right) =
+        (lesson.sheet_id().and_then(|id| open.files.prose.section(id)), game.options_at(game.steps.len()));
+    let remarks = screen.and_then(|screen| screen.frames.last()).map_or(&[][..], |frame| &frame.remarks);
+    let lit = remarks.iter().find(|remark| remark.is_refusal).or(remarks.last()).map(|remark| &remark.rule);
+    let (choosing, own) = (open.clone(), game.clone());
+    let press = Callback::from(move |press| {
+        let Press::Choose(id) = press else { return };
+        choosing.change(|run| run.rules = own.with_option(run.rules.clone(), &id));
+    });
+    let item = |rule: &SheetRule| {
+        let chosen = rule.options.iter().map(|option| &option.id).find(|id| open.run.rules.contains(id));
+        let words = sentence(sheet, &rule.id, chosen.map(String::as_str));
+        let option = |id: &String| {
+            let text = sheet.and_then(|sheet| sheet.question.as_ref()?.choice(id));
+            let text = text.map(|it| ProseRenderer::default().line(&it.text)).unwrap_or_default();
+            choice(id, text, right.contains(id).then_some(true), chosen == Some(id), &press)
+        };
+        let offered = rule.options.iter().filter(|option| !option.early || chosen == Some(&option.id));
+        let class = classes!(
+            (lit == Some(&rule.id)).then_some("lit"),
+            chosen.filter(|id| !right.contains(id)).map(|_| "buggy")
+        );
+        // The key closes the options after a choice.
+        html! {
+            <li key={format!("{} {chosen:?}", rule.id)} {class} data-rule={rule.id.clone()}>
+                if rule.options.is_empty() { { words } } else {
+                    <details name="blank"><summary>{ words }</summary><div class="choices">{ for offered.map(|it| option(&it.id)) }</div></details>
+                }
+            </li>
+        }
+    };
+    // The run's cluster has the last word on a setting.
+    let is_in_force = |rule: &&SheetRule| {
+        rule.options.iter().flat_map(|it| it.options.keys()).all(|id| !open.run.cluster.options.contains_key(id))
+    };
+    let switch = has_details.clone();
+    html! {
+        <>
+            <label class="switch">
+                <input type="checkbox" name="details" checked={**has_details} onchange={move |_| switch.set(!*switch)} />{ t!("runs-details") }
+            </label>
+            <ul class="rule-list">{ for game.rules().iter().filter(is_in_force).map(item) }</ul>
+        </>
+    }
+}

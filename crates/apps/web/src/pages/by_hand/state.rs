@@ -1,0 +1,91 @@
+//! The open run, and how it changes. Every change is kept.
+
+use std::{cell::RefCell, rc::Rc};
+
+use quorum_board::{Game, MOVES_MAX};
+use quorum_kernel::Text;
+use quorum_lesson_core::BoardRun;
+use yew::{Callback, hook, use_force_update, use_memo};
+
+use crate::files::{LessonFiles, RunKeeper};
+
+/// A move in the middle of a run only replaces this many later ones. Otherwise, the list keeps both runs.
+const REPLACED_MAX: usize = 5;
+
+struct Shared {
+    run: RefCell<Rc<BoardRun>>,
+    notice: RefCell<Option<Text>>,
+    keeper: Option<RunKeeper>,
+    redraw: Callback<()>,
+}
+
+/// The open run at one render.
+#[derive(Clone)]
+pub struct OpenRun {
+    pub files: LessonFiles,
+    pub game: Rc<Game>,
+    pub run: Rc<BoardRun>,
+    /// Why the run isn't kept, or can't go on.
+    pub notice: Option<Text>,
+    shared: Rc<Shared>,
+}
+
+impl PartialEq for OpenRun {
+    fn eq(&self, other: &Self) -> bool {
+        (&self.files, &self.run, &self.notice) == (&other.files, &other.run, &other.notice)
+    }
+}
+
+#[hook]
+pub fn use_open_run(
+    files: &LessonFiles,
+    game: &Rc<Game>,
+    first: &Rc<BoardRun>,
+    kept: Option<String>,
+    is_kept: bool,
+) -> OpenRun {
+    let redraw = use_force_update();
+    let shared = use_memo((), |()| Shared {
+        run: first.clone().into(),
+        notice: RefCell::default(),
+        keeper: is_kept.then(|| RunKeeper::new(kept)),
+        redraw: Callback::from(move |()| redraw.force_update()),
+    });
+    let (run, notice) = (shared.run.borrow().clone(), shared.notice.borrow().clone());
+    OpenRun { files: files.clone(), game: game.clone(), run, notice, shared }
+}
+
+impl OpenRun {
+    pub fn change(&self, change: impl FnOnce(&mut BoardRun)) {
+        let Shared { run, notice, keeper, redraw } = &*self.shared;
+        let before = run.borrow().clone();
+        let mut after = (*before).clone();
+        change(&mut after);
+        // Somebody who only watches a run doesn't get a copy of it.
+        let is_watching = BoardRun { at: before.at, ..after.clone() } == *before;
+        if let Some(keeper) = keeper.as_ref().filter(|keeper| keeper.has_saved() || !is_watching) {
+            let is_saved = keeper.save(after.name.clone(), true, after.write());
+            notice.replace((!is_saved).then(|| Text::new("runs-not-kept")));
+        }
+        run.replace(Rc::new(after));
+        redraw.emit(());
+    }
+
+    /// A callback that changes the run.
+    pub fn on<T>(&self, change: impl Fn(&mut BoardRun, T) + 'static) -> Callback<T> {
+        let open = self.clone();
+        Callback::from(move |value| open.change(|run| change(run, value)))
+    }
+
+    pub fn play(&self, label: String) {
+        let run = self.shared.run.borrow().clone();
+        if run.at == MOVES_MAX {
+            self.shared.notice.replace(Some(Text::new("runs-full").with("max", MOVES_MAX)));
+            return self.shared.redraw.emit(());
+        }
+        if run.moves.len() > run.at + REPLACED_MAX || run.captions.keys().any(|at| *at > run.at) {
+            self.shared.keeper.iter().for_each(RunKeeper::start_another);
+        }
+        self.change(|run| run.play(label));
+    }
+}

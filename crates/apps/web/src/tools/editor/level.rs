@@ -1,0 +1,93 @@
+//! Turns a position from the sandbox into a level, in a lesson of its own or in a draft.
+
+use quorum_board::format::{Level, Sheet, SheetRule};
+use quorum_kernel::Text;
+use quorum_lesson_core::{BoardRun, Bundle, FORMAT, Lesson};
+use serde_json::{Value, json};
+
+use super::{
+    draft::Draft,
+    markdown::Spot,
+    start::{drafts, new_id},
+};
+use crate::files::{load_draft, save_draft};
+
+/// The ID of the rules' section in a lesson that's made here.
+const SHEET: &str = "rules";
+
+/// A level with its text.
+#[derive(Clone, PartialEq)]
+pub struct NewLevel {
+    /// The game that the run was played in, without its steps.
+    empty: Draft,
+    level: Level,
+    run: BoardRun,
+    /// The level's own names, by language.
+    names: Vec<(String, Vec<(String, String)>)>,
+}
+
+impl NewLevel {
+    /// `None` if the files aren't a game with a sheet.
+    pub fn new(game: &Bundle, run: &BoardRun, level: Level) -> Option<Self> {
+        let mut empty = Draft::open(game)?;
+        let lesson = empty.lesson()?;
+        let always = |rule: &SheetRule| SheetRule { since: None, ..rule.clone() };
+        let sheet = Sheet { id: SHEET.to_owned(), rules: lesson.game()?.rules().iter().map(always).collect() };
+        empty.json = json!({
+            "format": FORMAT, "minutes": 5, "pictures": lesson.pictures, "scenario": empty.get("/scenario"), "sheet": sheet, "steps": [],
+        });
+        let names = empty.texts.iter().map(|(language, text)| (language.clone(), text.names(&run.step))).collect();
+        for text in empty.texts.values_mut() {
+            text.keep_section(lesson.sheet_id()?);
+            if lesson.sheet_id() != Some(SHEET) {
+                text.copy_section(lesson.sheet_id()?, SHEET);
+                text.keep_section(SHEET);
+            }
+            text.set(&Spot::Title(String::new()), &run.name);
+            text.set(&Spot::Intro(String::new()), &run.question.goal);
+        }
+        Some(Self { empty, level, run: run.clone(), names })
+    }
+
+    fn added_to(&self, mut draft: Draft) -> Draft {
+        let step = draft.insert(usize::MAX, json!({ "level": self.level }));
+        for (language, text) in &mut draft.texts {
+            text.set(&Spot::Title(step.clone()), &self.run.name);
+            text.set(&Spot::Intro(step.clone()), &self.run.question.story);
+            text.set(&Spot::Part(step.clone(), "Goal".to_owned()), &self.run.question.goal);
+            for (id, name) in self.names.iter().filter(|(own, _)| own == language).flat_map(|(_, names)| names) {
+                text.set(&Spot::Name(step.clone(), id.clone()), name);
+            }
+        }
+        draft
+    }
+
+    /// A lesson with only this level. Its ID follows from the level, so that another level has other progress.
+    pub fn alone(&self) -> Bundle {
+        let mut draft = self.added_to(self.empty.clone());
+        let id = format!("level-{:08x}", quorum_kernel::digest(&draft.json.to_string()) as u32);
+        draft.set("/id", id.into());
+        draft.bundle()
+    }
+
+    /// The title and the ID of each draft that has the same protocol and the same sheet.
+    pub fn fitting_drafts(&self, language: &str) -> Vec<(String, String)> {
+        let fits = |draft: &Draft| ["/scenario", "/sheet"].iter().all(|path| draft.get(path) == self.empty.get(path));
+        let all = drafts(language).into_iter().filter(|(_, draft)| fits(draft));
+        all.map(|(title, draft)| (title, draft.id().to_owned())).collect()
+    }
+
+    /// Adds the level to the draft with this ID, or else to a new one. Returns the IDs of the draft and of the step.
+    pub fn store(&self, id: Option<&str>) -> Result<(String, String), Text> {
+        let mut draft = id.and_then(|id| Draft::open(&load_draft(id)?)).unwrap_or_else(|| self.empty.clone());
+        if *draft.get("/id") == Value::Null {
+            draft.set("/id", new_id().into());
+        }
+        let draft = self.added_to(draft);
+        Lesson::parse(&draft.bundle().json).map_err(|fault| fault.text())?;
+        if !save_draft(draft.id(), &draft.bundle()) {
+            return Err(Text::new("editor-no-storage"));
+        }
+        Ok((draft.id().to_owned(), draft.step_id(draft.step_count() - 1)))
+    }
+}

@@ -1,0 +1,207 @@
+//! Finds new positions for a level: random moves lead to one, and searches say whether it's worth playing.
+
+use core::ops::RangeInclusive;
+
+use quorum_kernel::{CompactSort, digest};
+
+use crate::{
+    AnyBoard, Arena, MOVES_MAX, Order, Solution, Stats,
+    arena::Setup,
+    format::{Challenge, Fault, Game, Generator, Level, LevelVariation},
+    frame::Frame,
+};
+
+/// The most positions in one search for homework.
+const HOMEWORK_STATES_MAX: usize = 2_500;
+/// A level with fewer positions is only impossible because there's nothing to do.
+const STATES_MIN: usize = 20;
+/// More letters don't fit on a phone.
+const LETTERS_MAX: usize = 6;
+/// How many reasons a level offers.
+const REASONS: usize = 4;
+/// One in this many positions can't be won.
+const IMPOSSIBLE_EVERY: u64 = 4;
+/// How many positions are tried for one practice level.
+const PRACTICE_TRIES: u64 = 300;
+/// How many of those are for one that can't be won, if that's wanted. Each can take a search per option.
+const IMPOSSIBLE_TRIES: u64 = 40;
+
+impl Game {
+    /// A new position for one of the levels that have a generator, with that level's index. `None` if none is found in time.
+    pub fn practice(&self, board: AnyBoard, Order { seed, difficulty }: Order) -> Option<(usize, Level)> {
+        let has_generator = |index: &usize| self.steps[*index].level().is_some_and(|level| level.generator.is_some());
+        let indexes: Vec<_> = (0..self.steps.len()).filter(has_generator).collect();
+        let wants_impossible = digest(&seed).is_multiple_of(IMPOSSIBLE_EVERY);
+        (0..PRACTICE_TRIES).find_map(|turn| {
+            let seed = digest(&(seed, turn));
+            let index = *pick(&indexes, seed)?;
+            let is_winnable = !wants_impossible || turn >= IMPOSSIBLE_TRIES;
+            let positions = Positions { states_max: difficulty.states_max(), ..Positions::new(self, board, index) };
+            Some((index, positions.level.with(positions.find(seed, &difficulty.pars(), is_winnable)?)))
+        })
+    }
+
+    /// Up to `count` different positions for a level, of which none can be guessed: each takes at least four moves, and
+    /// neither random play nor pressing everything in order wins it. A quarter can't be won, if that many are found.
+    pub fn homework(&self, board: AnyBoard, index: usize, count: usize, tries: u64) -> Vec<LevelVariation> {
+        let Some(level) = self.steps[index].level() else { return Vec::new() };
+        let positions = Positions::new(self, board, index);
+        let (mut found, mut seen) = (Vec::new(), Vec::new());
+        for (is_winnable, limit) in [(false, count / IMPOSSIBLE_EVERY as usize), (true, count)] {
+            for turn in 0..tries {
+                if found.len() >= limit {
+                    break;
+                }
+                let Some(new) = positions.find(digest(&(&level.id, turn)), &(4..=MOVES_MAX), is_winnable) else {
+                    continue;
+                };
+                let Ok(arena) = positions.open(&new.start, &new.rules) else { continue };
+                let look = (new.rules.clone(), looks(&*arena));
+                if !seen.contains(&look) {
+                    seen.push(look);
+                    found.extend(Some(new).filter(|_| !is_winnable || !is_guessable(&*arena)));
+                }
+            }
+        }
+        // The first one becomes the level's own position, which a lecture shows.
+        found.reverse();
+        found
+    }
+}
+
+fn pick<T>(items: &[T], seed: u64) -> Option<&T> {
+    items.get(digest(&seed).checked_rem(items.len() as u64)? as usize)
+}
+
+fn last_frame(arena: &dyn Arena, moves: &[String]) -> Option<Frame> {
+    arena.frames(moves)?.pop()
+}
+
+fn possible_moves(arena: &dyn Arena, moves: &[String]) -> Vec<String> {
+    let offers = last_frame(arena, moves).into_iter().flat_map(|frame| frame.moves);
+    offers.filter(|offer| offer.is_possible).map(|offer| offer.label).collect()
+}
+
+/// The person who makes a request with this label. Each makes only one at random, because the board shows one at a time.
+fn requester(label: &str) -> Option<&str> {
+    label.strip_prefix("request ")?.split(' ').next()
+}
+
+/// What a learner sees of a position. The letters' names only say how many came before them.
+fn looks(arena: &dyn Arena) -> Option<Frame> {
+    let mut frame = last_frame(arena, &[])?;
+    frame.moves.clear();
+    frame.letters.iter_mut().for_each(|letter| letter.name.clear());
+    Some(frame)
+}
+
+/// Whether random play wins 2% of its games, or always pressing the first, the last or the next button wins.
+fn is_guessable(arena: &dyn Arena) -> bool {
+    let orders: [fn(usize, usize) -> usize; 3] = [|_, _| 0, |_, count| count - 1, |turn, count| turn % count];
+    let wins = |order: fn(usize, usize) -> usize| {
+        let mut moves = Vec::new();
+        while moves.len() < MOVES_MAX {
+            let mut offered = possible_moves(arena, &moves);
+            if offered.is_empty() {
+                break;
+            }
+            moves.push(offered.swap_remove(order(moves.len(), offered.len())));
+        }
+        arena.attempt(&moves).is_won
+    };
+    50 * arena.random_wins(Stats::RANDOM_GAMES) >= Stats::RANDOM_GAMES || orders.into_iter().any(wins)
+}
+
+/// The positions of one level.
+pub struct Positions<'a> {
+    game: &'a Game,
+    board: AnyBoard,
+    level: &'a Level,
+    /// The options that are in force without the level's own.
+    options: Vec<String>,
+    states_max: usize,
+}
+
+impl<'a> Positions<'a> {
+    /// The step with this index has to be a level.
+    pub fn new(game: &'a Game, board: AnyBoard, index: usize) -> Self {
+        let level = game.steps[index].level().expect("only levels have positions");
+        Self { game, board, level, options: game.earned_options(index), states_max: HOMEWORK_STATES_MAX }
+    }
+
+    fn arena(&self, challenge: &Challenge, rules: &[String]) -> Result<Box<dyn Arena>, Fault> {
+        let options = rules.iter().fold(self.options.clone(), |options, id| self.game.with_option(options, id));
+        let setup = Setup::new(self.game.choice(&challenge.cluster, &options), challenge);
+        (self.board.open)(&Setup { misses: &self.level.misses, states_max: self.states_max, ..setup })
+    }
+
+    fn open(&self, start: &[String], rules: &[String]) -> Result<Box<dyn Arena>, Fault> {
+        self.arena(&Challenge { start: start.to_vec(), ..self.level.challenge() }, rules)
+    }
+
+    /// The arena of the random moves.
+    pub fn walk(&self, generator: &Generator, bug: &str) -> Result<Box<dyn Arena>, Fault> {
+        let Generator { start, verbs, .. } = generator.clone();
+        self.arena(&Challenge { start, verbs, goal: Vec::new(), ..self.level.challenge() }, &[bug.to_owned()])
+    }
+
+    /// Tries one position.
+    fn find(&self, seed: u64, pars: &RangeInclusive<usize>, is_winnable: bool) -> Option<LevelVariation> {
+        let generator = self.level.generator.as_ref()?;
+        let bug = pick(&generator.bugs, digest(&(seed, "bug")))?;
+        let (walk, mut moves) = (self.walk(generator, bug).ok()?, Vec::<String>::new());
+        for turn in 0..digest(&(seed, "length")) % (u64::from(generator.moves) + 1) {
+            let mut offered = possible_moves(&*walk, &moves);
+            offered.retain(|label| {
+                requester(label).is_none_or(|who| moves.iter().all(|made| requester(made) != Some(who)))
+            });
+            moves.extend(pick(&offered, digest(&(seed, turn))).cloned());
+        }
+        let (start, rules) = ([&generator.start[..], &moves, &generator.then].concat(), vec![bug.clone()]);
+        let arena = self.open(&start, &rules).ok()?;
+        let look = looks(&*arena).filter(|it| it.letters.len() <= LETTERS_MAX && it.table.alarm.is_none())?;
+        let par = match arena.solve(&[]) {
+            Solution::Moves(way) if is_winnable && pars.contains(&way.len()) => Some(way.len() as u32),
+            Solution::Impossible(states) if !is_winnable && states >= STATES_MIN => None,
+            _ => return None,
+        };
+        let variation = LevelVariation { rules, start, par, reasons: Vec::new() };
+        Some(LevelVariation { reasons: self.reasons(&variation, &look, seed, pars)?, ..variation })
+    }
+
+    /// Other wrong options under which the position looks the same. If it can't be won, exactly one of them changes that.
+    fn reasons(
+        &self,
+        position: &LevelVariation,
+        look: &Frame,
+        seed: u64,
+        pars: &RangeInclusive<usize>,
+    ) -> Option<Vec<String>> {
+        let offered = self.game.rules().iter().flat_map(|rule| &rule.options).filter(|option| !option.early);
+        let is_new = |id: &&String| !self.options.contains(id) && !position.rules.contains(id);
+        let mut ids: Vec<_> = offered.map(|option| &option.id).filter(is_new).collect();
+        ids[..].compact_sort_by_key(|id| digest(&(seed, id)));
+        let (mut reasons, mut right) = (Vec::new(), None);
+        let wrong_ones = REASONS - usize::from(position.par.is_none());
+        for id in ids {
+            let Ok(arena) = self.open(&position.start, &[&position.rules[..], core::slice::from_ref(id)].concat())
+            else {
+                continue;
+            };
+            if looks(&*arena).as_ref() != Some(look) {
+                continue;
+            }
+            match position.par.is_none().then(|| arena.solve(&[])) {
+                Some(Solution::Moves(way)) if pars.contains(&way.len()) => right = right.or(Some(id.clone())),
+                None | Some(Solution::Impossible(_)) if reasons.len() < wrong_ones => reasons.push(id.clone()),
+                _ => {}
+            }
+            if reasons.len() + usize::from(right.is_some()) == REASONS {
+                reasons.extend(right);
+                reasons[..].compact_sort_by_key(|id| digest(&(id, seed)));
+                return Some(reasons);
+            }
+        }
+        None
+    }
+}

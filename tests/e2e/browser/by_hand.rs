@@ -1,0 +1,123 @@
+//! The sandbox by hand, the list of runs, and new levels. `tests/tests/lessons/board_runs.rs` tests their rules.
+
+use quorum_e2e::{LAPTOP, PHONE, Page, visit};
+use serde_json::Value;
+
+use crate::class::empty_folder;
+
+fn make(page: &Page, label: &str) {
+    let at = page.value("+one('.by-hand').dataset.at", "").as_u64().expect("a number");
+    page.click(&format!("[data-move^='{label}']:enabled"));
+    page.see(&format!(".by-hand[data-at='{}']", at + 1));
+}
+
+fn switch_rule(page: &Page, rule: &str, option: &str) {
+    page.click(&format!("[data-rule={rule}] summary"));
+    page.click(&format!("[data-choice={option}]"));
+    page.see(&format!("[data-rule={rule}] details:not([open])"));
+}
+
+fn link(page: &Page, name: &str) -> String {
+    page.until("the link", "one(`[name=${arg}]`)?.value", name).as_str().expect("a text").to_owned()
+}
+
+#[test]
+fn a_run_is_kept_captioned_and_shared_as_a_story() {
+    visit("by-hand-story", LAPTOP.still(), |page| {
+        page.go("#/board/raft");
+        make(page, "crash n1");
+        page.click("[name=caption]");
+        page.type_in("Oslo <b>falls</b>");
+        make(page, "timeout n2");
+        page.reload();
+        page.see(".by-hand[data-at='7'] [data-node=n1].down");
+
+        page.click("[data-action=runs]");
+        page.read("[data-kept]", "Raft, three servers");
+        page.must_be_accessible("the list of runs");
+        page.click("[data-prepared=figure-8] a");
+        page.see(".by-hand[data-at='8']");
+        page.click("[data-action=play]");
+        page.until("the next caption", "one('[name=caption]').value.startsWith(arg)", "(a)");
+        page.run("history.back()");
+        page.see(".by-hand[data-at='7'] [data-node=n1].down");
+
+        page.click("[name=details]");
+        page.read(".playfield", "commitIndex");
+        page.must_be_accessible("the sandbox by hand");
+        page.click("[data-action=share]");
+        page.go_to(&(link(page, "link") + "?embed-run"));
+        page.read(".by-hand[data-at='6'] .talk", "Oslo <b>falls</b>");
+        page.see_no(".playfield .move");
+    });
+}
+
+#[test]
+fn a_position_becomes_a_level_that_others_can_win() {
+    visit("by-hand-level", LAPTOP.still(), |page| {
+        page.go("#/board/raft");
+        make(page, "timeout n2");
+        make(page, "timeout n3");
+        page.click("[data-tab=level]");
+        page.choose("[name=goal]", "two-crowns");
+        page.choose("[name=add-verb]", "deliver");
+        page.see("[data-verdict=impossible]");
+        page.click("[data-tab=rules]");
+        switch_rule(page, "elect", "every-candidate");
+        page.click("[data-tab=level]");
+        page.see("[data-verdict=winnable]");
+        let level = link(page, "level-link");
+        page.must_be_accessible("making a level");
+        page.click("[data-action=new-lesson]");
+        page.see("[data-step=level-1] [data-action=check-draft]");
+
+        page.go_to(&level);
+        page.read("[data-rule=elect]", "vote for all that ask");
+        while page.count(".talk [data-medal]") == 0 {
+            page.press("PageDown");
+            crate::board::settle(page);
+        }
+        page.read(".broken .alarm", "Two leaders");
+    });
+}
+
+#[test]
+fn a_run_that_cannot_be_stored_says_so_and_can_be_downloaded_and_opened() {
+    const FULL: &str = "Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError') }";
+    let folder = empty_folder("by-hand-full");
+    visit("by-hand-full", PHONE.still(), |page| {
+        page.download_into(&folder);
+        page.go("#/board/paxos");
+        page.see(".by-hand .move");
+        page.value(&format!("(() => {{ {FULL} }})()"), Value::Null);
+        make(page, "crash n3");
+        page.read("[data-notice]", "storage is full or blocked");
+        page.must_fit("the sandbox by hand");
+        page.click("[data-action=share]");
+        page.click("[data-action=save-gif]");
+        assert!(page.downloaded_bytes(&folder.join("Paxos-three-acceptors.gif")).starts_with(b"GIF89a"));
+        page.click("[data-action=download]");
+        let file = page.downloaded(&folder.join("Paxos-three-acceptors.json"));
+
+        page.go("#/history");
+        page.drop_text("run.json", &file);
+        page.see(".by-hand [data-node=n3].down");
+        page.drop_text("run.json", &file.replace("\"board-run\":1", "\"board-run\":7"));
+        page.read("main [role=alert]", "has format 7");
+    });
+}
+
+#[test]
+fn a_run_with_the_clock_is_kept_from_its_first_move() {
+    visit("by-hand-clock", LAPTOP.still(), |page| {
+        page.open_ready_sandbox("raft");
+        page.click("[data-node=n2] [data-move=crash]");
+        page.until("the run's address", "location.hash.startsWith(arg)", "#/kept/");
+        page.reload();
+        page.node_is("n2", "down");
+        page.use_menu("runs");
+        page.click("[data-action=delete-run]");
+        page.click("[data-action=restore-run]");
+        page.read("[data-kept]", "Open");
+    });
+}
