@@ -36,7 +36,7 @@ fn a_run_is_kept_captioned_and_shared_as_a_story() {
         page.read("[data-kept]", "Raft, three servers");
         page.must_be_accessible("the list of runs");
         page.click("[data-prepared=figure-8] a");
-        page.see(".by-hand[data-at='8']");
+        page.see(".by-hand[data-at='9']");
         page.click("[data-action=play]");
         page.until("the next caption", "one('[name=caption]').value.startsWith(arg)", "(a)");
         page.run("history.back()");
@@ -60,7 +60,7 @@ fn a_position_becomes_a_level_that_others_can_win() {
         make(page, "timeout n3");
         page.click("[data-tab=level]");
         page.choose("[name=goal]", "two-crowns");
-        page.choose("[name=add-verb]", "deliver");
+        page.choose("[data-budget=timeout]", "Remove");
         page.see("[data-verdict=impossible]");
         page.click("[data-tab=rules]");
         switch_rule(page, "elect", "every-candidate");
@@ -78,6 +78,7 @@ fn a_position_becomes_a_level_that_others_can_win() {
             crate::board::settle(page);
         }
         page.read(".broken .alarm", "Two leaders");
+        page.see("[data-rule=elect].lit");
     });
 }
 

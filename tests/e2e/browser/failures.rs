@@ -39,8 +39,8 @@ fn the_start_page_leads_to_the_sandbox_without_the_lesson_index() {
         page.host_loses(Some("/index.json"));
         page.reload();
         page.read(".sec [role=alert]", "lessons/index.json couldn’t be loaded (error 404)");
-        page.click(".sec a[href$='#/sandbox']");
-        page.see(".sandbox [data-main]");
+        page.click(".sec a[href$='#/board/raft']");
+        page.see(".by-hand");
     });
 }
 

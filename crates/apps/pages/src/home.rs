@@ -15,7 +15,7 @@ pub fn page(course: &Course) -> anyhow::Result<Page> {
     let first = course.lessons.first();
     let places = html! {
         nav.places aria-label=(t!("map-places")) {
-            a href="#/sandbox" { (t!("sandbox")) }
+            a href={ "#/board/" (quorum_protocol_list::IDS[0]) } { (t!("sandbox")) }
             a href="chapters/" { (t!("chapters")) }
             a href="glossary/" { (t!("glossary")) }
         }

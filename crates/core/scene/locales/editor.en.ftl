@@ -212,7 +212,8 @@ author-no-fix = One fix has to stop the attack, and a search has to break the ot
 
 ## The sandbox by hand, and its list of runs
 
-runs = Runs
+runs = Systems and runs
+runs-all-protocols = All protocols, with the clock
 runs-by-hand = Play by hand
 runs-with-clock = Run with the clock
 runs-time = Position in the run
@@ -228,9 +229,11 @@ runs-open = Open
 runs-export = Download this run
 runs-name = The run’s name
 runs-caption = Add a caption to this moment
-runs-panel = Rules, verbs and levels
+runs-panel = Rules, moves and levels
 runs-details = Show the paper’s names and details
-runs-verbs = Verbs
+runs-verbs = Moves
+runs-verb-let-go = Let go (all letters arrive)
+level-verbs = Allowed moves, and how many in all
 runs-verbs-about = Choose which moves have buttons on the board.
 runs-verb-timeout = Time out
 runs-verb-of = { $who }: { $action }
@@ -239,10 +242,10 @@ level-make = Make a level
 level-make-about = Can this happen? Choose a goal, and the checker searches from the position on the board.
 level-goal = Goal
 level-choose-goal = Choose a goal…
-level-goal-later = And later
-level-nothing-later = Nothing more
+level-goal-later = And later (a second goal)
+level-nothing-later = None
 level-goal-pair = { $first } And later: { $later }
-level-add-verb = Add a verb…
+level-add-verb = Allow another move…
 level-verb-off = Remove
 level-verb-any = No limit
 level-searching = The checker is searching…
@@ -252,7 +255,7 @@ level-make-par = It can be won in { $count ->
     }, which is the level’s par. Random play wins { $percent }% of its games.
 level-make-impossible = It can’t be won: the checker has seen every position ({ $count }). Allow more moves or weaken a rule, or share it as a level that’s impossible.
 level-make-already = The goal is already true here. Go back to an earlier move, or choose another goal.
-level-make-unknown = The search has stopped after { $max } positions, without an answer. Remove a verb, lower a limit, or start at a later move.
+level-make-unknown = The search has stopped after { $max } positions, without an answer. Remove a move, lower a limit, or start at a later move.
 level-add-solution = Add the winning moves to the run
 level-goal-words = The goal, as learners read it
 level-story = Story (optional)

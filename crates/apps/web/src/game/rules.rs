@@ -23,6 +23,10 @@ pub fn rule_list(words: Words<'_>) -> Html {
     let remarks = words.screen.frames.last().map_or(&[][..], |frame| &frame.remarks);
     let lit = match &words.screen.task {
         Task::Repair { rule, report: None, .. } => Some(rule),
+        // Such a game has no repair that names the weak rule.
+        Task::Won { .. } if words.lesson.sheet.is_some() && words.screen.replay.is_none() => {
+            words.screen.rules.iter().find(|rule| !rule.is_earned).map(|rule| &rule.id)
+        }
         _ => remarks.iter().find(|remark| remark.is_refusal).or(remarks.last()).map(|remark| &remark.rule),
     };
     let item = |rule: &RuleView| {

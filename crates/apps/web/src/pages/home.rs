@@ -37,7 +37,7 @@ pub fn HomePage() -> Html {
         <div class="landing">
             <Header crumb={None::<Crumb>}>
                 <nav class="places" aria-label={t!("map-places")}>
-                    <a href={Route::Sandbox(None).href()}>{ t!("sandbox") }</a>
+                    <a href={Route::by_hand().href()}>{ t!("sandbox") }</a>
                     <a href={crate::platform::site::chapters(&language.code)}>{ t!("chapters") }</a>
                     <a href={Route::Glossary(None).href()}>{ t!("glossary") }</a>
                 </nav>
@@ -69,7 +69,7 @@ pub fn HomePage() -> Html {
                         { draw_icon("bench") }
                         <h2>{ t!("sandbox") }</h2>
                         <p>{ t!("sandbox-about") }</p>
-                        <a href={Route::Sandbox(None).href()} class="more">{ t!("open-sandbox") }{ draw_icon("send") }</a>
+                        <a href={Route::by_hand().href()} class="more">{ t!("open-sandbox") }{ draw_icon("send") }</a>
                         <a href={page_href("systems", &language.code)} class="more">{ t!("systems-index") }{ draw_icon("send") }</a>
                     </div>
                     <div>

@@ -101,6 +101,11 @@ impl Route {
         }
     }
 
+    /// The sandbox by hand, for a reader who has no protocol in mind yet.
+    pub fn by_hand() -> Self {
+        Self::Board(quorum_protocol_list::IDS[0].to_owned())
+    }
+
     /// The route to a shared run.
     pub fn shared(lesson: Option<&str>, run: &str) -> Self {
         Self::Shared { lesson: lesson.map(str::to_owned), run: run.to_owned() }

@@ -14,9 +14,6 @@ use crate::{
     widgets::{FilePicker, Modal, Styled, draw_icon, when_loaded},
 };
 
-/// The ID of the site's run with which the sandbox by hand opens, unless the reader has a protocol in mind.
-pub const FIRST_RUN: &str = "raft";
-
 /// The runs that the site offers.
 pub async fn fetch_prepared() -> Result<Rc<Vec<PreparedRun>>, Text> {
     let json = fetch_text("lessons/runs.json").await?;
@@ -88,14 +85,15 @@ pub fn RunsDialog(RunsDialogProps { on_close }: &RunsDialogProps) -> Html {
     html! {
         <Styled file="by-hand.css"><Modal title={t!("runs")} on_close={on_close.clone()}>
             <div class="share runs">
+                <h3>{ t!("runs-new") }</h3>
+                { when_loaded(&prepared, t!("part-loading"), |all| offered(all, false)) }
+                <p><a class="all-protocols" href={Route::Sandbox(None).href()} onclick={on_close.reform(|_| ())}>{ t!("runs-all-protocols") }</a></p>
                 <h3>{ t!("runs-classics") }</h3>
                 { when_loaded(&prepared, t!("part-loading"), |all| offered(all, true)) }
                 <h3>{ t!("runs-own") }</h3>
                 <p>{ t!("runs-own-about") }</p>
                 <ul class="own"><>{ for own.into_iter().map(row) }</><>{ for gone.map(restore) }</></ul>
                 <p class="line"><FilePicker on_pick={on_close.clone()} /></p>
-                <h3>{ t!("runs-new") }</h3>
-                { when_loaded(&prepared, t!("part-loading"), |all| offered(all, false)) }
             </div>
         </Modal></Styled>
     }

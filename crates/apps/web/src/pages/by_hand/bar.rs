@@ -27,18 +27,15 @@ pub fn bar(open: &OpenRun, is_embedded: bool, show: &Callback<Option<Overlay>>) 
             </header>
         };
     }
-    let tool = |action: &'static str, icon: &'static str, words: String, overlay: Overlay| {
-        html! { <button class="tool" data-action={action} onclick={show.reform(move |_| Some(overlay))}>{ draw_icon(icon) }<span>{ words }</span></button> }
-    };
     let with_clock = Route::Sandbox(Some(open.files.lesson.scenario.protocol.clone())).href();
     html! {
         <header class="lesson-bar">
             { home_link() }
             <b>{ t!("sandbox") }</b>
+            <button class="system" data-action="runs" onclick={show.reform(|_| Some(Overlay::Runs))}><span>{ t!("runs") }</span>{ draw_icon("chevron-down") }</button>
             <a class="tool" data-action="with-clock" href={with_clock}>{ draw_icon("clock") }<span>{ t!("runs-with-clock") }</span></a>
             <span class="push" />
-            { tool("runs", "open", t!("runs"), Overlay::Runs) }
-            { tool("share", "share", t!("share"), Overlay::Share) }
+            <button class="tool" data-action="share" onclick={show.reform(|_| Some(Overlay::Share))}>{ draw_icon("share") }<span>{ t!("share") }</span></button>
             <button class="rules-key" data-action="rules" popovertarget="game-rules">{ draw_icon("book") }{ t!("board-rules-short") }</button>
             <ScreenMenu>{ menu_item("start-over", t!("runs-new"), show.reform(|()| Some(Overlay::Runs))) }</ScreenMenu>
             <div class="banners" role="status">

@@ -2,9 +2,12 @@
 
 use std::rc::Rc;
 
-use quorum_board::{Appraisal, MOVES_MAX, Reply, Request, STATES_MAX, Solution, format::Level};
+use quorum_board::{
+    Appraisal, MOVES_MAX, Reply, Request, STATES_MAX, Screen, Solution,
+    format::{Game, Level, Verbs},
+};
 use quorum_kernel::Text;
-use quorum_lesson_core::prose::plain;
+use quorum_lesson_core::{BoardRun, prose::plain};
 use quorum_scene_core::i18n::say;
 use web_sys::HtmlSelectElement;
 use yew::{Event, Html, Properties, TargetCast, component, html, use_state_eq};
@@ -19,13 +22,16 @@ use crate::{
     widgets::{link_field, when_loaded},
 };
 
+const TEXT_MAX: u32 = BoardRun::TEXT_MAX as u32;
+
 #[derive(Properties, PartialEq)]
 pub struct LevelMakerProps {
     pub open: OpenRun,
+    pub screen: Option<Rc<Screen>>,
 }
 
 #[component]
-pub fn LevelMaker(LevelMakerProps { open }: &LevelMakerProps) -> Html {
+pub fn LevelMaker(LevelMakerProps { open, screen }: &LevelMakerProps) -> Html {
     use_translation();
     let level = open.run.level(&open.game);
     let (game, asked, protocol) = ((*open.game).clone(), level.clone(), open.files.lesson.scenario.protocol.clone());
@@ -45,7 +51,7 @@ pub fn LevelMaker(LevelMakerProps { open }: &LevelMakerProps) -> Html {
         <div class="level-maker">
             <p>{ t!("level-make-about") }</p>
             { goal_list(open, 0) }
-            <>if !level.goal.is_empty() { { goal_list(open, 1) }<h3>{ t!("runs-verbs") }</h3>{ budgets(open) } }</>
+            <>if !level.goal.is_empty() { { goal_list(open, 1) }<h3>{ t!("level-verbs") }</h3>{ budgets(open, screen.as_deref()) } }</>
             <div class="result" aria-live="polite">{ when_loaded(&appraisal, t!("level-searching"), result) }</div>
         </div>
     }
@@ -64,6 +70,24 @@ fn goals(open: &OpenRun) -> Vec<(Level, String)> {
     goals
 }
 
+/// Adds the verbs with which the game's level reaches its goal, and those that a position without letters needs.
+fn allow_moves_for(level: &Level, game: &Game, run: &mut BoardRun) {
+    // A broken guarantee shows at once. Other goals can be about how things end.
+    let needs_end = level.goal.last().is_some_and(|it| it.breaks.is_none()) && level.verbs.contains_key("let-go");
+    let is_useful =
+        |verb: &str| run.has_nodes_in(game, verb) && (needs_end || !["let-go", "cut", "drop"].contains(&verb));
+    let mut verbs = Verbs::from_iter(level.verbs.clone().into_iter().filter(|(verb, _)| is_useful(verb)));
+    let has_timeout = verbs.keys().any(|verb| verb.starts_with("timeout"));
+    for (verb, budget) in [("deliver", None), ("timeout", Some(2))] {
+        if !needs_end && run.verbs.iter().any(|own| own == verb) && !(verb == "timeout" && has_timeout) {
+            verbs.entry(verb.to_owned()).or_insert(budget);
+        }
+    }
+    run.question.verbs.remove("let-go");
+    verbs.append(&mut run.question.verbs);
+    run.question.verbs = verbs;
+}
+
 /// The list for the first goal, or for the one that comes later.
 fn goal_list(open: &OpenRun, nth: usize) -> Html {
     let (all, chosen, game) = (goals(open), open.run.question.goals.get(nth), open.game.clone());
@@ -78,11 +102,7 @@ fn goal_list(open: &OpenRun, nth: usize) -> Html {
         let words = words.map(|(_, words)| words.clone());
         run.question.goal =
             words.reduce(|first, later| t!("level-goal-pair", first = first, later = later)).unwrap_or_default();
-        // The level that has this goal also has verbs that suit it.
-        if let Some(level) = new.filter(|_| nth == 0) {
-            let fitting = level.verbs.iter().filter(|(verb, _)| run.has_nodes_in(&game, verb));
-            run.question.verbs = fitting.map(|(verb, budget)| (verb.clone(), *budget)).collect();
-        }
+        new.into_iter().for_each(|level| allow_moves_for(level, &game, run));
     });
     let (name, label, nothing) = if nth == 0 {
         ("goal", t!("level-goal"), t!("level-choose-goal"))
@@ -126,23 +146,24 @@ fn result(open: &OpenRun, level: &Level, Appraisal { start, solution, random_win
         <>
             { verdict }
             if let Some(new) = new.filter(|_| !question.verbs.is_empty()) {
-                <TextField name="goal-words" label={t!("level-goal-words")} text={question.goal.clone()} line={Some(TEXT_MAX)} on_input={open.on(|run, text| run.question.goal = text)} />
-                <TextField name="story" label={t!("level-story")} text={question.story.clone()} line={Some(TEXT_MAX)} on_input={open.on(|run, text| run.question.story = text)} />
-                <Sharing new={Rc::new(new)} />
+                <Sharing new={Rc::new(new)}>
+                    <TextField name="goal-words" label={t!("level-goal-words")} text={question.goal.clone()} line={Some(TEXT_MAX)} on_input={open.on(|run, text| run.question.goal = text)} />
+                    <TextField name="story" label={t!("level-story")} text={question.story.clone()} line={Some(TEXT_MAX)} on_input={open.on(|run, text| run.question.story = text)} />
+                </Sharing>
             }
         </>
     }
 }
 
-const TEXT_MAX: u32 = quorum_lesson_core::BoardRun::TEXT_MAX as u32;
-
 #[derive(Properties, PartialEq)]
 struct SharingProps {
     new: Rc<NewLevel>,
+    /// The fields for the level's text.
+    children: Html,
 }
 
 #[component]
-fn Sharing(SharingProps { new }: &SharingProps) -> Html {
+fn Sharing(SharingProps { new, children }: &SharingProps) -> Html {
     let (language, problem, alone) = (use_translation().languages.spoken.code, use_state_eq(|| None), new.alone());
     let link = use_task(new.clone(), async move {
         Ok(LessonFiles::unhosted(Rc::new(alone), LessonOrigin::File)?.public_route().await?.href())
@@ -164,6 +185,7 @@ fn Sharing(SharingProps { new }: &SharingProps) -> Html {
     html! {
         <div class="share">
             { when_loaded(&link, t!("share-saving"), show_link) }
+            { children.clone() }
             <p>{ t!("level-assign") }</p>
             <p class="line">
                 { add(t!("editor-capture-new"), None) }

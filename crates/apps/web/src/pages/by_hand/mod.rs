@@ -132,8 +132,8 @@ fn ByHand(ByHandProps { files, game, first, kept }: &ByHandProps) -> Html {
     };
     let panel = match *tab {
         Tab::Rules => sheet::rules(&open, screen.as_deref(), &has_details),
-        Tab::Verbs => verbs::switches(&open),
-        Tab::Level => html! { <LevelMaker open={open.clone()} /> },
+        Tab::Verbs => verbs::switches(&open, screen.as_deref()),
+        Tab::Level => html! { <LevelMaker open={open.clone()} screen={screen.clone()} /> },
     };
     let setter = overlay.setter();
     let show = Callback::from(move |overlay| setter.set(overlay));

@@ -9,7 +9,7 @@ use quorum_scene_core::i18n::say;
 use wasm_bindgen_futures::JsFuture;
 use yew::{Callback, Html, Properties, component, html, use_state};
 
-use super::{state::OpenRun, story::caption};
+use super::state::OpenRun;
 use crate::{
     game::BoardProgram,
     platform::{
@@ -114,8 +114,11 @@ async fn draw(open: &OpenRun, format: &str, board: &Borrowed) -> Option<()> {
         let position = Level { verbs: Default::default(), ..moment.position() };
         let mut screen = program.screen(Request::Show(Box::new(((*open.game).clone(), position)))).await.ok()?;
         let mut frame = screen.frames.pop()?;
-        frame.last_move =
-            caption(&moment).map(|words| Text::new("picture-value").with("value", words.as_str())).or(frame.last_move);
+        frame.last_move = run
+            .captions
+            .get(&at)
+            .map(|words| Text::new("picture-value").with("value", words.as_str()))
+            .or(frame.last_move);
         board.0.emit(Some(Rc::new(Screen { frames: vec![frame], ..screen })));
         let ms = if run.captions.contains_key(&at) || at == end { CAPTION_MS } else { MOVE_MS };
         JsFuture::from(film.add(ms)).await.ok()?;

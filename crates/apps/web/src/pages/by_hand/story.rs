@@ -11,11 +11,6 @@ use crate::{t, widgets::draw_icon};
 /// How long a move is shown while the run plays, in milliseconds.
 const MOVE_MS: u32 = 1_100;
 
-/// The caption of the position that's shown, or else the last one before it.
-pub fn caption(run: &BoardRun) -> Option<&String> {
-    run.captions.range(..=run.at).next_back().map(|(_, words)| words)
-}
-
 fn typed(event: InputEvent) -> String {
     // A text area has the same property.
     event.target_unchecked_into::<HtmlInputElement>().value()
@@ -24,7 +19,7 @@ fn typed(event: InputEvent) -> String {
 pub fn heading(open: &OpenRun, is_embedded: bool) -> Html {
     let run = &open.run;
     if is_embedded {
-        return html! { <div class="talk" aria-live="polite"><div><h1 class="aim">{ &run.name }</h1><p>{ caption(run).cloned() }</p></div></div> };
+        return html! { <div class="talk" aria-live="polite"><div><h1 class="aim">{ &run.name }</h1><p>{ run.captions.get(&run.at).cloned() }</p></div></div> };
     }
     let rename = open.on(|run, event| run.name = typed(event));
     let write = open.on(|run, event| match typed(event) {
@@ -35,7 +30,7 @@ pub fn heading(open: &OpenRun, is_embedded: bool) -> Html {
     html! {
         <div class="talk"><div>
             <h1 class="aim"><input name="run-name" aria-label={t!("runs-name")} maxlength={maxlength.clone()} autocomplete="off" value={run.name.clone()} oninput={rename} /></h1>
-            <textarea name="caption" aria-label={t!("runs-caption")} placeholder={caption(run).cloned().unwrap_or_else(|| t!("runs-caption"))} {maxlength} value={own} oninput={write} />
+            <textarea name="caption" aria-label={t!("runs-caption")} placeholder={t!("runs-caption")} {maxlength} value={own} oninput={write} />
         </div></div>
     }
 }

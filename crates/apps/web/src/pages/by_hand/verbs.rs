@@ -1,6 +1,6 @@
 //! Chooses the verbs: those that the sandbox has buttons for, and those of a level with their budgets.
 
-use quorum_board::frame::Verb;
+use quorum_board::{Screen, frame::Verb};
 use quorum_kernel::{NodeId, Text};
 use quorum_scene_core::i18n::{name, say};
 use web_sys::HtmlSelectElement;
@@ -30,10 +30,16 @@ fn offered<'a>(open: &'a OpenRun, chosen: impl Iterator<Item = &'a String>) -> V
     verbs
 }
 
-fn words(verb: &str) -> String {
+/// A request has the words of its button, while the board shows that.
+fn words(verb: &str, screen: Option<&Screen>) -> String {
+    let mut offers = screen.and_then(|screen| screen.frames.last()).into_iter().flat_map(|frame| &frame.moves);
     let (word, rest) = verb.split_once(' ').unwrap_or((verb, ""));
     let (node, request) = rest.split_once(' ').unwrap_or((rest, ""));
     let action = match word {
+        "request" if let Some(offer) = offers.find(|it| it.label.split(" at ").next() == Some(verb)) => {
+            say(&offer.words)
+        }
+        "let-go" => t!("runs-verb-let-go"),
         "request" => request.split(' ').map(name).collect::<Vec<_>>().join(" "),
         "timeout" => t!("runs-verb-timeout"),
         "interrupt" => t!("board-crash-during"),
@@ -43,20 +49,20 @@ fn words(verb: &str) -> String {
 }
 
 /// A switch for each verb of the sandbox.
-pub fn switches(open: &OpenRun) -> Html {
+pub fn switches(open: &OpenRun, screen: Option<&Screen>) -> Html {
     let switch = |verb: &str| {
         let (own, is_on) = (verb.to_owned(), open.run.verbs.iter().any(|it| it == verb));
         let onchange = open.on(move |run, _: Event| {
             run.verbs.retain(|it| *it != own);
             run.verbs.extend((!is_on).then(|| own.clone()));
         });
-        html! { <label key={verb} class="switch"><input type="checkbox" data-verb-switch={verb.to_owned()} checked={is_on} {onchange} />{ words(verb) }</label> }
+        html! { <label key={verb} class="switch"><input type="checkbox" data-verb-switch={verb.to_owned()} checked={is_on} {onchange} />{ words(verb, screen) }</label> }
     };
     html! { <><p>{ t!("runs-verbs-about") }</p><div class="verb-list">{ for offered(open, open.run.verbs.iter()).into_iter().map(switch) }</div></> }
 }
 
 /// A budget for each verb of the level, and a list that adds another one.
-pub fn budgets(open: &OpenRun) -> Html {
+pub fn budgets(open: &OpenRun, screen: Option<&Screen>) -> Html {
     let verbs = &open.run.question.verbs;
     let index = |event: Event| event.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize;
     let row = |(verb, budget): (&String, &Option<u8>)| {
@@ -66,7 +72,7 @@ pub fn budgets(open: &OpenRun) -> Html {
             count => drop(run.question.verbs.insert(own.clone(), Some(count).filter(|it| *it <= BUDGET_MAX))),
         });
         html! {
-            <label key={format!("{verb} {budget:?}")} class="budget-row">{ words(verb) }
+            <label key={format!("{verb} {budget:?}")} class="budget-row">{ words(verb, screen) }
                 <select data-budget={verb.clone()} {onchange}>
                     <option>{ t!("level-verb-off") }</option>
                     { for (1..=BUDGET_MAX).map(|count| html! { <option selected={*budget == Some(count)}>{ count }</option> }) }
@@ -77,8 +83,9 @@ pub fn budgets(open: &OpenRun) -> Html {
     };
     let others = offered(open, open.run.verbs.iter()).into_iter().filter(|verb| !verbs.contains_key(*verb));
     let others = Vec::from_iter(others.map(str::to_owned));
-    let options =
-        Vec::from_iter(others.iter().map(|verb| html! { <option value={verb.clone()}>{ words(verb) }</option> }));
+    let options = Vec::from_iter(
+        others.iter().map(|verb| html! { <option value={verb.clone()}>{ words(verb, screen) }</option> }),
+    );
     let add = open.on(move |run, event| {
         run.question
             .verbs

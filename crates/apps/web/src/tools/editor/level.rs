@@ -28,11 +28,17 @@ pub struct NewLevel {
 
 impl NewLevel {
     /// `None` if the files aren't a game with a sheet.
-    pub fn new(game: &Bundle, run: &BoardRun, level: Level) -> Option<Self> {
-        let mut empty = Draft::open(game)?;
+    pub fn new(files: &Bundle, run: &BoardRun, level: Level) -> Option<Self> {
+        let mut empty = Draft::open(files)?;
         let lesson = empty.lesson()?;
-        let always = |rule: &SheetRule| SheetRule { since: None, ..rule.clone() };
-        let sheet = Sheet { id: SHEET.to_owned(), rules: lesson.game()?.rules().iter().map(always).collect() };
+        let game = lesson.game()?;
+        let right = game.options_at(game.steps.len());
+        // Without repairs, a rule's first option counts as the right one.
+        let always = |rule: &SheetRule| {
+            let (first, others): (Vec<_>, _) = rule.options.iter().cloned().partition(|it| right.contains(&it.id));
+            SheetRule { id: rule.id.clone(), since: None, options: [first, others].concat() }
+        };
+        let sheet = Sheet { id: SHEET.to_owned(), rules: game.rules().iter().map(always).collect() };
         empty.json = json!({
             "format": FORMAT, "minutes": 5, "pictures": lesson.pictures, "scenario": empty.get("/scenario"), "sheet": sheet, "steps": [],
         });

@@ -23,10 +23,7 @@ use crate::{
     platform::{browser::save_text, query::Query, route::Route, site, use_task, use_translation},
     run::Session,
     t,
-    tools::{
-        runs::FIRST_RUN,
-        teach::{Tools, download_button, with_code},
-    },
+    tools::teach::{Tools, download_button, with_code},
     widgets::{CopyField, Modal, draw_icon, when_loaded},
 };
 
@@ -206,7 +203,7 @@ pub fn DraftList(props: &DraftListProps) -> Html {
             if props.original.is_some() { { when_loaded(&copy, t!("lesson-loading"), offer) } } else {
                 <ol><li>{ t!("editor-how-play") }</li><li>{ t!("editor-how-capture") }</li><li>{ t!("editor-how-write") }</li></ol>
                 <p><a class="btn primary" data-action="open-sandbox" href={Route::Sandbox(None).href()}>{ t!("open-sandbox") }</a></p>
-                <p>{ t!("editor-how-level") }{ " " }<a data-action="make-level" href={Route::Board(FIRST_RUN.to_owned()).href()}>{ t!("level-make") }</a></p>
+                <p>{ t!("editor-how-level") }{ " " }<a data-action="make-level" href={Route::by_hand().href()}>{ t!("level-make") }</a></p>
                 <p>{ t!("editor-how-copy") }</p>
             }
             if let Some(why) = &*problem { <p class="lost-ink" role="alert">{ say(why) }</p> }
