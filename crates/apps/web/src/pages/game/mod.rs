@@ -61,7 +61,8 @@ pub fn GamePage(GamePageProps { files: shared, work, banner, seed, is_practice }
     use_names(files, step.clone());
     let (has_ended, overlay) = (use_state_eq(|| false), use_state_eq(|| None));
     use_keys(&session, is_graded);
-    use_effect_with((step.clone(), *has_ended), |_| crate::platform::focus(".talk, .ending h1"));
+    // A first screen has copies of these, which are about to be removed.
+    use_effect_with((step.clone(), *has_ended), |_| crate::platform::focus("#app :is(.talk, .ending h1)"));
 
     let open = {
         let (press, has_ended) = (session.press.clone(), has_ended.setter());
