@@ -121,9 +121,10 @@ impl<'a> Builder<'a> {
         let mut sizes = vec![("html-css-js", size(&frame)), ("workshop", size(&[format!("{programs}workshop")]))];
         sizes.push(("search", size(&[format!("{programs}site-search")])));
         sizes.push(("stage-export", size(&[format!("{programs}stage-export")])));
-        // A chunk has the code that both of these need.
-        for (part, file) in [("details", "split_details"), ("tools", "split_tools")] {
-            sizes.push((part, size(&[file, "chunk", "loader"].map(|start| format!("{programs}{ON_DEMAND}/{start}")))));
+        let loader = site.0.get(&format!("{programs}{ON_DEMAND}/loader.js")).map(|js| String::from_utf8_lossy(js));
+        for part in ["details", "sandbox", "tools"] {
+            let files = budget::files_on_demand(loader.as_deref().unwrap_or_default(), part);
+            sizes.push((part, size(&Vec::from_iter(files.map(|file| format!("{programs}{ON_DEMAND}/{file}."))))));
         }
         for program in &self.programs {
             let name = &program.name;

@@ -41,9 +41,11 @@ pub enum Tool {
     },
 }
 
+type FindDownload = fn(&Tool) -> Download<Tool>;
+
 thread_local! {
     /// The editor shows a lesson's page, and that page can be a tool. Naming the tools' code here would be an import cycle.
-    pub(super) static DOWNLOAD: OnceCell<fn() -> Download<Tool>> = const { OnceCell::new() };
+    pub(super) static DOWNLOAD: OnceCell<FindDownload> = const { OnceCell::new() };
 }
 
 impl Tool {
@@ -61,7 +63,7 @@ struct ToolPageProps {
 #[component]
 fn ToolPage(ToolPageProps { tool }: &ToolPageProps) -> Html {
     use_translation();
-    let download = DOWNLOAD.with(|download| download.get().expect("the page has included its tools")());
+    let download = DOWNLOAD.with(|download| download.get().expect("the page has included its tools")(tool));
     let (loaded, try_again) = use_download(download);
     match loaded {
         Loaded::Ready(draw) => draw(tool.clone()),

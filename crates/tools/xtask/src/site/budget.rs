@@ -10,6 +10,15 @@ pub fn kilobytes(site: &Files, prefixes: &[String]) -> usize {
     site.0.iter().filter(|(path, _)| counts(path)).map(|(_, content)| content.len()).sum::<usize>().div_ceil(1000)
 }
 
+/// The files that opening `part` downloads, without their extensions. The chunks have code that it shares with other parts.
+/// wasm-split's `loader` lists them at the end of the part's definition.
+pub fn files_on_demand(loader: &str, part: &str) -> impl Iterator<Item = String> {
+    let definition = loader.split_once(&format!("__wasm_split_load_{part}")).map_or("", |(_, rest)| rest);
+    let list = definition.split_once(']').and_then(|(start, _)| start.rsplit_once('[')).map_or("", |(_, list)| list);
+    let chunks = list.split(',').filter_map(|name| name.trim().strip_prefix("__")).map(str::to_owned);
+    chunks.chain([format!("split_{part}"), "loader".to_owned()])
+}
+
 /// Prints each part's size next to its limit. Returns a sentence for each part that's too large. A part without a limit
 /// of its own has the limit of the longest pattern that matches, such as `engine-*`.
 pub fn report(sizes: &[(&str, usize)], budget: &str) -> Result<Vec<String>> {
@@ -41,6 +50,14 @@ mod tests {
             problems(&[("page", 10), ("engine-zab", 6), ("new", 1)]),
             ["engine-zab has grown to 6 KB, and its limit is 5 KB.", "new has grown to 1 KB, and its limit is 0 KB."]
         );
+    }
+
+    #[test]
+    fn a_part_on_demand_counts_only_its_own_chunks() {
+        let loader = "export const __wasm_split_load_tools=load(()=>{},[__chunk_4, __chunk_5]);
+            export const __wasm_split_load_details=load(()=>{},[__chunk_6]);";
+        assert_eq!(Vec::from_iter(files_on_demand(loader, "tools")), ["chunk_4", "chunk_5", "split_tools", "loader"]);
+        assert_eq!(Vec::from_iter(files_on_demand(loader, "details")), ["chunk_6", "split_details", "loader"]);
     }
 
     #[test]

@@ -18,8 +18,8 @@ const RELEASE: &str = "wasm-release";
 const SEARCH: &str = "wasm-search";
 /// The profile of `cargo xtask serve` and of the quick tests.
 const DEVELOP: &str = "wasm-dev";
-/// These passes of wasm-opt gain little and are slow, so only the programs that are split get them, and the
-/// small one that reads files. No pass can fold constants, because `crates/tools/split` has to recognize addresses.
+/// These passes of wasm-opt gain little and are slow, so only the programs that are split get them, and
+/// [`ALSO_SHRUNK`]. No pass can fold constants, because `crates/tools/split` has to recognize addresses.
 const SLOW_PASSES: [&str; 19] = [
     // These levels run no passes. They make the listed ones prefer small code.
     "--shrink-level=2",
@@ -42,6 +42,9 @@ const SLOW_PASSES: [&str; 19] = [
     "--remove-unused-module-elements",
     "--reorder-types",
 ];
+
+/// The small program that reads files, and the largest ones of each kind.
+const ALSO_SHRUNK: [&str; 4] = ["engine-files", "engine-node", "engine-search-zab", "engine-search-etcd"];
 
 /// A program that the browser runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -174,7 +177,7 @@ fn warn_of_size(name: &str, why: &anyhow::Error) {
 fn shrink(project: &Project, name: &str, out: &Path) -> Result<()> {
     let [wasm, named, stamp] = ["bg.wasm", "named.wasm", "named.hash"].map(|end| out.join(format!("{name}_{end}")));
     let mut shrink = wasm_opt(project);
-    if parts::gets_split(name) || name == "engine-files" {
+    if parts::gets_split(name) || ALSO_SHRUNK.contains(&name) {
         shrink.args(SLOW_PASSES);
     }
     // This puts similar functions next to each other for gzip. `-Oz` is much slower, and its result is larger after gzip.
