@@ -6,6 +6,7 @@ use serde_json::Value;
 use crate::class::empty_folder;
 
 fn make(page: &Page, label: &str) {
+    page.see(".by-hand");
     let at = page.value("+one('.by-hand').dataset.at", "").as_u64().expect("a number");
     page.click(&format!("[data-move^='{label}']:enabled"));
     page.see(&format!(".by-hand[data-at='{}']", at + 1));
@@ -39,7 +40,7 @@ fn a_run_is_kept_captioned_and_shared_as_a_story() {
         page.see(".by-hand[data-at='9']");
         page.click("[data-action=play]");
         page.until("the next caption", "one('[name=caption]').value.startsWith(arg)", "(a)");
-        page.run("history.back()");
+        page.value("history.back()", Value::Null);
         page.see(".by-hand[data-at='7'] [data-node=n1].down");
 
         page.click("[name=details]");
@@ -96,6 +97,7 @@ fn a_run_that_cannot_be_stored_says_so_and_can_be_downloaded_and_opened() {
         page.must_fit("the sandbox by hand");
         page.click("[data-action=share]");
         page.click("[data-action=save-gif]");
+        page.wait_while(".share .line > [role=status]:not(:empty)");
         assert!(page.downloaded_bytes(&folder.join("Paxos-three-acceptors.gif")).starts_with(b"GIF89a"));
         page.click("[data-action=download]");
         let file = page.downloaded(&folder.join("Paxos-three-acceptors.json"));
