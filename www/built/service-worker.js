@@ -77,11 +77,11 @@ async function inheritedFrom(name) {
   return paths.map(path => path.replace(PROGRAMS, programs)).concat(editions.flat());
 }
 
-// Stores everything except translations, earlier editions, the guides, the workshop, the sandbox by hand, the instructors'
-// tools and the workers' programs. Those are only stored if an older version had them.
+// Stores everything except translations, earlier editions, the guides, the workshop, the instructors' tools and the workers'
+// programs. Those are only stored if an older version had them.
 self.addEventListener("install", event => event.waitUntil((async () => {
   const before = new Set((await Promise.all((await olderCaches()).map(inheritedFrom))).flat());
-  const isOptional = path => PROGRAMS.test(path) ? /engine-|workshop|split_(tools|sandbox)/.test(path) : languageOf(path) || isEdition(path) || isGuide(path);
+  const isOptional = path => PROGRAMS.test(path) ? /engine-|workshop|split_tools/.test(path) : languageOf(path) || isEdition(path) || isGuide(path);
   await store(path => path !== "" && (!isOptional(path) || before.has(coreOf(path))));
   // The start page comes last, so a cache without it is from an installation that has failed.
   await store(path => path === "");

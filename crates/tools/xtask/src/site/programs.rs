@@ -159,7 +159,8 @@ fn move_out_code_on_demand(project: &Project, page: &Path, out: &Path) -> Result
         if file.extension().is_some_and(|end| end == "wasm") {
             // wasm-opt warns about a kind of names that it doesn't know.
             copy_without_sections(&file, &file, |name| name == "name")?;
-            if let Err(why) = shell::run(wasm_opt(project).args(SLOW_PASSES).arg(&file).arg("--output").arg(&file)) {
+            let passes = SLOW_PASSES.iter().chain(&["--merge-similar-functions", "--reorder-functions"]);
+            if let Err(why) = shell::run(wasm_opt(project).args(passes).arg(&file).arg("--output").arg(&file)) {
                 warn_of_size(&file.display().to_string(), &why);
             }
             copy_without_sections(&file, &file, |_| true)?;

@@ -3,10 +3,10 @@
 mod panes;
 mod views;
 
-use std::rc::Rc;
+use std::{rc::Rc, sync::Arc};
 
 use quorum_lesson_core::Bundle;
-use quorum_scene_core::{Problem, Scene, Text, i18n::say};
+use quorum_scene_core::{Problem, Scenario, Scene, Text, i18n::say};
 use wasm_bindgen_futures::JsFuture;
 use yew::{Callback, Html, Properties, component, html};
 
@@ -28,7 +28,7 @@ use crate::{
         editor::CaptureDialog,
         runs::RunsDialog,
         search::SearchDialog,
-        setup::Variant,
+        setup::{SetupPanel, Variant},
         teach::{CheckDialog, TeachDialog},
     },
     widgets::{Styled, success_toast, toast_with},
@@ -46,17 +46,28 @@ pub enum Detail {
     Check { bundle: Rc<Bundle>, on_close: Callback<()> },
     Capture { session: Session, on_close: Callback<()> },
     Runs { on_close: Callback<()> },
+    Setup { scenario: Arc<Scenario>, on_open: Callback<Scenario>, on_variant: Callback<Variant> },
 }
 
 impl Detail {
     pub fn draw(self) -> Html {
-        html! { <DetailOnDemand detail={self} /> }
+        let key = if self.is_for_sandbox() { "sandbox" } else { "details" };
+        html! { <DetailOnDemand {key} detail={self} /> }
+    }
+
+    /// Lessons don't have these, so they come with the sandbox's download.
+    fn is_for_sandbox(&self) -> bool {
+        matches!(self, Self::Runs { .. } | Self::Setup { .. })
     }
 
     /// The callback that closes it, if it's a dialog.
     fn on_close(&self) -> Option<&Callback<()>> {
         match self {
-            Self::Rules { .. } | Self::State { .. } | Self::Timeline { .. } | Self::View { .. } => None,
+            Self::Rules { .. }
+            | Self::State { .. }
+            | Self::Timeline { .. }
+            | Self::View { .. }
+            | Self::Setup { .. } => None,
             Self::Search { on_close, .. }
             | Self::Teach { on_close, .. }
             | Self::Check { on_close, .. }
@@ -74,7 +85,7 @@ struct DetailProps {
 #[component]
 fn DetailOnDemand(DetailProps { detail }: &DetailProps) -> Html {
     use_translation();
-    let (loaded, try_again) = use_download(download());
+    let (loaded, try_again) = use_download(if detail.is_for_sandbox() { download_for_sandbox() } else { download() });
     let content = match (loaded, detail.on_close()) {
         (Loaded::Ready(draw), _) => draw(detail.clone()),
         (Loaded::Loading, None) => {
@@ -108,6 +119,20 @@ fn download() -> Download<Detail> {
     download!(details, draw, Detail)
 }
 
+fn download_for_sandbox() -> Download<Detail> {
+    download!(sandbox, draw_for_sandbox, Detail)
+}
+
+fn draw_for_sandbox(detail: Detail) -> Html {
+    match detail {
+        Detail::Runs { on_close } => html! { <RunsDialog {on_close} /> },
+        Detail::Setup { scenario, on_open, on_variant } => {
+            html! { <SetupPanel scenario={(*scenario).clone()} {on_open} {on_variant} /> }
+        }
+        _ => Html::default(),
+    }
+}
+
 fn draw(detail: Detail) -> Html {
     match detail {
         Detail::Rules { session, scene } => deferred(&session, &scene, rules_pane),
@@ -127,7 +152,7 @@ fn draw(detail: Detail) -> Html {
             html! { <TeachDialog {lesson} {step} {on_dialog} {on_close} /> }
         }
         Detail::Check { bundle, on_close } => html! { <CheckDialog {bundle} {on_close} /> },
-        Detail::Runs { on_close } => html! { <RunsDialog {on_close} /> },
         Detail::Capture { session, on_close } => html! { <CaptureDialog {session} {on_close} /> },
+        Detail::Runs { .. } | Detail::Setup { .. } => Html::default(),
     }
 }

@@ -18,6 +18,7 @@ use yew::{Callback, ContextProvider, Html, Properties, component, html, use_memo
 
 use self::{bar::SandboxBar, frame::SandboxFrame, keeping::use_keeping, warm_up::use_warm_up};
 use super::{
+    details::Detail,
     panels::{dialog, fallback_link, run_failed},
     review::{draw_code, use_review},
     screen::{Drawer, ScreenRoot, bar_between_scenes, open_tab, use_cards},
@@ -34,7 +35,7 @@ use crate::{
         use_inspected_node, use_keys, use_session,
     },
     t,
-    tools::setup::{SetupPanel, Variant, default_scenario},
+    tools::setup::{Variant, default_scenario},
     widgets::{Styled, replaced_toast, toast},
 };
 
@@ -141,7 +142,7 @@ fn Sandbox(SandboxProps { protocol, run, kept, code, on_layout }: &SandboxProps)
     };
     let setup = scene.as_ref().map(|scene| match code {
         Some(code) => draw_code(code),
-        None => html! { <SetupPanel scenario={(*scene.scenario).clone()} {on_open} {on_variant} /> },
+        None => Detail::Setup { scenario: scene.scenario.clone(), on_open, on_variant }.draw(),
     });
     let on = |action: AppAction| {
         let dispatch = dispatch.clone();
