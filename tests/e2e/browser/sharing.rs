@@ -89,10 +89,16 @@ fn a_link_opens_the_same_moment_and_branch_in_a_fresh_profile() {
 
         assert_eq!(Some(RunState::of(page)), state);
         assert_eq!(page.value("location.hash", Value::Null), json!(path), "the address stays the link");
-        // Continuing the run doesn't change the address, so a reload returns to the shared moment.
+        // A move makes it the reader's own run, which a reload keeps. The link still leads to the shared moment.
         page.forward();
         page.click(".acts [data-act='crash n1'], .acts [data-act='restart n1']");
+        page.until("the run to be kept", "location.hash.startsWith('#/kept/')", Value::Null);
+        let continued = RunState::of(page);
         page.reload();
+        assert_eq!(RunState::of(page), continued);
+        page.go("#/nowhere");
+        page.see_no(".screen");
+        page.go(&path);
 
         assert_eq!(Some(RunState::of(page)), state);
         assert_eq!(unpack_link(&page.link()), unpack_link(&link), "sharing again gives the same recording");
