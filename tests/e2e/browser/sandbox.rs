@@ -138,7 +138,7 @@ fn the_lecture_view_keeps_the_run() {
 
 #[test]
 fn every_text_of_two_protocols_can_be_read() {
-    check_protocols(LAPTOP, &["raft", "autoscaler"]);
+    check_protocols(LAPTOP, &["raft", "paxos"]);
 }
 
 #[test]
